@@ -47,7 +47,7 @@ void Above::fire_in_turn(const Event& event, const Tag& tag) const {
 void Above::after_event(EventId event, NodeId node) const { simulation_.after_event(event, node); }
 
 void Above::crash(NodeId node) const {
-  simulation_.transport_.hang_up(simulation_.run_, node);
+  simulation_.transport_.lanes().hang_up(simulation_.run_, node);
   simulation_.faults_.crash(simulation_.parts(), node, kNoFault);
 }
 

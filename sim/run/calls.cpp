@@ -145,7 +145,9 @@ void Calls::apply(const Parts& parts, const std::vector<Effect>& effects, NodeId
       case Effect::Kind::work: slowed_by = parts.processors.touch_slow(run, node); break;
       case Effect::Kind::hold: holdings_.hold(run, node, layer, e.index, e.a); break;
       case Effect::Kind::let_go: holdings_.let_go(run, node, layer, e.index, e.a); break;
-      case Effect::Kind::connection: parts.transport.carry_out(run, parts.above, e, node, layer); break;
+      case Effect::Kind::connection:
+        parts.transport.lanes().carry_out(run, parts.above, e, node, layer);
+        break;
       case Effect::Kind::follow: run.last_mark = MarkId{e.about.value}; break;
       case Effect::Kind::learn: parts.transport.learn(node, e.node, static_cast<Address>(e.a)); break;
     }

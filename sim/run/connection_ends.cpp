@@ -24,7 +24,7 @@ void forget_from(NodeId node, const Key& first, All& all) {
 }  // namespace
 
 /// The connection does not serve any more, and its users at the sender are told.
-void Transport::break_stream(RunState& run, Above above, ConnectionIndex index, ConnectionEnd why) {
+void Lanes::break_stream(RunState& run, Above above, ConnectionIndex index, ConnectionEnd why) {
   Connection& c = streams_.connections[index];
   if (c.two_way) return end_connection(run, above, index, why);
   const NodeId from = c.from, to = c.to;
@@ -46,7 +46,7 @@ void Transport::break_stream(RunState& run, Above above, ConnectionIndex index, 
 
 /// The same of a connection that both ends share: the way's sender hears no more of it. It hears nothing if
 /// it was never connected by being asked, or has closed it itself.
-void Transport::end_connection(RunState& run, Above above, ConnectionIndex way, ConnectionEnd why) {
+void Lanes::end_connection(RunState& run, Above above, ConnectionIndex way, ConnectionEnd why) {
   Connection& c = streams_.connections[way];
   if (c.state == Connection::State::over) return;
   const NodeId node = c.from, peer = c.to;
@@ -59,7 +59,7 @@ void Transport::end_connection(RunState& run, Above above, ConnectionIndex way, 
   if (is_told) above.tell_now(node, users, peer, news);
 }
 
-void Transport::stop_using(RunState& run, NodeId node, std::uint16_t from_height) {
+void Lanes::stop_using(RunState& run, NodeId node, std::uint16_t from_height) {
   const auto found = streams_.of_node.find(node);
   if (found == streams_.of_node.end()) return;
   const std::vector<ConnectionIndex> all = found->second;
@@ -74,7 +74,7 @@ void Transport::stop_using(RunState& run, NodeId node, std::uint16_t from_height
   }
 }
 
-void Transport::tell_end(RunState& run, const Connection& c, ConnectionEnd why) {
+void Lanes::tell_end(RunState& run, const Connection& c, ConnectionEnd why) {
   run.hash(kEndedHash + c.to.value, c.from);
   if (run.is_watched())
     run.tell({.kind = RecordKind::connection_ended,
@@ -88,7 +88,7 @@ void Transport::tell_end(RunState& run, const Connection& c, ConnectionEnd why) 
 }
 
 /// The sender of the way knows nothing of the connection any more: neither what it sends nor what comes back.
-void Transport::let_go_of(RunState& run, ConnectionIndex way) {
+void Lanes::let_go_of(RunState& run, ConnectionIndex way) {
   const ConnectionIndex back = streams_.connections[way].two_way->back;
   if (back != kNoConnection) {
     streams_.connections[back].known = false;
@@ -98,7 +98,7 @@ void Transport::let_go_of(RunState& run, ConnectionIndex way) {
 }
 
 /// Nothing is sent on it from now on; it is forgotten when nothing of it is under way.
-void Transport::abandon(RunState& run, ConnectionIndex index) {
+void Lanes::abandon(RunState& run, ConnectionIndex index) {
   Connection& c = streams_.connections[index];
   if (c.state == Connection::State::over) return;
   c.state = Connection::State::over;
@@ -110,7 +110,7 @@ void Transport::abandon(RunState& run, ConnectionIndex index) {
 
 /// Forgets a way that is over and of which nothing is under way: what has not arrived never will. One of two
 /// stays as long as the other: its target may still know of it.
-void Transport::settle(RunState& run, ConnectionIndex index) {
+void Lanes::settle(RunState& run, ConnectionIndex index) {
   const auto is_over = [&](ConnectionIndex way) {
     const Connection& c = streams_.connections[way];
     return c.state == Connection::State::over && c.in_flight == 0;
@@ -124,12 +124,12 @@ void Transport::settle(RunState& run, ConnectionIndex index) {
     if (back != kNoConnection) remove(back);
   }
   for (const std::uint32_t message : lost) {
-    const Transit t = transits_.take(message);
-    drop_packet(run, packet_event(run, t), unpack(t.tag), Drop::stream_reset, kNoFault);
+    const Transit t = transport_.transits().take(message);
+    transport_.drop_packet(run, transport_.packet_event(run, t), unpack(t.tag), Drop::stream_reset, kNoFault);
   }
 }
 
-void Transport::remove(ConnectionIndex index) {
+void Lanes::remove(ConnectionIndex index) {
   const Connection gone = streams_.connections.take(index);
   for (const NodeId end : {gone.from, gone.to}) {
     const auto found = streams_.of_node.find(end);
@@ -139,7 +139,7 @@ void Transport::remove(ConnectionIndex index) {
   }
 }
 
-void Transport::hang_up(RunState& run, NodeId node) {
+void Lanes::hang_up(RunState& run, NodeId node) {
   if (!run.nodes.is_up(node)) return;
   // The incarnation that it has while it is down.
   streams_.systems[node] = run.nodes.incarnation(node) + 1;
@@ -155,19 +155,19 @@ void Transport::hang_up(RunState& run, NodeId node) {
   }
 }
 
-void Transport::power_off(RunState& run, NodeId node) {
-  if (!run.nodes.is_up(node) && streams_.systems.erase(node) != 0) forget(run, node);
+void Lanes::power_off(RunState& run, NodeId node) {
+  if (!run.nodes.is_up(node) && streams_.systems.erase(node) != 0) transport_.forget(run, node);
 }
 
 /// Whether the node's process is gone, and its system still does what is left to do.
-bool Transport::has_system(const RunState& run, NodeId node) const {
+bool Lanes::has_system(const RunState& run, NodeId node) const {
   const auto system = streams_.systems.find(node);
   return system != streams_.systems.end() && system->second == run.nodes.incarnation(node);
 }
 
 /// A packet comes to a node that is down. Where only its process is gone, the system says goodbye on its
 /// connections until it is heard, and refuses others.
-void Transport::answer_for_process(RunState& run, NodeId node, const Segment& segment) {
+void Lanes::answer_for_process(RunState& run, NodeId node, const Segment& segment) {
   const ConnectionIndex way = segment.connection;
   const Connection& c = streams_.connections[way];
   if (!c.two_way || !has_system(run, node)) return;
@@ -183,8 +183,7 @@ void Transport::answer_for_process(RunState& run, NodeId node, const Segment& se
   if (segment.kind == Kind::fragment) transmit(run, way, {.kind = Kind::reset, .from = node}, kHeaderBytes);
 }
 
-void Transport::forget(RunState& run, NodeId node) {
-  traffic_.forget(node);
+void Lanes::forget(RunState& run, NodeId node) {
   forget_from(node, Streams::Key{node, NodeId{0}, Lane{}}, streams_.opened);
   forget_from(node, std::pair{node, NodeId{0}}, streams_.lives);
   forget_from(node, std::pair{node, NodeId{0}}, streams_.quarantined);

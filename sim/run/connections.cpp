@@ -15,15 +15,15 @@ constexpr std::uint64_t kConnectedHash = hash_name("connected");
 }  // namespace
 
 /// A new way, whose sender waits to be accepted.
-ConnectionIndex Transport::add_way(const RunState& run, NodeId from, NodeId to, Lane lane) {
+ConnectionIndex Lanes::add_way(const RunState& run, NodeId from, NodeId to, Lane lane) {
   Connection fresh;
   fresh.from = from;
   fresh.to = to;
   fresh.lane = lane;
-  fresh.from_address = addresses_.own(from);
-  fresh.to_address = addresses_.known(from, to);
+  fresh.from_address = transport_.addresses().own(from);
+  fresh.to_address = transport_.addresses().known(from, to);
   fresh.serial = streams_.next_serial++;
-  fresh.fragment = Bytes{std::clamp<std::int64_t>(path_mtu(run, from, to).count - kHeaderBytes, 1,
+  fresh.fragment = Bytes{std::clamp<std::int64_t>(transport_.path_mtu(run, from, to).count - kHeaderBytes, 1,
                                                   run.blueprint->scenario.network.streams.fragment.count)};
   fresh.asked = fresh.opened_at = run.scheduler.now();
   const ConnectionIndex index = streams_.connections.add(std::move(fresh));
@@ -34,7 +34,7 @@ ConnectionIndex Transport::add_way(const RunState& run, NodeId from, NodeId to, 
 }
 
 /// Asks the target to accept the way.
-void Transport::ask(RunState& run, ConnectionIndex way) {
+void Lanes::ask(RunState& run, ConnectionIndex way) {
   const NodeId from = streams_.connections[way].from;
   transmit(run, way, {.kind = Segment::Kind::open, .from = from, .incarnation = run.nodes.incarnation(from)},
            kHeaderBytes);
@@ -43,7 +43,7 @@ void Transport::ask(RunState& run, ConnectionIndex way) {
 
 /// The connection that the lane's next message goes on; a new one asks to be accepted. None where a protocol
 /// has opened the lane, and it is not connected.
-ConnectionIndex Transport::connection_for(RunState& run, NodeId from, NodeId to, Lane lane) {
+ConnectionIndex Lanes::connection_for(RunState& run, NodeId from, NodeId to, Lane lane) {
   const auto found = streams_.current.find({from, to, lane});
   if (found != streams_.current.end()) return found->second;
   if (streams_.opened.contains({from, to, lane})) return kNoConnection;
@@ -54,7 +54,7 @@ ConnectionIndex Transport::connection_for(RunState& run, NodeId from, NodeId to,
 
 // What protocols want.
 
-void Transport::carry_out(RunState& run, Above above, const Effect& effect, NodeId node, LayerId layer) {
+void Lanes::carry_out(RunState& run, Above above, const Effect& effect, NodeId node, LayerId layer) {
   const ConnectionWish wish = *static_cast<const ConnectionWish*>(run.bodies.body(effect.body));
   run.bodies.release(effect.body);
   const NodeId peer = effect.node;
@@ -69,8 +69,8 @@ void Transport::carry_out(RunState& run, Above above, const Effect& effect, Node
   open(run, above, {node, peer, wish.lane}, layer, run.group(peer).ports[port.index()].layer, wish.settings);
 }
 
-void Transport::open(RunState& run, Above above, const Streams::Key& key, LayerId layer, LayerId accepted_by,
-                     const ConnectionSettings& settings) {
+void Lanes::open(RunState& run, Above above, const Streams::Key& key, LayerId layer, LayerId accepted_by,
+                 const ConnectionSettings& settings) {
   const auto [node, peer, lane] = key;
   streams_.opened.insert(key);
   if (const auto found = streams_.current.find(key); found != streams_.current.end()) {
@@ -92,7 +92,7 @@ void Transport::open(RunState& run, Above above, const Streams::Key& key, LayerI
 }
 
 /// What was sent goes out, and then the word that it was all. Its users hear of the end at once.
-void Transport::close(RunState& run, Above above, NodeId node, NodeId peer, Lane lane) {
+void Lanes::close(RunState& run, Above above, NodeId node, NodeId peer, Lane lane) {
   const auto found = streams_.current.find({node, peer, lane});
   if (found == streams_.current.end() || !streams_.connections[found->second].two_way) return;
   const ConnectionIndex way = found->second;
@@ -101,14 +101,14 @@ void Transport::close(RunState& run, Above above, NodeId node, NodeId peer, Lane
 }
 
 /// The handler at hand ends it: all of the node's layers hear so after it, if they have heard of it before.
-void Transport::tell_closed(RunState& run, Above above, const Connection& c) {
+void Lanes::tell_closed(RunState& run, Above above, const Connection& c) {
   if (c.state != Connection::State::open && c.state != Connection::State::opening) return;
   tell_end(run, c, ConnectionEnd::closed);
   above.tell_after(c.from, c.users, c.to,
                    {.kind = ConnectionNews::Kind::ended, .lane = c.lane, .why = ConnectionEnd::closed});
 }
 
-void Transport::shut(RunState& run, ConnectionIndex way) {
+void Lanes::shut(RunState& run, ConnectionIndex way) {
   Connection& c = streams_.connections[way];
   c.waiting.clear();
   if (c.state == Connection::State::closing) return;
@@ -120,7 +120,7 @@ void Transport::shut(RunState& run, ConnectionIndex way) {
 }
 
 /// The node listens no more to the life that the peer had when they were last connected.
-void Transport::quarantine(RunState& run, Above above, NodeId node, NodeId peer) {
+void Lanes::quarantine(RunState& run, Above above, NodeId node, NodeId peer) {
   const auto life = streams_.lives.find({node, peer});
   INVARIANT(life != streams_.lives.end(),
             Text{"a quarantine for a node that this one was never connected with",
@@ -139,32 +139,16 @@ void Transport::quarantine(RunState& run, Above above, NodeId node, NodeId peer)
   }
 }
 
-bool Transport::is_quarantined(NodeId node, NodeId peer, std::uint32_t life) const {
+bool Lanes::is_quarantined(NodeId node, NodeId peer, std::uint32_t life) const {
   const auto found = streams_.quarantined.find({node, peer});
   return found != streams_.quarantined.end() && found->second == life;
-}
-
-ConnectionState Transport::connection(NodeId node, LayerId layer, NodeId peer, Lane lane) const {
-  const auto found = streams_.current.find({node, peer, lane});
-  if (found == streams_.current.end()) return {};
-  const Connection& c = streams_.connections[found->second];
-  if (!c.two_way) return {};
-  const auto user = std::find(c.users.begin(), c.users.end(), layer) - c.users.begin();
-  const std::int64_t queued = c.sender.buffered(static_cast<std::uint32_t>(user));
-  const ConnectionIndex back = c.two_way->back;
-  return {.phase = c.state == Connection::State::open ? ConnectionState::Phase::open
-                                                      : ConnectionState::Phase::opening,
-          .queued = Bytes{queued},
-          .room = Bytes{std::max<std::int64_t>(buffer_of(c).count - queued, 0)},
-          .sent = c.sender.cut_so_far(),
-          .received = back == kNoConnection ? 0 : streams_.connections[back].receiver.expected()};
 }
 
 // What comes from the other end.
 
 /// Somebody wants to connect. Where both ends ask at once, the way of the one that comes first in the file
 /// stays; the other becomes the way back.
-void Transport::asked_to_connect(RunState& run, Above above, ConnectionIndex way, std::uint32_t life) {
+void Lanes::asked_to_connect(RunState& run, Above above, ConnectionIndex way, std::uint32_t life) {
   Connection& c = streams_.connections[way];
   const NodeId node = c.to, peer = c.from;
   // An old request: who sent it does not wait for an answer any more.
@@ -192,12 +176,12 @@ void Transport::asked_to_connect(RunState& run, Above above, ConnectionIndex way
   look_again(run, streams_.connections[way].two_way->back);
 }
 
-bool Transport::is_accepting(ConnectionIndex way) const {
+bool Lanes::is_accepting(ConnectionIndex way) const {
   return way != kNoConnection && streams_.connections[way].state == Connection::State::accepting;
 }
 
 /// The target of the way tells its sender that it hears it.
-void Transport::say_accepted(RunState& run, ConnectionIndex way) {
+void Lanes::say_accepted(RunState& run, ConnectionIndex way) {
   const NodeId node = streams_.connections[way].to;
   transmit(run, way,
            {.kind = Segment::Kind::accept, .from = node, .incarnation = run.nodes.incarnation(node)},
@@ -205,7 +189,7 @@ void Transport::say_accepted(RunState& run, ConnectionIndex way) {
 }
 
 /// Gives the way another one back, a new one unless it is there; its sender waits for a first word.
-void Transport::accept(RunState& run, ConnectionIndex way, ConnectionIndex back) {
+void Lanes::accept(RunState& run, ConnectionIndex way, ConnectionIndex back) {
   const NodeId node = streams_.connections[way].to, peer = streams_.connections[way].from;
   const Lane lane = streams_.connections[way].lane;
   if (back == kNoConnection) back = add_way(run, node, peer, lane);
@@ -231,7 +215,7 @@ void Transport::accept(RunState& run, ConnectionIndex way, ConnectionIndex back)
 }
 
 /// The sender of the way knows now that the other end hears it, and it the other.
-void Transport::connected(RunState& run, Above above, ConnectionIndex way) {
+void Lanes::connected(RunState& run, Above above, ConnectionIndex way) {
   Connection& c = streams_.connections[way];
   const NodeId node = c.from, peer = c.to;
   const std::vector<LayerId> users = c.users;
@@ -253,7 +237,7 @@ void Transport::connected(RunState& run, Above above, ConnectionIndex way) {
 }
 
 /// A packet that only two-way connections have, or that says other things there.
-void Transport::take_two_way(RunState& run, Above above, NodeId node, const Segment& segment) {
+void Lanes::take_two_way(RunState& run, Above above, NodeId node, const Segment& segment) {
   const ConnectionIndex way = segment.connection;
   Connection& c = streams_.connections[way];
   const ConnectionIndex back = c.two_way->back;
@@ -288,7 +272,7 @@ void Transport::take_two_way(RunState& run, Above above, NodeId node, const Segm
 }
 
 /// The first word on a way that was accepted: its target is connected now. False if it is no more after that.
-bool Transport::greet(RunState& run, Above above, ConnectionIndex way) {
+bool Lanes::greet(RunState& run, Above above, ConnectionIndex way) {
   const Connection& c = streams_.connections[way];
   if (!c.two_way || !is_accepting(c.two_way->back)) return true;
   connected(run, above, c.two_way->back);
@@ -296,14 +280,14 @@ bool Transport::greet(RunState& run, Above above, ConnectionIndex way) {
 }
 
 /// The last word of the way has come: its sender has closed the connection.
-void Transport::take_fin(RunState& run, Above above, ConnectionIndex way) {
+void Lanes::take_fin(RunState& run, Above above, ConnectionIndex way) {
   const ConnectionIndex back = streams_.connections[way].two_way->back;
   if (back != kNoConnection && streams_.connections[back].state == Connection::State::open)
     end_connection(run, above, back, ConnectionEnd::closed);
 }
 
 /// Whether what comes on the way is still heard: not when its target has closed the connection.
-bool Transport::is_heard(ConnectionIndex way) const {
+bool Lanes::is_heard(ConnectionIndex way) const {
   const Connection& c = streams_.connections[way];
   if (!c.two_way) return true;
   const ConnectionIndex back = c.two_way->back;

@@ -231,7 +231,8 @@ void Faults::act_on(const Parts& parts, FaultId fault) {
           },
           [&](const verbs::Crash& v) {
             each([&](NodeId n) {
-              v.closes_connections ? parts.transport.hang_up(run, n) : parts.transport.power_off(run, n);
+              v.closes_connections ? parts.transport.lanes().hang_up(run, n)
+                                   : parts.transport.lanes().power_off(run, n);
               crash(parts, n, fault, v.loses_disk);
             });
           },

@@ -1,6 +1,7 @@
 // Packets that go over several links, store and forward: one event a hop. And how routes follow the world.
 
 #include <algorithm>
+#include <limits>
 
 #include "sim/base/invariant.hpp"
 #include "sim/run/transport.hpp"
@@ -114,8 +115,8 @@ void Transport::arrive_hop(RunState& run, Above above, const Event& event, const
   if (event.node == t.via) return enter_gateway(run, packet);
   if (event.node == t.to && is_segment) {
     const Transit arrived = transits_.take(packet);
-    return segment_at_door(run, above,
-                           Event::make(event.time, event.id(), arrived.tag, arrived.to, arrived.body.value));
+    return lanes().segment_at_door(
+        run, above, Event::make(event.time, event.id(), arrived.tag, arrived.to, arrived.body.value));
   }
   if (event.node == t.to && t.via == kNobody) return hand_over(run, above, packet);
   if (!run.nodes.is_up(event.node))
@@ -140,7 +141,8 @@ Event Transport::packet_event(const RunState& run, const Transit& t) const {
 
 void Transport::lose(RunState& run, std::uint32_t packet, Drop why, FaultId fault) {
   const Transit lost = transits_.take(packet);
-  if (unpack(lost.tag).kind == EventKind::segment) return lose_segment(run, lost.body.value, lost.to, fault);
+  if (unpack(lost.tag).kind == EventKind::segment)
+    return lanes().lose_segment(run, lost.body.value, lost.to, fault);
   drop_packet(run, packet_event(run, lost), unpack(lost.tag), why, fault);
 }
 
@@ -183,6 +185,20 @@ void Transport::avoid_absent(const NodeTable& nodes) {
   for (std::uint32_t n = 0; n < nodes.size(); ++n)
     if (!nodes.is_up(NodeId{n})) absent.push_back(NodeId{n});
   if (!absent.empty()) routes_.set_down({}, absent);
+}
+
+Bytes Transport::path_mtu(const RunState& run, NodeId from, NodeId to) const {
+  if (!is_routed()) return network_.mtu(from, to);
+  Bytes least{std::numeric_limits<std::int64_t>::max()};
+  std::uint32_t hops = 0;
+  for (NodeId at = from; at != to && hops < run.nodes.size(); ++hops) {
+    const LinkIndex link = routes_.next(at, to);
+    if (link == kNoLink) break;
+    const NodeId next = routes_.topology()->to(link);
+    least.count = std::min(least.count, network_.mtu(at, next).count);
+    at = next;
+  }
+  return least;
 }
 
 }  // namespace netsplit

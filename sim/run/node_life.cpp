@@ -130,7 +130,7 @@ void Faults::leave(const Parts& parts, NodeId node, FaultId fault) {
                             kNoBody,
                             false});
   }
-  parts.transport.hang_up(run, node);
+  parts.transport.lanes().hang_up(run, node);
   take_down(parts, node, NodeStatus::absent, fault);
   run.nodes.set_disk_lost(node, false);
   no_longer_held(run, Holds::State::down, node);

@@ -255,12 +255,12 @@ void Simulation::handle(const Parts& parts, const Event& event) {
       break;
     case EventKind::hop: transport_.arrive_hop(run_, parts.above, event, tag); break;
     case EventKind::converge: transport_.converge(run_); break;
-    case EventKind::segment: transport_.arrive_segment(run_, parts.above, event); break;
+    case EventKind::segment: transport_.lanes().arrive_segment(run_, parts.above, event); break;
     case EventKind::stream_timer:
-      is_awaited(event, tag) ? transport_.stream_timer(run_, parts.above, event) : run_.no_event();
+      is_awaited(event, tag) ? transport_.lanes().stream_timer(run_, parts.above, event) : run_.no_event();
       break;
     case EventKind::stream_wake:
-      is_awaited(event, tag) ? transport_.stream_wake(run_, event) : run_.no_event();
+      is_awaited(event, tag) ? transport_.lanes().stream_wake(run_, event) : run_.no_event();
       break;
     case EventKind::translated: transport_.leave_gateway(run_, parts.above, event); break;
     case EventKind::injected: transport_.inject(run_, event); break;
@@ -277,7 +277,7 @@ bool Simulation::is_awaited(const Event& event, const Tag& tag) {
     case EventKind::timer:
     case EventKind::timer_about: return calls_.is_awaited(run_, event, tag);
     case EventKind::stream_timer:
-    case EventKind::stream_wake: return transport_.is_awaited(event, tag);
+    case EventKind::stream_wake: return transport_.lanes().is_awaited(event, tag);
     default: return true;
   }
 }
@@ -294,9 +294,9 @@ void Simulation::handle_parked(const Event& event) {
     case EventKind::start: return calls_.start_node(parts(), event.node);
     case EventKind::hop: return transport_.enter_gateway(run_, event.data);
     case EventKind::translated: return transport_.leave_gateway(run_, Above(*this), event);
-    case EventKind::segment: return transport_.segment_at_door(run_, Above(*this), event);
-    case EventKind::stream_timer: return transport_.stream_timer(run_, Above(*this), event);
-    case EventKind::stream_wake: return transport_.stream_wake(run_, event);
+    case EventKind::segment: return transport_.lanes().segment_at_door(run_, Above(*this), event);
+    case EventKind::stream_timer: return transport_.lanes().stream_timer(run_, Above(*this), event);
+    case EventKind::stream_wake: return transport_.lanes().stream_wake(run_, event);
     case EventKind::restart:
     case EventKind::converge:
     case EventKind::injected:

@@ -34,7 +34,7 @@ void Calls::stop_above(const Parts& parts, NodeId node, LayerId layer) {
   holdings_.let_go_all(run, node, from);
   run.nodes.stop_from(node, from);
   end_waiting(parts, node, from, Drop::stopped, kNoFault);
-  parts.transport.stop_using(run, node, from);
+  parts.transport.lanes().stop_using(run, node, from);
   // Calls that were queued for what has just stopped.
   for (std::size_t i = next_call_; i < calls_.size();) {
     if (run.wiring().layers[calls_[i].layer.index()].height < from) {

@@ -3,7 +3,6 @@
 // nodes.
 
 #include <algorithm>
-#include <limits>
 
 #include "sim/base/invariant.hpp"
 #include "sim/run/transport.hpp"
@@ -23,56 +22,26 @@ std::uint32_t position_of(LayerId layer, std::vector<LayerId>& all) {
   return position;
 }
 
-/// The smallest MTU of the links on the way, as routes are now.
-Bytes Transport::path_mtu(const RunState& run, NodeId from, NodeId to) const {
-  if (!is_routed()) return network_.mtu(from, to);
-  Bytes least{std::numeric_limits<std::int64_t>::max()};
-  std::uint32_t hops = 0;
-  for (NodeId at = from; at != to && hops < run.nodes.size(); ++hops) {
-    const LinkIndex link = routes_.next(at, to);
-    if (link == kNoLink) break;
-    const NodeId next = routes_.topology()->to(link);
-    least.count = std::min(least.count, network_.mtu(at, next).count);
-    at = next;
-  }
-  return least;
-}
-
 /// A message leaves its sender on a lane. Its first packet may have to wait for those before it.
-void Transport::send_on_lane(RunState& run, Above above, const PacketKey& key, Lane lane, std::uint32_t tag,
-                             BodyId body, Record told) {
-  const auto bytes = static_cast<std::uint32_t>(std::max<std::int64_t>(told.b, 1));
-  const std::uint32_t message = transits_.add({.message = run.scheduler.allocate_id(),
-                                               .from = key.from,
-                                               .to = key.to,
-                                               .at = key.from,
-                                               .tag = tag,
-                                               .body = body,
-                                               .bytes = bytes,
-                                               .sent = key.sent});
-  told.event = transits_[message].message;
-  told.body = body == kNoBody ? nullptr : run.bodies.body(body);
-  if (run.is_watched()) run.tell(told);
-  if (aside_) [[unlikely]] {
-    seal(run, body, key.from);
-    if (!intruders_.active.empty())
-      tap(run, key, tag, body, {told.event, told.layer, told.index, static_cast<std::uint16_t>(told.about)});
-  }
+void Lanes::send(RunState& run, Above above, const PacketKey& key, Lane lane, std::uint32_t tag, BodyId body,
+                 Record told) {
+  const std::uint32_t message = transport_.begin_transit(run, key, tag, body, told);
   const ConnectionIndex index = connection_for(run, key.from, key.to, lane);
   if (index == kNoConnection) {
-    const Transit t = transits_.take(message);
-    return drop_packet(run, packet_event(run, t), unpack(t.tag), Drop::stream_reset, kNoFault);
+    const Transit t = transport_.transits().take(message);
+    return transport_.drop_packet(run, transport_.packet_event(run, t), unpack(t.tag), Drop::stream_reset,
+                                  kNoFault);
   }
   Connection& c = streams_.connections[index];
   c.messages.push_back(message);
   const std::uint32_t owner = position_of(told.layer, c.users);
-  c.sender.add(message, bytes, owner);
+  c.sender.add(message, transport_.transits()[message].bytes, owner);
   pump(run, index);
   if (!has_room(streams_.connections[index], told.layer)) wait_for_room(above, index, told.layer);
 }
 
 /// Hands a packet of a connection to the network, from one of its ends to the other.
-Fate Transport::transmit(RunState& run, ConnectionIndex index, Segment segment, std::uint32_t bytes) {
+Fate Lanes::transmit(RunState& run, ConnectionIndex index, Segment segment, std::uint32_t bytes) {
   Connection& c = streams_.connections[index];
   const NodeId from = segment.from;
   const NodeId to = from == c.from ? c.to : c.from;
@@ -83,20 +52,20 @@ Fate Transport::transmit(RunState& run, ConnectionIndex index, Segment segment, 
   const std::uint32_t number = streams_.segments.add(segment);
   const SimTime now = run.scheduler.now();
   const std::uint32_t tag = pack(EventKind::segment, 0, kNoLayer);
-  if (is_routed()) {
+  if (transport_.is_routed()) {
     const std::uint64_t who = combine(std::uint64_t{from.value} << 32 | to.value, lane);
-    return forward(run, transits_.add({.message = kNoEvent,
-                                       .from = from,
-                                       .to = to,
-                                       .at = from,
-                                       .tag = tag,
-                                       .body = BodyId{number},
-                                       .bytes = bytes,
-                                       .sent = now,
-                                       .key = combine(who, packet)}));
+    return transport_.forward(run, transport_.transits().add({.message = kNoEvent,
+                                                              .from = from,
+                                                              .to = to,
+                                                              .at = from,
+                                                              .tag = tag,
+                                                              .body = BodyId{number},
+                                                              .bytes = bytes,
+                                                              .sent = now,
+                                                              .key = combine(who, packet)}));
   }
-  const Fate fate = network_.send({from, to, lane, now, packet}, bytes);
-  measure(run, fate);
+  const Fate fate = transport_.network().send({from, to, lane, now, packet}, bytes);
+  transport_.measure(run, fate);
   if (fate.drop != Drop::none) {
     lose_segment(run, number, to, fate.fault);
     return fate;
@@ -107,7 +76,7 @@ Fate Transport::transmit(RunState& run, ConnectionIndex index, Segment segment, 
 }
 
 /// Hands fragments to the link, as many as the window lets go.
-void Transport::pump(RunState& run, ConnectionIndex index) {
+void Lanes::pump(RunState& run, ConnectionIndex index) {
   StreamSettings settings = run.blueprint->scenario.network.streams;
   settings.fragment = streams_.connections[index].fragment;
   const SimTime now = run.scheduler.now();
@@ -115,12 +84,13 @@ void Transport::pump(RunState& run, ConnectionIndex index) {
     const auto fragment = streams_.connections[index].sender.next(now, settings);
     if (!fragment) break;
     if (fragment->first && !fragment->again && fragment->message != kFin)
-      run.judge.on_measure(NetworkMeasure::head_of_line, (now - transits_[fragment->message].sent).count());
+      run.judge.on_measure(NetworkMeasure::head_of_line,
+                           (now - transport_.transits()[fragment->message].sent).count());
     const NodeId from = streams_.connections[index].from;
     const Fate fate = transmit(
         run, index, {.kind = Segment::Kind::fragment, .from = from, .fragment = *fragment}, fragment->bytes);
-    const bool holds = fate.queued && network_.last_turn().accepted;
-    streams_.connections[index].sender.handed(holds ? now + network_.last_turn().sojourn() : now);
+    const bool holds = fate.queued && transport_.network().last_turn().accepted;
+    streams_.connections[index].sender.handed(holds ? now + transport_.network().last_turn().sojourn() : now);
   }
   look_again(run, index);
 }
@@ -128,7 +98,7 @@ void Transport::pump(RunState& run, ConnectionIndex index) {
 /// Sees to it that the connection is looked at when its window opens and when its deadline comes. A timer
 /// that would come too early stays, and is set anew when it goes off: most fragments are acknowledged in
 /// time.
-void Transport::look_again(RunState& run, ConnectionIndex index) {
+void Lanes::look_again(RunState& run, ConnectionIndex index) {
   Connection& c = streams_.connections[index];
   if (c.state == Connection::State::over) return;
   std::optional<SimTime> deadline = c.sends() ? c.sender.deadline() : asks_again_at(c);
@@ -144,19 +114,19 @@ void Transport::look_again(RunState& run, ConnectionIndex index) {
 }
 
 /// When a sender that waits for the other end asks once more, or gives up.
-SimTime Transport::asks_again_at(const Connection& c) {
+SimTime Lanes::asks_again_at(const Connection& c) {
   const SimTime again = c.asked + c.handshake.timeout(kFirstTimeout, kTimeoutBounds);
   return c.two_way ? std::min(again, c.opened_at + c.two_way->settings.set_up) : again;
 }
 
-void Transport::stream_wake(RunState& run, const Event& event) {
+void Lanes::stream_wake(RunState& run, const Event& event) {
   Connection& c = streams_.connections[event.data];
   if (run.nodes.is_paused(c.from)) return run.park(event, c.from);
   c.wake = kNoEvent;
   pump(run, event.data);
 }
 
-void Transport::stream_timer(RunState& run, Above above, const Event& event) {
+void Lanes::stream_timer(RunState& run, Above above, const Event& event) {
   Connection& c = streams_.connections[event.data];
   if (run.nodes.is_paused(c.from)) return run.park(event, c.from);
   c.timer = kNoEvent;
@@ -183,14 +153,14 @@ void Transport::stream_timer(RunState& run, Above above, const Event& event) {
 }
 
 /// A packet of a connection comes to the node it was sent to.
-void Transport::arrive_segment(RunState& run, Above above, const Event& event) {
+void Lanes::arrive_segment(RunState& run, Above above, const Event& event) {
   const std::uint32_t number = event.data;
   const NodeId node = event.node;
   const NodeId from = streams_.segments[number].from;
-  const Network::Arrival arrival = network_.arrive(from, node);
+  const Network::Arrival arrival = transport_.network().arrive(from, node);
   if (arrival.kind == Network::Arrival::Kind::dropped) return lose_segment(run, number, node, arrival.fault);
   if (arrival.kind == Network::Arrival::Kind::held) {
-    hold_back(run, event, from, arrival.fault);
+    transport_.hold_back(run, event, from, arrival.fault);
     return;
   }
   segment_at_door(run, above, event);
@@ -198,26 +168,27 @@ void Transport::arrive_segment(RunState& run, Above above, const Event& event) {
 
 /// The network has let it pass. It counts as under way until the node has dealt with it, so that its
 /// connection stays.
-void Transport::segment_at_door(RunState& run, Above above, const Event& event) {
+void Lanes::segment_at_door(RunState& run, Above above, const Event& event) {
   const std::uint32_t number = event.data;
   const NodeId node = event.node;
   const Connection& c = streams_.connections[streams_.segments[number].connection];
-  const bool is_there = addresses_.own(node) == (node == c.to ? c.to_address : c.from_address);
+  const bool is_there = transport_.addresses().own(node) == (node == c.to ? c.to_address : c.from_address);
   if (!run.nodes.is_up(node)) {
     if (is_there) answer_for_process(run, node, Segment{streams_.segments[number]});
     return lose_segment(run, number, node, kNoFault);
   }
-  if (!is_there) return lose_segment(run, number, node, addresses_.mover(node));
+  if (!is_there) return lose_segment(run, number, node, transport_.addresses().mover(node));
   if (run.nodes.is_paused(node)) return run.park(event, node);
   const Segment segment = streams_.segments.take(number);
   run.hash(kSegmentHash + static_cast<std::uint64_t>(segment.kind), node);
-  if (run.nodes.listens(node)) traffic_.note(node, segment.from, run.nodes.local(node, run.scheduler.now()));
+  if (run.nodes.listens(node))
+    transport_.note_heard(node, segment.from, run.nodes.local(node, run.scheduler.now()));
   take_segment(run, above, node, segment);
   --streams_.connections[segment.connection].in_flight;
   settle(run, segment.connection);
 }
 
-void Transport::take_segment(RunState& run, Above above, NodeId node, const Segment& segment) {
+void Lanes::take_segment(RunState& run, Above above, NodeId node, const Segment& segment) {
   const ConnectionIndex index = segment.connection;
   Connection& c = streams_.connections[index];
   using Kind = Segment::Kind;
@@ -254,7 +225,7 @@ void Transport::take_segment(RunState& run, Above above, NodeId node, const Segm
   }
 }
 
-void Transport::take_acknowledgement(RunState& run, ConnectionIndex index, const Segment& segment) {
+void Lanes::take_acknowledgement(RunState& run, ConnectionIndex index, const Segment& segment) {
   Connection& c = streams_.connections[index];
   c.sender.acknowledged(run.scheduler.now(), segment.fragment.sequence, segment.fragment.transmission,
                         segment.expected);
@@ -263,7 +234,7 @@ void Transport::take_acknowledgement(RunState& run, ConnectionIndex index, const
 }
 
 /// A fragment comes: it is acknowledged, and the messages that it completes are handed to the node.
-void Transport::take_fragment(RunState& run, Above above, NodeId node, const Segment& segment) {
+void Lanes::take_fragment(RunState& run, Above above, NodeId node, const Segment& segment) {
   const ConnectionIndex index = segment.connection;
   if (!streams_.connections[index].known) {
     transmit(run, index, {.kind = Segment::Kind::reset, .from = node}, kHeaderBytes);
@@ -287,23 +258,25 @@ void Transport::take_fragment(RunState& run, Above above, NodeId node, const Seg
     const auto found = std::find(messages.begin(), messages.end(), message);
     INVARIANT(found != messages.end(), "a message comes twice on a stream");
     messages.erase(found);
-    const Transit t = transits_.take(message);
+    const Transit t = transport_.transits().take(message);
     run.current = t.message;
     if (!is_heard(index)) {
-      drop_packet(run, packet_event(run, t), unpack(t.tag), Drop::stream_reset, kNoFault);
+      transport_.drop_packet(run, transport_.packet_event(run, t), unpack(t.tag), Drop::stream_reset,
+                             kNoFault);
       continue;
     }
-    deliver(run, above, packet_event(run, t), unpack(t.tag), run.scheduler.now() - t.sent);
+    transport_.deliver(run, above, transport_.packet_event(run, t), unpack(t.tag),
+                       run.scheduler.now() - t.sent);
   }
 }
 
 /// A message on a lane waits, as a fault has taken the last of its pieces; it will be sent again.
-void Transport::tell_held(RunState& run, const Segment& segment, FaultId fault) const {
+void Lanes::tell_held(RunState& run, const Segment& segment, FaultId fault) const {
   const Fragment& piece = segment.fragment;
   if (segment.kind != Segment::Kind::fragment || piece.again || !piece.last || piece.message == kFin) return;
   const std::vector<std::uint32_t>& messages = streams_.connections[segment.connection].messages;
   if (std::find(messages.begin(), messages.end(), piece.message) == messages.end()) return;
-  const Transit& t = transits_[piece.message];
+  const Transit& t = transport_.transits()[piece.message];
   const Tag tag = unpack(t.tag);
   run.tell({.kind = RecordKind::held,
             .index = tag.index,
@@ -315,7 +288,7 @@ void Transport::tell_held(RunState& run, const Segment& segment, FaultId fault) 
 }
 
 /// A packet of a connection does not arrive. Nothing tells its sender.
-void Transport::lose_segment(RunState& run, std::uint32_t number, NodeId to, FaultId fault) {
+void Lanes::lose_segment(RunState& run, std::uint32_t number, NodeId to, FaultId fault) {
   const Segment segment = streams_.segments.take(number);
   if (fault != kNoFault) ++run.effect_of(fault).delayed;
   if (fault != kNoFault && run.is_watched()) tell_held(run, segment, fault);
@@ -324,24 +297,18 @@ void Transport::lose_segment(RunState& run, std::uint32_t number, NodeId to, Fau
   settle(run, segment.connection);
 }
 
-/// Room for what one layer has on it.
-Bytes Transport::buffer_of(const Connection& c) const {
-  const bool has_own = c.two_way && c.two_way->settings.buffer > Bytes{0};
-  return has_own ? c.two_way->settings.buffer : stream_buffer_;
-}
-
 /// Whether what the layer has on the connection is within the buffer; within half of it where the layer is
 /// told of room, so that there is some when it is.
-bool Transport::has_room(const Connection& c, LayerId layer) const {
+bool Lanes::has_room(const Connection& c, LayerId layer) const {
   const auto user =
       static_cast<std::uint32_t>(std::find(c.users.begin(), c.users.end(), layer) - c.users.begin());
   const bool is_told = c.two_way && c.two_way->settings.tells_when_full;
   return c.state == Connection::State::over ||
-         c.sender.buffered(user) <= buffer_of(c).count / (is_told ? 2 : 1);
+         c.sender.buffered(user) <= streams_.buffer_of(c).count / (is_told ? 2 : 1);
 }
 
 /// The layer has sent more than the connection's buffer holds.
-void Transport::wait_for_room(Above above, ConnectionIndex index, LayerId layer) {
+void Lanes::wait_for_room(Above above, ConnectionIndex index, LayerId layer) {
   Connection& c = streams_.connections[index];
   if (std::find(c.waiting.begin(), c.waiting.end(), layer) != c.waiting.end()) return;
   c.waiting.push_back(layer);
@@ -350,7 +317,7 @@ void Transport::wait_for_room(Above above, ConnectionIndex index, LayerId layer)
 }
 
 /// The connection's buffer has room again, or nobody needs it any more: those who wait for it go on.
-void Transport::room_again(RunState& run, Above above, ConnectionIndex index) {
+void Lanes::room_again(RunState& run, Above above, ConnectionIndex index) {
   Connection& c = streams_.connections[index];
   if (c.waiting.empty()) return;
   const NodeId node = c.from, other = c.to;
@@ -368,14 +335,14 @@ void Transport::room_again(RunState& run, Above above, ConnectionIndex index) {
   run.current = event;
 }
 
-void Transport::stop_waiting(NodeId node, LayerId layer) {
+void Lanes::stop_waiting(NodeId node, LayerId layer) {
   const auto of = streams_.of_node.find(node);
   if (of == streams_.of_node.end()) return;
   for (const ConnectionIndex index : of->second)
     if (streams_.connections[index].from == node) std::erase(streams_.connections[index].waiting, layer);
 }
 
-bool Transport::is_awaited(const Event& event, const Tag& tag) const {
+bool Lanes::is_awaited(const Event& event, const Tag& tag) const {
   const Connection& c = streams_.connections[event.data];
   return (tag.kind == EventKind::stream_timer ? c.timer : c.wake) == event.id();
 }

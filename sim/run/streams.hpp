@@ -123,6 +123,13 @@ struct Streams {
   std::map<std::pair<NodeId, NodeId>, std::uint32_t> lives, quarantined;
   /// Nodes whose process is gone while their system lives, and the incarnation that they had then.
   std::map<NodeId, std::uint32_t> systems;
+
+  /// The default size of a send buffer.
+  Bytes buffer;
+  /// Returns the room that one layer has on the connection.
+  Bytes buffer_of(const Connection& c) const {
+    return c.two_way && c.two_way->settings.buffer > Bytes{0} ? c.two_way->settings.buffer : buffer;
+  }
 };
 
 /// The layer's position; it is added if it is not there.

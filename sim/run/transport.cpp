@@ -26,8 +26,8 @@ bool needs_packets(const Scenario& scenario) {
 Transport::Transport(const Blueprint& blueprint)
     : wraps_(needs_packets(blueprint.scenario)),
       network_(make_network(blueprint)),
-      routes_(blueprint.routes),
-      stream_buffer_(blueprint.scenario.network.streams.buffer) {
+      routes_(blueprint.routes) {
+  streams_.buffer = blueprint.scenario.network.streams.buffer;
   formats_.of_nodes = formats_of(blueprint.scenario);
   aside_ = wraps_ || is_routed();
 }
@@ -80,7 +80,7 @@ void Transport::send(RunState& run, Above above, const Effect& e, NodeId node, L
   if (run.nodes.has_processor(node)) [[unlikely]]
     return above.post(node, {key, lane, tag, body, leaving.record(node, e.node)});
   if (!lane.none()) [[unlikely]]
-    return send_on_lane(run, above, key, lane, tag, body, leaving.record(node, e.node));
+    return lanes().send(run, above, key, lane, tag, body, leaving.record(node, e.node));
   launch(run, key, tag, body, leaving);
 }
 
@@ -89,7 +89,7 @@ void Transport::depart(RunState& run, Above above, Departure& departure) {
   departure.key.ordinal = run.ordinal++;
   if (departure.body != kNoBody) run.bodies.packet(departure.body).sent = run.scheduler.now();
   if (!departure.lane.none())
-    return send_on_lane(run, above, departure.key, departure.lane, departure.tag, departure.body,
+    return lanes().send(run, above, departure.key, departure.lane, departure.tag, departure.body,
                         departure.told);
   const Record& told = departure.told;
   launch(run, departure.key, departure.tag, departure.body,
@@ -225,7 +225,7 @@ void Transport::drop_packet(RunState& run, const Event& event, const Tag& tag, D
 void Transport::discard(RunState& run, const Event& event, Drop why, FaultId fault) {
   const Tag tag = unpack(event.tag());
   if (carries_message(tag.kind)) drop_packet(run, event, tag, why, fault);
-  else if (tag.kind == EventKind::segment) lose_segment(run, event.data, event.node, fault);
+  else if (tag.kind == EventKind::segment) lanes().lose_segment(run, event.data, event.node, fault);
   else if (tag.kind == EventKind::hop || tag.kind == EventKind::translated) lose(run, event.data, why, fault);
 }
 
@@ -264,6 +264,49 @@ void Transport::let_go(RunState& run, FaultId fault) {
     }
     if (run.is_watched()) run.tell(told);
   }
+}
+
+std::uint32_t Transport::begin_transit(RunState& run, const PacketKey& key, std::uint32_t tag, BodyId body,
+                                       Record told) {
+  const auto bytes = static_cast<std::uint32_t>(std::max<std::int64_t>(told.b, 1));
+  const std::uint32_t message = transits_.add({.message = run.scheduler.allocate_id(),
+                                               .from = key.from,
+                                               .to = key.to,
+                                               .at = key.from,
+                                               .tag = tag,
+                                               .body = body,
+                                               .bytes = bytes,
+                                               .sent = key.sent});
+  told.event = transits_[message].message;
+  told.body = body == kNoBody ? nullptr : run.bodies.body(body);
+  if (run.is_watched()) run.tell(told);
+  if (aside_) [[unlikely]] {
+    seal(run, body, key.from);
+    if (!intruders_.active.empty())
+      tap(run, key, tag, body, {told.event, told.layer, told.index, static_cast<std::uint16_t>(told.about)});
+  }
+  return message;
+}
+
+ConnectionState Transport::connection(NodeId node, LayerId layer, NodeId peer, Lane lane) const {
+  const auto found = streams_.current.find({node, peer, lane});
+  if (found == streams_.current.end()) return {};
+  const Connection& c = streams_.connections[found->second];
+  if (!c.two_way) return {};
+  const auto user = std::find(c.users.begin(), c.users.end(), layer) - c.users.begin();
+  const std::int64_t queued = c.sender.buffered(static_cast<std::uint32_t>(user));
+  const ConnectionIndex back = c.two_way->back;
+  return {.phase = c.state == Connection::State::open ? ConnectionState::Phase::open
+                                                      : ConnectionState::Phase::opening,
+          .queued = Bytes{queued},
+          .room = Bytes{std::max<std::int64_t>(streams_.buffer_of(c).count - queued, 0)},
+          .sent = c.sender.cut_so_far(),
+          .received = back == kNoConnection ? 0 : streams_.connections[back].receiver.expected()};
+}
+
+void Transport::forget(RunState& run, NodeId node) {
+  traffic_.forget(node);
+  lanes().forget(run, node);
 }
 
 }  // namespace netsplit

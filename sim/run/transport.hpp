@@ -1,6 +1,6 @@
 #pragma once
-// How messages get from node to node: as datagrams over one link or several, through a gateway, or on
-// streams. It owns the network and all that is under way. What it asks of those above it stands in above.hpp.
+// Moves messages from node to node: as datagrams over one link or several, or through a gateway. It owns the
+// network and all messages in transit. Streams and connections are in lanes.hpp.
 
 #include <cstddef>
 #include <cstdint>
@@ -16,8 +16,8 @@
 #include "sim/run/above.hpp"
 #include "sim/run/formats.hpp"
 #include "sim/run/intruders.hpp"
+#include "sim/run/lanes.hpp"
 #include "sim/run/run_state.hpp"
-#include "sim/run/streams.hpp"
 #include "sim/run/transit.hpp"
 
 namespace netsplit {
@@ -40,8 +40,6 @@ class Transport final : public Vicinity {
   void send(RunState& run, Above above, const Effect& effect, NodeId node, LayerId layer);
   /// Sends a message that its node's processor has serialised.
   void depart(RunState& run, Above above, Departure& departure);
-  /// Opens, closes or quarantines a connection, as a handler of `layer` wants.
-  void carry_out(RunState& run, Above above, const Effect& effect, NodeId node, LayerId layer);
   /// Whether nothing can stop this datagram or look at it: its layer may take it in at once.
   bool lets_pass(const RunState& run, const Event& event, const Tag& tag) const {
     return !wraps_ && !network_.has_conditions() && tag.layer != kNoLayer && run.nodes.is_plain(event.node);
@@ -60,16 +58,29 @@ class Transport final : public Vicinity {
   // Events of its own: the loop hands them in.
 
   void arrive_hop(RunState& run, Above above, const Event& event, const Tag& tag);
-  void arrive_segment(RunState& run, Above above, const Event& event);
-  void segment_at_door(RunState& run, Above above, const Event& event);
-  void stream_timer(RunState& run, Above above, const Event& event);
-  void stream_wake(RunState& run, const Event& event);
-  /// Whether the connection of a stream_timer or stream_wake still waits for this event.
-  bool is_awaited(const Event& event, const Tag& tag) const;
   void enter_gateway(RunState& run, std::uint32_t packet);
   void leave_gateway(RunState& run, Above above, const Event& event);
   void inject(RunState& run, const Event& event);
   void converge(RunState& run);
+
+  // Lanes, and the functions that they call.
+
+  Lanes lanes() { return {*this, streams_}; }
+  Transits& transits() { return transits_; }
+  bool is_routed() const { return routes_.topology() != nullptr; }
+  /// Returns the smallest MTU on the current route. O(hops).
+  Bytes path_mtu(const RunState& run, NodeId from, NodeId to) const;
+  /// Registers a message that leaves on a lane, and returns its number in transits().
+  std::uint32_t begin_transit(RunState& run, const PacketKey& key, std::uint32_t tag, BodyId body,
+                              Record told);
+  /// Sends a packet over the next link of its route.
+  Fate forward(RunState& run, std::uint32_t packet);
+  Event packet_event(const RunState& run, const Transit& t) const;
+  /// Adds a packet's time on its link to the network's metrics.
+  void measure(RunState& run, const Fate& fate);
+  /// Keeps a packet until the cut or hold ends.
+  void hold_back(RunState& run, const Event& event, NodeId from, FaultId fault);
+  void note_heard(NodeId node, NodeId peer, LocalTime now) { traffic_.note(node, peer, now); }
 
   // Faults.
 
@@ -111,16 +122,8 @@ class Transport final : public Vicinity {
   void listen(NodeId node, NodeId peer, LocalTime now) { traffic_.listen(node, peer, now); }
   /// Forgets the addresses that a node has learnt.
   void forget_addresses(NodeId node) { addresses_.forget(node); }
-  /// Tells all who have a lane to the node that it is closed, as the system does for a process that has died.
-  void hang_up(RunState& run, NodeId node);
-  /// The machine of a node that is down goes down too: what its system still did for it ends.
-  void power_off(RunState& run, NodeId node);
-  /// Ends what a node that is gone was sending on streams, and forgets what it has heard.
+  /// Forgets which peers a node has heard from, and ends its streams.
   void forget(RunState& run, NodeId node);
-  /// Takes back that a layer waits for room on any of its node's streams.
-  void stop_waiting(NodeId node, LayerId layer);
-  /// Closes the connections of a node that only layers from that height on have used: they are stopped.
-  void stop_using(RunState& run, NodeId node, std::uint16_t from_height);
 
  private:
   /// A packet that waits for a cut to heal or a hold to be released.
@@ -163,16 +166,11 @@ class Transport final : public Vicinity {
   /// `slowed_by`: the fault that made it take longer, if one did.
   void tell_leaving(RunState& run, const PacketKey& key, BodyId body, const Leaving& leaving, EventId message,
                     Duration delay, FaultId slowed_by = kNoFault);
-  void measure(RunState& run, const Fate& fate);
-  void hold_back(RunState& run, const Event& event, NodeId from, FaultId fault);
 
   // hops.cpp: packets over several links
 
-  bool is_routed() const { return routes_.topology() != nullptr; }
   void set_out(RunState& run, const PacketKey& key, std::uint32_t tag, BodyId body, NodeId via, Record told);
-  Fate forward(RunState& run, std::uint32_t packet);
   void hand_over(RunState& run, Above above, std::uint32_t packet);
-  Event packet_event(const RunState& run, const Transit& t) const;
   void lose(RunState& run, std::uint32_t packet, Drop why, FaultId fault);
 
   // formats.cpp: what messages are written in
@@ -192,56 +190,6 @@ class Transport final : public Vicinity {
              const MessageInfo& message);
   void prepare(RunState& run, FaultId fault, std::uint32_t tag, BodyId body, const Crossing& crossing,
                std::uint64_t key, const MessageInfo& message);
-
-  // connections.cpp and connection_ends.cpp: how ways between nodes begin and end
-
-  ConnectionIndex add_way(const RunState& run, NodeId from, NodeId to, Lane lane);
-  void ask(RunState& run, ConnectionIndex way);
-  void open(RunState& run, Above above, const Streams::Key& key, LayerId layer, LayerId accepted_by,
-            const ConnectionSettings& settings);
-  void close(RunState& run, Above above, NodeId node, NodeId peer, Lane lane);
-  static void tell_closed(RunState& run, Above above, const Connection& connection);
-  void shut(RunState& run, ConnectionIndex way);
-  void quarantine(RunState& run, Above above, NodeId node, NodeId peer);
-  bool is_quarantined(NodeId node, NodeId peer, std::uint32_t life) const;
-  void asked_to_connect(RunState& run, Above above, ConnectionIndex way, std::uint32_t life);
-  void accept(RunState& run, ConnectionIndex way, ConnectionIndex back);
-  bool is_accepting(ConnectionIndex way) const;
-  void say_accepted(RunState& run, ConnectionIndex way);
-  void connected(RunState& run, Above above, ConnectionIndex way);
-  bool greet(RunState& run, Above above, ConnectionIndex way);
-  void take_two_way(RunState& run, Above above, NodeId node, const Segment& segment);
-  void take_fin(RunState& run, Above above, ConnectionIndex way);
-  bool is_heard(ConnectionIndex way) const;
-  void end_connection(RunState& run, Above above, ConnectionIndex way, ConnectionEnd why);
-  static void tell_end(RunState& run, const Connection& connection, ConnectionEnd why);
-  void let_go_of(RunState& run, ConnectionIndex way);
-  void break_stream(RunState& run, Above above, ConnectionIndex index, ConnectionEnd why);
-  void abandon(RunState& run, ConnectionIndex index);
-  void settle(RunState& run, ConnectionIndex index);
-  void remove(ConnectionIndex index);
-  bool has_system(const RunState& run, NodeId node) const;
-  void answer_for_process(RunState& run, NodeId node, const Segment& segment);
-
-  // streams.cpp: messages on lanes
-
-  void send_on_lane(RunState& run, Above above, const PacketKey& key, Lane lane, std::uint32_t tag,
-                    BodyId body, Record told);
-  Bytes path_mtu(const RunState& run, NodeId from, NodeId to) const;
-  ConnectionIndex connection_for(RunState& run, NodeId from, NodeId to, Lane lane);
-  Fate transmit(RunState& run, ConnectionIndex index, Segment segment, std::uint32_t bytes);
-  void pump(RunState& run, ConnectionIndex index);
-  void look_again(RunState& run, ConnectionIndex index);
-  void take_segment(RunState& run, Above above, NodeId node, const Segment& segment);
-  void take_acknowledgement(RunState& run, ConnectionIndex index, const Segment& segment);
-  void take_fragment(RunState& run, Above above, NodeId node, const Segment& segment);
-  void tell_held(RunState& run, const Segment& segment, FaultId fault) const;
-  void lose_segment(RunState& run, std::uint32_t number, NodeId to, FaultId fault);
-  static SimTime asks_again_at(const Connection& connection);
-  Bytes buffer_of(const Connection& connection) const;
-  bool has_room(const Connection& connection, LayerId layer) const;
-  void wait_for_room(Above above, ConnectionIndex index, LayerId layer);
-  void room_again(RunState& run, Above above, ConnectionIndex index);
 
   // addresses.cpp: where packets go
 
@@ -263,8 +211,6 @@ class Transport final : public Vicinity {
   Formats formats_;
   Intruders intruders_;
   Streams streams_;
-  /// Room for the messages of one protocol on a stream.
-  Bytes stream_buffer_;
   /// By the cut or hold that stopped them.
   std::map<FaultId, std::vector<Held>> held_;
 };

@@ -130,7 +130,7 @@ void Calls::end_waiting(const Parts& parts, NodeId node, std::uint16_t from_heig
       }
       parts.transport.discard(run, kept.event, why, fault);
     }
-    parts.transport.stop_waiting(node, layer);
+    parts.transport.lanes().stop_waiting(node, layer);
   }
   const auto other = waiting_.lower_bound({node, LayerId{0}});
   run.nodes.set_waits(node, other != waiting_.end() && other->first.first == node);

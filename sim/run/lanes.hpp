@@ -1,0 +1,103 @@
+#pragma once
+// Sends messages on lanes: opens streams and connections, cuts messages into fragments, and ends connections.
+
+#include <cstdint>
+
+#include "sim/net/network.hpp"
+#include "sim/node/effects.hpp"
+#include "sim/run/above.hpp"
+#include "sim/run/run_state.hpp"
+#include "sim/run/streams.hpp"
+
+namespace netsplit {
+
+class Transport;
+
+/// Works on the Streams of a Transport. Transport::lanes() makes one for each call. Do not keep it: a copy of
+/// a simulation must not refer to the original.
+class Lanes {
+ public:
+  Lanes(Transport& transport, Streams& streams) : transport_(transport), streams_(streams) {}
+
+  // Requests of protocols.
+
+  /// Queues a message on its lane. Opens a stream if the lane has none.
+  void send(RunState& run, Above above, const PacketKey& key, Lane lane, std::uint32_t tag, BodyId body,
+            Record told);
+  /// Opens, closes or quarantines a connection for a handler of `layer`.
+  void carry_out(RunState& run, Above above, const Effect& effect, NodeId node, LayerId layer);
+
+  // Events.
+
+  void arrive_segment(RunState& run, Above above, const Event& event);
+  void segment_at_door(RunState& run, Above above, const Event& event);
+  void lose_segment(RunState& run, std::uint32_t number, NodeId to, FaultId fault);
+  void stream_timer(RunState& run, Above above, const Event& event);
+  void stream_wake(RunState& run, const Event& event);
+  /// Whether the connection of a stream_timer or stream_wake still waits for this event.
+  bool is_awaited(const Event& event, const Tag& tag) const;
+
+  // Nodes and layers that stop.
+
+  /// Closes all lanes of a node, as the operating system does for a process that has died.
+  void hang_up(RunState& run, NodeId node);
+  /// Stops the operating system of a node that is down: it no longer closes the node's connections.
+  void power_off(RunState& run, NodeId node);
+  /// Ends the streams of a node that is gone.
+  void forget(RunState& run, NodeId node);
+  /// Removes a layer from the layers that wait for room on the node's streams.
+  void stop_waiting(NodeId node, LayerId layer);
+  /// Closes the connections that only the stopped layers, from that height on, have used.
+  void stop_using(RunState& run, NodeId node, std::uint16_t from_height);
+
+ private:
+  // connections.cpp and connection_ends.cpp: opening and ending
+
+  ConnectionIndex add_way(const RunState& run, NodeId from, NodeId to, Lane lane);
+  void ask(RunState& run, ConnectionIndex way);
+  void open(RunState& run, Above above, const Streams::Key& key, LayerId layer, LayerId accepted_by,
+            const ConnectionSettings& settings);
+  void close(RunState& run, Above above, NodeId node, NodeId peer, Lane lane);
+  static void tell_closed(RunState& run, Above above, const Connection& connection);
+  void shut(RunState& run, ConnectionIndex way);
+  void quarantine(RunState& run, Above above, NodeId node, NodeId peer);
+  bool is_quarantined(NodeId node, NodeId peer, std::uint32_t life) const;
+  void asked_to_connect(RunState& run, Above above, ConnectionIndex way, std::uint32_t life);
+  void accept(RunState& run, ConnectionIndex way, ConnectionIndex back);
+  bool is_accepting(ConnectionIndex way) const;
+  void say_accepted(RunState& run, ConnectionIndex way);
+  void connected(RunState& run, Above above, ConnectionIndex way);
+  bool greet(RunState& run, Above above, ConnectionIndex way);
+  void take_two_way(RunState& run, Above above, NodeId node, const Segment& segment);
+  void take_fin(RunState& run, Above above, ConnectionIndex way);
+  bool is_heard(ConnectionIndex way) const;
+  void end_connection(RunState& run, Above above, ConnectionIndex way, ConnectionEnd why);
+  static void tell_end(RunState& run, const Connection& connection, ConnectionEnd why);
+  void let_go_of(RunState& run, ConnectionIndex way);
+  void break_stream(RunState& run, Above above, ConnectionIndex index, ConnectionEnd why);
+  void abandon(RunState& run, ConnectionIndex index);
+  void settle(RunState& run, ConnectionIndex index);
+  void remove(ConnectionIndex index);
+  bool has_system(const RunState& run, NodeId node) const;
+  void answer_for_process(RunState& run, NodeId node, const Segment& segment);
+
+  // streams.cpp: fragments and send buffers
+
+  ConnectionIndex connection_for(RunState& run, NodeId from, NodeId to, Lane lane);
+  Fate transmit(RunState& run, ConnectionIndex index, Segment segment, std::uint32_t bytes);
+  void pump(RunState& run, ConnectionIndex index);
+  void look_again(RunState& run, ConnectionIndex index);
+  void take_segment(RunState& run, Above above, NodeId node, const Segment& segment);
+  void take_acknowledgement(RunState& run, ConnectionIndex index, const Segment& segment);
+  void take_fragment(RunState& run, Above above, NodeId node, const Segment& segment);
+  void tell_held(RunState& run, const Segment& segment, FaultId fault) const;
+  static SimTime asks_again_at(const Connection& connection);
+  bool has_room(const Connection& connection, LayerId layer) const;
+  void wait_for_room(Above above, ConnectionIndex index, LayerId layer);
+  void room_again(RunState& run, Above above, ConnectionIndex index);
+
+  Transport& transport_;
+  Streams& streams_;
+};
+
+}  // namespace netsplit
