@@ -25,9 +25,7 @@ Match(F...) -> Match<F...>;
 /// Whether a step is over as soon as it has acted: it has no end of its own.
 bool is_momentary(const Verb& verb) {
   if (const auto* set = std::get_if<verbs::Set>(&verb)) return !set->one_by_one;
-  return std::holds_alternative<verbs::Heal>(verb) || std::holds_alternative<verbs::Release>(verb) ||
-         std::holds_alternative<verbs::Restart>(verb) || std::holds_alternative<verbs::Resume>(verb) ||
-         std::holds_alternative<verbs::Skew>(verb) || std::holds_alternative<verbs::Do>(verb);
+  return traits_of(verb).undo == Undo::nothing;
 }
 
 }  // namespace
@@ -117,13 +115,9 @@ void Faults::begin_step(const Parts& parts, const DueStep& due) {
 void Faults::draw_anew(const Parts& parts, const DueStep& due) {
   RunState& run = parts.run;
   const EventId event = run.current;
-  const bool goes_along = std::visit(
-      [](const auto& verb) {
-        using V = std::decay_t<decltype(verb)>;
-        return requires { verb.pairs; } || std::is_same_v<V, verbs::Slow> || std::is_same_v<V, verbs::Churn>;
-      },
-      run.step_of(due.fault).verb);
-  if (goes_along) end_step(parts, due);
+  const Undo undo = traits_of(run.step_of(due.fault).verb).undo;
+  if (undo == Undo::links || undo == Undo::weather || undo == Undo::speed || undo == Undo::churn)
+    end_step(parts, due);
   run.current = event;
   ResolvedStep drawn = resolved_at(due.fault, due.occurrence, *run.blueprint);
   drawn.acts = run.resolved(due.fault).acts;
@@ -143,14 +137,18 @@ void Faults::end_step(const Parts& parts, const DueStep& due) {
     }
     ended_if_over(run, due.fault);  // It may have held nobody.
   };
-  if (std::holds_alternative<verbs::Crash>(verb)) undo(Holds::State::down);
-  else if (std::holds_alternative<verbs::Pause>(verb)) undo(Holds::State::paused);
-  else if (std::holds_alternative<verbs::Join>(verb)) undo(Holds::State::joined);
-  else if (std::holds_alternative<verbs::Leave>(verb)) undo(Holds::State::absent);
-  else if (std::holds_alternative<verbs::Slow>(verb)) end_slow(parts, due.fault);
-  else if (std::holds_alternative<verbs::Churn>(verb)) end_churn(parts, due.fault);
-  else if (std::holds_alternative<verbs::Weather>(verb)) end_weather(parts, due.fault);
-  else end_condition(parts, due.fault);
+  switch (traits_of(verb).undo) {
+    case Undo::restart: return undo(Holds::State::down);
+    case Undo::resume: return undo(Holds::State::paused);
+    case Undo::leave: return undo(Holds::State::joined);
+    case Undo::join: return undo(Holds::State::absent);
+    case Undo::speed: return end_slow(parts, due.fault);
+    case Undo::churn: return end_churn(parts, due.fault);
+    case Undo::weather: return end_weather(parts, due.fault);
+    case Undo::links:
+    case Undo::by_itself:
+    case Undo::nothing: return end_condition(parts, due.fault);
+  }
 }
 
 FaultId Faults::act(const Parts& parts, Step step, ResolvedStep where) {

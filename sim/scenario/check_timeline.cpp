@@ -165,7 +165,7 @@ class Checker {
     const Step& fault = steps()[step.moment.fault.index()];
     const VerbInfo* verb = find_verb(verb_of(fault));
     if (verb == nullptr || fault.lasts || !sound(fault)) return;
-    if (std::holds_alternative<verbs::Move>(fault.verb)) return;  // it ends when they are back
+    if (traits_of(fault.verb).undo == Undo::by_itself) return;
     if (std::find(verbs_.begin(), verbs_.end(), verb->undone_by) != verbs_.end()) return;
     error(step, "after", say(kStepNoEnd, shown(fault.name)),
           verb->undone_by.empty() ? UserText{} : say(kStepNoEndHint));

@@ -145,58 +145,111 @@ struct Moment {
   Law delay = Constant{Duration{0}};
 };
 
+/// Separates faults from the steps that end them and from planned work.
+enum class VerbRole : std::uint8_t { fault, repair, operation };
+
+/// Says how a step is undone when its `for` ends.
+enum class Undo : std::uint8_t {
+  nothing,    ///< the step does not last: it ends as soon as it has acted
+  by_itself,  ///< the step has no `for`, and ends when its nodes are back
+  links,      ///< removes the step's rule from its links
+  restart,
+  resume,
+  leave,
+  join,
+  speed,  ///< restores the usual speed of the nodes
+  churn,
+  weather,
+};
+
+/// Each verb of the timeline declares these.
+struct VerbTraits {
+  /// Its key in a file.
+  std::string_view word;
+  VerbRole role = VerbRole::fault;
+  Undo undo = Undo::nothing;
+  /// Describes the effect on nodes. {0}: their number; {1}: their names; {2}: the step's `text`. Empty:
+  /// reports print the step's nodes or links.
+  Text says{};
+};
+
 namespace verbs {
 struct Split {
+  static constexpr VerbTraits traits{"split", VerbRole::fault, Undo::links};
   Pairs pairs;
 };
 struct Cut {
+  static constexpr VerbTraits traits{"cut", VerbRole::fault, Undo::links};
   Pairs pairs;
 };
 /// No fault: all splits and cuts.
 struct Heal {
+  static constexpr VerbTraits traits{"heal", VerbRole::repair, Undo::nothing};
   FaultId fault = kNoFault;
 };
 /// With their disks, nodes lose their durable state as well.
 struct Crash {
+  static constexpr VerbTraits traits{
+      "crash", VerbRole::fault, Undo::restart, {"{1} {0:is|are} down", "{0:cae|caen} {1}"}};
   NodeSelection nodes;
   bool loses_disk = false;
   /// Only the process dies: its system closes the connections at once.
   bool closes_connections = false;
 };
 struct Restart {
+  static constexpr VerbTraits traits{"restart",
+                                     VerbRole::repair,
+                                     Undo::nothing,
+                                     {"{1} {0:restarts|restart}", "{0:se reinicia|se reinician} {1}"}};
   NodeSelection nodes;
   bool loses_disk = false;
 };
 struct Pause {
+  static constexpr VerbTraits traits{
+      "pause", VerbRole::fault, Undo::resume, {"{1} {0:is|are} paused", "{0:queda|quedan} en pausa {1}"}};
   NodeSelection nodes;
 };
 struct Resume {
+  static constexpr VerbTraits traits{"resume",
+                                     VerbRole::repair,
+                                     Undo::nothing,
+                                     {"{1} {0:resumes|resume}", "{0:se reanuda|se reanudan} {1}"}};
   NodeSelection nodes;
 };
 /// New drift (parts per 10^12), step of the wall clock, or both.
 struct Skew {
+  static constexpr VerbTraits traits{"skew", VerbRole::fault, Undo::nothing};
   NodeSelection nodes;
   std::optional<std::int64_t> drift;
   std::optional<Duration> step;
 };
 /// Factor in thousandths.
 struct Slow {
+  static constexpr VerbTraits traits{"slow", VerbRole::fault, Undo::speed};
   NodeSelection nodes;
   std::int64_t factor = 1000;
 };
 struct Degrade {
+  static constexpr VerbTraits traits{"degrade", VerbRole::fault, Undo::links};
   Pairs pairs;
   LinkChange change;
 };
 struct Hold {
+  static constexpr VerbTraits traits{"hold", VerbRole::fault, Undo::links};
   Pairs pairs;
 };
 /// No fault: all holds.
 struct Release {
+  static constexpr VerbTraits traits{"release", VerbRole::repair, Undo::nothing};
   FaultId fault = kNoFault;
 };
 /// Changes a parameter of the layer of that name in every stack of the nodes that has it.
 struct Set {
+  static constexpr VerbTraits traits{
+      "set",
+      VerbRole::operation,
+      Undo::nothing,
+      {"{1} {0:gets|get} a new value of {2}", "{1} {0:recibe|reciben} un nuevo valor de {2}"}};
   NodeSelection nodes;
   std::string layer;
   std::size_t field = 0;
@@ -210,6 +263,11 @@ struct Set {
   std::uint32_t stop_after = 0;
 };
 struct Do {
+  static constexpr VerbTraits traits{
+      "do",
+      VerbRole::operation,
+      Undo::nothing,
+      {"{1} {0:gets|get} the command {2}", "{1} {0:recibe|reciben} la orden {2}"}};
   NodeSelection nodes;
   std::string layer;
   std::size_t command = 0;
@@ -220,6 +278,7 @@ struct Do {
 };
 /// An intruder listens on links.
 struct Intrude {
+  static constexpr VerbTraits traits{"intrude", VerbRole::fault, Undo::links};
   Intrusion kind = Intrusion::overhear;
   NodeId by = kNobody;
   Pairs pairs;
@@ -235,18 +294,27 @@ struct Intrude {
 };
 /// Absent nodes come up; nodes that are up say goodbye and are absent.
 struct Join {
+  static constexpr VerbTraits traits{
+      "join", VerbRole::operation, Undo::leave, {"{1} {0:starts|start}", "{0:arranca|arrancan} {1}"}};
   NodeSelection nodes;
 };
 struct Leave {
+  static constexpr VerbTraits traits{"leave", VerbRole::operation, Undo::join};
   NodeSelection nodes;
 };
 /// Nodes go down and come back after `away` under another address.
 struct Move {
+  static constexpr VerbTraits traits{
+      "move",
+      VerbRole::fault,
+      Undo::by_itself,
+      {"{1} {0:restarts|restart} with a new address", "{0:se reinicia|se reinician} {1} con otra dirección"}};
   NodeSelection nodes;
   Duration away{0};
 };
 /// While it lasts, each node alternates between up and down for times of these laws.
 struct Churn {
+  static constexpr VerbTraits traits{"churn", VerbRole::fault, Undo::churn};
   NodeSelection nodes;
   Law up;
   Law down;
@@ -254,6 +322,7 @@ struct Churn {
 };
 /// Trouble of a preset, by its position among weather_presets(), with the calendar `speed` times as fast.
 struct Weather {
+  static constexpr VerbTraits traits{"weather", VerbRole::fault, Undo::weather};
   Pairs pairs;
   std::size_t preset = 0;
   std::int64_t speed = 1;
@@ -265,6 +334,7 @@ using Verb = std::variant<verbs::Split, verbs::Cut, verbs::Heal, verbs::Crash, v
                           verbs::Do, verbs::Intrude, verbs::Slow, verbs::Join, verbs::Leave, verbs::Move,
                           verbs::Churn, verbs::Weather>;
 
+const VerbTraits& traits_of(const Verb& verb);
 /// The verb's word in a file: "split", "cut", …
 std::string_view word_of(const Verb& verb);
 

@@ -164,7 +164,7 @@ std::vector<KeyInfo> degrade_details() {
 
 const std::vector<VerbInfo>& table() {
   static const std::vector<VerbInfo> kVerbs = {
-      {"split",
+      {verbs::Split::traits.word,
        {"split", "partición"},
        {"the split", "la partición"},
        {"divides nodes into sides that cannot reach each other",
@@ -174,7 +174,7 @@ const std::vector<VerbInfo>& table() {
        "heal",
        R"({"at": "30s", "split": "a..b | c..e", "for": "60s"})",
        read_sides<verbs::Split>},
-      {"cut",
+      {verbs::Cut::traits.word,
        {"cut", "corte"},
        {"the cut", "el corte"},
        {"cuts single links, one way or both", "corta enlaces sueltos, en un sentido o en ambos"},
@@ -183,7 +183,7 @@ const std::vector<VerbInfo>& table() {
        "heal",
        R"({"at": "30s", "cut": "a -> b", "for": "60s"})",
        read_links<verbs::Cut>},
-      {"heal",
+      {verbs::Heal::traits.word,
        {"heal", "arreglo"},
        {"the repair", "el arreglo"},
        {"ends a split or a cut, or all of them", "termina un split o un cut, o todos"},
@@ -192,7 +192,7 @@ const std::vector<VerbInfo>& table() {
        "",
        R"({"at": "90s", "heal": "all"})",
        read_heal},
-      {"crash",
+      {verbs::Crash::traits.word,
        {"crash", "caída"},
        {"the crash", "la caída"},
        {"nodes stop and lose their volatile state", "los nodos se paran y pierden su estado volátil"},
@@ -201,7 +201,7 @@ const std::vector<VerbInfo>& table() {
        "restart",
        R"({"at": "30s", "crash": "any 1 of member", "for": "10s"})",
        read_crash},
-      {"restart",
+      {verbs::Restart::traits.word,
        {"restart", "reinicio"},
        {"the restart", "el reinicio"},
        {"crashed nodes start again", "los nodos caídos arrancan de nuevo"},
@@ -210,7 +210,7 @@ const std::vector<VerbInfo>& table() {
        "",
        R"({"at": "40s", "restart": "a"})",
        read_restart},
-      {"pause",
+      {verbs::Pause::traits.word,
        {"pause", "pausa"},
        {"the pause", "la pausa"},
        {"nodes freeze, and later continue without noticing the pause",
@@ -220,7 +220,7 @@ const std::vector<VerbInfo>& table() {
        "resume",
        R"({"at": "30s", "pause": "a", "for": "18s"})",
        read_nodes<verbs::Pause>},
-      {"resume",
+      {verbs::Resume::traits.word,
        {"resume", "reanudación"},
        {"the end of the pause", "la reanudación"},
        {"paused nodes continue", "los nodos en pausa continúan"},
@@ -229,7 +229,7 @@ const std::vector<VerbInfo>& table() {
        "",
        R"({"at": "48s", "resume": "a"})",
        read_nodes<verbs::Resume>},
-      {"slow",
+      {verbs::Slow::traits.word,
        {"slow", "lentitud"},
        {"the slowdown", "la lentitud"},
        {"nodes work more slowly: service times and processor time for messages grow",
@@ -243,7 +243,7 @@ const std::vector<VerbInfo>& table() {
        "the usual speed",
        R"({"at": "30s", "slow": "b", "factor": 10, "for": "20s"})",
        read_slow},
-      {"join",
+      {verbs::Join::traits.word,
        {"join", "entrada"},
        {"the arrival", "la entrada"},
        {"absent nodes start, with no saved state", "los nodos ausentes arrancan, sin estado guardado"},
@@ -252,7 +252,7 @@ const std::vector<VerbInfo>& table() {
        "leave",
        R"({"at": "30s", "join": "e", "for": "60s"})",
        read_nodes<verbs::Join>},
-      {"leave",
+      {verbs::Leave::traits.word,
        {"leave", "salida"},
        {"the departure", "la salida"},
        {"nodes leave gracefully and lose their data on disk",
@@ -262,7 +262,7 @@ const std::vector<VerbInfo>& table() {
        "join",
        R"({"at": "30s", "leave": "e"})",
        read_nodes<verbs::Leave>},
-      {"move",
+      {verbs::Move::traits.word,
        {"move", "mudanza"},
        {"the move", "la mudanza"},
        {"nodes restart with a new address", "los nodos se reinician con otra dirección"},
@@ -274,7 +274,7 @@ const std::vector<VerbInfo>& table() {
        "",
        R"({"at": "30s", "move": "a", "away": "5s"})",
        read_move},
-      {"churn",
+      {verbs::Churn::traits.word,
        {"churn", "vaivén"},
        {"the churn", "el vaivén"},
        {"each node crashes and restarts repeatedly; uptime and downtime follow two distributions",
@@ -286,7 +286,7 @@ const std::vector<VerbInfo>& table() {
        "a restart of its nodes",
        R"({"at": "10s", "churn": "a..c", "up": {"exponential": {"mean": "5min"}}, "down": "20s", "for": "100s"})",
        read_churn},
-      {"skew",
+      {verbs::Skew::traits.word,
        {"skew", "desfase"},
        {"the change of clock", "el desfase"},
        {"clocks run at another speed, or their wall clocks jump",
@@ -297,7 +297,7 @@ const std::vector<VerbInfo>& table() {
        "",
        R"({"at": "30s", "skew": "a", "drift": "200ppm", "step": "-2s"})",
        read_skew},
-      {"degrade",
+      {verbs::Degrade::traits.word,
        {"degrade", "deterioro"},
        {"the bad lines", "el deterioro"},
        {"links become slower or lossy", "los enlaces se vuelven lentos o pierden mensajes"},
@@ -306,7 +306,7 @@ const std::vector<VerbInfo>& table() {
        "the usual link",
        R"({"at": "30s", "degrade": "all", "loss": "5%", "for": "60s"})",
        read_degrade},
-      {"weather",
+      {verbs::Weather::traits.word,
        {"weather", "percances"},
        {"the weather", "el mal tiempo"},
        {"links and nodes fail at random, with the rates and durations measured in a study",
@@ -320,7 +320,7 @@ const std::vector<VerbInfo>& table() {
        "a repair of its links and nodes",
        R"({"at": "0s", "weather": "data-centre", "on": "all", "for": "100s", "speed": 1000})",
        read_weather},
-      {"hold",
+      {verbs::Hold::traits.word,
        {"hold", "retención"},
        {"the hold", "la retención"},
        {"links hold messages until a release", "los enlaces retienen los mensajes hasta que se liberan"},
@@ -329,7 +329,7 @@ const std::vector<VerbInfo>& table() {
        "release",
        R"({"at": "30s", "hold": "a -> b", "for": "5s"})",
        read_links<verbs::Hold>},
-      {"release",
+      {verbs::Release::traits.word,
        {"release", "liberación"},
        {"the release", "la liberación"},
        {"releases the messages of one hold, or of all holds",
@@ -339,7 +339,7 @@ const std::vector<VerbInfo>& table() {
        "",
        R"({"at": "35s", "release": "all"})",
        read_release},
-      {"set",
+      {verbs::Set::traits.word,
        {"set", "ajuste"},
        {"the change of parameters", "el ajuste"},
        {"changes a protocol's parameter during the run; `node.format` changes the nodes' message format",
@@ -358,7 +358,7 @@ const std::vector<VerbInfo>& table() {
        "",
        R"({"at": "30s", "set": "heartbeat.timeout", "on": "a..b", "to": "5s"})",
        read_set},
-      {"do",
+      {verbs::Do::traits.word,
        {"do", "orden"},
        {"the command", "la orden"},
        {"gives a protocol a command; the command's fields go in the same step",
@@ -368,7 +368,7 @@ const std::vector<VerbInfo>& table() {
        "",
        R"({"at": "20s", "do": "register-client.put", "on": "w1", "key": 7})",
        read_do},
-      {"intrude",
+      {verbs::Intrude::traits.word,
        {"intrude", "intrusión"},
        {"the intruder", "la intrusión"},
        {"a node overhears, replays, alters or forges messages",
@@ -428,12 +428,10 @@ std::vector<KeyInfo> keys_of_step(const VerbInfo& verb) {
   return keys;
 }
 
-std::string_view word_of(const Verb& verb) {
-  constexpr std::string_view kWords[] = {
-      "split",   "cut", "heal", "crash",   "restart", "pause", "resume", "skew", "degrade", "hold",
-      "release", "set", "do",   "intrude", "slow",    "join",  "leave",  "move", "churn",   "weather"};
-  static_assert(std::size(kWords) == std::variant_size_v<Verb>);
-  return kWords[verb.index()];
+const VerbTraits& traits_of(const Verb& verb) {
+  return std::visit([](const auto& of) -> const VerbTraits& { return of.traits; }, verb);
 }
+
+std::string_view word_of(const Verb& verb) { return traits_of(verb).word; }
 
 }  // namespace netsplit

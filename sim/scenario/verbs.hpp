@@ -1,6 +1,6 @@
 #pragma once
 // The verbs of the timeline, one row each: word, help, details, and how a step of it is read. A new
-// verb is a row here and an alternative of `Verb`.
+// verb is a row here and an alternative of `Verb`, with its VerbTraits.
 
 #include <optional>
 #include <span>

@@ -52,16 +52,6 @@ constexpr Text kNoneBetween{"no message passes between {0} and {1}",
                             "no pasa ningún mensaje entre {0} y {1}"};
 constexpr Text kNoneFrom{"no message passes from {0} to {1}", "no pasa ningún mensaje de {0} a {1}"};
 constexpr Text kNoneAcross{"no message passes between {}", "no pasa ningún mensaje entre {}"};
-constexpr Text kIsDown{"{1} {0:is|are} down", "{0:cae|caen} {1}"};
-constexpr Text kIsPaused{"{1} {0:is|are} paused", "{0:queda|quedan} en pausa {1}"};
-constexpr Text kRestarts{"{1} {0:restarts|restart}", "{0:se reinicia|se reinician} {1}"};
-constexpr Text kResumes{"{1} {0:resumes|resume}", "{0:se reanuda|se reanudan} {1}"};
-constexpr Text kStarts{"{1} {0:starts|start}", "{0:arranca|arrancan} {1}"};
-constexpr Text kMoves{"{1} {0:restarts|restart} with a new address",
-                      "{0:se reinicia|se reinician} {1} con otra dirección"};
-constexpr Text kGetsCommand{"{1} {0:gets|get} the command {2}", "{1} {0:recibe|reciben} la orden {2}"};
-constexpr Text kGetsSetting{"{1} {0:gets|get} a new value of {2}",
-                            "{1} {0:recibe|reciben} un nuevo valor de {2}"};
 constexpr Text kBegins{"{} begins", "empieza {}"};
 constexpr Text kEnds{"{} ends", "termina {}"};
 
@@ -263,19 +253,24 @@ UserText fault_scope(FaultId fault, const Blueprint& blueprint, std::optional<st
 /// What a step does to the network or its nodes, as a clause where there is one.
 static UserText effect_of(FaultId fault, const Blueprint& blueprint, std::uint32_t occurrence) {
   const StepAt at{blueprint, fault, occurrence};
-  const Verb& verb = at.step().verb;
-  if (const auto* split = std::get_if<verbs::Split>(&verb)) return at.cut_text(split->pairs);
-  if (const auto* cut = std::get_if<verbs::Cut>(&verb)) return at.cut_text(cut->pairs);
-  if (const auto* crash = std::get_if<verbs::Crash>(&verb); crash != nullptr && !crash->loses_disk)
-    return at.state_text(kIsDown);
-  if (std::holds_alternative<verbs::Pause>(verb)) return at.state_text(kIsPaused);
-  if (const auto* restart = std::get_if<verbs::Restart>(&verb); restart != nullptr && !restart->loses_disk)
-    return at.state_text(kRestarts);
-  if (std::holds_alternative<verbs::Resume>(verb)) return at.state_text(kResumes);
-  if (std::holds_alternative<verbs::Join>(verb)) return at.state_text(kStarts);
-  if (std::holds_alternative<verbs::Move>(verb)) return at.state_text(kMoves);
-  if (const auto* command = std::get_if<verbs::Do>(&verb)) return at.state_text(kGetsCommand, command->text);
-  if (const auto* set = std::get_if<verbs::Set>(&verb)) return at.state_text(kGetsSetting, set->text);
+  const UserText effect = std::visit(
+      [&](const auto& verb) -> UserText {
+        using V = std::decay_t<decltype(verb)>;
+        if constexpr (std::is_same_v<V, verbs::Split> || std::is_same_v<V, verbs::Cut>) {
+          return at.cut_text(verb.pairs);
+        } else if constexpr (V::traits.says.en.empty()) {
+          return {};
+        } else if constexpr (requires { verb.text; }) {
+          return at.state_text(V::traits.says, verb.text);
+        } else {
+          // Only the scope mentions a lost disk.
+          if constexpr (requires { verb.loses_disk; })
+            if (verb.loses_disk) return {};
+          return at.state_text(V::traits.says);
+        }
+      },
+      at.step().verb);
+  if (!effect.en.empty()) return effect;
   return scope_beside(fault_title(fault, blueprint), fault_scope(fault, blueprint, occurrence));
 }
 
