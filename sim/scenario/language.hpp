@@ -106,6 +106,13 @@ struct ObjectInfo {
 /// degrade step.
 std::span<const KeyInfo> link_keys();
 
+/// Returns the words that a key of this kind accepts, in the order of the reader's values. Empty if the kind
+/// is not a choice of words. The reader, the schema and the help all use this list.
+std::span<const std::string_view> words_of(KeyKind kind);
+
+/// Returns the topologies that need no parameters: "ring".
+std::vector<std::string_view> bare_topologies();
+
 /// Tells what can be written for a kind, for tables: "a time: 20s".
 Text kind_help(KeyKind kind);
 

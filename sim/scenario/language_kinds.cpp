@@ -2,11 +2,65 @@
 
 #include "sim/scenario/language.hpp"
 
+#include <map>
+#include <string>
+
 namespace netsplit {
+namespace {
+
+const std::map<KeyKind, std::vector<std::string_view>>& word_choices() {
+  static const std::map<KeyKind, std::vector<std::string_view>> kChoices = {
+      {KeyKind::disk, {"kept", "lost"}},
+      {KeyKind::dying, {"host", "process"}},
+      {KeyKind::draws, {"each-time", "once"}},
+      {KeyKind::in_flight, {"drop", "deliver", "hold"}},
+      {KeyKind::intrusion, {"overhear", "replay", "alter", "forge"}},
+      {KeyKind::protection, {"none", "cookie", "mac", "mac-counter", "tls"}},
+      {KeyKind::shortest, {"delay", "hops"}},
+      {KeyKind::ties, {"in-order", "shuffled"}},
+      {KeyKind::unknown_format, {"refuse", "misread"}},
+  };
+  return kChoices;
+}
+
+/// Returns "`"a"`, `"b"` or `"c"`".
+Text choice_help(KeyKind kind) {
+  static const std::map<KeyKind, UserText> kHelp = [] {
+    std::map<KeyKind, UserText> all;
+    for (const auto& [of, words] : word_choices())
+      for (std::size_t w = 0; w < words.size(); ++w) {
+        const Text before = w == 0                 ? Text{"", ""}
+                            : w + 1 < words.size() ? Text{", ", ", "}
+                                                   : Text{" or ", " o "};
+        const std::string quoted = "`\"" + std::string(words[w]) + "\"`";
+        all[of].en.append(before.en).append(quoted);
+        all[of].es.append(before.es).append(quoted);
+      }
+    return all;
+  }();
+  return {kHelp.at(kind).en, kHelp.at(kind).es};
+}
+
+}  // namespace
+
+std::span<const std::string_view> words_of(KeyKind kind) {
+  const auto found = word_choices().find(kind);
+  if (found == word_choices().end()) return {};
+  return found->second;
+}
 
 Text kind_help(KeyKind kind) {
   using K = KeyKind;
   switch (kind) {
+    case K::disk:
+    case K::dying:
+    case K::draws:
+    case K::in_flight:
+    case K::intrusion:
+    case K::protection:
+    case K::shortest:
+    case K::ties:
+    case K::unknown_format: return choice_help(kind);
     case K::any: return {"anything", "cualquier cosa"};
     case K::bandwidth: return {"a speed: `\"10Mbit/s\"`", "una velocidad: `\"10Mbit/s\"`"};
     case K::bursts: return {"an object: bursts", "un objeto: bursts"};
@@ -23,8 +77,6 @@ Text kind_help(KeyKind kind) {
     case K::delay:
       return {"a time or a distribution: `\"20ms\"`, `{\"uniform\": [\"10ms\", \"30ms\"]}`",
               "un tiempo o una distribución: `\"20ms\"`, `{\"uniform\": [\"10ms\", \"30ms\"]}`"};
-    case K::disk: return {"`\"kept\"` or `\"lost\"`", "`\"kept\"` o `\"lost\"`"};
-    case K::dying: return {"`\"host\"` or `\"process\"`", "`\"host\"` o `\"process\"`"};
     case K::drift: return {"a share: `\"50ppm\"`, `\"-0.1%\"`", "una proporción: `\"50ppm\"`, `\"-0.1%\"`"};
     case K::bookmarks: return {"a list of bookmarks", "una lista de marcadores"};
     case K::expectations: return {"a list of expectations", "una lista de expectativas"};
@@ -39,15 +91,6 @@ Text kind_help(KeyKind kind) {
               "una versión, o un objeto: `2`, `{\"speaks\": 2, \"reads\": [1]}`"};
     case K::gateway: return {"an object: gateway", "un objeto: gateway"};
     case K::groups: return {"an object of groups", "un objeto de grupos"};
-    case K::draws: return {"`\"each-time\"` or `\"once\"`", "`\"each-time\"` o `\"once\"`"};
-    case K::in_flight:
-      return {"`\"drop\"`, `\"deliver\"` or `\"hold\"`", "`\"drop\"`, `\"deliver\"` o `\"hold\"`"};
-    case K::intrusion:
-      return {"`\"overhear\"`, `\"replay\"`, `\"alter\"` or `\"forge\"`",
-              "`\"overhear\"`, `\"replay\"`, `\"alter\"` o `\"forge\"`"};
-    case K::protection:
-      return {"`\"none\"`, `\"cookie\"`, `\"mac\"`, `\"mac-counter\"` or `\"tls\"`",
-              "`\"none\"`, `\"cookie\"`, `\"mac\"`, `\"mac-counter\"` o `\"tls\"`"};
     case K::latencies:
       return {"an object: `{\"east\": {\"west\": \"40ms\"}}`",
               "un objeto: `{\"east\": {\"west\": \"40ms\"}}`"};
@@ -94,7 +137,6 @@ Text kind_help(KeyKind kind) {
     case K::sample: return {"an object: sample", "un objeto: sample"};
     case K::settings:
       return {"an object: `{\"heartbeat.timeout\": \"5s\"}`", "un objeto: `{\"heartbeat.timeout\": \"5s\"}`"};
-    case K::shortest: return {"`\"delay\"` or `\"hops\"`", "`\"delay\"` o `\"hops\"`"};
     case K::stack:
       return {"a list of protocols: `[\"heartbeat\", {\"bank\": {…}}]`",
               "una lista de protocolos: `[\"heartbeat\", {\"bank\": {…}}]`"};
@@ -103,7 +145,6 @@ Text kind_help(KeyKind kind) {
     case K::tables: return {"a list of tables", "una lista de tablas"};
     case K::text: return {"a text", "un texto"};
     case K::texts: return {"a list of texts", "una lista de textos"};
-    case K::ties: return {"`\"in-order\"` or `\"shuffled\"`", "`\"in-order\"` o `\"shuffled\"`"};
     case K::time: return {"a time: `\"20s\"`", "un tiempo: `\"20s\"`"};
     case K::timeline: return {"a list of steps", "una lista de pasos"};
     case K::topology:
@@ -112,7 +153,6 @@ Text kind_help(KeyKind kind) {
           "`\"complete\"`, `\"ring\"`, `\"line\"`, `\"star\"`, `\"hypercube\"`, `\"tree\"`, o un objeto: topology"};
     case K::translations:
       return {"pairs of versions: `[[1, 2], [2, 1]]`", "pares de versiones: `[[1, 2], [2, 1]]`"};
-    case K::unknown_format: return {"`\"refuse\"` or `\"misread\"`", "`\"refuse\"` o `\"misread\"`"};
     case K::versions: return {"a list of versions: `[1, 2]`", "una lista de versiones: `[1, 2]`"};
     case K::user_text: return {"a text, or `{\"en\": …, \"es\": …}`", "un texto, o `{\"en\": …, \"es\": …}`"};
     case K::weather: return {"a preset: `\"data-centre\"`", "un preajuste: `\"data-centre\"`"};

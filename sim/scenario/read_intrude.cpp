@@ -75,9 +75,8 @@ void read_target(const StepReading& at, verbs::Intrude& intrude) {
 }  // namespace
 
 std::optional<Verb> read_intrude(const StepReading& at) {
-  constexpr std::string_view kWords[] = {"overhear", "replay", "alter", "forge"};
   Reading& reading = at.reading;
-  const auto kind = reading.read_word(at.value, kWords);
+  const auto kind = reading.read_word(at.value, words_of(KeyKind::intrusion));
   const auto by = at.step.find("by"), on = at.step.find("on"), chance = at.step.find("chance"),
              lag = at.step.find("lag");
   verbs::Intrude intrude;

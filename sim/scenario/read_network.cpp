@@ -135,8 +135,8 @@ void read_network(Reading& reading, const Spot& network) {
     reading.scenario.network.convergence =
         reading.read_time(*convergence).value_or(reading.scenario.network.convergence);
   if (const auto shortest = object.find("shortest")) {
-    constexpr std::string_view kWords[] = {"delay", "hops"};
-    reading.scenario.network.shortest_by_hops = reading.read_word(*shortest, kWords).value_or(0) == 1;
+    reading.scenario.network.shortest_by_hops =
+        reading.read_word(*shortest, words_of(KeyKind::shortest)).value_or(0) == 1;
   }
   if (const auto streams = object.find("streams")) read_streams(reading, *streams);
   read_wire(reading, object);

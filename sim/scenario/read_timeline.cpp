@@ -58,9 +58,6 @@ constexpr Text kKindOfStep{"a step of the timeline, an object", "un paso de la l
 constexpr Text kFaultsEmpty{"there is no name of a fault", "falta el nombre de un fallo"};
 constexpr Text kKindOfTimeline{"a list of steps", "una lista de pasos"};
 
-constexpr std::string_view kInFlightWords[] = {"drop", "deliver", "hold"};
-constexpr std::string_view kDrawWords[] = {"each-time", "once"};
-
 /// The member of a step that is its verb; null if there is none or more than one, which is reported.
 const JsonMember* verb_of(Reading& reading, const Spot& spot) {
   const JsonMember* found = nullptr;
@@ -185,14 +182,15 @@ void read_details(Reading& reading, const ObjectReader& object, const VerbInfo& 
   if (every && !times) reading.error(*every, say(kStepEveryWithoutTimes), say(kStepEveryHint));
   if (times && !every) reading.error(*times, say(kStepTimesWithoutEvery), say(kStepTimesHint));
   if (const auto draw = object.find("draw")) {
-    step.draws_once = reading.read_word(*draw, kDrawWords) == 1;
+    step.draws_once = reading.read_word(*draw, words_of(KeyKind::draws)) == 1;
     if (!every) reading.error(*draw, say(kStepDrawWithoutEvery));
   }
   if (step.lasts && step.every && *step.lasts > *step.every) {
     reading.error(*lasts, say(kStepLongerThanEvery, (*lasts)->text(), (*every)->text()));
   }
   if (const auto in_flight = object.find("in-flight")) {
-    step.in_flight = static_cast<InFlight>(reading.read_word(*in_flight, kInFlightWords).value_or(0));
+    step.in_flight =
+        static_cast<InFlight>(reading.read_word(*in_flight, words_of(KeyKind::in_flight)).value_or(0));
   }
 }
 

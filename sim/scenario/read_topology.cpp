@@ -178,4 +178,11 @@ void read_topology(Reading& reading, const Spot& spot) {
   reading.scenario.network.topology_place = spot.place();
 }
 
+std::vector<std::string_view> bare_topologies() {
+  std::vector<std::string_view> words;
+  for (const Family& family : families())
+    if (family.may_be_bare) words.push_back(family.word);
+  return words;
+}
+
 }  // namespace netsplit

@@ -83,12 +83,12 @@ std::optional<Format> read_format(Reading& reading, const Spot& spot) {
 void read_wire(Reading& reading, const ObjectReader& network) {
   NetworkSpec& spec = reading.scenario.network;
   if (const auto unknown = network.find("unknown-format")) {
-    constexpr std::string_view kWords[] = {"refuse", "misread"};
-    spec.unknown_format = static_cast<UnknownFormat>(reading.read_word(*unknown, kWords).value_or(0));
+    spec.unknown_format = static_cast<UnknownFormat>(
+        reading.read_word(*unknown, words_of(KeyKind::unknown_format)).value_or(0));
   }
   if (const auto protection = network.find("protection")) {
-    constexpr std::string_view kWords[] = {"none", "cookie", "mac", "mac-counter", "tls"};
-    spec.protection = static_cast<Protection>(reading.read_word(*protection, kWords).value_or(0));
+    spec.protection =
+        static_cast<Protection>(reading.read_word(*protection, words_of(KeyKind::protection)).value_or(0));
   }
   if (const auto gateway = network.find("gateway")) spec.gateway = read_gateway(reading, *gateway);
 }

@@ -17,8 +17,6 @@ namespace {
 constexpr Text kMeasureFromTooLate{"there is nothing to measure after {}, because the run ends before",
                                    "no hay nada que medir tras {}, porque la ejecución acaba antes"};
 
-constexpr std::string_view kTies[] = {"in-order", "shuffled"};
-
 /// "two-halves" of "scenarios/netsplits/two-halves.json".
 std::string stem_of(std::string_view file) {
   const auto slash = file.find_last_of('/');
@@ -53,7 +51,7 @@ void read_head(Reading& reading, const ObjectReader& file, const std::string& pa
     scenario.length = reading.read_time(*length, TimeRules{false, false}).value_or(Duration{0});
   }
   if (const auto ties = file.find("ties"))
-    scenario.shuffled_ties = reading.read_word(*ties, kTies) == std::size_t{1};
+    scenario.shuffled_ties = reading.read_word(*ties, words_of(KeyKind::ties)) == std::size_t{1};
   if (const auto params = file.find("params"); params && !(*params)->is_object()) {
     reading.wrong_kind(*params, sentence::kind_of_object);
   }

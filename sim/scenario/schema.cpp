@@ -36,16 +36,25 @@ Json described(Json schema, std::string_view help) {
   return schema;
 }
 
-Json words(std::initializer_list<const char*> all) {
+Json words(std::span<const std::string_view> all) {
   Json schema;
   schema["enum"] = Json::array();
-  for (const char* word : all) schema["enum"].push(word);
+  for (const std::string_view word : all) schema["enum"].push(word);
   return schema;
 }
 
 Json of_kind(KeyKind kind) {
   using K = KeyKind;
   switch (kind) {
+    case K::disk:
+    case K::dying:
+    case K::draws:
+    case K::in_flight:
+    case K::intrusion:
+    case K::protection:
+    case K::shortest:
+    case K::ties:
+    case K::unknown_format: return words(words_of(kind));
     case K::any: return Json::object();
     case K::bandwidth:
     case K::bytes: return text();
@@ -74,8 +83,6 @@ Json of_kind(KeyKind kind) {
     case K::delay: return ref("law");
     case K::cpu: return ref("cpu");
     case K::number: return {{"type", "number"}};
-    case K::disk: return words({"kept", "lost"});
-    case K::dying: return words({"host", "process"});
     case K::drift:
     case K::offset:
     case K::time: return text();
@@ -92,8 +99,6 @@ Json of_kind(KeyKind kind) {
     case K::format: return {{"anyOf", Json::array({of_kind(K::count), ref("format")})}};
     case K::gateway: return ref("gateway");
     case K::groups: return map_of(or_param(ref("group")));
-    case K::draws: return words({"each-time", "once"});
-    case K::in_flight: return words({"drop", "deliver", "hold"});
     case K::latencies: return map_of(or_param(map_of(ref("law"))));
     case K::link_rules: return map_of(or_param(ref("link-rule")));
     case K::network: return ref("network");
@@ -104,18 +109,10 @@ Json of_kind(KeyKind kind) {
     case K::streams: return ref("streams");
     case K::sample: return ref("sample");
     case K::stack: return list_of(ref("protocol"));
-    case K::shortest: return words({"delay", "hops"});
     case K::tables: return list_of(ref("table"));
-    case K::ties: return words({"in-order", "shuffled"});
     case K::timeline: return list_of(or_param(ref("step")));
-    case K::topology:
-      return {{"anyOf", Json::array({words({"complete", "ring", "line", "star", "hypercube", "tree",
-                                            "watts-strogatz", "barabasi-albert"}),
-                                     ref("topology")})}};
-    case K::intrusion: return words({"overhear", "replay", "alter", "forge"});
-    case K::protection: return words({"none", "cookie", "mac", "mac-counter", "tls"});
+    case K::topology: return {{"anyOf", Json::array({words(bare_topologies()), ref("topology")})}};
     case K::translations: return list_of(list_of(of_kind(K::count)));
-    case K::unknown_format: return words({"refuse", "misread"});
     case K::versions: return list_of(of_kind(K::count));
     case K::user_text: return ref("user-text");
     case K::variants: return map_of(or_param(ref("variant")));

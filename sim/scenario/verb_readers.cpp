@@ -15,13 +15,11 @@ constexpr Text kStepChurnWithoutTime{"\"up\" and \"down\" are always 0, so no ti
 
 /// The fastest calendar of a weather: a year in half a minute.
 constexpr std::int64_t kMostSpeed = 1'000'000;
-constexpr std::string_view kDisks[] = {"kept", "lost"};
-constexpr std::string_view kDeaths[] = {"host", "process"};
 
 /// The detail of verbs that take nodes down or bring them back.
 bool loses_disk(const StepReading& at) {
   const auto disk = at.step.find("disk");
-  return disk && at.reading.read_word(*disk, kDisks).value_or(0) == 1;
+  return disk && at.reading.read_word(*disk, words_of(KeyKind::disk)).value_or(0) == 1;
 }
 
 /// Times of a churn. Such as are never more than 0 would never let time pass.
@@ -40,7 +38,7 @@ std::optional<Verb> read_crash(const StepReading& at) {
   auto nodes = at.reading.read_nodes(at.value);
   const bool lost = loses_disk(at);
   const auto how = at.step.find("how");
-  const bool is_process = how && at.reading.read_word(*how, kDeaths).value_or(0) == 1;
+  const bool is_process = how && at.reading.read_word(*how, words_of(KeyKind::dying)).value_or(0) == 1;
   if (!nodes) return {};
   return verbs::Crash{std::move(*nodes), lost, is_process};
 }
