@@ -1,6 +1,7 @@
 #include "sim/protocols/actor_client/actor_client.hpp"
 
 #include "sim/base/law.hpp"
+#include "sim/protocols/services/arrivals.hpp"
 
 namespace netsplit::acting {
 
@@ -58,9 +59,7 @@ void ActorClient::on_configured(Ctx& ctx) {
 
 void ActorClient::arm_next(Ctx& ctx) const {
   const Config& config = ctx.config();
-  if (config.rate.mean_interval == Duration::max()) return;
-  if (config.messages != 0 && durable.told >= config.messages) return;
-  ctx.arm(Timer::next, draw(Exponential{config.rate.mean_interval, Duration{0}}, ctx.random().unit()));
+  if (config.messages == 0 || durable.told < config.messages) arm_arrival(ctx, Timer::next, config.rate);
 }
 
 void ActorClient::on_timer(Ctx& ctx, Timer timer, About subject) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/law.hpp"
+#include "sim/protocols/services/arrivals.hpp"
 
 namespace netsplit::banking {
 
@@ -67,9 +68,7 @@ void BankClient::begin(Ctx& ctx) {
 
 void BankClient::arm_next(Ctx& ctx, Timer timer, Rate rate) {
   ctx.disarm(timer);
-  if (rate.mean_interval == Duration::max()) return;
-  const double unit = ctx.random().unit();
-  ctx.arm(timer, draw(Exponential{rate.mean_interval, Duration{0}}, unit));
+  arm_arrival(ctx, timer, rate);
 }
 
 void BankClient::on_timer(Ctx& ctx, Timer timer, About subject) {

@@ -4,6 +4,7 @@
 
 #include "sim/base/law.hpp"
 #include "sim/base/math.hpp"
+#include "sim/protocols/services/arrivals.hpp"
 
 namespace netsplit {
 
@@ -50,10 +51,9 @@ void Bulk::on_configured(Context<Bulk>& ctx) {
 
 void Bulk::arm_next(Context<Bulk>& ctx) {
   const Config& config = ctx.config();
-  const Duration mean = config.rate.mean_interval;
-  if (mean == Duration::max() || config.to.empty()) return;
-  if (config.arrivals == Arrivals::periodic) return ctx.arm(Timer::next, mean);
-  ctx.arm(Timer::next, draw(Exponential{mean, Duration{0}}, ctx.random().unit()));
+  if (config.to.empty()) return;
+  arm_arrival(ctx, Timer::next, config.rate,
+              config.arrivals == Arrivals::periodic ? Pauses::equal : Pauses::exponential);
 }
 
 void Bulk::on_timer(Context<Bulk>& ctx, Timer) {

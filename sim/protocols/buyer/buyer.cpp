@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/law.hpp"
+#include "sim/protocols/services/arrivals.hpp"
 
 namespace netsplit {
 
@@ -38,9 +39,7 @@ void Buyer::on_configured(Ctx& ctx) {
 
 void Buyer::arm_next(Ctx& ctx) {
   rate_ = ctx.config().rate;
-  if (rate_.mean_interval == Duration::max()) return;
-  const double unit = ctx.random().unit();
-  ctx.arm(Timer::next, draw(Exponential{rate_.mean_interval, Duration{0}}, unit));
+  arm_arrival(ctx, Timer::next, rate_);
 }
 
 void Buyer::on_timer(Ctx& ctx, Timer timer, About subject) {

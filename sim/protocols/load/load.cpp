@@ -2,6 +2,7 @@
 
 #include "sim/base/law.hpp"
 #include "sim/base/say.hpp"
+#include "sim/protocols/services/arrivals.hpp"
 
 namespace netsplit {
 
@@ -49,10 +50,8 @@ void Load::arm_next(Ctx& ctx) {
   if (std::holds_alternative<Closed>(config.arrivals)) return;
   if (const auto* renewal = std::get_if<Renewal>(&config.arrivals))
     return ctx.arm(Timer::next, draw(renewal->interval, ctx.random().unit()));
-  const Duration mean = config.rate.mean_interval;
-  if (mean == Duration::max()) return;
-  if (std::holds_alternative<Steady>(config.arrivals)) return ctx.arm(Timer::next, mean);
-  ctx.arm(Timer::next, draw(Exponential{mean, Duration{0}}, ctx.random().unit()));
+  arm_arrival(ctx, Timer::next, config.rate,
+              std::holds_alternative<Steady>(config.arrivals) ? Pauses::equal : Pauses::exponential);
 }
 
 void Load::seat_users(Ctx& ctx) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/base/law.hpp"
+#include "sim/protocols/services/arrivals.hpp"
 
 namespace netsplit {
 
@@ -112,13 +113,9 @@ void OrderClient::on_configured(Ctx& ctx) {
 }
 
 void OrderClient::arm_next(Ctx& ctx) {
-  const Config& config = ctx.config();
-  rate_ = config.rate;
-  arrivals_ = config.arrivals;
-  const Duration mean = config.rate.mean_interval;
-  if (mean == Duration::max()) return;
-  if (config.arrivals == Arrivals::steady) return ctx.arm(Timer::next, mean);
-  ctx.arm(Timer::next, draw(Exponential{mean, Duration{0}}, ctx.random().unit()));
+  rate_ = ctx.config().rate;
+  arrivals_ = ctx.config().arrivals;
+  arm_arrival(ctx, Timer::next, rate_, arrivals_ == Arrivals::steady ? Pauses::equal : Pauses::exponential);
 }
 
 void OrderClient::on_timer(Ctx& ctx, Timer timer, About subject) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/law.hpp"
+#include "sim/protocols/services/arrivals.hpp"
 
 namespace netsplit {
 
@@ -84,12 +85,7 @@ void RegisterClient::on_configured(Ctx& ctx) {
   arm_next(ctx);
 }
 
-void RegisterClient::arm_next(Ctx& ctx) {
-  const Duration mean = ctx.config().rate.mean_interval;
-  if (mean == Duration::max()) return;
-  const double unit = ctx.random().unit();
-  ctx.arm(Timer::next, draw(Exponential{mean, Duration{0}}, unit));
-}
+void RegisterClient::arm_next(Ctx& ctx) { arm_arrival(ctx, Timer::next, ctx.config().rate); }
 
 void RegisterClient::on_timer(Ctx& ctx, Timer timer, About subject) {
   if (timer == Timer::patience) return retry(ctx, subject.operation());

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "sim/base/law.hpp"
+#include "sim/protocols/services/arrivals.hpp"
 
 namespace netsplit::entity_visits {
 
@@ -34,12 +35,7 @@ void Visits::on_configured(Ctx& ctx) {
   arm_next(ctx);
 }
 
-void Visits::arm_next(Ctx& ctx) {
-  const Duration mean = ctx.config().rate.mean_interval;
-  if (mean == Duration::max()) return;
-  const double unit = ctx.random().unit();
-  ctx.arm(Timer::next, draw(Exponential{mean, Duration{0}}, unit));
-}
+void Visits::arm_next(Ctx& ctx) { arm_arrival(ctx, Timer::next, ctx.config().rate); }
 
 void Visits::on_timer(Ctx& ctx, Timer timer) {
   if (timer == Timer::patience) return give_up(ctx);
