@@ -39,21 +39,13 @@ void PrimaryBackup::on_configured(Ctx& ctx) {
 
 void PrimaryBackup::on_message(Ctx& ctx, NodeId client, const Put& put) {
   if (!leading_) return refuse(ctx, client, put.operation);
-  ReplicatedLog& log = durable.log;
-  const bool again = log.holds(client, put.operation);
-  if (!again) log.append({durable.epoch, client, put.operation, put.oldest, put.key, put.value});
-  const bool waits = std::any_of(waiting_.begin(), waiting_.end(),
-                                 [&](const Waiting& w) { return w.operation == put.operation; });
-  if (!waits) waiting_.push_back({log.last(), client, put.operation, RegisterCall::put, put.key});
-  if (!again) replicate_last(ctx);
+  if (waiting_.put(durable.log, durable.epoch, client, put)) replicate_last(ctx);
   advance(ctx);
 }
 
-/// A read waits for the writes before it: its answer must not vanish with a write that was never
-/// acknowledged.
 void PrimaryBackup::on_message(Ctx& ctx, NodeId client, const Get& get) {
   if (!leading_) return refuse(ctx, client, get.operation);
-  waiting_.push_back({durable.log.last(), client, get.operation, RegisterCall::get, get.key});
+  waiting_.get(durable.log, client, get);
   advance(ctx);
 }
 
@@ -73,17 +65,9 @@ void PrimaryBackup::on_message(Ctx& ctx, NodeId from, const Replicate& replicate
   if (!heed(ctx, from, replicate.epoch)) return;
   owner_lost_ = false;
   ReplicatedLog& log = durable.log;
-  const Index previous = replicate.previous;
-  const bool fits = durable.joined ? previous <= log.last()
-                                   : log.base() <= previous && previous <= log.last() &&
-                                         log.epoch_at(previous) == replicate.previous_epoch;
-  if (!fits) return ctx.send(from, CatchUp{durable.epoch, log.runs()});
-  Removed removed;
-  if (!durable.joined) removed = log.truncate(previous);
-  // A joined backup may have the first of these entries already: messages can overtake each other.
-  const auto known = static_cast<std::size_t>(log.last().value - previous.value);
-  for (std::size_t i = known; i < replicate.entries.size(); ++i) log.append(replicate.entries[i]);
-  if (!durable.joined) join(ctx, removed);
+  const std::optional<Removed> removed = append_entries(log, replicate, durable.joined);
+  if (!removed) return ctx.send(from, CatchUp{durable.epoch, log.runs()});
+  if (!durable.joined) join(ctx, *removed);
   log.commit(replicate.committed);
   ctx.send(from, Appended{durable.epoch, log.last()});
 }
@@ -118,9 +102,7 @@ void PrimaryBackup::on_message(Ctx& ctx, NodeId from, const CatchUp& catch_up) {
   // The backup cannot truncate what it has folded away.
   const bool can_follow = agreed && *agreed >= catch_up.runs.front().last;
   if (Index* has = place_of(ctx, from)) *has = can_follow ? *agreed : Index{};
-  if (can_follow)
-    ctx.send(from,
-             Replicate{durable.epoch, *agreed, log.epoch_at(*agreed), log.committed(), log.after(*agreed)});
+  if (can_follow) ctx.send(from, entries_after(*agreed, log, durable.epoch));
   else ctx.send(from, State{durable.epoch, log});
 }
 
@@ -131,10 +113,7 @@ void PrimaryBackup::refuse(Ctx& ctx, NodeId client, OperationId operation) const
 }
 
 void PrimaryBackup::replicate_last(Ctx& ctx) const {
-  const ReplicatedLog& log = durable.log;
-  const Index previous{log.last().value - 1};
-  const Replicate message{durable.epoch, previous, log.epoch_at(previous), log.committed(),
-                          log.after(previous)};
+  const Replicate message = entries_after(Index{durable.log.last().value - 1}, durable.log, durable.epoch);
   const auto detector = ctx.use<FailureDetector>();
   for (const NodeId peer : ctx.peers())
     if (peer != ctx.self() && !detector->suspects(peer)) ctx.send(peer, message);
@@ -150,17 +129,7 @@ void PrimaryBackup::advance(Ctx& ctx) {
   }
   log.commit(everywhere);
   log.compact(stable());
-  while (!waiting_.empty() && waiting_.front().index <= log.committed()) {
-    answer(ctx, waiting_.front());
-    waiting_.pop_front();
-  }
-}
-
-void PrimaryBackup::answer(Ctx& ctx, const Waiting& waiting) const {
-  if (waiting.kind == RegisterCall::put) return ctx.send(waiting.client, PutOk{waiting.operation});
-  const auto& values = durable.log.registers().values;
-  const auto found = values.find(waiting.key);
-  ctx.send(waiting.client, GetOk{waiting.operation, found == values.end() ? kUnwritten : found->second});
+  waiting_.answer(ctx, log);
 }
 
 void PrimaryBackup::join(Ctx& ctx, const Removed& removed) {
@@ -168,17 +137,9 @@ void PrimaryBackup::join(Ctx& ctx, const Removed& removed) {
   std::vector<OperationId> kept;
   for (const Entry& entry : durable.log.after(durable.log.base())) kept.push_back(entry.operation);
   std::sort(kept.begin(), kept.end());
-  Discard discard{0, 0, 0, durable.epoch.owner};
-  for (std::size_t i = 0; i < removed.entries.size(); ++i) {
-    const Entry& entry = removed.entries[i];
-    // Its client may have sent it to the new primary too.
-    if (std::binary_search(kept.begin(), kept.end(), entry.operation)) continue;
-    if (discard.count++ == 0) discard.epoch = entry.epoch.number;
-    if (i < removed.committed) ++discard.acknowledged;
-    ctx.history(entry.operation, Outcome::discard, static_cast<std::size_t>(RegisterCall::put), entry.key,
-                entry.value);
-  }
-  if (discard.count > 0) ctx.mark(discard);
+  report_discarded(ctx, removed, durable.epoch.owner, [&](const Entry& entry) {
+    return std::binary_search(kept.begin(), kept.end(), entry.operation);
+  });
 }
 
 Index PrimaryBackup::stable() const {

@@ -4,12 +4,12 @@
 // failure detector suspects the primary.
 
 #include <cstdint>
-#include <deque>
 #include <string_view>
 #include <vector>
 
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/primary_backup/messages.hpp"
+#include "sim/protocols/primary_backup/register_logic.hpp"
 #include "sim/protocols/primary_backup/replicated_log.hpp"
 #include "sim/protocols/services/failure_detector.hpp"
 #include "sim/protocols/services/register.hpp"
@@ -102,14 +102,6 @@ struct PrimaryBackup {
 
  private:
   using Ctx = Context<PrimaryBackup>;
-  /// A client's operation that is answered once the log is committed up to `index`.
-  struct Waiting {
-    Index index;
-    NodeId client;
-    OperationId operation;
-    RegisterCall kind;
-    std::int64_t key = 0;
-  };
 
   // Who leads: takeover.cpp.
   void take_over_if_first(Ctx& ctx);
@@ -125,7 +117,6 @@ struct PrimaryBackup {
   void replicate_last(Ctx& ctx) const;
   /// Commits what enough backups have, and answers whom that concerns.
   void advance(Ctx& ctx);
-  void answer(Ctx& ctx, const Waiting& waiting) const;
   /// As a backup: the log is now a beginning of the primary's, at the price of what was removed.
   void join(Ctx& ctx, const Removed& removed);
   /// As the primary: up to here everybody has the log.
@@ -143,8 +134,7 @@ struct PrimaryBackup {
   /// As the primary: up to where each peer's log agrees with its own, by place among the peers; at its own
   /// place there is no limit.
   std::vector<Index> has_;
-  /// In the order of their indexes.
-  std::deque<Waiting> waiting_;
+  WaitingClients waiting_;
 };
 
 }  // namespace netsplit::primary_backup

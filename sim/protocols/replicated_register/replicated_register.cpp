@@ -148,18 +148,13 @@ void Register::announce(Ctx& ctx) {
 
 void Register::on_message(Ctx& ctx, NodeId client, const Put& put) {
   if (!leading_) return refuse(ctx, client, put.operation);
-  const bool again = log_.holds(client, put.operation);
-  if (!again) log_.append({epoch_, client, put.operation, put.oldest, put.key, put.value});
-  const bool waits = std::any_of(waiting_.begin(), waiting_.end(),
-                                 [&](const Waiting& w) { return w.operation == put.operation; });
-  if (!waits) waiting_.push_back({log_.last(), client, put.operation, RegisterCall::put, put.key});
-  if (!again) replicate_last(ctx);
+  if (waiting_.put(log_, epoch_, client, put)) replicate_last(ctx);
   advance(ctx);
 }
 
 void Register::on_message(Ctx& ctx, NodeId client, const Get& get) {
   if (!leading_) return refuse(ctx, client, get.operation);
-  waiting_.push_back({log_.last(), client, get.operation, RegisterCall::get, get.key});
+  waiting_.get(log_, client, get);
   advance(ctx);
 }
 
@@ -172,17 +167,10 @@ void Register::on_message(Ctx& ctx, NodeId from, const Lead& lead) {
 
 void Register::on_message(Ctx& ctx, NodeId from, const Replicate& replicate) {
   if (!heed(ctx, from, replicate.epoch)) return;
-  const Index previous = replicate.previous;
-  const bool fits =
-      previous <= log_.last() && (joined_ || log_.epoch_at(previous) == replicate.previous_epoch);
-  if (!fits) return ctx.send(from, CatchUp{epoch_, log_.runs()});
-  Removed removed;
-  if (!joined_) removed = log_.truncate(previous);
-  // A joined backup may have the first of these entries already: messages can overtake each other.
-  const auto known = static_cast<std::size_t>(log_.last().value - previous.value);
-  for (std::size_t i = known; i < replicate.entries.size(); ++i) log_.append(replicate.entries[i]);
+  const std::optional<Removed> removed = primary_backup::append_entries(log_, replicate, joined_);
+  if (!removed) return ctx.send(from, CatchUp{epoch_, log_.runs()});
   joined_ = true;
-  discard(ctx, removed);
+  discard(ctx, *removed);
   log_.commit(replicate.committed);
   ctx.send(from, Appended{epoch_, log_.last()});
 }
@@ -198,7 +186,7 @@ void Register::on_message(Ctx& ctx, NodeId from, const CatchUp& catch_up) {
   // Nothing is ever folded away here: logs agree at index 0 at least.
   const Index agreed = log_.agrees_with(catch_up.runs).value_or(Index{});
   has_[from] = agreed;
-  ctx.send(from, Replicate{epoch_, agreed, log_.epoch_at(agreed), log_.committed(), log_.after(agreed)});
+  ctx.send(from, primary_backup::entries_after(agreed, log_, epoch_));
 }
 
 void Register::refuse(Ctx& ctx, NodeId client, OperationId operation) {
@@ -210,8 +198,7 @@ void Register::refuse(Ctx& ctx, NodeId client, OperationId operation) {
 }
 
 void Register::replicate_last(Ctx& ctx) {
-  const Index previous{log_.last().value - 1};
-  const Replicate message{epoch_, previous, log_.epoch_at(previous), log_.committed(), log_.after(previous)};
+  const Replicate message = primary_backup::entries_after(Index{log_.last().value - 1}, log_, epoch_);
   for (const NodeId peer : reached(ctx)) ctx.send(peer, message);
 }
 
@@ -232,33 +219,15 @@ Index Register::enough(Ctx& ctx) {
 
 void Register::advance(Ctx& ctx) {
   log_.commit(enough(ctx));
-  while (!waiting_.empty() && waiting_.front().index <= log_.committed()) {
-    answer(ctx, waiting_.front());
-    waiting_.pop_front();
-  }
-}
-
-void Register::answer(Ctx& ctx, const Waiting& waiting) const {
-  if (waiting.kind == RegisterCall::put) return ctx.send(waiting.client, PutOk{waiting.operation});
-  const auto& values = log_.registers().values;
-  const auto found = values.find(waiting.key);
-  ctx.send(waiting.client, GetOk{waiting.operation, found == values.end() ? kUnwritten : found->second});
+  waiting_.answer(ctx, log_);
 }
 
 // Lost writes.
 
 void Register::discard(Ctx& ctx, const Removed& removed) {
-  Discard lost{0, 0, 0, epoch_.owner};
-  for (std::size_t i = 0; i < removed.entries.size(); ++i) {
-    const auto& entry = removed.entries[i];
-    // Its client may have sent it to the new primary too.
-    if (log_.holds(entry.client, entry.operation)) continue;
-    if (lost.count++ == 0) lost.epoch = entry.epoch.number;
-    if (i < removed.committed) ++lost.acknowledged;
-    ctx.history(entry.operation, Outcome::discard, static_cast<std::size_t>(RegisterCall::put), entry.key,
-                entry.value);
-  }
-  if (lost.count > 0) ctx.mark(lost);
+  primary_backup::report_discarded(ctx, removed, epoch_.owner, [&](const primary_backup::Entry& entry) {
+    return log_.holds(entry.client, entry.operation);
+  });
 }
 
 void Register::go_down(Ctx& ctx) {

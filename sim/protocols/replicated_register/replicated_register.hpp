@@ -3,13 +3,13 @@
 // the primary, as each node sees it, and what a side has written goes down with the side.
 
 #include <cstdint>
-#include <deque>
 #include <map>
 #include <string_view>
 #include <vector>
 
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/primary_backup/messages.hpp"
+#include "sim/protocols/primary_backup/register_logic.hpp"
 #include "sim/protocols/primary_backup/replicated_log.hpp"
 #include "sim/protocols/services/membership.hpp"
 #include "sim/protocols/services/register.hpp"
@@ -168,14 +168,6 @@ struct Register {
 
  private:
   using Ctx = Context<Register>;
-  /// A client's operation that is answered once the log is committed up to `index`.
-  struct Waiting {
-    Index index;
-    NodeId client;
-    OperationId operation;
-    RegisterCall kind;
-    std::int64_t key = 0;
-  };
 
   /// Other members that can be reached, ascending.
   NodeSet reached(Ctx& ctx);
@@ -193,7 +185,6 @@ struct Register {
   /// Commits what enough members have, and answers whom that concerns.
   void advance(Ctx& ctx);
   Index enough(Ctx& ctx);
-  void answer(Ctx& ctx, const Waiting& waiting) const;
   void discard(Ctx& ctx, const Removed& removed);
   /// This node is out of the cluster: what nobody who stays has is lost.
   void go_down(Ctx& ctx);
@@ -212,7 +203,7 @@ struct Register {
   bool joined_ = false;
   /// As the primary: up to where each member's log agrees with its own.
   std::map<NodeId, Index> has_;
-  std::deque<Waiting> waiting_;
+  primary_backup::WaitingClients waiting_;
 };
 
 }  // namespace netsplit::replicated_register
