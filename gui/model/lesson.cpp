@@ -69,8 +69,9 @@ std::vector<Lesson::Condition> conditions_of(const Simulation& run, const Story&
     // What lasts less than a pixel is not seen, and is no alarm.
     if (held <= (end - kStart) / 200 || held >= end - kStart) continue;
     conditions.push_back(std::move(condition));
-    harms.push_back(batch::is_harm(
-        {.name = std::string(properties[p].name) + ".seconds", .better = properties[p].better}));
+    harms.push_back(batch::is_harm({.name = std::string(properties[p].name) + ".seconds",
+                                    .better = properties[p].better,
+                                    .harm = properties[p].harm}));
   }
   // Two of what there should be one of are the last to go.
   for (std::size_t i = conditions.size(); i-- > 0 && conditions.size() > kMostConditions;)

@@ -72,15 +72,16 @@ std::vector<Caution> cautions_of(const Prepared& prepared, const Store& store, s
   return cautions;
 }
 
-std::optional<Harm> greatest_harm(const Prepared& prepared, const Store& store, std::size_t scenario) {
-  std::optional<Harm> greatest;
+std::optional<GreatestHarm> greatest_harm(const Prepared& prepared, const Store& store,
+                                          std::size_t scenario) {
+  std::optional<GreatestHarm> greatest;
   for (std::uint32_t m = 0; m < prepared.measures.size() && !greatest; ++m) {
     if (!is_harm(prepared.measures[m])) continue;
     const std::uint64_t first = scenario * prepared.configurations_each();
     wherever(prepared, store, scenario, prepared.measures[m].name,
              [&](std::size_t i, std::size_t seed, double value) {
                if (!greatest || value > greatest->value)
-                 greatest = Harm{m, (first + i) * prepared.plan.seeds.count() + seed, value};
+                 greatest = GreatestHarm{m, (first + i) * prepared.plan.seeds.count() + seed, value};
              });
   }
   return greatest;

@@ -46,13 +46,13 @@ struct Caution {
 std::vector<Caution> cautions_of(const Prepared& prepared, const Store& store, std::size_t scenario);
 
 /// The run with the most of the first harm that there was in any of them.
-struct Harm {
+struct GreatestHarm {
   std::uint32_t measure = 0;
   /// Row of the plan.
   std::uint64_t run = 0;
   /// In the base unit of the measure.
   double value = 0;
 };
-std::optional<Harm> greatest_harm(const Prepared& prepared, const Store& store, std::size_t scenario);
+std::optional<GreatestHarm> greatest_harm(const Prepared& prepared, const Store& store, std::size_t scenario);
 
 }  // namespace netsplit::batch

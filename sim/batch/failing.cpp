@@ -25,19 +25,14 @@ UserText in_words(UserText name) {
 }  // namespace
 
 bool is_harm(const MeasureEntry& entry) {
-  const auto stem = stem_of_seconds(entry.name);
-  constexpr std::string_view kTwice = "-twice";
-  const bool is_twice =
-      stem && stem->size() > kTwice.size() && stem->substr(stem->size() - kTwice.size()) == kTwice;
-  const bool is_money = entry.unit == Unit::money && entry.name.rfind("cost.", 0) != 0;
-  return entry.better == Better::less && (is_doubling(entry) || is_twice || is_money);
+  return harm_of(entry) == Harm::violation && entry.type != ValueType::flag;
 }
 
 Failing failing_of(const MeasureEntry& entry, bool is_timed) {
   if (is_harm(entry)) return Failing::harm;
   // A property that should not be, and whose end counts: "blocked".
   if (is_timed && entry.better == Better::less && entry.type == ValueType::flag) return Failing::bad_end;
-  return entry.name == kLostWrites ? Failing::lost_writes : Failing::none;
+  return harm_of(entry) == Harm::lost_data ? Failing::lost_writes : Failing::none;
 }
 
 std::vector<RunReport::Harm> harm_in(const Simulation& simulation, const Story& story) {
@@ -47,7 +42,8 @@ std::vector<RunReport::Harm> harm_in(const Simulation& simulation, const Story& 
   for (const MeasureSource& source : measure_sources(blueprint, {})) {
     const MeasureEntry& entry = source.entry;
     const bool is_lost = entry.name == kLostWrites;
-    const auto value = is_lost || is_harm(entry) ? measure(source, simulation) : std::nullopt;
+    const auto value =
+        harm_of(entry) == Harm::lost_data || is_harm(entry) ? measure(source, simulation) : std::nullopt;
     if (!value || *value <= 0) continue;
     const Value read{entry.type, entry.unit, *value, {}, {}};
     const UserText shown{words_of(read, blueprint, Language::english),

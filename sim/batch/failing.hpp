@@ -2,7 +2,6 @@
 // What speaks against a run, by one of its measures.
 
 #include <cstdint>
-#include <string_view>
 #include <vector>
 
 #include "sim/batch/measures.hpp"
@@ -10,12 +9,9 @@
 
 namespace netsplit::batch {
 
-/// Something that must never be: two of what there should be one of, or money that was lost or came from
-/// nowhere.
+/// Whether the measure is the amount or the duration of a violation. A violation's flag only gives its state
+/// at the end.
 bool is_harm(const MeasureEntry& entry);
-
-/// Told whatever else differs: clients were promised that these are kept.
-inline constexpr std::string_view kLostWrites = "writes.acknowledged-lost";
 
 /// What should never happen and did in this run, in the order of time: "two clusters for 58 s", "249
 /// acknowledged writes lost".

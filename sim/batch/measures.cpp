@@ -113,7 +113,7 @@ Distribution counts_of(const MeasureSource& source, const Simulation& simulation
 }  // namespace
 
 UserText heading_of(const MeasureEntry& entry) {
-  std::string name = entry.name;
+  std::string name = entry.name == kLostWrites ? "confirmed writes lost" : entry.name;
   const auto open = name.find('(');
   if (open != std::string::npos && name.back() == ')')
     name = name.substr(open + 1, name.size() - open - 2) + " " + name.substr(0, open);
@@ -138,9 +138,19 @@ UserText state_name(const MeasureEntry& entry) {
                     spanish.substr(0, spanish.size() - (is_of_seconds ? kSpanishSeconds.size() : 0)));
 }
 
+Harm harm_of(const MeasureEntry& entry) {
+  if (entry.better != Better::less) return Harm::none;
+  if (entry.harm != Harm::by_name) return entry.harm;
+  const std::string name = without_seconds(entry.name);
+  const bool is_state = entry.type == ValueType::flag || name != entry.name;
+  const bool is_duplicate =
+      name.ends_with("-twice") || (is_state && (name.starts_with("two-") || name.starts_with("double-")));
+  if (is_duplicate || (entry.unit == Unit::money && !name.starts_with("cost."))) return Harm::violation;
+  return name == kLostWrites ? Harm::lost_data : Harm::none;
+}
+
 bool is_doubling(const MeasureEntry& entry) {
-  return (begins_with(entry.name, "two-") || begins_with(entry.name, "double-")) &&
-         entry.better == Better::less && stem_of_seconds(entry.name);
+  return harm_of(entry) == Harm::violation && stem_of_seconds(entry.name);
 }
 
 std::int64_t parts_of(const MeasureEntry& entry) {
@@ -168,7 +178,7 @@ std::vector<MeasureSource> measure_sources(const Blueprint& blueprint, std::span
                          {},
                          Statistic::mean,
                          {metric.name, metric.type, metric.unit, always_known, better, owned(metric.help),
-                          metric.spanish}});
+                          metric.spanish, metric.harm}});
       continue;
     }
     const bool is_of_network = begins_with(metric.name, "network.") || begins_with(metric.name, "cpu.");

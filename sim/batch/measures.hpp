@@ -17,6 +17,9 @@
 
 namespace netsplit::batch {
 
+/// The register's count of lost writes. Sentences have words of their own for it.
+inline constexpr std::string_view kLostWrites = "writes.acknowledged-lost";
+
 struct MeasureEntry {
   /// As a claim names it: "writes.acknowledged-lost", "p99(register.latency)"; or "up(GROUP)",
   /// "up(role NAME)".
@@ -29,6 +32,8 @@ struct MeasureEntry {
   UserText help;
   /// Its heading in Spanish; empty: its name.
   std::string spanish{};
+  /// As declared. harm_of() also applies the rules for names.
+  Harm harm = Harm::by_name;
 };
 
 /// How many make one of it, of those in which a row has its value: the mean of counts has a fraction.
@@ -46,8 +51,10 @@ std::string without_seconds(const std::string& name);
 /// clústeres".
 UserText state_name(const MeasureEntry& entry);
 
-/// How long there were two of what there should be one of: "two-clusters.seconds",
-/// "double-authority.seconds".
+/// Returns the declared harm of a measure, or the harm that its name implies. Never returns Harm::by_name.
+Harm harm_of(const MeasureEntry& entry);
+
+/// Whether the measure is the duration of a state that must never occur: "two-clusters.seconds".
 bool is_doubling(const MeasureEntry& entry);
 
 /// Where a measure comes from in one configuration.

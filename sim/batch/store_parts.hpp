@@ -29,6 +29,7 @@ std::string_view word_of(Row::Ending ending);
 std::string_view word_of(Verdict verdict);
 std::string_view word_of(Unit unit);
 std::string_view word_of(Better better);
+std::string_view word_of(Harm harm);
 
 /// The one of `all` that has this word; the first for a word that none has.
 template <class T, std::size_t kCount>

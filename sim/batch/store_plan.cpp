@@ -140,6 +140,13 @@ void read_measures(SQLite::Database& db, int format, Prepared& prepared) {
     prepared.measure_by_name.emplace(entry.name, static_cast<std::uint32_t>(prepared.measures.size()));
     prepared.measures.push_back(std::move(entry));
   }
+  // In files without this table, the names of the measures say what is harm.
+  if (!db.tableExists("harm")) return;
+  constexpr Harm kHarms[] = {Harm::by_name, Harm::none, Harm::lost_data, Harm::violation};
+  SQLite::Statement harms(db, "SELECT measure, kind FROM harm");
+  while (harms.executeStep())
+    if (const auto m = static_cast<std::size_t>(harms.getColumn(0).getInt64()); m < prepared.measures.size())
+      prepared.measures[m].harm = storing::of_word(harms.getColumn(1).getString(), kHarms);
 }
 
 void read_filled(SQLite::Database& db, int format, Prepared& prepared) {

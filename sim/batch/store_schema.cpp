@@ -96,6 +96,7 @@ CREATE TABLE filled (scenario INTEGER NOT NULL REFERENCES scenario, alternative 
   value TEXT NOT NULL, why TEXT NOT NULL, why_es TEXT NOT NULL);
 CREATE TABLE measure (id INTEGER PRIMARY KEY, name TEXT NOT NULL, unit TEXT NOT NULL, if_absent INTEGER, better TEXT,
   help TEXT NOT NULL, is_flag INTEGER NOT NULL, heading_es TEXT NOT NULL, help_es TEXT NOT NULL);
+CREATE TABLE harm (measure INTEGER PRIMARY KEY REFERENCES measure, kind TEXT NOT NULL);
 CREATE TABLE expectation (configuration INTEGER NOT NULL REFERENCES configuration, number INTEGER NOT NULL,
   name TEXT NOT NULL, mode TEXT NOT NULL, claim TEXT NOT NULL, points INTEGER NOT NULL, meant_to_fail INTEGER NOT NULL,
   PRIMARY KEY (configuration, number)) WITHOUT ROWID;

@@ -43,6 +43,16 @@ std::string_view word_of(Better better) {
   return better == Better::more ? "more" : better == Better::less ? "less" : "";
 }
 
+std::string_view word_of(Harm harm) {
+  switch (harm) {
+    case Harm::none: return "none";
+    case Harm::lost_data: return "lost data";
+    case Harm::violation: return "violation";
+    case Harm::by_name: break;
+  }
+  return "";
+}
+
 namespace {
 
 std::string label_of(const Configuration& configuration) {
@@ -74,6 +84,7 @@ void write_head(SQLite::Database& db, const Prepared& prepared) {
     insert(filled, static_cast<std::int64_t>(f.scenario), f.alternative, f.field, f.value, f.why.en,
            f.why.es);
   SQLite::Statement measure(db, "INSERT INTO measure VALUES (?, ?, ?, ?, NULLIF(?, ''), ?, ?, ?, ?)");
+  SQLite::Statement harm(db, "INSERT INTO harm VALUES (?, ?)");
   for (std::size_t m = 0; m < prepared.measures.size(); ++m) {
     const MeasureEntry& entry = prepared.measures[m];
     measure.bind(1, static_cast<std::int64_t>(m));
@@ -88,6 +99,8 @@ void write_head(SQLite::Database& db, const Prepared& prepared) {
     measure.exec();
     measure.reset();
     measure.clearBindings();
+    if (entry.harm != Harm::by_name)
+      insert(harm, static_cast<std::int64_t>(m), std::string(word_of(entry.harm)));
   }
 }
 

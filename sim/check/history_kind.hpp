@@ -79,6 +79,8 @@ struct HistoryMetric {
   /// Said of the first operation that was counted, or that speaks against the history: {0} is who discarded
   /// it, {1} its client, {2} its key, {3} its value, {4} when it ended, {5} what it ended with. May be empty.
   Text offence{};
+  /// Whether `compare` counts it as harm.
+  Harm harm = Harm::by_name;
 };
 
 /// The type of what an operation carries. Flags and quantities are numbers too.

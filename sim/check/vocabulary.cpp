@@ -164,9 +164,9 @@ void Vocabulary::add_group(std::string name, NodeRange nodes, std::vector<LayerE
     }
     for (const Property& p : protocol.properties)
       add_property({std::string(p.name), std::string(p.claim), p.says, p.better, &protocol, nullptr,
-                    std::string(p.spanish)});
+                    std::string(p.spanish), p.harm});
     for (const PairPropertyInfo& p : protocol.pair_properties)
-      add_property({p.name, "", p.says, p.better, &protocol, &p, p.spanish});
+      add_property({p.name, "", p.says, p.better, &protocol, &p, p.spanish, p.harm});
     if (!protocol.history.empty()) add_history(layer);
     if (!protocol.measures.empty()) add_measures(layer);
     if (!protocol.totals.empty()) add_totals(layer);
@@ -184,13 +184,15 @@ void Vocabulary::add_property(PropertyInfo property) {
   }
   if (metric(property.name) != metrics_.size()) property.name = property.home->name + "." + property.name;
   const std::size_t position = properties_.size();
+  property.better = direction_of(property.better, property.harm);
   const auto spanish = [&](std::string_view suffix) {
     return property.spanish.empty() ? std::string() : property.spanish + std::string(suffix);
   };
   add_metric({property.name, MetricInfo::Kind::property, ValueType::flag, Unit::none, position, 0,
-              property.says, property.better, property.spanish});
+              property.says, property.better, property.spanish, property.harm});
   add_metric({property.name + ".seconds", MetricInfo::Kind::property_seconds, ValueType::number,
-              Unit::duration, position, 0, kMetricSeconds, property.better, spanish(kSpanishSeconds)});
+              Unit::duration, position, 0, kMetricSeconds, property.better, spanish(kSpanishSeconds),
+              property.harm});
   add_metric({property.name + ".after", MetricInfo::Kind::property_after, ValueType::number, Unit::duration,
               position, 0, kMetricAfter, property.better == Better::more ? Better::less : Better::neutral,
               spanish(" tras")});
@@ -237,7 +239,8 @@ void Vocabulary::add_kind(const std::string& kind, const std::string& spanish) {
                        : metrics[m].measure != nullptr ? MetricInfo::Kind::spread
                                                        : MetricInfo::Kind::tally;
     add_metric({std::string(metrics[m].name), found, metrics[m].type, Unit::none, history, m, metrics[m].says,
-                metrics[m].better, std::string(metrics[m].spanish)});
+                direction_of(metrics[m].better, metrics[m].harm), std::string(metrics[m].spanish),
+                metrics[m].harm});
   }
 }
 
@@ -270,7 +273,8 @@ void Vocabulary::add_totals(const LayerEntry& layer) {
     std::string name(total.name);
     if (metric(name) != metrics_.size()) name = protocol.name + "." + name;
     add_metric({name, MetricInfo::Kind::total, ValueType::number, total.unit, totals_++, 0, total.says,
-                total.better, std::string(total.spanish)});
+                direction_of(total.better, total.harm), std::string(total.spanish), total.harm,
+                std::string(total.mark)});
   }
 }
 

@@ -50,6 +50,9 @@ struct MetricInfo {
   Better better = Better::neutral;
   /// Its heading in Spanish; empty: its name.
   std::string spanish{};
+  Harm harm = Harm::by_name;
+  /// The mark that explains a total. May be empty.
+  std::string mark{};
 
   static constexpr std::size_t kEveryOperation = ~std::size_t{0};
   /// Has statistics (p99 …), no single value.
@@ -83,6 +86,7 @@ struct PropertyInfo {
   /// A property of pairs instead of a claim.
   const PairPropertyInfo* pairs = nullptr;
   std::string spanish{};
+  Harm harm = Harm::by_name;
 };
 
 struct LayerEntry {

@@ -91,6 +91,7 @@ void add(std::vector<Guarantee>& all, const Guarantee& guarantee) { all.push_bac
 void add(std::vector<Property>& all, const Property& property) { all.push_back(property); }
 void add(std::vector<Measure>& all, const Measure& measure) { all.push_back(measure); }
 void add(std::vector<Total>& all, const Total& total) { all.push_back(total); }
+void add(std::vector<Need>& all, const Need& need) { all.push_back(need); }
 
 void set_maker(ProtocolInfo& info, std::unique_ptr<Population> (*make)(const PopulationSetup&)) {
   info.make = make;
@@ -121,7 +122,8 @@ void add_holding(const Holding& holding, ProtocolInfo& info) {
                              .says = {keep(en + ": one is held by two nodes at once"),
                                       keep(es + ": dos nodos tienen lo mismo a la vez")},
                              .better = Better::less,
-                             .spanish = twice});
+                             .spanish = twice,
+                             .harm = Harm::violation});
 }
 
 }  // namespace netsplit::detail

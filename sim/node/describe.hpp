@@ -66,6 +66,7 @@ void add(std::vector<Guarantee>& all, const Guarantee& guarantee);
 void add(std::vector<Property>& all, const Property& property);
 void add(std::vector<Measure>& all, const Measure& measure);
 void add(std::vector<Total>& all, const Total& total);
+void add(std::vector<Need>& all, const Need& need);
 
 void set_maker(ProtocolInfo& info, std::unique_ptr<Population> (*make)(const PopulationSetup&));
 
@@ -160,6 +161,7 @@ void add_pair_properties(std::vector<PairPropertyInfo>& all) {
                        return holds({a, service(of_a)}, {b, service(of_b)}, connected);
                      },
                      std::string(property.spanish)});
+      all.back().harm = property.harm;
       if constexpr (requires(const S& s) { s.listed(); })
         all.back().listed = [service](const void* p) -> const NodeSet* { return service(p).listed(); };
     }
@@ -193,6 +195,9 @@ ProtocolInfo describe() {
     for (const Measure& m : P::measures) detail::add(info.measures, m);
   if constexpr (requires { P::totals; })
     for (const Total& t : P::totals) detail::add(info.totals, t);
+  // Older protocols may have a member of this name with another type.
+  if constexpr (requires { requires std::is_same_v<std::remove_extent_t<decltype(P::needs)>, const Need>; })
+    for (const Need& n : P::needs) detail::add(info.needs, n);
   info.first_holding_total = info.totals.size();
   if constexpr (requires { P::holdings; })
     for (const Holding& h : P::holdings) detail::add_holding(h, info);

@@ -43,6 +43,8 @@ struct PairProperty {
   Better better = Better::neutral;
   /// Its heading in Spanish; in English that is its name. Empty: the name there too.
   std::string_view spanish{};
+  /// Whether `compare` counts it as harm.
+  Harm harm = Harm::by_name;
 };
 
 /// The same for whoever does not know the type: objects are those that a population hands out for a node.
@@ -55,6 +57,7 @@ struct PairPropertyInfo {
   std::string spanish{};
   /// Empty if the service does not say whom its nodes list.
   std::function<const NodeSet*(const void*)> listed{};
+  Harm harm = Harm::by_name;
 };
 
 }  // namespace netsplit

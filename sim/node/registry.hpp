@@ -97,6 +97,7 @@ struct ProtocolInfo {
   std::vector<PairPropertyInfo> pair_properties;
   std::vector<Measure> measures;
   std::vector<Total> totals;
+  std::vector<Need> needs;
   /// Names and texts of its own that others only point at.
   std::vector<std::shared_ptr<const std::string>> texts;
   /// Where among `totals` those of its holdings begin.

@@ -37,6 +37,8 @@ struct Property {
   Better better = Better::neutral;
   /// Its heading in Spanish; in English that is its name. Empty: the name there too.
   std::string_view spanish{};
+  /// Whether `compare` counts it as harm.
+  Harm harm = Harm::by_name;
 };
 
 /// Something that a protocol measures again and again: a distribution under its layer's name and this one.
@@ -59,6 +61,27 @@ struct Total {
   Better better = Better::neutral;
   /// Its heading in Spanish; in English that is its name. Empty: the name there too.
   std::string_view spanish{};
+  /// Whether `compare` counts it as harm.
+  Harm harm = Harm::by_name;
+  /// The mark that the protocol makes when the total first changes: `why` starts there. Default: the mark
+  /// with the total's name, and hyphens for its dots.
+  std::string_view mark{};
+};
+
+/// Another protocol that a protocol depends on, on any node. `run`, `check` and `compare` warn if it is not
+/// met.
+struct Need {
+  enum class Kind : std::uint8_t {
+    runs,     ///< some node runs `protocol`. With `parameter`: only if that has the value `alternative`
+    as_many,  ///< `parameter` is at most that of `protocol`. In `says`, {0} is the own value and {1} the
+              ///< other
+    same,     ///< `parameter` equals that of `protocol`, in the first group that also runs `beside`
+  };
+  std::string_view protocol;
+  Kind kind = Kind::runs;
+  std::string_view parameter{}, alternative{}, beside{};
+  /// The warning and its fix. Kind::same has a fixed warning.
+  Text says{}, remedy{};
 };
 
 /// Something that nodes hold and let go, by a key each: leases, entities, locks. Claims read, under its name,

@@ -28,13 +28,17 @@ NodeId owner_of(const Finding& reading, const Blueprint& blueprint) {
   return name == names.end() ? kNobody : NodeId{static_cast<std::uint32_t>(name - names.begin())};
 }
 
-/// The first mark that has the name of a metric that was read and is not 0, as money-lost has that of
-/// money.lost: its protocol tells there when it moved, and why. kNoMark if there is none.
+/// Finds the first mark that belongs to a total that the claim read and that is not 0. kNoMark if there is
+/// none.
 std::uint32_t mark_of_metric(const Story& story, const Witness& witness, const Blueprint& blueprint) {
   for (const Finding& reading : witness.readings) {
     if (!reading.value || reading.value->number == 0) continue;
     std::string wanted = reading.text;
     std::replace(wanted.begin(), wanted.end(), '.', '-');
+    const Vocabulary& vocabulary = *blueprint.expectations->vocabulary;
+    const std::size_t metric = vocabulary.metric(reading.text);
+    if (metric < vocabulary.metrics().size() && !vocabulary.metrics()[metric].mark.empty())
+      wanted = vocabulary.metrics()[metric].mark;
     for (std::uint32_t i = 0; i < story.marks().size() && story.marks()[i].time <= witness.time; ++i) {
       const ToldMark& mark = story.marks()[i];
       if (blueprint.protocols[mark.layer.index()]->marks[mark.index].name == wanted) return i;

@@ -41,6 +41,13 @@ struct BankBooks {
   static constexpr Text about{
       "a bank's read side: computes balances from the journal, with a lag, and audits the money",
       "el lado de lectura de un banco: calcula los saldos a partir del diario, con retraso, y audita el dinero"};
+  static constexpr Need needs[] = {
+      {.protocol = "journal",
+       .kind = Need::Kind::same,
+       .parameter = "replay-filter",
+       .beside = "bank",
+       .remedy = {"give both the same: the books add up what a replay of the bank's journals would bring",
+                  "ponga lo mismo en los dos: los libros suman lo que daría repetir los diarios del banco"}}};
   static constexpr Guarantee guarantees[] = {
       {"catches up",
        {"After the last event, the balances include all events within one `refresh` plus the time to read them.",
@@ -78,13 +85,17 @@ struct BankBooks {
        {"money that has left an account and reached no other; includes money in transit",
         "dinero que salió de una cuenta y no ha llegado a ninguna; incluye el dinero en tránsito"},
        Better::less,
-       "dinero perdido"},
+       "dinero perdido",
+       Harm::violation,
+       "money-lost"},
       {"money.created",
        Unit::money,
        {"money that has reached an account without leaving any other",
         "dinero que llegó a una cuenta y no salió de ninguna"},
        Better::less,
-       "dinero creado"},
+       "dinero creado",
+       Harm::violation,
+       "money-created"},
       {"transfers.doubled",
        Unit::none,
        {"transfers that were ordered once and paid twice", "transferencias pedidas una vez y pagadas dos"},

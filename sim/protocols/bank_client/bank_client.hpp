@@ -32,6 +32,13 @@ struct BankClient {
   static constexpr std::string_view name = "bank-client";
   static constexpr Text about{"a customer: orders transfers, asks for balances, and records the history",
                               "un cliente: pide transferencias, consulta saldos y registra el historial"};
+  static constexpr Need needs[] = {
+      {.protocol = "bank",
+       .kind = Need::Kind::as_many,
+       .parameter = "accounts",
+       .says = {"it uses {0} accounts, and the bank has {1}: transfers with the others are refused",
+                "usa {0} cuentas y el banco tiene {1}: las transferencias con las demás se rechazan"},
+       .remedy = {"give both the same \"accounts\"", "ponga los mismos \"accounts\" en los dos"}}};
   static constexpr Guarantee guarantees[] = {
       {"honest history",
        {"A transfer ends as ok if the bank confirmed it, as fail if the bank refused it, and otherwise as info.",

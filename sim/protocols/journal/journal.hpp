@@ -83,6 +83,13 @@ struct Journal : Journaling {
   static constexpr std::string_view name = "journal";
   static constexpr Text about{"event journal for entities: numbers, stores and replays their events",
                               "diario de eventos de las entidades: los numera, los guarda y los relee"};
+  static constexpr Need needs[] = {
+      {.protocol = "journal-store",
+       .says =
+           {"no node has a journal-store, so no event is stored, and an entity that waits for its journal stops",
+            "ningún nodo tiene un journal-store: no se guarda ningún evento, y la entidad que espera a su diario se detiene"},
+       .remedy = {"add a node whose stack has a journal-store, or put one below the journal",
+                  "añada un nodo con un journal-store en su pila, o ponga uno debajo del journal"}}};
   static constexpr Guarantee guarantees[] = {
       {"state comes back",
        {"A restarted entity replays all confirmed events in order, as long as its journal has one writer "

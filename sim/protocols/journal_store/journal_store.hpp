@@ -110,7 +110,8 @@ struct JournalStore : EventLog {
        {"confirmed events lost in a crash because they were not synced to the disk",
         "eventos confirmados que se perdieron en una caída por no estar sincronizados con el disco"},
        Better::less,
-       "eventos sin sincronizar perdidos"}};
+       "eventos sin sincronizar perdidos",
+       Harm::lost_data}};
 
   void on_start(Context<JournalStore>& ctx);
   void on_timer(Context<JournalStore>& ctx, Timer timer, About subject);

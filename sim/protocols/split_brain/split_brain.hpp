@@ -115,6 +115,22 @@ struct SplitBrain : Downing {
   static constexpr Text about{
       "split brain resolver of Akka and Pekko: decides which side of a netsplit survives",
       "resolución de cerebro dividido de Akka y Pekko: decide qué lado de un netsplit sobrevive"};
+  static constexpr Need needs[] = {
+      {.protocol = "lease",
+       .parameter = "strategy",
+       .alternative = "lease-majority",
+       .says =
+           {"no node runs lease, so nobody can have it: every side of a split shuts down",
+            "ningún nodo ejecuta lease, así que nadie puede conseguir la concesión: en un corte se apagan todos los lados"},
+       .remedy = {"add a node whose stack has lease, or choose another strategy",
+                  "añada un nodo con lease en su pila, o elija otra estrategia"}},
+      {.protocol = "split-brain",
+       .kind = Need::Kind::same,
+       .parameter = "strategy",
+       .beside = "split-brain",
+       .remedy = {
+           "give all members the same: sides that decide by different rules may both survive, or both shut down",
+           "ponga la misma a todos los miembros: lados que deciden con reglas distintas pueden seguir los dos, o caer los dos"}}};
   static constexpr Guarantee guarantees[] = {
       {"one side",
        {"After a clean split the sides make consistent decisions: at most one survives. This does not "
