@@ -27,11 +27,43 @@
 #include <utility>
 
 #include "gui/keys_dialog.hpp"
-#include "gui/main_window_sentences.hpp"
 #include "gui/model/words.hpp"
 #include "gui/sentences.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/fingerprint.hpp"
+#include "sim/base/text.hpp"
+
+namespace netsplit::gui::sentence {
+
+constexpr Text run_line{"seed {}   run {}", "semilla {}   ejecución {}"};
+constexpr Text to_start{"|◀", "|◀"};
+constexpr Text step_back{"◀ event", "◀ evento"};
+constexpr Text play{"▶ play", "▶ reproducir"};
+constexpr Text step_on{"event ▶", "evento ▶"};
+constexpr Text to_end{"▶|", "▶|"};
+constexpr Text start_page{"Start page", "Página de inicio"};
+constexpr Text open_file{"Open…", "Abrir…"};
+constexpr Text save_file{"Save the scenario as…", "Guardar el escenario como…"};
+constexpr Text quit{"Quit", "Salir"};
+constexpr Text lesson{"Lesson", "Lección"};
+constexpr Text hide_future{"Hide future events", "Ocultar eventos futuros"};
+constexpr Text flag_nodes{"a node of the scenario", "un nodo del escenario"};
+constexpr Text at_time{"t = {}   event {}", "t = {}   evento {}"};
+constexpr Text speed_text{"{} × real time", "{} × tiempo real"};
+constexpr Text pause{"❚❚ pause", "❚❚ pausa"};
+constexpr Text looking_failed{"A protocol failed while being inspected: {}",
+                              "Un protocolo falló al inspeccionarlo: {}"};
+constexpr Text run_failed_at{", at node {}", ", en el nodo {}"};
+constexpr Text run_failed{"The run ended at {} in event {}{}: {}",
+                          "La ejecución terminó a los {} en el evento {}{}: {}"};
+constexpr Text record_full{
+    "The recording is full at {}: later events run but are not listed.",
+    "El registro se llenó a los {}: los eventos posteriores se ejecutan, pero no se listan."};
+constexpr Text export_picture{"{}: picture…", "{}: imagen…"};
+constexpr Text left_edits{"A window crashed with unsaved edits of this scenario. They are in {}",
+                          "Una ventana falló con cambios sin guardar de este escenario. Están en {}"};
+
+}  // namespace netsplit::gui::sentence
 
 namespace netsplit::gui {
 namespace {

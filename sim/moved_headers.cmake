@@ -2,6 +2,11 @@
 # "old new", from sim/, and behind them types that have another name now, as Old=New. The forwarding headers are made in
 # the build folder, which every target has on its path.
 set(moved_headers
+  "check/declared_by.hpp check/lookup.hpp"
+  "protocols/autoscaler/marks.hpp protocols/autoscaler/autoscaler.hpp"
+  "protocols/shop/placement.hpp protocols/shop/shop.hpp"
+  "protocols/swim/member_table.hpp protocols/swim/swim.hpp"
+  "scenario/language_wire.hpp scenario/language.hpp"
   "check/pages.hpp base/pages.hpp"
   "check/register_history.hpp check/histories/register.hpp"
   "net/xml_outline.hpp net/xml_text.hpp"

@@ -2,7 +2,6 @@
 
 #include "sim/base/invariant.hpp"
 #include "sim/scenario/language_bookmarks.hpp"
-#include "sim/scenario/language_wire.hpp"
 #include "sim/scenario/language_zones.hpp"
 
 #include <algorithm>
@@ -14,6 +13,25 @@ namespace language_tables {
 using K = KeyKind;
 
 constexpr KeyInfo kTitle{"title", K::user_text, {"display name", "nombre que se muestra"}};
+
+constexpr std::array kFormat = {
+    KeyInfo{"speaks", KeyKind::count, {"the version that they write", "la versión que escriben"}, true},
+    KeyInfo{
+        "reads", KeyKind::versions, {"other versions that they can read", "otras versiones que pueden leer"}},
+};
+
+constexpr std::array kGateway = {
+    KeyInfo{"node", KeyKind::node, {"the node that translates", "el nodo que traduce"}, true},
+    KeyInfo{"translates",
+            KeyKind::translations,
+            {"source and target versions; the first suitable pair is used",
+             "versiones de origen y destino; se usa el primer par que sirva"},
+            true},
+    KeyInfo{"takes",
+            KeyKind::delay,
+            {"time to translate a message, one at a time; default: 0s",
+             "tiempo para traducir un mensaje, de uno en uno; por defecto: 0s"}},
+};
 
 constexpr std::array kScenario = {
     KeyInfo{"$schema",

@@ -4,22 +4,48 @@
 // one cannot be reached is its attitude: a pessimistic one sells nothing, an optimistic one goes on by its
 // own copy.
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <set>
+#include <span>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "sim/base/fingerprint.hpp"
+#include "sim/base/ids.hpp"
+#include "sim/base/random.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/services/failure_detector.hpp"
 #include "sim/protocols/services/market.hpp"
 #include "sim/protocols/services/membership.hpp"
 #include "sim/protocols/shop/ledger.hpp"
 #include "sim/protocols/shop/messages.hpp"
-#include "sim/protocols/shop/placement.hpp"
 
 namespace netsplit::marketplace {
+
+/// An item or an account. Rendezvous hashing (Thaler & Ravishankar, IEEE/ACM ToN 6(1), 1998) picks its home:
+/// the node with the highest weight for the key. When a node goes, only its own keys move.
+struct Key {
+  std::uint64_t value = 0;
+};
+inline Key item_key(std::uint32_t item) { return {combine(hash_name("item"), item)}; }
+inline Key buyer_key(NodeId buyer) { return {combine(hash_name("buyer"), buyer.value)}; }
+inline Key seller_key(std::uint32_t seller) { return {combine(hash_name("seller"), seller)}; }
+
+/// Whether `a` comes before `b` among the candidates for that home.
+inline bool goes_before(Key key, NodeId a, NodeId b) {
+  const std::uint64_t of_a = combine(key.value, a.value), of_b = combine(key.value, b.value);
+  return of_a != of_b ? of_a > of_b : a < b;
+}
+
+/// The first of them, or kNobody if there are none. O(n).
+inline NodeId home_of(Key key, std::span<const NodeId> candidates) {
+  const auto first = std::min_element(candidates.begin(), candidates.end(),
+                                      [&](NodeId a, NodeId b) { return goes_before(key, a, b); });
+  return first == candidates.end() ? kNobody : *first;
+}
 
 /// The policy while a node of the shop cannot be reached.
 enum class Attitude : std::uint8_t {

@@ -2,6 +2,7 @@
 // SWIM (Das, Gupta & Motivala): each period a member pings one other, asks others to ping it if it does not
 // answer, and passes on what it knows of the members with the pings and acks themselves.
 
+#include <algorithm>
 #include <cstdint>
 #include <string_view>
 #include <vector>
@@ -9,12 +10,40 @@
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/services/failure_detector.hpp"
 #include "sim/protocols/services/period_phase.hpp"
-#include "sim/protocols/swim/member_table.hpp"
 #include "sim/protocols/swim/messages.hpp"
 #include "sim/protocols/swim/probe_order.hpp"
 #include "sim/protocols/swim/update_buffer.hpp"
 
 namespace netsplit::swim {
+
+/// Holds the last update about each member. It stores only members that are not alive in their first
+/// incarnation, so a large healthy group needs no memory per pair.
+class MemberTable {
+ public:
+  /// Alive in its first incarnation, by its own word, as long as nothing else was set. O(log of those that
+  /// differ).
+  Update operator[](NodeId member) const {
+    const auto at = place(member);
+    return at != differing_.end() && at->member == member ? *at : Update{member, 0, State::alive, member};
+  }
+
+  void set(const Update& word) {
+    const auto at = differing_.begin() + (place(word.member) - differing_.begin());
+    if (at != differing_.end() && at->member == word.member) *at = word;
+    else differing_.insert(at, word);
+  }
+
+  /// Those of whom something else was ever heard, ascending: all that are suspect or faulty are among them.
+  const std::vector<Update>& differing() const { return differing_; }
+
+ private:
+  std::vector<Update>::const_iterator place(NodeId member) const {
+    return std::lower_bound(differing_.begin(), differing_.end(), member,
+                            [](const Update& word, NodeId id) { return word.member < id; });
+  }
+
+  std::vector<Update> differing_;
+};
 
 /// Whom a member pings in a round.
 enum class Selection : std::uint8_t {
