@@ -13,6 +13,7 @@
 #include "sim/base/text.hpp"
 #include "sim/cli/sentences.hpp"
 #include "sim/scenario/field_units.hpp"
+#include "sim/story/text_table.hpp"
 
 namespace netsplit::cli {
 namespace {
@@ -82,17 +83,19 @@ std::string joined_names(const FieldInfo& field) {
 }  // namespace
 
 std::string table(const Rows& rows, std::size_t indent, std::size_t width) {
-  constexpr std::size_t kLeast = 30;  // columns of the last cell
-  std::vector<std::size_t> widths;
-  for (const auto& row : rows)
-    for (std::size_t c = 0; c + 1 < row.size(); ++c) {
-      if (c == widths.size()) widths.push_back(0);
-      widths[c] = std::max(widths[c], std::min<std::size_t>(display_width(row[c]), 40));
-    }
+  constexpr std::size_t kLeast = 30;   // columns of the last cell
+  constexpr std::size_t kWidest = 40;  // a longer cell shifts only its own row
+  TextRows heads;
+  heads.reserve(rows.size());
+  for (const auto& row : rows) heads.emplace_back(row.begin(), row.end() - 1);
+  std::vector<std::size_t> widths = column_widths(heads);
+  for (std::size_t& of_column : widths) of_column = std::min(of_column, kWidest);
   std::string text;
-  for (const auto& row : rows) {
-    std::string line(indent, ' ');
-    for (std::size_t c = 0; c + 1 < row.size(); ++c) line += pad_right(row[c], widths[c]) + "  ";
+  for (std::size_t r = 0; r < rows.size(); ++r) {
+    const auto& row = rows[r];
+    const std::string line = std::string(indent, ' ') +
+                             aligned_row(heads[r], widths, [](std::size_t) { return true; }) +
+                             std::string(heads[r].empty() ? 0 : kColumnGap, ' ');
     const std::size_t at = display_width(line);
     const auto last = lines_within(row.back(), at + kLeast > width ? kLeast : width - at);
     for (std::size_t l = 0; l < last.size(); ++l)

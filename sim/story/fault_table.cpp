@@ -14,6 +14,7 @@
 #include "sim/story/fault_text.hpp"
 #include "sim/story/report_text_sentences.hpp"
 #include "sim/story/sentences.hpp"
+#include "sim/story/text_table.hpp"
 
 namespace netsplit {
 namespace {
@@ -92,11 +93,8 @@ class FaultTable {
   /// Of all but the first one, with the room between them.
   static std::size_t columns_width(const std::vector<std::vector<std::string>>& rows) {
     std::size_t width = 0;
-    for (std::size_t c = 1; c < rows.front().size(); ++c) {
-      std::size_t widest = 0;
-      for (const auto& row : rows) widest = std::max(widest, display_width(row[c]));
-      width += 2 + widest;
-    }
+    const std::vector<std::size_t> widths = column_widths(rows);
+    for (std::size_t c = 1; c < widths.size(); ++c) width += kColumnGap + widths[c];
     return width;
   }
 

@@ -6,6 +6,7 @@
 
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
+#include "sim/story/text_table.hpp"
 #include "sim/story/view_text.hpp"
 
 namespace netsplit {
@@ -101,23 +102,18 @@ struct Block {
 };
 
 Block block_of(const ShownTable& table, Language language) {
-  std::vector<std::size_t> widths;
-  for (std::size_t c = 0; c < table.columns.size(); ++c) {
-    widths.push_back(display_width(table.columns[c].name));
-    for (const auto& row : table.rows) widths[c] = std::max(widths[c], display_width(row[c].in(language)));
+  TextRows rows(1);
+  for (const auto& column : table.columns) rows.front().push_back(column.name);
+  for (const auto& row : table.rows) {
+    rows.emplace_back();
+    for (const UserText& cell : row) rows.back().push_back(cell.in(language));
   }
+  const std::vector<std::size_t> widths = column_widths(rows);
+  const auto is_left = [&](std::size_t c) { return !table.columns[c].is_number; };
   Block block;
-  const auto add_row = [&](const auto& cell, Ink ink) {
-    std::string line;
-    for (std::size_t c = 0; c < widths.size(); ++c) {
-      line += c == 0 ? "" : "  ";
-      line += table.columns[c].is_number ? pad_left(cell(c), widths[c]) : pad_right(cell(c), widths[c]);
-    }
-    block.add(std::move(line), ink);
-  };
   block.add(table.title, Ink::bold);
-  add_row([&](std::size_t c) { return table.columns[c].name; }, Ink::dim);
-  for (const auto& row : table.rows) add_row([&](std::size_t c) { return row[c].in(language); }, Ink::plain);
+  for (std::size_t r = 0; r < rows.size(); ++r)
+    block.add(aligned_row(rows[r], widths, is_left), r == 0 ? Ink::dim : Ink::plain);
   for (const UserText& note : table.notes) block.add(note.in(language), Ink::dim);
   return block;
 }

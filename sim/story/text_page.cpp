@@ -4,6 +4,7 @@
 
 #include "sim/base/display.hpp"
 #include "sim/base/name_marks.hpp"
+#include "sim/story/text_table.hpp"
 
 namespace netsplit {
 namespace {
@@ -113,12 +114,10 @@ void TextPage::title(std::string_view text, std::string_view remark) {
 }
 
 void Table::write(TextPage& page) const {
-  std::vector<std::size_t> widths;
-  for (const Row& row : rows_) {
-    widths.resize(std::max(widths.size(), row.cells.size()), 0);
-    for (std::size_t c = 0; c < row.cells.size(); ++c)
-      widths[c] = std::max(widths[c], display_width(row.cells[c]));
-  }
+  TextRows cells;
+  cells.reserve(rows_.size());
+  for (const Row& row : rows_) cells.push_back(row.cells);
+  const std::vector<std::size_t> widths = column_widths(cells);
   for (const Row& row : rows_) {
     page.begin("");
     for (std::size_t c = 0; c < row.cells.size(); ++c) {
