@@ -33,17 +33,14 @@ constexpr Text kIsWorst{"▲ with these seeds, nothing in this column is clearly
 constexpr Text kBest{"★ best", "★ mejor"};
 constexpr Text kWorst{"▲ worst", "▲ peor"};
 constexpr Text kMarkHelp{
-    "Score: the columns where a row is among the best, minus those where it is among the worst. ★ "
-    "best: the highest score. ▲ worst: the lowest.",
-    "Puntuación: las columnas en que una fila está entre las mejores, menos aquellas en que está "
-    "entre las peores. ★ mejor: la más alta. ▲ peor: la más baja."};
+    "Rows are ranked by the least harm, then by the fewest bad ends, then by the most columns won.",
+    "Las filas se ordenan por menor daño, luego por menos finales malos y luego por más columnas ganadas."};
 constexpr Text kLabelHelp{"settings: {}", "ajustes: {}"};
 constexpr Text kMark{"mark", "marca"};
 constexpr Text kSymbols{"★ among the best of its column, ▲ among the worst, with these seeds.",
                         "★ entre los mejores de su columna, ▲ entre los peores, con estas semillas."};
 constexpr Text kDiffers{"~ varies with the seed", "~ varía según la semilla"};
-constexpr Text kIsBad{"x two of something that must be unique, with some seed",
-                      "x dos de algo que debe ser único, con alguna semilla"};
+constexpr Text kIsBad{"x harm with some seed", "x daño con alguna semilla"};
 constexpr Text kIsStuck{"! a problem remained at the end, with some seed",
                         "! quedaba un problema al final, con alguna semilla"};
 constexpr Text kSumHelp{"of all rows above", "de todas las filas de arriba"};
@@ -143,10 +140,13 @@ ResultTable shown(const batch::Table& table, const batch::Prepared& prepared, La
   for (const UserText& name : table.label_names)
     result.columns.push_back(
         {lines(name.in(language)), printable(format(language, kLabelHelp, name.in(language)))});
-  for (const batch::Column& column : table.columns)
+  const auto add_column = [&](const batch::Column& column) {
     result.columns.push_back(
         {lines(column.heading.in(language)), help_of(column, prepared, table.scenario, language)});
+  };
+  for (const batch::Column& column : table.columns) add_column(column);
   result.columns.push_back({std::string(kMark.in(language)), std::string(kMarkHelp.in(language))});
+  for (const batch::Beside& beside : table.beside) add_column(beside.column);
   bool any_symbol = false;
   for (const batch::TableRow& row : table.rows) {
     ResultRow& into = result.rows.emplace_back();
@@ -159,6 +159,8 @@ ResultTable shown(const batch::Table& table, const batch::Prepared& prepared, La
       any_symbol = any_symbol || into.cells.back().tone != ResultCell::Tone::plain;
     }
     into.cells.push_back(mark_of(row.mark, language));
+    for (const batch::Beside& beside : table.beside)
+      into.cells.push_back(cell_of(beside.cells[result.rows.size() - 1], beside.column, language));
   }
   if (any_symbol) result.notes.emplace_back(kSymbols.in(language));
   const auto replay = [&](std::uint64_t row) { return batch::replay_line("./netsplit", prepared, row); };
@@ -234,7 +236,11 @@ void Results::read_tables(const batch::Store& store) {
   }
   const std::string answer = printable(batch::answer_of(tables, *prepared_, language_));
   const auto put_first = [&](std::vector<std::string>& notes) {
-    if (!answer.empty()) notes.insert(notes.begin(), answer);
+    std::vector<std::string> first;
+    if (!answer.empty()) first.push_back(answer);
+    for (const batch::AnswerNote& note : batch::answer_notes(tables, *prepared_, language_, "./netsplit"))
+      first.push_back(printable(note.line()));
+    notes.insert(notes.begin(), first.begin(), first.end());
   };
   if (prepared_->scenarios.size() < 2) return put_first(tables_.front().notes);
   const batch::Matrix matrix =

@@ -24,7 +24,7 @@ struct ResultCell {
     plain,
     best,   ///< ★: nothing in its column is better, as far as the seeds can tell
     worst,  ///< ▲: nothing in its column is worse
-    bad,    ///< x: two of what there should be one of, under some seed
+    bad,    ///< x: harm with some seed
     stuck,  ///< !: something that should not be was still so in the end
   };
   std::string text;
@@ -51,7 +51,7 @@ struct ResultRow {
 
 struct ResultTable {
   std::string title;
-  /// The first ones are labels; of a scenario's table the last one is its mark.
+  /// The first ones are labels. In a scenario's table, the mark follows the main columns.
   std::size_t labels = 1;
   std::vector<ResultColumn> columns;
   std::vector<ResultRow> rows;

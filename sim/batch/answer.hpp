@@ -1,17 +1,32 @@
 #pragma once
-// What a comparison answers: which configuration, how long, and what to watch out for.
+// Words the answer of a comparison: the recommendation with its reason, and what could change the decision.
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/base/text.hpp"
-#include "sim/batch/objections.hpp"
 #include "sim/batch/table.hpp"
 
 namespace netsplit::batch {
 
-/// One or two sentences from the runs of these tables, which are all of a plan's; they say so where the runs
-/// do not tell. Empty if there is nothing to choose from.
+/// Returns the recommendation, or the reason why there is none. `tables` are all tables of a plan. Empty if
+/// the plan has only one configuration.
 std::string answer_of(const std::vector<Table>& tables, const Prepared& prepared, Language language);
+
+struct AnswerNote {
+  std::string text;
+  /// A command that follows the text. May be empty.
+  std::string command{};
+
+  std::string line() const { return command.empty() ? text : text + " " + command; }
+};
+inline constexpr std::size_t kMostAnswerNotes = 5;
+inline constexpr Text kAnswerNotesTitle{"What could change your decision:",
+                                        "Qué podría cambiar su decisión:"};
+
+/// Returns at most kMostAnswerNotes notes, the most important first. `program` begins their commands.
+std::vector<AnswerNote> answer_notes(const std::vector<Table>& tables, const Prepared& prepared,
+                                     Language language, std::string_view program);
 
 }  // namespace netsplit::batch

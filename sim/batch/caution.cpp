@@ -31,6 +31,10 @@ void wherever(const Prepared& prepared, const Store& store, std::size_t scenario
 
 }  // namespace
 
+std::size_t Caution::bad_ends() const {
+  return static_cast<std::size_t>(std::count(ended_well.begin(), ended_well.end(), std::optional<double>(0)));
+}
+
 std::vector<Caution> cautions_of(const Prepared& prepared, const Store& store, std::size_t scenario) {
   const std::uint64_t seeds = prepared.plan.seeds.count();
   const std::size_t each = prepared.configurations_each();
@@ -47,18 +51,17 @@ std::vector<Caution> cautions_of(const Prepared& prepared, const Store& store, s
     cautions[configuration % each].went_well[run.id % seeds] = 1;
     ++cautions[configuration % each].runs;
   }
+  for (Caution& caution : cautions) caution.ended_well = caution.went_well;
   for (std::uint32_t m = 0; m < prepared.measures.size(); ++m) {
     const MeasureEntry& entry = prepared.measures[m];
     const Failing failing = failing_of(entry, prepared.measure_by_name.contains(entry.name + ".seconds"));
-    const bool harm = failing == Failing::harm;
+    const bool harm = failing == Failing::harm || failing == Failing::lost_writes;
     const bool needless = entry.name == kKilled && says_nobody_goes(prepared.configurations[scenario * each]);
-    if (failing == Failing::lost_writes)
-      wherever(prepared, store, scenario, entry.name,
-               [&](std::size_t i, std::size_t, double) { ++cautions[i].losing_writes; });
-    if (!harm && !needless && failing != Failing::bad_end) continue;
+    if (!needless && failing == Failing::none) continue;
     std::vector<std::size_t> times(each);
     wherever(prepared, store, scenario, entry.name, [&](std::size_t i, std::size_t seed, double) {
       cautions[i].went_well[seed] = 0;
+      if (!harm) cautions[i].ended_well[seed] = 0;
       ++times[i];
     });
     for (std::size_t i = 0; i < each; ++i)

@@ -1,6 +1,5 @@
 #pragma once
-// What speaks against a configuration, however good its columns are: warnings, two of what there should be
-// one of, and ends at which nothing works any more.
+// Counts what speaks against a configuration, however good its columns are: harm, bad ends and warnings.
 
 #include <cstddef>
 #include <cstdint>
@@ -27,19 +26,17 @@ struct Caution {
   bool is_warned = false;
   /// It decides nothing: an operator has to.
   bool is_left_to_operator = false;
-  /// Measures of harm that were not 0 under some seed, by position in Prepared::measures.
+  /// Violations and losses of data that occurred with some seed, by position in Prepared::measures.
   std::vector<std::uint32_t> harms;
   /// The most frequent first.
   std::vector<BadEnd> ends;
-  /// Runs that tell something, and those of them in which acknowledged writes were lost.
-  std::size_t runs = 0, losing_writes = 0;
-  /// By seed: 1 if there was no harm or needless death and, in the end, nothing that should not be; else 0.
-  /// Nothing of a run that is not there or tells nothing.
-  std::vector<std::optional<double>> went_well;
+  /// Runs that have a result.
+  std::size_t runs = 0;
+  /// By seed: 1 or 0, or nothing for a run without a result. A run ended well if it had no bad end. It went
+  /// well if it also did no harm.
+  std::vector<std::optional<double>> ended_well, went_well;
 
-  bool always_ended_badly() const { return !ends.empty() && ends.front().runs == runs; }
-  /// Every run ended as it should, and kept what it had acknowledged.
-  bool has_no_failure() const { return harms.empty() && ends.empty() && losing_writes == 0; }
+  std::size_t bad_ends() const;
 };
 
 /// Of the configurations of one scenario.

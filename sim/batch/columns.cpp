@@ -7,7 +7,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
 #include "sim/base/text.hpp"
-#include "sim/batch/losses.hpp"
+#include "sim/batch/failing.hpp"
 
 namespace netsplit::batch {
 
@@ -207,6 +207,12 @@ std::vector<Column> limited_statistics(const Configuration& base, const Prepared
 
 }  // namespace
 
+bool is_loss(const MeasureEntry& entry) {
+  const bool has_such_name = entry.harm == Harm::by_name && entry.better == Better::less &&
+                             entry.type == ValueType::number && entry.name.ends_with("lost");
+  return has_such_name || harm_of(entry) == Harm::lost_data;
+}
+
 double scale_of(Unit unit) {
   if (unit == Unit::duration) return 1e9;
   if (unit == Unit::proportion) return 1e12;
@@ -308,11 +314,10 @@ std::vector<Column> default_columns(const Prepared& prepared, const Store& store
   if (twice != prepared.measures.end()) add(measure_column(*twice), true);
   // Money that is lost or comes from nowhere is asked for first, also where there is none of it.
   for (const MeasureEntry& entry : prepared.measures)
-    if (entry.unit == Unit::money && entry.better == Better::less && entry.name.rfind("cost.", 0) != 0)
-      add(measure_column(entry), true);
+    if (is_harm(entry) && !is_doubling(entry)) add(measure_column(entry), entry.unit == Unit::money);
   // What was lost may decide, and nothing else shows it.
   for (const MeasureEntry& entry : prepared.measures)
-    if (is_loss(entry) && entry.unit != Unit::money) add(measure_column(entry));
+    if (is_loss(entry) && !is_harm(entry)) add(measure_column(entry));
   // Then who was served.
   for (const MeasureEntry& entry : prepared.measures)
     if (ends_with(entry.name, ".invoked") && std::count(entry.name.begin(), entry.name.end(), '.') == 1) {
@@ -323,7 +328,8 @@ std::vector<Column> default_columns(const Prepared& prepared, const Store& store
     const bool is_statistic = entry.name.back() == ')',
                is_operation = ends_with(entry.name, ".failed") || ends_with(entry.name, ".unknown");
     if (entry.better == Better::less && entry.type == ValueType::number && !is_statistic && !is_operation &&
-        !is_loss(entry) && !stem_of_seconds(entry.name) && !ends_with(entry.name, ".after"))
+        !is_loss(entry) && !is_harm(entry) && !stem_of_seconds(entry.name) &&
+        !ends_with(entry.name, ".after"))
       add(measure_column(entry));
   }
   for (const MeasureEntry& entry : prepared.measures)

@@ -39,6 +39,9 @@ struct Column {
   bool is_flag = false;
 };
 
+/// Whether a measure counts something lost: it declares Harm::lost_data, or its name ends in "lost".
+bool is_loss(const MeasureEntry& entry);
+
 /// Stored values are whole numbers of parts of a column's unit: how many make one of it.
 double scale_of(Unit unit);
 

@@ -16,12 +16,6 @@ constexpr Text kWritesLost{"{} confirmed {0:write|writes} lost",
                            "{} {0:escritura confirmada perdida|escrituras confirmadas perdidas}"};
 constexpr Text kHarmMeasured{"{0}: {1}", "{0}: {1}"};
 
-/// "two clusters" of "two-clusters".
-UserText in_words(UserText name) {
-  std::replace(name.en.begin(), name.en.end(), '-', ' ');
-  return name;
-}
-
 }  // namespace
 
 bool is_harm(const MeasureEntry& entry) {
@@ -51,7 +45,7 @@ std::vector<RunReport::Harm> harm_in(const Simulation& simulation, const Story& 
     RunReport::Harm harm{
         is_lost ? say(kWritesLost, shown) : say(kHarmMeasured, heading_of(entry), shown), {}, kForever};
     if (stem_of_seconds(entry.name)) {
-      const UserText state = in_words(state_name(entry));
+      const UserText state = plain_name(entry);
       harm.words = say(kHarmLasted, state, shown);
       const std::size_t property = vocabulary.metrics()[source.of].of;
       if (property < story.lanes().properties())

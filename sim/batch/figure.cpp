@@ -59,7 +59,7 @@ std::string panel(const Table& table, std::size_t c, double left, double top, do
                          std::max(begin, x_of(mean - half)), y, x_of(mean + half), y);
       svg += dot(x_of(mean), y, cell);
     }
-    if (const std::string left_out = left_out_text(cell, language); !left_out.empty())
+    if (const std::string left_out = left_out_text(cell, column, language); !left_out.empty())
       svg += words(begin + kPanel, y + 4, "end", "tick", left_out);
   }
   return svg;
@@ -119,7 +119,7 @@ std::string page(const std::vector<Table>& tables, const Prepared& prepared, con
       body += "<tr>";
       for (std::size_t c = 0; c < grid.cells[r].size(); ++c)
         body += fmt::format("<td{}>{}</td>", c < grid.labels ? " class=\"label\"" : "",
-                            xml_escaped(printable(grid.cells[r][c])));
+                            xml_escaped(printable(grid.signed_cell(r, c))));
       body += fmt::format("<td class=\"{}\">{}</td></tr>\n",
                           grid.marks[r] == sentence::table_best.in(language) ? "best" : "worst",
                           xml_escaped(grid.marks[r]));
@@ -128,10 +128,13 @@ std::string page(const std::vector<Table>& tables, const Prepared& prepared, con
   };
   if (!page.answer.empty()) body += "<p><strong>" + xml_escaped(printable(page.answer)) + "</strong></p>\n";
   if (!page.matrix.empty()) body += "<pre>" + xml_escaped(page.matrix) + "</pre>\n";
+  if (page.overview) table_of(*page.overview);
+  for (const std::string& remark : page.remarks) body += "<p>" + xml_escaped(printable(remark)) + "</p>\n";
   for (std::size_t t = 0; t < tables.size(); ++t) {
     body += fmt::format("<h2>{}</h2>\n",
                         xml_escaped(printable(title_of(prepared, tables[t].scenario, language, " · "))));
     table_of(grid_of(tables[t], language));
+    for (const Grid& more : grids_beside(tables[t], language)) table_of(more);
     for (const std::string& note : page.notes[t]) body += "<p>" + xml_escaped(printable(note)) + "</p>\n";
     body += figure({tables[t]}, prepared, language, page.x);
   }

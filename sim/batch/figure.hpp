@@ -7,7 +7,7 @@
 
 #include "sim/base/text.hpp"
 #include "sim/batch/lines.hpp"
-#include "sim/batch/table.hpp"
+#include "sim/batch/table_words.hpp"
 
 namespace netsplit::batch {
 
@@ -28,6 +28,10 @@ struct Page {
   std::string answer;
   /// What the pictures have along their bottom.
   std::optional<Abscissa> x;
+  /// These follow the answer: the short table of a single scenario, and the lines below it or below the
+  /// matrix.
+  std::optional<Grid> overview{};
+  std::vector<std::string> remarks{};
 };
 
 /// A page that opens without a network: tables, pictures, notes, the plan and the scenarios' texts.

@@ -138,6 +138,11 @@ UserText state_name(const MeasureEntry& entry) {
                     spanish.substr(0, spanish.size() - (is_of_seconds ? kSpanishSeconds.size() : 0)));
 }
 
+UserText plain_name(const MeasureEntry& entry) {
+  const std::string english = heading_of({.name = without_seconds(entry.name)}).en;
+  return {english, entry.spanish.empty() ? english : state_name(entry).es};
+}
+
 Harm harm_of(const MeasureEntry& entry) {
   if (entry.better != Better::less) return Harm::none;
   if (entry.harm != Harm::by_name) return entry.harm;

@@ -51,6 +51,9 @@ std::string without_seconds(const std::string& name);
 /// clústeres".
 UserText state_name(const MeasureEntry& entry);
 
+/// Names a state or a total in a sentence: "two clusters", "money lost".
+UserText plain_name(const MeasureEntry& entry);
+
 /// Returns the declared harm of a measure, or the harm that its name implies. Never returns Harm::by_name.
 Harm harm_of(const MeasureEntry& entry);
 

@@ -1,13 +1,12 @@
 #include "sim/batch/ranking.hpp"
 
 #include <algorithm>
-#include <numeric>
+#include <iterator>
+#include <map>
 #include <tuple>
 
 namespace netsplit::batch {
 namespace {
-
-using Rows = std::vector<std::size_t>;
 
 /// What two cells are compared by.
 enum class By : std::uint8_t {
@@ -36,182 +35,192 @@ Paired paired_by_seed(const Readings& first, const Readings& second, std::uint64
   return paired(of_first, of_second);
 }
 
-/// The columns of a table, seed by seed.
-class Ranking {
+/// Whether the seeds tell apart two cells that were picked from so many rows.
+bool cells_differ(const Table& table, const RankedColumn& in, std::pair<std::size_t, std::size_t> pair, By by,
+                  double level) {
+  const Paired p = paired_by_seed(in.readings[pair.first], in.readings[pair.second], table.seeds, by);
+  // If nothing is drawn, every difference is real. With one seed, every difference counts too.
+  if (!table.is_drawn) return p.difference.mean != 0;
+  return (by == By::never || in.column.is_flag ? p.chance_of_counts() : p.chance()) <= level;
+}
+
+/// Orders the cells of a column. Returns nothing if the cell has nothing to compare.
+std::optional<double> badness(const RankedColumn& in, std::size_t row, By by) {
+  const TableCell& cell = in.cells[row];
+  const std::size_t timed = cell.runs - cell.already;
+  if (by == By::never && timed > 0) return static_cast<double>(cell.never) / static_cast<double>(timed);
+  if (by == By::never || !cell.estimate) return {};
+  return in.column.better == Better::more ? -cell.estimate->mean : cell.estimate->mean;
+}
+
+/// Returns the scores of these rows among themselves, by row of the table.
+std::map<std::size_t, int> scores_of(std::span<const Table> tables, const Rows& rows) {
+  std::map<std::size_t, int> scores;
+  for (const std::size_t r : rows) scores[r] = 0;
+  for (const Table& table : tables)
+    for (std::size_t c = 0; c < table.ranked.size(); ++c) {
+      const std::vector<int> places = places_in(table, c, rows);
+      for (std::size_t i = 0; i < rows.size(); ++i) scores[rows[i]] += places[i];
+    }
+  return scores;
+}
+
+template <class Is>
+Rows rows_where(const Rows& rows, Is is) {
+  Rows found;
+  std::copy_if(rows.begin(), rows.end(), std::back_inserter(found), is);
+  return found;
+}
+
+/// Returns the rows with the smallest key.
+template <class Key>
+Rows least_by(const Rows& rows, Key key) {
+  if (rows.empty()) return {};
+  auto least = key(rows.front());
+  for (const std::size_t r : rows) least = std::min(least, key(r));
+  return rows_where(rows, [&](std::size_t r) { return key(r) == least; });
+}
+
+class Judging {
  public:
-  Ranking(const std::vector<std::vector<Readings>>& readings, std::uint64_t seeds, const Table& table)
-      : readings_(readings), seeds_(seeds), table_(table), looks_(table.columns.size(), 1) {
-    for (const TableRow& row : table.rows)
-      for (std::size_t c = 0; c < row.cells.size(); ++c)
-        if (row.cells[c].never > 0) looks_[c] = 2;
+  Judging(std::span<const Table> tables, const Rows& group) : tables_(tables), group_(group) {
+    for (const std::size_t r : group) failures_[r] = failures_of(tables, r);
+    measured_ = rows_where(group, [&](std::size_t r) { return of(r).runs > 0; });
+    scores_ = scores_of(tables, group);
   }
 
-  /// By row of the table: 1 if it is among the best of these rows in a column, -1 if among the worst; 0 for
-  /// all if they are alike.
-  std::vector<int> places(std::size_t c, const Rows& rows) const {
-    std::vector<int> places(table_.rows.size(), 0);
-    if (table_.columns[c].better == Better::neutral) return places;
-    for (const By by : {By::never, By::value}) {
-      Rows order;
-      for (const std::size_t r : rows)
-        if (badness(r, c, by)) order.push_back(r);
-      if (order.size() < 2) continue;
-      std::sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) {
-        return std::pair(badness(a, c, by), a) < std::pair(badness(b, c, by), b);
-      });
-      const std::size_t best = order.front(), worst = order.back();
-      if (!differ(best, worst, c, by, order.size())) continue;
-      // Where two rows differ, at most all but one are equal (Shaffer, 1986).
-      const std::size_t equal = order.size() - 1;
-      const auto are_alike = [&](std::size_t a, std::size_t b) {
-        return !differ(a, b, c, By::never, equal) && !differ(a, b, c, By::value, equal);
-      };
-      for (const std::size_t r : order) places[r] = are_alike(r, best) ? 1 : are_alike(r, worst) ? -1 : 0;
-      return places;
-    }
-    return places;
-  }
-
-  /// In how many columns a row is among the best, less those where it is among the worst.
-  std::vector<int> scores(const Rows& rows) const {
-    std::vector<int> scores(table_.rows.size(), 0);
-    for (std::size_t c = 0; c < table_.columns.size(); ++c) {
-      const std::vector<int> of_column = places(c, rows);
-      for (const std::size_t r : rows) scores[r] += of_column[r];
-    }
-    return scores;
-  }
-
-  Paired paired(std::size_t a, std::size_t b, std::size_t c, By by = By::value) const {
-    return paired_by_seed(readings_[c][a], readings_[c][b], seeds_, by);
-  }
-
-  /// Whether the seeds tell two cells apart that were picked from so many rows.
-  bool differ(std::size_t a, std::size_t b, std::size_t c, By by, std::size_t rows) const {
-    const Paired p = paired(a, b, c, by);
-    // If nothing is drawn, every difference is real. With one seed, every difference counts too.
-    if (!table_.is_drawn) return p.difference.mean != 0;
-    const bool counts = by == By::never || table_.columns[c].is_flag;
-    return (counts ? p.chance_of_counts() : p.chance()) <= level_for(rows) / looks_[c];
+  Standings standings() const {
+    Standings s;
+    const Rows deciding = least_by(measured_, [&](std::size_t r) { return of(r).is_left_to_operator; });
+    s.candidates = rows_where(deciding, [&](std::size_t r) { return !of(r).is_warned; });
+    s.finalists = fewest_bad_ends(least_by(s.candidates, [&](std::size_t r) { return harm(r); }));
+    const auto merits = scores_of(tables_, s.finalists);
+    s.leaders = least_by(s.finalists, [&](std::size_t r) { return -merits.at(r); });
+    s.unlucky = rows_where(s.candidates, [&](std::size_t r) {
+      const std::size_t leader = s.leaders.front();
+      return !merits.contains(r) && of(r).went_well < of(leader).went_well &&
+             !fails_more(r, leader, &Caution::went_well);
+    });
+    s.result = result_of(s, deciding);
+    s.order = order_of(s);
+    s.worst = worst_of(s);
+    return s;
   }
 
  private:
-  const TableCell& cell(std::size_t r, std::size_t c) const { return table_.rows[r].cells[c]; }
-  /// To put cells in order; nothing where there is nothing to compare.
-  std::optional<double> badness(std::size_t r, std::size_t c, By by) const {
-    const TableCell& of = cell(r, c);
-    const std::size_t tells = of.runs - of.already;
-    if (by == By::never && tells > 0) return static_cast<double>(of.never) / static_cast<double>(tells);
-    if (by == By::never || !of.estimate) return {};
-    return table_.columns[c].better == Better::more ? -of.estimate->mean : of.estimate->mean;
+  using Result = Standings::Result;
+  using BySeed = std::vector<std::optional<double>>;
+
+  const Failures& of(std::size_t r) const { return failures_.at(r); }
+  std::pair<std::size_t, std::size_t> harm(std::size_t r) const {
+    return {of(r).harmed_scenarios, of(r).harms};
+  }
+  double bad_share(std::size_t r) const {
+    return static_cast<double>(of(r).bad_ends) / static_cast<double>(std::max<std::size_t>(of(r).runs, 1));
   }
 
-  const std::vector<std::vector<Readings>>& readings_;
-  std::uint64_t seeds_;
-  const Table& table_;
-  /// By column: how often it is looked at. Where something never came there are counts beside the times.
-  std::vector<int> looks_;
+  /// Whether row `a` fails more often than row `b`, beyond chance. A scenario counts as proof if `a` fails in
+  /// all of at least three runs, and `b` in none.
+  bool fails_more(std::size_t a, std::size_t b, BySeed Caution::* well) const {
+    constexpr std::size_t kLeastRuns = 3;
+    BySeed of_a, of_b;
+    bool is_drawn = false;
+    for (const Table& table : tables_) {
+      const BySeed &first = table.rows[a].caution.*well, &second = table.rows[b].caution.*well;
+      const Paired here = paired(first, second);
+      if (here.less >= kLeastRuns && here.less == here.difference.count) return true;
+      of_a.insert(of_a.end(), first.begin(), first.end());
+      of_b.insert(of_b.end(), second.begin(), second.end());
+      is_drawn = is_drawn || table.is_drawn;
+    }
+    const Paired all = paired(of_a, of_b);
+    return all.less > all.greater && (!is_drawn || all.chance_of_counts() <= level_for(measured_.size()));
+  }
+
+  /// If a row never ended badly, only such rows remain. Otherwise chance drops no row.
+  Rows fewest_bad_ends(const Rows& rows) const {
+    Rows fewest = least_by(rows, [&](std::size_t r) { return bad_share(r); });
+    if (fewest.empty() || of(fewest.front()).bad_ends == 0) return fewest;
+    return rows_where(rows, [&](std::size_t r) {
+      return bad_share(r) == bad_share(fewest.front()) ||
+             !fails_more(r, fewest.front(), &Caution::ended_well);
+    });
+  }
+
+  Result result_of(const Standings& s, const Rows& deciding) const {
+    if (s.leaders.empty()) return measured_.empty() ? Result::no_runs : Result::warned;
+    const std::size_t leader = s.leaders.front();
+    if (of(leader).harmed_scenarios == tables_.size()) return Result::harm;
+    const auto failure = [&](std::size_t r) { return std::pair(harm(r), of(r).bad_ends > 0); };
+    const auto any = [](const Rows& rows, auto is) { return std::any_of(rows.begin(), rows.end(), is); };
+    if (any(deciding, [&](std::size_t r) { return failure(r) < failure(leader); }) && tables_.size() == 1 &&
+        of(leader).bad_ends > 0)
+      return Result::bad_end;
+    if (bad_share(leader) == 1 && any(measured_, [&](std::size_t r) { return bad_share(r) < 1; }))
+      return Result::bad_end;
+    if (s.leaders.size() == measured_.size()) return Result::equal;
+    const bool is_ahead = any(s.unlucky, [&](std::size_t r) { return scores_.at(r) < scores_.at(leader); });
+    if (s.leaders.size() + s.unlucky.size() == measured_.size() && !is_ahead) return Result::chance;
+    return Result::recommended;
+  }
+
+  /// Waiting for an operator sorts like a bad end in every run.
+  Rows order_of(const Standings& s) const {
+    const auto key = [&](std::size_t r) {
+      const bool leads = std::binary_search(s.leaders.begin(), s.leaders.end(), r);
+      return std::tuple(!(leads && s.result == Result::recommended), of(r).runs == 0, harm(r),
+                        of(r).is_left_to_operator ? 1.0 : bad_share(r), of(r).is_warned, !leads,
+                        -scores_.at(r), r);
+    };
+    Rows order = group_;
+    std::sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return key(a) < key(b); });
+    return order;
+  }
+
+  /// Failures that may be chance do not make a row worst. Neither does a warning.
+  Rows worst_of(const Standings& s) const {
+    if (measured_.empty()) return {};
+    const std::size_t safest =
+        least_by(measured_, [&](std::size_t r) { return of(r).runs - of(r).went_well; }).front();
+    const bool all_fail_always = of(safest).went_well == 0;
+    std::map<std::size_t, std::tuple<double, double, double, int>> goodness;
+    for (const std::size_t r : measured_) {
+      const double counts = all_fail_always || fails_more(r, safest, &Caution::went_well) ? -1 : 0;
+      goodness[r] = {counts * static_cast<double>(of(r).harmed_scenarios),
+                     counts * static_cast<double>(of(r).harms), bad_share(r) == 1 ? counts : 0,
+                     scores_.at(r)};
+    }
+    Rows worst = least_by(measured_, [&](std::size_t r) { return goodness.at(r); });
+    if (worst.size() == measured_.size()) return {};
+    std::erase_if(worst,
+                  [&](std::size_t r) { return std::binary_search(s.leaders.begin(), s.leaders.end(), r); });
+    return worst;
+  }
+
+  std::span<const Table> tables_;
+  const Rows& group_;
+  /// The rows of the group that have runs.
+  Rows measured_;
+  std::map<std::size_t, Failures> failures_;
+  std::map<std::size_t, int> scores_;
 };
 
-/// Whether a row's bad ends and lost writes may be chance beside a row that has none.
-bool may_fail_by_chance(const Table& table, const Caution& caution) {
-  const auto& well = caution.went_well;
-  const auto bad = static_cast<std::size_t>(std::count(well.begin(), well.end(), std::optional<double>(0)));
-  return table.is_drawn && caution.runs > 0 &&
-         may_be_chance(share(std::max(bad, caution.losing_writes), caution.runs), table.rows.size());
-}
-
-/// Marks the rows that may be called best, and returns them. Who leaves all to an operator, ended badly or
-/// lost what it had acknowledged is not put before who did not, even if that one cannot be best for another
-/// reason.
-Rows eligible_rows(Table& table) {
-  const auto any = [&](auto is) {
-    return std::any_of(table.rows.begin(), table.rows.end(),
-                       [&](const TableRow& r) { return is(r.caution); });
-  };
-  const bool any_decides = any([](const Caution& c) { return !c.is_left_to_operator; });
-  const bool any_goes_on = any([](const Caution& c) { return !c.always_ended_badly(); });
-  const bool any_ends_well =
-      any([](const Caution& c) { return c.runs > 0 && c.harms.empty() && c.ends.empty(); });
-  // Who waits for an operator keeps the writes of a split that heals by itself: that is told, and bars
-  // nobody.
-  const bool any_keeps_writes = any([&](const Caution& c) {
-    return c.runs > 0 && c.has_no_failure() && !(c.is_left_to_operator && any_decides);
-  });
-  Rows rows;
-  for (std::size_t r = 0; r < table.rows.size(); ++r) {
-    const Caution& c = table.rows[r].caution;
-    if (c.runs == 0 || c.is_warned || !c.harms.empty()) continue;
-    if (c.is_left_to_operator && any_decides) continue;
-    const bool fails = (c.always_ended_badly() && any_goes_on) || (!c.ends.empty() && any_ends_well) ||
-                       (c.losing_writes > 0 && any_keeps_writes);
-    table.rows[r].may_be_best = !fails;
-    table.rows[r].failed_by_chance = fails && may_fail_by_chance(table, c);
-    if (!fails) rows.push_back(r);
-  }
-  if (rows.empty())
-    for (TableRow& row : table.rows) row.failed_by_chance = false;
-  return rows;
-}
-
-bool are_told_apart(const std::vector<int>& scores, const Rows& rows) {
-  return std::any_of(rows.begin(), rows.end(),
-                     [&](std::size_t r) { return scores[r] != scores[rows.front()]; });
-}
-
-void mark_rows(const Ranking& ranking, const Rows& all, Table& table) {
-  const Rows eligible = eligible_rows(table);
-  const std::vector<int> scores = ranking.scores(all), merits = ranking.scores(eligible);
-  for (const std::size_t r : all) table.rows[r].score = scores[r];
-  for (const std::size_t r : eligible) table.rows[r].score = merits[r];
-  if (all.size() < 2) return;
-  if (!eligible.empty()) {
-    Rows as_good = eligible;
-    for (const std::size_t r : all)
-      if (table.rows[r].failed_by_chance) as_good.push_back(r);
-    const bool any_differs = as_good.size() < all.size() || are_told_apart(merits, eligible) ||
-                             are_told_apart(ranking.scores(as_good), as_good);
-    int most = merits[eligible.front()];
-    for (const std::size_t r : eligible) most = std::max(most, merits[r]);
-    for (const std::size_t r : eligible)
-      if (any_differs && merits[r] == most) table.rows[r].mark = Mark::best;
-  }
-  // More harm is worse, whatever the columns say, and then what failed. A warning is no harm that was done.
-  const auto goodness = [&](std::size_t r) {
-    const Caution& c = table.rows[r].caution;
-    return std::tuple(-static_cast<int>(c.harms.size()), c.has_no_failure(), scores[r]);
-  };
-  const auto [least, most] = std::minmax_element(
-      all.begin(), all.end(), [&](std::size_t a, std::size_t b) { return goodness(a) < goodness(b); });
-  // Failures that may be chance make no row the worst by themselves.
-  const Caution& worst = table.rows[*least].caution;
-  const bool is_chance = worst.harms.empty() && !worst.has_no_failure() && scores[*least] >= scores[*most] &&
-                         may_fail_by_chance(table, worst);
-  if (is_chance || goodness(*least) == goodness(*most)) return;
-  for (const std::size_t r : all)
-    if (goodness(r) == goodness(*least) && table.rows[r].mark == Mark::none) table.rows[r].mark = Mark::worst;
-}
-
-void find_contrast(const Ranking& ranking, Rows order, Table& table) {
-  const auto standing = [&](std::size_t r) {
-    return std::pair(table.rows[r].may_be_best, table.rows[r].score);
-  };
-  std::sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) {
-    return standing(a) != standing(b) ? standing(a) > standing(b) : a < b;
-  });
+void find_contrast(const Rows& order, Table& table) {
   for (std::size_t i = 1; i < order.size(); ++i)
-    for (std::size_t c = 0; c < table.columns.size(); ++c) {
-      if (table.columns[c].better == Better::neutral || table.columns[c].is_flag) continue;
-      const Paired p = ranking.paired(order[0], order[i], c);
+    for (const RankedColumn& in : table.ranked) {
+      if (in.column.better == Better::neutral || in.column.is_flag) continue;
+      const Paired p = paired_by_seed(in.readings[order[0]], in.readings[order[i]], table.seeds, By::value);
       const bool first_is_better =
-          table.columns[c].better == Better::less ? p.difference.mean < 0 : p.difference.mean > 0;
-      if (!first_is_better || !ranking.differ(order[0], order[i], c, By::value, order.size())) continue;
-      table.contrast = Contrast{order[0], order[i], table.columns[c], p};
+          in.column.better == Better::less ? p.difference.mean < 0 : p.difference.mean > 0;
+      if (!first_is_better ||
+          !cells_differ(table, in, {order[0], order[i]}, By::value, level_for(order.size())))
+        continue;
+      table.contrast = Contrast{order[0], order[i], in.column, p};
       return;
     }
 }
 
-void find_worst_seed(const std::vector<std::vector<Readings>>& readings, Table& table) {
+void find_worst_seed(Table& table) {
   for (std::size_t c = 0; c < table.columns.size(); ++c) {
     const Column& column = table.columns[c];
     if (column.better == Better::neutral || column.is_flag) continue;
@@ -219,7 +228,7 @@ void find_worst_seed(const std::vector<std::vector<Readings>>& readings, Table& 
     bool any = false;
     std::optional<WorstSeed> worst;
     for (std::size_t r = 0; r < table.rows.size(); ++r)
-      for (const Reading& reading : readings[c][r]) {
+      for (const Reading& reading : table.ranked[c].readings[r]) {
         if (!reading.value) continue;
         least = any ? std::min(least, *reading.value) : *reading.value;
         most = any ? std::max(most, *reading.value) : *reading.value;
@@ -235,22 +244,96 @@ void find_worst_seed(const std::vector<std::vector<Readings>>& readings, Table& 
   }
 }
 
-}  // namespace
-
-void rank(const std::vector<std::vector<Readings>>& readings, std::uint64_t seeds, Table& table) {
-  Rows all(table.rows.size());
-  std::iota(all.begin(), all.end(), std::size_t{0});
-  const Ranking ranking(readings, seeds, table);
-  for (std::size_t c = 0; c < table.columns.size(); ++c) {
-    const std::vector<int> places = ranking.places(c, all);
-    for (const std::size_t r : all) {
-      table.rows[r].cells[c].is_best = places[r] > 0;
-      table.rows[r].cells[c].is_worst = places[r] < 0;
+void mark_group(const Rows& group, Table& table) {
+  for (std::size_t c = 0; c < table.ranked.size(); ++c) {
+    const std::vector<int> places = places_in(table, c, group);
+    for (std::size_t i = 0; i < group.size(); ++i) {
+      TableRow& row = table.rows[group[i]];
+      row.cells[c].is_best = table.ranked[c].cells[group[i]].is_best = places[i] > 0;
+      row.cells[c].is_worst = table.ranked[c].cells[group[i]].is_worst = places[i] < 0;
+      row.score += places[i];
     }
   }
-  mark_rows(ranking, all, table);
-  find_contrast(ranking, all, table);
-  if (!table.worst_seed) find_worst_seed(readings, table);
+  const Standings standings = standings_of({&table, 1}, group);
+  for (const std::size_t r : standings.worst) table.rows[r].mark = Mark::worst;
+  if (standings.result == Standings::Result::recommended)
+    for (const std::size_t r : standings.leaders) table.rows[r].mark = Mark::best;
+  if (!table.contrast) find_contrast(standings.order, table);
+}
+
+}  // namespace
+
+Failures failures_of(std::span<const Table> tables, std::size_t row) {
+  Failures all;
+  for (const Table& table : tables) {
+    const Caution& c = table.rows[row].caution;
+    all.harmed_scenarios += c.harms.empty() ? 0U : 1U;
+    all.harms += c.harms.size();
+    all.runs += c.runs;
+    all.bad_ends += c.bad_ends();
+    all.went_well += static_cast<std::size_t>(
+        std::count(c.went_well.begin(), c.went_well.end(), std::optional<double>(1)));
+    all.is_warned = all.is_warned || c.is_warned;
+    all.is_left_to_operator = all.is_left_to_operator || c.is_left_to_operator;
+  }
+  return all;
+}
+
+std::vector<Rows> groups_of(const Table& table) {
+  std::vector<Rows> groups;
+  std::map<std::vector<std::string>, std::size_t> known;
+  for (std::size_t r = 0; r < table.rows.size(); ++r) {
+    std::vector<std::string> conditions;
+    for (std::size_t l = 0; l < table.conditions.size(); ++l)
+      if (table.conditions[l]) conditions.push_back(table.rows[r].labels[l]);
+    const auto [group, is_new] = known.emplace(std::move(conditions), groups.size());
+    if (is_new) groups.emplace_back();
+    groups[group->second].push_back(r);
+  }
+  return groups;
+}
+
+Standings standings_of(std::span<const Table> tables, const Rows& group) {
+  return Judging(tables, group).standings();
+}
+
+std::vector<int> places_in(const Table& table, std::size_t column, const Rows& rows) {
+  const RankedColumn& in = table.ranked[column];
+  std::vector<int> places(rows.size(), 0);
+  if (in.column.better == Better::neutral) return places;
+  // A column with "never" is tested twice: by its counts, and by its times.
+  const double looks =
+      std::any_of(rows.begin(), rows.end(), [&](std::size_t r) { return in.cells[r].never > 0; }) ? 2 : 1;
+  for (const By by : {By::never, By::value}) {
+    const Rows known = rows_where(rows, [&](std::size_t r) { return badness(in, r, by).has_value(); });
+    if (known.size() < 2) continue;
+    const auto [least, most] = std::minmax_element(
+        known.begin(), known.end(),
+        [&](std::size_t a, std::size_t b) { return badness(in, a, by) < badness(in, b, by); });
+    if (!cells_differ(table, in, {*least, *most}, by, level_for(known.size()) / looks)) continue;
+    // If two rows differ, at most all but one are equal (Shaffer, 1986).
+    const double level = level_for(known.size() - 1) / looks;
+    const auto are_alike = [&](std::size_t a, std::size_t b) {
+      return !cells_differ(table, in, {a, b}, By::never, level) &&
+             !cells_differ(table, in, {a, b}, By::value, level);
+    };
+    for (std::size_t i = 0; i < rows.size(); ++i)
+      if (badness(in, rows[i], by))
+        places[i] = are_alike(rows[i], *least) ? 1 : are_alike(rows[i], *most) ? -1 : 0;
+    break;
+  }
+  return places;
+}
+
+void rank(std::vector<std::vector<Readings>> readings, std::uint64_t seeds, Table& table) {
+  table.seeds = seeds;
+  table.ranked.clear();
+  for (std::size_t c = 0; c < table.columns.size(); ++c) {
+    table.ranked.push_back({table.columns[c], {}, std::move(readings[c])});
+    for (const TableRow& row : table.rows) table.ranked.back().cells.push_back(row.cells[c]);
+  }
+  for (const Rows& group : groups_of(table)) mark_group(group, table);
+  if (!table.worst_seed) find_worst_seed(table);
 }
 
 }  // namespace netsplit::batch

@@ -1,7 +1,9 @@
 #pragma once
-// Who is best and worst in a table, and what tells its rows apart. Part of the table.
+// Ranks the rows of a comparison by three rules: the least harm, then the fewest bad ends, then the highest
+// score. docs/batch.md defines them.
 
 #include <cstdint>
+#include <span>
 #include <vector>
 
 #include "sim/batch/columns.hpp"
@@ -9,11 +11,49 @@
 
 namespace netsplit::batch {
 
-/// One column of one configuration, by seed: of the runs that are there.
-using Readings = std::vector<Reading>;
+/// Positions in Table::rows.
+using Rows = std::vector<std::size_t>;
 
-/// Marks cells and rows of a table that has all its cells, and finds its contrast and its worst seed.
-/// `readings` by column and row.
-void rank(const std::vector<std::vector<Readings>>& readings, std::uint64_t seeds, Table& table);
+/// The failures of one row in all scenarios.
+struct Failures {
+  /// Scenarios with harm, and the sum of their kinds of harm.
+  std::size_t harmed_scenarios = 0, harms = 0;
+  std::size_t runs = 0, bad_ends = 0, went_well = 0;
+  bool is_warned = false, is_left_to_operator = false;
+};
+Failures failures_of(std::span<const Table> tables, std::size_t row);
+
+struct Standings {
+  enum class Result : std::uint8_t {
+    recommended,
+    no_runs,
+    warned,   ///< every row that decides has a warning
+    harm,     ///< the leaders did harm in every scenario
+    bad_end,  ///< the leaders failed where a row that cannot be recommended did better
+    equal,    ///< all rows are leaders
+    chance,   ///< only failures that may be chance separate the rows
+  };
+  Result result = Result::no_runs;
+  /// All rows, the best first.
+  Rows order;
+  /// Each is a part of the one before, in ascending order. Candidates have no warning and need no operator.
+  /// Finalists pass the rules for harm and bad ends. Leaders have the highest score.
+  Rows candidates, finalists, leaders;
+  /// Candidates that are not finalists only because of failures that may be chance.
+  Rows unlucky;
+  Rows worst;
+};
+
+/// Splits the rows into those that ran under the same conditions, in the order of the plan.
+std::vector<Rows> groups_of(const Table& table);
+/// Ranks one group by the runs of all tables. Requires tables that rank() has filled.
+Standings standings_of(std::span<const Table> tables, const Rows& group);
+/// Returns by position in `rows`: 1 for the best of these rows in Table::ranked[column], -1 for the worst,
+/// otherwise 0. All are 0 if the seeds show no difference.
+std::vector<int> places_in(const Table& table, std::size_t column, const Rows& rows);
+
+/// Marks the cells and rows of a table that has all its cells, and finds its contrast and its worst seed.
+/// `readings` are by column and row.
+void rank(std::vector<std::vector<Readings>> readings, std::uint64_t seeds, Table& table);
 
 }  // namespace netsplit::batch

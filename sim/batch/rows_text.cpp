@@ -13,7 +13,6 @@ namespace {
 
 constexpr Text kAll{"all", "todos"};
 constexpr Text kAllBut{"all but {}", "todos menos {}"};
-constexpr Text kOr{"{0} or {1}", "{0} o {1}"};
 
 /// The labels that are not the same in each row; all of them if all are.
 std::vector<std::size_t> telling(const RowLabels& labels) {
@@ -65,36 +64,11 @@ std::string rows_text(const std::vector<std::size_t>& rows, const RowLabels& lab
   return format(language, kAllBut, listed(others, labels));
 }
 
-std::string either_text(const std::vector<std::string>& parts, Language language) {
-  if (parts.size() < 2) return parts.empty() ? "" : parts.front();
-  return format(language, kOr, fmt::format("{}", fmt::join(parts.begin(), parts.end() - 1, ", ")),
-                parts.back());
-}
-
-std::string choice_text(const std::vector<std::size_t>& rows, const RowLabels& labels,
-                        const std::vector<UserText>& names, Language language) {
-  // Each label by itself, if any of its values goes with any of the others'.
-  std::string text;
-  std::size_t product = 1;
-  for (const std::size_t l : telling(labels)) {
-    std::vector<std::string> values;
-    for (const std::size_t r : rows)
-      if (std::find(values.begin(), values.end(), labels[r][l]) == values.end())
-        values.push_back(labels[r][l]);
-    product *= values.size();
-    // All that there are say nothing.
-    const auto differs = [&](const auto& row) {
-      return std::find(values.begin(), values.end(), row[l]) == values.end();
-    };
-    if (std::none_of(labels.begin(), labels.end(), differs)) continue;
-    text += fmt::format("{}{} {}", text.empty() ? "" : ", ", names[l].in(language),
-                        either_text(values, language));
-  }
-  if (product == rows.size() && !text.empty()) return text;
-  std::vector<std::string> each;
-  each.reserve(rows.size());
-  for (const std::size_t r : rows) each.push_back(listed({r}, labels));
-  return either_text(each, language);
+RowLabels labels_of(const Table& table) {
+  RowLabels labels;
+  labels.reserve(table.rows.size());
+  for (const TableRow& row : table.rows) labels.push_back(row.labels);
+  return labels;
 }
 
 }  // namespace netsplit::batch

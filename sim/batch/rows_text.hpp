@@ -3,10 +3,10 @@
 
 #include <cstddef>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "sim/base/text.hpp"
+#include "sim/batch/table.hpp"
 
 namespace netsplit::batch {
 
@@ -17,12 +17,7 @@ using RowLabels = std::vector<std::vector<std::string>>;
 /// What is the same in each row is left out. Requires rows in ascending order.
 std::string rows_text(const std::vector<std::size_t>& rows, const RowLabels& labels, Language language);
 
-/// "a, b or c".
-std::string either_text(const std::vector<std::string>& parts, Language language);
-
-/// What tells rows apart from the others, by the names of their labels: "strategy keep-oldest or
-/// keep-referee a, stable-after 7s".
-std::string choice_text(const std::vector<std::size_t>& rows, const RowLabels& labels,
-                        const std::vector<UserText>& names, Language language);
+/// Returns the labels of all rows of a table.
+RowLabels labels_of(const Table& table);
 
 }  // namespace netsplit::batch

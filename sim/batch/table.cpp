@@ -7,7 +7,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
-#include "sim/batch/losses.hpp"
+#include "sim/batch/conditions.hpp"
 #include "sim/batch/ranking.hpp"
 #include "sim/batch/sentences.hpp"
 #include "sim/scenario/title.hpp"
@@ -58,7 +58,7 @@ struct Label {
   std::string text, whole;
 };
 
-std::vector<Label> labels_of(const Prepared& prepared, const Configuration& c, Language language) {
+std::vector<Label> labels_in(const Prepared& prepared, const Configuration& c, Language language) {
   std::vector<Label> labels;
   const ScenarioEntry& scenario = prepared.scenarios[c.scenario];
   if (prepared.plan.variants.size() > 1) {
@@ -82,7 +82,7 @@ std::vector<std::vector<std::string>> row_labels(const Prepared& prepared, std::
   std::vector<std::vector<Label>> all;
   std::map<std::pair<std::size_t, std::string>, std::set<std::string>> meanings;
   for (std::size_t i = 0; i < each; ++i) {
-    all.push_back(labels_of(prepared, prepared.configurations[scenario * each + i], language));
+    all.push_back(labels_in(prepared, prepared.configurations[scenario * each + i], language));
     for (std::size_t l = 0; l < all.back().size(); ++l)
       meanings[{l, all.back()[l].text}].insert(all.back()[l].whole);
   }
@@ -106,8 +106,8 @@ void wherever(const Prepared& prepared, const Store& store, const std::string& m
 
 void mark_cells(const Prepared& prepared, const Store& store, Matrix& matrix) {
   for (const MeasureEntry& entry : prepared.measures) {
-    if (!is_doubling(entry)) continue;
-    Doubled doubled{state_name(entry), std::vector<bool>(matrix.labels.size())};
+    if (!is_harm(entry) && harm_of(entry) != Harm::lost_data) continue;
+    Doubled doubled{plain_name(entry), std::vector<bool>(matrix.labels.size())};
     wherever(prepared, store, entry.name,
              [&](std::size_t s, std::size_t c) { matrix.rows[s][c].is_bad = doubled.under[c] = true; });
     matrix.doubled.push_back(std::move(doubled));
@@ -122,12 +122,12 @@ void mark_cells(const Prepared& prepared, const Store& store, Matrix& matrix) {
       if (cell.is_bad || !cell.cell.estimate || cell.cell.estimate->most == 0) return;
       cell.is_stuck = anywhere = true;
     });
-    if (anywhere) matrix.stuck.push_back(state_name(entry));
+    if (anywhere) matrix.stuck.push_back(plain_name(entry));
   }
 }
 
 void count_ends(const Prepared& prepared, const Store& store, Matrix& matrix) {
-  if (std::none_of(prepared.measures.begin(), prepared.measures.end(), is_harm)) return;
+  if (matrix.doubled.empty()) return;
   matrix.runs.resize(matrix.labels.size());
   matrix.well.resize(matrix.labels.size());
   for (std::size_t s = 0; s < prepared.scenarios.size(); ++s) {
@@ -146,7 +146,8 @@ void look_beside(const Prepared& prepared, const Store& store, Table& table) {
                                       [&](const Column& c) { return c.key == entry.name; }) ||
                           std::any_of(table.beside.begin(), table.beside.end(),
                                       [&](const Beside& b) { return b.column.key == entry.name; });
-    if (is_there || entry.better != Better::less || (!stem_of_seconds(entry.name) && !is_loss(entry)))
+    if (is_there || entry.better != Better::less ||
+        (!stem_of_seconds(entry.name) && !is_loss(entry) && !is_harm(entry)))
       continue;
     Problems none;
     Beside beside{columns_of(entry.name, prepared, none).front(), {}};
@@ -207,6 +208,7 @@ Table table_of_columns(const Prepared& prepared, const Store& store, std::size_t
   Table table;
   table.scenario = scenario;
   table.columns = std::move(columns);
+  table.conditions = conditions_of(prepared);
   if (prepared.plan.variants.size() > 1) table.label_names.push_back(say(kTableVariant));
   for (const Axis& axis : prepared.plan.axes) {
     const std::string name = short_name(prepared.plan, axis.name);
@@ -248,7 +250,7 @@ Table table_of_columns(const Prepared& prepared, const Store& store, std::size_t
     if (!of_row) of_row = run.fingerprint;
     table.is_drawn = table.is_drawn || *of_row != run.fingerprint;
   }
-  rank(readings, seeds, table);
+  rank(std::move(readings), seeds, table);
   return table;
 }
 

@@ -37,12 +37,7 @@ struct TableRow {
   std::vector<std::string> labels;
   std::vector<TableCell> cells;
   Caution caution;
-  /// Nothing speaks against it that its columns may not say.
-  bool may_be_best = false;
-  /// Only bad ends or lost writes put it behind the rows that may be best, and these may be chance.
-  bool failed_by_chance = false;
-  /// The columns where it is among the best, less those where it is among the worst: of the rows that may be
-  /// best, if it is one of them.
+  /// The columns in which it is among the best, minus those in which it is among the worst.
   int score = 0;
   Mark mark = Mark::none;
 };
@@ -71,6 +66,17 @@ struct Beside {
   std::vector<TableCell> cells;
 };
 
+/// One column of one configuration, by seed. Runs without a result are missing.
+using Readings = std::vector<Reading>;
+
+/// A column that counts for the ranking, whether or not it fits into the table.
+struct RankedColumn {
+  Column column;
+  /// By row.
+  std::vector<TableCell> cells;
+  std::vector<Readings> readings;
+};
+
 struct Table {
   std::size_t scenario = 0;
   /// The names of the labels: "variant", "strategy", "timeout".
@@ -85,6 +91,10 @@ struct Table {
   std::uint64_t runs = 0, planned = 0, broken = 0;
   /// Whether two seeds of a row ever gave different runs: else nothing there is drawn.
   bool is_drawn = false;
+  /// By label: it is a condition, not a choice. Rows compete only with rows under the same conditions.
+  std::vector<bool> conditions{};
+  std::vector<RankedColumn> ranked{};
+  std::uint64_t seeds = 1;
 };
 
 /// Rows in the order of the plan. A column tells rows apart by the differences paired by seed; times that
@@ -102,15 +112,15 @@ struct MatrixCell {
   TableCell cell;
   /// Not the same under every seed.
   bool differs = false;
-  /// There were two of what there should be one of (clusters, primaries) for a while, under some seed.
+  /// There was harm with some seed.
   bool is_bad = false;
   /// Something that should not be still was so in the end, under some seed.
   bool is_stuck = false;
 };
 
-/// A property of which there should never be two: under which configurations there were.
+/// A kind of harm, and the configurations that did it.
 struct Doubled {
-  /// "two-clusters", "dos clústeres"
+  /// "two clusters", "dos clústeres"
   UserText name;
   /// By configuration: under some seed of some scenario.
   std::vector<bool> under;

@@ -7,11 +7,12 @@
 #include "sim/base/say.hpp"
 #include "sim/batch/sentences.hpp"
 #include "sim/batch/table_words.hpp"
+#include "sim/story/text_table.hpp"
 
 namespace netsplit::batch {
 namespace {
 
-constexpr std::size_t kHeadingWidth = 8;  // columns, unless cells are wider
+constexpr std::size_t kMarkWidth = 7, kShortestLabel = 16;  // columns
 constexpr std::size_t kHeadingLines = 3;
 
 std::string latex(std::string_view text) {
@@ -23,6 +24,36 @@ std::string latex(std::string_view text) {
 
 /// Exactly as many digits as the number needs.
 std::string plain(double value) { return fmt::format("{}", value); }
+
+bool has_signs(const Grid& grid, std::size_t column) {
+  return std::any_of(grid.signs.begin(), grid.signs.end(),
+                     [&](const std::string& row) { return row[column] != ' '; });
+}
+
+/// In a column with signs, every cell has room for one, so that the numbers align.
+TextRows cells_with_signs(const Grid& grid) {
+  TextRows rows(grid.cells.size());
+  for (std::size_t c = 0; c < grid.headings.size(); ++c) {
+    const bool is_signed = has_signs(grid, c);
+    for (std::size_t r = 0; r < rows.size(); ++r)
+      rows[r].push_back(printable(grid.cells[r][c]) + (is_signed ? std::string{' ', grid.sign(r, c)} : ""));
+  }
+  return rows;
+}
+
+/// Wraps the headings. Each ends on the last row.
+TextRows heading_rows(const Grid& grid, const std::vector<std::size_t>& widths) {
+  TextRows rows(kHeadingLines, std::vector<std::string>(grid.headings.size()));
+  std::size_t most = 1;
+  for (std::size_t c = 0; c < grid.headings.size(); ++c) {
+    const auto lines = heading_lines(printable(grid.headings[c]),
+                                     std::max(c < widths.size() ? widths[c] : 0, grid.heading_width));
+    most = std::max(most, lines.size());
+    for (std::size_t l = 0; l < lines.size(); ++l) rows[kHeadingLines - lines.size() + l][c] = lines[l];
+  }
+  rows.erase(rows.begin(), rows.end() - static_cast<std::ptrdiff_t>(most));
+  return rows;
+}
 
 }  // namespace
 
@@ -46,55 +77,43 @@ std::vector<std::string> heading_lines(std::string_view heading, std::size_t wid
 }
 
 std::string to_text(const Grid& grid, bool colour, Language language, std::size_t width) {
-  constexpr std::size_t kGap = 2;
-  std::vector<std::vector<std::string>> headings;
-  std::vector<std::size_t> widths;
-  std::size_t lines = 0, total = 0;
-  for (std::size_t c = 0; c < grid.headings.size(); ++c) {
-    std::size_t widest = 0;
-    for (const auto& row : grid.cells) widest = std::max(widest, display_width(printable(row[c])));
-    headings.push_back(heading_lines(grid.headings[c], std::max(widest, kHeadingWidth)));
-    lines = std::max(lines, headings.back().size());
-    for (const std::string& line : headings.back()) widest = std::max(widest, display_width(line));
-    widths.push_back(widest);
-    total += widest + kGap;
-  }
-  // Long labels give way first.
-  const std::size_t most = width - std::min<std::size_t>(width, 7);  // the mark stands behind
+  const TextRows cells = cells_with_signs(grid);
+  TextRows rows = heading_rows(grid, column_widths(cells));
+  const std::size_t head = rows.size();
+  rows.insert(rows.end(), cells.begin(), cells.end());
+  std::vector<std::size_t> widths = column_widths(rows);
+  std::size_t total = (widths.size() - 1) * kColumnGap;
+  for (const std::size_t of_column : widths) total += of_column;
+  // Long labels are shortened first.
+  const std::size_t most = width - std::min(width, kMarkWidth);
   for (std::size_t c = 0; c < grid.labels && total > most; ++c) {
-    const std::size_t shorter = std::max<std::size_t>(16, widths[c] - std::min(widths[c], total - most));
+    const std::size_t shorter = std::max(kShortestLabel, widths[c] - std::min(widths[c], total - most));
     if (shorter >= widths[c]) continue;
     total -= widths[c] - shorter;
     widths[c] = shorter;
+    for (auto& row : rows) row[c] = shorten(row[c], shorter);
   }
-  const auto put = [&](std::size_t c, const std::string& text) {
-    const std::string cut = shorten(text, widths[c]);
-    return (c < grid.labels ? pad_right(cut, widths[c]) : pad_left(cut, widths[c])) + std::string(kGap, ' ');
-  };
-  const auto end_line = [](std::string line) {
-    line.erase(line.find_last_not_of(' ') + 1);
-    return line + "\n";
-  };
   std::string text;
-  for (std::size_t l = 0; l < lines; ++l) {
-    std::string line;
-    for (std::size_t c = 0; c < headings.size(); ++c) {
-      // Headings stand on the line above the rule.
-      const std::size_t above = lines - headings[c].size();
-      line += put(c, l < above ? "" : headings[c][l - above]);
+  for (std::size_t r = 0; r < rows.size(); ++r) {
+    if (r == head) text += std::string(total, '-') + "\n";
+    std::string line = aligned_row(rows[r], widths, [&](std::size_t c) { return c < grid.labels; });
+    if (r >= head && !grid.marks[r - head].empty()) {
+      const std::string& mark = grid.marks[r - head];
+      const char* const ink = mark == sentence::table_best.in(language) ? "\x1b[32m" : "\x1b[31m";
+      line.append(kColumnGap, ' ').append(colour ? ink + mark + "\x1b[0m" : mark);
     }
-    text += end_line(std::move(line));
-  }
-  text += std::string(std::min(std::max(total, std::size_t{20}), std::max(width, total)), '-') + "\n";
-  for (std::size_t r = 0; r < grid.cells.size(); ++r) {
-    std::string line;
-    for (std::size_t c = 0; c < grid.cells[r].size(); ++c) line += put(c, printable(grid.cells[r][c]));
-    std::string mark = grid.marks[r];
-    if (colour && !mark.empty())
-      mark = (mark == sentence::table_best.in(language) ? "\x1b[32m" : "\x1b[31m") + mark + "\x1b[0m";
-    text += end_line(line + mark);
+    text.append(line, 0, line.find_last_not_of(' ') + 1).append("\n");
   }
   return text;
+}
+
+bool fits_width(const Grid& grid, Language language, std::size_t width) {
+  const std::string text = to_text(grid, false, language, width);
+  for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
+    end = text.find('\n', at);
+    if (display_width(std::string_view(text).substr(at, end - at)) > width) return false;
+  }
+  return true;
 }
 
 std::string to_markdown(const Grid& grid) {
@@ -106,18 +125,22 @@ std::string to_markdown(const Grid& grid) {
   text += "  |\n" + rule + "---|\n";
   for (std::size_t r = 0; r < grid.cells.size(); ++r) {
     text += "|";
-    for (const std::string& cell : grid.cells[r]) text += " " + markdown_cell(printable(cell)) + " |";
+    for (std::size_t c = 0; c < grid.cells[r].size(); ++c)
+      text += " " + markdown_cell(printable(grid.signed_cell(r, c))) + " |";
     text += " " + grid.marks[r] + " |\n";
   }
   return text;
 }
 
 std::string to_latex(const Grid& grid) {
+  const bool has_marks =
+      std::any_of(grid.marks.begin(), grid.marks.end(), [](const auto& m) { return !m.empty(); });
   std::string text = "\\begin{tabular}{" + std::string(grid.labels, 'l') +
-                     std::string(grid.headings.size() - grid.labels, 'r') + "l}\n\\hline\n";
+                     std::string(grid.headings.size() - grid.labels, 'r') + (has_marks ? "l" : "") +
+                     "}\n\\hline\n";
   const auto line = [&](const std::vector<std::string>& cells, const std::string& mark) {
-    for (const std::string& cell : cells) text += latex(printable(cell)) + " & ";
-    text += latex(mark) + " \\\\\n";
+    for (std::size_t c = 0; c < cells.size(); ++c) text += (c == 0 ? "" : " & ") + latex(printable(cells[c]));
+    text += (has_marks ? " & " + latex(mark) : "") + " \\\\\n";
   };
   line(grid.headings, "");
   text += "\\hline\n";
@@ -155,16 +178,7 @@ std::string to_csv(const std::vector<Table>& tables, const Prepared& prepared) {
 
 Table make_default_table(const Prepared& prepared, const Store& store, std::size_t scenario,
                          Language language, std::size_t width) {
-  const auto fits = [&](const Table& table) {
-    const std::string text = to_text(grid_of(table, language), false, language, width);
-    std::size_t widest = 0;
-    for (std::size_t at = 0; at < text.size();) {
-      const auto end = text.find('\n', at);
-      widest = std::max(widest, display_width(std::string_view(text).substr(at, end - at)));
-      at = end + 1;
-    }
-    return widest <= width;
-  };
+  const auto fits = [&](const Table& table) { return fits_width(grid_of(table, language), language, width); };
   return make_table(prepared, store, scenario, default_columns(prepared, store, scenario), fits, language);
 }
 

@@ -5,17 +5,12 @@
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
-#include "sim/batch/answer.hpp"
 #include "sim/batch/sentences.hpp"
 #include "sim/scenario/overrides.hpp"
 
 namespace netsplit::batch {
 namespace {
 
-constexpr Text kMatrixAllBut{"all but {}", "todos menos {}"};
-constexpr Text kTableBeside{"{} under {}", "{} con {}"};
-constexpr Text kTableBetween{"{0}: from {1} under {2} to {3} under {4}.",
-                             "{0}: de {1} con {2} a {3} con {4}."};
 constexpr Text kTableNever{"never", "nunca"};
 constexpr Text kTableNeverOf{"never ({})", "nunca ({})"};
 constexpr Text kTableAlready{"already", "ya antes"};
@@ -24,55 +19,51 @@ constexpr Text kTableAlreadyOf{"already ({})", "ya antes ({})"};
 constexpr Text kTableNotOk{"{}, {} not ok", "{}, {} sin éxito"};
 constexpr Text kTableWorst{"worst", "peor"};
 constexpr Text kMatrixSum{"sum", "suma"};
-constexpr Text kMatrixWell{"ended well", "acabó bien"};
-constexpr Text kMatrixWellMeans{
-    "ended well: runs with never two of anything, in which nobody was killed where nobody has to go, and "
-    "nothing was so in the end that should not be.",
-    "acabó bien: ejecuciones sin nada por duplicado, sin miembros apagados donde nadie tenía que irse y sin "
-    "ningún mal estado al final."};
+constexpr Text kMatrixWell{"good runs", "ejecuciones buenas"};
+constexpr Text kMatrixWellMeans{"good runs: runs without harm and without a bad end.",
+                                "ejecuciones buenas: las que no causaron daño ni acabaron mal."};
 constexpr Text kTableSeeds{"{} {0:seed|seeds} each", "{} {0:semilla|semillas} cada una"};
 constexpr Text kMatrixTitle{
     "{0}: {1:one seed|mean over {1} seeds}.   ~: differs by seed   -: not measured there",
     "{0}: {1:una semilla|media de {1} semillas}.   ~: varía con la semilla   -: no se mide ahí"};
-constexpr Text kMatrixBad{"   x: {} at some time", "   x: {} en algún momento"};
-constexpr Text kMatrixStuck{"!: in the end still {}", "!: al final aún {}"};
-constexpr Text kMatrixNeverAny{"Never {0} {1:here|in any of the {1}}.",
-                               "Nunca {0} {1:aquí|en ninguno de los {1}}."};
-constexpr Text kMatrixNever{"Never {0} {1:here|in any of the {1}}: {2}.",
-                            "Nunca {0} {1:aquí|en ninguno de los {1}}: {2}."};
+constexpr Text kMatrixBad{"   x: harm with some seed", "   x: daño con alguna semilla"};
+constexpr Text kMatrixStuck{"   !: a bad end with some seed", "   !: mal final con alguna semilla"};
+constexpr Text kMatrixEnds{"Bad states at the end: {}.", "Malos estados al final: {}."};
+constexpr Text kMatrixHarm{"“{0}” occurred with: {1}.", "Hubo «{0}» con: {1}."};
+constexpr Text kAdvice{"warning: {0}: {1}.", "aviso: {0}: {1}."};
+constexpr Text kTableMissed{"missed", "no llegó"};
+constexpr Text kTableMissedOf{"missed ({})", "no llegó ({})"};
 constexpr Text kTableIncomplete{"Only {0} of {1} {1:run|runs} {0:is|are} there: the batch has not ended.",
                                 "Solo hay {0} de {1} {1:ejecución|ejecuciones}: el lote no ha terminado."};
 constexpr Text kTableFailed{
     "{} {0:run|runs} broke off or could not be made, and {0:is|are} left out.",
     "{} {0:ejecución abortó o no pudo|ejecuciones abortaron o no pudieron} hacerse, y no {0:cuenta|cuentan}."};
 constexpr Text kTableMethod{
-    "Where a mean has ±, that is its 95 % interval (Student's t). Every row ran with the same {} seeds.",
-    "Si una media lleva ±, es su intervalo del 95 % (t de Student). Todas las filas usan las mismas "
-    "{} semillas."};
+    "±: the 95 % interval of a mean (Student's t). All rows ran with the same {} seeds.",
+    "±: el intervalo del 95 % de una media (t de Student). Todas las filas usan las mismas {} semillas."};
 constexpr Text kTableMethodSoFar{
     "± 95 % interval of the mean (Student's t). Paired by seed, where both rows have it.",
     "± intervalo del 95 % de la media (t de Student). Emparejado por semilla, donde la tienen ambas filas."};
 constexpr Text kTableNotDrawn{
     "Nothing here is left to chance: the {} seeds of a row are one and the same run, and say no more than one.",
     "Aquí nada depende del azar: las {} semillas de una fila son la misma ejecución, y no dicen más que una."};
-constexpr Text kTableNeverMethod{"never (n): it did not come in n runs; the mean is that of the others.",
-                                 "nunca (n): no llegó en n ejecuciones; la media es la de las demás."};
+constexpr Text kTableNeverMethod{
+    "never (n), missed (n): in n runs it did not happen, or not in time. The mean covers the other runs.",
+    "nunca (n), no llegó (n): en n ejecuciones no ocurrió, o no a tiempo. La media es la de las demás."};
 constexpr Text kTableAlreadyMethod{
     "already (n): in n runs it was true when its time began to count, so these have no time.",
     "ya antes (n): en n ejecuciones ya se cumplía cuando empezó a contar el tiempo, así que no tienen tiempo."};
 constexpr Text kTableMarks{
-    "best: the row that wins the most columns, minus the columns that it loses (tests paired by "
-    "seed). A row is never best if it has a warning, or ever had two of something that must be "
-    "unique. The same holds if it ended badly or lost confirmed writes while another row did not. "
-    "Expectations count only if the table has a column for them.",
-    "mejor: la fila que gana en más columnas, descontando aquellas en que pierde (pruebas "
-    "emparejadas por semilla). Nunca es la mejor una fila con avisos, o con algo duplicado que debe "
-    "ser único. Tampoco si acabó mal o perdió escrituras confirmadas y otra fila no. Las "
-    "expectativas solo cuentan si tienen columna en la tabla."};
-constexpr Text kTableAgainst{"{0} against {1}: {2} {3} less, better in {4} of {5} {5:seed|seeds}.",
-                             "{0} frente a {1}: {2} {3} menos, mejor en {4} de {5} {5:semilla|semillas}."};
-constexpr Text kTableAgainstMore{"{0} against {1}: {2} {3} more, better in {4} of {5} {5:seed|seeds}.",
-                                 "{0} frente a {1}: {2} {3} más, mejor en {4} de {5} {5:semilla|semillas}."};
+    "Rows are ranked by the least harm, then by the fewest bad ends, then by the highest score. The score is the "
+    "number of columns that a row wins, minus those that it loses (tests paired by seed).",
+    "Las filas se ordenan por menor daño, luego por menos finales malos y luego por mayor puntuación. La puntuación "
+    "es el número de columnas que gana una fila menos las que pierde (pruebas emparejadas por semilla)."};
+constexpr Text kTableAgainst{
+    "“{2}” is {3} lower with {0} than with {1}. It is better with {4} of {5} {5:seed|seeds}.",
+    "«{2}» es {3} menor con {0} que con {1}. Es mejor con {4} de {5} {5:semilla|semillas}."};
+constexpr Text kTableAgainstMore{
+    "“{2}” is {3} higher with {0} than with {1}. It is better with {4} of {5} {5:seed|seeds}.",
+    "«{2}» es {3} mayor con {0} que con {1}. Es mejor con {4} de {5} {5:semilla|semillas}."};
 /// Between two shares: 30 % is 49 points less than 79 %, and 62 % less.
 constexpr Text kTablePoints{" points", " puntos"};
 constexpr Text kTablePasted{"The best, as a scenario has it: {}",
@@ -83,8 +74,7 @@ constexpr Text kTableWorstSeed{"Worst value of {2}: {3}, in row {0} with seed {1
 constexpr Text kFilledOne{"{0} {1} = {2} ({3})", "{0} {1} = {2} ({3})"};
 constexpr Text kFilledIn{"Filled in: {}.", "Completado: {}."};
 
-/// A line about a measure without a column tells so many values apart, and one about the best so many of
-/// them; more want a table.
+/// The most rows that are printed as JSON.
 constexpr std::size_t kMostValues = 4;
 
 /// With this many digits behind its point, thousands apart.
@@ -124,61 +114,10 @@ Scale scale_for(double value, const Column& column) {
   }
 }
 
-RowLabels labels_of(const Table& table) {
-  RowLabels labels;
-  labels.reserve(table.rows.size());
-  for (const TableRow& row : table.rows) labels.push_back(row.labels);
-  return labels;
-}
-
 std::string join(const std::vector<std::string>& parts, std::string_view between) {
   std::string all;
   for (const std::string& part : parts) all += (all.empty() ? "" : std::string(between)) + part;
   return all;
-}
-
-std::string worst_value_text(const WorstSeed& worst, Language language) {
-  return value_text(worst.value, worst.column, language);
-}
-
-struct Alike {
-  std::string value;
-  std::vector<std::size_t> rows;
-};
-
-/// "undecided seconds: from 7.6 ±0.2 under 3s to 24.6 ±0.2 under 20s". Empty if some never had a value.
-std::string between_text(const Beside& beside, const std::vector<Alike>& groups, const RowLabels& labels,
-                         Language language) {
-  if (std::any_of(beside.cells.begin(), beside.cells.end(), [](const TableCell& c) { return !c.estimate; }))
-    return "";
-  const auto [least, most] =
-      std::minmax_element(groups.begin(), groups.end(), [&](const Alike& a, const Alike& b) {
-        return beside.cells[a.rows.front()].estimate->mean < beside.cells[b.rows.front()].estimate->mean;
-      });
-  return format(language, kTableBetween, beside.column.heading, least->value,
-                rows_text(least->rows, labels, language), most->value,
-                rows_text(most->rows, labels, language));
-}
-
-/// "undecided seconds: 26.1 ±0.1 under all but auto-down; 15.9 ±0.1 under auto-down": rows that read alike
-/// together, the most of them first. Of too many values the least and the most.
-std::string beside_text(const Beside& beside, const Table& table, Language language) {
-  std::vector<Alike> groups;
-  for (std::size_t r = 0; r < beside.cells.size(); ++r) {
-    const std::string value = cell_text(beside.cells[r], beside.column, language);
-    auto known = std::find_if(groups.begin(), groups.end(), [&](const Alike& g) { return g.value == value; });
-    if (known == groups.end()) known = groups.insert(groups.end(), {value, {}});
-    known->rows.push_back(r);
-  }
-  if (groups.size() > kMostValues) return between_text(beside, groups, labels_of(table), language);
-  std::stable_sort(groups.begin(), groups.end(),
-                   [](const Alike& a, const Alike& b) { return a.rows.size() > b.rows.size(); });
-  std::vector<std::string> parts;
-  parts.reserve(groups.size());
-  for (const Alike& group : groups)
-    parts.push_back(
-        format(language, kTableBeside, group.value, rows_text(group.rows, labels_of(table), language)));
-  return beside.column.heading.in(language) + ": " + join(parts, "; ") + ".";
 }
 
 /// A configuration as one writes it into a scenario: params, and the layers' parameters.
@@ -221,10 +160,12 @@ std::string value_text(double value, const Column& column, Language language) {
   return number_text(value * scale.factor, 4, language) + std::string(scale.unit);
 }
 
-std::string left_out_text(const TableCell& cell, Language language) {
+std::string left_out_text(const TableCell& cell, const Column& column, Language language) {
   const auto count = [](std::size_t n) { return count_text(static_cast<std::int64_t>(n)); };
   std::vector<std::string> parts;
-  if (cell.never > 0) parts.push_back(format(language, kTableNeverOf, count(cell.never)));
+  if (cell.never > 0)
+    parts.push_back(format(language, column.kind == Column::Kind::took ? kTableMissedOf : kTableNeverOf,
+                           count(cell.never)));
   if (cell.already > 0) parts.push_back(format(language, kTableAlreadyOf, count(cell.already)));
   return join(parts, ", ");
 }
@@ -236,9 +177,10 @@ std::string cell_text(const TableCell& cell, const Column& column, Language lang
     return count_text(static_cast<std::int64_t>(hits + 0.5)) + "/" +
            count_text(static_cast<std::int64_t>(cell.runs));
   }
-  if (cell.never == cell.runs) return std::string(kTableNever.in(language));
+  if (cell.never == cell.runs)
+    return std::string((column.kind == Column::Kind::took ? kTableMissed : kTableNever).in(language));
   if (cell.already == cell.runs) return std::string(kTableAlready.in(language));
-  const std::string left_out = left_out_text(cell, language);
+  const std::string left_out = left_out_text(cell, column, language);
   if (!cell.estimate) return left_out;
   const auto scale = scale_for(cell.estimate->mean, column);
   std::string text =
@@ -250,6 +192,32 @@ std::string cell_text(const TableCell& cell, const Column& column, Language lang
   return left_out.empty() ? text : text + ", " + left_out;
 }
 
+std::string mark_text(Mark mark, Language language) {
+  if (mark == Mark::none) return "";
+  return std::string((mark == Mark::best ? sentence::table_best : kTableWorst).in(language));
+}
+
+std::vector<Grid> grids_beside(const Table& table, Language language, std::size_t width) {
+  Grid labels;
+  labels.labels = table.label_names.size();
+  for (const UserText& name : table.label_names) labels.headings.push_back(name.in(language));
+  labels.cells = labels_of(table);
+  labels.marks.resize(table.rows.size());
+  std::vector<Grid> grids;
+  for (const Beside& of : table.beside) {
+    const auto with_column = [&](Grid grid) {
+      grid.headings.push_back(of.column.heading.in(language));
+      for (std::size_t r = 0; r < of.cells.size(); ++r)
+        grid.cells[r].push_back(cell_text(of.cells[r], of.column, language));
+      return grid;
+    };
+    if (!grids.empty() && fits_width(with_column(grids.back()), language, width))
+      grids.back() = with_column(grids.back());
+    else grids.push_back(with_column(labels));
+  }
+  return grids;
+}
+
 Grid grid_of(const Table& table, Language language) {
   Grid grid;
   grid.labels = table.label_names.size();
@@ -259,9 +227,7 @@ Grid grid_of(const Table& table, Language language) {
     grid.cells.push_back(row.labels);
     for (std::size_t c = 0; c < row.cells.size(); ++c)
       grid.cells.back().push_back(cell_text(row.cells[c], table.columns[c], language));
-    grid.marks.emplace_back(row.mark == Mark::best    ? sentence::table_best.in(language)
-                            : row.mark == Mark::worst ? kTableWorst.in(language)
-                                                      : std::string_view{});
+    grid.marks.push_back(mark_text(row.mark, language));
   }
   return grid;
 }
@@ -313,33 +279,28 @@ std::string title_of(const Prepared& prepared, std::size_t scenario, Language la
 std::string title_of(const Matrix& matrix, const Prepared& prepared, Language language) {
   std::string title = format(language, kMatrixTitle, matrix.column.heading,
                              count_text(static_cast<std::int64_t>(prepared.plan.seeds.count())));
-  std::vector<std::string> bad;
-  for (const Doubled& doubled : matrix.doubled)
-    if (std::find(doubled.under.begin(), doubled.under.end(), true) != doubled.under.end())
-      bad.push_back(doubled.name.in(language));
-  if (!bad.empty()) title += format(language, kMatrixBad, join(bad, ", "));
+  const auto any = [&](bool MatrixCell::* sign) {
+    return std::any_of(matrix.rows.begin(), matrix.rows.end(), [&](const std::vector<MatrixCell>& row) {
+      return std::any_of(row.begin(), row.end(), [&](const MatrixCell& cell) { return cell.*sign; });
+    });
+  };
+  if (any(&MatrixCell::is_bad)) title += kMatrixBad.in(language);
+  if (any(&MatrixCell::is_stuck)) title += kMatrixStuck.in(language);
   return title;
 }
 
 std::vector<std::string> notes_of(const Matrix& matrix, const Prepared& prepared, Language language) {
-  std::vector<std::string> notes;
-  std::vector<std::string> stuck;
-  for (const UserText& name : matrix.stuck) stuck.push_back(name.in(language));
-  if (!stuck.empty()) notes.push_back(format(language, kMatrixStuck, join(stuck, ", ")) + ".");
-  const std::string scenarios = count_text(static_cast<std::int64_t>(prepared.scenarios.size()));
+  std::vector<std::string> notes, stuck;
   for (const Doubled& doubled : matrix.doubled) {
-    std::vector<std::string> never, once;
+    std::vector<std::size_t> rows;
     for (std::size_t i = 0; i < doubled.under.size(); ++i)
-      (doubled.under[i] ? once : never).push_back(matrix.labels[i]);
-    if (never.empty() || matrix.labels.size() < 2) continue;
-    if (once.empty()) {
-      notes.push_back(format(language, kMatrixNeverAny, doubled.name, scenarios));
-      continue;
-    }
-    const std::string who =
-        once.size() < never.size() ? format(language, kMatrixAllBut, join(once, ", ")) : join(never, ", ");
-    notes.push_back(format(language, kMatrixNever, doubled.name, scenarios, who));
+      if (doubled.under[i]) rows.push_back(i);
+    if (!rows.empty())
+      notes.push_back(format(language, kMatrixHarm, doubled.name, rows_text(rows, matrix.parts, language)));
   }
+  stuck.reserve(matrix.stuck.size());
+  for (const UserText& name : matrix.stuck) stuck.push_back(name.in(language));
+  if (!stuck.empty()) notes.push_back(format(language, kMatrixEnds, join(stuck, ", ")));
   if (matrix.column.better == Better::neutral && matrix.rows.size() > 1 && !matrix.runs.empty())
     notes.emplace_back(kMatrixWellMeans.in(language));
   for (std::string& line : advice_lines(prepared, {}, matrix.parts, language))
@@ -388,8 +349,6 @@ std::vector<std::string> notes_of(const Table& table, const Prepared& prepared,
                            join(table.rows[c.first].labels, " "), join(table.rows[c.second].labels, " "),
                            column.heading, by, count(better), count(d.count)));
   }
-  for (const Beside& beside : table.beside)
-    if (const std::string text = beside_text(beside, table, language); !text.empty()) notes.push_back(text);
   // All that no seed tells apart.
   std::vector<std::string> best;
   for (const TableRow& row : table.rows) {
@@ -402,10 +361,31 @@ std::vector<std::string> notes_of(const Table& table, const Prepared& prepared,
   if (table.worst_seed) {
     const WorstSeed& w = *table.worst_seed;
     notes.push_back(format(language, kTableWorstSeed, join(table.rows[w.row].labels, " "),
-                           prepared.seed_of(w.run), w.column.heading, worst_value_text(w, language),
+                           prepared.seed_of(w.run), w.column.heading, value_text(w.value, w.column, language),
                            replay(w.run)));
   }
   return notes;
+}
+
+std::vector<std::string> advice_lines(const Prepared& prepared, std::optional<std::size_t> scenario,
+                                      const RowLabels& labels, Language language) {
+  const std::size_t each = prepared.configurations_each();
+  std::vector<std::pair<UserText, std::vector<std::size_t>>> advice;
+  for (std::size_t i = 0; i < each; ++i)
+    for (std::size_t s = scenario.value_or(0); s <= scenario.value_or(prepared.scenarios.size() - 1); ++s) {
+      const Configuration& c = prepared.configurations[s * each + i];
+      for (const UserText& text : c.advice) {
+        auto known =
+            std::find_if(advice.begin(), advice.end(), [&](const auto& a) { return a.first.en == text.en; });
+        if (known == advice.end()) known = advice.insert(known, {text, {}});
+        if (known->second.empty() || known->second.back() != i) known->second.push_back(i);
+      }
+    }
+  std::vector<std::string> lines;
+  lines.reserve(advice.size());
+  for (const auto& [text, rows] : advice)
+    lines.push_back(format(language, kAdvice, rows_text(rows, labels, language), text));
+  return lines;
 }
 
 std::string filled_text(const Prepared& prepared, Language language) {

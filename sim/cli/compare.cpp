@@ -1,22 +1,18 @@
 // netsplit compare: a batch and its table, or the table of a results file; many scenarios: a matrix.
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <filesystem>
 
 #include "sim/base/comma_list.hpp"
 #include "sim/base/display.hpp"
-#include "sim/base/escape.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
-#include "sim/batch/answer.hpp"
 #include "sim/batch/figure.hpp"
-#include "sim/batch/replay.hpp"
-#include "sim/batch/table_words.hpp"
 #include "sim/cli/batch_flags.hpp"
+#include "sim/cli/comparison.hpp"
 #include "sim/cli/output_paths.hpp"
 #include "sim/cli/scenario_flags.hpp"
 #include "sim/cli/sentences.hpp"
@@ -25,15 +21,14 @@
 namespace netsplit::cli {
 namespace {
 
-/// Its tables need more than other pages.
-constexpr std::size_t kTableWidth = 100;
-
 constexpr Text kCompareOutIsFile{"it is a file", "es un archivo"};
 constexpr Text kCompareOwnPlan{"plan.json there is the plan itself, and {0} would change it",
                                "el plan.json de ahí es el propio plan, y {0} lo cambiaría"};
 constexpr Text kCompareXNeedsOut{"the picture needs a folder", "la figura necesita una carpeta"};
 constexpr Text kCompareXNeedsOutHint{"write --out DIR: figure.svg is there then",
                                      "escriba --out DIR: ahí estará figure.svg"};
+constexpr Text kCompareMore{"All measures, their intervals and the method: --details\n",
+                            "Todas las medidas, sus intervalos y el método: --details\n"};
 constexpr Text kComparePlan{"Plan {0} · netsplit {1} · again: {2}\n",
                             "Plan {0} · netsplit {1} · otra vez: {2}\n"};
 
@@ -119,143 +114,6 @@ bool keeps_plan(const Arguments& arguments, const batch::Prepared& prepared, con
   return true;
 }
 
-class Comparison {
- public:
-  /// `head` goes before the tables in what is written.
-  Comparison(const batch::Prepared& prepared, const batch::Store& store, const Terminal& terminal,
-             std::string head)
-      : prepared_(prepared), store_(store), terminal_(terminal), head_(std::move(head)) {}
-
-  void make_tables(const std::string& keys) {
-    Problems problems;
-    const auto chosen = batch::columns_of(keys, prepared_, problems);
-    for (std::size_t s = 0; s < prepared_.scenarios.size(); ++s)
-      tables_.push_back(chosen.empty()
-                            ? batch::make_default_table(prepared_, store_, s, terminal_.language, kTableWidth)
-                            : batch::make_table(prepared_, store_, s, chosen, terminal_.language));
-  }
-
-  /// An empty key: whatever tells most.
-  void make_matrix(const std::string& key) {
-    Problems problems;
-    const auto columns = batch::columns_of(key, prepared_, problems);
-    const Language language = terminal_.language;
-    const batch::Matrix matrix = batch::make_matrix(
-        prepared_, store_, columns.empty() ? batch::default_cell(prepared_, store_) : columns.front(),
-        language);
-    matrix_grid_ = batch::grid_of(matrix, prepared_, language);
-    matrix_ = titled(batch::title_of(matrix, prepared_, language)) + "\n" +
-              batch::to_text(matrix_grid_, false, language);
-    std::string notes;
-    for (const std::string& note : batch::notes_of(matrix, prepared_, language))
-      notes += wrapped(printable(note));
-    if (!notes.empty()) matrix_ += "\n" + notes;
-  }
-
-  /// Which one, how long, and what to watch out for; empty if there is nothing to choose from.
-  std::string answer() const { return batch::answer_of(tables_, prepared_, terminal_.language); }
-
-  void show() const {
-    const Language language = terminal_.language;
-    if (!matrix_.empty()) return print(terminal_, matrix_ + "\n");
-    for (const batch::Table& table : tables_) {
-      print(terminal_, batch::title_of(prepared_, table.scenario, language) + "\n\n" +
-                           batch::to_text(batch::grid_of(table, language), terminal_.colour, language) +
-                           "\n");
-      const std::string command =
-          table.worst_seed ? printable(replay_of(table.worst_seed->run)) : std::string();
-      for (const std::string& note : notes(table)) print(terminal_, wrapped(printable(note), command));
-      print(terminal_, "\n");
-    }
-  }
-
-  void write(const std::string& folder, const std::string& command, const std::string& closing,
-             const std::optional<batch::Abscissa>& x, bool with_plan) const {
-    const Language language = terminal_.language;
-    std::string markdown, latex;
-    batch::Page page;
-    page.command = command;
-    page.closing = closing;
-    page.answer = answer();
-    page.matrix = head_ + matrix_;
-    page.x = x;
-    if (!page.answer.empty()) markdown += in_markdown(page.answer) + "\n\n";
-    if (!head_.empty()) markdown += "```\n" + head_ + "```\n\n";
-    if (!matrix_.empty()) {
-      markdown += batch::to_markdown(matrix_grid_) + "\n";
-      latex += batch::to_latex(matrix_grid_) + "\n";
-    }
-    for (const batch::Table& table : tables_) {
-      const batch::Grid grid = batch::grid_of(table, language);
-      markdown += "## " + in_markdown(batch::title_of(prepared_, table.scenario, language, " · ")) + "\n\n" +
-                  batch::to_markdown(grid) + "\n";
-      const std::string replay = table.worst_seed ? printable(replay_of(table.worst_seed->run)) : "";
-      for (const std::string& note : notes(table)) markdown += in_markdown(note, replay) + "\n\n";
-      latex += "% " + printable(prepared_.scenarios[table.scenario].name) + "\n" + batch::to_latex(grid);
-      page.notes.push_back(notes(table));
-    }
-    write_file(folder + "/table.csv", batch::to_csv(tables_, prepared_));
-    write_file(folder + "/table.md", markdown);
-    write_file(folder + "/table.tex", latex);
-    write_file(folder + "/figure.svg", batch::figure(tables_, prepared_, language, x));
-    write_file(folder + "/report.html", batch::page(tables_, prepared_, page, language));
-    if (with_plan) write_file(folder + "/plan.json", batch::to_json(prepared_.plan));
-  }
-
-  /// In lines of the terminal's width; a command at its end, to be copied, has a line of its own.
-  static std::string wrapped(const std::string& note, const std::string& command = "") {
-    const auto at = command.empty() ? std::string::npos : note.find(command);
-    if (at != std::string::npos)
-      return wrapped(note.substr(0, note.find_last_not_of(' ', at - 1) + 1)) + "    " + command + "\n";
-    return fmt::format("{}\n", fmt::join(lines_within(note, kTableWidth), "\n"));
-  }
-
- private:
-  /// A title in lines of the terminal's width, where it can be between the marks that it explains: three
-  /// spaces apart.
-  static std::string titled(const std::string& title) {
-    constexpr std::string_view kApart = "   ";
-    std::string text, line;
-    for (std::size_t at = 0; at < title.size();) {
-      const auto end = std::min(title.find(kApart, at), title.size());
-      const std::string part = title.substr(at, end - at);
-      if (!line.empty() && display_width(line) + kApart.size() + display_width(part) > kTableWidth) {
-        text += wrapped(line);
-        line.clear();
-      }
-      line += std::string(line.empty() ? "" : kApart) + part;
-      at = end + kApart.size();
-    }
-    return text + wrapped(line);
-  }
-
-  /// Markdown that shows this text. The command in it is marked as code, so that it can be copied.
-  static std::string in_markdown(const std::string& text, const std::string& command = "") {
-    const std::string shown = printable(text);
-    const auto at = command.empty() ? std::string::npos : shown.find(command);
-    if (at == std::string::npos) return markdown_text(shown);
-    return markdown_text(shown.substr(0, at)) + markdown_code(command) +
-           markdown_text(shown.substr(at + command.size()));
-  }
-
-  std::string replay_of(std::uint64_t row) const {
-    return batch::replay_line(terminal_.program, prepared_, row);
-  }
-
-  std::vector<std::string> notes(const batch::Table& table) const {
-    const auto replay = [&](std::uint64_t row) { return replay_of(row); };
-    return batch::notes_of(table, prepared_, replay, terminal_.language);
-  }
-
-  const batch::Prepared& prepared_;
-  const batch::Store& store_;
-  const Terminal& terminal_;
-  std::string head_;
-  std::vector<batch::Table> tables_;
-  std::string matrix_;
-  batch::Grid matrix_grid_;
-};
-
 /// Who made the results: "0.1.0 (052c42fa1b)".
 std::string program_of(const batch::Prepared& prepared) {
   const std::string version = printable(prepared.version);
@@ -265,12 +123,21 @@ std::string program_of(const batch::Prepared& prepared) {
 /// The command that shows the same again.
 std::string again(const Arguments& arguments, const Terminal& terminal, const std::string& path) {
   std::string line = terminal.program + " compare";
-  if (!path.empty()) return line + " " + shell_file(path);
-  for (const std::string& word : arguments.words()) line += " " + shell_file(word);
-  for (const std::string_view flag : {"--members", "--splits", "--over", "--strategies", "--seeds", "--set",
-                                      "--variant", "--plan", "--max-events"})
-    for (const std::string& value : arguments.values(flag))
-      line += fmt::format(" {} {}", flag, shell_word(value));
+  const auto add = [&](std::initializer_list<std::string_view> flags) {
+    for (const std::string_view flag : flags)
+      for (const std::string& value : arguments.values(flag))
+        line += fmt::format(" {} {}", flag, shell_word(value));
+  };
+  if (path.empty()) {
+    for (const std::string& word : arguments.words()) line += " " + shell_file(word);
+    add({"--members", "--splits", "--over", "--strategies", "--seeds", "--set", "--variant", "--plan",
+         "--max-events"});
+  } else {
+    line += " " + shell_file(path);
+  }
+  add({"--columns", "--cell", "--lang"});
+  // --x needs the folder of its picture.
+  if (arguments.has("--x")) add({"--x", "--out"});
   return line;
 }
 
@@ -324,10 +191,13 @@ int compare(const Arguments& arguments, const Terminal& terminal) {
   if (!results) closing += closing_lines(end, static_cast<std::uint64_t>(as_stated), terminal);
   const std::string command = again(arguments, terminal, path);
   comparison.show();
-  print(terminal, closing + format(terminal.language, kComparePlan, hex_groups(prepared.hash),
-                                   program_of(prepared), command));
-  if (const std::string answer = comparison.answer(); !answer.empty())
-    print(terminal, "\n" + Comparison::wrapped(printable(answer)));
+  if (arguments.has("--details")) {
+    comparison.show_details();
+    print(terminal, closing + format(terminal.language, kComparePlan, hex_groups(prepared.hash),
+                                     program_of(prepared), command));
+  } else {
+    print(terminal, format(terminal.language, kCompareMore));
+  }
   tell_failures(*store, prepared.rows(), terminal);
   if (out) make_folder(*out);
   if (out) comparison.write(*out, command, closing, x, !has_plan);
@@ -343,18 +213,23 @@ Command compare_command() {
                    "Busca el mejor ajuste: ejecuta cada uno con las mismas semillas y los compara."};
   command.usage = "SCENARIO… | RESULTS | --members FILE [flags]";
   command.more = {
-      "Prints a table with a row for each setting. Means have a 95 % confidence interval. Rows are compared seed by "
-      "seed, because equal seeds give equal random numbers. Several scenarios give a matrix with one value in each cell "
+      "Prints a recommendation, and a table with the best setting first. Three rules rank the settings: the least harm, "
+      "the fewest bad ends, and the most columns won. Several scenarios give a matrix with one value in each cell "
       "(--cell). RESULTS is a file of `batch`: it is compared without new runs. Without -o no results are kept. "
-      "docs/batch.md describes the columns and the statistics.",
-      "Imprime una tabla con una fila por ajuste. Las medias llevan un intervalo de confianza del 95 %. Las filas se "
-      "comparan semilla a semilla, porque la misma semilla da los mismos números aleatorios. Varios escenarios dan una "
+      "docs/batch.md describes the rules, the columns and the statistics.",
+      "Imprime una recomendación y una tabla que empieza por el mejor ajuste. Tres reglas ordenan los ajustes: el menor "
+      "daño, menos finales malos y más columnas ganadas. Varios escenarios dan una "
       "matriz con un valor por celda (--cell). RESULTS es un archivo de `batch`: se compara sin volver a ejecutar nada. "
-      "Sin -o no se guardan los resultados. docs/batch.md describe las columnas y la estadística."};
+      "Sin -o no se guardan los resultados. docs/batch.md describe las reglas, las columnas y la estadística."};
   command.exit = {"0 compared, 2 wrong input, 4 protocol crashed",
                   "0 comparado, 2 entrada incorrecta, 4 falló un protocolo"};
   command.flags = plan_flags();
   const std::vector<Flag> own = {
+      {"--details",
+       "",
+       "",
+       {"also print all measures, their intervals, the warnings and the method",
+        "imprime también todas las medidas, sus intervalos, los avisos y el método"}},
       {"--columns",
        "",
        "LIST",

@@ -1,0 +1,179 @@
+// Words the notes below a comparison: what could change the reader's decision.
+
+#include <algorithm>
+#include <set>
+
+#include "sim/batch/answer.hpp"
+#include "sim/batch/answer_parts.hpp"
+
+namespace netsplit::batch {
+namespace {
+
+constexpr Text kNoteIncomplete{"The batch has not ended: it has {0} of {1} runs.",
+                               "El lote no ha terminado: tiene {0} de {1} ejecuciones."};
+constexpr Text kNoteBroken{
+    "{0} {0:run has|runs have} no result, and {0:is|are} left out.",
+    "{0} {0:ejecución no tiene|ejecuciones no tienen} resultado, y no {0:cuenta|cuentan}."};
+constexpr Text kNoteHarmIn{"{0} did harm in: {1}.", "Con {0} hubo daños en: {1}."};
+constexpr Text kNoteBadIn{"{0} ended badly in: {1}.", "Con {0} hubo un mal final en: {1}."};
+constexpr Text kNoteBadEnd{"With {0}, {1} of {2} runs ended in the state “{3}”.",
+                           "Con {0}, {1} de {2} ejecuciones {1:acabó|acabaron} en el estado «{3}»."};
+constexpr Text kNoteLeastBad{"If you have to choose one of these, take {}.",
+                             "Si tiene que elegir una de estas, tome {}."};
+constexpr Text kNoteUnlucky{"{0} failed in only {1} of {2} runs. That may be chance.",
+                            "Con {0} solo {1:falló|fallaron} {1} de {2} ejecuciones. Puede ser casualidad."};
+constexpr Text kNoteWarned{"There is a warning about {}. --details prints it.",
+                           "Hay un aviso sobre {}. Véalo con --details."};
+constexpr Text kNoteTooFew{"If {0} {0:node is|nodes are} too few: {1} leaves {2}{3}.",
+                           "Si no basta con {0} {0:nodo|nodos}: {1} deja {2}{3}."};
+constexpr Text kBut{", but {}", ", pero {}"};
+constexpr Text kNotePrice{"{0} is worse in “{1}”: {2}, against {3} with {4}.",
+                          "{0} es peor en «{1}»: {2}, frente a {3} con {4}."};
+constexpr Text kNoteLasting{"{0} ends with {1}: joining them discards one side's writes.",
+                            "{0} acaba con {1}: al unirlos se pierde lo escrito en un lado."};
+constexpr Text kNoteOperator{"{0} {1:waits|wait} for an operator, even after a crash.",
+                             "{0} {1:espera|esperan} a un operador, incluso tras una caída."};
+constexpr Text kNoteOneSeed{"One seed is only an example. Add more: --seeds 1..20",
+                            "Una semilla es solo un ejemplo. Añada más: --seeds 1..20"};
+constexpr Text kNoteStrategies{"Another strategy may do better: --strategies all",
+                               "Otra estrategia podría ser mejor: --strategies all"};
+constexpr Text kNotePartitions{"Another partition can have another winner. To compare many:",
+                               "Con otra partición puede ganar otra estrategia. Para comparar muchas:"};
+constexpr Text kNoteWait{"To decide earlier or later: --over split-brain.stable-after=10s,20s,40s",
+                         "Para decidir antes o después: --over split-brain.stable-after=10s,20s,40s"};
+
+class Noting : AnswerParts {
+ public:
+  using AnswerParts::AnswerParts;
+
+  std::vector<AnswerNote> notes(std::string_view program) const {
+    std::vector<AnswerNote> notes;
+    const auto add = [&](std::string text) {
+      if (!text.empty()) notes.push_back({std::move(text)});
+    };
+    std::uint64_t runs = 0, planned = 0, broken = 0;
+    for (const Table& table : tables_) {
+      runs += table.runs;
+      planned += table.planned;
+      broken += table.broken;
+    }
+    if (runs < planned) add(words(kNoteIncomplete, count_of(runs), count_of(planned)));
+    if (broken > 0) add(words(kNoteBroken, count_of(broken)));
+    if (const Rows warned = rows_with(&Failures::is_warned); !warned.empty())
+      add(words(kNoteWarned, rows_text(warned, labels_of(first_), language_)));
+    if (choices_.empty()) return notes;
+    if (standings_.size() == 1)
+      for (std::string& text : about_leader(standings_.front())) add(std::move(text));
+    if (tables_.size() == 1) add(lasting_note());
+    if (const Rows waiting = rows_with(&Failures::is_left_to_operator);
+        !waiting.empty() && waiting.size() < first_.rows.size())
+      add(words(kNoteOperator, strategies(waiting), strategy_names(waiting).size()));
+    if (prepared_.plan.seeds.count() == 1) add(words(kNoteOneSeed));
+    if (prepared_.measure_by_name.contains(kDecides)) {
+      if (!varies("strategy")) add(words(kNoteStrategies));
+      else if (tables_.size() == 1 && standings_.front().result == Result::recommended)
+        notes.push_back({words(kNotePartitions),
+                         fmt::format("{} compare scenarios/arena --strategies all --seeds 1..3", program)});
+      else if (!varies("stable-after")) add(words(kNoteWait));
+    }
+    if (notes.size() > kMostAnswerNotes) notes.resize(kMostAnswerNotes);
+    return notes;
+  }
+
+ private:
+  /// Names each strategy of these rows once, or the rows if no strategies are compared.
+  std::vector<std::string> strategy_names(const Rows& rows) const {
+    Rows labels = choices_;
+    if (varies("strategy"))
+      std::erase_if(labels, [&](std::size_t l) { return first_.label_names[l].en != "strategy"; });
+    std::vector<std::string> names;
+    std::set<std::string> known;
+    for (const std::size_t r : rows)
+      if (known.insert(name(r, labels)).second) names.push_back(name(r, labels));
+    return names;
+  }
+  std::string strategies(const Rows& rows) const { return listed(strategy_names(rows)); }
+
+  /// Returns the notes about the leader: its own failures, close rivals, and its price. Some may be empty.
+  std::vector<std::string> about_leader(const Standings& s) const {
+    std::vector<std::string> notes;
+    if (s.leaders.empty()) return notes;
+    const std::size_t leader = s.result == Result::recommended ? s.order.front() : s.leaders.front();
+    if (s.result == Result::harm && s.leaders.size() < s.candidates.size())
+      notes.push_back(words(kNoteLeastBad, name(leader)));
+    if (s.result == Result::recommended || s.result == Result::bad_end) add_failures(leader, notes);
+    if (!s.unlucky.empty() && s.result != Result::harm) {
+      const Failures of = failures_of(tables_, s.unlucky.front());
+      notes.push_back(
+          words(kNoteUnlucky, name(s.unlucky.front()), count_of(of.runs - of.went_well), count_of(of.runs)));
+    }
+    if (s.result != Result::recommended || tables_.size() > 1) return notes;
+    notes.push_back(more_nodes_note(s));
+    // The price: a column in which a finalist is better, or in which the leader is the worst of all rows.
+    std::optional<Lead> price = first_lead(leader, s.finalists, false);
+    for (const RankedColumn& in : first_.ranked) {
+      const auto best = std::find_if(s.order.begin(), s.order.end(), [&](std::size_t r) {
+        return in.cells[r].is_best && contains_row(s.candidates, r);
+      });
+      const bool is_first = !price || in.column.kind == Column::Kind::failed;
+      if (is_first && in.cells[leader].is_worst && best != s.order.end() && &in != nodes_left(first_))
+        price = Lead{&first_, &in, *best, leader};
+    }
+    if (price)
+      notes.push_back(words(kNotePrice, name(leader), heading(*price), value(*price, leader),
+                            value(*price, price->better), name(price->better)));
+    return notes;
+  }
+
+  void add_failures(std::size_t row, std::vector<std::string>& notes) const {
+    std::vector<std::string> harmed, ended;
+    for (const Table& table : tables_) {
+      const Caution& c = table.rows[row].caution;
+      if (tables_.size() == 1 && !c.ends.empty())
+        return notes.push_back(words(kNoteBadEnd, name(row), count_of(c.ends.front().runs), count_of(c.runs),
+                                     plain_name(prepared_.measures[c.ends.front().measure])));
+      if (!c.harms.empty() || !c.ends.empty())
+        (c.harms.empty() ? ended : harmed).push_back(prepared_.scenarios[table.scenario].title.in(language_));
+    }
+    if (!harmed.empty()) notes.push_back(words(kNoteHarmIn, name(row), listed(harmed)));
+    if (!ended.empty()) notes.push_back(words(kNoteBadIn, name(row), listed(ended)));
+  }
+
+  std::string more_nodes_note(const Standings& s) const {
+    const RankedColumn* const left = nodes_left(first_);
+    const std::size_t leader = s.order.front();
+    if (left == nullptr || !left->cells[leader].estimate) return "";
+    for (const std::size_t r : s.order) {
+      const Caution& c = first_.rows[r].caution;
+      const auto& nodes = left->cells[r].estimate;
+      if (!contains_row(s.candidates, r) || !c.ends.empty() || !nodes ||
+          nodes->mean < left->cells[leader].estimate->mean + 1)
+        continue;
+      const auto shown = [&](std::size_t row) {
+        return short_cell(left->cells[row], left->column, language_);
+      };
+      return words(kNoteTooFew, shown(leader), name(r), shown(r),
+                   c.harms.empty() ? "" : words(kBut, harm_clause(c.harms.front(), true)));
+    }
+    return "";
+  }
+
+  /// Explains why a row that has lost no write so far is dangerous.
+  std::string lasting_note() const {
+    if (!prepared_.measure_by_name.contains(kLostWrites)) return "";
+    for (std::size_t r = 0; r < first_.rows.size(); ++r)
+      if (const MeasureEntry* state = lasting_violation(first_.rows[r], prepared_))
+        return words(kNoteLasting, name(r), plain_name(*state));
+    return "";
+  }
+};
+
+}  // namespace
+
+std::vector<AnswerNote> answer_notes(const std::vector<Table>& tables, const Prepared& prepared,
+                                     Language language, std::string_view program) {
+  if (tables.empty()) return {};
+  return Noting(tables, prepared, language).notes(program);
+}
+
+}  // namespace netsplit::batch

@@ -1,0 +1,136 @@
+#pragma once
+// The parts that a recommendation and its notes share: the standings, and the names of rows, harms and
+// columns.
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/base/display.hpp"
+#include "sim/base/say.hpp"
+#include "sim/batch/overview.hpp"
+
+namespace netsplit::batch {
+
+class AnswerParts {
+ public:
+  /// Ranks each group of rows. The arguments must outlive the object. Requires at least one table.
+  AnswerParts(const std::vector<Table>& tables, const Prepared& prepared, Language language)
+      : tables_(tables), prepared_(prepared), first_(tables.front()), language_(language) {
+    for (const Rows& group : groups_of(first_)) standings_.push_back(standings_of(tables, group));
+    for (std::size_t l = 0; l < first_.conditions.size(); ++l) {
+      const auto differs = [&](const TableRow& row) {
+        return row.labels[l] != first_.rows.front().labels[l];
+      };
+      if (std::any_of(first_.rows.begin(), first_.rows.end(), differs))
+        (first_.conditions[l] ? conditions_ : choices_).push_back(l);
+    }
+  }
+
+ protected:
+  using Result = Standings::Result;
+
+  static constexpr Text kWith{" with ", " con "};
+  static constexpr Text kAnd{"{} and {}", "{} y {}"};
+  static constexpr Text kNoteMore{"{} and {} more", "{} y {} más"};
+  static constexpr Text kNeverHad{"never had {}", "nunca hubo {}"};
+  static constexpr Text kLostNoWrite{"lost no confirmed write", "no se perdió ninguna escritura confirmada"};
+  static constexpr Text kKeptAtZero{"kept “{}” at 0", "«{}» se quedó en 0"};
+  static constexpr Text kHad{"had {}", "hubo {}"};
+  static constexpr Text kLostSome{"lost confirmed writes", "se perdieron escrituras confirmadas"};
+  static constexpr Text kAboveZero{"had “{}” above 0", "«{}» fue mayor que 0"};
+  /// Scenarios with a resolver of split brains have this measure.
+  static constexpr std::string_view kDecides = "decided.after";
+  /// A sentence names this many rows, conditions or scenarios, and counts the others.
+  static constexpr std::size_t kMostNamed = 3;
+
+  static bool contains_row(const Rows& rows, std::size_t row) {
+    return std::find(rows.begin(), rows.end(), row) != rows.end();
+  }
+  static std::string count_of(std::size_t n) { return count_text(static_cast<std::int64_t>(n)); }
+  template <class... A>
+  std::string words(const Text& text, const A&... arguments) const {
+    return format(language_, text, arguments...);
+  }
+
+  /// "a, b and c", or "a, b, c and 2 more".
+  std::string listed(std::vector<std::string> parts) const {
+    if (parts.size() < 2) return parts.empty() ? "" : parts.front();
+    if (parts.size() > kMostNamed + 1)
+      return words(kNoteMore, fmt::format("{}", fmt::join(parts.begin(), parts.begin() + kMostNamed, ", ")),
+                   parts.size() - kMostNamed);
+    return words(kAnd, fmt::format("{}", fmt::join(parts.begin(), parts.end() - 1, ", ")), parts.back());
+  }
+
+  const std::string& label_name(std::size_t label) const { return first_.label_names[label].in(language_); }
+  bool varies(std::string_view axis) const {
+    return std::any_of(choices_.begin(), choices_.end(),
+                       [&](std::size_t l) { return first_.label_names[l].en == axis; });
+  }
+  /// "keep-oldest", "timeout 4s", "stable-after 7s with keep-oldest".
+  std::string name(std::size_t row, const Rows& labels) const {
+    std::vector<std::string> parts;
+    for (const std::size_t l : labels)
+      parts.push_back((first_.label_names[l].en == "strategy" ? "" : label_name(l) + " ") +
+                      first_.rows[row].labels[l]);
+    return fmt::format("{}", fmt::join(parts, kWith.in(language_)));
+  }
+  std::string name(std::size_t row) const { return name(row, choices_); }
+
+  Rows rows_with(bool Failures::* flag) const {
+    Rows rows;
+    for (std::size_t r = 0; r < first_.rows.size(); ++r)
+      if (failures_of(tables_, r).*flag) rows.push_back(r);
+    return rows;
+  }
+
+  /// "had two primaries" or, if it did not occur, "never had two primaries".
+  std::string harm_clause(std::uint32_t measure, bool occurred) const {
+    const MeasureEntry& entry = prepared_.measures[measure];
+    if (entry.name == kLostWrites) return words(occurred ? kLostSome : kLostNoWrite);
+    const bool is_duplicate =
+        is_doubling(entry) && (entry.name.starts_with("two-") || entry.name.starts_with("double-"));
+    return words(is_duplicate ? (occurred ? kHad : kNeverHad) : (occurred ? kAboveZero : kKeptAtZero),
+                 plain_name(entry));
+  }
+
+  /// A column in which one row is among the best of some rows, and another row is not.
+  struct Lead {
+    const Table* table = nullptr;
+    const RankedColumn* in = nullptr;
+    std::size_t better = 0, worse = 0;
+  };
+  /// Finds the first column in which `row` is ahead of another one of `rows`, or behind it.
+  std::optional<Lead> first_lead(std::size_t row, const Rows& rows, bool is_ahead) const {
+    const auto own = static_cast<std::size_t>(std::find(rows.begin(), rows.end(), row) - rows.begin());
+    for (const Table& table : tables_)
+      for (std::size_t c = 0; c < table.ranked.size(); ++c) {
+        const std::vector<int> places = places_in(table, c, rows);
+        if ((places[own] > 0) != is_ahead) continue;
+        for (std::size_t i = 0; i < rows.size(); ++i)
+          if (is_ahead ? places[i] < 0 : places[i] > 0)
+            return Lead{&table, &table.ranked[c], is_ahead ? row : rows[i], is_ahead ? rows[i] : row};
+      }
+    return {};
+  }
+  UserText heading(const Lead& lead) const { return short_heading(lead.in->column, *lead.table, prepared_); }
+  std::string value(const Lead& lead, std::size_t row) const {
+    return short_cell(lead.in->cells[row], lead.in->column, language_);
+  }
+
+  const std::vector<Table>& tables_;
+  const Prepared& prepared_;
+  const Table& first_;
+  Language language_;
+  /// One for each group of rows with the same conditions.
+  std::vector<Standings> standings_;
+  /// The labels that differ between rows.
+  std::vector<std::size_t> choices_, conditions_;
+};
+
+}  // namespace netsplit::batch

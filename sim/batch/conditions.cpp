@@ -1,0 +1,82 @@
+#include "sim/batch/conditions.hpp"
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+
+namespace netsplit::batch {
+namespace {
+
+/// Returns part `n` of a JSON pointer, from 0: "count" is part 2 of "/nodes/other/count".
+std::string_view pointer_part(std::string_view pointer, std::size_t n) {
+  for (std::size_t skipped = 0; skipped <= n; ++skipped) {
+    const std::size_t slash = pointer.find('/');
+    if (slash == std::string_view::npos) return {};
+    pointer.remove_prefix(slash + 1);
+  }
+  return pointer.substr(0, pointer.find('/'));
+}
+
+/// Counts the places of a scenario that a setting changes. Expectations and texts are neither kind.
+struct ChangedPlaces {
+  std::size_t conditions = 0, choices = 0;
+
+  void add_pointer(std::string_view pointer) {
+    const std::string_view top = pointer_part(pointer, 0), key = pointer_part(pointer, 2);
+    if (top == "network" || top == "timeline" || top == "length") ++conditions;
+    else if (top == "nodes") ++(key == "count" || key == "names" || key == "clock" ? conditions : choices);
+  }
+
+  void add_uses(const std::string& reference, const Json& value, const std::string& pointer) {
+    if (value.is_string() && value.text() == reference) add_pointer(pointer);
+    if (value.is_array())
+      for (const Json& item : value.items()) add_uses(reference, item, pointer + "/-");
+    if (value.is_object())
+      for (const JsonMember& member : value.members())
+        add_uses(reference, member.value, pointer + "/" + member.key);
+  }
+
+  /// `name` is written as for --set.
+  void add_setting(const std::string& name, const Json& scenario) {
+    const bool is_pointer = name.starts_with('/');
+    if (is_pointer && pointer_part(name, 0) != "params") return add_pointer(name);
+    const std::string param = is_pointer ? std::string(pointer_part(name, 1)) : name;
+    const Json* const params = scenario.find("params");
+    if (params != nullptr && params->find(param) != nullptr) add_uses("$" + param, scenario, "");
+    else ++choices;
+  }
+
+  bool are_conditions() const { return conditions > 0 && choices == 0; }
+};
+
+ChangedPlaces changed_by_variants(const Prepared& prepared) {
+  ChangedPlaces places;
+  for (const ScenarioEntry& scenario : prepared.scenarios) {
+    const Json* const variants = scenario.tree.find("variants");
+    if (variants == nullptr || !variants->is_object()) continue;
+    for (const JsonMember& variant : variants->members()) {
+      const Json* const set = variant.value.find("set");
+      const auto& compared = prepared.plan.variants;
+      if (set == nullptr || !set->is_object() ||
+          std::find(compared.begin(), compared.end(), variant.key) == compared.end())
+        continue;
+      for (const JsonMember& setting : set->members()) places.add_setting(setting.key, scenario.tree);
+    }
+  }
+  return places;
+}
+
+}  // namespace
+
+std::vector<bool> conditions_of(const Prepared& prepared) {
+  std::vector<bool> conditions;
+  if (prepared.plan.variants.size() > 1) conditions.push_back(changed_by_variants(prepared).are_conditions());
+  for (const Axis& axis : prepared.plan.axes) {
+    ChangedPlaces places;
+    for (const ScenarioEntry& scenario : prepared.scenarios) places.add_setting(axis.name, scenario.tree);
+    conditions.push_back(places.are_conditions());
+  }
+  return conditions;
+}
+
+}  // namespace netsplit::batch

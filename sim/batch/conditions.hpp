@@ -1,0 +1,15 @@
+#pragma once
+// Separates the settings that a user chooses from the conditions that a system meets.
+
+#include <vector>
+
+#include "sim/batch/prepare.hpp"
+
+namespace netsplit::batch {
+
+/// Returns for each label of a row (the variant, if there are several, and then each axis) whether it is a
+/// condition. A condition changes only the network, the timeline, the length, or the number, names or clocks
+/// of nodes, in every scenario of the plan.
+std::vector<bool> conditions_of(const Prepared& prepared);
+
+}  // namespace netsplit::batch

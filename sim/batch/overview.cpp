@@ -1,0 +1,275 @@
+#include "sim/batch/overview.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <numeric>
+
+#include "sim/base/display.hpp"
+#include "sim/base/say.hpp"
+
+namespace netsplit::batch {
+namespace {
+
+constexpr Text kShortFailed{"requests failed", "peticiones fallidas"};
+constexpr Text kShortLeft{"nodes left", "nodos al final"};
+constexpr Text kShortAsStated{"runs as expected", "según lo previsto"};
+constexpr Text kShortTook{"time until “{}”", "tiempo hasta «{}»"};
+constexpr Text kShortLost{"confirmed writes lost", "escrituras perdidas"};
+constexpr Text kShortBadEnd{"bad end", "mal final"};
+constexpr Text kShortNever{"never", "nunca"};
+constexpr Text kShortAlways{"always", "siempre"};
+constexpr Text kShortWaits{"waits", "espera"};
+constexpr Text kShortSoFar{"{} so far", "aún {}"};
+constexpr Text kLegendAgainst{"! counts against a row.", "! cuenta en contra."};
+constexpr Text kLegendBest{"* is the best value of its column.", "* es el mejor valor de su columna."};
+
+constexpr std::size_t kMostColumns = 7, kLeastValueColumns = 2;
+
+bool has_harm(const TableRow& row, std::uint32_t measure) {
+  return std::find(row.caution.harms.begin(), row.caution.harms.end(), measure) != row.caution.harms.end();
+}
+
+const MeasureEntry* entry_of(const Column& column, const Prepared& prepared) {
+  const auto known = prepared.measure_by_name.find(column.of);
+  const bool is_measure = column.kind == Column::Kind::measure && known != prepared.measure_by_name.end();
+  return is_measure ? &prepared.measures[known->second] : nullptr;
+}
+
+/// Whether the extreme cells are further apart than chance explains.
+bool rows_differ(const RankedColumn& in) {
+  const TableCell *least = nullptr, *most = nullptr;
+  bool any_never = false;
+  for (const TableCell& cell : in.cells) {
+    if (cell.is_best) return true;
+    any_never = any_never || (cell.runs > 0 && cell.never == cell.runs);
+    if (!cell.estimate) continue;
+    if (least == nullptr || cell.estimate->mean < least->estimate->mean) least = &cell;
+    if (most == nullptr || cell.estimate->mean > most->estimate->mean) most = &cell;
+  }
+  return least != nullptr && (any_never || are_apart(*least->estimate, *most->estimate, in.cells.size()));
+}
+
+/// One column of the short table, by row of the table.
+struct ShortColumn {
+  std::string heading;
+  std::vector<std::string> cells;
+  std::string signs;
+};
+
+class Shortening {
+ public:
+  Shortening(const Table& table, const Prepared& prepared, Language language)
+      : table_(table), prepared_(prepared), language_(language) {
+    for (const Rows& group : groups_of(table))
+      for (const std::size_t r : standings_of({&table, 1}, group).order) order_.push_back(r);
+  }
+
+  Grid of_own_columns() const {
+    std::vector<ShortColumn> columns;
+    for (const RankedColumn& in : table_.ranked) {
+      columns.push_back(column_of(in.column, in.cells));
+      columns.back().heading = in.column.heading.in(language_);
+      for (std::size_t r = 0; r < in.cells.size(); ++r)
+        columns.back().cells[r] = cell_text(in.cells[r], in.column, language_);
+    }
+    return grid_with(columns);
+  }
+
+  Grid of_chosen_columns() const {
+    std::vector<ShortColumn> columns = chosen();
+    const std::size_t labels = std::min(table_.label_names.size(), kMostColumns - kLeastValueColumns);
+    if (columns.size() + labels > kMostColumns) columns.resize(kMostColumns - labels);
+    for (;; columns.pop_back()) {
+      Grid grid = grid_with(columns);
+      // Headings on one line read best.
+      for (const std::size_t width : {32U, 12U, 8U}) {
+        grid.heading_width = width;
+        if (fits_width(grid, language_, kPageWidth) &&
+            (width == 8 ||
+             to_text(grid, false, language_, kPageWidth) == to_text(grid, false, language_, 2 * kPageWidth)))
+          return grid;
+      }
+      if (columns.size() <= kLeastValueColumns) return grid;
+    }
+  }
+
+ private:
+  /// Returns the numbers of the three rules: harm, bad ends, and the columns of the score.
+  std::vector<ShortColumn> chosen() const {
+    std::vector<ShortColumn> columns;
+    for (const std::uint32_t measure : main_harms({&table_, 1}, order_, prepared_)) {
+      const auto add = [&](const auto& all) {
+        for (const auto& of : all)
+          if (of.column.key == prepared_.measures[measure].name)
+            return columns.push_back(column_of(of.column, of.cells)), true;
+        return false;
+      };
+      if (!add(table_.ranked)) add(table_.beside);
+    }
+    const bool has_bad_ends = std::any_of(table_.rows.begin(), table_.rows.end(), [](const TableRow& row) {
+      return row.caution.is_left_to_operator || !row.caution.ends.empty();
+    });
+    if (has_bad_ends) columns.push_back(bad_ends());
+    std::vector<const RankedColumn*> rest, alike;
+    for (const RankedColumn& in : table_.ranked) {
+      const MeasureEntry* const entry = entry_of(in.column, prepared_);
+      const bool is_told =
+          entry != nullptr && (harm_of(*entry) != Harm::none || (has_bad_ends && in.column.is_flag));
+      if (!is_told) (rows_differ(in) ? rest : alike).push_back(&in);
+    }
+    std::stable_partition(rest.begin(), rest.end(), [](const RankedColumn* in) {
+      return in->column.kind == Column::Kind::as_stated || in->column.kind == Column::Kind::failed;
+    });
+    for (const RankedColumn* in : rest.empty() ? alike : rest)
+      columns.push_back(column_of(in->column, in->cells));
+    return columns;
+  }
+
+  ShortColumn column_of(const Column& column, const std::vector<TableCell>& cells) const {
+    ShortColumn made{short_heading(column, table_, prepared_).in(language_), {}, {}};
+    const MeasureEntry* const entry = entry_of(column, prepared_);
+    const Harm harm = entry == nullptr || column.is_flag ? Harm::none : harm_of(*entry);
+    for (std::size_t r = 0; r < cells.size(); ++r) {
+      const TableCell& cell = cells[r];
+      std::string text = short_cell(cell, column, language_);
+      char sign = cell.is_best ? '*' : cell.is_worst ? '!' : ' ';
+      if (harm != Harm::none) sign = cell.estimate && cell.estimate->most != 0 ? '!' : ' ';
+      if (harm != Harm::none && is_doubling(*entry) && cell.estimate && sign == ' ')
+        text = kShortNever.in(language_);
+      if (harm == Harm::lost_data && lasting_violation(table_.rows[r], prepared_) != nullptr) {
+        text = format(language_, kShortSoFar, text);
+        sign = '!';
+      }
+      made.cells.push_back(std::move(text));
+      made.signs += sign;
+    }
+    return made;
+  }
+
+  ShortColumn bad_ends() const {
+    ShortColumn made{std::string(kShortBadEnd.in(language_)), {}, {}};
+    for (const TableRow& row : table_.rows) {
+      const std::size_t bad = row.caution.bad_ends(), runs = row.caution.runs;
+      const Text& word = row.caution.is_left_to_operator ? kShortWaits
+                         : bad == 0                      ? kShortNever
+                                                         : kShortAlways;
+      if (runs == 0) made.cells.emplace_back("-");
+      else if (row.caution.is_left_to_operator || bad == 0 || bad == runs)
+        made.cells.emplace_back(word.in(language_));
+      else made.cells.push_back(fmt::format("{}/{}", bad, runs));
+      made.signs += bad > 0 || row.caution.is_left_to_operator ? '!' : ' ';
+    }
+    return made;
+  }
+
+  Grid grid_with(const std::vector<ShortColumn>& columns) const {
+    Grid grid;
+    grid.labels = table_.label_names.size();
+    for (const UserText& name : table_.label_names) grid.headings.push_back(name.in(language_));
+    for (const ShortColumn& column : columns) grid.headings.push_back(column.heading);
+    for (const std::size_t r : order_) {
+      grid.cells.push_back(table_.rows[r].labels);
+      grid.signs.emplace_back(grid.labels, ' ');
+      grid.marks.push_back(mark_text(table_.rows[r].mark, language_));
+      for (const ShortColumn& column : columns) {
+        grid.cells.back().push_back(column.cells[r]);
+        grid.signs.back() += column.signs[r];
+      }
+    }
+    return grid;
+  }
+
+  const Table& table_;
+  const Prepared& prepared_;
+  Language language_;
+  Rows order_;
+};
+
+}  // namespace
+
+std::vector<std::uint32_t> main_harms(std::span<const Table> tables, const Rows& rows,
+                                      const Prepared& prepared) {
+  std::vector<std::uint32_t> violations, losses;
+  std::vector<const TableRow*> open;
+  for (const Table& table : tables)
+    for (const std::size_t r : rows) {
+      open.push_back(&table.rows[r]);
+      for (const std::uint32_t m : table.rows[r].caution.harms)
+        if (!is_harm(prepared.measures[m]) && std::find(losses.begin(), losses.end(), m) == losses.end())
+          losses.push_back(m);
+    }
+  for (;;) {
+    std::map<std::uint32_t, std::size_t> counts;
+    for (const TableRow* row : open)
+      for (const std::uint32_t m : row->caution.harms)
+        if (is_harm(prepared.measures[m])) ++counts[m];
+    if (counts.empty()) break;
+    const std::uint32_t widest =
+        std::max_element(counts.begin(), counts.end(), [](const auto& a, const auto& b) {
+          return a.second < b.second;
+        })->first;
+    violations.push_back(widest);
+    std::erase_if(open, [&](const TableRow* row) { return has_harm(*row, widest); });
+  }
+  violations.insert(violations.end(), losses.begin(), losses.end());
+  return violations;
+}
+
+const MeasureEntry* lasting_violation(const TableRow& row, const Prepared& prepared) {
+  for (const BadEnd& end : row.caution.ends)
+    if (harm_of(prepared.measures[end.measure]) == Harm::violation) return &prepared.measures[end.measure];
+  return nullptr;
+}
+
+const RankedColumn* nodes_left(const Table& table) {
+  const auto is_of_nodes = [](const RankedColumn& in) { return in.column.key.starts_with("up("); };
+  if (std::count_if(table.ranked.begin(), table.ranked.end(), is_of_nodes) != 1) return nullptr;
+  return &*std::find_if(table.ranked.begin(), table.ranked.end(), is_of_nodes);
+}
+
+UserText short_heading(const Column& column, const Table& table, const Prepared& prepared) {
+  const auto is_failed = [](const RankedColumn& in) { return in.column.kind == Column::Kind::failed; };
+  if (column.kind == Column::Kind::as_stated) return say(kShortAsStated);
+  if (column.kind == Column::Kind::failed &&
+      std::count_if(table.ranked.begin(), table.ranked.end(), is_failed) == 1)
+    return say(kShortFailed);
+  if (const RankedColumn* left = nodes_left(table); left != nullptr && left->column.key == column.key)
+    return say(kShortLeft);
+  if (column.key == kLostWrites) return say(kShortLost);
+  const auto& expectations = prepared.configurations[table.rows.front().configuration].expectations;
+  if (column.kind == Column::Kind::took && column.number <= expectations.size() &&
+      !expectations[column.number - 1].name.empty())
+    return say(kShortTook, expectations[column.number - 1].name);
+  const MeasureEntry* const entry = entry_of(column, prepared);
+  return entry != nullptr && stem_of_seconds(entry->name) ? plain_name(*entry) : column.heading;
+}
+
+std::string short_cell(const TableCell& cell, const Column& column, Language language) {
+  if (column.is_flag || !cell.estimate) return cell_text(cell, column, language);
+  const double mean = cell.estimate->mean;
+  std::string text;
+  if (column.unit == Unit::proportion) text = percent_text(mean, language);
+  else if (column.unit == Unit::duration && mean != 0 && std::fabs(mean) < 0.1)
+    text = number_text(mean * 1e3, 3, language) + " ms";
+  else if (column.unit == Unit::duration) text = number_text(mean, 3, language) + " s";
+  else if (std::fabs(mean) < 10) text = number_text(mean, 2, language);
+  else text = count_text(std::llround(mean));
+  if (column.unit == Unit::money) text += " USD";
+  if (column.unit == Unit::bytes) text += " B";
+  const std::string left_out = left_out_text(cell, column, language);
+  return left_out.empty() ? text : text + ", " + left_out;
+}
+
+Overview overview_of(const Table& table, const Prepared& prepared, Language language, bool keeps_columns) {
+  const Shortening shortening(table, prepared, language);
+  Overview overview{keeps_columns ? shortening.of_own_columns() : shortening.of_chosen_columns(), {}};
+  const std::string signs =
+      std::accumulate(overview.grid.signs.begin(), overview.grid.signs.end(), std::string());
+  if (signs.find('!') != std::string::npos) overview.legend = kLegendAgainst.in(language);
+  if (signs.find('*') != std::string::npos)
+    overview.legend.append(overview.legend.empty() ? "" : " ").append(kLegendBest.in(language));
+  return overview;
+}
+
+}  // namespace netsplit::batch

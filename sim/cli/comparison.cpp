@@ -1,0 +1,175 @@
+#include "sim/cli/comparison.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "sim/base/display.hpp"
+#include "sim/base/escape.hpp"
+#include "sim/base/say.hpp"
+#include "sim/batch/replay.hpp"
+#include "sim/cli/scenario_flags.hpp"
+#include "sim/trace/output_file.hpp"
+
+namespace netsplit::cli {
+namespace {
+
+/// Matrices and details are wider than other pages.
+constexpr std::size_t kTableWidth = 100;
+
+constexpr Text kCompareAllOf{"All measures of “{}”:", "Todas las medidas de «{}»:"};
+
+/// Wraps a text to the width of a page. Lines after the first begin with `indent`.
+std::string page_lines(const std::string& text, const std::string& indent) {
+  return fmt::format("{}\n",
+                     fmt::join(lines_within(printable(text), kPageWidth - indent.size()), "\n" + indent));
+}
+
+/// In lines of the terminal's width; a command at its end, to be copied, has a line of its own.
+std::string wrapped_note(const std::string& note, const std::string& command = "") {
+  const auto at = command.empty() ? std::string::npos : note.find(command);
+  if (at != std::string::npos)
+    return wrapped_note(note.substr(0, note.find_last_not_of(' ', at - 1) + 1)) + "    " + command + "\n";
+  return fmt::format("{}\n", fmt::join(lines_within(note, kTableWidth), "\n"));
+}
+
+/// A title in lines of the terminal's width, where it can be between the marks that it explains: three
+/// spaces apart.
+std::string matrix_title(const std::string& title) {
+  constexpr std::string_view kApart = "   ";
+  std::string text, line;
+  for (std::size_t at = 0; at < title.size();) {
+    const auto end = std::min(title.find(kApart, at), title.size());
+    const std::string part = title.substr(at, end - at);
+    if (!line.empty() && display_width(line) + kApart.size() + display_width(part) > kTableWidth) {
+      text += wrapped_note(line);
+      line.clear();
+    }
+    line += std::string(line.empty() ? "" : kApart) + part;
+    at = end + kApart.size();
+  }
+  return text + wrapped_note(line);
+}
+
+/// Markdown that shows this text. The command in it is marked as code, so that it can be copied.
+std::string in_markdown(const std::string& text, const std::string& command = "") {
+  const std::string shown = printable(text);
+  const auto at = command.empty() ? std::string::npos : shown.find(command);
+  if (at == std::string::npos) return markdown_text(shown);
+  return markdown_text(shown.substr(0, at)) + markdown_code(command) +
+         markdown_text(shown.substr(at + command.size()));
+}
+
+}  // namespace
+
+void Comparison::make_tables(const std::string& keys) {
+  const Language language = terminal_.language;
+  Problems problems;
+  const auto chosen = batch::columns_of(keys, prepared_, problems);
+  for (std::size_t s = 0; s < prepared_.scenarios.size(); ++s)
+    tables_.push_back(chosen.empty() ? batch::make_default_table(prepared_, store_, s, language, kTableWidth)
+                                     : batch::make_table(prepared_, store_, s, chosen, language));
+  answer_ = batch::answer_of(tables_, prepared_, language);
+  answer_notes_ = batch::answer_notes(tables_, prepared_, language, terminal_.program);
+  if (tables_.size() == 1)
+    overview_ = batch::overview_of(tables_.front(), prepared_, language, !chosen.empty());
+}
+
+void Comparison::make_matrix(const std::string& key) {
+  Problems problems;
+  const auto columns = batch::columns_of(key, prepared_, problems);
+  const Language language = terminal_.language;
+  const batch::Matrix matrix = batch::make_matrix(
+      prepared_, store_, columns.empty() ? batch::default_cell(prepared_, store_) : columns.front(),
+      language);
+  matrix_grid_ = batch::grid_of(matrix, prepared_, language);
+  matrix_ = matrix_title(batch::title_of(matrix, prepared_, language)) + "\n" +
+            batch::to_text(matrix_grid_, false, language);
+  matrix_notes_ = batch::notes_of(matrix, prepared_, language);
+  overview_.reset();
+}
+
+void Comparison::show() const {
+  const Language language = terminal_.language;
+  if (!answer_.empty()) print(terminal_, page_lines(answer_, "") + "\n");
+  if (overview_)
+    print(terminal_, page_lines(batch::title_of(prepared_, 0, language, " · "), "") + "\n" +
+                         batch::to_text(overview_->grid, terminal_.colour, language));
+  print(terminal_, matrix_ + "\n");
+  if (overview_ && !overview_->legend.empty()) print(terminal_, overview_->legend + "\n");
+  if (!answer_notes_.empty()) print(terminal_, format(language, batch::kAnswerNotesTitle) + "\n");
+  for (const batch::AnswerNote& note : answer_notes_) {
+    print(terminal_, "- " + page_lines(note.text, "  "));
+    if (!note.command.empty()) print(terminal_, "  " + printable(note.command) + "\n");
+  }
+}
+
+void Comparison::show_details() const {
+  const Language language = terminal_.language;
+  if (!matrix_notes_.empty()) print(terminal_, "\n");
+  for (const std::string& note : matrix_notes_) print(terminal_, wrapped_note(printable(note)));
+  for (const batch::Table& table : tables_) {
+    print(terminal_,
+          "\n" +
+              wrapped_note(
+                  printable(format(language, kCompareAllOf, prepared_.scenarios[table.scenario].title))) +
+              "\n" + batch::to_text(batch::grid_of(table, language), terminal_.colour, language) + "\n");
+    for (const batch::Grid& more : batch::grids_beside(table, language, kTableWidth))
+      print(terminal_, batch::to_text(more, false, language) + "\n");
+    const std::string command =
+        table.worst_seed ? printable(replay_of(table.worst_seed->run)) : std::string();
+    for (const std::string& note : notes(table)) print(terminal_, wrapped_note(printable(note), command));
+  }
+  print(terminal_, "\n");
+}
+
+void Comparison::write(const std::string& folder, const std::string& command, const std::string& closing,
+                       const std::optional<batch::Abscissa>& x, bool with_plan) const {
+  const Language language = terminal_.language;
+  batch::Page page{{}, command, closing, head_ + matrix_, answer_, x, {}, remarks()};
+  if (overview_) page.overview = overview_->grid;
+  std::string markdown = answer_.empty() ? "" : in_markdown(answer_) + "\n\n", latex;
+  if (!head_.empty()) markdown += "```\n" + head_ + "```\n\n";
+  markdown += batch::to_markdown(overview_ ? overview_->grid : matrix_grid_) + "\n";
+  for (const std::string& remark : page.remarks) markdown += in_markdown(remark) + "\n\n";
+  if (!overview_) latex += batch::to_latex(matrix_grid_) + "\n";
+  for (const batch::Table& table : tables_) {
+    batch::Grid grid = batch::grid_of(table, language);
+    markdown += "## " + in_markdown(batch::title_of(prepared_, table.scenario, language, " · ")) + "\n\n" +
+                batch::to_markdown(grid) + "\n";
+    for (const batch::Grid& more : batch::grids_beside(table, language))
+      markdown += batch::to_markdown(more) + "\n";
+    const std::string replay = table.worst_seed ? printable(replay_of(table.worst_seed->run)) : "";
+    for (const std::string& note : notes(table)) markdown += in_markdown(note, replay) + "\n\n";
+    // A table for a paper has no verdicts.
+    grid.marks.assign(grid.marks.size(), "");
+    latex += "% " + printable(prepared_.scenarios[table.scenario].name) + "\n" + batch::to_latex(grid);
+    page.notes.push_back(notes(table));
+  }
+  write_file(folder + "/table.csv", batch::to_csv(tables_, prepared_));
+  write_file(folder + "/table.md", markdown);
+  write_file(folder + "/table.tex", latex);
+  write_file(folder + "/figure.svg", batch::figure(tables_, prepared_, language, x));
+  write_file(folder + "/report.html", batch::page(tables_, prepared_, page, language));
+  if (with_plan) write_file(folder + "/plan.json", batch::to_json(prepared_.plan));
+}
+
+std::vector<std::string> Comparison::remarks() const {
+  std::vector<std::string> lines = matrix_notes_;
+  if (overview_ && !overview_->legend.empty()) lines.push_back(overview_->legend);
+  if (!answer_notes_.empty()) lines.push_back(format(terminal_.language, batch::kAnswerNotesTitle));
+  for (const batch::AnswerNote& note : answer_notes_) lines.push_back(note.line());
+  return lines;
+}
+
+std::string Comparison::replay_of(std::uint64_t row) const {
+  return batch::replay_line(terminal_.program, prepared_, row);
+}
+
+std::vector<std::string> Comparison::notes(const batch::Table& table) const {
+  const auto replay = [&](std::uint64_t row) { return replay_of(row); };
+  return batch::notes_of(table, prepared_, replay, terminal_.language);
+}
+
+}  // namespace netsplit::cli

@@ -1,0 +1,54 @@
+#pragma once
+// Prints a comparison, and writes its files.
+
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/batch/answer.hpp"
+#include "sim/batch/figure.hpp"
+#include "sim/batch/overview.hpp"
+#include "sim/cli/terminal.hpp"
+
+namespace netsplit::cli {
+
+class Comparison {
+ public:
+  /// `head` goes before the tables in what is written.
+  Comparison(const batch::Prepared& prepared, const batch::Store& store, const Terminal& terminal,
+             std::string head)
+      : prepared_(prepared), store_(store), terminal_(terminal), head_(std::move(head)) {}
+
+  /// An empty list of keys chooses the default columns.
+  void make_tables(const std::string& keys);
+  /// Replaces the short table by a matrix. An empty key chooses the default column.
+  void make_matrix(const std::string& key);
+  /// Prints the answer, the short table or the matrix, and the notes.
+  void show() const;
+  /// Prints all measures with their intervals, and the method.
+  void show_details() const;
+  /// Writes the files of --out. `command` repeats the comparison, and `closing` describes the batch.
+  void write(const std::string& folder, const std::string& command, const std::string& closing,
+             const std::optional<batch::Abscissa>& x, bool with_plan) const;
+
+ private:
+  /// Returns the lines that files have below the short table or the matrix.
+  std::vector<std::string> remarks() const;
+  std::string replay_of(std::uint64_t row) const;
+  std::vector<std::string> notes(const batch::Table& table) const;
+
+  const batch::Prepared& prepared_;
+  const batch::Store& store_;
+  const Terminal& terminal_;
+  std::string head_;
+  std::vector<batch::Table> tables_;
+  std::string matrix_;
+  batch::Grid matrix_grid_;
+  std::vector<std::string> matrix_notes_;
+  std::optional<batch::Overview> overview_;
+  std::string answer_;
+  std::vector<batch::AnswerNote> answer_notes_;
+};
+
+}  // namespace netsplit::cli
