@@ -47,7 +47,7 @@ constexpr Text sentence_for(Drop drop) {
 
 }  // namespace
 
-UserText drop_text(Drop drop, std::size_t count, const UserText& fault, const UserText& target) {
+UserText drop_text(Drop drop, std::uint64_t count, const UserText& fault, const UserText& target) {
   return say(sentence_for(drop), count, fault,
              target.empty() ? UserText{"the target", "el destino"} : target);
 }

@@ -41,7 +41,7 @@ UserText one_message(PortId port, std::uint8_t index, const Blueprint& blueprint
   return {plain.en, noun.one.empty() ? plain.es : std::string(noun.one)};
 }
 
-UserText so_many_messages(std::size_t count, PortId port, std::uint8_t index, const Blueprint& blueprint) {
+UserText so_many_messages(std::uint64_t count, PortId port, std::uint8_t index, const Blueprint& blueprint) {
   UserText plain = say(kSoManyMessages, count, name_of_message(port, index, blueprint));
   const SpanishNoun noun = noun_of(port, index, blueprint);
   if (noun.one.empty()) return plain;

@@ -17,7 +17,7 @@ std::string name_of_message(PortId port, std::uint8_t index, const Blueprint& bl
 /// One of them: "the message “heartbeat”", "un latido".
 UserText one_message(PortId port, std::uint8_t index, const Blueprint& blueprint);
 /// "4 “heartbeat” messages", "4 latidos".
-UserText so_many_messages(std::size_t count, PortId port, std::uint8_t index, const Blueprint& blueprint);
+UserText so_many_messages(std::uint64_t count, PortId port, std::uint8_t index, const Blueprint& blueprint);
 /// Chooses in a sentence what agrees with them: `{0:todas|todos}`.
 int gender_of_messages(PortId port, std::uint8_t index, const Blueprint& blueprint);
 

@@ -159,7 +159,7 @@ class Account {
 
  private:
   UserText name(NodeId node) const { return name_in_sentence(node, blueprint_); }
-  UserText messages(const Absence& a, std::size_t count) const {
+  UserText messages(const Absence& a, std::uint64_t count) const {
     return so_many_messages(count, a.port, a.index, blueprint_);
   }
 
