@@ -15,7 +15,7 @@
 namespace netsplit::gui {
 namespace {
 
-constexpr Text kOnPurpose{"fails, on purpose", "falla, a propósito"};
+constexpr Text kOnPurpose{"fails, on purpose", "fallo previsto"};
 constexpr Text kToWitness{"Go to where it was decided", "Ir adonde se decidió"};
 
 QString symbol_of(Standing::State state) {

@@ -31,8 +31,8 @@ namespace {
 constexpr Text kCheckOk{"ok", "bien"}, kCheckFailed{"FAILED", "FALLA"};
 constexpr Text kCheckBad{"cannot be read: {} {0:error|errors}", "no se puede leer: {} {0:error|errores}"};
 constexpr Text kCheckVariant{"variant {}", "variante {}"};
-constexpr Text kCheckSetInVariant{". This variant normally runs with {}, but --set replaced that value",
-                                  ". Esta variante usa normalmente {}, pero --set ha cambiado ese valor"};
+constexpr Text kCheckSetInVariant{"--set overrides this variant's {}; ",
+                                  "--set anula el valor {} de esta variante; "};
 constexpr Text kCheckSentence{"“{}”", "«{}»"};
 constexpr Text kCheckBroken{"crashed", "abortó"};
 constexpr Text kCheckOutOfEvents{"stopped after {} {0:event|events}", "detenido tras {} {0:evento|eventos}"};
@@ -338,7 +338,7 @@ class Checker {
         checked.reason + (checked.sentence.empty() ? "" : format(language, kCheckSentence, checked.sentence));
     if (const std::string own = replaced_settings(path_, row.variant, overrides_.sets);
         !checked.passed && !own.empty())
-      reason += format(language, kCheckSetInVariant, printable(own));
+      reason.insert(0, format(language, kCheckSetInVariant, printable(own)));
     const std::string next = "\n" + std::string(begin, ' ');
     line += "  " + fmt::format("{}", fmt::join(lines_within(reason, room), next));
     line.erase(line.find_last_not_of(' ') + 1);

@@ -161,12 +161,11 @@ void PrimaryBackup::observe(Observed<PrimaryBackup>& o) {
   o.number("epoch", [](const PrimaryBackup& p) { return p.durable.epoch.number; },
            {"the latest epoch that it knows", "la última época que conoce"});
   o.number("writes", [](const PrimaryBackup& p) { return p.durable.log.committed().value; },
-           {"writes that it knows to be committed", "escrituras que le constan como consolidadas"});
+           {"committed writes, as far as it knows", "escrituras ya definitivas, según este nodo"});
   o.number("entries", [](const PrimaryBackup& p) { return p.durable.log.last().value; },
-           {"writes in its log, committed or not", "escrituras en su log, consolidadas o no"});
-  o.number(
-      "waiting", [](const PrimaryBackup& p) { return p.waiting_.size(); },
-      {"client operations that wait for backups", "operaciones de clientes que esperan a los respaldos"});
+           {"writes in its log, committed or not", "escrituras en su log, definitivas o no"});
+  o.number("waiting", [](const PrimaryBackup& p) { return p.waiting_.size(); },
+           {"client operations that wait for backups", "operaciones de clientes que esperan a las réplicas"});
   o.number(
       "store", [](const PrimaryBackup& p) { return p.durable.log.registers().digest() >> 1; },
       {"a digest of its committed registers; equal registers give equal digests",
