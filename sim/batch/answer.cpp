@@ -18,7 +18,7 @@ constexpr Text kForPartition{"for this partition", "para esta partición"};
 constexpr Text kForScenarios{"for {0:this scenario|these {0} scenarios}",
                              "para {0:este escenario|estos {0} escenarios}"};
 constexpr Text kForEach{"for each {} that was run", "con todos los valores de {} probados"};
-constexpr Text kReasons{" It {0}.", " Con esta {1} {0}."};
+constexpr Text kReasons{" It {0}.", " Con esta opción {0}."};
 constexpr Text kNeverEndedBadly{"never ended badly", "ninguna ejecución acabó mal"};
 constexpr Text kEndedBadlyLess{"ended badly less often", "hubo menos finales malos"};
 constexpr Text kNeededNobody{"needed no operator", "no hizo falta ningún operador"};
@@ -33,7 +33,8 @@ constexpr Text kDidAsWell{" {} did equally well.", " El resultado es igual de bu
 constexpr Text kAxisIsFree{" The {} made no clear difference.", " El valor de {} no influyó de forma clara."};
 
 constexpr Text kNone{"No recommendation. {}", "Ninguna recomendación. {}"};
-constexpr Text kNoRuns{"No run has a result.", "Ninguna ejecución tiene resultado."};
+constexpr Text kNoRuns{"Some rows have no runs with a result.",
+                       "Algunas filas no tienen ninguna ejecución con resultado."};
 constexpr Text kEvery{"Every {0}{1} {2}.", "Con cada {0}{1} {2}."};
 constexpr Text kThatDecides{" that decides by itself", " que decide por sí sola"};
 constexpr Text kWithoutWarning{" without a warning", " sin avisos"};
@@ -52,7 +53,7 @@ constexpr Text kOnlyConditions{"The rows differ only in a condition ({}). The ta
                                "Las filas solo difieren en una condición ({}). La tabla muestra su efecto."};
 constexpr Text kDepends{"The answer depends on {}.", "La respuesta depende de {}."};
 constexpr Text kUnderUse{" With {0}, use {1}.", " Con {0}, use {1}."};
-constexpr Text kUnderNone{" With {}, there is no recommendation.", " Con {} no hay recomendación."};
+constexpr Text kUnderNone{" With {0}, there is no recommendation. {1}", " Con {0} no hay recomendación. {1}"};
 
 class Recommending : AnswerParts {
  public:
@@ -134,13 +135,13 @@ class Recommending : AnswerParts {
     const bool has_score = s.leaders.size() < s.finalists.size();
     if (clauses.empty() && !has_score && !rows_with(&Failures::is_warned).empty())
       clauses.push_back(words(kHasNoWarning));
-    std::string text = clauses.empty() ? "" : words(kReasons, listed(clauses), noun());
+    std::string text = clauses.empty() ? "" : words(kReasons, listed(clauses));
     Rows rivals{leader};
     for (const std::size_t r : s.finalists)
       if (!contains_row(s.leaders, r)) rivals.push_back(r);
     if (const auto lead = first_lead(leader, rivals, true))
       text += words(kIsBetter, heading(*lead), value(*lead, leader), value(*lead, lead->worse),
-                    name(lead->worse));
+                    rival_name(lead->worse, leader));
     return text;
   }
 
@@ -209,7 +210,7 @@ class Recommending : AnswerParts {
       const Standings& s = standings_[g];
       const std::string under = name(s.order.front(), conditions_);
       text += s.result == Result::recommended ? words(kUnderUse, under, name(s.order.front()))
-                                              : words(kUnderNone, under);
+                                              : words(kUnderNone, under, why_none(s));
     }
     return text;
   }

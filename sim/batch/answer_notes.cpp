@@ -27,8 +27,8 @@ constexpr Text kNoteWarned{"There is a warning about {}. --details prints it.",
 constexpr Text kNoteTooFew{"If {0} {0:node is|nodes are} too few: {1} leaves {2}{3}.",
                            "Si no basta con {0} {0:nodo|nodos}: {1} deja {2}{3}."};
 constexpr Text kBut{", but {}", ", pero {}"};
-constexpr Text kNotePrice{"{0} is worse in “{1}”: {2}, against {3} with {4}.",
-                          "{0} es peor en «{1}»: {2}, frente a {3} con {4}."};
+constexpr Text kNotePrice{"The price: “{0}” is {1}, against {2} with {3}.",
+                          "El precio: «{0}» vale {1}, frente a {2} con {3}."};
 constexpr Text kNoteLasting{"{0} ends with {1}: joining them discards one side's writes.",
                             "{0} acaba con {1}: al unirlos se pierde lo escrito en un lado."};
 constexpr Text kNoteOperator{"{0} {1:waits|wait} for an operator, even after a crash.",
@@ -99,7 +99,8 @@ class Noting : AnswerParts {
     std::vector<std::string> notes;
     if (s.leaders.empty()) return notes;
     const std::size_t leader = s.result == Result::recommended ? s.order.front() : s.leaders.front();
-    if (s.result == Result::harm && s.leaders.size() < s.candidates.size())
+    if (s.result == Result::harm && s.leaders.size() < s.candidates.size() &&
+        failures_of(tables_, leader).bad_ends == 0)
       notes.push_back(words(kNoteLeastBad, name(leader)));
     if (s.result == Result::recommended || s.result == Result::bad_end) add_failures(leader, notes);
     if (!s.unlucky.empty() && s.result != Result::harm) {
@@ -109,20 +110,31 @@ class Noting : AnswerParts {
     }
     if (s.result != Result::recommended || tables_.size() > 1) return notes;
     notes.push_back(more_nodes_note(s));
-    // The price: a column in which a finalist is better, or in which the leader is the worst of all rows.
-    std::optional<Lead> price = first_lead(leader, s.finalists, false);
+    for (const Lead& price : prices(s, !notes.back().empty()))
+      notes.push_back(words(kNotePrice, heading(price), value(price, leader), value(price, price.better),
+                            rival_name(price.better, leader)));
+    return notes;
+  }
+
+  /// Returns the columns for expectations and failed requests if the leader is the worst there. Otherwise
+  /// returns one column in which it is the worst, or behind a finalist, unless a note has given a price
+  /// already.
+  std::vector<Lead> prices(const Standings& s, bool has_price) const {
+    const std::size_t leader = s.order.front();
+    std::vector<Lead> main;
+    std::optional<Lead> other = first_lead(leader, s.finalists, false);
     for (const RankedColumn& in : first_.ranked) {
       const auto best = std::find_if(s.order.begin(), s.order.end(), [&](std::size_t r) {
         return in.cells[r].is_best && contains_row(s.candidates, r);
       });
-      const bool is_first = !price || in.column.kind == Column::Kind::failed;
-      if (is_first && in.cells[leader].is_worst && best != s.order.end() && &in != nodes_left(first_))
-        price = Lead{&first_, &in, *best, leader};
+      if (!in.cells[leader].is_worst || best == s.order.end()) continue;
+      const Lead lead{&first_, &in, *best, leader};
+      if (in.column.kind == Column::Kind::failed || in.column.kind == Column::Kind::as_stated)
+        main.push_back(lead);
+      else if (!other) other = lead;
     }
-    if (price)
-      notes.push_back(words(kNotePrice, name(leader), heading(*price), value(*price, leader),
-                            value(*price, price->better), name(price->better)));
-    return notes;
+    if (main.empty() && other && !has_price) main.push_back(*other);
+    return main;
   }
 
   void add_failures(std::size_t row, std::vector<std::string>& notes) const {
@@ -152,7 +164,7 @@ class Noting : AnswerParts {
       const auto shown = [&](std::size_t row) {
         return short_cell(left->cells[row], left->column, language_);
       };
-      return words(kNoteTooFew, shown(leader), name(r), shown(r),
+      return words(kNoteTooFew, shown(leader), rival_name(r, leader), shown(r),
                    c.harms.empty() ? "" : words(kBut, harm_clause(c.harms.front(), true)));
     }
     return "";

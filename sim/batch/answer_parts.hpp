@@ -81,6 +81,13 @@ class AnswerParts {
     return fmt::format("{}", fmt::join(parts, kWith.in(language_)));
   }
   std::string name(std::size_t row) const { return name(row, choices_); }
+  /// Names only the settings in which a row differs from the leader.
+  std::string rival_name(std::size_t row, std::size_t leader) const {
+    Rows labels = choices_;
+    std::erase_if(labels,
+                  [&](std::size_t l) { return first_.rows[row].labels[l] == first_.rows[leader].labels[l]; });
+    return name(row, labels);
+  }
 
   Rows rows_with(bool Failures::* flag) const {
     Rows rows;

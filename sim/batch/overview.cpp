@@ -12,14 +12,15 @@ namespace netsplit::batch {
 namespace {
 
 constexpr Text kShortFailed{"requests failed", "peticiones fallidas"};
-constexpr Text kShortLeft{"nodes left", "nodos al final"};
+constexpr Text kShortLeft{"nodes left", "nodos vivos"};
 constexpr Text kShortAsStated{"runs as expected", "según lo previsto"};
-constexpr Text kShortTook{"time until “{}”", "tiempo hasta «{}»"};
+constexpr Text kShortTook{"time until {}", "tiempo hasta {}"};
 constexpr Text kShortLost{"confirmed writes lost", "escrituras perdidas"};
 constexpr Text kShortBadEnd{"bad end", "mal final"};
 constexpr Text kShortNever{"never", "nunca"};
 constexpr Text kShortAlways{"always", "siempre"};
 constexpr Text kShortWaits{"waits", "espera"};
+constexpr Text kShortWarning{"warning", "aviso"};
 constexpr Text kShortSoFar{"{} so far", "aún {}"};
 constexpr Text kLegendAgainst{"! counts against a row.", "! cuenta en contra."};
 constexpr Text kLegendBest{"* is the best value of its column.", "* es el mejor valor de su columna."};
@@ -73,7 +74,9 @@ class Shortening {
       for (std::size_t r = 0; r < in.cells.size(); ++r)
         columns.back().cells[r] = cell_text(in.cells[r], in.column, language_);
     }
-    return grid_with(columns);
+    Grid grid = grid_with(columns);
+    fit_headings(grid);
+    return grid;
   }
 
   Grid of_chosen_columns() const {
@@ -82,19 +85,24 @@ class Shortening {
     if (columns.size() + labels > kMostColumns) columns.resize(kMostColumns - labels);
     for (;; columns.pop_back()) {
       Grid grid = grid_with(columns);
-      // Headings on one line read best.
-      for (const std::size_t width : {32U, 12U, 8U}) {
-        grid.heading_width = width;
-        if (fits_width(grid, language_, kPageWidth) &&
-            (width == 8 ||
-             to_text(grid, false, language_, kPageWidth) == to_text(grid, false, language_, 2 * kPageWidth)))
-          return grid;
-      }
+      if (fit_headings(grid)) return grid;
       if (columns.size() <= kLeastValueColumns) return grid;
     }
   }
 
  private:
+  /// Gives the headings as much room as the page has. Returns whether the grid fits.
+  bool fit_headings(Grid& grid) const {
+    for (const auto& [width, pads] : {std::pair{32U, true}, {12U, true}, {8U, true}, {8U, false}}) {
+      grid.heading_width = width;
+      grid.pads_headings = pads;
+      const bool has_whole_labels =
+          to_text(grid, false, language_, kPageWidth) == to_text(grid, false, language_, 2 * kPageWidth);
+      if (has_whole_labels && fits_width(grid, language_, kPageWidth)) return true;
+    }
+    return fits_width(grid, language_, kPageWidth);
+  }
+
   /// Returns the numbers of the three rules: harm, bad ends, and the columns of the score.
   std::vector<ShortColumn> chosen() const {
     std::vector<ShortColumn> columns;
@@ -171,7 +179,9 @@ class Shortening {
     for (const std::size_t r : order_) {
       grid.cells.push_back(table_.rows[r].labels);
       grid.signs.emplace_back(grid.labels, ' ');
-      grid.marks.push_back(mark_text(table_.rows[r].mark, language_));
+      const bool shows_warning = table_.rows[r].caution.is_warned && table_.rows[r].mark == Mark::none;
+      grid.marks.push_back(shows_warning ? std::string(kShortWarning.in(language_))
+                                         : mark_text(table_.rows[r].mark, language_));
       for (const ShortColumn& column : columns) {
         grid.cells.back().push_back(column.cells[r]);
         grid.signs.back() += column.signs[r];
@@ -238,9 +248,10 @@ UserText short_heading(const Column& column, const Table& table, const Prepared&
     return say(kShortLeft);
   if (column.key == kLostWrites) return say(kShortLost);
   const auto& expectations = prepared.configurations[table.rows.front().configuration].expectations;
-  if (column.kind == Column::Kind::took && column.number <= expectations.size() &&
-      !expectations[column.number - 1].name.empty())
-    return say(kShortTook, expectations[column.number - 1].name);
+  if (column.kind == Column::Kind::took && column.number <= expectations.size()) {
+    const std::string& name = expectations[column.number - 1].name;
+    return say(kShortTook, name.empty() ? fmt::format("#{}", column.number) : name);
+  }
   const MeasureEntry* const entry = entry_of(column, prepared);
   return entry != nullptr && stem_of_seconds(entry->name) ? plain_name(*entry) : column.heading;
 }

@@ -148,7 +148,8 @@ class Judging {
   }
 
   Result result_of(const Standings& s, const Rows& deciding) const {
-    if (s.leaders.empty()) return measured_.empty() ? Result::no_runs : Result::warned;
+    if (measured_.size() < group_.size()) return Result::no_runs;
+    if (s.leaders.empty()) return Result::warned;
     const std::size_t leader = s.leaders.front();
     if (of(leader).harmed_scenarios == tables_.size()) return Result::harm;
     const auto failure = [&](std::size_t r) { return std::pair(harm(r), of(r).bad_ends > 0); };

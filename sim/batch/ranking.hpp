@@ -26,7 +26,7 @@ Failures failures_of(std::span<const Table> tables, std::size_t row);
 struct Standings {
   enum class Result : std::uint8_t {
     recommended,
-    no_runs,
+    no_runs,  ///< some row has no run with a result
     warned,   ///< every row that decides has a warning
     harm,     ///< the leaders did harm in every scenario
     bad_end,  ///< the leaders failed where a row that cannot be recommended did better

@@ -58,6 +58,15 @@ struct Label {
   std::string text, whole;
 };
 
+/// Whether all scenarios complete a value of this axis in the same way. A quorum depends on the scenario.
+bool is_filled_alike(const Prepared& prepared, const Configuration& c, std::size_t axis) {
+  const std::size_t each = prepared.configurations_each();
+  for (auto i = static_cast<std::size_t>(&c - prepared.configurations.data()) % each;
+       i < prepared.configurations.size(); i += each)
+    if (prepared.configurations[i].settings[axis] != c.settings[axis]) return false;
+  return true;
+}
+
 std::vector<Label> labels_in(const Prepared& prepared, const Configuration& c, Language language) {
   std::vector<Label> labels;
   const ScenarioEntry& scenario = prepared.scenarios[c.scenario];
@@ -69,7 +78,8 @@ std::vector<Label> labels_in(const Prepared& prepared, const Configuration& c, L
   }
   for (std::size_t a = 0; a < c.settings.size(); ++a) {
     const std::string_view name = named_value(c.values[a]).name;
-    labels.push_back({name.empty() ? label_of_setting(c.settings[a]) : std::string(name), c.values[a]});
+    const std::string& setting = is_filled_alike(prepared, c, a) ? c.settings[a] : c.values[a];
+    labels.push_back({name.empty() ? label_of_setting(setting) : std::string(name), c.values[a]});
   }
   if (labels.empty()) labels.push_back({scenario.title.in(language), ""});
   return labels;

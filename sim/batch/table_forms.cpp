@@ -49,7 +49,9 @@ TextRows heading_rows(const Grid& grid, const std::vector<std::size_t>& widths) 
     const auto lines = heading_lines(printable(grid.headings[c]),
                                      std::max(c < widths.size() ? widths[c] : 0, grid.heading_width));
     most = std::max(most, lines.size());
-    for (std::size_t l = 0; l < lines.size(); ++l) rows[kHeadingLines - lines.size() + l][c] = lines[l];
+    for (std::size_t l = 0; l < lines.size(); ++l)
+      rows[kHeadingLines - lines.size() + l][c] =
+          lines[l] + (grid.pads_headings && has_signs(grid, c) ? "  " : "");
   }
   rows.erase(rows.begin(), rows.end() - static_cast<std::ptrdiff_t>(most));
   return rows;

@@ -27,6 +27,8 @@ struct Grid {
   std::vector<std::string> signs{};
   /// A terminal wraps headings at this width, or at that of their cells.
   std::size_t heading_width = 8;
+  /// Headings end above the numbers, not above their signs.
+  bool pads_headings = true;
 
   char sign(std::size_t row, std::size_t column) const { return signs.empty() ? ' ' : signs[row][column]; }
   std::string signed_cell(std::size_t row, std::size_t column) const {

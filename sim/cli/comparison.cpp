@@ -18,6 +18,8 @@ namespace {
 /// Matrices and details are wider than other pages.
 constexpr std::size_t kTableWidth = 100;
 
+constexpr Text kCompareMeans{"Each row shows {0:one run|the means of {0} runs}.\n\n",
+                             "Cada fila muestra {0:una ejecución|las medias de {0} ejecuciones}.\n\n"};
 constexpr Text kCompareAllOf{"All measures of “{}”:", "Todas las medidas de «{}»:"};
 
 /// Wraps a text to the width of a page. Lines after the first begin with `indent`.
@@ -61,6 +63,17 @@ std::string in_markdown(const std::string& text, const std::string& command = ""
          markdown_text(shown.substr(at + command.size()));
 }
 
+/// Says how many runs are behind each row.
+std::string means_line(const batch::Table& table, Language language) {
+  const auto [least, most] =
+      std::minmax_element(table.rows.begin(), table.rows.end(),
+                          [](const auto& a, const auto& b) { return a.caution.runs < b.caution.runs; });
+  std::string runs = count_text(static_cast<std::int64_t>(most->caution.runs));
+  if (least->caution.runs < most->caution.runs)
+    runs.insert(0, count_text(static_cast<std::int64_t>(least->caution.runs)) + "–");
+  return format(language, kCompareMeans, runs);
+}
+
 }  // namespace
 
 void Comparison::make_tables(const std::string& keys) {
@@ -93,9 +106,13 @@ void Comparison::make_matrix(const std::string& key) {
 void Comparison::show() const {
   const Language language = terminal_.language;
   if (!answer_.empty()) print(terminal_, page_lines(answer_, "") + "\n");
-  if (overview_)
-    print(terminal_, page_lines(batch::title_of(prepared_, 0, language, " · "), "") + "\n" +
+  if (overview_) {
+    const batch::ScenarioEntry& scenario = prepared_.scenarios.front();
+    const std::string about = scenario.about.in(language);
+    print(terminal_, page_lines(scenario.title.in(language) + (about.empty() ? "" : ": " + about), "") +
+                         means_line(tables_.front(), language) +
                          batch::to_text(overview_->grid, terminal_.colour, language));
+  }
   print(terminal_, matrix_ + "\n");
   if (overview_ && !overview_->legend.empty()) print(terminal_, overview_->legend + "\n");
   if (!answer_notes_.empty()) print(terminal_, format(language, batch::kAnswerNotesTitle) + "\n");

@@ -333,12 +333,12 @@ Busca el mejor ajuste: ejecuta cada uno con las mismas semillas y los compara.
 Uso: ./netsplit compare ESCENARIO… | RESULTADOS | --members ARCHIVO
        [opciones]
 
-Imprime una tabla con una fila por ajuste. Las medias llevan un intervalo de
-confianza del 95 %. Las filas se comparan semilla a semilla, porque la misma
-semilla da los mismos números aleatorios. Varios escenarios dan una matriz con
-un valor por celda (--cell). RESULTADOS es un archivo de `batch`: se compara sin
-volver a ejecutar nada. Sin -o no se guardan los resultados. docs/batch.md
-describe las columnas y la estadística.
+Imprime una recomendación y una tabla que empieza por el mejor ajuste. Tres
+reglas ordenan los ajustes: el menor daño, menos finales malos y más columnas
+ganadas. Varios escenarios dan una matriz con un valor por celda (--cell).
+RESULTADOS es un archivo de `batch`: se compara sin volver a ejecutar nada. Sin
+-o no se guardan los resultados. docs/batch.md describe las reglas, las columnas
+y la estadística.
 
 Opciones
   --members ARCHIVO       en vez de archivos de escenarios, usa los cortes
@@ -369,6 +369,8 @@ Opciones
   --max-events N          para cada ejecución tras N eventos. Por defecto, 500
                           000 000
   -q, --quiet             no muestra el progreso
+  --details               imprime también todas las medidas, sus intervalos, los
+                          avisos y el método
   --columns LISTA         las columnas, separadas por comas: métricas,
                           as-stated, points, took(N), held(N), failed(HISTORIAL)
   --cell MÉTRICA          imprime una matriz de escenarios y ajustes con esta

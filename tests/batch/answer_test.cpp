@@ -2,12 +2,14 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <functional>
 #include <string>
 #include <vector>
 
 #include "sim/batch/answer.hpp"
-#include "sim/batch/table_words.hpp"
+#include "sim/batch/conditions.hpp"
+#include "sim/batch/overview.hpp"
 #include "tests/batch/batches.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/support/catch.hpp"
@@ -51,8 +53,8 @@ class Compared {
       batch::Row& row = rows.emplace_back();
       row.id = id;
       row.fingerprint = id;
-      for (const char* name : {"two-clusters.seconds", "blocked.seconds", "nobody-serves", "members.killed",
-                               "writes.acknowledged-lost"})
+      for (const char* name : {"two-clusters.seconds", "two-clusters", "blocked.seconds", "nobody-serves",
+                               "members.killed", "writes.acknowledged-lost"})
         if (const auto of = value(name, {c.scenario, c.values[0], c.values[1], id % kSeeds}); of != 0)
           row.values.emplace_back(prepared_.measure_by_name.at(name), of);
     }
@@ -70,6 +72,19 @@ class Compared {
   }
   std::string answer(const char* columns = "members.killed") const {
     return batch::answer_of(tables(columns), prepared_, Language::english);
+  }
+  /// The notes, a line each.
+  std::string notes(const char* columns = "members.killed") const {
+    const auto all = batch::answer_notes(tables(columns), prepared_, Language::english, "netsplit");
+    CHECK(all.size() <= batch::kMostAnswerNotes);
+    std::string lines;
+    for (const batch::AnswerNote& note : all) lines += note.line() + "\n";
+    return lines;
+  }
+  batch::Grid overview() const {
+    return batch::overview_of(batch::make_default_table(prepared_, store_, 0, Language::english), prepared_,
+                              Language::english)
+        .grid;
   }
 
  private:
@@ -92,138 +107,158 @@ constexpr std::int64_t kSecond = 1'000'000'000;
 
 }  // namespace
 
-TEST_CASE("who ended well most often is named, and a lead that may be chance is said to be one") {
-  const Compared compared(
-      {cluster("one"), cluster("other")}, [](const std::string& measure, const RunOf& at) {
-        const bool is_doubled = at.scenario == 0 && at.stable_after == "10s" && at.seed == 3;
-        return measure == "two-clusters.seconds" && is_doubled ? kSecond : 0;
-      });
-  const std::string answer = compared.answer();
-  INFO(answer);
-  CHECK(begins(answer,
-               "In short: stable-after 20s, which ended well in 16 of 16 runs; the lead over 10s (15) "
-               "may be chance; these runs do not tell which strategy."));
+TEST_CASE("rare failures give no recommendation and no marks, and the notes name them") {
+  for (const std::string failure : {"two-clusters.seconds", "writes.acknowledged-lost", "nobody-serves"}) {
+    const Compared compared({cluster("one")}, [&](const std::string& measure, const RunOf& at) {
+      return measure == failure && at.stable_after == "10s" && at.strategy == "keep-oldest" && at.seed == 3
+                 ? 1
+                 : 0;
+    });
+    INFO(failure << ": " << compared.answer() << "\n" << compared.notes());
+    CHECK(begins(compared.answer(), "No recommendation. Only rare failures separate the rows."));
+    CHECK(has(compared.notes(), "stable-after 10s with keep-oldest failed in only 1 of 8 runs."));
+    const std::vector<batch::Table> tables = compared.tables();
+    for (const batch::TableRow& row : tables.front().rows) CHECK(row.mark == batch::Mark::none);
+  }
 }
 
-TEST_CASE("a member that is killed where nobody has to go is no good end, elsewhere it may have to be") {
+TEST_CASE("a killed member is a bad end only where the scenario expects all members to survive") {
   const auto killed_early = [](const std::string& measure, const RunOf& at) -> std::int64_t {
     return measure == "members.killed" && at.stable_after == "10s" ? 1 : 0;
   };
   const std::string stays = R"({"name": "nobody has to go", "finally": "members.killed == 0"})";
-  const std::string needless = Compared({cluster("brief", stays), cluster("other")}, killed_early).answer();
-  INFO(needless);
   CHECK(
-      begins(needless,
-             "In short: stable-after 20s, which ended well in 16 of 16 runs; these runs do not tell which"));
-  const std::string needed =
-      Compared({cluster("long"), cluster("other")}, killed_early).answer("two-clusters.seconds");
-  INFO(needed);
-  CHECK(begins(needed, "In short: these runs show no difference between all"));
+      Compared({cluster("brief", stays), cluster("other")}, killed_early).answer() ==
+      "Use stable-after 20s for these 2 scenarios. It did no harm, and 16 of 16 runs ended well. The strategy "
+      "made no clear difference.");
+  CHECK(Compared({cluster("long"), cluster("other")}, killed_early).answer("two-clusters.seconds") ==
+        "No recommendation. These runs show no clear difference.");
 }
 
-TEST_CASE("acknowledged writes that the best one lost are told, whatever columns are shown") {
-  const auto lost = [](const std::string& measure, const RunOf& at) -> std::int64_t {
+TEST_CASE("harm decides before the score, whatever columns are shown") {
+  const Compared compared({cluster("one")}, [](const std::string& measure, const RunOf& at) -> std::int64_t {
     const bool is_majority = at.strategy == "keep-majority";
     if (measure == "members.killed") return is_majority ? 2 : 3;
-    return measure == "writes.acknowledged-lost" ? (is_majority ? 29 : 3) : 0;
-  };
-  for (const std::vector<std::string>& scenarios :
-       {std::vector{cluster("one")}, std::vector{cluster("one"), cluster("other")}})
-    for (const char* columns :
-         {"members.killed", "members.killed,writes.acknowledged-lost,two-clusters.seconds"}) {
-      const std::string answer = Compared(scenarios, lost).answer(columns);
-      INFO(answer);
-      CHECK(has(answer, "Watch out: writes acknowledged lost 29"));
-      CHECK(has(answer, ", but 3 under keep-oldest"));
-    }
+    return measure == "writes.acknowledged-lost" && is_majority ? 29 : 0;
+  });
+  CHECK(begins(compared.answer(), "Use keep-oldest for this scenario. It lost no confirmed write."));
+  CHECK(has(compared.notes(), "The price: “members killed” is 3, against 2 with keep-majority."));
 }
 
-TEST_CASE("who lost acknowledged writes is not put before who lost none, whatever columns are shown") {
-  const auto lost = [](const std::string& measure, const RunOf& at) -> std::int64_t {
-    const bool is_majority = at.strategy == "keep-majority";
-    if (measure == "members.killed") return is_majority ? 2 : 3;
-    return measure == "writes.acknowledged-lost" && is_majority && at.seed == 5 ? 1 : 0;
-  };
-  for (const std::vector<std::string>& scenarios :
-       {std::vector{cluster("one")}, std::vector{cluster("one"), cluster("other")}}) {
-    const std::string answer = Compared(scenarios, lost).answer();
-    INFO(answer);
-    CHECK(begins(answer, "In short: strategy keep-oldest, "));
-    CHECK(has(answer, "; that keep-majority failed in some runs may be chance"));
-  }
+TEST_CASE("if every setting did harm, none is recommended, and a note names the least bad one") {
+  const Compared compared(
+      {cluster("one")},
+      [](const std::string& measure, const RunOf& at) -> std::int64_t {
+        return measure == "writes.acknowledged-lost" ? (at.strategy == "keep-majority" ? 29 : 3) : 0;
+      },
+      {.durations = {"20s"}});
+  CHECK(compared.answer("writes.acknowledged-lost") ==
+        "No recommendation. Every strategy lost confirmed writes.");
+  CHECK(has(compared.notes("writes.acknowledged-lost"), "take keep-oldest."));
 }
 
-TEST_CASE("runs that ended badly are never recommended before a setting without them, warned of or not") {
-  const auto fails = [](const std::string& measure, const RunOf& at) -> std::int64_t {
-    const bool is_bad = at.stable_after == "10s" && at.seed < 2;
-    if (measure == "members.killed") return at.stable_after == "10s" ? 1 : 2;
-    return is_bad && measure == "nobody-serves"              ? 1
-           : is_bad && measure == "writes.acknowledged-lost" ? 13
-                                                             : 0;
-  };
-  const Compared compared({cluster("one")}, fails, {.durations = {"3s", "10s"}});
-  const std::string answer = compared.answer();
-  INFO(answer);
-  CHECK(begins(answer,
-               "In short: no recommendation: there is a warning about 3s; 2 of 8 runs ended with "
-               "nobody-serves under 10s; acknowledged writes were lost under 10s."));
-  CHECK_FALSE(has(answer, "Watch out: there is a warning"));
-  const std::vector<batch::Table> tables = compared.tables();
-  for (const batch::TableRow& row : tables.front().rows) {
-    CHECK(row.mark != batch::Mark::best);
-    if (row.labels.front() == "3s") CHECK(row.mark != batch::Mark::worst);
-  }
+TEST_CASE("of several scenarios, the setting with harm in the fewest is recommended, with its limit") {
+  const Compared compared({cluster("one"), cluster("other"), cluster("third")},
+                          [](const std::string& measure, const RunOf& at) {
+                            const bool is_harmed = at.scenario == 1 || at.strategy == "keep-majority";
+                            return measure == "two-clusters.seconds" && is_harmed ? kSecond : 0;
+                          },
+                          {.durations = {"20s"}});
+  CHECK(compared.answer() == "Use keep-oldest for these 3 scenarios. It did the least harm: in 1 of them.");
+  CHECK(has(compared.notes(), "keep-oldest did harm in: other.\n"));
 }
 
-TEST_CASE("three settings that trade one column for another are not called equal") {
-  const auto trade = [](const std::string& measure, const RunOf& at) -> std::int64_t {
-    const std::int64_t seconds = std::stoi(at.stable_after);
-    if (measure == "members.killed") return 4 - seconds / 10;
-    return measure == "blocked.seconds" ? seconds * 1'000'000'000 : 0;
-  };
-  const std::string answer = Compared({cluster("one")}, trade, {{"10s", "20s", "30s"}, {"keep-majority"}})
-                                 .answer("members.killed,blocked.seconds");
-  INFO(answer);
-  CHECK(begins(answer, "In short: no recommendation. No row is better than the others in every respect"));
-  CHECK(has(answer, "members killed 1 (30s"));
-  CHECK(has(answer, " or 3 (10s"));
-}
-
-TEST_CASE("rare bad ends name no best setting, and are told") {
-  const auto fails = [](const std::string& measure, const RunOf& at) -> std::int64_t {
-    return measure == "nobody-serves" && at.stable_after == "10s" && at.strategy == "keep-oldest" &&
-           at.seed == 3;
-  };
-  const Compared compared({cluster("one")}, fails);
-  const std::string answer = compared.answer();
-  INFO(answer);
-  CHECK(begins(answer, "In short: these runs show no difference between all."));
-  CHECK(has(answer, "1 of 8 runs ended with nobody-serves under 10s keep-oldest"));
+TEST_CASE("a setting with bad ends is not recommended while one with a warning has none") {
+  const Compared compared({cluster("one")},
+                          [](const std::string& measure, const RunOf& at) {
+                            return measure == "nobody-serves" && at.stable_after == "10s" && at.seed < 2 ? 1
+                                                                                                         : 0;
+                          },
+                          {.durations = {"3s", "10s"}});
+  CHECK(compared.answer() == "No recommendation. Every setting without a warning ended badly in some runs.");
+  CHECK(has(compared.notes(), "There is a warning about 3s."));
+  CHECK(has(compared.notes(), "2 of 8 runs ended in the state “nobody serves”."));
   const std::vector<batch::Table> tables = compared.tables();
   for (const batch::TableRow& row : tables.front().rows) CHECK(row.mark == batch::Mark::none);
 }
 
-TEST_CASE("where all settings had bad ends the best one's are told") {
-  const auto fails = [](const std::string& measure, const RunOf& at) -> std::int64_t {
-    if (measure == "members.killed") return at.stable_after == "10s" ? 1 : 2;
-    return measure != "two-clusters.seconds" && at.seed < 2 ? 1 : 0;
+TEST_CASE("settings that trade one column for another are not called equal") {
+  const auto trade = [](const std::string& measure, const RunOf& at) -> std::int64_t {
+    const std::int64_t seconds = std::stoi(at.stable_after);
+    if (measure == "members.killed") return 4 - seconds / 10;
+    return measure == "blocked.seconds" ? seconds * kSecond : 0;
   };
-  const std::string answer = Compared({cluster("one")}, fails).answer();
-  INFO(answer);
-  CHECK(begins(answer, "In short: stable-after 10s, "));
-  CHECK(has(answer, "Watch out: 2 of 8 runs ended with nobody-serves; writes acknowledged lost 0.2"));
+  CHECK(
+      Compared({cluster("one")}, trade, {{"10s", "20s", "30s"}, {"keep-majority"}})
+          .answer("members.killed,blocked.seconds") ==
+      "No recommendation. stable-after 10s is better in “blocked”, but stable-after 30s is better in “members killed”.");
 }
 
-TEST_CASE("why no setting is the best is said of those that it is true of") {
-  const auto fails = [](const std::string& measure, const RunOf& at) -> std::int64_t {
-    return measure == "nobody-serves" && at.strategy == "keep-majority" ? 1 : 0;
+TEST_CASE("if all settings ended badly equally often, the score decides, and a note gives the bad ends") {
+  const Compared compared({cluster("one")},
+                          [](const std::string& measure, const RunOf& at) -> std::int64_t {
+                            if (measure == "members.killed") return at.stable_after == "10s" ? 1 : 2;
+                            return measure == "nobody-serves" && at.seed < 2 ? 1 : 0;
+                          },
+                          {.strategies = {"keep-oldest"}});
+  CHECK(
+      compared.answer() ==
+      "Use stable-after 10s for this scenario. It is better in “members killed”: 1, against 2 with stable-after 20s.");
+  CHECK(has(compared.notes(), "With stable-after 10s, 2 of 8 runs ended in the state “nobody serves”."));
+}
+
+TEST_CASE("a strategy that always ends badly is not recommended over waiting for an operator") {
+  const Compared compared({cluster("one")},
+                          [](const std::string& measure, const RunOf& at) {
+                            return measure == "nobody-serves" && at.strategy == "keep-majority" ? 1 : 0;
+                          },
+                          {{"20s"}, {"keep-majority", "manual"}});
+  CHECK(compared.answer() ==
+        "No recommendation. Every strategy that decides by itself ended badly in some runs.");
+  CHECK(has(compared.notes(), "manual waits for an operator"));
+}
+
+TEST_CASE("the short table is sorted by the rules, and shows why a lasting split has lost nothing yet") {
+  const Compared compared(
+      {cluster("one")},
+      [](const std::string& measure, const RunOf& at) -> std::int64_t {
+        if (at.strategy == "auto-down")
+          return measure == "two-clusters.seconds" ? 9 * kSecond : measure == "two-clusters" ? 1 : 0;
+        return measure == "writes.acknowledged-lost" && at.strategy == "keep-majority" ? 60 : 0;
+      },
+      {{"20s"}, {"auto-down", "keep-majority", "manual", "keep-oldest"}});
+  const batch::Grid grid = compared.overview();
+  INFO(batch::to_text(grid, false, Language::english));
+  using Cells = std::vector<std::string>;
+  REQUIRE(grid.headings.size() >= 5);
+  const auto column = [&](std::size_t c) {
+    Cells cells;
+    for (std::size_t r = 0; r < grid.cells.size(); ++r) cells.push_back(grid.signed_cell(r, c));
+    return cells;
   };
-  const std::string answer =
-      Compared({cluster("one")}, fails, {.strategies = {"keep-majority", "manual"}}).answer();
-  INFO(answer);
-  CHECK(begins(answer,
-               "In short: no recommendation: 8 of 8 runs ended with nobody-serves under "
-               "keep-majority; under manual an operator has to decide."));
+  CHECK(column(1) == Cells{"keep-oldest", "manual", "keep-majority", "auto-down"});
+  CHECK(column(2) == Cells{"never", "never", "never", "9 s !"});
+  CHECK(column(3) == Cells{"0", "0", "60 !", "0 so far !"});
+  CHECK(column(4) == Cells{"never", "waits !", "never", "always !"});
+  CHECK(grid.marks == Cells{"best", "", "", "worst"});
+  CHECK(has(compared.notes(), "auto-down ends with two clusters: joining them discards one side's writes."));
+}
+
+TEST_CASE("the network, the timeline and the number of nodes are conditions, and protocols are choices") {
+  batch::Plan plan =
+      plan_over({{"x.json", R"({"length": "9s", "params": {"n": 3, "outage": "2s", "wait": "4s"},
+    "nodes": {"n": {"count": "$n", "stack": [{"heartbeat": {"timeout": "$wait"}}]}},
+    "timeline": [{"at": "1s", "crash": "any 1 of n", "for": "$outage"}],
+    "variants": {"large": {"set": {"n": 5}}, "slow": {"set": {"heartbeat.interval": "1500ms"}}}})"}});
+  plan.axes = {{"outage", {"2s"}},
+               {"/params/outage", {"2s"}},
+               {"/network/loss", {"1%"}},
+               {"wait", {"5s"}},
+               {"heartbeat.phase", {"random"}}};
+  plan.variants = {"", "large"};
+  CHECK(batch::conditions_of(prepared(plan)) == std::vector{true, true, true, true, false, false});
+  plan.variants.emplace_back("slow");
+  CHECK_FALSE(batch::conditions_of(prepared(plan)).front());
 }
 
 TEST_CASE("a strategy that needs a lease has a warning where no node runs it") {
@@ -258,9 +293,9 @@ TEST_CASE("of a live cluster's short pause the answer is the duration that kills
   const std::string members = NETSPLIT_SOURCE_DIR "/tests/data/members/a.json";
   const Ended ended =
       call({"compare", "--members", members, "--splits", "short-pause,zone-dies", "--strategies",
-            "keep-majority,keep-oldest", "--over", "stable-after=7s,20s", "--seeds", "1..2", "--lang", "en"});
+            "keep-majority,keep-oldest", "--over", "stable-after=7s,20s", "--seeds", "1..3", "--lang", "en"});
   INFO(ended.out << ended.err);
-  CHECK(has(ended.out, "In short: stable-after 20s, which ended well in 2 of 4 runs"));
+  CHECK(has(ended.out, "Use stable-after 20s for these 2 scenarios."));
   // What is said of the split has to be true of each duration.
   CHECK_FALSE(has(ended.out, "shorter than stable-after"));
 }

@@ -98,9 +98,9 @@ TEST_CASE("times that never came are counted, neither 0 nor left out, and are th
   CHECK_FALSE(table.rows[1].cells[0].is_worst);
   const batch::Grid grid = batch::grid_of(table, Language::english);
   CHECK(grid.cells[0][1] == "1 s");
-  CHECK(grid.cells[1][1] == "2 s, never (1)");
-  CHECK(grid.cells[2][1] == "never");
-  CHECK(batch::grid_of(table, Language::spanish).cells[2][1] == "nunca");
+  CHECK(grid.cells[1][1] == "2 s, missed (1)");
+  CHECK(grid.cells[2][1] == "missed");
+  CHECK(batch::grid_of(table, Language::spanish).cells[2][1] == "no llegó");
 }
 
 TEST_CASE("a column in which all rows are alike marks none") {
@@ -148,8 +148,8 @@ TEST_CASE("the difference of two shares is told in points: 30 % is not 49 % less
     return std::any_of(notes.begin(), notes.end(),
                        [&](const std::string& note) { return note.find(part) != std::string::npos; });
   };
-  CHECK(has(Language::english, " 49 points less, better in "));
-  CHECK(has(Language::spanish, " 49 puntos menos, mejor en "));
+  CHECK(has(Language::english, " is 49 points lower with "));
+  CHECK(has(Language::spanish, " es 49 puntos menor con "));
 }
 
 TEST_CASE("seeds that change nothing are said to be one run") {
@@ -167,7 +167,7 @@ TEST_CASE("seeds that change nothing are said to be one run") {
         .at(0);
   };
   CHECK(method(7).find("Nothing here is left to chance: the 4 seeds") == 0);
-  CHECK(method(8).find("Where a mean has ±") == 0);
+  CHECK(method(8).find("±: the 95 % interval") == 0);
 }
 
 TEST_CASE("numbers show the digits that their interval allows") {
@@ -212,10 +212,6 @@ TEST_CASE("rows are named as briefly as they can be") {
   CHECK(text({1, 3}) == "y");
   CHECK(text({0, 3}) == "3s x, 7s y");
   CHECK(text({0, 1, 2}) == "all but 7s y");
-  const std::vector<UserText> names = {{"wait", "espera"}, {"way", "modo"}};
-  CHECK(batch::choice_text({2}, labels, names, Language::english) == "wait 7s, way x");
-  CHECK(batch::choice_text({2, 3}, labels, names, Language::english) == "wait 7s");
-  CHECK(batch::choice_text({0, 3}, labels, names, Language::spanish) == "3s x o 7s y");
 }
 
 TEST_CASE("columns are found by their keys; a wrong one comes with the nearest") {
@@ -289,7 +285,7 @@ TEST_CASE("picture and page are well formed, speak of nothing on a network, and 
   made.add({{7, 7, 6, 7}, {3, 3, 3, 3}, {7, 7, 7, 7}}, {{1, 2, 3, 4}, {5, 6, 7, {}}, {1, 2, 3, 4}});
   const std::vector<batch::Table> tables = {made.table("points,took(1)")};
   const std::string svg = batch::figure(tables, made.prepared(), Language::english);
-  for (const char* label : {">1s<", ">2s<", ">3s<", ">points<", "never (1)"}) CHECK(has(svg, label));
+  for (const char* label : {">1s<", ">2s<", ">3s<", ">points<", "missed (1)"}) CHECK(has(svg, label));
   CHECK(std::count(svg.begin(), svg.end(), '<') == std::count(svg.begin(), svg.end(), '>'));
   CHECK_FALSE(has(svg, "nan"));
   CHECK_FALSE(has(svg, "inf\""));

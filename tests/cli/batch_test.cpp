@@ -113,8 +113,8 @@ TEST_CASE("Ctrl-C in compare shows the runs that are done, and writes them with 
   INFO(ended.out << ended.err);
   CHECK(ended.code == 130);
   CHECK(has(ended.out, "\n2s  "));
-  CHECK(has(ended.out, "of 400 000 runs are there"));
-  CHECK(has(text_of(folder / "rep/table.md"), "of 400 000 runs are there"));
+  CHECK(has(ended.out, " of 400 000 runs."));
+  CHECK(has(text_of(folder / "rep/table.md"), " of 400 000 runs."));
 }
 
 TEST_CASE("batch says what it did; again it finds all there; and the file alone runs again") {
@@ -186,11 +186,11 @@ TEST_CASE(
   const Folder folder;
   const std::string scenario = folder.file("cut.json", drawn_cut()), path = folder / "r.sqlite";
   REQUIRE(call({"batch", scenario, "--over", "timeout=2s,15s", "--seeds", "1..3", "-o", path}).code == 0);
-  const std::string before = call({"compare", path}).out, rows = rows_of(path);
+  const std::string before = call({"compare", path, "--details"}).out, rows = rows_of(path);
   SQLite::Database(path, SQLite::OPEN_READWRITE)
       .exec("UPDATE batch SET version = '0.0.9', program_commit = 'abc'");
   std::filesystem::remove(scenario);
-  const Ended compared = call({"compare", path});
+  const Ended compared = call({"compare", path, "--details"});
   CHECK(compared.code == 0);
   CHECK(has(compared.out, "netsplit 0.0.9 (abc)"));
   CHECK(compared.out.substr(0, compared.out.find("Plan ")) == before.substr(0, before.find("Plan ")));
@@ -247,8 +247,8 @@ TEST_CASE("a batch that was ended early is shown to who may only read it, and no
   CHECK(std::system(command.c_str()) == 0);
   const std::string with_log = text_of(folder / "shown");
   INFO(with_log);
-  CHECK(has(with_log, "of 60 000 runs are there"));
-  CHECK_FALSE(has(with_log, "Only 0 of"));
+  CHECK(has(with_log, " of 60 000 runs."));
+  CHECK_FALSE(has(with_log, "it has 0 of"));
   CHECK(text_of(path) == bytes);
   CHECK(text_of(path + "-wal") == log);
   // As a copy of the file alone.
@@ -256,7 +256,7 @@ TEST_CASE("a batch that was ended early is shown to who may only read it, and no
   std::filesystem::remove(path + "-wal");
   std::filesystem::permissions(folder / "theirs", std::filesystem::perms{0555});
   CHECK(std::system(command.c_str()) == 0);
-  CHECK(has(text_of(folder / "shown"), "of 60 000 runs are there"));
+  CHECK(has(text_of(folder / "shown"), " of 60 000 runs."));
   CHECK(text_of(path) == bytes);
   std::filesystem::permissions(folder / "theirs", std::filesystem::perms{0755});
 }

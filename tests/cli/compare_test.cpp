@@ -29,25 +29,59 @@ std::string without_time(const std::string& text) {
 
 }  // namespace
 
-TEST_CASE("compare shows a row for each setting, and says its method, its plan and how to see it again") {
+TEST_CASE("compare gives its answer first, and keeps the method for --details") {
+  const Folder folder;
+  const Ended ended =
+      call({"compare", folder.file("cut.json", drawn_cut()), "--over", "timeout=4s,2s", "--seeds", "1..8"});
+  INFO(ended.out << ended.err);
+  CHECK(begins(ended.out, "Use timeout 2s for this scenario. It is better in “time until noticed”: "));
+  CHECK(ended.out.find("\n2s  ") < ended.out.find("\n4s  "));
+  CHECK_FALSE(has(ended.out, "±"));
+  CHECK(ended.out.ends_with("--details\n"));
+}
+
+TEST_CASE("compare ranks the choices within each condition, and never the conditions") {
   const Folder folder;
   const std::string scenario = folder.file("cut.json", drawn_cut());
-  const Ended ended = call({"compare", scenario, "--over", "timeout=2s,4s", "--seeds", "1..8"});
+  const Ended alone = call({"compare", scenario, "--over", "/network/delay=1ms,900ms", "--seeds", "1..8"});
+  INFO(alone.out << alone.err);
+  CHECK(begins(alone.out, "No recommendation. The rows differ only in a condition (delay)."));
+  for (const char* mark : {"  best", "  worst"}) CHECK_FALSE(has(alone.out, mark));
+  const Ended both = call({"compare", scenario, "--over", "timeout=2s,4s", "--over",
+                           "/network/delay=1ms,90ms", "--seeds", "1..8"});
+  INFO(both.out << both.err);
+  CHECK(begins(both.out, "Use timeout 2s for each delay that was run."));
+  CHECK(both.out.find("  best\n") < both.out.rfind("  best\n"));
+}
+
+TEST_CASE("the answer about all strategies fits a page in both languages") {
+  for (const char* language : {"en", "es"}) {
+    const Ended ended = call({"compare", NETSPLIT_SOURCE_DIR "/scenarios/arena/3-2.json", "--strategies",
+                              "all", "--seeds", "1..3", "--lang", language});
+    INFO(ended.out << ended.err);
+    CHECK(begins(ended.out, "Use keep-oldest "));
+    CHECK(std::count(ended.out.begin(), ended.out.end(), '\n') <= 32);
+    for (std::size_t at = 0; at < ended.out.size(); at = ended.out.find('\n', at) + 1)
+      CHECK(netsplit::display_width(ended.out.substr(at, ended.out.find('\n', at) - at)) <= 80);
+  }
+}
+
+TEST_CASE("compare --details prints its method, its plan and how to see it again") {
+  const Folder folder;
+  const std::string scenario = folder.file("cut.json", drawn_cut());
+  const Ended ended = call({"compare", scenario, "--over", "timeout=2s,4s", "--seeds", "1..8", "--details"});
   INFO(ended.out << ended.err);
   CHECK(ended.code == 0);
-  CHECK(begins(ended.out, "drawn cut     8 seeds each\n"));
-  CHECK(has(ended.out, "\n2s  "));
-  CHECK(has(ended.out, "\n4s  "));
+  CHECK(has(ended.out, "\ndrawn cut\nEach row shows the means of 8 runs.\n"));
   CHECK(has(ended.out, "8/8"));
   CHECK(has(ended.out, "Student's t"));
-  CHECK(has(ended.out, "2s against 4s: noticed after"));
-  CHECK(has(ended.out, "better in 8 of 8 seeds"));
+  CHECK(has(ended.out, " lower with 2s than with 4s. It is better with 8 of 8 seeds."));
   CHECK(has(ended.out, ", in row 4s with seed "));
   CHECK(has(ended.out, "The best, as a scenario has it: {\"params\":{\"timeout\":\"2s\"}}"));
   CHECK(has(ended.out, "again: ./netsplit compare " + scenario + " --over timeout=2s,4s --seeds 1..8"));
   CHECK(without_time(
-            call({"compare", scenario, "--over", "timeout=2s,4s", "--seeds", "1..8", "-j", "3"}).out) ==
-        without_time(ended.out));
+            call({"compare", scenario, "--over", "timeout=2s,4s", "--seeds", "1..8", "--details", "-j", "3"})
+                .out) == without_time(ended.out));
 }
 
 TEST_CASE(
@@ -57,7 +91,8 @@ TEST_CASE(
   for (const char* program : {"./netsplit", "netsplit"}) {
     Calling calling;
     calling.called = program;
-    const Ended ended = call({"compare", scenario, "--over", "timeout=2s,4s", "--seeds", "1..4"}, calling);
+    const Ended ended =
+        call({"compare", scenario, "--over", "timeout=2s,4s", "--seeds", "1..4", "--details"}, calling);
     INFO(ended.out << ended.err);
     const std::string begin = "\n    " + std::string(program) + " run " + scenario + " --seed ";
     const auto at = ended.out.find(begin);
@@ -116,10 +151,12 @@ TEST_CASE("compare writes its report where it is told, in both languages") {
       call({"compare", scenario, "--over", "timeout=2s,4s", "--seeds", "1..4", "--out", out, "--lang", "es"});
   INFO(ended.out << ended.err);
   CHECK(ended.code == 0);
-  CHECK(has(ended.out, "4 semillas cada una"));
+  CHECK(has(ended.out, "las medias de 4 ejecuciones"));
   for (const char* name : {"table.csv", "table.md", "table.tex", "figure.svg", "report.html", "plan.json"})
     CHECK(std::filesystem::file_size(out + "/" + name) > 50);
   CHECK(has(text_of(out + "/report.html"), "mejor"));
+  CHECK(has(text_of(out + "/report.html"), " --lang es"));
+  CHECK_FALSE(has(text_of(out + "/table.tex"), "mejor"));
   CHECK(call({"compare", "--plan", out + "/plan.json"}).code == 0);
   CHECK(call({"compare", scenario, "--out", scenario}).code == 2);
 }
@@ -153,7 +190,7 @@ TEST_CASE("several scenarios give a matrix of one value a cell") {
   CHECK(has(ended.out, "scenario"));
   CHECK(has(ended.out, "\ndrawn cut"));
   CHECK(has(ended.out, "\nanother cut"));
-  CHECK(has(ended.out, "never"));
+  CHECK(has(ended.out, "missed"));
   CHECK(has(ended.out, "~"));
   CHECK(call({"compare", one, two, "--cell", "nothing"}).code == 2);
 }
@@ -163,8 +200,8 @@ TEST_CASE("the matrix marks where a bad property held, and shows how many nodes 
   const Ended bad =
       call({"compare", scenarios + "two-halves.json", scenarios + "bridge.json", "--seeds", "1..2"});
   INFO(bad.out << bad.err);
-  CHECK(has(bad.out, "x: two-primaries at some time"));
-  CHECK(begins(bad.out, "points: mean over 2 seeds."));
+  CHECK(has(bad.out, "x: harm with some seed"));
+  CHECK(has(bad.out, "points: mean over 2 seeds."));
   CHECK(has(bad.out, "7x\n"));
   CHECK(has(bad.out, " 9\n"));
   const Folder folder;
@@ -175,7 +212,7 @@ TEST_CASE("the matrix marks where a bad property held, and shows how many nodes 
   const std::string other = folder.file("other.json", drawn_cut());
   const Ended left = call({"compare", half, other, "--seeds", "1..8"});
   INFO(left.out << left.err);
-  CHECK(begins(left.out, "n up: mean over 8 seeds."));
+  CHECK(has(left.out, "n up: mean over 8 seeds."));
 }
 
 TEST_CASE("what stands above a matrix keeps to a hundred columns, its marks whole") {
@@ -184,26 +221,26 @@ TEST_CASE("what stands above a matrix keeps to a hundred columns, its marks whol
     const Ended ended = call({"compare", scenarios + "two-halves.json", scenarios + "bridge.json", "--seeds",
                               "1..2", "--lang", language});
     INFO(ended.out << ended.err);
-    const std::size_t end = ended.out.find("\n\n");
+    const std::size_t begin = ended.out.find(language == "es" ? "puntos: " : "points: "),
+                      end = ended.out.find("\n\n", begin);
     REQUIRE(end != std::string::npos);
     std::vector<std::string> lines = {""};
-    for (const char c : ended.out.substr(0, end)) {
+    for (const char c : ended.out.substr(begin, end - begin)) {
       if (c == '\n') lines.emplace_back();
       else lines.back() += c;
     }
-    REQUIRE(lines.size() == 2);
     for (const std::string& line : lines) CHECK(netsplit::display_width(line) <= 100);
     CHECK(begins(lines[0], language == "es" ? "puntos: media de 2 semillas.   ~: "
                                             : "points: mean over 2 seeds.   ~: "));
-    CHECK(lines[1] ==
-          (language == "es" ? "x: dos primarios en algún momento" : "x: two-primaries at some time"));
+    CHECK(lines.back().ends_with(language == "es" ? "x: daño con alguna semilla" : "x: harm with some seed"));
   }
 }
 
 TEST_CASE(
     "a comparison of strategies says when each decided, whom it killed, and who never had two clusters") {
   const std::string arena = NETSPLIT_SOURCE_DIR "/scenarios/arena/";
-  const std::vector<std::string> flags = {"--strategies", "keep-majority,auto-down,none", "--seeds", "1..2"};
+  const std::vector<std::string> flags = {"--strategies", "keep-majority,auto-down,none", "--seeds", "1..2",
+                                          "--details"};
   std::vector<std::string> one = {"compare", arena + "3-2.json"},
                            many = {"compare", arena + "3-2.json", arena + "4-1.json"};
   one.insert(one.end(), flags.begin(), flags.end());
@@ -213,45 +250,43 @@ TEST_CASE(
   CHECK(has(table.out, "decided"));
   CHECK(has(table.out, "killed"));
   CHECK(has(table.out, "never"));
-  CHECK(has(table.out, "undecided seconds: "));
+  CHECK(has(table.out, "undecided"));
   const Ended matrix = call(many);
   INFO(matrix.out << matrix.err);
-  CHECK(has(matrix.out, "Never two-clusters in any of the 2: all but auto-down.\n"));
+  CHECK(has(matrix.out, "“two clusters” occurred with: auto-down.\n"));
 }
 
-TEST_CASE(
-    "compare answers which strategy, and never calls best who had two of something or decides nothing") {
+TEST_CASE("the terminal and the files of compare give the same answer, which is never harm or waiting") {
   const std::string scenario = NETSPLIT_SOURCE_DIR "/scenarios/arena/3-2.json";
   const Folder folder;
-  const Ended ended = call({"compare", scenario, "--strategies", "keep-majority,auto-down,none", "--seeds",
+  const Ended ended = call({"compare", scenario, "--strategies", "none,auto-down,keep-oldest", "--seeds",
                             "1..3", "--out", folder / "o"});
   INFO(ended.out << ended.err);
   const auto row = [&](const std::string& name) {
     const auto at = ended.out.find("\n" + name) + 1;
     return ended.out.substr(at, ended.out.find('\n', at) - at);
   };
-  CHECK(has(row("keep-majority "), " best"));
+  CHECK(has(row("keep-oldest "), " best"));
   CHECK(has(row("auto-down "), " worst"));
   CHECK_FALSE(has(row("none "), " best"));
-  CHECK(has(ended.out, "Left to an operator, who has to decide: none.\n"));
-  CHECK(has(ended.out, "\nIn short: strategy keep-majority, with never two of anything in 3 runs;"));
-  CHECK(has(text_of(folder / "o/report.html"), "In short: strategy keep-majority"));
-  CHECK(begins(text_of(folder / "o/table.md"), "In short: strategy keep-majority"));
+  for (const std::string& text :
+       {ended.out, text_of(folder / "o/report.html"), text_of(folder / "o/table.md")}) {
+    CHECK(has(text, "Use keep-oldest for this partition. It never had two "));
+    CHECK(has(text, "none waits for an operator"));
+  }
   const Ended matrix =
       call({"compare", scenario, NETSPLIT_SOURCE_DIR "/scenarios/arena/1-1-1.json", "--strategies",
             "keep-majority,keep-oldest,none", "--seeds", "1..3", "--lang", "es"});
   INFO(matrix.out << matrix.err);
-  CHECK(has(matrix.out, "\nacabó bien "));
-  CHECK(has(matrix.out, "En resumen: strategy keep-majority o keep-oldest, que acabó bien en 3 de 6 "));
-  std::string answer = matrix.out;
-  std::replace(answer.begin(), answer.end(), '\n', ' ');
-  CHECK(has(answer, "Atención: no en"));
-  CHECK(has(matrix.out, "Queda en manos de un operador, que tiene que decidir: none.\n"));
+  CHECK(has(matrix.out, "\nejecuciones buenas "));
+  CHECK(begins(matrix.out, "Use keep-oldest para estos 2 escenarios."));
+  CHECK(has(matrix.out, "- none espera a un operador"));
 }
 
 TEST_CASE("compare warns of a setting once, as run does, and does not recommend it") {
-  const Ended ended = call({"compare", NETSPLIT_SOURCE_DIR "/scenarios/arena/3-2.json", "--over",
-                            "stable-after=1s,3s,7s,20s", "--seeds", "1..4"});
+  const Ended ended =
+      call({"compare", NETSPLIT_SOURCE_DIR "/scenarios/arena/3-2.json", "--over", "stable-after=1s,3s,7s,20s",
+            "--set", "strategy=keep-oldest", "--seeds", "1..4", "--details"});
   INFO(ended.out << ended.err);
   CHECK(has(ended.out, "\nwarning: 1s: split-brain of member: stable-after 1 s is short for 5 members"));
   CHECK(has(ended.out, "\nwarning: 3s: split-brain of member: stable-after 3 s is short for 5 members"));
@@ -260,7 +295,7 @@ TEST_CASE("compare warns of a setting once, as run does, and does not recommend 
        at = ended.out.find("warning: ", at + 1))
     ++warnings;
   CHECK(warnings == 2);
-  CHECK(has(ended.out, "In short: stable-after 7s"));
+  CHECK(begins(ended.out, "Use stable-after 7s"));
 }
 
 TEST_CASE("a metric that takes time to find out is measured when a column asks for it") {
@@ -289,8 +324,8 @@ TEST_CASE("names with signs of markup are text in each file that compare writes"
   INFO(markdown);
   CHECK(has(markdown, "## \\<b>bold\\</b> \\| \\*cut\\* 50%"));
   CHECK(has(markdown, "| \\<none> |"));
-  CHECK(has(markdown, "In short: variant \\<none>"));
-  CHECK(has(markdown, "\\<none> against x_1 \\& \\[y\\](z): "));
+  CHECK(has(markdown, "Use variant \\<none>"));
+  CHECK(has(markdown, "\\<none> than with x_1 \\& \\[y\\](z). "));
   CHECK(has(markdown, ", in row x_1 \\& \\[y\\](z) "));
   CHECK(has(markdown, "`./netsplit run "));
   const std::string page = text_of(folder / "out/report.html"), picture = text_of(folder / "out/figure.svg");

@@ -27,7 +27,7 @@ std::string line_after(const std::string& text, const std::string& beginning) {
 }  // namespace
 
 TEST_CASE("compare --members shows who they are, what is done to them, and a matrix of all strategies") {
-  const Ended ended = call({"compare", "--members", kAnswer, "--seeds", "1..1", "-q"});
+  const Ended ended = call({"compare", "--members", kAnswer, "--seeds", "1..1", "-q", "--details"});
   INFO(ended.err);
   CHECK(ended.code == 0);
   CHECK(begins(ended.out,
@@ -67,7 +67,7 @@ TEST_CASE("compare --members speaks Spanish, reads a pipe, and takes some of the
 TEST_CASE("a split that divides as a role does has both names, and is run once") {
   const Ended ended =
       call({"compare", "--members", kAnswer, "--splits", "role-core,minority-highest", "--strategies",
-            "keep-majority,keep-majority(role=role core)", "--seeds", "1..1", "-q"});
+            "keep-majority,keep-majority(role=role core)", "--seeds", "1..1", "-q", "--details"});
   INFO(ended.err);
   CHECK(ended.code == 0);
   CHECK(has(ended.out, "\nminority-highest  2|3  d, e | a..c "));
@@ -123,7 +123,7 @@ TEST_CASE("batch --members keeps results that can be shown, and their commands l
                             "keep-majority,keep-oldest", "--seeds", "1..2", "-o", results, "-q"});
   INFO(batch.err);
   REQUIRE(batch.code == 0);
-  const Ended shown = call({"compare", results});
+  const Ended shown = call({"compare", results, "--details"});
   REQUIRE(shown.code == 0);
   CHECK(has(shown.out, "Worst value of "));
   CHECK(has(shown.out, "run '" + kAnswer + "#long-pause' --seed "));

@@ -55,7 +55,7 @@ TEST_CASE("two strategies are judged as compare does: by harm and lost writes be
   CHECK(split.better == 1);
   // The scenario expects the majority to live on. The oldest keeps all writes, and is best for `compare`.
   const Delta lost = deltas(majority, outcome_under("keep-oldest"), Language::english).front();
-  CHECK(lost.name == "writes acknowledged lost");
+  CHECK(lost.name == "confirmed writes lost");
   CHECK(lost.better == -1);
 }
 

@@ -125,7 +125,7 @@ TEST_CASE("a fork drops what was to come, and the two part at the first thing th
   const std::vector<Delta> differing = deltas(rival->own, rival->other, Language::english);
   REQUIRE_FALSE(differing.empty());
   // Lost writes speak against a run, whatever else the scenario expects of it.
-  CHECK(differing.front().name == "writes acknowledged lost");
+  CHECK(differing.front().name == "confirmed writes lost");
   REQUIRE(differing.size() > 1);
   CHECK(differing[1].name == "in the end c, d and e form a cluster without a and b");
 }
