@@ -17,7 +17,7 @@ constexpr Text kUse{"Use {0} {1}.", "Use {0} {1}."};
 constexpr Text kForPartition{"for this partition", "para esta partición"};
 constexpr Text kForScenarios{"for {0:this scenario|these {0} scenarios}",
                              "para {0:este escenario|estos {0} escenarios}"};
-constexpr Text kForEach{"for each {} that was run", "con todos los valores de {} probados"};
+constexpr Text kForEach{"at every value of {} that was run", "con todos los valores de {} probados"};
 constexpr Text kReasons{" It {0}.", " Con esta opción {0}."};
 constexpr Text kNeverEndedBadly{"never ended badly", "ninguna ejecución acabó mal"};
 constexpr Text kEndedBadlyLess{"ended badly less often", "hubo menos finales malos"};
@@ -29,8 +29,9 @@ constexpr Text kDidNoHarm{" It did no harm, and {0} of {1} runs ended well.",
                           " No causó ningún daño, y {0} de {1} ejecuciones acabaron bien."};
 constexpr Text kDidLeastHarm{" It did the least harm: in {} of them.",
                              " Es la que menos daño causó: en {} de ellos."};
-constexpr Text kDidAsWell{" {} did equally well.", " El resultado es igual de bueno con {}."};
-constexpr Text kAxisIsFree{" The {} made no clear difference.", " El valor de {} no influyó de forma clara."};
+constexpr Text kDidAsWell{" The result with {} is as good.", " Con {} el resultado es igual de bueno."};
+constexpr Text kAxisIsFree{" Changing {} made no clear difference.",
+                           " Cambiar {} no influyó de forma clara."};
 
 constexpr Text kNone{"No recommendation. {}", "Ninguna recomendación. {}"};
 constexpr Text kNoRuns{"Some rows have no runs with a result.",
@@ -45,12 +46,13 @@ constexpr Text kHarmOrBadEnd{"did harm or ended badly", "hubo daños o un mal fi
 constexpr Text kAllEqual{"These runs show no clear difference.",
                          "En estas ejecuciones no hay diferencias claras."};
 constexpr Text kTradeOff{"{0} is better in “{1}”, but {2} is better in “{3}”.",
-                         "Gana {0} en «{1}», pero gana {2} en «{3}»."};
+                         "{0} es mejor en «{1}», pero {2} es mejor en «{3}»."};
 constexpr Text kOnlyChance{
     "Only rare failures separate the rows. Run more seeds to rule out chance.",
     "Las filas solo se distinguen por fallos poco frecuentes. Use más semillas para descartar el azar."};
-constexpr Text kOnlyConditions{"The rows differ only in a condition ({}). The table shows its effect.",
-                               "Las filas solo difieren en una condición ({}). La tabla muestra su efecto."};
+constexpr Text kOnlyConditions{
+    "The rows ran under different conditions ({}). The table shows the effect.",
+    "Cada fila se ejecutó en condiciones distintas ({}). La tabla muestra el efecto."};
 constexpr Text kDepends{"The answer depends on {}.", "La respuesta depende de {}."};
 constexpr Text kUnderUse{" With {0}, use {1}.", " Con {0}, use {1}."};
 constexpr Text kUnderNone{" With {0}, there is no recommendation. {1}", " Con {0} no hay recomendación. {1}"};
@@ -133,12 +135,14 @@ class Recommending : AnswerParts {
     if (!own.is_left_to_operator && !rows_with(&Failures::is_left_to_operator).empty())
       clauses.push_back(words(kNeededNobody));
     const bool has_score = s.leaders.size() < s.finalists.size();
-    if (clauses.empty() && !has_score && !rows_with(&Failures::is_warned).empty())
-      clauses.push_back(words(kHasNoWarning));
+    const bool is_only_warning = clauses.empty() && !has_score && !rows_with(&Failures::is_warned).empty();
+    if (is_only_warning) clauses.push_back(words(kHasNoWarning));
     std::string text = clauses.empty() ? "" : words(kReasons, listed(clauses));
     Rows rivals{leader};
     for (const std::size_t r : s.finalists)
       if (!contains_row(s.leaders, r)) rivals.push_back(r);
+    // Without other rivals, a column may show why the warnings matter.
+    if (is_only_warning) rivals = s.order;
     if (const auto lead = first_lead(leader, rivals, true))
       text += words(kIsBetter, heading(*lead), value(*lead, leader), value(*lead, lead->worse),
                     rival_name(lead->worse, leader));

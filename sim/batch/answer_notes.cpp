@@ -20,19 +20,22 @@ constexpr Text kNoteBadEnd{"With {0}, {1} of {2} runs ended in the state “{3}�
                            "Con {0}, {1} de {2} ejecuciones {1:acabó|acabaron} en el estado «{3}»."};
 constexpr Text kNoteLeastBad{"If you have to choose one of these, take {}.",
                              "Si tiene que elegir una de estas, tome {}."};
+constexpr Text kNoteLeftOut{"Left out of the answer, because the conditions differ: {}.",
+                            "No cuentan en la respuesta, porque sus condiciones son otras: {}."};
 constexpr Text kNoteUnlucky{"{0} failed in only {1} of {2} runs. That may be chance.",
                             "Con {0} solo {1:falló|fallaron} {1} de {2} ejecuciones. Puede ser casualidad."};
-constexpr Text kNoteWarned{"There is a warning about {}. --details prints it.",
-                           "Hay un aviso sobre {}. Véalo con --details."};
+constexpr Text kNoteWarned{"There is a warning about {}: see --details.",
+                           "Hay un aviso sobre {}: véase --details."};
 constexpr Text kNoteTooFew{"If {0} {0:node is|nodes are} too few: {1} leaves {2}{3}.",
                            "Si no basta con {0} {0:nodo|nodos}: {1} deja {2}{3}."};
 constexpr Text kBut{", but {}", ", pero {}"};
 constexpr Text kNotePrice{"The price: “{0}” is {1}, against {2} with {3}.",
                           "El precio: «{0}» vale {1}, frente a {2} con {3}."};
-constexpr Text kNoteLasting{"{0} ends with {1}: joining them discards one side's writes.",
-                            "{0} acaba con {1}: al unirlos se pierde lo escrito en un lado."};
-constexpr Text kNoteOperator{"{0} {1:waits|wait} for an operator, even after a crash.",
-                             "{0} {1:espera|esperan} a un operador, incluso tras una caída."};
+constexpr Text kNoteLasting{
+    "{0} {2:can end|ends} with {1}: joining them discards one side's writes.",
+    "{0} {2:puede acabar|acaba} con {1}: al unirlos se pierde lo escrito en un lado."};
+constexpr Text kNoteOperator{"With {}, an operator must decide, even if a node only crashes.",
+                             "Con {} debe decidir un operador, aunque solo caiga un nodo."};
 constexpr Text kNoteOneSeed{"One seed is only an example. Add more: --seeds 1..20",
                             "Una semilla es solo un ejemplo. Añada más: --seeds 1..20"};
 constexpr Text kNoteStrategies{"Another strategy may do better: --strategies all",
@@ -64,10 +67,11 @@ class Noting : AnswerParts {
     if (choices_.empty()) return notes;
     if (standings_.size() == 1)
       for (std::string& text : about_leader(standings_.front())) add(std::move(text));
+    if (!left_out_.empty()) add(words(kNoteLeftOut, listed(distinct_names(left_out_, {0}))));
     if (tables_.size() == 1) add(lasting_note());
     if (const Rows waiting = rows_with(&Failures::is_left_to_operator);
         !waiting.empty() && waiting.size() < first_.rows.size())
-      add(words(kNoteOperator, strategies(waiting), strategy_names(waiting).size()));
+      add(words(kNoteOperator, strategies(waiting)));
     if (prepared_.plan.seeds.count() == 1) add(words(kNoteOneSeed));
     if (prepared_.measure_by_name.contains(kDecides)) {
       if (!varies("strategy")) add(words(kNoteStrategies));
@@ -81,18 +85,21 @@ class Noting : AnswerParts {
   }
 
  private:
-  /// Names each strategy of these rows once, or the rows if no strategies are compared.
-  std::vector<std::string> strategy_names(const Rows& rows) const {
-    Rows labels = choices_;
-    if (varies("strategy"))
-      std::erase_if(labels, [&](std::size_t l) { return first_.label_names[l].en != "strategy"; });
+  std::vector<std::string> distinct_names(const Rows& rows, const Rows& labels) const {
     std::vector<std::string> names;
     std::set<std::string> known;
     for (const std::size_t r : rows)
       if (known.insert(name(r, labels)).second) names.push_back(name(r, labels));
     return names;
   }
-  std::string strategies(const Rows& rows) const { return listed(strategy_names(rows)); }
+
+  /// Names each strategy of these rows once, or the rows if no strategies are compared.
+  std::string strategies(const Rows& rows) const {
+    Rows labels = choices_;
+    if (varies("strategy"))
+      std::erase_if(labels, [&](std::size_t l) { return first_.label_names[l].en != "strategy"; });
+    return listed(distinct_names(rows, labels));
+  }
 
   /// Returns the notes about the leader: its own failures, close rivals, and its price. Some may be empty.
   std::vector<std::string> about_leader(const Standings& s) const {
@@ -129,10 +136,13 @@ class Noting : AnswerParts {
       });
       if (!in.cells[leader].is_worst || best == s.order.end()) continue;
       const Lead lead{&first_, &in, *best, leader};
-      if (in.column.kind == Column::Kind::failed || in.column.kind == Column::Kind::as_stated)
+      if (in.column.kind == Column::Kind::failed || in.column.kind == Column::Kind::as_stated ||
+          in.column.kind == Column::Kind::held)
         main.push_back(lead);
       else if (!other) other = lead;
     }
+    // Two prices are enough: the first, and the failed requests.
+    if (main.size() > 2) main = {main.front(), main.back()};
     if (main.empty() && other && !has_price) main.push_back(*other);
     return main;
   }
@@ -175,7 +185,8 @@ class Noting : AnswerParts {
     if (!prepared_.measure_by_name.contains(kLostWrites)) return "";
     for (std::size_t r = 0; r < first_.rows.size(); ++r)
       if (const MeasureEntry* state = lasting_violation(first_.rows[r], prepared_))
-        return words(kNoteLasting, name(r), plain_name(*state));
+        return words(kNoteLasting, name(r), plain_name(*state),
+                     first_.rows[r].caution.bad_ends() < first_.rows[r].caution.runs ? 1 : 2);
     return "";
   }
 };

@@ -22,13 +22,24 @@ class AnswerParts {
   /// Ranks each group of rows. The arguments must outlive the object. Requires at least one table.
   AnswerParts(const std::vector<Table>& tables, const Prepared& prepared, Language language)
       : tables_(tables), prepared_(prepared), first_(tables.front()), language_(language) {
-    for (const Rows& group : groups_of(first_)) standings_.push_back(standings_of(tables, group));
+    // Variants may differ in choices and in conditions. The answer is about the first ones that can be
+    // compared.
+    const std::vector<Rows> groups = groups_of(first_);
+    const auto contest =
+        std::find_if(groups.begin(), groups.end(), [](const Rows& g) { return g.size() > 1; });
+    const bool has_mixed_variants = prepared.plan.variants.size() > 1 && !first_.conditions.front();
+    for (const Rows& group : groups) {
+      if (has_mixed_variants && contest != groups.end() &&
+          first_.rows[group.front()].variant_conditions != first_.rows[contest->front()].variant_conditions)
+        left_out_.insert(left_out_.end(), group.begin(), group.end());
+      else standings_.push_back(standings_of(tables, group));
+    }
     for (std::size_t l = 0; l < first_.conditions.size(); ++l) {
       const auto differs = [&](const TableRow& row) {
         return row.labels[l] != first_.rows.front().labels[l];
       };
       if (std::any_of(first_.rows.begin(), first_.rows.end(), differs))
-        (first_.conditions[l] ? conditions_ : choices_).push_back(l);
+        (first_.conditions[l] || contest == groups.end() ? conditions_ : choices_).push_back(l);
     }
   }
 
@@ -36,6 +47,7 @@ class AnswerParts {
   using Result = Standings::Result;
 
   static constexpr Text kWith{" with ", " con "};
+  static constexpr Text kVariantNamed{"“{}”", "«{}»"};
   static constexpr Text kAnd{"{} and {}", "{} y {}"};
   static constexpr Text kNoteMore{"{} and {} more", "{} y {} más"};
   static constexpr Text kNeverHad{"never had {}", "nunca hubo {}"};
@@ -72,12 +84,14 @@ class AnswerParts {
     return std::any_of(choices_.begin(), choices_.end(),
                        [&](std::size_t l) { return first_.label_names[l].en == axis; });
   }
-  /// "keep-oldest", "timeout 4s", "stable-after 7s with keep-oldest".
+  /// "keep-oldest", "timeout=4s", "stable-after=7s with keep-oldest".
   std::string name(std::size_t row, const Rows& labels) const {
     std::vector<std::string> parts;
-    for (const std::size_t l : labels)
-      parts.push_back((first_.label_names[l].en == "strategy" ? "" : label_name(l) + " ") +
-                      first_.rows[row].labels[l]);
+    for (const std::size_t l : labels) {
+      const std::string& value = first_.rows[row].labels[l];
+      if (l == 0 && prepared_.plan.variants.size() > 1) parts.push_back(words(kVariantNamed, value));
+      else parts.push_back(first_.label_names[l].en == "strategy" ? value : label_name(l) + "=" + value);
+    }
     return fmt::format("{}", fmt::join(parts, kWith.in(language_)));
   }
   std::string name(std::size_t row) const { return name(row, choices_); }
@@ -136,6 +150,8 @@ class AnswerParts {
   Language language_;
   /// One for each group of rows with the same conditions.
   std::vector<Standings> standings_;
+  /// The rows of variants with other conditions than those of the standings.
+  Rows left_out_;
   /// The labels that differ between rows.
   std::vector<std::size_t> choices_, conditions_;
 };

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <charconv>
+#include <set>
+#include <span>
 
 #include "sim/base/comma_list.hpp"
 #include "sim/base/say.hpp"
@@ -15,7 +17,7 @@ namespace {
 
 constexpr Text kColumnInTheEnd{"{} in the end", "{} al final"};
 constexpr Text kColumnTook{"{} after", "{} tras"};
-constexpr Text kColumnHeld{"{} held", "{} se cumplió"};
+constexpr Text kColumnHeld{"“{}” held", "se cumplió «{}»"};
 // Not "failed": that is what a history calls those that did not happen, without the unanswered ones.
 constexpr Text kColumnFailed{"{} not ok", "{} sin éxito"};
 constexpr Text kColumnAsStated{"as expected", "según lo previsto"};
@@ -67,22 +69,26 @@ Column measure_column(const MeasureEntry& entry) {
   return column;
 }
 
-std::optional<Column> expectation_column(const Prepared& prepared, Column::Kind kind,
-                                         std::string_view which) {
-  const std::size_t number = expectation_number(prepared, which);
-  const ExpectationEntry* entry = find_expectation(prepared, number);
-  if (entry == nullptr) return {};
+Column column_of_expectation(const ExpectationEntry& entry, Column::Kind kind, std::size_t number) {
   Column column;
   column.kind = kind;
   column.number = number;
   const bool took = kind == Column::Kind::took;
   column.key = fmt::format("{}({})", took ? "took" : "held", number);
-  const std::string name = entry->name.empty() ? fmt::format("#{}", number) : entry->name;
+  const std::string name = entry.name.empty() ? fmt::format("#{}", number) : entry.name;
   column.heading = say(took ? kColumnTook : kColumnHeld, name);
   column.unit = took ? Unit::duration : Unit::none;
-  column.better = took ? Better::less : entry->meant_to_fail ? Better::neutral : Better::more;
+  column.better = took ? Better::less : Better::more;
   column.is_flag = !took;
   return column;
+}
+
+std::optional<Column> expectation_column(const Prepared& prepared, Column::Kind kind,
+                                         std::string_view which) {
+  const std::size_t number = expectation_number(prepared, which);
+  const ExpectationEntry* entry = find_expectation(prepared, number);
+  if (entry == nullptr) return {};
+  return column_of_expectation(*entry, kind, number);
 }
 
 Column simple_column(Column::Kind kind, std::string key, const Text& heading, Better better, bool is_flag) {
@@ -205,6 +211,39 @@ std::vector<Column> limited_statistics(const Configuration& base, const Prepared
   return columns;
 }
 
+/// Returns the column "as expected". If an expectation is meant to fail, that column would reward the
+/// failure. Then it does not count, and the expectations whose results differ get columns of their own.
+std::vector<Column> columns_of_expectations(const Prepared& prepared, const Store& store,
+                                            std::size_t scenario) {
+  constexpr std::size_t kMostHeld = 3;
+  const std::size_t each = prepared.configurations_each();
+  const std::span<const Configuration> compared(&prepared.configurations[scenario * each], each);
+  const auto any = [&](auto is) { return std::any_of(compared.begin(), compared.end(), is); };
+  std::vector<Column> columns{as_stated_column()};
+  if (!any([](const Configuration& c) {
+        return std::any_of(c.expectations.begin(), c.expectations.end(),
+                           [](const auto& e) { return e.meant_to_fail; });
+      }))
+    return columns;
+  columns.front().better = Better::neutral;
+  const auto& expectations = compared.front().expectations;
+  // Expectations that are meant to fail come first: they are the subject of a lesson.
+  for (const bool is_subject : {true, false})
+    for (std::size_t e = 0; e < expectations.size() && columns.size() <= kMostHeld; ++e) {
+      if (any([&](const Configuration& c) {
+            return e >= c.expectations.size() || c.expectations[e].name != expectations[e].name;
+          }) ||
+          is_subject != any([&](const Configuration& c) { return c.expectations[e].meant_to_fail; }))
+        continue;
+      Column column = column_of_expectation(expectations[e], Column::Kind::held, e + 1);
+      std::set<std::optional<double>> results;
+      for (const Reading& reading : read_verdicts(column, store))
+        if (reading.run / prepared.plan.seeds.count() / each == scenario) results.insert(reading.value);
+      if (results.size() > 1) columns.push_back(std::move(column));
+    }
+  return columns;
+}
+
 }  // namespace
 
 bool is_loss(const MeasureEntry& entry) {
@@ -298,7 +337,8 @@ std::vector<Column> default_columns(const Prepared& prepared, const Store& store
     const Column column = measure_column(prepared.measures[after->second]);
     wished.push_back(is_there(column) ? column : measure_column(entry));
   }
-  if (!base.expectations.empty() && wished.empty()) add(as_stated_column(), true);
+  if (!base.expectations.empty() && wished.empty())
+    for (Column& column : columns_of_expectations(prepared, store, scenario)) add(std::move(column), true);
   // Where groups share roles they are parts of something: the roles say more.
   const bool has_roles =
       std::any_of(prepared.measures.begin(), prepared.measures.end(),
@@ -338,13 +378,17 @@ std::vector<Column> default_columns(const Prepared& prepared, const Store& store
   std::vector<Column> limited = limited_statistics(base, prepared);
   for (const MeasureEntry& entry : prepared.measures)
     if (limited.empty() && entry.name.rfind("p99(", 0) == 0 && ends_with(entry.name, ".latency)") &&
-        entry.better == Better::less)
-      add(measure_column(entry));
+        entry.better == Better::less) {
+      Column column = measure_column(entry);
+      // The latency of a history counts once, and not again for each kind of its operations.
+      if (std::count(entry.name.begin(), entry.name.end(), '.') > 1) column.better = Better::neutral;
+      add(std::move(column));
+    }
   for (Column& column : limited) add(std::move(column));
   std::size_t taken = 0;
   for (std::size_t e = 0; e < base.expectations.size() && taken < 2; ++e) {
     if (base.expectations[e].mode != "eventually") continue;
-    add(*expectation_column(prepared, Column::Kind::took, fmt::format("{}", e + 1)), true);
+    add(column_of_expectation(base.expectations[e], Column::Kind::took, e + 1), true);
     ++taken;
   }
   if (columns.size() < 2)

@@ -1,6 +1,8 @@
 #include "sim/batch/conditions.hpp"
 
 #include <algorithm>
+#include <numeric>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -23,7 +25,11 @@ struct ChangedPlaces {
 
   void add_pointer(std::string_view pointer) {
     const std::string_view top = pointer_part(pointer, 0), key = pointer_part(pointer, 2);
-    if (top == "network" || top == "timeline" || top == "length") ++conditions;
+    const std::string_view of_network = pointer_part(pointer, 1);
+    const bool is_built = of_network == "protection" || of_network == "gateway" || of_network == "streams" ||
+                          of_network == "unknown-format";
+    if (top == "network") ++(is_built ? choices : conditions);
+    else if (top == "timeline" || top == "length") ++conditions;
     else if (top == "nodes") ++(key == "count" || key == "names" || key == "clock" ? conditions : choices);
   }
 
@@ -67,6 +73,20 @@ ChangedPlaces changed_by_variants(const Prepared& prepared) {
 }
 
 }  // namespace
+
+std::string conditions_of_variant(const Json& scenario, const std::string& variant) {
+  const Json* const variants = scenario.find("variants");
+  const Json* const own = variants == nullptr ? nullptr : variants->find(variant);
+  const Json* const set = own == nullptr ? nullptr : own->find("set");
+  if (set == nullptr || !set->is_object()) return "";
+  std::set<std::string> settings;
+  for (const JsonMember& setting : set->members()) {
+    ChangedPlaces places;
+    places.add_setting(setting.key, scenario);
+    if (places.are_conditions()) settings.insert(setting.key + "=" + to_json_text(setting.value));
+  }
+  return std::accumulate(settings.begin(), settings.end(), std::string());
+}
 
 std::vector<bool> conditions_of(const Prepared& prepared) {
   std::vector<bool> conditions;

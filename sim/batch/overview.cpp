@@ -4,6 +4,7 @@
 #include <cmath>
 #include <map>
 #include <numeric>
+#include <set>
 
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
@@ -19,11 +20,16 @@ constexpr Text kShortLost{"confirmed writes lost", "escrituras perdidas"};
 constexpr Text kShortBadEnd{"bad end", "mal final"};
 constexpr Text kShortNever{"never", "nunca"};
 constexpr Text kShortAlways{"always", "siempre"};
-constexpr Text kShortWaits{"waits", "espera"};
+constexpr Text kShortWaits{"operator", "operador"};
 constexpr Text kShortWarning{"warning", "aviso"};
 constexpr Text kShortSoFar{"{} so far", "aún {}"};
-constexpr Text kLegendAgainst{"! counts against a row.", "! cuenta en contra."};
-constexpr Text kLegendBest{"* is the best value of its column.", "* es el mejor valor de su columna."};
+constexpr Text kLegendAgainst{"! marks a bad result.", "! señala un mal resultado."};
+constexpr Text kLegendEnds{"Bad end: a run ended in the state {}.",
+                           "Mal final: una ejecución acabó en el estado {}."};
+constexpr Text kLegendState{"“{}”", "«{}»"};
+constexpr Text kLegendOr{" or ", " o "};
+constexpr Text kShortInSome{"{0} in {1}/{2}", "{0} en {1}/{2}"};
+constexpr Text kLegendBest{"* marks a clearly better one.", "* señala uno claramente mejor."};
 
 constexpr std::size_t kMostColumns = 7, kLeastValueColumns = 2;
 
@@ -51,6 +57,30 @@ bool rows_differ(const RankedColumn& in) {
   return least != nullptr && (any_never || are_apart(*least->estimate, *most->estimate, in.cells.size()));
 }
 
+/// With few seeds, a cell can be alike to the best one and still be much nearer to the worst one.
+bool is_near_best(const TableCell& cell, const std::vector<TableCell>& cells, const Column& column) {
+  if (!column.is_flag || !cell.estimate) return true;
+  double least = 1, most = 0;
+  for (const TableCell& other : cells)
+    if (other.estimate) {
+      least = std::min(least, other.estimate->mean);
+      most = std::max(most, other.estimate->mean);
+    }
+  return (cell.estimate->mean * 2 >= least + most) == (column.better == Better::more);
+}
+
+/// Names the most frequent bad state of each row. Empty if no run ended badly.
+std::string bad_ends_legend(const Table& table, const Prepared& prepared, Language language) {
+  std::set<std::uint32_t> states;
+  for (const TableRow& row : table.rows)
+    if (!row.caution.ends.empty()) states.insert(row.caution.ends.front().measure);
+  std::string names;
+  for (const std::uint32_t m : states)
+    names.append(names.empty() ? "" : kLegendOr.in(language))
+        .append(format(language, kLegendState, plain_name(prepared.measures[m])));
+  return names.empty() ? "" : format(language, kLegendEnds, names);
+}
+
 /// One column of the short table, by row of the table.
 struct ShortColumn {
   std::string heading;
@@ -70,10 +100,16 @@ class Shortening {
     std::vector<ShortColumn> columns;
     for (const RankedColumn& in : table_.ranked) {
       columns.push_back(column_of(in.column, in.cells));
-      columns.back().heading = in.column.heading.in(language_);
+      // These cells have no unit.
+      if (stem_of_seconds(in.column.key)) columns.back().heading = in.column.heading.in(language_);
       for (std::size_t r = 0; r < in.cells.size(); ++r)
         columns.back().cells[r] = cell_text(in.cells[r], in.column, language_);
     }
+    // Harm decides first, so it is shown even if nobody asked for it.
+    for (const std::uint32_t measure : main_harms({&table_, 1}, order_, prepared_))
+      for (const Beside& of : table_.beside)
+        if (of.column.key == prepared_.measures[measure].name)
+          columns.push_back(column_of(of.column, of.cells));
     Grid grid = grid_with(columns);
     fit_headings(grid);
     return grid;
@@ -124,10 +160,14 @@ class Shortening {
       const MeasureEntry* const entry = entry_of(in.column, prepared_);
       const bool is_told =
           entry != nullptr && (harm_of(*entry) != Harm::none || (has_bad_ends && in.column.is_flag));
-      if (!is_told) (rows_differ(in) ? rest : alike).push_back(&in);
+      const bool is_for_details =
+          in.column.better == Better::neutral &&
+          (in.column.kind == Column::Kind::as_stated || in.column.key.ends_with(".latency)"));
+      if (!is_told && !is_for_details) (rows_differ(in) ? rest : alike).push_back(&in);
     }
     std::stable_partition(rest.begin(), rest.end(), [](const RankedColumn* in) {
-      return in->column.kind == Column::Kind::as_stated || in->column.kind == Column::Kind::failed;
+      return in->column.kind == Column::Kind::as_stated || in->column.kind == Column::Kind::held ||
+             in->column.kind == Column::Kind::failed;
     });
     for (const RankedColumn* in : rest.empty() ? alike : rest)
       columns.push_back(column_of(in->column, in->cells));
@@ -141,10 +181,17 @@ class Shortening {
     for (std::size_t r = 0; r < cells.size(); ++r) {
       const TableCell& cell = cells[r];
       std::string text = short_cell(cell, column, language_);
-      char sign = cell.is_best ? '*' : cell.is_worst ? '!' : ' ';
+      char sign = cell.is_best && is_near_best(cell, cells, column) ? '*' : cell.is_worst ? '!' : ' ';
       if (harm != Harm::none) sign = cell.estimate && cell.estimate->most != 0 ? '!' : ' ';
       if (harm != Harm::none && is_doubling(*entry) && cell.estimate && sign == ' ')
         text = kShortNever.in(language_);
+      // The mean of all runs would make a rare, long violation look short.
+      if (harm == Harm::violation && cell.not_zero > 0 && cell.not_zero < cell.runs) {
+        TableCell affected = cell;
+        affected.estimate->mean *= static_cast<double>(cell.runs) / static_cast<double>(cell.not_zero);
+        text = format(language_, kShortInSome, short_cell(affected, column, language_), cell.not_zero,
+                      cell.runs);
+      }
       if (harm == Harm::lost_data && lasting_violation(table_.rows[r], prepared_) != nullptr) {
         text = format(language_, kShortSoFar, text);
         sign = '!';
@@ -280,6 +327,8 @@ Overview overview_of(const Table& table, const Prepared& prepared, Language lang
   if (signs.find('!') != std::string::npos) overview.legend = kLegendAgainst.in(language);
   if (signs.find('*') != std::string::npos)
     overview.legend.append(overview.legend.empty() ? "" : " ").append(kLegendBest.in(language));
+  if (const std::string ends = bad_ends_legend(table, prepared, language); !ends.empty() && !keeps_columns)
+    overview.legend.append(" ").append(ends);
   return overview;
 }
 

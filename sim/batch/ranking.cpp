@@ -195,7 +195,9 @@ class Judging {
     if (worst.size() == measured_.size()) return {};
     std::erase_if(worst,
                   [&](std::size_t r) { return std::binary_search(s.leaders.begin(), s.leaders.end(), r); });
-    return worst;
+    // The sort also uses differences that may be chance. A mark above other rows would contradict it.
+    const auto last = s.order.end() - static_cast<std::ptrdiff_t>(worst.size());
+    return std::is_permutation(worst.begin(), worst.end(), last) ? worst : Rows{};
   }
 
   std::span<const Table> tables_;
@@ -284,7 +286,7 @@ std::vector<Rows> groups_of(const Table& table) {
   std::vector<Rows> groups;
   std::map<std::vector<std::string>, std::size_t> known;
   for (std::size_t r = 0; r < table.rows.size(); ++r) {
-    std::vector<std::string> conditions;
+    std::vector<std::string> conditions{table.rows[r].variant_conditions};
     for (std::size_t l = 0; l < table.conditions.size(); ++l)
       if (table.conditions[l]) conditions.push_back(table.rows[r].labels[l]);
     const auto [group, is_new] = known.emplace(std::move(conditions), groups.size());

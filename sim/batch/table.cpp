@@ -31,6 +31,7 @@ TableCell cell_of(const Readings& readings) {
   std::vector<double> values;
   for (const Reading& reading : readings) {
     if (reading.value) values.push_back(*reading.value);
+    cell.not_zero += reading.value.value_or(0) != 0 ? 1U : 0U;
     cell.never += reading.never ? 1U : 0U;
     cell.already += reading.already ? 1U : 0U;
   }
@@ -128,9 +129,8 @@ void mark_cells(const Prepared& prepared, const Store& store, Matrix& matrix) {
     bool anywhere = false;
     wherever(prepared, store, entry.name, [&](std::size_t s, std::size_t c) {
       MatrixCell& cell = matrix.rows[s][c];
-      // Two of them have their own mark, and where nothing is left the cell says so.
-      if (cell.is_bad || !cell.cell.estimate || cell.cell.estimate->most == 0) return;
-      cell.is_stuck = anywhere = true;
+      // Harm has a sign of its own.
+      if (!cell.is_bad) cell.is_stuck = anywhere = true;
     });
     if (anywhere) matrix.stuck.push_back(plain_name(entry));
   }
@@ -234,6 +234,8 @@ Table table_of_columns(const Prepared& prepared, const Store& store, std::size_t
     row.configuration = scenario * each + i;
     row.labels = std::move(labels[i]);
     row.caution = std::move(cautions[i]);
+    row.variant_conditions = conditions_of_variant(prepared.scenarios[scenario].tree,
+                                                   prepared.configurations[row.configuration].variant);
     table.rows.push_back(std::move(row));
   }
   std::vector<std::vector<Readings>> readings;

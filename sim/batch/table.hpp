@@ -27,6 +27,8 @@ struct TableCell {
   double not_ok = 0;
   /// Nothing in the column is better (worse), as far as the seeds can tell.
   bool is_best = false, is_worst = false;
+  /// Runs in which the value is not 0.
+  std::size_t not_zero = 0;
 };
 
 enum class Mark : std::uint8_t { none, best, worst };
@@ -40,6 +42,8 @@ struct TableRow {
   /// The columns in which it is among the best, minus those in which it is among the worst.
   int score = 0;
   Mark mark = Mark::none;
+  /// Identifies the conditions that its variant sets.
+  std::string variant_conditions{};
 };
 
 /// The first best row against the best of those that differ from it, in the first column that tells them

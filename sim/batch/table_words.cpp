@@ -66,8 +66,8 @@ constexpr Text kTableAgainstMore{
     "«{2}» es {3} mayor con {0} que con {1}. Es mejor con {4} de {5} {5:semilla|semillas}."};
 /// Between two shares: 30 % is 49 points less than 79 %, and 62 % less.
 constexpr Text kTablePoints{" points", " puntos"};
-constexpr Text kTablePasted{"The best, as a scenario has it: {}",
-                            "El mejor, como se escribe en un escenario: {}"};
+constexpr Text kTablePasted{"To use the best row, write this in the scenario: {}",
+                            "Para usar la mejor fila, escriba esto en el escenario: {}"};
 constexpr Text kTableOr{" or ", " o "};
 constexpr Text kTableWorstSeed{"Worst value of {2}: {3}, in row {0} with seed {1}    {4}",
                                "Peor valor de {2}: {3}, en la fila {0} con la semilla {1}    {4}"};

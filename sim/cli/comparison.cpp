@@ -18,8 +18,9 @@ namespace {
 /// Matrices and details are wider than other pages.
 constexpr std::size_t kTableWidth = 100;
 
-constexpr Text kCompareMeans{"Each row shows {0:one run|the means of {0} runs}.\n\n",
-                             "Cada fila muestra {0:una ejecución|las medias de {0} ejecuciones}.\n\n"};
+constexpr Text kCompareMeans{
+    "{0:One run|Means of {0} runs} for each row. Sorted by harm, bad ends and columns won.\n\n",
+    "{0:Una ejecución|Medias de {0} ejecuciones} por fila. Orden: daño, mal final y columnas ganadas.\n\n"};
 constexpr Text kCompareAllOf{"All measures of “{}”:", "Todas las medidas de «{}»:"};
 
 /// Wraps a text to the width of a page. Lines after the first begin with `indent`.
@@ -114,7 +115,7 @@ void Comparison::show() const {
                          batch::to_text(overview_->grid, terminal_.colour, language));
   }
   print(terminal_, matrix_ + "\n");
-  if (overview_ && !overview_->legend.empty()) print(terminal_, overview_->legend + "\n");
+  if (overview_ && !overview_->legend.empty()) print(terminal_, page_lines(overview_->legend, ""));
   if (!answer_notes_.empty()) print(terminal_, format(language, batch::kAnswerNotesTitle) + "\n");
   for (const batch::AnswerNote& note : answer_notes_) {
     print(terminal_, "- " + page_lines(note.text, "  "));

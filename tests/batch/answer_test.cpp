@@ -116,7 +116,7 @@ TEST_CASE("rare failures give no recommendation and no marks, and the notes name
     });
     INFO(failure << ": " << compared.answer() << "\n" << compared.notes());
     CHECK(begins(compared.answer(), "No recommendation. Only rare failures separate the rows."));
-    CHECK(has(compared.notes(), "stable-after 10s with keep-oldest failed in only 1 of 8 runs."));
+    CHECK(has(compared.notes(), "stable-after=10s with keep-oldest failed in only 1 of 8 runs."));
     const std::vector<batch::Table> tables = compared.tables();
     for (const batch::TableRow& row : tables.front().rows) CHECK(row.mark == batch::Mark::none);
   }
@@ -129,8 +129,7 @@ TEST_CASE("a killed member is a bad end only where the scenario expects all memb
   const std::string stays = R"({"name": "nobody has to go", "finally": "members.killed == 0"})";
   CHECK(
       Compared({cluster("brief", stays), cluster("other")}, killed_early).answer() ==
-      "Use stable-after 20s for these 2 scenarios. It did no harm, and 16 of 16 runs ended well. The strategy "
-      "made no clear difference.");
+      "Use stable-after=20s for these 2 scenarios. It did no harm, and 16 of 16 runs ended well. Changing strategy made no clear difference.");
   CHECK(Compared({cluster("long"), cluster("other")}, killed_early).answer("two-clusters.seconds") ==
         "No recommendation. These runs show no clear difference.");
 }
@@ -176,7 +175,7 @@ TEST_CASE("a setting with bad ends is not recommended while one with a warning h
                           },
                           {.durations = {"3s", "10s"}});
   CHECK(compared.answer() == "No recommendation. Every setting without a warning ended badly in some runs.");
-  CHECK(has(compared.notes(), "There is a warning about 3s."));
+  CHECK(has(compared.notes(), "There is a warning about 3s:"));
   CHECK(has(compared.notes(), "2 of 8 runs ended in the state “nobody serves”."));
   const std::vector<batch::Table> tables = compared.tables();
   for (const batch::TableRow& row : tables.front().rows) CHECK(row.mark == batch::Mark::none);
@@ -191,7 +190,7 @@ TEST_CASE("settings that trade one column for another are not called equal") {
   CHECK(
       Compared({cluster("one")}, trade, {{"10s", "20s", "30s"}, {"keep-majority"}})
           .answer("members.killed,blocked.seconds") ==
-      "No recommendation. stable-after 10s is better in “blocked”, but stable-after 30s is better in “members killed”.");
+      "No recommendation. stable-after=10s is better in “blocked”, but stable-after=30s is better in “members killed”.");
 }
 
 TEST_CASE("if all settings ended badly equally often, the score decides, and a note gives the bad ends") {
@@ -203,8 +202,8 @@ TEST_CASE("if all settings ended badly equally often, the score decides, and a n
                           {.strategies = {"keep-oldest"}});
   CHECK(
       compared.answer() ==
-      "Use stable-after 10s for this scenario. It is better in “members killed”: 1, against 2 with stable-after 20s.");
-  CHECK(has(compared.notes(), "With stable-after 10s, 2 of 8 runs ended in the state “nobody serves”."));
+      "Use stable-after=10s for this scenario. It is better in “members killed”: 1, against 2 with stable-after=20s.");
+  CHECK(has(compared.notes(), "With stable-after=10s, 2 of 8 runs ended in the state “nobody serves”."));
 }
 
 TEST_CASE("a strategy that always ends badly is not recommended over waiting for an operator") {
@@ -215,7 +214,7 @@ TEST_CASE("a strategy that always ends badly is not recommended over waiting for
                           {{"20s"}, {"keep-majority", "manual"}});
   CHECK(compared.answer() ==
         "No recommendation. Every strategy that decides by itself ended badly in some runs.");
-  CHECK(has(compared.notes(), "manual waits for an operator"));
+  CHECK(has(compared.notes(), "With manual, an operator must decide"));
 }
 
 TEST_CASE("the short table is sorted by the rules, and shows why a lasting split has lost nothing yet") {
@@ -239,7 +238,7 @@ TEST_CASE("the short table is sorted by the rules, and shows why a lasting split
   CHECK(column(1) == Cells{"keep-oldest", "manual", "keep-majority", "auto-down"});
   CHECK(column(2) == Cells{"never", "never", "never", "9 s !"});
   CHECK(column(3) == Cells{"0", "0", "60 !", "0 so far !"});
-  CHECK(column(4) == Cells{"never", "waits !", "never", "always !"});
+  CHECK(column(4) == Cells{"never", "operator !", "never", "always !"});
   CHECK(grid.marks == Cells{"best", "", "", "worst"});
   CHECK(has(compared.notes(), "auto-down ends with two clusters: joining them discards one side's writes."));
 }
@@ -295,7 +294,7 @@ TEST_CASE("of a live cluster's short pause the answer is the duration that kills
       call({"compare", "--members", members, "--splits", "short-pause,zone-dies", "--strategies",
             "keep-majority,keep-oldest", "--over", "stable-after=7s,20s", "--seeds", "1..3", "--lang", "en"});
   INFO(ended.out << ended.err);
-  CHECK(has(ended.out, "Use stable-after 20s for these 2 scenarios."));
+  CHECK(has(ended.out, "Use stable-after=20s for these 2 scenarios."));
   // What is said of the split has to be true of each duration.
   CHECK_FALSE(has(ended.out, "shorter than stable-after"));
 }

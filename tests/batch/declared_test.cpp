@@ -76,9 +76,9 @@ TEST_CASE("declared harm decides a comparison, also from a results file; older f
   const Folder folder;
   const std::string path = folder / "r.sqlite";
   cross(path);
-  CHECK(stored_answer(path) == "Use style careful for this scenario. It kept “accidents” at 0.");
+  CHECK(stored_answer(path) == "Use style=careful for this scenario. It kept “accidents” at 0.");
   SQLite::Database(path, SQLite::OPEN_READWRITE).exec("DROP TABLE harm");
-  CHECK(begins(stored_answer(path), "Use style hasty for this scenario. It kept “paid twice” at 0."));
+  CHECK(begins(stored_answer(path), "Use style=hasty for this scenario. It kept “paid twice” at 0."));
 }
 
 TEST_CASE("a declared need gives a warning only for the alternative that has it") {

@@ -34,7 +34,7 @@ TEST_CASE("compare gives its answer first, and keeps the method for --details") 
   const Ended ended =
       call({"compare", folder.file("cut.json", drawn_cut()), "--over", "timeout=4s,2s", "--seeds", "1..8"});
   INFO(ended.out << ended.err);
-  CHECK(begins(ended.out, "Use timeout 2s for this scenario. It is better in “time until noticed”: "));
+  CHECK(begins(ended.out, "Use timeout=2s for this scenario. It is better in “time until noticed”: "));
   CHECK(ended.out.find("\n2s  ") < ended.out.find("\n4s  "));
   CHECK_FALSE(has(ended.out, "±"));
   CHECK(ended.out.ends_with("--details\n"));
@@ -45,13 +45,22 @@ TEST_CASE("compare ranks the choices within each condition, and never the condit
   const std::string scenario = folder.file("cut.json", drawn_cut());
   const Ended alone = call({"compare", scenario, "--over", "/network/delay=1ms,900ms", "--seeds", "1..8"});
   INFO(alone.out << alone.err);
-  CHECK(begins(alone.out, "No recommendation. The rows differ only in a condition (delay)."));
+  CHECK(begins(alone.out, "No recommendation. The rows ran under different conditions (delay)."));
   for (const char* mark : {"  best", "  worst"}) CHECK_FALSE(has(alone.out, mark));
   const Ended both = call({"compare", scenario, "--over", "timeout=2s,4s", "--over",
                            "/network/delay=1ms,90ms", "--seeds", "1..8"});
   INFO(both.out << both.err);
-  CHECK(begins(both.out, "Use timeout 2s for each delay that was run."));
+  CHECK(begins(both.out, "Use timeout=2s at every value of delay that was run."));
   CHECK(both.out.find("  best\n") < both.out.rfind("  best\n"));
+}
+
+TEST_CASE("compare prefers the fix of a lesson to the failure that the lesson expects") {
+  const Ended ended = call({"compare", NETSPLIT_SOURCE_DIR "/scenarios/fallacies/1-reliable.json",
+                            "--variant", "base", "--variant", "retry", "--variant", "retry, idempotent",
+                            "--variant", "if it were true", "--seeds", "1..12"});
+  INFO(ended.out << ended.err);
+  CHECK(begins(ended.out, "Use “retry, idempotent” for this scenario."));
+  CHECK(has(ended.out, "because the conditions differ: “if it were true”."));
 }
 
 TEST_CASE("the answer about all strategies fits a page in both languages") {
@@ -72,12 +81,12 @@ TEST_CASE("compare --details prints its method, its plan and how to see it again
   const Ended ended = call({"compare", scenario, "--over", "timeout=2s,4s", "--seeds", "1..8", "--details"});
   INFO(ended.out << ended.err);
   CHECK(ended.code == 0);
-  CHECK(has(ended.out, "\ndrawn cut\nEach row shows the means of 8 runs.\n"));
+  CHECK(has(ended.out, "\ndrawn cut\nMeans of 8 runs for each row."));
   CHECK(has(ended.out, "8/8"));
   CHECK(has(ended.out, "Student's t"));
   CHECK(has(ended.out, " lower with 2s than with 4s. It is better with 8 of 8 seeds."));
   CHECK(has(ended.out, ", in row 4s with seed "));
-  CHECK(has(ended.out, "The best, as a scenario has it: {\"params\":{\"timeout\":\"2s\"}}"));
+  CHECK(has(ended.out, "To use the best row, write this in the scenario: {\"params\":{\"timeout\":\"2s\"}}"));
   CHECK(has(ended.out, "again: ./netsplit compare " + scenario + " --over timeout=2s,4s --seeds 1..8"));
   CHECK(without_time(
             call({"compare", scenario, "--over", "timeout=2s,4s", "--seeds", "1..8", "--details", "-j", "3"})
@@ -139,7 +148,7 @@ TEST_CASE("compare shows a results file as it is, whole or not") {
   const std::string shown = call({"compare", path}).out;
   folder.file("cut.json", drawn_cut());
   CHECK(without_time(shown) == without_time(call(compare).out));
-  CHECK(has(call({"compare", path, "--columns", "points,took(1)"}).out, "noticed after"));
+  CHECK(has(call({"compare", path, "--columns", "points,took(1)"}).out, "time until noticed"));
   CHECK(call({"compare", path, "--columns", "pionts"}).code == 2);
   CHECK(call({"compare", path, "--seeds", "1..3"}).code == 2);
 }
@@ -151,7 +160,7 @@ TEST_CASE("compare writes its report where it is told, in both languages") {
       call({"compare", scenario, "--over", "timeout=2s,4s", "--seeds", "1..4", "--out", out, "--lang", "es"});
   INFO(ended.out << ended.err);
   CHECK(ended.code == 0);
-  CHECK(has(ended.out, "las medias de 4 ejecuciones"));
+  CHECK(has(ended.out, "Medias de 4 ejecuciones"));
   for (const char* name : {"table.csv", "table.md", "table.tex", "figure.svg", "report.html", "plan.json"})
     CHECK(std::filesystem::file_size(out + "/" + name) > 50);
   CHECK(has(text_of(out + "/report.html"), "mejor"));
@@ -272,7 +281,7 @@ TEST_CASE("the terminal and the files of compare give the same answer, which is 
   for (const std::string& text :
        {ended.out, text_of(folder / "o/report.html"), text_of(folder / "o/table.md")}) {
     CHECK(has(text, "Use keep-oldest for this partition. It never had two "));
-    CHECK(has(text, "none waits for an operator"));
+    CHECK(has(text, "With none, an operator must decide"));
   }
   const Ended matrix =
       call({"compare", scenario, NETSPLIT_SOURCE_DIR "/scenarios/arena/1-1-1.json", "--strategies",
@@ -280,7 +289,7 @@ TEST_CASE("the terminal and the files of compare give the same answer, which is 
   INFO(matrix.out << matrix.err);
   CHECK(has(matrix.out, "\nejecuciones buenas "));
   CHECK(begins(matrix.out, "Use keep-oldest para estos 2 escenarios."));
-  CHECK(has(matrix.out, "- none espera a un operador"));
+  CHECK(has(matrix.out, "- Con none debe decidir un operador"));
 }
 
 TEST_CASE("compare warns of a setting once, as run does, and does not recommend it") {
@@ -295,7 +304,7 @@ TEST_CASE("compare warns of a setting once, as run does, and does not recommend 
        at = ended.out.find("warning: ", at + 1))
     ++warnings;
   CHECK(warnings == 2);
-  CHECK(begins(ended.out, "Use stable-after 7s"));
+  CHECK(begins(ended.out, "Use stable-after=7s"));
 }
 
 TEST_CASE("a metric that takes time to find out is measured when a column asks for it") {
@@ -324,7 +333,7 @@ TEST_CASE("names with signs of markup are text in each file that compare writes"
   INFO(markdown);
   CHECK(has(markdown, "## \\<b>bold\\</b> \\| \\*cut\\* 50%"));
   CHECK(has(markdown, "| \\<none> |"));
-  CHECK(has(markdown, "Use variant \\<none>"));
+  CHECK(has(markdown, "Use “\\<none>”"));
   CHECK(has(markdown, "\\<none> than with x_1 \\& \\[y\\](z). "));
   CHECK(has(markdown, ", in row x_1 \\& \\[y\\](z) "));
   CHECK(has(markdown, "`./netsplit run "));
