@@ -36,7 +36,7 @@ netsplit batch status part-*.sqlite || true
 merge='netsplit batch merge part-*.sqlite -o all.sqlite'
 sbatch --wait --dependency="afterany:$job" --output=merge.txt --wrap "$merge" >/dev/null && fail "nothing was missing"
 cat merge.txt
-grep -q -- '--array=0-1,\|--array=0,1,' merge.txt || fail "the merge does not name parts 0 and 1"
+grep -q -- '--array=0[-,]1)' merge.txt || fail "the merge does not name parts 0 and 1"
 grep -q 'interrupted: ' part-0.txt || fail "part 0 did not store its runs"
 
 echo "both parts once more"
