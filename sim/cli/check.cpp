@@ -31,8 +31,9 @@ namespace {
 constexpr Text kCheckOk{"ok", "bien"}, kCheckFailed{"FAILED", "FALLA"};
 constexpr Text kCheckBad{"cannot be read: {} {0:error|errors}", "no se puede leer: {} {0:error|errores}"};
 constexpr Text kCheckVariant{"variant {}", "variante {}"};
-constexpr Text kCheckSetInVariant{"--set overrides this variant's {}; ",
-                                  "--set anula el valor {} de esta variante; "};
+constexpr Text kCheckSetInVariant{
+    "This variant has its own expected results, which assume {}. Your --set replaced that value. Now ",
+    "Esta variante tiene sus propios resultados previstos, que suponen {}. Su --set ha cambiado ese valor. Ahora "};
 constexpr Text kCheckSentence{"“{}”", "«{}»"};
 constexpr Text kCheckBroken{"crashed", "abortó"};
 constexpr Text kCheckOutOfEvents{"stopped after {} {0:event|events}", "detenido tras {} {0:evento|eventos}"};

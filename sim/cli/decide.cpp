@@ -411,11 +411,11 @@ Command decide_command() {
   command.usage = "FILE… [flags]";
   command.more = {
       "FILE contains what a node answers to GET /cluster/members on its management port (default: "
-      "7626), or the output of akka-cluster cluster-status. Use - for standard input. Give one file "
+      "8558 in Akka, 7626 in Pekko), or the output of akka-cluster cluster-status. Use - for standard input. Give one file "
       "from each side: then the result shows whether both sides survive, or none. With a single file, "
       "the other side is assumed to be alive and not divided itself.",
       "FILE contiene lo que un nodo responde a GET /cluster/members en su puerto de gestión (por "
-      "defecto, 7626), o la salida de akka-cluster cluster-status. Use - para la entrada estándar. Dé "
+      "defecto, 8558 en Akka y 7626 en Pekko), o la salida de akka-cluster cluster-status. Use - para la entrada estándar. Dé "
       "un archivo de cada lado: así el resultado muestra si siguen en marcha los dos o ninguno. Con un "
       "solo archivo se supone que el otro lado está vivo y no está dividido."};
   command.flags = {{"--strategy",

@@ -104,8 +104,8 @@ const std::vector<Topic>& topics() {
           "ejecuta los casos de prueba de Apache Pekko en netsplit"}}}},
       {{"Develop", "Desarrollar"},
        {{"completion",
-         {"complete commands in bash or zsh; print the man page",
-          "autocompletado en bash o zsh; imprime la página de manual"}}}},
+         {"print completions for bash or zsh, or the man page",
+          "genera el autocompletado (bash, zsh) o el manual"}}}},
   };
   return all;
 }

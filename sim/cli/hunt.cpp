@@ -244,7 +244,7 @@ class Hunt {
 
   void tell(const hunt::Shrunk& shrunk, const hunt::Finding& finding) {
     lines(in(sentence::hunt_found, claim(), count(*search_.found)), 0, Ink::bold);
-    lines(in(sentence::hunt_reduced, size(shrunk.from), size(shrunk.to)));
+    lines(in(sentence::hunt_reduced, size(shrunk.to)));
     events(finding);
     if (shrunk.by_itself) lines(in(sentence::hunt_by_itself), 2);
     lines(in(sentence::hunt_took, count(shrunk.trials), took(bar_.seconds()), cores()));

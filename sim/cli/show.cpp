@@ -168,17 +168,22 @@ class Shower {
     return head(state, false) + table(rows, 2, kPageWidth);
   }
 
-  /// The meaning of each number in the summaries of these nodes. Sets and flags explain themselves.
+  /// Explains the numbers and tables in the summaries of these nodes. Sets and flags explain themselves.
   std::string legend(const NodeSet& nodes) const {
     Rows rows;
+    const auto add = [&](const std::string& name, const Text& help) {
+      std::vector<std::string> row{name, in(help)};
+      if (std::find(rows.begin(), rows.end(), row) == rows.end()) rows.push_back(std::move(row));
+    };
     for (const NodeId node : nodes)
-      for (const LayerState& layer : inspect(simulation_, node).layers)
-        for (const LayerState::Field& f : layer.fields) {
-          std::vector<std::string> row{f.field->name, in(f.field->help)};
-          const bool is_shown = f.value.type == ValueType::number && f.value.number < kLeastDigest;
-          if (is_shown && std::find(rows.begin(), rows.end(), row) == rows.end())
-            rows.push_back(std::move(row));
-        }
+      for (const LayerState& layer : inspect(simulation_, node).layers) {
+        for (const LayerState::Field& f : layer.fields)
+          if (f.value.type == ValueType::number && f.value.number < kLeastDigest)
+            add(f.field->name, f.field->help);
+        for (const LayerState::View& view : layer.views)
+          if (view.view->columns.size() == 2 && !view.rows.rows().empty())
+            add(view.view->name, view.view->help);
+      }
     return rows.empty() ? "" : "\n" + table(rows, 2, kPageWidth) + "\n";
   }
 

@@ -18,6 +18,7 @@ namespace netsplit::hunt {
 namespace {
 
 constexpr Text kChainThen{"{0}. Then {1}", "{0}. Después, {1}"};
+constexpr Text kFindingTitle{"{} (simplified)", "{} (simplificado)"};
 constexpr Text kAbout{"{0} Found with `netsplit hunt` in \"{1}\", and reduced as far as possible.",
                       "{0} Se halló con `netsplit hunt` en «{1}» y se redujo al mínimo."};
 constexpr Text kAboutUnfinished{"{0} Found with `netsplit hunt` in \"{1}\". The reduction was interrupted.",
@@ -152,7 +153,9 @@ Json dressed(const Shrunk& shrunk, const Quarry& quarry, const UserText& sentenc
   const UserText text = say(shrunk.complete ? kAbout : kAboutUnfinished, sentence, quarry.name);
   about.add("en", text.en).add("es", text.es);
   Json dressed = Json::object();
+  const UserText title = say(kFindingTitle, quarry.name);
   dressed.add("name", quarry.name + ": " + what)
+      .add("title", Json{{"en", title.en}, {"es", title.es}})
       .add("about", std::move(about))
       .add("seed", shrunk.candidate.seed);
   for (const JsonMember& member : shrunk.candidate.tree.members())

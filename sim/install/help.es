@@ -23,7 +23,7 @@ Comprobar    verify      repite ejecuciones anteriores y compara sus huellas
              audit       demuestra, evento a evento, que una ejecución se repite
              validate    compara los resultados con medidas publicadas
              conform     ejecuta los casos de prueba de Apache Pekko en netsplit
-Desarrollar  completion  autocompletado en bash o zsh; imprime la página de manual
+Desarrollar  completion  genera el autocompletado (bash, zsh) o el manual
              setup build test bench asan fmt tidy package clean
 === run
 Ejecuta un escenario e informa de lo que pasó y por qué.
@@ -579,10 +579,10 @@ partición.
 Uso: ./netsplit decide ARCHIVO… [opciones]
 
 ARCHIVO contiene lo que un nodo responde a GET /cluster/members en su puerto de
-gestión (por defecto, 7626), o la salida de akka-cluster cluster-status. Use -
-para la entrada estándar. Dé un archivo de cada lado: así el resultado muestra
-si siguen en marcha los dos o ninguno. Con un solo archivo se supone que el otro
-lado está vivo y no está dividido.
+gestión (por defecto, 8558 en Akka y 7626 en Pekko), o la salida de akka-cluster
+cluster-status. Use - para la entrada estándar. Dé un archivo de cada lado: así
+el resultado muestra si siguen en marcha los dos o ninguno. Con un solo archivo
+se supone que el otro lado está vivo y no está dividido.
 
 Opciones
   -s, --strategy NOMBRE   la estrategia del clúster: keep-majority,

@@ -13,8 +13,9 @@
 namespace netsplit {
 namespace {
 
-constexpr Text kAdviceTooSoon{"it waits {0} after «{1}», but the reaction of {2} can take {3}",
-                              "espera {0} tras «{1}», pero la reacción de {2} puede tardar {3}"};
+constexpr Text kAdviceTooSoon{
+    "this expectation allows {0} after «{1}», but {2} can need {3} to react",
+    "esta expectativa permite {0} tras «{1}», pero {2} puede tardar {3} en reaccionar"};
 constexpr Text kAdviceWaitLonger{"write \"within\": \"{}\" or more, or make the reaction faster",
                                  "escriba \"within\": \"{}\" o más, o acelere la reacción"};
 

@@ -56,11 +56,10 @@ constexpr Text kParameterChanged{"{1} changed a parameter of {0}", "{1} cambió 
 constexpr Text kBusy{"the processor of {0} was busy", "el procesador de {0} estaba ocupado"};
 constexpr Text kSlowed{"{1} slowed {0} down", "{1} ralentizó a {0}"};
 constexpr Text kMeanwhileNone{
-    "During the fault, both directions were affected: {0} received none of the {1} from {2}.",
-    "Mientras duró el fallo, {0} tampoco recibió nada de {2}: 0 de {1}."};
-constexpr Text kMeanwhileSome{
-    "During the fault, both directions were affected: {0} received {1} of {2} from {3}.",
-    "Durante el fallo, en sentido contrario, {0} recibió {1} de {2} de {3}."};
+    "The fault blocked the other direction too: {0} received none of the {1} from {2}.",
+    "El fallo bloqueó también el otro sentido: {0} recibió 0 de {1} de {2}."};
+constexpr Text kMeanwhileSome{"The fault affected the other direction too: {0} received {1} of {2} from {3}.",
+                              "El fallo afectó también al otro sentido: {0} recibió {1} de {2} de {3}."};
 
 /// A fault as the story has it at that time.
 UserText fault_at(FaultId fault, SimTime time, const Story& story, const Blueprint& blueprint) {

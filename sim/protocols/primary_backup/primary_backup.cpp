@@ -161,9 +161,9 @@ void PrimaryBackup::observe(Observed<PrimaryBackup>& o) {
   o.number("epoch", [](const PrimaryBackup& p) { return p.durable.epoch.number; },
            {"the latest epoch that it knows", "la última época que conoce"});
   o.number("writes", [](const PrimaryBackup& p) { return p.durable.log.committed().value; },
-           {"committed writes, as far as it knows", "escrituras ya definitivas, según este nodo"});
+           {"committed writes, as far as it knows", "escrituras consolidadas, según este nodo"});
   o.number("entries", [](const PrimaryBackup& p) { return p.durable.log.last().value; },
-           {"writes in its log, committed or not", "escrituras en su log, definitivas o no"});
+           {"writes in its log, committed or not", "escrituras en su registro, consolidadas o no"});
   o.number("waiting", [](const PrimaryBackup& p) { return p.waiting_.size(); },
            {"client operations that wait for backups", "operaciones de clientes que esperan a las réplicas"});
   o.number(
