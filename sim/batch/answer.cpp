@@ -29,7 +29,7 @@ constexpr Text kDidNoHarm{" It did no harm, and {0} of {1} runs ended well.",
                           " No causó ningún daño, y {0} de {1} ejecuciones acabaron bien."};
 constexpr Text kDidLeastHarm{" It did the least harm: in {} of them.",
                              " Es la que menos daño causó: en {} de ellos."};
-constexpr Text kDidAsWell{" The result with {} is as good.", " Con {} el resultado es igual de bueno."};
+constexpr Text kDidAsWell{" {} did equally well.", " Con {} el resultado es igual de bueno."};
 constexpr Text kAxisIsFree{" Changing {} made no clear difference.",
                            " Cambiar {} no influyó de forma clara."};
 
@@ -50,6 +50,9 @@ constexpr Text kTradeOff{"{0} is better in “{1}”, but {2} is better in “{3
 constexpr Text kOnlyChance{
     "Only rare failures separate the rows. Run more seeds to rule out chance.",
     "Las filas solo se distinguen por fallos poco frecuentes. Use más semillas para descartar el azar."};
+constexpr Text kFewSeeds{
+    "These are too few runs to judge the columns that count runs. Use --seeds 1..20.",
+    "Son pocas ejecuciones para juzgar las columnas que las cuentan. Use --seeds 1..20."};
 constexpr Text kOnlyConditions{
     "The rows ran under different conditions ({}). The table shows the effect.",
     "Cada fila se ejecutó en condiciones distintas ({}). La tabla muestra el efecto."};
@@ -169,6 +172,7 @@ class Recommending : AnswerParts {
                                ? kEndedBadly
                                : kHarmOrBadEnd));
       case Result::chance: return words(kOnlyChance);
+      case Result::few_seeds: return words(kFewSeeds);
       case Result::equal:
       case Result::recommended: break;
     }

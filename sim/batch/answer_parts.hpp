@@ -139,7 +139,16 @@ class AnswerParts {
       }
     return {};
   }
-  UserText heading(const Lead& lead) const { return short_heading(lead.in->column, *lead.table, prepared_); }
+  /// Sentences put this in quotation marks, so an expectation has only its name.
+  UserText heading(const Lead& lead) const {
+    const Column& column = lead.in->column;
+    const auto& expectations = prepared_.configurations[lead.table->rows.front().configuration].expectations;
+    if (column.kind != Column::Kind::held || column.number > expectations.size())
+      return short_heading(column, *lead.table, prepared_);
+    const std::string& own = expectations[column.number - 1].name;
+    const std::string shown = own.empty() ? fmt::format("#{}", column.number) : own;
+    return {shown, shown};
+  }
   std::string value(const Lead& lead, std::size_t row) const {
     return short_cell(lead.in->cells[row], lead.in->column, language_);
   }

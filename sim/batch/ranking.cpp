@@ -147,6 +147,23 @@ class Judging {
     });
   }
 
+  /// Times differ significantly after few seeds, but counts of runs do not. The score would then prefer a
+  /// fast row that always fails an expectation.
+  bool needs_more_seeds(std::size_t leader, const Rows& finalists) const {
+    for (const Table& table : tables_)
+      for (std::size_t c = 0; c < table.ranked.size(); ++c) {
+        const RankedColumn& in = table.ranked[c];
+        if (!in.column.is_flag || in.column.better == Better::neutral) continue;
+        const std::vector<int> places = places_in(table, c, finalists);
+        const auto own = badness(in, leader, By::value);
+        const auto is_opposite = [&](std::size_t r) { return own && badness(in, r, By::value) == *own - 1; };
+        if (std::count(places.begin(), places.end(), 1) == 0 &&
+            std::any_of(finalists.begin(), finalists.end(), is_opposite))
+          return true;
+      }
+    return false;
+  }
+
   Result result_of(const Standings& s, const Rows& deciding) const {
     if (measured_.size() < group_.size()) return Result::no_runs;
     if (s.leaders.empty()) return Result::warned;
@@ -159,6 +176,7 @@ class Judging {
       return Result::bad_end;
     if (bad_share(leader) == 1 && any(measured_, [&](std::size_t r) { return bad_share(r) < 1; }))
       return Result::bad_end;
+    if (needs_more_seeds(leader, s.finalists)) return Result::few_seeds;
     if (s.leaders.size() == measured_.size()) return Result::equal;
     const bool is_ahead = any(s.unlucky, [&](std::size_t r) { return scores_.at(r) < scores_.at(leader); });
     if (s.leaders.size() + s.unlucky.size() == measured_.size() && !is_ahead) return Result::chance;
@@ -180,7 +198,7 @@ class Judging {
 
   /// Failures that may be chance do not make a row worst. Neither does a warning.
   Rows worst_of(const Standings& s) const {
-    if (measured_.empty()) return {};
+    if (measured_.empty() || s.result == Result::few_seeds) return {};
     const std::size_t safest =
         least_by(measured_, [&](std::size_t r) { return of(r).runs - of(r).went_well; }).front();
     const bool all_fail_always = of(safest).went_well == 0;

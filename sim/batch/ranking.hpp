@@ -26,12 +26,14 @@ Failures failures_of(std::span<const Table> tables, std::size_t row);
 struct Standings {
   enum class Result : std::uint8_t {
     recommended,
-    no_runs,  ///< some row has no run with a result
-    warned,   ///< every row that decides has a warning
-    harm,     ///< the leaders did harm in every scenario
-    bad_end,  ///< the leaders failed where a row that cannot be recommended did better
-    equal,    ///< all rows are leaders
-    chance,   ///< only failures that may be chance separate the rows
+    no_runs,    ///< some row has no run with a result
+    warned,     ///< every row that decides has a warning
+    harm,       ///< the leaders did harm in every scenario
+    bad_end,    ///< the leaders failed where a row that cannot be recommended did better
+    equal,      ///< all rows are leaders
+    chance,     ///< only failures that may be chance separate the rows
+    few_seeds,  ///< the leaders always fail a check that a finalist always passes, but the seeds are too few
+                ///< for a test
   };
   Result result = Result::no_runs;
   /// All rows, the best first.

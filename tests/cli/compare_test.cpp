@@ -63,6 +63,16 @@ TEST_CASE("compare prefers the fix of a lesson to the failure that the lesson ex
   CHECK(has(ended.out, "because the conditions differ: “if it were true”."));
 }
 
+TEST_CASE("with few seeds, a short latency does not win over an expectation that always fails") {
+  const auto answer = [](const char* seeds) {
+    return call({"compare", NETSPLIT_SOURCE_DIR "/scenarios/fallacies/4-secure.json", "--over",
+                 "protection=none,tls", "--seeds", seeds})
+        .out;
+  };
+  CHECK(begins(answer("1..4"), "No recommendation. These are too few runs"));
+  CHECK(begins(answer("1..10"), "Use protection=tls "));
+}
+
 TEST_CASE("the answer about all strategies fits a page in both languages") {
   for (const char* language : {"en", "es"}) {
     const Ended ended = call({"compare", NETSPLIT_SOURCE_DIR "/scenarios/arena/3-2.json", "--strategies",
@@ -124,7 +134,7 @@ TEST_CASE("compare refuses a column that a run has many values of, beside one th
 
 TEST_CASE("compare judges by the statistics that the scenario's expectations limit") {
   const Ended ended = call({"compare", NETSPLIT_SOURCE_DIR "/scenarios/actors/bulkhead.json", "--variant",
-                            "base", "--variant", "one dispatcher", "--seeds", "1..5", "--lang", "en"});
+                            "base", "--variant", "one dispatcher", "--seeds", "1..5", "--details"});
   INFO(ended.out << ended.err);
   REQUIRE(ended.code == 0);
   // Payments and reports share a history, and its latency knows only what was answered.
