@@ -111,14 +111,6 @@ class Recommending : AnswerParts {
     return text;
   }
 
-  bool has_split() const {
-    const Json* const timeline = prepared_.scenarios.front().tree.find("timeline");
-    return timeline != nullptr && timeline->is_array() &&
-           std::any_of(timeline->items().begin(), timeline->items().end(), [](const Json& step) {
-             return step.find("split") != nullptr || step.find("cut") != nullptr;
-           });
-  }
-
   /// Says what the leader avoided that other rows did not, and the first column that decided.
   std::string reasons(const Standings& s) const {
     const std::size_t leader = s.order.front();

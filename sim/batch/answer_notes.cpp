@@ -40,6 +40,10 @@ constexpr Text kNoteOneSeed{"One seed is only an example. Add more: --seeds 1..2
                             "Una semilla es solo un ejemplo. Añada más: --seeds 1..20"};
 constexpr Text kNoteStrategies{"Another strategy may do better: --strategies all",
                                "Otra estrategia podría ser mejor: --strategies all"};
+constexpr Text kNoteNoPartition{
+    "This scenario has no partition, so it cannot show a split brain. Compare:",
+    "Sin una partición, este escenario no puede mostrar un cerebro dividido. Compare:"};
+constexpr Text kNoteWorstIn{"{0} is the worst in: {1}.", "{0} es la peor opción en: {1}."};
 constexpr Text kNotePartitions{"Another partition can have another winner. To compare many:",
                                "Con otra partición puede ganar otra estrategia. Para comparar muchas:"};
 constexpr Text kNoteWait{"To decide earlier or later: --over split-brain.stable-after=10s,20s,40s",
@@ -76,7 +80,7 @@ class Noting : AnswerParts {
     if (prepared_.measure_by_name.contains(kDecides)) {
       if (!varies("strategy")) add(words(kNoteStrategies));
       else if (tables_.size() == 1 && standings_.front().result == Result::recommended)
-        notes.push_back({words(kNotePartitions),
+        notes.push_back({words(has_split() ? kNotePartitions : kNoteNoPartition),
                          fmt::format("{} compare scenarios/arena --strategies all --seeds 1..3", program)});
       else if (!varies("stable-after")) add(words(kNoteWait));
     }
@@ -148,7 +152,7 @@ class Noting : AnswerParts {
   }
 
   void add_failures(std::size_t row, std::vector<std::string>& notes) const {
-    std::vector<std::string> harmed, ended;
+    std::vector<std::string> harmed, ended, worst;
     for (const Table& table : tables_) {
       const Caution& c = table.rows[row].caution;
       if (tables_.size() == 1 && !c.ends.empty())
@@ -156,7 +160,10 @@ class Noting : AnswerParts {
                                      plain_name(prepared_.measures[c.ends.front().measure])));
       if (!c.harms.empty() || !c.ends.empty())
         (c.harms.empty() ? ended : harmed).push_back(prepared_.scenarios[table.scenario].title.in(language_));
+      else if (table.rows[row].mark == Mark::worst)
+        worst.push_back(prepared_.scenarios[table.scenario].title.in(language_));
     }
+    if (!worst.empty()) notes.push_back(words(kNoteWorstIn, name(row), listed(worst)));
     if (!harmed.empty()) notes.push_back(words(kNoteHarmIn, name(row), listed(harmed)));
     if (!ended.empty()) notes.push_back(words(kNoteBadIn, name(row), listed(ended)));
   }

@@ -103,6 +103,14 @@ class AnswerParts {
     return name(row, labels);
   }
 
+  bool has_split() const {
+    const Json* const timeline = prepared_.scenarios.front().tree.find("timeline");
+    return timeline != nullptr && timeline->is_array() &&
+           std::any_of(timeline->items().begin(), timeline->items().end(), [](const Json& step) {
+             return step.find("split") != nullptr || step.find("cut") != nullptr;
+           });
+  }
+
   Rows rows_with(bool Failures::* flag) const {
     Rows rows;
     for (std::size_t r = 0; r < first_.rows.size(); ++r)

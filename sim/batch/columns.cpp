@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <charconv>
+#include <map>
+#include <numeric>
 #include <set>
 #include <span>
 
@@ -211,11 +213,31 @@ std::vector<Column> limited_statistics(const Configuration& base, const Prepared
   return columns;
 }
 
+/// Whether the shares of failed operations of two configurations are more than five points apart.
+bool failures_differ(const std::string& history, const Prepared& prepared, const Store& store,
+                     std::size_t scenario) {
+  constexpr double kMostApart = 0.05;
+  std::map<std::uint64_t, std::vector<double>> shares;
+  for (const Reading& reading : read_failed(failed_column(history), store)) {
+    const std::uint64_t configuration = reading.run / prepared.plan.seeds.count();
+    if (reading.value && configuration / prepared.configurations_each() == scenario)
+      shares[configuration].push_back(*reading.value);
+  }
+  double least = 1, most = 0;
+  for (const auto& [configuration, values] : shares) {
+    const double mean =
+        std::accumulate(values.begin(), values.end(), 0.0) / static_cast<double>(values.size());
+    least = std::min(least, mean);
+    most = std::max(most, mean);
+  }
+  return most - least > kMostApart;
+}
+
 /// Returns the column "as expected". If an expectation is meant to fail, that column would reward the
 /// failure. Then it does not count, and the expectations whose results differ get columns of their own.
 std::vector<Column> columns_of_expectations(const Prepared& prepared, const Store& store,
                                             std::size_t scenario) {
-  constexpr std::size_t kMostHeld = 3;
+  constexpr std::size_t kMostHeld = 12;
   const std::size_t each = prepared.configurations_each();
   const std::span<const Configuration> compared(&prepared.configurations[scenario * each], each);
   const auto any = [&](auto is) { return std::any_of(compared.begin(), compared.end(), is); };
@@ -337,8 +359,13 @@ std::vector<Column> default_columns(const Prepared& prepared, const Store& store
     const Column column = measure_column(prepared.measures[after->second]);
     wished.push_back(is_there(column) ? column : measure_column(entry));
   }
-  if (!base.expectations.empty() && wished.empty())
-    for (Column& column : columns_of_expectations(prepared, store, scenario)) add(std::move(column), true);
+  // In a cluster, expectations describe one strategy. They judge only variants, which state their own
+  // results.
+  if (!base.expectations.empty() && (wished.empty() || prepared.plan.variants.size() > 1)) {
+    const std::vector<Column> of_expectations = columns_of_expectations(prepared, store, scenario);
+    most += of_expectations.size() - 1;
+    for (const Column& column : of_expectations) add(column, true);
+  }
   // Where groups share roles they are parts of something: the roles say more.
   const bool has_roles =
       std::any_of(prepared.measures.begin(), prepared.measures.end(),
@@ -380,13 +407,17 @@ std::vector<Column> default_columns(const Prepared& prepared, const Store& store
     if (limited.empty() && entry.name.rfind("p99(", 0) == 0 && ends_with(entry.name, ".latency)") &&
         entry.better == Better::less) {
       Column column = measure_column(entry);
-      // The latency of a history counts once, and not again for each kind of its operations.
-      if (std::count(entry.name.begin(), entry.name.end(), '.') > 1) column.better = Better::neutral;
+      // The latency of a history counts once, and not again for each kind of its operations. It covers only
+      // successful operations, so it does not count if the rows fail at different rates.
+      const std::string operations = entry.name.substr(4, entry.name.rfind('.') - 4);
+      if (operations.find('.') != std::string::npos || failures_differ(operations, prepared, store, scenario))
+        column.better = Better::neutral;
       add(std::move(column));
     }
   for (Column& column : limited) add(std::move(column));
+  constexpr std::size_t kMostTimes = 6;
   std::size_t taken = 0;
-  for (std::size_t e = 0; e < base.expectations.size() && taken < 2; ++e) {
+  for (std::size_t e = 0; e < base.expectations.size() && taken < kMostTimes; ++e) {
     if (base.expectations[e].mode != "eventually") continue;
     add(column_of_expectation(base.expectations[e], Column::Kind::took, e + 1), true);
     ++taken;

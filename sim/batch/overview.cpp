@@ -23,13 +23,13 @@ constexpr Text kShortAlways{"always", "siempre"};
 constexpr Text kShortWaits{"operator", "operador"};
 constexpr Text kShortWarning{"warning", "aviso"};
 constexpr Text kShortSoFar{"{} so far", "aún {}"};
-constexpr Text kLegendAgainst{"! marks a bad result.", "! señala un mal resultado."};
+constexpr Text kLegendAgainst{"! marks a worse result.", "! señala un resultado peor."};
 constexpr Text kLegendEnds{"Bad end: a run ended in the state {}.",
                            "Mal final: una ejecución acabó en el estado {}."};
 constexpr Text kLegendState{"“{}”", "«{}»"};
 constexpr Text kLegendOr{" or ", " o "};
 constexpr Text kShortInSome{"{0} in {1}/{2}", "{0} en {1}/{2}"};
-constexpr Text kLegendBest{"* marks a clearly better one.", "* señala uno claramente mejor."};
+constexpr Text kLegendBest{"* marks a better one.", "* señala uno mejor."};
 
 constexpr std::size_t kMostColumns = 7, kLeastValueColumns = 2;
 
@@ -160,9 +160,10 @@ class Shortening {
       const MeasureEntry* const entry = entry_of(in.column, prepared_);
       const bool is_told =
           entry != nullptr && (harm_of(*entry) != Harm::none || (has_bad_ends && in.column.is_flag));
-      const bool is_for_details =
-          in.column.better == Better::neutral &&
-          (in.column.kind == Column::Kind::as_stated || in.column.key.ends_with(".latency)"));
+      const bool is_of_one_operation = in.column.key.ends_with(".latency)") &&
+                                       std::count(in.column.key.begin(), in.column.key.end(), '.') > 1;
+      const bool is_for_details = is_of_one_operation || (in.column.kind == Column::Kind::as_stated &&
+                                                          in.column.better == Better::neutral);
       if (!is_told && !is_for_details) (rows_differ(in) ? rest : alike).push_back(&in);
     }
     std::stable_partition(rest.begin(), rest.end(), [](const RankedColumn* in) {

@@ -1,6 +1,7 @@
 #include "sim/batch/ranking.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <iterator>
 #include <map>
 #include <tuple>
@@ -39,6 +40,12 @@ Paired paired_by_seed(const Readings& first, const Readings& second, std::uint64
 bool cells_differ(const Table& table, const RankedColumn& in, std::pair<std::size_t, std::size_t> pair, By by,
                   double level) {
   const Paired p = paired_by_seed(in.readings[pair.first], in.readings[pair.second], table.seeds, by);
+  // A difference of less than 1 % can be certain, but it decides nothing.
+  constexpr double kLeastRelevant = 0.01;
+  const auto& own = in.cells[pair.first].estimate;
+  if (by == By::value && !in.column.is_flag && own &&
+      std::fabs(p.difference.mean) < kLeastRelevant * std::fabs(own->mean))
+    return false;
   // If nothing is drawn, every difference is real. With one seed, every difference counts too.
   if (!table.is_drawn) return p.difference.mean != 0;
   return (by == By::never || in.column.is_flag ? p.chance_of_counts() : p.chance()) <= level;

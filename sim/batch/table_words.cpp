@@ -31,8 +31,8 @@ constexpr Text kMatrixStuck{"   !: a bad end with some seed", "   !: mal final c
 constexpr Text kMatrixEnds{"Bad states at the end: {}.", "Malos estados al final: {}."};
 constexpr Text kMatrixHarm{"“{0}” occurred with: {1}.", "Hubo «{0}» con: {1}."};
 constexpr Text kAdvice{"warning: {0}: {1}.", "aviso: {0}: {1}."};
-constexpr Text kTableMissed{"missed", "no llegó"};
-constexpr Text kTableMissedOf{"missed ({})", "no llegó ({})"};
+constexpr Text kTableMissed{"not in time", "fuera de plazo"};
+constexpr Text kTableMissedOf{"not in time ({})", "fuera de plazo ({})"};
 constexpr Text kTableIncomplete{"Only {0} of {1} {1:run|runs} {0:is|are} there: the batch has not ended.",
                                 "Solo hay {0} de {1} {1:ejecución|ejecuciones}: el lote no ha terminado."};
 constexpr Text kTableFailed{
@@ -48,8 +48,8 @@ constexpr Text kTableNotDrawn{
     "Nothing here is left to chance: the {} seeds of a row are one and the same run, and say no more than one.",
     "Aquí nada depende del azar: las {} semillas de una fila son la misma ejecución, y no dicen más que una."};
 constexpr Text kTableNeverMethod{
-    "never (n), missed (n): in n runs it did not happen, or not in time. The mean covers the other runs.",
-    "nunca (n), no llegó (n): en n ejecuciones no ocurrió, o no a tiempo. La media es la de las demás."};
+    "never (n), not in time (n): that was the result of n runs. The mean covers the other runs.",
+    "nunca (n), fuera de plazo (n): así acabaron n ejecuciones. La media es la de las demás."};
 constexpr Text kTableAlreadyMethod{
     "already (n): in n runs it was true when its time began to count, so these have no time.",
     "ya antes (n): en n ejecuciones ya se cumplía cuando empezó a contar el tiempo, así que no tienen tiempo."};

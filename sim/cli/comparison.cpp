@@ -18,9 +18,9 @@ namespace {
 /// Matrices and details are wider than other pages.
 constexpr std::size_t kTableWidth = 100;
 
-constexpr Text kCompareMeans{
-    "{0:One run|Means of {0} runs} for each row. Sorted by harm, bad ends and columns won.\n\n",
-    "{0:Una ejecución|Medias de {0} ejecuciones} por fila. Orden: daño, mal final y columnas ganadas.\n\n"};
+constexpr Text kCompareMeans{"Each row is {0:one run|the mean of {0} runs}.{1}\n\n",
+                             "Cada fila es {0:una ejecución|la media de {0} ejecuciones}.{1}\n\n"};
+constexpr Text kCompareHarmFirst{" Rows with less harm come first.", " Van primero las de menor daño."};
 constexpr Text kCompareAllOf{"All measures of “{}”:", "Todas las medidas de «{}»:"};
 
 /// Wraps a text to the width of a page. Lines after the first begin with `indent`.
@@ -72,7 +72,9 @@ std::string means_line(const batch::Table& table, Language language) {
   std::string runs = count_text(static_cast<std::int64_t>(most->caution.runs));
   if (least->caution.runs < most->caution.runs)
     runs.insert(0, count_text(static_cast<std::int64_t>(least->caution.runs)) + "–");
-  return format(language, kCompareMeans, runs);
+  const bool has_harm = std::any_of(table.rows.begin(), table.rows.end(),
+                                    [](const auto& row) { return !row.caution.harms.empty(); });
+  return format(language, kCompareMeans, runs, has_harm ? kCompareHarmFirst.in(language) : "");
 }
 
 }  // namespace

@@ -234,7 +234,7 @@ TEST_CASE("what was true already when its window opened has no time, in old file
   const std::vector<std::string> shown = cells();
   CHECK(shown[1] == "already");
   CHECK(has(shown[2], " s"));
-  CHECK(shown[3] == "missed");
+  CHECK(shown[3] == "not in time");
   // Earlier versions stored 0.
   change(path, "UPDATE verdict SET took_ns = 0 WHERE number = 1 AND run < 2");
   CHECK(cells() == shown);

@@ -98,9 +98,16 @@ TEST_CASE("times that never came are counted, neither 0 nor left out, and are th
   CHECK_FALSE(table.rows[1].cells[0].is_worst);
   const batch::Grid grid = batch::grid_of(table, Language::english);
   CHECK(grid.cells[0][1] == "1 s");
-  CHECK(grid.cells[1][1] == "2 s, missed (1)");
-  CHECK(grid.cells[2][1] == "missed");
-  CHECK(batch::grid_of(table, Language::spanish).cells[2][1] == "no llegó");
+  CHECK(grid.cells[1][1] == "2 s, not in time (1)");
+  CHECK(grid.cells[2][1] == "not in time");
+  CHECK(batch::grid_of(table, Language::spanish).cells[2][1] == "fuera de plazo");
+}
+
+TEST_CASE("a certain difference of less than one percent marks no row") {
+  Made made;
+  made.add({{1, 1, 1, 1}, {1, 1, 1, 1}, {1, 1, 1, 1}},
+           {{500, 500, 500, 500}, {501, 501, 501, 501}, {502, 502, 502, 502}});
+  for (const auto& row : made.table("took(1)").rows) CHECK(row.mark == batch::Mark::none);
 }
 
 TEST_CASE("a column in which all rows are alike marks none") {
@@ -285,7 +292,7 @@ TEST_CASE("picture and page are well formed, speak of nothing on a network, and 
   made.add({{7, 7, 6, 7}, {3, 3, 3, 3}, {7, 7, 7, 7}}, {{1, 2, 3, 4}, {5, 6, 7, {}}, {1, 2, 3, 4}});
   const std::vector<batch::Table> tables = {made.table("points,took(1)")};
   const std::string svg = batch::figure(tables, made.prepared(), Language::english);
-  for (const char* label : {">1s<", ">2s<", ">3s<", ">points<", "missed (1)"}) CHECK(has(svg, label));
+  for (const char* label : {">1s<", ">2s<", ">3s<", ">points<", "not in time (1)"}) CHECK(has(svg, label));
   CHECK(std::count(svg.begin(), svg.end(), '<') == std::count(svg.begin(), svg.end(), '>'));
   CHECK_FALSE(has(svg, "nan"));
   CHECK_FALSE(has(svg, "inf\""));

@@ -73,6 +73,14 @@ TEST_CASE("with few seeds, a short latency does not win over an expectation that
   CHECK(begins(answer("1..10"), "Use protection=tls "));
 }
 
+TEST_CASE("a faster variant of a cluster does not win if it fails an expectation") {
+  const Ended ended = call({"compare", NETSPLIT_SOURCE_DIR "/scenarios/sharding/5-persisted.json",
+                            "--variant", "base", "--variant", "nothing written down", "--seeds", "1..10"});
+  INFO(ended.out << ended.err);
+  CHECK_FALSE(begins(ended.out, "Use “nothing written down”"));
+  CHECK(has(ended.out, "“remembers”"));
+}
+
 TEST_CASE("the answer about all strategies fits a page in both languages") {
   for (const char* language : {"en", "es"}) {
     const Ended ended = call({"compare", NETSPLIT_SOURCE_DIR "/scenarios/arena/3-2.json", "--strategies",
@@ -91,7 +99,7 @@ TEST_CASE("compare --details prints its method, its plan and how to see it again
   const Ended ended = call({"compare", scenario, "--over", "timeout=2s,4s", "--seeds", "1..8", "--details"});
   INFO(ended.out << ended.err);
   CHECK(ended.code == 0);
-  CHECK(has(ended.out, "\ndrawn cut\nMeans of 8 runs for each row."));
+  CHECK(has(ended.out, "\ndrawn cut\nEach row is the mean of 8 runs.\n"));
   CHECK(has(ended.out, "8/8"));
   CHECK(has(ended.out, "Student's t"));
   CHECK(has(ended.out, " lower with 2s than with 4s. It is better with 8 of 8 seeds."));
@@ -170,7 +178,7 @@ TEST_CASE("compare writes its report where it is told, in both languages") {
       call({"compare", scenario, "--over", "timeout=2s,4s", "--seeds", "1..4", "--out", out, "--lang", "es"});
   INFO(ended.out << ended.err);
   CHECK(ended.code == 0);
-  CHECK(has(ended.out, "Medias de 4 ejecuciones"));
+  CHECK(has(ended.out, "la media de 4 ejecuciones"));
   for (const char* name : {"table.csv", "table.md", "table.tex", "figure.svg", "report.html", "plan.json"})
     CHECK(std::filesystem::file_size(out + "/" + name) > 50);
   CHECK(has(text_of(out + "/report.html"), "mejor"));
@@ -209,7 +217,7 @@ TEST_CASE("several scenarios give a matrix of one value a cell") {
   CHECK(has(ended.out, "scenario"));
   CHECK(has(ended.out, "\ndrawn cut"));
   CHECK(has(ended.out, "\nanother cut"));
-  CHECK(has(ended.out, "missed"));
+  CHECK(has(ended.out, "not in time"));
   CHECK(has(ended.out, "~"));
   CHECK(call({"compare", one, two, "--cell", "nothing"}).code == 2);
 }

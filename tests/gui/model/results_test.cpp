@@ -85,7 +85,7 @@ TEST_CASE("labels are sorted as the plan has their values, and times that never 
   CHECK(rows[1].cells[0].order < rows[2].cells[0].order);
   bool any_never = false;
   for (std::size_t c = 0; c < rows[1].cells.size(); ++c)
-    if (shows(rows[1].cells[c].text, "missed") && !shows(rows[1].cells[c].text, "(")) {
+    if (shows(rows[1].cells[c].text, "not in time") && !shows(rows[1].cells[c].text, "(")) {
       any_never = true;
       CHECK(rows[1].cells[c].order > rows[0].cells[c].order);
     }
