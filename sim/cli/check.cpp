@@ -31,9 +31,11 @@ namespace {
 constexpr Text kCheckOk{"ok", "bien"}, kCheckFailed{"FAILED", "FALLA"};
 constexpr Text kCheckBad{"cannot be read: {} {0:error|errors}", "no se puede leer: {} {0:error|errores}"};
 constexpr Text kCheckVariant{"variant {}", "variante {}"};
-constexpr Text kCheckSetInVariant{
-    "This variant has its own expected results, which assume {}. Your --set replaced that value. Now ",
-    "Esta variante tiene sus propios resultados previstos, que suponen {}. Su --set ha cambiado ese valor. Ahora "};
+constexpr Text kCheckSetInVariant{"with your --set in place of this variant's {}, ",
+                                  "con --set en lugar del valor {} de esta variante, "};
+constexpr Text kCheckSetBreaks{
+    "this variant sets {1}, so that expectation {0} holds. With your --set, it fails: ",
+    "esta variante usa {1} para que se cumpla la expectativa {0}. Con --set no se cumple: "};
 constexpr Text kCheckSentence{"“{}”", "«{}»"};
 constexpr Text kCheckBroken{"crashed", "abortó"};
 constexpr Text kCheckOutOfEvents{"stopped after {} {0:event|events}", "detenido tras {} {0:evento|eventos}"};
@@ -83,6 +85,8 @@ struct Checked {
   std::uint64_t expectation = 0;
   /// Questions and their answers, if they are to be shown: lines.
   std::string answers{};
+  /// That expectation is the only fault of the run, and it should have held.
+  bool is_violated = false;
 };
 
 std::string to_bytes(const Checked& checked) {
@@ -273,6 +277,7 @@ class Checker {
       checked.reason = format(language, kCheckSeveral, numbers);
       if (wrong.size() == 1) {
         const Verdict verdict = judgements[wrong.front() - 1].verdict;
+        checked.is_violated = verdict == Verdict::failed;
         const Text& tested = verdict == Verdict::held ? kCheckHeld : kCheckViolated;
         checked.reason = format(language, verdict == Verdict::not_reached ? kCheckUntested : tested, numbers);
         const RunReport::Expected stated = stated_expectations(blueprint)[wrong.front() - 1];
@@ -335,11 +340,12 @@ class Checker {
     if (variants != 0) line += "  " + pad_right(variant_of(row), variants);
     const std::size_t begin = kCheckFailed.in(language).size() + display_width(line) + 2;
     const std::size_t room = std::max(kPageWidth, begin + 30) - begin;
-    std::string reason =
-        checked.reason + (checked.sentence.empty() ? "" : format(language, kCheckSentence, checked.sentence));
+    std::string reason = checked.reason;
     if (const std::string own = replaced_settings(path_, row.variant, overrides_.sets);
         !checked.passed && !own.empty())
-      reason.insert(0, format(language, kCheckSetInVariant, printable(own)));
+      reason = checked.is_violated ? format(language, kCheckSetBreaks, checked.expectation, printable(own))
+                                   : format(language, kCheckSetInVariant, printable(own)) + reason;
+    if (!checked.sentence.empty()) reason += format(language, kCheckSentence, checked.sentence);
     const std::string next = "\n" + std::string(begin, ' ');
     line += "  " + fmt::format("{}", fmt::join(lines_within(reason, room), next));
     line.erase(line.find_last_not_of(' ') + 1);

@@ -53,8 +53,8 @@ constexpr Text kDecideReachesNot{"reaches {{{0}}}, but not {{{1}}}",
                                  "tiene contacto con {{{0}}}, pero no con {{{1}}}"};
 constexpr Text kDecideWithoutLease{"without the lease", "sin la concesión"};
 constexpr Text kDecideWithLease{"with the lease", "con la concesión"};
-constexpr Text kDecideAssumedSeen{"all reachable members have the same view of the cluster",
-                                  "todos los miembros alcanzables tienen la misma visión del clúster"};
+constexpr Text kDecideAssumedSeen{"within each side, all members have the same view of the cluster",
+                                  "dentro de cada lado, todos los miembros ven lo mismo"};
 constexpr Text kDecideAssumedAges{
     "the files name the oldest member, but not the order of the others",
     "los archivos indican el miembro más antiguo, pero no el orden de los demás"};

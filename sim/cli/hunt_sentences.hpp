@@ -31,8 +31,8 @@ inline constexpr Text hunt_shrinking{
 inline constexpr Text hunt_found{"Found: the expectation {0} fails in attempt {1}.",
                                  "Hallado: la expectativa {0} falla en el intento {1}."};
 inline constexpr Text hunt_reduced{
-    "netsplit simplified that run and kept the failure. The simplified run {}. This is one chain of events that leads to the failure:",
-    "netsplit simplificó esa ejecución sin perder el fallo. La ejecución simplificada {}. Esta es una cadena de sucesos que lleva al fallo:"};
+    "netsplit simplified that run, and the expectation still fails. The new run {}. Its main events:",
+    "netsplit simplificó esa ejecución, y la expectativa sigue sin cumplirse. La nueva ejecución {}. Sus eventos principales:"};
 inline constexpr Text hunt_size{
     "lasts {2} and has {0} {0:fault|faults} and {1} {1:node|nodes}",
     "dura {2} y tiene {0} {0:fallo provocado|fallos provocados} y {1} {1:nodo|nodos}"};

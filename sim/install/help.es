@@ -12,15 +12,15 @@ Entender     why         explica una expectativa, un evento o un fallo
              describe    explica un protocolo, un fallo o un escenario
 Decidir      compare     busca el mejor ajuste con muchas semillas
              decide      predice qué lado de un clúster Akka o Pekko sobrevive
-             hunt        busca fallos con los que se incumple una expectativa
+             hunt        prueba cortes y caídas hasta incumplir una expectativa
              batch       ejecuta miles de semillas y guarda los resultados
 Escribir     new         crea un escenario, un protocolo o una estrategia
              check       ejecuta escenarios y variantes, y dice cuáles fallan
              schema      imprime el JSON Schema, para el autocompletado
 Enseñar      page        convierte escenarios en lecciones para el navegador
              notebook    ejecuta un estudio y dibuja sus gráficas
-Comprobar    verify      repite ejecuciones anteriores y compara sus huellas
-             audit       demuestra, evento a evento, que una ejecución se repite
+Comprobar    verify      comprueba que unos resultados guardados se repiten
+             audit       ejecuta un escenario dos veces y compara cada evento
              validate    compara los resultados con medidas publicadas
              conform     ejecuta los casos de prueba de Apache Pekko en netsplit
 Desarrollar  completion  genera el autocompletado (bash, zsh) o el manual

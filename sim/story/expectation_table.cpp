@@ -15,8 +15,9 @@ namespace {
 
 constexpr Text kRowTitle{"Expectations: {0} of {1} as expected",
                          "Expectativas: {0} de {1} según lo previsto"};
-constexpr Text kRowTitleWithIntended{"Expectations: {0} {0:holds|hold}, {1} {1:fails|fail} on purpose",
-                                     "Expectativas: {0} se {0:cumple|cumplen}, {1} no, como estaba previsto"};
+constexpr Text kRowTitleWithIntended{
+    "Expectations: {0} {0:holds|hold}, {1} {1:fails|fail} on purpose",
+    "Expectativas: {0} se {0:cumple|cumplen} y {1} se {1:incumple|incumplen} a propósito"};
 constexpr Text kRowPoints{", {0} of {1} {1:point|points}", ", {0} de {1} {1:punto|puntos}"};
 constexpr Text kRowMeasured{"measured", "medido"};
 constexpr Text kRowLost{"{} lost", "{} {0:perdida|perdidas}"};

@@ -26,6 +26,8 @@ constexpr Text kBecauseHeard{"{0} received {1} from {2}", "{0} recibió de {2} {
 constexpr Text kBecauseCommand{"{} ordered it", "lo ordenó {}"};
 constexpr Text kBecauseStarted{"{} started", "{} arrancó"};
 constexpr Text kHeard{"{0} received {1} from {2}, sent at {3}", "{0} recibió {1} que {2} envió a los {3}"};
+constexpr Text kLearned{"{0} learned this from {1}, which {2} sent at {3}",
+                        "{0} lo supo por {1} que {2} envió a los {3}"};
 constexpr Text kActed{"{} affected it", "{} le afectó"};
 constexpr Text kBeganThere{"{0} began at {1} ({2})", "{0} empezó a los {1} ({2})"};
 constexpr Text kStoodStill{"it was paused and had received nothing since {}",
@@ -132,7 +134,11 @@ ReasonWords reason_words(const ToldMark& mark, const Story& story, const Bluepri
       if (is_whole) {
         const UserText heard = heard_text(mark.node, m, blueprint);
         const Text& because = blueprint.protocols[mark.layer.index()]->marks[mark.index].because;
-        return {because.empty() ? heard : with_remark(filled(because, mark, blueprint), heard)};
+        if (because.empty()) return {heard};
+        return {with_remark(
+            filled(because, mark, blueprint),
+            say(kLearned, name_in_sentence(mark.node, blueprint), one_message(m.port, m.index, blueprint),
+                name_in_sentence(m.from, blueprint), time_text(m.sent, blueprint)))};
       }
       if (blueprint.protocols[mark.layer.index()]->marks[mark.index].says_what_it_heard) return {};
       return {say(kBecauseHeard, who, one_message(m.port, m.index, blueprint),

@@ -42,7 +42,7 @@ inline constexpr Text fault_column_parked{"waiting", "en espera"};
 inline constexpr Text fault_column_overheard{"overheard", "escuchados"};
 inline constexpr Text fault_column_tampered{"forged", "falsos"};
 inline constexpr Text fault_column_failed{"failed requests", "fallidas"};
-inline constexpr Text fault_column_late{"late replies", "respuestas tardías"};
+inline constexpr Text fault_column_late{"replies delayed", "respuestas demoradas"};
 inline constexpr Text fault_column_late_too{"late", "tardías"};
 inline constexpr Text fault_state_changed{"nodes affected", "nodos afectados"};
 inline constexpr Text fault_touched_nothing{"had no effect", "no tuvo efecto"};

@@ -26,7 +26,7 @@
 namespace netsplit {
 namespace {
 
-constexpr Text kExpectVerdictIntended{"fails on purpose", "no se cumple, como estaba previsto"};
+constexpr Text kExpectVerdictIntended{"fails on purpose", "se incumple a propósito"};
 constexpr Text kWhyNoExpectation{"there is no expectation {0}; the scenario has {1}",
                                  "no hay expectativa {0}; el escenario tiene {1}"};
 constexpr Text kWhyNoReason{"no recorded event explains it", "nada de lo registrado lo explica"};

@@ -100,7 +100,7 @@ TEST_CASE("check takes one variant, another seed and other values, as run does")
   INFO(slow.out);
   CHECK(has(slow.out, "FAILED  small  variant patient  expectation"));
   CHECK(has(unwrapped(call({"check", file, "--set", "timeout=3s"}).out),
-            "which assume timeout=15s. Your --set replaced that value. Now expectation"));
+            "with your --set in place of this variant's timeout=15s, expectation"));
   CHECK(has(slow.out, "why " + file + " 1 --variant patient --set heartbeat.timeout=3s\n"));
   CHECK(call({"check", file, "--variant", "none"}).code == 2);
 }

@@ -158,7 +158,7 @@ struct Removed {
   static constexpr std::string_view spanish = "elimina";
   static constexpr std::string_view comes_of = "downed";
   static constexpr Text says{"{node} removes {former:the previous instance of |}{member}",
-                             "{node} elimina a {former:la instancia anterior de |}{member}"};
+                             "{node} expulsa del clúster a {former:la instancia anterior de |}{member}"};
   static constexpr Text because{"{nodes:it is the leader|they are leaders} and the remaining members agree",
                                 "{nodes:es el líder|son líderes} y los miembros que quedan están de acuerdo"};
   NodeId member;
