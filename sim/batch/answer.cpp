@@ -50,9 +50,8 @@ constexpr Text kTradeOff{"{0} is better in “{1}”, but {2} is better in “{3
 constexpr Text kOnlyChance{
     "Only rare failures separate the rows. Run more seeds to rule out chance.",
     "Las filas solo se distinguen por fallos poco frecuentes. Use más semillas para descartar el azar."};
-constexpr Text kFewSeeds{
-    "These are too few runs to judge the columns that count runs. Use --seeds 1..20.",
-    "Son pocas ejecuciones para juzgar las columnas que las cuentan. Use --seeds 1..20."};
+constexpr Text kFewSeeds{"These are too few runs to judge the failed expectations. Use more seeds.",
+                         "Son pocas ejecuciones para juzgar las expectativas incumplidas. Use más semillas."};
 constexpr Text kOnlyConditions{
     "The rows ran under different conditions ({}). The table shows the effect.",
     "Cada fila se ejecutó en condiciones distintas ({}). La tabla muestra el efecto."};

@@ -155,17 +155,20 @@ class Judging {
   }
 
   /// Times differ significantly after few seeds, but counts of runs do not. The score would then prefer a
-  /// fast row that always fails an expectation.
+  /// fast row that often fails an expectation.
   bool needs_more_seeds(std::size_t leader, const Rows& finalists) const {
+    constexpr double kOftenFailed = 0.1;  // share of the runs
     for (const Table& table : tables_)
       for (std::size_t c = 0; c < table.ranked.size(); ++c) {
         const RankedColumn& in = table.ranked[c];
         if (!in.column.is_flag || in.column.better == Better::neutral) continue;
         const std::vector<int> places = places_in(table, c, finalists);
         const auto own = badness(in, leader, By::value);
-        const auto is_opposite = [&](std::size_t r) { return own && badness(in, r, By::value) == *own - 1; };
+        const double perfect = in.column.better == Better::more ? -1 : 0;
+        const auto never_fails = [&](std::size_t r) { return badness(in, r, By::value) == perfect; };
+        if (!own || *own < perfect + kOftenFailed) continue;
         if (std::count(places.begin(), places.end(), 1) == 0 &&
-            std::any_of(finalists.begin(), finalists.end(), is_opposite))
+            std::any_of(finalists.begin(), finalists.end(), never_fails))
           return true;
       }
     return false;

@@ -32,8 +32,7 @@ struct Standings {
     bad_end,    ///< the leaders failed where a row that cannot be recommended did better
     equal,      ///< all rows are leaders
     chance,     ///< only failures that may be chance separate the rows
-    few_seeds,  ///< the leaders always fail a check that a finalist always passes, but the seeds are too few
-                ///< for a test
+    few_seeds,  ///< the leaders often fail where a finalist never does, but a test needs more seeds
   };
   Result result = Result::no_runs;
   /// All rows, the best first.

@@ -73,6 +73,13 @@ TEST_CASE("with few seeds, a short latency does not win over an expectation that
   CHECK(begins(answer("1..10"), "Use protection=tls "));
 }
 
+TEST_CASE("five failures in twenty runs do not make the faster timeout win") {
+  const Ended ended = call(
+      {"compare", NETSPLIT_SOURCE_DIR "/docs/tutorial.json", "--over", "timeout=3s,4s", "--seeds", "1..20"});
+  INFO(ended.out << ended.err);
+  CHECK(begins(ended.out, "No recommendation."));
+}
+
 TEST_CASE("a faster variant of a cluster does not win if it fails an expectation") {
   const Ended ended = call({"compare", NETSPLIT_SOURCE_DIR "/scenarios/sharding/5-persisted.json",
                             "--variant", "base", "--variant", "nothing written down", "--seeds", "1..10"});
