@@ -34,8 +34,8 @@ constexpr Text kCheckVariant{"variant {}", "variante {}"};
 constexpr Text kCheckSetInVariant{"with your --set in place of this variant's {}, ",
                                   "con --set en lugar del valor {} de esta variante, "};
 constexpr Text kCheckSetBreaks{
-    "this variant sets {1}, so that expectation {0} holds. With your --set, it fails: ",
-    "esta variante usa {1} para que se cumpla la expectativa {0}. Con --set no se cumple: "};
+    "this variant uses {1}, where expectation {0} should hold. With the value of your --set, it fails: ",
+    "en esta variante, la expectativa {0} se cumple con {1}. Con el valor de --set no se cumple: "};
 constexpr Text kCheckSentence{"“{}”", "«{}»"};
 constexpr Text kCheckBroken{"crashed", "abortó"};
 constexpr Text kCheckOutOfEvents{"stopped after {} {0:event|events}", "detenido tras {} {0:evento|eventos}"};
@@ -98,6 +98,7 @@ std::string to_bytes(const Checked& checked) {
   bytes.put(checked.sentence);
   bytes.put(checked.expectation);
   bytes.put(checked.answers);
+  bytes.put(checked.is_violated);
   return bytes.take();
 }
 
@@ -111,6 +112,7 @@ Checked checked_of(const std::string& text) {
   bytes.get(checked.sentence);
   bytes.get(checked.expectation);
   bytes.get(checked.answers);
+  bytes.get(checked.is_violated);
   return checked;
 }
 

@@ -31,7 +31,7 @@ constexpr Text kDecideMembers{"{0} {0:member|members}: {1}.", "{0} {0:miembro|mi
 constexpr Text kDecideOldest{" Oldest: {0}.", " El más antiguo: {0}."};
 constexpr Text kDecideOldestUp{" Oldest of those that are up: {0}.",
                                " El más antiguo de los que están Up: {0}."};
-constexpr Text kDecideLowest{" Lowest address: {0}.", " Dirección más baja: {0}."};
+constexpr Text kDecideLowest{" Lowest address: {0}.", " Menor dirección de red: {0}."};
 constexpr Text kDecideNobodyLives{"No member survives.", "No sigue en marcha ningún miembro."};
 constexpr Text kDecideOneCluster{"{0} {1:survives|survive} as one cluster",
                                  "{1:Sigue|Siguen} en marcha {0}, en un solo clúster"};

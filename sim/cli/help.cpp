@@ -72,7 +72,7 @@ const std::vector<Topic>& topics() {
          {"predict which side of an Akka or Pekko cluster survives",
           "predice qué lado de un clúster Akka o Pekko sobrevive"}},
         {"hunt",
-         {"find faults that break an expectation", "prueba cortes y caídas hasta incumplir una expectativa"}},
+         {"find faults that break an expectation", "busca cortes y caídas que hagan fallar una expectativa"}},
         {"batch",
          {"run thousands of seeds and settings into one file",
           "ejecuta miles de semillas y guarda los resultados"}}}},
@@ -112,6 +112,8 @@ const std::vector<Topic>& topics() {
 
 /// What only ./netsplit of a checkout can do.
 constexpr std::string_view kOfCheckout[] = {"notebook"};
+constexpr Text kForDevelopers{"Commands for working on netsplit itself:",
+                              "Órdenes para trabajar en el propio netsplit:"};
 constexpr std::string_view kOfDevelopers = "setup build test bench asan fmt tidy package clean";
 
 /// Whether ./netsplit of a checkout has started this program.
@@ -245,7 +247,7 @@ std::string help(const Terminal& terminal) {
                           pad_right(command.word, kWord), command.does.in(language));
     }
   }
-  if (is_checkout) page += fmt::format("{}{}\n", std::string(kTopic, ' '), kOfDevelopers);
+  if (is_checkout) page += fmt::format("\n{}\n  {}\n", kForDevelopers.in(language), kOfDevelopers);
   return page;
 }
 

@@ -12,7 +12,7 @@ Entender     why         explica una expectativa, un evento o un fallo
              describe    explica un protocolo, un fallo o un escenario
 Decidir      compare     busca el mejor ajuste con muchas semillas
              decide      predice qué lado de un clúster Akka o Pekko sobrevive
-             hunt        prueba cortes y caídas hasta incumplir una expectativa
+             hunt        busca cortes y caídas que hagan fallar una expectativa
              batch       ejecuta miles de semillas y guarda los resultados
 Escribir     new         crea un escenario, un protocolo o una estrategia
              check       ejecuta escenarios y variantes, y dice cuáles fallan
@@ -24,7 +24,9 @@ Comprobar    verify      comprueba que unos resultados guardados se repiten
              validate    compara los resultados con medidas publicadas
              conform     ejecuta los casos de prueba de Apache Pekko en netsplit
 Desarrollar  completion  genera el autocompletado (bash, zsh) o el manual
-             setup build test bench asan fmt tidy package clean
+
+Órdenes para trabajar en el propio netsplit:
+  setup build test bench asan fmt tidy package clean
 === run
 Ejecuta un escenario e informa de lo que pasó y por qué.
 Uso: ./netsplit run ESCENARIO [opciones]

@@ -22,7 +22,7 @@ constexpr Text kRowPoints{", {0} of {1} {1:point|points}", ", {0} de {1} {1:punt
 constexpr Text kRowMeasured{"measured", "medido"};
 constexpr Text kRowLost{"{} lost", "{} {0:perdida|perdidas}"};
 constexpr Text kRowIntended{"fails", "falla"};
-constexpr Text kRowsIntended{"Meant to fail in this scenario:", "En este escenario debe fallar:"};
+constexpr Text kRowsIntended{"Meant to fail in this scenario:", "Se espera que no se cumpla:"};
 constexpr Text kRowNone{"The scenario has no expectations.", "El escenario no tiene expectativas."};
 constexpr Text kRowTitleOfNone{"Expectations", "Expectativas"};
 constexpr Text kRowOk{"ok", "bien"}, kRowFailed{"FAILED", "FALLA"}, kRowUntested{"UNTESTED", "SIN PROBAR"};

@@ -41,7 +41,7 @@ constexpr Text kLaneCount{"{0}: {1} to {2} of {3}", "{0}: de {1} a {2} de {3}"};
 constexpr Text kLaneOperationsNone{"no operation ended", "no terminó ninguna operación"};
 // Of those that ended: others may still wait.
 constexpr Text kLaneOperationsFine{"{} ended, {0:ok|all ok}", "{} {0:terminada|terminadas}, bien"};
-constexpr Text kLaneRequestsFine{"{} {0:request|requests} answered", "{} {0:petición|peticiones}, bien"};
+constexpr Text kLaneRequestsFine{"{} {0:request|requests} answered", "{} {0:respuesta|respuestas}"};
 constexpr Text kLaneRequests{"{0} of {1} failed", "{0} de {1} {0:fallida|fallidas}"};
 constexpr Text kLaneRequestsShort{"{} failed", "{} {0:fallida|fallidas}"};
 constexpr Text kLaneRequestsNone{"no request ended", "ninguna terminó"};

@@ -12,8 +12,8 @@
 namespace netsplit {
 namespace {
 
-constexpr Text kCauseIs{"The cause is {0}. netsplit repeated the run without it, and {1}.",
-                        "La causa es {0}. netsplit repitió la ejecución sin ese fallo, y {1}."};
+constexpr Text kCauseIs{"The cause is {0}: in a second run without it, {1}.",
+                        "La causa es {0}: en una segunda ejecución sin ese fallo, {1}."};
 constexpr Text kCausesAre{
     "It takes {0} together. netsplit repeated the run without each of them, and every time {1}.",
     "Hacen falta a la vez {0}. netsplit repitió la ejecución quitándolos de uno en uno, y en cada caso {1}."};

@@ -9,7 +9,7 @@
 
 namespace netsplit {
 
-/// "The cause is «cut». netsplit repeated the run without it, and OUTCOME." Requires at least one fault.
+/// "The cause is «cut»: in a second run without it, OUTCOME." Requires at least one fault.
 UserText cause_text(const std::vector<UserText>& faults, const Text& outcome);
 
 /// Names the faults without which the verdict or its value is different. Otherwise says that no fault makes a

@@ -124,22 +124,22 @@ TEST_CASE("an expectation that waits for less than detection can take is told of
         "warning: test.json:4 /expect/0/eventually: this expectation allows 2 s after «cut», but heartbeat "
         "can need 3 s to react. Write \"within\": \"3s\" or more, or make the reaction faster.\n");
   // 4.523 s of silence after regular replies, and up to 1 s until the next look.
-  CHECK(tells(waiting(kPhi, "all of c..e: suspects == {a, b}", "5500ms"), "phi-accrual can take 5.52 s"));
+  CHECK(tells(waiting(kPhi, "all of c..e: suspects == {a, b}", "5500ms"), "phi-accrual can need 5.52 s"));
   CHECK(tells(waiting(kPhi, "a in c.suspects", "5s"), "\"within\": \"5.6s\" or more"));
   CHECK(waiting(kPhi, "all of c..e: suspects == {a, b}", "5523ms").empty());
   CHECK(tells(waiting(R"([{"phi-accrual": {"threshold": 12}}])", "a in c.suspects", "5600ms"),
-              "can take 5.63 s"));
+              "can need 5.63 s"));
   CHECK(tells(waiting(kPhi, "a in c.suspects", "1s", "", R"("pause": "a")"), "phi-accrual"));
 }
 
 TEST_CASE(
     "what a resolver has to decide takes detection, stable-after, a tick, and the time until it shows") {
   // 5.523 s + 10 s + 1 s, and then 1, 2 or 5 s.
-  CHECK(tells(waiting(kResolver, "none of a..b: up", "21500ms"), "split-brain can take 21.52 s"));
+  CHECK(tells(waiting(kResolver, "none of a..b: up", "21500ms"), "split-brain can need 21.52 s"));
   CHECK(waiting(kResolver, "none of a..b: up", "21600ms").empty());
-  CHECK(tells(waiting(kResolver, "not a in c.members", "18s"), "split-brain can take 18.52 s"));
-  CHECK(tells(waiting(kResolver, "none of a..b: serves", "17s"), "split-brain can take 17.52 s"));
-  CHECK(tells(waiting(kResolver, "all of c..e: unreachable == {a, b}", "5s"), "membership can take 5.52 s"));
+  CHECK(tells(waiting(kResolver, "not a in c.members", "18s"), "split-brain can need 18.52 s"));
+  CHECK(tells(waiting(kResolver, "none of a..b: serves", "17s"), "split-brain can need 17.52 s"));
+  CHECK(tells(waiting(kResolver, "all of c..e: unreachable == {a, b}", "5s"), "membership can need 5.52 s"));
   CHECK(waiting(kResolver, "all of c..e: unreachable == {a, b}", "6s").empty());
 }
 
