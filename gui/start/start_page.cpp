@@ -8,6 +8,7 @@
 #include <QTimer>
 #include <QVBoxLayout>
 
+#include <exception>
 #include <utility>
 
 #include "gui/sentences.hpp"
@@ -28,6 +29,27 @@ constexpr Text kNothingThere{
     "En este equipo no están los escenarios que vienen con netsplit. Abra un archivo suyo."};
 
 }  // namespace
+
+ShelfReader::~ShelfReader() { stop(); }
+
+void ShelfReader::stop() {
+  stops_ = true;
+  if (thread_.joinable()) thread_.join();
+  stops_ = false;
+}
+
+void ShelfReader::read(std::vector<std::string> recent, Answers answers) {
+  stop();
+  thread_ = std::thread([this, recent = std::move(recent), answers = std::move(answers)] {
+    try {
+      read_shelves(start_shelves(start_places(".", recent)), stops_, answers.heard);
+    } catch (const std::exception& error) {
+      // A folder that cannot be read: the page has what came before, and files can still be opened.
+      qWarning("netsplit: %s", error.what());
+    }
+    if (!stops_) answers.ended();
+  });
+}
 
 StartPage::StartPage(Desk& desk, QWidget* parent)
     : QWidget(parent),

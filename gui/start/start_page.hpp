@@ -4,12 +4,15 @@
 
 #include <QWidget>
 
+#include <atomic>
+#include <functional>
 #include <optional>
 #include <string>
+#include <thread>
 #include <vector>
 
 #include "gui/desk.hpp"
-#include "gui/start/shelf_reader.hpp"
+#include "gui/model/start_list.hpp"
 
 class QLabel;
 class QLineEdit;
@@ -18,6 +21,31 @@ class QPushButton;
 namespace netsplit::gui {
 
 class ShelfView;
+
+/// Reads the scenarios of the start page on a thread of its own, so that the window never waits for files.
+class ShelfReader {
+ public:
+  struct Answers {
+    // Called on the reader's thread.
+    std::function<void(FilledShelf)> heard;
+    /// All is read.
+    std::function<void()> ended;
+  };
+  ShelfReader() = default;
+  ~ShelfReader();
+  ShelfReader(const ShelfReader&) = delete;
+  ShelfReader& operator=(const ShelfReader&) = delete;
+
+  /// Starts again. After this returns, the previous reading gives no more answers. It waits for the
+  /// scenario that is being read, about a millisecond.
+  void read(std::vector<std::string> recent, Answers answers);
+
+ private:
+  void stop();
+
+  std::atomic<bool> stops_ = false;
+  std::thread thread_;
+};
 
 class StartPage final : public QWidget {
   Q_OBJECT

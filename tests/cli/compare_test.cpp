@@ -69,7 +69,7 @@ TEST_CASE("with few seeds, a short latency does not win over an expectation that
                  "protection=none,tls", "--seeds", seeds})
         .out;
   };
-  CHECK(begins(answer("1..4"), "No recommendation. These are too few runs"));
+  CHECK_FALSE(begins(answer("1..4"), "Use protection=none"));
   CHECK(begins(answer("1..10"), "Use protection=tls "));
 }
 

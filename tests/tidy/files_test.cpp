@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -48,13 +47,11 @@ std::string_view folder_of(std::string_view path) { return path.substr(0, path.r
 std::vector<std::string> faults_of_size(const std::vector<SourceFile>& files) {
   constexpr std::string_view kInclude = "#include \"";
   std::map<std::string, std::size_t> lengths;
-  std::set<std::string> qt_objects;  // Qt's code generator reads their headers
   std::map<std::string, std::vector<std::string>> users;
   for (const SourceFile& file : files) {
     if (is_data(file.path)) continue;
     const auto lines = lines_of(file.text);
     lengths[file.path] = lines.size();
-    if (file.text.find("Q_OBJECT") != std::string::npos) qt_objects.insert(file.path);
     for (const std::string_view line : lines)
       if (begins(line, kInclude))
         users[std::string(line.substr(kInclude.size(), line.rfind('"') - kInclude.size()))].push_back(
@@ -68,7 +65,7 @@ std::vector<std::string> faults_of_size(const std::vector<SourceFile>& files) {
     // Protocol authors include the headers of sim/node and sim/base, and the value types of partitioner.
     const bool is_public =
         begins(path, "sim/node/") || begins(path, "sim/base/") || begins(path, "sim/protocols/partitioner/");
-    if (!path.ends_with(".hpp") || length >= kTinyHeader || is_public || qt_objects.contains(path)) continue;
+    if (!path.ends_with(".hpp") || length >= kTinyHeader || is_public) continue;
     const std::string source = path.substr(0, path.size() - 3) + "cpp";
     std::vector<std::string>& of = users[path];
     std::erase(of, source);
