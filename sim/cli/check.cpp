@@ -34,8 +34,8 @@ constexpr Text kCheckVariant{"variant {}", "variante {}"};
 constexpr Text kCheckSetInVariant{"with your --set in place of this variant's {}, ",
                                   "con --set en lugar del valor {} de esta variante, "};
 constexpr Text kCheckSetBreaks{
-    "this variant uses {1}, where expectation {0} should hold. With the value of your --set, it fails: ",
-    "en esta variante, la expectativa {0} se cumple con {1}. Con el valor de --set no se cumple: "};
+    "your --set replaced this variant's {1}. Expectation {0} should hold in this variant, but failed: ",
+    "--set ha sustituido el {1} de esta variante, y no se cumplió la expectativa {0}: "};
 constexpr Text kCheckSentence{"“{}”", "«{}»"};
 constexpr Text kCheckBroken{"crashed", "abortó"};
 constexpr Text kCheckOutOfEvents{"stopped after {} {0:event|events}", "detenido tras {} {0:evento|eventos}"};

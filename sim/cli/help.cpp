@@ -113,7 +113,7 @@ const std::vector<Topic>& topics() {
 /// What only ./netsplit of a checkout can do.
 constexpr std::string_view kOfCheckout[] = {"notebook"};
 constexpr Text kForDevelopers{"Commands for working on netsplit itself:",
-                              "Órdenes para trabajar en el propio netsplit:"};
+                              "Comandos para trabajar en el propio netsplit:"};
 constexpr std::string_view kOfDevelopers = "setup build test bench asan fmt tidy package clean";
 
 /// Whether ./netsplit of a checkout has started this program.

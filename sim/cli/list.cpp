@@ -189,7 +189,7 @@ constexpr Listing kListings[] = {
      {"Commands, for the verb do", "Órdenes, para el verbo do"},
      command_rows,
      {"register-client.put"},
-     {"what a step can tell a node to do", "órdenes a los nodos"}},
+     {"for nodes, in a timeline step \"do\"", "órdenes a los nodos"}},
     {"weather",
      {"Weather, for the verb weather", "Percances, para el verbo weather"},
      weather_rows,

@@ -25,7 +25,7 @@ Comprobar    verify      comprueba que unos resultados guardados se repiten
              conform     ejecuta los casos de prueba de Apache Pekko en netsplit
 Desarrollar  completion  genera el autocompletado (bash, zsh) o el manual
 
-Órdenes para trabajar en el propio netsplit:
+Comandos para trabajar en el propio netsplit:
   setup build test bench asan fmt tidy package clean
 === run
 Ejecuta un escenario e informa de lo que pasó y por qué.

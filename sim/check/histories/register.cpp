@@ -129,7 +129,7 @@ constexpr HistoryMetric kMetricsOfRegister[] = {
      .better = Better::less,
      .counts = is_lost_put,
      .offence =
-         {"{0} discards a write (value {3} for key {2}) that was confirmed at {4} to its writer ({1})",
+         {"{0} discards a write (value {3} for key {2}) that was confirmed at {4} to its client ({1})",
           "{0} descarta una escritura (el valor {3} en la clave {2}) que se confirmó a su cliente, {1}, a los {4}"},
      .harm = Harm::lost_data},
     {.name = "reads.stale",

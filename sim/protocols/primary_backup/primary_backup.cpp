@@ -163,7 +163,7 @@ void PrimaryBackup::observe(Observed<PrimaryBackup>& o) {
   o.number("writes", [](const PrimaryBackup& p) { return p.durable.log.committed().value; },
            {"committed writes, as far as it knows", "escrituras consolidadas, según este nodo"});
   o.number("entries", [](const PrimaryBackup& p) { return p.durable.log.last().value; },
-           {"writes in its log, committed or not", "escrituras en su registro, consolidadas o no"});
+           {"writes in its log, committed or not", "entradas de su log, consolidadas o no"});
   o.number("waiting", [](const PrimaryBackup& p) { return p.waiting_.size(); },
            {"client operations that wait for backups", "operaciones de clientes que esperan a las réplicas"});
   o.number(
