@@ -76,6 +76,7 @@ class Recommending : AnswerParts {
 
   std::string condition_names() const {
     std::vector<std::string> names;
+    names.reserve(conditions_.size());
     for (const std::size_t l : conditions_) names.push_back(label_name(l));
     return listed(names);
   }

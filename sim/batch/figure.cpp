@@ -151,7 +151,7 @@ std::string page(const std::vector<Table>& tables, const Prepared& prepared, con
       "content=\"width=device-width\">\n"
       "<title>netsplit compare</title>\n<style>body{{font:15px/1.5 sans-serif;max-width:70em;margin:2em "
       "auto;padding:0 1em;color:#222}}"
-      "table{{border-collapse:collapse}}th,td{{padding:.2em "
+      "table{{border-collapse:collapse;margin:1em 0}}th,td{{padding:.2em "
       ".8em;text-align:right;white-space:nowrap}}th{{border-bottom:2px solid #555;"
       "white-space:normal;vertical-align:bottom}}.label{{text-align:left}}.best{{color:#15803d}}.worst{{"
       "color:#b91c1c}}"

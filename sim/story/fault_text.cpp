@@ -253,7 +253,7 @@ UserText fault_scope(FaultId fault, const Blueprint& blueprint, std::optional<st
 /// What a step does to the network or its nodes, as a clause where there is one.
 static UserText effect_of(FaultId fault, const Blueprint& blueprint, std::uint32_t occurrence) {
   const StepAt at{blueprint, fault, occurrence};
-  const UserText effect = std::visit(
+  UserText effect = std::visit(
       [&](const auto& verb) -> UserText {
         using V = std::decay_t<decltype(verb)>;
         if constexpr (std::is_same_v<V, verbs::Split> || std::is_same_v<V, verbs::Cut>) {
