@@ -102,10 +102,8 @@ class Recommending : AnswerParts {
     std::string text =
         words(kUse, chosen, is_partition ? words(kForPartition) : words(kForScenarios, tables_.size()));
     text += reasons(s);
-    std::vector<std::string> others;
-    std::set<std::string> known{chosen};
-    for (const std::size_t r : s.leaders)
-      if (known.insert(name(r, named)).second) others.push_back(name(r, named));
+    std::vector<std::string> others = distinct_names(s.leaders, named);
+    std::erase(others, chosen);
     if (!others.empty()) text += words(kDidAsWell, listed(others));
     for (const std::size_t l : unimportant) text += words(kAxisIsFree, label_name(l));
     return text;
@@ -177,14 +175,12 @@ class Recommending : AnswerParts {
     return words(kAllEqual);
   }
 
-  /// Names a harm that all these rows did in the first scenario, if there is one scenario and such a harm.
+  /// Names a harm that each of these rows did in some scenario. Without such a harm, returns "did harm".
   std::string common_harm(const Rows& rows) const {
     for (const std::uint32_t m : main_harms(tables_, rows, prepared_)) {
       const auto did_it = [&](std::size_t r) {
-        return std::any_of(tables_.begin(), tables_.end(), [&](const Table& table) {
-          const auto& harms = table.rows[r].caution.harms;
-          return std::find(harms.begin(), harms.end(), m) != harms.end();
-        });
+        return std::any_of(tables_.begin(), tables_.end(),
+                           [&](const Table& table) { return table.rows[r].caution.has_harm(m); });
       };
       if (std::all_of(rows.begin(), rows.end(), did_it)) return harm_clause(m, true);
     }

@@ -1,7 +1,6 @@
 // Words the notes below a comparison: what could change the reader's decision.
 
 #include <algorithm>
-#include <set>
 
 #include "sim/batch/answer.hpp"
 #include "sim/batch/answer_parts.hpp"
@@ -89,14 +88,6 @@ class Noting : AnswerParts {
   }
 
  private:
-  std::vector<std::string> distinct_names(const Rows& rows, const Rows& labels) const {
-    std::vector<std::string> names;
-    std::set<std::string> known;
-    for (const std::size_t r : rows)
-      if (known.insert(name(r, labels)).second) names.push_back(name(r, labels));
-    return names;
-  }
-
   /// Names each strategy of these rows once, or the rows if no strategies are compared.
   std::string strategies(const Rows& rows) const {
     Rows labels = choices_;
@@ -140,9 +131,7 @@ class Noting : AnswerParts {
       });
       if (!in.cells[leader].is_worst || best == s.order.end()) continue;
       const Lead lead{&first_, &in, *best, leader};
-      if (in.column.kind == Column::Kind::failed || in.column.kind == Column::Kind::as_stated ||
-          in.column.kind == Column::Kind::held)
-        main.push_back(lead);
+      if (in.column.counts_failures()) main.push_back(lead);
       else if (!other) other = lead;
     }
     // Two prices are enough: the first, and the failed requests.

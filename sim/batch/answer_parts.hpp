@@ -7,8 +7,10 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "sim/base/display.hpp"
@@ -95,6 +97,14 @@ class AnswerParts {
     return fmt::format("{}", fmt::join(parts, kWith.in(language_)));
   }
   std::string name(std::size_t row) const { return name(row, choices_); }
+  /// Names the rows in their order, without duplicates.
+  std::vector<std::string> distinct_names(const Rows& rows, const Rows& labels) const {
+    std::vector<std::string> names;
+    std::set<std::string> known;
+    for (const std::size_t r : rows)
+      if (std::string own = name(r, labels); known.insert(own).second) names.push_back(std::move(own));
+    return names;
+  }
   /// Names only the settings in which a row differs from the leader.
   std::string rival_name(std::size_t row, std::size_t leader) const {
     Rows labels = choices_;
@@ -153,8 +163,7 @@ class AnswerParts {
     const auto& expectations = prepared_.configurations[lead.table->rows.front().configuration].expectations;
     if (column.kind != Column::Kind::held || column.number > expectations.size())
       return short_heading(column, *lead.table, prepared_);
-    const std::string& own = expectations[column.number - 1].name;
-    const std::string shown = own.empty() ? fmt::format("#{}", column.number) : own;
+    const std::string shown = name_or_number(expectations[column.number - 1], column.number);
     return {shown, shown};
   }
   std::string value(const Lead& lead, std::size_t row) const {

@@ -37,6 +37,7 @@ struct Caution {
   std::vector<std::optional<double>> ended_well, went_well;
 
   std::size_t bad_ends() const;
+  bool has_harm(std::uint32_t measure) const;
 };
 
 /// Of the configurations of one scenario.

@@ -77,8 +77,7 @@ Column column_of_expectation(const ExpectationEntry& entry, Column::Kind kind, s
   column.number = number;
   const bool took = kind == Column::Kind::took;
   column.key = fmt::format("{}({})", took ? "took" : "held", number);
-  const std::string name = entry.name.empty() ? fmt::format("#{}", number) : entry.name;
-  column.heading = say(took ? kColumnTook : kColumnHeld, name);
+  column.heading = say(took ? kColumnTook : kColumnHeld, name_or_number(entry, number));
   column.unit = took ? Unit::duration : Unit::none;
   column.better = took ? Better::less : Better::more;
   column.is_flag = !took;
@@ -267,6 +266,10 @@ std::vector<Column> columns_of_expectations(const Prepared& prepared, const Stor
 }
 
 }  // namespace
+
+std::string name_or_number(const ExpectationEntry& entry, std::size_t number) {
+  return entry.name.empty() ? fmt::format("#{}", number) : entry.name;
+}
 
 bool is_loss(const MeasureEntry& entry) {
   const bool has_such_name = entry.harm == Harm::by_name && entry.better == Better::less &&

@@ -37,7 +37,15 @@ struct Column {
   Better better = Better::neutral;
   /// A value is 0 or 1, and the table counts.
   bool is_flag = false;
+
+  /// Whether the column counts the runs that met expectations, or the requests that failed.
+  bool counts_failures() const {
+    return kind == Kind::as_stated || kind == Kind::held || kind == Kind::failed;
+  }
 };
+
+/// Returns the name of an expectation, or "#2" if it has none. `number` counts from 1.
+std::string name_or_number(const ExpectationEntry& entry, std::size_t number);
 
 /// Whether a measure counts something lost: it declares Harm::lost_data, or its name ends in "lost".
 bool is_loss(const MeasureEntry& entry);

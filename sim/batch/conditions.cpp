@@ -1,6 +1,5 @@
 #include "sim/batch/conditions.hpp"
 
-#include <algorithm>
 #include <numeric>
 #include <set>
 #include <string>
@@ -55,30 +54,28 @@ struct ChangedPlaces {
   bool are_conditions() const { return conditions > 0 && choices == 0; }
 };
 
+/// Returns the object "set" of a variant, or null.
+const Json* settings_of(const Json& scenario, const std::string& variant) {
+  const Json* const variants = scenario.find("variants");
+  const Json* const own = variants == nullptr ? nullptr : variants->find(variant);
+  const Json* const set = own == nullptr ? nullptr : own->find("set");
+  return set != nullptr && set->is_object() ? set : nullptr;
+}
+
 ChangedPlaces changed_by_variants(const Prepared& prepared) {
   ChangedPlaces places;
-  for (const ScenarioEntry& scenario : prepared.scenarios) {
-    const Json* const variants = scenario.tree.find("variants");
-    if (variants == nullptr || !variants->is_object()) continue;
-    for (const JsonMember& variant : variants->members()) {
-      const Json* const set = variant.value.find("set");
-      const auto& compared = prepared.plan.variants;
-      if (set == nullptr || !set->is_object() ||
-          std::find(compared.begin(), compared.end(), variant.key) == compared.end())
-        continue;
-      for (const JsonMember& setting : set->members()) places.add_setting(setting.key, scenario.tree);
-    }
-  }
+  for (const ScenarioEntry& scenario : prepared.scenarios)
+    for (const std::string& variant : prepared.plan.variants)
+      if (const Json* const set = settings_of(scenario.tree, variant))
+        for (const JsonMember& setting : set->members()) places.add_setting(setting.key, scenario.tree);
   return places;
 }
 
 }  // namespace
 
 std::string conditions_of_variant(const Json& scenario, const std::string& variant) {
-  const Json* const variants = scenario.find("variants");
-  const Json* const own = variants == nullptr ? nullptr : variants->find(variant);
-  const Json* const set = own == nullptr ? nullptr : own->find("set");
-  if (set == nullptr || !set->is_object()) return "";
+  const Json* const set = settings_of(scenario, variant);
+  if (set == nullptr) return "";
   std::set<std::string> settings;
   for (const JsonMember& setting : set->members()) {
     ChangedPlaces places;

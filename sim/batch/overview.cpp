@@ -33,10 +33,6 @@ constexpr Text kLegendBest{"* marks a better one.", "* señala uno mejor."};
 
 constexpr std::size_t kMostColumns = 7, kLeastValueColumns = 2;
 
-bool has_harm(const TableRow& row, std::uint32_t measure) {
-  return std::find(row.caution.harms.begin(), row.caution.harms.end(), measure) != row.caution.harms.end();
-}
-
 const MeasureEntry* entry_of(const Column& column, const Prepared& prepared) {
   const auto known = prepared.measure_by_name.find(column.of);
   const bool is_measure = column.kind == Column::Kind::measure && known != prepared.measure_by_name.end();
@@ -57,16 +53,21 @@ bool rows_differ(const RankedColumn& in) {
   return least != nullptr && (any_never || are_apart(*least->estimate, *most->estimate, in.cells.size()));
 }
 
-/// With few seeds, a cell can be alike to the best one and still be much nearer to the worst one.
-bool is_near_best(const TableCell& cell, const std::vector<TableCell>& cells, const Column& column) {
-  if (!column.is_flag || !cell.estimate) return true;
+/// Returns the value halfway between the least and the greatest share of runs in a column of flags.
+double middle_share(const std::vector<TableCell>& cells) {
   double least = 1, most = 0;
-  for (const TableCell& other : cells)
-    if (other.estimate) {
-      least = std::min(least, other.estimate->mean);
-      most = std::max(most, other.estimate->mean);
+  for (const TableCell& cell : cells)
+    if (cell.estimate) {
+      least = std::min(least, cell.estimate->mean);
+      most = std::max(most, cell.estimate->mean);
     }
-  return (cell.estimate->mean * 2 >= least + most) == (column.better == Better::more);
+  return (least + most) / 2;
+}
+
+/// With few seeds, a cell can be alike to the best one and still be much nearer to the worst one.
+bool is_near_best(const TableCell& cell, const Column& column, double middle) {
+  if (!column.is_flag || !cell.estimate) return true;
+  return (cell.estimate->mean >= middle) == (column.better == Better::more);
 }
 
 /// Names the most frequent bad state of each row. Empty if no run ended badly.
@@ -121,8 +122,7 @@ class Shortening {
     if (columns.size() + labels > kMostColumns) columns.resize(kMostColumns - labels);
     for (;; columns.pop_back()) {
       Grid grid = grid_with(columns);
-      if (fit_headings(grid)) return grid;
-      if (columns.size() <= kLeastValueColumns) return grid;
+      if (fit_headings(grid) || columns.size() <= kLeastValueColumns) return grid;
     }
   }
 
@@ -132,9 +132,10 @@ class Shortening {
     for (const auto& [width, pads] : {std::pair{32U, true}, {12U, true}, {8U, true}, {8U, false}}) {
       grid.heading_width = width;
       grid.pads_headings = pads;
+      if (!fits_width(grid, language_, kPageWidth)) continue;
       const bool has_whole_labels =
           to_text(grid, false, language_, kPageWidth) == to_text(grid, false, language_, 2 * kPageWidth);
-      if (has_whole_labels && fits_width(grid, language_, kPageWidth)) return true;
+      if (has_whole_labels) return true;
     }
     return fits_width(grid, language_, kPageWidth);
   }
@@ -145,8 +146,10 @@ class Shortening {
     for (const std::uint32_t measure : main_harms({&table_, 1}, order_, prepared_)) {
       const auto add = [&](const auto& all) {
         for (const auto& of : all)
-          if (of.column.key == prepared_.measures[measure].name)
-            return columns.push_back(column_of(of.column, of.cells)), true;
+          if (of.column.key == prepared_.measures[measure].name) {
+            columns.push_back(column_of(of.column, of.cells));
+            return true;
+          }
         return false;
       };
       if (!add(table_.ranked)) add(table_.beside);
@@ -166,10 +169,8 @@ class Shortening {
                                                           in.column.better == Better::neutral);
       if (!is_told && !is_for_details) (rows_differ(in) ? rest : alike).push_back(&in);
     }
-    std::stable_partition(rest.begin(), rest.end(), [](const RankedColumn* in) {
-      return in->column.kind == Column::Kind::as_stated || in->column.kind == Column::Kind::held ||
-             in->column.kind == Column::Kind::failed;
-    });
+    std::stable_partition(rest.begin(), rest.end(),
+                          [](const RankedColumn* in) { return in->column.counts_failures(); });
     for (const RankedColumn* in : rest.empty() ? alike : rest)
       columns.push_back(column_of(in->column, in->cells));
     return columns;
@@ -179,10 +180,11 @@ class Shortening {
     ShortColumn made{short_heading(column, table_, prepared_).in(language_), {}, {}};
     const MeasureEntry* const entry = entry_of(column, prepared_);
     const Harm harm = entry == nullptr || column.is_flag ? Harm::none : harm_of(*entry);
+    const double middle = middle_share(cells);
     for (std::size_t r = 0; r < cells.size(); ++r) {
       const TableCell& cell = cells[r];
       std::string text = short_cell(cell, column, language_);
-      char sign = cell.is_best && is_near_best(cell, cells, column) ? '*' : cell.is_worst ? '!' : ' ';
+      char sign = cell.is_best && is_near_best(cell, column, middle) ? '*' : cell.is_worst ? '!' : ' ';
       if (harm != Harm::none) sign = cell.estimate && cell.estimate->most != 0 ? '!' : ' ';
       if (harm != Harm::none && is_doubling(*entry) && cell.estimate && sign == ' ')
         text = kShortNever.in(language_);
@@ -268,7 +270,7 @@ std::vector<std::uint32_t> main_harms(std::span<const Table> tables, const Rows&
           return a.second < b.second;
         })->first;
     violations.push_back(widest);
-    std::erase_if(open, [&](const TableRow* row) { return has_harm(*row, widest); });
+    std::erase_if(open, [&](const TableRow* row) { return row->caution.has_harm(widest); });
   }
   violations.insert(violations.end(), losses.begin(), losses.end());
   return violations;
@@ -296,10 +298,8 @@ UserText short_heading(const Column& column, const Table& table, const Prepared&
     return say(kShortLeft);
   if (column.key == kLostWrites) return say(kShortLost);
   const auto& expectations = prepared.configurations[table.rows.front().configuration].expectations;
-  if (column.kind == Column::Kind::took && column.number <= expectations.size()) {
-    const std::string& name = expectations[column.number - 1].name;
-    return say(kShortTook, name.empty() ? fmt::format("#{}", column.number) : name);
-  }
+  if (column.kind == Column::Kind::took && column.number <= expectations.size())
+    return say(kShortTook, name_or_number(expectations[column.number - 1], column.number));
   const MeasureEntry* const entry = entry_of(column, prepared);
   return entry != nullptr && stem_of_seconds(entry->name) ? plain_name(*entry) : column.heading;
 }

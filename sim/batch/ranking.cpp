@@ -162,11 +162,11 @@ class Judging {
       for (std::size_t c = 0; c < table.ranked.size(); ++c) {
         const RankedColumn& in = table.ranked[c];
         if (!in.column.is_flag || in.column.better == Better::neutral) continue;
-        const std::vector<int> places = places_in(table, c, finalists);
         const auto own = badness(in, leader, By::value);
         const double perfect = in.column.better == Better::more ? -1 : 0;
         const auto never_fails = [&](std::size_t r) { return badness(in, r, By::value) == perfect; };
         if (!own || *own < perfect + kOftenFailed) continue;
+        const std::vector<int> places = places_in(table, c, finalists);
         if (std::count(places.begin(), places.end(), 1) == 0 &&
             std::any_of(finalists.begin(), finalists.end(), never_fails))
           return true;

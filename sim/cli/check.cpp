@@ -85,7 +85,7 @@ struct Checked {
   std::uint64_t expectation = 0;
   /// Questions and their answers, if they are to be shown: lines.
   std::string answers{};
-  /// That expectation is the only fault of the run, and it should have held.
+  /// That expectation is the only one that is not as expected, and it should have held.
   bool is_violated = false;
 };
 

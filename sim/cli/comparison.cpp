@@ -161,11 +161,11 @@ void Comparison::write(const std::string& folder, const std::string& command, co
     for (const batch::Grid& more : batch::grids_beside(table, language))
       markdown += batch::to_markdown(more) + "\n";
     const std::string replay = table.worst_seed ? printable(replay_of(table.worst_seed->run)) : "";
-    for (const std::string& note : notes(table)) markdown += in_markdown(note, replay) + "\n\n";
+    page.notes.push_back(notes(table));
+    for (const std::string& note : page.notes.back()) markdown += in_markdown(note, replay) + "\n\n";
     // A table for a paper has no verdicts.
     grid.marks.assign(grid.marks.size(), "");
     latex += "% " + printable(prepared_.scenarios[table.scenario].name) + "\n" + batch::to_latex(grid);
-    page.notes.push_back(notes(table));
   }
   write_file(folder + "/table.csv", batch::to_csv(tables_, prepared_));
   write_file(folder + "/table.md", markdown);

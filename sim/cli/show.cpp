@@ -146,6 +146,11 @@ std::string setting_words(const FieldInfo& field, const FieldValue& value, const
   return inside.empty() ? choice.name : choice.name + "(" + inside + ")";
 }
 
+/// The summary of a node includes its tables of keys and values, unless they are empty.
+bool has_summary(const LayerState::View& view) {
+  return view.view->columns.size() == 2 && !view.rows.rows().empty();
+}
+
 class Shower {
  public:
   Shower(const Simulation& simulation, Language language)
@@ -162,7 +167,7 @@ class Shower {
         if (f.value.type != ValueType::number || f.value.number < kLeastDigest)
           parts.push_back(f.field->name + ": " + words_of(f.value, blueprint_, language_));
       for (const LayerState::View& view : layer.views)
-        if (view.view->columns.size() == 2 && !view.rows.rows().empty()) parts.push_back(summary(view));
+        if (has_summary(view)) parts.push_back(summary(view));
       rows.push_back({layer.name, fmt::format("{}", fmt::join(parts, "; "))});
     }
     return head(state, false) + table(rows, 2, kPageWidth);
@@ -181,8 +186,7 @@ class Shower {
           if (f.value.type == ValueType::number && f.value.number < kLeastDigest)
             add(f.field->name, f.field->help);
         for (const LayerState::View& view : layer.views)
-          if (view.view->columns.size() == 2 && !view.rows.rows().empty())
-            add(view.view->name, view.view->help);
+          if (has_summary(view)) add(view.view->name, view.view->help);
       }
     return rows.empty() ? "" : "\n" + table(rows, 2, kPageWidth) + "\n";
   }

@@ -132,13 +132,11 @@ ReasonWords reason_words(const ToldMark& mark, const Story& story, const Bluepri
     case Reason::Kind::message: {
       const SentMessage& m = *reason.message;
       if (is_whole) {
-        const UserText heard = heard_text(mark.node, m, blueprint);
         const Text& because = blueprint.protocols[mark.layer.index()]->marks[mark.index].because;
-        if (because.empty()) return {heard};
-        return {with_remark(
-            filled(because, mark, blueprint),
-            say(kLearned, name_in_sentence(mark.node, blueprint), one_message(m.port, m.index, blueprint),
-                name_in_sentence(m.from, blueprint), time_text(m.sent, blueprint)))};
+        if (because.empty()) return {heard_text(mark.node, m, blueprint)};
+        return {with_remark(filled(because, mark, blueprint),
+                            say(kLearned, who, one_message(m.port, m.index, blueprint),
+                                name_in_sentence(m.from, blueprint), time_text(m.sent, blueprint)))};
       }
       if (blueprint.protocols[mark.layer.index()]->marks[mark.index].says_what_it_heard) return {};
       return {say(kBecauseHeard, who, one_message(m.port, m.index, blueprint),

@@ -1,6 +1,5 @@
 #include "sim/protocols/actor_client/actor_client.hpp"
 
-#include "sim/base/law.hpp"
 #include "sim/protocols/services/arrivals.hpp"
 
 namespace netsplit::acting {

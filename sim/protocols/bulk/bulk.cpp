@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "sim/base/law.hpp"
 #include "sim/base/math.hpp"
 #include "sim/protocols/services/arrivals.hpp"
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "sim/base/law.hpp"
 #include "sim/protocols/services/arrivals.hpp"
 
 namespace netsplit {

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/base/law.hpp"
 #include "sim/protocols/services/arrivals.hpp"
 
 namespace netsplit {

@@ -4,7 +4,6 @@
 
 #include <string>
 
-#include "sim/base/law.hpp"
 #include "sim/protocols/services/arrivals.hpp"
 
 namespace netsplit::entity_visits {
