@@ -40,7 +40,7 @@ TEST_CASE("of two faults the one that made operations fail is blamed") {
   const std::string why = unwrapped(call({"why", file, "1"}).out);
   INFO(why);
   CHECK(has(why, "lost to «line»"));
-  CHECK(has(why, "The cause is «line»."));
+  CHECK(has(why, "The cause is «line»:"));
   CHECK_FALSE(has(why, "paused"));
 }
 

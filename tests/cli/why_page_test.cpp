@@ -27,7 +27,7 @@ TEST_CASE("why names the cause, and then lists the events in the order of time")
   const std::string page = call({"why", two_halves(), "5"}).out;
   INFO(page);
   CHECK(has_in_order(
-      page, {"The cause is «cut».", "30.00 s «cut» begins", "32.02 s node c suspects node a",
+      page, {"The cause is «cut»:", "30.00 s «cut» begins", "32.02 s node c suspects node a",
              "32.03 s node c becomes primary, because it suspects", "90.05 s node a drops 249 writes"}));
 }
 

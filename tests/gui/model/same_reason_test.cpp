@@ -175,7 +175,7 @@ TEST_CASE("the first answer is there at once, and the better one when the run wa
   INFO(told);
   CHECK(told.find("lost to «line»") != std::string::npos);
   CHECK(told.find("gc") == std::string::npos);
-  CHECK(joined_lines(last.otherwise).find("The cause is «line».") != std::string::npos);
+  CHECK(joined_lines(last.otherwise).find("The cause is «line»:") != std::string::npos);
 
   LiveRun page;
   page.answer(
