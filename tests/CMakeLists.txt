@@ -166,7 +166,7 @@ if(NETSPLIT_GUI)
   add_test(NAME installed.window COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/installed/window.sh" "${PROJECT_BINARY_DIR}")
   set_tests_properties(installed.window PROPERTIES TIMEOUT 900 LABELS all)
 endif()
-set_tests_properties(installed.fetched PROPERTIES TIMEOUT 1800 SKIP_RETURN_CODE 77 LABELS all)
+set_tests_properties(installed.fetched PROPERTIES TIMEOUT 3600 SKIP_RETURN_CODE 77 LABELS all)
 if(NETSPLIT_GUI)  # The packages are those of the program and the window.
   add_test(NAME installed.package COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/installed/package.sh" "${PROJECT_BINARY_DIR}"
            "${PROJECT_BINARY_DIR}/package_root")

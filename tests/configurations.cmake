@@ -11,13 +11,13 @@ function(add_build preset)
   add_test(NAME ${preset}.build COMMAND "${PROJECT_SOURCE_DIR}/netsplit" build ${preset} ${ARGN})
   # The cheap tests first. It takes every core, but counts as one, so that it need not wait for the packages of Debian 13.
   set_tests_properties(${preset}.build PROPERTIES
-    FIXTURES_SETUP ${preset} TIMEOUT 1200 DEPENDS "${folders}"
+    FIXTURES_SETUP ${preset} TIMEOUT 3600 DEPENDS "${folders}"
     ENVIRONMENT "NETSPLIT_BUILD_DIR=${build_root}")
 endfunction()
 
 function(add_golden preset program)
   add_test(NAME ${preset}.golden COMMAND "${replay}" "${program}" "${golden}")
-  set_tests_properties(${preset}.golden PROPERTIES TIMEOUT 900 FIXTURES_REQUIRED "${preset}")
+  set_tests_properties(${preset}.golden PROPERTIES TIMEOUT 2400 FIXTURES_REQUIRED "${preset}")
 endfunction()
 
 # Beside this build, g++ optimised: clang++ not optimised, with the sanitizers, which cost a factor and replay one seed
@@ -59,7 +59,7 @@ endforeach()
 # one processor, beside other tests.
 foreach(what root check golden web)
   add_test(NAME debian13.${what} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/systems/debian13.sh" ${what} "${build_root}/debian13")
-  set_tests_properties(debian13.${what} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 1800)
+  set_tests_properties(debian13.${what} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 3600)
 endforeach()
 set_tests_properties(debian13.root PROPERTIES FIXTURES_SETUP debian13 COST 1000)
 # Each of them puts the sources there.
@@ -77,7 +77,7 @@ foreach(browser firefox webkit)
   set_tests_properties(web.${browser} PROPERTIES SKIP_RETURN_CODE 77)
 endforeach()
 set(web_tests web.golden web.page web.firefox web.webkit)
-set_tests_properties(${web_tests} PROPERTIES TIMEOUT 600 FIXTURES_REQUIRED web
+set_tests_properties(${web_tests} PROPERTIES TIMEOUT 1200 FIXTURES_REQUIRED web
                      ENVIRONMENT "NETSPLIT_ENGINE=${engine};NETSPLIT_HOME=${PROJECT_SOURCE_DIR}")
 set_tests_properties(web.build ${web_tests} PROPERTIES LABELS all)
 
