@@ -1,7 +1,6 @@
 #include "sim/story/story.hpp"
 
 #include <algorithm>
-#include <iterator>
 #include <utility>
 
 #include "sim/base/because.hpp"
@@ -11,12 +10,6 @@
 
 namespace netsplit {
 namespace {
-
-void add_faults(std::vector<FaultId>& faults, const std::vector<FaultId>& others) {
-  std::vector<FaultId> both;
-  std::set_union(faults.begin(), faults.end(), others.begin(), others.end(), std::back_inserter(both));
-  faults = std::move(both);
-}
 
 /// The fault that took the last message between two nodes that did not arrive, in either direction; kNoFault
 /// if all have arrived since then.
@@ -61,6 +54,16 @@ SimTime true_time(const Record& r, const Simulation& simulation) {
 }
 
 }  // namespace
+
+void add_fault(std::vector<FaultId>& faults, FaultId fault) {
+  if (fault == kNoFault) return;
+  const auto place = std::lower_bound(faults.begin(), faults.end(), fault);
+  if (place == faults.end() || *place != fault) faults.insert(place, fault);
+}
+
+void add_faults(std::vector<FaultId>& faults, const std::vector<FaultId>& others) {
+  for (const FaultId fault : others) add_fault(faults, fault);
+}
 
 Story::Story(const Simulation& simulation, const StoryLimits& limits)
     : simulation_(simulation),

@@ -4,6 +4,7 @@
 
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <utility>
@@ -26,6 +27,10 @@ class Simulation;
 
 /// Whether a mark of the one kind ends the state that one of the other began, as "restore" ends "suspect".
 bool ends_state(const MarkInfo& later, const MarkInfo& earlier);
+
+/// Adds to a list of faults that is in ascending order and has no duplicates. Ignores kNoFault.
+void add_fault(std::vector<FaultId>& faults, FaultId fault);
+void add_faults(std::vector<FaultId>& faults, const std::vector<FaultId>& others);
 
 struct StoryLimits {
   /// Messages remembered at a time, about 90 bytes each. What an older one was is not known any more.
@@ -191,8 +196,9 @@ class Story final : public Observer {
   /// What its protocol declares as answers.
   std::vector<Exchange> exchanges_of(LayerId layer) const;
   std::optional<Disturbance> disturbance_of(const Absence& absence) const;
-  template <class Counts>
-  const Disturbance* last_disturbance(NodeId node, Counts counts) const;
+  /// The last disturbance of a node that counts; null if none does.
+  const Disturbance* last_disturbance(NodeId node,
+                                      const std::function<bool(const Disturbance&)>& counts) const;
   void follow_declared(const Record& record, Reason& reason) const;
   /// That leads to the first of the causes that the mark's author gives and that is known; `otherwise` if
   /// none is.
@@ -206,6 +212,7 @@ class Story final : public Observer {
   std::vector<FaultId> faults_of_causes(const Record& record) const;
   /// The faults that a reason leads to.
   std::vector<FaultId> faults_of(const Reason& reason) const;
+  std::vector<FaultId> faults_of(const Absence& absence) const;
   void reach(const std::vector<FaultId>& faults, NodeId node);
   MessageLog::Origin origin_of(const Record& message) const;
 
