@@ -171,6 +171,12 @@ std::vector<std::uint32_t> deeds_of(const Recording& recording, const WhyStep& s
   return entries;
 }
 
+void add_sentences(const WhyChain& chain, Explanation& explanation) {
+  for (const WhyStep& step : chain.steps) explanation.sentences.push_back(step.sentence);
+  for (const UserText* remark : {&chain.besides, &chain.meanwhile})
+    if (!remark->empty()) explanation.sentences.push_back(*remark);
+}
+
 }  // namespace
 
 std::uint32_t entry_of_mark(const Recording& recording, const std::vector<ToldMark>& marks,
@@ -250,8 +256,7 @@ Explanation Explainer::of_mark(const Recording& recording, std::uint32_t mark) c
   const WhyChain chain = why_mark(simulation_, story_, mark);
   Explanation explanation;
   explanation.what = chain.what;
-  for (const WhyStep& step : chain.steps) explanation.sentences.push_back(step.sentence);
-  if (!chain.meanwhile.empty()) explanation.sentences.push_back(chain.meanwhile);
+  add_sentences(chain, explanation);
   std::set<std::uint32_t> entries;
   for (int i = 0; i < kMostSteps && mark != SentMessage::kNoMark; ++i) {
     const ToldMark& told = story_.marks()[mark];
@@ -315,8 +320,7 @@ Explanation Explainer::why_expectation(const Recording& recording, std::size_t e
     explanation.sentences.push_back(joined(o.says, ": ", o.span));
   if (!chain.what.empty() && chain.steps.empty()) explanation.sentences.push_back(chain.what);
   if (chain.is_only_meanwhile) explanation.sentences.push_back(say(sentence::why_meanwhile));
-  for (const WhyStep& step : chain.steps) explanation.sentences.push_back(step.sentence);
-  if (!chain.meanwhile.empty()) explanation.sentences.push_back(chain.meanwhile);
+  add_sentences(chain, explanation);
   for (const WhyChain& other : chain.also)
     for (const WhyStep& step : other.steps) explanation.sentences.push_back(step.sentence);
   if (chain.mark != SentMessage::kNoMark) explanation.entries = of_mark(recording, chain.mark).entries;

@@ -40,6 +40,11 @@ constexpr Text kRowOfLostWrites{"confirmed writes lost", "escrituras confirmadas
 
 constexpr Text kNotMarked{"this did not happen", "esto no ocurrió"};
 constexpr Text kMarkedThen{"Without {0}, this happens at {1} instead.", "Sin {0}, esto ocurre a los {1}."};
+constexpr Text kNotLinked{
+    "Without {0}, this does not happen, but no recorded event links {0} to it. The fault may have prevented another "
+    "outcome, or changed random choices.",
+    "Sin {0} esto no ocurre, pero ningún evento registrado los relaciona. Puede que el fallo impidiera otro "
+    "desenlace, o que cambiara decisiones aleatorias."};
 constexpr Text kMarkedToo{"Without {}, this happens too.", "Sin {}, esto también ocurre."};
 
 /// Something that is not the same in a run with and without a fault.
@@ -129,7 +134,8 @@ int tell_mark_without_each_fault(const Simulation& simulation, const Story& stor
     const std::optional<SimTime> then = deeds.nearest(told);
     const bool is_named = std::binary_search(told.faults.begin(), told.faults.end(), fault);
     const UserText name = named(fault, simulation);
-    if (!then) causes.push_back(name);
+    if (!then && !is_named && !told.faults.empty()) remarks.push_back(say(kNotLinked, name));
+    else if (!then) causes.push_back(name);
     else if (!deeds.has_near(told)) remarks.push_back(say(kMarkedThen, name, time_text(*then, blueprint)));
     else if (is_named) remarks.push_back(say(kMarkedToo, name));
   }

@@ -82,6 +82,7 @@ void Lanes::tell_end(RunState& run, const Connection& c, ConnectionEnd why) {
               .event = run.current,
               .node = c.from,
               .other = c.to,
+              .fault = c.state == Connection::State::opening ? c.handshake_lost_to : kNoFault,
               .a = static_cast<std::int64_t>(c.messages.size()),
               .b = static_cast<std::int64_t>(c.lane.second_word()),
               .about = c.lane.first_word()});

@@ -293,7 +293,9 @@ void Lanes::lose_segment(RunState& run, std::uint32_t number, NodeId to, FaultId
   if (fault != kNoFault) ++run.effect_of(fault).delayed;
   if (fault != kNoFault && run.is_watched()) tell_held(run, segment, fault);
   run.hash(kLostSegmentHash + static_cast<std::uint64_t>(segment.kind), to);
-  --streams_.connections[segment.connection].in_flight;
+  Connection& c = streams_.connections[segment.connection];
+  if (fault != kNoFault && c.state == Connection::State::opening) c.handshake_lost_to = fault;
+  --c.in_flight;
   settle(run, segment.connection);
 }
 

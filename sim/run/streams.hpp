@@ -61,6 +61,8 @@ struct Connection {
   RoundTrip handshake;
   SimTime asked{};
   SimTime opened_at{};
+  /// The fault that last took a packet of the handshake. Only reports read it.
+  FaultId handshake_lost_to = kNoFault;
   /// The target's incarnation that accepted it.
   std::uint32_t accepted_by = 0;
 

@@ -12,15 +12,25 @@
 namespace netsplit {
 namespace {
 
+bool names_a_node(const MarkInfo& mark) {
+  return std::any_of(mark.fields.begin(), mark.fields.end(),
+                     [](const FieldInfo& f) { return f.type == FieldType::node; });
+}
+
+bool share_a_node_field(const MarkInfo& a, const MarkInfo& b) {
+  for (const FieldInfo& one : a.fields)
+    for (const FieldInfo& other : b.fields)
+      if (one.type == FieldType::node && one.name == other.name) return true;
+  return false;
+}
+
 /// Whether both name the same nodes where they have a field of one name. One that names nobody speaks of its
 /// own node, `who`.
 bool speak_of_the_same(const MarkInfo& a, const std::vector<TraceField>& of_a, const std::string& who,
                        const MarkInfo& b, const std::vector<TraceField>& of_b) {
-  const auto names = [](const FieldInfo& f) { return f.type == FieldType::node; };
-  if (std::none_of(a.fields.begin(), a.fields.end(), names)) {
+  if (!names_a_node(a)) {
     const auto is_who = [&](const TraceField& f) { return f.value.word == who; };
-    return std::none_of(b.fields.begin(), b.fields.end(), names) ||
-           std::any_of(of_b.begin(), of_b.end(), is_who);
+    return !names_a_node(b) || std::any_of(of_b.begin(), of_b.end(), is_who);
   }
   for (std::size_t i = 0; i < of_a.size(); ++i)
     for (std::size_t j = 0; j < of_b.size(); ++j)
@@ -74,7 +84,7 @@ std::uint32_t Story::mark_about(const Record& r, std::uint32_t mark) const {
   const std::vector<MarkInfo>& own = simulation_.blueprint().protocols[r.layer.index()]->marks;
   const auto is_node = [](const FieldInfo& f) { return f.type == FieldType::node; };
   const std::vector<FieldInfo>& own_fields = own[r.index].fields;
-  const bool names_nobody = std::none_of(own_fields.begin(), own_fields.end(), is_node);
+  const bool names_nobody = !names_a_node(own[r.index]);
   const auto names_the_same = [&](const ToldMark& m) {
     // One that names nobody speaks of its own node.
     for (std::size_t j = 0; names_nobody && j < m.fields.size(); ++j)
@@ -118,20 +128,35 @@ Reason Story::reason_of(EventId event) const {
   return {};
 }
 
+bool Story::is_about_another(const Record& r, const ToldMark& mark) const {
+  if (r.kind != RecordKind::mark || mark.layer != r.layer) return false;
+  const std::vector<MarkInfo>& kinds = simulation_.blueprint().protocols[r.layer.index()]->marks;
+  const bool is_related =
+      ends_state(kinds[r.index], kinds[mark.index]) || ends_state(kinds[mark.index], kinds[r.index]);
+  return is_related && !speak_of_the_same(kinds[r.index], names_.fields(r), names_.node(r.node),
+                                          kinds[mark.index], mark.fields);
+}
+
 Reason Story::reason_for(const Record& r) const {
-  if (missing_ && missing_->layer == r.layer && (missing_->from == r.node || missing_->node == r.node))
-    return {.kind = Reason::Kind::absence, .layer = r.layer, .absence = look_up(*missing_)};
+  if (!missing_.empty() && missing_.back().layer == r.layer && missing_.back().node == r.node)
+    return reason_of_silence(r);
   // The last mark of another kind that the node made before it in the same event.
   for (std::uint32_t i = position_of(r.behind); i != SentMessage::kNoMark; i = marks_[i].behind)
-    if (!is_like_or_after(r, marks_[i], simulation_.blueprint()))
+    if (!is_like_or_after(r, marks_[i], simulation_.blueprint()) && !is_about_another(r, marks_[i]))
       return {.kind = Reason::Kind::mark, .mark = i};
   return trigger_.node == r.node ? trigger_.reason : Reason{};
 }
 
 Reason Story::reason_among(const Record& r, const Reason& otherwise) const {
-  for (const MarkId mark : r.because->marks)
-    if (const std::uint32_t known = position_of(mark); known != SentMessage::kNoMark)
-      return {.kind = Reason::Kind::mark, .mark = known};
+  for (const MarkId mark : r.because->marks) {
+    const std::uint32_t known = position_of(mark);
+    if (known == SentMessage::kNoMark) continue;
+    // The node learns of another node's mark from the message that it is handling.
+    if (marks_[known].node != r.node && trigger_.node == r.node &&
+        trigger_.reason.kind == Reason::Kind::message)
+      return {.kind = Reason::Kind::message, .mark = known, .message = trigger_.reason.message};
+    return {.kind = Reason::Kind::mark, .mark = known};
+  }
   // What leads on tells more than a message that nothing is known of.
   std::optional<Reason> dead_end;
   for (const EventId cause : r.because->causes) {
@@ -161,12 +186,14 @@ Reason Story::reason_among(const Record& r, const Reason& otherwise) const {
 
 std::vector<FaultId> Story::faults_of_causes(const Record& r) const {
   std::vector<FaultId> faults;
-  const auto add = [&](std::uint32_t mark) { add_faults(faults, marks_[mark].faults); };
+  const auto add = [&](std::uint32_t mark) { add_faults(faults, faults_through(mark)); };
   for (const MarkId mark : r.because->marks)
     if (const std::uint32_t known = position_of(mark); known != SentMessage::kNoMark) add(known);
   for (const EventId cause : r.because->causes) {
     if (cause == kNoEvent || cause == event_) continue;
-    const std::uint32_t mark = mark_in(cause, r.node, r.layer);
+    std::uint32_t mark = mark_in(cause, r.node, r.layer);
+    if (mark == SentMessage::kNoMark) mark = mark_in(cause, kNobody, r.layer);
+    if (mark != SentMessage::kNoMark) mark = mark_about(r, mark);
     const Reason reason = mark == SentMessage::kNoMark ? reason_of(cause) : Reason{.mark = mark};
     add_fault(faults, reason.fault);
     if (reason.mark != SentMessage::kNoMark) add(reason.mark);
@@ -184,13 +211,11 @@ std::uint32_t Story::begun_by(const Record& r) const {
   const MarkInfo& info = kinds[r.index];
   if (info.ends.empty()) return SentMessage::kNoMark;
   const std::vector<TraceField> fields = names_.fields(r);
-  const bool names_somebody = std::any_of(info.fields.begin(), info.fields.end(),
-                                          [](const FieldInfo& f) { return f.type == FieldType::node; });
   const std::size_t first = marks_.size() > kFarthest ? marks_.size() - kFarthest : 0;
   for (std::size_t i = marks_.size(); i-- > first;) {
     const ToldMark& m = marks_[i];
     if (m.node != r.node || m.layer != r.layer || !ends_state(info, kinds[m.index])) continue;
-    if (!names_somebody || speak_of_the_same(info, fields, names_.node(r.node), kinds[m.index], m.fields))
+    if (!names_a_node(info) || speak_of_the_same(info, fields, names_.node(r.node), kinds[m.index], m.fields))
       return static_cast<std::uint32_t>(i);
   }
   return SentMessage::kNoMark;
@@ -229,6 +254,11 @@ void Story::follow_declared(const Record& r, Reason& reason) const {
     if (!speak_of_the_same(info, fields, who, of.marks[m.index], m.fields)) continue;
     const bool is_heard = reason.kind == Reason::Kind::message;
     if (is_heard && m.time > reason.message->sent) continue;
+    // "b marks a as Up" comes of "a joins": the earlier mark is by the node that this one names.
+    if (!is_heard && !share_a_node_field(info, of.marks[m.index]) && names_a_node(info)) {
+      if (is_by_one_named(m)) return take(static_cast<std::uint32_t>(i));
+      continue;
+    }
     if (m.node == (is_heard ? reason.message->from : r.node)) return take(static_cast<std::uint32_t>(i));
     if (is_heard && passed_on == SentMessage::kNoMark && (speaks_of_this_node(m) || is_by_one_named(m)))
       passed_on = static_cast<std::uint32_t>(i);
@@ -241,7 +271,8 @@ std::vector<FaultId> Story::faults_of(const Reason& reason) const {
   add_fault(faults, reason.fault);
   // Who held up what was heard.
   if (reason.message) add_fault(faults, reason.message->fault);
-  if (reason.mark != SentMessage::kNoMark) add_faults(faults, marks_[reason.mark].faults);
+  if (reason.mark != SentMessage::kNoMark) add_faults(faults, faults_through(reason.mark));
+  add_faults(faults, reason.others);
   if (reason.absence) add_faults(faults, faults_of(*reason.absence));
   return faults;
 }

@@ -5,6 +5,7 @@
 #include <utility>
 #include <variant>
 
+#include "sim/base/because.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/story.hpp"
 
@@ -41,6 +42,30 @@ bool is_met_by_trouble(const Absence::Share& share) {
     case Drop::stream_reset: return true;
     default: return false;
   }
+}
+
+/// A time during which a fault kept one node from hearing another.
+struct Obstacle {
+  FaultId fault;
+  SimTime begin, end;
+};
+
+/// Leaves out each obstacle whose time others cover. Of two with the same time, the first one stays.
+std::vector<FaultId> fewest_that_cover(std::vector<Obstacle> obstacles) {
+  std::stable_sort(obstacles.begin(), obstacles.end(),
+                   [](const Obstacle& a, const Obstacle& b) { return a.begin < b.begin; });
+  std::vector<FaultId> faults;
+  SimTime covered = kStart;
+  for (auto next = obstacles.begin(); next != obstacles.end();) {
+    const SimTime from = std::max(covered, next->begin);
+    auto longest = next;
+    for (; next != obstacles.end() && next->begin <= from; ++next)
+      if (next->end > longest->end) longest = next;
+    if (longest->end <= covered) continue;
+    faults.push_back(longest->fault);
+    covered = longest->end;
+  }
+  return faults;
 }
 
 }  // namespace
@@ -167,9 +192,10 @@ const Trouble* Story::trouble_behind(const Absence& absence) const {
   const NodeId other = absence.silent == absence.from ? absence.to : absence.from;
   const Trouble* trouble = trouble_of(absence.silent, absence.since, absence.noticed);
   // It was away for most of the time: what else happened to its messages changes little.
-  if (trouble != nullptr && absence.silent == absence.from) {
+  if (trouble != nullptr) {
     const Duration away = std::min(trouble->end, absence.noticed) - std::max(trouble->begin, absence.since);
-    if (2 * away > absence.noticed - absence.since) return trouble;
+    const Duration silence = absence.noticed - absence.since;
+    if (absence.silent == absence.from ? 2 * away > silence : away == silence) return trouble;
   }
   // What the line lost would have met it all the same, if it lasted the whole time.
   const bool lasted =
@@ -192,6 +218,75 @@ std::vector<FaultId> Story::others_behind(const Trouble& trouble, SimTime until)
   return others;
 }
 
+std::uint32_t Story::exit_behind(const Absence& absence) const {
+  const Trouble* const trouble = trouble_behind(absence);
+  if (trouble == nullptr || trouble->kind != Trouble::Kind::exited) return SentMessage::kNoMark;
+  return mark_in(trouble->event, trouble->node, kNoLayer);
+}
+
+Reason Story::reason_of_silence(const Record& r) const {
+  const Missing& last = missing_.back();
+  Reason reason{.kind = Reason::Kind::absence, .layer = last.layer, .absence = look_up(last)};
+  // The node that it waits for has restarted, and only its new instance sends.
+  if (reason.absence->something_came && reason.absence->is_only_under_way())
+    if (const Trouble* crash = trouble_of(last.from, last.since, last.time, Trouble::Kind::crashed);
+        crash != nullptr && crash->by != kNoFault && crash->end <= reason.absence->since)
+      return {.kind = Reason::Kind::fault, .fault = crash->by};
+  reason.mark = exit_behind(*reason.absence);
+  // No other route leads to a node that is down or paused.
+  if (trouble_behind(*reason.absence) != nullptr) return reason;
+  if (r.because != nullptr && r.because->says.empty()) reason.others = faults_of_causes(r);
+  std::vector<FaultId> direct;
+  add_takers(direct, *reason.absence);
+  for (std::size_t i = 0; i + 1 < missing_.size(); ++i)
+    if (missing_[i].layer == last.layer) add_takers(reason.others, look_up(missing_[i]));
+  // A fault that blocks other routes too, as a split does, needs no help.
+  if (std::find_first_of(direct.begin(), direct.end(), reason.others.begin(), reason.others.end()) !=
+      direct.end())
+    reason.others.clear();
+  return reason;
+}
+
+std::vector<FaultId> Story::obstacles(const Silence& silence) const {
+  std::vector<Obstacle> found;
+  const auto add = [&](FaultId fault, SimTime begin, SimTime end) {
+    if (fault != kNoFault)
+      found.push_back({fault, std::max(begin, silence.since), std::min(end, silence.until)});
+  };
+  for (const Trouble* trouble = trouble_of(silence.silent, silence.since, silence.until); trouble != nullptr;
+       trouble = trouble_of(silence.silent, silence.since, trouble->begin - Duration{1}))
+    add(trouble->by, trouble->begin, trouble->end);
+  const auto look = [&](const SentMessage& m) {
+    const auto covers = [&](const Obstacle& o) { return o.fault == m.fault && o.begin <= m.sent; };
+    const bool is_stopped = m.fault != kNoFault && m.fate != SentMessage::Fate::delivered;
+    if (is_stopped && m.sent >= silence.since && m.sent < silence.until &&
+        std::none_of(found.begin(), found.end(), covers)) {
+      const auto [begin, end] = span_of(m.fault, std::min(m.ended, now_));
+      add(m.fault, std::min(begin, m.sent), end);
+    }
+    return m.sent >= silence.since;
+  };
+  for (const PortId port : silence.ports) {
+    messages_.look_back(silence.silent, silence.waiting, port, look);
+    if (silence.needs_both_directions) messages_.look_back(silence.waiting, silence.silent, port, look);
+  }
+  return fewest_that_cover(std::move(found));
+}
+
+std::vector<FaultId> Story::faults_through(std::uint32_t position) const {
+  const ToldMark& mark = marks_[position];
+  std::vector<FaultId> faults = mark.faults;
+  if (!mark.reason.absence || mark.time == now_) return faults;
+  const std::vector<MarkInfo>& kinds = simulation_.blueprint().protocols[mark.layer.index()]->marks;
+  const auto ends_it = [&](const MarkInfo& later) { return ends_state(later, kinds[mark.index]); };
+  if (std::none_of(kinds.begin(), kinds.end(), ends_it)) return faults;
+  const Absence& absence = *mark.reason.absence;
+  add_faults(faults,
+             obstacles({absence.silent, mark.node, simulation_.stacks().wiring(mark.layer).ports,
+                        !exchanges_.at(mark.layer).empty(), absence.since, std::min(mark.ended, now_)}));
+  return faults;
+}
+
 std::vector<FaultId> Story::faults_of(const Absence& absence) const {
   std::vector<FaultId> faults;
   const Trouble* const trouble = trouble_behind(absence);
@@ -200,8 +295,8 @@ std::vector<FaultId> Story::faults_of(const Absence& absence) const {
     add_faults(faults, others_behind(*trouble, absence.noticed));
   }
   // If it was away all the time, nothing else mattered.
-  const bool was_away = trouble != nullptr && absence.count != 0 && trouble->begin <= absence.first_sent &&
-                        trouble->end >= absence.noticed;
+  const bool was_away = trouble != nullptr && trouble->node == absence.silent && absence.count != 0 &&
+                        trouble->begin <= absence.first_sent && trouble->end >= absence.noticed;
   if (!was_away) add_takers(faults, absence);
   return faults;
 }

@@ -124,7 +124,7 @@ void Story::on(const Record& r) {
     case RecordKind::paused: add_trouble(r, Trouble::Kind::paused); break;
     case RecordKind::missing:
       if (detail_ && !exchanges_.contains(r.layer)) exchanges_.emplace(r.layer, exchanges_of(r.layer));
-      if (detail_) missing_ = Missing{r.other, r.node, r.layer, r.time, true_time(r, simulation_)};
+      if (detail_) missing_.push_back({r.other, r.node, r.layer, r.time, true_time(r, simulation_)});
       break;
     case RecordKind::mark: add_mark(r); break;
     case RecordKind::indication:
@@ -146,8 +146,9 @@ void Story::begin_event(const Record& r) {
   const EventId event = r.kind == RecordKind::fault_begins ? r.event : r.cause;
   if (event == event_) return;
   event_ = event;
+  now_ = r.time;
   trigger_ = {};
-  missing_.reset();
+  missing_.clear();
 }
 
 void Story::trigger(const Record& r, Reason::Kind kind) {
@@ -159,14 +160,19 @@ void Story::hear_of_connection(const Record& r) {
   const SimTime since = std::exchange(last, r.time);
   // A node may also end one because of what it was told.
   if (trigger_.reason.kind != Reason::Kind::unknown) return;
-  FaultId fault = kNoFault;
-  for (const NodeId end : {r.other, r.node})
-    if (const Trouble* gone = trouble_of(end, since, r.time); gone != nullptr && fault == kNoFault)
-      fault = gone->by;
+  // A restarted node has to connect again, so its own crash counts beside what kept it from connecting.
+  FaultId fault = r.fault;
+  std::vector<FaultId> others;
+  for (const NodeId end : {r.other, r.node}) {
+    const Trouble* const gone = trouble_of(end, since, r.time);
+    if (gone != nullptr && fault == kNoFault) fault = gone->by;
+    else if (gone != nullptr && end == r.node && gone->kind == Trouble::Kind::crashed)
+      add_fault(others, gone->by);
+  }
   const std::size_t ports = detail_ ? simulation_.blueprint().wiring->ports.size() : 0;
   for (std::size_t p = 0; p < ports && fault == kNoFault; ++p)
     fault = last_taker(messages_, r.node, r.other, PortId{static_cast<std::uint16_t>(p)}, since);
-  if (fault != kNoFault) trigger_ = {{.kind = Reason::Kind::fault, .fault = fault}, r.node};
+  if (fault != kNoFault) trigger_ = {{.kind = Reason::Kind::fault, .fault = fault, .others = others}, r.node};
 }
 
 void Story::hear(const Record& r) {
@@ -209,7 +215,9 @@ void Story::add_mark(const Record& r) {
   if (r.because != nullptr) mark.because = filled(r.because->says, mark, simulation_.blueprint());
   if (detail_) {
     const Reason seen = reason_for(r);
-    mark.reason = r.because == nullptr ? seen : reason_among(r, seen);
+    // A silence stays the reason, unless the author gives a sentence of their own.
+    const bool has_causes = r.because != nullptr && !(seen.absence && r.because->says.empty());
+    mark.reason = has_causes ? reason_among(r, seen) : seen;
     if (mark.reason.mark != SentMessage::kNoMark) mark.reason.mark = mark_about(r, mark.reason.mark);
     if (mark.reason.kind == Reason::Kind::message || r.because == nullptr || r.because->causes.empty())
       follow_declared(r, mark.reason);
@@ -220,17 +228,25 @@ void Story::add_mark(const Record& r) {
       if (mark.reason.mark == SentMessage::kNoMark && mark.reason.fault == kNoFault) mark.reason.mark = begun;
     }
     mark.faults = faults_of(mark.reason);
-    if (r.because != nullptr) add_faults(mark.faults, faults_of_causes(r));
+    if (has_causes) {
+      add_faults(mark.faults, faults_of_causes(r));
+      Reason declared;
+      follow_declared(r, declared);
+      add_faults(mark.faults, faults_of(declared));
+    }
     if (seen.absence) add_faults(mark.faults, faults_of(seen));
-    if (begun != SentMessage::kNoMark) add_faults(mark.faults, marks_[begun].faults);
+    if (begun != SentMessage::kNoMark) {
+      add_faults(mark.faults, marks_[begun].faults);
+      marks_[begun].ended = r.time;
+    }
     reach(mark.faults, r.node);
   }
   const auto position = static_cast<std::uint32_t>(marks_.size());
   position_of_mark_.emplace(r.about, position);
   marks_.push_back(std::move(mark));
   if (detail_) mark_of_event_[event_] = position;
-  // The next one of this kind has to say anew what did not come.
-  if (missing_ && missing_->layer == r.layer) missing_.reset();
+  // The next mark of this layer must name what it misses itself.
+  std::erase_if(missing_, [&](const Missing& m) { return m.layer == r.layer; });
 }
 
 void Story::reach(const std::vector<FaultId>& faults, NodeId node) {

@@ -7,6 +7,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -65,6 +66,8 @@ struct Reason {
   std::uint8_t timer = 0;
   std::optional<Absence> absence;
   std::optional<SentMessage> message;
+  /// Further faults that it took, ascending: they blocked other routes, or the same route at another time.
+  std::vector<FaultId> others{};
 };
 
 struct ToldMark {
@@ -82,6 +85,8 @@ struct ToldMark {
   MarkId id{};
   /// The mark before it, as in Record::behind: a position in Story::marks(), or SentMessage::kNoMark.
   std::uint32_t behind = SentMessage::kNoMark;
+  /// When another mark ended the state that this one began.
+  SimTime ended = kForever;
 };
 
 /// A fault began or ended.
@@ -163,6 +168,8 @@ class Story final : public Observer {
   /// That, or the trouble of the silent node, if it is why nothing came: what it had sent, or was sent, only
   /// met it.
   const Trouble* trouble_behind(const Absence& absence) const;
+  /// The faults that stopped the messages, or their sender; ascending.
+  std::vector<FaultId> faults_of(const Absence& absence) const;
 
  private:
   /// The cause of the event at hand, at one node.
@@ -188,11 +195,30 @@ class Story final : public Observer {
   void disturb(const Record& record, Disturbance::Kind kind);
   void send(const Record& record);
   void end_operation(const Record& record);
+  /// Whether one of the two marks ends the state that the other begins, but for another node: "a trusts c
+  /// again" does not follow from "a suspects b".
+  bool is_about_another(const Record& record, const ToldMark& mark) const;
   Reason reason_for(const Record& record) const;
   std::uint32_t mark_in(EventId event, NodeId node, LayerId layer) const;
   std::uint32_t mark_about(const Record& record, std::uint32_t mark) const;
   Reason reason_of_timer(const Record& record) const;
   Absence look_up(const Missing& missing) const;
+  /// Requires a call of Context::missing before the record.
+  Reason reason_of_silence(const Record& record) const;
+  /// The messages that a node waits for.
+  struct Silence {
+    NodeId silent, waiting;
+    std::span<const PortId> ports;
+    /// The silent node only answers, so a lost question has the same effect as a lost answer.
+    bool needs_both_directions = false;
+    SimTime since{}, until{};
+  };
+  /// The fewest faults that together kept a silence going, in the order of time.
+  std::vector<FaultId> obstacles(const Silence& silence) const;
+  /// The faults of a mark. If a silence began a state, such as a suspicion, also those that kept it going.
+  std::vector<FaultId> faults_through(std::uint32_t mark) const;
+  /// The mark with which a node shut itself down, if that is why it was silent; kNoMark otherwise.
+  std::uint32_t exit_behind(const Absence& absence) const;
   /// What its protocol declares as answers.
   std::vector<Exchange> exchanges_of(LayerId layer) const;
   std::optional<Disturbance> disturbance_of(const Absence& absence) const;
@@ -212,7 +238,6 @@ class Story final : public Observer {
   std::vector<FaultId> faults_of_causes(const Record& record) const;
   /// The faults that a reason leads to.
   std::vector<FaultId> faults_of(const Reason& reason) const;
-  std::vector<FaultId> faults_of(const Absence& absence) const;
   void reach(const std::vector<FaultId>& faults, NodeId node);
   MessageLog::Origin origin_of(const Record& message) const;
 
@@ -249,7 +274,9 @@ class Story final : public Observer {
   // The event at hand.
   EventId event_ = kNoEvent;
   Trigger trigger_;
-  std::optional<Missing> missing_;
+  SimTime now_{};
+  /// The last one is the reason of the next mark. The others are routes that the node tried as well.
+  std::vector<Missing> missing_;
 };
 
 }  // namespace netsplit

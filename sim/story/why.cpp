@@ -31,8 +31,11 @@ constexpr Text kFaultActed{"{0} began at {1} ({2})", "{0} empezó a los {1} ({2}
 constexpr Text kWhySince{"since {}", "desde los {}"};
 constexpr Text kSayOneToOther{"from {0} to {1}", "de los {0} a los {1}"};
 constexpr Text kAtMoment{"at {}", "a los {}"};
+constexpr Text kBesides{"Other events that led to this go back to {}.",
+                        "Otros eventos que llevaron a esto se remontan a {}."};
+constexpr Text kAndMoreFaults{"{0} and {1} more", "{0} y {1} más"};
 
-constexpr std::size_t kMostSteps = 12;
+constexpr std::size_t kMostSteps = 12, kMostBesides = 4;
 constexpr std::uint32_t kNoMark = SentMessage::kNoMark;
 
 const MarkInfo& declared(const ToldMark& mark, const Blueprint& blueprint) {
@@ -53,7 +56,7 @@ class Explainer {
     WhyChain chain;
     chain.what = say(sentence::why_unknown, says(mark), at(story_.marks()[mark].time));
     chain.mark = mark;
-    go_back(mark, chain);
+    chain.besides = besides(mark, go_back(mark, chain));
     return chain;
   }
 
@@ -144,16 +147,34 @@ class Explainer {
   UserText began(FaultId fault, SimTime begin) const {
     return say(kBecauseFaultBegan, fault_in_sentence(fault, blueprint_), at(begin));
   }
-  void go_back(std::uint32_t mark, WhyChain& chain) const {
+  /// Adds the steps from the mark to its first known cause. Returns the faults that they name.
+  std::vector<FaultId> go_back(std::uint32_t mark, WhyChain& chain) const {
+    std::vector<FaultId> named;
     std::string subject;
     while (mark != kNoMark && chain.steps.size() < kMostSteps) {
       const ToldMark& told = story_.marks()[mark];
       const std::string own = subject_of(told);
       if (!own.empty()) subject = own;
+      if (told.reason.absence) add_faults(named, story_.faults_of(*told.reason.absence));
       mark = step(mark, chain);
       // Of a decision about several the walk goes on with the one that it came from.
       if (mark != kNoMark && own.empty() && !told.because.empty()) mark = beside_about(mark, subject);
     }
+    for (const WhyStep& step : chain.steps) add_fault(named, step.fault);
+    return named;
+  }
+
+  UserText besides(std::uint32_t position, const std::vector<FaultId>& named) const {
+    const ToldMark& mark = story_.marks()[position];
+    UserText list;
+    std::size_t count = 0;
+    for (const FaultId fault : mark.faults) {
+      if (std::binary_search(named.begin(), named.end(), fault) || ++count > kMostBesides) continue;
+      const auto [begin, end] = story_.span_of(fault, mark.time);
+      list = joined(list, ", ", with_remark(fault_in_sentence(fault, blueprint_), span_text(begin, end)));
+    }
+    if (count > kMostBesides) list = say(kAndMoreFaults, list, count - kMostBesides);
+    return count == 0 ? UserText{} : say(kBesides, list);
   }
 
   /// The one node that a mark names; empty if it names none.
@@ -192,7 +213,9 @@ class Explainer {
                            .event = event});
     if (reason.kind == Reason::Kind::absence) {
       silence(*reason.absence, has_rule, chain);
-      return kNoMark;
+      // The node's own mark says that it shut down, and why.
+      if (reason.mark != kNoMark) chain.steps.pop_back();
+      return reason.mark;
     }
     if (reason.mark == kNoMark && reason.fault != kNoFault) behind(reason.fault, mark, chain);
     return reason.mark;

@@ -44,6 +44,8 @@ struct WhyChain {
   std::vector<WhyChain> also{};
   /// The story's mark that is explained, if it is one.
   std::uint32_t mark = SentMessage::kNoMark;
+  /// Names the faults that led to the mark through other events than the steps. Empty if there are none.
+  UserText besides{};
 };
 
 /// The walk from a mark of the story back, at most 12 steps.

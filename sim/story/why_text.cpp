@@ -101,9 +101,10 @@ std::vector<TimedLine> lines_of_chain(const WhyChain& chain, const Story& story,
 void write_chain(TextPage& page, const WhyChain& chain, const Story& story, const Blueprint& blueprint,
                  Language language) {
   write_lines(page, lines_of_chain(chain, story, blueprint), blueprint, language);
-  if (!chain.meanwhile.empty()) {
+  for (const UserText* remark : {&chain.besides, &chain.meanwhile}) {
+    if (remark->empty()) continue;
     page.line("");
-    page.wrapped(chain.meanwhile.in(language), 0);
+    page.wrapped(remark->in(language), 0);
   }
   for (const WhyChain& other : chain.also) {
     page.title(kTheOther.in(language), "");

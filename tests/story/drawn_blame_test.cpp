@@ -40,6 +40,8 @@ constexpr const char* kNodes[] = {
        "users": {"stack": [{"load": {"targets": "lb", "rate": "20/s", "patience": "2s"}}]})",
 };
 
+constexpr std::size_t kSwim = 2;
+
 std::string node_in(Stream& random) { return std::string(1, static_cast<char>('a' + random.below(5))); }
 
 /// One fault, as a step with `for` or as two steps, as Jepsen writes them.
@@ -62,8 +64,11 @@ std::string fault(Stream& random, std::size_t number) {
   }
 }
 
+Stream random_of(std::uint64_t number) { return Stream(combine(hash_name("drawn blame"), number)); }
+std::size_t stack_of(std::uint64_t number) { return random_of(number).below(std::size(kNodes)); }
+
 std::string drawn_scenario(std::uint64_t number) {
-  Stream random(combine(hash_name("drawn blame"), number));
+  Stream random = random_of(number);
   const std::string nodes = kNodes[random.below(std::size(kNodes))];
   std::string faults;
   const std::size_t count = 1 + random.below(3);
@@ -81,14 +86,22 @@ void judge(std::uint64_t number, Score& score) {
     if (mark.time >= first) runs.judge(mark, std::to_string(number), score);
 }
 
-Score judge(std::uint64_t first, std::uint64_t count) {
+/// Judges the scenarios whose stack, a position in kNodes, is accepted.
+template <class Accepts>
+Score judge(std::uint64_t first, std::uint64_t count, Accepts accepts) {
   Score score;
-  for (std::uint64_t i = first; i < first + count; ++i) judge(i, score);
+  for (std::uint64_t i = first; i < first + count; ++i)
+    if (accepts(stack_of(i))) judge(i, score);
   return score;
 }
 
+void print(const std::string& title, const Score& score) {
+  fmt::print("{}: {} right, {} wrong, {} with several sufficient faults: {:.2f} %\n", title, score.right,
+             score.wrong.size(), score.several, 100 * score.share());
+}
+
 TEST_CASE("reasons name the faults that made the difference, in a few drawn scenarios") {
-  const Score score = judge(1, 25);
+  const Score score = judge(1, 25, [](std::size_t) { return true; });
   for (const std::string& wrong : score.wrong) UNSCOPED_INFO(wrong);
   CHECK(score.right > 100);
   CHECK(score.share() >= 0.95);
@@ -100,11 +113,18 @@ TEST_CASE("reasons name the faults that made the difference, in many drawn scena
   if (const char* const shown = std::getenv("NETSPLIT_BLAME_SHOW"))
     return fmt::print("{}\n", drawn_scenario(std::strtoull(shown, nullptr, 10)));
   const char* const runs = std::getenv("NETSPLIT_BLAME_RUNS");
-  const Score score = judge(1000, runs == nullptr ? 1000 : std::strtoull(runs, nullptr, 10));
-  for (const std::string& wrong : score.wrong) fmt::print("{}\n", wrong);
-  fmt::print("{} right, {} wrong, {} with several sufficient faults: {:.2f} %\n", score.right,
-             score.wrong.size(), score.several, 100 * score.share());
-  CHECK(score.share() >= 0.95);
+  const std::uint64_t count = runs == nullptr ? 1000 : std::strtoull(runs, nullptr, 10);
+  // In swim, any fault can change which member a node pings later. No reason names that.
+  const Score swim = judge(1000, count, [](std::size_t stack) { return stack == kSwim; });
+  const Score others = judge(1000, count, [](std::size_t stack) { return stack != kSwim; });
+  Score all{swim.right + others.right, swim.several + others.several, others.wrong};
+  all.wrong.insert(all.wrong.end(), swim.wrong.begin(), swim.wrong.end());
+  for (const std::string& wrong : all.wrong) fmt::print("{}\n", wrong);
+  print("swim", swim);
+  print("other stacks", others);
+  print("all", all);
+  CHECK(others.share() >= 0.98);
+  CHECK(all.share() >= 0.97);
 }
 
 }  // namespace

@@ -29,9 +29,10 @@ void ClusterMembership::lead(Ctx& ctx) {
     const Duration waits = ctx.config().allow_weakly_up_members;
     if (state_.is_converged(exiting_confirmed_)) {
       rounds_without_convergence_ = 0;
+      blocked_by_.clear();
       act_on_convergence(ctx);
     } else {
-      ++rounds_without_convergence_;
+      if (++rounds_without_convergence_ <= kRoundsUntilNotice) note_what_blocks();
       if (waits > Duration{0} && ctx.config().leader_actions_interval * rounds_without_convergence_ >= waits)
         move_weakly_up(ctx);
       if (rounds_without_convergence_ == kRoundsUntilNotice) tell_who_blocks(ctx);
@@ -40,6 +41,18 @@ void ClusterMembership::lead(Ctx& ctx) {
   for (const UniqueAddress& node : AddressSet(exiting_confirmed_))
     if (!state_.gossip.has_member(node)) erase(exiting_confirmed_, node);
   shut_down_when_down(ctx);
+}
+
+/// One report of an unreachable member is enough to block a round, so the oldest one stands for all.
+void ClusterMembership::note_what_blocks() {
+  const AddressSet blocking = state_.blocking(exiting_confirmed_);
+  EventId oldest = kNoEvent;
+  for (const Reachability::Record& r : state_.gossip.reachability().records())
+    if (r.status != ReachabilityStatus::reachable && r.cause != kNoEvent && contains(blocking, r.subject) &&
+        (oldest == kNoEvent || r.cause < oldest))
+      oldest = r.cause;
+  if (oldest != kNoEvent && (blocked_by_.empty() || blocked_by_.back() != oldest))
+    blocked_by_.push_back(oldest);
 }
 
 void ClusterMembership::tell_who_blocks(Ctx& ctx) const {
@@ -54,6 +67,7 @@ void ClusterMembership::tell_who_blocks(Ctx& ctx) const {
       if (r.cause != kNoEvent) because.causes.push_back(r.cause);
     }
     std::sort(because.causes.begin(), because.causes.end());
+    because.causes.insert(because.causes.end(), blocked_by_.begin(), blocked_by_.end());
     if (is_own) ctx.missing(id.node, ctx.now() - ctx.config().leader_actions_interval * kRoundsUntilNotice);
     ctx.mark(Stuck{id.node, is_former(*member) ? 1U : 0U}, because);
   }
@@ -123,7 +137,7 @@ void ClusterMembership::move_weakly_up(Ctx& ctx) {
     if (m.status != MemberStatus::joining || !state_.is_reachable_excluding_downed(m.id)) continue;
     m.status = MemberStatus::weakly_up;
     changed.push_back(m);
-    ctx.mark(WeaklyPromoted{m.id.node});
+    ctx.mark(WeaklyPromoted{m.id.node}, {.causes = blocked_by_});
   }
   if (changed.empty()) return;
   update(gossip.with_updates(changed));

@@ -189,6 +189,7 @@ struct ClusterMembership : Membership, ClusterView {
 
   // Moving members on: leading.cpp.
   void lead(Ctx& ctx);
+  void note_what_blocks();
   /// Marks whom it waits for as a leader.
   void tell_who_blocks(Ctx& ctx) const;
   void act_on_convergence(Ctx& ctx);
@@ -240,6 +241,8 @@ struct ClusterMembership : Membership, ClusterView {
   bool exit_waits_ = false;
   std::uint32_t exit_holds_ = 0;
   std::uint32_t rounds_without_convergence_ = 0;
+  /// The events in which the members that blocked these rounds were found unreachable.
+  std::vector<EventId> blocked_by_;
   std::uint32_t rounds_down_ = 0;
 
   MemberStatus status_ = MemberStatus::removed;

@@ -113,6 +113,7 @@ struct Joined {
 struct Promoted {
   static constexpr std::string_view name = "up";
   static constexpr std::string_view spanish = "da de alta";
+  static constexpr std::string_view comes_of = "joined";
   static constexpr Text says{"{node} marks {member=node:itself|{member}} as Up",
                              "{node} {member=node:se da de alta|da de alta a {member}}"};
   static constexpr Text because{"{nodes:it is the leader|they are leaders} and all members agree",
@@ -127,6 +128,7 @@ struct Promoted {
 struct WeaklyPromoted {
   static constexpr std::string_view name = "weakly-up";
   static constexpr std::string_view spanish = "alta provisional";
+  static constexpr std::string_view comes_of = "joined";
   static constexpr Text says{"{node} marks {member} as WeaklyUp", "{node} da un alta provisional a {member}"};
   static constexpr Text because{
       "{nodes:it is the leader|they are leaders} and not all members agree yet",

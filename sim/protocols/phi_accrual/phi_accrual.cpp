@@ -187,12 +187,9 @@ void PhiAccrual::suspect(Context<PhiAccrual>& ctx, NodeId peer, const Watched& w
   const auto missed =
       static_cast<std::uint32_t>((ctx.now() - watched.heard) / ctx.config().heartbeat_interval);
   suspected_.insert(std::upper_bound(suspected_.begin(), suspected_.end(), peer), peer);
-  if (watched.former) {
-    ctx.mark(PhiSuspect{peer, missed, shown, 1}, {say(kLifeIsOver), {}});
-  } else {
-    ctx.missing(peer, watched.heard);
-    ctx.mark(PhiSuspect{peer, missed, shown, 0});
-  }
+  ctx.missing(peer, watched.heard);
+  if (watched.former) ctx.mark(PhiSuspect{peer, missed, shown, 1}, {say(kLifeIsOver), {}});
+  else ctx.mark(PhiSuspect{peer, missed, shown, 0});
   ctx.indicate(Suspect{peer, missed});
 }
 

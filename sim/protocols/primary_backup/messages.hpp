@@ -103,6 +103,7 @@ struct Promote {
 struct Depose {
   static constexpr std::string_view name = "depose";
   static constexpr std::string_view spanish = "cede";
+  static constexpr std::string_view ends = "promote";
   static constexpr std::string_view comes_of = "promote";
   static constexpr Text says{"{node} steps down", "{node} deja de ser primario"};
   static constexpr Text because{"{by} knows a later epoch: {higher}, not {epoch}",

@@ -176,9 +176,14 @@ void Singleton::on_message(Ctx& ctx, NodeId from, const HandOverInProgress&) {
 }
 
 void Singleton::on_message(Ctx& ctx, NodeId from, const HandOverDone&) {
-  if (!is_turned_away(ctx, from) && state_ == State::becoming_oldest && !previous_.empty() &&
-      previous_.front().node == from)
-    start_instance(ctx);
+  if (is_turned_away(ctx, from) || state_ != State::becoming_oldest || previous_.empty() ||
+      previous_.front().node != from)
+    return;
+  // A new instance of a removed member may answer. Then the removal is the reason, and the answer only ends
+  // the wait.
+  const auto removed =
+      std::find_if(leaving_.begin(), leaving_.end(), [&](const Elder& e) { return e.is(previous_.front()); });
+  start_instance(ctx, {}, removed == leaving_.end() ? kNoEvent : removed->gone_for);
 }
 
 void Singleton::on_message(Ctx& ctx, NodeId from, const TakeOverFromMe&) {

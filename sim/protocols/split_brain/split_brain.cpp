@@ -175,6 +175,7 @@ void SplitBrain::on_configured(Ctx& ctx) {
 void SplitBrain::on_indication(Ctx& ctx, const MemberEvent& event) {
   if (resolver_) resolver_->hear({.kind = kind_of(event.change), .member = member_of(event)}, ctx.now());
   if (event.change == MemberChange::unreachable) note_change(ctx);
+  else if (resolver_ && resolver_->view().unreachable().empty()) changes_.clear();
   if (!auto_down_) return;
   const Member member = member_of(event);
   if (event.change == MemberChange::unreachable) lost_[member.id] = ctx.cause();
@@ -289,6 +290,10 @@ void SplitBrain::decide_down(Ctx& ctx, const ResolverAction& action) {
   const bool takes_others = !set_difference(normal(action.nodes), unreachable).empty();
   std::vector<EventId> causes = changes_;
   causes.insert(takes_others ? causes.begin() : causes.end(), action.causes.begin(), action.causes.end());
+  for (const UniqueAddress& id : unreachable)
+    if (const EventId said = first_said(ctx.use<ClusterView>()->state().gossip.reachability(), id);
+        said != kNoEvent)
+      causes.push_back(said);
   const UserText rule = with_former_lives(action, resolver_->view().all());
   const UserText why = holds_lease_ ? say(kGotLease, rule) : rule;
   ctx.mark(decision, {say(kByTheirName, why, word_of(action.decision)), causes});

@@ -27,44 +27,52 @@ NodeSet listed(const ProbeOrder& order) {
   return members;
 }
 
+/// Marks what the news causes at this node. News without an origin begins with this mark.
+template <class M>
+void mark_news(Context<Swim>& ctx, const M& mark, Update& news) {
+  ctx.mark(mark, {.marks = {news.origin}});
+  if (news.origin == MarkId{}) news.origin = ctx.last_mark();
+}
+
 }  // namespace
 
 void Swim::hear(Ctx& ctx, const std::vector<Update>& news) {
   for (const Update& update : news) apply(ctx, update);
 }
 
-void Swim::apply(Ctx& ctx, const Update& news) {
+void Swim::apply(Ctx& ctx, Update news) {
   const Update known = known_[news.member];
   if (!overrides(news, known) || !is_peer(ctx, news.member)) return;
   if (news.member == ctx.self()) return refute(ctx, news);
   const State before = known.state;
-  known_.set(news);
-  buffer_.add(news);
   if (news.state == State::faulty) order_.erase(news.member);
   else if (before == State::faulty) order_.insert(ctx.random(), news.member);
   if (news.state == State::suspect) {
+    if (before != State::suspect) mark_news(ctx, Suspected{news.member, news.by, news.incarnation}, news);
+    else ctx.follow(news.origin);
     // A suspicion of a new incarnation has a whole term again.
-    if (before != State::suspect) ctx.mark(Suspected{news.member, news.by, news.incarnation});
     ctx.arm(Timer::suspicion, ctx.config().suspicion_timeout, news.member);
   } else {
     ctx.disarm(Timer::suspicion, news.member);
-    if (news.state == State::faulty) ctx.mark(Faulty{news.member, news.by, news.incarnation});
-    else if (before != State::alive) ctx.mark(Alive{news.member, news.incarnation});
+    if (news.state == State::faulty) mark_news(ctx, Faulty{news.member, news.by, news.incarnation}, news);
+    else if (before != State::alive) mark_news(ctx, Alive{news.member, news.incarnation}, news);
   }
+  known_.set(news);
+  buffer_.add(news);
   report(ctx, news.member);
 }
 
-void Swim::refute(Ctx& ctx, const Update& news) {
+void Swim::refute(Ctx& ctx, Update news) {
   durable.incarnation = news.incarnation + 1;
-  const Update self{ctx.self(), durable.incarnation, State::alive, ctx.self()};
+  mark_news(ctx, Refute{durable.incarnation, news.by}, news);
+  const Update self{ctx.self(), durable.incarnation, State::alive, ctx.self(), ctx.last_mark()};
   known_.set(self);
   buffer_.add(self);
-  ctx.mark(Refute{durable.incarnation, news.by});
 }
 
 void Swim::accuse(Ctx& ctx, NodeId member) {
   const State verdict = ctx.config().suspicion ? State::suspect : State::faulty;
-  apply(ctx, {member, known_[member].incarnation, verdict, ctx.self()});
+  apply(ctx, {member, known_[member].incarnation, verdict, ctx.self(), ctx.last_mark()});
 }
 
 void Swim::report(Ctx& ctx, NodeId member) {

@@ -21,8 +21,12 @@ struct Update {
   State state = State::alive;
   /// Who said so first: the member itself if it is alive.
   NodeId by;
+  /// The mark with which this news began. Only reports read it; it has no bytes on the wire.
+  MarkId origin{};
 
-  friend bool operator==(const Update&, const Update&) = default;
+  friend bool operator==(const Update& a, const Update& b) {
+    return a.member == b.member && a.incarnation == b.incarnation && a.state == b.state && a.by == b.by;
+  }
 };
 
 /// Section 4.2 of the paper as one order: a higher incarnation overrides, and within one suspect overrides
@@ -97,7 +101,6 @@ struct NoAck {
 struct Suspected {
   static constexpr std::string_view name = "suspect";
   static constexpr std::string_view spanish = "sospecha";
-  static constexpr std::string_view comes_of = "no-ack";
   static constexpr Text says{"{node} suspects {peer}", "{node} sospecha de {peer}"};
   static constexpr Text because{"{by} got no ack from {peer}", "{by} no recibió respuesta de {peer}"};
   NodeId peer;
@@ -114,7 +117,6 @@ struct Suspected {
 struct Faulty {
   static constexpr std::string_view name = "faulty";
   static constexpr std::string_view spanish = "quita";
-  static constexpr std::string_view comes_of = "suspect";
   static constexpr Text says{"{node} removes {peer} from the member list",
                              "{node} quita a {peer} de la lista de miembros"};
   static constexpr Text because{"{by} declared {peer} faulty", "{by} dio a {peer} por caído"};
@@ -132,7 +134,6 @@ struct Faulty {
 struct Alive {
   static constexpr std::string_view name = "alive";
   static constexpr std::string_view spanish = "confía";
-  static constexpr std::string_view comes_of = "refute";
   static constexpr std::string_view ends = "suspect, faulty";
   static constexpr Text says{"{node} considers {peer} alive again", "{node} vuelve a dar a {peer} por vivo"};
   static constexpr Text because{"{peer} announced that it is alive, with incarnation number {incarnation}",
@@ -149,7 +150,6 @@ struct Alive {
 struct Refute {
   static constexpr std::string_view name = "refute";
   static constexpr std::string_view spanish = "desmiente";
-  static constexpr std::string_view comes_of = "suspect";
   static constexpr Text says{"{node} refutes the suspicion", "{node} desmiente la sospecha"};
   static constexpr Text because{"{by} suspects it; its incarnation number is now {incarnation}",
                                 "{by} sospecha de él; su número de encarnación pasa a ser {incarnation}"};

@@ -134,8 +134,14 @@ void Swim::end_round(Ctx& ctx) {
   ctx.measure(kNoAck, round_.acked ? 0 : kWholeShare);
   if (round_.acked) return;
   ++failed_rounds_;
+  for (const NodeId helper : round_.helpers) ctx.missing(helper, round_.asked);
   ctx.missing(round_.target, round_.begun);
-  ctx.mark(NoAck{round_.target, round_.asked});
+  // Without helpers, the removal of the other members is part of the reason.
+  Because because;
+  if (round_.helpers.empty() && ctx.config().indirect > 0)
+    for (const Update& known : known_.differing())
+      if (known.state == State::faulty) because.marks.push_back(known.origin);
+  ctx.mark(NoAck{round_.target, static_cast<std::uint32_t>(round_.helpers.size())}, because);
   accuse(ctx, round_.target);
 }
 
@@ -158,10 +164,10 @@ void Swim::begin_round(Ctx& ctx) {
 
 void Swim::ask_others(Ctx& ctx) {
   if (round_.acked || round_.target == kNobody) return;
-  for (const NodeId helper : order_.some(ctx.random(), ctx.config().indirect, round_.target)) {
+  round_.helpers = order_.some(ctx.random(), ctx.config().indirect, round_.target);
+  round_.asked = ctx.now();
+  for (const NodeId helper : round_.helpers)
     ctx.send(helper, PingReq{round_.target, round_.sequence, news_for(ctx, helper)});
-    ++round_.asked;
-  }
 }
 
 /// Pings outside of the rounds: whoever is alive hears that it was declared faulty, and refutes with its ack.

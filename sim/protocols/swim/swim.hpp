@@ -148,7 +148,9 @@ struct Swim : FailureDetector {
     std::uint64_t sequence = 0;
     NodeId target = kNobody;
     LocalTime begun{};
-    std::uint32_t asked = 0;
+    /// The members that were asked to ping the target, and when.
+    std::vector<NodeId> helpers{};
+    LocalTime asked{};
     bool acked = false;
   };
 
@@ -161,9 +163,9 @@ struct Swim : FailureDetector {
 
   // Beliefs about the members: beliefs.cpp.
   void hear(Ctx& ctx, const std::vector<Update>& news);
-  void apply(Ctx& ctx, const Update& news);
-  void refute(Ctx& ctx, const Update& news);
-  /// A round for this member ended without an ack.
+  void apply(Ctx& ctx, Update news);
+  void refute(Ctx& ctx, Update news);
+  /// A round for this member ended without an ack. The handler has marked that last.
   void accuse(Ctx& ctx, NodeId member);
   /// Tells the protocols above if that member is suspected now and was not, or the reverse.
   void report(Ctx& ctx, NodeId member);

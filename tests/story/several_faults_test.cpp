@@ -1,0 +1,137 @@
+// A reason names all faults that an event needed: one after the other, or on different routes.
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <chrono>
+#include <string>
+#include <vector>
+
+#include "sim/run/simulation.hpp"
+#include "sim/run/trace_names.hpp"
+#include "sim/story/story.hpp"
+#include "sim/story/why.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/run_text.hpp"
+
+namespace several_faults_test {
+namespace {
+
+using namespace netsplit;
+using Names = std::vector<std::string>;
+
+constexpr const char* kCluster = R"("phi-accrual", "membership", "singleton")";
+constexpr const char* kResolved =
+    R"("phi-accrual", "membership", {"split-brain": {"strategy": "keep-majority"}}, "singleton")";
+
+/// A finished run of the nodes a to e.
+struct Run {
+  Run(int seed, const std::string& stack, const std::string& timeline)
+      : simulation(test::simulation_from(fmt::format(
+            R"({{"name": "several", "seed": {}, "length": "80s",
+                "nodes": {{"n": {{"names": "a..e", "stack": [{}]}}}}, "timeline": [{}]}})",
+            seed, stack, timeline))),
+        story(simulation) {
+    simulation.observe(&story);
+    simulation.run();
+    simulation.observe(nullptr);
+    story.settle();
+  }
+
+  std::string kind_of(const ToldMark& mark) const {
+    return simulation.blueprint().protocols[mark.layer.index()]->marks[mark.index].name;
+  }
+  /// The first mark of that kind by `node` from that second on that names `named`, if it is given.
+  std::uint32_t find(const std::string& node, const std::string& kind, int second,
+                     const std::string& named = {}) const {
+    const auto& marks = story.marks();
+    const auto found = std::find_if(marks.begin(), marks.end(), [&](const ToldMark& m) {
+      return m.time >= kStart + std::chrono::seconds{second} && kind_of(m) == kind &&
+             simulation.blueprint().node_name(m.node) == node &&
+             (named.empty() || m.fields.front().value.word == named);
+    });
+    REQUIRE(found != marks.end());
+    return static_cast<std::uint32_t>(found - marks.begin());
+  }
+  Names faults(std::uint32_t mark) const {
+    Names names;
+    for (const FaultId fault : story.marks()[mark].faults)
+      names.push_back(fault_name(fault, simulation.blueprint()));
+    return names;
+  }
+  const ToldMark& cause(std::uint32_t mark) const {
+    return story.marks().at(story.marks()[mark].reason.mark);
+  }
+
+  Simulation simulation;
+  Story story;
+};
+
+TEST_CASE("a decision names the faults that kept a suspicion alive, but not one that others cover") {
+  const Run run(1362, kResolved, R"(
+      {"name": "first", "at": "24500ms", "degrade": "b -> a", "loss": "100%", "for": "21s"},
+      {"name": "covered", "at": "28500ms", "cut": "a - b", "for": "6s"},
+      {"name": "second", "at": "41500ms", "cut": "b - a", "for": "18s"})");
+  const std::uint32_t decision = run.find("a", "decision", 40);
+  CHECK(run.faults(decision) == Names{"first", "second"});
+  const WhyChain chain = why_mark(run.simulation, run.story, decision);
+  CHECK(chain.besides.en.find("second") != std::string::npos);
+  CHECK(chain.besides.en.find("first") == std::string::npos);
+  CHECK(why_mark(run.simulation, run.story, run.find("a", "suspect", 20, "b")).besides.empty());
+}
+
+TEST_CASE("a leader that is stuck names the faults of its earlier rounds") {
+  const Run run(1506, kCluster, R"(
+      {"name": "early", "at": "41s", "degrade": "c -> a", "loss": "100%", "for": "22s"},
+      {"name": "late", "at": "59s", "degrade": "a -> b", "loss": "100%", "for": "27s"})");
+  CHECK(run.faults(run.find("a", "stuck", 60, "b")) == Names{"early", "late"});
+}
+
+TEST_CASE("trusting one node again does not follow from suspecting another") {
+  const Run run(1293, R"("phi-accrual")", R"(
+      {"name": "split", "at": "38500ms", "split": "a..b | c..e", "for": "14s"},
+      {"name": "cut", "at": "49500ms", "cut": "a - b", "for": "9s"})");
+  const std::uint32_t trusts = run.find("a", "restore", 50, "c");
+  REQUIRE(run.story.marks()[trusts].event == run.story.marks()[run.find("a", "suspect", 50, "b")].event);
+  CHECK(run.faults(trusts) == Names{"split"});
+}
+
+TEST_CASE("the silence of a node that shut down leads to the reason for its shutdown") {
+  const Run run(1210, kResolved, R"(
+      {"name": "stall", "at": "57500ms", "pause": "d", "for": "24s"},
+      {"name": "split", "at": "41500ms", "split": "a..b | c..e", "for": "25s"})");
+  const std::uint32_t suspects = run.find("c", "suspect", 70, "a");
+  CHECK(run.kind_of(run.cause(suspects)) == "shut-down");
+  CHECK(run.faults(suspects) == Names{"split"});
+}
+
+TEST_CASE("a member that is marked as Up after a restart leads to the crash") {
+  const Run run(1052, kCluster, R"({"name": "dies", "at": "23500ms", "crash": "a", "for": "18s"})");
+  const std::uint32_t up = run.find("b", "up", 40, "a");
+  CHECK(run.kind_of(run.cause(up)) == "joined");
+  CHECK(run.simulation.blueprint().node_name(run.cause(up).node) == "a");
+  CHECK(run.faults(up) == Names{"dies"});
+}
+
+TEST_CASE("a connection that cannot be opened after a restart names the crash and the split") {
+  const Run run(1956, R"("net-ticks")", R"(
+      {"name": "split", "at": "46500ms", "split": "a..b | c..e", "for": "9s"},
+      {"name": "dies", "at": "30s", "crash": "a", "for": "20s"})");
+  CHECK(run.faults(run.find("a", "suspect", 50, "c")) == Names{"split", "dies"});
+}
+
+TEST_CASE("a failed round of swim names the faults on the direct and on the indirect routes") {
+  const Run run(1382, R"("swim")", R"(
+      {"name": "direct", "at": "30s", "degrade": "a -> b", "loss": "100%", "for": "27s"},
+      {"name": "indirect", "at": "30s", "split": "a..b | c..e", "for": "25s"})");
+  CHECK(run.faults(run.find("b", "no-ack", 30, "a")) == Names{"direct", "indirect"});
+}
+
+TEST_CASE("news of swim leads to the mark with which it began, through any number of nodes") {
+  const Run run(1016, R"("swim")", R"({"name": "stall", "at": "24500ms", "pause": "c", "for": "21s"})");
+  for (const char* node : {"a", "b", "d", "e"})
+    CHECK(run.faults(run.find(node, "faulty", 25, "c")) == Names{"stall"});
+}
+
+}  // namespace
+}  // namespace several_faults_test
