@@ -50,13 +50,6 @@ std::string_view word_of_mode(ExpectationSpec::Mode mode) {
   return "";
 }
 
-/// "split-brain of members-1: …" without its group.
-std::string without_group(const std::string& text, std::string_view of) {
-  const auto group = text.find(of);
-  const auto end = group == std::string::npos ? group : text.find(": ", group);
-  return end == std::string::npos ? text : text.substr(0, group) + text.substr(end);
-}
-
 /// Advice on a blueprint's settings. Groups whose stacks are alike have one and the same, which names none of
 /// them.
 std::vector<UserText> advice_on(const Blueprint& blueprint) {
@@ -65,8 +58,7 @@ std::vector<UserText> advice_on(const Blueprint& blueprint) {
   std::vector<UserText> advice;
   std::map<std::string, std::size_t> known;
   for (const Problem& problem : problems.sorted()) {
-    const UserText of_all{without_group(problem.message.en, " of "),
-                          without_group(problem.message.es, " de ")};
+    const UserText& of_all = problem.for_any_group.empty() ? problem.message : problem.for_any_group;
     const auto [first, is_new] = known.emplace(of_all.en, advice.size());
     if (is_new) advice.push_back(problem.message);
     else advice[first->second] = of_all;

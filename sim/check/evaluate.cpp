@@ -281,6 +281,7 @@ namespace {
 Finding reading_of(const QuantifierPlan& plan, const std::string& text, const Headcount& count) {
   Finding reading{text, {}, Finding::Nodes{}};
   Finding::Nodes& nodes = *reading.nodes;
+  nodes.quantifier = plan.quantified->count;
   std::uint32_t position = 0;
   for (const NodeRange& range : plan.quantified->nodes) {
     for (std::uint32_t i = 0; i < range.count; ++i) {
@@ -313,7 +314,12 @@ void add_readings(const Claim& claim, const Watch& watch, const Scene& scene, co
 void add_reading(const Operand& operand, const Scene& scene, const Expectations& plan,
                  std::vector<Finding>& readings) {
   if (readings.size() >= kMostReadings || std::holds_alternative<operands::Literal>(operand.source)) return;
-  readings.push_back({operand.text, read(operand, scene, kNobody), {}});
+  const auto* field = std::get_if<operands::NodeField>(&operand.source);
+  readings.push_back({operand.text,
+                      read(operand, scene, kNobody),
+                      {},
+                      field == nullptr ? kNobody : field->node,
+                      operand.is_size});
   if (const auto* share = std::get_if<operands::Share>(&operand.source))
     for (const Operand& part : share->of) add_reading(part, scene, plan, readings);
   const auto* metric = std::get_if<operands::MetricValue>(&operand.source);

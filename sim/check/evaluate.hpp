@@ -84,8 +84,14 @@ struct Finding {
     std::uint32_t having = 0, lacking = 0;
     /// The first kNamed of each, ascending.
     NodeSet first_having, first_lacking;
+    /// Nothing for a property of pairs.
+    std::optional<facts::Quantified::Count> quantifier;
   };
   std::optional<Nodes> nodes;
+  /// The node whose field was read; kNobody if it was something else.
+  NodeId owner = kNobody;
+  /// The value is the size of a set of nodes.
+  bool is_size = false;
   static constexpr std::size_t kNamed = 16;
 };
 

@@ -33,41 +33,24 @@ constexpr Text kBrokenUnexplained{"{0}, after {1}.", "{0}, tras {1}."};
 constexpr Text kBrokenBecause{"{0}: {1}.", "{0}: {1}."};
 constexpr Text kBrokenAfter{"{0}: after {1}, {2}.", "{0}: tras {1}, {2}."};
 
-/// Repeats a report's words behind "first at 30 s: ", but not that a flag is on when the rest tells more of
-/// it.
+/// The values that broke the expectation. A flag is left out if the other values say more about it.
 UserText seen_of(const RunReport::Expected& expected) {
   const auto& witness = expected.judgement.witness;
-  const bool flag_first = witness && witness->readings.size() > 1 && witness->readings.front().value &&
+  const bool flag_first = expected.seen.size() > 1 && witness->readings.front().value &&
                           witness->readings.front().value->type == ValueType::flag;
-  const auto behind = [&](const std::string& text) {
-    const std::size_t colon = text.find(": ");
-    if (colon == std::string::npos) return std::string();
-    const std::size_t more = text.find("; ");
-    return text.substr(flag_first && more != std::string::npos ? more + 2 : colon + 2);
-  };
-  return {behind(expected.first.en), behind(expected.first.es)};
+  UserText seen;
+  for (std::size_t i = flag_first ? 1 : 0; i < expected.seen.size(); ++i)
+    seen = joined(seen, "; ", expected.seen[i]);
+  return seen;
 }
 
-std::vector<std::string> links_of(const std::string& chain) {
-  std::vector<std::string> links;
-  for (std::size_t begin = 0; begin < chain.size();) {
-    const std::size_t end = std::min(chain.find(" < ", begin), chain.size());
-    links.push_back(chain.substr(begin, end - begin));
-    begin = end + 3;
-  }
-  return links;
-}
-
-/// The links of a why-line in the order of time.
-UserText story_of(const UserText& why) {
-  const auto in = [&](Language language) {
-    std::string text;
-    const auto links = links_of(why.in(language));
-    for (auto link = links.rbegin(); link != links.rend(); ++link)
-      text = text.empty() ? *link : format(language, kChainThen, text, *link);
-    return text;
-  };
-  return {in(Language::english), in(Language::spanish)};
+/// The main links of a chain in the order of time.
+UserText story_of(const WhyChain& chain) {
+  const std::vector<UserText> links = main_links(chain);
+  UserText text;
+  for (auto link = links.rbegin(); link != links.rend(); ++link)
+    text = text.empty() ? *link : say(kChainThen, text, *link);
+  return text;
 }
 
 /// "cut and pause-1": the faults that began, in the order of time.
@@ -185,7 +168,7 @@ UserText sentence_of(const Simulation& simulation, const Story& story, const Oth
   const WhyChain chain = why_expectation(simulation, story, 0, others);
   // Of what only happened in the meantime nothing is told unless a fault is known to be to blame.
   const bool is_guess = chain.is_only_meanwhile && !others.to_blame(0);
-  const UserText story_text = is_guess ? UserText{} : story_of(brief_of(chain, {" < ", " < "}));
+  const UserText story_text = is_guess ? UserText{} : story_of(chain);
   if (story_text.empty()) return say(kBrokenUnexplained, what, faults_of(simulation));
   const bool leads_to_fault = std::any_of(chain.steps.begin(), chain.steps.end(),
                                           [](const WhyStep& step) { return step.fault != kNoFault; });

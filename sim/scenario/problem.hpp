@@ -29,6 +29,8 @@ struct Problem {
   Severity severity = Severity::error;
   /// The character counts, not only the line: a syntax error.
   bool show_column = false;
+  /// The message without the name of its group, if other groups can have the same problem. Otherwise empty.
+  UserText for_any_group{};
 
   /// One line: `two-halves.json:12 /network/delay: "350" has no unit; write "350ms"`.
   std::string to_text(Language language) const;

@@ -181,6 +181,8 @@ struct RunReport {
     UserText meanwhile;
     /// The command that tells more; empty if it held.
     std::string see;
+    /// The values in `first`, one by one.
+    std::vector<UserText> seen{};
   };
   std::vector<Expected> expected;
 

@@ -114,12 +114,11 @@ UserText reading_text(const Finding& reading, const Claim& claim, const Blueprin
                       list_in_sentence(first, blueprint, Language::spanish, kShown, total)};
     };
     // Of all, those tell more of whom it is not true.
-    if (reading.text.starts_with("all of") && found.lacking != 0)
+    if (found.quantifier == facts::Quantified::Count::all && found.lacking != 0)
       return say(kReadingLacking, reading.text, named(found.first_lacking, found.lacking));
     if (found.having == 0) return say(kReadingNobody, reading.text);
     // "none of a..b: up: a and b" would say the opposite.
-    const bool is_quantified = reading.text.find(" of ") != std::string::npos;
-    return say(is_quantified ? kReadingTrueOf : kReadingHaving, reading.text,
+    return say(found.quantifier ? kReadingTrueOf : kReadingHaving, reading.text,
                named(found.first_having, found.having));
   }
   if (!reading.value) return {};
@@ -154,23 +153,34 @@ const Text& witness_sentence(ExpectationSpec::Mode mode) {
   return kExpectFirst;
 }
 
-UserText first_text(const Simulation& simulation, const Judgement& judgement, std::size_t index) {
+/// Sets `first` and `seen` of an expectation that did not hold.
+void describe_failure(const Simulation& simulation, std::size_t index, RunReport::Expected& row) {
   const Blueprint& blueprint = simulation.blueprint();
-  if (judgement.verdict == Verdict::not_reached) return unreached_text(judgement, blueprint);
-  if (const Offence offence = offence_in(simulation, index); offence.operation != nullptr)
-    return say(kExpectFirst, time_text(offence.time(), blueprint), offence.says);
-  if (!judgement.witness) return {};
+  const Judgement& judgement = row.judgement;
+  if (judgement.verdict == Verdict::not_reached) {
+    row.first = unreached_text(judgement, blueprint);
+    return;
+  }
+  if (const Offence offence = offence_in(simulation, index); offence.operation != nullptr) {
+    row.seen = {offence.says};
+    row.first = say(kExpectFirst, time_text(offence.time(), blueprint), offence.says);
+    return;
+  }
+  if (!judgement.witness) return;
   const Expectations& all = *blueprint.expectations;
   const Claim& claim = all.watches[all.expectations[index].watch].claim;
-  UserText read;
   for (std::size_t i = 0; i < judgement.witness->readings.size() && i < 3; ++i)
-    read = joined(read, "; ", reading_text(judgement.witness->readings[i], claim, blueprint));
-  if (const NodeSet holders = holders_of_one_thing(simulation, *judgement.witness); !holders.empty())
-    read = say(kHeldBy, read,
-               UserText{list_in_sentence(holders, blueprint, Language::english),
-                        list_in_sentence(holders, blueprint, Language::spanish)});
+    if (UserText text = reading_text(judgement.witness->readings[i], claim, blueprint); !text.empty())
+      row.seen.push_back(std::move(text));
+  if (const NodeSet holders = holders_of_one_thing(simulation, *judgement.witness);
+      !holders.empty() && !row.seen.empty())
+    row.seen.back() = say(kHeldBy, row.seen.back(),
+                          UserText{list_in_sentence(holders, blueprint, Language::english),
+                                   list_in_sentence(holders, blueprint, Language::spanish)});
+  UserText read;
+  for (const UserText& text : row.seen) read = joined(read, "; ", text);
   const ExpectationSpec::Mode mode = blueprint.scenario.expectations[index].mode;
-  return say(witness_sentence(mode), time_text(judgement.witness->time, blueprint), read);
+  row.first = say(witness_sentence(mode), time_text(judgement.witness->time, blueprint), read);
 }
 
 /// How long it took to come true, or the one value that was read.
@@ -237,7 +247,7 @@ std::vector<RunReport::Expected> judged_expectations(const Simulation& simulatio
         row.judgement.verdict == Verdict::failed && blueprint.scenario.is_as_written &&
         !row.meant_to_fail.empty() &&
         row.meant_to_fail.en != say(sentence::variant_fails_here, blueprint.scenario.variant).en;
-    if (row.judgement.verdict != Verdict::held) row.first = first_text(simulation, row.judgement, i);
+    if (row.judgement.verdict != Verdict::held) describe_failure(simulation, i, row);
     if (row.judgement.verdict == Verdict::failed) row.operations = operations_behind(simulation, i);
   }
   return rows;

@@ -84,8 +84,11 @@ std::uint32_t mark_behind(const Story& story, SimTime time, EventId event, NodeI
 WhyChain why_expectation(const Simulation& simulation, const Story& story, std::size_t index,
                          const std::vector<FaultId>* to_blame = nullptr);
 
+/// At most three links of a chain, towards the past: the result, the decision and the first cause.
+std::vector<UserText> main_links(const WhyChain& chain);
+
 inline constexpr Text kBecauseJoint{", because ", ", porque "};
-/// At most three links, towards the past: "a steps down, because c becomes primary, because cut began at 30
+/// Joins the main links: "a steps down, because c becomes primary, because cut began at 30
 /// s".
 UserText brief_of(const WhyChain& chain, const Text& joint = kBecauseJoint);
 

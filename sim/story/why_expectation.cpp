@@ -18,16 +18,6 @@ constexpr Text kLastsToTheEnd{"It lasts to the end of the run.", "Dura hasta el 
 constexpr Text kEndedAt{"It ended at {}.", "Acabó a los {}."};
 constexpr Text kEndedBy{"What ended it: {}.", "Lo que acabó con ello: {}."};
 
-/// The node whose field was read, as in "c.last-count" and "size(c.suspects)"; kNobody if it was something
-/// else.
-NodeId owner_of(const Finding& reading, const Blueprint& blueprint) {
-  const auto& names = blueprint.scenario.node_names;
-  const std::size_t dot = std::min(reading.text.find('.'), reading.text.size());
-  const std::size_t begin = reading.text.rfind('(', dot) + 1;  // 0 if there is none
-  const auto name = std::find(names.begin(), names.end(), reading.text.substr(begin, dot - begin));
-  return name == names.end() ? kNobody : NodeId{static_cast<std::uint32_t>(name - names.begin())};
-}
-
 /// Finds the first mark that belongs to a total that the claim read and that is not 0. kNoMark if there is
 /// none.
 std::uint32_t mark_of_metric(const Story& story, const Witness& witness, const Blueprint& blueprint) {
@@ -127,7 +117,7 @@ NodeSet concerned_in(const Witness& witness, const Blueprint& blueprint) {
     if (reading.nodes) {
       const Finding::Nodes& nodes = *reading.nodes;
       concerned = set_union(concerned, nodes.first_having.empty() ? nodes.first_lacking : nodes.first_having);
-    } else if (const NodeId owner = owner_of(reading, blueprint); owner != kNobody) {
+    } else if (const NodeId owner = reading.owner; owner != kNobody) {
       insert(concerned, owner);
     }
   }
@@ -273,8 +263,12 @@ std::vector<LayerId> layers_of(const Claim& claim) {
 /// Where a claim counted operations that failed or got no answer: when the last of them ended, to a column of
 /// the lanes. Else kForever.
 SimTime last_failure(const Simulation& simulation, const Story& story, const Witness& witness) {
-  const auto is_count = [](const Finding& f) {
-    return f.text.ends_with(".unknown") || f.text.ends_with(".failed");
+  const Vocabulary& vocabulary = *simulation.blueprint().expectations->vocabulary;
+  const auto is_count = [&](const Finding& f) {
+    const std::size_t metric = vocabulary.metric(f.text);
+    if (metric == vocabulary.metrics().size()) return false;
+    const MetricInfo::Kind kind = vocabulary.metrics()[metric].kind;
+    return kind == MetricInfo::Kind::unknown || kind == MetricInfo::Kind::failed;
   };
   if (std::none_of(witness.readings.begin(), witness.readings.end(), is_count)) return kForever;
   std::size_t last = Story::kColumns;
@@ -414,7 +408,7 @@ WhyChain why_expectation(const Simulation& simulation, const Story& story, std::
     WhyChain chain = why_turn(simulation, story, *witness.since, of);
     // A number began to grow with the first.
     const auto is_number = [](const Finding& f) {
-      return f.value && f.value->type == ValueType::number && !f.text.starts_with("size(");
+      return f.value && f.value->type == ValueType::number && !f.is_size;
     };
     const auto is_set = [](const Finding& f) { return f.value && f.value->type == ValueType::nodes; };
     const bool counts = std::any_of(witness.readings.begin(), witness.readings.end(), is_number);
