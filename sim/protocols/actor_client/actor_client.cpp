@@ -68,8 +68,7 @@ void ActorClient::on_timer(Ctx& ctx, Timer timer, About subject) {
     case Timer::identify: return look_for(ctx);
     case Timer::patience: break;
   }
-  const Pending given_up = pending_.at(subject.value);
-  pending_.erase(subject.value);
+  const Pending given_up = *pending_.take(ctx, subject.value);
   ctx.missing(given_up.to, given_up.sent);
   end(ctx, given_up, Outcome::info);
   if (ctx.config().holds == Holds::newest_reference) look_for(ctx);
@@ -109,9 +108,9 @@ void ActorClient::tell(Ctx& ctx) {
   }
   if (to.node == kNobody) return end(ctx, pending, Outcome::fail);
   const std::uint64_t number = kOnce | ++next_;
-  pending_.emplace(number, pending);
+  pending_.add(number, pending);
   send(ctx, to, Parcel::of(Task{.number = number, .key = key, .operation = pending.operation}));
-  ctx.arm(Timer::patience, config.patience, About{number});
+  pending_.wait(ctx, number, config.patience);
 }
 
 /// By path it goes to the same node again, which may remember it; by reference to where the actors are now,
@@ -148,10 +147,9 @@ void ActorClient::on_message(Ctx& ctx, NodeId, const Answer& answer) {
     const auto confirmed = durable.unconfirmed.extract(answer.number);
     return end(ctx, confirmed.mapped(), Outcome::ok);
   }
-  const auto answered = pending_.extract(answer.number);
-  if (answered.empty()) return;
-  ctx.disarm(Timer::patience, About{answer.number});
-  end(ctx, answered.mapped(),
+  const auto answered = pending_.take(ctx, answer.number);
+  if (!answered) return;
+  end(ctx, *answered,
       answer.result == serving::Result::ok        ? Outcome::ok
       : answer.result == serving::Result::refused ? Outcome::fail
                                                   : Outcome::info);

@@ -11,6 +11,7 @@
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/actors/delivery.hpp"
 #include "sim/protocols/services/acting.hpp"
+#include "sim/protocols/services/pending_requests.hpp"
 #include "sim/protocols/services/wrong_target.hpp"
 
 namespace netsplit::acting {
@@ -115,7 +116,7 @@ struct ActorClient {
   void look_for(Ctx& ctx);
   void end(Ctx& ctx, const Pending& pending, Outcome outcome);
 
-  std::map<std::uint64_t, Pending> pending_;
+  PendingRequests<std::uint64_t, Pending, Timer::patience> pending_;
   std::uint64_t next_ = 0;
   actors::ActorRef reference_;
   std::uint64_t done_ = 0;

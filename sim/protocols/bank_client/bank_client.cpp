@@ -88,23 +88,23 @@ void BankClient::on_timer(Ctx& ctx, Timer timer, About subject) {
     case Timer::read: {
       arm_next(ctx, timer, config.reads);
       const OperationId id = ctx.invoke(static_cast<std::size_t>(BankCall::read), 0, 0);
-      return send(ctx, id, pending_[id] = {.call = BankCall::read});
+      return send(ctx, id, pending_.add(id, {.call = BankCall::read}));
     }
     case Timer::patience: break;
   }
-  const auto found = pending_.find(subject.operation());
-  Pending& pending = found->second;
+  const OperationId id = subject.operation();
+  Pending& pending = *pending_.find(id);
   if (pending.asked != kNobody && pending.asked == teller(ctx)) ++teller_;
   if (pending.call == BankCall::transfer && config.retries) {
     ++pending.order.attempt;
-    return send(ctx, found->first, pending);
+    return send(ctx, id, pending);
   }
   // A question has changed nothing; a transfer may have been done, or may still be.
   const bool may_be_done = pending.call == BankCall::transfer;
-  ctx.history(found->first, may_be_done ? Outcome::info : Outcome::fail,
-              static_cast<std::size_t>(pending.call), pending.key, 0);
+  ctx.history(id, may_be_done ? Outcome::info : Outcome::fail, static_cast<std::size_t>(pending.call),
+              pending.key, 0);
   unknown_ += may_be_done ? 1 : 0;
-  forget(ctx, found);
+  pending_.take(ctx, id);
 }
 
 void BankClient::on_command(Ctx& ctx, const ClientTransfer& command) {
@@ -120,12 +120,12 @@ void BankClient::order(Ctx& ctx, std::uint32_t from, std::uint32_t to, Money amo
   const OperationId id =
       ctx.invoke(static_cast<std::size_t>(BankCall::transfer), key,
                  OperationValue::Numbers{std::int64_t{from}, std::int64_t{to}, amount.micro_usd});
-  send(ctx, id, pending_[id] = {BankCall::transfer, key, {id, number, 1, from, to, amount}, {}});
+  send(ctx, id, pending_.add(id, {BankCall::transfer, key, {id, number, 1, from, to, amount}, {}}));
 }
 
 void BankClient::ask(Ctx& ctx, std::uint32_t account, const Label& object) {
   const OperationId id = ctx.invoke(static_cast<std::size_t>(BankCall::balance), account, 0);
-  send(ctx, id, pending_[id] = {BankCall::balance, account, {}, object});
+  send(ctx, id, pending_.add(id, {BankCall::balance, account, {}, object}));
 }
 
 /// The node of the bank that it asks now; kNobody if there is none.
@@ -143,7 +143,7 @@ NodeId BankClient::teller(Ctx& ctx) {
 }
 
 void BankClient::send(Ctx& ctx, OperationId id, Pending& pending) {
-  ctx.arm(Timer::patience, ctx.config().patience, id);
+  pending_.wait(ctx, id, ctx.config().patience);
   if (pending.call == BankCall::read) {
     const Peers books = ctx.peers<BooksPort>();
     if (!books.empty()) ctx.send(books.front(), ReadBooks{id});
@@ -157,44 +157,34 @@ void BankClient::send(Ctx& ctx, OperationId id, Pending& pending) {
 }
 
 void BankClient::on_message(Ctx& ctx, NodeId, const TransferEnded& ended) {
-  const auto found = pending_.find(ended.operation);
-  if (found == pending_.end()) return;
-  ctx.history(found->first, ended.is_done ? Outcome::ok : Outcome::fail,
-              static_cast<std::size_t>(BankCall::transfer), found->second.key,
-              found->second.order.amount.micro_usd);
+  const auto found = pending_.take(ctx, ended.operation);
+  if (!found) return;
+  ctx.history(ended.operation, ended.is_done ? Outcome::ok : Outcome::fail,
+              static_cast<std::size_t>(BankCall::transfer), found->key, found->order.amount.micro_usd);
   ++(ended.is_done ? done_ : refused_);
-  forget(ctx, found);
 }
 
 void BankClient::on_message(Ctx& ctx, NodeId, const BalanceIs& balance) {
-  const auto found = pending_.find(balance.operation);
-  if (found == pending_.end()) return;
-  ctx.history(found->first, Outcome::ok, static_cast<std::size_t>(BankCall::balance), found->second.key,
+  const auto found = pending_.take(ctx, balance.operation);
+  if (!found) return;
+  ctx.history(balance.operation, Outcome::ok, static_cast<std::size_t>(BankCall::balance), found->key,
               OperationValue::Numbers{balance.balance.micro_usd, balance.opening.micro_usd});
   told_ = balance.balance;
-  forget(ctx, found);
 }
 
 void BankClient::on_message(Ctx& ctx, NodeId, const NotARoot& refused) {
-  const auto found = pending_.find(refused.operation);
-  if (found == pending_.end()) return;
-  ctx.history(found->first, Outcome::fail, static_cast<std::size_t>(BankCall::balance), found->second.key, 0);
-  forget(ctx, found);
+  const auto found = pending_.take(ctx, refused.operation);
+  if (!found) return;
+  ctx.history(refused.operation, Outcome::fail, static_cast<std::size_t>(BankCall::balance), found->key, 0);
 }
 
 void BankClient::on_message(Ctx& ctx, NodeId, const BooksSay& books) {
-  const auto found = pending_.find(books.operation);
-  if (found == pending_.end()) return;
+  const auto found = pending_.take(ctx, books.operation);
+  if (!found) return;
   OperationValue::Numbers balances{books.opened.micro_usd};
   balances.reserve(books.balances.size() + 1);
   for (const Money balance : books.balances) balances.push_back(balance.micro_usd);
-  ctx.history(found->first, Outcome::ok, static_cast<std::size_t>(BankCall::read), 0, balances);
-  forget(ctx, found);
-}
-
-void BankClient::forget(Ctx& ctx, Waiting::iterator pending) {
-  ctx.disarm(Timer::patience, pending->first);
-  pending_.erase(pending);
+  ctx.history(books.operation, Outcome::ok, static_cast<std::size_t>(BankCall::read), 0, balances);
 }
 
 void BankClient::observe(Observed<BankClient>& o) {

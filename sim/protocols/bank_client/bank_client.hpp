@@ -2,11 +2,11 @@
 // A customer of the bank: orders transfers, asks for balances, reads the books, and keeps the history.
 
 #include <cstdint>
-#include <map>
 #include <string_view>
 
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/bank/account.hpp"
+#include "sim/protocols/services/pending_requests.hpp"
 
 namespace netsplit::banking {
 
@@ -98,7 +98,6 @@ struct BankClient {
     /// Who was asked last.
     NodeId asked = kNobody;
   };
-  using Waiting = std::map<OperationId, Pending>;
 
   void begin(Ctx& ctx);
   void arm_next(Ctx& ctx, Timer timer, Rate rate);
@@ -106,9 +105,8 @@ struct BankClient {
   void ask(Ctx& ctx, std::uint32_t account, const Label& object);
   void send(Ctx& ctx, OperationId id, Pending& pending);
   NodeId teller(Ctx& ctx);
-  void forget(Ctx& ctx, Waiting::iterator pending);
 
-  Waiting pending_;
+  PendingRequests<OperationId, Pending, Timer::patience> pending_;
   bool has_begun_ = false;
   /// Whom it asks now, by place among those it may ask; none yet.
   std::size_t teller_ = kNone;

@@ -55,9 +55,9 @@ void Buyer::on_command(Ctx& ctx, const Purchase& command) { buy(ctx, command.ite
 void Buyer::buy(Ctx& ctx, std::uint64_t item) {
   const std::uint64_t order = ++durable.placed;
   const NodeId shop = shop_of(ctx);
-  pending_[order] = ctx.invoke(0, static_cast<std::int64_t>(order), 0);
+  pending_.add(order, ctx.invoke(0, static_cast<std::int64_t>(order), 0));
   if (shop == kNobody) return void(end(ctx, order, Outcome::fail, Money{}));
-  ctx.arm(Timer::patience, ctx.config().patience, About{order});
+  pending_.wait(ctx, order, ctx.config().patience);
   ctx.send(shop, market::Order{order, item, ctx.config().patience});
 }
 
@@ -87,12 +87,9 @@ void Buyer::on_message(Ctx& ctx, NodeId, const market::Refused& refused) {
 }
 
 bool Buyer::end(Ctx& ctx, std::uint64_t order, Outcome outcome, Money price) {
-  const auto found = pending_.find(order);
-  if (found == pending_.end()) return false;
-  ctx.history(found->second, outcome, 0, static_cast<std::int64_t>(order), price.micro_usd);
-  ctx.disarm(Timer::patience, About{order});
-  pending_.erase(found);
-  return true;
+  const auto operation = pending_.take(ctx, order);
+  if (operation) ctx.history(*operation, outcome, 0, static_cast<std::int64_t>(order), price.micro_usd);
+  return operation.has_value();
 }
 
 void Buyer::observe(Observed<Buyer>& o) {

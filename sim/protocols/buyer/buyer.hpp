@@ -3,11 +3,11 @@
 // and no longer, and keeps the history.
 
 #include <cstdint>
-#include <map>
 #include <string_view>
 
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/services/market.hpp"
+#include "sim/protocols/services/pending_requests.hpp"
 
 namespace netsplit {
 
@@ -77,7 +77,7 @@ struct Buyer {
   /// False if nothing waits under that number any more.
   bool end(Ctx& ctx, std::uint64_t order, Outcome outcome, Money price);
 
-  std::map<std::uint64_t, OperationId> pending_;
+  PendingRequests<std::uint64_t, OperationId, Timer::patience> pending_;
   Rate rate_;
   std::uint64_t bought_ = 0;
   std::uint64_t refused_ = 0;

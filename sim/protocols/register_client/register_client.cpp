@@ -115,22 +115,22 @@ void RegisterClient::stay_with(Ctx& ctx, NodeId server) {
 }
 
 void RegisterClient::on_message(Ctx& ctx, NodeId from, const PutOk& reply) {
-  const auto found = pending_.find(reply.operation);
-  if (found == pending_.end()) return;
+  Pending* const found = pending_.find(reply.operation);
+  if (found == nullptr) return;
   stay_with(ctx, from);
-  end(ctx, reply.operation, Outcome::ok, found->second.value);
+  end(ctx, reply.operation, Outcome::ok, found->value);
 }
 
 void RegisterClient::on_message(Ctx& ctx, NodeId from, const GetOk& reply) {
-  if (pending_.count(reply.operation) == 0) return;
+  if (pending_.find(reply.operation) == nullptr) return;
   stay_with(ctx, from);
   end(ctx, reply.operation, Outcome::ok, reply.value);
 }
 
 void RegisterClient::on_message(Ctx& ctx, NodeId from, const NotPrimary& reply) {
-  const auto found = pending_.find(reply.operation);
-  if (found == pending_.end()) return;
-  Pending& operation = found->second;
+  Pending* const found = pending_.find(reply.operation);
+  if (found == nullptr) return;
+  Pending& operation = *found;
   const auto asked = std::find(operation.asked.begin(), operation.asked.end(), from);
   if (asked == operation.asked.end()) return;
   operation.asked.erase(asked);
@@ -147,15 +147,15 @@ void RegisterClient::on_message(Ctx& ctx, NodeId from, const NotPrimary& reply) 
 void RegisterClient::begin(Ctx& ctx, RegisterCall kind, std::int64_t key, std::int64_t value) {
   const OperationId id = ctx.invoke(static_cast<std::size_t>(kind), key, value);
   written_ = std::max(written_ + Duration{1}, ctx.wall());
-  pending_[id] = {kind, key, value, written_, server_};
+  pending_.add(id, {kind, key, value, written_, server_});
   ask(ctx, id);
 }
 
 void RegisterClient::ask(Ctx& ctx, OperationId id) {
-  ctx.arm(Timer::patience, ctx.config().patience, id);
+  pending_.wait(ctx, id, ctx.config().patience);
   const auto servers = servers_of(ctx);
   if (servers.empty()) return;
-  Pending& operation = pending_.at(id);
+  Pending& operation = *pending_.find(id);
   const NodeId server = servers[operation.server];
   operation.asked.push_back(server);
   if (operation.kind == RegisterCall::put)
@@ -165,7 +165,7 @@ void RegisterClient::ask(Ctx& ctx, OperationId id) {
 
 /// Nothing came in time: the next server, or the end.
 void RegisterClient::retry(Ctx& ctx, OperationId id) {
-  Pending& operation = pending_.at(id);
+  Pending& operation = *pending_.find(id);
   const std::size_t servers = servers_of(ctx).size();
   const std::size_t next = servers == 0 ? 0 : (operation.server + 1) % servers;
   if (server_ == operation.server) server_ = next;
@@ -181,11 +181,9 @@ void RegisterClient::retry(Ctx& ctx, OperationId id) {
 }
 
 void RegisterClient::end(Ctx& ctx, OperationId id, Outcome outcome, std::int64_t value) {
-  const Pending& operation = pending_.at(id);
+  const Pending operation = *pending_.take(ctx, id);
   ctx.history(id, outcome, static_cast<std::size_t>(operation.kind), operation.key, value);
-  ctx.disarm(Timer::patience, id);
   ++(outcome == Outcome::ok ? done_ : outcome == Outcome::fail ? failed_ : unknown_);
-  pending_.erase(id);
 }
 
 void RegisterClient::observe(Observed<RegisterClient>& o) {

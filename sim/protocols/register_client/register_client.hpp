@@ -3,13 +3,13 @@
 // comes, and keeps the history that checkers judge.
 
 #include <cstdint>
-#include <map>
 #include <string_view>
 #include <vector>
 
 #include "sim/base/shared.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/partitioner/zipf.hpp"
+#include "sim/protocols/services/pending_requests.hpp"
 #include "sim/protocols/services/register.hpp"
 #include "sim/protocols/services/wrong_target.hpp"
 
@@ -122,7 +122,7 @@ struct RegisterClient {
   void retry(Ctx& ctx, OperationId id);
   void end(Ctx& ctx, OperationId id, Outcome outcome, std::int64_t value);
 
-  std::map<OperationId, Pending> pending_;
+  PendingRequests<OperationId, Pending, Timer::patience> pending_;
   /// The time of its last write: two writes never have the same.
   WallTime written_{};
   /// The server that answered last, by place among the servers: the next operation goes there.
