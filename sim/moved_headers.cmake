@@ -2,6 +2,7 @@
 # "old new", from sim/, and behind them types that have another name now, as Old=New. The forwarding headers are made in
 # the build folder, which every target has on its path.
 set(moved_headers
+  "batch/failing.hpp batch/harm.hpp"
   "batch/losses.hpp batch/columns.hpp"
   "batch/objections.hpp batch/table_words.hpp"
   "check/declared_by.hpp check/lookup.hpp"

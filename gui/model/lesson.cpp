@@ -8,7 +8,7 @@
 #include "gui/model/step_nature.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/shown_name.hpp"
-#include "sim/batch/failing.hpp"
+#include "sim/batch/harm.hpp"
 #include "sim/run/simulation.hpp"
 
 namespace netsplit::gui {

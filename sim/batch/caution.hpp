@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/batch/failing.hpp"
+#include "sim/batch/harm.hpp"
 #include "sim/batch/prepare.hpp"
 #include "sim/batch/store.hpp"
 

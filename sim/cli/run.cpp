@@ -9,7 +9,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
-#include "sim/batch/failing.hpp"
+#include "sim/batch/harm.hpp"
 #include "sim/cli/command.hpp"
 #include "sim/cli/output_paths.hpp"
 #include "sim/cli/run_files.hpp"

@@ -10,7 +10,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/base/shown_name.hpp"
-#include "sim/batch/failing.hpp"
+#include "sim/batch/harm.hpp"
 #include "sim/batch/measures.hpp"
 #include "sim/cli/scenario_flags.hpp"
 #include "sim/run/field_text.hpp"

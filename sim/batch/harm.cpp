@@ -1,4 +1,4 @@
-#include "sim/batch/failing.hpp"
+#include "sim/batch/harm.hpp"
 
 #include <algorithm>
 #include <string>
