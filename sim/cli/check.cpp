@@ -85,7 +85,7 @@ struct Checked {
   std::uint64_t expectation = 0;
   /// Questions and their answers, if they are to be shown: lines.
   std::string answers{};
-  /// That expectation is the only one that is not as expected, and it should have held.
+  /// The only trouble is that this expectation failed although it should have held.
   bool is_violated = false;
 };
 
@@ -291,6 +291,7 @@ class Checker {
       checked.words += " · " + words;
       checked.reason += (checked.reason.empty() ? "" : checked.sentence + " · ") + trouble;
       checked.sentence.clear();
+      checked.is_violated = false;
     };
     const std::vector<Answer> answers = answers_of(simulation, blueprint);
     const std::string troubles = unanswered(answers, blueprint.scenario, language);

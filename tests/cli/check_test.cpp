@@ -105,6 +105,19 @@ TEST_CASE("check takes one variant, another seed and other values, as run does")
   CHECK(call({"check", file, "--variant", "none"}).code == 2);
 }
 
+TEST_CASE("check names every trouble of a variant whose value --set replaces") {
+  const Folder folder;
+  const std::string idle = replaced(small_scenario(), R"("for": "10s"}])",
+                                    R"("for": "10s"}, {"name": "idle", "at": "30s", "resume": "a"}])");
+  const std::string file = folder.file("idle.json", replaced(idle, R"(, "fails": ["noticed"])", ""));
+  const std::string out =
+      unwrapped(call({"check", file, "--strict", "--variant", "patient", "--set", "timeout=16s"}).out);
+  INFO(out);
+  CHECK(has(out, "timeout=15s"));
+  CHECK(has(out, "expectation 1"));
+  CHECK(has(out, "«idle»"));
+}
+
 TEST_CASE("--static reads and types, and does not run") {
   const Folder folder;
   const std::string slow = replaced(small_scenario(), "\"timeout\": \"3s\"", "\"timeout\": \"20s\"");
