@@ -173,7 +173,7 @@ std::vector<std::uint32_t> deeds_of(const Recording& recording, const WhyStep& s
 
 void add_sentences(const WhyChain& chain, Explanation& explanation) {
   for (const WhyStep& step : chain.steps) explanation.sentences.push_back(step.sentence);
-  for (const UserText* remark : {&chain.besides, &chain.meanwhile})
+  for (const UserText* remark : {&chain.meanwhile, &chain.besides})
     if (!remark->empty()) explanation.sentences.push_back(*remark);
 }
 

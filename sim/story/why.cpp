@@ -31,8 +31,8 @@ constexpr Text kFaultActed{"{0} began at {1} ({2})", "{0} empezó a los {1} ({2}
 constexpr Text kWhySince{"since {}", "desde los {}"};
 constexpr Text kSayOneToOther{"from {0} to {1}", "de los {0} a los {1}"};
 constexpr Text kAtMoment{"at {}", "a los {}"};
-constexpr Text kBesides{"Other events that led to this go back to {}.",
-                        "Otros eventos que llevaron a esto se remontan a {}."};
+constexpr Text kBesides{"Events that are not listed link this to {}.",
+                        "Otros eventos, que no figuran en la lista, lo relacionan con {}."};
 constexpr Text kAndMoreFaults{"{0} and {1} more", "{0} y {1} más"};
 
 constexpr std::size_t kMostSteps = 12, kMostBesides = 4;

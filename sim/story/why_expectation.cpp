@@ -111,7 +111,7 @@ UserText end_of_condition(const Simulation& simulation, const Story& story, cons
 }
 
 /// All nodes that the claim read, and those of whom it is not true.
-NodeSet concerned_in(const Witness& witness, const Blueprint& blueprint) {
+NodeSet concerned_in(const Witness& witness) {
   NodeSet concerned;
   for (const Finding& reading : witness.readings) {
     if (reading.nodes) {
@@ -390,7 +390,7 @@ WhyChain why_expectation(const Simulation& simulation, const Story& story, std::
   // An event that broke it tells all. A state that was looked at has lasted, and may have more reasons than
   // the first.
   const bool was_broken = witness.event != kNoEvent;
-  const NodeSet concerned = concerned_in(witness, blueprint);
+  const NodeSet concerned = concerned_in(witness);
   if (!was_broken)
     if (WhyChain chain = why_down(simulation, story, concerned, witness.time, to_blame); !chain.what.empty())
       return chain;

@@ -101,7 +101,7 @@ std::vector<TimedLine> lines_of_chain(const WhyChain& chain, const Story& story,
 void write_chain(TextPage& page, const WhyChain& chain, const Story& story, const Blueprint& blueprint,
                  Language language) {
   write_lines(page, lines_of_chain(chain, story, blueprint), blueprint, language);
-  for (const UserText* remark : {&chain.besides, &chain.meanwhile}) {
+  for (const UserText* remark : {&chain.meanwhile, &chain.besides}) {
     if (remark->empty()) continue;
     page.line("");
     page.wrapped(remark->in(language), 0);
