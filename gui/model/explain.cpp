@@ -327,8 +327,13 @@ Explanation Explainer::why_expectation(const Recording& recording, std::size_t e
   else if (!chain.steps.empty() && chain.steps.front().fault != kNoFault)
     explanation.entries = deeds_of(recording, chain.steps.front());
   if (broke_off_ || row.judgement.verdict == Verdict::not_reached) return explanation;
-  if (is_tried) explanation.otherwise = without_each_fault(simulation_, expectation, *others_);
-  else explanation.tried = others_ == nullptr ? 0 : others_->share();
+  if (!is_tried) {
+    explanation.tried = others_ == nullptr ? 0 : others_->share();
+    return explanation;
+  }
+  explanation.otherwise = without_each_fault(simulation_, expectation, *others_);
+  if (UserText gap = gap_in_chain(simulation_, story_, expectation, *others_); !gap.empty())
+    explanation.otherwise.push_back(std::move(gap));
   return explanation;
 }
 

@@ -56,7 +56,7 @@ constexpr std::pair<std::string_view, Text> kPageTexts[] = {
     {"again", {"Run it again", "Repetir la ejecución"}},
     {"keys",
      {"Space plays, ← → go from event to event, Page Up and Page Down from stop to stop, + − change the speed",
-      "Espacio reproduce, ← → van de suceso en suceso, Re Pág y Av Pág de parada en parada, + − "
+      "Espacio reproduce, ← → van de evento en evento, Re Pág y Av Pág de parada en parada, + − "
       "cambian la velocidad"}},
     {"noFault", {"no active fault", "ningún fallo activo"}},
     {"steps", {"steps", "pasos"}},

@@ -50,7 +50,10 @@ std::vector<RunReport::Harm> harm_in(const Simulation& simulation, const Story& 
       const std::size_t property = vocabulary.metrics()[source.of].of;
       if (property < story.lanes().properties())
         for (const LaneLog::Change& change : story.lanes().property(property))
-          if (change.to == LaneState::on) harm.first = std::min(harm.first, change.at);
+          if (change.to == LaneState::on && change.at < harm.first) {
+            harm.first = change.at;
+            harm.event = change.event;
+          }
       harm.says = say(vocabulary.properties()[property].says);
     }
     found.push_back(std::move(harm));

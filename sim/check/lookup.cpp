@@ -30,7 +30,7 @@ constexpr Text kClaimWhoseField{"it is a field of {}", "es un campo de {}"};
 constexpr Text kClaimIsRange{"a set of nodes needs braces", "un conjunto de nodos necesita llaves"};
 constexpr Text kClaimGroupHasFields{"{0} is a group, not a node", "{0} es un grupo, no un nodo"};
 constexpr Text kClaimIsMark{"{} is a mark: it marks an event and has no value",
-                            "{} es una marca: señala un suceso y no tiene valor"};
+                            "{} es una marca: señala un evento y no tiene valor"};
 constexpr Text kClaimWhose{"{} is a field of a node, and the node is missing",
                            "{} es un campo de un nodo, y falta el nodo"};
 constexpr Text kClaimWhoseHint{"write NODE.{0} or \"all of NODES: {0}\"",

@@ -18,6 +18,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
 #include "sim/base/text.hpp"
+#include "sim/batch/harm.hpp"
 #include "sim/check/expectations.hpp"
 #include "sim/check/parser.hpp"
 #include "sim/cli/command.hpp"
@@ -34,7 +35,7 @@ namespace {
 constexpr Text kWhyNobody{"{} is neither a fault of the timeline nor an expectation",
                           "{} no es ni un fallo de la línea de tiempo ni una expectativa"};
 constexpr Text kWhyNothing{"no event, fault or expectation of this run matches {}",
-                           "ningún suceso, fallo ni expectativa de esta ejecución coincide con {}"};
+                           "ningún evento, fallo ni expectativa de esta ejecución coincide con {}"};
 constexpr Text kWhySeveral{"{0} may be any of the expectations {1}: give the number",
                            "{0} puede ser cualquiera de las expectativas {1}: dé el número"};
 constexpr Text kWhySeveralFaults{"{0} may be any of the faults {1}: give the name",
@@ -92,7 +93,10 @@ std::vector<FaultId> faults_within(const std::string& bare_line, const Blueprint
     const UserText begins = fault_begins(step.id, blueprint), ends = fault_ends(step.id, blueprint);
     const UserText called = by_name ? title_and_scope(step.id, blueprint) : begins,
                    title = by_name ? fault_title(step.id, blueprint) : ends;
-    for (const std::string& text : {called.en, called.es, title.en, title.es}) {
+    // "«cut» begins" is enough without what follows the colon.
+    const auto head = [](const std::string& line) { return line.substr(0, line.find(": ")); };
+    for (const std::string& text :
+         {called.en, called.es, title.en, title.es, head(begins.en), head(begins.es)}) {
       const std::string name = bare(text);
       if (name.size() < longest || bare_line.find(name) == std::string::npos) continue;
       if (name.size() > longest) found.clear();
@@ -252,6 +256,12 @@ class LineSearch {
   std::vector<std::uint32_t> found_, at_that_time_;
 };
 
+/// The last mark of the event with which a harmful state began; kNoMark if that event has none.
+std::uint32_t mark_of_harm(const RunReport::Harm& harm, const Story& story) {
+  const std::vector<std::uint32_t> marks = story.marks_of(harm.event);
+  return harm.says.empty() || marks.empty() ? SentMessage::kNoMark : marks.back();
+}
+
 /// Says that nothing is called so, and what is.
 [[noreturn]] void refuse(const std::string& text, const Blueprint& blueprint) {
   std::vector<std::string> known;
@@ -289,6 +299,9 @@ AskedLine line_asked_about(const std::string& text, const Simulation& simulation
   LineSearch lines(text, blueprint.scenario.length);
   for (const RunReport::Happening& line : make_happenings(simulation, story))
     if (!line.is_fault()) lines.look_at(line.says, line.time, line.marks.front());
+  for (const RunReport::Harm& harm : batch::harm_in(simulation, story))
+    if (const std::uint32_t mark = mark_of_harm(harm, story); mark != SentMessage::kNoMark)
+      lines.look_at(harm.says, harm.first, mark);
   if (!lines.is_empty()) return lines.result(story);
   // A line may join several nodes: "d suspects a" is a part of "c and d suspect a".
   for (std::uint32_t i = 0; i < story.marks().size(); ++i)

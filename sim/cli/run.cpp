@@ -144,7 +144,7 @@ Command run_command() {
        "",
        "",
        {"add every event, what each expectation states, and the eight fallacies",
-        "añade cada suceso, lo que afirma cada expectativa y las ocho falacias"}},
+        "añade cada evento, lo que afirma cada expectativa y las ocho falacias"}},
       {"--verbose", "-v", "", {"the same as --details", "lo mismo que --details"}},
       {"--legend", "", "", {"explain the signs of the report", "explica los signos del informe"}},
       {"--quiet",

@@ -41,10 +41,8 @@ constexpr Text kRowOfLostWrites{"confirmed writes lost", "escrituras confirmadas
 constexpr Text kNotMarked{"this did not happen", "esto no ocurrió"};
 constexpr Text kMarkedThen{"Without {0}, this happens at {1} instead.", "Sin {0}, esto ocurre a los {1}."};
 constexpr Text kNotLinked{
-    "Without {0}, this does not happen, but no recorded event links {0} to it. The fault may have prevented another "
-    "outcome, or changed random choices.",
-    "Sin {0} esto no ocurre, pero ningún evento registrado los relaciona. Puede que el fallo impidiera otro "
-    "desenlace, o que cambiara decisiones aleatorias."};
+    "No recorded event links {} to this. It acts indirectly, or it only changes random choices.",
+    "Ningún evento registrado relaciona {} con esto. Influye de forma indirecta, o solo cambia decisiones aleatorias."};
 constexpr Text kMarkedToo{"Without {}, this happens too.", "Sin {}, esto también ocurre."};
 
 /// Something that is not the same in a run with and without a fault.
@@ -135,7 +133,7 @@ int tell_mark_without_each_fault(const Simulation& simulation, const Story& stor
     const bool is_named = std::binary_search(told.faults.begin(), told.faults.end(), fault);
     const UserText name = named(fault, simulation);
     if (!then && !is_named && !told.faults.empty()) remarks.push_back(say(kNotLinked, name));
-    else if (!then) causes.push_back(name);
+    if (!then) causes.push_back(name);
     else if (!deeds.has_near(told)) remarks.push_back(say(kMarkedThen, name, time_text(*then, blueprint)));
     else if (is_named) remarks.push_back(say(kMarkedToo, name));
   }
@@ -150,10 +148,18 @@ int tell_mark_without_each_fault(const Simulation& simulation, const Story& stor
 int add_what_faults_cost(const Simulation& simulation, const Story& story, RunReport& report,
                          const Terminal& terminal) {
   std::vector<std::size_t> open = open_expectations(simulation, story);
-  if (open.empty() && simulation.judge().measured().operations().size() == 0) return 0;
+  // With several faults, the recorded events may lead to one that the failure does not need.
+  const auto is_in_doubt = [&](const RunReport::Expected& e) {
+    return simulation.receipts().size() > 1 && !e.why.empty() && !e.is_explained;
+  };
+  if (open.empty() && simulation.judge().measured().operations().size() == 0 &&
+      std::none_of(report.expected.begin(), report.expected.end(), is_in_doubt))
+    return 0;
   OtherRuns others(simulation, std::move(open), kMostEventsBesides);
   const int signal = run_to_end(others, terminal, false);
   add_other_runs(simulation, story, others, report);
+  for (RunReport::Expected& e : report.expected)
+    if (is_in_doubt(e)) e.further_causes = further_causes(simulation, story, e.number - 1, others);
   return signal;
 }
 

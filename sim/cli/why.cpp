@@ -61,7 +61,13 @@ int explain(const Simulation& simulation, const Story& story, std::size_t number
   if (signal == 0 && missed_deadline(simulation, expectation) &&
       why_expectation(simulation, story, expectation, to_blame).steps.empty())
     if (const auto ended = explain_overdue(simulation, expectation, terminal)) return *ended;
-  tell(to_blame, signal == 0 ? without_each_fault(simulation, expectation, others) : std::vector<UserText>());
+  std::vector<UserText> answer;
+  if (signal == 0) {
+    answer = without_each_fault(simulation, expectation, others);
+    if (UserText gap = gap_in_chain(simulation, story, expectation, others); !gap.empty())
+      answer.push_back(std::move(gap));
+  }
+  tell(to_blame, answer);
   return signal;
 }
 

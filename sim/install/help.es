@@ -49,7 +49,7 @@ Cambiar la ejecución
 Cambiar el informe
   --json                  imprime el informe como JSON
   --no-lanes              omite el dibujo
-  --details               añade cada suceso, lo que afirma cada expectativa y
+  --details               añade cada evento, lo que afirma cada expectativa y
                           las ocho falacias
   -v, --verbose           lo mismo que --details
   --legend                explica los signos del informe

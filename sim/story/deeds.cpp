@@ -6,6 +6,7 @@
 #include <chrono>
 
 #include "sim/run/blueprint.hpp"
+#include "sim/run/field_text.hpp"
 
 namespace netsplit {
 namespace {
@@ -13,8 +14,11 @@ namespace {
 std::string deed_of(const ToldMark& mark, const Blueprint& blueprint) {
   const MarkInfo& info = blueprint.protocols[mark.layer.index()]->marks[mark.index];
   std::string deed = fmt::format("{} {} {}", mark.node.value, mark.layer.value, mark.index);
-  for (std::size_t i = 0; i < info.fields.size(); ++i)
-    if (info.fields[i].type == FieldType::node) deed += " " + mark.fields[i].value.word;
+  for (std::size_t i = 0; i < info.fields.size(); ++i) {
+    const FieldInfo& field = info.fields[i];
+    if ((field.type == FieldType::node || field.type == FieldType::word) && has_gap(info.says, field.name))
+      deed += " " + mark.fields[i].value.word;
+  }
   return deed;
 }
 

@@ -14,8 +14,8 @@ class Deeds {
  public:
   Deeds(const Story& story, const Blueprint& blueprint);
 
-  /// When the same node marked the same of the same nodes, at the time nearest to that of the mark; nothing
-  /// if it never did. Numbers in marks may differ. The mark may be of another run.
+  /// The time, nearest to that of the mark, at which its node made a mark with the same sentence; nothing if
+  /// it never did. Numbers and lists of nodes may differ. The mark may be of another run.
   std::optional<SimTime> nearest(const ToldMark& mark) const;
   /// Whether it did so at most 5 s earlier or later.
   bool has_near(const ToldMark& mark) const;

@@ -134,6 +134,7 @@ class ExpectationTable {
     if (e.is_explained) line(in(e.meant_to_fail));
     else if (!e.why.empty()) line(in(kRowWhy, in(e.why)));
     else if (!e.meanwhile.empty()) line(in(kRowMeanwhile, in(e.meanwhile)));
+    if (!e.further_causes.empty()) line(in(e.further_causes));
     if (!j.as_stated && !e.hint.empty()) line(in(kRowHint, in(e.hint)));
   }
 

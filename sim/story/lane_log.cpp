@@ -109,8 +109,9 @@ void LaneLog::settle() {
 void LaneLog::note(std::vector<Change>& changes, LaneState now) const {
   if (now == changes.back().to) return;
   // At the very start nodes become what they are; what lasted no time is no state.
-  if (changes.back().at == when_ || changes.size() >= kMostChanges) changes.back() = {changes.back().at, now};
-  else changes.push_back({when_, now});
+  if (changes.back().at == when_ || changes.size() >= kMostChanges)
+    changes.back() = {changes.back().at, now, event_};
+  else changes.push_back({when_, now, event_});
   const std::size_t n = changes.size();
   if (n >= 2 && changes[n - 1].to == changes[n - 2].to) changes.pop_back();
 }

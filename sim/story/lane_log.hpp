@@ -42,6 +42,7 @@ class LaneLog {
   struct Change {
     SimTime at{};
     LaneState to = LaneState::off;
+    EventId event = kNoEvent;
   };
   bool watches() const { return !changes_.empty(); }
   const LaneFlag& flag(GroupId group) const { return flags_[group.index()]; }

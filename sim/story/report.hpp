@@ -87,6 +87,7 @@ struct RunReport {
     /// With what it is, and when it began.
     UserText says{};
     SimTime first{};
+    EventId event = kNoEvent;
   };
   std::vector<Harm> harm;
 
@@ -183,6 +184,8 @@ struct RunReport {
     std::string see;
     /// The values in `first`, one by one.
     std::vector<UserText> seen{};
+    /// Names the faults that the failure needs and that `why` does not reach. May be empty.
+    UserText further_causes{};
   };
   std::vector<Expected> expected;
 

@@ -191,6 +191,15 @@ const Trouble* Story::trouble_behind(const Absence& absence) const {
   // One that the line lost beside them changes nothing.
   const NodeId other = absence.silent == absence.from ? absence.to : absence.from;
   const Trouble* trouble = trouble_of(absence.silent, absence.since, absence.noticed);
+  // A fault that blocked the link before, and still does, explains the whole silence.
+  const auto blocks_throughout = [&](const Absence::Share& share) {
+    if (share.fault == kNoFault || is_met_by_trouble(share)) return false;
+    const auto [begin, end] = span_of(share.fault, absence.noticed);
+    return begin < trouble->begin && end >= absence.noticed && share.drop != Drop::degraded;
+  };
+  if (trouble != nullptr && trouble->begin > absence.since &&
+      std::any_of(absence.shares.begin(), absence.shares.end(), blocks_throughout))
+    return nullptr;
   // It was away for most of the time: what else happened to its messages changes little.
   if (trouble != nullptr) {
     const Duration away = std::min(trouble->end, absence.noticed) - std::max(trouble->begin, absence.since);

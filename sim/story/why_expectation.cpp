@@ -216,7 +216,9 @@ std::uint32_t last_alike(const Story& story, std::uint32_t mark, const NodeSet& 
     });
   };
   std::uint32_t about_one = SentMessage::kNoMark;
-  for (std::uint32_t i = mark; i < story.marks().size() && story.marks()[i].time <= until; ++i) {
+  // One event may have such a mark for each of several nodes.
+  for (std::uint32_t i = story.marks_of(first.event).front();
+       i < story.marks().size() && story.marks()[i].time <= until; ++i) {
     const ToldMark& m = story.marks()[i];
     if (m.node != first.node || m.layer != first.layer || m.index != first.index) continue;
     mark = i;

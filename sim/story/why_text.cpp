@@ -41,6 +41,8 @@ constexpr Text kWhyFaultIntruded{
     "{0} actuó {1}. Mensajes escuchados: {2}. Mensajes alterados, falsificados o repetidos: {3}."};
 constexpr Text kWhyFaultTook{"{0} was active {1}, and stopped {2} {2:message|messages}.",
                              "{0} actuó {1}, y detuvo {2} {2:mensaje|mensajes}."};
+constexpr Text kWhyFaultDelayed{"{0} was active {1}, and delayed {2} {2:message|messages}.",
+                                "{0} actuó {1}, y retrasó {2} {2:mensaje|mensajes}."};
 constexpr Text kWhyFaultActed{"{0} acted on {2} {1}.", "{0} actuó sobre {2} {1}."};
 constexpr Text kWhyFaultCaused{"What it caused on {}:", "Lo que provocó en {}:"};
 constexpr Text kWhyFaultName{"«{}»", "«{}»"};
@@ -237,10 +239,13 @@ std::string why_fault_text(const Simulation& simulation, const Story& story, Fau
   for (std::uint32_t i = 0; i < story.marks().size(); ++i)
     if (is_its(i)) insert(reached_nodes, story.marks()[i].node);
   const auto count = [](std::uint64_t n) { return count_text(static_cast<std::int64_t>(n)); };
+  const std::uint64_t delayed = receipt.held + receipt.delayed;
+  const bool only_delays = receipt.taken == 0 && delayed != 0;
   page.wrapped(receipt.overheard + receipt.tampered != 0
                    ? format(language, kWhyFaultIntruded, title, span, count(receipt.overheard),
                             count(receipt.tampered))
-               : receipt.nodes.empty() ? format(language, kWhyFaultTook, title, span, count(receipt.taken))
+               : receipt.nodes.empty() ? format(language, only_delays ? kWhyFaultDelayed : kWhyFaultTook,
+                                                title, span, count(only_delays ? delayed : receipt.taken))
                                        : format(language, kWhyFaultActed, title, span,
                                                 list_in_sentence(receipt.nodes, blueprint, language)),
                0);

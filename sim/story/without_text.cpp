@@ -25,8 +25,12 @@ constexpr Text kWithoutOtherValue{"Without {0}, {1} is {2} instead of {3}.",
 constexpr Text kWithoutNeither{"The cause is not {}: the expectation also fails without it.",
                                "La causa no es {}: sin ese fallo la expectativa tampoco se cumple."};
 constexpr Text kWithoutNoneAlone{
-    "No single fault is the cause: the expectation still fails if any one of them is left out.",
-    "Ningún fallo es la causa por sí solo: al quitar cualquiera de ellos, la expectativa sigue sin cumplirse."};
+    "No single fault is necessary: the expectation still fails if any one of them is left out.",
+    "Ningún fallo es imprescindible: al quitar cualquiera de ellos, la expectativa sigue sin cumplirse."};
+constexpr Text kNotInList{"The recorded events do not lead back to {}, so they explain only a part of this.",
+                          "Los eventos registrados no llevan hasta {}, así que solo explican una parte."};
+constexpr Text kAlsoNeeds{"Without {1:|any one of }{0}, the expectation holds.",
+                          "Sin {1:|uno cualquiera de los fallos }{0}, la expectativa se cumple."};
 constexpr Text kWithoutTooLong{
     "netsplit did not look for the cause, because {0} more runs of {1} events would take too long.",
     "netsplit no buscó la causa, porque {0} ejecuciones más de {1} eventos tardarían demasiado."};
@@ -85,13 +89,55 @@ std::optional<UserText> other_value(const Judgement& was, const Judgement& is, c
   return {};
 }
 
+/// Without a repair more requests fail, so it is not to blame for them. Fewer of them may count, though.
+bool is_repair(const OtherRuns::One& one, bool is_of_requests) { return is_of_requests && !one.toll; }
+
+UserText listed_faults(const std::vector<UserText>& faults) {
+  UserText all;
+  for (std::size_t i = 0; i + 1 < faults.size(); ++i) all = joined(all, ", ", faults[i]);
+  return all.empty() ? faults.back() : say(kCausesListed, all, faults.back());
+}
+
+/// The faults without which a failed expectation holds, except those that the chain names.
+std::vector<UserText> causes_beyond(const WhyChain& chain, std::vector<FaultId> named,
+                                    const Simulation& simulation, std::size_t expectation,
+                                    const OtherRuns& others) {
+  if (chain.steps.empty() || chain.is_only_meanwhile ||
+      simulation.judge().judgements()[expectation].verdict != Verdict::failed)
+    return {};
+  for (const WhyStep& step : chain.steps) add_fault(named, step.fault);
+  for (const WhyChain& other : chain.also)
+    for (const WhyStep& step : other.steps) add_fault(named, step.fault);
+  const bool is_of_requests = reads_requests(simulation, expectation);
+  std::vector<UserText> causes;
+  for (const OtherRuns::One& one : others.runs())
+    if (one.judgements[expectation].verdict == Verdict::held && !is_repair(one, is_of_requests) &&
+        !std::binary_search(named.begin(), named.end(), one.fault))
+      causes.push_back(fault_in_sentence(one.fault, simulation.blueprint()));
+  return causes;
+}
+
 }  // namespace
+
+UserText gap_in_chain(const Simulation& simulation, const Story& story, std::size_t expectation,
+                      const OtherRuns& others) {
+  const WhyChain chain = why_expectation(simulation, story, expectation, others);
+  const auto causes = causes_beyond(
+      chain, chain.mark == SentMessage::kNoMark ? std::vector<FaultId>{} : story.marks()[chain.mark].faults,
+      simulation, expectation, others);
+  return causes.empty() ? UserText{} : say(kNotInList, listed_faults(causes));
+}
+
+UserText further_causes(const Simulation& simulation, const Story& story, std::size_t expectation,
+                        const OtherRuns& others) {
+  const auto causes = causes_beyond(why_expectation(simulation, story, expectation, others), {}, simulation,
+                                    expectation, others);
+  return causes.empty() ? UserText{} : say(kAlsoNeeds, listed_faults(causes), causes.size());
+}
 
 UserText cause_text(const std::vector<UserText>& faults, const Text& outcome) {
   if (faults.size() == 1) return say(kCauseIs, faults.front(), say(outcome));
-  UserText all;
-  for (std::size_t i = 0; i + 1 < faults.size(); ++i) all = joined(all, ", ", faults[i]);
-  return say(kCausesAre, say(kCausesListed, all, faults.back()), say(outcome));
+  return say(kCausesAre, listed_faults(faults), say(outcome));
 }
 
 std::vector<UserText> without_each_fault(const Simulation& simulation, std::size_t expectation,
@@ -110,8 +156,7 @@ std::vector<UserText> without_each_fault(const Simulation& simulation, std::size
   for (const OtherRuns::One& one : others.runs()) {
     const Judgement& is = one.judgements[expectation];
     if (is.verdict == Verdict::not_reached) continue;
-    // Without a repair more requests fail, so it is not to blame for them. Fewer of them may count, though.
-    if (is_of_requests && !one.toll) {
+    if (is_repair(one, is_of_requests)) {
       is_any_repair = is_any_repair || is.verdict != was.verdict;
       continue;
     }

@@ -17,4 +17,13 @@ UserText cause_text(const std::vector<UserText>& faults, const Text& outcome);
 std::vector<UserText> without_each_fault(const Simulation& simulation, std::size_t expectation,
                                          const OtherRuns& others);
 
+/// For `why`: names the faults without which a failed expectation holds, if no recorded event leads to them.
+/// Empty if there are none.
+UserText gap_in_chain(const Simulation& simulation, const Story& story, std::size_t expectation,
+                      const OtherRuns& others);
+
+/// For a report: the same for faults that the steps of the reason do not name.
+UserText further_causes(const Simulation& simulation, const Story& story, std::size_t expectation,
+                        const OtherRuns& others);
+
 }  // namespace netsplit

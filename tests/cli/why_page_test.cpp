@@ -31,6 +31,66 @@ TEST_CASE("why names the cause, and then lists the events in the order of time")
              "32.03 s node c becomes primary, because it suspects", "90.05 s node a drops 249 writes"}));
 }
 
+/// A file with the nodes a to e.
+std::string five(const Folder& folder, const std::string& stack, const std::string& rest) {
+  return folder.file("five.json",
+                     R"({"name": "five", "length": "150s", "network": {"delay": {"uniform": ["5ms", "20ms"]}},
+      "nodes": {"member": {"names": "a..e", "stack": [)" +
+                         stack + "]}}, " + rest + "}");
+}
+
+TEST_CASE("why takes the beginning of a fault and a line of harm, as the report prints them") {
+  CHECK(call({"why", two_halves(), "«cut» begins"}).out == call({"why", two_halves(), "cut"}).out);
+  CHECK(call({"why", two_halves(), "! 32.03 s  two nodes are primary at once"}).out ==
+        call({"why", two_halves(), "c becomes primary"}).out);
+}
+
+TEST_CASE("run and why name a fault that prevents the recovery, although no event leads to it") {
+  const Folder folder;
+  const std::string file = five(folder, R"("heartbeat")", R"(
+      "timeline": [{"name": "cut", "at": "10s", "split": "a | b..e", "for": "20s"},
+                   {"name": "dies", "at": "20s", "crash": "a", "for": "20s"}],
+      "expect": [{"eventually": "not a in b.suspects", "after": "cut.end", "within": "3s"}])");
+  CHECK(has_in_order(call({"why", file, "1"}).out,
+                     {"The cause is «dies»", "do not lead back to «dies»", "«cut» begins"}));
+  CHECK(has_in_order(call({"run", file}).out, {"Reason:", "Without «dies», the expectation holds."}));
+}
+
+TEST_CASE("why tells decisions of different kinds apart, and explains the member that is still in a set") {
+  const Folder folder;
+  const std::string file =
+      five(folder, R"("phi-accrual", "membership", {"split-brain": {"strategy": "keep-majority"}})", R"(
+      "timeline": [{"name": "wall", "at": "30s", "split": "a..c | d..e", "for": "15s"},
+                   {"name": "gc", "at": "42s", "pause": "d", "for": "40s"}, {"name": "boom", "at": "50s", "crash": "a"}],
+      "expect": [{"eventually": "b.suspects == {}", "after": "wall.end", "within": "5s"}])");
+  const std::string decision = unwrapped(call({"why", file, "d decides to down all nodes"}).out);
+  INFO(decision);
+  CHECK(has(decision.substr(0, decision.find("together")), "«wall»"));
+  CHECK_FALSE(has(decision, "Without «wall», this happens at"));
+  const std::string suspects = unwrapped(call({"why", file, "1"}).out);
+  CHECK(has(suspects, "node b suspects node d"));
+  CHECK_FALSE(has(suspects, "node b suspects node e"));
+}
+
+TEST_CASE("a cut that outlasts a silence is its reason, and a later crash is not") {
+  const Folder folder;
+  const std::string file = five(folder, R"({"heartbeat": {"timeout": "8s"}})", R"(
+      "timeline": [{"name": "cut", "at": "10s", "split": "a | b..e", "for": "30s"},
+                   {"name": "dies", "at": "12s", "crash": "a", "for": "10s"}])");
+  const std::string page = unwrapped(call({"why", file, "b suspects a"}).out);
+  INFO(page);
+  CHECK(has(page, "«cut» begins"));
+  CHECK_FALSE(has(page, "node a was down"));
+}
+
+TEST_CASE("why counts the messages that a fault only delayed") {
+  const Folder folder;
+  const std::string file =
+      five(folder, R"("heartbeat")",
+           R"("timeline": [{"name": "jam", "at": "10s", "hold": "a - b", "for": "2s"}])");
+  CHECK(has_in_order(call({"why", file, "jam"}).out, {"and delayed 4 messages"}));
+}
+
 TEST_CASE("why names all faults that an expectation needs together") {
   const Folder folder;
   const std::string file = folder.file("both.json", R"({"length": "30s",
