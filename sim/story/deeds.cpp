@@ -42,7 +42,8 @@ std::optional<SimTime> Deeds::nearest(const ToldMark& mark) const {
 
 bool Deeds::has_near(const ToldMark& mark) const {
   const std::optional<SimTime> time = nearest(mark);
-  return time && between(*time, mark.time) <= std::chrono::seconds{5};
+  const Duration near = std::min<Duration>(std::chrono::seconds{5}, blueprint_.scenario.length / 10);
+  return time && between(*time, mark.time) <= near;
 }
 
 }  // namespace netsplit

@@ -17,7 +17,7 @@ class Deeds {
   /// The time, nearest to that of the mark, at which its node made a mark with the same sentence; nothing if
   /// it never did. Numbers and lists of nodes may differ. The mark may be of another run.
   std::optional<SimTime> nearest(const ToldMark& mark) const;
-  /// Whether it did so at most 5 s earlier or later.
+  /// Whether it did so at most 5 s earlier or later, and at most a tenth of the run.
   bool has_near(const ToldMark& mark) const;
 
  private:

@@ -56,8 +56,8 @@ constexpr Text kParameterChanged{"{1} changed a parameter of {0}", "{1} cambió 
 constexpr Text kBusy{"the processor of {0} was busy", "el procesador de {0} estaba ocupado"};
 constexpr Text kSlowed{"{1} slowed {0} down", "{1} ralentizó a {0}"};
 constexpr Text kMeanwhileNone{
-    "The fault blocked the other direction too: {0} received none of the {1} from {2}.",
-    "El fallo bloqueó también el otro sentido: {0} recibió 0 de {1} de {2}."};
+    "The fault blocked the other direction too: {0} {3:missed|received none of the} {1} from {2}.",
+    "El fallo bloqueó también el otro sentido: {0} {3:no recibió|recibió 0 de} {1} de {2}."};
 constexpr Text kMeanwhileSome{"The fault affected the other direction too: {0} received {1} of {2} from {3}.",
                               "El fallo afectó también al otro sentido: {0} recibió {1} de {2} de {3}."};
 
@@ -183,7 +183,7 @@ class Account {
       return m.sent >= until;
     });
     const UserText sent = so_many_messages(tally.sent, a.port, kind, blueprint_);
-    return tally.delivered == 0 ? say(kMeanwhileNone, name(a.from), sent, name(a.to))
+    return tally.delivered == 0 ? say(kMeanwhileNone, name(a.from), sent, name(a.to), tally.sent)
                                 : say(kMeanwhileSome, name(a.from), tally.delivered, sent, name(a.to));
   }
 

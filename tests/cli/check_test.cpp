@@ -107,8 +107,9 @@ TEST_CASE("check takes one variant, another seed and other values, as run does")
 
 TEST_CASE("check names every trouble of a variant whose value --set replaces") {
   const Folder folder;
-  const std::string idle = replaced(small_scenario(), R"("for": "10s"}])",
-                                    R"("for": "10s"}, {"name": "idle", "at": "30s", "resume": "a"}])");
+  const std::string idle =
+      replaced(small_scenario(), R"("for": "10s"}])",
+               R"("for": "10s"}, {"name": "idle", "at": "30500ms", "cut": "a - b", "for": "1ms"}])");
   const std::string file = folder.file("idle.json", replaced(idle, R"(, "fails": ["noticed"])", ""));
   const std::string out =
       unwrapped(call({"check", file, "--strict", "--variant", "patient", "--set", "timeout=16s"}).out);

@@ -127,8 +127,10 @@ TEST_CASE("a failed round makes a suspect, which stays on the list until the sus
   bench.pass(1s);
   bench.timer(Timer::period);
   REQUIRE(bench.marks<NoAck>().at(0).asked == 3);
-  REQUIRE(bench.missing().at(0).from == target);
-  REQUIRE(bench.missing().at(0).since == bench.now() - 1s);
+  // First the three helpers, and last the target, whose silence is the reason.
+  REQUIRE(bench.missing().size() == 4);
+  REQUIRE(bench.missing().back().from == target);
+  REQUIRE(bench.missing().back().since == bench.now() - 1s);
   REQUIRE(bench.marks<Suspected>().at(0).peer == target);
   REQUIRE(bench.marks<Suspected>()[0].by == a);
   REQUIRE(bench.armed()[0].timer == Timer::suspicion);
