@@ -39,6 +39,15 @@ function(sources_of_protocols result)
   set(${result} "${read}" PARENT_SCOPE)
 endfunction()
 
+# ninja starts targets in the order of their definition. The verbs are one large unit, so they must not come last.
+set(first_verbs arguments asked_about first_program help main output_paths run run_files scenario_flags terminal what_if why)
+list(TRANSFORM first_verbs PREPEND cli/)
+list(TRANSFORM first_verbs APPEND .cpp)
+add_library(netsplit_first_verbs OBJECT EXCLUDE_FROM_ALL ${first_verbs})
+target_link_libraries(netsplit_first_verbs PRIVATE netsplit_flags fmt::fmt CLI11::CLI11)
+target_compile_options(netsplit_first_verbs PRIVATE ${less_optimised})
+set_target_properties(netsplit_first_verbs PROPERTIES UNITY_BUILD ${NETSPLIT_UNITY} UNITY_BUILD_BATCH_SIZE 20)
+
 set(first_protocols netsplit_protocols)
 if(NETSPLIT_FIRST_PROTOCOLS)
   set(left_out ${shipped_protocols})
@@ -55,15 +64,10 @@ if(NETSPLIT_FIRST_PROTOCOLS)
   set_target_properties(netsplit_first_protocols PROPERTIES UNITY_BUILD ${NETSPLIT_UNITY} UNITY_BUILD_BATCH_SIZE 20)
 endif()
 
-set(first_verbs arguments asked_about first_program help main output_paths run run_files scenario_flags terminal what_if why)
-list(TRANSFORM first_verbs PREPEND cli/)
-list(TRANSFORM first_verbs APPEND .cpp)
-add_executable(netsplit_first EXCLUDE_FROM_ALL ${first_verbs} $<TARGET_OBJECTS:netsplit_kernel> $<TARGET_OBJECTS:netsplit_build>
-               $<TARGET_OBJECTS:${first_protocols}> $<TARGET_OBJECTS:netsplit_texts>)
-target_link_libraries(netsplit_first PRIVATE netsplit_flags fmt::fmt CLI11::CLI11 pugixml::pugixml SQLiteCpp Threads::Threads)
-target_compile_options(netsplit_first PRIVATE ${less_optimised})
-set_target_properties(netsplit_first PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}" UNITY_BUILD ${NETSPLIT_UNITY}
-                      UNITY_BUILD_BATCH_SIZE 20)
+add_executable(netsplit_first EXCLUDE_FROM_ALL $<TARGET_OBJECTS:netsplit_first_verbs> $<TARGET_OBJECTS:netsplit_kernel>
+               $<TARGET_OBJECTS:netsplit_build> $<TARGET_OBJECTS:${first_protocols}> $<TARGET_OBJECTS:netsplit_texts>)
+target_link_libraries(netsplit_first PRIVATE netsplit_flags fmt::fmt pugixml::pugixml SQLiteCpp Threads::Threads)
+set_target_properties(netsplit_first PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
 if(TARGET netsplit_protocols_words)
   add_dependencies(netsplit_first netsplit_protocols_words)
 endif()
