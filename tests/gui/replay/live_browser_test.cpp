@@ -87,6 +87,9 @@ TEST_CASE("changes in quick succession all count, and so does each step back", "
   browser().open(page.url() + "#t=10");
   const std::string before = shown_run();
   browser().click("#change");
+  // The fields exist only after the simulator has started.
+  REQUIRE(comes(
+      [] { return browser().script("return String(document.querySelector('#settings input'))") != "null"; }));
   REQUIRE(comes([] { return is_shown("#settings input"); }));
   const std::string type_seed =
       "const field = document.querySelector('#settings input');"
