@@ -35,6 +35,12 @@ Page live_page(const char* scenario) {
 
 std::string shown_run() { return text_of("#run-line"); }
 
+/// The fields exist only after the simulator has started.
+bool shows_settings() {
+  return browser().script("return String(document.querySelector('#settings input'))") != "null" &&
+         is_shown("#settings input");
+}
+
 std::string run_of(const std::string& scenario) {
   Problems problems;
   auto tree = read_json(scenario, "saved.json", problems);
@@ -87,10 +93,7 @@ TEST_CASE("changes in quick succession all count, and so does each step back", "
   browser().open(page.url() + "#t=10");
   const std::string before = shown_run();
   browser().click("#change");
-  // The fields exist only after the simulator has started.
-  REQUIRE(comes(
-      [] { return browser().script("return String(document.querySelector('#settings input'))") != "null"; }));
-  REQUIRE(comes([] { return is_shown("#settings input"); }));
+  REQUIRE(comes(shows_settings));
   const std::string type_seed =
       "const field = document.querySelector('#settings input');"
       "for (const seed of ['5', '6']) { field.value = seed; field.dispatchEvent(new Event('change')); }";
@@ -160,7 +163,7 @@ TEST_CASE("a scenario that is typed into the page runs, or is told what is wrong
   CHECK(playhead() == at);
   const std::string run = shown_run();
   browser().click("#change");
-  REQUIRE(comes([] { return is_shown("#settings input"); }));
+  REQUIRE(comes(shows_settings));
   browser().script(
       "const seed = document.querySelector('#settings input'); seed.value = '8'; seed.dispatchEvent(new Event('change')); return ''");
   REQUIRE(comes([&] { return shown_run() != run; }));
