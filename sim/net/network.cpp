@@ -16,6 +16,10 @@ Probability either(Probability a, Probability b) {
   return Probability{a.value + b.value - a.value * b.value};
 }
 
+bool adds_duplicates(const Condition& condition) {
+  return condition.change.duplicate && condition.change.duplicate->value > 0;
+}
+
 }  // namespace
 
 Network::Network(std::uint64_t seed, std::shared_ptr<const LinkValues> links) : seed_(seed) {
@@ -50,62 +54,71 @@ void Network::count_traffic(NodeId from, NodeId to, std::uint32_t bytes, Drop dr
 }
 
 void Network::begin(Condition condition) {
-  conditions_.push_back(std::move(condition));
-  born_.push_back(begun_++);
-  if (changes_left_ == 0 || !split_cells(conditions_.back())) return rebuild();
+  const std::uint32_t key = begun_++;
+  const Condition& begun = conditions_.emplace(key, std::move(condition)).first->second;
+  keys_by_fault_.emplace(begun.fault, key);
+  if (adds_duplicates(begun)) ++duplicating_;
+  if (changes_left_ == 0 || !split_cells(begun)) return rebuild();
   --changes_left_;
-  add_to_cells(conditions_.back(), born_.back());
+  add_to_cells(begun, key);
   look_again();
 }
 
-/// Returns how many ended.
-template <class Ends>
-std::size_t Network::end_those(Ends ends) {
-  std::vector<bool> ended;
-  ended.reserve(conditions_.size());
-  for (const Condition& condition : conditions_) ended.push_back(ends(condition));
-  const auto count = static_cast<std::size_t>(std::count(ended.begin(), ended.end(), true));
-  if (count == 0) return 0;
-  const bool is_anew = count == conditions_.size() || changes_left_ < count;
-  std::size_t kept = 0;
-  if (!is_anew)
-    for (std::size_t i = 0; i < ended.size(); ++i)
-      if (ended[i]) take_from_cells(conditions_[i], born_[i], ended);
-  for (std::size_t i = 0; i < ended.size(); ++i) {
-    if (ended[i]) continue;
-    if (kept != i) conditions_[kept] = std::move(conditions_[i]);
-    born_[kept++] = born_[i];
+std::size_t Network::end_those(const std::vector<std::uint32_t>& keys) {
+  if (keys.empty()) return 0;
+  std::map<std::uint32_t, Condition> ended;
+  for (const std::uint32_t key : keys) {
+    const Condition& condition = ended.insert(conditions_.extract(key)).position->second;
+    keys_by_fault_.erase({condition.fault, key});
+    if (adds_duplicates(condition)) --duplicating_;
   }
-  conditions_.resize(kept);
-  born_.resize(kept);
-  if (is_anew) {
+  if (conditions_.empty() || changes_left_ < keys.size()) {
     rebuild();
   } else {
-    changes_left_ -= count;
+    for (const auto& [key, condition] : ended) take_from_cells(condition, key);
+    changes_left_ -= keys.size();
     look_again();
   }
-  return count;
+  return keys.size();
 }
 
-std::size_t Network::end(FaultId fault) {
-  return end_those([fault](const Condition& c) { return c.fault == fault; });
+std::vector<std::uint32_t> Network::keys_of(FaultId fault) const {
+  std::vector<std::uint32_t> keys;
+  for (auto i = keys_by_fault_.lower_bound({fault, 0}); i != keys_by_fault_.end() && i->first == fault; ++i)
+    keys.push_back(i->second);
+  return keys;
 }
+
+std::size_t Network::end(FaultId fault) { return end_those(keys_of(fault)); }
 
 bool Network::end_one(FaultId fault, std::uint32_t number) {
-  return end_those([=](const Condition& c) { return c.fault == fault && c.number == number; }) != 0;
+  std::vector<std::uint32_t> keys = keys_of(fault);
+  std::erase_if(keys, [&](std::uint32_t key) { return condition_of(key).number != number; });
+  return end_those(keys) != 0;
 }
 
 std::vector<FaultId> Network::end_all(Condition::Kind kind) {
   std::vector<FaultId> ended;
-  for (const Condition& c : conditions_)
-    if (c.kind == kind) ended.push_back(c.fault);
-  end_those([kind](const Condition& c) { return c.kind == kind; });
+  std::vector<std::uint32_t> keys;
+  for (const auto& [key, condition] : conditions_) {
+    if (condition.kind != kind) continue;
+    ended.push_back(condition.fault);
+    keys.push_back(key);
+  }
+  end_those(keys);
   return ended;
 }
 
 bool Network::acts(FaultId fault) const {
-  return std::any_of(conditions_.begin(), conditions_.end(),
-                     [fault](const Condition& c) { return c.fault == fault; });
+  const auto first = keys_by_fault_.lower_bound({fault, 0});
+  return first != keys_by_fault_.end() && first->first == fault;
+}
+
+const std::vector<Condition>& Network::conditions() const {
+  if (std::exchange(listed_at_, changes_) == changes_) return listed_;
+  listed_.clear();
+  for (const auto& [key, condition] : conditions_) listed_.push_back(condition);
+  return listed_;
 }
 
 bool Network::duplicates(const PacketKey& key, FaultId& fault) const {
@@ -192,10 +205,7 @@ void Network::look_again() {
   ++changes_;
   plain_ = conditions_.empty() && zones() == nullptr && links_->are_alike() && links_->base().is_plain();
   any_condition_ = !conditions_.empty();
-  may_duplicate_ =
-      links_->may_duplicate() || std::any_of(conditions_.begin(), conditions_.end(), [](const Condition& c) {
-        return c.change.duplicate && c.change.duplicate->value > 0;
-      });
+  may_duplicate_ = links_->may_duplicate() || duplicating_ != 0;
   last_bad_run_ = 0;
 }
 
@@ -210,10 +220,10 @@ void Network::rebuild() {
   changes_left_ = 0;
   if (conditions_.empty()) return;
   classes_ = PairClasses(links_->nodes(), {});
-  for (const Condition& condition : conditions_)
+  for (const auto& [key, condition] : conditions_)
     for (const PairRule& rule : condition.pairs) classes_.refine(rule);
   cells_.resize(std::size_t{classes_.count()} * classes_.count());
-  for (std::size_t i = 0; i < conditions_.size(); ++i) add_to_cells(conditions_[i], born_[i]);
+  for (const auto& [key, condition] : conditions_) add_to_cells(condition, key);
   // So that this costs each change no more than the conditions that began or ended since the last time.
   changes_left_ = conditions_.size();
   most_classes_ = 2 * std::size_t{classes_.count()} + 2;
@@ -253,15 +263,13 @@ void Network::add_to_cells(const Condition& condition, std::uint32_t number) {
 }
 
 /// Where the condition was named, the next that has not ended is.
-void Network::take_from_cells(const Condition& condition, std::uint32_t number,
-                              const std::vector<bool>& ended) {
+void Network::take_from_cells(const Condition& condition, std::uint32_t number) {
   std::vector<NodeId> member;
   const auto next_at = [&](std::size_t at) -> const Condition* {
     if (member.empty()) member = classes_.members();
     const NodeId from = member[at / classes_.count()], to = member[at % classes_.count()];
-    for (std::size_t i = 0; i < conditions_.size(); ++i) {
-      const Condition& other = conditions_[i];
-      if (ended[i] || other.kind != condition.kind) continue;
+    for (const auto& [key, other] : conditions_) {
+      if (other.kind != condition.kind) continue;
       if (std::any_of(other.pairs.begin(), other.pairs.end(),
                       [&](const PairRule& rule) { return rule.holds(from, to); }))
         return &other;
@@ -282,11 +290,6 @@ void Network::take_from_cells(const Condition& condition, std::uint32_t number,
     }
   };
   for (const PairRule& rule : condition.pairs) classes_.each_cell(rule, withdraw);
-}
-
-const Condition& Network::condition_of(std::uint32_t number) const {
-  return conditions_[static_cast<std::size_t>(std::lower_bound(born_.begin(), born_.end(), number) -
-                                              born_.begin())];
 }
 
 /// A fault's values replace the link's own, but its loss comes on top; later faults come after earlier ones.

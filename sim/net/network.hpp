@@ -3,7 +3,10 @@
 // pairs of nodes meanwhile. It decides the fate of a packet; it moves nothing itself.
 
 #include <cstdint>
+#include <map>
 #include <memory>
+#include <set>
+#include <utility>
 #include <vector>
 
 #include "sim/base/ids.hpp"
@@ -85,7 +88,8 @@ class Network {
   /// Ends all conditions of a kind; returns their faults, in the order they began.
   std::vector<FaultId> end_all(Condition::Kind kind);
   bool acts(FaultId fault) const;
-  const std::vector<Condition>& conditions() const { return conditions_; }
+  /// In the order in which they began. O(n) after a change, otherwise O(1).
+  const std::vector<Condition>& conditions() const;
 
   /// The fate of a packet of `bytes` that is sent at key.sent, not before any that was sent earlier.
   Fate send(const PacketKey& key, std::uint32_t bytes) {
@@ -159,7 +163,7 @@ class Network {
   struct Cell {
     FaultId cut = kNoFault;
     FaultId hold = kNoFault;
-    /// Conditions that degrade: a list of `degrading_`, by their numbers in `born_`.
+    /// Conditions that degrade: a list of `degrading_`, by their keys in `conditions_`.
     std::uint32_t degrading = 0;
     InFlight in_flight = InFlight::drop;
   };
@@ -190,10 +194,12 @@ class Network {
   /// Adds a condition to the cells that it acts on. They must tell its nodes apart.
   void add_to_cells(const Condition& condition, std::uint32_t number);
   bool split_cells(const Condition& condition);
-  template <class Ends>
-  std::size_t end_those(Ends ends);
-  void take_from_cells(const Condition& condition, std::uint32_t number, const std::vector<bool>& ended);
-  const Condition& condition_of(std::uint32_t number) const;
+  /// Ends the conditions with these keys, and returns how many that is.
+  std::size_t end_those(const std::vector<std::uint32_t>& keys);
+  void take_from_cells(const Condition& condition, std::uint32_t number);
+  /// The keys of a fault's conditions.
+  std::vector<std::uint32_t> keys_of(FaultId fault) const;
+  const Condition& condition_of(std::uint32_t number) const { return conditions_.at(number); }
 
   Cell cell_of(NodeId from, NodeId to) const {
     return cells_.empty() ? Cell{} : cells_[classes_.cell(from, to)];
@@ -211,10 +217,15 @@ class Network {
 
   std::uint64_t seed_ = 0;
   std::shared_ptr<const LinkValues> links_;
-  std::vector<Condition> conditions_;
-  /// By condition, ascending: how many had begun before it.
-  std::vector<std::uint32_t> born_;
+  /// The key of a condition is the number of those that began before it.
+  std::map<std::uint32_t, Condition> conditions_;
+  std::set<std::pair<FaultId, std::uint32_t>> keys_by_fault_;
   std::uint32_t begun_ = 0;
+  /// The number of conditions that duplicate packets.
+  std::size_t duplicating_ = 0;
+  /// The result of conditions(), and the value of `changes_` that it belongs to.
+  mutable std::vector<Condition> listed_;
+  mutable std::uint64_t listed_at_ = 0;
   /// By zone and zone, as bytes_between says.
   std::vector<std::int64_t> traffic_;
 

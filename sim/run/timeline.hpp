@@ -1,9 +1,11 @@
 #pragma once
-// The steps that the timeline still has to do: a list of due steps, ordered by time and then by when they
+// The steps that the timeline still has to do: a heap of due steps, ordered by time and then by when they
 // were planned. Ends come before begins. Steps precede every other event of their instant.
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <tuple>
 #include <vector>
 
 #include "sim/base/ids.hpp"
@@ -28,17 +30,17 @@ struct DueStep {
 
 class Timeline {
  public:
-  SimTime next_time() const { return due_.empty() ? kForever : due_.back().at; }
+  SimTime next_time() const { return due_.empty() ? kForever : due_.front().at; }
   bool empty() const { return due_.empty(); }
 
   void plan(DueStep step) {
     step.order = next_order_++;
-    auto place = due_.end();
-    while (place != due_.begin() && !goes_before(step, *(place - 1))) --place;
-    due_.insert(place, step);
+    due_.push_back(step);
+    std::push_heap(due_.begin(), due_.end(), comes_after);
   }
   /// Requires !empty().
   DueStep take() {
+    std::pop_heap(due_.begin(), due_.end(), comes_after);
     const DueStep step = due_.back();
     due_.pop_back();
     return step;
@@ -47,11 +49,10 @@ class Timeline {
  private:
   /// Puts the ends of an instant before its beginnings: a fault lasts from its begin, up to and without its
   /// end.
-  static bool goes_before(const DueStep& a, const DueStep& b) {
-    return a.at < b.at || (a.at == b.at && a.undo && !b.undo);
+  static bool comes_after(const DueStep& a, const DueStep& b) {
+    return std::tuple(a.at, !a.undo, a.order) > std::tuple(b.at, !b.undo, b.order);
   }
 
-  /// The next one last.
   std::vector<DueStep> due_;
   std::uint64_t next_order_ = 1;
 };
