@@ -286,7 +286,7 @@ void Faults::crash(const Parts& parts, NodeId node, FaultId fault, bool loses_di
     run.nodes.set_disk_lost(node, true);
     return run.touch(fault, node);
   }
-  if (!run.nodes.is_up(node)) return;
+  if (!run.nodes.is_up(node)) return keep_absent(run, node, fault);
   run.touch(fault, node);
   if (run.is_watched())
     run.tell({.kind = RecordKind::crashed,

@@ -72,6 +72,7 @@ class Faults {
   void pause(const Parts& parts, NodeId node, FaultId fault);
   void resume(const Parts& parts, NodeId node, FaultId fault);
   void hold_too(RunState& run, Holds::State state, NodeId node, FaultId fault);
+  void keep_absent(RunState& run, NodeId node, FaultId fault);
   void let_go(const Parts& parts, Holds::State state, NodeId node, FaultId fault, FaultId by = kNoFault);
   void no_longer_held(RunState& run, Holds::State state, NodeId node);
   void ended_if_over(RunState& run, FaultId fault);

@@ -8,7 +8,20 @@ namespace {
 
 constexpr std::uint64_t kMoveHash = hash_name("moves");
 
+/// Whether the fault brings its crashed nodes back at a time of its own.
+bool has_downtime(const RunState& run, FaultId fault) {
+  if (fault == kNoFault) return false;
+  const Step& step = run.step_of(fault);
+  return std::holds_alternative<verbs::Churn>(step.verb) ||
+         (std::holds_alternative<verbs::Crash>(step.verb) && step.lasts);
+}
+
 }  // namespace
+
+/// An absent node cannot crash, but it does not come back before the downtime is over.
+void Faults::keep_absent(RunState& run, NodeId node, FaultId fault) {
+  if (has_downtime(run, fault)) hold_too(run, Holds::State::absent, node, fault);
+}
 
 /// The node is in that state already: it stays in it until this fault has ended, too.
 void Faults::hold_too(RunState& run, Holds::State state, NodeId node, FaultId fault) {
@@ -20,6 +33,8 @@ void Faults::hold_too(RunState& run, Holds::State state, NodeId node, FaultId fa
 
 /// The fault does not hold the node any more. The node leaves the state if nothing else holds it.
 void Faults::let_go(const Parts& parts, Holds::State state, NodeId node, FaultId fault, FaultId by) {
+  if (state == Holds::State::down && parts.run.nodes.status(node) == NodeStatus::absent)
+    state = Holds::State::absent;  // See keep_absent.
   if (!holds_.holds(state, node, fault)) return;
   if (holds_.holders(state, node).size() == 1) {
     switch (state) {
@@ -133,9 +148,13 @@ void Faults::leave(const Parts& parts, NodeId node, FaultId fault) {
   parts.transport.lanes().hang_up(run, node);
   take_down(parts, node, NodeStatus::absent, fault);
   run.nodes.set_disk_lost(node, false);
+  std::vector<FaultId> lasting = holds_.holders(Holds::State::down, node);
+  std::erase_if(lasting, [&](FaultId holder) { return !has_downtime(run, holder); });
+  for (const FaultId holder : lasting) holds_.release(Holds::State::down, node, holder);
   no_longer_held(run, Holds::State::down, node);
   no_longer_held(run, Holds::State::joined, node);
   holds_.add(Holds::State::absent, node, fault);
+  for (const FaultId holder : lasting) keep_absent(run, node, holder);
   parts.above.after_event(run.current, node);
 }
 

@@ -18,8 +18,10 @@
 namespace netsplit {
 namespace {
 
-constexpr Text kStepRestartOfUp{"{0} is already up at {1}, so there is nothing to restart",
-                                "{0} ya está en marcha a los {1}, así que no hay nada que reiniciar"};
+constexpr Text kStepRestartOfUp{"{0} is not down at {1}, so there is nothing to restart",
+                                "{0} no está caído a los {1}, así que no hay nada que reiniciar"};
+constexpr Text kStepRestartOfAbsentHint{"an absent node comes back with \"join\"",
+                                        "un nodo ausente vuelve con \"join\""};
 constexpr Text kStepResumeOfRunning{"{0} is not paused at {1}", "{0} no está en pausa a los {1}"};
 constexpr Text kStepJoinOfPresent{
     "{0} cannot join at {1}, because it is already there. Its group is not \"absent\", and no step "
@@ -321,8 +323,12 @@ class Checker {
     const NodeRanges surely_up = ranges_difference(nodes.reach(), down);
     if (surely_up.empty()) return;
     if (nodes.is_drawn() && !ranges_intersection(nodes.reach(), down).empty()) return;
+    const bool may_be_absent =
+        std::holds_alternative<verbs::Restart>(turn.step->verb) &&
+        (std::find(verbs_.begin(), verbs_.end(), "leave") != verbs_.end() || !absent_groups().empty());
     error(*turn.step, word_of(turn.step->verb),
-          say(message, reading_.names.name_of(surely_up.front().first), duration_text(turn.time)));
+          say(message, reading_.names.name_of(surely_up.front().first), duration_text(turn.time)),
+          may_be_absent ? say(kStepRestartOfAbsentHint) : UserText{});
   }
 
   Reading& reading_;

@@ -109,13 +109,13 @@ TEST_CASE("a join is undone by leaving; a crash meanwhile does not end it") {
   CHECK(calls(ringer(s, 0).seen, 'm') == Calls{{6010, 77}});
 }
 
-TEST_CASE("a node that is down leaves without a word, and its crash is over") {
+TEST_CASE("a node that is down leaves without a word, and the end of its crash does not bring it back") {
   auto builder = probes(2);
   builder.step(seconds{1}, verbs::Crash{nodes({0})}, "crash").lasts = seconds{5};
   builder.step(seconds{2}, verbs::Leave{nodes({0})}, "leave");
   auto s = builder.simulation();
   s.run();
-  CHECK(s.receipts()[0].last_end == SimTime{seconds{2}});
+  CHECK(s.receipts()[0].last_end == SimTime{seconds{6}});
   CHECK(s.nodes().status(kFirst) == NodeStatus::absent);
   CHECK(calls(ringer(s, 1).seen, 'm').empty());
 }

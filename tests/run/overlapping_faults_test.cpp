@@ -118,6 +118,43 @@ TEST_CASE("leaves overlap as crashes do, and a move of nodes that are down is ov
   CHECK(end_of(m, 1) == 2);
 }
 
+TEST_CASE("a node that crashes and leaves is back when both faults have ended") {
+  auto leaves_briefly = crashed(seconds{1}, seconds{6});
+  leaves_briefly.step(seconds{2}, verbs::Leave{nodes({0})}, "leave").lasts = seconds{2};
+  auto first = leaves_briefly.simulation();
+  CHECK(life(first, 12) == "+------+++++");
+  CHECK(end_of(first, 0) == 7);
+  CHECK(end_of(first, 1) == 4);
+
+  auto leaves_longer = crashed(seconds{1}, seconds{3});
+  leaves_longer.step(seconds{2}, verbs::Leave{nodes({0})}, "leave").lasts = seconds{6};
+  auto second = leaves_longer.simulation();
+  CHECK(life(second, 12) == "+-------++++");
+  CHECK(end_of(second, 0) == 4);
+
+  auto crashes_later = crashed(seconds{3}, seconds{6});
+  crashes_later.step(seconds{1}, verbs::Leave{nodes({0})}, "leave").lasts = seconds{4};
+  auto third = crashes_later.simulation();
+  CHECK(life(third, 12) == "+--------+++");
+  CHECK(end_of(third, 1) == 5);
+}
+
+TEST_CASE("a leave ends a crash without `for`, and a join ends every fault that keeps the node absent") {
+  auto replaced = probes(2, seconds{12});
+  replaced.step(seconds{1}, verbs::Crash{nodes({0})}, "dies");
+  replaced.step(seconds{2}, verbs::Leave{nodes({0})}, "leave").lasts = seconds{2};
+  auto first = replaced.simulation();
+  CHECK(life(first, 12) == "+---++++++++");
+  CHECK(end_of(first, 0) == 2);
+
+  auto joined = crashed(seconds{1}, seconds{9});
+  joined.step(seconds{2}, verbs::Leave{nodes({0})}, "leave");
+  joined.step(seconds{5}, verbs::Join{nodes({0})}, "join");
+  auto second = joined.simulation();
+  CHECK(life(second, 12) == "+----+++++++");
+  CHECK(end_of(second, 0) == 5);
+}
+
 TEST_CASE("a crash during a move keeps the node down until both are over") {
   auto builder = probes(2, seconds{12});
   builder.step(seconds{1}, verbs::Move{nodes({0}), seconds{3}}, "move");

@@ -207,16 +207,17 @@ TEST_CASE("a heal before its split, or of nothing, is an error") {
 }
 
 TEST_CASE("a restart of a node that is surely up is an error") {
-  CHECK(says(R"({"at": "5s", "restart": "a"})", "a is already up at 5 s, so there is nothing to restart"));
-  CHECK(says(R"({"at": "5s", "crash": "b"}, {"at": "6s", "restart": "a..b"})", "a is already up at 6 s"));
+  CHECK(says(R"({"at": "5s", "leave": "a"}, {"at": "6s", "restart": "a"})", "comes back with \"join\""));
+  CHECK(says(R"({"at": "5s", "restart": "a"})", "a is not down at 5 s, so there is nothing to restart"));
+  CHECK(says(R"({"at": "5s", "crash": "b"}, {"at": "6s", "restart": "a..b"})", "a is not down at 6 s"));
   CHECK(says(R"({"at": "5s", "crash": "a", "for": "5s"}, {"at": "20s", "restart": "a"})",
-             "a is already up at 20 s"));
+             "a is not down at 20 s"));
   CHECK(says(R"({"at": "5s", "crash": "a"}, {"at": "6s", "restart": "a"}, {"at": "7s", "restart": "a"})",
-             "a is already up at 7 s"));
-  CHECK(says(R"({"at": "5s", "restart": "a"}, {"at": "6s", "crash": "a"})", "a is already up at 5 s"));
+             "a is not down at 7 s"));
+  CHECK(says(R"({"at": "5s", "restart": "a"}, {"at": "6s", "crash": "a"})", "a is not down at 5 s"));
   CHECK(says(
       R"({"at": "5s", "crash": "a", "for": "1s", "every": "10s", "times": 2}, {"at": "17s", "restart": "a"})",
-      "a is already up at 17 s"));
+      "a is not down at 17 s"));
   CHECK(
       error(
           R"({"at": "5s", "crash": "a", "for": "3s", "every": "10s", "times": 2}, {"at": "17s", "restart": "a"})")
