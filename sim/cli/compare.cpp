@@ -22,6 +22,12 @@ namespace netsplit::cli {
 namespace {
 
 constexpr Text kCompareOutIsFile{"it is a file", "es un archivo"};
+constexpr Text kCompareOtherFile{"this folder has a {} that does not belong to a comparison",
+                                 "esta carpeta tiene un {} que no pertenece a una comparación"};
+constexpr Text kCompareOtherFileHint{"choose another folder, or move the file",
+                                     "elija otra carpeta, o mueva el archivo"};
+constexpr const char* kOutNames[] = {"table.csv",  "table.md",    "table.tex",
+                                     "figure.svg", "report.html", "plan.json"};
 constexpr Text kCompareOwnPlan{"plan.json there is the plan itself, and {0} would change it",
                                "el plan.json de ahí es el propio plan, y {0} lo cambiaría"};
 constexpr Text kCompareXNeedsOut{"the picture needs a folder", "la figura necesita una carpeta"};
@@ -91,10 +97,24 @@ void check_folder(const std::string& folder) {
   for (const fs::path& path : made) fs::remove(path, none);
 }
 
+/// Throws BadInput if --out would replace a file of the user's. Each earlier comparison has left its plan.
+void check_is_comparison(const std::string& folder) {
+  std::error_code none;
+  const auto has = [&](const char* name) {
+    return std::filesystem::is_regular_file(folder + "/" + name, none);
+  };
+  const bool has_plan = has("plan.json");
+  if (has_plan && !other_kind_at(folder + "/plan.json", kPlanFile)) return;
+  for (const char* name : kOutNames)
+    if (has(name))
+      throw BadInput("--out " + printable(folder), say(kCompareOtherFile, has_plan ? "plan.json" : name),
+                     say(kCompareOtherFileHint));
+}
+
 /// Whether a plan that is read lies where --out would write one: it stays as its author has it. Throws
 /// BadInput if something else that is read would be replaced, or if that plan is not what is run.
 bool keeps_plan(const Arguments& arguments, const batch::Prepared& prepared, const std::string& folder) {
-  for (const char* name : {"table.csv", "table.md", "table.tex", "figure.svg", "report.html", "plan.json"}) {
+  for (const char* name : kOutNames) {
     for (const std::string& word : arguments.words()) check_not_input("--out", folder + "/" + name, word);
     if (!arguments.has("--members"))
       for (const batch::PlannedScenario& scenario : prepared.plan.scenarios)
@@ -103,7 +123,7 @@ bool keeps_plan(const Arguments& arguments, const batch::Prepared& prepared, con
   if (const auto members = arguments.value("--members"))
     for (const batch::PlannedScenario& scenario : prepared.plan.scenarios)
       check_not_input("--out", scenario.path, *members, Input::other);
-  check_output_kind("--out", folder + "/plan.json", kPlanFile);
+  check_is_comparison(folder);
   const auto plan = arguments.value("--plan");
   if (!plan || !replaces_input(folder + "/plan.json", *plan)) return false;
   for (const std::string_view flag :

@@ -112,6 +112,11 @@ void check_output_paths(const std::string& input, const Arguments& arguments) {
         refuse(outputs[i].flag, outputs[i].path, say(kFileSameTwice, outputs[j].flag));
 }
 
+void check_outputs_keep(const std::string& input, const Arguments& arguments) {
+  for (const RunOutput& output : outputs_of(arguments))
+    check_not_input(output.flag, output.path, input, Input::other);
+}
+
 bool takes_stdout(const Arguments& arguments) {
   const std::vector<RunOutput> outputs = outputs_of(arguments);
   return std::any_of(outputs.begin(), outputs.end(),

@@ -28,6 +28,9 @@ void check_not_input(std::string_view flag, const std::string& path, const std::
 /// another one's file, and standard output is taken at most once. Throws BadInput.
 void check_output_paths(const std::string& input, const Arguments& arguments);
 
+/// None of these is `input`, a further file that the run reads. Throws BadInput.
+void check_outputs_keep(const std::string& input, const Arguments& arguments);
+
 /// One of these goes to standard output: then the report stays away.
 bool takes_stdout(const Arguments& arguments);
 

@@ -71,6 +71,7 @@ int run(const Arguments& arguments, const Terminal& terminal) {
   const Overrides overrides = overrides_of(arguments);
   check_output_paths(path, arguments);
   const auto blueprint = load(path, overrides, limits_of(arguments), terminal);
+  check_outputs_keep(blueprint->scenario.topology_file, arguments);
   Problems advice;
   advise(*blueprint, advice);
   if (!advice.empty()) complain(terminal, advice);

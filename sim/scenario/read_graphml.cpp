@@ -310,6 +310,7 @@ std::optional<TopologyKind> read_graphml_topology(Reading& reading, const Spot& 
   const auto name = reading.read_text(spot);
   if (!name) return {};
   const std::filesystem::path beside = std::filesystem::path(reading.scenario.file).parent_path();
+  reading.scenario.topology_file = (beside / *name).string();
   const auto read = read_graphml_file(beside / *name);
   if (const auto* error = std::get_if<GraphmlError>(&read)) {
     reading.error(spot, error->line == 0 ? say(kGraphFile, shown(*name), error->what)

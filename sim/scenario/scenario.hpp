@@ -299,7 +299,8 @@ struct Join {
   NodeSelection nodes;
 };
 struct Leave {
-  static constexpr VerbTraits traits{"leave", VerbRole::operation, Undo::join};
+  static constexpr VerbTraits traits{
+      "leave", VerbRole::operation, Undo::join, {"{1} {0:leaves|leave}", "{0:se va|se van} {1}"}};
   NodeSelection nodes;
 };
 /// Nodes go down and come back after `away` under another address.
@@ -435,6 +436,8 @@ struct Scenario {
   bool is_as_written = true;
   /// Hash of what the file says, overrides included, whitespace, $schema and bookmarks apart.
   std::uint64_t hash = 0;
+  /// The path of the GraphML or GML file that the topology was read from; empty if there is none.
+  std::string topology_file;
 
   std::uint32_t node_count() const { return static_cast<std::uint32_t>(node_names.size()); }
   /// Its title, and its name in a language that has none.

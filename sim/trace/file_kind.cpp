@@ -98,7 +98,8 @@ Text name_of_content(std::string_view text, std::string_view ending) {
 std::optional<OtherKind> other_kind_at(const std::string& path, const FileKind& written) {
   std::error_code none;
   if (path == "-" || !std::filesystem::is_regular_file(path, none)) return {};
-  const std::string ending = ending_of(path);
+  // A link is written through, so the name of its target counts.
+  const std::string ending = ending_of(std::filesystem::weakly_canonical(path, none).string());
   const bool is_shared =
       std::find(std::begin(kSharedEndings), std::end(kSharedEndings), ending) != std::end(kSharedEndings);
   if (!is_shared && has_word(written.endings, ending)) return {};

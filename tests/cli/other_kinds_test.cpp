@@ -66,6 +66,31 @@ TEST_CASE("no flag that writes a file replaces one of another kind") {
       "delete the file first"));
 }
 
+TEST_CASE("a link, a folder of --out and the topology's file lead to no loss either") {
+  const Folder folder;
+  folder.file("small.json", small_scenario());
+  const std::string notes = "name,grade\nana,9\n";
+  const auto keeps = [&](const std::string& command, const std::string& name, const std::string& text) {
+    folder.file(name, text);
+    const Ended ended = call(words_in(command), {.from = folder.path()});
+    INFO(command << "\n" << ended.err);
+    CHECK(ended.code == 2);
+    CHECK(text_of(folder / name) == text);
+    return ended.err;
+  };
+  std::filesystem::create_symlink("notes.md", folder / "link.svg");
+  keeps("run small.json --svg link.svg", "notes.md", notes);
+  CHECK(has(keeps("compare small.json --seeds 1..2 --out course", "course/table.csv", notes),
+            "has a table.csv"));
+  folder.file("pair.json", R"({"length": "1s", "nodes": {"n": {"names": "a..b", "stack": ["heartbeat"]}},
+                               "network": {"topology": {"graphml": "pair.graphml"}}})");
+  CHECK(has(
+      keeps(
+          "run pair.json --graphml ./pair.graphml", "pair.graphml",
+          R"(<graphml><graph edgedefault="undirected"><node id="a"/><node id="b"/><edge source="a" target="b"/></graph></graphml>)"),
+      "this is the input file"));
+}
+
 TEST_CASE("a file of the same kind, one that netsplit wrote, an empty one and a pipe are written") {
   const Folder folder;
   folder.file("small.json", small_scenario());
