@@ -55,6 +55,8 @@ bool cells_differ(const Table& table, const RankedColumn& in, std::pair<std::siz
 std::optional<double> badness(const RankedColumn& in, std::size_t row, By by) {
   const TableCell& cell = in.cells[row];
   const std::size_t timed = cell.runs - cell.already;
+  // The few runs that are left are no fair sample.
+  if (cell.already > timed) return {};
   if (by == By::never && timed > 0) return static_cast<double>(cell.never) / static_cast<double>(timed);
   if (by == By::never || !cell.estimate) return {};
   return in.column.better == Better::more ? -cell.estimate->mean : cell.estimate->mean;
@@ -338,9 +340,10 @@ std::vector<int> places_in(const Table& table, std::size_t column, const Rows& r
   for (const By by : {By::never, By::value}) {
     const Rows known = rows_where(rows, [&](std::size_t r) { return badness(in, r, by).has_value(); });
     if (known.size() < 2) continue;
+    // Of rows with equal counts, the times decide which is best.
+    const auto key = [&](std::size_t r) { return std::pair(badness(in, r, by), badness(in, r, By::value)); };
     const auto [least, most] = std::minmax_element(
-        known.begin(), known.end(),
-        [&](std::size_t a, std::size_t b) { return badness(in, a, by) < badness(in, b, by); });
+        known.begin(), known.end(), [&](std::size_t a, std::size_t b) { return key(a) < key(b); });
     if (!cells_differ(table, in, {*least, *most}, by, level_for(known.size()) / looks)) continue;
     // If two rows differ, at most all but one are equal (Shaffer, 1986).
     const double level = level_for(known.size() - 1) / looks;

@@ -142,3 +142,31 @@ TEST_CASE("where nothing is drawn each difference is one, and what was true alre
   CHECK(table.rows[1].cells[0].is_worst);
   CHECK_FALSE((table.rows[2].cells[0].is_best || table.rows[2].cells[0].is_worst));
 }
+
+TEST_CASE("of rows that are always in time the fastest is best, unless its claim was mostly true already") {
+  constexpr std::size_t kSeeds = 20;
+  // The first row takes 2 s and the second one 1 s. The third one is never in time.
+  const auto ranked = [](std::size_t already) {
+    batch::Table table = table_of(3, kSeeds);
+    table.columns.resize(1);
+    table.columns[0].better = Better::less;
+    std::vector<std::vector<batch::Readings>> readings(1, std::vector<batch::Readings>(3));
+    for (std::size_t r = 0; r < 3; ++r) {
+      batch::TableCell& cell = table.rows[r].cells.emplace_back();
+      cell.runs = kSeeds;
+      cell.never = r == 2 ? kSeeds : 0;
+      cell.already = r == 1 ? already : 0;
+      std::vector<double> times;
+      for (std::size_t seed = 0; seed < kSeeds; ++seed) {
+        batch::Reading reading{r * kSeeds + seed, {}, r == 2, seed < cell.already};
+        if (!reading.never && !reading.already) reading.value = times.emplace_back(r == 0 ? 2.0 : 1.0);
+        readings[0][r].push_back(reading);
+      }
+      if (!times.empty()) cell.estimate = batch::estimate(times);
+    }
+    batch::rank(readings, kSeeds, table);
+    return batch::places_in(table, 0, {0, 1, 2});
+  };
+  CHECK(ranked(0) == std::vector<int>{0, 1, -1});
+  CHECK(ranked(17) == std::vector<int>{1, 0, -1});
+}
