@@ -49,6 +49,9 @@ constexpr Text kNodesNotARangeHint{"a range goes up by its last letter (a..e) or
 constexpr Text kNodesNoSuchInRange{"this range would contain {0}, but there is no such node",
                                    "este intervalo contendría {0}, pero no existe ese nodo"};
 constexpr Text kNodesNoSuchName{"there is no node or group {}", "no hay ningún nodo ni grupo {}"};
+constexpr Text kNodesRangeOrLink{
+    "write \"{0} - {1}\" for a link, or \"{0}..{1}\" for a range of nodes",
+    "escriba \"{0} - {1}\" para un enlace, o \"{0}..{1}\" para un intervalo de nodos"};
 constexpr Text kNodesWrite{"write {}", "escriba {}"};
 constexpr Text kNodesTooDeep{"braces are nested too deeply", "hay demasiadas llaves anidadas"};
 constexpr Text kNodesButInBraces{"\"any\" after \"but\" cannot be in braces",
@@ -295,7 +298,7 @@ class Parser {
       const auto known = [&](std::string_view name) {
         return names_.find(name) || names_.group(name) != nullptr;
       };
-      if (known(left) && known(right)) return say(kNodesWrite, fmt::format("\"{} - {}\"", left, right));
+      if (known(left) && known(right)) return say(kNodesRangeOrLink, left, right);
     }
     for (const NodeLabel& label : kNodeLabels)
       if ((names_.*label.nodes)(typed) != nullptr)

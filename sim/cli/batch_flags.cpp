@@ -26,6 +26,9 @@ constexpr Text kBatchOneSeed{"this is only seed {0}. For {0} seeds write 1..{0}"
                              "esto es solo la semilla {0}. Para {0} semillas escriba 1..{0}"};
 constexpr Text kBatchOverHint{"write --over NAME=VALUES", "escriba --over NOMBRE=VALORES"};
 constexpr Text kBatchOverNoValues{"the values are missing", "faltan los valores"};
+constexpr Text kBatchOverComma{"{0},{1} is read as two values: {0} and {1}",
+                               "{0},{1} se lee como dos valores: {0} y {1}"};
+constexpr Text kBatchOverCommaHint{"for one value, write {0}.{1}", "para un solo valor, escriba {0}.{1}"};
 constexpr Text kBatchOnlyAlone{
     "a results file has its own plan, and takes no other files or settings",
     "un archivo de resultados tiene su propio plan, y no admite otros archivos ni ajustes"};
@@ -54,6 +57,25 @@ unsigned cores_of_job(unsigned cores) {
   return cores;
 }
 
+/// Warns of "1,5%": a whole number without a unit before one with a unit. A longer list may begin with 0.
+void warn_of_decimal_comma(const std::string& where, const std::vector<std::string>& values,
+                           Problems& problems) {
+  const auto is_whole = [](const std::string& value) {
+    return value.find_first_not_of("0123456789") == std::string::npos;
+  };
+  for (std::size_t i = 0; i + 1 < values.size(); ++i) {
+    const auto next = batch::number_of(values[i + 1]);
+    if (!is_whole(values[i]) || !next || next->unit == Unit::none) continue;
+    if (i == 0 && values[i] == "0" && values.size() > 2) continue;
+    return problems.add({where,
+                         {},
+                         "",
+                         say(kBatchOverComma, values[i], values[i + 1]),
+                         say(kBatchOverCommaHint, values[i], values[i + 1]),
+                         Severity::warning});
+  }
+}
+
 /// NAME=VALUES, as --over has it.
 void read_over(const std::string& text, batch::Plan& plan, Problems& problems) {
   const auto equals = text.find('=');
@@ -66,7 +88,9 @@ void read_over(const std::string& text, batch::Plan& plan, Problems& problems) {
   }
   const std::string name = text.substr(0, equals);
   auto values = batch::read_values(std::string_view(text).substr(equals + 1), "--over " + name, problems);
-  if (values) plan.axes.push_back({name, std::move(*values)});
+  if (!values) return;
+  warn_of_decimal_comma("--over " + name, *values, problems);
+  plan.axes.push_back({name, std::move(*values)});
 }
 
 void warn(const Terminal& terminal, const std::string& file, UserText message, UserText hint = {}) {

@@ -17,6 +17,8 @@ namespace {
 
 constexpr Text kConformSection{"section", "sección"};
 constexpr Text kConformFailed{"FAILED", "FALLA"}, kConformSkipped{"skipped", "omitido"};
+constexpr Text kConformListSkipped{"--skipped lists the skipped cases, with the reason.\n",
+                                   "--skipped enumera los casos omitidos, con el motivo.\n"};
 constexpr Text kConformColumns{"  passed   failed  skipped", "  pasados fallados omitidos"};
 
 using clusters::CaseResult;
@@ -85,6 +87,8 @@ int conform(const Arguments& arguments, const Terminal& terminal) {
   for (const CaseResult& result : results) all.add(result.outcome);
   print(terminal, table_of(results, terminal.language));
   print(terminal, details_of(results, arguments.has("--skipped"), terminal.language));
+  if (all.skipped != 0 && !arguments.has("--skipped"))
+    print(terminal, std::string(kConformListSkipped.in(terminal.language)));
   print(terminal,
         format(terminal.language, sentence::validate_closing, all.passed, all.failed, all.skipped) + "\n");
   if (Interrupts::signal() != 0) return exit_code::interrupted(Interrupts::signal());

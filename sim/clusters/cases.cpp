@@ -13,7 +13,8 @@
 namespace netsplit::clusters {
 namespace {
 
-constexpr Text kCaseNotCovered{"netsplit does not support \"{0}\" yet", "netsplit no admite aún \"{0}\""};
+constexpr Text kCaseNotCovered{"netsplit does not know \"{0}\" in such a case",
+                               "netsplit no conoce \"{0}\" en un caso de este tipo"};
 constexpr Text kFoundInstead{"{0}: {1} instead of {2}", "{0}: {1} en lugar de {2}"};
 constexpr Text kCaseBad{"line {0}: {1}", "línea {0}: {1}"};
 constexpr Text kCasesNotAFile{

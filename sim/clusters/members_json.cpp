@@ -20,6 +20,9 @@ constexpr Text kMembersStatus{
 constexpr Text kMembersNotAnAnswer{
     "this is not a list of cluster members: an object with \"members\" is needed",
     "esto no es una lista de miembros de un clúster: hace falta un objeto con \"members\""};
+constexpr Text kMembersMixed{"the progress that curl prints is mixed into the answer",
+                             "el progreso que muestra curl está mezclado con la respuesta"};
+constexpr Text kMembersMixedHint{"ask again with curl -s", "repita la consulta con curl -s"};
 constexpr Text kMembersNoUnreachable{
     "all members are reachable (the answer has no \"unreachable\")",
     "todos los miembros son alcanzables (la respuesta no tiene \"unreachable\")"};
@@ -151,6 +154,10 @@ std::optional<MembersAnswer> read_members_file(const std::string& path, Problems
     if (!transcript.json.empty()) {
       found = {};
       json = read_json(transcript.json, name, found);
+      if (found.has_errors() && transcript.json.find(":--:--") != std::string::npos) {
+        problems.add({name, {}, "", say(kMembersMixed), say(kMembersMixedHint)});
+        return {};
+      }
     }
   }
   problems.add(found);

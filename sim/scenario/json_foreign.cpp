@@ -5,6 +5,7 @@
 #include <iterator>
 
 #include "sim/base/ascii.hpp"
+#include "sim/base/display.hpp"
 #include "sim/base/encoding.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
@@ -46,6 +47,15 @@ constexpr Text kReport{"this is a report of `run --json`, not a scenario",
                        "esto es un informe de `run --json`, no un escenario"};
 constexpr Text kReportHint{"`verify` repeats its run. So does the command under \"replay\"",
                            "`verify` repite su ejecución. También lo hace la orden que hay en \"replay\""};
+constexpr Text kTextReport{"this is the printed report of a run",
+                           "esto es el informe impreso de una ejecución"};
+constexpr Text kTextReportHint{"name the scenario instead. For `verify`, save the report with `run --json`",
+                               "indique el escenario. Para `verify`, guarde el informe con `run --json`"};
+constexpr Text kTraceFile{"this is a trace of `run --trace`", "esto es una traza de `run --trace`"};
+constexpr Text kTraceFileHint{"a trace cannot be read again. Name the scenario instead",
+                              "una traza no se puede volver a leer. Indique el escenario"};
+constexpr Text kCurlFailed{"curl failed, so the file has no answer: {}",
+                           "curl falló, así que el archivo no tiene ninguna respuesta: {}"};
 constexpr Text kMembersAnswer{"this is a list of cluster members, not a scenario",
                               "esto es una lista de miembros de un clúster, no un escenario"};
 constexpr Text kMembersAnswerHint{"use it with `decide`, or make scenarios of it with `compare --members`",
@@ -110,7 +120,14 @@ std::optional<Complaint> explain_foreign_file(std::string_view text) {
   if (begin == std::string_view::npos) return std::nullopt;
   text.remove_prefix(begin);
   if (is_edn(text)) return Complaint{{}, say(kEdn), say(kEdnHint)};
+  if (begins(text, "{\"t\":")) return Complaint{{}, say(kTraceFile), say(kTraceFileHint)};
   if (text[0] == '{' || text[0] == '[') return std::nullopt;
+  if (text.find("--legend)") != std::string_view::npos)
+    return Complaint{{}, say(kTextReport), say(kTextReportHint)};
+  if (const std::size_t at = text.find("curl: ("); at != std::string_view::npos) {
+    std::string_view rest = text.substr(at);
+    return Complaint{{}, say(kCurlFailed, shown(take_line(rest), 120)), {}};
+  }
   if (begins(text, "HTTP/")) return Complaint{{}, say(kHttpHead), say(kHttpHint)};
   if (text[0] == '<') {
     const bool network = text.find("<graphml") != std::string_view::npos;

@@ -32,6 +32,7 @@ constexpr Text kTopologyLinksMustGo{"{} {0:link|links} must go, at least, to cut
                                     "{0:ha|han} de caer al menos {} {0:enlace|enlaces} para aislar un nodo"};
 constexpr Text kTopologyClustering{"clustering", "agrupamiento"};
 constexpr Text kTopologyDelays{"delays of links", "retardos de enlaces"};
+constexpr Text kTopologyMedian{"{} (median)", "{} (mediana)"};
 constexpr Text kTopologyCutEdges{"links that nothing replaces", "enlaces sin reemplazo"};
 constexpr Text kTopologyCutNodes{"nodes whose loss isolates others", "nodos cuya caída aísla a otros"};
 
@@ -51,13 +52,14 @@ std::string_view formula(const std::optional<TopologyKind>& kind) {
   return is_tree ? "n-1" : "";
 }
 
-/// The delays that are fixed for some links, as written and as a topology's file has them: "a - b 20 ms".
+/// The delays of single links, as written and as a topology's file has them: "a - b 20 ms".
 std::vector<UserText> delays_of(const std::vector<LinkRule>& rules) {
   std::vector<UserText> all;
   for (const LinkRule& rule : rules) {
-    const Constant* delay = rule.change.delay ? std::get_if<Constant>(&*rule.change.delay) : nullptr;
-    if (delay == nullptr) continue;
-    const UserText time = both(delay->value);
+    if (!rule.change.delay) continue;
+    const UserText median = both(to_three_digits(quantile(*rule.change.delay, 0.5)));
+    const Constant* const fixed = std::get_if<Constant>(&*rule.change.delay);
+    const UserText time = fixed != nullptr ? both(fixed->value) : say(kTopologyMedian, median);
     all.push_back({rule.pairs.text + " " + time.en, rule.pairs.text + " " + time.es});
   }
   return all;

@@ -96,7 +96,8 @@ TEST_CASE("an error points at the character and names what is near") {
   CHECK(read("nort") == "!1 there is no node or group \"nort\"; did you mean \"north\"?");
   CHECK(read("a, membr") == "!4 there is no node or group \"membr\"; did you mean \"member\"?");
   CHECK(read("ww2") == "!1 there is no node or group \"ww2\"; did you mean \"w2\"?");
-  CHECK(read("a-c") == "!1 there is no node or group \"a-c\"; write \"a - c\"");
+  CHECK(read("a-c") ==
+        "!1 there is no node or group \"a-c\"; write \"a - c\" for a link, or \"a..c\" for a range of nodes");
   CHECK(read("zone eats") == "!6 no group is in the zone \"eats\"; did you mean \"east\"?");
   CHECK(read("zone") == "!1 \"zone\" needs a name after it");
   CHECK(read("role apis") == "!6 no group has the role \"apis\"; did you mean \"api\"?");

@@ -195,6 +195,18 @@ TEST_CASE("compare writes its report where it is told, in both languages") {
   CHECK(call({"compare", scenario, "--out", scenario}).code == 2);
 }
 
+TEST_CASE("compare warns if a list of values looks like a number with a decimal comma") {
+  const Folder folder;
+  const std::string scenario = folder.file("small.json", small_scenario());
+  const auto said = [&](const std::string& values) {
+    return call({"compare", scenario, "--seeds", "1..1", "--over", "/network/loss=" + values}).err;
+  };
+  CHECK(has(said("1,5%"), "write 1.5%"));
+  CHECK(has(said("0,5%"), "write 0.5%"));
+  CHECK_FALSE(has(said("0,5%,10%"), "two values"));
+  CHECK_FALSE(has(said("1%,5%"), "two values"));
+}
+
 TEST_CASE("compare draws lines against an axis of numbers") {
   const Folder folder;
   const std::string scenario = folder.file("cut.json", drawn_cut()), out = folder / "report";

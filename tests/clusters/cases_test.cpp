@@ -89,11 +89,11 @@ TEST_CASE("a case of shard allocation tells what came out instead, and what is w
   CHECK(
       detail(
           R"({"id": "x", "allocations": {"A": []}, "versions": {"A": "1.0-M1"}, "expect": {"rebalance": []}})") ==
-      "netsplit does not support \"1.0-M1\" yet");
+      "netsplit does not know \"1.0-M1\" in such a case");
   CHECK(detail(R"({"id": "x", "allocations": {"A": 3}, "expect": {}})") ==
         "line 1: a list is wanted here, not a number");
   CHECK(detail(R"({"id": "x", "threshold": 1, "allocations": {}, "expect": {}})") ==
-        "netsplit does not support \"threshold\" yet");
+        "netsplit does not know \"threshold\" in such a case");
 }
 
 TEST_CASE("our own cases of replicated types pass, and each type has one") {
@@ -128,8 +128,9 @@ TEST_CASE("a case of a replicated type tells what came out instead, and what is 
   CHECK(detail("gcounter", R"(["inc", "n1", -1])", R"("value": 0)") == "line 1: a GCounter only grows");
   CHECK(detail("gset", R"(["add", "seventeen letters"])", R"("is": [])") ==
         "line 1: \"seventeen letters\" is too long here: at most 16 bytes");
-  CHECK(detail("gset", R"(["shrink", "tea"])", R"("is": [])") == "netsplit does not support \"shrink\" yet");
-  CHECK(detail("tree", "", R"("is": [])") == "netsplit does not support \"tree\" yet");
+  CHECK(detail("gset", R"(["shrink", "tea"])", R"("is": [])") ==
+        "netsplit does not know \"shrink\" in such a case");
+  CHECK(detail("tree", "", R"("is": [])") == "netsplit does not know \"tree\" in such a case");
 }
 
 TEST_CASE("an operation that a type refuses is the result of its case, and the others are judged") {
@@ -211,7 +212,7 @@ TEST_CASE("a value in a map has one type, and says what is wrong in it") {
   CHECK(detail(R"({"gcounter": [["n1", -3]]})") == "line 1: a GCounter only grows");
   CHECK(detail("{}") == "line 1: an object with one type is wanted here: {\"gset\": [\"tea\"]}");
   CHECK(detail(R"({"lww_register": []})") == "line 1: this list is too short for what it says");
-  CHECK(detail(R"({"tree": {}})") == "netsplit does not support \"tree\" yet");
+  CHECK(detail(R"({"tree": {}})") == "netsplit does not know \"tree\" in such a case");
   CHECK(detail(R"({"gset": 3})") == "line 1: a list is wanted here, not a number");
 }
 
@@ -235,7 +236,7 @@ TEST_CASE("a case that says more than is known is skipped, one that is not in th
   const CaseResult more = run_one(
       "heartbeat_ring", R"({"id": "r", "nodes": ["a"], "monitored_by": 1, "expect": {"colour": "red"}})");
   CHECK(more.outcome == Outcome::skipped);
-  CHECK(more.detail.en == "netsplit does not support \"colour\" yet");
+  CHECK(more.detail.en == "netsplit does not know \"colour\" in such a case");
   const CaseResult wrong =
       run_one("heartbeat_ring", R"({"id": "r", "nodes": "a", "monitored_by": 1, "expect": {}})");
   CHECK(wrong.outcome == Outcome::failed);

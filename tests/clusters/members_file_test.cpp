@@ -78,5 +78,9 @@ TEST_CASE("an error in a pasted answer has its own line, and two answers in one 
   CHECK(summary_of("HTTP/1.1 404 Not Found\r\n\r\n{\"message\": \"No member [x] found\"}")
             .find("this is not a list of cluster members") != std::string::npos);
   CHECK(summary_of("curl: (7) Failed to connect to 10.1.0.1 port 7626: Connection refused\n")
-            .find("answer.txt") != std::string::npos);
+            .find("answer.txt: curl failed") != std::string::npos);
+  std::string mixed = answer;
+  mixed.insert(mixed.find('[') + 1,
+               "100  1034  100  1034    0     0   168k      0 --:--:-- --:--:-- --:--:--  201k\n");
+  CHECK(summary_of(mixed).find("curl -s") != std::string::npos);
 }

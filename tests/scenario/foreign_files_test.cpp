@@ -36,6 +36,13 @@ TEST_CASE("a file of Docker Compose or Kubernetes is called so, in YAML and in J
         std::string::npos);
 }
 
+TEST_CASE("a printed report and a trace are recognised") {
+  CHECK(complaint("two halves: five nodes\nSeed 1, fingerprint a7fc (what the signs mean: --legend)\n")
+            .starts_with("f: this is the printed report of a run"));
+  CHECK(complaint("{\"t\":0,\"kind\":\"start\"}\n{\"t\":1,\"kind\":\"sent\"}\n")
+            .starts_with("f: this is a trace"));
+}
+
 TEST_CASE("a history in EDN is not read") {
   for (const char* text : {"{:type :invoke, :f :write, :value [0 1], :process 0}\n{:type :ok}\n",
                            "[{:type :ok}]", "\n{ :index 0 }"})
