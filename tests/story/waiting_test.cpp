@@ -27,8 +27,8 @@ TEST_CASE("a singleton that does not move: nobody can be removed while a member 
     "nodes": {"n": {"names": "a..c", "stack": ["phi-accrual", "membership", "singleton"]}},
     "timeline": [{"name": "power", "at": "40s", "crash": "a"}],
     "expect": [{"eventually": "some of b..c: instance", "after": "power"}]})");
-  CHECK(has(why, "b cannot add or remove members until it reaches a"));
-  CHECK(has(why, "unreachable and has not been downed"));
+  CHECK(has(why, "b cannot add or remove members, and waits for a"));
+  CHECK(has(why, "until it is downed"));
 }
 
 TEST_CASE("twelve requests for one: two layers retry") {

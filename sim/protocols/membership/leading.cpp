@@ -14,8 +14,8 @@ namespace {
 constexpr std::uint32_t kMostRoundsDown = 4;
 /// Whom a node tells that goes.
 constexpr std::size_t kLastGossips = 5;
-constexpr Text kNotDowned{"that member is unreachable and has not been downed",
-                          "ese miembro es inalcanzable y nadie lo ha dado de baja"};
+constexpr Text kNotDowned{"an unreachable member blocks all changes until it is downed",
+                          "un miembro inalcanzable bloquea todo cambio hasta que se le da de baja"};
 /// After so many looks without agreement a leader marks whom it waits for. A resolver above has decided by
 /// then: its default for stable-after is 20 s.
 constexpr std::uint32_t kRoundsUntilNotice = 30;

@@ -194,8 +194,8 @@ struct Stuck {
   static constexpr std::string_view spanish = "atascado";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{
-      "{node} cannot add or remove members until it reaches {former:the previous instance of |}{member}",
-      "{node} no puede admitir ni eliminar miembros hasta que alcance a {former:la instancia anterior "
+      "{node} cannot add or remove members, and {nodes:waits|wait} for {former:the previous instance of |}{member}",
+      "{node} no puede admitir ni eliminar miembros, y {nodes:espera|esperan} a {former:la instancia anterior "
       "de |}{member}"};
   NodeId member;
   std::uint32_t former = 0;

@@ -4,6 +4,7 @@
 // failure detector suspects the primary.
 
 #include <cstdint>
+#include <map>
 #include <string_view>
 #include <vector>
 
@@ -130,6 +131,8 @@ struct PrimaryBackup {
   bool owner_lost_ = false;
   /// In which that was noticed.
   EventId owner_lost_in_ = kNoEvent;
+  /// The event in which it last began to suspect each peer.
+  std::map<NodeId, EventId> suspected_in_;
   /// The event in which it heard of the epoch at hand.
   EventId epoch_heard_in_ = kNoEvent;
   /// As the primary: up to where each peer's log agrees with its own, by place among the peers; at its own

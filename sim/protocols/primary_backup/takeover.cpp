@@ -23,6 +23,7 @@ void PrimaryBackup::on_start(Ctx& ctx) {
 void PrimaryBackup::on_timer(Ctx& ctx, Timer) { announce_to_all(ctx); }
 
 void PrimaryBackup::on_indication(Ctx& ctx, const Suspect& suspicion) {
+  suspected_in_[suspicion.peer] = ctx.cause();
   if (leading_) return advance(ctx);
   if (suspicion.peer == durable.epoch.owner) {
     owner_lost_ = true;
@@ -55,15 +56,19 @@ void PrimaryBackup::take_over_if_first(Ctx& ctx) {
   const Epoch epoch = durable.epoch;
   // The owner itself, restarted, goes last: another that lives has lost nothing.
   const bool is_owner = epoch.owner == ctx.self();
-  for (const NodeId peer : ctx.peers()) {
-    const bool goes_before = peer != ctx.self() && peer != epoch.owner && (is_owner || peer < ctx.self());
-    if (!goes_before || detector->suspects(peer)) continue;
-    if (!is_owner) ctx.send(peer, Vacant{epoch});
-    return;
-  }
-  // Others may have been waited for after the owner: they are not why.
   Because because{.says = {}, .causes = {owner_lost_in_}};
   if (epoch_heard_in_ != kNoEvent) because.causes.push_back(epoch_heard_in_);
+  for (const NodeId peer : ctx.peers()) {
+    const bool goes_before = peer != ctx.self() && peer != epoch.owner && (is_owner || peer < ctx.self());
+    if (!goes_before) continue;
+    if (!detector->suspects(peer)) {
+      if (!is_owner) ctx.send(peer, Vacant{epoch});
+      return;
+    }
+    // Otherwise that peer would take over.
+    if (const auto known = suspected_in_.find(peer); known != suspected_in_.end())
+      because.causes.push_back(known->second);
+  }
   ctx.mark(Promote{epoch.number + 1, epoch.owner}, because);
   lead_epoch(ctx, {epoch.number + 1, ctx.self()});
 }

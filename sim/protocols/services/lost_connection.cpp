@@ -14,7 +14,7 @@ UserText lost_connection(ConnectionEnd why) {
     case ConnectionEnd::timed_out:
       return say(Text{"it does not answer on their connection", "no responde en su conexión"});
     case ConnectionEnd::replaced:
-      return say(Text{"it has restarted and connected anew", "se ha reiniciado y conectado de nuevo"});
+      return say(Text{"it has restarted and connected again", "se ha reiniciado y conectado de nuevo"});
   }
   return {};
 }

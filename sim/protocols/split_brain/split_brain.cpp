@@ -95,6 +95,20 @@ EventId first_said(const Reachability& reachability, const UniqueAddress& id) {
   return first;
 }
 
+/// The event in which `observer` reported the member as unreachable, or else first_said().
+EventId said_by(const Reachability& reachability, const UniqueAddress& id, const UniqueAddress& observer) {
+  for (const Reachability::Record& r : reachability.records())
+    if (r.subject == id && r.observer == observer && r.status != ReachabilityStatus::reachable &&
+        r.cause != kNoEvent)
+      return r.cause;
+  return first_said(reachability, id);
+}
+
+/// Drops the latest change if it has postponed nothing: the waiting time of the one before it is not over.
+void drop_idle(auto& changes, LocalTime now, Duration stable_after) {
+  if (changes.size() > 1 && now - changes[1].time <= stable_after) changes.erase(changes.begin());
+}
+
 /// Records of the own data centre's members about each other.
 Reachability reachability_for(const MembershipState& state) {
   return state.gossip.reachability().all_reachable() ? Reachability{} : state.dc_reachability();
@@ -197,8 +211,9 @@ void SplitBrain::forget(const UniqueAddress& id) {
 
 void SplitBrain::note_change(Ctx& ctx) {
   constexpr std::size_t kKept = 8;
-  if (!changes_.empty() && changes_.front() == ctx.cause()) return;
-  changes_.insert(changes_.begin(), ctx.cause());
+  if (!changes_.empty() && changes_.front().event == ctx.cause()) return;
+  drop_idle(changes_, ctx.now(), ctx.config().stable_after);
+  changes_.insert(changes_.begin(), {ctx.cause(), ctx.now()});
   if (changes_.size() > kKept) changes_.pop_back();
 }
 
@@ -288,11 +303,16 @@ void SplitBrain::decide_down(Ctx& ctx, const ResolverAction& action) {
   // Who cannot be reached would go anyway; why others go along is told by what was reported.
   const AddressSet& unreachable = resolver_->view().unreachable();
   const bool takes_others = !set_difference(normal(action.nodes), unreachable).empty();
-  std::vector<EventId> causes = changes_;
+  // The last change sets the time of a decision. Only instability needs all of them.
+  std::vector<EventId> causes;
+  const bool is_unstable = action.decision == Decision::down_all;
+  if (is_unstable) drop_idle(changes_, ctx.now(), ctx.config().stable_after);
+  for (const Change& change : changes_)
+    if (is_unstable || causes.empty()) causes.push_back(change.event);
   causes.insert(takes_others ? causes.begin() : causes.end(), action.causes.begin(), action.causes.end());
+  const MembershipState& state = ctx.use<ClusterView>()->state();
   for (const UniqueAddress& id : unreachable)
-    if (const EventId said = first_said(ctx.use<ClusterView>()->state().gossip.reachability(), id);
-        said != kNoEvent)
+    if (const EventId said = said_by(state.gossip.reachability(), id, state.self); said != kNoEvent)
       causes.push_back(said);
   const UserText rule = with_former_lives(action, resolver_->view().all());
   const UserText why = holds_lease_ ? say(kGotLease, rule) : rule;
@@ -305,7 +325,7 @@ void SplitBrain::decide_down(Ctx& ctx, const ResolverAction& action) {
 void SplitBrain::on_indication(Ctx& ctx, const QuarantinedBy& quarantined) {
   if (!resolver_ || std::exchange(is_quarantined_, true)) return;
   // Being told so is the reason, not what it believes of the others itself.
-  changes_ = {quarantined.cause == kNoEvent ? ctx.cause() : quarantined.cause};
+  changes_ = {{quarantined.cause == kNoEvent ? ctx.cause() : quarantined.cause, ctx.now()}};
   decide_down(ctx, {.decision = Decision::down_self_quarantined_by_remote,
                     .because = say(strategy_text::quarantined),
                     .nodes = {resolver_->view().self()}});

@@ -209,8 +209,13 @@ struct SplitBrain : Downing {
   bool has_decided_ = false;
   /// Others have told it that they removed it: once is enough.
   bool is_quarantined_ = false;
-  /// When it heard that a member cannot be reached: the latest first.
-  std::vector<EventId> changes_;
+  /// An event in which it heard that a member cannot be reached.
+  struct Change {
+    EventId event;
+    LocalTime time;
+  };
+  /// The changes that have postponed the decision, the latest first.
+  std::vector<Change> changes_;
   /// Under auto-down, when it heard so of whom.
   std::map<UniqueAddress, EventId> lost_;
   /// The last question to the lease service.

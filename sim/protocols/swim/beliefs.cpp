@@ -52,6 +52,8 @@ void Swim::apply(Ctx& ctx, Update news) {
     else ctx.follow(news.origin);
     // A suspicion of a new incarnation has a whole term again.
     ctx.arm(Timer::suspicion, ctx.config().suspicion_timeout, news.member);
+    // Other news in the same message have causes of their own.
+    if (before == State::suspect) ctx.follow({});
   } else {
     ctx.disarm(Timer::suspicion, news.member);
     if (news.state == State::faulty) mark_news(ctx, Faulty{news.member, news.by, news.incarnation}, news);

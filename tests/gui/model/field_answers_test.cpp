@@ -49,7 +49,7 @@ constexpr Answer kAnswers[] = {
      "The cause is «blip»:", "La causa es «fallo breve»:"},
     {"new-port", 2, "nobody downs the old c", "nadie da de baja al c anterior",
      "The cause is «restart»:", "La causa es «reinicio»:"},
-    {"nobody-downs", 1, "unreachable and has not been downed", "nadie lo ha dado de baja", "", ""},
+    {"nobody-downs", 1, "until it is downed", "hasta que se le da de baja", "", ""},
     {"one-after-the-other", 1, "had reported others as unreachable themselves: c",
      "habían dado a su vez a otros por inalcanzables: «c»",
      "It takes «first crash» and «second crash» together.", "«primera caída»"},
