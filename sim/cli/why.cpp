@@ -24,22 +24,19 @@
 namespace netsplit::cli {
 namespace {
 
-/// For an expectation that missed its deadline without a recorded reason: prints how it came true later.
-/// Nothing if it did not; otherwise the number of a signal that ended the run, or 0.
-std::optional<int> explain_overdue(const Simulation& simulation, std::size_t expectation,
-                                   const Terminal& terminal) {
-  Simulation patient(without_deadlines(simulation.blueprint()));
-  Story story(patient);
-  patient.observe(&story);
-  const int signal = run_to_end(patient, terminal);
-  patient.observe(nullptr);
-  if (signal != 0) return signal;
-  if (overdue_text(simulation, patient, expectation).empty()) return std::nullopt;
-  story.settle();
-  print(terminal,
-        why_overdue_text(simulation, patient, story, expectation, terminal.language, terminal.colour));
-  return 0;
-}
+/// Runs the scenario without deadlines, to see whether an expectation comes true later.
+struct PatientRun {
+  PatientRun(const Blueprint& blueprint, const Terminal& terminal)
+      : simulation(without_deadlines(blueprint)), story(simulation) {
+    simulation.observe(&story);
+    signal = run_to_end(simulation, terminal);
+    simulation.observe(nullptr);
+    story.settle();
+  }
+  Simulation simulation;
+  Story story;
+  int signal = 0;
+};
 
 /// Prints why an expectation came out as it did. The number of a signal that ended it, or 0.
 int explain(const Simulation& simulation, const Story& story, std::size_t number, const Terminal& terminal) {
@@ -58,12 +55,21 @@ int explain(const Simulation& simulation, const Story& story, std::size_t number
   const int signal = run_to_end(others, terminal);
   const auto blamed = is_open ? others.to_blame(expectation) : std::nullopt;
   const std::vector<FaultId>* const to_blame = blamed ? &*blamed : nullptr;
-  if (signal == 0 && missed_deadline(simulation, expectation) &&
-      why_expectation(simulation, story, expectation, to_blame).steps.empty())
-    if (const auto ended = explain_overdue(simulation, expectation, terminal)) return *ended;
   std::vector<UserText> answer;
+  if (signal == 0 && missed_deadline(simulation, expectation)) {
+    const PatientRun patient(simulation.blueprint(), terminal);
+    if (patient.signal != 0) return patient.signal;
+    const UserText late = overdue_text(simulation, patient.simulation, expectation);
+    if (!late.empty() && why_expectation(simulation, story, expectation, to_blame).steps.empty()) {
+      print(terminal, why_overdue_text(simulation, patient.simulation, patient.story, expectation,
+                                       terminal.language, terminal.colour));
+      return 0;
+    }
+    if (!late.empty()) answer.push_back(say(kOverdueSentence, late));
+  }
   if (signal == 0) {
-    answer = without_each_fault(simulation, expectation, others);
+    for (UserText& sentence : without_each_fault(simulation, expectation, others))
+      answer.push_back(std::move(sentence));
     if (UserText gap = gap_in_chain(simulation, story, expectation, others); !gap.empty())
       answer.push_back(std::move(gap));
   }

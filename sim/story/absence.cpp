@@ -98,13 +98,17 @@ bool Absence::is_only_under_way() const {
 Absence absence_of(const MessageLog& log, NodeId from, NodeId to, PortId port, SimTime noticed,
                    SimTime begin) {
   Absence a{.from = from, .to = to, .silent = from, .port = port, .noticed = noticed};
+  // A paused node receives its messages late. All that were sent after these are missing too.
+  Absence later = a;
   log.look_back(from, to, port, [&](const SentMessage& m) {
     if (m.sent >= noticed) return true;  // sent in this instant: nobody misses it yet
     if (m.fate == SentMessage::Fate::delivered) {
+      if (m.ended >= begin) a = later;
       a.since = m.ended;
       a.last_sent = m.sent;
       return false;
     }
+    later.add(m);
     if (m.ended >= begin) a.add(m);
     return true;
   });

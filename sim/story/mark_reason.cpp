@@ -34,8 +34,8 @@ constexpr Text kStoodStill{"it was paused and had received nothing since {}",
                            "estuvo en pausa y no había recibido nada desde los {}"};
 // Names of timers are for who writes the protocol: readers are told what was waited for.
 constexpr Text kBecauseTimer{"a timer expired", "venció un temporizador"};
-constexpr Text kWaited{"a timer of {0} expired; it was set when {1}",
-                       "venció un temporizador de {0}, puesto cuando {1}"};
+constexpr Text kWaited{"a timer expired {0} after this event: {1}",
+                       "venció un temporizador {0} después de este evento: {1}"};
 constexpr Text kWaitedOnly{"it had waited {}", "había esperado {}"};
 
 /// How long a mark's timer had run; nothing if no timer brought it about, or it is not known what set it.
@@ -74,8 +74,10 @@ UserText reason_alone(const ToldMark& mark, const Story& story, const Blueprint&
   }
   if (mark.reason.kind != Reason::Kind::absence) return text;
   const Absence& absence = *mark.reason.absence;
+  // The protocol also counts what a stopped node never sent.
+  const bool was_away = story.trouble_of(absence.silent, absence.since, absence.noticed) != nullptr;
   const bool is_counted =
-      text.en.find(name_of_message(absence.port, absence.index, blueprint)) != std::string::npos;
+      !was_away && text.en.find(name_of_message(absence.port, absence.index, blueprint)) != std::string::npos;
   return with_remark(text, silence_in_brief(absence, story, blueprint, is_counted));
 }
 

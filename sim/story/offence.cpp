@@ -10,6 +10,9 @@
 namespace netsplit {
 namespace {
 
+constexpr Text kOutranked{
+    "a confirmed write of {0} (value {2} for key {1}) loses to an earlier write that has a later timestamp, because clocks differ",
+    "una escritura confirmada de {0} (el valor {2} en la clave {1}) pierde frente a una anterior con una marca de tiempo posterior, porque los relojes difieren"};
 constexpr Text kAnswered{"{0} to {1}", "de {0} a {1}"};
 constexpr Text kAtOnce{"at {0}", "a los {0}"};
 constexpr Text kUnanswered{"from {0}, no answer", "desde {0}, sin respuesta"};
@@ -50,6 +53,8 @@ Offence offence_in(const Simulation& simulation, std::size_t expectation) {
   if (metric == vocabulary.metrics().size()) return {};
   const Operation& o = *judge.measured().first_offender(metric);
   const Blueprint& blueprint = simulation.blueprint();
+  // No node notices such a loss, so none has discarded the write.
+  if (o.outranked) return {&o, say(kOutranked, name_in_sentence(o.client, blueprint), o.key, o.argument)};
   const UserText who = o.discarded ? name_in_sentence(o.discarded_by, blueprint) : UserText{};
   return {&o, say(vocabulary.declared(vocabulary.metrics()[metric]).offence, who,
                   name_in_sentence(o.client, blueprint), o.key, o.argument, time_text(o.ended, blueprint),

@@ -22,6 +22,9 @@ std::shared_ptr<const Blueprint> without_deadlines(const Blueprint& blueprint);
 /// finished run without deadlines. Requires missed_deadline().
 UserText overdue_text(const Simulation& simulation, const Simulation& patient, std::size_t expectation);
 
+/// Makes a sentence of overdue_text().
+inline constexpr Text kOverdueSentence{"The expectation {}.", "La expectativa {}."};
+
 /// The page of `why` for such an expectation: how late it was, and the events with which it came true.
 /// `story` belongs to `patient`. Requires that overdue_text() is not empty.
 std::string why_overdue_text(const Simulation& simulation, const Simulation& patient, const Story& story,

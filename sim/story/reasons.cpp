@@ -190,7 +190,7 @@ std::vector<FaultId> Story::faults_of_causes(const Record& r) const {
   for (const MarkId mark : r.because->marks)
     if (const std::uint32_t known = position_of(mark); known != SentMessage::kNoMark) add(known);
   for (const EventId cause : r.because->causes) {
-    if (cause == kNoEvent || cause == event_) continue;
+    if (cause == kNoEvent) continue;
     std::uint32_t mark = mark_in(cause, r.node, r.layer);
     if (mark == SentMessage::kNoMark) mark = mark_in(cause, kNobody, r.layer);
     if (mark != SentMessage::kNoMark) mark = mark_about(r, mark);

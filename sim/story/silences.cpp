@@ -1,6 +1,7 @@
 // How the story explains that nothing came from a node: which messages count, and which faults stopped them.
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <utility>
 #include <variant>
@@ -25,7 +26,8 @@ bool keeps_in(Trouble::Kind kind, const Verb& verb) {
     case Trouble::Kind::exited:
       return std::holds_alternative<verbs::Crash>(verb) || std::holds_alternative<verbs::Churn>(verb);
     case Trouble::Kind::paused: return std::holds_alternative<verbs::Pause>(verb);
-    case Trouble::Kind::absent: return std::holds_alternative<verbs::Leave>(verb);
+    case Trouble::Kind::absent:
+      return std::holds_alternative<verbs::Leave>(verb) || keeps_in(Trouble::Kind::crashed, verb);
   }
   return false;
 }
@@ -172,7 +174,10 @@ const Trouble* Story::own_pause_behind(const Absence& absence) const {
   const Trouble* theirs = trouble_of(absence.silent, absence.since, own->begin);
   std::uint64_t lost = 0;
   for (const Absence::Share& share : absence.shares)
-    if (share.fault != kNoFault && share.fault != own->by) lost += share.count;
+    // A fault that is over explains neither the time of the mark nor the rest of the silence.
+    if (share.fault != kNoFault && share.fault != own->by &&
+        span_of(share.fault, absence.noticed).second >= absence.noticed)
+      lost += share.count;
   return theirs != nullptr || 2 * lost > absence.count ? nullptr : own;
 }
 
@@ -216,14 +221,26 @@ const Trouble* Story::trouble_behind(const Absence& absence) const {
 }
 
 std::vector<FaultId> Story::others_behind(const Trouble& trouble, SimTime until) const {
-  std::vector<FaultId> others;
+  until = std::min(until, trouble.end);
+  if (trouble.by == kNoFault) return {};
+  // A churn is active all the time, but nothing records how long it held the node.
+  const bool is_churn = std::holds_alternative<verbs::Churn>(simulation_.step_of(trouble.by).verb);
+  std::vector<Obstacle> holding{{trouble.by, trouble.begin, is_churn ? trouble.begin : until}};
+  std::map<FaultId, std::size_t> active{{trouble.by, 0}};
   auto moment = std::lower_bound(moments_.begin(), moments_.end(), trouble.begin,
                                  [](const FaultMoment& m, SimTime wanted) { return m.time < wanted; });
-  for (; moment != moments_.end() && moment->time <= std::min(until, trouble.end); ++moment)
-    if (moment->begins && moment->fault != trouble.by &&
-        keeps_in(trouble.kind, simulation_.step_of(moment->fault).verb) &&
-        contains(simulation_.receipts()[moment->fault.index()].nodes, trouble.node))
-      add_fault(others, moment->fault);
+  for (; moment != moments_.end() && moment->time <= until; ++moment) {
+    if (!moment->begins) {
+      if (const auto ended = active.extract(moment->fault))
+        holding[ended.mapped()].end = std::min(holding[ended.mapped()].end, moment->time);
+    } else if (keeps_in(trouble.kind, simulation_.step_of(moment->fault).verb) &&
+               contains(simulation_.receipts()[moment->fault.index()].nodes, trouble.node) &&
+               active.emplace(moment->fault, holding.size()).second) {
+      holding.push_back({moment->fault, moment->time, until});
+    }
+  }
+  std::vector<FaultId> others = fewest_that_cover(std::move(holding));
+  std::erase(others, trouble.by);
   return others;
 }
 
@@ -249,6 +266,10 @@ Reason Story::reason_of_silence(const Record& r) const {
   add_takers(direct, *reason.absence);
   for (std::size_t i = 0; i + 1 < missing_.size(); ++i)
     if (missing_[i].layer == last.layer) add_takers(reason.others, look_up(missing_[i]));
+  // The other routes ended at a node that had stopped in the meantime.
+  if (reason.others.empty() && missing_.size() > 1)
+    if (const Trouble* stopped = trouble_of(last.from, last.since, last.time))
+      add_fault(reason.others, stopped->by);
   // A fault that blocks other routes too, as a split does, needs no help.
   if (std::find_first_of(direct.begin(), direct.end(), reason.others.begin(), reason.others.end()) !=
       direct.end())
@@ -263,8 +284,15 @@ std::vector<FaultId> Story::obstacles(const Silence& silence) const {
       found.push_back({fault, std::max(begin, silence.since), std::min(end, silence.until)});
   };
   for (const Trouble* trouble = trouble_of(silence.silent, silence.since, silence.until); trouble != nullptr;
-       trouble = trouble_of(silence.silent, silence.since, trouble->begin - Duration{1}))
-    add(trouble->by, trouble->begin, trouble->end);
+       trouble = trouble_of(silence.silent, silence.since, trouble->begin - Duration{1})) {
+    SimTime begin = trouble->begin;
+    FaultId holder = trouble->by;
+    for (const FaultId next : others_behind(*trouble, silence.until)) {
+      const SimTime end = std::min(span_of(holder, begin).second, trouble->end);
+      add(std::exchange(holder, next), std::exchange(begin, end), end);
+    }
+    add(holder, begin, trouble->end);
+  }
   const auto look = [&](const SentMessage& m) {
     const auto covers = [&](const Obstacle& o) { return o.fault == m.fault && o.begin <= m.sent; };
     const bool is_stopped = m.fault != kNoFault && m.fate != SentMessage::Fate::delivered;

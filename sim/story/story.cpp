@@ -28,6 +28,12 @@ FaultId last_taker(const MessageLog& log, NodeId a, NodeId b, PortId port, SimTi
   return taker;
 }
 
+/// The fault with whose end the trouble ended.
+FaultId last_holder(const Story& story, const Trouble& trouble) {
+  const std::vector<FaultId> later = story.others_behind(trouble, kForever);
+  return later.empty() ? trouble.by : later.back();
+}
+
 /// The fault that had kept away what its sender sent before: it took the message before this one, or had
 /// stopped the sender. kNoFault if none has since then.
 FaultId last_obstacle(const Story& story, const SentMessage& heard, SimTime since) {
@@ -43,7 +49,20 @@ FaultId last_obstacle(const Story& story, const SentMessage& heard, SimTime sinc
     return false;
   });
   if (taken_by != kNoFault && (away == nullptr || away->end < taken)) return taken_by;
-  return away == nullptr ? kNoFault : away->by;
+  return away == nullptr ? kNoFault : last_holder(story, *away);
+}
+
+/// The crash of its sender, if this is the first message of its kind that has arrived from the new instance.
+FaultId restart_behind(const Story& story, const SentMessage& heard) {
+  const Trouble* const crash = story.trouble_of(heard.from, kStart, heard.sent, Trouble::Kind::crashed);
+  if (crash == nullptr) return kNoFault;
+  bool is_first = true;
+  story.messages().look_back(heard.from, heard.to, heard.port, [&](const SentMessage& m) {
+    if (m.sent < crash->end) return false;
+    is_first = m.sent >= heard.sent || m.index != heard.index || m.fate != SentMessage::Fate::delivered;
+    return is_first;
+  });
+  return is_first ? last_holder(story, *crash) : kNoFault;
 }
 
 /// When the clock of the record's node showed the time `a`, as near as its drift allows.
@@ -108,8 +127,9 @@ void Story::on(const Record& r) {
       trigger(r, r.fault == kNoFault ? Reason::Kind::start : Reason::Kind::fault);
       // The end of a crash has no fault of its own; what the node finds then is the crash's doing.
       if (const Trouble* over = trouble_of(r.node, r.time, r.time); r.fault == kNoFault && over != nullptr) {
-        trigger_.reason.fault = over->by;
-        if (detail_ && over->by != kNoFault) fault_of_event_.emplace(event_, over->by);
+        const FaultId last = detail_ ? last_holder(*this, *over) : over->by;
+        trigger_.reason.fault = last;
+        if (detail_ && last != kNoFault) fault_of_event_.emplace(event_, last);
       }
       break;
     case RecordKind::crashed: add_trouble(r, Trouble::Kind::crashed); break;
@@ -227,6 +247,10 @@ void Story::add_mark(const Record& r) {
       mark.reason.fault = last_obstacle(*this, *mark.reason.message, marks_[begun].time);
       if (mark.reason.mark == SentMessage::kNoMark && mark.reason.fault == kNoFault) mark.reason.mark = begun;
     }
+    // A restarted node repeats its request to join until one arrives.
+    if (mark.reason.kind == Reason::Kind::message && mark.reason.mark == SentMessage::kNoMark &&
+        mark.reason.fault == kNoFault)
+      mark.reason.fault = restart_behind(*this, *mark.reason.message);
     mark.faults = faults_of(mark.reason);
     if (has_causes) {
       add_faults(mark.faults, faults_of_causes(r));

@@ -161,7 +161,8 @@ class Story final : public Observer {
                             std::optional<Trouble::Kind> kind = {}) const;
   /// The first node, other than `but`, that the fault had stopped at that time; null if there is none.
   const Trouble* trouble_by(FaultId fault, SimTime at, NodeId but = kNobody) const;
-  /// Faults that began by `until` and kept the node down, paused or away as well; not the one that began it.
+  /// The fewest faults that kept the node down, paused or away up to `until`, after the one that began it had
+  /// ended. In the order of time.
   std::vector<FaultId> others_behind(const Trouble& trouble, SimTime until) const;
   /// The pause of the node that missed something, if that is why it heard nothing; else null.
   const Trouble* own_pause_behind(const Absence& absence) const;

@@ -115,8 +115,9 @@ class Explainer {
     UserText faults = fault_in_sentence(trouble.by, blueprint_);
     for (const FaultId other : story_.others_behind(trouble, until))
       faults = say(kOneAndOther, faults, fault_in_sentence(other, blueprint_));
-    return event_step(say(kWhyStoppedBy, what, faults, span), began(trouble.by, trouble.begin), trouble.begin,
-                      trouble.by);
+    // A churn has begun long before it stops a node.
+    const UserText brief = began(trouble.by, story_.span_of(trouble.by, trouble.begin).first);
+    return event_step(say(kWhyStoppedBy, what, faults, span), brief, trouble.begin, trouble.by);
   }
 
   WhyStep acted(FaultId fault, SimTime begin) const {
@@ -298,8 +299,15 @@ WhyChain why_fault(const Simulation& simulation, const Story& story, FaultId fau
   return {step.sentence, {step}, {}};
 }
 
-WhyChain why_trouble(const Simulation& simulation, const Story& story, const Trouble& trouble) {
-  const WhyStep step = Explainer(simulation, story).stopped(trouble);
+WhyChain why_trouble(const Simulation& simulation, const Story& story, const Trouble& trouble,
+                     std::optional<SimTime> at) {
+  Trouble held = trouble;
+  if (const std::vector<FaultId> later = at ? story.others_behind(trouble, *at) : std::vector<FaultId>{};
+      !later.empty()) {
+    held.by = later.back();
+    held.begin = story.span_of(held.by, *at).first;
+  }
+  const WhyStep step = Explainer(simulation, story).stopped(held, at.value_or(kForever));
   return {step.sentence, {step}, {}};
 }
 

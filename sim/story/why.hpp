@@ -2,6 +2,7 @@
 // "Why?" is a walk: from what was seen back to what brought it about, over the reasons that the story kept.
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -70,8 +71,10 @@ WhyChain why_turn(const Simulation& simulation, const Story& story, const Turn& 
 /// That a fault acted, and where.
 WhyChain why_fault(const Simulation& simulation, const Story& story, FaultId fault);
 
-/// That a node was down, paused or not there, and what made it so.
-WhyChain why_trouble(const Simulation& simulation, const Story& story, const Trouble& trouble);
+/// That a node was down, paused or not there, and what made it so. With `at`, the cause is the fault that
+/// held the node at that time.
+WhyChain why_trouble(const Simulation& simulation, const Story& story, const Trouble& trouble,
+                     std::optional<SimTime> at = {});
 
 /// The mark that best tells of a moment: of its event, else the last one before it at its node, else at the
 /// nodes concerned, else the last one that a fault brought about. kNoMark if there is none.

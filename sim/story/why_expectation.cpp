@@ -134,13 +134,14 @@ WhyChain why_down(const Simulation& simulation, const Story& story, const NodeSe
     const Trouble* trouble = story.trouble_of(node, time, time);
     const bool is_down = trouble != nullptr && trouble->end > time;
     are_all_down = are_all_down && is_down;
-    const bool counts =
-        is_down && (to_blame == nullptr || trouble->by == kNoFault ||
-                    std::find(to_blame->begin(), to_blame->end(), trouble->by) != to_blame->end());
-    if (!counts || !first.what.empty()) continue;
-    first = trouble->kind != Trouble::Kind::exited
-                ? why_trouble(simulation, story, *trouble)
-                : why_turn(simulation, story, {trouble->begin, trouble->event, node});
+    if (!is_down || !first.what.empty()) continue;
+    const bool has_exited = trouble->kind == Trouble::Kind::exited;
+    WhyChain chain = has_exited ? why_turn(simulation, story, {trouble->begin, trouble->event, node})
+                                : why_trouble(simulation, story, *trouble, time);
+    const FaultId fault = has_exited ? trouble->by : chain.steps.front().fault;
+    if (to_blame == nullptr || fault == kNoFault ||
+        std::find(to_blame->begin(), to_blame->end(), fault) != to_blame->end())
+      first = std::move(chain);
   }
   first.is_only_meanwhile = !first.what.empty() && !are_all_down;
   return first;

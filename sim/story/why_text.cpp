@@ -16,6 +16,7 @@
 #include "sim/story/deeds.hpp"
 #include "sim/story/fault_text.hpp"
 #include "sim/story/mark_reason.hpp"
+#include "sim/story/offence.hpp"
 #include "sim/story/overdue.hpp"
 #include "sim/story/report_text.hpp"
 #include "sim/story/sentences.hpp"
@@ -46,7 +47,6 @@ constexpr Text kWhyFaultDelayed{"{0} was active {1}, and delayed {2} {2:message|
 constexpr Text kWhyFaultActed{"{0} acted on {2} {1}.", "{0} actuó sobre {2} {1}."};
 constexpr Text kWhyFaultCaused{"What it caused on {}:", "Lo que provocó en {}:"};
 constexpr Text kWhyFaultName{"«{}»", "«{}»"};
-constexpr Text kWhyOverdue{"The expectation {}.", "La expectativa {}."};
 constexpr Text kWhyRemark{"({})", "({})"};
 
 constexpr Text kAgainAt{
@@ -159,11 +159,15 @@ std::string why_text(const Simulation& simulation, const Story& story, std::size
   if (!answer.empty()) page.line("");
   for (const UserText& sentence : answer) page.wrapped(sentence.in(language), 0, Ink::bold);
   const WhyChain chain = why_expectation(simulation, story, number - 1, to_blame);
+  // The first failure says why a write lost to an earlier one.
+  const Operation* const offender = offence_in(simulation, number - 1).operation;
+  const bool is_outranked = offender != nullptr && offender->outranked;
   if (!chain.steps.empty()) {
     page.line("");
     if (chain.is_only_meanwhile) page.line(sentence::why_meanwhile.in(language));
     write_chain(page, chain, story, simulation.blueprint(), language);
-  } else if (row.judgement.verdict != Verdict::held && row.operations.empty() && !row.is_explained) {
+  } else if (row.judgement.verdict != Verdict::held && row.operations.empty() && !row.is_explained &&
+             !is_outranked) {
     page.line(std::string("   ") +
               std::string((story.has_detail() ? kWhyNoReason : kWhyNoDetail).in(language)));
   } else if (row.judgement.verdict == Verdict::held && spec.mode == ExpectationSpec::Mode::eventually) {
@@ -182,7 +186,8 @@ std::string why_overdue_text(const Simulation& simulation, const Simulation& pat
   write_heading(page, row, spec, language);
   if (row.is_explained) page.wrapped("   " + spec.fails.in(language), 3);
   page.line("");
-  page.wrapped(format(language, kWhyOverdue, overdue_text(simulation, patient, expectation)), 0, Ink::bold);
+  page.wrapped(format(language, kOverdueSentence, overdue_text(simulation, patient, expectation)), 0,
+               Ink::bold);
   const WhyChain chain = why_expectation(patient, story, expectation);
   if (chain.steps.empty()) return page.text();
   page.line("");
@@ -252,9 +257,20 @@ std::string why_fault_text(const Simulation& simulation, const Story& story, Fau
   write_draws(page, fault, story, blueprint, language);
   std::vector<TimedLine> lines;
   std::size_t caused = 0;
-  for (const RunReport::Happening& h : make_happenings(simulation, story))
-    if (std::any_of(h.marks.begin(), h.marks.end(), is_its) && ++caused <= kMostConsequences)
-      lines.push_back({h.time, with_reason(h.says, h.because)});
+  for (const RunReport::Happening& h : make_happenings(simulation, story)) {
+    if (!h.marks.empty() && std::all_of(h.marks.begin(), h.marks.end(), is_its)) {
+      if (++caused <= kMostConsequences) lines.push_back({h.time, with_reason(h.says, h.because)});
+      continue;
+    }
+    // The line may also name nodes that do the same without the fault.
+    for (const std::uint32_t position : h.marks) {
+      if (!is_its(position) || ++caused > kMostConsequences) continue;
+      const ToldMark& mark = story.marks()[position];
+      lines.push_back({mark.time, with_reason(says_of(mark, blueprint), because_of(mark, story, blueprint))});
+    }
+  }
+  std::stable_sort(lines.begin(), lines.end(),
+                   [](const TimedLine& a, const TimedLine& b) { return a.time < b.time; });
   if (lines.empty()) return page.text() + difference;
   TextPage consequences(colour);
   consequences.line("");

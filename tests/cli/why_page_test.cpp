@@ -45,6 +45,45 @@ TEST_CASE("why takes the beginning of a fault and a line of harm, as the report 
         call({"why", two_halves(), "c becomes primary"}).out);
 }
 
+TEST_CASE("why names the crash that still holds a node, and how late the node came back") {
+  const Folder folder;
+  const std::string file = five(folder, R"("heartbeat")", R"(
+      "timeline": [{"name": "first", "at": "10s", "crash": "a", "for": "10s"},
+                   {"name": "second", "at": "15s", "crash": "a", "for": "25s"}],
+      "expect": [{"eventually": "a.up", "after": "first.end", "within": "1s"}])");
+  const std::string page = call({"why", file, "1"}).out;
+  INFO(page);
+  CHECK(has_in_order(page, {"19 s too late", "The cause is «second»", "was down because of «second»"}));
+  CHECK_FALSE(has(page, "only a part"));
+}
+
+TEST_CASE("the consequences of a fault leave out nodes that do the same without it") {
+  const Folder folder;
+  const std::string file = five(folder, R"("heartbeat")", R"(
+      "timeline": [{"name": "left", "at": "10s", "degrade": "e -> a", "loss": "100%", "for": "20s"},
+                   {"name": "right", "at": "10s", "degrade": "e -> b", "loss": "100%", "for": "20s"}])");
+  REQUIRE(has(call({"run", file}).out, "a and b suspect node e"));
+  const std::string page = call({"why", file, "left"}).out;
+  INFO(page);
+  CHECK(has(page, "node a suspects node e"));
+  CHECK_FALSE(has(page, "b suspect"));
+}
+
+TEST_CASE("a write that a wrong clock has lost is not called discarded") {
+  const Folder folder;
+  const std::string file = folder.file("clock.json", R"({"length": "20s", "nodes": {
+      "right": {"names": "a, c", "stack": ["quorum-store", {"register-client": {"rate": "0/s"}}]},
+      "behind": {"names": "b", "clock": {"offset": "-5s"}, "stack": ["quorum-store", {"register-client": {"rate": "0/s"}}]}},
+    "timeline": [{"at": "10s", "do": "register-client.put", "on": "a", "key": 0, "value": 1},
+                 {"at": "12s", "do": "register-client.put", "on": "b", "key": 0, "value": 2}],
+    "expect": [{"finally": "writes.acknowledged-lost == 0"}]})");
+  const std::string page = call({"why", file, "1"}).out;
+  INFO(page);
+  CHECK(has_in_order(page, {"write of node b", "clocks differ"}));
+  CHECK_FALSE(has(page, "discards"));
+  CHECK_FALSE(has(page, "no recorded event"));
+}
+
 TEST_CASE("run and why name a fault that prevents the recovery, although no event leads to it") {
   const Folder folder;
   const std::string file = five(folder, R"("heartbeat")", R"(

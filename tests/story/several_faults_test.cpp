@@ -127,6 +127,53 @@ TEST_CASE("a failed round of swim names the faults on the direct and on the indi
   CHECK(run.faults(run.find("b", "no-ack", 30, "a")) == Names{"direct", "indirect"});
 }
 
+TEST_CASE("a failed round of swim names a crash that stopped the indirect pings") {
+  const Run run(3800, R"("swim")", R"(
+      {"name": "direct", "at": "36s", "degrade": "a -> b", "loss": "100%", "for": "7s"},
+      {"name": "dies", "at": "42s", "crash": "b", "for": "5s"})");
+  CHECK(run.faults(run.find("a", "no-ack", 42, "b")) == Names{"direct", "dies"});
+}
+
+TEST_CASE("a second pause is named only if it makes the first one longer") {
+  const auto faults = [](const std::string& first_lasts) {
+    const Run run(1, R"("heartbeat")",
+                  R"({"name": "first", "at": "20200ms", "pause": "a", "for": ")" + first_lasts + R"("},
+      {"name": "second", "at": "20500ms", "pause": "a", "for": "10s"})");
+    return run.faults(run.find("b", "suspect", 20, "a"));
+  };
+  CHECK(faults("20s") == Names{"first"});
+  CHECK(faults("1s") == Names{"first", "second"});
+}
+
+TEST_CASE("a node that resumes misses what a split has stopped during its pause") {
+  const Run run(2132, R"("nfd-s")", R"(
+      {"name": "split", "at": "54500ms", "split": "a..b | c..e", "for": "27s"},
+      {"name": "stall", "at": "50s", "pause": "b", "for": "12s"})");
+  CHECK(run.faults(run.find("b", "suspect", 60, "c")) == Names{"split"});
+}
+
+TEST_CASE("a promotion names the fault that stopped the backup before it in line") {
+  const Run run(1625, R"("heartbeat", "primary-backup")", R"(
+      {"name": "dies", "at": "23500ms", "crash": "b", "for": "26s"},
+      {"name": "cut", "at": "22500ms", "cut": "c - a", "for": "14s"})");
+  CHECK(run.faults(run.find("c", "promote", 20)) == Names{"dies", "cut"});
+}
+
+TEST_CASE("a decision does not name a change that postponed nothing") {
+  const Run run(2059, kResolved, R"(
+      {"name": "first", "at": "38500ms", "crash": "d", "for": "25s"},
+      {"name": "between", "at": "56500ms", "pause": "e", "for": "14s"},
+      {"name": "last", "at": "59s", "crash": "c", "for": "25s"})");
+  CHECK(run.faults(run.find("a", "decision", 70)) == Names{"first", "last"});
+}
+
+TEST_CASE("a request to join that was repeated after a split leads to the crash") {
+  const Run run(1185, kCluster, R"(
+      {"name": "dies", "at": "26500ms", "crash": "c", "for": "8s"},
+      {"name": "split", "at": "29s", "split": "a..b | c..e", "for": "13s"})");
+  CHECK(run.faults(run.find("a", "downed", 40, "c")) == Names{"dies"});
+}
+
 TEST_CASE("news of swim leads to the mark with which it began, through any number of nodes") {
   const Run run(1016, R"("swim")", R"({"name": "stall", "at": "24500ms", "pause": "c", "for": "21s"})");
   for (const char* node : {"a", "b", "d", "e"})
