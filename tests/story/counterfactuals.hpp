@@ -6,8 +6,10 @@
 
 #include <algorithm>
 #include <chrono>
+#include <map>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "sim/run/simulation.hpp"
@@ -60,8 +62,15 @@ class Counterfactuals {
       }
       named += " " + name;
       if (!other.has(deed, mark.time, kSameTime)) continue;
-      // It happens without this fault. Then this fault alone must be enough too.
-      if (faults_.size() > 1 && alone(fault).has(deed, mark.time, kEver)) is_one_of_several = true;
+      // It happens without this fault. Then this fault alone must be enough, or it must be needed once
+      // another one is left out.
+      const auto is_spare = [&](FaultId spare) {
+        return spare != fault && counts(spare) && without_[spare.index()]->has(deed, mark.time, kEver) &&
+               !without_both(fault, spare).has(deed, mark.time, kSameTime);
+      };
+      if ((faults_.size() > 1 && alone(fault).has(deed, mark.time, kEver)) ||
+          std::any_of(faults_.begin(), faults_.end(), is_spare))
+        is_one_of_several = true;
       else complaint += " happens without " + name;
     }
     if (!complaint.empty())
@@ -112,11 +121,19 @@ class Counterfactuals {
     return *known;
   }
 
+  const Told& without_both(FaultId one, FaultId other) const {
+    std::unique_ptr<Told>& known = without_both_[std::minmax(one, other)];
+    if (known == nullptr)
+      known = std::make_unique<Told>(Simulation(without(*without(told_.simulation.blueprint(), one), other)));
+    return *known;
+  }
+
   Told told_;
   std::vector<FaultId> faults_;
   /// By fault.
   std::vector<std::unique_ptr<Told>> without_;
   mutable std::vector<std::unique_ptr<Told>> alone_;
+  mutable std::map<std::pair<FaultId, FaultId>, std::unique_ptr<Told>> without_both_;
 };
 
 }  // namespace netsplit::test
