@@ -8,6 +8,7 @@
 #include "sim/base/because.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/story.hpp"
+#include "sim/story/subjects.hpp"
 
 namespace netsplit {
 namespace {
@@ -78,28 +79,11 @@ std::uint32_t Story::mark_in(EventId event, NodeId node, LayerId layer) const {
 /// Of marks of one kind that a node made in one event, as of each member that it removed, the one that names
 /// whom `r` names; the given one if none does.
 std::uint32_t Story::mark_about(const Record& r, std::uint32_t mark) const {
-  const ToldMark& given = marks_[mark];
-  const std::vector<MarkInfo>& of = simulation_.blueprint().protocols[given.layer.index()]->marks;
-  const std::vector<TraceField> fields = names_.fields(r);
-  const std::vector<MarkInfo>& own = simulation_.blueprint().protocols[r.layer.index()]->marks;
-  const auto is_node = [](const FieldInfo& f) { return f.type == FieldType::node; };
-  const std::vector<FieldInfo>& own_fields = own[r.index].fields;
-  const bool names_nobody = !names_a_node(own[r.index]);
-  const auto names_the_same = [&](const ToldMark& m) {
-    // One that names nobody speaks of its own node.
-    for (std::size_t j = 0; names_nobody && j < m.fields.size(); ++j)
-      if (is_node(of[m.index].fields[j]) && m.fields[j].value.word == names_.node(r.node)) return true;
-    for (std::size_t i = 0; i < fields.size(); ++i)
-      for (std::size_t j = 0; is_node(own_fields[i]) && j < m.fields.size(); ++j)
-        if (is_node(of[m.index].fields[j]) && m.fields[j].value == fields[i].value) return true;
-    return false;
-  };
-  for (std::size_t i = mark + std::size_t{1}; i > 0 && marks_[i - 1].event == given.event; --i) {
-    const ToldMark& m = marks_[i - 1];
-    if (m.node == given.node && m.layer == given.layer && m.index == given.index && names_the_same(m))
-      return static_cast<std::uint32_t>(i - 1);
-  }
-  return mark;
+  const Blueprint& blueprint = simulation_.blueprint();
+  Subjects subjects = subjects_of(blueprint.protocols[r.layer.index()]->marks[r.index], names_.fields(r));
+  // A mark that names nobody is about its own node.
+  if (subjects.empty()) subjects.push_back(names_.node(r.node));
+  return alike_about(*this, mark, subjects, blueprint);
 }
 
 /// One that was armed once tells of what armed it; one that goes on by itself only of the time.

@@ -13,6 +13,7 @@
 #include "sim/story/message_text.hpp"
 #include "sim/story/sentences.hpp"
 #include "sim/story/silence_text.hpp"
+#include "sim/story/subjects.hpp"
 #include "sim/story/words.hpp"
 
 namespace netsplit {
@@ -69,7 +70,7 @@ class Explainer {
         const bool is_read =
             std::find(of.layers.begin(), of.layers.end(), story_.marks()[mark].layer) != of.layers.end();
         return std::tuple(is_own, is_own && (protocol_of(mark) == of.home || is_read),
-                          is_own && names_one_of(mark, of.nodes), mark);
+                          is_own && is_about(story_.marks()[mark], of.nodes, blueprint_), mark);
       };
       return rank(a) < rank(b);
     };
@@ -134,15 +135,6 @@ class Explainer {
   const ProtocolInfo* protocol_of(std::uint32_t mark) const {
     return blueprint_.protocols[story_.marks()[mark].layer.index()].get();
   }
-  bool names_one_of(std::uint32_t mark, const NodeSet& nodes) const {
-    const ToldMark& told = story_.marks()[mark];
-    const std::vector<FieldInfo>& fields = declared(told, blueprint_).fields;
-    for (std::size_t i = 0; i < fields.size(); ++i)
-      if (fields[i].type == FieldType::node)
-        for (const NodeId node : nodes)
-          if (told.fields[i].value.word == blueprint_.node_name(node)) return true;
-    return false;
-  }
   UserText says(std::uint32_t mark) const { return says_of(story_.marks()[mark], blueprint_); }
   UserText name(NodeId node) const { return name_in_sentence(node, blueprint_); }
   UserText began(FaultId fault, SimTime begin) const {
@@ -151,15 +143,16 @@ class Explainer {
   /// Adds the steps from the mark to its first known cause. Returns the faults that they name.
   std::vector<FaultId> go_back(std::uint32_t mark, WhyChain& chain) const {
     std::vector<FaultId> named;
-    std::string subject;
+    Subjects subject;
     while (mark != kNoMark && chain.steps.size() < kMostSteps) {
       const ToldMark& told = story_.marks()[mark];
-      const std::string own = subject_of(told);
-      if (!own.empty()) subject = own;
+      const Subjects own = subjects_of(told, blueprint_);
+      if (!own.empty()) subject = {own.front()};
       if (told.reason.absence) add_faults(named, story_.faults_of(*told.reason.absence));
       mark = step(mark, chain);
       // Of a decision about several the walk goes on with the one that it came from.
-      if (mark != kNoMark && own.empty() && !told.because.empty()) mark = beside_about(mark, subject);
+      if (mark != kNoMark && own.empty() && !told.because.empty())
+        mark = alike_about(story_, mark, subject, blueprint_);
     }
     for (const WhyStep& step : chain.steps) add_fault(named, step.fault);
     return named;
@@ -176,26 +169,6 @@ class Explainer {
     }
     if (count > kMostBesides) list = say(kAndMoreFaults, list, count - kMostBesides);
     return count == 0 ? UserText{} : say(kBesides, list);
-  }
-
-  /// The one node that a mark names; empty if it names none.
-  std::string subject_of(const ToldMark& mark) const {
-    const std::vector<FieldInfo>& fields = declared(mark, blueprint_).fields;
-    for (std::size_t i = 0; i < fields.size(); ++i)
-      if (fields[i].type == FieldType::node) return mark.fields[i].value.word;
-    return {};
-  }
-
-  /// Of what a node marked alike in one event, as each member that it suspects, the one about the subject;
-  /// the given one if there is none.
-  std::uint32_t beside_about(std::uint32_t position, const std::string& subject) const {
-    const ToldMark& given = story_.marks()[position];
-    for (const std::uint32_t other : story_.marks_of(given.event)) {
-      const ToldMark& m = story_.marks()[other];
-      const bool is_alike = m.node == given.node && m.layer == given.layer && m.index == given.index;
-      if (is_alike && !subject.empty() && subject_of(m) == subject) return other;
-    }
-    return position;
   }
 
   /// Adds what the story knows of one mark, and returns the mark that its reason leads to.

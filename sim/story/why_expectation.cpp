@@ -3,12 +3,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <set>
 #include <string>
 
 #include "sim/run/simulation.hpp"
 #include "sim/story/holders.hpp"
 #include "sim/story/offence.hpp"
+#include "sim/story/subjects.hpp"
 #include "sim/story/why.hpp"
 
 namespace netsplit {
@@ -171,35 +171,20 @@ NodeSet in_question(const Witness& witness, const Claim& claim) {
   return nodes;
 }
 
-/// The nodes that a mark names.
-std::string subjects_of(const ToldMark& mark, const Blueprint& blueprint) {
-  const std::vector<FieldInfo>& fields = blueprint.protocols[mark.layer.index()]->marks[mark.index].fields;
-  std::string subjects;
-  for (std::size_t i = 0; i < fields.size(); ++i)
-    if (fields[i].type == FieldType::node) subjects += mark.fields[i].value.word + " ";
-  return subjects;
-}
-
-/// Where a node has marked since then that this is over, as it trusts again whom it suspected: the last mark
-/// that another node made alike of the same nodes, and has not ended. The given one if it holds, or there is
-/// no other.
+/// Returns the mark if its state still lasts, as a suspicion does until the node is trusted again. Otherwise
+/// returns the last such mark of another node whose state lasts, if there is one.
 std::uint32_t still_so(const Story& story, std::uint32_t mark, SimTime until, const Blueprint& blueprint) {
   const ToldMark& given = story.marks()[mark];
-  const ProtocolInfo& protocol = *blueprint.protocols[given.layer.index()];
-  const std::string& kind = protocol.marks[given.index].name;
-  const std::string subjects = subjects_of(given, blueprint);
-  std::set<NodeId> over;
-  std::vector<std::uint32_t> others;
+  if (given.ended > until) return mark;
+  const Subjects subjects = subjects_of(given, blueprint);
   for (std::size_t i = story.marks().size(); i-- > 0;) {
     const ToldMark& m = story.marks()[i];
-    const ProtocolInfo& of = *blueprint.protocols[m.layer.index()];
-    if (m.time > until || of.name != protocol.name || subjects_of(m, blueprint) != subjects) continue;
-    if (ends_state(of.marks[m.index], protocol.marks[given.index])) over.insert(m.node);
-    if (i == mark && !over.contains(m.node)) return mark;
-    if (of.marks[m.index].name == kind && !over.contains(m.node))
-      others.push_back(static_cast<std::uint32_t>(i));
+    if (m.time <= until && m.ended > until && m.index == given.index &&
+        blueprint.protocols[m.layer.index()]->name == blueprint.protocols[given.layer.index()]->name &&
+        subjects_of(m, blueprint) == subjects)
+      return static_cast<std::uint32_t>(i);
   }
-  return others.empty() ? mark : others.front();
+  return mark;
 }
 
 /// A node may mark the same of several others, one after the other: it suspects them, or takes them out. The
@@ -207,23 +192,14 @@ std::uint32_t still_so(const Story& story, std::uint32_t mark, SimTime until, co
 std::uint32_t last_alike(const Story& story, std::uint32_t mark, const NodeSet& in_question, SimTime until,
                          const Blueprint& blueprint) {
   const ToldMark& first = story.marks()[mark];
-  const std::vector<FieldInfo>& fields = blueprint.protocols[first.layer.index()]->marks[first.index].fields;
-  const auto names = [](const FieldInfo& f) { return f.type == FieldType::node; };
-  if (std::none_of(fields.begin(), fields.end(), names)) return mark;
-  const auto is_about_one = [&](const ToldMark& m) {
-    return std::any_of(in_question.begin(), in_question.end(), [&](NodeId node) {
-      return std::any_of(m.fields.begin(), m.fields.end(),
-                         [&](const TraceField& f) { return f.value.word == blueprint.node_name(node); });
-    });
-  };
+  if (subjects_of(first, blueprint).empty()) return mark;
   std::uint32_t about_one = SentMessage::kNoMark;
   // One event may have such a mark for each of several nodes.
   for (std::uint32_t i = story.marks_of(first.event).front();
        i < story.marks().size() && story.marks()[i].time <= until; ++i) {
-    const ToldMark& m = story.marks()[i];
-    if (m.node != first.node || m.layer != first.layer || m.index != first.index) continue;
+    if (!are_alike(story.marks()[i], first)) continue;
     mark = i;
-    if (is_about_one(m)) about_one = i;
+    if (is_about(story.marks()[i], in_question, blueprint)) about_one = i;
   }
   return about_one != SentMessage::kNoMark ? about_one : mark;
 }

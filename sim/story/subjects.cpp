@@ -1,0 +1,44 @@
+#include "sim/story/subjects.hpp"
+
+#include <algorithm>
+
+#include "sim/run/blueprint.hpp"
+
+namespace netsplit {
+
+Subjects subjects_of(const MarkInfo& info, const std::vector<TraceField>& fields) {
+  Subjects subjects;
+  for (std::size_t i = 0; i < info.fields.size(); ++i)
+    if (info.fields[i].type == FieldType::node) subjects.push_back(fields[i].value.word);
+  return subjects;
+}
+
+Subjects subjects_of(const ToldMark& mark, const Blueprint& blueprint) {
+  return subjects_of(blueprint.protocols[mark.layer.index()]->marks[mark.index], mark.fields);
+}
+
+bool is_about(const ToldMark& mark, const Subjects& subjects, const Blueprint& blueprint) {
+  const Subjects own = subjects_of(mark, blueprint);
+  return std::find_first_of(own.begin(), own.end(), subjects.begin(), subjects.end()) != own.end();
+}
+
+bool is_about(const ToldMark& mark, const NodeSet& nodes, const Blueprint& blueprint) {
+  const Subjects own = subjects_of(mark, blueprint);
+  return std::any_of(nodes.begin(), nodes.end(), [&](NodeId node) {
+    return std::find(own.begin(), own.end(), blueprint.node_name(node)) != own.end();
+  });
+}
+
+bool are_alike(const ToldMark& a, const ToldMark& b) {
+  return a.node == b.node && a.layer == b.layer && a.index == b.index;
+}
+
+std::uint32_t alike_about(const Story& story, std::uint32_t mark, const Subjects& subjects,
+                          const Blueprint& blueprint) {
+  const std::vector<ToldMark>& marks = story.marks();
+  for (std::uint32_t i = mark + 1; i-- > 0 && marks[i].event == marks[mark].event;)
+    if (are_alike(marks[i], marks[mark]) && is_about(marks[i], subjects, blueprint)) return i;
+  return mark;
+}
+
+}  // namespace netsplit
