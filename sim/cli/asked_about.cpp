@@ -13,6 +13,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/base/ascii.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
@@ -220,6 +221,14 @@ std::uint32_t position_of(const WindowMoment& wanted, const std::string& text, c
   throw BadInput("why", say(kWhyTooFew, shown(text.substr(0, text.find('#'))), occurrence));
 }
 
+/// The rest of a bare text that begins with a time, such as "2min21.10s". Empty if it has none.
+std::string_view behind_time(std::string_view text) {
+  const std::size_t unit = text.find_first_not_of("0123456789.,min");
+  const bool has_time =
+      unit != 0 && unit != std::string_view::npos && text[unit] == 's' && is_digit(text.front());
+  return has_time ? text.substr(unit + 1) : std::string_view{};
+}
+
 /// Where the text contains what some lines say: the longest of them, and among these those at the time that
 /// it begins with.
 class LineSearch {
@@ -235,6 +244,16 @@ class LineSearch {
         at_that_time_.clear();
       }
       longest_ = line.size();
+      if (found_.empty() || found_.back() != mark) found_.push_back(mark);
+      if (begins_with_time(wanted_, time, length_, language)) at_that_time_.push_back(mark);
+    }
+  }
+  /// The same for a text that is only the beginning of a line, with or without its time.
+  void look_at_beginning(const UserText& says, SimTime time, std::uint32_t mark) {
+    for (const Language language : {Language::english, Language::spanish}) {
+      const std::string line = bare(says.in(language));
+      const auto begins = [&](std::string_view text) { return !text.empty() && line.starts_with(text); };
+      if (!begins(wanted_) && !begins(behind_time(wanted_))) continue;
       if (found_.empty() || found_.back() != mark) found_.push_back(mark);
       if (begins_with_time(wanted_, time, length_, language)) at_that_time_.push_back(mark);
     }
@@ -297,27 +316,32 @@ AskedLine line_asked_about(const std::string& text, const Simulation& simulation
   if (const auto mark = mark_called(text, blueprint)) return {position_of(*mark, text, story)};
   // Of "a downs b" and "a downs b and c" the longer one is meant.
   LineSearch lines(text, blueprint.scenario.length);
-  for (const RunReport::Happening& line : make_happenings(simulation, story))
+  const std::vector<RunReport::Happening> happened = make_happenings(simulation, story);
+  const auto whole_line = [&] {
+    AskedLine asked = lines.result(story);
+    for (const RunReport::Happening& line : happened)
+      if (!line.is_fault() && line.marks.front() == asked.mark)
+        asked.others.assign(line.marks.begin() + 1, line.marks.end());
+    return asked;
+  };
+  for (const RunReport::Happening& line : happened)
     if (!line.is_fault()) lines.look_at(line.says, line.time, line.marks.front());
   for (const RunReport::Harm& harm : batch::harm_in(simulation, story))
     if (const std::uint32_t mark = mark_of_harm(harm, story); mark != SentMessage::kNoMark)
       lines.look_at(harm.says, harm.first, mark);
-  if (!lines.is_empty()) return lines.result(story);
+  if (!lines.is_empty()) return whole_line();
   // A line may join several nodes: "d suspects a" is a part of "c and d suspect a".
   for (std::uint32_t i = 0; i < story.marks().size(); ++i)
     lines.look_at(says_of(story.marks()[i], blueprint), story.marks()[i].time, i);
   if (!lines.is_empty()) return lines.result(story);
   // The beginning of a line is enough: "c becomes primary" of "c becomes primary with 3 writes".
-  const std::string beginning = bare(text);
-  AskedLine asked{SentMessage::kNoMark};
-  for (std::uint32_t i = 0; i < story.marks().size(); ++i) {
-    const UserText says = says_of(story.marks()[i], blueprint);
-    if (!bare(says.en).starts_with(beginning) && !bare(says.es).starts_with(beginning)) continue;
-    if (asked.mark == SentMessage::kNoMark) asked.mark = i;
-    else asked.also_at.push_back(story.marks()[i].time);
-  }
-  if (beginning.empty() || asked.mark == SentMessage::kNoMark) refuse(text, blueprint);
-  return asked;
+  for (std::uint32_t i = 0; i < story.marks().size(); ++i)
+    lines.look_at_beginning(says_of(story.marks()[i], blueprint), story.marks()[i].time, i);
+  if (!lines.is_empty()) return lines.result(story);
+  for (const RunReport::Happening& line : happened)
+    if (!line.is_fault()) lines.look_at_beginning(line.says, line.time, line.marks.front());
+  if (lines.is_empty()) refuse(text, blueprint);
+  return whole_line();
 }
 
 }  // namespace netsplit::cli

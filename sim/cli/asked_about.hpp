@@ -29,6 +29,8 @@ struct AskedLine {
   std::uint32_t mark = 0;
   /// When else the same happened.
   std::vector<SimTime> also_at{};
+  /// The other marks of a line that names several nodes.
+  std::vector<std::uint32_t> others{};
 };
 /// With or without its time and its reason; also for one node of a line that names several, and for a mark by
 /// its name: "promote#2". Throws BadInput, with names to choose from, where nothing is called so.

@@ -30,8 +30,8 @@ namespace {
 constexpr Text kWithout{"netsplit repeated the run without it. The differences:",
                         "netsplit repitió la ejecución sin ese fallo. Las diferencias:"};
 constexpr Text kNothingElse{"Without {} the run is the same.", "Sin {} la ejecución es la misma."};
-constexpr Text kNothingStated{"Without {} all expectations and totals are the same.",
-                              "Sin {} todas las expectativas y todos los totales son iguales."};
+constexpr Text kNothingStated{"Without {} the verdicts and the main measures are the same.",
+                              "Sin {} los veredictos y las medidas principales son los mismos."};
 constexpr Text kColumnWith{"with it", "con él"}, kColumnWithout{"without it", "sin él"};
 constexpr Text kRowOfExpectation{"expectation {0}: {1}", "expectativa {0}: {1}"};
 constexpr Text kCellHolds{"holds", "se cumple"}, kCellFails{"fails", "no se cumple"};
@@ -41,8 +41,10 @@ constexpr Text kRowOfLostWrites{"confirmed writes lost", "escrituras confirmadas
 constexpr Text kNotMarked{"this did not happen", "esto no ocurrió"};
 constexpr Text kMarkedThen{"Without {0}, this happens at {1} instead.", "Sin {0}, esto ocurre a los {1}."};
 constexpr Text kNotLinked{
-    "No recorded event links {} to this. It acts indirectly, or it only changes random choices.",
-    "Ningún evento registrado relaciona {} con esto. Influye de forma indirecta, o solo cambia decisiones aleatorias."};
+    "No recorded event links {} to this. It may have prevented something, or only changed random choices.",
+    "Ningún evento registrado relaciona {} con esto. Puede que impidiera algo, o que solo cambiara decisiones aleatorias."};
+constexpr Text kMarkedInPart{"Without {0}, this does not happen: {1}. This still happens: {2}.",
+                             "Sin {0}, esto no ocurre: {1}. Esto sí ocurre: {2}."};
 constexpr Text kMarkedToo{"Without {}, this happens too.", "Sin {}, esto también ocurre."};
 
 /// Something that is not the same in a run with and without a fault.
@@ -111,33 +113,46 @@ std::vector<Difference> other_measures(const Simulation& was, const Simulation& 
 
 }  // namespace
 
-int tell_mark_without_each_fault(const Simulation& simulation, const Story& story, std::uint32_t mark,
+int tell_mark_without_each_fault(const Simulation& simulation, const Story& story, const AskedLine& line,
                                  const Terminal& terminal) {
   const Blueprint& blueprint = simulation.blueprint();
-  const ToldMark& told = story.marks()[mark];
+  const ToldMark& told = story.marks()[line.mark];
   std::vector<FaultId> faults;
   for (const Receipt& receipt : simulation.receipts())
     if (receipt.begun != 0 && receipt.touched() && receipt.first_begin <= told.time &&
         receipt.fault.index() < blueprint.steps.size())
       faults.push_back(receipt.fault);
   if (simulation.counters().events * faults.size() > kMostEventsAsked) return 0;
-  std::vector<UserText> causes, remarks;
+  std::vector<FaultId> causes;
+  std::vector<UserText> remarks;
   for (const FaultId fault : faults) {
     Simulation other(without(blueprint, fault, simulation.receipts()[fault.index()].last_end));
     Story other_story(other);
     other.observe(&other_story);
     if (const int signal = run_to_end(other, terminal); signal != 0) return signal;
     other.observe(nullptr);
-    const Deeds deeds(other_story, blueprint);
+    const Deeds deeds(other_story, story, blueprint);
     const std::optional<SimTime> then = deeds.nearest(told);
-    const bool is_named = std::binary_search(told.faults.begin(), told.faults.end(), fault);
     const UserText name = named(fault, simulation);
-    if (!then && !is_named && !told.faults.empty()) remarks.push_back(say(kNotLinked, name));
-    if (!then) causes.push_back(name);
+    const auto differs = std::find_if(line.others.begin(), line.others.end(), [&](std::uint32_t mark) {
+      return deeds.nearest(story.marks()[mark]).has_value() != then.has_value();
+    });
+    if (differs != line.others.end()) {
+      const UserText first = says_of(told, blueprint), second = says_of(story.marks()[*differs], blueprint);
+      remarks.push_back(say(kMarkedInPart, name, then ? second : first, then ? first : second));
+      continue;
+    }
+    const bool is_named = std::binary_search(told.faults.begin(), told.faults.end(), fault);
+    if (!then && !is_named && !told.faults.empty() && !is_repair(fault, blueprint))
+      remarks.push_back(say(kNotLinked, name));
+    if (!then) causes.push_back(fault);
     else if (!deeds.has_near(told)) remarks.push_back(say(kMarkedThen, name, time_text(*then, blueprint)));
     else if (is_named) remarks.push_back(say(kMarkedToo, name));
   }
-  if (!causes.empty()) remarks.insert(remarks.begin(), cause_text(causes, kNotMarked));
+  std::vector<UserText> names;
+  for (const FaultId fault : without_repairs(std::move(causes), blueprint))
+    names.push_back(named(fault, simulation));
+  if (!names.empty()) remarks.insert(remarks.begin(), cause_text(names, kNotMarked));
   TextPage page(terminal.colour);
   for (const UserText& remark : remarks) page.wrapped(remark.in(terminal.language), 0, Ink::bold);
   if (!remarks.empty()) page.line("");

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <string>
 
+#include "sim/cli/asked_about.hpp"
 #include "sim/cli/terminal.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/other_runs.hpp"
@@ -12,9 +13,9 @@
 
 namespace netsplit::cli {
 
-/// Prints whether a mark is made without each of the faults that had begun by then. Returns the signal that
+/// Prints whether a line happens without each of the faults that had begun by then. Returns the signal that
 /// interrupted these runs, or 0.
-int tell_mark_without_each_fault(const Simulation& simulation, const Story& story, std::uint32_t mark,
+int tell_mark_without_each_fault(const Simulation& simulation, const Story& story, const AskedLine& line,
                                  const Terminal& terminal);
 
 /// Puts into the report what each fault cost the clients, and whom that leaves to blame where no single event

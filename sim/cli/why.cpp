@@ -93,7 +93,7 @@ int why(const Arguments& arguments, const Terminal& terminal) {
     else print(terminal, why_text(simulation, story, *number, terminal.language, terminal.colour));
   } else if (fault == kNoFault) {
     const AskedLine line = line_asked_about(what, simulation, story);
-    if (signal == 0) signal = tell_mark_without_each_fault(simulation, story, line.mark, terminal);
+    if (signal == 0) signal = tell_mark_without_each_fault(simulation, story, line, terminal);
     print(terminal,
           why_mark_text(simulation, story, line.mark, line.also_at, terminal.language, terminal.colour));
   } else if (signal != 0 || !simulation.receipts()[fault.index()].touched()) {

@@ -12,10 +12,12 @@ namespace netsplit {
 
 class Deeds {
  public:
-  Deeds(const Story& story, const Blueprint& blueprint);
+  /// `story` is the run to search in. `asking` is the run whose marks are looked for.
+  Deeds(const Story& story, const Story& asking, const Blueprint& blueprint);
 
   /// The time, nearest to that of the mark, at which its node made a mark with the same sentence; nothing if
-  /// it never did. Numbers and lists of nodes may differ. The mark may be of another run.
+  /// it never did. Numbers and lists of nodes may differ. A time does not count if it belongs to another such
+  /// mark of the asking run: a second outage is not the first one, delayed.
   std::optional<SimTime> nearest(const ToldMark& mark) const;
   /// Whether it did so at most 5 s earlier or later, and at most a tenth of the run.
   bool has_near(const ToldMark& mark) const;
@@ -23,7 +25,7 @@ class Deeds {
  private:
   const Blueprint& blueprint_;
   /// By node, mark and nodes that it names, in the order of time.
-  std::map<std::string, std::vector<SimTime>> times_;
+  std::map<std::string, std::vector<SimTime>> times_, asking_times_;
 };
 
 }  // namespace netsplit

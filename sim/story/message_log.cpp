@@ -69,6 +69,8 @@ void MessageLog::ended(const Record& r) {
   SentMessage* message = edit(r.event);
   if (message == nullptr) return;
   message->ended = r.time;
+  // The fault that held it is the reason, although a crash has closed its connection since.
+  if (message->fate == SentMessage::Fate::held && r.drop == Drop::stream_reset && r.fault == kNoFault) return;
   // One that arrived after all keeps the fault that had held it up.
   if (r.kind != RecordKind::delivered || r.fault != kNoFault) message->fault = r.fault;
   message->drop = r.drop;

@@ -36,7 +36,11 @@ bool are_alike(const ToldMark& a, const ToldMark& b) {
 std::uint32_t alike_about(const Story& story, std::uint32_t mark, const Subjects& subjects,
                           const Blueprint& blueprint) {
   const std::vector<ToldMark>& marks = story.marks();
-  for (std::uint32_t i = mark + 1; i-- > 0 && marks[i].event == marks[mark].event;)
+  if (is_about(marks[mark], subjects, blueprint)) return mark;
+  // The marks of an event are next to each other.
+  std::uint32_t end = mark + 1;
+  while (end < marks.size() && marks[end].event == marks[mark].event) ++end;
+  for (std::uint32_t i = end; i-- > 0 && marks[i].event == marks[mark].event;)
     if (are_alike(marks[i], marks[mark]) && is_about(marks[i], subjects, blueprint)) return i;
   return mark;
 }

@@ -23,8 +23,8 @@ bool is_about(const ToldMark& mark, const NodeSet& nodes, const Blueprint& bluep
 /// Whether one node made both marks, and they are of one kind.
 bool are_alike(const ToldMark& a, const ToldMark& b);
 
-/// Looks back from a mark through those of its event that are alike. Returns the first one that is about one
-/// of the subjects, or else the given one. Marks are positions in Story::marks().
+/// Of a mark and those of its event that are alike, returns one that is about one of the subjects. Prefers
+/// the given one, and returns it if none is. Marks are positions in Story::marks().
 std::uint32_t alike_about(const Story& story, std::uint32_t mark, const Subjects& subjects,
                           const Blueprint& blueprint);
 

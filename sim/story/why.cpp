@@ -33,7 +33,7 @@ constexpr Text kWhySince{"since {}", "desde los {}"};
 constexpr Text kSayOneToOther{"from {0} to {1}", "de los {0} a los {1}"};
 constexpr Text kAtMoment{"at {}", "a los {}"};
 constexpr Text kBesides{"Events that are not listed link this to {}.",
-                        "Otros eventos, que no figuran en la lista, lo relacionan con {}."};
+                        "También hay eventos, fuera de la lista, que llevan hasta {}."};
 constexpr Text kAndMoreFaults{"{0} and {1} more", "{0} y {1} más"};
 
 constexpr std::size_t kMostSteps = 12, kMostBesides = 4;

@@ -37,6 +37,23 @@ std::uint32_t mark_of_metric(const Story& story, const Witness& witness, const B
   return SentMessage::kNoMark;
 }
 
+/// The mark of the event that the claim counts, as `count(rewind)` does. kNoMark if there is none.
+std::uint32_t counted_mark(const Story& story, EventId event, const Claim& claim) {
+  std::uint32_t found = SentMessage::kNoMark;
+  const auto look = [&](const Operand& operand, const facts::Quantified*) {
+    const auto* count = std::get_if<operands::MarkCount>(&operand.source);
+    if (count == nullptr) return;
+    for (const std::uint32_t position : story.marks_of(event)) {
+      const ToldMark& mark = story.marks()[position];
+      if (std::binary_search(count->marks.begin(), count->marks.end(), MarkRef{mark.layer, mark.index}) &&
+          (count->by_anyone || contains(count->by, mark.node)))
+        found = position;
+    }
+  };
+  walk(claim, look, [](const facts::Quantified&) {});
+  return found;
+}
+
 /// The last mark before an operation's answer that names what it was about: account-7 of a question for the
 /// balance of 7. kNoMark if there is none.
 std::uint32_t mark_of_subject(const Story& story, const Operation& operation, const Blueprint& blueprint) {
@@ -361,6 +378,8 @@ WhyChain why_expectation(const Simulation& simulation, const Story& story, std::
   if (!judgement.witness) return {};
   const Witness& witness = *judgement.witness;
   const Blueprint& blueprint = simulation.blueprint();
+  const Expectations& all = *blueprint.expectations;
+  const Claim& claim = all.watches[all.expectations[index].watch].claim;
   if (offence.operation != nullptr && offence.operation->acknowledged())
     if (const auto mark = mark_of_subject(story, *offence.operation, blueprint); mark != SentMessage::kNoMark)
       return why_mark(simulation, story, mark);
@@ -374,16 +393,17 @@ WhyChain why_expectation(const Simulation& simulation, const Story& story, std::
     if (WhyChain chain = why_down(simulation, story, concerned, witness.time, to_blame); !chain.what.empty())
       return chain;
   if (witness.since) {
-    const Expectations& all = *blueprint.expectations;
+    if (const std::uint32_t mark = counted_mark(story, witness.since->event, claim);
+        mark != SentMessage::kNoMark)
+      return why_mark(simulation, story, mark);
     ClaimedOf of = property_in(simulation, witness);
     const NodeSet holders = of.nodes;
     of.seen = witness.time;
     // Of what was wanted the last that came of it is told as well.
-    if (judgement.verdict == Verdict::failed)
-      of.layers = layers_of(all.watches[all.expectations[index].watch].claim);
+    if (judgement.verdict == Verdict::failed) of.layers = layers_of(claim);
     // Whoever it happened to is in all that it marked.
     of.nodes = set_difference(of.nodes, NodeSet{witness.since->node});
-    of.nodes = set_union(of.nodes, named_in(all.watches[all.expectations[index].watch].claim));
+    of.nodes = set_union(of.nodes, named_in(claim));
     WhyChain chain = why_turn(simulation, story, *witness.since, of);
     // A number began to grow with the first.
     const auto is_number = [](const Finding& f) {
@@ -399,9 +419,8 @@ WhyChain why_expectation(const Simulation& simulation, const Story& story, std::
               ? SentMessage::kNoMark
               : reason_given_since(story, concerned, of.layers, *witness.since, witness.time, blueprint);
       if (given != SentMessage::kNoMark) return why_mark(simulation, story, given);
-      const std::uint32_t last = last_alike(
-          story, chain.mark, in_question(witness, all.watches[all.expectations[index].watch].claim),
-          witness.time, blueprint);
+      const std::uint32_t last =
+          last_alike(story, chain.mark, in_question(witness, claim), witness.time, blueprint);
       return why_mark(simulation, story, still_so(story, last, witness.time, blueprint));
     }
     if (!chain.steps.empty()) {
@@ -413,7 +432,6 @@ WhyChain why_expectation(const Simulation& simulation, const Story& story, std::
     }
   }
   if (judgement.verdict != Verdict::failed) return {};
-  const Expectations& all = *blueprint.expectations;
   // Who did not do in time what was wanted did something else in that time.
   const bool was_awaited =
       blueprint.scenario.expectations[index].mode == ExpectationSpec::Mode::eventually && judgement.opened;
@@ -421,7 +439,7 @@ WhyChain why_expectation(const Simulation& simulation, const Story& story, std::
   const SimTime until = std::min(
       witness.time, offence.operation != nullptr ? offence.time() : last_failure(simulation, story, witness));
   return what_happened(simulation, story, concerned, was_awaited ? *judgement.opened : kStart, until,
-                       layers_of(all.watches[all.expectations[index].watch].claim), to_blame);
+                       layers_of(claim), to_blame);
 }
 
 }  // namespace netsplit

@@ -232,7 +232,7 @@ std::string why_fault_text(const Simulation& simulation, const Story& story, Fau
     return page.text();
   }
   std::optional<Deeds> anyway;
-  if (without != nullptr) anyway.emplace(*without, blueprint);
+  if (without != nullptr) anyway.emplace(*without, story, blueprint);
   // What also happens without the fault, but at another time, is a consequence if its reasons name the fault.
   const auto is_its = [&](std::uint32_t position) {
     const ToldMark& mark = story.marks()[position];

@@ -29,6 +29,9 @@ constexpr Text kWithoutNoneAlone{
     "Ningún fallo es imprescindible: al quitar cualquiera de ellos, la expectativa sigue sin cumplirse."};
 constexpr Text kNotInList{"The recorded events do not lead back to {}, so they explain only a part of this.",
                           "Los eventos registrados no llevan hasta {}, así que solo explican una parte."};
+constexpr Text kSpareInList{"The list begins with {}, but the expectation also fails without it.",
+                            "La lista empieza por {}, pero sin ese fallo la expectativa tampoco se cumple."};
+constexpr Text kSpare{"It also fails without {}.", "Sin {} tampoco se cumple."};
 constexpr Text kAlsoNeeds{"Without {1:|any one of }{0}, the expectation holds.",
                           "Sin {1:|uno cualquiera de los fallos }{0}, la expectativa se cumple."};
 constexpr Text kWithoutTooLong{
@@ -90,7 +93,7 @@ std::optional<UserText> other_value(const Judgement& was, const Judgement& is, c
 }
 
 /// Without a repair more requests fail, so it is not to blame for them. Fewer of them may count, though.
-bool is_repair(const OtherRuns::One& one, bool is_of_requests) { return is_of_requests && !one.toll; }
+bool helps_requests(const OtherRuns::One& one, bool is_of_requests) { return is_of_requests && !one.toll; }
 
 UserText listed_faults(const std::vector<UserText>& faults) {
   UserText all;
@@ -98,41 +101,70 @@ UserText listed_faults(const std::vector<UserText>& faults) {
   return all.empty() ? faults.back() : say(kCausesListed, all, faults.back());
 }
 
-/// The faults without which a failed expectation holds, except those that the chain names.
-std::vector<UserText> causes_beyond(const WhyChain& chain, std::vector<FaultId> named,
-                                    const Simulation& simulation, std::size_t expectation,
-                                    const OtherRuns& others) {
+/// Compares the chain of a failed expectation with the runs without each fault.
+struct ChainCheck {
+  /// Faults without which the expectation holds, and that the chain does not name.
+  std::vector<UserText> beyond;
+  /// The chain's first cause, if the expectation also fails without it but needs another fault.
+  UserText spare;
+};
+
+/// `named`: further faults that count as named by the chain.
+ChainCheck check_chain(const WhyChain& chain, std::vector<FaultId> named, const Simulation& simulation,
+                       std::size_t expectation, const OtherRuns& others) {
   if (chain.steps.empty() || chain.is_only_meanwhile ||
       simulation.judge().judgements()[expectation].verdict != Verdict::failed)
     return {};
+  const Blueprint& blueprint = simulation.blueprint();
   for (const WhyStep& step : chain.steps) add_fault(named, step.fault);
   for (const WhyChain& other : chain.also)
     for (const WhyStep& step : other.steps) add_fault(named, step.fault);
   const bool is_of_requests = reads_requests(simulation, expectation);
-  std::vector<UserText> causes;
-  for (const OtherRuns::One& one : others.runs())
-    if (one.judgements[expectation].verdict == Verdict::held && !is_repair(one, is_of_requests) &&
-        !std::binary_search(named.begin(), named.end(), one.fault))
-      causes.push_back(fault_in_sentence(one.fault, simulation.blueprint()));
-  return causes;
+  ChainCheck check;
+  std::vector<FaultId> causes;
+  for (const OtherRuns::One& one : others.runs()) {
+    const Verdict verdict = one.judgements[expectation].verdict;
+    if (verdict == Verdict::held && !helps_requests(one, is_of_requests)) causes.push_back(one.fault);
+    if (verdict == Verdict::failed && one.fault == chain.steps.back().fault)
+      check.spare = fault_in_sentence(one.fault, blueprint);
+  }
+  if (causes.empty()) return {};
+  for (const FaultId fault : without_repairs(std::move(causes), blueprint))
+    if (!std::binary_search(named.begin(), named.end(), fault))
+      check.beyond.push_back(fault_in_sentence(fault, blueprint));
+  return check;
 }
 
 }  // namespace
 
+bool is_repair(FaultId step, const Blueprint& blueprint) {
+  return step.index() < blueprint.steps.size() &&
+         traits_of(blueprint.step(step).verb).role == VerbRole::repair;
+}
+
+std::vector<FaultId> without_repairs(std::vector<FaultId> causes, const Blueprint& blueprint) {
+  const auto repairs = [&](FaultId step) { return is_repair(step, blueprint); };
+  if (!std::all_of(causes.begin(), causes.end(), repairs)) std::erase_if(causes, repairs);
+  return causes;
+}
+
 UserText gap_in_chain(const Simulation& simulation, const Story& story, std::size_t expectation,
                       const OtherRuns& others) {
   const WhyChain chain = why_expectation(simulation, story, expectation, others);
-  const auto causes = causes_beyond(
+  const ChainCheck check = check_chain(
       chain, chain.mark == SentMessage::kNoMark ? std::vector<FaultId>{} : story.marks()[chain.mark].faults,
       simulation, expectation, others);
-  return causes.empty() ? UserText{} : say(kNotInList, listed_faults(causes));
+  return joined(check.spare.empty() ? UserText{} : say(kSpareInList, check.spare), " ",
+                check.beyond.empty() ? UserText{} : say(kNotInList, listed_faults(check.beyond)));
 }
 
 UserText further_causes(const Simulation& simulation, const Story& story, std::size_t expectation,
                         const OtherRuns& others) {
-  const auto causes = causes_beyond(why_expectation(simulation, story, expectation, others), {}, simulation,
-                                    expectation, others);
-  return causes.empty() ? UserText{} : say(kAlsoNeeds, listed_faults(causes), causes.size());
+  const ChainCheck check = check_chain(why_expectation(simulation, story, expectation, others), {},
+                                       simulation, expectation, others);
+  if (check.beyond.empty()) return {};
+  return joined(check.spare.empty() ? UserText{} : say(kSpare, check.spare), " ",
+                say(kAlsoNeeds, listed_faults(check.beyond), check.beyond.size()));
 }
 
 UserText cause_text(const std::vector<UserText>& faults, const Text& outcome) {
@@ -151,22 +183,27 @@ std::vector<UserText> without_each_fault(const Simulation& simulation, std::size
     return {say(kWithoutTooLong, others.too_long(), count_text(events))};
   }
   std::vector<UserText> told, causes;
+  std::vector<FaultId> needed;
   const bool is_of_requests = reads_requests(simulation, expectation);
   bool is_any_repair = false;
   for (const OtherRuns::One& one : others.runs()) {
     const Judgement& is = one.judgements[expectation];
     if (is.verdict == Verdict::not_reached) continue;
-    if (is_repair(one, is_of_requests)) {
+    if (helps_requests(one, is_of_requests)) {
       is_any_repair = is_any_repair || is.verdict != was.verdict;
       continue;
     }
     if (is.verdict != was.verdict) {
-      causes.push_back(named(one.fault));
+      needed.push_back(one.fault);
     } else if (was.verdict == Verdict::failed) {
       if (auto other = other_value(was, is, named(one.fault), simulation.blueprint()))
         told.push_back(std::move(*other));
     }
   }
+  // What holds may owe that to a repair.
+  if (was.verdict == Verdict::failed) needed = without_repairs(std::move(needed), simulation.blueprint());
+  causes.reserve(needed.size());
+  for (const FaultId fault : needed) causes.push_back(named(fault));
   if (!causes.empty())
     told.insert(told.begin(),
                 cause_text(causes, was.verdict == Verdict::held ? kWithoutFails : kWithoutHolds));

@@ -69,6 +69,54 @@ TEST_CASE("the consequences of a fault leave out nodes that do the same without 
   CHECK_FALSE(has(page, "b suspect"));
 }
 
+TEST_CASE("why does not take a second outage for the first one") {
+  const Folder folder;
+  const std::string file = five(folder, R"("heartbeat")", R"(
+      "timeline": [{"name": "first", "at": "10s", "crash": "a", "for": "10s"},
+                   {"name": "second", "at": "60s", "crash": "a", "for": "10s"}])");
+  const std::string page = call({"why", file, "suspect#5"}).out;
+  INFO(page);
+  CHECK(has(page, "The cause is «second»"));
+  CHECK_FALSE(has(page, "instead"));
+}
+
+TEST_CASE("why answers for all nodes of a line, and takes its beginning") {
+  const Folder folder;
+  const std::string file = five(folder, R"("heartbeat")", R"(
+      "timeline": [{"name": "left", "at": "10s", "degrade": "e -> a", "loss": "100%", "for": "20s"},
+                   {"name": "right", "at": "10s", "degrade": "e -> b", "loss": "100%", "for": "20s"}])");
+  const std::string page = call({"why", file, "a and b suspect node e"}).out;
+  INFO(page);
+  CHECK(has_in_order(page, {"Without «left», this does not happen: node a suspects",
+                            "Without «right», this does not happen: node b suspects"}));
+  CHECK_FALSE(has(page, "The cause is"));
+  CHECK(call({"why", file, "a and b suspect"}).out == page);
+  CHECK(call({"why", two_halves(), "32.03 s  node c becomes"}).out ==
+        call({"why", two_halves(), "c becomes primary"}).out);
+}
+
+TEST_CASE("a fault that a second step ends has the same answer as one with `for`") {
+  const Folder folder;
+  const std::string file = five(folder, R"("heartbeat", "primary-backup")", R"(
+      "timeline": [{"name": "cable", "at": "10s", "split": "a..b | c..e"}, {"name": "fix", "at": "40s", "heal": "cable"}],
+      "expect": [{"never": "count(depose) > 0"}])");
+  for (const char* const asked : {"1", "depose"}) {
+    const std::string page = call({"why", file, asked}).out;
+    INFO(page);
+    CHECK(has_in_order(page, {"The cause is «cable»", "node a steps down"}));
+    CHECK_FALSE(has(page, "«fix»"));
+  }
+}
+
+TEST_CASE("a node loses its writes because it is downed itself") {
+  const std::string page = call({"why", "arena/3-2", "node a loses 50 writes"},
+                                {.environment = {"NETSPLIT_HOME=" NETSPLIT_SOURCE_DIR}})
+                               .out;
+  INFO(page);
+  CHECK(has(unwrapped(page), "node a downs itself"));
+  CHECK_FALSE(has(unwrapped(page), "downs node b"));
+}
+
 TEST_CASE("a write that a wrong clock has lost is not called discarded") {
   const Folder folder;
   const std::string file = folder.file("clock.json", R"({"length": "20s", "nodes": {

@@ -174,6 +174,13 @@ TEST_CASE("a request to join that was repeated after a split leads to the crash"
   CHECK(run.faults(run.find("a", "downed", 40, "c")) == Names{"dies"});
 }
 
+TEST_CASE("a silence that a split began is not blamed on a later crash") {
+  const Run run(1, R"({"primary-replica": {"silence": "6s"}})", R"(
+      {"name": "split", "at": "20s", "split": "a | b..e", "for": "30s"},
+      {"name": "dies", "at": "25s", "crash": "a", "for": "30s"})");
+  CHECK(run.faults(run.find("b", "disconnect", 20)) == Names{"split"});
+}
+
 TEST_CASE("news of swim leads to the mark with which it began, through any number of nodes") {
   const Run run(1016, R"("swim")", R"({"name": "stall", "at": "24500ms", "pause": "c", "for": "21s"})");
   for (const char* node : {"a", "b", "d", "e"})

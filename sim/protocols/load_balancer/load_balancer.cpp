@@ -13,9 +13,9 @@ constexpr Text kLooksIdle{
     "that target returns errors faster than the others answer, so it looks idle",
     "ese destino devuelve errores antes de que los demás respondan, y por eso parece libre"};
 constexpr Text kSlowChecks{
-    "{checks} {checks:health check|health checks in a row} timed out, although requests are answered",
+    "{checks} {checks:health check|health checks in a row} timed out, although the server still sends replies",
     "{checks} {checks:comprobación no tuvo|comprobaciones seguidas no tuvieron} respuesta a tiempo, "
-    "aunque las peticiones sí la tienen"};
+    "aunque el servidor sigue enviando respuestas"};
 constexpr Text kTwoLayers{"two layers retry, so their attempts multiply",
                           "reintentan dos capas, y sus intentos se multiplican"};
 constexpr std::string_view kCheckKinds[] = {"shallow", "deep"};

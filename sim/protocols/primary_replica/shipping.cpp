@@ -12,7 +12,7 @@
 namespace netsplit::primary_replica {
 
 namespace {
-constexpr Text kSilent{"nothing has arrived from it for {}", "lleva {} sin recibir nada de él"};
+constexpr Text kSilent{"nothing has arrived from it for {}", "no ha llegado nada de él en {}"};
 constexpr Text kKeepsThem{"it does not discard its own writes automatically",
                           "no descarta por su cuenta sus propias escrituras"};
 constexpr Text kPrimaryLostThem{"the primary had them, and has lost them",

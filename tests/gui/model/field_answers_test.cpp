@@ -40,7 +40,7 @@ constexpr Answer kAnswers[] = {
     {"everybody-at-once", 1, "p99(cpu.wait) is 3.94 s", "p99(cpu.wait) es 3,94 s", "", ""},
     {"fast-errors", 1, "it is configured to fail", "está configurado para fallar",
      "The cause is «misconfigured»:", "La causa es «mal configurado»:"},
-    {"health-cascade", 1, "2 health checks in a row timed out, although requests are answered",
+    {"health-cascade", 1, "2 health checks in a row timed out, although the server still sends replies",
      "2 comprobaciones seguidas no tuvieron respuesta a tiempo",
      "The cause is «p1 dies»:", "La causa es «muere p1»:"},
     {"long-pause", 2, "a was paused because of «stall»", "«a» estaba en pausa por «parón»",
