@@ -40,8 +40,9 @@ std::uint32_t alike_about(const Story& story, std::uint32_t mark, const Subjects
   // The marks of an event are next to each other.
   std::uint32_t end = mark + 1;
   while (end < marks.size() && marks[end].event == marks[mark].event) ++end;
-  for (std::uint32_t i = end; i-- > 0 && marks[i].event == marks[mark].event;)
-    if (are_alike(marks[i], marks[mark]) && is_about(marks[i], subjects, blueprint)) return i;
+  for (; end > 0 && marks[end - 1].event == marks[mark].event; --end)
+    if (are_alike(marks[end - 1], marks[mark]) && is_about(marks[end - 1], subjects, blueprint))
+      return end - 1;
   return mark;
 }
 
