@@ -33,4 +33,21 @@ NodeSet holders_of_one_thing(const Simulation& simulation, const Witness& witnes
   return {};
 }
 
+void add_other_holder(const Simulation& simulation, const Story& story, const NodeSet& holders, SimTime until,
+                      WhyChain& chain) {
+  if (chain.mark == SentMessage::kNoMark) return;
+  const Blueprint& blueprint = simulation.blueprint();
+  const ToldMark& told = story.marks()[chain.mark];
+  const NodeId other = holders.front() == told.node ? holders.back() : holders.front();
+  const auto name_of = [&](const ToldMark& mark) -> const std::string& {
+    return blueprint.protocols[mark.layer.index()]->marks[mark.index].name;
+  };
+  for (std::size_t i = story.marks().size(); i-- > 0;) {
+    const ToldMark& mark = story.marks()[i];
+    if (mark.time > until || mark.node != other || name_of(mark) != name_of(told)) continue;
+    chain.also.push_back(why_mark(simulation, story, static_cast<std::uint32_t>(i)));
+    return;
+  }
+}
+
 }  // namespace netsplit

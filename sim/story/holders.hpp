@@ -3,12 +3,15 @@
 
 #include "sim/base/value.hpp"
 #include "sim/check/evaluate.hpp"
+#include "sim/story/why.hpp"
 
 namespace netsplit {
 
-class Simulation;
-
 /// Where a claim read that two nodes hold one thing, as `token.held-twice`: those two. Else nobody.
 NodeSet holders_of_one_thing(const Simulation& simulation, const Witness& witness);
+
+/// The chain explains how one of two `holders` got a role that only one may have. Adds a chain for the other.
+void add_other_holder(const Simulation& simulation, const Story& story, const NodeSet& holders, SimTime until,
+                      WhyChain& chain);
 
 }  // namespace netsplit

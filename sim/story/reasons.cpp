@@ -81,7 +81,7 @@ std::uint32_t Story::mark_in(EventId event, NodeId node, LayerId layer) const {
 std::uint32_t Story::mark_about(const Record& r, std::uint32_t mark) const {
   const Blueprint& blueprint = simulation_.blueprint();
   Subjects subjects = subjects_of(blueprint.protocols[r.layer.index()]->marks[r.index], names_.fields(r));
-  // A mark that names nobody is about its own node.
+  // If the mark has no node field, use the node that made it.
   if (subjects.empty()) subjects.push_back(names_.node(r.node));
   return alike_about(*this, mark, subjects, blueprint);
 }

@@ -7,6 +7,7 @@
 
 #include "sim/run/simulation.hpp"
 #include "sim/story/holders.hpp"
+#include "sim/story/meanwhile.hpp"
 #include "sim/story/offence.hpp"
 #include "sim/story/subjects.hpp"
 #include "sim/story/why.hpp"
@@ -221,25 +222,6 @@ std::uint32_t last_alike(const Story& story, std::uint32_t mark, const NodeSet& 
   return about_one != SentMessage::kNoMark ? about_one : mark;
 }
 
-/// Two nodes have a role that only one may have: tells how the one came to it that the chain does not speak
-/// of.
-void add_other_holder(const Simulation& simulation, const Story& story, const NodeSet& holders, SimTime until,
-                      WhyChain& chain) {
-  if (chain.mark == SentMessage::kNoMark) return;
-  const Blueprint& blueprint = simulation.blueprint();
-  const ToldMark& told = story.marks()[chain.mark];
-  const NodeId other = holders.front() == told.node ? holders.back() : holders.front();
-  const auto name_of = [&](const ToldMark& mark) -> const std::string& {
-    return blueprint.protocols[mark.layer.index()]->marks[mark.index].name;
-  };
-  for (std::size_t i = story.marks().size(); i-- > 0;) {
-    const ToldMark& mark = story.marks()[i];
-    if (mark.time > until || mark.node != other || name_of(mark) != name_of(told)) continue;
-    chain.also.push_back(why_mark(simulation, story, static_cast<std::uint32_t>(i)));
-    return;
-  }
-}
-
 /// Layers whose fields the claim reads.
 std::vector<LayerId> layers_of(const Claim& claim) {
   std::vector<LayerId> layers;
@@ -256,27 +238,6 @@ std::vector<LayerId> layers_of(const Claim& claim) {
   return layers;
 }
 
-/// Where a claim counted operations that failed or got no answer: when the last of them ended, to a column of
-/// the lanes. Else kForever.
-SimTime last_failure(const Simulation& simulation, const Story& story, const Witness& witness) {
-  const Vocabulary& vocabulary = *simulation.blueprint().expectations->vocabulary;
-  const auto is_count = [&](const Finding& f) {
-    const std::size_t metric = vocabulary.metric(f.text);
-    if (metric == vocabulary.metrics().size()) return false;
-    const MetricInfo::Kind kind = vocabulary.metrics()[metric].kind;
-    return kind == MetricInfo::Kind::unknown || kind == MetricInfo::Kind::failed;
-  };
-  if (std::none_of(witness.readings.begin(), witness.readings.end(), is_count)) return kForever;
-  std::size_t last = Story::kColumns;
-  for (std::size_t g = 0; g < simulation.blueprint().scenario.groups.size(); ++g)
-    for (std::size_t c = 0; c < Story::kColumns; ++c) {
-      const Story::Ended& ended = story.operations(GroupId{static_cast<std::uint16_t>(g)})[c];
-      if (ended.failed + ended.unknown != 0 && (last == Story::kColumns || c > last)) last = c;
-    }
-  if (last == Story::kColumns) return kForever;
-  return kStart + simulation.blueprint().scenario.length * static_cast<std::int64_t>(last) / Story::kColumns;
-}
-
 /// The last mark in which a node said, since it became so, why it stays so: a reason that the layer gave
 /// whose field was read. kNoMark if there is none.
 std::uint32_t reason_given_since(const Story& story, const NodeSet& nodes, const std::vector<LayerId>& read,
@@ -289,79 +250,6 @@ std::uint32_t reason_given_since(const Story& story, const NodeSet& nodes, const
       return static_cast<std::uint32_t>(i);
   }
   return SentMessage::kNoMark;
-}
-
-/// When the first fault acted; the start if none did.
-SimTime first_fault_of(const Simulation& simulation) {
-  std::optional<SimTime> first;
-  for (const Receipt& receipt : simulation.receipts())
-    if (receipt.begun != 0 && (!first || receipt.first_begin < *first)) first = receipt.first_begin;
-  return first.value_or(kStart);
-}
-
-/// What these nodes did in the meantime, or anybody if there are none: the last of it that a fault brought
-/// about. Of layers below one that was read, the nearest tells most: that one rests on it. Where no fault is
-/// to blame, only what they did after `since` counts.
-WhyChain what_happened(const Simulation& simulation, const Story& story, const NodeSet& nodes, SimTime since,
-                       SimTime until, const std::vector<LayerId>& read,
-                       const std::vector<FaultId>* to_blame) {
-  const bool has_faults = !simulation.blueprint().scenario.timeline.empty();
-  if (!has_faults && nodes.empty()) return {};
-  const bool nobody_is = to_blame != nullptr ? to_blame->empty() : !has_faults;
-  const auto is_to_blame = [&](FaultId fault) {
-    return to_blame == nullptr || std::find(to_blame->begin(), to_blame->end(), fault) != to_blame->end();
-  };
-  const auto counts = [&](const ToldMark& mark) {
-    if (!simulation.blueprint().protocols[mark.layer.index()]->marks[mark.index].ends.empty()) return false;
-    // Where no fault is to blame, something that did not come, or a reason that was given.
-    if (nobody_is)
-      return mark.time >= since && (mark.reason.kind == Reason::Kind::absence || !mark.because.empty());
-    return std::any_of(mark.faults.begin(), mark.faults.end(), is_to_blame);
-  };
-  const auto nearness = [&](const ToldMark& mark) {
-    const auto is_above = [&](LayerId layer) { return mark.layer <= layer; };
-    return std::any_of(read.begin(), read.end(), is_above) ? mark.layer.index() + 1 : 0;
-  };
-  std::vector<std::uint32_t> found;
-  const SimTime first_fault = first_fault_of(simulation);
-  for (std::size_t i = story.marks().size(); i-- > 0;) {
-    const ToldMark& mark = story.marks()[i];
-    // How a cluster came to be explains nothing that a fault was there for.
-    if (nobody_is && mark.time < first_fault) break;
-    if (mark.time <= until && (nodes.empty() || contains(nodes, mark.node)) && counts(mark))
-      found.push_back(static_cast<std::uint32_t>(i));
-  }
-  if (!nodes.empty())
-    std::sort(found.begin(), found.end(), [&](std::uint32_t a, std::uint32_t b) {
-      const auto near_a = nearness(story.marks()[a]), near_b = nearness(story.marks()[b]);
-      if (near_a != near_b) return near_a > near_b;
-      // What has been so from the start began with the first.
-      return has_faults ? a > b : a < b;
-    });
-  for (const std::uint32_t mark : found) {
-    WhyChain chain = why_mark(simulation, story, mark);
-    const auto blames = [](const WhyStep& step) { return step.fault != kNoFault; };
-    if (nobody_is && std::any_of(chain.steps.begin(), chain.steps.end(), blames)) {
-      // What they decided instead tells more than nothing, but not what made them decide at all.
-      const auto decision = std::find_if(chain.steps.begin(), chain.steps.end(), [&](const WhyStep& step) {
-        return step.is_decision || blames(step);
-      });
-      if (since == kStart || decision == chain.steps.end() || blames(*decision)) continue;
-      chain.steps.erase(decision + 1, chain.steps.end());
-      chain.meanwhile = {};
-    }
-    chain.is_only_meanwhile = true;
-    return chain;
-  }
-  // Nobody has marked anything yet: whom a fault has stopped.
-  const auto trouble = std::find_if(story.troubles().begin(), story.troubles().end(), [&](const Trouble& t) {
-    return t.by != kNoFault && is_to_blame(t.by) && t.begin <= until && t.end >= until;
-  });
-  WhyChain chain;
-  if (trouble != story.troubles().end()) chain = why_trouble(simulation, story, *trouble);
-  else if (to_blame && !to_blame->empty()) chain = why_fault(simulation, story, to_blame->front());
-  chain.is_only_meanwhile = has_faults;
-  return chain;
 }
 
 }  // namespace
