@@ -266,7 +266,8 @@ TEST_CASE("a check without an answer went badly; it is marked, and what is missi
   REQUIRE(bench.marks<TakeOut>()[0].target == b);
   REQUIRE(bench.missing().size() == 1);
   REQUIRE(bench.missing()[0].from == b);
-  REQUIRE(bench.missing()[0].since == LocalTime{});
+  // The time of the check selects it among the requests that were lost too.
+  REQUIRE(bench.missing()[0].since == LocalTime{2s});
 }
 
 TEST_CASE("a target that answers requests is not missing, though its check took too long") {

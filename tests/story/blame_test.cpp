@@ -82,7 +82,7 @@ TEST_CASE("reasons of failed expectations name exactly the faults that they need
   // without each fault, which `why` prints first, do name it.
   const std::set<std::string> known = {"4-secure 3",      "6-administrator 2", "6-administrator 3",
                                        "8-homogeneous 1", "8-homogeneous 2",   "busy-processor 2",
-                                       "cascade 1",       "cascade 3",         "health-cascade 1",
+
                                        "last-orders 1",   "marketplace 2",     "one-mistake-before-a-cut 1",
                                        "shop 1",          "unsynced 1"};
   CHECK(incomplete == known);

@@ -16,6 +16,10 @@ constexpr Text kSlowChecks{
     "{checks} {checks:health check|health checks in a row} timed out, although the server still sends replies",
     "{checks} {checks:comprobación no tuvo|comprobaciones seguidas no tuvieron} respuesta a tiempo, "
     "aunque el servidor sigue enviando respuestas"};
+constexpr Text kBadChecks{"{checks} health checks in a row failed or timed out",
+                          "{checks} comprobaciones seguidas fallaron o no tuvieron respuesta a tiempo"};
+constexpr Text kExtraLoad{"it also gets the requests of the targets that are out",
+                          "además recibe las peticiones de los destinos retirados"};
 constexpr Text kTwoLayers{"two layers retry, so their attempts multiply",
                           "reintentan dos capas, y sus intentos se multiplican"};
 constexpr std::string_view kCheckKinds[] = {"shallow", "deep"};
@@ -132,12 +136,31 @@ void LoadBalancer::on_timer(Ctx& ctx, Timer timer, About subject) {
   if (place == targets_.size()) return;
   const Health& health = health_[place];
   if (health.heard < health.asked_at) {
-    ctx.missing(subject.node(), health.heard);
+    ctx.missing(subject.node(), health.asked_at);
     return judge(ctx, place, false);
   }
-  // A target that answers requests is only slow.
-  judge(ctx, place, false,
-        {.says = {std::string(kSlowChecks.en), std::string(kSlowChecks.es)}, .causes = {health.heard_in}});
+  judge(ctx, place, false, why_slow(place));
+}
+
+/// A target that still answers requests is only slow. It also does the work of the targets that are out.
+Because LoadBalancer::why_slow(std::size_t place) const {
+  const Health& health = health_[place];
+  const Text& words = health.has_denied ? kBadChecks : kSlowChecks;
+  Because because{.says = {std::string(words.en), std::string(words.es)}, .causes = {health.heard_in}};
+  // Errors show that it has a trouble of its own.
+  if (health.has_denied || health.has_erred) return because;
+  // Checks that began before a target went out say nothing about the extra load.
+  const Health* last = nullptr;
+  for (const Health& other : health_)
+    if (!other.up && other.out_since < health.asked_at &&
+        (last == nullptr || other.out_since > last->out_since))
+      last = &other;
+  const bool is_in_panic = in_.size() > up_.size();
+  if (last == nullptr || is_in_panic) return because;
+  because.says.en.append("; ").append(kExtraLoad.en);
+  because.says.es.append("; ").append(kExtraLoad.es);
+  because.causes.push_back(last->taken_out_in);
+  return because;
 }
 
 void LoadBalancer::on_message(Ctx& ctx, NodeId from, const serving::Request& request) {
@@ -269,6 +292,7 @@ void LoadBalancer::note_answer(const Forwarded& request, serving::Result result)
   if (place == targets_.size()) return;
   Health& health = health_[place];
   const bool is_error = result == serving::Result::failed;
+  if (result != serving::Result::unanswered) health.has_erred = is_error;
   if (result != serving::Result::ok)
     last_failure_ = {request.target, request.sent, health.heard >= request.sent ? health.heard_in : kNoEvent,
                      is_error || result == serving::Result::refused};
@@ -330,6 +354,7 @@ void LoadBalancer::on_message(Ctx& ctx, NodeId from, const serving::Checked& che
   const std::size_t place = place_of(from);
   if (place == targets_.size() || health_[place].asked != checked.number) return;
   ctx.disarm(Timer::check_timeout, from);
+  health_[place].has_denied = !checked.well;
   judge(ctx, place, checked.well);
 }
 
@@ -346,6 +371,8 @@ void LoadBalancer::judge(Ctx& ctx, std::size_t place, bool well, const Because& 
   const std::uint32_t in_a_row = health.contrary;
   health.up = well;
   health.contrary = 0;
+  health.out_since = ctx.now();
+  health.taken_out_in = ctx.cause();
   if (well) ctx.mark(PutBack{targets_[place].node, in_a_row});
   else if (because.says.empty()) ctx.mark(TakeOut{targets_[place].node, in_a_row});
   else ctx.mark(TakeOut{targets_[place].node, in_a_row}, because);

@@ -131,6 +131,11 @@ struct LoadBalancer {
     /// When the last message of any kind came.
     LocalTime heard{};
     EventId heard_in;
+    /// If it is not `up`: when, and in which event, it was taken out of rotation.
+    LocalTime out_since{};
+    EventId taken_out_in;
+    /// Its last answer to a check was "not well"; its last answer to a request was an error.
+    bool has_denied = false, has_erred = false;
     /// Answers that were errors.
     resilience::Lately errs{16, 2};
     /// Requests that it, and all targets, got since it errs or since that was last looked at.
@@ -162,6 +167,7 @@ struct LoadBalancer {
   void ask_loads(Ctx& ctx);
   void check_all(Ctx& ctx);
   void judge(Ctx& ctx, std::size_t place, bool well, const Because& because = {});
+  Because why_slow(std::size_t place) const;
   void hear(Ctx& ctx, NodeId from);
   /// Lists those that are up, and those that get requests.
   void count_up(Ctx& ctx);

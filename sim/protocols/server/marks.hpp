@@ -103,7 +103,8 @@ struct Failing {
   static constexpr std::string_view name = "failing";
   static constexpr std::string_view spanish = "falla";
   static constexpr bool in_fingerprint = false;
-  static constexpr Text says{"{node} begins to answer with errors", "{node} empieza a responder con errores"};
+  static constexpr Text says{"{node} has answered many requests with errors",
+                             "{node} ha respondido con errores a muchas peticiones"};
   static constexpr Text because{"its dependency does not answer", "el servicio del que depende no responde"};
 };
 
