@@ -30,10 +30,13 @@ constexpr Text kDidNoHarm{" It did no harm, and {0} of {1} runs ended well.",
 constexpr Text kDidLeastHarm{" It did the least harm: in {} of them.",
                              " Es la que menos daño causó: en {} de ellos."};
 constexpr Text kDidAsWell{" {} did equally well.", " Con {} el resultado es igual de bueno."};
+constexpr Text kNoPartition{
+    " But this scenario has no partition, so it cannot show whether {} causes a split brain.",
+    " Pero este escenario no tiene ninguna partición, así que no muestra si {} causa un cerebro dividido."};
 constexpr Text kAxisIsFree{" Changing {} made no clear difference.",
                            " Cambiar {} no influyó de forma clara."};
 
-constexpr Text kNone{"No recommendation. {}", "Ninguna recomendación. {}"};
+constexpr Text kNone{"No recommendation. {}", "No hay recomendación. {}"};
 constexpr Text kNoRuns{"Some rows have no runs with a result.",
                        "Algunas filas no tienen ninguna ejecución con resultado."};
 constexpr Text kEvery{"Every {0}{1} {2}.", "Con cada {0}{1} {2}."};
@@ -106,6 +109,9 @@ class Recommending : AnswerParts {
     std::erase(others, chosen);
     if (!others.empty()) text += words(kDidAsWell, listed(others));
     for (const std::size_t l : unimportant) text += words(kAxisIsFree, label_name(l));
+    if (tables_.size() == 1 && !is_partition && varies("strategy") &&
+        prepared_.measure_by_name.contains(kDecides))
+      text += words(kNoPartition, chosen);
     return text;
   }
 

@@ -14,7 +14,11 @@ constexpr Text kNoteBroken{
     "{0} {0:run has|runs have} no result, and {0:is|are} left out.",
     "{0} {0:ejecución no tiene|ejecuciones no tienen} resultado, y no {0:cuenta|cuentan}."};
 constexpr Text kNoteHarmIn{"{0} did harm in: {1}.", "Con {0} hubo daños en: {1}."};
-constexpr Text kNoteBadIn{"{0} ended badly in: {1}.", "Con {0} hubo un mal final en: {1}."};
+constexpr Text kNoteBadIn{"{0} ended in the state {2} in: {1}.",
+                          "Con {0} se acabó en el estado {2} en: {1}."};
+constexpr Text kNoteMoreGood{"{0} had more good runs ({1} of {2}), but did harm in others.",
+                             "Con {0} hubo más ejecuciones buenas ({1} de {2}), pero daños en otras."};
+constexpr Text kNoteAllBadIn{"All rows ended badly in: {}.", "Todas las filas acabaron mal en: {}."};
 constexpr Text kNoteBadEnd{"With {0}, {1} of {2} runs ended in the state “{3}”.",
                            "Con {0}, {1} de {2} ejecuciones {1:acabó|acabaron} en el estado «{3}»."};
 constexpr Text kNoteLeastBad{"If you have to choose one of these, take {}.",
@@ -25,6 +29,8 @@ constexpr Text kNoteUnlucky{"{0} failed in only {1} of {2} runs. That may be cha
                             "Con {0} solo {1:falló|fallaron} {1} de {2} ejecuciones. Puede ser casualidad."};
 constexpr Text kNoteWarned{"There is a warning about {}: see --details.",
                            "Hay un aviso sobre {}: véase --details."};
+constexpr Text kNoteAllWarned{"Every row has a warning: see --details.",
+                              "Todas las filas tienen un aviso: véase --details."};
 constexpr Text kNoteTooFew{"If {0} {0:node is|nodes are} too few: {1} leaves {2}{3}.",
                            "Si no basta con {0} {0:nodo|nodos}: {1} deja {2}{3}."};
 constexpr Text kBut{", but {}", ", pero {}"};
@@ -39,9 +45,8 @@ constexpr Text kNoteOneSeed{"One seed is only an example. Add more: --seeds 1..2
                             "Una semilla es solo un ejemplo. Añada más: --seeds 1..20"};
 constexpr Text kNoteStrategies{"Another strategy may do better: --strategies all",
                                "Otra estrategia podría ser mejor: --strategies all"};
-constexpr Text kNoteNoPartition{
-    "This scenario has no partition, so it cannot show a split brain. Compare:",
-    "Sin una partición, este escenario no puede mostrar un cerebro dividido. Compare:"};
+constexpr Text kNoteNoPartition{"To compare the strategies in partitions:",
+                                "Para comparar las estrategias en particiones:"};
 constexpr Text kNoteWorstIn{"{0} is the worst in: {1}.", "{0} es la peor opción en: {1}."};
 constexpr Text kNotePartitions{"Another partition can have another winner. To compare many:",
                                "Con otra partición puede ganar otra estrategia. Para comparar muchas:"};
@@ -66,7 +71,9 @@ class Noting : AnswerParts {
     if (runs < planned) add(words(kNoteIncomplete, count_of(runs), count_of(planned)));
     if (broken > 0) add(words(kNoteBroken, count_of(broken)));
     if (const Rows warned = rows_with(&Failures::is_warned); !warned.empty())
-      add(words(kNoteWarned, rows_text(warned, labels_of(first_), language_)));
+      add(warned.size() == first_.rows.size()
+              ? words(kNoteAllWarned)
+              : words(kNoteWarned, rows_text(warned, labels_of(first_), language_)));
     if (choices_.empty()) return notes;
     if (standings_.size() == 1)
       for (std::string& text : about_leader(standings_.front())) add(std::move(text));
@@ -110,6 +117,7 @@ class Noting : AnswerParts {
       notes.push_back(
           words(kNoteUnlucky, name(s.unlucky.front()), count_of(of.runs - of.went_well), count_of(of.runs)));
     }
+    if (s.result == Result::recommended) notes.push_back(more_good_runs_note(s));
     if (s.result != Result::recommended || tables_.size() > 1) return notes;
     notes.push_back(more_nodes_note(s));
     for (const Lead& price : prices(s, !notes.back().empty()))
@@ -141,20 +149,36 @@ class Noting : AnswerParts {
   }
 
   void add_failures(std::size_t row, std::vector<std::string>& notes) const {
-    std::vector<std::string> harmed, ended, worst;
+    std::vector<std::string> harmed, ended, hopeless, worst, states;
     for (const Table& table : tables_) {
       const Caution& c = table.rows[row].caution;
       if (tables_.size() == 1 && !c.ends.empty())
         return notes.push_back(words(kNoteBadEnd, name(row), count_of(c.ends.front().runs), count_of(c.runs),
                                      plain_name(prepared_.measures[c.ends.front().measure])));
-      if (!c.harms.empty() || !c.ends.empty())
-        (c.harms.empty() ? ended : harmed).push_back(prepared_.scenarios[table.scenario].title.in(language_));
-      else if (table.rows[row].mark == Mark::worst)
-        worst.push_back(prepared_.scenarios[table.scenario].title.in(language_));
+      const std::string& title = prepared_.scenarios[table.scenario].title.in(language_);
+      const auto ends_well = [](const TableRow& other) { return other.caution.ends.empty(); };
+      if (c.harms.empty() && !c.ends.empty() && std::ranges::any_of(table.rows, ends_well)) {
+        const std::string state =
+            words(kVariantNamed, plain_name(prepared_.measures[c.ends.front().measure]));
+        if (std::ranges::find(states, state) == states.end()) states.push_back(state);
+        ended.push_back(title);
+      } else if (!c.harms.empty()) harmed.push_back(title);
+      else if (!c.ends.empty()) hopeless.push_back(title);
+      else if (table.rows[row].mark == Mark::worst) worst.push_back(title);
     }
     if (!worst.empty()) notes.push_back(words(kNoteWorstIn, name(row), listed(worst)));
     if (!harmed.empty()) notes.push_back(words(kNoteHarmIn, name(row), listed(harmed)));
-    if (!ended.empty()) notes.push_back(words(kNoteBadIn, name(row), listed(ended)));
+    if (!ended.empty()) notes.push_back(words(kNoteBadIn, name(row), listed(ended), listed(states)));
+    if (!hopeless.empty()) notes.push_back(words(kNoteAllBadIn, listed(hopeless)));
+  }
+
+  /// Harm decides first, so the leader can end badly more often than a row that did harm.
+  std::string more_good_runs_note(const Standings& s) const {
+    const auto good = [&](std::size_t r) { return failures_of(tables_, r).went_well; };
+    const std::size_t rival = *std::ranges::max_element(s.candidates, {}, good);
+    const Failures of = failures_of(tables_, rival);
+    if (of.harms == 0 || of.went_well <= good(s.order.front())) return "";
+    return words(kNoteMoreGood, name(rival), count_of(of.went_well), count_of(of.runs));
   }
 
   std::string more_nodes_note(const Standings& s) const {

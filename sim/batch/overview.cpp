@@ -14,8 +14,8 @@ namespace {
 
 constexpr Text kShortFailed{"requests failed", "peticiones fallidas"};
 constexpr Text kShortLeft{"nodes left", "nodos vivos"};
-constexpr Text kShortAsStated{"runs as expected", "según lo previsto"};
-constexpr Text kShortTook{"time until {}", "tiempo hasta {}"};
+constexpr Text kShortAsStated{"runs as expected", "ejecuciones según lo previsto"};
+constexpr Text kShortTook{"time until {}", "tiempo hasta cumplir la expectativa {}"};
 constexpr Text kShortLost{"confirmed writes lost", "escrituras perdidas"};
 constexpr Text kShortBadEnd{"bad end", "mal final"};
 constexpr Text kShortNever{"never", "nunca"};
@@ -88,6 +88,15 @@ struct ShortColumn {
   std::vector<std::string> cells;
   std::string signs;
 };
+
+/// A difference can be certain and still vanish in the rounding. Equal cells then get no opposite signs.
+void drop_signs_of_equal_cells(ShortColumn& column) {
+  std::map<std::string, std::set<char>> signs;
+  for (std::size_t r = 0; r < column.cells.size(); ++r) signs[column.cells[r]].insert(column.signs[r]);
+  for (std::size_t r = 0; r < column.cells.size(); ++r)
+    if (const std::set<char>& own = signs[column.cells[r]]; own.contains('*') && own.contains('!'))
+      column.signs[r] = ' ';
+}
 
 class Shortening {
  public:
@@ -202,6 +211,7 @@ class Shortening {
       made.cells.push_back(std::move(text));
       made.signs += sign;
     }
+    if (harm == Harm::none) drop_signs_of_equal_cells(made);
     return made;
   }
 
@@ -299,7 +309,8 @@ UserText short_heading(const Column& column, const Table& table, const Prepared&
   if (column.key == kLostWrites) return say(kShortLost);
   const auto& expectations = prepared.configurations[table.rows.front().configuration].expectations;
   if (column.kind == Column::Kind::took && column.number <= expectations.size())
-    return say(kShortTook, name_or_number(expectations[column.number - 1], column.number));
+    return say(kShortTook, UserText{name_or_number(expectations[column.number - 1], column.number),
+                                    fmt::to_string(column.number)});
   const MeasureEntry* const entry = entry_of(column, prepared);
   return entry != nullptr && stem_of_seconds(entry->name) ? plain_name(*entry) : column.heading;
 }

@@ -58,6 +58,8 @@ std::vector<UserText> advice_on(const Blueprint& blueprint) {
   std::vector<UserText> advice;
   std::map<std::string, std::size_t> known;
   for (const Problem& problem : problems.sorted()) {
+    // A deadline that is too short is a fault of the expectation, not of the setting.
+    if (problem.pointer.starts_with("/expect/")) continue;
     const UserText& of_all = problem.for_any_group.empty() ? problem.message : problem.for_any_group;
     const auto [first, is_new] = known.emplace(of_all.en, advice.size());
     if (is_new) advice.push_back(problem.message);

@@ -20,7 +20,8 @@ constexpr std::size_t kTableWidth = 100;
 
 constexpr Text kCompareMeans{"Each row is {0:one run|the mean of {0} runs}.{1}\n\n",
                              "Cada fila es {0:una ejecución|la media de {0} ejecuciones}.{1}\n\n"};
-constexpr Text kCompareHarmFirst{" Rows with less harm come first.", " Van primero las de menor daño."};
+constexpr Text kCompareHarmFirst{" Rows with fewer kinds of harm come first.",
+                                 " Van primero las más seguras."};
 constexpr Text kCompareAllOf{"All measures of “{}”:", "Todas las medidas de «{}»:"};
 
 /// Wraps a text to the width of a page. Lines after the first begin with `indent`.

@@ -10,6 +10,7 @@
 #include "sim/base/escape.hpp"
 #include "sim/base/text.hpp"
 #include "sim/scenario/problem.hpp"
+#include "sim/story/text_table.hpp"
 
 namespace netsplit::validation {
 namespace {
@@ -108,6 +109,14 @@ std::string verdict_text(Verdict verdict, Language language, bool colour) {
 
 constexpr std::size_t kMeasured = 24, kPublished = 10, kTolerance = 12, kReplicas = 8;
 
+/// The widths are fixed, because rows are printed while later experiments still run.
+std::string line_of(const std::vector<std::string>& cells, std::size_t id, std::size_t metric) {
+  constexpr std::size_t kColumnOfReplicas = 5;
+  return aligned_row(cells, {id, metric, kMeasured, kPublished, kTolerance, kReplicas, 0},
+                     [](std::size_t column) { return column != kColumnOfReplicas; }) +
+         "\n";
+}
+
 /// How a figure of an entry is called in a row: in a distribution, the outcome.
 std::string figure_name(const Paper& paper, const Figure& figure) {
   return paper.is_distribution ? fmt::format("{}: {}", paper.metric, figure.name) : figure.name;
@@ -148,12 +157,11 @@ TextTable::TextTable(std::span<const Paper* const> papers, Language language) : 
 }
 
 std::string TextTable::head() const {
-  const auto word = [&](const Text& text) { return text.in(language_); };
-  return fmt::format("{}  {}  {}  {}  {}  {}  {}\n", pad_right(word(kColumnId), id_),
-                     pad_right(word(kColumnMetric), metric_), pad_right(word(kColumnMeasured), kMeasured),
-                     pad_right(word(kColumnPublished), kPublished),
-                     pad_right(word(kColumnTolerance), kTolerance),
-                     pad_left(word(kColumnReplicas), kReplicas), word(kColumnVerdict));
+  std::vector<std::string> cells;
+  for (const Text& column : {kColumnId, kColumnMetric, kColumnMeasured, kColumnPublished, kColumnTolerance,
+                             kColumnReplicas, kColumnVerdict})
+    cells.emplace_back(column.in(language_));
+  return line_of(cells, id_, metric_);
 }
 
 std::string TextTable::rows(const Result& result, bool colour) const {
@@ -167,13 +175,11 @@ std::string TextTable::rows(const Result& result, bool colour) const {
   std::string lines;
   for (std::size_t f = 0; f < paper.figures.size(); ++f)
     lines +=
-        fmt::format("{}  {}  {}  {}  {}  {}  {}\n", id(f),
-                    pad_right(shorten(printable(figure_name(paper, paper.figures[f])), metric_), metric_),
-                    pad_right(measured_text(result.measured[f], language_), kMeasured),
-                    pad_right(value_text(paper.figures[f].value, language_), kPublished),
-                    pad_right(tolerance_text(paper.figures[f], language_), kTolerance),
-                    pad_left(count_text(result.replicas), kReplicas),
-                    verdict_text(result.verdicts[f], language_, colour));
+        line_of({id(f), shorten(printable(figure_name(paper, paper.figures[f])), metric_),
+                 measured_text(result.measured[f], language_), value_text(paper.figures[f].value, language_),
+                 tolerance_text(paper.figures[f], language_), count_text(result.replicas),
+                 verdict_text(result.verdicts[f], language_, colour)},
+                id_, metric_);
   return lines;
 }
 

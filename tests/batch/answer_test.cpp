@@ -167,6 +167,30 @@ TEST_CASE("of several scenarios, the setting with harm in the fewest is recommen
   CHECK(has(compared.notes(), "keep-oldest did harm in: other.\n"));
 }
 
+TEST_CASE("a harmless leader with bad ends: the notes name the state, and a rival with more good runs") {
+  const Compared compared(
+      {cluster("one"), cluster("other"), cluster("hopeless")},
+      [](const std::string& measure, const RunOf& at) {
+        if (at.scenario == 2) return measure == "nobody-serves" ? 1 : 0;
+        if (at.strategy == "keep-oldest") return measure == "nobody-serves" && at.scenario == 1 ? 1 : 0;
+        return measure == "writes.acknowledged-lost" && at.scenario == 0 && at.seed < 5 ? 1 : 0;
+      },
+      {.durations = {"20s"}});
+  CHECK(begins(compared.answer(), "Use keep-oldest for these 3 scenarios."));
+  CHECK(has(compared.notes(), "keep-oldest ended in the state “nobody serves” in: other.\n"));
+  CHECK(has(compared.notes(), "All rows ended badly in: hopeless.\n"));
+  CHECK(has(compared.notes(), "keep-majority had more good runs (11 of 24), but did harm in others.\n"));
+}
+
+TEST_CASE("a strategy that wins without a partition is recommended with that limit") {
+  const Compared compared({cluster("one")},
+                          [](const std::string& measure, const RunOf& at) {
+                            return measure == "nobody-serves" && at.strategy == "keep-oldest" ? 1 : 0;
+                          },
+                          {.durations = {"20s"}});
+  CHECK(has(compared.answer(), "cannot show whether keep-majority causes a split brain."));
+}
+
 TEST_CASE("a setting with bad ends is not recommended while one with a warning has none") {
   const Compared compared({cluster("one")},
                           [](const std::string& measure, const RunOf& at) {
