@@ -275,10 +275,15 @@ class LineSearch {
   std::vector<std::uint32_t> found_, at_that_time_;
 };
 
-/// The last mark of the event with which a harmful state began; kNoMark if that event has none.
+/// The last mark of the event, or else of the instant, in which a harmful state began; kNoMark if there is
+/// none.
 std::uint32_t mark_of_harm(const RunReport::Harm& harm, const Story& story) {
-  const std::vector<std::uint32_t> marks = story.marks_of(harm.event);
-  return harm.says.empty() || marks.empty() ? SentMessage::kNoMark : marks.back();
+  if (harm.says.empty()) return SentMessage::kNoMark;
+  if (const std::vector<std::uint32_t> marks = story.marks_of(harm.event); !marks.empty())
+    return marks.back();
+  const auto after = std::ranges::upper_bound(story.marks(), harm.first, {}, &ToldMark::time);
+  if (after == story.marks().begin() || (after - 1)->time != harm.first) return SentMessage::kNoMark;
+  return static_cast<std::uint32_t>(after - story.marks().begin() - 1);
 }
 
 /// Says that nothing is called so, and what is.
@@ -326,7 +331,8 @@ AskedLine line_asked_about(const std::string& text, const Simulation& simulation
   };
   for (const RunReport::Happening& line : happened)
     if (!line.is_fault()) lines.look_at(line.says, line.time, line.marks.front());
-  for (const RunReport::Harm& harm : batch::harm_in(simulation, story))
+  const std::vector<RunReport::Harm> harms = batch::harm_in(simulation, story);
+  for (const RunReport::Harm& harm : harms)
     if (const std::uint32_t mark = mark_of_harm(harm, story); mark != SentMessage::kNoMark)
       lines.look_at(harm.says, harm.first, mark);
   if (!lines.is_empty()) return whole_line();
@@ -340,6 +346,9 @@ AskedLine line_asked_about(const std::string& text, const Simulation& simulation
   if (!lines.is_empty()) return lines.result(story);
   for (const RunReport::Happening& line : happened)
     if (!line.is_fault()) lines.look_at_beginning(line.says, line.time, line.marks.front());
+  for (const RunReport::Harm& harm : harms)
+    if (const std::uint32_t mark = mark_of_harm(harm, story); mark != SentMessage::kNoMark)
+      lines.look_at_beginning(harm.says, harm.first, mark);
   if (lines.is_empty()) refuse(text, blueprint);
   return whole_line();
 }

@@ -8,16 +8,17 @@
 #include "sim/check/evaluate.hpp"
 #include "sim/run/surroundings.hpp"
 #include "sim/story/counterparts.hpp"
+#include "sim/story/fault_text.hpp"
 #include "sim/story/words.hpp"
 
 namespace netsplit {
 namespace {
 
 constexpr Text kAdviceTooSoon{
-    "this expectation allows {0} after «{1}», but {2} can need {3} to react",
-    "esta expectativa permite {0} tras «{1}», pero {2} puede tardar {3} en reaccionar"};
-constexpr Text kAdviceWaitLonger{"write \"within\": \"{}\" or more, or make the reaction faster",
-                                 "escriba \"within\": \"{}\" o más, o acelere la reacción"};
+    "this expectation allows {0} after «{1}», but the protocol {2} can need {3} to react",
+    "esta expectativa permite {0} tras «{1}», pero el protocolo {2} puede tardar {3} en reaccionar"};
+constexpr Text kAdviceWaitLonger{"write \"within\": \"{}\" or more, or shorten that protocol's timeouts",
+                                 "escriba \"within\": \"{}\" o más, o acorte los plazos de ese protocolo"};
 
 /// The time of a reaction together with all below it, and the layer that reacts.
 struct FullReaction {
@@ -235,7 +236,7 @@ void advise_expectation(const Blueprint& blueprint, const Reactions& reactions, 
       {.file = blueprint.scenario.file,
        .place = claim.place,
        .pointer = claim.pointer,
-       .message = say(kAdviceTooSoon, both(*window.within), blueprint.step(fault).name,
+       .message = say(kAdviceTooSoon, both(*window.within), fault_title(fault, blueprint),
                       blueprint.wiring->layers[reaction->layer.index()].name, both(reaction->within)),
        .hint = say(kAdviceWaitLonger, to_text(to_quantity(rounded_up(reaction->within)))),
        .severity = Severity::warning});

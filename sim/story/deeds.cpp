@@ -24,18 +24,28 @@ std::string deed_of(const ToldMark& mark, const Blueprint& blueprint) {
 
 Duration between(SimTime a, SimTime b) { return a < b ? b - a : a - b; }
 
-/// Requires times in ascending order, and at least one.
-SimTime nearest_of(const std::vector<SimTime>& times, SimTime wanted) {
-  const auto next = std::lower_bound(times.begin(), times.end(), wanted);
-  if (next == times.begin()) return *next;
-  const SimTime before = *(next - 1);
-  return next == times.end() || between(before, wanted) < between(*next, wanted) ? before : *next;
+/// Returns a position in `times`, the earlier one in a tie. Requires times in ascending order, and at least
+/// one.
+std::size_t nearest_of(const std::vector<SimTime>& times, SimTime wanted) {
+  const auto next = static_cast<std::size_t>(std::ranges::lower_bound(times, wanted) - times.begin());
+  if (next == 0) return next;
+  return next == times.size() || between(times[next - 1], wanted) <= between(times[next], wanted) ? next - 1
+                                                                                                  : next;
 }
 
 }  // namespace
 
 Deeds::Deeds(const Story& story, const Story& asking, const Blueprint& blueprint) : blueprint_(blueprint) {
-  for (const ToldMark& mark : story.marks()) times_[deed_of(mark, blueprint)].push_back(mark.time);
+  std::map<FaultId, SimTime> first_begin;
+  for (const FaultMoment& moment : story.moments()) first_begin.emplace(moment.fault, moment.time);
+  for (const ToldMark& mark : story.marks()) {
+    Repetitions& all = found_[deed_of(mark, blueprint)];
+    all.times.push_back(mark.time);
+    SimTime& caused = all.caused.emplace_back(kStart);
+    for (const FaultId fault : mark.faults)
+      if (const auto begun = first_begin.find(fault); begun != first_begin.end())
+        caused = std::max(caused, begun->second);
+  }
   for (const ToldMark& mark : asking.marks()) asking_times_[deed_of(mark, blueprint)].push_back(mark.time);
 }
 
@@ -43,11 +53,13 @@ std::optional<SimTime> Deeds::nearest(const ToldMark& mark) const {
   // Another mark takes a time if it is this many times closer.
   constexpr int kCloser = 10;
   const std::string deed = deed_of(mark, blueprint_);
-  const auto found = times_.find(deed);
-  if (found == times_.end()) return {};
-  const SimTime time = nearest_of(found->second, mark.time);
-  const SimTime rival = nearest_of(asking_times_.at(deed), time);
+  const auto found = found_.find(deed);
+  if (found == found_.end()) return {};
+  const std::vector<SimTime>&times = found->second.times, &own = asking_times_.at(deed);
+  const std::size_t match = nearest_of(times, mark.time);
+  const SimTime time = times[match], rival = own[nearest_of(own, time)];
   if (kCloser * between(rival, time) < between(mark.time, time)) return {};
+  if (found->second.caused[match] > mark.time) return {};
   return time;
 }
 

@@ -17,15 +17,23 @@ class Deeds {
 
   /// The time, nearest to that of the mark, at which its node made a mark with the same sentence; nothing if
   /// it never did. Numbers and lists of nodes may differ. A time does not count if it belongs to another such
-  /// mark of the asking run: a second outage is not the first one, delayed.
+  /// mark of the asking run: a second outage is not the first one, delayed. Nor does it count if a fault
+  /// caused it that began after the mark.
   std::optional<SimTime> nearest(const ToldMark& mark) const;
   /// Whether it did so at most 5 s earlier or later, and at most a tenth of the run.
   bool has_near(const ToldMark& mark) const;
 
  private:
+  struct Repetitions {
+    std::vector<SimTime> times;
+    /// For each of them: when the latest of the faults that led to it first began.
+    std::vector<SimTime> caused;
+  };
+
   const Blueprint& blueprint_;
   /// By node, mark and nodes that it names, in the order of time.
-  std::map<std::string, std::vector<SimTime>> times_, asking_times_;
+  std::map<std::string, Repetitions> found_;
+  std::map<std::string, std::vector<SimTime>> asking_times_;
 };
 
 }  // namespace netsplit

@@ -17,12 +17,13 @@ constexpr Text kRowTitle{"Expectations: {0} of {1} as expected",
                          "Expectativas: {0} de {1} según lo previsto"};
 constexpr Text kRowTitleWithIntended{
     "Expectations: {0} {0:holds|hold}, {1} {1:fails|fail} on purpose",
-    "Expectativas: {0} se {0:cumple|cumplen} y {1} se {1:incumple|incumplen} a propósito"};
+    "Expectativas: {0} se {0:cumple|cumplen} y {1} no; todo según lo previsto"};
 constexpr Text kRowPoints{", {0} of {1} {1:point|points}", ", {0} de {1} {1:punto|puntos}"};
 constexpr Text kRowMeasured{"measured", "medido"};
 constexpr Text kRowLost{"{} lost", "{} {0:perdida|perdidas}"};
 constexpr Text kRowIntended{"fails", "falla"};
-constexpr Text kRowsIntended{"Meant to fail in this scenario:", "Se espera que no se cumpla:"};
+constexpr Text kRowsIntended{"Meant to fail in this scenario:",
+                             "El escenario prevé que no se cumpla lo siguiente:"};
 constexpr Text kRowNone{"The scenario has no expectations.", "El escenario no tiene expectativas."};
 constexpr Text kRowTitleOfNone{"Expectations", "Expectativas"};
 constexpr Text kRowOk{"ok", "bien"}, kRowFailed{"FAILED", "FALLA"}, kRowUntested{"UNTESTED", "SIN PROBAR"};

@@ -71,6 +71,8 @@ class FaultTable {
     page.line("");
     table.write(page);
     if (left != 0) page.line("   " + in(sentence::happened_more, left), Ink::dim);
+    if (touched_any(&Receipt::parked)) page.line("  (" + in(sentence::fault_note_parked) + ")", Ink::dim);
+    if (late_) page.line("  (" + in(sentence::fault_note_late) + ")", Ink::dim);
   }
 
  private:

@@ -32,7 +32,7 @@ constexpr Text kScopeAlter{"{} alters", "{} altera"};
 constexpr Text kScopeForge{"{} forges", "{} falsifica"};
 constexpr Text kScopeSpeed{"{0} × {1}", "{0} × {1}"};
 constexpr Text kScopeAll{"all", "todos"};
-constexpr Text kScopeChurn{"up {0}, down {1}", "en marcha {0}, caído {1}"};
+constexpr Text kScopeChurn{"typically up {0}, down {1}", "suele estar {0} en marcha y {1} caído"};
 constexpr Text kScopeDiskLost{"disk lost", "disco perdido"};
 constexpr Text kScopeAway{"away {}", "ausente {}"};
 constexpr Text kScopeSlow{"{} times slower", "{} veces más lento"};
@@ -232,8 +232,8 @@ UserText fault_scope(FaultId fault, const Blueprint& blueprint, std::optional<st
         } else {
           const std::string nodes = at.nodes(verb.nodes);
           if constexpr (std::is_same_v<V, verbs::Churn>)
-            return with_details(
-                nodes, say(kScopeChurn, both(quantile(verb.up, 0.5)), both(quantile(verb.down, 0.5))));
+            return with_details(nodes, say(kScopeChurn, both(to_three_digits(quantile(verb.up, 0.5))),
+                                           both(to_three_digits(quantile(verb.down, 0.5)))));
           if constexpr (requires { verb.loses_disk; })
             if (verb.loses_disk) return with_details(nodes, say(kScopeDiskLost));
           if constexpr (std::is_same_v<V, verbs::Move>)

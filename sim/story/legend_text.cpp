@@ -29,7 +29,7 @@ What happened
 Faults
   messages lost    messages that the fault stopped on a link
   failed requests  requests that would have succeeded without the fault
-  replies delayed  replies that took over twice as long as without the fault
+  slow requests    they took more than twice as long as without the fault
   delayed, held, duplicated   messages that arrived later, or twice
   waiting          messages and timers of a paused node
   overheard, forged           messages that an intruder read, or changed
@@ -64,7 +64,7 @@ Fallos
   mensajes perdidos    los que el fallo detuvo en un enlace
   fallidas             peticiones que en la misma ejecución sin el fallo
                        salen bien
-  respuestas demoradas tardaron más del doble que sin el fallo
+  peticiones lentas    tardaron más del doble que sin el fallo
   retrasados, retenidos, duplicados   mensajes que llegaron tarde, o dos veces
   en espera            mensajes y temporizadores de un nodo en pausa
   escuchados, falsos   mensajes que un intruso leyó, o cambió

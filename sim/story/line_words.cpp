@@ -1,11 +1,13 @@
 #include "sim/story/line_words.hpp"
 
 #include <algorithm>
+#include <numeric>
 #include <set>
 #include <tuple>
 #include <utility>
 #include <vector>
 
+#include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/run/blueprint.hpp"
 #include "sim/run/field_text.hpp"
@@ -21,6 +23,7 @@ constexpr Text kTheyWereDown{"they were down", "estaban caídos"};
 constexpr Text kTheyHadEnded{"they had shut down", "se habían apagado"};
 constexpr Text kTheyWerePaused{"they were paused", "estaban en pausa"};
 constexpr Text kTheyWereAbsent{"they were absent", "estaban ausentes"};
+constexpr Text kAboutSoLong{"about {}", "unos {}"};
 constexpr Text kInEachCase{"{} (per node)", "{} (por nodo)"};
 
 /// Nodes that a sentence names.
@@ -171,7 +174,15 @@ class LineWords {
     }
     const std::string low = words_of(least, blueprint_, language),
                       high = words_of(most, blueprint_, language);
-    if (low != high) value = Value::text(range_text(low, high));
+    if (low == high) return true;
+    // Times that differ by 2 % or less are not worth a range.
+    if (value.unit == Unit::duration && 50 * (most.number - least.number) <= most.number) {
+      Value middle = value;
+      middle.number = to_three_digits(Duration{std::midpoint(least.number, most.number)}).count();
+      value = Value::text(format(language, kAboutSoLong, words_of(middle, blueprint_, language)));
+      return true;
+    }
+    value = Value::text(range_text(low, high));
     return true;
   }
 

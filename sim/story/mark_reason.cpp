@@ -3,6 +3,7 @@
 #include <chrono>
 #include <optional>
 
+#include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/run/field_text.hpp"
@@ -28,6 +29,8 @@ constexpr Text kBecauseStarted{"{} started", "{} arrancó"};
 constexpr Text kHeard{"{0} received {1} from {2}, sent at {3}", "{0} recibió {1} que {2} envió a los {3}"};
 constexpr Text kLearned{"{0} learned this from {1}, which {2} sent at {3}",
                         "{0} lo supo por {1} que {2} envió a los {3}"};
+constexpr Text kWasBehind{"it was in transit for {0}, behind {1}, which has {2}",
+                          "tardó {0} en llegar, porque iba detrás de {1} de {2}"};
 constexpr Text kActed{"{} affected it", "{} le afectó"};
 constexpr Text kBeganThere{"{0} began at {1} ({2})", "{0} empezó a los {1} ({2})"};
 constexpr Text kStoodStill{"it was paused and had received nothing since {}",
@@ -54,6 +57,17 @@ UserText wait_text(const ToldMark& mark, const Story& story, const Blueprint& bl
   if (!waited) return {};
   if (mark.reason.message) return say(kWaitedOnly, both(*waited));
   return say(kWaited, both(*waited), says_of(story.marks()[mark.reason.mark], blueprint));
+}
+
+/// Names the large message that delayed this one by a second or more. Empty if there is none.
+UserText delay_of(const SentMessage& message, const Story& story, const Blueprint& blueprint) {
+  const Duration took = message.ended - message.sent;
+  if (took < std::chrono::seconds{1} || message.fault != kNoFault) return {};
+  const SentMessage* const large = story.messages().in_front_of(message.from, message.to, message.sent);
+  // On another lane, a message overtakes the large one.
+  if (large == nullptr || large->id == message.id || large->ended > message.ended) return {};
+  return say(kWasBehind, both(to_three_digits(took)), one_message(large->port, large->index, blueprint),
+             to_text(Quantity{Unit::bytes, static_cast<std::int64_t>(large->bytes)}));
 }
 
 /// because_of() without how long it had waited.
@@ -96,13 +110,17 @@ UserText because_of(const ToldMark& mark, const Story& story, const Blueprint& b
 
 UserText with_pronoun(const UserText& reason, const ToldMark& mark, const Blueprint& blueprint) {
   const UserText says = says_of(mark, blueprint);
-  const auto in = [&](Language language, std::string_view pronoun) {
+  const auto in = [&](Language language, std::string_view pronoun) -> std::string {
     const std::string subject = name_in_sentence(mark.node, blueprint, language) + " ";
     const std::string word = format(language, kBecauseMark, "");
     std::string text = reason.in(language);
     const std::size_t begin = text.starts_with(word) ? word.size() : 0;
-    if (says.in(language).starts_with(subject) && text.compare(begin, subject.size(), subject) == 0)
-      text.replace(begin, subject.size(), pronoun);
+    if (!says.in(language).starts_with(subject) || text.compare(begin, subject.size(), subject) != 0)
+      return text;
+    // The node may be the first one of a list.
+    const std::string_view rest = std::string_view(text).substr(begin + subject.size());
+    if (rest.starts_with("and ") || rest.starts_with("y ") || rest.starts_with("e ")) return text;
+    text.replace(begin, subject.size(), pronoun);
     return text;
   };
   return {in(Language::english, "it "), in(Language::spanish, "")};
@@ -135,10 +153,11 @@ ReasonWords reason_words(const ToldMark& mark, const Story& story, const Bluepri
       const SentMessage& m = *reason.message;
       if (is_whole) {
         const Text& because = blueprint.protocols[mark.layer.index()]->marks[mark.index].because;
-        if (because.empty()) return {heard_text(mark.node, m, blueprint)};
-        return {with_remark(filled(because, mark, blueprint),
-                            say(kLearned, who, one_message(m.port, m.index, blueprint),
-                                name_in_sentence(m.from, blueprint), time_text(m.sent, blueprint)))};
+        const UserText delay = delay_of(m, story, blueprint);
+        if (because.empty()) return {with_remark(heard_text(mark.node, m, blueprint), delay)};
+        const UserText learned = say(kLearned, who, one_message(m.port, m.index, blueprint),
+                                     name_in_sentence(m.from, blueprint), time_text(m.sent, blueprint));
+        return {with_remark(filled(because, mark, blueprint), joined(learned, "; ", delay))};
       }
       if (blueprint.protocols[mark.layer.index()]->marks[mark.index].says_what_it_heard) return {};
       return {say(kBecauseHeard, who, one_message(m.port, m.index, blueprint),

@@ -3,10 +3,32 @@
 #include <algorithm>
 #include <optional>
 
+#include "sim/run/field_text.hpp"
 #include "sim/run/simulation.hpp"
+#include "sim/story/mark_reason.hpp"
+#include "sim/story/words.hpp"
 
 namespace netsplit {
 namespace {
+
+constexpr Text kAnsweredAfter{"a request from {0} is answered after {1}",
+                              "una petición de {0} recibe respuesta al cabo de {1}"};
+constexpr Text kMessageTook{"{0} from {1} to {2} took {3}", "{0} de {1} a {2} tardó {3}"};
+constexpr Text kAtTime{"{0}: {1}", "{0}: {1}"};
+
+/// The first answered request whose latency is a value that the claim read; null if there is none.
+const Operation* request_behind(const Simulation& simulation, const Witness& witness) {
+  const Operation* found = nullptr;
+  for (const Finding& reading : witness.readings) {
+    if (!reading.value || reading.value->unit != Unit::duration) continue;
+    simulation.judge().measured().operations().for_each([&](const Operation& o) {
+      if (found == nullptr && o.acknowledged() && o.ended <= witness.time &&
+          (o.ended - o.invoked).count() == reading.value->number)
+        found = &o;
+    });
+  }
+  return found;
+}
 
 /// When the first fault acted; the start if none did.
 SimTime first_fault_of(const Simulation& simulation) {
@@ -37,15 +59,39 @@ SimTime last_failure(const Simulation& simulation, const Story& story, const Wit
   return kStart + simulation.blueprint().scenario.length * static_cast<std::int64_t>(last) / Story::kColumns;
 }
 
+WhyChain why_slow(const Simulation& simulation, const Story& story, const Witness& witness,
+                  const std::vector<FaultId>* to_blame) {
+  const Operation* const request = request_behind(simulation, witness);
+  if (request == nullptr) return {};
+  const Duration latency = request->ended - request->invoked;
+  const SentMessage* const slow =
+      story.messages().most_delayed(request->client, request->invoked, request->ended);
+  if (slow == nullptr || 2 * (slow->ended - slow->sent) < latency || !may_blame(slow->fault, to_blame))
+    return {};
+  const Blueprint& blueprint = simulation.blueprint();
+  const auto name = [&](NodeId node) { return name_in_sentence(node, blueprint); };
+  const Trouble* const pause = story.trouble_of(slow->to, slow->sent, slow->ended, Trouble::Kind::paused);
+  WhyChain chain = pause != nullptr && pause->by == slow->fault ? why_trouble(simulation, story, *pause)
+                                                                : why_fault(simulation, story, slow->fault);
+  chain.what = say(kAnsweredAfter, name(request->client), both(to_three_digits(latency)));
+  const UserText event = with_reason(
+      chain.what, say(kMessageTook, one_message(slow->port, slow->index, blueprint), name(slow->from),
+                      name(slow->to), both(to_three_digits(slow->ended - slow->sent))));
+  chain.steps.insert(chain.steps.begin(),
+                     {.sentence = say(kAtTime, time_text(request->ended, blueprint), event),
+                      .brief = chain.what,
+                      .time = request->ended,
+                      .event = event});
+  return chain;
+}
+
 WhyChain what_happened(const Simulation& simulation, const Story& story, const NodeSet& nodes, SimTime since,
                        SimTime until, const std::vector<LayerId>& read,
                        const std::vector<FaultId>* to_blame) {
   const bool has_faults = !simulation.blueprint().scenario.timeline.empty();
   if (!has_faults && nodes.empty()) return {};
   const bool nobody_is = to_blame != nullptr ? to_blame->empty() : !has_faults;
-  const auto is_to_blame = [&](FaultId fault) {
-    return to_blame == nullptr || std::find(to_blame->begin(), to_blame->end(), fault) != to_blame->end();
-  };
+  const auto is_to_blame = [&](FaultId fault) { return may_blame(fault, to_blame); };
   const auto counts = [&](const ToldMark& mark) {
     if (!simulation.blueprint().protocols[mark.layer.index()]->marks[mark.index].ends.empty()) return false;
     // Where no fault is to blame, something that did not come, or a reason that was given.

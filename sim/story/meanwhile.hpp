@@ -11,6 +11,11 @@ namespace netsplit {
 /// down to a column of the report's picture. Otherwise returns kForever.
 SimTime last_failure(const Simulation& simulation, const Story& story, const Witness& witness);
 
+/// If the claim read the latency of one request, as `max` and percentiles do, explains that request by the
+/// message that took most of its time. Empty if no fault delayed that message.
+WhyChain why_slow(const Simulation& simulation, const Story& story, const Witness& witness,
+                  const std::vector<FaultId>* to_blame);
+
 /// Explains the last mark of `nodes` up to `until` that a fault caused. Without nodes, the marks of all nodes
 /// count. Prefers the layer nearest below one in `read`. If no fault is to blame, only marks after `since`
 /// count. `to_blame`: as for why_expectation.

@@ -1,6 +1,7 @@
 #include "sim/story/message_log.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace netsplit {
@@ -103,6 +104,19 @@ const SentMessage* MessageLog::lost_of(EventId cause, SimTime time) const {
   for (; m != log_.end() && m->sent == time; ++m)
     if (m->cause == cause && m->fate == SentMessage::Fate::dropped) return &*m;
   return nullptr;
+}
+
+const SentMessage* MessageLog::most_delayed(NodeId client, SimTime begin, SimTime end) const {
+  const SentMessage* slowest = nullptr;
+  std::set<EventId> followed;
+  for (const SentMessage& m : log_) {
+    if (m.fate != SentMessage::Fate::delivered || m.sent < begin || m.ended > end) continue;
+    if ((m.from != client || m.sent != begin) && !followed.contains(m.cause)) continue;
+    followed.insert(m.id);
+    if (m.fault != kNoFault && (slowest == nullptr || m.ended - m.sent > slowest->ended - slowest->sent))
+      slowest = &m;
+  }
+  return slowest;
 }
 
 MessageLog::Tally MessageLog::tally(NodeId from, NodeId to, PortId port, SimTime begin, SimTime end) const {

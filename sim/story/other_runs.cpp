@@ -115,8 +115,11 @@ std::optional<std::vector<FaultId>> OtherRuns::to_blame(std::size_t expectation)
   for (const One& one : runs_)
     tried.push_back(
         {one.fault, one.judgements[expectation].verdict == Verdict::failed, one.toll ? one.toll->failed : 0});
-  return culprits(
-      tried, [&] { return !without_all_.empty() && without_all_[expectation].verdict == Verdict::failed; });
+  return culprits(tried, [&] { return fails_without_faults(expectation); });
+}
+
+bool OtherRuns::fails_without_faults(std::size_t expectation) const {
+  return !without_all_.empty() && without_all_[expectation].verdict == Verdict::failed;
 }
 
 WhyChain why_expectation(const Simulation& simulation, const Story& story, std::size_t expectation,

@@ -50,6 +50,8 @@ class OtherRuns {
   bool is_complete() const { return is_over() && too_long_ == 0 && !has_failed_; }
   /// The faults to blame for an expectation that failed, one of `open`; nothing where the runs do not tell.
   std::optional<std::vector<FaultId>> to_blame(std::size_t expectation) const;
+  /// Whether a run without any fault was played, and the expectation failed in it.
+  bool fails_without_faults(std::size_t expectation) const;
 
  private:
   bool fails_in_all(std::size_t expectation) const;

@@ -235,7 +235,7 @@ std::vector<RunReport::Lane> make_lanes(const Simulation& simulation, const Stor
                                         Duration column = Duration{0}, std::size_t columns = Story::kColumns);
 RunReport::Picture make_picture(const Simulation& simulation, const Story& story, std::size_t most_columns);
 /// `as_it_comes`: with what can be said of each while it is still happening. `each_mark`: a line for each
-/// mark; else one line joins nodes that did the same.
+/// mark and each crash of a churn; else one line joins nodes that did the same.
 std::vector<RunReport::Happening> make_happenings(const Simulation& simulation, const Story& story,
                                                   bool as_it_comes = false, bool each_mark = false);
 /// Fills in each line's `reason`.

@@ -34,7 +34,7 @@ constexpr Text kReadingLacking{"{0}: not true of {1}", "{0}: no se cumple en {1}
 constexpr Text kReadingNobody{"{}: nobody", "{}: nadie"};
 constexpr Text kReadingHaving{"{0}: {1}", "{0}: {1}"};
 constexpr Text kReadingTrueOf{"{0}: true of {1}", "{0}: se cumple en {1}"};
-constexpr Text kReadingValue{"{0} is {1}", "{0} es {1}"};
+constexpr Text kReadingValue{"{0} is {1}", "{0} = {1}"};
 constexpr Text kReadingJustOver{"{0} is just over {1}", "{0} es algo más de {1}"};
 constexpr Text kReadingJustUnder{"{0} is just under {1}", "{0} es algo menos de {1}"};
 constexpr Text kHeldBy{"{0}; held by {1}", "{0}; lo tienen {1}"};
@@ -122,6 +122,9 @@ UserText reading_text(const Finding& reading, const Claim& claim, const Blueprin
                named(found.first_having, found.having));
   }
   if (!reading.value) return {};
+  // Without braces, "a.suspects is d" reads like a sentence.
+  if (reading.value->type == ValueType::nodes && reading.value->nodes.size() == 1)
+    return say(kReadingValue, reading.text, "{" + blueprint.node_name(reading.value->nodes.front()) + "}");
   const UserText value{words_of(*reading.value, blueprint, Language::english),
                        words_of(*reading.value, blueprint, Language::spanish)};
   return say(value_sentence(*reading.value, value, claim, blueprint), reading.text, value);
@@ -178,7 +181,11 @@ void describe_failure(const Simulation& simulation, std::size_t index, RunReport
                           UserText{list_in_sentence(holders, blueprint, Language::english),
                                    list_in_sentence(holders, blueprint, Language::spanish)});
   UserText read;
-  for (const UserText& text : row.seen) read = joined(read, "; ", text);
+  // The nodes that have a property also show that it is true.
+  const std::vector<Finding>& readings = judgement.witness->readings;
+  const bool repeats =
+      row.seen.size() > 1 && readings[0].value && readings[1].nodes && readings[0].text == readings[1].text;
+  for (std::size_t i = repeats ? 1 : 0; i < row.seen.size(); ++i) read = joined(read, "; ", row.seen[i]);
   const ExpectationSpec::Mode mode = blueprint.scenario.expectations[index].mode;
   row.first = say(witness_sentence(mode), time_text(judgement.witness->time, blueprint), read);
 }

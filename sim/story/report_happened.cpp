@@ -21,6 +21,7 @@ namespace netsplit {
 namespace {
 
 constexpr Text kHappenedFor{"for {}", "durante {}"};
+constexpr Text kChurnCrash{"{} is down", "{} está caído"};
 constexpr Text kHappenedEnds{"{} ends", "{}: fin"};
 
 using Happening = RunReport::Happening;
@@ -67,13 +68,20 @@ class Grouping {
     const auto& marks = story_.marks();
     const auto& moments = story_.moments();
     std::size_t m = 0;
+    const auto add_faults_until = [&](SimTime time) {
+      for (; m < moments.size() && moments[m].time <= time; ++m) {
+        add_churn_until(moments[m].time - Duration{1});
+        add_fault(moments[m]);
+      }
+      add_churn_until(time);
+    };
     for (std::uint32_t i = 0; i < marks.size(); ++i) {
       next_mark_ = i;
-      for (; m < moments.size() && moments[m].time <= marks[i].time; ++m) add_fault(moments[m]);
+      add_faults_until(marks[i].time);
       add_mark(i);
     }
     next_mark_ = static_cast<std::uint32_t>(marks.size());
-    for (; m < moments.size(); ++m) add_fault(moments[m]);
+    add_faults_until(kForever);
     close_all();
     std::sort(happened_.begin(), happened_.end(), [](const Placed& a, const Placed& b) {
       return std::tie(a.before_mark, a.number) < std::tie(b.before_mark, b.number);
@@ -113,13 +121,23 @@ class Grouping {
       return o.node == mark.node && (peer == kNoPeer || o.fields[peer].value == mark.fields[peer].value);
     };
     if (!cluster.marks.empty() &&
-        (each_mark_ || mark.time > cluster.first + near_ || comes_of_later(position, cluster) ||
+        (each_mark_ || mark.time > cluster.first + near_ || would_be_backdated(mark.node, cluster) ||
+         comes_of_later(position, cluster) ||
          std::any_of(cluster.marks.begin(), cluster.marks.end(), again))) {
       close(cluster);
       cluster = {};
     }
     if (cluster.marks.empty()) cluster.first = mark.time;
     cluster.marks.push_back(position);
+    last_line_[mark.node] = std::max(last_line_[mark.node], cluster.first);
+  }
+
+  /// Whether the node is new to the cluster, and already has a later line.
+  bool would_be_backdated(NodeId node, const Cluster& cluster) const {
+    const auto last = last_line_.find(node);
+    const auto is_own = [&](std::uint32_t m) { return story_.marks()[m].node == node; };
+    return last != last_line_.end() && last->second > cluster.first &&
+           std::ranges::none_of(cluster.marks, is_own);
   }
 
   /// Whether a cause of the mark stands behind the cluster's line, where the mark would stand before it.
@@ -165,6 +183,29 @@ class Grouping {
       h.whole = fault_ends(moment.fault, blueprint_);
     }
     happened_.push_back({next_mark_, happened_.size(), std::move(h)});
+  }
+
+  /// With a line for each mark, adds a line for each crash of a churn up to that time.
+  void add_churn_until(SimTime time) {
+    const std::vector<Trouble>& troubles = story_.troubles();
+    for (; each_mark_ && next_trouble_ < troubles.size() && troubles[next_trouble_].begin <= time;
+         ++next_trouble_) {
+      const Trouble& crash = troubles[next_trouble_];
+      if (crash.by.index() >= blueprint_.steps.size() ||
+          !std::holds_alternative<verbs::Churn>(blueprint_.step(crash.by).verb))
+        continue;
+      Happening h;
+      h.time = crash.begin;
+      h.kind = Happening::Kind::fault_begins;
+      h.fault = crash.by;
+      h.title = fault_title(crash.by, blueprint_);
+      h.key = fault_name(crash.by, blueprint_);
+      h.says = say(kChurnCrash, name_in_sentence(crash.node, blueprint_));
+      if (crash.end != kForever)
+        h.says = joined(h.says, " ", say(kHappenedFor, both(to_three_digits(crash.end - crash.begin))));
+      h.whole = joined(fault_in_sentence(crash.by, blueprint_), ": ", h.says);
+      happened_.push_back({next_mark_, happened_.size(), std::move(h)});
+    }
   }
 
   /// What came first stands first, also within an instant.
@@ -222,7 +263,10 @@ class Grouping {
   Duration near_;
   std::set<EventId> deciding_;
   std::map<Key, Cluster> open_;
+  /// The time of each node's latest line.
+  std::map<NodeId, SimTime> last_line_;
   std::uint32_t next_mark_ = 0;
+  std::size_t next_trouble_ = 0;
   std::vector<Placed> happened_;
 };
 

@@ -42,8 +42,14 @@ inline constexpr Text fault_column_parked{"waiting", "en espera"};
 inline constexpr Text fault_column_overheard{"overheard", "escuchados"};
 inline constexpr Text fault_column_tampered{"forged", "falsos"};
 inline constexpr Text fault_column_failed{"failed requests", "fallidas"};
-inline constexpr Text fault_column_late{"replies delayed", "respuestas demoradas"};
-inline constexpr Text fault_column_late_too{"late", "tardías"};
+inline constexpr Text fault_column_late{"slow requests", "peticiones lentas"};
+inline constexpr Text fault_column_late_too{"slow", "lentas"};
+inline constexpr Text fault_note_parked{
+    "waiting: messages and timers that waited for a paused node",
+    "en espera: mensajes y temporizadores que esperaron a un nodo en pausa"};
+inline constexpr Text fault_note_late{
+    "slow: they took more than twice as long as in a run without the fault",
+    "lentas: peticiones de clientes que tardaron más del doble que sin el fallo"};
 inline constexpr Text fault_state_changed{"nodes affected", "nodos afectados"};
 inline constexpr Text fault_touched_nothing{"had no effect", "no tuvo efecto"};
 inline constexpr Text foot_messages{"Messages: {}", "Mensajes: {}"};
@@ -58,7 +64,7 @@ inline constexpr Text foot_in_transit{"{} in transit", "{} en camino"};
 inline constexpr Text next_why{"Explain expectation {}:", "Explicar la expectativa {}:"};
 inline constexpr Text next_watch{"Watch it in a window:", "Verlo en una ventana:"};
 inline constexpr Text foot_run{"Seed {0}, fingerprint {1}", "Semilla {0}, huella {1}"};
-inline constexpr Text foot_legend{"(what the signs mean: --legend)", "(qué significa cada signo: --legend)"};
+inline constexpr Text foot_legend{"(what the signs mean: --legend)", "(leyenda del informe: --legend)"};
 inline constexpr Text foot_versions{", netsplit {0}, scenario {1}", ", netsplit {0}, escenario {1}"};
 inline constexpr Text foot_repeat{"Repeat this run:", "Repetir la ejecución:"};
 

@@ -55,11 +55,8 @@ constexpr Text kClockChanged{"{1} changed the clock of {0}", "{1} cambió el rel
 constexpr Text kParameterChanged{"{1} changed a parameter of {0}", "{1} cambió un parámetro de {0}"};
 constexpr Text kBusy{"the processor of {0} was busy", "el procesador de {0} estaba ocupado"};
 constexpr Text kSlowed{"{1} slowed {0} down", "{1} ralentizó a {0}"};
-constexpr Text kMeanwhileNone{
-    "The fault blocked the other direction too: {0} {3:missed|received none of the} {1} from {2}.",
-    "El fallo bloqueó también el otro sentido: {0} {3:no recibió|recibió 0 de} {1} de {2}."};
-constexpr Text kMeanwhileSome{"The fault affected the other direction too: {0} received {1} of {2} from {3}.",
-                              "El fallo afectó también al otro sentido: {0} recibió {1} de {2} de {3}."};
+constexpr Text kMeanwhileSome{"While {4} lasted, {0} received only {1} of {2} from {3}.",
+                              "Mientras duró {4}, {0} solo recibió {1} de {2} de {3}."};
 
 /// A fault as the story has it at that time.
 UserText fault_at(FaultId fault, SimTime time, const Story& story, const Blueprint& blueprint) {
@@ -175,7 +172,8 @@ class Account {
     const Absence& a = absence_;
     const auto [begin, end] = story_.span_of(fault, a.noticed);
     const MessageLog::Tally tally = story_.messages().tally(a.to, a.from, a.port, begin, end);
-    if (tally.delivered == tally.sent) return {};
+    // If nothing passed, the fault's own line says so.
+    if (tally.delivered == tally.sent || tally.delivered == 0) return {};
     // What comes back may be of another kind.
     std::uint8_t kind = a.index;
     story_.messages().look_back(a.to, a.from, a.port, [&, until = end](const SentMessage& m) {
@@ -183,8 +181,8 @@ class Account {
       return m.sent >= until;
     });
     const UserText sent = so_many_messages(tally.sent, a.port, kind, blueprint_);
-    return tally.delivered == 0 ? say(kMeanwhileNone, name(a.from), sent, name(a.to), tally.sent)
-                                : say(kMeanwhileSome, name(a.from), tally.delivered, sent, name(a.to));
+    return say(kMeanwhileSome, name(a.from), tally.delivered, sent, name(a.to),
+               fault_in_sentence(fault, blueprint_));
   }
 
   const Absence& absence_;

@@ -20,8 +20,8 @@ namespace netsplit {
 namespace {
 
 constexpr Text kWhyStopped{"{0} {1}", "{0} {1}"};
-constexpr Text kWhyStoppedBy{"{0} because of {1}, {2}", "{0} por {1}, {2}"};
-constexpr Text kOneAndOther{"{0} and {1}", "{0} y {1}"};
+constexpr Text kWhyStoppedBy{"{0} because of {1}, {2}", "{0} {2}, debido al fallo {1}"};
+constexpr Text kOneAndOther{"{0} and {1}", "{0} y al fallo {1}"};
 constexpr Text kWhyStep{"{0}: {1}", "{0}: {1}"};
 constexpr Text kBecauseFaultBegan{"{0} began at {1}", "{0} empezó a los {1}"};
 constexpr Text kSoSince{"this state has lasted since {}", "este estado dura desde los {}"};
@@ -58,6 +58,7 @@ class Explainer {
     chain.what = say(sentence::why_unknown, says(mark), at(story_.marks()[mark].time));
     chain.mark = mark;
     chain.besides = besides(mark, go_back(mark, chain));
+    chain.faults_besides = story_.marks()[mark].faults;
     return chain;
   }
 
@@ -237,6 +238,23 @@ class Explainer {
 };
 
 }  // namespace
+
+bool may_blame(FaultId fault, const std::vector<FaultId>* to_blame) {
+  return to_blame == nullptr || std::find(to_blame->begin(), to_blame->end(), fault) != to_blame->end();
+}
+
+bool names_fault(const WhyChain& chain, FaultId fault) {
+  return std::binary_search(chain.faults_besides.begin(), chain.faults_besides.end(), fault) ||
+         std::ranges::any_of(chain.steps, [&](const WhyStep& step) { return step.fault == fault; }) ||
+         std::ranges::any_of(chain.also, [&](const WhyChain& other) { return names_fault(other, fault); });
+}
+
+void add_besides(WhyChain& chain, const UserText& sentence, FaultId fault,
+                 const std::vector<FaultId>* to_blame) {
+  if (fault == kNoFault || !may_blame(fault, to_blame) || names_fault(chain, fault)) return;
+  chain.besides = joined(chain.besides, " ", sentence);
+  add_fault(chain.faults_besides, fault);
+}
 
 UserText says_of(const ToldMark& mark, const Blueprint& blueprint) {
   return filled(declared(mark, blueprint).says, mark, blueprint);

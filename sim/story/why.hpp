@@ -45,9 +45,21 @@ struct WhyChain {
   std::vector<WhyChain> also{};
   /// The story's mark that is explained, if it is one.
   std::uint32_t mark = SentMessage::kNoMark;
-  /// Names the faults that led to the mark through other events than the steps. Empty if there are none.
+  /// Sentences about faults that contributed outside of the steps. Empty if there are none.
   UserText besides{};
+  /// The faults that `besides` names, and all others that led to the mark. Ascending.
+  std::vector<FaultId> faults_besides{};
 };
+
+/// Whether the fault is one of `to_blame`. If that is null, any fault may be a cause.
+bool may_blame(FaultId fault, const std::vector<FaultId>* to_blame);
+
+/// Whether the chain, or a chain of its `also`, names the fault.
+bool names_fault(const WhyChain& chain, FaultId fault);
+
+/// Adds a sentence about a fault to `besides`, unless the chain names the fault or may not blame it.
+void add_besides(WhyChain& chain, const UserText& sentence, FaultId fault,
+                 const std::vector<FaultId>* to_blame);
 
 /// The walk from a mark of the story back, at most 12 steps.
 WhyChain why_mark(const Simulation& simulation, const Story& story, std::uint32_t mark);

@@ -6,9 +6,11 @@
 #include <string>
 
 #include "sim/run/simulation.hpp"
+#include "sim/story/fault_text.hpp"
 #include "sim/story/holders.hpp"
 #include "sim/story/meanwhile.hpp"
 #include "sim/story/offence.hpp"
+#include "sim/story/silence_text.hpp"
 #include "sim/story/subjects.hpp"
 #include "sim/story/why.hpp"
 
@@ -16,6 +18,8 @@ namespace netsplit {
 namespace {
 
 constexpr Text kLastsToTheEnd{"It lasts to the end of the run.", "Dura hasta el final de la ejecución."};
+constexpr Text kNotWithdrawn{"This report was not withdrawn: {0} because of {1}, {2}.",
+                             "Ese aviso no se retiró: {0} por {1}, {2}."};
 constexpr Text kEndedAt{"It ended at {}.", "Acabó a los {}."};
 constexpr Text kEndedBy{"What ended it: {}.", "Lo que acabó con ello: {}."};
 
@@ -157,9 +161,7 @@ WhyChain why_down(const Simulation& simulation, const Story& story, const NodeSe
     WhyChain chain = has_exited ? why_turn(simulation, story, {trouble->begin, trouble->event, node})
                                 : why_trouble(simulation, story, *trouble, time);
     const FaultId fault = has_exited ? trouble->by : chain.steps.front().fault;
-    if (to_blame == nullptr || fault == kNoFault ||
-        std::find(to_blame->begin(), to_blame->end(), fault) != to_blame->end())
-      first = std::move(chain);
+    if (fault == kNoFault || may_blame(fault, to_blame)) first = std::move(chain);
   }
   first.is_only_meanwhile = !first.what.empty() && !are_all_down;
   return first;
@@ -205,21 +207,41 @@ std::uint32_t still_so(const Story& story, std::uint32_t mark, SimTime until, co
   return mark;
 }
 
+/// If the chain's mark is another node's report, and that node went down before it withdrew the report, adds
+/// the fault that took it down.
+void add_lost_witness(const Story& story, const NodeSet& concerned, SimTime until, const Blueprint& blueprint,
+                      const std::vector<FaultId>* to_blame, WhyChain& chain) {
+  const ToldMark& mark = story.marks()[chain.mark];
+  const std::vector<MarkInfo>& kinds = blueprint.protocols[mark.layer.index()]->marks;
+  const auto ends_it = [&](const MarkInfo& later) { return ends_state(later, kinds[mark.index]); };
+  const bool is_report = !subjects_of(mark, blueprint).empty() && std::ranges::any_of(kinds, ends_it);
+  if (!is_report || mark.ended <= until || contains(concerned, mark.node)) return;
+  const Trouble* const trouble = story.trouble_of(mark.node, until, until);
+  if (trouble == nullptr || trouble->by == kNoFault) return;
+  add_besides(chain,
+              say(kNotWithdrawn, words_of(*trouble, blueprint), fault_in_sentence(trouble->by, blueprint),
+                  span_text(trouble->begin, trouble->end)),
+              trouble->by, to_blame);
+}
+
 /// A node may mark the same of several others, one after the other: it suspects them, or takes them out. The
-/// last mark about a node in question explains the state; the last one of all if none is about these.
+/// last mark about a node in question explains the state. If none is about these, the last one whose state
+/// lasts does.
 std::uint32_t last_alike(const Story& story, std::uint32_t mark, const NodeSet& in_question, SimTime until,
                          const Blueprint& blueprint) {
   const ToldMark& first = story.marks()[mark];
   if (subjects_of(first, blueprint).empty()) return mark;
-  std::uint32_t about_one = SentMessage::kNoMark;
+  std::uint32_t about_one = SentMessage::kNoMark, lasting = SentMessage::kNoMark;
   // One event may have such a mark for each of several nodes.
   for (std::uint32_t i = story.marks_of(first.event).front();
        i < story.marks().size() && story.marks()[i].time <= until; ++i) {
     if (!are_alike(story.marks()[i], first)) continue;
     mark = i;
+    if (story.marks()[i].ended > until) lasting = i;
     if (is_about(story.marks()[i], in_question, blueprint)) about_one = i;
   }
-  return about_one != SentMessage::kNoMark ? about_one : mark;
+  if (about_one != SentMessage::kNoMark) return about_one;
+  return lasting != SentMessage::kNoMark ? lasting : mark;
 }
 
 /// Layers whose fields the claim reads.
@@ -245,7 +267,9 @@ std::uint32_t reason_given_since(const Story& story, const NodeSet& nodes, const
   for (std::size_t i = story.marks().size(); i-- > 0 && story.marks()[i].time > turn.time;) {
     const ToldMark& mark = story.marks()[i];
     const bool is_read = std::find(read.begin(), read.end(), mark.layer) != read.end();
-    if (mark.time > until || mark.because.empty() || !is_read || !contains(nodes, mark.node)) continue;
+    if (mark.time > until || mark.ended <= until || mark.because.empty() || !is_read ||
+        !contains(nodes, mark.node))
+      continue;
     if (blueprint.protocols[mark.layer.index()]->marks[mark.index].ends.empty())
       return static_cast<std::uint32_t>(i);
   }
@@ -277,9 +301,19 @@ WhyChain why_expectation(const Simulation& simulation, const Story& story, std::
   // the first.
   const bool was_broken = witness.event != kNoEvent;
   const NodeSet concerned = concerned_in(witness);
-  if (!was_broken)
+  if (!was_broken) {
+    // Of several nodes that are down, the one with which the claim turned explains it.
+    const auto has_turned_it = [&](const Trouble& t) {
+      return witness.since && t.event != kNoEvent && t.event == witness.since->event &&
+             t.end > witness.time && t.by != kNoFault && may_blame(t.by, to_blame) &&
+             contains(concerned, t.node);
+    };
+    if (const auto last = std::ranges::find_if(story.troubles(), has_turned_it);
+        last != story.troubles().end())
+      return why_trouble(simulation, story, *last, witness.time);
     if (WhyChain chain = why_down(simulation, story, concerned, witness.time, to_blame); !chain.what.empty())
       return chain;
+  }
   if (witness.since) {
     if (const std::uint32_t mark = counted_mark(story, witness.since->event, claim);
         mark != SentMessage::kNoMark)
@@ -309,10 +343,12 @@ WhyChain why_expectation(const Simulation& simulation, const Story& story, std::
       if (given != SentMessage::kNoMark) return why_mark(simulation, story, given);
       const std::uint32_t last =
           last_alike(story, chain.mark, in_question(witness, claim), witness.time, blueprint);
-      return why_mark(simulation, story, still_so(story, last, witness.time, blueprint));
+      chain = why_mark(simulation, story, still_so(story, last, witness.time, blueprint));
+      add_lost_witness(story, concerned, witness.time, blueprint, to_blame, chain);
+      return chain;
     }
     if (!chain.steps.empty()) {
-      if (holders.size() == 2) add_other_holder(simulation, story, holders, witness.time, chain);
+      if (holders.size() == 2) add_other_holder(simulation, story, holders, witness.time, to_blame, chain);
       if (chain.meanwhile.empty()) chain.meanwhile = end_of_condition(simulation, story, witness);
       if (chain.meanwhile.empty() && !was_broken)
         chain.meanwhile = asked_in_vain(simulation, story, *witness.since, witness.time);
@@ -320,6 +356,7 @@ WhyChain why_expectation(const Simulation& simulation, const Story& story, std::
     }
   }
   if (judgement.verdict != Verdict::failed) return {};
+  if (WhyChain chain = why_slow(simulation, story, witness, to_blame); !chain.steps.empty()) return chain;
   // Who did not do in time what was wanted did something else in that time.
   const bool was_awaited =
       blueprint.scenario.expectations[index].mode == ExpectationSpec::Mode::eventually && judgement.opened;

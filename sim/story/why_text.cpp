@@ -27,15 +27,18 @@
 namespace netsplit {
 namespace {
 
-constexpr Text kExpectVerdictIntended{"fails on purpose", "se incumple a propósito"};
+constexpr Text kExpectVerdictIntended{"fails on purpose", "no se cumple, como prevé el escenario"};
 constexpr Text kWhyNoExpectation{"there is no expectation {0}; the scenario has {1}",
                                  "no hay expectativa {0}; el escenario tiene {1}"};
-constexpr Text kWhyNoReason{"no recorded event explains it", "nada de lo registrado lo explica"};
+constexpr Text kWhyNoReason{"No recorded event explains it.", "Ningún evento registrado lo explica."};
+constexpr Text kNothingRecorded{"No node recorded an event {}.", "Ningún nodo registró un evento {}."};
+constexpr Text kScenarioNote{"The scenario's note: {}", "Nota del escenario: {}"};
+constexpr Text kScenarioHint{"Hint: {}", "Pista: {}"};
 constexpr Text kCameTrue{"It came true at {}.", "Se cumplió a los {}."};
 constexpr Text kWasTrue{"It was already true at {}, when its time began.",
                         "Ya se cumplía a los {}, cuando empezó su plazo."};
-constexpr Text kWhyNoDetail{"this run has too many nodes, so no reasons were recorded",
-                            "esta ejecución tiene demasiados nodos, y no se registraron los motivos"};
+constexpr Text kWhyNoDetail{"This run has too many nodes, so no reasons were recorded.",
+                            "Esta ejecución tiene demasiados nodos, y no se registraron los motivos."};
 constexpr Text kWhyFaultNothing{"{0} was active {1}, and had no effect.", "{0} actuó {1}, y no tuvo efecto."};
 constexpr Text kWhyFaultIntruded{
     "{0} was active {1}. Messages overheard: {2}. Messages altered, forged or replayed: {3}.",
@@ -102,16 +105,18 @@ std::vector<TimedLine> lines_of_chain(const WhyChain& chain, const Story& story,
 
 void write_chain(TextPage& page, const WhyChain& chain, const Story& story, const Blueprint& blueprint,
                  Language language) {
-  write_lines(page, lines_of_chain(chain, story, blueprint), blueprint, language);
-  for (const UserText* remark : {&chain.meanwhile, &chain.besides}) {
-    if (remark->empty()) continue;
+  const auto write_remark = [&](const UserText& remark) {
+    if (remark.empty()) return;
     page.line("");
-    page.wrapped(remark->in(language), 0);
-  }
+    page.wrapped(remark.in(language), 0);
+  };
+  write_lines(page, lines_of_chain(chain, story, blueprint), blueprint, language);
+  write_remark(chain.meanwhile);
   for (const WhyChain& other : chain.also) {
     page.title(kTheOther.in(language), "");
     write_chain(page, other, story, blueprint, language);
   }
+  write_remark(chain.besides);
 }
 
 Text verdict_word(const Judgement& judgement, const ExpectationSpec& spec) {
@@ -124,9 +129,23 @@ Text verdict_word(const Judgement& judgement, const ExpectationSpec& spec) {
 void write_heading(TextPage& page, const RunReport::Expected& row, const ExpectationSpec& spec,
                    Language language) {
   const std::string claim = claim_text(row, language);
-  page.wrapped(fmt::format("{}  {}: {}", row.number, row.says.empty() ? claim : row.says.in(language),
+  // A negative sentence before its verdict reads as a statement in Spanish.
+  const std::string says = language == Language::spanish ? "«" + row.says.in(language) + "»" : row.says.en;
+  page.wrapped(fmt::format("{}  {}: {}", row.number, row.says.empty() ? claim : says,
                            verdict_word(row.judgement, spec).in(language)),
                3);
+}
+
+/// The sentence for an expectation that has no chain of events.
+UserText no_reason(const Story& story, const Judgement& judgement, const ExpectationSpec& spec) {
+  if (!story.has_detail()) return say(kWhyNoDetail);
+  if (spec.mode != ExpectationSpec::Mode::eventually || !judgement.opened || !judgement.witness ||
+      story.marks_told() != story.marks().size())
+    return say(kWhyNoReason);
+  const SimTime begin = *judgement.opened, end = judgement.witness->time;
+  const auto is_within = [&](const ToldMark& mark) { return mark.time >= begin && mark.time <= end; };
+  return std::ranges::any_of(story.marks(), is_within) ? say(kWhyNoReason)
+                                                       : say(kNothingRecorded, span_text(begin, end));
 }
 
 /// Of a fault that draws other nodes each time, when it acted on which.
@@ -154,7 +173,7 @@ std::string why_text(const Simulation& simulation, const Story& story, std::size
   TextPage page(colour);
   write_heading(page, row, spec, language);
   if (!row.first.empty()) page.wrapped("   " + row.first.in(language), 3);
-  if (row.is_explained) page.wrapped("   " + spec.fails.in(language), 3);
+  if (row.is_explained) page.wrapped("   " + format(language, kScenarioNote, spec.fails), 3);
   for (const std::string& line : drawn(row.operations, language)) page.line("   " + line);
   if (!answer.empty()) page.line("");
   for (const UserText& sentence : answer) page.wrapped(sentence.in(language), 0, Ink::bold);
@@ -168,8 +187,9 @@ std::string why_text(const Simulation& simulation, const Story& story, std::size
     write_chain(page, chain, story, simulation.blueprint(), language);
   } else if (row.judgement.verdict != Verdict::held && row.operations.empty() && !row.is_explained &&
              !is_outranked) {
-    page.line(std::string("   ") +
-              std::string((story.has_detail() ? kWhyNoReason : kWhyNoDetail).in(language)));
+    page.line("");
+    page.wrapped(no_reason(story, row.judgement, spec).in(language), 0);
+    if (!row.hint.empty()) page.wrapped(format(language, kScenarioHint, row.hint), 0);
   } else if (row.judgement.verdict == Verdict::held && spec.mode == ExpectationSpec::Mode::eventually) {
     const Judgement& held = row.judgement;
     page.line("   " + format(language, *held.decided == *held.opened ? kWasTrue : kCameTrue,
@@ -184,7 +204,7 @@ std::string why_overdue_text(const Simulation& simulation, const Simulation& pat
   const ExpectationSpec& spec = simulation.blueprint().scenario.expectations[expectation];
   TextPage page(colour);
   write_heading(page, row, spec, language);
-  if (row.is_explained) page.wrapped("   " + spec.fails.in(language), 3);
+  if (row.is_explained) page.wrapped("   " + format(language, kScenarioNote, spec.fails), 3);
   page.line("");
   page.wrapped(format(language, kOverdueSentence, overdue_text(simulation, patient, expectation)), 0,
                Ink::bold);

@@ -14,6 +14,9 @@ namespace {
 
 constexpr Text kCauseIs{"The cause is {0}: in a second run without it, {1}.",
                         "La causa es {0}: en una segunda ejecución sin ese fallo, {1}."};
+constexpr Text kHeldBecause{
+    "It held because of {}. netsplit repeated the run without that fault, and then it did not hold.",
+    "Se cumplió debido a {}. netsplit repitió la ejecución sin ese fallo, y entonces no se cumplió."};
 constexpr Text kCausesAre{
     "It takes {0} together. netsplit repeated the run without each of them, and every time {1}.",
     "Hacen falta a la vez {0}. netsplit repitió la ejecución quitándolos de uno en uno, y en cada caso {1}."};
@@ -21,12 +24,14 @@ constexpr Text kCausesListed{"{0} and {1}", "{0} y {1}"};
 constexpr Text kWithoutHolds{"the expectation held", "la expectativa se cumplió"};
 constexpr Text kWithoutFails{"the expectation failed", "la expectativa no se cumplió"};
 constexpr Text kWithoutOtherValue{"Without {0}, {1} is {2} instead of {3}.",
-                                  "Sin {0}, {1} es {2} en vez de {3}."};
+                                  "Sin {0}, {1} vale {2} en vez de {3}."};
 constexpr Text kWithoutNeither{"The cause is not {}: the expectation also fails without it.",
                                "La causa no es {}: sin ese fallo la expectativa tampoco se cumple."};
 constexpr Text kWithoutNoneAlone{
     "No single fault is necessary: the expectation still fails if any one of them is left out.",
     "Ningún fallo es imprescindible: al quitar cualquiera de ellos, la expectativa sigue sin cumplirse."};
+constexpr Text kWithoutAny{"The expectation also fails without any fault.",
+                           "La expectativa tampoco se cumple sin ningún fallo."};
 constexpr Text kNotInList{"The recorded events do not lead back to {}, so they explain only a part of this.",
                           "Los eventos registrados no llevan hasta {}, así que solo explican una parte."};
 constexpr Text kSpareInList{"The list begins with {}, but the expectation also fails without it.",
@@ -151,9 +156,9 @@ std::vector<FaultId> without_repairs(std::vector<FaultId> causes, const Blueprin
 UserText gap_in_chain(const Simulation& simulation, const Story& story, std::size_t expectation,
                       const OtherRuns& others) {
   const WhyChain chain = why_expectation(simulation, story, expectation, others);
-  const ChainCheck check = check_chain(
-      chain, chain.mark == SentMessage::kNoMark ? std::vector<FaultId>{} : story.marks()[chain.mark].faults,
-      simulation, expectation, others);
+  std::vector<FaultId> named = chain.faults_besides;
+  for (const WhyChain& other : chain.also) add_faults(named, other.faults_besides);
+  const ChainCheck check = check_chain(chain, std::move(named), simulation, expectation, others);
   return joined(check.spare.empty() ? UserText{} : say(kSpareInList, check.spare), " ",
                 check.beyond.empty() ? UserText{} : say(kNotInList, listed_faults(check.beyond)));
 }
@@ -204,10 +209,17 @@ std::vector<UserText> without_each_fault(const Simulation& simulation, std::size
   if (was.verdict == Verdict::failed) needed = without_repairs(std::move(needed), simulation.blueprint());
   causes.reserve(needed.size());
   for (const FaultId fault : needed) causes.push_back(named(fault));
-  if (!causes.empty())
+  if (causes.size() == 1 && was.verdict == Verdict::held)
+    told.insert(told.begin(), say(kHeldBecause, causes.front()));
+  else if (!causes.empty())
     told.insert(told.begin(),
                 cause_text(causes, was.verdict == Verdict::held ? kWithoutFails : kWithoutHolds));
-  if (told.empty() && !is_any_repair && others.is_complete() && !others.runs().empty() &&
+  // A reaction to a fault is not expected without that fault.
+  const ExpectationSpec& spec = simulation.blueprint().scenario.expectations[expectation];
+  const bool awaits_reaction = spec.mode == ExpectationSpec::Mode::eventually && spec.after.has_value();
+  if (causes.empty() && !awaits_reaction && others.fails_without_faults(expectation))
+    told.insert(told.begin(), say(kWithoutAny));
+  if (told.empty() && !is_any_repair && !awaits_reaction && others.is_complete() && !others.runs().empty() &&
       was.verdict == Verdict::failed)
     told.push_back(others.runs().size() == 1 ? say(kWithoutNeither, named(others.runs()[0].fault))
                                              : say(kWithoutNoneAlone));

@@ -44,6 +44,29 @@ TEST_CASE("of two faults the one that made operations fail is blamed") {
   CHECK_FALSE(has(why, "paused"));
 }
 
+TEST_CASE("an event that a later fault causes is not the same event, delayed") {
+  const Folder folder;
+  const std::string file = folder.file("later.json", R"({"length": "60s",
+    "nodes": {"n": {"names": "a, b", "stack": ["heartbeat"]}},
+    "timeline": [{"name": "gc", "at": "10s", "pause": "b", "for": "8s"}, {"name": "dies", "at": "40s", "crash": "b"}],
+    "expect": [{"finally": "a.suspects == {}"}]})");
+  const std::string why = unwrapped(call({"why", file, "a suspects b"}).out);
+  INFO(why);
+  CHECK(has(why, "The cause is «gc»:"));
+  CHECK_FALSE(has(why, "instead"));
+}
+
+TEST_CASE("a limit that is missed without any fault says so, beside the share of each fault") {
+  const Folder folder;
+  const std::string file = folder.file("slow.json", R"({"length": "30s",
+    "nodes": {"s": {"stack": [{"server": {"service": "100ms"}}]}, "u": {"stack": [{"load": {"targets": "s", "rate": "2/s"}}]}},
+    "timeline": [{"at": "5s", "pause": "s", "for": "1s"}, {"at": "15s", "pause": "s", "for": "2s"}],
+    "expect": [{"finally": "mean(request.latency) < 50ms"}]})");
+  const std::string why = unwrapped(call({"why", file, "1"}).out);
+  INFO(why);
+  CHECK(has(why, "The expectation also fails without any fault."));
+}
+
 TEST_CASE("visits without an answer are traced to the store that was cut off") {
   const Folder folder;
   const std::string file = folder.file("library.json", library("journal-store"));

@@ -37,7 +37,6 @@ TEST_CASE("lost messages have their Spanish names, and the sentence agrees with 
   const std::string why = in_spanish({"why", scenario_told("netsplits/two-halves"), "1"});
   CHECK(has(why, "porque no llegaron 3 latidos de «a» a «c»"));
   CHECK(has(why, "los mensajes se perdieron por «corte», que actuó de los 30 s a los 90 s"));
-  CHECK(has(why, "El fallo bloqueó también el otro sentido: «a» recibió 0 de 60 latidos"));
 }
 
 TEST_CASE("files and what one types keep the declared names, and describe has both") {

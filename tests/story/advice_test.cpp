@@ -120,9 +120,10 @@ TEST_CASE("nodes that are yet to join make a quorum possible, and none dangerous
 
 TEST_CASE("an expectation that waits for less than detection can take is told of") {
   CHECK(waiting(kHeartbeat, "a in c.suspects", "3s").empty());
-  CHECK(waiting(kHeartbeat, "a in c.suspects", "2s") ==
-        "warning: test.json:4 /expect/0/eventually: this expectation allows 2 s after «cut», but heartbeat "
-        "can need 3 s to react. Write \"within\": \"3s\" or more, or make the reaction faster.\n");
+  CHECK(
+      waiting(kHeartbeat, "a in c.suspects", "2s") ==
+      "warning: test.json:4 /expect/0/eventually: this expectation allows 2 s after «cut», but the protocol heartbeat "
+      "can need 3 s to react. Write \"within\": \"3s\" or more, or shorten that protocol's timeouts.\n");
   // 4.523 s of silence after regular replies, and up to 1 s until the next look.
   CHECK(tells(waiting(kPhi, "all of c..e: suspects == {a, b}", "5500ms"), "phi-accrual can need 5.52 s"));
   CHECK(tells(waiting(kPhi, "a in c.suspects", "5s"), "\"within\": \"5.6s\" or more"));

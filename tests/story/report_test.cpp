@@ -429,7 +429,7 @@ TEST_CASE("why tells the walk of an expectation, what a fault did, and refuses w
   const std::string text = why_text(told.simulation, told.story, 3, Language::english);
   CHECK(has(text, "3  never n3.alarmed: failed"));
   CHECK(has(text, "all of them were lost to «cable»"));
-  CHECK(has(why_text(told.simulation, told.story, 2, Language::spanish), "se incumple a propósito"));
+  CHECK(has(why_text(told.simulation, told.story, 2, Language::spanish), "como prevé el escenario"));
   CHECK_THROWS_AS(why_text(told.simulation, told.story, 4, Language::english), BadInput);
   CHECK_THROWS_AS(why_text(told.simulation, told.story, 0, Language::english), BadInput);
   std::string fault = why_fault_text(told.simulation, told.story, FaultId{0}, Language::english);
