@@ -4,13 +4,15 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 #include <span>
+#include <sstream>
 
-#include "sim/base/bytes.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
+#include "sim/cli/check_result.hpp"
 #include "sim/cli/command.hpp"
 #include "sim/cli/junit.hpp"
 #include "sim/cli/output_paths.hpp"
@@ -36,15 +38,8 @@ constexpr Text kCheckSetInVariant{"with your --set in place of this variant's {}
 constexpr Text kCheckSetBreaks{
     "your --set replaced this variant's {1}. Expectation {0} should hold in this variant, but failed: ",
     "--set ha sustituido el {1} de esta variante, y no se cumplió la expectativa {0}: "};
-constexpr Text kCheckSentence{"“{}”", "«{}»"};
 constexpr Text kCheckBroken{"crashed", "abortó"};
 constexpr Text kCheckOutOfEvents{"stopped after {} {0:event|events}", "detenido tras {} {0:evento|eventos}"};
-constexpr Text kCheckViolated{"expectation {} should hold here, but failed: ",
-                              "la expectativa {} debía cumplirse aquí, y no se cumplió: "};
-constexpr Text kCheckHeld{"expectation {} should fail here, but held: ",
-                          "la expectativa {} debía incumplirse aquí, y se cumplió: "};
-constexpr Text kCheckUntested{"expectation {} was not tested: ", "la expectativa {} no se probó: "};
-constexpr Text kCheckSeveral{"expectations {}", "expectativas {}"};
 constexpr Text kCheckIdleFault{"«{}» had no effect", "«{}» no tuvo efecto"};
 constexpr Text kCheckAnswersStatic{"--static runs nothing, but only a run has answers",
                                    "--static no ejecuta nada, y solo una ejecución tiene respuestas"};
@@ -54,7 +49,10 @@ constexpr Text kCheckAllPassed{
     "{0} {0:ejecución|ejecuciones} de {1} {1:escenario|escenarios}: {0:según|todas "
     "según} lo previsto\n"};
 constexpr Text kCheckSomeFailed{"{0} of {1} {1:run|runs} failed.",
-                                "{0} de {1} {1:ejecución|ejecuciones} {0:falla|fallan}."};
+                                "{0:Falla|Fallan} {0} de {1} {1:ejecución|ejecuciones}."};
+constexpr Text kCheckRan{
+    "netsplit ran {0} {0:scenario|scenarios} and {0:its|their} {1} {1:variant|variants}.\n",
+    "netsplit ejecutó {0} {0:escenario|escenarios} y {1:su variante|sus {1} variantes}.\n"};
 constexpr Text kCheckWhy{" Why: {}", " Por qué: {}"};
 constexpr Text kCheckAllValid{"{0} {0:scenario has|scenarios have} no errors. Nothing was run.\n",
                               "{0} {0:escenario|escenarios} sin errores. No se ha ejecutado nada.\n"};
@@ -71,50 +69,6 @@ constexpr Text kCheckNoneExpected{"ran, nothing was expected", "ejecutado, sin e
 constexpr Text kCheckStated{"{0} of {1} as stated · {2} of {3} {3:point|points}",
                             "{0} de {1} según lo previsto · {2} de {3} {3:punto|puntos}"};
 constexpr Text kCheckNot{" · not {}", " · no {}"};
-
-/// The result of one variant of one file.
-struct Checked {
-  bool passed = false;
-  /// The exit code that it asks for.
-  int code = exit_code::as_stated;
-  /// For JUnit.
-  std::string words;
-  /// Why it failed: what the terminal shows, and the expectation's sentence behind it.
-  std::string reason{}, sentence{};
-  /// The first expectation that is not as expected, from 1; 0: none.
-  std::uint64_t expectation = 0;
-  /// Questions and their answers, if they are to be shown: lines.
-  std::string answers{};
-  /// The only trouble is that this expectation failed although it should have held.
-  bool is_violated = false;
-};
-
-std::string to_bytes(const Checked& checked) {
-  ByteWriter bytes;
-  bytes.put(checked.passed);
-  bytes.put(checked.code);
-  bytes.put(checked.words);
-  bytes.put(checked.reason);
-  bytes.put(checked.sentence);
-  bytes.put(checked.expectation);
-  bytes.put(checked.answers);
-  bytes.put(checked.is_violated);
-  return bytes.take();
-}
-
-Checked checked_of(const std::string& text) {
-  Checked checked;
-  ByteReader bytes(text);
-  bytes.get(checked.passed);
-  bytes.get(checked.code);
-  bytes.get(checked.words);
-  bytes.get(checked.reason);
-  bytes.get(checked.sentence);
-  bytes.get(checked.expectation);
-  bytes.get(checked.answers);
-  bytes.get(checked.is_violated);
-  return checked;
-}
 
 Checked failed(int code, const std::string& words, const std::string& reason) {
   return {false, code, words, reason};
@@ -136,16 +90,13 @@ class Checker {
         strict_(arguments.has("--strict")),
         shows_answers_(arguments.has("--answers")) {}
 
-  /// Prints the rows of a file if one of its runs failed, or if it has answers to show.
+  /// Prints the runs of a file that failed, or that have answers to show.
   void check_file(const std::string& path, const std::string& name, std::size_t width, bool several) {
     path_ = path;
     rows_.clear();
     check_variants();
     ++files_;
-    const bool is_shown = std::any_of(rows_.begin(), rows_.end(), [](const Row& row) {
-      return !row.checked.passed || !row.checked.answers.empty();
-    });
-    if (!is_shown) return;
+    std::erase_if(rows_, [](const Row& row) { return row.checked.passed && row.checked.answers.empty(); });
     std::size_t variants = several ? 10 : 0;
     for (const Row& row : rows_) variants = std::max(variants, display_width(variant_of(row)));
     for (const Row& row : rows_) print_row(row, name, width, variants);
@@ -159,11 +110,14 @@ class Checker {
     if (failed_ == 0)
       return is_static_ ? format(language, kCheckAllValid, count(files_))
                         : format(language, kCheckAllPassed, count(runs_), count(files_));
+    const std::string ran = is_static_ || runs_ == files_
+                                ? ""
+                                : format(language, kCheckRan, count(files_), count(runs_ - files_));
     const std::string text =
         format(language, is_static_ ? kCheckSomeInvalid : kCheckSomeFailed, count(failed_), count(runs_));
-    if (why_.empty()) return text + "\n";
+    if (why_.empty()) return ran + text + "\n";
     const std::string why = format(language, kCheckWhy, why_);
-    return text + (display_width(text + why) > kPageWidth ? "\n" + why.substr(1) : why) + "\n";
+    return ran + text + (display_width(text + why) > kPageWidth ? "\n" + why.substr(1) : why) + "\n";
   }
 
   int signal() const { return signal_; }
@@ -276,21 +230,14 @@ class Checker {
       const std::string numbers = fmt::format("{}", fmt::join(wrong, ", "));
       checked.words += format(language, kCheckNot, numbers);
       checked.expectation = wrong.front();
-      checked.reason = format(language, kCheckSeveral, numbers);
-      if (wrong.size() == 1) {
-        const Verdict verdict = judgements[wrong.front() - 1].verdict;
-        checked.is_violated = verdict == Verdict::failed;
-        const Text& tested = verdict == Verdict::held ? kCheckHeld : kCheckViolated;
-        checked.reason = format(language, verdict == Verdict::not_reached ? kCheckUntested : tested, numbers);
-        const RunReport::Expected stated = stated_expectations(blueprint)[wrong.front() - 1];
-        checked.sentence = printable(stated.says.empty() ? stated.mode.in(language) + " " + stated.claim
-                                                         : stated.says.in(language));
-      }
+      checked.is_violated = wrong.size() == 1 && judgements[wrong.front() - 1].verdict == Verdict::failed;
+      const std::vector<RunReport::Expected> stated = stated_expectations(blueprint);
+      checked.sentence = quoted_sentence(stated[wrong.front() - 1], language);
+      checked.reason = wrong_lines(wrong, judgements, stated, language);
     }
     const auto add = [&](const std::string& words, const std::string& trouble) {
       checked.words += " · " + words;
-      checked.reason += (checked.reason.empty() ? "" : checked.sentence + " · ") + trouble;
-      checked.sentence.clear();
+      checked.reason += (checked.reason.empty() ? "" : "\n") + trouble;
       checked.is_violated = false;
     };
     const std::vector<Answer> answers = answers_of(simulation, blueprint);
@@ -346,11 +293,15 @@ class Checker {
     std::string reason = checked.reason;
     if (const std::string own = replaced_settings(path_, row.variant, overrides_.sets);
         !checked.passed && !own.empty())
-      reason = checked.is_violated ? format(language, kCheckSetBreaks, checked.expectation, printable(own))
-                                   : format(language, kCheckSetInVariant, printable(own)) + reason;
-    if (!checked.sentence.empty()) reason += format(language, kCheckSentence, checked.sentence);
+      reason = checked.is_violated
+                   ? format(language, kCheckSetBreaks, checked.expectation, printable(own)) + checked.sentence
+                   : format(language, kCheckSetInVariant, printable(own)) + reason;
     const std::string next = "\n" + std::string(begin, ' ');
-    line += "  " + fmt::format("{}", fmt::join(lines_within(reason, room), next));
+    std::vector<std::string> lines;
+    std::istringstream troubles(reason);
+    for (std::string trouble; std::getline(troubles, trouble);)
+      std::ranges::move(lines_within(trouble, room), std::back_inserter(lines));
+    line += "  " + fmt::format("{}", fmt::join(lines, next));
     line.erase(line.find_last_not_of(' ') + 1);
     print(terminal_, sign + line + "\n" + checked.answers);
   }
@@ -403,11 +354,11 @@ Command check_command() {
                    "Ejecuta escenarios con todas sus variantes y enumera las que fallan."};
   command.usage = "FILES… [flags]";
   command.more = {
-      "A directory means all scenarios in it. If a run fails, all runs of that scenario are listed. "
+      "A directory means all scenarios in it. Each scenario runs once without a variant, and once with each. Failed runs are listed. "
       "Exit code: 0 if all is as expected, 1 if something is not, 2 if a file cannot be read, 4 if a "
       "run crashed. If several apply: 4 before 2 before 1.",
-      "Un directorio equivale a todos los escenarios que contiene. Si falla una ejecución, se enumeran "
-      "todas las de ese escenario. Código de salida: 0 si todo va según lo previsto, 1 si algo no, 2 "
+      "Un directorio equivale a todos los escenarios que contiene. Cada escenario se ejecuta una vez sin variante y otra con cada una. "
+      "Se enumeran las ejecuciones que fallan. Código de salida: 0 si todo va según lo previsto, 1 si algo no, 2 "
       "si un archivo no se puede leer, 4 si una ejecución abortó. Si se dan varios: 4 antes que 2 y 2 "
       "antes que 1."};
   command.flags = {{"--static",

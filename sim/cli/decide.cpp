@@ -31,7 +31,8 @@ constexpr Text kDecideMembers{"{0} {0:member|members}: {1}.", "{0} {0:miembro|mi
 constexpr Text kDecideOldest{" Oldest: {0}.", " El más antiguo: {0}."};
 constexpr Text kDecideOldestUp{" Oldest of those that are up: {0}.",
                                " El más antiguo de los que están Up: {0}."};
-constexpr Text kDecideLowest{" Lowest address: {0}.", " Menor dirección de red: {0}."};
+constexpr Text kDecideLowest{" Lowest address (matters in a tie): {0}.",
+                             " La dirección de red más baja, que sirve para desempatar, es la de «{0}»."};
 constexpr Text kDecideNobodyLives{"No member survives.", "No sigue en marcha ningún miembro."};
 constexpr Text kDecideOneCluster{"{0} {1:survives|survive} as one cluster",
                                  "{1:Sigue|Siguen} en marcha {0}, en un solo clúster"};
@@ -92,7 +93,7 @@ constexpr Text kDecideSetWithAllHint{"name the strategy with --strategy",
 constexpr Text kDecideWaits{
     "Each side waits until its view of the members has been stable for 20 s, and then decides. "
     "20 s is the default of the setting stable-after.",
-    "Cada lado decide cuando su visión de los miembros lleva 20 s sin cambiar. Es el valor por "
+    "Cada lado toma la decisión una vez que su visión de los miembros lleva 20 s sin cambiar. Es el valor por "
     "defecto del ajuste stable-after."};
 constexpr Text kDecideAssumed{"Assumed: {}.", "Supuestos: {}."};
 

@@ -265,9 +265,9 @@ class Hunt {
       const auto is_same = [&](const auto& line) { return line.second == step.event.in(language); };
       if (std::none_of(all.begin(), all.end(), is_same)) all.emplace(step.time, step.event.in(language));
     }
-    all.emplace(
-        finding.report.expected.front().judgement.decided.value_or(finding.report.ended),
-        in(sentence::hunt_violated) + (finding.state.empty() ? "" : ": " + finding.state.in(language)));
+    all.emplace(finding.report.expected.front().judgement.decided.value_or(finding.report.ended),
+                in(sentence::hunt_violated) +
+                    (finding.state.empty() ? "" : in(kBecauseJoint) + finding.state.in(language)));
     constexpr std::size_t kTimeWidth = 9;
     for (const auto& [when, text] : all)
       out_.wrapped(pad_left(seconds_text(when - kStart, language), kTimeWidth) + "  " + text, kTimeWidth + 2);

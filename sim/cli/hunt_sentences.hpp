@@ -28,21 +28,21 @@ inline constexpr Text hunt_finishing{
 inline constexpr Text hunt_shrinking{
     "run {0} fails. Reducing it: {1} {1:run|runs} so far",
     "la ejecución {0} falla. Reduciéndola: {1} {1:ejecución|ejecuciones} hasta ahora"};
-inline constexpr Text hunt_found{"Found: the expectation {0} fails in attempt {1}.",
-                                 "Hallado: la expectativa {0} falla en el intento {1}."};
+inline constexpr Text hunt_found{"Found: run {1} of the search breaks the expectation {0}.",
+                                 "La ejecución {1} de la búsqueda incumple la expectativa {0}."};
 inline constexpr Text hunt_reduced{
-    "netsplit simplified that run, and the expectation still fails. The new run {}. Its main events:",
-    "netsplit simplificó esa ejecución, y la expectativa sigue sin cumplirse. La nueva ejecución {}. Sus eventos principales:"};
+    "netsplit then shrank the scenario to {}. It still breaks the expectation:",
+    "Después redujo el escenario a {}. Sigue incumpliendo la expectativa:"};
 inline constexpr Text hunt_size{
-    "lasts {2} and has {0} {0:fault|faults} and {1} {1:node|nodes}",
-    "dura {2} y tiene {0} {0:fallo provocado|fallos provocados} y {1} {1:nodo|nodos}"};
+    "{1} {1:node|nodes}, {0} {0:fault|faults} and a length of {2}",
+    "{1} {1:nodo|nodos}, {0} {0:fallo inyectado|fallos inyectados} y {2} de duración"};
 inline constexpr Text hunt_violated{"the expectation fails", "la expectativa falla"};
 inline constexpr Text hunt_by_itself{"No fault is needed for it.", "No hace falta ningún fallo."};
 inline constexpr Text hunt_saved{"Saved as {0}, fingerprint {1}.", "Guardado en {0}, huella {1}."};
 inline constexpr Text hunt_next{"Next: {}", "Siguiente: {}"};
 inline constexpr Text hunt_took{
     "Simplifying the example took {0} {0:run|runs}; the whole hunt took {1} on {2}.",
-    "Simplificar el ejemplo costó {0} {0:ejecución|ejecuciones}. Toda la búsqueda tardó {1} con {2}."};
+    "Simplificar el ejemplo requirió {0} {0:ejecución|ejecuciones}. Toda la búsqueda tardó {1} con {2}."};
 inline constexpr Text hunt_stopped{
     "interrupted after {0} of {1} {1:run|runs}. None of them failed",
     "interrumpido tras {0} de {1} {1:ejecución|ejecuciones}. Ninguna ha fallado"};

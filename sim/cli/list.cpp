@@ -188,13 +188,15 @@ constexpr Listing kListings[] = {
     {"commands",
      {"Commands, for the verb do", "Órdenes, para el verbo do"},
      command_rows,
-     {"register-client.put"},
-     {"for nodes, in a timeline step \"do\"", "órdenes a los nodos"}},
+     {"membership.leave"},
+     {"actions of operators or clients", "acciones de operadores o clientes"},
+     "node-commands"},
     {"weather",
      {"Weather, for the verb weather", "Percances, para el verbo weather"},
      weather_rows,
      {"data-centre"},
-     {"failure rates of real networks", "tasas de fallo de redes reales"}},
+     {"how often real links fail", "tasas de fallo de los enlaces"},
+     "failure-rates"},
     {"strategies",
      {"Strategies against split brain, for split-brain",
       "Estrategias contra el cerebro dividido, para split-brain"},
@@ -205,12 +207,14 @@ constexpr Listing kListings[] = {
      {"Services between protocols of a stack", "Servicios entre los protocolos de una pila"},
      service_rows,
      {"failure-detector"},
-     {"interfaces between protocols", "interfaces entre protocolos"}},
+     {"C++ interfaces for protocols", "interfaces de C++ para protocolos"},
+     "interfaces"},
     {"zones",
      {"Published latencies, for zones", "Latencias publicadas, para zones"},
      zone_rows,
      {"aws-2017"},
-     {"delays between cloud regions", "retardos entre regiones"}},
+     {"delays between cloud regions", "retardos entre regiones"},
+     "delay-tables"},
     {"claims",
      {"Claims, for expectations", "Afirmaciones, para las expectativas"},
      claim_rows,
@@ -294,7 +298,7 @@ Rows rows_of(const Listing& listing, const Registry& registry, Language language
 
 /// The number of names in each list, one of them, and what they are.
 std::string overview(const Registry& registry, const Terminal& terminal) {
-  constexpr std::size_t kWord = 12, kExample = 24;
+  constexpr std::size_t kWord = 13, kExample = 24;
   const Language language = terminal.language;
   const auto in = [language](const Text& text) { return std::string(text.in(language)); };
   const std::size_t count_width = display_width(in(kListCount));

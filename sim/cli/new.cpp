@@ -29,17 +29,17 @@ constexpr Text kNewNameBad{"{} is no name: small letters, digits and single hyph
 constexpr Text kNewNameLong{"the name is longer than {} characters", "el nombre tiene más de {} caracteres"};
 constexpr Text kNewFolderNotMade{"the folder cannot be made: {}; choose another one with --dir",
                                  "no se puede crear la carpeta: {}; elija otra con --dir"};
-constexpr Text kNewWrote{"wrote {}\n", "escrito {}\n"};
+constexpr Text kNewWrote{"wrote {}\n", "creado: {}\n"};
 constexpr Text kNewNameTaken{"there is a protocol {} already", "ya existe un protocolo {}"};
 constexpr Text kNewNameReserved{"{} means something to C++", "{} ya significa algo para C++"};
 constexpr Text kNewNameDeclared{"{0} would declare {1}, which stands in {2} already",
                                 "{0} declararía {1}, que ya está en {2}"};
 constexpr Text kNewNameOther{"another name will do: my-{}", "sirve otro nombre: my-{}"};
-constexpr Text kNewNext{"next: {0} {1} {2}\n", "ahora: {0} {1} {2}\n"};
-constexpr Text kNewNextBuild{"next: {}\n", "ahora: {}\n"};
+constexpr Text kNewNext{"next: {0} {1} {2}\n", "siguiente: {0} {1} {2}\n"};
+constexpr Text kNewNextBuild{"next: {}\n", "siguiente: {}\n"};
 constexpr Text kNewAddLines{
     "next: add to your CMakeLists.txt: find_package(netsplit REQUIRED), then netsplit_program(mine)\n",
-    "ahora: añada a su CMakeLists.txt: find_package(netsplit REQUIRED), y después netsplit_program(mine)\n"};
+    "siguiente: añada a su CMakeLists.txt: find_package(netsplit REQUIRED), y después netsplit_program(mine)\n"};
 constexpr Text kNewStrategyTaken{"there is a strategy {} already", "ya existe una estrategia {}"};
 constexpr Text kNewNoTemplate{"there is no template {}", "no existe la plantilla {}"};
 constexpr Text kNewKindUnknown{"{} cannot be made", "no se puede crear {}"};
@@ -251,7 +251,8 @@ int new_scenario(const std::string& name, const fs::path& root, const std::strin
   const ScenarioTemplate& chosen = all[static_cast<std::size_t>(found - known.begin())];
   const fs::path path = below(root, "scenarios/" + name + ".json");
   write_files({NewFile{path, filled(chosen.text, name)}}, terminal);
-  print(terminal, format(terminal.language, kNewNext, terminal.program, "run", path.generic_string()));
+  print(terminal, format(terminal.language, kNewNext, terminal.program, "run",
+                         path.generic_string() + terminal.language_flag));
   return exit_code::as_stated;
 }
 

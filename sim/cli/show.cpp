@@ -212,15 +212,16 @@ class Shower {
               condition(state, is_detailed));
   }
 
-  /// "registers: [0] = 292, [1] = 407 … (16 in all)". Requires two columns.
+  /// "registers: key 0 = 292, key 1 = 407 … (16 in all)". Requires two columns.
   std::string summary(const LayerState::View& view) const {
     constexpr std::size_t kPairs = 4;
     const auto& rows = view.rows.rows();
     const std::size_t all = rows.size() + view.rows.left_out();
     std::string text;
     for (std::size_t r = 0; r < std::min(rows.size(), kPairs); ++r)
-      text += (r == 0 ? "[" : ", [") + cell_text(rows[r][0], blueprint_, language_) +
-              "] = " + cell_text(rows[r][1], blueprint_, language_);
+      text += (r == 0 ? "" : ", ") + view.view->columns[0].name + " " +
+              cell_text(rows[r][0], blueprint_, language_) + " = " +
+              cell_text(rows[r][1], blueprint_, language_);
     return view.view->name + ": " + text + (all > kPairs ? in(kShowInAll, all) : "");
   }
 

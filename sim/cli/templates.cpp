@@ -268,7 +268,7 @@ constexpr std::string_view kNetsplit = R"json({
   "expect": [
     {"name": "noticed", "eventually": "all of c..e: suspects == {a, b}", "within": "5s", "after": "cut",
      "says": {"en": "c, d and e suspect a and b within 5 s of the cut", "es": "c, d y e sospechan de a y b en los 5 s siguientes al corte"}},
-    {"name": "trusted", "never": "b in a.suspects", "despite": "cut",
+    {"name": "trusted", "never": "b in a.suspects",
      "says": {"en": "node a never suspects node b, which is on its side", "es": "el nodo a nunca sospecha del nodo b, que está en su lado"}},
     {"name": "recovered", "eventually": "all of member: suspects == {}", "within": "2s", "after": "cut.end",
      "says": {"en": "all nodes trust each other within 2 s of the end of the cut", "es": "todos confían en todos en los 2 s siguientes al fin del corte"}}

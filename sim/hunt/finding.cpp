@@ -27,6 +27,7 @@ constexpr Text kBrokenNeverCame{"The expectation {0} had not come true by {1}",
                                 "La expectativa {0} se incumple: a los {1} aún no se había cumplido"};
 constexpr Text kBrokenAt{"The expectation {0} is violated at {1}",
                          "La expectativa {0} se incumple a los {1}"};
+constexpr Text kSeenOn{"seen on {}", "se observa en {}"};
 constexpr Text kBrokenSeen{"{0} ({1})", "{0} ({1})"};
 constexpr Text kBrokenByItself{"{0}, without any fault.", "{0}, sin ningún fallo."};
 constexpr Text kBrokenUnexplained{"{0}, after {1}.", "{0}, tras {1}."};
@@ -124,7 +125,8 @@ UserText state_of(const Simulation& simulation) {
     const auto nodes = [&](Language language) {
       return list_names(found->first_having, simulation.blueprint(), language);
     };
-    return with_remark(say(property.says), {nodes(Language::english), nodes(Language::spanish)});
+    return with_remark(say(property.says),
+                       say(kSeenOn, UserText{nodes(Language::english), nodes(Language::spanish)}));
   }
   return {};
 }
@@ -160,7 +162,8 @@ UserText sentence_of(const Simulation& simulation, const Story& story, const Oth
   const RunReport::Expected& row = rows.front();
   const bool never_came = blueprint.scenario.expectations.front().mode == ExpectationSpec::Mode::eventually;
   const SimTime when = row.judgement.decided.value_or(simulation.now());
-  const UserText claim{"“" + quarry.claim + "”", "«" + quarry.claim + "»"};
+  const UserText words = quarry.says.empty() ? UserText{quarry.claim, quarry.claim} : quarry.says;
+  const UserText claim{"“" + words.en + "”", "«" + words.in(Language::spanish) + "»"};
   UserText what = say(never_came ? kBrokenNeverCame : kBrokenAt, claim, time_text(when, blueprint));
   const UserText seen = seen_of(row);
   if (!seen.empty()) what = say(kBrokenSeen, what, seen);
@@ -200,6 +203,10 @@ Finding make_finding(const Quarry& quarry, const Shrunk& shrunk, const Registry&
   add_other_runs(*first.simulation, *first.story, others, finding.report);
   const WhyChain chain = why_expectation(*second.simulation, *second.story, 0, others);
   if (!chain.is_only_meanwhile || others.to_blame(0)) finding.events = events_of(chain);
+  // Two nodes have one role: the other one has its own events.
+  for (const WhyChain& other : chain.also)
+    for (const WhyStep& step : events_of(other))
+      finding.events.insert(std::ranges::upper_bound(finding.events, step.time, {}, &WhyStep::time), step);
   finding.state = state_of(*second.simulation);
   return finding;
 }

@@ -5,12 +5,12 @@ Uso: ./netsplit COMANDO …            Para empezar: ./netsplit run two-halves
 Ayuda de un comando: ./netsplit COMANDO --help   Versión: ./netsplit --version
 
 Ver          run         ejecuta un escenario e informa de lo que pasó
-             gui         lo mismo en una ventana, y con cortes hechos a mano
+             gui         lo ejecuta en una ventana y permite cortar cables
              list        busca escenarios, protocolos, fallos y medidas
 Entender     why         explica una expectativa, un evento o un fallo
              show        imprime lo que sabe un nodo en un momento dado
              describe    explica un protocolo, un fallo o un escenario
-Decidir      compare     busca el mejor ajuste con muchas semillas
+Decidir      compare     busca la mejor configuración con muchas semillas
              decide      predice qué lado de un clúster Akka o Pekko sobrevive
              hunt        busca cortes y caídas que hagan fallar una expectativa
              batch       ejecuta miles de semillas y guarda los resultados
@@ -18,10 +18,10 @@ Escribir     new         crea un escenario, un protocolo o una estrategia
              check       ejecuta escenarios y variantes, y dice cuáles fallan
              schema      imprime el JSON Schema, para el autocompletado
 Enseñar      page        convierte escenarios en lecciones para el navegador
-             notebook    ejecuta un estudio y dibuja sus gráficas
-Comprobar    verify      comprueba que unos resultados guardados se repiten
-             audit       ejecuta un escenario dos veces y compara cada evento
-             validate    compara los resultados con medidas publicadas
+             notebook    ejecuta un cuaderno de Jupyter con sus gráficas
+Comprobar    verify      comprueba que unos resultados son reproducibles
+             audit       comprueba que dos ejecuciones iguales coinciden
+             validate    compara los resultados con mediciones publicadas
              conform     ejecuta los casos de prueba de Apache Pekko en netsplit
 Desarrollar  completion  genera el autocompletado (bash, zsh) o el manual
 
@@ -91,10 +91,11 @@ Código de salida: 0 lo previsto, 1 no, 2 entrada errónea, 4 falló un protocol
 Ejecuta escenarios con todas sus variantes y enumera las que fallan.
 Uso: ./netsplit check ARCHIVOS… [opciones]
 
-Un directorio equivale a todos los escenarios que contiene. Si falla una
-ejecución, se enumeran todas las de ese escenario. Código de salida: 0 si todo
-va según lo previsto, 1 si algo no, 2 si un archivo no se puede leer, 4 si una
-ejecución abortó. Si se dan varios: 4 antes que 2 y 2 antes que 1.
+Un directorio equivale a todos los escenarios que contiene. Cada escenario se
+ejecuta una vez sin variante y otra con cada una. Se enumeran las ejecuciones
+que fallan. Código de salida: 0 si todo va según lo previsto, 1 si algo no, 2 si
+un archivo no se puede leer, 4 si una ejecución abortó. Si se dan varios: 4
+antes que 2 y 2 antes que 1.
 
 Opciones
   --static                lee los archivos y comprueba cada afirmación, sin

@@ -22,8 +22,9 @@ TEST_CASE("check finds the files below a directory, in order, and fails with the
   folder.file("set/notes.txt", "no scenario");
   const Ended failed = call({"check", folder / "set"});
   CHECK(failed.code == 1);
-  CHECK(begins(unwrapped(failed.out), "FAILED a/deep expectation 1 should hold here, but failed: "));
-  CHECK(has(failed.out, "\nok      a/deep  variant patient\n1 of 4 runs failed."));
+  CHECK(begins(unwrapped(failed.out), "FAILED a/deep expectation 1 should hold, but failed: "));
+  CHECK(has(failed.out, "\nnetsplit ran 2 scenarios and their 2 variants.\n"));
+  CHECK(has(failed.out, "\n1 of 4 runs failed."));
   CHECK(has(failed.out, "Why: ./netsplit why " + (folder / "set/a/deep.json") + " 1\n"));
   folder.file("set/c.json", "{\n  \"length\": 12\n}\n");
   const Ended bad = call({"check", folder / "set"});
@@ -86,7 +87,7 @@ TEST_CASE("check says which expectation was not as expected") {
   const Folder folder;
   const std::string slow = replaced(small_scenario(), "\"timeout\": \"3s\"", "\"timeout\": \"20s\"");
   CHECK(has(unwrapped(call({"check", folder.file("slow.json", slow)}).out),
-            "FAILED slow expectation 1 should hold here, but failed: "));
+            "FAILED slow expectation 1 should hold, but failed: "));
 }
 
 TEST_CASE("check takes one variant, another seed and other values, as run does") {

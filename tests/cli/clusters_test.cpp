@@ -33,7 +33,7 @@ TEST_CASE("decide says of each side what it does, and what comes of both") {
                "  Node c reaches {c, d, e}, but not {a, b}:\n"
                "    this side is a majority: 3 of 5; it removes a and b from the cluster\n"));
   CHECK(has(ended.out, "\nAssumed: "));
-  CHECK(ends(ended.out, "\n5 members: a b c d e. Oldest: a. Lowest address: a.\n"));
+  CHECK(ends(ended.out, "\n5 members: a b c d e. Oldest: a. Lowest address (matters in a tie): a.\n"));
 }
 
 TEST_CASE("decide says that it takes those who cannot be reached to be alive, unless they have answered") {
@@ -102,7 +102,7 @@ TEST_CASE("decide shortens hosts by the domain that all have, and refuses answer
         everywhere(text, std::string("@") + node + ":", std::string("@") + node + ".shop.svc.cluster.local:");
   const Ended ended = call({"decide", "-s", "keep-majority", folder.file("long.json", text)});
   INFO(ended.out << ended.err);
-  CHECK(ends(ended.out, "\n5 members: a b c d e. Oldest: a. Lowest address: a.\n"));
+  CHECK(ends(ended.out, "\n5 members: a b c d e. Oldest: a. Lowest address (matters in a tie): a.\n"));
 }
 
 TEST_CASE("decide keeps to the page, whatever the hosts are called") {
@@ -142,7 +142,7 @@ TEST_CASE("decide reads the status of the JMX bean, and derives a quorum from th
   }
   const Ended quorum = call({"decide", "--strategy", "static-quorum", folder.file("joining.json", text)});
   // The lowest address is looked for among the same members.
-  CHECK(ends(quorum.out, "\n5 members: a b c d e. Lowest address: b.\n"));
+  CHECK(ends(quorum.out, "\n5 members: a b c d e. Lowest address (matters in a tie): b.\n"));
   CHECK(has(quorum.out, "quorum-size = 2 (half"));
 }
 

@@ -34,8 +34,8 @@ TEST_CASE("hunt writes a small scenario that breaks the same when run, and says 
   INFO(ended.out << ended.err);
   REQUIRE(ended.code == 0);
   CHECK(ended.err.empty());
-  CHECK(has(ended.out, "“there are never two clusters at once”"));
-  CHECK(has(ended.out, "s  the expectation fails: "));
+  CHECK(has(unwrapped(ended.out), "“there are never two clusters at once”"));
+  CHECK(has(ended.out, "s  the expectation fails, because "));
   CHECK(ended.out.find(" suspects ") < ended.out.find("s  the expectation fails"));
   CHECK(has(ended.out, "run " + small));
   CHECK_FALSE(std::filesystem::exists(small + ".part"));

@@ -35,7 +35,7 @@ TEST_CASE("check fails where a question has no answer, and names it and the caus
   INFO(ended.out << ended.err);
   CHECK(ended.code == 1);
   CHECK(has(unwrapped(ended.out), "question at 12 s «Whom will b suspect?»: none of"));
-  CHECK(has(ended.out, "\nFAILED  asks  variant patient  question"));  // there b suspects nobody
+  CHECK(begins(ended.out, "FAILED  asks  variant patient  question"));  // there b suspects nobody
   CHECK(ends(ended.out, "\n1 of 2 runs failed.\n"));
   CHECK(has(unwrapped(call({"check", file, "--lang", "es"}).out), "«¿De quién sospechará b?»: no se"));
 }

@@ -19,7 +19,7 @@ TEST_CASE("a hunt finds two clusters under auto-down: one split of two nodes is 
   CHECK(caught.shrunk->candidate.seed == 1);
   CHECK_FALSE(caught.shrunk->by_itself);
   CHECK(verdict_of(caught.finding->text) == Verdict::failed);
-  CHECK(has(caught.finding->sentence.en, "never two-clusters"));
+  CHECK(has(caught.finding->sentence.en, "“there are never two clusters at once”"));
   CHECK(has(caught.finding->sentence.es, "se incumple"));
 }
 

@@ -129,8 +129,8 @@ constexpr HistoryMetric kMetricsOfRegister[] = {
      .better = Better::less,
      .counts = is_lost_put,
      .offence =
-         {"{0} discards a write (value {3} for key {2}) that was confirmed at {4} to its client ({1})",
-          "{0} descarta una escritura (el valor {3} en la clave {2}) que se confirmó a su cliente, {1}, a los {4}"},
+         {"{0} discards a write from client {1}. It had been confirmed at {4} (value {3} for key {2})",
+          "{0} descarta una escritura del cliente {1}. Se había confirmado a los {4} (valor {3}, clave {2})"},
      .harm = Harm::lost_data},
     {.name = "reads.stale",
      .spanish = "lecturas antiguas",

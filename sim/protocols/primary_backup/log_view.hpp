@@ -26,7 +26,7 @@ void declare_log(Views<T>& v, Log log_of, Reach reach) {
         show_log(log_of(t), rows);
         reach(t, rows);
       });
-  v.table("registers", {"the committed value of each key", "el valor consolidado de cada clave"})
+  v.table("registers", {"the committed value of each key", "el último valor aplicado de cada clave"})
       .column("key", ValueType::number, {"the register", "el registro"})
       .column("value", ValueType::number, {"its value", "su valor"})
       .rows([log_of](const T& t, ViewRows& rows) { show_registers(log_of(t), rows); });

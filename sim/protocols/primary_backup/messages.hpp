@@ -106,8 +106,8 @@ struct Depose {
   static constexpr std::string_view ends = "promote";
   static constexpr std::string_view comes_of = "promote";
   static constexpr Text says{"{node} steps down", "{node} deja de ser primario"};
-  static constexpr Text because{"{by} knows a later epoch: {higher}, not {epoch}",
-                                "{by} conoce una época posterior: la {higher}, no la {epoch}"};
+  static constexpr Text because{"its epoch {epoch} is out of date: {by} is already in epoch {higher}",
+                                "su época, la {epoch}, ha quedado atrás: {by} ya está en la {higher}"};
   std::uint32_t epoch = 0;
   std::uint32_t higher = 0;
   NodeId by;
@@ -138,8 +138,8 @@ struct Discard {
   static constexpr std::string_view spanish = "descarta";
   static constexpr std::string_view comes_of = "promote";
   static constexpr Text says{
-      "{node} drops {nodes:|the same }{count} {count:write|writes} of epoch {epoch}",
-      "{node} descarta {nodes:|{count:la misma|las mismas} }{count} {count:escritura|escrituras} de la "
+      "{node} drops {nodes:|their copies of }{count} {count:write|writes} of epoch {epoch}",
+      "{node} descarta {nodes:|sus copias de }{count} {count:escritura|escrituras} de la "
       "época {epoch}"};
   static constexpr Text because{
       "the current primary, {primary}, never received {count:it|them}{acknowledged=count:|; "

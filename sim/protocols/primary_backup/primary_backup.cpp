@@ -161,11 +161,12 @@ void PrimaryBackup::observe(Observed<PrimaryBackup>& o) {
   o.number("epoch", [](const PrimaryBackup& p) { return p.durable.epoch.number; },
            {"the latest epoch that it knows", "la última época que conoce"});
   o.number("writes", [](const PrimaryBackup& p) { return p.durable.log.committed().value; },
-           {"committed writes, as far as it knows", "escrituras consolidadas, según este nodo"});
+           {"committed writes, as far as it knows", "escrituras que este nodo ya ha aplicado a sus datos"});
   o.number("entries", [](const PrimaryBackup& p) { return p.durable.log.last().value; },
-           {"writes in its log, committed or not", "entradas de su log, consolidadas o no"});
+           {"writes in its log, committed or not", "entradas de su log, aplicadas o no"});
   o.number("waiting", [](const PrimaryBackup& p) { return p.waiting_.size(); },
-           {"client operations that wait for backups", "operaciones de clientes que esperan a las réplicas"});
+           {"client operations that wait for other replicas",
+            "operaciones de clientes que esperan a las réplicas"});
   o.number(
       "store", [](const PrimaryBackup& p) { return p.durable.log.registers().digest() >> 1; },
       {"a digest of its committed registers; equal registers give equal digests",

@@ -271,7 +271,7 @@ void Register::observe(Observed<Register>& o) {
   o.number("epoch", [](const Register& r) { return r.epoch_.number; },
            {"the latest epoch that it knows", "la última época que conoce"});
   o.number("writes", [](const Register& r) { return r.log_.committed().value; },
-           {"committed writes, as far as it knows", "escrituras consolidadas, según este nodo"});
+           {"committed writes, as far as it knows", "escrituras que este nodo ya ha aplicado a sus datos"});
   o.number("waiting", [](const Register& r) { return r.waiting_.size(); },
            {"client operations that wait for other members",
             "operaciones de clientes que esperan a otros miembros"});

@@ -1,0 +1,46 @@
+#pragma once
+// The result of one run of `netsplit check`, and the words for its expectations.
+
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "sim/cli/command.hpp"
+#include "sim/story/report.hpp"
+
+namespace netsplit::cli {
+
+/// The result of one variant of one file.
+struct Checked {
+  bool passed = false;
+  /// The exit code that it asks for.
+  int code = exit_code::as_stated;
+  /// For JUnit.
+  std::string words;
+  /// Why it failed, for the terminal: a line for each trouble.
+  std::string reason{};
+  /// The sentence of the first expectation that is not as expected, in quotation marks.
+  std::string sentence{};
+  /// The first expectation that is not as expected, from 1; 0: none.
+  std::uint64_t expectation = 0;
+  /// Questions and their answers, if they are to be shown: lines.
+  std::string answers{};
+  /// The only trouble is that this expectation failed although it should have held.
+  bool is_violated = false;
+};
+
+/// A run happens in a process of its own, which returns its result as bytes.
+std::string to_bytes(const Checked& checked);
+Checked checked_of(const std::string& text);
+
+/// The sentence of an expectation, or else its claim, in quotation marks.
+std::string quoted_sentence(const RunReport::Expected& stated, Language language);
+
+/// A line for each of the first three expectations that are not as expected, and one for the rest. `wrong`
+/// has their numbers, from 1.
+std::string wrong_lines(std::span<const std::size_t> wrong, std::span<const Judgement> judgements,
+                        const std::vector<RunReport::Expected>& stated, Language language);
+
+}  // namespace netsplit::cli
