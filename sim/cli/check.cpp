@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 #include <set>
 #include <span>
 #include <sstream>
@@ -50,9 +51,6 @@ constexpr Text kCheckAllPassed{
     "según} lo previsto\n"};
 constexpr Text kCheckSomeFailed{"{0} of {1} {1:run|runs} failed.",
                                 "{0:Falla|Fallan} {0} de {1} {1:ejecución|ejecuciones}."};
-constexpr Text kCheckRan{
-    "netsplit ran {0} {0:scenario|scenarios} and {0:its|their} {1} {1:variant|variants}.\n",
-    "netsplit ejecutó {0} {0:escenario|escenarios} y {1:su variante|sus {1} variantes}.\n"};
 constexpr Text kCheckWhy{" Why: {}", " Por qué: {}"};
 constexpr Text kCheckAllValid{"{0} {0:scenario has|scenarios have} no errors. Nothing was run.\n",
                               "{0} {0:escenario|escenarios} sin errores. No se ha ejecutado nada.\n"};
@@ -96,10 +94,17 @@ class Checker {
     rows_.clear();
     check_variants();
     ++files_;
+    // A scenario that fails while its variants pass needs an explanation.
+    std::map<std::string, std::vector<std::string>> passed;
+    for (const Row& row : rows_)
+      if (!is_static_ && !rows_.front().checked.passed && row.checked.passed)
+        passed[row.difference].push_back(printable(row.variant));
     std::erase_if(rows_, [](const Row& row) { return row.checked.passed && row.checked.answers.empty(); });
     std::size_t variants = several ? 10 : 0;
     for (const Row& row : rows_) variants = std::max(variants, display_width(variant_of(row)));
     for (const Row& row : rows_) print_row(row, name, width, variants);
+    for (const auto& [difference, names] : passed)
+      print(terminal_, passed_variants_text(names, difference, !overrides_.sets.empty(), terminal_.language));
   }
 
   /// The result of all files.
@@ -110,14 +115,11 @@ class Checker {
     if (failed_ == 0)
       return is_static_ ? format(language, kCheckAllValid, count(files_))
                         : format(language, kCheckAllPassed, count(runs_), count(files_));
-    const std::string ran = is_static_ || runs_ == files_
-                                ? ""
-                                : format(language, kCheckRan, count(files_), count(runs_ - files_));
     const std::string text =
         format(language, is_static_ ? kCheckSomeInvalid : kCheckSomeFailed, count(failed_), count(runs_));
-    if (why_.empty()) return ran + text + "\n";
+    if (why_.empty()) return text + "\n";
     const std::string why = format(language, kCheckWhy, why_);
-    return ran + text + (display_width(text + why) > kPageWidth ? "\n" + why.substr(1) : why) + "\n";
+    return text + (display_width(text + why) > kPageWidth ? "\n" + why.substr(1) : why) + "\n";
   }
 
   int signal() const { return signal_; }
@@ -128,6 +130,8 @@ class Checker {
   struct Row {
     std::string variant;
     Checked checked;
+    /// From expected_difference().
+    std::string difference{};
   };
 
   void check_variants() {
@@ -150,6 +154,9 @@ class Checker {
       if (!blueprint) complain(terminal_, of_variant);
       else give_advice(*blueprint, said);
       add(variant.name, blueprint ? judge(blueprint) : unreadable(of_variant));
+      if (blueprint && signal_ == 0)
+        rows_.back().difference =
+            expected_difference(base->scenario, blueprint->scenario, terminal_.language);
     }
   }
 

@@ -43,4 +43,13 @@ std::string quoted_sentence(const RunReport::Expected& stated, Language language
 std::string wrong_lines(std::span<const std::size_t> wrong, std::span<const Judgement> judgements,
                         const std::vector<RunReport::Expected>& stated, Language language);
 
+/// "expectation 1 fails": the results that the variant predicts, and the scenario itself does not.
+/// Empty if there are none.
+std::string expected_difference(const Scenario& base, const Scenario& variant, Language language);
+
+/// Indented lines that name the variants that passed. `difference` is theirs. `has_settings`: --set was
+/// given.
+std::string passed_variants_text(const std::vector<std::string>& names, const std::string& difference,
+                                 bool has_settings, Language language);
+
 }  // namespace netsplit::cli

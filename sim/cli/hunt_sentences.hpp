@@ -28,11 +28,12 @@ inline constexpr Text hunt_finishing{
 inline constexpr Text hunt_shrinking{
     "run {0} fails. Reducing it: {1} {1:run|runs} so far",
     "la ejecución {0} falla. Reduciéndola: {1} {1:ejecución|ejecuciones} hasta ahora"};
-inline constexpr Text hunt_found{"Found: run {1} of the search breaks the expectation {0}.",
-                                 "La ejecución {1} de la búsqueda incumple la expectativa {0}."};
+inline constexpr Text hunt_found{
+    "netsplit tried {1} {1:run|runs}. {1:That run|The last run} breaks the expectation {0}.",
+    "netsplit probó {1} {1:ejecución|ejecuciones}. {1:Esa|La última} incumple la expectativa {0}."};
 inline constexpr Text hunt_reduced{
     "netsplit then shrank the scenario to {}. It still breaks the expectation:",
-    "Después redujo el escenario a {}. Sigue incumpliendo la expectativa:"};
+    "Después, netsplit redujo el escenario a {}. Sigue incumpliendo la expectativa:"};
 inline constexpr Text hunt_size{
     "{1} {1:node|nodes}, {0} {0:fault|faults} and a length of {2}",
     "{1} {1:nodo|nodos}, {0} {0:fallo inyectado|fallos inyectados} y {2} de duración"};

@@ -19,8 +19,8 @@ Escribir     new         crea un escenario, un protocolo o una estrategia
              schema      imprime el JSON Schema, para el autocompletado
 Enseñar      page        convierte escenarios en lecciones para el navegador
              notebook    ejecuta un cuaderno de Jupyter con sus gráficas
-Comprobar    verify      comprueba que unos resultados son reproducibles
-             audit       comprueba que dos ejecuciones iguales coinciden
+Comprobar    verify      repite ejecuciones guardadas y compara el resultado
+             audit       detecta protocolos que no son deterministas
              validate    compara los resultados con mediciones publicadas
              conform     ejecuta los casos de prueba de Apache Pekko en netsplit
 Desarrollar  completion  genera el autocompletado (bash, zsh) o el manual

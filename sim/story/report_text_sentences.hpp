@@ -48,7 +48,7 @@ inline constexpr Text fault_note_parked{
     "waiting: messages and timers that waited for a paused node",
     "en espera: mensajes y temporizadores que esperaron a un nodo en pausa"};
 inline constexpr Text fault_note_late{
-    "slow: they took more than twice as long as in a run without the fault",
+    "slow: more than twice the time that the request takes without the fault",
     "lentas: peticiones de clientes que tardaron más del doble que sin el fallo"};
 inline constexpr Text fault_state_changed{"nodes affected", "nodos afectados"};
 inline constexpr Text fault_touched_nothing{"had no effect", "no tuvo efecto"};

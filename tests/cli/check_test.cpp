@@ -23,7 +23,8 @@ TEST_CASE("check finds the files below a directory, in order, and fails with the
   const Ended failed = call({"check", folder / "set"});
   CHECK(failed.code == 1);
   CHECK(begins(unwrapped(failed.out), "FAILED a/deep expectation 1 should hold, but failed: "));
-  CHECK(has(failed.out, "\nnetsplit ran 2 scenarios and their 2 variants.\n"));
+  CHECK(has(unwrapped(failed.out),
+            "Its variant “patient” passed. That variant predicts that expectation 1 fails."));
   CHECK(has(failed.out, "\n1 of 4 runs failed."));
   CHECK(has(failed.out, "Why: ./netsplit why " + (folder / "set/a/deep.json") + " 1\n"));
   folder.file("set/c.json", "{\n  \"length\": 12\n}\n");

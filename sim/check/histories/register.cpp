@@ -128,9 +128,8 @@ constexpr HistoryMetric kMetricsOfRegister[] = {
               "incluye las que borra un reinicio (véase reads.stale)"},
      .better = Better::less,
      .counts = is_lost_put,
-     .offence =
-         {"{0} discards a write from client {1}. It had been confirmed at {4} (value {3} for key {2})",
-          "{0} descarta una escritura del cliente {1}. Se había confirmado a los {4} (valor {3}, clave {2})"},
+     .offence = {"{0} drops a confirmed write from client {1} (value {3} for key {2})",
+                 "{0} descarta una escritura confirmada del cliente {1} (valor {3}, clave {2})"},
      .harm = Harm::lost_data},
     {.name = "reads.stale",
      .spanish = "lecturas antiguas",
