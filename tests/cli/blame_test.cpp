@@ -67,6 +67,21 @@ TEST_CASE("a limit that is missed without any fault says so, beside the share of
   CHECK(has(why, "The expectation also fails without any fault."));
 }
 
+TEST_CASE("a sentence in one language heads the Spanish answer too; its deadline is no warning in compare") {
+  const Folder folder;
+  const std::string file = folder.file("late.json", R"({"length": "30s", "params": {"timeout": "9s"},
+    "nodes": {"n": {"names": "a, b", "stack": [{"heartbeat": {"timeout": "$timeout"}}]}},
+    "timeline": [{"name": "dies", "at": "10s", "crash": "b"}],
+    "expect": [{"says": "a notices", "eventually": "b in a.suspects", "after": "dies", "within": "5s"}]})");
+  const Ended why = call({"why", file, "1", "--lang", "es"});
+  CHECK(has(why.out, "1  «a notices»: "));
+  CHECK(has(call({"run", file}).err, "can need"));
+  const std::string compared = call({"compare", file, "--over", "timeout=3s,9s", "--seeds", "1..8"}).out;
+  INFO(compared);
+  CHECK(begins(compared, "Use timeout=3s"));
+  CHECK_FALSE(has(compared, "warning"));
+}
+
 TEST_CASE("visits without an answer are traced to the store that was cut off") {
   const Folder folder;
   const std::string file = folder.file("library.json", library("journal-store"));

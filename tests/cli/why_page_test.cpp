@@ -128,8 +128,8 @@ TEST_CASE("a write that a wrong clock has lost is not called discarded") {
   const std::string page = call({"why", file, "1"}).out;
   INFO(page);
   CHECK(has_in_order(page, {"write of node b", "clocks differ"}));
-  CHECK_FALSE(has(page, "discards"));
-  CHECK_FALSE(has(page, "no recorded event"));
+  CHECK_FALSE(has(page, "drops a confirmed write"));
+  CHECK_FALSE(has(page, "No recorded event"));
 }
 
 TEST_CASE("run and why name a fault that prevents the recovery, although no event leads to it") {

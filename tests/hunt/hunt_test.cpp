@@ -52,7 +52,7 @@ TEST_CASE("a hunt through a primary and its backups finds the lost write, by one
   CHECK(caught.shrunk->to.faults == 1);
   CHECK(caught.shrunk->to.nodes == 3);
   CHECK(verdict_of(caught.finding->text) == Verdict::failed);
-  CHECK(has(caught.finding->sentence.en, "discards"));
+  CHECK(has(caught.finding->sentence.en, "drops a confirmed write"));
 }
 
 TEST_CASE("a smaller run asks the same: a number of nodes keeps those that it is about") {
