@@ -61,7 +61,7 @@ class LineWords {
       return fill(text, who, fields, blueprint_, language);
     };
     UserText says{sentence(Language::english), sentence(Language::spanish)};
-    // Each of them gave that number: it is not the sum. A sentence with {nodes:…} says so itself.
+    // The number is per node, not a sum. A sentence with {nodes:…} has its own wording for several nodes.
     if (marks.size() > 1 && has_count(info) && !has_gap(info.says, "nodes")) says = say(kInEachCase, says);
     if (marks.size() == 1) return {std::move(says), because_of(first, story_, blueprint_)};
     const UserText shared = shared_reason(info, marks, peer);

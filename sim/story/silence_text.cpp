@@ -172,7 +172,7 @@ class Account {
     const Absence& a = absence_;
     const auto [begin, end] = story_.span_of(fault, a.noticed);
     const MessageLog::Tally tally = story_.messages().tally(a.to, a.from, a.port, begin, end);
-    // If nothing passed, the fault's own line says so.
+    // The line that describes the fault already covers a complete cut.
     if (tally.delivered == tally.sent || tally.delivered == 0) return {};
     // What comes back may be of another kind.
     std::uint8_t kind = a.index;

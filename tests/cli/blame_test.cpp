@@ -56,7 +56,7 @@ TEST_CASE("an event that a later fault causes is not the same event, delayed") {
   CHECK_FALSE(has(why, "instead"));
 }
 
-TEST_CASE("a limit that is missed without any fault says so, beside the share of each fault") {
+TEST_CASE("why reports that an expectation also fails without any fault") {
   const Folder folder;
   const std::string file = folder.file("slow.json", R"({"length": "30s",
     "nodes": {"s": {"stack": [{"server": {"service": "100ms"}}]}, "u": {"stack": [{"load": {"targets": "s", "rate": "2/s"}}]}},
