@@ -40,7 +40,7 @@ function(sources_of_protocols result)
 endfunction()
 
 # ninja starts targets in the order of their definition. The verbs are one large unit, so they must not come last.
-set(first_verbs arguments asked_about first_program help main output_paths run run_files scenario_flags terminal what_if why)
+set(first_verbs arguments asked_about asked_record first_program help main output_paths run run_files scenario_flags terminal what_if why)
 list(TRANSFORM first_verbs PREPEND cli/)
 list(TRANSFORM first_verbs APPEND .cpp)
 add_library(netsplit_first_verbs OBJECT EXCLUDE_FROM_ALL ${first_verbs})

@@ -51,21 +51,6 @@ constexpr std::string_view kScissors = "✂";
 constexpr std::array<std::string_view, 11> kAddedByScreens{"node ", "“", "”", " ",       "\n", "\t",
                                                            "\r",    "«", "»", kScissors, "·"};
 
-/// What is left of a text without what only a screen adds: blanks, "node" or quotes around names, and
-/// scissors.
-std::string bare(std::string_view shown) {
-  const std::string plain = set_names_off(shown, "", "");
-  std::string_view text = plain;
-  std::string rest;
-  while (!text.empty()) {
-    const auto is_next = [&](std::string_view piece) { return text.starts_with(piece); };
-    const auto added = std::find_if(kAddedByScreens.begin(), kAddedByScreens.end(), is_next);
-    if (added == kAddedByScreens.end()) rest += text.front();
-    text.remove_prefix(added == kAddedByScreens.end() ? 1 : added->size());
-  }
-  return rest;
-}
-
 /// The number behind a verdict, as in a report's "ok  4  a and b shut down"; empty if there is none.
 std::string number_behind_sign(std::string_view line) {
   for (const std::string_view sign :
@@ -77,16 +62,9 @@ std::string number_behind_sign(std::string_view line) {
   return {};
 }
 
-/// In either of the forms that a report has: in its column, and within a sentence.
-bool begins_with_time(const std::string& bare_text, SimTime time, Duration length, Language language) {
-  const int decimals = moment_decimals(length);
-  return bare_text.starts_with(bare(seconds_text(time - kStart, language, decimals))) ||
-         bare_text.starts_with(bare(moment_text(time - kStart, language, decimals)));
-}
-
 /// The faults of a whole line of a report: "30.00 s «cut» begins: no message passes between {a} and {b}".
-/// With scissors, as older reports have them, the name is enough. If the line contains several, the longest
-/// counts.
+/// Other lines name faults in their reasons, so the fault must come first. With scissors, as older reports
+/// have them, its name anywhere is enough. If several match, the longest counts.
 std::vector<FaultId> faults_within(const std::string& bare_line, const Blueprint& blueprint, bool by_name) {
   std::vector<FaultId> found;
   std::size_t longest = 1;
@@ -99,7 +77,9 @@ std::vector<FaultId> faults_within(const std::string& bare_line, const Blueprint
     for (const std::string& text :
          {called.en, called.es, title.en, title.es, head(begins.en), head(begins.es)}) {
       const std::string name = bare(text);
-      if (name.size() < longest || bare_line.find(name) == std::string::npos) continue;
+      const bool matches = by_name ? bare_line.find(name) != std::string::npos
+                                   : bare_line.starts_with(name) || behind_time(bare_line).starts_with(name);
+      if (name.size() < longest || !matches) continue;
       if (name.size() > longest) found.clear();
       longest = name.size();
       if (found.empty() || found.back() != step.id) found.push_back(step.id);
@@ -112,9 +92,7 @@ std::vector<FaultId> faults_within(const std::string& bare_line, const Blueprint
 bool begins_with_time_of(const std::string& bare_text, const Step& step, Duration length) {
   const auto* const at = std::get_if<Constant>(&step.moment.at);
   if (step.moment.kind != Moment::Kind::at || at == nullptr) return false;
-  const SimTime time = kStart + at->value;
-  return begins_with_time(bare_text, time, length, Language::english) ||
-         begins_with_time(bare_text, time, length, Language::spanish);
+  return begins_with_time(bare_text, kStart + at->value, length);
 }
 
 /// The fault of that name, or that a report calls so, with or without what it acts on; kNoFault if there is
@@ -221,41 +199,30 @@ std::uint32_t position_of(const WindowMoment& wanted, const std::string& text, c
   throw BadInput("why", say(kWhyTooFew, shown(text.substr(0, text.find('#'))), occurrence));
 }
 
-/// The rest of a bare text that begins with a time, such as "2min21.10s". Empty if it has none.
-std::string_view behind_time(std::string_view text) {
-  const std::size_t unit = text.find_first_not_of("0123456789.,min");
-  const bool has_time =
-      unit != 0 && unit != std::string_view::npos && text[unit] == 's' && is_digit(text.front());
-  return has_time ? text.substr(unit + 1) : std::string_view{};
-}
+/// How a text must relate to a line.
+enum class Match : std::uint8_t {
+  begins,     ///< it begins with the line, and with the line's time if it has a time
+  contains,   ///< it contains the line
+  beginning,  ///< it is the beginning of the line, with or without a time
+};
 
-/// Where the text contains what some lines say: the longest of them, and among these those at the time that
-/// it begins with.
+/// Collects the lines that match a text. The longest ones count, and among these those at the text's time.
 class LineSearch {
  public:
-  LineSearch(const std::string& text, Duration length) : wanted_(bare(text)), length_(length) {}
+  LineSearch(const std::string& text, Duration length, Match match)
+      : wanted_(bare(text)), length_(length), match_(match) {}
 
   void look_at(const UserText& says, SimTime time, std::uint32_t mark) {
     for (const Language language : {Language::english, Language::spanish}) {
       const std::string line = bare(says.in(language));
-      if (line.size() < longest_ || wanted_.find(line) == std::string::npos) continue;
-      if (line.size() > longest_) {
+      if (line.empty() || line.size() < longest_ || !matches(line, time)) continue;
+      if (line.size() > longest_ && match_ != Match::beginning) {
         found_.clear();
         at_that_time_.clear();
+        longest_ = line.size();
       }
-      longest_ = line.size();
       if (found_.empty() || found_.back() != mark) found_.push_back(mark);
-      if (begins_with_time(wanted_, time, length_, language)) at_that_time_.push_back(mark);
-    }
-  }
-  /// The same for a text that is only the beginning of a line, with or without its time.
-  void look_at_beginning(const UserText& says, SimTime time, std::uint32_t mark) {
-    for (const Language language : {Language::english, Language::spanish}) {
-      const std::string line = bare(says.in(language));
-      const auto begins = [&](std::string_view text) { return !text.empty() && line.starts_with(text); };
-      if (!begins(wanted_) && !begins(behind_time(wanted_))) continue;
-      if (found_.empty() || found_.back() != mark) found_.push_back(mark);
-      if (begins_with_time(wanted_, time, length_, language)) at_that_time_.push_back(mark);
+      if (begins_with_time(wanted_, time, length_)) at_that_time_.push_back(mark);
     }
   }
   bool is_empty() const { return found_.empty(); }
@@ -269,9 +236,22 @@ class LineSearch {
   }
 
  private:
+  bool matches(const std::string& line, SimTime time) const {
+    const std::string_view rest = behind_time(wanted_);
+    switch (match_) {
+      case Match::begins:
+        return wanted_.starts_with(line) ||
+               (rest.starts_with(line) && begins_with_time(wanted_, time, length_));
+      case Match::contains: return wanted_.find(line) != std::string::npos;
+      case Match::beginning: break;
+    }
+    return (!wanted_.empty() && line.starts_with(wanted_)) || (!rest.empty() && line.starts_with(rest));
+  }
+
   std::string wanted_;
   Duration length_;
-  std::size_t longest_ = 1;
+  Match match_;
+  std::size_t longest_ = 0;
   std::vector<std::uint32_t> found_, at_that_time_;
 };
 
@@ -284,6 +264,79 @@ std::uint32_t mark_of_harm(const RunReport::Harm& harm, const Story& story) {
   const auto after = std::ranges::upper_bound(story.marks(), harm.first, {}, &ToldMark::time);
   if (after == story.marks().begin() || (after - 1)->time != harm.first) return SentMessage::kNoMark;
   return static_cast<std::uint32_t>(after - story.marks().begin() - 1);
+}
+
+/// The lines of a report, and the sentences of single marks.
+class MarkLines {
+ public:
+  MarkLines(const Simulation& simulation, const Story& story)
+      : blueprint_(simulation.blueprint()),
+        story_(story),
+        happened_(make_happenings(simulation, story)),
+        harms_(batch::harm_in(simulation, story)) {}
+
+  std::optional<AskedLine> in_report(const std::string& text, Match match) const {
+    LineSearch lines(text, blueprint_.scenario.length, match);
+    for (const RunReport::Happening& line : happened_)
+      if (!line.is_fault()) lines.look_at(line.says, line.time, line.marks.front());
+    for (const RunReport::Harm& harm : harms_)
+      if (const std::uint32_t mark = mark_of_harm(harm, story_); mark != SentMessage::kNoMark)
+        lines.look_at(harm.says, harm.first, mark);
+    if (lines.is_empty()) return {};
+    AskedLine asked = lines.result(story_);
+    for (const RunReport::Happening& line : happened_)
+      if (!line.is_fault() && line.marks.front() == asked.mark)
+        asked.others.assign(line.marks.begin() + 1, line.marks.end());
+    return asked;
+  }
+
+  /// A line of the report may join several marks: "d suspects a" is a part of "c and d suspect a".
+  std::optional<AskedLine> of_one_mark(const std::string& text, Match match) const {
+    LineSearch lines(text, blueprint_.scenario.length, match);
+    for (std::uint32_t i = 0; i < story_.marks().size(); ++i)
+      lines.look_at(says_of(story_.marks()[i], blueprint_), story_.marks()[i].time, i);
+    return lines.is_empty() ? std::nullopt : std::optional(lines.result(story_));
+  }
+
+ private:
+  const Blueprint& blueprint_;
+  const Story& story_;
+  std::vector<RunReport::Happening> happened_;
+  std::vector<RunReport::Harm> harms_;
+};
+
+/// The part of a chain that ends with the step that `why` prints as this line.
+std::optional<WhyChain> chain_up_to(const std::string& bare_line, const WhyChain& chain, Duration length) {
+  const std::string_view rest = behind_time(bare_line);
+  for (auto step = chain.steps.begin(); step != chain.steps.end(); ++step) {
+    const auto is_in = [&](Language language) {
+      const std::string line = bare(step->event.in(language));
+      return !line.empty() && (rest.empty() ? bare_line : rest).starts_with(line);
+    };
+    if ((is_in(Language::english) || is_in(Language::spanish)) &&
+        (rest.empty() || begins_with_time(bare_line, step->time, length)))
+      return WhyChain{.steps = {step, chain.steps.end()}};
+  }
+  for (const WhyChain& other : chain.also)
+    if (auto found = chain_up_to(bare_line, other, length)) return found;
+  return {};
+}
+
+/// Finds a line that only `why` prints, such as "a was down because of «crash»".
+std::optional<WhyChain> step_called(const std::string& text, const Simulation& simulation,
+                                    const Story& story) {
+  const Blueprint& blueprint = simulation.blueprint();
+  const std::string wanted = bare(text);
+  const auto within = [&](const WhyChain& chain) {
+    return chain_up_to(wanted, chain, blueprint.scenario.length);
+  };
+  for (std::size_t i = 0; simulation.judge().is_finished() && i < blueprint.scenario.expectations.size(); ++i)
+    if (auto found = within(why_expectation(simulation, story, i))) return found;
+  for (std::uint32_t i = 0; i < story.marks().size(); ++i)
+    if (auto found = within(why_mark(simulation, story, i))) return found;
+  for (const Trouble& trouble : story.troubles())
+    if (auto found = within(why_trouble(simulation, story, trouble))) return found;
+  return {};
 }
 
 /// Says that nothing is called so, and what is.
@@ -304,6 +357,34 @@ std::uint32_t mark_of_harm(const RunReport::Harm& harm, const Story& story) {
 
 }  // namespace
 
+std::string bare(std::string_view shown) {
+  const std::string plain = set_names_off(shown, "", "");
+  std::string_view text = plain;
+  std::string rest;
+  while (!text.empty()) {
+    const auto is_next = [&](std::string_view piece) { return text.starts_with(piece); };
+    const auto added = std::find_if(kAddedByScreens.begin(), kAddedByScreens.end(), is_next);
+    if (added == kAddedByScreens.end()) rest += text.front();
+    text.remove_prefix(added == kAddedByScreens.end() ? 1 : added->size());
+  }
+  return rest;
+}
+
+std::string_view behind_time(std::string_view text) {
+  const std::size_t unit = text.find_first_not_of("0123456789.,min");
+  const bool has_time =
+      unit != 0 && unit != std::string_view::npos && text[unit] == 's' && is_digit(text.front());
+  return has_time ? text.substr(unit + 1) : std::string_view{};
+}
+
+bool begins_with_time(const std::string& bare_text, SimTime time, Duration length) {
+  const int decimals = moment_decimals(length);
+  return std::ranges::any_of(std::array{Language::english, Language::spanish}, [&](Language language) {
+    return bare_text.starts_with(bare(seconds_text(time - kStart, language, decimals))) ||
+           bare_text.starts_with(bare(moment_text(time - kStart, language, decimals)));
+  });
+}
+
 AskedAbout asked_about(const std::string& text, const Blueprint& blueprint) {
   if (const FaultId fault = fault_named(text, blueprint); fault != kNoFault) return {fault};
   const auto number = expectation_called(text, blueprint);
@@ -316,41 +397,22 @@ AskedAbout asked_about(const std::string& text, const Blueprint& blueprint) {
   return {kNoFault, number};
 }
 
-AskedLine line_asked_about(const std::string& text, const Simulation& simulation, const Story& story) {
-  const Blueprint& blueprint = simulation.blueprint();
-  if (const auto mark = mark_called(text, blueprint)) return {position_of(*mark, text, story)};
-  // Of "a downs b" and "a downs b and c" the longer one is meant.
-  LineSearch lines(text, blueprint.scenario.length);
-  const std::vector<RunReport::Happening> happened = make_happenings(simulation, story);
-  const auto whole_line = [&] {
-    AskedLine asked = lines.result(story);
-    for (const RunReport::Happening& line : happened)
-      if (!line.is_fault() && line.marks.front() == asked.mark)
-        asked.others.assign(line.marks.begin() + 1, line.marks.end());
-    return asked;
-  };
-  for (const RunReport::Happening& line : happened)
-    if (!line.is_fault()) lines.look_at(line.says, line.time, line.marks.front());
-  const std::vector<RunReport::Harm> harms = batch::harm_in(simulation, story);
-  for (const RunReport::Harm& harm : harms)
-    if (const std::uint32_t mark = mark_of_harm(harm, story); mark != SentMessage::kNoMark)
-      lines.look_at(harm.says, harm.first, mark);
-  if (!lines.is_empty()) return whole_line();
-  // A line may join several nodes: "d suspects a" is a part of "c and d suspect a".
-  for (std::uint32_t i = 0; i < story.marks().size(); ++i)
-    lines.look_at(says_of(story.marks()[i], blueprint), story.marks()[i].time, i);
-  if (!lines.is_empty()) return lines.result(story);
-  // The beginning of a line is enough: "c becomes primary" of "c becomes primary with 3 writes".
-  for (std::uint32_t i = 0; i < story.marks().size(); ++i)
-    lines.look_at_beginning(says_of(story.marks()[i], blueprint), story.marks()[i].time, i);
-  if (!lines.is_empty()) return lines.result(story);
-  for (const RunReport::Happening& line : happened)
-    if (!line.is_fault()) lines.look_at_beginning(line.says, line.time, line.marks.front());
-  for (const RunReport::Harm& harm : harms)
-    if (const std::uint32_t mark = mark_of_harm(harm, story); mark != SentMessage::kNoMark)
-      lines.look_at_beginning(harm.says, harm.first, mark);
-  if (lines.is_empty()) refuse(text, blueprint);
-  return whole_line();
+std::variant<AskedLine, WhyChain> line_asked_about(const std::string& text, const Simulation& simulation,
+                                                   const Story& story, const RecordTrail* trail) {
+  if (const auto mark = mark_called(text, simulation.blueprint()))
+    return AskedLine{position_of(*mark, text, story)};
+  const MarkLines lines(simulation, story);
+  // A reason may contain the sentence of another mark, so the beginning of the text comes first.
+  if (auto line = lines.in_report(text, Match::begins)) return *line;
+  if (auto line = lines.of_one_mark(text, Match::begins)) return *line;
+  if (trail != nullptr && trail->found() != nullptr) return trail->chain();
+  if (auto chain = step_called(text, simulation, story)) return *chain;
+  if (auto line = lines.in_report(text, Match::contains)) return *line;
+  if (auto line = lines.of_one_mark(text, Match::contains)) return *line;
+  // "c becomes primary" is enough for "c becomes primary with 3 writes".
+  if (auto line = lines.of_one_mark(text, Match::beginning)) return *line;
+  if (auto line = lines.in_report(text, Match::beginning)) return *line;
+  refuse(text, simulation.blueprint());
 }
 
 }  // namespace netsplit::cli

@@ -10,6 +10,7 @@ namespace netsplit {
 namespace {
 
 constexpr Text kTheMessage{"the message “{}”", "el mensaje «{}»"};
+constexpr Text kSomeMessage{"a message", "un mensaje"};
 constexpr Text kSoManyMessages{"{0} “{1}” {0:message|messages}", "{0} {0:mensaje|mensajes} «{1}»"};
 
 /// Null if no protocol of the run has such a port.
@@ -35,9 +36,20 @@ std::string name_of_message(PortId port, std::uint8_t index, const Blueprint& bl
   return port.index() < blueprint.wiring->ports.size() ? blueprint.wiring->ports[port.index()] : "message";
 }
 
+bool is_answer(PortId port, std::uint8_t index, const Blueprint& blueprint) {
+  const MessageInfo* message = message_at(port, index, blueprint);
+  return message != nullptr && !message->answers.empty();
+}
+
 UserText one_message(PortId port, std::uint8_t index, const Blueprint& blueprint) {
-  const UserText plain = say(kTheMessage, name_of_message(port, index, blueprint));
-  const SpanishNoun noun = noun_of(port, index, blueprint);
+  if (const MessageInfo* message = message_at(port, index, blueprint)) return one_message(message);
+  return say(kTheMessage, name_of_message(port, index, blueprint));
+}
+
+UserText one_message(const MessageInfo* message) {
+  if (message == nullptr) return say(kSomeMessage);
+  const UserText plain = say(kTheMessage, message->name);
+  const SpanishNoun noun(message->spanish);
   return {plain.en, noun.one.empty() ? plain.es : std::string(noun.one)};
 }
 

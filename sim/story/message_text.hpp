@@ -11,11 +11,16 @@
 namespace netsplit {
 
 struct Blueprint;
+struct MessageInfo;
 
 /// The message's name.
 std::string name_of_message(PortId port, std::uint8_t index, const Blueprint& blueprint);
+/// Whether its protocol declares it as the answer to another message.
+bool is_answer(PortId port, std::uint8_t index, const Blueprint& blueprint);
 /// One of them: "the message “heartbeat”", "un latido".
 UserText one_message(PortId port, std::uint8_t index, const Blueprint& blueprint);
+/// The same for a declaration. Null: "a message".
+UserText one_message(const MessageInfo* message);
 /// "4 “heartbeat” messages", "4 latidos".
 UserText so_many_messages(std::uint64_t count, PortId port, std::uint8_t index, const Blueprint& blueprint);
 /// Chooses in a sentence what agrees with them: `{0:todas|todos}`.

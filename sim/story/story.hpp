@@ -151,6 +151,10 @@ class Story final : public Observer {
   std::vector<std::uint32_t> marks_of(EventId event) const;
   /// What brought an event about: the message that was heard, or a fault's step. Unknown for others.
   Reason reason_of(EventId event) const;
+  /// While the run goes on: the fault that led to the current event at that node, or kNoFault.
+  FaultId fault_at_hand(NodeId node) const {
+    return trigger_.node == node ? trigger_.reason.fault : kNoFault;
+  }
   /// What was sent in handling an event and never arrived; null if everything did.
   const SentMessage* lost_of(EventId event, SimTime time) const { return messages_.lost_of(event, time); }
   /// The last mark of a node at or before a time, of one layer or of any (kNoLayer); kNoMark if none.

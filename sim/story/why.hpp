@@ -122,6 +122,9 @@ std::string why_fault_text(const Simulation& simulation, const Story& story, Fau
 /// The same of a mark; `also_at`: when else the same was marked.
 std::string why_mark_text(const Simulation& simulation, const Story& story, std::uint32_t mark,
                           const std::vector<SimTime>& also_at, Language language, bool colour = false);
+/// The events of any chain, from the cause to the effect.
+std::string why_chain_text(const WhyChain& chain, const Story& story, const Blueprint& blueprint,
+                           Language language, bool colour = false);
 
 // Words that the report uses too.
 

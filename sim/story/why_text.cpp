@@ -232,6 +232,13 @@ std::string why_mark_text(const Simulation& simulation, const Story& story, std:
   return page.text();
 }
 
+std::string why_chain_text(const WhyChain& chain, const Story& story, const Blueprint& blueprint,
+                           Language language, bool colour) {
+  TextPage page(colour);
+  write_chain(page, chain, story, blueprint, language);
+  return page.text();
+}
+
 std::string why_fault_text(const Simulation& simulation, const Story& story, FaultId fault, Language language,
                            const Story* without, bool colour, const std::string& difference) {
   const Blueprint& blueprint = simulation.blueprint();

@@ -97,13 +97,13 @@ void add_details(JsonObject& line, const Record& r, const TraceNames& names) {
   line.fields("body", names.fields(r), names);
 }
 
+}  // namespace
+
 bool is_of_message(RecordKind kind) {
   return kind == RecordKind::altered || kind == RecordKind::sent || kind == RecordKind::duplicated ||
          kind == RecordKind::delivered || kind == RecordKind::dropped || kind == RecordKind::held ||
          kind == RecordKind::released;
 }
-
-}  // namespace
 
 std::string to_json_line(const Record& record, const TraceNames& names, std::string_view clock) {
   JsonObject line;

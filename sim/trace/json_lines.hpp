@@ -15,6 +15,9 @@
 
 namespace netsplit {
 
+/// Whether records of this kind are about a message, and have `from` and `to` in a trace.
+bool is_of_message(RecordKind kind);
+
 /// One record as JSON, without a line feed. Names come in a fixed order; what does not apply is left out.
 /// `clock` is JSON too.
 std::string to_json_line(const Record& record, const TraceNames& names, std::string_view clock = {});
