@@ -85,10 +85,19 @@ class Looker {
     return found;
   }
 
-  static bool is_for_one(const ProtocolInfo& protocol, const std::string& flag) {
-    const std::string two = "at least 2 of all: " + flag;
-    return std::any_of(protocol.properties.begin(), protocol.properties.end(),
-                       [&](const Property& p) { return p.claim == two && p.better == Better::less; });
+  /// Whether the protocol declares it as bad that two nodes have this flag.
+  bool is_for_one(const ProtocolInfo& protocol, const std::string& flag) const {
+    const Expectations& plan = simulation_.judge().plan();
+    for (std::size_t w = 0; w < plan.property_of_watch.size(); ++w) {
+      const PropertyInfo& property = plan.vocabulary->properties()[plan.property_of_watch[w]];
+      const auto* const two = std::get_if<facts::Quantified>(&plan.watches[w].claim.fact);
+      if (property.home != &protocol || property.better != Better::less || two == nullptr) continue;
+      const auto* const asked = std::get_if<facts::IsTrue>(&inner(*two).fact);
+      if (two->count == facts::Quantified::Count::at_least && two->number == 2 && asked != nullptr &&
+          asked->flag.text == flag)
+        return true;
+    }
+    return false;
   }
 
   void placements() {

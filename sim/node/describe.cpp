@@ -74,7 +74,8 @@ std::vector<MarkInfo> mark_infos(std::initializer_list<MarkParts> marks) {
                      .in_fingerprint = m.in_fingerprint,
                      .spanish = m.spanish,
                      .says_what_it_heard = m.says_what_it_heard,
-                     .ends = std::string(m.ends)});
+                     .ends = std::string(m.ends),
+                     .names_missing_messages = m.names_missing_messages});
   return infos;
 }
 

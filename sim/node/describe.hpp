@@ -46,6 +46,7 @@ struct MarkParts {
   std::string_view ends;
   std::vector<FieldInfo> (*fields)();
   bool in_fingerprint, says_what_it_heard;
+  bool names_missing_messages = false;
 };
 struct ServiceParts {
   std::string_view name;
@@ -124,6 +125,8 @@ struct Described<List<T...>> {
         std::string_view(M::name), spanish_name<M>(), M::says, {}, {}, {}, &fields_of<M>, true, false};
     if constexpr (requires { M::because; }) parts.because = M::because;
     if constexpr (requires { M::says_what_it_heard; }) parts.says_what_it_heard = M::says_what_it_heard;
+    if constexpr (requires { M::names_missing_messages; })
+      parts.names_missing_messages = M::names_missing_messages;
     if constexpr (requires { M::comes_of; }) parts.comes_of = M::comes_of;
     if constexpr (requires { M::ends; }) parts.ends = M::ends;
     if constexpr (requires { M::in_fingerprint; }) parts.in_fingerprint = M::in_fingerprint;

@@ -73,6 +73,8 @@ struct MarkInfo {
   /// The marks whose state this one ends, as "restore" ends "suspect", or several: "suspect, faulty". It is
   /// no reason for what went on until then.
   std::string ends{};
+  /// Its `because` already names the messages that did not arrive, so a report only adds their fate.
+  bool names_missing_messages = false;
 };
 
 struct ServiceInfo {

@@ -168,9 +168,9 @@ void read_fails(Reading& reading, const Spot& spot, VariantSpec& variant,
     for (std::size_t i = 0; i < spot->items().size(); ++i) {
       const Spot item(spot, i);
       const auto name = reading.read_text(item);
-      if (name && check_expectation_name(reading, item, *name, false, known)) {
-        variant.fails.emplace_back(*name, say(sentence::variant_fails_here, variant.name));
-      }
+      // A list gives no reasons.
+      if (name && check_expectation_name(reading, item, *name, false, known))
+        variant.fails.emplace_back(*name, UserText{});
     }
   } else if (spot->is_object()) {
     for (const JsonMember& member : spot->members()) {

@@ -78,7 +78,8 @@ UserText reason_alone(const ToldMark& mark, const Story& story, const Blueprint&
   if (mark.reason.absence)
     if (const Trouble* own = story.own_pause_behind(*mark.reason.absence))
       return say(kStoodStill, time_text(own->begin, blueprint));
-  const Text& because = blueprint.protocols[mark.layer.index()]->marks[mark.index].because;
+  const MarkInfo& info = blueprint.protocols[mark.layer.index()]->marks[mark.index];
+  const Text& because = info.because;
   UserText text;
   if (because.empty()) {
     const ReasonWords known = reason_words(mark, story, blueprint, of_many ? Length::of_many : Length::brief);
@@ -90,8 +91,9 @@ UserText reason_alone(const ToldMark& mark, const Story& story, const Blueprint&
   const Absence& absence = *mark.reason.absence;
   // The protocol also counts what a stopped node never sent.
   const bool was_away = story.trouble_of(absence.silent, absence.since, absence.noticed) != nullptr;
-  const bool is_counted =
-      !was_away && text.en.find(name_of_message(absence.port, absence.index, blueprint)) != std::string::npos;
+  // A declared reason names the requests without an answer. If the answers were lost, the remark names them.
+  const bool is_declared = info.names_missing_messages && !is_answer(absence.port, absence.index, blueprint);
+  const bool is_counted = !was_away && (because.empty() ? !text.empty() : is_declared);
   return with_remark(text, silence_in_brief(absence, story, blueprint, is_counted));
 }
 

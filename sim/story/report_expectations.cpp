@@ -8,7 +8,6 @@
 #include "sim/base/text.hpp"
 #include "sim/run/field_text.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/scenario/sentences.hpp"
 #include "sim/story/fault_text.hpp"
 #include "sim/story/holders.hpp"
 #include "sim/story/offence.hpp"
@@ -222,6 +221,15 @@ bool has_amount(const Judgement& judgement, ExpectationSpec::Mode mode) {
   return false;
 }
 
+/// Whether the scenario's author says why the expectation fails. A variant may only list its name.
+bool has_own_reason(const Scenario& scenario, std::size_t expectation) {
+  const ExpectationSpec& spec = scenario.expectations[expectation];
+  for (const VariantSpec& variant : scenario.variants)
+    for (const auto& [name, reason] : variant.fails)
+      if (variant.name == scenario.variant && name == spec.name) return !reason.empty();
+  return !spec.fails.empty();
+}
+
 }  // namespace
 
 std::vector<RunReport::Expected> stated_expectations(const Blueprint& blueprint) {
@@ -250,10 +258,8 @@ std::vector<RunReport::Expected> judged_expectations(const Simulation& simulatio
     row.judgement = simulation.judge().judgements()[i];
     row.measured = measured_text(row.judgement, blueprint.scenario.expectations[i].mode, blueprint);
     row.is_amount = has_amount(row.judgement, blueprint.scenario.expectations[i].mode);
-    row.is_explained =
-        row.judgement.verdict == Verdict::failed && blueprint.scenario.is_as_written &&
-        !row.meant_to_fail.empty() &&
-        row.meant_to_fail.en != say(sentence::variant_fails_here, blueprint.scenario.variant).en;
+    row.is_explained = row.judgement.verdict == Verdict::failed && blueprint.scenario.is_as_written &&
+                       has_own_reason(blueprint.scenario, i);
     if (row.judgement.verdict != Verdict::held) describe_failure(simulation, i, row);
     if (row.judgement.verdict == Verdict::failed) row.operations = operations_behind(simulation, i);
   }

@@ -29,6 +29,7 @@ struct HeartbeatSuspect {
   static constexpr std::string_view name = "suspect";
   static constexpr std::string_view spanish = "sospecha";
   static constexpr Text says{"{node} suspects {peer}", "{node} sospecha de {peer}"};
+  static constexpr bool names_missing_messages = true;
   static constexpr Text because{
       "{missed:1 heartbeat did not arrive|{missed} heartbeats did not arrive|its timeout was over}",
       "{missed:no llegó 1 latido|no llegaron {missed} latidos|venció su plazo}"};

@@ -34,6 +34,7 @@ struct NfdSuspect {
   static constexpr std::string_view name = "suspect";
   static constexpr std::string_view spanish = "sospecha";
   static constexpr Text says{"{node} suspects {peer}", "{node} sospecha de {peer}"};
+  static constexpr bool names_missing_messages = true;
   static constexpr Text because{"heartbeat {number} had not arrived by its deadline, the freshness point",
                                 "el latido {number} no llegó dentro de su plazo, el punto de frescura"};
   NodeId peer;

@@ -41,6 +41,7 @@ struct PhiSuspect {
   static constexpr std::string_view spanish = "sospecha";
   static constexpr Text says{"{node} suspects {former:the previous instance of |}{peer}",
                              "{node} sospecha de {former:la instancia anterior de |}{peer}"};
+  static constexpr bool names_missing_messages = true;
   static constexpr Text because{"phi rose to {phi} after {missed} unanswered {missed:heartbeat|heartbeats}",
                                 "phi subió a {phi} tras {missed} {missed:latido|latidos} sin respuesta"};
   NodeId peer;

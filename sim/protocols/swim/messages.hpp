@@ -84,6 +84,7 @@ struct NoAck {
   static constexpr std::string_view spanish = "sin respuesta";
   static constexpr Text says{"{node} gets no ack from {peer} within a round",
                              "{node} no recibe respuesta de {peer} en su ronda"};
+  static constexpr bool names_missing_messages = true;
   static constexpr Text because{
       "{asked:an indirect ping through another member failed too|indirect pings through other members "
       "failed too|there was no other member for an indirect ping}",
