@@ -206,7 +206,7 @@ struct Restart {
 };
 struct Pause {
   static constexpr VerbTraits traits{
-      "pause", VerbRole::fault, Undo::resume, {"{1} {0:is|are} paused", "{0:queda|quedan} en pausa {1}"}};
+      "pause", VerbRole::fault, Undo::resume, {"{1} {0:is|are} paused", "{1} {0:entra|entran} en pausa"}};
   NodeSelection nodes;
 };
 struct Resume {
