@@ -330,12 +330,13 @@ std::optional<WhyChain> step_called(const std::string& text, const Simulation& s
   const auto within = [&](const WhyChain& chain) {
     return chain_up_to(wanted, chain, blueprint.scenario.length);
   };
+  for (const Trouble& trouble : story.troubles())
+    if (within(why_trouble(simulation, story, trouble)))
+      return why_stopped(simulation, story, trouble, trouble.begin);
   for (std::size_t i = 0; simulation.judge().is_finished() && i < blueprint.scenario.expectations.size(); ++i)
     if (auto found = within(why_expectation(simulation, story, i))) return found;
   for (std::uint32_t i = 0; i < story.marks().size(); ++i)
     if (auto found = within(why_mark(simulation, story, i))) return found;
-  for (const Trouble& trouble : story.troubles())
-    if (auto found = within(why_trouble(simulation, story, trouble))) return found;
   return {};
 }
 

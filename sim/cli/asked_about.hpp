@@ -44,7 +44,7 @@ std::variant<AskedLine, WhyChain> line_asked_about(const std::string& text, cons
                                                    const Story& story, const RecordTrail* trail);
 
 /// Whether the text looks like a line of a trace, even a damaged one.
-bool is_trace_line(std::string_view text);
+bool is_trace_line(std::string_view shown);
 /// Recognises the record of a trace line. `blueprint` has the names of nodes as the trace has them. Throws
 /// BadInput if the line is damaged.
 RecordTest record_in_trace(const std::string& text, std::shared_ptr<const Blueprint> blueprint);

@@ -19,20 +19,42 @@ namespace {
 
 constexpr Text kNoTraceLine{"{} is not one complete line of a trace",
                             "{} no es una línea completa de una traza"};
-constexpr Text kQuoteTraceLine{"copy the whole line, and put it between single quotes",
-                               "copie la línea entera y póngala entre comillas simples"};
+constexpr Text kQuoteTraceLine{"copy one whole line, and put it between single quotes",
+                               "copie una sola línea entera y póngala entre comillas simples"};
 constexpr Text kNotInThisRun{"this run has no such line in its trace",
                              "esa línea no está en la traza de esta ejecución"};
 constexpr Text kUseSameFlags{
     "give the same scenario, --seed, --variant and --set as for the run that wrote the trace",
     "indique el mismo escenario y las mismas opciones --seed, --variant y --set que al escribir la traza"};
 
+constexpr std::int64_t kMostExactInJq = std::int64_t{1} << 53;
+
 /// Whether a member is absent, or has this value. Comparing it saves writing the record as JSON.
 bool may_be(const Json* member, std::int64_t value) {
   return member == nullptr || !member->is_integer() || member->integer() == value;
 }
 
-/// Matches a record that has all members of the line. A logical clock is no part of a record.
+/// Whether a member of a line says something about its record. A logical clock is no part of a record. jq
+/// prints null for a member that is missing, and rounds a large `about`.
+bool identifies(const JsonMember& member) {
+  return member.key != "clock" && !member.value.is_null() &&
+         (member.key != "about" || (member.value.is_integer() && member.value.integer() < kMostExactInJq));
+}
+
+/// Reads JSON despite whole numbers beyond 63 bits, which the `about` of a timer may be.
+std::optional<Json> read_trace_line(std::string_view text) {
+  Problems ignored;
+  return read_json(text, "why", ignored);
+}
+
+/// Removes the colours that grep and jq print: ESC, "[", and the rest up to a letter.
+std::string without_colours(std::string text) {
+  for (auto at = text.find("\x1b["); at != std::string::npos; at = text.find("\x1b[", at))
+    text.erase(at, std::min(text.find_first_not_of("0123456789;", at + 2), text.size() - 1) + 1 - at);
+  return text;
+}
+
+/// Matches a record that has all members of the line.
 RecordTest trace_line_test(Json line, std::shared_ptr<const Blueprint> blueprint) {
   return [line = std::move(line), names = BlueprintNames(std::move(blueprint))](const Record& record) {
     if (!may_be(line.find("t"), ns(record.time)) || line.find("kind")->text() != name_of(record.kind))
@@ -40,17 +62,18 @@ RecordTest trace_line_test(Json line, std::shared_ptr<const Blueprint> blueprint
     if (record.event != kNoEvent &&
         !may_be(line.find("event"), static_cast<std::int64_t>(record.event.value)))
       return false;
-    const Json own = json_or_text(to_json_line(record, names));
+    const Json own = read_trace_line(to_json_line(record, names)).value_or(Json());
     return std::ranges::all_of(line.members(), [&](const JsonMember& wanted) {
       const Json* const value = own.find(wanted.key);
-      return wanted.key == "clock" || (value != nullptr && *value == wanted.value);
+      return !identifies(wanted) || (value != nullptr && *value == wanted.value);
     });
   };
 }
 
 }  // namespace
 
-bool is_trace_line(std::string_view text) {
+bool is_trace_line(std::string_view shown) {
+  const std::string text = without_colours(std::string(shown));
   const std::size_t brace = text.find('{');
   if (brace == std::string_view::npos) return false;
   const std::size_t key = text.find_first_not_of(" \t\r\n", brace + 1);
@@ -60,11 +83,11 @@ bool is_trace_line(std::string_view text) {
 
 RecordTest record_in_trace(const std::string& text, std::shared_ptr<const Blueprint> blueprint) {
   // grep prints a file name or a line number before the line.
-  Problems problems;
-  std::optional<Json> line = read_json(std::string_view(text).substr(text.find('{')), "why", problems);
+  const std::string plain = without_colours(text);
+  std::optional<Json> line = read_trace_line(std::string_view(plain).substr(plain.find('{')));
   const Json* const kind = line ? line->find("kind") : nullptr;
-  if (problems.has_errors() || kind == nullptr || !kind->is_string())
-    throw BadInput("why", say(kNoTraceLine, shown(text)), say(kQuoteTraceLine));
+  if (kind == nullptr || !kind->is_string())
+    throw BadInput("why", say(kNoTraceLine, shown(plain)), say(kQuoteTraceLine));
   return trace_line_test(std::move(*line), std::move(blueprint));
 }
 

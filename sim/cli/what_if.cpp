@@ -38,11 +38,12 @@ constexpr Text kCellHolds{"holds", "se cumple"}, kCellFails{"fails", "no se cump
 constexpr Text kCellUntested{"not tested", "sin probar"};
 constexpr Text kRowOfLostWrites{"confirmed writes lost", "escrituras confirmadas perdidas"};
 
+constexpr Text kQuotedCommand{"the step “{}”", "el paso “{}”"};
 constexpr Text kNotMarked{"this did not happen", "esto no ocurrió"};
 constexpr Text kMarkedThen{"Without {0}, this happens at {1} instead.", "Sin {0}, esto ocurre a los {1}."};
 constexpr Text kNotLinked{
-    "No recorded event links {} to this. It may have prevented something, or only changed random choices.",
-    "Ningún evento registrado relaciona {} con esto. Puede que impidiera algo, o que solo cambiara decisiones aleatorias."};
+    "No recorded event links {} to this. It may have changed a node's state, prevented something, or changed random choices.",
+    "Ningún evento registrado relaciona {} con esto. Puede que cambiara el estado de un nodo, que impidiera algo o que cambiara decisiones aleatorias."};
 constexpr Text kMarkedInPart{"Without {0}, this does not happen: {1}. This still happens: {2}.",
                              "Sin {0}, esto no ocurre: {1}. Esto sí ocurre: {2}."};
 constexpr Text kMarkedToo{"Without {}, this happens too.", "Sin {}, esto también ocurre."};
@@ -80,6 +81,11 @@ UserText words(const Value& value, const Blueprint& blueprint) {
 
 /// The fault as a sentence names it.
 UserText named(FaultId fault, const Simulation& simulation) {
+  // Several commands without names may have the same time.
+  if (const UserText command = command_sentence(fault, simulation.blueprint());
+      !command.empty() && !simulation.blueprint().step(fault).named &&
+      simulation.blueprint().step(fault).title.empty())
+    return say(kQuotedCommand, command);
   return fault_in_sentence(fault, simulation.blueprint(), simulation.receipts()[fault.index()].first_begin);
 }
 

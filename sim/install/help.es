@@ -134,9 +134,10 @@ Explica una expectativa, un evento o un fallo de una ejecución.
 Uso: ./netsplit why ESCENARIO N|NOMBRE [opciones]
 
 N es el número de una expectativa en el informe. NOMBRE es el nombre de un fallo
-o de una expectativa, una línea del informe como "c sospecha de a", o una marca:
-promote#2 es la segunda promoción. Use las mismas opciones que con `run`, para
-que la ejecución sea la misma.
+o de una expectativa, una línea del informe como "c sospecha de a", una línea de
+una traza entre comillas simples, o una marca: promote#2 es la segunda
+promoción. Use las mismas opciones que con `run`, para que la ejecución sea la
+misma.
 
 Cambiar la ejecución
   --seed N                otros números aleatorios. Por defecto, los del archivo

@@ -57,7 +57,8 @@ std::vector<CommandInfo> command_infos(std::initializer_list<CommandParts> comma
         {std::string(c.name), c.help, fields,
          [fields, store = c.store](const FieldValues& values, std::uint64_t seed, Bodies& bodies) {
            return store(fields, values, seed, bodies);
-         }});
+         },
+         c.says});
   }
   return infos;
 }

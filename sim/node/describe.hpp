@@ -38,6 +38,7 @@ struct CommandParts {
   Text help;
   std::vector<FieldInfo> (*fields)();
   BodyId (*store)(const std::vector<FieldInfo>&, const FieldValues&, std::uint64_t seed, Bodies&);
+  Text says{};
 };
 struct MarkParts {
   std::string_view name, spanish;
@@ -117,6 +118,9 @@ struct Described<List<T...>> {
                          return bodies.store(command);
                        }};
     if constexpr (requires { C::help; }) parts.help = C::help;
+    // Older commands may have a member of this name with another type.
+    if constexpr (requires { requires std::is_same_v<decltype(&C::says), const Text*>; })
+      parts.says = C::says;
     return parts;
   }
   template <class M>
@@ -211,6 +215,8 @@ ProtocolInfo describe() {
   detail::add_service_observations<P>(traits::Provides<P>{}, info.observations);
   info.views = views_of<P>();
   detail::add_service_views<P>(traits::Provides<P>{}, info.views);
+  if constexpr (requires(const P& p, Badge& b) { P::badge(p, b); })
+    info.badge = [](const void* p, Badge& b) { P::badge(*static_cast<const P*>(p), b); };
   info.serves = detail::Described<traits::Serves<P>>::template ports<traits::GivesWay<P>>();
   info.calls = detail::Described<traits::Calls<P>>::template ports<List<>>();
   info.provides = detail::Described<traits::Provides<P>>::services();

@@ -23,6 +23,8 @@
 
 namespace netsplit {
 
+class Badge;
+
 struct MessageInfo {
   std::string name;
   std::vector<FieldInfo> fields;
@@ -53,6 +55,8 @@ struct CommandInfo {
   std::vector<FieldInfo> fields;
   /// Makes the struct from values, stores it among the bodies.
   std::function<BodyId(const FieldValues&, std::uint64_t seed, Bodies&)> store;
+  /// What a node does on this command, with gaps as in a mark: "{node} writes {text}". May be empty.
+  Text says{};
 };
 
 struct MarkInfo {
@@ -143,6 +147,8 @@ struct ProtocolInfo {
   /// Estimates the bytes that its nodes keep of each other; empty if that does not grow with pairs of nodes.
   ReadFunction<std::uint64_t, const Surroundings&> memory;
   std::function<std::unique_ptr<Population>(const PopulationSetup&)> make;
+  /// Fills the badge that lessons draw beside a node, from the object that `observations` read. May be null.
+  void (*badge)(const void*, Badge&) = nullptr;
 };
 
 /// Thrown by a registry that has only a part of the protocols, if it is asked for another one. It is no

@@ -10,6 +10,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
+#include "sim/node/bodies.hpp"
 #include "sim/run/field_text.hpp"
 #include "sim/run/trace_names.hpp"
 #include "sim/scenario/verbs.hpp"
@@ -153,6 +154,15 @@ UserText with_details(const std::string& what, const UserText& details) {
   return joined(both(what), ": ", details);
 }
 
+/// The command as the node's protocol declares it. Null if the node has no such layer.
+const CommandInfo* command_at(NodeId node, const verbs::Do& verb, const Blueprint& blueprint) {
+  const auto& layers = blueprint.wiring->layers;
+  for (std::size_t l = 0; l < layers.size(); ++l)
+    if (layers[l].group == blueprint.group_of[node.index()] && layers[l].name == verb.layer)
+      return &blueprint.protocols[l]->commands[verb.command];
+  return nullptr;
+}
+
 /// "hand-split-" of "hand-split-2".
 std::string begin_by_hand(const Step& step) { return "hand-" + std::string(word_of(step.verb)) + "-"; }
 
@@ -274,8 +284,39 @@ static UserText effect_of(FaultId fault, const Blueprint& blueprint, std::uint32
   return scope_beside(fault_title(fault, blueprint), fault_scope(fault, blueprint, occurrence));
 }
 
+UserText command_sentence(FaultId fault, const Blueprint& blueprint, std::uint32_t occurrence) {
+  if (!is_of_blueprint(fault, blueprint)) return {};
+  const Step& step = blueprint.step(fault);
+  const auto* const verb = std::get_if<verbs::Do>(&step.verb);
+  if (verb == nullptr) return {};
+  // The sentence has its verb in the singular.
+  const NodeSet nodes = resolved_at(fault, occurrence, blueprint).nodes;
+  const CommandInfo* const command =
+      nodes.size() == 1 ? command_at(nodes.front(), *verb, blueprint) : nullptr;
+  if (command == nullptr || command->says.empty()) return {};
+  Bodies bodies;
+  const BodyId body = command->store(verb->values, seed_of_draws(step, occurrence, blueprint.seed), bodies);
+  const std::vector<TraceField> fields = read_fields(command->fields, bodies.body(body), blueprint);
+  for (std::size_t i = 0; i < fields.size(); ++i) {
+    const bool is_given =
+        std::ranges::any_of(verb->values, [&](const auto& value) { return value.first == i; });
+    const bool is_blank = fields[i].value.type == ValueType::word && fields[i].value.word.empty();
+    // The sentence must show all that the step gives, and must have no empty gap.
+    if (has_gap(command->says, fields[i].name) ? is_blank : is_given) return {};
+  }
+  const auto in = [&](Language language) {
+    return fill(command->says.in(language), name_in_sentence(nodes.front(), blueprint, language), fields,
+                blueprint, language);
+  };
+  const UserText sentence{in(Language::english), in(Language::spanish)};
+  return step.named || !step.title.empty()
+             ? joined(say(kFaultNamed, fault_title(fault, blueprint)), ": ", sentence)
+             : sentence;
+}
+
 UserText fault_begins(FaultId fault, const Blueprint& blueprint, std::uint32_t occurrence) {
   if (!is_of_blueprint(fault, blueprint)) return say(kBegins, fault_title(fault, blueprint));
+  if (UserText sentence = command_sentence(fault, blueprint, occurrence); !sentence.empty()) return sentence;
   const UserText effect = effect_of(fault, blueprint, occurrence);
   if (find_verb(word_of(blueprint.step(fault).verb))->undone_by.empty())
     return joined(say(kFaultNamed, fault_title(fault, blueprint)), ": ", effect);

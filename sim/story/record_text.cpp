@@ -19,7 +19,7 @@ constexpr Text operation_sentence(Outcome outcome) {
   switch (outcome) {
     case Outcome::invoke: return {"{0} begins the operation “{2}”", "{0} inicia la operación «{2}»"};
     case Outcome::ok:
-      return {"the operation “{2}” of {0} succeeds", "la operación «{2}» de {0} termina bien"};
+      return {"the operation “{2}” of {0} succeeds", "la operación «{2}» de {0} termina con éxito"};
     case Outcome::fail: return {"the operation “{2}” of {0} fails", "la operación «{2}» de {0} falla"};
     case Outcome::info:
       return {"the operation “{2}” of {0} ends with an unknown result",
@@ -58,6 +58,12 @@ constexpr Text kWaitsForBuffer{"an event waits at {0}, whose send buffer is full
                                "un evento espera en {0}, que tiene lleno el búfer de envío"};
 constexpr Text kMisread{"{0} misreads {2} from {1}", "{0} interpreta mal {2} de {1}"};
 constexpr Text kTampered{"an intruder alters {2} from {1} to {0}", "un intruso altera {2} de {1} a {0}"};
+/// The factor of a processor that no fault slows, in thousandths.
+constexpr std::int64_t kUsualSpeed = 1000;
+constexpr Text kSpeedChanged{"the processor of {0} changes its speed",
+                             "cambia la velocidad del procesador de {0}"};
+constexpr Text kSpeedRestored{"the processor of {0} has its usual speed again",
+                              "el procesador de {0} recupera su velocidad normal"};
 constexpr Text kParameterSet{"the parameter “{2}” of {0} changes", "cambia el parámetro «{2}» de {0}"};
 constexpr Text kFormatSet{"the message format of {0} changes", "cambia el formato de los mensajes de {0}"};
 
@@ -93,8 +99,7 @@ Text record_sentence(const Record& r) {
     case RecordKind::paused: return {"{0} is paused", "{0} entra en pausa"};
     case RecordKind::resumed: return {"{0} resumes", "{0} sale de la pausa"};
     case RecordKind::clock: return {"the clock of {0} changes", "cambia el reloj de {0}"};
-    case RecordKind::slowed:
-      return {"the processor of {0} changes its speed", "cambia la velocidad del procesador de {0}"};
+    case RecordKind::slowed: return r.a == kUsualSpeed ? kSpeedRestored : kSpeedChanged;
     case RecordKind::configured: return r.layer == kNoLayer ? kFormatSet : kParameterSet;
     case RecordKind::exited: return {"{0} ends its own process", "{0} termina su propio proceso"};
     case RecordKind::stopped_above:

@@ -1,6 +1,7 @@
 #include "sim/story/why_record.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -11,6 +12,7 @@
 #include "sim/story/fault_text.hpp"
 #include "sim/story/message_text.hpp"
 #include "sim/story/silence_text.hpp"
+#include "sim/story/subjects.hpp"
 #include "sim/story/words.hpp"
 #include "sim/trace/json_lines.hpp"
 
@@ -23,15 +25,18 @@ constexpr Text kMessageNeverArrived{"The message did not arrive: it was {}.", "E
 constexpr Text kMessageInTransit{"The message was still in transit at the end of the run.",
                                  "El mensaje seguía en camino al terminar la ejecución."};
 constexpr Text kMessageDelayedBy{"The message was delayed by {}.", "El mensaje se retrasó por {}."};
-constexpr Text kOperationLostMessage{
-    "This operation led to {0} from {1} to {2}. At {3}, that message was {4}.",
-    "Esta operación originó {0} de {1} a {2}. A los {3}, ese mensaje {4}."};
+constexpr Text kOperationLostMessage{"For this operation, {1} sent {0} to {2}. At {3}, that message was {4}.",
+                                     "Para esta operación, {1} envió a {2} {0}. A los {3}, ese mensaje {4}."};
 constexpr Text kOperationLastMessage{
-    "This operation led to {0} from {1} to {2}, which arrived at {3}. Queued work and retries are not followed.",
-    "Esta operación originó {0} de {1} a {2}, que llegó a los {3}. No se siguen los reintentos ni el trabajo en cola."};
+    "For this operation, {1} sent {0} to {2}, which arrived at {3}. No earlier message of it is known to be lost.",
+    "Para esta operación, {1} envió a {2} {0}, que llegó a los {3}. No consta que se perdiera ningún mensaje anterior."};
 constexpr Text kTimerRepeats{
-    "it had expired {0:once|{0} times} before, first at {1}, and was set again each time",
-    "ya había vencido {0:una vez|{0} veces}, la primera a los {1}, y cada vez se volvió a programar"};
+    "{0:it had already expired at {1}, and was set again|it had expired {0} times before, first at {1}, and was set again each time}",
+    "{0:ya había vencido a los {1} y se reprogramó|ya había vencido {0} veces, la primera a los {1}, y cada vez se reprogramó}"};
+constexpr Text kTimerWaited{"it was due at {}, but the node was paused",
+                            "debía vencer a los {}, pero el nodo estaba en pausa"};
+constexpr Text kWaitingMessage{"the event is a message: at {0}, {1}",
+                               "el evento es un mensaje: a los {0}, {1}"};
 constexpr Text kNoEarlierCause{"No earlier cause is recorded.", "No hay registrada ninguna causa anterior."};
 constexpr Text kTrailGoesOn{"The list has earlier causes. To see them, ask about its first line.",
                             "La lista tiene causas anteriores. Para verlas, pregunte por su primera línea."};
@@ -113,11 +118,12 @@ class TrailWalk {
              static_cast<Outcome>(r.index) == Outcome::invoke;
     });
     if (!invoke) return nullptr;
+    const std::set<EventId> attempts = events_between(*invoke);
     std::set<EventId> sent;
     const Record* last = nullptr;
     for (std::size_t i = *invoke; i < records_.size(); ++i) {
       const Record& r = records_[i];
-      if (r.kind == RecordKind::sent && (r.cause == records_[*invoke].cause || sent.contains(r.cause)))
+      if (r.kind == RecordKind::sent && (attempts.contains(r.cause) || sent.contains(r.cause)))
         sent.insert(r.event);
       if (!sent.contains(r.event)) continue;
       if (r.kind == RecordKind::dropped) return &r;
@@ -132,6 +138,26 @@ class TrailWalk {
     while (position-- > 0)
       if (test(records_[position])) return position;
     return {};
+  }
+
+  /// The event of the record at `first`, and the messages and timers that lead from it to the last record.
+  /// For an operation, these are its attempts.
+  std::set<EventId> events_between(std::size_t first) const {
+    std::map<EventId, EventId> cause_of;
+    for (std::size_t i = first; i < records_.size(); ++i) {
+      const Record& r = records_[i];
+      if (r.kind == RecordKind::sent) cause_of[r.event] = r.cause;
+      if (r.kind == RecordKind::timer && r.b == 0)
+        cause_of[r.event] = EventId{static_cast<std::uint64_t>(r.a)};
+    }
+    const EventId begin = records_[first].cause;
+    std::set<EventId> events{begin};
+    for (EventId event = records_.back().cause; event != begin;) {
+      const auto cause = cause_of.find(event);
+      if (cause == cause_of.end() || !events.insert(event).second) return {begin};
+      event = cause->second;
+    }
+    return events;
   }
 
   void add_line(const UserText& text, SimTime time) {
@@ -152,7 +178,7 @@ class TrailWalk {
 
   void add_trouble(NodeId node, SimTime time) {
     if (const Trouble* const trouble = story_.trouble_of(node, time, time))
-      append(why_trouble(simulation_, story_, *trouble, time));
+      append(why_stopped(simulation_, story_, *trouble, time));
   }
 
   /// Returns the position of the record that caused this one. If the cause is a mark or a fault, adds its
@@ -168,21 +194,21 @@ class TrailWalk {
         else if (r.drop == Drop::stream_reset && r.fault == kNoFault) return cause_of_reset(position);
         else add_fault_line(r.fault, r.time);
         return {};
-      case RecordKind::altered:
       case RecordKind::parked:
-      case RecordKind::queued: add_fault_line(r.fault, r.time); return {};
+      case RecordKind::queued:
+        if (const auto sent = sending_of(position))
+          chain_.steps.push_back(
+              {.sentence = say(kWaitingMessage, time_text(records_[*sent].time, names_.blueprint()),
+                               record_text(records_[*sent], names_))});
+        [[fallthrough]];
+      case RecordKind::altered: add_fault_line(r.fault, r.time); return {};
       case RecordKind::fault_begins:
       case RecordKind::fault_ends: return {};
-      case RecordKind::delivered:
-        return known(find_before(position, [&](const Record& sent) {
-          return sent.event == r.event &&
-                 (sent.kind == RecordKind::sent || sent.kind == RecordKind::duplicated ||
-                  sent.kind == RecordKind::released);
-        }));
+      case RecordKind::delivered: return known(sending_of(position));
       case RecordKind::duplicated:
         return known(find_before(position, [](const Record& sent) { return sent.kind == RecordKind::sent; }));
       case RecordKind::timer:
-        if (r.b != 0) return {};
+        if (add_pause(position) || r.b != 0) return {};
         return cause_of_timer(position);
       case RecordKind::missing:
         if (add_silence(r)) return {};
@@ -190,6 +216,27 @@ class TrailWalk {
       default: break;
     }
     return cause_within(r.cause, position);
+  }
+
+  /// The record with which the message at `position` left, or went on after it was held.
+  std::optional<std::size_t> sending_of(std::size_t position) const {
+    return find_before(position, [event = records_[position].event](const Record& r) {
+      return r.event == event && (r.kind == RecordKind::sent || r.kind == RecordKind::duplicated ||
+                                  r.kind == RecordKind::released);
+    });
+  }
+
+  /// If the timer was due while its node was paused, adds that pause and returns true.
+  bool add_pause(std::size_t position) {
+    const Record& timer = records_[position];
+    const auto parked = find_before(position, [&](const Record& r) {
+      return r.kind == RecordKind::parked && r.event == timer.event && r.layer == kNoLayer;
+    });
+    if (!parked) return false;
+    chain_.steps.push_back(
+        {.sentence = say(kTimerWaited, time_text(records_[*parked].time, names_.blueprint()))});
+    add_trouble(timer.node, records_[*parked].time);
+    return true;
   }
 
   /// A message is lost with its connection. If a fault had held it until then, that fault is the cause.
@@ -240,11 +287,19 @@ class TrailWalk {
   std::optional<std::size_t> cause_within(EventId event, std::size_t position) {
     const Record& r = records_[position];
     if (const std::uint32_t mark = story_.position_of(r.behind); mark != SentMessage::kNoMark) {
-      append(why_mark(simulation_, story_, mark));
+      // Of several such marks in one event, the cause is the one about the receiver, or else about the node
+      // itself.
+      const Subjects about{names_.node(r.kind == RecordKind::sent ? r.other : r.node)};
+      append(why_mark(simulation_, story_, alike_about(story_, mark, about, names_.blueprint())));
       return {};
     }
     if (const auto trigger = trigger_of(event, position)) return trigger;
     if (r.kind == RecordKind::timer) return known({});
+    if (r.kind == RecordKind::slowed && r.fault != kNoFault &&
+        story_.span_of(r.fault, r.time).second == r.time) {
+      add_line(fault_ends(r.fault, names_.blueprint()), r.time);
+      return {};
+    }
     if ((r.kind == RecordKind::restarted || r.kind == RecordKind::resumed) && r.fault == kNoFault)
       add_trouble(r.node, r.time);
     // The fault of a message with a delay only slowed it down. An intruder's message has no delay.
@@ -288,6 +343,21 @@ bool is_failed_operation(const Record& r) {
 }
 
 }  // namespace
+
+WhyChain why_stopped(const Simulation& simulation, const Story& story, const Trouble& trouble, SimTime at) {
+  WhyChain chain = why_trouble(simulation, story, trouble, at);
+  const FaultId fault = chain.steps.front().fault;
+  const std::vector<std::uint32_t> marks = story.marks_of(trouble.event);
+  if (fault != kNoFault) {
+    const SimTime begin = story.span_of(fault, chain.steps.front().time).first;
+    const UserText begins = fault_begins(fault, simulation.blueprint(), story.occurrence_of(fault, begin));
+    chain.steps.push_back({.sentence = begins, .brief = begins, .time = begin, .event = begins});
+  } else if (trouble.kind == Trouble::Kind::exited && !marks.empty()) {
+    const WhyChain exit = why_mark(simulation, story, marks.back());
+    chain.steps.insert(chain.steps.end(), exit.steps.begin(), exit.steps.end());
+  }
+  return chain;
+}
 
 RecordTrail::RecordTrail(const Simulation& simulation, const Story& story, RecordTest matches)
     : simulation_(simulation),

@@ -18,6 +18,9 @@ namespace netsplit {
 /// operation and the fields of a mark are in the record's body, so call it while the body is valid.
 UserText record_text(const Record& record, const BlueprintNames& names);
 
+/// As why_trouble(), and then the fault that stopped the node, or the marks that made it shut down.
+WhyChain why_stopped(const Simulation& simulation, const Story& story, const Trouble& trouble, SimTime at);
+
 using RecordTest = std::function<bool(const Record&)>;
 
 /// Watches a run until the first record that matches, and keeps the records before it.

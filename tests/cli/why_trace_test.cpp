@@ -46,9 +46,9 @@ class Traced {
   }
 
   const std::vector<std::string>& lines() const { return lines_; }
-  std::string first_with(const std::string& part) const {
+  std::string first_with(const std::string& part, const std::string& other = {}) const {
     for (const std::string& line : lines_)
-      if (has(line, part)) return line;
+      if (has(line, part) && has(line, other)) return line;
     FAIL("the trace has no " << part);
     return {};
   }
@@ -119,8 +119,9 @@ TEST_CASE("the answer to a trace line names its own fault and no other") {
     CHECK(faults_in(run.why(run.first_with(R"("kind":"restarted")"), language)) == "outage");
     CHECK(faults_in(run.why(run.first_with(R"("kind":"parked")"), language)) == "freeze");
     CHECK(faults_in(run.why(run.first_with(R"("kind":"resumed")"), language)) == "freeze");
+    CHECK(faults_in(run.why(run.first_with(R"("t":50000000000,"kind":"timer")", R"("node":"c")"),
+                            language)) == "freeze");
     CHECK(faults_in(run.why(run.first_with(R"("kind":"missing")"), language)) == "storm");
-    CHECK(faults_in(run.why(run.first_with(R"("outcome":"info")"), language)) == "storm");
     CHECK(faults_in(run.why(run.first_with(R"("kind":"delivered")"), language)).empty());
   }
 }
@@ -145,13 +146,16 @@ TEST_CASE("why takes a trace line as grep and jq print it, and with a logical cl
   REQUIRE(has(answer, "«outage»"));
   CHECK(run.why("t.jsonl:812:" + line + "\r\n").out == answer);
   CHECK(run.why(netsplit::to_report_json(netsplit::json_or_text(line))).out == answer);
+  CHECK(run.why("\x1b[01;31m\x1b[K{\x1b[m\x1b[K" + line.substr(1)).out == answer);
+  // A shell removes the inner quotes of a line between double quotes.
+  CHECK(run.why("{t:30000000000,kind:crashed}").out == answer);
+  CHECK(run.why(R"({"kind":"crashed","from":null})").out == answer);
   CHECK(run.why(with_clocks.first_with(R"("kind":"crashed")")).out == answer);
 }
 
 TEST_CASE("why refuses a damaged trace line and a line of another run, and names the fix") {
   const Traced run, other({"--seed", "2"});
-  for (const std::string damaged :
-       {"{t:30000000000,kind:crashed}", R"({"t":30000000000,"kind":"cra)", R"({"t":1})"}) {
+  for (const std::string damaged : {R"({"t":30000000000,"kind":"cra)", R"({"t":1})"}) {
     const Ended ended = run.why(damaged);
     CHECK(ended.code == 2);
     CHECK(has(ended.err, "single quotes"));
@@ -170,6 +174,19 @@ TEST_CASE("why answers each line of its own answer about an expectation") {
     INFO(event << "\n" << answer.out << answer.err);
     CHECK(faults_in(answer) == "outage");
   }
+}
+
+TEST_CASE("a failed operation names the fault that took one of its later attempts") {
+  const std::string file = std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/arena/3-2.json";
+  CHECK(has(call({"why", file, R"({"kind":"operation","outcome":"fail","event":7965})"}).out, "«cut»"));
+}
+
+TEST_CASE("why finds a timer whose number needs all 64 bits") {
+  const std::string file = std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/actors/supervision.json";
+  const Ended ended =
+      call({"why", file, R"({"kind":"timer","timer":"patience","about":15157213240681017106})"});
+  INFO(ended.err);
+  CHECK(ended.code == 0);
 }
 
 TEST_CASE("a line whose reason names a fault is not taken for that fault") {

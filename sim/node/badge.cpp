@@ -1,0 +1,46 @@
+#include "sim/node/badge.hpp"
+
+#include <utility>
+
+#include "sim/base/invariant.hpp"
+
+namespace netsplit {
+
+void Badge::value(Text label, Value value) {
+  INVARIANT(values_.size() < kMostValues, "a badge has at most two values");
+  values_.push_back({label, std::move(value)});
+}
+
+void Badge::value(Text label, std::uint64_t count) {
+  value(label, Value::count(static_cast<std::int64_t>(count)));
+}
+
+void Badge::harm(Text label, std::uint64_t count) {
+  value(label, count);
+  values_.back().is_harm = true;
+}
+
+void Badge::bar(Text label, std::uint64_t count, std::uint64_t capacity) {
+  INVARIANT(!bar_ && rows_.empty(), "a badge has one bar or one table");
+  bar_ = Bar{label, count, capacity};
+}
+
+void Badge::headings(Text entries, Text values) {
+  entries_heading_ = entries;
+  values_heading_ = values;
+}
+
+void Badge::row(BadgeRow row) {
+  INVARIANT(!bar_, "a badge has one bar or one table");
+  if (rows_.size() == kMostRows) {
+    ++rows_left_out_;
+    return;
+  }
+  if (row.entries.size() > kMostEntries) {
+    row.earlier += row.entries.size() - kMostEntries;
+    row.entries.erase(row.entries.begin(), row.entries.end() - kMostEntries);
+  }
+  rows_.push_back(std::move(row));
+}
+
+}  // namespace netsplit

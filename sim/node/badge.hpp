@@ -1,0 +1,84 @@
+#pragma once
+// The state that lessons draw beside a node: up to two values, and a small table or a bar.
+//
+//   static void badge(const Shop& shop, Badge& b) {
+//     b.bar({"waiting", "en cola"}, shop.queue.size(), shop.places);
+//     b.harm({"refused", "rechazadas"}, shop.refused);
+//   }
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/base/text.hpp"
+#include "sim/base/value.hpp"
+
+namespace netsplit {
+
+struct BadgeEntry {
+  std::string text;
+  /// In a log: its position or time, the same on all nodes.
+  std::int64_t order = 0;
+};
+
+/// A row of a badge's table.
+struct BadgeRow {
+  /// A word, or one node.
+  Value name;
+  /// Only the last Badge::kMostEntries are drawn, so a long log may give only these.
+  std::vector<BadgeEntry> entries{};
+  std::optional<Value> value{};
+  /// How many entries there are before `entries`.
+  std::size_t earlier = 0;
+  /// In a log: the order of the last entry that the node has received. A later entry in another node's row of
+  /// this name is drawn as a gap.
+  std::optional<std::int64_t> received_up_to{};
+};
+
+/// Collects what a protocol's `badge` function shows.
+class Badge {
+ public:
+  static constexpr std::size_t kMostValues = 2, kMostRows = 3, kMostEntries = 3;
+
+  struct Labelled {
+    Text label;
+    Value value;
+    bool is_harm = false;
+  };
+  struct Bar {
+    Text label;
+    std::uint64_t count = 0;
+    /// 0: there is no limit.
+    std::uint64_t capacity = 0;
+  };
+
+  /// CHECKs that there are at most kMostValues values and harms together.
+  void value(Text label, Value value);
+  void value(Text label, std::uint64_t count);
+  /// A count of something bad, such as refused requests. It is red, and hidden while it is 0.
+  void harm(Text label, std::uint64_t count);
+  /// `count` of `capacity` places are taken. CHECKs that the badge has no rows and no other bar.
+  void bar(Text label, std::uint64_t count, std::uint64_t capacity = 0);
+  /// Names the table's entries and its values. Without it the table has no headings.
+  void headings(Text entries, Text values);
+  /// Rows beyond kMostRows are only counted. CHECKs that the badge has no bar.
+  void row(BadgeRow row);
+
+  const std::vector<Labelled>& values() const { return values_; }
+  const std::optional<Bar>& bar() const { return bar_; }
+  const std::vector<BadgeRow>& rows() const { return rows_; }
+  std::size_t rows_left_out() const { return rows_left_out_; }
+  const Text& entries_heading() const { return entries_heading_; }
+  const Text& values_heading() const { return values_heading_; }
+
+ private:
+  std::vector<Labelled> values_;
+  std::optional<Bar> bar_;
+  std::vector<BadgeRow> rows_;
+  std::size_t rows_left_out_ = 0;
+  Text entries_heading_{}, values_heading_{};
+};
+
+}  // namespace netsplit
