@@ -8,10 +8,15 @@ file(GLOB_RECURSE test_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURC
 list(FILTER test_sources EXCLUDE REGEX "^(bench|fuzz|support|gui/window|gui/replay|compat)/")
 list(SORT test_sources)
 
+# The tests are compiled a third faster with little optimisation. What they test is optimised.
+set(quickly $<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:-Og>)
+
 if(NETSPLIT_BENCH AND bench_sources)
-  # Who builds the tests builds the benchmarks too, so that they go on compiling.
+  # A build with tests only checks that the benchmarks compile. `./netsplit bench` measures with the release build.
   add_executable(netsplit_bench ${bench_sources} support/scenario_builder.cpp)
-  if(NOT NETSPLIT_TESTS)
+  if(NETSPLIT_TESTS)
+    target_compile_options(netsplit_bench PRIVATE ${quickly})
+  else()
     set_target_properties(netsplit_bench PROPERTIES EXCLUDE_FROM_ALL ON)
   endif()
   target_link_libraries(netsplit_bench PRIVATE netsplit_lib nlohmann_json::nlohmann_json)
@@ -56,6 +61,7 @@ find_package(Catch2 REQUIRED)
 list(FILTER support_sources EXCLUDE REGEX "/main\\.cpp$")
 add_library(netsplit_test_main OBJECT support/main.cpp)
 target_link_libraries(netsplit_test_main PRIVATE netsplit_flags Catch2::Catch2)
+target_compile_options(netsplit_test_main PRIVATE ${quickly})
 add_executable(netsplit_tests ${test_sources} ${support_sources} $<TARGET_OBJECTS:netsplit_test_main>)
 target_link_libraries(netsplit_tests PRIVATE netsplit_gui_model netsplit_lib nlohmann_json::nlohmann_json)
 if(TARGET Catch2::Catch2WithMain)
@@ -64,8 +70,7 @@ else()
   target_link_libraries(netsplit_tests PRIVATE Catch2::Catch2)
 endif()
 target_compile_definitions(netsplit_tests PRIVATE NETSPLIT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-# What is tested is optimised; the tests themselves are compiled a third faster without.
-target_compile_options(netsplit_tests PRIVATE $<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:-Og>)
+target_compile_options(netsplit_tests PRIVATE ${quickly})
 if(NETSPLIT_UNITY)
   # A file whose helpers are called as a neighbour's has a namespace of its own; what includes clashing headers is alone.
   unity(netsplit_tests 20 ${test_sources})
@@ -108,7 +113,7 @@ if(NETSPLIT_GUI)
   target_compile_definitions(netsplit_gui_tests PRIVATE NETSPLIT_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
                                                         NETSPLIT_PROGRAM="$<TARGET_FILE:netsplit>"
                                                         NETSPLIT_GUI_PROGRAM="$<TARGET_FILE:netsplit_gui>")
-  target_compile_options(netsplit_gui_tests PRIVATE $<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:-Og>)
+  target_compile_options(netsplit_gui_tests PRIVATE ${quickly})
   add_dependencies(netsplit_gui_tests netsplit netsplit_gui)
   if(NETSPLIT_UNITY)
     set_target_properties(netsplit_gui_tests PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 12)
@@ -128,6 +133,7 @@ if(NETSPLIT_GUI)
     target_link_libraries(netsplit_replay_tests PRIVATE Catch2::Catch2)
   endif()
   target_compile_definitions(netsplit_replay_tests PRIVATE NETSPLIT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+  target_compile_options(netsplit_replay_tests PRIVATE ${quickly})
   add_test(NAME replay COMMAND netsplit_replay_tests --warn NoAssertions WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   set_tests_properties(replay PROPERTIES TIMEOUT 120)
 endif()

@@ -20,8 +20,8 @@ function(add_golden preset program)
   set_tests_properties(${preset}.golden PROPERTIES TIMEOUT 2400 FIXTURES_REQUIRED "${preset}")
 endfunction()
 
-# Beside this build, g++ optimised: clang++ not optimised, with the sanitizers, which cost a factor and replay one seed
-# of each scenario and none of the long variants. The other halves, g++ not optimised and clang++ optimised, with all others.
+# This build is optimised by g++. The sanitized one is not optimised, and is built by clang++. `--all` adds the other two
+# combinations.
 add_golden(test $<TARGET_FILE:netsplit>)
 set(sanitized netsplit)
 if(fuzz_sources)
@@ -29,7 +29,12 @@ if(fuzz_sources)
 endif()
 add_build(asan ${sanitized})
 add_golden(asan "${build_root}/asan/netsplit")
-set_tests_properties(asan.golden PROPERTIES ENVIRONMENT "NETSPLIT_GOLDEN_SEEDS=1;NETSPLIT_GOLDEN_EVENTS=60000")
+# The sanitizers make a run about a hundred times slower, so CI replays a sample. `autoscaler` and `pod` have no short scenario.
+set_tests_properties(asan.golden PROPERTIES
+  ENVIRONMENT "NETSPLIT_GOLDEN_SAMPLE=60000;NETSPLIT_GOLDEN_ALSO=scenarios/lessons/autoscaler.json")
+add_test(NAME asan.variants COMMAND "${replay}" "${build_root}/asan/netsplit" "${golden}")
+set_tests_properties(asan.variants PROPERTIES TIMEOUT 2400 FIXTURES_REQUIRED asan LABELS all
+  ENVIRONMENT "NETSPLIT_GOLDEN_SEEDS=1;NETSPLIT_GOLDEN_EVENTS=60000")
 foreach(preset gcc-debug clang)
   add_build(${preset} netsplit)
   add_golden(${preset} "${build_root}/${preset}/netsplit")

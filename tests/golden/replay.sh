@@ -3,11 +3,19 @@
 # fingerprint that is written in the table. Usage: replay.sh PROGRAM TABLE
 # NETSPLIT_GOLDEN_SEEDS=1 replays only the first seed of each scenario and variant, NETSPLIT_GOLDEN_EVENTS=N no variant that
 # has more than N events: a long one differs from its scenario in numbers rather than in what it runs through.
+# NETSPLIT_GOLDEN_SAMPLE=N replays only the shortest row of each file, if it has at most N events or the file is
+# NETSPLIT_GOLDEN_ALSO.
 set -euo pipefail
 program=$(readlink -f -- "$1") table=$(readlink -f -- "$2")
 cd -- "$(dirname -- "$table")/../.."  # The table names scenarios from the repository's root.
 parts=$(mktemp -d)
 trap 'rm -rf -- "$parts"' EXIT
+if [[ ${NETSPLIT_GOLDEN_SAMPLE:-} ]]; then
+  grep -v '^#' "$table" | LC_ALL=C sort -t $'\t' -k1,1 -k5,5n |
+    awk -F '\t' -v most="$NETSPLIT_GOLDEN_SAMPLE" -v also="${NETSPLIT_GOLDEN_ALSO:-}" \
+      '!seen[$1]++ && ($5 <= most || $1 == also)' >"$parts/sample"
+  table=$parts/sample
+fi
 # A file's rows stay together, where the fewest events are so far.
 awk -F '\t' -v cores="$(nproc)" -v folder="$parts" -v most="${NETSPLIT_GOLDEN_EVENTS:-0}" '
   /^#/ || (most && $2 != "base" && $5 > most) { next }
