@@ -13,6 +13,9 @@ namespace netsplit::banking {
 /// Command: order a transfer.
 struct ClientTransfer {
   static constexpr std::string_view name = "transfer";
+  static constexpr Text says{
+      "{node} orders a transfer of {amount} from account {from} to account {to}",
+      "{node} pide una transferencia de {amount} de la cuenta {from} a la cuenta {to}"};
   static constexpr Text help{"order a transfer", "pide una transferencia"};
   std::uint32_t from = 0, to = 0;
   Money amount{1'000'000};

@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/load_balancer/marks.hpp"
 #include "sim/protocols/load_balancer/outliers.hpp"
@@ -99,6 +100,7 @@ struct LoadBalancer {
   void on_timer(Context<LoadBalancer>& ctx, Timer timer, About subject);
 
   static void observe(Observed<LoadBalancer>& o);
+  static void badge(const LoadBalancer& self, Badge& b);
 
  private:
   using Ctx = Context<LoadBalancer>;

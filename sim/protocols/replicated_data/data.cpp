@@ -329,6 +329,22 @@ std::uint64_t digest_of(const Data& data) {
 std::string text_of(const Data& data) {
   return std::visit([](const auto& value) { return shown(value); }, data);
 }
+std::optional<std::vector<std::string>> parts_of(const Data& data) {
+  return std::visit(
+      [](const auto& value) -> std::optional<std::vector<std::string>> {
+        std::vector<std::string> parts;
+        if constexpr (requires { value.entries(); }) {
+          for (const auto& [key, entry] : value.entries())
+            parts.push_back(fmt::format("{}: {}", key.text(), shown(entry)));
+        } else if constexpr (requires { value.elements(); }) {
+          for (const auto& element : value.elements()) parts.emplace_back(element.text());
+        } else {
+          return std::nullopt;
+        }
+        return parts;
+      },
+      data);
+}
 Tally tally_of(const Data& data) {
   return std::visit([](const auto& value) { return tally(value); }, data);
 }

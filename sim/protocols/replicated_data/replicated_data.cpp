@@ -136,6 +136,20 @@ std::vector<UserText> ReplicatedData::refuse(const Config& config, const Surroun
   return refusals;
 }
 
+void ReplicatedData::badge(const ReplicatedData& self, Badge& b) {
+  for (const auto& [key, held] : self.durable.values) {
+    const std::optional<Data>& data = held.envelope->data;
+    if (!data) continue;
+    BadgeRow row{.name = Value::text(key.text())};
+    if (auto parts = parts_of(*data)) {
+      for (std::string& part : *parts) row.entries.push_back({std::move(part)});
+    } else {
+      row.value = Value::text(text_of(*data));
+    }
+    b.row(std::move(row));
+  }
+}
+
 void ReplicatedData::observe(Observed<ReplicatedData>& o) {
   o.number("keys", [](const ReplicatedData& d) { return static_cast<std::int64_t>(d.durable.values.size()); },
            {"keys that it knows, including deleted ones", "claves que conoce, incluidas las borradas"});

@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/node/badge.hpp"
 #include "sim/protocols/replicated_data/level.hpp"
 #include "sim/protocols/replicated_data/messages.hpp"
 #include "sim/protocols/replicated_data/replicator.hpp"
@@ -134,6 +135,7 @@ struct ReplicatedData : DistributedData {
 
   static std::vector<UserText> refuse(const Config& config, const Surroundings& around);
   static void observe(Observed<ReplicatedData>& o);
+  static void badge(const ReplicatedData& self, Badge& b);
   static void views(Views<ReplicatedData>& v);
 
  private:

@@ -66,6 +66,8 @@ void Server::on_start(Ctx& ctx) {
 /// Fewer workers: those too many finish what they have. More workers: they begin at once.
 void Server::on_configured(Ctx& ctx) {
   const std::uint32_t workers = ctx.config().workers;
+  const auto* bounded = std::get_if<Bounded>(&ctx.config().queue);
+  places_ = bounded == nullptr ? 0 : bounded->places;
   if (workers_.size() < workers) workers_.resize(workers);
   idle_.clear();
   for (std::uint32_t w = workers; w-- > 0;)
@@ -253,6 +255,12 @@ void Server::meter(Ctx& ctx) const {
 void Server::count_line(LocalTime now) {
   line_time_ += (now - line_changed_) * static_cast<std::int64_t>(waiting_.size());
   line_changed_ = now;
+}
+
+void Server::badge(const Server& self, Badge& b) {
+  b.bar({"waiting", "en cola"}, self.waiting_.size(), self.places_);
+  b.value({"in service", "en servicio"}, self.busy_);
+  b.harm({"refused", "rechazadas"}, self.refused_);
 }
 
 void Server::observe(Observed<Server>& o) {

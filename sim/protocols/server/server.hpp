@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/resilience/circuit_breaker.hpp"
 #include "sim/protocols/resilience/lately.hpp"
@@ -99,6 +100,7 @@ struct Server {
   void on_timer(Context<Server>& ctx, Timer timer, About worker);
 
   static void observe(Observed<Server>& o);
+  static void badge(const Server& self, Badge& b);
 
  private:
   using Ctx = Context<Server>;
@@ -165,6 +167,8 @@ struct Server {
   void count_line(LocalTime now);
 
   std::deque<Job> waiting_;
+  /// The capacity of the queue, for the badge. 0: no limit.
+  std::uint32_t places_ = 0;
   std::vector<Worker> workers_;
   /// Those of the configured workers that do nothing; the last one is taken first.
   std::vector<std::uint32_t> idle_;

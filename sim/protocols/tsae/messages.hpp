@@ -80,6 +80,7 @@ struct Port {
 /// Command: writes something at a site.
 struct Write {
   static constexpr std::string_view name = "write";
+  static constexpr Text says{"{node} writes {text}", "{node} escribe {text}"};
   static constexpr Text help{"writes an entry, which eventually reaches all sites",
                              "escribe una entrada, que acaba llegando a todos los sitios"};
   Label text;
@@ -92,6 +93,7 @@ struct Write {
 /// Command: begins a session now.
 struct Meet {
   static constexpr std::string_view name = "meet";
+  static constexpr Text says{"{node} begins a session with {with}", "{node} empieza una sesión con {with}"};
   static constexpr Text help{"begins a session with another site", "empieza una sesión con otro sitio"};
   NodeId with = kNobody;
   static void fields(Fields<Meet>& f) {

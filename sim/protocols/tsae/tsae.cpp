@@ -61,6 +61,20 @@ std::vector<UserText> Tsae::advise(const Config& config, const Surroundings&) {
   return advice;
 }
 
+void Tsae::badge(const Tsae& self, Badge& b) {
+  b.headings({"log", "registro"}, {"summary", "resumen"});
+  const tsae::ReplicaLog& log = self.durable.log;
+  for (std::size_t i = 0; i < self.sites_.size(); ++i) {
+    BadgeRow row{.name = Value::set({self.sites_[i]}),
+                 .value = Value::quantity(Unit::duration, log.summary()[i]),
+                 .received_up_to = log.logs()[i].last_stamp()};
+    if (i < Badge::kMostRows)
+      for (const tsae::Entry& entry : log.logs()[i].entries())
+        row.entries.push_back({std::string(entry.text.text()), entry.stamp});
+    b.row(std::move(row));
+  }
+}
+
 void Tsae::observe(Observed<Tsae>& o) {
   o.number("entries", [](const Tsae& t) { return static_cast<std::int64_t>(t.durable.log.size()); },
            {"entries in its log, without those that it has purged",

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/services/broadcasting.hpp"
 #include "sim/protocols/services/partners.hpp"
@@ -76,6 +77,7 @@ struct Tsae : Broadcasting {
   static std::vector<UserText> advise(const Config& config, const Surroundings& around);
   static std::vector<UserText> refuse(const Config& config, const Surroundings& around);
   static void observe(Observed<Tsae>& o);
+  static void badge(const Tsae& self, Badge& b);
   static void views(Views<Tsae>& v);
 
  private:

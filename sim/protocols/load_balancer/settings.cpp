@@ -1,0 +1,60 @@
+// The parameters of a load balancer.
+
+#include "sim/protocols/load_balancer/load_balancer.hpp"
+
+namespace netsplit::balancing {
+namespace {
+constexpr std::string_view kCheckKinds[] = {"shallow", "deep"};
+}  // namespace
+
+void Checks::fields(Fields<Checks>& f) {
+  f("interval", &Checks::interval,
+    {"time between two checks of a target", "tiempo entre dos comprobaciones de un destino"})
+      .at_least(std::chrono::microseconds{1});
+  f("timeout", &Checks::timeout,
+    {"time after which an unanswered check fails", "tiempo tras el que falla una comprobación sin respuesta"})
+      .at_least(std::chrono::microseconds{1});
+  f("rise", &Checks::rise,
+    {"successful checks in a row that put a target back into rotation",
+     "comprobaciones correctas seguidas que devuelven un destino al reparto"})
+      .at_least(1);
+  f("fall", &Checks::fall,
+    {"failed checks in a row that take a target out of rotation",
+     "comprobaciones fallidas seguidas que retiran un destino del reparto"})
+      .at_least(1);
+  f.word("kind", &Checks::kind, kCheckKinds,
+         {"shallow: the process answers; deep: the check follows the same path as a request",
+          "shallow: responde el proceso; deep: la comprobación sigue el mismo camino que una petición"});
+}
+
+void LoadBalancer::Config::fields(Fields<Config>& f) {
+  f("targets", &Config::targets,
+    {"target servers or balancers; default: all except this balancer",
+     "servidores o balanceadores de destino; por defecto, todos menos este balanceador"});
+  f("policy", &Config::policy, {"how a target is chosen", "cómo se elige un destino"});
+  f("health", &Config::health,
+    {"how the balancer detects which targets are healthy",
+     "cómo detecta el balanceador qué destinos están sanos"});
+  f("timeout", &Config::timeout,
+    {"how long a target may take to answer; 0s: no limit",
+     "cuánto puede tardar un destino en responder; 0s: sin límite"});
+  f("retries", &Config::retries,
+    {"how many more targets are tried when a request is refused or not answered",
+     "a cuántos destinos más se envía una petición rechazada o sin respuesta"});
+  f("retry-budget", &Config::retry_budget,
+    {"limit on retries across all requests", "límite de reintentos para el conjunto de las peticiones"});
+  f("error-penalty", &Config::error_penalty,
+    {"how long an error counts as an active request, so that a target that fails fast does not look idle",
+     "cuánto tiempo cuenta un error como petición en curso, para que un destino que falla rápido no "
+     "parezca libre"});
+  f("healthy-panic-threshold", &Config::healthy_panic_threshold,
+    {"if the share of healthy targets is below this, all targets get requests, healthy or not; 0%: never",
+     "si el porcentaje de destinos sanos es menor que este, todos reciben peticiones, sanos o no; 0%: nunca"});
+  f("sticky", &Config::sticky,
+    {"a cookie sends each browser to its previous target, while that target is in rotation",
+     "una cookie envía cada navegador a su destino anterior, mientras este siga en el reparto"});
+  f("outlier-detection", &Config::outlier_detection,
+    {"whether errors take a target out of rotation", "si los errores retiran un destino del reparto"});
+}
+
+}  // namespace netsplit::balancing
