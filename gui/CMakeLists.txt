@@ -32,7 +32,7 @@ function(join_scripts variable)
   # For tests/tidy/pages.sh.
   file(WRITE "${PROJECT_BINARY_DIR}/generated/pages/${variable}.js" "(() => {\n${whole}})();\n")
 endfunction()
-join_scripts(replay_script data elements pen signs kinds map walls lanes bar quiz answers question story lists legends voice engine
+join_scripts(replay_script data elements pen signs kinds map badges walls lanes bar quiz answers question story lists legends voice engine
              live hands setup why replay)
 join_scripts(course_script pen course)
 # What runs beside a page is checked with them; gui/web/pack.py puts it together.

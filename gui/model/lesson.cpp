@@ -10,6 +10,7 @@
 #include "sim/base/shown_name.hpp"
 #include "sim/batch/harm.hpp"
 #include "sim/run/simulation.hpp"
+#include "sim/story/fault_text.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -41,6 +42,12 @@ Line line_of(const Happening& happening, const Recording& recording, const Story
   line.fault = happening.fault;
   line.kind =
       happening.kind == Happening::Kind::fault_begins ? Line::Kind::fault_begins : Line::Kind::fault_ends;
+  if (UserText command = command_sentence(happening.fault, *recording.blueprint,
+                                          story.occurrence_of(happening.fault, happening.time));
+      line.kind == Line::Kind::fault_begins && !command.empty()) {
+    line.says = std::move(command);
+    return line;
+  }
   const bool has_colon = happening.says.en.find(": ") != std::string::npos;
   line.says = happening.says.empty()
                   ? happening.title

@@ -45,6 +45,7 @@ class Looker {
       moment_.has_authorities = moment_.has_authorities || s.authority.layer != kNoLayer;
       moment_.has_leaders = moment_.has_leaders || s.leader.layer != kNoLayer;
     }
+    moment_.state_badges = state_badges(simulation_);
     number_views();
     fill_by_flag();
     links();

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "gui/model/state_badge.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/node_set.hpp"
 #include "sim/base/time.hpp"
@@ -70,6 +71,8 @@ struct Moment {
   bool is_over = false;
   /// By NodeId.
   std::vector<NodeLook> nodes;
+  /// By NodeId; empty if the run has no badges.
+  std::vector<StateBadge> state_badges;
   /// Whether some field of some protocol says whom its node holds for its group, or for failed.
   bool has_beliefs = false;
   /// Whether some protocol has a flag of which two at once are wrong, or says whom its node follows.

@@ -131,6 +131,10 @@ std::vector<SimTime> times_to_look(const Recording& recording, const Replay& rep
   const Duration step = (replay.until - replay.from) / static_cast<std::int64_t>(evenly);
   for (std::size_t i = 0; i < evenly; ++i) times.push_back(replay.from + step * static_cast<std::int64_t>(i));
   thin(times, most);
+  // A class looks at the badges at each stop, and at the end.
+  for (const Bookmark& bookmark : replay.bookmarks) add(times, kStart + bookmark.at);
+  add(times, replay.until);
+  thin(times, times.size());
   return times;
 }
 
@@ -170,6 +174,7 @@ void take_looks(Player& player, Replay& replay, const Progress& progress) {
       auto& looks = replay.looks[n];
       if (looks.empty() || !same_look(looks.back(), now)) looks.push_back(now);
     }
+    replay.state_badges.take(t, moment.state_badges, *replay.blueprint);
     replay.has_more_walls = replay.has_more_walls || leaves_out_links(moment);
     ReplaySides sides = sides_of(moment);
     sides.at = t;

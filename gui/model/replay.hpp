@@ -14,6 +14,7 @@
 #include "gui/model/bookmarks.hpp"
 #include "gui/model/lesson.hpp"
 #include "gui/model/player.hpp"
+#include "gui/model/replay_badges.hpp"
 #include "gui/model/replay_sides.hpp"
 #include "gui/model/verdicts.hpp"
 #include "sim/base/text.hpp"
@@ -122,6 +123,7 @@ struct Replay {
   /// By node, each where it differs from the one before.
   std::vector<std::vector<ReplayLook>> looks;
   std::vector<UserText> badges;
+  ReplayBadges state_badges;
   /// Who was apart from whom, each where it differs from the one before.
   std::vector<ReplaySides> sides;
   /// Some walls are missing: there were too many links to tell.

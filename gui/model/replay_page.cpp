@@ -107,6 +107,7 @@ class Page {
     steps();
     states();
     looks();
+    replay_.state_badges.write(blueprint_, out_);
     sides();
     messages();
     marks();

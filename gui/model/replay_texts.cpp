@@ -3,6 +3,7 @@
 #include "gui/model/pace_words.hpp"
 #include "gui/model/quiz_words.hpp"
 #include "gui/model/replay_page.hpp"
+#include "gui/model/state_badge.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -70,6 +71,7 @@ constexpr std::pair<std::string_view, Text> kPageTexts[] = {
     {"intruder", {"intruder", "intruso"}},
     {"signs", {"Legend", "Leyenda"}},
     {"absent", {"absent", "ausente"}},
+    {"gap", kGapLegend},
     {"crown", {"must be the only one", "solo puede haber uno"}},
     {"leads", {"others follow it", "los demás lo siguen"}},
     {"firstStop", quiz_words::first_stop},

@@ -60,6 +60,11 @@ void MapLegend::fill(const Moment& moment, const Desk& desk, const Theme& theme,
     has_tiles_ = std::any_of(placed.begin(), placed.end(), [](const auto& items) { return !items.empty(); });
   }
   if (has_tiles_) add(MapSign::tiles, desk.text(kLegendPlaced));
+  const auto has_log = [](const StateBadge& badge) {
+    return std::ranges::any_of(badge.lines,
+                               [](const BadgeLine& line) { return line.kind == BadgeLine::Kind::log; });
+  };
+  if (std::ranges::any_of(moment.state_badges, has_log)) add(MapSign::gap, desk.text(kGapLegend));
 
   letters_ = std::max(theme.small_text_size(), desk.theme().small_text_size());
   const QFontMetricsF metrics(theme.font(letters_));

@@ -13,7 +13,7 @@
 
 namespace netsplit::gui {
 
-enum class MapSign : std::uint8_t { group, flag, failed, crown, tiles };
+enum class MapSign : std::uint8_t { group, flag, failed, crown, tiles, gap };
 
 class MapLegend {
  public:

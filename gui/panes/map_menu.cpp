@@ -2,6 +2,8 @@
 #include <QMenu>
 #include <QToolTip>
 
+#include <algorithm>
+
 #include "gui/model/deed_words.hpp"
 #include "gui/model/draft.hpp"
 #include "gui/panes/map_pane.hpp"
@@ -11,13 +13,17 @@
 namespace netsplit::gui {
 namespace {
 
-constexpr Text kMapCutTo{"Cut the link from {} to", "Cortar el enlace de {} a"};
+constexpr Text kMapCutTo{"Cut the link from {} to", "Cortar el enlace desde «{}» hacia"};
 constexpr Text kMapLayout{"Layout", "Disposición"};
 constexpr Text kLayoutCircle{"circle", "círculo"};
 constexpr Text kLayoutClusters{"by zone or group", "por zona o grupo"};
 constexpr Text kLayoutLinks{"by links", "por enlaces"};
 constexpr Text kMapPlacesBack{"Reset node positions", "Restablecer las posiciones"};
 constexpr Text kMapNotDone{"This cannot be done here", "Esto no se puede hacer aquí"};
+constexpr Text kMapChooseSeveral{"To cut several nodes off, first draw a line around them",
+                                 "Para aislar varios nodos, rodéelos antes con una línea"};
+
+constexpr std::uint32_t kMostInMenu = 40;
 
 }  // namespace
 
@@ -40,6 +46,24 @@ void MapPane::contextMenuEvent(QContextMenuEvent* event) {
     where = mapToGlobal(scene_.at(nodes.front()).toPoint());
   }
   make_menu(nodes)->popup(where);
+}
+
+void MapPane::offer_cuts(QPoint above) {
+  scene();
+  if (!scene_.has_moment() || !desk().blueprint()) return;
+  auto* menu = new QMenu(this);
+  menu->setObjectName(QStringLiteral("cut-menu"));
+  menu->setAttribute(Qt::WA_DeleteOnClose);
+  if (gesture_.chosen.empty()) {
+    menu->addAction(desk().text(kMapChooseSeveral))->setEnabled(false);
+    const Blueprint& blueprint = *desk().blueprint();
+    for (std::uint32_t n = 0; n < std::min<std::size_t>(scene_.count(), kMostInMenu); ++n)
+      if (const auto step = split_step({NodeId{n}}, desk().now(), blueprint))
+        connect(menu->addAction(desk().text(deed_words::cut_off, blueprint.node_name(NodeId{n}))),
+                &QAction::triggered, this, [this, step] { do_step(*step); });
+  }
+  add_cuts(*menu, gesture_.chosen);
+  menu->popup(above - QPoint(0, menu->sizeHint().height()));
 }
 
 QMenu* MapPane::make_menu(const NodeSet& nodes) {
@@ -72,7 +96,6 @@ void MapPane::add_cuts(QMenu& menu, const NodeSet& nodes) {
   };
   if (const auto step = split_step(nodes, desk().now(), blueprint))
     add(menu, desk().text(deed_words::cut_off, hunt::text_of_nodes(nodes, blueprint.scenario)), *step);
-  constexpr std::uint32_t kMostInMenu = 40;
   if (nodes.size() == 1 && scene_.count() <= kMostInMenu) {
     QMenu* ways = menu.addMenu(desk().text(kMapCutTo, blueprint.node_name(nodes.front())));
     for (std::uint32_t n = 0; n < scene_.count(); ++n)

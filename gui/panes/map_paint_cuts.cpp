@@ -212,7 +212,7 @@ QRectF MapPainter::room_of(NodeId node) const {
   const QPointF at = scene_.at(node);
   const QRectF room(at.x() - wide / 2, at.y() - r - crown, wide,
                     2 * r + crown + (badge.isEmpty() ? 0 : metrics.height() + 4 * scale_));
-  return room.united(scene_.name_box(node));
+  return room.united(scene_.name_box(node)).united(scene_.badge_room(node));
 }
 
 void MapPainter::draw_arrow_head(QPointF tip, double degrees, double size) {

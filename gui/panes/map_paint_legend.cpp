@@ -32,6 +32,10 @@ void MapPainter::draw_sign(MapSign sign, QPointF at, double size) {
       break;
     case MapSign::failed: draw_failed_ring(at, size * 1.15, size / 4); break;
     case MapSign::crown: draw_crown(at, size, true); break;
+    case MapSign::gap:
+      painter_.setPen(QPen(theme_.dim_text(), 1.5, Qt::DashLine));
+      painter_.drawRect(QRectF(at.x() - 1.2 * size, at.y() - 0.9 * size, 2.4 * size, 1.8 * size));
+      break;
     case MapSign::tiles:
       for (const auto& [place, fill] :
            {std::pair{-1, theme_.background()}, {0, theme_.held()}, {1, theme_.bad()}}) {

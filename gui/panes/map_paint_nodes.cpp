@@ -257,6 +257,8 @@ bool MapPainter::is_free(const QRectF& box, NodeId own) const {
 QRectF MapPainter::badge_box(NodeId node) {
   const NodeLook& look = scene_.moment().nodes[node.index()];
   if (look.badge.empty() || scene_.radius() < kSmall * scale_) return {};
+  // The state badge says more, and needs the room.
+  if (!scene_.badge_room(node).isEmpty()) return {};
   // Its colour says it, and the legend what that is.
   if (scene_.is_crowded() && !scene_.moment().filled_by.empty()) return {};
   const QPointF at = scene_.at(node);

@@ -45,6 +45,8 @@ void MapPainter::draw(const MapGesture& gesture) {
   painter_.setOpacity(reasons_.empty() ? 1 : kDim);
   draw_links();
   painter_.setOpacity(1);
+  // A cut link that passes a badge stays visible.
+  draw_state_badges();
   draw_troubled_links();
   draw_queues();
   draw_closed_ways();
@@ -56,6 +58,7 @@ void MapPainter::draw(const MapGesture& gesture) {
   draw_frontier_names();
   draw_names(gesture);
   draw_hidden_faults();
+  draw_opened_badge(gesture.hovered != kNobody ? gesture.hovered : desk_.selection().node);
   draw_legend();
   if (!gesture.lasso.isEmpty()) {
     QColor tint = theme_.selected();

@@ -77,6 +77,12 @@ class MapPainter {
   bool is_free(const QRectF& box, NodeId own) const;
   void draw_pill(const QRectF& box, const QString& text, const QColor& area);
 
+  // map_paint_badges.cpp
+  void draw_state_badges();
+  /// The whole badge of a node that the user points at or selects, if the picture has no room for all.
+  void draw_opened_badge(NodeId node);
+  void draw_state_badge(NodeId node, const QRectF& room, double letters, bool is_short);
+
   // map_paint_tiles.cpp
   /// A tile for each thing that it holds.
   void draw_placed(std::vector<PlacedItem> items, NodeId node);

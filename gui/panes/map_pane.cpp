@@ -86,6 +86,11 @@ void MapPane::refresh(Change change) {
     chosen.erase(std::remove_if(chosen.begin(), chosen.end(), [&](NodeId n) { return n.value >= nodes; }),
                  chosen.end());
   }
+  // A screen reader reads the node that Tab selects.
+  const NodeId selected = desk().selection().node;
+  if (selected == kNobody) setAccessibleDescription({});
+  else if (!desk().is_playing() && isVisible() && scene().has_moment() && selected.index() < scene_.count())
+    setAccessibleDescription(words_of(selected));
   update();
 }
 
@@ -299,6 +304,9 @@ QString MapPane::words_of(NodeId node) const {
     words << desk().text(kMapGivenUp);
   if (look.parked != 0) words << desk().text(kMapParked, look.parked);
   for (const UserText& flag : look.flags) words << QString::fromStdString(flag.in(desk().language()));
+  const std::vector<StateBadge>& badges = scene_.moment().state_badges;
+  if (node.index() < badges.size() && !badges[node.index()].sentence.empty())
+    words << desk().text(badges[node.index()].sentence);
   return words.join(QLatin1Char('\n'));
 }
 

@@ -23,6 +23,8 @@ class MapPane final : public Pane {
   const MapScene& scene();
   /// Chosen by lasso or by keys.
   const NodeSet& chosen() const { return gesture_.chosen; }
+  /// Opens a menu of cuts above a point of the screen: for the chosen nodes, or else for each node.
+  void offer_cuts(QPoint above);
 
  protected:
   void paintEvent(QPaintEvent*) override;

@@ -48,7 +48,9 @@ void MapScene::update(const Desk& desk, QSize size) {
     if (moment_ && moment_->blueprint != blueprint_) moment_.reset();
     layout_ = usual_layout(*blueprint_);
     laid_out_.clear();
+    badge_shapes_.clear();
   }
+  if (take_badge_shapes()) other_places = true;
   if (laid_out_.empty()) {
     lay_out_nodes();
     other_places = true;
@@ -92,8 +94,18 @@ void MapScene::lay_out_nodes() {
 }
 
 void MapScene::place_nodes() {
-  const double s = theme_.scale();
   const double foot = moment_ ? legend_.top() : size_.height();
+  if (!place_with_badges(foot)) place_without_badges(foot);
+  for (const auto& [node, place] : moved_[{path_, layout_}])
+    if (node.index() < places_.size()) places_[node.index()] = place;
+  at_.clear();
+  for (const Point& p : places_)
+    at_.emplace_back(inner_.x() + p.x * inner_.width(), inner_.y() + p.y * inner_.height());
+  place_names();
+}
+
+void MapScene::place_without_badges(double foot) {
+  const double s = theme_.scale();
   // Names beside and below the outermost nodes, and a crown above.
   const double side = std::min(size_.width() * 0.1, 52 * s),
                top = std::min(52 * s, size_.height() * kTopShare), bottom = std::min(46 * s, foot * 0.18);
@@ -120,12 +132,6 @@ void MapScene::place_nodes() {
     radius_ = radius_in();
   }
   has_room_ = spacing >= 76 * s;
-  for (const auto& [node, place] : moved_[{path_, layout_}])
-    if (node.index() < places_.size()) places_[node.index()] = place;
-  at_.clear();
-  for (const Point& p : places_)
-    at_.emplace_back(inner_.x() + p.x * inner_.width(), inner_.y() + p.y * inner_.height());
-  place_names();
 }
 
 bool MapScene::sides_have_room() const {
@@ -187,6 +193,7 @@ void MapScene::place_names() {
   const QRectF picture(0, 0, size_.width(), moment_ ? legend_.top() : size_.height());
   std::vector<QRectF> taken;
   for (const QPointF& p : at_) taken.emplace_back(p.x() - r, p.y() - r, 2 * r, 2 * r);
+  for (std::uint32_t n = 0; n < at_.size(); ++n) taken.push_back(badge_room(NodeId{n}));
   for (std::uint32_t n = 0; n < at_.size(); ++n) {
     const QPointF p = at_[n];
     const double width = metrics.horizontalAdvance(written_name(NodeId{n})) + 4;
@@ -215,20 +222,19 @@ void MapScene::place_names() {
 
 /// Where each side has a ground of its own, the line between them keeps off their edges as it does off nodes:
 /// it would run through a wide side whose nodes stand far apart.
-void MapScene::add_edges(std::vector<Point>& points, std::vector<std::uint32_t>& side_of) const {
+void MapScene::add_edges(const std::vector<std::vector<Point>>& inside, std::vector<Point>& points,
+                         std::vector<std::uint32_t>& side_of) const {
   constexpr std::size_t kMostNodes = 32;  // with more, they fill their ground
   if (points.size() > kMostNodes) return;
   for (std::size_t a = 0; a < areas_.size(); ++a)
     for (std::size_t b = 0; b <= a; ++b)
       if (areas_[b].isEmpty() || (a != b && areas_[a].intersects(areas_[b]))) return;
   for (std::uint32_t side = 0; side < cuts_.sides; ++side) {
-    std::vector<Point> inside;
-    for (const NodeId node : cuts_.nodes_of(side)) inside.push_back(points[node.index()]);
-    const Outline hull = convex_hull(std::move(inside));
+    const Outline hull = convex_hull(inside[side]);
     for (std::size_t i = 0; i < hull.size(); ++i) {
       const Point from = hull[i], to = hull[(i + 1) % hull.size()];
       const int steps = static_cast<int>(std::hypot(to.x - from.x, to.y - from.y) / std::max(radius_, 1.0));
-      for (int s = 1; s < steps; ++s) {
+      for (int s = badge_layout_ ? 0 : 1; s < steps; ++s) {
         const double share = static_cast<double>(s) / steps;
         points.push_back({from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share});
         side_of.push_back(side);
@@ -244,8 +250,11 @@ void MapScene::outline_cuts() {
   std::vector<Point> points;
   for (const QPointF& p : at_) points.push_back(in_model(p));
   std::vector<std::vector<Point>> inside(cuts_.sides);
-  for (std::size_t n = 0; n < points.size(); ++n)
-    if (cuts_.side[n] != CutPicture::kNoSide) inside[cuts_.side[n]].push_back(points[n]);
+  for (std::uint32_t n = 0; n < points.size(); ++n) {
+    if (cuts_.side[n] == CutPicture::kNoSide) continue;
+    inside[cuts_.side[n]].push_back(points[n]);
+    for (const Point& corner : badge_corners(NodeId{n}, radius_)) inside[cuts_.side[n]].push_back(corner);
+  }
   std::vector<Outline> hulls;
   for (const std::vector<Point>& side : inside) hulls.push_back(convex_hull(side));
   for (std::size_t side = 0; side < hulls.size(); ++side) {
@@ -262,7 +271,7 @@ void MapScene::outline_cuts() {
   }
   std::vector<Point> places = points;
   std::vector<std::uint32_t> side_of = cuts_.side;
-  add_edges(places, side_of);
+  add_edges(inside, places, side_of);
   frontier_ = gui::frontier(places, side_of, size_.width(), size_.height());
   if (!frontier_.empty()) return;
   // Others stand between all sides: a line among those that have one.

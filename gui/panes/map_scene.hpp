@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "gui/desk.hpp"
+#include "gui/model/badge_layout.hpp"
 #include "gui/model/contour.hpp"
 #include "gui/model/cuts.hpp"
 #include "gui/model/layout.hpp"
@@ -71,6 +72,12 @@ class MapScene {
   NodeId node_at(QPointF point) const;
   NodeSet nodes_in(const QPolygonF& area) const;
 
+  // Badges.
+  /// Null if no badges are drawn.
+  const BadgeLayout* badge_layout() const { return badge_layout_ ? &*badge_layout_ : nullptr; }
+  /// The room that is kept for the node's badge; empty if it has none.
+  QRectF badge_room(NodeId node) const;
+
   // Cuts.
   const CutPicture& cuts() const { return cuts_; }
   /// By side; empty where another side's nodes would lie in it.
@@ -105,6 +112,15 @@ class MapScene {
  private:
   void lay_out_nodes();
   void place_nodes();
+  void place_without_badges(double foot);
+  // map_scene_badges.cpp
+  /// Returns whether the moment's badges need more room than the earlier ones.
+  bool take_badge_shapes();
+  /// Returns false if the badges do not fit above `foot`.
+  bool place_with_badges(double foot);
+  /// The corners of badge_room(), moved inwards by `inset` pixels.
+  std::vector<Point> badge_corners(NodeId node, double inset) const;
+
   /// Those of the cut that parts the network, where nodes stand now.
   bool sides_have_room() const;
   /// For a picture for a class in which they would be small, or the sides of a cut lie in each other: in all
@@ -113,7 +129,8 @@ class MapScene {
   void place_names();
   void place_captions(const std::vector<QRectF>& taken);
   void outline_cuts();
-  void add_edges(std::vector<Point>& points, std::vector<std::uint32_t>& side_of) const;
+  void add_edges(const std::vector<std::vector<Point>>& inside, std::vector<Point>& points,
+                 std::vector<std::uint32_t>& side_of) const;
   void find_routes();
   /// The places that a message goes through, of which it takes each link in the same time. Over a topology
   /// the shortest way that is open now; what a cut took went the usual one, up to where it is closed.
@@ -131,6 +148,8 @@ class MapScene {
   /// In the unit square, as laid out, and as they stand in a picture of this size, moved by hand.
   std::vector<Point> laid_out_, places_;
   std::map<std::pair<std::string, MapLayout>, std::map<NodeId, Point>> moved_;
+  std::vector<BadgeShape> badge_shapes_;
+  std::optional<BadgeLayout> badge_layout_;
   QRectF inner_;
   std::vector<QPointF> at_;
   double radius_ = 0;

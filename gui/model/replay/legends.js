@@ -49,6 +49,8 @@ function showLegends() {
   add(any((l) => l.status === DOWN), (p) => (shapes(p, [-1]), (p.strokeStyle = colour("--ink")), cross(p, 7, 8, 3)), text("down"));
   add(any((l) => l.status === PAUSED), (p) => ((p.strokeStyle = colour("--ink")), bars(p, 8, 8, 5)), text("paused"));
   add(any((l) => l.hasCrown), (p) => crown(p, 11, 9, 7), text(run.authorities ? "crown" : "leads"));
+  add(run.badgeLines.some(([kind]) => kind === LOG_LINE),
+    (p) => ((p.strokeStyle = colour("--dim")), p.setLineDash([4, 2]), p.strokeRect(2, 2, 20, 12)), text("gap"));
   kinds.named = "";
   element("kinds").hidden = !messages.length || !showsKinds();
   add(messages.length && !showsKinds(), (p) => ((p.fillStyle = colour("--accent")), p.beginPath(), p.arc(9, 8, 4, 0, 7), p.fill()), text("message"));

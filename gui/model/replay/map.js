@@ -74,6 +74,7 @@ function layOutMap() {
     return a === b ? least : Math.min(least, Math.hypot(a.x - b.x, a.y - b.y));
   }, Infinity);
   map.node = Math.max(3, Math.min(largest, nearest * 0.33));
+  layOutBadges();
 }
 
 function drawFlying(pen, t, fade) {
@@ -191,11 +192,14 @@ function drawWords(pen, words, x, y, ink) {
 
 function drawNameUnder(pen, i, look, trouble) {
   const { x, y } = map.places[i], r = map.node, name = nodes[i].name;
-  const badge = badgeOf(look);
+  // The state badge says more than a flag, and needs the room.
+  const badge = badgeGrid && badgeRoom(i).width ? "" : badgeOf(look);
   pen.textAlign = "center";
   pen.textBaseline = "middle";
   pen.font = nameFont;
-  let under = y + r + 11;
+  // A badge below the node leaves room only above it.
+  const down = badgeGrid && badgeGrid.isBelow ? -1 : 1;
+  let under = y + down * (r + 11);
   if (r > 10 && pen.measureText(name).width < 1.5 * r) {
     const hasGroup = look.status === UP && look.view >= 0;
     if (look.status === DOWN) drawWords(pen, name, x, y, "--ink");
@@ -207,7 +211,7 @@ function drawNameUnder(pen, i, look, trouble) {
   }
   if (look.status === PAUSED || !(r > 10 && pen.measureText(name).width < 1.5 * r)) {
     drawWords(pen, name, x, under, "--ink");
-    under += 15;
+    under += down * 15;
   }
   const small = [badge || stateOf(look), trouble].filter((part) => part).join(" · ");
   pen.font = badgeFont;
@@ -244,10 +248,11 @@ function drawMap(t, fade) {
   if (!map.width) return;
   const pen = penOf(mapCanvas, map.width, map.height);
   const moment = sides.at(t);
-  if (moment && moment.walls.length) {
-    drawSides(pen, moment);
-    drawWalls(pen, moment);
-  }
+  const hasWalls = moment && moment.walls.length > 0;
+  if (hasWalls) drawSides(pen, moment);
+  // A cut link that passes a badge stays visible.
+  drawBadges(pen, t);
+  if (hasWalls) drawWalls(pen, moment);
   drawFlying(pen, t, fade);
   const now = looks.map((l) => l.at(t));
   const troubles = hiddenTroublesAt(t);

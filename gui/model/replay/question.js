@@ -61,9 +61,12 @@ function resultAt(stop, t) {
 
 /// The verdicts on the answers before this question, as far as the run has shown them: the last two, at the end all.
 function earlierAt(stop, t) {
-  const told = stops.filter((before) => before.place < stop.place && guesses.has(before.place) && before.question.right &&
-    before.question.shown <= t && isRight(before, guesses.get(before.place)) !== undefined);
-  const verdicts = told.slice(t >= run.until ? 0 : -2).map((before) => [before, verdictOn(before)]);
+  const isJudged = (before) => guesses.has(before.place) && isRight(before, guesses.get(before.place)) !== undefined;
+  // A teacher asks the room and clicks on no answer.
+  const told = stops.filter((before) => before.place < stop.place && before.question && before.question.right &&
+    before.question.shown <= t && (isJudged(before) || t >= run.until));
+  const verdicts = told.slice(t >= run.until ? 0 : -2).map((before) =>
+    [before, isJudged(before) ? verdictOn(before) : { says: text("rightIs", pick(before.question.right)), is: "" }]);
   const last = verdicts.length ? verdicts[verdicts.length - 1][1].is : "";
   return { says: verdicts.map(([before, verdict]) => pick(before.question.asks) + " " + verdict.says).join("\n"),
     is: verdicts.every(([, verdict]) => verdict.is === last) ? last : "" };

@@ -37,7 +37,7 @@ function wallsOf(moment) {
     const pairs = within ? (a.length * (a.length - 1)) / 2 : a.length * b.length;
     // A wall says that the whole network is parted; few links say it of themselves.
     const tells = pairs > 60 || (a.length + b.length) * 2 > nodes.length;
-    const others = map.places.filter((_, n) => !a.includes(n) && !b.includes(n)), placesOf = (side) => side.map((n) => map.places[n]);
+    const others = map.places.filter((_, n) => !a.includes(n) && !b.includes(n)), placesOf = (side) => side.flatMap((n) => pointsOf(n, 0));
     const line = within || !tells ? null : wallBetween(placesOf(a), placesOf(b), others);
     if (line) drawn.push({ kind: wall.kind, line, both });
     else if (within && pairs > 60) drawn.push({ kind: wall.kind, ring: true, both: true });
@@ -120,7 +120,7 @@ function drawSides(pen, moment) {
   pen.save();
   pen.lineJoin = pen.lineCap = "round";
   for (const side of apart) {
-    const path = pathOf(hullOf(map.places.filter((_, n) => moment.sideOf[n] === side)));
+    const path = pathOf(hullOf(nodes.flatMap((_, n) => (moment.sideOf[n] === side ? pointsOf(n, map.node) : []))));
     const room = 2 * (map.node + Math.min(10, map.node / 2));
     pen.lineWidth = room;
     const isMixed = map.places.some((p, n) => moment.sideOf[n] !== side &&

@@ -250,6 +250,27 @@ TEST_CASE(
   check_alone(page);
 }
 
+TEST_CASE("a page reads the badges of a stop aloud, also on a phone") {
+  const Page page("crdt/shopping-list.json");
+  for (const auto& [width, height] : {std::pair{390, 844}, {1366, 768}}) {
+    browser().resize(width, height);
+    browser().open("about:blank");
+    browser().open(page.url() + "#lang=en&t=43");
+    CHECK(comes(
+        [] { return text_of("#voice").find("a — list: milk; money: 70; dinner: 8") != std::string::npos; }));
+    CHECK(text_of("#voice").find("e — list: tea, milk; money: 60; dinner: 9") != std::string::npos);
+  }
+  check_alone(page);
+}
+
+TEST_CASE("the end of a page has the answers to questions that nobody answered") {
+  const Page page("crdt/shopping-list.json");
+  browser().open(page.url() + "#lang=en&t=90");
+  CHECK(comes([] { return text_of("#earlier").find("The answer: milk and tea") != std::string::npos; }));
+  CHECK(text_of("#earlier").find("The answer: 30, and dinner at 9") != std::string::npos);
+  check_alone(page);
+}
+
 TEST_CASE("a line on what several nodes do names only those that have done it by then") {
   const Page page("gossip/who-fell.json");
   browser().open(page.url() + "#lang=en&t=22.43");

@@ -1,0 +1,36 @@
+#pragma once
+// The badges of a page's nodes over time. Equal lines and equal badges are written once.
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "gui/model/replay_json.hpp"
+#include "gui/model/state_badge.hpp"
+
+namespace netsplit::gui {
+
+class ReplayBadges {
+ public:
+  /// Notes the badges from `t` on. Requires ascending times.
+  void take(SimTime t, const std::vector<StateBadge>& badges, const Blueprint& blueprint);
+  /// Writes the members that replay/badges.js reads.
+  void write(const Blueprint& blueprint, ReplayJson& out) const;
+
+ private:
+  /// Numbers pieces of JSON in the order in which they first appear.
+  struct Pieces {
+    std::uint32_t number_of(std::string json);
+    void write(ReplayJson& out) const;
+    std::map<std::string, std::uint32_t> numbers;
+  };
+
+  Pieces lines_, contents_;
+  std::vector<BadgeShape> shapes_;
+  /// By node: each time at which its badge changes, with the new content.
+  std::vector<std::vector<std::pair<SimTime, std::uint32_t>>> changes_;
+};
+
+}  // namespace netsplit::gui
