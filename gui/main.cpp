@@ -18,6 +18,7 @@
 #include "gui/options.hpp"
 #include "gui/results/results_window.hpp"
 #include "gui/sentences.hpp"
+#include "gui/start/remembered.hpp"
 #include "gui/start/start_page.hpp"
 #include "sim/base/text.hpp"
 #include "sim/batch/store.hpp"
@@ -189,6 +190,7 @@ int main(int argc, char** argv) {
     QCoreApplication::setApplicationName(QStringLiteral("netsplit"));
     // Who draws a picture leaves no traces, and gets the same one everywhere.
     if (options.screenshot.empty()) QCoreApplication::setOrganizationName(QStringLiteral("netsplit"));
+    if (!options.has_language_flag) options.language = remembered_language().value_or(options.language);
     return netsplit::gui::run(options);
   } catch (const BadInput& error) {
     return complain(error.problems().to_text(options.language));

@@ -29,6 +29,7 @@
 #include "gui/keys_dialog.hpp"
 #include "gui/model/words.hpp"
 #include "gui/sentences.hpp"
+#include "gui/start/remembered.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/text.hpp"
@@ -290,6 +291,7 @@ void MainWindow::build_view_menu() {
   connect(hides, &QAction::toggled, this, [this](bool on) { desk_.set_hides_future(on); });
   add(view, sentence::other_language, QKeySequence(Qt::CTRL | Qt::Key_L), [this] {
     desk_.set_language(desk_.language() == Language::english ? Language::spanish : Language::english);
+    remember_language(desk_.language());
   });
   view->addSeparator();
   build_pane_actions(view);
@@ -356,7 +358,7 @@ void MainWindow::refresh(Change change) {
   speed_text_->setText(desk_.text(sentence::speed_text, number_text(desk_.speed(), 3, desk_.language())));
   play_->setText(desk_.text(desk_.is_playing() ? sentence::pause : sentence::play));
   for (QAction* action : for_message_) action->setEnabled(selected_flight() != kNone);
-  for (QAction* action : for_bookmarks_) action->setEnabled(!desk_.stops().empty());
+  for (QAction* action : for_bookmarks_) action->setEnabled(desk_.blueprint() != nullptr);
   undo_->setEnabled(desk_.draft().can_undo());
   redo_->setEnabled(desk_.draft().can_redo());
   if (desk_.blueprint()) setWindowTitle(title());

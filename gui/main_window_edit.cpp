@@ -131,6 +131,7 @@ void MainWindow::ask_note() {
 void MainWindow::go_bookmark(int by) {
   desk_.play(false);
   if (const Bookmark* to = desk_.next_stop(by)) desk_.seek(*to);
+  else if (by > 0 && desk_.blueprint()) desk_.seek(desk_.blueprint()->end());
 }
 
 }  // namespace netsplit::gui

@@ -180,6 +180,7 @@ Options read_options(const QStringList& arguments) {
   const auto is_set = [&](const char* name) { return parser.isSet(QString::fromUtf8(name)); };
   if (is_set("lang") && value("lang") != QStringLiteral("en") && value("lang") != QStringLiteral("es"))
     refuse("--lang", value("lang"), kFlagLanguage);
+  options.has_language_flag = is_set("lang");
   if (is_set("at")) options.at = read_at(value("at").toStdString());
   if (is_set("event")) options.event = number("--event", value("event"));
   if (is_set("size")) options.size = size_of(value("size"));

@@ -16,6 +16,8 @@ namespace netsplit::gui {
 
 struct Options {
   Language language = Language::english;
+  /// --lang was given, so a remembered language does not count.
+  bool has_language_flag = false;
   /// May be empty.
   std::string scenario;
   Overrides overrides;

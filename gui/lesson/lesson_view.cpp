@@ -38,6 +38,9 @@ constexpr Text kSlower{"Slower (−)", "Más despacio (−)"};
 constexpr Text kFaster{"Faster (+)", "Más deprisa (+)"};
 constexpr Text kAllPanes{"All panes", "Todos los paneles"};
 constexpr Text kWhereTheyPart{"Where they differ ▶▎", "Donde divergen ▶▎"};
+constexpr Text kCutButton{"✂ Cut", "✂ Cortar"};
+constexpr Text kCutButtonAbout{"Cut nodes off from the network at this moment",
+                               "Aislar nodos de la red en este instante"};
 constexpr Text kCompare{"Compare", "Comparar"};
 constexpr Text kCompareAbout{"Another run of this scenario beside this one",
                              "Otra ejecución de este escenario junto a esta"};
@@ -83,6 +86,7 @@ LessonView::LessonView(Desk& desk)
       next_(new QPushButton),
       slower_(new QPushButton(QStringLiteral("−"))),
       faster_(new QPushButton(QStringLiteral("+"))),
+      cut_(new QPushButton),
       why_(new QPushButton),
       compare_(new QPushButton),
       panes_(new QPushButton),
@@ -117,7 +121,7 @@ LessonView::LessonView(Desk& desk)
   for (QPushButton* button : {back_, play_, next_}) row->addWidget(button);
   for (QWidget* widget : std::initializer_list<QWidget*>{slower_, speed_, faster_}) row->addWidget(widget);
   row->addWidget(clock_, 1);
-  for (QPushButton* button : {why_, compare_, panes_}) row->addWidget(button);
+  for (QPushButton* button : {cut_, why_, compare_, panes_}) row->addWidget(button);
   all->addLayout(row);
   connect(back_, &QPushButton::clicked, this, [this] { go_stop(-1); });
   connect(play_, &QPushButton::clicked, this, [this] { this->desk().play(!this->desk().is_playing()); });
@@ -126,6 +130,10 @@ LessonView::LessonView(Desk& desk)
   faster_->setShortcut(Qt::Key_Plus);
   connect(slower_, &QPushButton::clicked, this, [this] { change_speed(-1); });
   connect(faster_, &QPushButton::clicked, this, [this] { change_speed(1); });
+  connect(cut_, &QPushButton::clicked, this, [this] {
+    this->desk().play(false);
+    map_->offer_cuts(cut_->mapToGlobal(QPoint(0, 0)));
+  });
   connect(why_, &QPushButton::clicked, this, &LessonView::why_asked);
   connect(panes_, &QPushButton::clicked, this, &LessonView::panes_asked);
   rivals_->setToolTipsVisible(true);
@@ -137,7 +145,7 @@ LessonView::LessonView(Desk& desk)
   });
   for (QPushButton* button : {slower_, faster_}) button->setMaximumWidth(40);
   // Space plays wherever the focus is.
-  for (QPushButton* button : {back_, play_, next_, slower_, faster_, why_, compare_, panes_})
+  for (QPushButton* button : {back_, play_, next_, slower_, faster_, cut_, why_, compare_, panes_})
     button->setFocusPolicy(Qt::TabFocus);
   fill_look();
   fill();
@@ -167,7 +175,8 @@ void LessonView::change_speed(int by) {
 
 void LessonView::fill_runs() {
   const bool two = compares();
-  for (QWidget* of_one : std::initializer_list<QWidget*>{about_, words_, why_}) of_one->setVisible(!two);
+  for (QWidget* of_one : std::initializer_list<QWidget*>{about_, words_, cut_, why_})
+    of_one->setVisible(!two);
   rival_map_->setVisible(two);
   compare_->setText(desk().text(two ? kOneRun : kCompare));
   compare_->setToolTip(two ? QString() : desk().text(kCompareAbout));
@@ -247,13 +256,19 @@ void LessonView::fill_look() {
   middle_->setStretch(0, share);
   for (const int beside : {1, 2}) middle_->setStretch(beside, 100 - share);
   const int size = theme.projector || is_low ? theme.text_size() : theme.text_size() * 5 / 4;
-  for (QWidget* widget : std::initializer_list<QWidget*>{about_, variants_, speed_, clock_, back_, play_,
-                                                         next_, slower_, faster_, why_, compare_, panes_})
+  for (QWidget* widget :
+       std::initializer_list<QWidget*>{about_, variants_, speed_, clock_, back_, play_, next_, slower_,
+                                       faster_, cut_, why_, compare_, panes_})
     widget->setFont(theme.font(size));
   // Sentences are read in its list.
   constexpr double kListWidth = 820;
   variants_->view()->setMinimumWidth(static_cast<int>(std::min(kListWidth * theme.scale(), 0.98 * width())));
   back_->setText(desk().text(kBackStop));
+  // In large letters the row has room only for the sign.
+  cut_->setText(theme.projector || is_low ? QStringLiteral("✂") : desk().text(kCutButton));
+  cut_->setMaximumWidth(theme.projector || is_low ? 40 : QWIDGETSIZE_MAX);
+  cut_->setToolTip(desk().text(kCutButtonAbout));
+  cut_->setAccessibleName(desk().text(kCutButtonAbout));
   why_->setText(desk().text(sentence::ask_why));
   panes_->setText(desk().text(kAllPanes));
   slower_->setToolTip(desk().text(kSlower));

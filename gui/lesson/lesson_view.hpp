@@ -81,7 +81,7 @@ class LessonView final : public Pane {
   TimeBar* bar_;
   /// The network, and the words beside it.
   QBoxLayout* middle_;
-  QPushButton *back_, *play_, *next_, *slower_, *faster_, *why_, *compare_, *panes_;
+  QPushButton *back_, *play_, *next_, *slower_, *faster_, *cut_, *why_, *compare_, *panes_;
   QMenu* rivals_;
   /// Whose parting has been shown.
   std::weak_ptr<const Recording> parted_;

@@ -293,26 +293,30 @@ void QuestionCard::show_result(const Bookmark& bookmark) {
   result_->setVisible(!result_->text().isEmpty());
 }
 
+QString QuestionCard::verdict_of(const Bookmark& asked) const {
+  const KnownAnswer* answer = asked.question ? truth(asked) : nullptr;
+  if (answer == nullptr || answer->right.empty()) return {};
+  if (shown_at(*asked.question, *answer, kStart + asked.at) > desk().now()) return {};
+  const std::string right = desk().text(answer->right).toStdString();
+  const auto guess = guesses_.find(wording(asked));
+  const auto verdict =
+      guess == guesses_.end() ? std::nullopt : is_right(*asked.question, *answer, guess->second);
+  // A teacher asks the room and clicks on no answer.
+  if (!verdict) return is_at_end() ? desk().text(quiz_words::right_is, right) : QString();
+  return *verdict
+             ? desk().text(quiz_words::right, right)
+             : desk().text(quiz_words::wrong, words_of(*asked.question, guess->second).toStdString(), right);
+}
+
 void QuestionCard::show_earlier(const Bookmark& bookmark) {
   QStringList lines;
   for (const Bookmark& before : desk().bookmarks()) {
     if (&before == &bookmark) break;
-    const auto guess = before.question ? guesses_.find(wording(before)) : guesses_.end();
-    if (guess == guesses_.end()) continue;
-    const KnownAnswer* answer = truth(before);
-    if (answer == nullptr || answer->right.empty()) continue;
-    const SimTime shown = shown_at(*before.question, *answer, kStart + before.at);
-    if (shown > desk().now()) continue;
-    const auto verdict = is_right(*before.question, *answer, guess->second);
-    if (!verdict) continue;
-    const std::string right = desk().text(answer->right).toStdString();
-    lines << desk().text(before.question->text) + QLatin1Char(' ') +
-                 (*verdict ? desk().text(quiz_words::right, right)
-                           : desk().text(quiz_words::wrong,
-                                         words_of(*before.question, guess->second).toStdString(), right));
+    const QString verdict = verdict_of(before);
+    if (verdict.isEmpty()) continue;
+    lines << desk().text(before.question->text) + QLatin1Char(' ') + verdict;
   }
-  if (desk().now() < desk().blueprint()->end())
-    lines = lines.mid(std::max<qsizetype>(0, lines.size() - kMostEarlier));
+  if (!is_at_end()) lines = lines.mid(std::max<qsizetype>(0, lines.size() - kMostEarlier));
   earlier_->setText(lines.join(QLatin1Char('\n')));
   earlier_->setVisible(!lines.isEmpty());
 }

@@ -40,6 +40,9 @@ class QuestionCard final : public Pane {
   void wrap_offers();
   void give(const Guess& guess);
   void show_result(const Bookmark& bookmark);
+  bool is_at_end() const { return desk().now() >= desk().blueprint()->end(); }
+  /// Whether the guess was right, once the run has shown that. Without a guess: the answer, at the end.
+  QString verdict_of(const Bookmark& asked) const;
   /// Verdicts on the answers before this question, as far as the run has shown them.
   void show_earlier(const Bookmark& bookmark);
   /// In rows; close together, short ones share a row.

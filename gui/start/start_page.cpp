@@ -12,7 +12,7 @@
 #include <utility>
 
 #include "gui/sentences.hpp"
-#include "gui/start/recent_scenarios.hpp"
+#include "gui/start/remembered.hpp"
 #include "gui/start/scenario_button.hpp"
 #include "gui/start/shelf_view.hpp"
 

@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-#include "gui/start/recent_scenarios.hpp"
+#include "gui/start/remembered.hpp"
 #include "gui/start/scenario_button.hpp"
 #include "gui/start/shelf_view.hpp"
 #include "gui/start/start_page.hpp"

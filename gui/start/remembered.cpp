@@ -1,4 +1,4 @@
-#include "gui/start/recent_scenarios.hpp"
+#include "gui/start/remembered.hpp"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -13,6 +13,7 @@ constexpr qsizetype kMost = 6;
 
 bool has_settings() { return !QCoreApplication::organizationName().isEmpty(); }
 QString key() { return QStringLiteral("recent-scenarios"); }
+QString language_key() { return QStringLiteral("language"); }
 
 }  // namespace
 
@@ -31,6 +32,18 @@ void remember_scenario(const std::string& path) {
   paths.removeAll(file.absoluteFilePath());
   paths.prepend(file.absoluteFilePath());
   settings.setValue(key(), QStringList(paths.mid(0, kMost)));
+}
+
+std::optional<Language> remembered_language() {
+  const QString code = has_settings() ? QSettings().value(language_key()).toString() : QString();
+  if (code.isEmpty()) return {};
+  return code == QStringLiteral("es") ? Language::spanish : Language::english;
+}
+
+void remember_language(Language language) {
+  if (has_settings())
+    QSettings().setValue(language_key(),
+                         language == Language::spanish ? QStringLiteral("es") : QStringLiteral("en"));
 }
 
 }  // namespace netsplit::gui
