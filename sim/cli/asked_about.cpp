@@ -74,8 +74,10 @@ std::vector<FaultId> faults_within(const std::string& bare_line, const Blueprint
                    title = by_name ? fault_title(step.id, blueprint) : ends;
     // "«cut» begins" is enough without what follows the colon.
     const auto head = [](const std::string& line) { return line.substr(0, line.find(": ")); };
-    for (const std::string& text :
-         {called.en, called.es, title.en, title.es, head(begins.en), head(begins.es)}) {
+    // `run -v` lists each crash of a churn behind the fault's name and a colon.
+    const UserText named = fault_in_sentence(step.id, blueprint);
+    for (const std::string& text : {called.en, called.es, title.en, title.es, head(begins.en),
+                                    head(begins.es), named.en + ":", named.es + ":"}) {
       const std::string name = bare(text);
       const bool matches = by_name ? bare_line.find(name) != std::string::npos
                                    : bare_line.starts_with(name) || behind_time(bare_line).starts_with(name);

@@ -189,6 +189,23 @@ TEST_CASE("why finds a timer whose number needs all 64 bits") {
   CHECK(ended.code == 0);
 }
 
+TEST_CASE("why takes the line of one crash of a churn for that churn") {
+  const Folder folder;
+  const std::string file = folder.file("churn.json", R"({"name": "churn", "length": "60s",
+    "nodes": {"n": {"names": "a..c", "stack": ["heartbeat"]}},
+    "timeline": [{"name": "wear", "at": "5s", "churn": "a..b", "up": "10s", "down": "5s", "for": "40s"}]})");
+  for (const std::string language : {"en", "es"}) {
+    const std::string answer = call({"why", file, "wear", "--lang", language}).out;
+    std::size_t crashes = 0;
+    for (const std::string& line : listed_events(call({"run", file, "-v", "--lang", language}).out)) {
+      if (!has(line, " s «wear»: ")) continue;
+      ++crashes;
+      CHECK(call({"why", file, line, "--lang", language}).out == answer);
+    }
+    CHECK(crashes >= 2);
+  }
+}
+
 TEST_CASE("a line whose reason names a fault is not taken for that fault") {
   const std::string file = std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/actors/location.json";
   const std::string line = "30.00 s node a gets the command “stop”";
