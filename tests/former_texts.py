@@ -13,7 +13,7 @@ from typing import Any
 
 SOURCES = Path(__file__).resolve().parents[1]
 RELEASE = "527c6886"
-TEXTS = {"title", "about", "sources", "says", "hint", "fails", "bookmarks"}
+TEXTS = {"title", "about", "sources", "says", "hint", "fails", "bookmarks", "words"}
 HEAD = """// Written by tests/former_texts.py.
 
 #include "sim/scenario/former_texts.hpp"

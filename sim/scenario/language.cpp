@@ -68,6 +68,10 @@ constexpr std::array kScenario = {
             K::bookmarks,
             {"moments to stop at when presenting the run",
              "momentos en los que detenerse al presentar la ejecución"}},
+    KeyInfo{"words",
+            K::words,
+            {"display names of nodes, parameters and data in lessons",
+             "nombres que se muestran en las lecciones para nodos, parámetros y datos"}},
     KeyInfo{"variants", K::variants, {"variations of this scenario", "variaciones de este escenario"}},
 };
 

@@ -86,6 +86,7 @@ enum class KeyKind {
   versions,
   zones,
   weather,
+  words,
 };
 
 struct KeyInfo {

@@ -78,6 +78,9 @@ Text kind_help(KeyKind kind) {
       return {"a time or a distribution: `\"20ms\"`, `{\"uniform\": [\"10ms\", \"30ms\"]}`",
               "un tiempo o una distribución: `\"20ms\"`, `{\"uniform\": [\"10ms\", \"30ms\"]}`"};
     case K::drift: return {"a share: `\"50ppm\"`, `\"-0.1%\"`", "una proporción: `\"50ppm\"`, `\"-0.1%\"`"};
+    case K::words:
+      return {"an object: `{\"shop\": {\"es\": \"tienda\"}}`",
+              "un objeto: `{\"shop\": {\"es\": \"tienda\"}}`"};
     case K::bookmarks: return {"a list of bookmarks", "una lista de marcadores"};
     case K::expectations: return {"a list of expectations", "una lista de expectativas"};
     case K::family: return {"an object: its parameters", "un objeto: sus parámetros"};

@@ -117,7 +117,8 @@ void substitute_params(Json& tree, const std::string& file, const std::vector<st
   Substitution substitution(params, file, flags, problems);
   for (JsonMember& member : tree.members()) {
     const bool is_prose = member.key == "$schema" || member.key == "name" || member.key == "title" ||
-                          member.key == "about" || member.key == "sources" || member.key == "bookmarks";
+                          member.key == "about" || member.key == "sources" || member.key == "bookmarks" ||
+                          member.key == "words";
     if (!is_prose && member.key != "params" && member.key != "variants") {
       substitution.walk(member.value, pointer_to("", member.key));
     }

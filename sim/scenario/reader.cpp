@@ -17,6 +17,9 @@ namespace {
 constexpr Text kMeasureFromTooLate{"there is nothing to measure after {}, because the run ends before",
                                    "no hay nada que medir tras {}, porque la ejecución acaba antes"};
 
+constexpr Text kNotOneWord{"{} is not one word", "{} no es una sola palabra"};
+constexpr Text kNotOneWordHint{"use only letters, digits, - and _", "use solo letras, cifras, - y _"};
+
 /// "two-halves" of "scenarios/netsplits/two-halves.json".
 std::string stem_of(std::string_view file) {
   const auto slash = file.find_last_of('/');
@@ -34,6 +37,18 @@ std::vector<std::string> read_texts(Reading& reading, const Spot& spot) {
   return texts;
 }
 
+void read_words(Reading& reading, const Spot& words) {
+  if (!words->is_object()) return reading.wrong_kind(words, sentence::kind_of_object);
+  for (const JsonMember& member : words->members()) {
+    const Spot spot(words, member);
+    if (!is_one_word(member.key))
+      reading.error(spot, say(kNotOneWord, shown(member.key)), say(kNotOneWordHint));
+    UserText name = reading.read_user_text(spot);
+    if (spot->is_string()) name.es = name.en;
+    reading.scenario.words[member.key] = std::move(name);
+  }
+}
+
 void read_head(Reading& reading, const ObjectReader& file, const std::string& path) {
   Scenario& scenario = reading.scenario;
   scenario.file = path;
@@ -42,6 +57,7 @@ void read_head(Reading& reading, const ObjectReader& file, const std::string& pa
   if (const auto title = file.find("title")) reading.read_user_text(*title);
   scenario.title = title_in(file.spot().json(), "");
   if (const auto about = file.find("about")) scenario.about = reading.read_user_text(*about);
+  if (const auto words = file.find("words")) read_words(reading, *words);
   if (const auto sources = file.find("sources")) scenario.sources = read_texts(reading, *sources);
   if (const auto seed = file.find("seed")) {
     const auto value = reading.read_whole(*seed, 0, std::numeric_limits<std::int64_t>::max());

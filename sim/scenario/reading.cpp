@@ -21,7 +21,7 @@ constexpr Text kReadUnknownFault{"there is no fault {}", "no existe el fallo {}"
 constexpr Text kKindOfText{"a text", "un texto"};
 constexpr Text kKindOfUserText{"a text, or one in each language", "un texto, o uno en cada idioma"};
 constexpr Text kReadUnknownLanguage{"{} is not a language: texts are in en or es",
-                                    "{} no es un idioma: los textos van en en o es"};
+                                    "{} no es un idioma: los idiomas son \"en\" y \"es\""};
 constexpr Text kKindOfFlag{"true or false", "true o false"};
 constexpr Text kKindOfWhole{"a whole number", "un número entero"};
 constexpr Text kReadNotWhole{"{} is not a whole number", "{} no es un número entero"};

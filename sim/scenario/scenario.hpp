@@ -427,6 +427,8 @@ struct Scenario {
   std::optional<SampleSpec> sample;
   /// In the order of the file. They change nothing of a run.
   std::vector<Bookmark> bookmarks;
+  /// Display names for lessons, by the word that they replace. A language without one is empty.
+  std::map<std::string, UserText, std::less<>> words;
   Duration measure_from{0};
   /// All variants of the file; `variant` is the one that this value is, or empty for the base.
   std::vector<VariantSpec> variants;

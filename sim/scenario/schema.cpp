@@ -114,6 +114,7 @@ Json of_kind(KeyKind kind) {
     case K::topology: return {{"anyOf", Json::array({words(bare_topologies()), ref("topology")})}};
     case K::translations: return list_of(list_of(of_kind(K::count)));
     case K::versions: return list_of(of_kind(K::count));
+    case K::words: return map_of(ref("user-text"));
     case K::user_text: return ref("user-text");
     case K::variants: return map_of(or_param(ref("variant")));
     case K::weather: {

@@ -142,3 +142,31 @@ TEST_CASE("every shipped scenario has a title in Spanish, and so have its named 
   }
   CHECK(files > 100);
 }
+
+TEST_CASE("display names replace whole words only, and keep a number at the end") {
+  const DisplayWords words{{"shop", {"", "tienda"}}, {"till", {"counter", "caja"}}, {"tea", {"", "té"}}};
+  const auto es = [&](std::string_view text) { return with_display_words(text, words, Language::spanish); };
+  CHECK(es("¿shop? «till12» → {shop,till}. tea.") == "¿tienda? «caja12» → {tienda,caja}. té.");
+  for (const char* kept :
+       {"shops", "workshop", "shop-2", "shop.sales", "a.shop", "shop=1", "teatro", "teaño", "12", ""})
+    CHECK(es(kept) == kept);
+  CHECK(with_display_words("shop till1", words, Language::english) == "shop counter1");
+}
+
+TEST_CASE("words change nothing of a scenario's hash, and each must be one word") {
+  Registry boards;
+  boards.add(describe<Board>());
+  Problems problems;
+  const auto read = [&](const std::string& more) {
+    const auto tree =
+        read_json(R"({"length": "9s", "nodes": {"a": {"stack": ["board"]}})" + more + "}", "b", problems);
+    return read_scenario(*tree, "b.json", boards, {}, problems);
+  };
+  const auto plain = read(""), worded = read(R"(, "words": {"a": "Ana", "tea": {"es": "té"}})");
+  REQUIRE((plain && worded));
+  CHECK(worded->hash == plain->hash);
+  CHECK(worded->words.at("a").es == "Ana");
+  CHECK(worded->words.at("tea").en.empty());
+  CHECK_FALSE(read(R"(, "words": {"green tea": "té"})"));
+  CHECK(problems.to_text(Language::english).find("is not one word") != std::string::npos);
+}

@@ -25,7 +25,8 @@ constexpr std::size_t kTinyHeader = 40, kTinyPair = 80;
 const std::map<std::string, std::string> kOneJob = {
     {"gui/main_window.cpp", "assembles the main window"},
     {"sim/base/node_selection.cpp", "parses a set of nodes"},
-    {"sim/scenario/language.cpp", "lists the keys of a scenario"}};
+    {"sim/scenario/language.cpp", "lists the keys of a scenario"},
+    {"sim/scenario/scenario.hpp", "declares a scenario as a value"}};
 
 bool begins(std::string_view text, std::string_view prefix) {
   return text.substr(0, prefix.size()) == prefix;
