@@ -11,18 +11,38 @@ void Badge::value(Text label, Value value) {
   values_.push_back({label, std::move(value)});
 }
 
-void Badge::value(Text label, std::uint64_t count) {
-  value(label, Value::count(static_cast<std::int64_t>(count)));
+void Badge::value(Text label, std::uint64_t number) {
+  value(label, Value::count(static_cast<std::int64_t>(number)));
+}
+
+void Badge::value(Text label, Text word) {
+  value(label, Value{});
+  values_.back().word = word;
+}
+
+void Badge::count(Text label, std::uint64_t count) {
+  value(label, count);
+  values_.back().kind = Labelled::Kind::count;
+}
+
+void Badge::count(Text label, Value value) {
+  this->value(label, std::move(value));
+  values_.back().kind = Labelled::Kind::count;
 }
 
 void Badge::harm(Text label, std::uint64_t count) {
   value(label, count);
-  values_.back().is_harm = true;
+  values_.back().kind = Labelled::Kind::harm;
 }
 
 void Badge::bar(Text label, std::uint64_t count, std::uint64_t capacity) {
   INVARIANT(!bar_ && rows_.empty(), "a badge has one bar or one table");
   bar_ = Bar{label, count, capacity};
+}
+
+void Badge::stock(Text label, std::uint64_t count) {
+  bar(label, count);
+  bar_->is_stock = true;
 }
 
 void Badge::headings(Text entries, Text values) {

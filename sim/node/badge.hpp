@@ -19,7 +19,8 @@ namespace netsplit {
 
 struct BadgeEntry {
   std::string text;
-  /// In a log: its position or time, the same on all nodes.
+  /// In a log: its position or time, the same on all nodes. In a set: a number that changes when the element
+  /// is added again.
   std::int64_t order = 0;
 };
 
@@ -45,22 +46,35 @@ class Badge {
   struct Labelled {
     Text label;
     Value value;
-    bool is_harm = false;
+    enum class Kind : std::uint8_t { state, count, harm } kind = Kind::state;
+    /// Replaces `value` if it is not empty.
+    Text word{};
   };
   struct Bar {
     Text label;
     std::uint64_t count = 0;
     /// 0: there is no limit.
     std::uint64_t capacity = 0;
+    bool is_stock = false;
   };
 
-  /// CHECKs that there are at most kMostValues values and harms together.
+  /// A part of the state. Lessons mark its changes. CHECKs that there are at most kMostValues values, counts
+  /// and harms together.
   void value(Text label, Value value);
-  void value(Text label, std::uint64_t count);
+  void value(Text label, std::uint64_t number);
+  void value(Text label, Text word);
+  /// A number that changes all the time, such as the open connections. Its changes are not marked.
+  void count(Text label, std::uint64_t count);
+  void count(Text label, Value value);
   /// A count of something bad, such as refused requests. It is red, and hidden while it is 0.
   void harm(Text label, std::uint64_t count);
   /// `count` of `capacity` places are taken. CHECKs that the badge has no rows and no other bar.
   void bar(Text label, std::uint64_t count, std::uint64_t capacity = 0);
+  /// A bar of things that the node holds, such as entities. Lessons show how many were on a node that has
+  /// failed.
+  void stock(Text label, std::uint64_t count);
+  /// For replicas: a number that is equal on nodes with equal data. Lessons show which nodes are equal.
+  void digest(std::uint64_t digest) { digest_ = digest; }
   /// Names the table's entries and its values. Without it the table has no headings.
   void headings(Text entries, Text values);
   /// Rows beyond kMostRows are only counted. CHECKs that the badge has no bar.
@@ -68,6 +82,7 @@ class Badge {
 
   const std::vector<Labelled>& values() const { return values_; }
   const std::optional<Bar>& bar() const { return bar_; }
+  const std::optional<std::uint64_t>& digest() const { return digest_; }
   const std::vector<BadgeRow>& rows() const { return rows_; }
   std::size_t rows_left_out() const { return rows_left_out_; }
   const Text& entries_heading() const { return entries_heading_; }
@@ -76,6 +91,7 @@ class Badge {
  private:
   std::vector<Labelled> values_;
   std::optional<Bar> bar_;
+  std::optional<std::uint64_t> digest_;
   std::vector<BadgeRow> rows_;
   std::size_t rows_left_out_ = 0;
   Text entries_heading_{}, values_heading_{};

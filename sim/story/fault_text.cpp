@@ -308,15 +308,17 @@ UserText command_sentence(FaultId fault, const Blueprint& blueprint, std::uint32
     return fill(command->says.in(language), name_in_sentence(nodes.front(), blueprint, language), fields,
                 blueprint, language);
   };
-  const UserText sentence{in(Language::english), in(Language::spanish)};
-  return step.named || !step.title.empty()
-             ? joined(say(kFaultNamed, fault_title(fault, blueprint)), ": ", sentence)
-             : sentence;
+  return {in(Language::english), in(Language::spanish)};
 }
 
 UserText fault_begins(FaultId fault, const Blueprint& blueprint, std::uint32_t occurrence) {
   if (!is_of_blueprint(fault, blueprint)) return say(kBegins, fault_title(fault, blueprint));
-  if (UserText sentence = command_sentence(fault, blueprint, occurrence); !sentence.empty()) return sentence;
+  if (const UserText sentence = command_sentence(fault, blueprint, occurrence); !sentence.empty()) {
+    const Step& step = blueprint.step(fault);
+    return step.named || !step.title.empty()
+               ? joined(say(kFaultNamed, fault_title(fault, blueprint)), ": ", sentence)
+               : sentence;
+  }
   const UserText effect = effect_of(fault, blueprint, occurrence);
   if (find_verb(word_of(blueprint.step(fault).verb))->undone_by.empty())
     return joined(say(kFaultNamed, fault_title(fault, blueprint)), ": ", effect);

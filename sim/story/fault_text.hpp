@@ -35,7 +35,7 @@ std::string fault_scope_short(FaultId fault, const Blueprint& blueprint,
                               std::optional<std::uint32_t> occurrence = {},
                               Language language = Language::english);
 
-/// The sentence that a command declares: "a writes a1", behind the step's title if it has one. Empty if the
+/// The sentence that a command declares: "a writes a1". Empty if the
 /// step is no such command, has several nodes, or gives other fields than the sentence shows.
 UserText command_sentence(FaultId fault, const Blueprint& blueprint, std::uint32_t occurrence = 0);
 

@@ -163,6 +163,11 @@ void ActorClient::end(Ctx& ctx, const Pending& pending, Outcome outcome) {
   ++(outcome == Outcome::ok ? done_ : outcome == Outcome::fail ? refused_ : unknown_);
 }
 
+void ActorClient::badge(const ActorClient& self, Badge& b) {
+  b.count({"waiting", "en espera"}, self.pending_.size() + self.durable.unconfirmed.size());
+  b.harm({"failed", "fallidos"}, self.refused_ + self.unknown_);
+}
+
 void ActorClient::observe(Observed<ActorClient>& o) {
   o.number("pending", [](const ActorClient& c) { return c.pending_.size() + c.durable.unconfirmed.size(); },
            {"messages that wait for an answer", "mensajes que esperan respuesta"});

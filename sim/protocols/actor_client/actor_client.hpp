@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/actors/delivery.hpp"
 #include "sim/protocols/services/acting.hpp"
@@ -104,6 +105,7 @@ struct ActorClient {
   void on_message(Context<ActorClient>& ctx, NodeId from, const ActorIdentity& identity);
 
   static void observe(Observed<ActorClient>& o);
+  static void badge(const ActorClient& self, Badge& b);
 
  private:
   using Ctx = Context<ActorClient>;

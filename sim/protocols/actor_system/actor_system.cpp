@@ -228,6 +228,23 @@ void ActorSystem::empty(Ctx& ctx, Actor& actor) {
   actor.mailbox = {};
 }
 
+void ActorSystem::badge(const ActorSystem& self, Badge& b) {
+  std::size_t busy = 0, failed = 0;
+  for (const actors::Dispatcher& dispatcher : self.dispatchers_) busy += dispatcher.busy();
+  const Kind* guarded = nullptr;
+  for (const Kind& kind : self.kinds_) {
+    if (!kind.lives) continue;
+    if (std::holds_alternative<resilience::BreakerSettings>(kind.settings.breaker)) guarded = &kind;
+    for (const Actor& actor : kind.actors) failed += actor.is_broken || actor.state == State::away ? 1 : 0;
+  }
+  b.bar({"in mailboxes", "en buzones"}, self.waiting_);
+  b.count({"busy threads", "hilos ocupados"}, busy);
+  constexpr Text kBreakerStates[] = {
+      {"closed", "cerrado"}, {"open", "abierto"}, {"half-open", "semiabierto"}};
+  if (guarded == nullptr) b.harm({"failed actors", "actores caídos"}, failed);
+  else b.value({"breaker", "circuito"}, kBreakerStates[static_cast<std::size_t>(guarded->breaker.state())]);
+}
+
 void ActorSystem::observe(Observed<ActorSystem>& o) {
   o.number("waiting", [](const ActorSystem& s) { return s.waiting_; },
            {"messages in all mailboxes", "mensajes en todos los buzones"});

@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/actor_system/marks.hpp"
 #include "sim/protocols/actors/delivery.hpp"
@@ -114,6 +115,7 @@ struct ActorSystem : acting::ActorHost {
   bool is_claimed(const Label& path) const override { return claimed_.contains(path); }
 
   static void observe(Observed<ActorSystem>& o);
+  static void badge(const ActorSystem& self, Badge& b);
   static void views(Views<ActorSystem>& v);
 
  private:

@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/fields.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/autoscaler/behavior.hpp"
@@ -116,6 +117,7 @@ struct Autoscaler {
 
   static std::vector<UserText> refuse(const Config& config, const Surroundings&);
   static void observe(Observed<Autoscaler>& o);
+  static void badge(const Autoscaler& self, Badge& b);
   static void views(Views<Autoscaler>& v);
 
  private:

@@ -88,6 +88,10 @@ std::vector<UserText> Autoscaler::refuse(const Config& config, const Surrounding
   return {say(kNoNumber, config.min_replicas, config.max_replicas)};
 }
 
+void Autoscaler::badge(const Autoscaler& self, Badge& b) {
+  b.value({"pods wanted", "pods pedidos"}, self.durable.replicas);
+}
+
 void Autoscaler::observe(Observed<Autoscaler>& o) {
   o.number("replicas", [](const Autoscaler& a) { return a.durable.replicas; },
            {"desired number of pods", "número deseado de pods"});

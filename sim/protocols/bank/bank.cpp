@@ -240,6 +240,20 @@ void Bank::end(Ctx& ctx, Lives::iterator live) {
   live_.erase(live);
 }
 
+void Bank::badge(const Bank& self, Badge& b) {
+  b.headings({"account", "cuenta"}, {"balance", "saldo"});
+  const auto add = [&](std::size_t number, Money balance) {
+    b.row({.name = Value::count(static_cast<std::int64_t>(number)),
+           .value = Value::quantity(Unit::money, balance.micro_usd)});
+  };
+  for (const auto& [label, live] : self.live_) {
+    if (const auto* account = std::get_if<Account>(&live.state)) add(account->number, account->balance);
+    const auto* ledger = std::get_if<Ledger>(&live.state);
+    for (std::size_t i = 0; ledger != nullptr && i < ledger->balances.size(); ++i)
+      add(i, ledger->balances[i]);
+  }
+}
+
 void Bank::observe(Observed<Bank>& o) {
   o.number("lives", [](const Bank& b) { return b.live_.size(); },
            {"accounts and transfers active on this node", "cuentas y transferencias activas en este nodo"});

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <variant>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/bank/account.hpp"
 #include "sim/protocols/bank/ledger.hpp"
@@ -99,6 +100,7 @@ struct Bank {
 
   static std::vector<UserText> advise(const Config& config, const Surroundings& around);
   static void observe(Observed<Bank>& o);
+  static void badge(const Bank& self, Badge& b);
   static void views(Views<Bank>& v);
 
  private:

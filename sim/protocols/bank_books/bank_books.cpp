@@ -142,6 +142,12 @@ void BankBooks::on_message(Ctx& ctx, NodeId client, const ReadBooks& read) {
   ctx.send(client, say);
 }
 
+void BankBooks::badge(const BankBooks& self, Badge& b) {
+  std::int64_t sum = 0;
+  for (const auto& [account, balance] : self.balances_.of) sum += balance.micro_usd;
+  b.count({"total", "total"}, Value::quantity(Unit::money, sum));
+}
+
 void BankBooks::observe(Observed<BankBooks>& o) {
   o.number("behind", [](const BankBooks& b) { return b.known_ - b.shown_; },
            {"events that the books do not show yet", "eventos que los libros aún no muestran"});

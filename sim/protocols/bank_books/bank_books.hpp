@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/bank_books/accounts.hpp"
 #include "sim/protocols/journal/replay_filter.hpp"
@@ -115,6 +116,7 @@ struct BankBooks {
 
   static std::vector<UserText> refuse(const Config& config, const Surroundings& around);
   static void observe(Observed<BankBooks>& o);
+  static void badge(const BankBooks& self, Badge& b);
   static void views(Views<BankBooks>& v);
 
  private:

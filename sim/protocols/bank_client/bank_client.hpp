@@ -25,6 +25,7 @@ struct ClientTransfer {
 /// Command: ask an object of the bank for its balance, by its name.
 struct ClientAsk {
   static constexpr std::string_view name = "ask";
+  static constexpr Text says{"{node} queries {object}", "{node} consulta {object}"};
   static constexpr Text help{"query an object of the bank by name, even if access to it is not allowed",
                              "consulta un objeto del banco por su nombre, aunque no se permita acceder a él"};
   Label object;

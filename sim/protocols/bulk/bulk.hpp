@@ -37,6 +37,7 @@ struct BulkPort {
 /// Command: send one message of that size.
 struct BulkSend {
   static constexpr std::string_view name = "send";
+  static constexpr Text says{"{node} sends {size} to {to}", "{node} envía {size} a {to}"};
   static constexpr Text help{"send one message of the given size", "envía un mensaje del tamaño indicado"};
   NodeId to = kNobody;
   Bytes size{1000};

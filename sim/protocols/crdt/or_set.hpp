@@ -48,6 +48,9 @@ class ORSet {
     return elements;
   }
 
+  /// A number that changes when the element is added again. Requires contains(element).
+  std::uint64_t version_of(const Element& element) const { return digest_of(dots_.at(element)); }
+
   /// The new dot takes the place of all earlier ones.
   void add(const UniqueAddress& node, VersionCounter& versions, const Element& element) {
     const std::uint64_t version = versions.next();

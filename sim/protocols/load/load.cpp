@@ -12,6 +12,9 @@ namespace {
 constexpr Text kInVain{"retries do not help", "los reintentos no sirven"};
 }  // namespace
 
+/// The mean of the badge follows about so many answers.
+constexpr int kRecentAnswers = 32;
+
 void Load::Config::fields(Fields<Config>& f) {
   f("targets", &Config::targets,
     {"target servers or balancers; each request goes to one of them at random",
@@ -121,7 +124,9 @@ void Load::on_message(Ctx& ctx, NodeId from, const serving::Reply& reply) {
   if (request == pending_.end() || request->second.waits) return;
   if (request->second.timed) ctx.disarm(Timer::patience, About{reply.number});
   if (reply.result == serving::Result::ok) {
-    ctx.measure(0, ctx.now() - request->second.begun);
+    const Duration took = ctx.now() - request->second.begun;
+    ctx.measure(0, took);
+    recent_response_ = done_ == 0 ? took : recent_response_ + (took - recent_response_) / kRecentAnswers;
     return end(ctx, request, reply.result);
   }
   last_failure_ = {from, request->second.sent, ctx.cause(), reply.result != serving::Result::unanswered};
@@ -167,6 +172,11 @@ void Load::tell_of_outage(Ctx& ctx, bool served) {
   else if (turn == Turn::begins) serving::tell(ctx, outage, last_failure_);
   if (turn == Turn::ends) ctx.mark(OutageEnds{unserved_});
   if (!outage_.holds()) unserved_ = 0;
+}
+
+void Load::badge(const Load& self, Badge& b) {
+  b.count({"response", "respuesta"}, Value::quantity(Unit::duration, self.recent_response_.count()));
+  b.harm({"failed", "fallidas"}, self.refused_ + self.failed_ + self.unknown_);
 }
 
 void Load::observe(Observed<Load>& o) {

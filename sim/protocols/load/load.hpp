@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/load/marks.hpp"
 #include "sim/protocols/resilience/lately.hpp"
@@ -103,6 +104,7 @@ struct Load {
   void on_message(Context<Load>&, NodeId, const serving::LoadIs&) {}
 
   static void observe(Observed<Load>& o);
+  static void badge(const Load& self, Badge& b);
 
  private:
   using Ctx = Context<Load>;
@@ -152,6 +154,8 @@ struct Load {
   std::uint64_t failed_ = 0;
   std::uint64_t unknown_ = 0;
   std::uint64_t retried_ = 0;
+  /// A moving average of the successful answers, for the badge.
+  Duration recent_response_{0};
   resilience::RetryBudget budget_;
 
   /// By target: the last thing that came from there.

@@ -371,7 +371,7 @@ std::size_t LoadBalancer::place_of(NodeId node) const {
 }
 
 void LoadBalancer::badge(const LoadBalancer& self, Badge& b) {
-  b.value({"connections", "conexiones"}, self.pending_.size());
+  b.count({"connections", "conexiones"}, self.pending_.size());
   b.harm({"refused", "rechazadas"}, self.refused_);
 }
 

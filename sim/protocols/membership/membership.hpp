@@ -20,6 +20,8 @@ namespace netsplit::membership {
 /// Command: an operator downs a member, by way of this node.
 struct DownCommand {
   static constexpr std::string_view name = "down";
+  static constexpr Text says{"an operator downs {member} through {node}",
+                             "un operador da de baja a {member} desde {node}"};
   static constexpr Text help{"an operator downs a member through this node",
                              "un operador da de baja a un miembro, a través de este nodo"};
   NodeId member = kNobody;
@@ -31,6 +33,8 @@ struct DownCommand {
 /// Command: this node leaves the cluster in good order, and exits.
 struct LeaveCommand {
   static constexpr std::string_view name = "leave";
+  static constexpr Text says{"{node} is told to leave the cluster",
+                             "{node} recibe la orden de dejar el clúster"};
   static constexpr Text help{"leave the cluster gracefully and exit",
                              "sale del clúster ordenadamente y termina"};
 };

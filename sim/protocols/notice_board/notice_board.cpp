@@ -31,6 +31,13 @@ bool NoticeBoard::shows(const Label& text) const {
                      [&](const Shown& shown) { return shown.note.text == text; });
 }
 
+void NoticeBoard::badge(const NoticeBoard& self, Badge& b) {
+  b.digest(self.order_);
+  for (std::size_t i = 0; i < self.shown_.size(); ++i)
+    b.row({.name = Value::count(static_cast<std::int64_t>(i + 1)),
+           .value = Value::text(self.shown_[i].note.text.text())});
+}
+
 void NoticeBoard::observe(Observed<NoticeBoard>& o) {
   o.number("notes", [](const NoticeBoard& b) { return b.shown_.size(); },
            {"notes on its board", "notas en su tablón"});

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/base/label.hpp"
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/services/broadcasting.hpp"
 
@@ -26,6 +27,7 @@ struct Note {
 /// Command: puts up a note.
 struct PostNote {
   static constexpr std::string_view name = "post";
+  static constexpr Text says{"{node} posts “{text}”", "{node} publica «{text}»"};
   static constexpr Text help{"posts a note on every board", "publica una nota en todos los tablones"};
   Label text;
   static void fields(Fields<PostNote>& f) {
@@ -38,6 +40,8 @@ struct PostNote {
 /// Command: as soon as the node reads that note, it puts up an answer.
 struct AnswerNote {
   static constexpr std::string_view name = "answer";
+  static constexpr Text says{"{node} will answer “{to}” with “{text}”",
+                             "{node} responderá «{text}» a la nota «{to}»"};
   static constexpr Text help{"answers a note as soon as the node reads it",
                              "responde a una nota en cuanto el nodo la lee"};
   Label to, text;
@@ -101,6 +105,7 @@ struct NoticeBoard {
   void on_indication(Context<NoticeBoard>& ctx, const Delivery& delivery);
 
   static void observe(Observed<NoticeBoard>& o);
+  static void badge(const NoticeBoard& self, Badge& b);
   static void views(Views<NoticeBoard>& v);
 
  private:

@@ -245,6 +245,11 @@ void OrderClient::end(Ctx& ctx, Purchases::iterator purchase, Outcome outcome) {
   pending_.erase(purchase);
 }
 
+void OrderClient::badge(const OrderClient& self, Badge& b) {
+  b.count({"receipts", "recibos"}, Value::quantity(Unit::money, self.spent_.micro_usd));
+  b.harm({"lost", "perdidos"}, self.lost_);
+}
+
 void OrderClient::observe(Observed<OrderClient>& o) {
   o.number("placed", [](const OrderClient& c) { return c.durable.placed; },
            {"orders started", "pedidos iniciados"});

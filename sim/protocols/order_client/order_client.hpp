@@ -9,6 +9,7 @@
 #include <variant>
 
 #include "sim/base/round_trip.hpp"
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/resilience/lately.hpp"
 #include "sim/protocols/services/ordering.hpp"
@@ -18,6 +19,7 @@ namespace netsplit {
 /// Command: place one order.
 struct Buy {
   static constexpr std::string_view name = "buy";
+  static constexpr Text says{"{node} places an order of {amount}", "{node} hace un pedido de {amount}"};
   static constexpr Text help{"place one order", "hace un pedido"};
   Money amount;
   static void fields(Fields<Buy>& f);
@@ -166,6 +168,7 @@ struct OrderClient {
   void on_message(Context<OrderClient>& ctx, NodeId from, const ordering::Receipt& receipt);
 
   static void observe(Observed<OrderClient>& o);
+  static void badge(const OrderClient& self, Badge& b);
 
  private:
   using Ctx = Context<OrderClient>;

@@ -110,6 +110,11 @@ void Orders::views(Views<Orders>& v) {
       });
 }
 
+void Orders::badge(const Orders& self, Badge& b) {
+  b.count({"charged", "cobrado"}, Value::quantity(Unit::money, self.durable.takings.micro_usd));
+  b.harm({"charged twice", "cobros dobles"}, self.durable.charged_twice);
+}
+
 void Orders::observe(Observed<Orders>& o) {
   o.number("charges", [](const Orders& s) { return s.durable.charges; },
            {"charges made, including duplicates", "cobros hechos, incluidos los duplicados"});

@@ -9,6 +9,7 @@
 #include <utility>
 #include <variant>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/services/ordering.hpp"
 
@@ -88,6 +89,7 @@ struct Orders {
   void on_timer(Context<Orders>& ctx, Timer);
 
   static void observe(Observed<Orders>& o);
+  static void badge(const Orders& self, Badge& b);
   static void views(Views<Orders>& v);
 
  private:

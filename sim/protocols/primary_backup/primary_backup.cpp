@@ -154,6 +154,11 @@ Index* PrimaryBackup::place_of(Ctx& ctx, NodeId node) {
   return at == peers.end() || *at != node ? nullptr : &has_[static_cast<std::size_t>(at - peers.begin())];
 }
 
+void PrimaryBackup::badge(const PrimaryBackup& self, Badge& b) {
+  b.value({"epoch", "época"}, self.durable.epoch.number);
+  b.count({"log", "registro"}, self.durable.log.last().value);
+}
+
 void PrimaryBackup::observe(Observed<PrimaryBackup>& o) {
   o.flag("primary", [](const PrimaryBackup& p) { return p.leading_; },
          {"believes that it is the primary", "cree ser el primario"})

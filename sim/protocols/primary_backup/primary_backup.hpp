@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/primary_backup/messages.hpp"
 #include "sim/protocols/primary_backup/register_logic.hpp"
@@ -100,6 +101,7 @@ struct PrimaryBackup {
   void on_message(Context<PrimaryBackup>& ctx, NodeId from, const Vacant& vacant);
 
   static void observe(Observed<PrimaryBackup>& o);
+  static void badge(const PrimaryBackup& self, Badge& b);
   static void views(Views<PrimaryBackup>& v);
 
  private:

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/primary_replica/messages.hpp"
 #include "sim/protocols/primary_replica/replication.hpp"
@@ -148,6 +149,7 @@ struct PrimaryReplica {
   static std::vector<UserText> advise(const Config& config, const Surroundings& around);
   static std::vector<UserText> refuse(const Config& config, const Surroundings& around);
   static void observe(Observed<PrimaryReplica>& o);
+  static void badge(const PrimaryReplica& self, Badge& b);
   static void views(Views<PrimaryReplica>& v);
 
  private:

@@ -94,6 +94,11 @@ std::vector<UserText> PrimaryReplica::advise(const Config& config, const Surroun
   return advice;
 }
 
+void PrimaryReplica::badge(const PrimaryReplica& self, Badge& b) {
+  b.count({"received", "recibidas"}, self.durable.log.last().value);
+  b.count({"applied", "aplicadas"}, self.durable.log.committed().value);
+}
+
 void PrimaryReplica::observe(Observed<PrimaryReplica>& o) {
   o.flag("primary", [](const PrimaryReplica& p) { return p.takes_writes(); },
          {"accepts writes", "acepta escrituras"})

@@ -12,6 +12,7 @@
 #include <variant>
 #include <vector>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/quorum_store/leg.hpp"
 #include "sim/protocols/quorum_store/messages.hpp"
@@ -142,6 +143,7 @@ struct QuorumStore {
   static std::vector<UserText> advise(const Config& config, const Surroundings& around);
   static std::vector<UserText> refuse(const Config& config, const Surroundings& around);
   static void observe(Observed<QuorumStore>& o);
+  static void badge(const QuorumStore& self, Badge& b);
   static void views(Views<QuorumStore>& v);
 
  private:

@@ -120,6 +120,11 @@ std::vector<UserText> QuorumStore::advise(const Config& config, const Surroundin
   return advice;
 }
 
+void QuorumStore::badge(const QuorumStore& self, Badge& b) {
+  b.count({"keys", "claves"}, self.durable.entries.size());
+  b.count({"hints", "para entregar"}, self.durable.hints.size());
+}
+
 void QuorumStore::observe(Observed<QuorumStore>& o) {
   o.number("keys", [](const QuorumStore& s) { return static_cast<std::int64_t>(s.durable.entries.size()); },
            {"keys that it stores", "claves que guarda"});

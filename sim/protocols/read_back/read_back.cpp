@@ -93,6 +93,11 @@ void ReadBack::on_message(Context<ReadBack>& ctx, NodeId, const NotPrimary& repl
   ctx.arm(Timer::write, ctx.config().pause);
 }
 
+void ReadBack::badge(const ReadBack& self, Badge& b) {
+  b.count({"written", "escritos"}, static_cast<std::uint64_t>(self.durable.writes));
+  b.harm({"stale", "antiguas"}, static_cast<std::uint64_t>(self.stale_));
+}
+
 void ReadBack::observe(Observed<ReadBack>& o) {
   o.number("written", [](const ReadBack& c) { return c.durable.writes; },
            {"writes that it has begun", "escrituras que ha empezado"});

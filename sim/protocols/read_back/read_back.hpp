@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/services/register.hpp"
 
@@ -63,6 +64,7 @@ struct ReadBack {
   void on_message(Context<ReadBack>& ctx, NodeId from, const NotPrimary& reply);
 
   static void observe(Observed<ReadBack>& o);
+  static void badge(const ReadBack& self, Badge& b);
 
  private:
   void write(Context<ReadBack>& ctx);

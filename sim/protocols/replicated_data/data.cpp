@@ -329,15 +329,19 @@ std::uint64_t digest_of(const Data& data) {
 std::string text_of(const Data& data) {
   return std::visit([](const auto& value) { return shown(value); }, data);
 }
-std::optional<std::vector<std::string>> parts_of(const Data& data) {
+std::optional<std::vector<BadgeEntry>> parts_of(const Data& data) {
   return std::visit(
-      [](const auto& value) -> std::optional<std::vector<std::string>> {
-        std::vector<std::string> parts;
+      [](const auto& value) -> std::optional<std::vector<BadgeEntry>> {
+        std::vector<BadgeEntry> parts;
         if constexpr (requires { value.entries(); }) {
           for (const auto& [key, entry] : value.entries())
-            parts.push_back(fmt::format("{}: {}", key.text(), shown(entry)));
+            parts.push_back({fmt::format("{}: {}", key.text(), shown(entry))});
         } else if constexpr (requires { value.elements(); }) {
-          for (const auto& element : value.elements()) parts.emplace_back(element.text());
+          for (const auto& element : value.elements()) {
+            parts.push_back({std::string(element.text())});
+            if constexpr (requires { value.version_of(element); })
+              parts.back().order = static_cast<std::int64_t>(value.version_of(element) >> 1);
+          }
         } else {
           return std::nullopt;
         }

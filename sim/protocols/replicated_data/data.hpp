@@ -11,6 +11,7 @@
 #include <variant>
 
 #include "sim/base/label.hpp"
+#include "sim/node/badge.hpp"
 #include "sim/node/parcel.hpp"
 #include "sim/protocols/crdt/flag.hpp"
 #include "sim/protocols/crdt/g_set.hpp"
@@ -122,7 +123,7 @@ inline constexpr std::size_t kNodeBytes = 58, kNumberBytes = 8;
 /// What a user sees of it: "tea, milk".
 std::string text_of(const Data& data);
 /// The elements of a set or the entries of a map, each as a text. Nothing for a single value.
-std::optional<std::vector<std::string>> parts_of(const Data& data);
+std::optional<std::vector<BadgeEntry>> parts_of(const Data& data);
 /// The same in numbers: elements of sets and entries of maps, and the sum of counts and written numbers,
 /// where a flag that is on counts as 1.
 struct Tally {

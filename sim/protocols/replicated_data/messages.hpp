@@ -121,7 +121,7 @@ struct SwitchOn {
 };
 struct Increment {
   static constexpr std::string_view name = "increment";
-  static constexpr Text says{"{node} changes {key} by {by}", "{node} suma {by} a {key}"};
+  static constexpr Text says{"{node} changes {key} by {by}", "{node} suma {by} a «{key}»"};
   static constexpr Text help{"increments or decrements a counter", "incrementa o decrementa un contador"};
   /// What a new key becomes; with an entry it is a pn-counter-map.
   enum class As : std::uint8_t { usual, g_counter };
@@ -133,7 +133,7 @@ struct Increment {
 };
 struct Add {
   static constexpr std::string_view name = "add";
-  static constexpr Text says{"{node} adds {element} to {key}", "{node} añade {element} a {key}"};
+  static constexpr Text says{"{node} adds {element} to {key}", "{node} añade {element} a «{key}»"};
   static constexpr Text help{"adds an element to a set", "añade un elemento a un conjunto"};
   /// What a new key becomes; with an entry it is an or-multi-map, or an or-map of sets that grow.
   enum class As : std::uint8_t { usual, grows_only };
@@ -144,7 +144,7 @@ struct Add {
 };
 struct Remove {
   static constexpr std::string_view name = "remove";
-  static constexpr Text says{"{node} removes {element} from {key}", "{node} quita {element} de {key}"};
+  static constexpr Text says{"{node} removes {element} from {key}", "{node} quita {element} de «{key}»"};
   static constexpr Text help{"removes an element of a set, or an entry of a map",
                              "quita un elemento de un conjunto, o una entrada de un mapa"};
   Label key, entry, element;
@@ -152,7 +152,7 @@ struct Remove {
 };
 struct Assign {
   static constexpr std::string_view name = "write";
-  static constexpr Text says{"{node} sets {key} to {value}", "{node} escribe {value} en {key}"};
+  static constexpr Text says{"{node} sets {key} to {value}", "{node} escribe {value} en «{key}»"};
   static constexpr Text help{"writes a number; the last writer wins",
                              "escribe un número; gana el último que escribe"};
   Label key, entry;

@@ -137,12 +137,13 @@ std::vector<UserText> ReplicatedData::refuse(const Config& config, const Surroun
 }
 
 void ReplicatedData::badge(const ReplicatedData& self, Badge& b) {
+  b.digest(self.digest_);
   for (const auto& [key, held] : self.durable.values) {
     const std::optional<Data>& data = held.envelope->data;
     if (!data) continue;
     BadgeRow row{.name = Value::text(key.text())};
     if (auto parts = parts_of(*data)) {
-      for (std::string& part : *parts) row.entries.push_back({std::move(part)});
+      row.entries = std::move(*parts);
     } else {
       row.value = Value::text(text_of(*data));
     }

@@ -264,6 +264,11 @@ void Register::views(Views<Register>& v) {
       });
 }
 
+void Register::badge(const Register& self, Badge& b) {
+  b.value({"epoch", "época"}, self.epoch_.number);
+  b.count({"log", "registro"}, self.log_.last().value);
+}
+
 void Register::observe(Observed<Register>& o) {
   o.flag("primary", [](const Register& r) { return r.leading_; },
          {"believes that it is the primary", "cree ser el primario"})

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/primary_backup/messages.hpp"
 #include "sim/protocols/primary_backup/register_logic.hpp"
@@ -165,6 +166,7 @@ struct Register {
   void on_message(Context<Register>& ctx, NodeId from, const Copy& copy);
 
   static void observe(Observed<Register>& o);
+  static void badge(const Register& self, Badge& b);
   static void views(Views<Register>& v);
 
  private:

@@ -259,7 +259,7 @@ void Server::count_line(LocalTime now) {
 
 void Server::badge(const Server& self, Badge& b) {
   b.bar({"waiting", "en cola"}, self.waiting_.size(), self.places_);
-  b.value({"in service", "en servicio"}, self.busy_);
+  b.count({"in service", "en servicio"}, self.busy_);
   b.harm({"refused", "rechazadas"}, self.refused_);
 }
 

@@ -9,6 +9,7 @@
 #include "sim/base/ids.hpp"
 #include "sim/base/node_set.hpp"
 #include "sim/base/text.hpp"
+#include "sim/node/badge.hpp"
 #include "sim/node/fields.hpp"
 #include "sim/node/list.hpp"
 #include "sim/node/observe.hpp"
@@ -50,6 +51,9 @@ struct FailureDetector {
   /// Everybody who is watched, ascending; never the node itself.
   virtual const NodeSet& monitored() const = 0;
 
+  static void badge(const FailureDetector& self, Badge& b) {
+    b.value({"suspects", "sospecha de"}, Value::set(self.suspected()));
+  }
   static void observe(Observed<FailureDetector>& o) {
     o.nodes(
         "suspects", [](const FailureDetector& d) { return d.suspected(); },

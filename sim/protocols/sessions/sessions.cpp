@@ -131,6 +131,10 @@ void Sessions::on_message(Ctx& ctx, NodeId from, const serving::AskLoad&) {
   ctx.send(from, serving::LoadIs{static_cast<std::uint32_t>(asked_.size())});
 }
 
+void Sessions::badge(const Sessions& self, Badge& b) {
+  b.stock({"sessions", "sesiones"}, self.sessions_.size());
+}
+
 void Sessions::observe(Observed<Sessions>& o) {
   o.number("sessions", [](const Sessions& s) { return s.sessions_.size(); },
            {"log-ins that it stores", "sesiones que guarda"});

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <variant>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/services/serving.hpp"
 #include "sim/protocols/services/visits.hpp"
@@ -102,6 +103,7 @@ struct Sessions {
   void on_timer(Context<Sessions>& ctx, Timer, About subject);
 
   static void observe(Observed<Sessions>& o);
+  static void badge(const Sessions& self, Badge& b);
 
  private:
   using Ctx = Context<Sessions>;

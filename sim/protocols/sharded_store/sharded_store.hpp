@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/partitioner/method.hpp"
 #include "sim/protocols/sharded_store/messages.hpp"
@@ -121,6 +122,7 @@ struct ShardedStore {
 
   static std::vector<UserText> advise(const Config& config, const Surroundings& around);
   static void observe(Observed<ShardedStore>& o);
+  static void badge(const ShardedStore& self, Badge& b);
   static void views(Views<ShardedStore>& v);
 
  private:

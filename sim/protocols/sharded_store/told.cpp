@@ -72,6 +72,13 @@ std::vector<UserText> ShardedStore::advise(const Config& config, const Surroundi
   return advice;
 }
 
+void ShardedStore::badge(const ShardedStore& self, Badge& b) {
+  // A node without a shard only routes requests.
+  if (!self.has_shard_ && self.durable.entries.empty()) return;
+  b.stock({"keys", "claves"}, self.durable.entries.size());
+  b.count({"waiting", "en cola"}, self.line_.size());
+}
+
 void ShardedStore::observe(Observed<ShardedStore>& o) {
   o.flag("shard", [](const ShardedStore& s) { return s.has_shard_; }, {"has a shard", "tiene un fragmento"})
       .spanish("con fragmento");

@@ -224,6 +224,12 @@ void Sharding::on_timer(Ctx& ctx, Timer timer, About subject) {
   }
 }
 
+void Sharding::badge(const Sharding& self, Badge& b) {
+  b.stock({"entities", "entidades"}, self.living_);
+  b.value({"shards", "fragmentos"}, self.shards_.size());
+  b.count({"buffered", "en espera"}, self.kept_letters_);
+}
+
 void Sharding::observe(Observed<Sharding>& o) {
   o.flag("coordinates", [](const Sharding& s) { return s.coordinator_.has_value(); },
          {"it allocates shards to regions", "asigna los fragmentos a las regiones"})

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "sim/base/because.hpp"
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/services/distributed_data.hpp"
 #include "sim/protocols/services/downing.hpp"
@@ -165,6 +166,7 @@ struct Sharding : Entities {
   std::int64_t fullest() const;
   static std::vector<UserText> advise(const Config& config, const netsplit::Surroundings& around);
   static void observe(Observed<Sharding>& o);
+  static void badge(const Sharding& self, Badge& b);
   static void views(Views<Sharding>& v);
 
  private:

@@ -77,6 +77,12 @@ void Shop::on_timer(Ctx& ctx, Timer timer, About subject) {
   }
 }
 
+void Shop::badge(const Shop& self, Badge& b) {
+  b.digest(self.durable.ledger.digest());
+  b.count({"sold", "vendidos"}, self.durable.ledger.items_sold());
+  b.harm({"void", "anulados"}, self.durable.voided.size());
+}
+
 void Shop::observe(Observed<Shop>& o) {
   o.number("ledger", [](const Shop& s) { return s.durable.ledger.digest() >> 1; },
            {"a digest of its known sales: nodes with the same sales have the same digest",

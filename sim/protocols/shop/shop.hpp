@@ -16,6 +16,7 @@
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/random.hpp"
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/services/failure_detector.hpp"
 #include "sim/protocols/services/market.hpp"
@@ -151,6 +152,7 @@ struct Shop {
   void on_message(Context<Shop>& ctx, NodeId from, const CatchUp& catch_up);
 
   static void observe(Observed<Shop>& o);
+  static void badge(const Shop& self, Badge& b);
 
  private:
   using Ctx = Context<Shop>;

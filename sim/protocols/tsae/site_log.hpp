@@ -42,6 +42,8 @@ class SiteLog {
 
   /// Of the last one that came, purged or not; 0 before the first.
   std::int64_t last_stamp() const { return last_ == nullptr ? 0 : last_->entry().stamp; }
+  /// The last one that came, purged or not; null before the first.
+  const Entry* last() const { return last_ == nullptr ? nullptr : &last_->entry(); }
   std::uint32_t size() const { return size_; }
   /// Those after that time, in their order. O(their number).
   std::vector<Entry> after(std::int64_t stamp) const;

@@ -1,6 +1,7 @@
 #include "sim/protocols/tsae/tsae.hpp"
 
 #include <algorithm>
+#include <tuple>
 
 #include "sim/base/invariant.hpp"
 #include "sim/base/random.hpp"
@@ -62,15 +63,25 @@ std::vector<UserText> Tsae::advise(const Config& config, const Surroundings&) {
 }
 
 void Tsae::badge(const Tsae& self, Badge& b) {
-  b.headings({"log", "registro"}, {"summary", "resumen"});
   const tsae::ReplicaLog& log = self.durable.log;
+  b.digest(log.digest());
+  if (self.sites_.size() > Badge::kMostRows) {
+    // There is no room for a row for each site. The last entry of each says as much, and survives a purge.
+    BadgeRow all{.name = Value::text("has")};
+    for (const auto& of_site : log.logs())
+      if (const tsae::Entry* last = of_site.last())
+        all.entries.push_back({std::string(last->text.text()), last->stamp});
+    std::ranges::sort(all.entries, {},
+                      [](const BadgeEntry& entry) { return std::tie(entry.order, entry.text); });
+    return b.row(std::move(all));
+  }
+  b.headings({"log", "registro"}, {"summary", "resumen"});
   for (std::size_t i = 0; i < self.sites_.size(); ++i) {
     BadgeRow row{.name = Value::set({self.sites_[i]}),
                  .value = Value::quantity(Unit::duration, log.summary()[i]),
                  .received_up_to = log.logs()[i].last_stamp()};
-    if (i < Badge::kMostRows)
-      for (const tsae::Entry& entry : log.logs()[i].entries())
-        row.entries.push_back({std::string(entry.text.text()), entry.stamp});
+    for (const tsae::Entry& entry : log.logs()[i].entries())
+      row.entries.push_back({std::string(entry.text.text()), entry.stamp});
     b.row(std::move(row));
   }
 }

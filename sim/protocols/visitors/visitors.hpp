@@ -17,6 +17,8 @@ namespace netsplit::visits {
 /// goes on with it until he is sent away.
 struct LogOut {
   static constexpr std::string_view name = "log-out";
+  static constexpr Text says{"{visitors} {visitors:visitor logs|visitors log} out at {node}",
+                             "{visitors} {visitors:visitante cierra|visitantes cierran} su sesión en {node}"};
   static constexpr Text help{"visitors log out, and thieves keep using their cookies",
                              "unos visitantes cierran sesión, y unos ladrones siguen usando sus cookies"};
   std::uint32_t visitors = 1;

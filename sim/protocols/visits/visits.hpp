@@ -62,6 +62,7 @@ struct Answered {
 /// Command: this node visits an entity.
 struct VisitCommand {
   static constexpr std::string_view name = "visit";
+  static constexpr Text says{"{node} visits {entity}", "{node} visita {entity}"};
   static constexpr Text help{"visits an entity, wherever it lives", "visita una entidad, viva donde viva"};
   Label entity;
   static void fields(Fields<VisitCommand>& f) {
