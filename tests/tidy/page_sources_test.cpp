@@ -61,4 +61,24 @@ TEST_CASE("what a page is built of includes nothing that is left out of it") {
   CHECK(found.empty());
 }
 
+TEST_CASE("pages use only those algorithms of std::ranges that Debian 12's emscripten is given") {
+  const std::set<std::string> sources = sources_of_pages();
+  const std::string given = files_in({"gui/web/older_libcxx"}, {".hpp"}).at(0).text;
+  constexpr std::string_view kRanges = "std::ranges::";
+  std::vector<std::string> found;
+  for (const SourceFile& file : files_in({"sim/", "gui/model/"}, {".hpp", ".cpp"})) {
+    const std::string source = file.path.substr(0, file.path.size() - 4) + ".cpp";
+    if (!sources.contains(source) && !file.path.starts_with("sim/protocols/")) continue;
+    for (auto use = file.text.find(kRanges); use != std::string::npos;
+         use = file.text.find(kRanges, use + 1)) {
+      const std::size_t begin = use + kRanges.size(), end = file.text.find_first_of("(<", begin);
+      const std::string name = file.text.substr(begin, end - begin);
+      if (file.text[end] == '(' && given.find(" " + name + "(R&& r") == std::string::npos)
+        found.push_back(file.path + ": " + name);
+    }
+  }
+  INFO(fmt::format("{}\nAdd them to gui/web/older_libcxx.hpp.", fmt::join(found, "\n")));
+  CHECK(found.empty());
+}
+
 }  // namespace page_sources_test
