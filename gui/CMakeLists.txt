@@ -2,7 +2,7 @@
 
 file(GLOB model_sources CONFIGURE_DEPENDS "model/*.cpp")
 set(page_model_sources ${model_sources})
-list(FILTER page_model_sources EXCLUDE REGEX "/(course_page|results|rescue|start_list)\\.cpp$")
+list(FILTER page_model_sources EXCLUDE REGEX "/(alternatives|course_page|results|rescue|start_list)\\.cpp$")
 if(EMSCRIPTEN)
   set(model_sources ${page_model_sources})
 endif()
@@ -32,7 +32,7 @@ function(join_scripts variable)
   # For tests/tidy/pages.sh.
   file(WRITE "${PROJECT_BINARY_DIR}/generated/pages/${variable}.js" "(() => {\n${whole}})();\n")
 endfunction()
-join_scripts(replay_script data elements pen signs kinds map badges walls lanes bar quiz answers question story lists legends voice engine
+join_scripts(replay_script data elements pen signs kinds map badge_grid badges walls lanes bar quiz answers question story lists legends voice engine
              live hands setup why replay)
 join_scripts(course_script pen course)
 # What runs beside a page is checked with them; gui/web/pack.py puts it together.

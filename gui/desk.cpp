@@ -9,6 +9,7 @@
 #include "sim/base/display.hpp"
 #include "sim/base/shell_word.hpp"
 #include "sim/base/text.hpp"
+#include "sim/scenario/title.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -65,6 +66,16 @@ Desk::~Desk() = default;
 QString Desk::text(const Text& text) const {
   const std::string_view words = text.in(language_);
   return QString::fromUtf8(words.data(), static_cast<qsizetype>(words.size()));
+}
+
+QString Desk::text(const UserText& text) const {
+  const std::string& words = text.in(language_);
+  if (!is_lesson_ || !blueprint_) return QString::fromStdString(words);
+  return QString::fromStdString(with_display_words(words, blueprint_->scenario.words, language_));
+}
+
+void Desk::set_lesson_mode(bool on) {
+  if (std::exchange(is_lesson_, on) != on) Q_EMIT changed(Change::look);
 }
 
 QString Desk::time_text(SimTime t) const {
@@ -319,8 +330,14 @@ void Desk::tick() {
   else seek(to);
 }
 
+const Bookmark* Desk::current_stop() const {
+  for (std::size_t i = reached(bookmarks_); i-- > 0;)
+    if (!bookmarks_[i].words().empty()) return &bookmarks_[i];
+  return nullptr;
+}
+
 const Bookmark* Desk::next_halt() const {
-  if (!halts_) return nullptr;
+  if (!is_lesson_) return nullptr;
   const auto& stops = this->stops();
   const auto first = stops.begin() + static_cast<std::ptrdiff_t>(reached(stops));
   const auto found =

@@ -107,7 +107,8 @@ class Desk : public QObject {
   bool hides_future() const { return hides_future_; }
   /// Turns sentences into a QString in the window's language.
   QString text(const Text& text) const;
-  QString text(const UserText& text) const { return QString::fromStdString(text.in(language_)); }
+  /// A lesson has the display names of the scenario's `words`. Other panes keep the names of the file.
+  QString text(const UserText& text) const;
   template <class... A>
   QString text(const Text& sentence, const A&... arguments) const {
     return QString::fromStdString(format(language_, sentence, arguments...));
@@ -147,15 +148,19 @@ class Desk : public QObject {
   RunInSight in_sight(Which run) const;
 
   // Time.
-  /// A run that plays halts where there is something to see or to answer; two of them, where they part.
-  void set_halts_at_bookmarks(bool on) { halts_ = on; }
-  const std::vector<Bookmark>& stops() const { return rival_ && halts_ ? rival_->stops : bookmarks_; }
+  /// In a lesson, a run that plays halts where there is something to see or to answer; two of them, where
+  /// they part.
+  void set_lesson_mode(bool on);
+  bool is_lesson_mode() const { return is_lesson_; }
+  const std::vector<Bookmark>& stops() const { return rival_ && is_lesson_ ? rival_->stops : bookmarks_; }
   /// The next of stops(), or the one before; null if there is none.
   const Bookmark* next_stop(int by) const { return next_bookmark(stops(), now(), by, place_.bookmark); }
   /// How many of stops(), or of bookmarks(), the playhead has reached.
   std::size_t reached(const std::vector<Bookmark>& some) const {
     return count_reached(some, now(), place_.bookmark);
   }
+  /// The last bookmark with words at or before the playhead; null before the first.
+  const Bookmark* current_stop() const;
   /// The bookmark at exactly this place; null if there is none.
   const Bookmark* bookmark_here() const { return bookmark_at(bookmarks_, now(), place_.bookmark); }
   /// Where the playhead is; it may be ahead of moment() for a while.
@@ -280,7 +285,7 @@ class Desk : public QObject {
   Language language_;
   QPalette system_palette_;
   Theme theme_;
-  bool hides_future_ = false, halts_ = false;
+  bool hides_future_ = false, is_lesson_ = false;
   QTimer player_;
   /// The last picture of a run that plays.
   QElapsedTimer since_;

@@ -174,6 +174,7 @@ void MainWindow::export_page(const QString& path) {
   if (!desk_.blueprint() || is_scenario(path)) return;
   ReplayOptions options;
   options.language = desk_.language();
+  options.alternatives = alternative_params(desk_.draft(), *desk_.blueprint());
   options.command = run_command(desk_.draft(), *desk_.blueprint());
   if (std::string engine = shipped_engine(); !engine.empty()) {
     const Draft& draft = desk_.draft();

@@ -67,6 +67,7 @@ void MainWindow::show_view(View view) {
     const auto policy = i == static_cast<int>(view) ? QSizePolicy::Preferred : QSizePolicy::Ignored;
     views_->widget(i)->setSizePolicy(policy, policy);
   }
+  desk_.set_lesson_mode(view == View::lesson);
   views_->setCurrentIndex(static_cast<int>(view));
   if (view == View::panes) {
     // Bare keys move the playhead again: no field of a pane gets them.
@@ -78,7 +79,6 @@ void MainWindow::show_view(View view) {
   }
   if (view == View::lesson) lesson_->map().setFocus();
   statusBar()->setVisible(view == View::panes);
-  desk_.set_halts_at_bookmarks(view == View::lesson);
   lesson_action_->setChecked(view == View::lesson);
   bring_what_speaks();
 }

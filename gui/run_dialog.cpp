@@ -66,7 +66,7 @@ RunDialog::RunDialog(Desk& desk, const QString& title, QWidget* parent)
   auto* form = new QFormLayout(this);
   form->addRow(desk.text(sentence::rival_seed), seed_);
   form->addRow(desk.text(sentence::rival_variant), variant_);
-  for (const auto& [param, box] : params_) form->addRow(QString::fromStdString(param.name), box);
+  for (const auto& [param, box] : params_) form->addRow(desk.text(UserText{param.name, {}}), box);
   form->addRow(desk.text(kRivalSet), sets_);
   form->addRow(said_);
   auto* buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel);

@@ -13,10 +13,13 @@
 #include <cmath>
 #include <functional>
 
+#include "gui/lesson/alternatives_dialog.hpp"
 #include "gui/lesson/question_card.hpp"
 #include "gui/lesson/rival_map.hpp"
+#include "gui/lesson/stop_tables.hpp"
 #include "gui/lesson/time_bar.hpp"
 #include "gui/lesson/versus_card.hpp"
+#include "gui/model/badge_layout.hpp"
 #include "gui/model/setup.hpp"
 #include "gui/model/words.hpp"
 #include "gui/panes/map_pane.hpp"
@@ -44,6 +47,7 @@ constexpr Text kCutButtonAbout{"Cut nodes off from the network at this moment",
 constexpr Text kCompare{"Compare", "Comparar"};
 constexpr Text kCompareAbout{"Another run of this scenario beside this one",
                              "Otra ejecución de este escenario junto a esta"};
+constexpr Text kAllAlternatives{"{}: all of them, as a table…", "{}: todas las opciones, en una tabla…"};
 constexpr Text kOneRun{"✕ End comparison", "✕ Cerrar la comparación"};
 
 constexpr std::array<double, 14> kSpeeds = {0.001, 0.01, 0.1, 0.2, 0.5, 1, 2, 5, 10, 30, 60, 200, 500, 1000};
@@ -62,6 +66,8 @@ std::size_t nearest_speed(double wanted) {
 constexpr double kMapZoom = 1.5, kProjectedMapZoom = 1.25, kStoryZoom = 1.3;
 /// The network's part of the width, in percent; less where words have little height.
 constexpr int kMapShare = 62, kLowMapShare = 55;
+/// The tables of a stop get up to so many times the height of the story.
+constexpr int kTablesStretch = 4;
 /// A lower view is a low one. Unit: lines of text.
 constexpr int kLowView = 42;
 
@@ -110,8 +116,9 @@ LessonView::LessonView(Desk& desk)
   auto* words = new QVBoxLayout(words_);
   words->setContentsMargins(0, 0, 0, 0);
   words->addWidget(card_);
+  words->addWidget(new StopTables(desk), kTablesStretch);
   words->addWidget(story_, 1);
-  // The question needs its height; the story has what is left.
+  // The question needs its height; the tables and the story have what is left.
   story_->setMinimumHeight(1);
   for (QWidget* part : std::initializer_list<QWidget*>{map_, rival_map_, words_}) middle_->addWidget(part);
   all->addLayout(middle_, 1);
@@ -183,23 +190,35 @@ void LessonView::fill_runs() {
   compare_->setEnabled(desk().recording() != nullptr);
 }
 
+void LessonView::add_rival(const QString& words, const std::function<void()>& act) {
+  // A menu does not break its lines. Its frame and a margin are about as wide as four letters.
+  const QFontMetrics metrics(rivals_->font());
+  const QString fitting = metrics.elidedText(words, Qt::ElideRight, width() - 4 * desk().theme().text_size());
+  // An ampersand would underline what is behind it.
+  QAction* action = rivals_->addAction(QString(fitting).replace(QLatin1Char('&'), QStringLiteral("&&")));
+  action->setToolTip(words);
+  connect(action, &QAction::triggered, this, act, Qt::QueuedConnection);
+}
+
+void LessonView::add_alternatives(const DeclaredParam& param) {
+  const QString name = desk().text(UserText{param.name, {}});
+  for (const AlternativeRun& run : alternative_runs(desk().draft(), param))
+    if (run.choice.value != param.chosen.value)
+      add_rival(QStringLiteral("%1 — %2").arg(QString::fromStdString(run.choice.value),
+                                              desk().text(run.choice.help).remove(QLatin1Char('`'))),
+                [this, overrides = run.overrides] { desk().compare_with(overrides); });
+  add_rival(desk().text(kAllAlternatives, name.toStdString()),
+            [this, param] { (new AlternativesDialog(desk(), param, this))->open(); });
+  rivals_->addSeparator();
+}
+
 void LessonView::fill_rivals() {
   rivals_->clear();
   if (!desk().blueprint()) return;
   const Setup setup = setup_of(desk().draft(), *desk().blueprint());
-  const auto add = [this](const QString& words, const std::function<void()>& act) {
-    // A menu does not break its lines. Its frame and a margin are about as wide as four letters.
-    const QFontMetrics metrics(rivals_->font());
-    const QString fitting =
-        metrics.elidedText(words, Qt::ElideMiddle, width() - 4 * desk().theme().text_size());
-    // An ampersand would underline what is behind it.
-    QAction* action = rivals_->addAction(QString(fitting).replace(QLatin1Char('&'), QStringLiteral("&&")));
-    action->setToolTip(words);
-    connect(action, &QAction::triggered, this, act, Qt::QueuedConnection);
-  };
   const auto add_variant = [&](const QString& words, const std::string& name) {
     if (name == setup.variant) return;
-    add(words, [this, name] {
+    add_rival(words, [this, name] {
       Overrides overrides = desk().draft().overrides();
       overrides.variant = name;
       desk().compare_with(overrides);
@@ -208,8 +227,12 @@ void LessonView::fill_rivals() {
   if (!setup.variants.empty()) add_variant(desk().text(sentence::run_base), {});
   for (const Setup::Variant& variant : setup.variants)
     add_variant(desk().text(variant.about.empty() ? variant.title : variant.about), variant.name);
-  if (desk().has_before()) add(desk().text(sentence::rival_before), [this] { desk().compare_with_before(); });
-  add(desk().text(sentence::run_other), [this] { Q_EMIT rival_asked(); });
+  rivals_->addSeparator();
+  for (const DeclaredParam& param : alternative_params(desk().draft(), *desk().blueprint()))
+    if (!contains(idle_, param.node)) add_alternatives(param);
+  if (desk().has_before())
+    add_rival(desk().text(sentence::rival_before), [this] { desk().compare_with_before(); });
+  add_rival(desk().text(sentence::run_other), [this] { Q_EMIT rival_asked(); });
 }
 
 void LessonView::show_parting() {
@@ -280,11 +303,11 @@ void LessonView::fill_look() {
 
 void LessonView::fill_about(int most_lines) {
   const Scenario& scenario = desk().blueprint()->scenario;
-  UserText about = scenario.about;
-  for (const VariantSpec& variant : scenario.variants)
-    if (variant.name == scenario.variant && !variant.about.empty()) about = variant.about;
   QString title = desk().text(scenario.called()).toHtmlEscaped();
-  const QString all = desk().text(about);
+  const QString all = desk().text(about_run(scenario));
+  const QString chosen =
+      desk().text(chosen_text(alternative_params(desk().draft(), *desk().blueprint()), idle_));
+  if (!chosen.isEmpty()) title += QStringLiteral(" · ") + chosen.toHtmlEscaped();
   const std::string changes = changes_text(setup_of(desk().draft(), *desk().blueprint()), desk().language());
   if (!changes.empty())
     title += QStringLiteral(" <span style=\"color:%1\">(%2)</span>")
@@ -320,6 +343,7 @@ void LessonView::fill() {
 }
 
 void LessonView::refresh(Change change) {
+  if (change == Change::run) idle_ = desk().recording() ? idle_nodes(*desk().recording()) : NodeSet{};
   if (change != Change::moment && change != Change::selection) {
     if (desk().blueprint()) fill_variants();
     fill_look();

@@ -2,9 +2,11 @@
 // What a newcomer begins with, and what a class sees: what this is about, the question, a large network, what
 // happened, and the whole run in one line. Two runs stand side by side, with what each of them came to.
 
+#include <functional>
 #include <memory>
 #include <string>
 
+#include "gui/model/declared_params.hpp"
 #include "gui/pane.hpp"
 
 class QBoxLayout;
@@ -61,6 +63,9 @@ class LessonView final : public Pane {
   void fill_runs();
   /// What may run beside this one: a variant by its sentence, or whatever else somebody chooses.
   void fill_rivals();
+  void add_rival(const QString& words, const std::function<void()>& act);
+  /// The other alternatives of a parameter, each with its sentence, and the table of all.
+  void add_alternatives(const DeclaredParam& param);
   /// To where two runs part, once that is known: until then they look alike.
   void show_parting();
   /// To the next faster or slower of a few speeds.
@@ -68,6 +73,8 @@ class LessonView final : public Pane {
 
   /// The scenario whose first moment has been chosen.
   std::string opened_;
+  /// Nodes that take no part in the run. The lesson does not name their parameters.
+  NodeSet idle_;
   QLabel *about_, *speed_, *clock_;
   /// Of the file: a mistake, its twin and its remedy.
   QComboBox* variants_;

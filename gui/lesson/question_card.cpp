@@ -85,14 +85,6 @@ void QuestionCard::set_close(bool is_close) {
   fill();
 }
 
-const Bookmark* QuestionCard::current() const {
-  const Bookmark* last = nullptr;
-  const auto& bookmarks = desk().bookmarks();
-  for (std::size_t i = 0; i < desk().reached(bookmarks); ++i)
-    if (!bookmarks[i].words().empty()) last = &bookmarks[i];
-  return last;
-}
-
 const KnownAnswer* QuestionCard::truth(const Bookmark& bookmark) const {
   const Lesson* lesson = desk().lesson().get();
   return lesson == nullptr ? nullptr : answer_to(bookmark, *lesson->blueprint, lesson->answers);
@@ -170,7 +162,7 @@ void QuestionCard::make_offers(const Bookmark& bookmark) {
   } else if (std::holds_alternative<Question::Node>(bookmark.question->answer) && desk().blueprint()) {
     const auto& names = desk().blueprint()->scenario.node_names;
     for (std::uint32_t n = 0; n < std::min<std::size_t>(names.size(), quiz_words::most_nodes); ++n)
-      add_offer(QString::fromStdString(names[n]), NodeId{n});
+      add_offer(desk().text(UserText{names[n], names[n]}), NodeId{n});
   }
   wrap_offers();
 }
@@ -234,7 +226,7 @@ void QuestionCard::give(const Guess& guess) {
 QString QuestionCard::words_of(const Question& question, const Guess& guess) const {
   if (const auto* typed = std::get_if<std::string>(&guess)) return QString::fromStdString(*typed);
   if (const auto* node = std::get_if<NodeId>(&guess))
-    return QString::fromStdString(desk().blueprint()->node_name(*node));
+    return desk().text(UserText{desk().blueprint()->node_name(*node), {}});
   return desk().text(
       std::get<std::vector<Question::Option>>(question.answer)[std::get<std::size_t>(guess)].says);
 }
@@ -314,7 +306,7 @@ void QuestionCard::show_earlier(const Bookmark& bookmark) {
     if (&before == &bookmark) break;
     const QString verdict = verdict_of(before);
     if (verdict.isEmpty()) continue;
-    lines << desk().text(before.question->text) + QLatin1Char(' ') + verdict;
+    lines << QStringLiteral("• ") + desk().text(before.question->text) + QLatin1Char(' ') + verdict;
   }
   if (!is_at_end()) lines = lines.mid(std::max<qsizetype>(0, lines.size() - kMostEarlier));
   earlier_->setText(lines.join(QLatin1Char('\n')));

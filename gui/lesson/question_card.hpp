@@ -28,8 +28,7 @@ class QuestionCard final : public Pane {
   void resizeEvent(QResizeEvent* event) override;
 
  private:
-  /// The last bookmark at or before the playhead; null before the first.
-  const Bookmark* current() const;
+  const Bookmark* current() const { return desk().current_stop(); }
   /// Null if the run is not told yet, or has no answer.
   const KnownAnswer* truth(const Bookmark& bookmark) const;
   void fill();

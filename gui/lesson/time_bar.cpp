@@ -20,6 +20,7 @@ namespace {
 constexpr std::size_t kMostSteps = 4, kMostStepsClose = 2;
 constexpr Text kOtherFaults{"other faults", "otros fallos"};
 constexpr Text kOtherSteps{"other steps", "otros pasos"};
+constexpr Text kActions{"actions", "acciones"};
 constexpr double kMargin = 14;
 
 /// Those that have a row of their own, in their order: the first ones, but before them what was made by hand
@@ -62,19 +63,37 @@ std::vector<TimeBar::Row> TimeBar::rows_of_steps(const Recording& recording) con
   for (const Band& band : recording.bands)
     if (band.kind == Band::Kind::fault && std::find(steps.begin(), steps.end(), band.fault) == steps.end())
       steps.push_back(band.fault);
-  const std::vector<FaultId> own = with_own_row(steps, is_close_ ? kMostStepsClose : kMostSteps, blueprint);
+  // Commands and settings share a row if one of them has no name, or if they are many.
+  const auto is_action = [&](FaultId step) {
+    return nature_of(step, blueprint) == StepNature::deed && !is_by_hand(step, blueprint);
+  };
+  const auto is_nameless = [&](FaultId step) {
+    return is_action(step) && !blueprint.step(step).named && blueprint.step(step).title.empty();
+  };
+  const std::size_t most = is_close_ ? kMostStepsClose : kMostSteps;
+  const bool has_actions_row = std::ranges::any_of(steps, is_nameless) ||
+                               (steps.size() > most && std::ranges::any_of(steps, is_action));
+  if (has_actions_row) std::erase_if(steps, is_action);
+  const std::vector<FaultId> own =
+      with_own_row(steps, has_actions_row && !is_close_ ? most - 1 : most, blueprint);
   std::vector<Row> rows;
   rows.reserve(own.size() + 1);
   for (const FaultId step : own) rows.push_back({desk().text(fault_title(step, blueprint)), {}, true});
-  Row others{desk().text(kOtherFaults), {}, true};
+  Row others{desk().text(kOtherFaults), {}, true}, actions{desk().text(kActions), {}, true};
   for (const Band& band : recording.bands) {
     if (band.kind != Band::Kind::fault) continue;
     const auto place = std::find(own.begin(), own.end(), band.fault);
     const Span span{band.begin, std::min(band.end, recording.end()), nature_of(band.fault, blueprint)};
+    // A low bar has no room for both shared rows.
+    if (has_actions_row && is_action(band.fault) && !(is_close_ && own.size() < steps.size())) {
+      actions.spans.push_back(span);
+      continue;
+    }
     if (place == own.end() && span.nature != StepNature::fault) others.name = desk().text(kOtherSteps);
     (place == own.end() ? others : rows[static_cast<std::size_t>(place - own.begin())]).spans.push_back(span);
   }
   if (!others.spans.empty()) rows.push_back(std::move(others));
+  if (!actions.spans.empty()) rows.push_back(std::move(actions));
   return rows;
 }
 
@@ -124,10 +143,9 @@ std::vector<TimeBar::Row> TimeBar::rows() const {
 bool TimeBar::hides_ahead() const {
   const auto& stops = desk().bookmarks();
   // Of two runs it is told at once what they came to.
-  return desk().hides_future() || (!desk().rival() && !desk().draft().is_other_run() &&
-                                   std::any_of(stops.begin(), stops.end(), [](const Bookmark& stop) {
-                                     return stop.question.has_value();
-                                   }));
+  return desk().hides_future() ||
+         (!desk().rival() && std::any_of(stops.begin(), stops.end(),
+                                         [](const Bookmark& stop) { return stop.question.has_value(); }));
 }
 
 QStringList TimeBar::names() const {

@@ -5,8 +5,11 @@
 #include <QLabel>
 #include <QVBoxLayout>
 
+#include <algorithm>
+
 #include "gui/lesson/sides.hpp"
 #include "gui/markup.hpp"
+#include "gui/model/declared_params.hpp"
 #include "gui/parting_text.hpp"
 #include "gui/sentences.hpp"
 
@@ -55,11 +58,20 @@ VersusCard::VersusCard(Desk& desk) : Pane(desk), own_(new QLabel), other_(new QL
 }
 
 QString VersusCard::title_of(Which run) const {
-  const Scenario &own = desk().in_sight(run).blueprint->scenario,
-                 &other = desk().in_sight(run == Which::own ? Which::rival : Which::own).blueprint->scenario;
-  if (own.variant == other.variant)
+  const Blueprint &own_run = *desk().in_sight(run).blueprint,
+                  &other_run = *desk().in_sight(run == Which::own ? Which::rival : Which::own).blueprint;
+  const Scenario& own = own_run.scenario;
+  if (own.variant == other_run.scenario.variant) {
+    const auto others = alternative_params(desk().draft(), other_run);
+    for (const DeclaredParam& param : alternative_params(desk().draft(), own_run)) {
+      const auto same = std::ranges::find(others, param.name, &DeclaredParam::name);
+      if (same != others.end() && same->chosen.value != param.chosen.value)
+        return QStringLiteral("%1 — %2").arg(QString::fromStdString(param.chosen.value),
+                                             desk().text(param.chosen.help).remove(QLatin1Char('`')));
+    }
     return run == Which::own ? desk().text(sentence::rival_this)
                              : QString::fromStdString(desk().rival()->title);
+  }
   for (const VariantSpec& variant : own.variants)
     if (variant.name == own.variant && !variant.about.empty()) return desk().text(variant.about);
   return own.variant.empty() ? desk().text(kAsWritten) : desk().text(own.variant_called());

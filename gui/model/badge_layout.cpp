@@ -1,6 +1,7 @@
 #include "gui/model/badge_layout.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "gui/model/layout.hpp"
 
@@ -11,97 +12,151 @@ namespace {
 constexpr double kTableWidth = 11.5, kValuesWidth = 9.5, kShortWidth = 5.5;
 /// Above and below a node, for its crown.
 constexpr double kCrownRoom = 0.9;
-constexpr double kCellGap = 0.7, kBandGap = 1.4;
+constexpr double kCellGap = 0.7, kBandGap = 0.4, kCutGap = 3.4;
+
+/// Columns keep badges out of the way of messages. They win if their letters have this share of those of
+/// rows.
+constexpr double kColumnsShare = 0.75;
+constexpr std::ptrdiff_t kMostWholeBadges = 12;
+constexpr std::size_t kMostInPairs = 6;
 
 /// One way to fill the grid. A strip is a column or a row of cells.
 struct GridPlan {
+  double letters = 0;
   bool is_short = false, is_below = false, has_columns = false;
   std::size_t per_strip = 1;
-  /// Half the size of a node with its name, and the distance from its middle to its badge.
-  Point half_node{0, 0};
+};
+
+/// A node with its name and its badge.
+struct GridCell {
+  NodeId node;
+  BadgeSide side = BadgeSide::right;
+  Point size{0, 0};
+  /// The middle of the node within the cell, and its distance from the badge.
+  Point middle{0, 0};
   double apart = 0;
 };
 
 struct GridStrip {
-  NodeSet nodes;
+  std::vector<GridCell> cells;
   /// Across the strip: the room before it, and its own. Along the strip: the sum of its cells.
   double gap = 0, across = 0, along = 0;
 };
 
-Point cell_of(const BadgeShape& shape, const GridPlan& plan) {
-  const Point badge = badge_extent(shape, plan.is_short), half = plan.half_node;
-  if (badge.x == 0) return {2 * half.x + kCellGap, 2 * half.y};
-  if (plan.is_below)
-    return {std::max(2 * half.x, badge.x) + kCellGap, half.y + plan.apart + badge.y + kCellGap};
-  return {half.x + plan.apart + badge.x + kCellGap, std::max(2 * half.y, badge.y + kCellGap)};
-}
-
-std::vector<GridStrip> strips_of(const std::vector<NodeSet>& bands, const std::vector<BadgeShape>& shapes,
-                                 const GridPlan& plan) {
-  std::vector<GridStrip> strips;
-  for (const NodeSet& band : bands)
-    for (std::size_t i = 0; i < band.size(); ++i) {
-      if (i % plan.per_strip == 0) strips.push_back({{}, i == 0 && !strips.empty() ? kBandGap : 0});
-      const Point cell = cell_of(shapes[band[i].index()], plan);
-      GridStrip& strip = strips.back();
-      strip.nodes.push_back(band[i]);
-      strip.across = std::max(strip.across, plan.has_columns ? cell.x : cell.y);
-      strip.along += plan.has_columns ? cell.y : cell.x;
+class BadgeGrid {
+ public:
+  BadgeGrid(const std::vector<NodeSet>& bands, const std::vector<BadgeShape>& shapes,
+            const BadgeLimits& limits, const GridPlan& plan)
+      : shapes_(shapes),
+        limits_(limits),
+        plan_(plan),
+        radius_(std::max(badge_size::radius, limits.least_radius / plan.letters)),
+        room_{(plan.has_columns ? limits.picture.x : limits.picture.y) / plan.letters,
+              (plan.has_columns ? limits.picture.y : limits.picture.x) / plan.letters} {
+    double gap = 0;
+    for (const NodeSet& band : bands) {
+      for (std::size_t i = 0; i < band.size(); ++i) {
+        if (i % plan.per_strip == 0) strips_.push_back({{}, std::exchange(gap, 0)});
+        strips_.back().cells.push_back({band[i]});
+      }
+      gap = band.empty() ? kCutGap : kBandGap;
     }
-  return strips;
-}
-
-/// The size of all strips: x is across them, y along them.
-Point extent_of(const std::vector<GridStrip>& strips) {
-  Point extent{0, 0};
-  for (const GridStrip& strip : strips)
-    extent = {extent.x + strip.gap + strip.across, std::max(extent.y, strip.along)};
-  return extent;
-}
-
-/// Spreads the room that is left evenly between the strips, and between the cells of each.
-std::vector<Point> places_in_grid(const std::vector<GridStrip>& strips, const std::vector<BadgeShape>& shapes,
-                                  const GridPlan& plan, Point room, double letters) {
-  std::vector<Point> places(shapes.size());
-  const double spare = (room.x / letters - extent_of(strips).x) / static_cast<double>(strips.size());
-  double across = spare / 2;
-  for (const GridStrip& strip : strips) {
-    across += strip.gap;
-    const double between = (room.y / letters - strip.along) / static_cast<double>(strip.nodes.size());
-    double along = between / 2;
-    for (const NodeId node : strip.nodes) {
-      const Point cell = cell_of(shapes[node.index()], plan);
-      const Point corner = plan.has_columns ? Point{across + (strip.across - cell.x) / 2, along}
-                                            : Point{along, across + (strip.across - cell.y) / 2};
-      const Point within = plan.is_below ? Point{cell.x / 2, plan.half_node.y}
-                                         : Point{kCellGap / 2 + plan.half_node.x, cell.y / 2};
-      places[node.index()] = {(corner.x + within.x) * letters, (corner.y + within.y) * letters};
-      along += between + (plan.has_columns ? cell.y : cell.x);
+    for (std::size_t s = 0; s < strips_.size(); ++s) {
+      GridStrip& strip = strips_[s];
+      for (GridCell& cell : strip.cells) {
+        cell = cell_of(cell.node, side_in(s));
+        strip.across = std::max(strip.across, plan.has_columns ? cell.size.x : cell.size.y);
+        strip.along += plan.has_columns ? cell.size.y : cell.size.x;
+      }
+      needed_ = {needed_.x + strip.gap + strip.across, std::max(needed_.y, strip.along)};
     }
-    across += strip.across + spare;
   }
-  return places;
+
+  bool fits() const { return needed_.x <= room_.x && needed_.y <= room_.y; }
+
+  /// Spreads the room that is left evenly between the strips, and between the cells of each.
+  BadgeLayout layout() const {
+    const double letters = plan_.letters, spare = (room_.x - needed_.x) / static_cast<double>(strips_.size());
+    BadgeLayout made{letters, radius_ * letters, plan_.is_short,
+                     std::vector<BadgeLayout::Place>(shapes_.size())};
+    double across = spare / 2;
+    // Single nodes zigzag, so that messages do not pass through the one in the middle.
+    const bool zigzags = strips_.size() > 2 && strips_.size() == shapes_.size();
+    for (const GridStrip& strip : strips_) {
+      across += strip.gap;
+      const double between = (room_.y - strip.along) / static_cast<double>(strip.cells.size());
+      double along = between * (!zigzags ? 0.5 : (&strip - strips_.data()) % 2 == 0 ? 0.1 : 0.9);
+      for (const GridCell& cell : strip.cells) {
+        const Point corner = plan_.has_columns ? Point{across + (strip.across - cell.size.x) / 2, along}
+                                               : Point{along, across + (strip.across - cell.size.y) / 2};
+        made.places[cell.node.index()] = {
+            {(corner.x + cell.middle.x) * letters, (corner.y + cell.middle.y) * letters},
+            cell.side,
+            cell.apart * letters};
+        along += between + (plan_.has_columns ? cell.size.y : cell.size.x);
+      }
+      across += strip.across + spare;
+    }
+    return made;
+  }
+
+ private:
+  /// In columns, badges point away from the middle, where the messages travel.
+  BadgeSide side_in(std::size_t strip) const {
+    if (plan_.is_below) return BadgeSide::below;
+    if (!plan_.has_columns || strips_.size() == 1) return BadgeSide::right;
+    if (strips_[strip].cells.size() == 1) return BadgeSide::below;
+    return strip < strips_.size() / 2 ? BadgeSide::left : BadgeSide::right;
+  }
+
+  GridCell cell_of(NodeId node, BadgeSide side) const {
+    const double name = limits_.name_widths.empty() ? 0 : limits_.name_widths[node.index()] / plan_.letters;
+    const Point badge = badge_extent(shapes_[node.index()], plan_.is_short);
+    const Point half{std::max(radius_ + badge_size::tie / 2, name / 2),
+                     radius_ + std::max(kCrownRoom, limits_.name_height / plan_.letters)};
+    const double apart = std::max(radius_ + badge_size::tie, side == BadgeSide::below ? 0 : half.x);
+    if (badge.x == 0)
+      return {node, side, {2 * half.x + kCellGap, 2 * half.y}, {half.x + kCellGap / 2, half.y}};
+    if (side == BadgeSide::below) {
+      const Point size{std::max(2 * half.x, badge.x) + kCellGap, half.y + apart + badge.y + kCellGap};
+      return {node, side, size, {size.x / 2, half.y}, apart};
+    }
+    const Point size{half.x + apart + badge.x + kCellGap, std::max(2 * half.y, badge.y + kCellGap)};
+    const double inset = kCellGap / 2 + half.x;
+    return {node, side, size, {side == BadgeSide::right ? inset : size.x - inset, size.y / 2}, apart};
+  }
+
+  const std::vector<BadgeShape>& shapes_;
+  const BadgeLimits& limits_;
+  GridPlan plan_;
+  double radius_;
+  /// x is across the strips, y along them.
+  Point room_, needed_{0, 0};
+  std::vector<GridStrip> strips_;
+};
+
+/// Whether a step acts on a link between two of these nodes.
+bool has_fault_among(const NodeSet& nodes, const Blueprint& blueprint) {
+  const auto touches = [&](const NodeSet& side) { return set_difference(nodes, side).size() < nodes.size(); };
+  return std::ranges::any_of(blueprint.steps, [&](const ResolvedStep& step) {
+    return std::ranges::any_of(step.pairs,
+                               [&](const PairRule& rule) { return touches(rule.from) && touches(rule.to); });
+  });
 }
 
-/// The first grid that fits with these letters. Columns come before rows, and long strips before short ones.
-std::optional<BadgeLayout> grid_with(double letters, bool is_short, const std::vector<NodeSet>& bands,
+/// The grid with the largest letters. Long strips come before short ones.
+std::optional<BadgeLayout> best_grid(bool is_short, bool has_columns, const std::vector<NodeSet>& bands,
                                      const std::vector<BadgeShape>& shapes, const BadgeLimits& limits) {
-  const double radius = std::max(badge_size::radius, limits.least_radius / letters);
-  const Point half_node{std::max(radius + badge_size::tie / 2, limits.name.x / letters / 2),
-                        radius + std::max(kCrownRoom, limits.name.y / letters)};
   std::size_t longest = 0;
   for (const NodeSet& band : bands) longest = std::max(longest, band.size());
-  for (const bool has_columns : {true, false})
+  // In a single line, messages would pass through other nodes.
+  if (bands.size() == 1) longest = (longest + 1) / 2;
+  for (auto letters = static_cast<int>(limits.most_letters); letters >= limits.least_letters; --letters)
     for (const bool is_below : {false, true})
       for (std::size_t per_strip = longest; per_strip > 0; --per_strip) {
-        const double apart = std::max(radius + badge_size::tie, is_below ? 0 : half_node.x);
-        const GridPlan plan{is_short, is_below, has_columns, per_strip, half_node, apart};
-        const std::vector<GridStrip> strips = strips_of(bands, shapes, plan);
-        const Point needed = extent_of(strips);
-        const Point room = has_columns ? limits.picture : Point{limits.picture.y, limits.picture.x};
-        if (needed.x * letters > room.x || needed.y * letters > room.y) continue;
-        return BadgeLayout{letters,  radius * letters, apart * letters,
-                           is_short, is_below,         places_in_grid(strips, shapes, plan, room, letters)};
+        const BadgeGrid grid(bands, shapes, limits,
+                             {static_cast<double>(letters), is_short, is_below, has_columns, per_strip});
+        if (grid.fits()) return grid.layout();
       }
   return {};
 }
@@ -115,22 +170,71 @@ Point badge_extent(const BadgeShape& shape, bool is_short) {
           static_cast<double>(shape.lines) * badge_size::line + 2 * badge_size::margin};
 }
 
-std::vector<NodeSet> badge_bands(const Blueprint& blueprint) {
-  if (!parting_sides(blueprint).empty()) return circle_parts(blueprint);
+NodeSet idle_nodes(const Recording& recording) {
+  const Blueprint& blueprint = *recording.blueprint;
+  if (!recording.is_over || recording.is_cut_short || recording.flights.empty()) return {};
+  std::vector<bool> takes_part(blueprint.scenario.groups.size());
+  for (const Flight& flight : recording.flights)
+    for (const NodeId node : {flight.from, flight.to})
+      if (node.index() < blueprint.group_of.size())
+        takes_part[blueprint.group_of[node.index()].index()] = true;
+  NodeSet idle;
+  for (std::uint32_t n = 0; n < blueprint.scenario.node_count(); ++n)
+    if (!takes_part[blueprint.group_of[n].index()]) idle.push_back(NodeId{n});
+  return idle;
+}
+
+std::vector<NodeSet> badge_bands(const Blueprint& blueprint, const std::vector<BadgeShape>& shapes,
+                                 const NodeSet& idle) {
+  const auto has_badge = [&](NodeId node) { return shapes[node.index()].lines > 0; };
   std::vector<NodeSet> bands;
-  for (const Group& group : blueprint.scenario.groups)
-    if (group.count > 0) bands.push_back(nodes_of({group.nodes()}));
+  const auto add = [&](const NodeSet& band) {
+    if (!band.empty()) bands.push_back(band);
+  };
+  const std::vector<NodeSet> sides = parting_sides(blueprint);
+  NodeSet others = nodes_of({NodeRange{NodeId{0}, blueprint.scenario.node_count()}});
+  for (const NodeSet& side : sides) {
+    NodeSet with, without;
+    for (const NodeId node : side) (has_badge(node) ? with : without).push_back(node);
+    if (bands.empty()) std::swap(with, without);
+    else bands.emplace_back();
+    add(with);
+    add(without);
+    others = set_difference(others, side);
+  }
+  if (!sides.empty()) {
+    add(others);
+    return bands;
+  }
+  for (const Group& group : blueprint.scenario.groups) {
+    const NodeSet nodes = set_difference(nodes_of({group.nodes()}), idle);
+    if (nodes.empty()) continue;
+    // In pairs, so that a cut link does not pass through a third node.
+    if (has_badge(nodes.front()) && nodes.size() <= kMostInPairs && has_fault_among(nodes, blueprint)) {
+      for (std::size_t i = 0; i < nodes.size(); ++i) {
+        if (i % 2 == 0) bands.emplace_back();
+        bands.back().push_back(nodes[i]);
+      }
+      continue;
+    }
+    // Groups without badges share a band.
+    if (bands.empty() || has_badge(nodes.front()) || has_badge(bands.back().front())) bands.emplace_back();
+    bands.back() = set_union(bands.back(), nodes);
+  }
+  add(idle);
   return bands;
 }
 
 std::optional<BadgeLayout> lay_out_badges(const std::vector<NodeSet>& bands,
                                           const std::vector<BadgeShape>& shapes, const BadgeLimits& limits) {
   for (const bool is_short : {false, true}) {
-    if (std::ranges::none_of(shapes,
-                             [&](const BadgeShape& shape) { return badge_extent(shape, is_short).x > 0; }))
-      continue;
-    for (auto letters = static_cast<int>(limits.most_letters); letters >= limits.least_letters; --letters)
-      if (auto layout = grid_with(letters, is_short, bands, shapes, limits)) return layout;
+    const auto drawn = std::ranges::count_if(
+        shapes, [&](const BadgeShape& shape) { return badge_extent(shape, is_short).x > 0; });
+    if (drawn == 0 || (!is_short && drawn > kMostWholeBadges)) continue;
+    auto columns = best_grid(is_short, true, bands, shapes, limits),
+         rows = best_grid(is_short, false, bands, shapes, limits);
+    if (columns && (!rows || columns->letters >= kColumnsShare * rows->letters)) return columns;
+    if (rows) return rows;
   }
   return {};
 }

@@ -1,8 +1,10 @@
 #include "gui/model/declared_params.hpp"
 
 #include <algorithm>
+#include <optional>
 
 #include "sim/node/registry.hpp"
+#include "sim/run/field_text.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -14,23 +16,32 @@ std::string as_setting(const Json& value) {
   return value.is_number() ? std::string(value.number_text()) : std::string();
 }
 
-/// The parameter of a protocol of the scenario; null if there is none of that name.
-const FieldInfo* parameter_of(const Blueprint& blueprint, const std::string& layer, const std::string& name) {
+/// A parameter of a layer of the scenario.
+struct ParamTaker {
+  const Group* group = nullptr;
+  const StackEntry* entry = nullptr;
+  std::size_t field = 0;
+  const FieldInfo& info() const { return entry->protocol->parameters[field]; }
+};
+
+std::optional<ParamTaker> parameter_of(const Blueprint& blueprint, const std::string& layer,
+                                       const std::string& name) {
   for (const Group& group : blueprint.scenario.groups)
     for (const StackEntry& entry : group.stack) {
       if (entry.name != layer && entry.protocol->name != layer) continue;
       const auto& fields = entry.protocol->parameters;
       const auto found =
           std::find_if(fields.begin(), fields.end(), [&](const FieldInfo& f) { return f.name == name; });
-      if (found != fields.end()) return &*found;
+      if (found != fields.end())
+        return ParamTaker{&group, &entry, static_cast<std::size_t>(found - fields.begin())};
     }
-  return nullptr;
+  return {};
 }
 
 /// Where "$name" stands as the whole value of a protocol's parameter.
-const FieldInfo* taker_of(const std::string& param, const Json& tree, const Blueprint& blueprint) {
+std::optional<ParamTaker> taker_of(const std::string& param, const Json& tree, const Blueprint& blueprint) {
   const Json* groups = tree.find("nodes");
-  if (groups == nullptr || !groups->is_object()) return nullptr;
+  if (groups == nullptr || !groups->is_object()) return {};
   for (const JsonMember& group : groups->members()) {
     const Json* stack = group.value.find("stack");
     if (stack == nullptr || !stack->is_array()) continue;
@@ -40,11 +51,24 @@ const FieldInfo* taker_of(const std::string& param, const Json& tree, const Blue
         if (!layer.value.is_object()) continue;
         for (const JsonMember& parameter : layer.value.members())
           if (parameter.value.is_string() && parameter.value.text() == "$" + param)
-            if (const FieldInfo* field = parameter_of(blueprint, layer.key, parameter.key)) return field;
+            if (auto taker = parameter_of(blueprint, layer.key, parameter.key)) return taker;
       }
     }
   }
-  return nullptr;
+  return {};
+}
+
+void add_chosen(const ParamTaker& taker, const Blueprint& blueprint, DeclaredParam& param) {
+  if (taker.info().type != FieldType::choice) return;
+  for (const auto& [field, value] : taker.entry->parameters) {
+    if (field != taker.field) continue;
+    const std::string word = to_value(taker.info(), value, blueprint).word;
+    const auto chosen = std::ranges::find(param.choices, word, &DeclaredParam::Choice::value);
+    if (chosen == param.choices.end()) continue;
+    param.setting = taker.entry->name + "." + taker.info().name;
+    param.node = taker.group->first;
+    param.chosen = *chosen;
+  }
 }
 
 std::vector<DeclaredParam::Choice> choices_of(const FieldInfo& field) {
@@ -70,13 +94,28 @@ std::vector<DeclaredParam> declared_params(const Draft& draft, const Blueprint& 
     param.value = param.usual;
     for (const std::string& set : draft.overrides().sets)
       if (set.rfind(param.name + "=", 0) == 0) param.value = set.substr(param.name.size() + 1);
-    if (const FieldInfo* field = taker_of(param.name, draft.tree(), blueprint)) {
-      param.help = field->help;
-      param.choices = choices_of(*field);
+    if (const auto taker = taker_of(param.name, draft.tree(), blueprint)) {
+      param.help = taker->info().help;
+      param.choices = choices_of(taker->info());
+      add_chosen(*taker, blueprint, param);
     }
     found.push_back(std::move(param));
   }
   return found;
+}
+
+std::vector<DeclaredParam> alternative_params(const Draft& draft, const Blueprint& blueprint) {
+  std::vector<DeclaredParam> params = declared_params(draft, blueprint);
+  std::erase_if(params, [&](const DeclaredParam& param) { return param.setting.empty(); });
+  return params;
+}
+
+UserText chosen_text(const std::vector<DeclaredParam>& params, const NodeSet& idle) {
+  std::string text;
+  for (const DeclaredParam& param : params)
+    if (!contains(idle, param.node))
+      text += (text.empty() ? "" : ", ") + param.name + ": " + param.chosen.value;
+  return {text, text};
 }
 
 }  // namespace netsplit::gui

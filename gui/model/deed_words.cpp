@@ -38,7 +38,9 @@ UserText words_of(const Deed& deed, const std::string& nodes) {
     case Deed::Kind::leave: return say(kLeave, who);
     case Deed::Kind::command: break;
   }
-  return say(kCommand, deed.command, deed.help);
+  return say(kCommand, who, deed.help);
 }
+
+UserText cut_off_words(const std::string& nodes) { return say(deed_words::cut_off, in_sentence(nodes)); }
 
 }  // namespace netsplit::gui

@@ -17,4 +17,7 @@ inline constexpr Text crash{"Crash {}", "Provocar la caída de {}"};
 /// "Pause a and b". `nodes` as a step names them: "a, b".
 UserText words_of(const Deed& deed, const std::string& nodes);
 
+/// "Cut a and b off".
+UserText cut_off_words(const std::string& nodes);
+
 }  // namespace netsplit::gui

@@ -17,6 +17,9 @@
 namespace netsplit::gui {
 namespace {
 
+constexpr Text kHeldUncontradicted{"held: nothing in the run contradicted it",
+                                   "se cumplió: nada en la ejecución la contradijo"};
+
 /// Whether the record says that an event began: what else came about in it has that event's identity for its
 /// cause.
 bool begins_event(const Record& r) {
@@ -313,7 +316,8 @@ Explanation Explainer::why_expectation(const Recording& recording, std::size_t e
   // When it was first not so, and what was read then.
   if (!row.first.empty()) explanation.sentences.push_back(row.first);
   else if (row.judgement.verdict == Verdict::held)
-    explanation.sentences.push_back(say(sentence::expect_verdict_held));
+    explanation.sentences.push_back(
+        say(chain.what.empty() && chain.steps.empty() ? kHeldUncontradicted : sentence::expect_verdict_held));
   // What its author says comes first.
   if (row.is_explained) explanation.sentences.push_back(row.meant_to_fail);
   for (const ClientOperation& o : row.operations)

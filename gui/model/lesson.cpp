@@ -3,14 +3,17 @@
 #include <algorithm>
 #include <cstddef>
 #include <string>
+#include <variant>
 #include <vector>
 
+#include "gui/model/node_beliefs.hpp"
 #include "gui/model/step_nature.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/shown_name.hpp"
 #include "sim/batch/harm.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/fault_text.hpp"
+#include "sim/story/words.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -35,18 +38,35 @@ std::uint32_t entry_of(const Happening& happening, const Recording& recording, c
   return kNone;
 }
 
-Line line_of(const Happening& happening, const Recording& recording, const Story& story) {
+/// Whether the author has given a command or a new setting a title of its own.
+bool is_titled_deed(FaultId fault, const Blueprint& blueprint) {
+  if (fault.index() >= blueprint.scenario.timeline.size()) return false;
+  const Step& step = blueprint.step(fault);
+  return !step.title.empty() &&
+         (std::holds_alternative<verbs::Do>(step.verb) || std::holds_alternative<verbs::Set>(step.verb));
+}
+
+/// `blueprint` marks the names of nodes.
+Line line_of(const Happening& happening, const Recording& recording, const Story& story,
+             const Blueprint& blueprint) {
   Line line{happening.time,    Line::Kind::mark, happening.says,
             happening.because, happening.so_far, entry_of(happening, recording, story)};
   if (!happening.is_fault()) return line;
   line.fault = happening.fault;
   line.kind =
       happening.kind == Happening::Kind::fault_begins ? Line::Kind::fault_begins : Line::Kind::fault_ends;
-  if (UserText command = command_sentence(happening.fault, *recording.blueprint,
-                                          story.occurrence_of(happening.fault, happening.time));
-      line.kind == Line::Kind::fault_begins && !command.empty()) {
-    line.says = std::move(command);
-    return line;
+  if (line.kind == Line::Kind::fault_begins) {
+    const UserText command =
+        command_sentence(happening.fault, blueprint, story.occurrence_of(happening.fault, happening.time));
+    if (is_titled_deed(happening.fault, blueprint)) {
+      line.because = joined(command.empty() ? happening.says : command, "; ", line.because);
+      line.says = happening.title;
+      return line;
+    }
+    if (!command.empty()) {
+      line.says = command;
+      return line;
+    }
   }
   const bool has_colon = happening.says.en.find(": ") != std::string::npos;
   line.says = happening.says.empty()
@@ -60,8 +80,16 @@ std::vector<Lesson::Condition> conditions_of(const Simulation& run, const Story&
   std::vector<bool> harms;
   const auto& properties = run.judge().plan().vocabulary->properties();
   const SimTime end = run.now();
+  const bool is_about_replicas = has_badges(run.blueprint()) && are_equals(look(run));
   for (std::size_t p = 0; p < story.lanes().properties(); ++p) {
     if (properties[p].better == Better::more) continue;
+    const bool is_harm = batch::is_harm({.name = std::string(properties[p].name) + ".seconds",
+                                         .better = properties[p].better,
+                                         .harm = properties[p].harm});
+    // Replicas keep working while a layer below them is blocked.
+    if (is_about_replicas && !is_harm && properties[p].home != nullptr &&
+        properties[p].home->badge == nullptr)
+      continue;
     const std::vector<LaneLog::Change>& changes = story.lanes().property(p);
     Lesson::Condition condition{pictured_name(properties[p].name, properties[p].spanish),
                                 {std::string(properties[p].says.en), std::string(properties[p].says.es)},
@@ -76,9 +104,7 @@ std::vector<Lesson::Condition> conditions_of(const Simulation& run, const Story&
     // What lasts less than a pixel is not seen, and is no alarm.
     if (held <= (end - kStart) / 200 || held >= end - kStart) continue;
     conditions.push_back(std::move(condition));
-    harms.push_back(batch::is_harm({.name = std::string(properties[p].name) + ".seconds",
-                                    .better = properties[p].better,
-                                    .harm = properties[p].harm}));
+    harms.push_back(is_harm);
   }
   // Two of what there should be one of are the last to go.
   for (std::size_t i = conditions.size(); i-- > 0 && conditions.size() > kMostConditions;)
@@ -125,6 +151,12 @@ Tone tone_of(const Lesson::Line& line, const Blueprint& blueprint) {
   return nature == StepNature::fault && begins ? Tone::trouble : Tone::relief;
 }
 
+const UserText& about_run(const Scenario& scenario) {
+  for (const VariantSpec& variant : scenario.variants)
+    if (variant.name == scenario.variant && !variant.about.empty()) return variant.about;
+  return scenario.about;
+}
+
 SimTime opening_of(const Recording& recording, const std::vector<Bookmark>& bookmarks) {
   const SimTime end = recording.end();
   SimTime fault = end;
@@ -147,7 +179,7 @@ Lesson make_lesson(const Recording& recording, const Explainer& explainer) {
   const std::vector<Happening> happened = make_happenings(run, story, true);
   for (const Happening& happening : happened) {
     if (lesson.lines.size() == kMostLines) break;
-    lesson.lines.push_back(line_of(happening, recording, story));
+    lesson.lines.push_back(line_of(happening, recording, story, run.blueprint()));
   }
   lesson.left_out = happened.size() - lesson.lines.size();
   lesson.conditions = conditions_of(run, story);

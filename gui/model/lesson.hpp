@@ -59,6 +59,9 @@ struct Lesson {
 enum class Tone : std::uint8_t { mark, trouble, relief, deed };
 Tone tone_of(const Lesson::Line& line, const Blueprint& blueprint);
 
+/// The description of the run's variant, or else that of the scenario.
+const UserText& about_run(const Scenario& scenario);
+
 /// Where a run is shown first: where its author begins to tell of it, or shortly before the first fault.
 SimTime opening_of(const Recording& recording, const std::vector<Bookmark>& bookmarks);
 

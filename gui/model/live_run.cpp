@@ -34,6 +34,10 @@ constexpr Text kSeedIsNumber{"{} is not a whole number from 0 to 184467440737095
 constexpr Text kNotUnderstood{"this engine does not support the page's request",
                               "este motor no admite la petición de la página"};
 
+constexpr Text kUnreached{
+    "{0} {0:expectation was|expectations were} not checked in one of the runs, because the fault or the event that {0:it needs|they need} had no effect or did not happen.",
+    "{0} {0:expectativa no se comprobó|expectativas no se comprobaron} en una de las ejecuciones, porque el fallo o el suceso que {0:necesita|necesitan} no tuvo efecto o no ocurrió."};
+
 /// About 100 MB.
 constexpr RecordingLimits kPageLimits{.entries = 500'000};
 
@@ -121,6 +125,7 @@ void write_setup(const Asked& asked, ReplayJson& out) {
   out.close(']').key("params").open('[');
   for (const DeclaredParam& param : declared_params(asked.set, *asked.set_blueprint)) {
     out.open('{').key("name").text(param.name).key("usual").text(param.usual).key("value").text(param.value);
+    out.key("label").text(UserText{param.name, param.name});
     out.key("help").text(say(param.help)).key("choices").open('[');
     for (const DeclaredParam::Choice& choice : param.choices)
       if (!choice.needs_more) out.open('[').text(choice.value).text(say(choice.help)).close(']');
@@ -129,20 +134,27 @@ void write_setup(const Asked& asked, ReplayJson& out) {
   out.close(']').close('}');
 }
 
-/// What became different, and since when: [[name, before, now, better], …].
+/// What became different, and since when: [[name, before, now, better], …]. Expectations that one of the runs
+/// did not reach are only counted.
 void write_difference(const Outcome& now, const Outcome& before, ReplayJson& out) {
   const auto first = first_difference(*now.recording, *before.recording);
   const std::vector<Delta> en = deltas(now, before, Language::english),
                            es = deltas(now, before, Language::spanish);
   out.open('{').key("at").time(first ? first->time : kForever).key("rows").open('[');
-  for (std::size_t i = 0; i < std::min(en.size(), es.size()); ++i)
+  std::int64_t unreached = 0;
+  for (std::size_t i = 0; i < std::min(en.size(), es.size()); ++i) {
+    if (en[i].is_verdict && en[i].better == 0) {
+      ++unreached;
+      continue;
+    }
     out.open('[')
         .text(UserText{en[i].name, es[i].name})
         .text(UserText{en[i].second, es[i].second})
         .text(UserText{en[i].first, es[i].first})
         .number(en[i].better)
         .close(']');
-  out.close(']').close('}');
+  }
+  out.close(']').key("unreached").text(unreached == 0 ? UserText{} : say(kUnreached, unreached)).close('}');
 }
 
 /// How long it will take, seen from its first moment. Unit: seconds, at most a thousand years.
@@ -214,13 +226,14 @@ std::string LiveRun::run(const Json& question) {
   ReplayOptions options;
   options.language = text_in(question, "language") == "es" ? Language::spanish : Language::english;
   options.command = command_of(asked);
+  options.alternatives = alternative_params(asked.set, *asked.set_blueprint);
   options.steps_by_hand =
       asked.blueprint->scenario.timeline.size() - asked.set_blueprint->scenario.timeline.size();
   if (question.find("at") != nullptr) options.at = time_in(question);
   replay_ = make_replay(*player_, std::move(options),
                         [&](double share) { tell(kShareOfRun + share * (1 - kShareOfRun)); });
   std::optional<Outcome> before = std::exchange(outcome_, outcome_of(*player_));
-  ReplayJson out;
+  ReplayJson out(asked.blueprint->scenario.words);
   out.open('{').key("run").value(to_page_data(*replay_)).key("setup");
   write_setup(asked, out);
   if (before) write_difference(*outcome_, *before, out.key("difference"));
@@ -228,10 +241,10 @@ std::string LiveRun::run(const Json& question) {
 }
 
 std::string LiveRun::deeds(const Json& question) {
-  ReplayJson out;
-  out.open('[');
-  if (!player_) return out.close(']').take();
+  if (!player_) return "[]";
   const Blueprint& blueprint = *player_->recording().blueprint;
+  ReplayJson out(blueprint.scenario.words);
+  out.open('[');
   // All steps within one microsecond of the page, in their order.
   const Json* const after = question.find("after");
   const SimTime asked = std::min(time_in(question), player_->recording().end());
@@ -245,14 +258,14 @@ std::string LiveRun::deeds(const Json& question) {
   };
   const Moment moment = player_->at(std::min(asked + Duration{999}, player_->recording().end()));
   const std::string who = hunt::text_of_nodes(nodes, blueprint.scenario);
-  if (const auto step = split_step(nodes, at, blueprint)) add(say(deed_words::cut_off, who), *step);
+  if (const auto step = split_step(nodes, at, blueprint)) add(cut_off_words(who), *step);
   if (!moment.reaches.empty()) add(say(deed_words::heal), heal_step(at, blueprint));
   for (const Deed& deed : deeds_for(nodes, moment, at)) add(words_of(deed, who), deed.step);
   return out.close(']').take();
 }
 
 std::string LiveRun::why(const Json& question) {
-  ReplayJson out;
+  ReplayJson out = player_ ? ReplayJson(player_->recording().blueprint->scenario.words) : ReplayJson();
   Explanation explanation;
   const bool is_line = question.find("line") != nullptr;
   const auto place = static_cast<std::size_t>(needed(question, is_line ? "line" : "expected").integer());

@@ -4,11 +4,15 @@
 #include <map>
 
 #include "gui/model/group_look.hpp"
+#include "gui/model/placed.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/shown_name.hpp"
+#include "sim/story/words.hpp"
 
 namespace netsplit::gui {
 namespace {
+
+constexpr Text kHeldTwice{"on two nodes", "en dos nodos"};
 
 /// Where the stacks of a group say what their nodes believe; kNoLayer where they do not.
 struct Sources {
@@ -54,6 +58,7 @@ class Looker {
     moment_.queues = simulation_.network().queues(simulation_.now());
     if (moment_.queues.size() > Moment::kMostLinks) moment_.queues.resize(Moment::kMostLinks);
     placements();
+    show_items_held_twice();
     if (selected_ != kNobody && selected_.index() < moment_.nodes.size())
       moment_.selected = inspect(simulation_, selected_);
     return std::move(moment_);
@@ -117,6 +122,19 @@ class Looker {
       if (object == nullptr) continue;
       moment_.placements.push_back({layer, &view, node, ViewRows(view.columns, Moment::kMostPlaced)});
       view.read(object, moment_.placements.back().rows);
+    }
+  }
+
+  /// Badges replace the tiles of a placement, so they must show what the red tiles show.
+  void show_items_held_twice() {
+    if (moment_.state_badges.empty() || moment_.placements.empty()) return;
+    const std::vector<std::vector<PlacedItem>> placed = placed_items(moment_);
+    for (std::size_t n = 0; n < placed.size(); ++n) {
+      StateBadge& badge = moment_.state_badges[n];
+      const auto twice = std::ranges::count(placed[n], true, &PlacedItem::is_twice);
+      if (twice == 0 || badge.lines.empty()) continue;
+      if (badge.lines.size() == badge.shape.lines && !badge.lines.back().is_bar()) badge.lines.pop_back();
+      badge.lines.push_back({BadgeLine::Kind::harm, say(kHeldTwice), both(count_text(twice))});
     }
   }
 

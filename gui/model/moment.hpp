@@ -73,6 +73,9 @@ struct Moment {
   std::vector<NodeLook> nodes;
   /// By NodeId; empty if the run has no badges.
   std::vector<StateBadge> state_badges;
+  /// Their marks show the changes since a stop or a fault. Otherwise they show those since the start, which
+  /// matter only while the run plays.
+  bool has_lasting_marks = false;
   /// Whether some field of some protocol says whom its node holds for its group, or for failed.
   bool has_beliefs = false;
   /// Whether some protocol has a flag of which two at once are wrong, or says whom its node follows.

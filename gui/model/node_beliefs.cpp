@@ -1,5 +1,7 @@
 #include "gui/model/node_beliefs.hpp"
 
+#include <algorithm>
+
 namespace netsplit::gui {
 
 std::vector<bool> held_for_failed(const Moment& moment, NodeId selected) {
@@ -41,6 +43,12 @@ std::vector<Lead> leads(const Moment& moment) {
     else if (found[leader.index()] == Lead::none) found[leader.index()] = Lead::followed;
   }
   return found;
+}
+
+bool are_equals(const Moment& moment) {
+  return !moment.has_authorities && std::ranges::any_of(moment.state_badges, [](const StateBadge& badge) {
+    return badge.digest.has_value();
+  });
 }
 
 }  // namespace netsplit::gui

@@ -20,4 +20,8 @@ enum class Lead : std::uint8_t {
 /// By node: who acts alone, where a protocol has such a thing; else whom nodes follow.
 std::vector<Lead> leads(const Moment& moment);
 
+/// Whether the nodes are replicas of which none must lead. A lesson then draws no crown for the leader of a
+/// lower layer.
+bool are_equals(const Moment& moment);
+
 }  // namespace netsplit::gui

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "gui/model/step_nature.hpp"
 #include "sim/base/invariant.hpp"
 #include "sim/base/text.hpp"
 #include "sim/run/library.hpp"
@@ -45,8 +46,29 @@ void Player::record(const std::function<bool()>& keep_going) {
 Moment Player::at(SimTime t, NodeId selected) {
   const auto& failure = recorder_.recording().failure;
   if (failure && t >= failure->time) return after(failure->events, selected);
+  if (const SimTime landmark = landmark_before(t);
+      landmark != landmark_ && has_badges(*recording().blueprint)) {
+    session_.seek(landmark);
+    landmark_ = landmark;
+    landmark_badges_ = state_badges(session_.simulation());
+  }
   session_.seek(t);
-  return moment(selected);
+  Moment now = moment(selected);
+  mark_changes(now.state_badges, landmark_badges_);
+  now.has_lasting_marks = landmark_ != kForever && landmark_ > kStart;
+  return now;
+}
+
+SimTime Player::landmark_before(SimTime t) const {
+  const Blueprint& blueprint = *recording().blueprint;
+  SimTime found = kStart;
+  for (const Bookmark& stop : blueprint.scenario.bookmarks)
+    if (kStart + stop.at < t) found = std::max(found, kStart + stop.at);
+  for (const Band& band : recording().bands)
+    if (band.kind == Band::Kind::fault && band.begin <= t &&
+        nature_of(band.fault, blueprint) == StepNature::fault)
+      found = std::max(found, band.begin - Duration{1});
+  return found;
 }
 
 Moment Player::after(std::uint64_t event, NodeId selected) {

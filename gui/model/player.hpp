@@ -5,6 +5,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <vector>
 
 #include "gui/model/field_change.hpp"
 #include "gui/model/inspection.hpp"
@@ -31,7 +32,8 @@ class Player {
   const Recording& recording() const { return recorder_.recording(); }
 
   // The state at a place, with the node that the inspector shows. Requires is_recorded(). A place after a
-  // failed CHECK is the last event before it.
+  // failed CHECK is the last event before it. at() marks in the badges what has changed since the last stop
+  // or fault.
   Moment at(SimTime t, NodeId selected = kNobody);
   Moment after(std::uint64_t event, NodeId selected = kNobody);
 
@@ -49,8 +51,15 @@ class Player {
   /// The event, or the last one before it that one can stand after.
   std::uint64_t reachable(std::uint64_t event) const;
 
+  /// The time of the last stop before `t`, or the instant before the last fault began; kStart if there is
+  /// none.
+  SimTime landmark_before(SimTime t) const;
+
   Session session_;
   Recorder recorder_;
+  /// The badges at the landmark that was needed last.
+  SimTime landmark_ = kForever;
+  std::vector<StateBadge> landmark_badges_;
 };
 
 }  // namespace netsplit::gui

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "gui/model/badge_layout.hpp"
 #include "gui/model/node_beliefs.hpp"
 #include "sim/trace/output_file.hpp"
 
@@ -169,12 +170,12 @@ void take_looks(Player& player, Replay& replay, const Progress& progress) {
                            look.status,
                            look.is_paused,
                            look.view,
-                           leading[n] == Lead::itself,
+                           leading[n] == Lead::itself && !are_equals(moment),
                            place_of(look.badge, replay.badges)};
       auto& looks = replay.looks[n];
       if (looks.empty() || !same_look(looks.back(), now)) looks.push_back(now);
     }
-    replay.state_badges.take(t, moment.state_badges, *replay.blueprint);
+    replay.state_badges.take(t, moment);
     replay.has_more_walls = replay.has_more_walls || leaves_out_links(moment);
     ReplaySides sides = sides_of(moment);
     sides.at = t;
@@ -219,6 +220,7 @@ Replay make_replay(Player& player, ReplayOptions options, const std::function<vo
   for (const Band& band : recording.bands)
     if (band.begin <= replay.until && band.end >= replay.from) replay.bands.push_back(band);
   replay.states = recording.states;
+  replay.idle = idle_nodes(recording);
   replay.standings = standings(recording, recording.until);
   replay.expected = recording.expected;
   replay.bookmarks = bookmarks_of(recording.blueprint->scenario);

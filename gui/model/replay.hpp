@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "gui/model/bookmarks.hpp"
+#include "gui/model/declared_params.hpp"
 #include "gui/model/lesson.hpp"
 #include "gui/model/player.hpp"
 #include "gui/model/replay_badges.hpp"
@@ -39,6 +40,8 @@ struct ReplayOptions {
   Language language = Language::english;
   /// The scenario's name if empty.
   std::string title;
+  /// The page names the alternative that each of them uses.
+  std::vector<DeclaredParam> alternatives;
   /// The command that repeats the run; made of file, seed and variant if empty.
   std::string command;
   /// So many of the last steps were made by hand, without a name that says so.
@@ -124,6 +127,8 @@ struct Replay {
   std::vector<std::vector<ReplayLook>> looks;
   std::vector<UserText> badges;
   ReplayBadges state_badges;
+  /// As idle_nodes() has them.
+  NodeSet idle;
   /// Who was apart from whom, each where it differs from the one before.
   std::vector<ReplaySides> sides;
   /// Some walls are missing: there were too many links to tell.

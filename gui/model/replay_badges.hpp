@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "gui/model/moment.hpp"
 #include "gui/model/replay_json.hpp"
 #include "gui/model/state_badge.hpp"
 
@@ -15,9 +16,9 @@ namespace netsplit::gui {
 class ReplayBadges {
  public:
   /// Notes the badges from `t` on. Requires ascending times.
-  void take(SimTime t, const std::vector<StateBadge>& badges, const Blueprint& blueprint);
+  void take(SimTime t, const Moment& moment);
   /// Writes the members that replay/badges.js reads.
-  void write(const Blueprint& blueprint, ReplayJson& out) const;
+  void write(const Blueprint& blueprint, const NodeSet& idle, ReplayJson& out) const;
 
  private:
   /// Numbers pieces of JSON in the order in which they first appear.
@@ -31,6 +32,10 @@ class ReplayBadges {
   std::vector<BadgeShape> shapes_;
   /// By node: each time at which its badge changes, with the new content.
   std::vector<std::vector<std::pair<SimTime, std::uint32_t>>> changes_;
+  /// Each time at which the line of the scene changes.
+  std::vector<std::pair<SimTime, UserText>> scene_lines_;
+  /// From when on marks stay while the run does not play.
+  SimTime lasting_from_ = kForever;
 };
 
 }  // namespace netsplit::gui

@@ -51,6 +51,14 @@ ReplayJson& ReplayJson::text(std::string_view value) {
 }
 
 ReplayJson& ReplayJson::text(const UserText& value) {
+  if (words_ == nullptr) return literal(value);
+  open('[');
+  for (const Language language : {Language::english, Language::spanish})
+    text(with_display_words(value.in(language), *words_, language));
+  return close(']');
+}
+
+ReplayJson& ReplayJson::literal(const UserText& value) {
   return open('[').text(value.in(Language::english)).text(value.in(Language::spanish)).close(']');
 }
 

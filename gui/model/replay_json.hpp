@@ -8,6 +8,7 @@
 
 #include "sim/base/text.hpp"
 #include "sim/base/time.hpp"
+#include "sim/scenario/title.hpp"
 
 namespace netsplit::gui {
 
@@ -17,6 +18,10 @@ std::int64_t microseconds(SimTime t);
 /// One value, from its beginning to its end; commas come by themselves.
 class ReplayJson {
  public:
+  ReplayJson() = default;
+  /// Texts in two languages get these display names. `words` must outlive it.
+  explicit ReplayJson(const DisplayWords& words) : words_(&words) {}
+
   /// '{' or '['.
   ReplayJson& open(char bracket);
   ReplayJson& close(char bracket);
@@ -28,6 +33,8 @@ class ReplayJson {
   ReplayJson& text(const char* value) { return text(std::string_view(value)); }
   /// [English, Spanish].
   ReplayJson& text(const UserText& value);
+  /// The same without display names, for claims and the page's own texts.
+  ReplayJson& literal(const UserText& value);
   /// A value that is JSON already, made by another of these.
   ReplayJson& value(std::string_view json);
   std::string take() { return std::move(text_); }
@@ -35,6 +42,7 @@ class ReplayJson {
  private:
   void comma();
   void quote(std::string_view value);
+  const DisplayWords* words_ = nullptr;
   std::string text_;
 };
 

@@ -9,6 +9,7 @@
 #include "gui/model/quiz_words.hpp"
 #include "gui/model/replay_page.hpp"
 #include "sim/base/quantity.hpp"
+#include "sim/story/words.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -51,9 +52,9 @@ void write_conditions(const Lesson& lesson, ReplayJson& out) {
 }
 
 void write_table(const ShownTable& shown, ReplayJson& out) {
-  out.open('[').text(shown.title).open('[');
+  out.open('[').text(both(shown.title)).open('[');
   for (const ShownTable::Column& column : shown.columns)
-    out.open('[').text(column.name).number(column.is_number ? 1 : 0).close(']');
+    out.open('[').text(both(column.name)).number(column.is_number ? 1 : 0).close(']');
   out.close(']').open('[');
   for (const std::vector<UserText>& row : shown.rows) {
     out.open('[');

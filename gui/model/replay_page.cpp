@@ -23,6 +23,7 @@
 #include "sim/run/replay_line.hpp"
 #include "sim/story/drop_text.hpp"
 #include "sim/story/fault_text.hpp"
+#include "sim/story/words.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -82,7 +83,8 @@ bool at_target(Drop drop) {
 
 class Page {
  public:
-  explicit Page(const Replay& replay) : replay_(replay), blueprint_(*replay.blueprint) {}
+  explicit Page(const Replay& replay)
+      : replay_(replay), blueprint_(*replay.blueprint), out_(blueprint_.scenario.words) {}
 
   std::string json() {
     out_.open('{');
@@ -90,7 +92,8 @@ class Page {
     out_.key("title").text(replay_.options.title);
     out_.key("scenario").text(blueprint_.scenario.name);
     out_.key("called").text(blueprint_.scenario.called());
-    out_.key("about").text(blueprint_.scenario.about);
+    out_.key("about").text(about_run(blueprint_.scenario));
+    out_.key("chosen").text(chosen_text(replay_.options.alternatives, replay_.idle));
     out_.key("seed").text(fmt::format("{}", blueprint_.seed));
     out_.key("fingerprint").text(hex_groups(replay_.fingerprint));
     out_.key("command").text(command_of(replay_));
@@ -107,14 +110,14 @@ class Page {
     steps();
     states();
     looks();
-    replay_.state_badges.write(blueprint_, out_);
+    replay_.state_badges.write(blueprint_, replay_.idle, out_);
     sides();
     messages();
     marks();
     expectations();
     write_lesson(replay_, out_);
     out_.key("texts").open('{');
-    for (const auto& [name, text] : page_texts()) out_.key(name).text(say_plain(text));
+    for (const auto& [name, text] : page_texts()) out_.key(name).literal(say_plain(text));
     out_.close('}').close('}');
     return out_.take();
   }
@@ -149,7 +152,11 @@ class Page {
   void nodes() {
     out_.key("nodes").open('[');
     for (std::uint32_t n = 0; n < blueprint_.scenario.node_count(); ++n)
-      out_.open('[').text(blueprint_.node_name(NodeId{n})).number(blueprint_.group_of[n].value).close(']');
+      out_.open('[')
+          .text(blueprint_.node_name(NodeId{n}))
+          .number(blueprint_.group_of[n].value)
+          .text(both(blueprint_.node_name(NodeId{n})))
+          .close(']');
     out_.close(']').key("circle").open('[');
     for (const NodeSet& part : circle_parts(blueprint_)) {
       out_.open('[');
@@ -295,7 +302,7 @@ class Page {
                              es = lines_of(replay_.expected[i], standing, Language::spanish);
       const bool reached =
           standing.state == Standing::State::held || standing.state == Standing::State::failed;
-      out_.open('[').text(UserText{en.title, es.title}).text(UserText{en.statement, es.statement});
+      out_.open('[').text(UserText{en.title, es.title}).literal(UserText{en.statement, es.statement});
       out_.text(say_plain(verdict_word(standing.state))).text(UserText{en.outcome, es.outcome});
       out_.text(!reached ? "–" : standing.state == Standing::State::held ? "✔" : "✘");
       out_.number(standing.as_stated ? 1 : 0).time(standing.decided.value_or(kForever)).close(']');

@@ -1,6 +1,7 @@
 #include "gui/model/run_comparison.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <iterator>
 #include <map>
 #include <utility>
@@ -45,6 +46,11 @@ void number_names(Recording& recording, const std::vector<std::string>& names) {
   for (std::size_t i = 0; i < place.size(); ++i) small[place[i]] = recording.small_of_name[i];
   recording.message_names = std::move(all);
   recording.small_of_name = std::move(small);
+}
+
+/// Whether two values differ by less than a thousandth. Neither is the better one then.
+bool are_close(std::int64_t a, std::int64_t b) {
+  return std::abs(static_cast<double>(a) - static_cast<double>(b)) * 1000 < std::abs(static_cast<double>(a));
 }
 
 /// The values beside it have their units.
@@ -178,7 +184,7 @@ std::vector<Delta> deltas(const Outcome& first, const Outcome& second, Language 
     Delta delta{a.is_flag && has_length ? format(language, kInTheEnd, name) : name,
                 text_of(a, *first.recording->blueprint, language),
                 text_of(*b, *second.recording->blueprint, language), 0};
-    if (a.value && b->value && a.better != Better::neutral)
+    if (a.value && b->value && a.better != Better::neutral && !are_close(*a.value, *b->value))
       delta.better = (*a.value > *b->value) == (a.better == Better::more) ? 1 : -1;
     // Apart by less than people are shown.
     if (delta.first == delta.second) continue;

@@ -18,10 +18,10 @@ namespace {
 
 constexpr Text kBadgeMoreRows{"and {} more", "y {} más"};
 constexpr Text kBadgeOfPlaces{"{0} of {1}", "{0} de {1}"};
-constexpr Text kBadgeEarlier{"{0} earlier {0:entry|entries}", "{0} {0:entrada anterior|entradas anteriores}"};
-constexpr Text kBadgeGaps{"{} missing", "{0:falta|faltan} {0}"};
-constexpr Text kBadgeEmpty{"empty", "vacío"};
+constexpr Text kBadgeNodes{"{} nodes", "{} nodos"};
 
+/// A longer list of nodes is only counted. In bytes.
+constexpr std::size_t kLongestNames = 9;
 /// The bar of a queue without a limit has at least this many places.
 constexpr std::uint64_t kLeastPlaces = 16;
 
@@ -60,16 +60,21 @@ class BadgeWriter {
   }
 
   StateBadge write(const Badge& badge) const {
-    StateBadge made;
+    StateBadge made{.lines = {}, .shape = {}, .digest = badge.digest()};
+    const bool has_headings = !badge.entries_heading().empty() || !badge.values_heading().empty();
     if (badge.bar()) add_bar(*badge.bar(), made);
-    else if (!badge.rows().empty() || badge.values().empty()) add_table(badge, made);
+    else if (!badge.rows().empty() || has_headings || (badge.values().empty() && badge.digest()))
+      add_table(badge, has_headings, made);
     for (const Badge::Labelled& value : badge.values()) {
+      using Kind = Badge::Labelled::Kind;
       ++made.shape.lines;
-      if (value.is_harm && value.value.number == 0) continue;
-      made.lines.push_back({value.is_harm ? BadgeLine::Kind::harm : BadgeLine::Kind::value, say(value.label),
-                            words(value.value)});
-      add_to_sentence(made, made.lines.back().label, made.lines.back().value);
+      if (value.kind == Kind::harm && value.value.number == 0) continue;
+      made.lines.push_back({value.kind == Kind::harm    ? BadgeLine::Kind::harm
+                            : value.kind == Kind::count ? BadgeLine::Kind::count
+                                                        : BadgeLine::Kind::value,
+                            say(value.label), value.word.empty() ? words(value.value) : say(value.word)});
     }
+    made.shape.has_scene_line = made.digest || made.is_stock;
     return made;
   }
 
@@ -77,41 +82,41 @@ class BadgeWriter {
   UserText words(const Value& value) const {
     if (value.type == ValueType::number && value.unit == Unit::duration)
       return both(to_three_digits(Duration{value.number}));
-    if (value.type == ValueType::nodes) return both(short_nodes(value.nodes, blueprint_));
+    if (value.type == ValueType::nodes && !value.nodes.empty()) {
+      const std::string names = short_nodes(value.nodes, blueprint_);
+      return value.nodes.size() == 1 || names.size() <= kLongestNames ? both(names)
+                                                                      : say(kBadgeNodes, value.nodes.size());
+    }
     return {words_of(value, blueprint_, Language::english), words_of(value, blueprint_, Language::spanish)};
-  }
-
-  static void add_to_sentence(StateBadge& made, const UserText& label, const UserText& content) {
-    made.sentence = joined(made.sentence, "; ", joined(label, ": ", content));
   }
 
   void add_bar(const Badge::Bar& bar, StateBadge& made) const {
     made.shape = {.lines = 2, .has_bar = true};
     const UserText count = words(Value::count(static_cast<std::int64_t>(bar.count)));
     const UserText taken = bar.capacity == 0 ? count : say(kBadgeOfPlaces, count, bar.capacity);
-    made.lines.push_back({BadgeLine::Kind::value, say(bar.label), taken});
+    made.is_stock = bar.is_stock;
+    made.lines.push_back({BadgeLine::Kind::count, say(bar.label), taken});
     made.lines.push_back({.kind = BadgeLine::Kind::bar,
+                          .label = say(bar.label),
                           .value = count,
                           .count = bar.count,
                           .places = bar.capacity == 0 ? unlimited_places_ : bar.capacity});
-    add_to_sentence(made, say(bar.label), taken);
   }
 
-  void add_table(const Badge& badge, StateBadge& made) const {
-    made.shape = {.lines = Badge::kMostRows, .is_table = true};
-    if (!badge.entries_heading().empty() || !badge.values_heading().empty()) {
+  void add_table(const Badge& badge, bool has_headings, StateBadge& made) const {
+    made.shape = {.lines = Badge::kMostRows,
+                  .is_table = badge.digest() || std::ranges::any_of(badge.rows(), [](const BadgeRow& row) {
+                                return !row.entries.empty();
+                              })};
+    if (has_headings) {
       ++made.shape.lines;
       made.lines.push_back(
           {BadgeLine::Kind::heading, say(badge.entries_heading()), say(badge.values_heading())});
     }
-    for (const BadgeRow& row : badge.rows()) {
-      made.lines.push_back(line_of(row));
-      add_to_sentence(made, made.lines.back().label, content_of(made.lines.back(), badge));
-    }
+    for (const BadgeRow& row : badge.rows()) made.lines.push_back(line_of(row));
     if (badge.rows_left_out() == 0) return;
     ++made.shape.lines;
     made.lines.push_back({BadgeLine::Kind::heading, say(kBadgeMoreRows, badge.rows_left_out())});
-    add_to_sentence(made, made.lines.back().label, {});
   }
 
   BadgeLine line_of(const BadgeRow& row) const {
@@ -122,7 +127,7 @@ class BadgeWriter {
                    .value = row.value ? words(*row.value) : UserText{},
                    .earlier = row.earlier};
     if (!row.received_up_to) {
-      for (const BadgeEntry& entry : row.entries) line.entries.push_back(entry.text);
+      for (const BadgeEntry& entry : row.entries) line.entries.push_back({entry.text, entry.order});
       return line;
     }
     line.earlier += row.entries.size();
@@ -132,23 +137,13 @@ class BadgeWriter {
     for (const std::int64_t order : latest->second) {
       const auto own = std::ranges::find(row.entries, order, &BadgeEntry::order);
       if (own != row.entries.end()) {
-        line.entries.push_back(own->text.empty() ? " " : own->text);
+        line.entries.push_back({own->text.empty() ? " " : own->text, order});
         --line.earlier;
       } else if (order > *row.received_up_to) {
         line.entries.emplace_back();
       }
     }
     return line;
-  }
-
-  static UserText content_of(const BadgeLine& line, const Badge& badge) {
-    UserText content = line.earlier == 0 ? UserText{} : say(kBadgeEarlier, line.earlier);
-    for (const std::string& entry : line.entries) content = joined(content, ", ", both(entry));
-    if (const auto gaps = std::ranges::count(line.entries, std::string()); gaps > 0)
-      content = joined(content, ", ", say(kBadgeGaps, gaps));
-    if (content.empty() && line.kind != BadgeLine::Kind::value) content = say(kBadgeEmpty);
-    return line.value.empty() ? content
-                              : joined(content, ", ", joined(say(badge.values_heading()), " ", line.value));
   }
 
   const Blueprint& blueprint_;
@@ -159,21 +154,29 @@ class BadgeWriter {
 
 }  // namespace
 
+const BadgeLine* StateBadge::bar() const {
+  const auto found = std::ranges::find_if(lines, &BadgeLine::is_bar);
+  return found == lines.end() ? nullptr : &*found;
+}
+
+bool has_badges(const Blueprint& blueprint) {
+  return blueprint.scenario.node_count() <= kMostBadgeNodes &&
+         std::ranges::any_of(blueprint.wiring->groups, [&](const GroupWiring& group) {
+           return badge_layer(group, blueprint) != kNoLayer;
+         });
+}
+
 std::vector<StateBadge> state_badges(const Simulation& simulation) {
   const Blueprint& blueprint = simulation.blueprint();
+  if (!has_badges(blueprint)) return {};
   const std::uint32_t count = blueprint.scenario.node_count();
-  if (count > kMostBadgeNodes) return {};
   std::vector<std::optional<Badge>> read(count);
-  bool is_declared = false;
   for (std::uint32_t n = 0; n < count; ++n) {
     const LayerId layer = badge_layer(blueprint.wiring->groups[blueprint.group_of[n].index()], blueprint);
-    if (layer == kNoLayer) continue;
-    is_declared = true;
-    const void* const object =
-        simulation.nodes().is_up(NodeId{n}) ? simulation.object(NodeId{n}, layer) : nullptr;
-    if (object != nullptr) blueprint.protocols[layer.index()]->badge(object, read[n].emplace());
+    if (layer == kNoLayer || !simulation.nodes().is_up(NodeId{n})) continue;
+    if (const void* const object = simulation.object(NodeId{n}, layer))
+      blueprint.protocols[layer.index()]->badge(object, read[n].emplace());
   }
-  if (!is_declared) return {};
   const BadgeWriter writer(read, blueprint);
   std::vector<StateBadge> badges;
   badges.reserve(count);
@@ -190,7 +193,7 @@ void reserve_room(std::vector<BadgeShape>& shapes, const std::vector<StateBadge>
     BadgeShape& most = of_group[blueprint.group_of[n].index()];
     for (const BadgeShape& shape : {shapes[n], badges[n].shape})
       most = {std::max(most.lines, shape.lines), most.is_table || shape.is_table,
-              most.has_bar || shape.has_bar};
+              most.has_bar || shape.has_bar, most.has_scene_line || shape.has_scene_line};
   }
   for (std::size_t n = 0; n < badges.size(); ++n) shapes[n] = of_group[blueprint.group_of[n].index()];
 }

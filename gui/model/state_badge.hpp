@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,24 +12,46 @@
 
 namespace netsplit::gui {
 
-struct BadgeLine {
+inline bool operator==(const UserText& a, const UserText& b) { return a.en == b.en && a.es == b.es; }
+
+struct BadgeItem {
+  /// Empty for a gap: another node has that entry.
+  std::string text;
+  std::int64_t version = 0;
   /// Pages have the same numbers (replay/badges.js).
-  enum class Kind : std::uint8_t { value, harm, heading, bar, log, set };
+  enum class Change : std::uint8_t { none, added, removed } change = Change::none;
+  friend bool operator==(const BadgeItem&, const BadgeItem&) = default;
+};
+
+struct BadgeLine {
+  /// Pages have the same numbers. A count is a value whose changes are not marked. A lost bar is what a
+  /// failed node held.
+  enum class Kind : std::uint8_t { value, harm, heading, bar, log, set, count, lost_bar };
   Kind kind = Kind::value;
   UserText label{}, value{};
-  /// Of a log or a set. An empty text is a gap: another node has that entry.
-  std::vector<std::string> entries{};
+  /// Of a log or a set.
+  std::vector<BadgeItem> entries{};
   /// The number of entries before these.
   std::size_t earlier = 0;
   /// Of a bar: `count` of `places` are taken.
   std::uint64_t count = 0, places = 0;
+  /// The value has changed. `was` is the earlier one, if there was one.
+  bool is_new = false;
+  UserText was{};
+
+  bool is_bar() const { return kind == Kind::bar || kind == Kind::lost_bar; }
+  bool shows_changes() const { return kind == Kind::value || kind == Kind::log || kind == Kind::set; }
+  friend bool operator==(const BadgeLine&, const BadgeLine&) = default;
 };
 
 /// The room that a badge needs whatever it shows, so that nodes do not move while a run plays.
 struct BadgeShape {
   /// 0: the node has no badge.
   std::size_t lines = 0;
+  /// A table with entries is wider than other badges.
   bool is_table = false, has_bar = false;
+  /// The picture needs room for scene_line().
+  bool has_scene_line = false;
   friend bool operator==(const BadgeShape&, const BadgeShape&) = default;
 };
 
@@ -36,17 +59,39 @@ struct StateBadge {
   /// Empty if the node is down or has nothing to show.
   std::vector<BadgeLine> lines;
   BadgeShape shape;
-  /// All of it for a screen reader: "waiting: 3 of 50; in service: 1".
-  UserText sentence;
+  /// As the protocol declares them (sim/node/badge.hpp).
+  std::optional<std::uint64_t> digest{};
+  bool is_stock = false;
+  /// Of a stock: its size at the moment that changes are marked against.
+  std::uint64_t stock_before = 0;
+
+  /// Null if it has none.
+  const BadgeLine* bar() const;
 };
 
 inline constexpr Text kGapLegend{"missing: another node has it", "falta: la tiene otro nodo"};
+inline constexpr Text kNewLegend{"new; struck out: old", "nuevo; tachado: anterior"};
+inline constexpr Text kDotLegend{"dark area: {0}", "área oscura: {0}"};
 
 /// Larger runs have no badges.
 inline constexpr std::size_t kMostBadgeNodes = 128;
 
+/// Whether some node of the run can have a badge.
+bool has_badges(const Blueprint& blueprint);
+
 /// By NodeId: the badge of the topmost protocol that declares one. Empty if no node has a badge.
 std::vector<StateBadge> state_badges(const Simulation& simulation);
+
+/// Marks what differs from `before`, the badges of an earlier moment of the same run. A failed node shows the
+/// stock that it had then.
+void mark_changes(std::vector<StateBadge>& badges, const std::vector<StateBadge>& before);
+BadgeLine without_marks(BadgeLine line);
+
+/// All of a badge for a screen reader: "money: 70, was 100; dinner: 8".
+UserText badge_sentence(const StateBadge& badge, bool with_changes);
+
+/// What the badges say together: "a = b ≠ c", "entities: 18 of 40". Empty if there is nothing to say.
+UserText scene_line(const std::vector<StateBadge>& badges, const Blueprint& blueprint);
 
 /// Grows `shapes` so that the nodes of each group have room for the group's largest badge.
 void reserve_room(std::vector<BadgeShape>& shapes, const std::vector<StateBadge>& badges,

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
+#include <tuple>
 #include <utility>
 
 namespace netsplit::gui {
@@ -57,6 +59,40 @@ std::vector<Token> tokens_at(const Recording& recording, SimTime now, Duration l
   }
   std::reverse(tokens.begin(), tokens.end());
   return tokens;
+}
+
+void slow_down(std::vector<Token>& tokens, const Recording& recording, SimTime now, Duration least) {
+  constexpr std::int64_t kSlots = 4;
+  constexpr std::size_t kMostSent = 10'000, kMostSlowed = 40;
+  constexpr std::uint32_t kScramble = 2654435769U;  // 2^32 divided by the golden ratio
+  const Duration slot = least / kSlots;
+  if (slot <= Duration{0}) return;
+  // From the beginning of a slot, so that the same message represents the slot in each picture.
+  const std::size_t first = recording.sent_by(kStart + ((now - kStart) / slot - kSlots) * slot - Duration{1}),
+                    last = recording.sent_by(now);
+  if (last - first > kMostSent) return;
+  const auto is_fast = [&](const Flight& flight) {
+    return flight.fate == Flight::Fate::delivered && flight.ended - flight.sent < least;
+  };
+  std::erase_if(tokens, [&](const Token& token) { return is_fast(recording.flights[token.flight]); });
+  std::set<std::tuple<NodeId, NodeId, std::int64_t>> taken;
+  std::vector<Token> slowed;
+  for (std::size_t f = first; f < last; ++f) {
+    const Flight& flight = recording.flights[f];
+    if (!is_fast(flight)) continue;
+    const bool is_first = taken.emplace(flight.from, flight.to, (flight.sent - kStart) / slot).second;
+    const double share =
+        static_cast<double>((now - flight.sent).count()) / static_cast<double>(least.count());
+    if (share >= 1) continue;
+    if (flight.ended > now || recording.bytes_of(flight) >= kLargeMessage)
+      tokens.push_back({static_cast<std::uint32_t>(f), share, false});
+    else if (is_first) slowed.push_back({static_cast<std::uint32_t>(f), share, false});
+  }
+  // By a scrambled number of the message, so that the next picture keeps the same ones, of all kinds.
+  for (std::uint32_t bit = 1U << 31U; slowed.size() > kMostSlowed && bit != 0; bit >>= 1U)
+    std::erase_if(slowed, [bit](const Token& token) { return (token.flight * kScramble & bit) != 0; });
+  tokens.insert(tokens.end(), slowed.begin(), slowed.end());
+  std::ranges::sort(tokens, {}, &Token::flight);
 }
 
 void leave_out_waiting(std::vector<Token>& tokens, const Recording& recording,

@@ -29,6 +29,11 @@ double share_of(const Flight& flight, SimTime now);
 /// last ones sent. In the order of their sending. Looks back no further than the longest flight and `linger`.
 std::vector<Token> tokens_at(const Recording& recording, SimTime now, Duration linger, std::size_t most);
 
+/// Slows messages that take less than `least`, so that people see them: such a message is shown for `least`
+/// after it was sent. Of those that have arrived, about four are shown between two nodes, and at most 40 in
+/// all. Changes nothing if more than 10 000 were sent in that time. `tokens` are those of tokens_at().
+void slow_down(std::vector<Token>& tokens, const Recording& recording, SimTime now, Duration least);
+
 /// Takes out those that a transmitter has not begun to send, as it takes them in their order: they stand in
 /// its queue, and are not on their way. Queues are of links from node to node that messages take without
 /// going through others.

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "gui/model/group_look.hpp"
+#include "gui/model/node_beliefs.hpp"
 #include "gui/model/placed.hpp"
 #include "sim/base/text.hpp"
 
@@ -11,14 +13,19 @@ namespace netsplit::gui {
 namespace {
 
 constexpr Text kLegendGroup{"one colour: they think they are a group", "un color: creen ser un grupo"};
+constexpr Text kLegendNoGroup{"grey: in no group", "gris: sin grupo"};
 constexpr Text kLegendCrown{"must be the only one", "solo puede haber uno"};
 constexpr Text kLegendLeader{"others follow it", "los demás lo siguen"};
 constexpr Text kLegendFailed{"most think it is gone", "la mayoría lo da por perdido"};
-constexpr Text kLegendFailedBy{"{} thinks it is gone", "{} lo da por perdido"};
+constexpr Text kLegendFailedBy{"{} thinks it is gone", "«{}» lo da por perdido"};
 constexpr Text kLegendPlaced{"its data, filled if in use; red: on two nodes",
                              "sus datos, con relleno si se usan; rojo: en dos nodos"};
+constexpr Text kLegendNewValue{"new", "nuevo"};
 constexpr Text kLegendMore{"and {} more", "y {} más"};
 constexpr Text kLegendFewer{"fewer", "menos"};
+
+/// More nodes have no room for whole badges.
+constexpr std::size_t kMostMarkedNodes = 14;
 
 /// One behind the other, in lines; whether all of them have room.
 bool set_in_lines(std::vector<MapLegend::Message>& messages, const std::vector<QRectF>& lines, double gap) {
@@ -37,34 +44,47 @@ bool set_in_lines(std::vector<MapLegend::Message>& messages, const std::vector<Q
 
 }  // namespace
 
+void MapLegend::add_badge_signs(const Moment& moment, const Desk& desk, Badges badges) {
+  bool has_log = false;
+  const BadgeLine* bar = nullptr;
+  for (const StateBadge& badge : moment.state_badges)
+    for (const BadgeLine& line : badge.lines) {
+      has_log = has_log || line.kind == BadgeLine::Kind::log;
+      has_changes_ = has_changes_ || line.shows_changes();
+      if (line.is_bar()) bar = &line;
+    }
+  // These two do not depend on the room: a longer legend would take it away again.
+  if (has_log) add(MapSign::gap, desk.text(kGapLegend));
+  if (has_changes_ && moment.state_badges.size() <= kMostMarkedNodes)
+    add(MapSign::change, desk.text(are_equals(moment) ? kNewLegend : kLegendNewValue));
+  if (bar != nullptr && badges == Badges::no_room) add(MapSign::dot, desk.text(kDotLegend, bar->label));
+}
+
 void MapLegend::fill(const Moment& moment, const Desk& desk, const Theme& theme, QSizeF picture,
-                     const Recording* recording) {
+                     const Recording* recording, Badges badges) {
   items_.clear();
-  const auto add = [&](MapSign sign, const QString& words) { items_.push_back({sign, words, {}}); };
   if (!moment.filled_by.empty()) add(MapSign::flag, desk.text(moment.filled_by));
   if (moment.has_beliefs) {
     const NodeId selected = desk.selection().node;
     const bool is_of_one =
         selected.index() < moment.nodes.size() && !moment.nodes[selected.index()].together.empty();
     add(MapSign::group, desk.text(kLegendGroup));
-    add(MapSign::failed, is_of_one ? desk.text(kLegendFailedBy, moment.blueprint->node_name(selected))
+    if (believers_of(*moment.blueprint).size() < moment.nodes.size())
+      add(MapSign::no_group, desk.text(kLegendNoGroup));
+    add(MapSign::failed, is_of_one ? desk.text(say(kLegendFailedBy, moment.blueprint->node_name(selected)))
                                    : desk.text(kLegendFailed));
   }
-  if (moment.has_authorities || moment.has_leaders)
+  if (moment.has_authorities || (moment.has_leaders && (badges == Badges::none || !are_equals(moment))))
     add(MapSign::crown, desk.text(moment.has_authorities ? kLegendCrown : kLegendLeader));
   // Once something has been seen somewhere, this stays.
-  if (of_ != moment.blueprint) has_tiles_ = false;
+  if (of_ != moment.blueprint) has_tiles_ = has_changes_ = false;
   of_ = moment.blueprint;
   if (!has_tiles_ && !moment.placements.empty()) {
     const auto placed = placed_items(moment);
     has_tiles_ = std::any_of(placed.begin(), placed.end(), [](const auto& items) { return !items.empty(); });
   }
-  if (has_tiles_) add(MapSign::tiles, desk.text(kLegendPlaced));
-  const auto has_log = [](const StateBadge& badge) {
-    return std::ranges::any_of(badge.lines,
-                               [](const BadgeLine& line) { return line.kind == BadgeLine::Kind::log; });
-  };
-  if (std::ranges::any_of(moment.state_badges, has_log)) add(MapSign::gap, desk.text(kGapLegend));
+  if (has_tiles_ && badges != Badges::drawn) add(MapSign::tiles, desk.text(kLegendPlaced));
+  if (badges != Badges::none) add_badge_signs(moment, desk, badges);
 
   letters_ = std::max(theme.small_text_size(), desk.theme().small_text_size());
   const QFontMetricsF metrics(theme.font(letters_));

@@ -13,7 +13,7 @@
 
 namespace netsplit::gui {
 
-enum class MapSign : std::uint8_t { group, flag, failed, crown, tiles, gap };
+enum class MapSign : std::uint8_t { group, flag, failed, crown, tiles, gap, no_group, change, dot };
 
 class MapLegend {
  public:
@@ -31,10 +31,13 @@ class MapLegend {
     QRectF box;
   };
 
+  /// `none`: the map is not for a class.
+  enum class Badges : std::uint8_t { none, drawn, no_room };
+
   /// All that the protocols of a run may show, so that it does not change while the run plays. In letters no
   /// smaller than those of other panes, whatever the picture's size. `recording` may be null.
   void fill(const Moment& moment, const Desk& desk, const Theme& theme, QSizeF picture,
-            const Recording* recording);
+            const Recording* recording, Badges badges);
   /// Names messages that are to be seen, by their positions: the run's rarest last, or among those that are
   /// only counted where there is no room.
   void name_messages(const std::vector<std::uint16_t>& seen, const Desk& desk);
@@ -54,8 +57,11 @@ class MapLegend {
   double gap() const { return 0.84 * letters_; }
 
  private:
+  void add(MapSign sign, const QString& words) { items_.push_back({sign, words, {}}); }
+  void add_badge_signs(const Moment& moment, const Desk& desk, Badges badges);
+
   std::shared_ptr<const Blueprint> of_;
-  bool has_tiles_ = false, is_open_ = false;
+  bool has_tiles_ = false, has_changes_ = false, is_open_ = false;
   std::vector<Item> items_;
   /// All that the run has, the rarest last, and where their names may stand.
   std::vector<Message> kinds_;

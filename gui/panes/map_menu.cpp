@@ -59,7 +59,7 @@ void MapPane::offer_cuts(QPoint above) {
     const Blueprint& blueprint = *desk().blueprint();
     for (std::uint32_t n = 0; n < std::min<std::size_t>(scene_.count(), kMostInMenu); ++n)
       if (const auto step = split_step({NodeId{n}}, desk().now(), blueprint))
-        connect(menu->addAction(desk().text(deed_words::cut_off, blueprint.node_name(NodeId{n}))),
+        connect(menu->addAction(desk().text(cut_off_words(blueprint.node_name(NodeId{n})))),
                 &QAction::triggered, this, [this, step] { do_step(*step); });
   }
   add_cuts(*menu, gesture_.chosen);
@@ -95,9 +95,9 @@ void MapPane::add_cuts(QMenu& menu, const NodeSet& nodes) {
     connect(action, &QAction::triggered, this, [this, step] { do_step(step); });
   };
   if (const auto step = split_step(nodes, desk().now(), blueprint))
-    add(menu, desk().text(deed_words::cut_off, hunt::text_of_nodes(nodes, blueprint.scenario)), *step);
+    add(menu, desk().text(cut_off_words(hunt::text_of_nodes(nodes, blueprint.scenario))), *step);
   if (nodes.size() == 1 && scene_.count() <= kMostInMenu) {
-    QMenu* ways = menu.addMenu(desk().text(kMapCutTo, blueprint.node_name(nodes.front())));
+    QMenu* ways = menu.addMenu(desk().text(kMapCutTo, scene_.name(nodes.front()).toStdString()));
     for (std::uint32_t n = 0; n < scene_.count(); ++n)
       if (NodeId{n} != nodes.front())
         add(*ways, scene_.name(NodeId{n}),

@@ -3,6 +3,7 @@
 #include <QFontMetricsF>
 
 #include <algorithm>
+#include <cmath>
 #include <numeric>
 #include <vector>
 
@@ -20,39 +21,67 @@ constexpr double kLabelLetters = 0.75, kEntryGap = 0.25, kLeastEntry = 1.9;
 /// Draws the lines of one badge, each into its rectangle.
 class BadgePen {
  public:
-  BadgePen(QPainter& painter, const Theme& theme, Language language, double letters)
+  BadgePen(QPainter& painter, const MapScene& scene, double letters)
       : painter_(painter),
-        theme_(theme),
-        language_(language),
+        scene_(scene),
+        theme_(scene.theme()),
         letters_(letters),
-        bold_(theme.font(static_cast<int>(letters), true)),
-        small_(theme.font(static_cast<int>(letters * kLabelLetters))) {}
+        bold_(theme_.font(static_cast<int>(letters), true)),
+        small_(theme_.font(static_cast<int>(letters * kLabelLetters))) {}
 
   void draw(const BadgeLine& line, QRectF room, bool is_short) {
     using Kind = BadgeLine::Kind;
-    const QColor ink = line.kind == Kind::harm ? theme_.bad() : theme_.text();
-    if (line.kind == Kind::bar) {
+    const QColor ink = line.kind == Kind::harm || line.kind == Kind::lost_bar ? theme_.bad() : theme_.text();
+    if (line.is_bar()) {
       if (is_short)
-        room.setRight(room.right() -
-                      std::max(write(text(line.value), room, Qt::AlignRight, bold_, ink), 1.6 * letters_));
+        room.setRight(
+            room.right() -
+            std::max(write(scene_.text(line.value), room, Qt::AlignRight, bold_, ink), 1.6 * letters_));
       return draw_bar(line, room.adjusted(0, 0.2 * letters_, 0, -0.2 * letters_));
     }
-    const QString label = (line.kind == Kind::harm ? QStringLiteral("✕ ") : QString()) + text(line.label);
+    const QString label =
+        (line.kind == Kind::harm ? QStringLiteral("✕ ") : QString()) + scene_.text(line.label);
+    const double label_width = width_of(label, small_) + kEntryGap * letters_;
+    room.setRight(room.right() - draw_value(line, room, std::min(label_width, 0.6 * room.width()), ink));
     const QRectF left(room.topLeft(),
-                      QSizeF(room.width() * (line.entries.empty() ? 0.6 : 0.3), room.height()));
+                      QSizeF(room.width() * (line.entries.empty() ? 1 : 0.35), room.height()));
     room.setLeft(room.left() + write(label, left, Qt::AlignLeft, small_,
                                      line.kind == Kind::harm ? ink : theme_.dim_text()));
-    const bool is_main = line.kind == Kind::value || line.kind == Kind::harm;
-    room.setRight(room.right() - write(text(line.value), room, Qt::AlignRight, is_main ? bold_ : small_,
-                                       line.kind == Kind::heading ? theme_.dim_text() : ink));
     if (line.earlier > 0)
       room.setLeft(room.left() + write(QStringLiteral("+%1").arg(line.earlier), room, Qt::AlignLeft, small_,
                                        theme_.dim_text()));
+    if (!line.was.empty() && width_of(scene_.text(line.was), small_) <= room.width())
+      write(scene_.text(line.was), room, Qt::AlignRight, struck(small_), theme_.dim_text());
     draw_entries(line, room);
   }
 
  private:
-  QString text(const UserText& words) const { return QString::fromStdString(words.in(language_)); }
+  static double width_of(const QString& words, const QFont& font) {
+    return QFontMetricsF(font).horizontalAdvance(words);
+  }
+  static QFont struck(QFont font) {
+    font.setStrikeOut(true);
+    return font;
+  }
+
+  /// Draws the value at the right, in smaller letters if the label would lack room. Returns the width that it
+  /// took.
+  double draw_value(const BadgeLine& line, QRectF room, double label_width, const QColor& ink) {
+    using Kind = BadgeLine::Kind;
+    const QString value = scene_.text(line.value);
+    const double gap = kEntryGap * letters_;
+    const bool is_main = line.kind == Kind::value || line.kind == Kind::count || line.kind == Kind::harm;
+    QFont font = is_main && width_of(value, bold_) <= room.width() - label_width ? bold_ : small_;
+    font.setBold(is_main);
+    room.setLeft(room.left() + std::min(label_width, 0.3 * room.width()));
+    const double width = std::min(width_of(value, font), room.width());
+    if (line.is_new)
+      draw_change_mark(painter_, theme_,
+                       QRectF(room.right() - width - 1.5 * gap, room.top() + gap / 2, width + 2 * gap,
+                              room.height() - gap));
+    return write(value, room, Qt::AlignRight, font, line.kind == Kind::heading ? theme_.dim_text() : ink) +
+           (line.is_new ? 1.5 * gap : 0);
+  }
 
   /// Returns the width that it took, with a gap.
   double write(const QString& words, const QRectF& room, Qt::Alignment side, const QFont& font,
@@ -73,11 +102,9 @@ class BadgePen {
     const auto widths_in = [&](const QFont& font) {
       std::vector<double> widths;
       widths.reserve(line.entries.size());
-      for (const std::string& entry : line.entries)
+      for (const BadgeItem& entry : line.entries)
         widths.push_back(
-            std::max(kLeastEntry * letters_,
-                     QFontMetricsF(font).horizontalAdvance(QString::fromStdString(entry)) + 2 * gap) +
-            gap);
+            std::max(kLeastEntry * letters_, width_of(scene_.text({entry.text, {}}), font) + 2 * gap) + gap);
       return widths;
     };
     const auto sum = [](const std::vector<double>& widths) {
@@ -89,12 +116,18 @@ class BadgePen {
     double left = line.kind == BadgeLine::Kind::log ? room.left() : room.right() + gap - all * share;
     for (std::size_t i = 0; i < widths.size(); ++i) {
       const QRectF box(left, room.top() + gap / 2, widths[i] * share - gap, room.height() - gap);
-      const bool is_gap = line.entries[i].empty();
+      const BadgeItem& entry = line.entries[i];
+      const bool is_gap = entry.text.empty(), is_removed = entry.change == BadgeItem::Change::removed;
+      if (entry.change != BadgeItem::Change::none) draw_change_mark(painter_, theme_, box);
       painter_.setPen(
           QPen(is_gap ? theme_.dim_text() : theme_.text(), 1.5, is_gap ? Qt::DashLine : Qt::SolidLine));
       painter_.setBrush(Qt::NoBrush);
-      painter_.drawRoundedRect(box, 3, 3);
-      write(QString::fromStdString(line.entries[i]), box, Qt::AlignHCenter, font, theme_.text());
+      if (!is_removed) painter_.drawRoundedRect(box, 3, 3);
+      write(scene_.text({entry.text, {}}), box, Qt::AlignHCenter, font, theme_.text());
+      if (is_removed) {
+        painter_.setPen(QPen(theme_.text(), 0.08 * letters_));
+        painter_.drawLine(box.bottomLeft() + QPointF(gap, -gap), box.topRight() + QPointF(-gap, gap));
+      }
       left += widths[i] * share;
     }
   }
@@ -102,27 +135,57 @@ class BadgePen {
   void draw_bar(const BadgeLine& line, const QRectF& room) {
     const auto places = static_cast<double>(std::max<std::uint64_t>(line.places, 1));
     const double unit = room.width() / places, taken = std::min(static_cast<double>(line.count), places);
-    painter_.fillRect(room, theme_.grid());
+    if (line.kind == BadgeLine::Kind::lost_bar) {
+      painter_.setPen(QPen(theme_.bad(), 1.5, Qt::DashLine));
+      painter_.setBrush(Qt::NoBrush);
+      return painter_.drawRect(QRectF(room.topLeft(), QSizeF(taken * unit, room.height())));
+    }
+    painter_.setPen(QPen(theme_.dim_text(), 1));
+    painter_.setBrush(Qt::NoBrush);
+    painter_.drawRect(room);
     painter_.fillRect(QRectF(room.topLeft(), QSizeF(taken * unit, room.height())), theme_.text());
     if (line.places > kMostUnits || unit < 3) return;
-    for (std::uint64_t place = 1; place < line.places; ++place)
+    for (std::uint64_t place = 1; place < std::min(line.count, line.places); ++place)
       painter_.fillRect(
           QRectF(room.left() + static_cast<double>(place) * unit - 0.5, room.top(), 1, room.height()),
           theme_.background());
   }
 
   QPainter& painter_;
+  const MapScene& scene_;
   const Theme& theme_;
-  Language language_;
   double letters_;
   QFont bold_, small_;
 };
 
 }  // namespace
 
+void draw_change_mark(QPainter& painter, const Theme& theme, const QRectF& box) {
+  painter.fillRect(box, theme.pale(theme.playhead()));
+  painter.fillRect(QRectF(box.topLeft(), QSizeF(std::max(3.0, box.height() / 8), box.height())),
+                   theme.playhead());
+}
+
+void MapPainter::draw_dot(QPointF at, double radius) {
+  QColor ink = theme_.text();
+  // The node's name stays readable on it.
+  ink.setAlpha(125);
+  painter_.setPen(Qt::NoPen);
+  painter_.setBrush(ink);
+  painter_.drawEllipse(at, radius, radius);
+}
+
+void MapPainter::draw_bar_as_dot(NodeId node) {
+  const BadgeLine* const bar = scene_.has_dots() ? scene_.moment().state_badges[node.index()].bar() : nullptr;
+  if (bar == nullptr || bar->count == 0) return;
+  const double share =
+      static_cast<double>(bar->count) / static_cast<double>(std::max(bar->places, bar->count));
+  draw_dot(scene_.at(node), scene_.radius() * std::sqrt(share));
+}
+
 void MapPainter::draw_state_badge(NodeId node, const QRectF& room, double letters, bool is_short) {
-  std::vector<BadgeLine> lines = scene_.moment().state_badges[node.index()].lines;
-  if (is_short) std::erase_if(lines, [](const BadgeLine& line) { return line.kind != BadgeLine::Kind::bar; });
+  std::vector<BadgeLine> lines = scene_.badge_lines(node);
+  if (is_short) std::erase_if(lines, [](const BadgeLine& line) { return !line.is_bar(); });
   if (lines.empty() || room.isEmpty()) return;
   const double margin = badge_size::margin * letters / (is_short ? 2 : 1),
                height = badge_size::line * letters;
@@ -139,7 +202,7 @@ void MapPainter::draw_state_badge(NodeId node, const QRectF& room, double letter
   painter_.setBrush(theme_.background());
   painter_.drawRoundedRect(box, 6, 6);
   taken_.push_back(box);
-  BadgePen pen(painter_, theme_, desk_.language(), letters);
+  BadgePen pen(painter_, scene_, letters);
   QRectF row(box.left() + margin, box.top() + margin, box.width() - 2 * margin, height);
   for (const BadgeLine& line : lines) {
     pen.draw(line, row, is_short);
@@ -151,6 +214,16 @@ void MapPainter::draw_state_badges() {
   const BadgeLayout* const layout = scene_.badge_layout();
   for (std::uint32_t n = 0; layout != nullptr && n < scene_.moment().state_badges.size(); ++n)
     draw_state_badge(NodeId{n}, scene_.badge_room(NodeId{n}), layout->letters, layout->is_short);
+  const QRectF& room = scene_.scene_line_room();
+  if (room.isEmpty()) return;
+  painter_.setFont(theme_.font(static_cast<int>(0.75 * room.height()), true));
+  painter_.setPen(theme_.text());
+  const QString line = scene_.text(scene_line(scene_.moment().state_badges, scene_.blueprint()));
+  const QRectF box = painter_.boundingRect(room, Qt::AlignCenter, line);
+  // The line of a cut does not cross it out.
+  painter_.fillRect(box, theme_.background());
+  painter_.drawText(room, Qt::AlignCenter, line);
+  taken_.push_back(box);
 }
 
 void MapPainter::draw_opened_badge(NodeId node) {

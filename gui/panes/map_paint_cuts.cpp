@@ -188,7 +188,7 @@ void MapPainter::draw_frontier_names() {
   const double width = metrics.horizontalAdvance(text) + 12 * scale_, height = metrics.height() + 4 * scale_;
   const QRectF all(2, 2, painter_.viewport().width() - 4.0, scene_.legend().top() - 4);
   // On the longest line, as high up as it covers no node and nothing that is written there.
-  std::vector<QRectF> nodes;
+  std::vector<QRectF> nodes = taken_;
   for (std::uint32_t n = 0; n < scene_.count(); ++n) nodes.push_back(room_of(NodeId{n}));
   QRectF first;
   for (const QPointF& place : places_along(longest, 8 * scale_)) {

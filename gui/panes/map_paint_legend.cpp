@@ -36,6 +36,16 @@ void MapPainter::draw_sign(MapSign sign, QPointF at, double size) {
       painter_.setPen(QPen(theme_.dim_text(), 1.5, Qt::DashLine));
       painter_.drawRect(QRectF(at.x() - 1.2 * size, at.y() - 0.9 * size, 2.4 * size, 1.8 * size));
       break;
+    case MapSign::no_group:
+    case MapSign::dot:
+      painter_.setBrush(theme_.grid());
+      painter_.drawEllipse(at, size, size);
+      if (sign == MapSign::dot) draw_dot(at, 0.65 * size);
+      break;
+    case MapSign::change:
+      draw_change_mark(painter_, theme_,
+                       QRectF(at.x() - 1.2 * size, at.y() - 0.9 * size, 2.4 * size, 1.8 * size));
+      break;
     case MapSign::tiles:
       for (const auto& [place, fill] :
            {std::pair{-1, theme_.background()}, {0, theme_.held()}, {1, theme_.bad()}}) {

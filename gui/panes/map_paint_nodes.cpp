@@ -1,4 +1,6 @@
 #include <QFontMetricsF>
+#include <QPixmap>
+#include <QPixmapCache>
 
 #include <algorithm>
 #include <cmath>
@@ -12,6 +14,32 @@ namespace {
 
 /// Smaller ones are drawn without marks.
 constexpr double kSmall = 7;
+/// With more nodes, tracing each outline takes too long for a moving picture.
+constexpr std::size_t kMostTracedNodes = 40;
+
+/// Draws node_shape() with the painter's pen and brush, from a cached picture.
+void stamp_shape(QPainter& painter, int shape, QPointF at, double radius) {
+  const double pixels = painter.device()->devicePixelRatioF(),
+               half = std::ceil(1.7 * radius + painter.pen().widthF());
+  const QString key = QString::asprintf("node %d %.2f %.2f %x %x %d %.2f", shape, radius, pixels,
+                                        painter.brush().color().rgba(), painter.pen().color().rgba(),
+                                        static_cast<int>(painter.pen().style()), painter.pen().widthF());
+  QPixmap stamp;
+  if (!QPixmapCache::find(key, &stamp)) {
+    const auto side = static_cast<int>(std::ceil(2 * half * pixels));
+    stamp = QPixmap(side, side);
+    stamp.setDevicePixelRatio(pixels);
+    stamp.fill(Qt::transparent);
+    QPainter own(&stamp);
+    own.setRenderHint(QPainter::Antialiasing);
+    own.setPen(painter.pen());
+    own.setBrush(painter.brush());
+    own.drawPath(node_shape(shape, {half, half}, radius));
+    own.end();
+    QPixmapCache::insert(key, stamp);
+  }
+  painter.drawPixmap(at - QPointF(half, half), stamp);
+}
 
 }  // namespace
 
@@ -83,7 +111,7 @@ void MapPainter::draw_nodes(const MapGesture& gesture) {
 
 void MapPainter::draw_crowns() {
   const std::vector<Lead> leading = leads(scene_.moment());
-  if (scene_.radius() < kSmall * scale_) return;
+  if (scene_.radius() < kSmall * scale_ || (scene_.is_for_class() && are_equals(scene_.moment()))) return;
   for (std::uint32_t n = 0; n < scene_.count(); ++n) {
     if (leading[n] == Lead::none) continue;
     painter_.setOpacity(reasons_.empty() || reasons_.tells_of(NodeId{n}) ? 1 : kDim);
@@ -105,7 +133,7 @@ void MapPainter::draw_names(const MapGesture& gesture) {
   for (std::uint32_t n = 0; n < scene_.count(); ++n) {
     const NodeId node{n};
     dim(node);
-    draw_placed(std::move(placed[n]), node);
+    if (scene_.badge_layout() == nullptr) draw_placed(std::move(placed[n]), node);
     boxes.push_back(badge_box(node));
     badges_ << QString::fromStdString(scene_.moment().nodes[n].badge.in(desk_.language()));
     if (boxes.back().isEmpty()) without_room << badges_.back();
@@ -144,7 +172,11 @@ void MapPainter::draw_node(NodeId node, bool is_failed) {
   painter_.setPen(QPen(is_up ? theme_.text() : theme_.dim_text(), pen,
                        look.status == NodeStatus::absent ? Qt::DashLine : Qt::SolidLine));
   painter_.setBrush(has_view ? theme_.view(look.view) : is_up ? theme_.grid() : theme_.background());
-  painter_.drawPath(outline_of(node));
+  // Exports keep their shapes as vectors.
+  if (scene_.count() > kMostTracedNodes && painter_.device()->devType() == QInternal::Widget)
+    stamp_shape(painter_, has_view ? Theme::shape(look.view) : 0, at, r);
+  else painter_.drawPath(outline_of(node));
+  if (is_up) draw_bar_as_dot(node);
   draw_condition(look, at, r);
 }
 
@@ -257,8 +289,8 @@ bool MapPainter::is_free(const QRectF& box, NodeId own) const {
 QRectF MapPainter::badge_box(NodeId node) {
   const NodeLook& look = scene_.moment().nodes[node.index()];
   if (look.badge.empty() || scene_.radius() < kSmall * scale_) return {};
-  // The state badge says more, and needs the room.
-  if (!scene_.badge_room(node).isEmpty()) return {};
+  // The state badge says more than a flag, unless the flag explains a crown.
+  if (!look.acts_alone && !scene_.badge_room(node).isEmpty()) return {};
   // Its colour says it, and the legend what that is.
   if (scene_.is_crowded() && !scene_.moment().filled_by.empty()) return {};
   const QPointF at = scene_.at(node);

@@ -45,15 +45,18 @@ void MapPainter::draw(const MapGesture& gesture) {
   painter_.setOpacity(reasons_.empty() ? 1 : kDim);
   draw_links();
   painter_.setOpacity(1);
-  // A cut link that passes a badge stays visible.
-  draw_state_badges();
   draw_troubled_links();
   draw_queues();
-  draw_closed_ways();
+  if (scene_.badge_layout() == nullptr) draw_closed_ways();
   draw_frontier();
+  // A class sees many messages, which must not hide the nodes.
+  if (scene_.is_for_class()) draw_tokens();
   draw_nodes(gesture);
   draw_reasons();
-  draw_tokens();
+  if (!scene_.is_for_class()) draw_tokens();
+  // Messages pass behind the badges, which must stay readable. A cut link must stay visible.
+  draw_state_badges();
+  if (scene_.badge_layout() != nullptr) draw_closed_ways();
   draw_crowns();
   draw_frontier_names();
   draw_names(gesture);

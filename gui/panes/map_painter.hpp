@@ -79,6 +79,9 @@ class MapPainter {
 
   // map_paint_badges.cpp
   void draw_state_badges();
+  /// The part of a node that its bar fills, if the scene has dots.
+  void draw_bar_as_dot(NodeId node);
+  void draw_dot(QPointF at, double radius);
   /// The whole badge of a node that the user points at or selects, if the picture has no room for all.
   void draw_opened_badge(NodeId node);
   void draw_state_badge(NodeId node, const QRectF& room, double letters, bool is_short);
@@ -122,6 +125,8 @@ class MapPainter {
   static constexpr double kDim = 0.25;
 };
 
+/// Pink, with a dark bar at its left edge: the ground of something new in a badge.
+void draw_change_mark(QPainter& painter, const Theme& theme, const QRectF& box);
 /// The shape of a message by its name's number, around (0, 0), with its tip to the right. Eight colours by
 /// four shapes: 32 names are told apart.
 QPolygonF token_shape(std::uint16_t name, double size);

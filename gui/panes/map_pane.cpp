@@ -81,6 +81,7 @@ void MapPane::paintEvent(QPaintEvent*) {
 
 void MapPane::refresh(Change change) {
   if (change == Change::run && desk().blueprint()) {
+    if (std::exchange(path_, desk().draft().path()) != desk().draft().path()) gesture_ = {};
     const std::uint32_t nodes = desk().blueprint()->scenario.node_count();
     auto& chosen = gesture_.chosen;
     chosen.erase(std::remove_if(chosen.begin(), chosen.end(), [&](NodeId n) { return n.value >= nodes; }),
@@ -282,7 +283,7 @@ QString MapPane::words_of(const Token& token) const {
   const auto time = [&](Duration d) { return duration_text(d, desk().language()); };
   QString words =
       desk().text(kMapToken, name.empty() ? std::string(kMapTokenMessage.in(desk().language())) : name,
-                  recording.blueprint->node_name(flight.from), recording.blueprint->node_name(flight.to),
+                  scene_.name(flight.from).toStdString(), scene_.name(flight.to).toStdString(),
                   desk().time_text(flight.sent).toStdString());
   const Duration takes = flight.takes.count() > 0  ? flight.takes
                          : flight.ended < kForever ? flight.ended - flight.sent
@@ -305,8 +306,8 @@ QString MapPane::words_of(NodeId node) const {
   if (look.parked != 0) words << desk().text(kMapParked, look.parked);
   for (const UserText& flag : look.flags) words << QString::fromStdString(flag.in(desk().language()));
   const std::vector<StateBadge>& badges = scene_.moment().state_badges;
-  if (node.index() < badges.size() && !badges[node.index()].sentence.empty())
-    words << desk().text(badges[node.index()].sentence);
+  if (node.index() < badges.size() && !badges[node.index()].lines.empty())
+    words << desk().text(badge_sentence(badges[node.index()], scene_.moment().has_lasting_marks));
   return words.join(QLatin1Char('\n'));
 }
 

@@ -59,6 +59,8 @@ class MapPane final : public Pane {
 
   MapScene scene_;
   MapGesture gesture_;
+  /// The scenario whose nodes the gesture means.
+  std::string path_;
   Drag drag_ = Drag::none;
   NodeId dragged_ = kNobody;
   QPointF pressed_;

@@ -7,13 +7,10 @@
 #include <cmath>
 
 #include "gui/model/packed_layout.hpp"
+#include "sim/scenario/title.hpp"
 
 namespace netsplit::gui {
 namespace {
-
-/// For how long a lost message stays, of simulated time at the speed of the window; and at most.
-constexpr double kLinger = 0.4;
-constexpr double kMostLinger = 5;
 
 /// Above the uppermost node is room for its crown: a share of the height, and, in terms of a text's size,
 /// what crown and node take of it.
@@ -25,7 +22,13 @@ Point in_model(QPointF p) { return {p.x(), p.y()}; }
 
 }  // namespace
 
-QString MapScene::name(NodeId node) const { return QString::fromStdString(blueprint_->node_name(node)); }
+QString MapScene::text(const UserText& words) const {
+  const std::string& said = words.in(language_);
+  return QString::fromStdString(
+      is_for_class() ? with_display_words(said, blueprint_->scenario.words, language_) : said);
+}
+
+QString MapScene::name(NodeId node) const { return text({blueprint_->node_name(node), {}}); }
 
 void MapScene::update(const Desk& desk, QSize size) {
   const RunInSight run = desk.in_sight(run_);
@@ -36,7 +39,8 @@ void MapScene::update(const Desk& desk, QSize size) {
   theme_.zoom = 1;
   const double fitting = kTopShare * size.height() / ((kCrown + kLargest) * theme_.scale());
   if (zoom_ > 1) theme_.zoom = std::clamp(fitting, 0.8, zoom_);
-  const bool other_look = size != size_ || theme_.text_size() != text_before;
+  const bool other_look = size != size_ || theme_.text_size() != text_before || language_ != desk.language();
+  language_ = desk.language();
   blueprint_ = run.blueprint;
   recording_ = run.recording;
   size_ = size;
@@ -49,18 +53,19 @@ void MapScene::update(const Desk& desk, QSize size) {
     layout_ = usual_layout(*blueprint_);
     laid_out_.clear();
     badge_shapes_.clear();
+    idle_.clear();
   }
   if (take_badge_shapes()) other_places = true;
+  if (take_idle_nodes()) other_places = true;
+  remember_moment(desk);
   if (laid_out_.empty()) {
     lay_out_nodes();
     other_places = true;
   }
-  if (moment_) {
-    const double foot = legend_.top();
-    legend_.fill(*moment_, desk, theme_, size, recording_.get());
-    other_places = other_places || legend_.top() != foot;
-  }
+  if (fill_legend(desk)) other_places = true;
   if (other_places) place_nodes();
+  // The legend depends on whether the badges have found room.
+  if (other_places && fill_legend(desk)) place_nodes();
   cuts_are_stale_ = cuts_are_stale_ || other_places || other_run;
   if (!has_moment()) return;
   if (cuts_are_stale_ || reaches_ != moment_->reaches) {
@@ -70,16 +75,18 @@ void MapScene::update(const Desk& desk, QSize size) {
     find_routes();
     outline_cuts();
   }
-  tokens_.clear();
-  if (recording_) {
-    const double linger = std::min(kMostLinger, kLinger * desk.speed());
-    tokens_ =
-        tokens_at(*recording_, desk.now(), Duration{static_cast<std::int64_t>(linger * 1e9)}, kMostTokens);
-    // Over a topology a queue's packets are not those between its two nodes alone.
-    if (moment_ && blueprint_ && topology_of(*blueprint_) == nullptr)
-      leave_out_waiting(tokens_, *recording_, moment_->queues);
-  }
+  find_tokens(desk);
   legend_.name_messages(token_names(), desk);
+}
+
+bool MapScene::fill_legend(const Desk& desk) {
+  if (!moment_) return false;
+  const double foot = legend_.top();
+  const auto badges = !is_for_class() ? MapLegend::Badges::none
+                      : badge_layout_ ? MapLegend::Badges::drawn
+                                      : MapLegend::Badges::no_room;
+  legend_.fill(*moment_, desk, theme_, size_, recording_.get(), badges);
+  return legend_.top() != foot;
 }
 
 bool MapScene::open_legend_at(QPointF point) {
@@ -306,95 +313,6 @@ QPointF MapScene::middle_of(const NodeSet& nodes) const {
   QPointF sum;
   for (const NodeId node : nodes) sum += at(node);
   return nodes.empty() ? sum : sum / static_cast<double>(nodes.size());
-}
-
-void MapScene::find_routes() {
-  const Topology* topology = topology_of(*blueprint_);
-  routes_ = topology == nullptr ? Routes() : blueprint_->routes;
-  closed_links_.clear();
-  ways_.clear();
-  if (topology == nullptr || reaches_.empty()) return;
-  for (LinkIndex link = 0; link < topology->link_count(); ++link)
-    if (!moment_->can_reach(topology->from(link), topology->to(link))) closed_links_.push_back(link);
-  open_routes_ = routes_.with_down(closed_links_, {});
-}
-
-const QPolygonF& MapScene::way_of(const Flight& flight, bool is_lost) const {
-  const bool by_cut = is_lost && lost_at(flight.drop) == LostAt::frontier;
-  constexpr std::size_t kMostWays = 20'000;
-  if (ways_.size() >= kMostWays) ways_.clear();
-  QPolygonF& way = ways_[{flight.from, flight.to, by_cut}];
-  if (!way.isEmpty()) return way;
-  way << at(flight.from);
-  if (const Topology* topology = routes_.topology().get()) {
-    std::vector<LinkIndex> path;
-    if (!by_cut && !closed_links_.empty()) path = open_routes_.path(flight.from, flight.to);
-    if (path.empty()) path = routes_.path(flight.from, flight.to);
-    for (const LinkIndex link : path) {
-      way << at(topology->to(link));
-      // The rest of its way was closed.
-      if (by_cut && std::binary_search(closed_links_.begin(), closed_links_.end(), link)) break;
-    }
-  }
-  if (way.size() < 2) way << at(flight.to);
-  return way;
-}
-
-MapScene::Spot MapScene::spot_of(const Token& token, const Flight& flight, double length) const {
-  const QPolygonF& way = way_of(flight, token.is_lost);
-  const auto hops = static_cast<double>(way.size() - 1);
-  double share = token.share * hops;
-  if (token.is_lost) {
-    const LostAt where = lost_at(flight.drop);
-    const QPointF a = way[way.size() - 2], b = way.back();
-    // On the last of its links, which is all of its way without a topology.
-    const double there =
-        where == LostAt::half_way ? 0.5 : first_crossing(in_model(a), in_model(b), frontier_).value_or(0.5);
-    share = where == LostAt::target ? hops : where == LostAt::half_way ? hops / 2 : hops - 1 + there;
-  }
-  const auto hop = std::min(static_cast<qsizetype>(share), way.size() - 2);
-  const QLineF link(way[hop], way[hop + 1]);
-  // From the edge of the one to that of the other: on a node it would hide its name.
-  const double edge =
-      link.length() > 0 ? std::min(0.45, (radius_ + 7 * theme_.scale() + length / 2) / link.length()) : 0;
-  const double on_link = std::clamp(share - static_cast<double>(hop), 0.0, 1.0);
-  const bool stays = token.is_lost && lost_at(flight.drop) == LostAt::frontier;
-  // The angle of Qt's lines goes against the clock.
-  return {link.pointAt(stays ? on_link : edge + on_link * (1 - 2 * edge)), -link.angle()};
-}
-
-std::vector<std::uint16_t> MapScene::token_names() const {
-  std::vector<std::uint16_t> names;
-  // Those that are drawn later lie on top. Of what sets out together only the last one is seen.
-  std::vector<QPointF> above;
-  const bool may_cover = tokens_.size() <= kMostTriangles;
-  const double near = 3 * theme_.scale();
-  for (std::size_t i = tokens_.size(); i-- > 0;) {
-    const Token& token = tokens_[i];
-    const Flight& flight = recording_->flights[token.flight];
-    if (token.is_lost || flight.from == flight.to || recording_->bytes_of(flight) >= kLargeMessage) continue;
-    if (may_cover) {
-      const QPointF spot = spot_of(token, flight).at;
-      const bool is_covered = std::any_of(above.begin(), above.end(),
-                                          [&](QPointF other) { return QLineF(spot, other).length() < near; });
-      if (is_covered) continue;
-      above.push_back(spot);
-    }
-    if (std::find(names.begin(), names.end(), flight.name) == names.end()) names.push_back(flight.name);
-  }
-  std::sort(names.begin(), names.end());
-  return names;
-}
-
-int MapScene::token_at(QPointF point, const Recording& recording) const {
-  int nearest = -1;
-  double least = 8 * theme_.scale();
-  for (std::size_t i = 0; i < tokens_.size(); ++i) {
-    const double distance =
-        QLineF(spot_of(tokens_[i], recording.flights[tokens_[i].flight]).at, point).length();
-    if (distance < least) least = distance, nearest = static_cast<int>(i);
-  }
-  return nearest;
 }
 
 void MapScene::set_layout(MapLayout layout) {

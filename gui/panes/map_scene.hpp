@@ -6,6 +6,7 @@
 #include <QRectF>
 #include <QSize>
 
+#include <deque>
 #include <map>
 #include <memory>
 #include <string>
@@ -31,6 +32,9 @@ class MapScene {
   const Theme& theme() const { return theme_; }
   /// For a class; a low map is drawn less large, so that its nodes have room.
   void set_zoom(double most) { zoom_ = most; }
+  bool is_for_class() const { return zoom_ > 1; }
+  /// In the desk's language; for a class with the scenario's display names.
+  QString text(const UserText& words) const;
   /// Of the open run if nobody says otherwise.
   void set_run(Which run) { run_ = run; }
   bool is_of_open_run() const { return run_ == Which::own; }
@@ -77,6 +81,13 @@ class MapScene {
   const BadgeLayout* badge_layout() const { return badge_layout_ ? &*badge_layout_ : nullptr; }
   /// The room that is kept for the node's badge; empty if it has none.
   QRectF badge_room(NodeId node) const;
+  /// The room for scene_line(); empty if there is none.
+  const QRectF& scene_line_room() const { return scene_line_room_; }
+  /// The lines of a node's badge, with the marks that show now. While the run plays, a mark stays for two
+  /// seconds.
+  std::vector<BadgeLine> badge_lines(NodeId node) const;
+  /// There is no room for badges, so the area of a dot in each node shows its bar.
+  bool has_dots() const;
 
   // Cuts.
   const CutPicture& cuts() const { return cuts_; }
@@ -110,12 +121,18 @@ class MapScene {
   void forget_moves();
 
  private:
+  /// Returns whether the legend has another height than before.
+  bool fill_legend(const Desk& desk);
+  void find_tokens(const Desk& desk);
   void lay_out_nodes();
   void place_nodes();
   void place_without_badges(double foot);
   // map_scene_badges.cpp
   /// Returns whether the moment's badges need more room than the earlier ones.
   bool take_badge_shapes();
+  /// Returns whether other nodes are idle than before.
+  bool take_idle_nodes();
+  void remember_moment(const Desk& desk);
   /// Returns false if the badges do not fit above `foot`.
   bool place_with_badges(double foot);
   /// The corners of badge_room(), moved inwards by `inset` pixels.
@@ -143,6 +160,7 @@ class MapScene {
   std::string path_;
   QSize size_;
   Theme theme_;
+  Language language_ = Language::english;
   double zoom_ = 1;
   MapLayout layout_ = MapLayout::circle;
   /// In the unit square, as laid out, and as they stand in a picture of this size, moved by hand.
@@ -150,6 +168,11 @@ class MapScene {
   std::map<std::pair<std::string, MapLayout>, std::map<NodeId, Point>> moved_;
   std::vector<BadgeShape> badge_shapes_;
   std::optional<BadgeLayout> badge_layout_;
+  QRectF scene_line_room_;
+  NodeSet idle_;
+  std::weak_ptr<const Recording> idle_of_;
+  /// While the run plays: the moments of the last two seconds, the oldest first.
+  std::deque<std::shared_ptr<const Moment>> recent_;
   QRectF inner_;
   std::vector<QPointF> at_;
   double radius_ = 0;

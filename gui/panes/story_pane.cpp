@@ -118,8 +118,8 @@ QString StoryPane::lines(const Shown& shown) const {
   };
   if (shown.lesson == nullptr) return note(desk().text(kStoryWaits));
   const auto& lines = shown.lesson->lines;
-  if (lines.empty()) return note(desk().text(kStoryNothing));
   if (shown.told == 0 && shown.hides) return note(desk().text(kStoryNothingYet));
+  if (lines.empty()) return note(desk().text(kStoryNothing));
   const std::size_t first = shown.told > kMostBefore ? shown.told - kMostBefore : 0;
   const std::size_t last = shown.hides ? shown.told : std::min(lines.size(), shown.told + kMostAfter);
   QString html;

@@ -107,6 +107,7 @@ class Writer {
     gui::ReplayOptions options;
     options.language = terminal_.language;
     options.at = at_;
+    options.alternatives = gui::alternative_params(draft, *blueprint);
     options.command = netsplit::replay_line("./netsplit", name_of(file), overrides_, blueprint->seed);
     if (!script.empty() || !address.empty())
       options.live = gui::LiveSource{path_text(fs::path(file).filename().string()),

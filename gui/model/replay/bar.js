@@ -91,7 +91,7 @@ function followBar(t) {
     const label = barRows.children[2 * i], track = barRows.children[2 * i + 1];
     label.classList.toggle("acts", spans.some(([begin, end]) => begin <= t && t < end));
     // Its place stays: nothing jumps when it comes.
-    label.classList.toggle("ahead", hidesAhead && kind === "wrong" && !spans.some(([begin]) => begin <= t));
+    label.classList.toggle("ahead", run.stops.some((stop) => stop.question) && kind === "wrong" && !spans.some(([begin]) => begin <= t));
     if (kind === "wrong") track.style.clipPath = "inset(0 calc(100% - " + shareAt(t) + ") 0 0)";
   });
   const reached = stopsReached();

@@ -79,7 +79,7 @@ const CUT = 0, HELD = 1;
 /// All steps of the timeline that happened, and those that are trouble; others end it, or are what people do.
 const FAULT = 0;
 let steps, faults;
-let nodes, looks, stateBadges, states, sides, absences, marks, happened, happenedTimes, stops, stopTimes;
+let nodes, looks, stateBadges, sceneLines, states, sides, absences, marks, happened, happenedTimes, stops, stopTimes;
 /// What should not have been, each with the times [from, until] at which it was.
 let conditions;
 /// Who is asked what comes next is not shown it.
@@ -92,10 +92,11 @@ let kindCounts;
 function takeData(data) {
   run = data;
   length = run.until - run.from;
-  nodes = run.nodes.map(([name, group]) => ({ name, group }));
+  nodes = run.nodes.map(([id, group, shown]) => ({ id, group, get name() { return pick(shown); } }));
   looks = run.looks.map((flat) => lasting(rows(flat, 5, (f, i) => (
     { at: f[i], status: f[i + 1], view: f[i + 2], hasCrown: f[i + 3] > 0, badge: f[i + 4] }))));
   stateBadges = run.badgeChanges.map((flat) => lasting(rows(flat, 2, (f, i) => ({ at: f[i], content: f[i + 1] }))));
+  sceneLines = lasting(run.sceneLines.map(([at, says]) => ({ at, says })));
   states = run.states.map((flat) => rows(flat, 2, (f, i) => ({ at: f[i], state: f[i + 1] })));
   sides = lasting(run.sides.map(([at, sideOf, walls]) => (
     { at, sideOf, walls: rows(walls, 3, (f, i) => ({ from: f[i], to: f[i + 1], kind: f[i + 2] })) })));

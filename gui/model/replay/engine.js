@@ -6,6 +6,8 @@
 const engine = {
   /** @type {Worker | null} */
   worker: null,
+  /** Where the worker's script is kept, once it is loaded. */
+  address: "",
   /** @type {Promise<Worker> | null} */
   starting: null,
   /**
@@ -31,11 +33,9 @@ const hasEngine = () => engineScript !== null && typeof WebAssembly === "object"
 async function engineAddress() {
   const address = engineScript.dataset.address;
   if (!address) return URL.createObjectURL(new Blob([engineScript.textContent], { type: "text/javascript" }));
-  const whole = new URL(address, location.href).href;
-  if (location.protocol !== "file:") return whole;
-  // From a disk a worker may not be read, and a script may: it leaves its text.
+  // A worker cannot be read from a disk, nor again without a network. A script can be read once, and leaves its text.
   const script = document.createElement("script");
-  script.src = whole;
+  script.src = address;
   await new Promise((loaded, failed) => {
     script.onload = loaded;
     script.onerror = failed;
@@ -46,8 +46,8 @@ async function engineAddress() {
 }
 
 async function startEngine() {
-  const address = await engineAddress();
-  const worker = new Worker(address);
+  engine.address = engine.address || (await engineAddress());
+  const worker = new Worker(engine.address);
   worker.onmessage = ({ data }) => {
     if (typeof data === "number") return followWork(data);
     const { answered } = engine.waiting.shift();
@@ -69,7 +69,13 @@ async function startEngine() {
  */
 async function ask(question) {
   engine.starting = engine.starting || startEngine();
-  engine.worker = await engine.starting;
+  try {
+    engine.worker = await engine.starting;
+  } catch {
+    // The next question tries again.
+    engine.starting = null;
+    return { isStopped: true, trouble: run.texts.noEngine };
+  }
   if (!engine.waiting.length) engine.since = performance.now();
   return new Promise((answered) => {
     engine.waiting.push({ question, answered });

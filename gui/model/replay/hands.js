@@ -8,7 +8,7 @@ const hands = {
    */
   chosen: new Set(),
   /**
-   * A line that is being drawn: from, to.
+   * The points of a stroke that is being drawn.
    * @type {{x: number, y: number}[] | null}
    */
   line: null,
@@ -112,12 +112,29 @@ function parts([from, to], group) {
     turn(map.places[g], other, from) !== turn(map.places[g], other, to))));
 }
 
-async function cutAlong(line) {
-  const group = besides(line);
-  if (!group.length || !parts(line, group)) return said("cutsNothing");
-  if (!(await prepare())) return;
-  const deeds = await deedsFor(group);
-  if (Array.isArray(deeds) && deeds.length) act(deeds[0].step);
+/**
+ * A stroke is a loop if it ends near its beginning, for its size.
+ * @param {Spot[]} stroke
+ */
+function isLoop(stroke) {
+  const from = (/** @type {Spot} */ point) => Math.hypot(point.x - stroke[0].x, point.y - stroke[0].y);
+  const farthest = Math.max(...stroke.map(from));
+  return farthest >= SHORTEST_LINE && from(stroke[stroke.length - 1]) < farthest / 2;
+}
+
+/**
+ * A loop cuts off the nodes within it. Any other stroke is a straight line through the whole network.
+ * @param {Spot[]} stroke
+ */
+function cutAlong(stroke) {
+  const line = [stroke[0], stroke[stroke.length - 1]], pen = mapCanvas.getContext("2d");
+  const group = isLoop(stroke) ? nodes.map((_, n) => n).filter((n) => inPath(pen, pathOf(stroke), map.places[n], false)) : besides(line);
+  if (!group.length || group.length === nodes.length || (!isLoop(stroke) && !parts(line, group))) return said("cutsNothing");
+  // In its turn: the step's name and time depend on the steps before it.
+  change(async ({ steps }) => {
+    const deeds = await deedsFor(group);
+    return { steps: Array.isArray(deeds) && deeds.length ? [...steps, deeds[0].step] : steps };
+  });
 }
 
 /** @param {PointerEvent} event */
@@ -132,11 +149,11 @@ function beginHands() {
     if (!hands.open || /** @type {HTMLElement} */ (event.target).closest("button, ul")) return;
     event.preventDefault();
     mapCanvas.setPointerCapture(event.pointerId);
-    hands.line = [placeOf(event), placeOf(event)];
+    hands.line = [placeOf(event)];
   });
   mapCanvas.addEventListener("pointermove", (event) => {
     if (!hands.line) return;
-    hands.line[1] = placeOf(event);
+    hands.line.push(placeOf(event));
     later();
   });
   mapCanvas.addEventListener("pointerup", () => {
@@ -144,10 +161,8 @@ function beginHands() {
     hands.line = null;
     if (!line) return;
     later();
-    if (Math.hypot(line[1].x - line[0].x, line[1].y - line[0].y) >= SHORTEST_LINE) return cutAlong(line);
-    const distance = (n) => Math.hypot(map.places[n].x - line[0].x, map.places[n].y - line[0].y);
-    const nearest = nodes.map((_, n) => n).reduce((best, n) => (distance(n) < distance(best) ? n : best), 0);
-    if (distance(nearest) < map.node + 14) choose(nearest);
+    if (line.some(({ x, y }) => Math.hypot(x - line[0].x, y - line[0].y) >= SHORTEST_LINE)) return cutAlong(line);
+    if (nodeAt(line[0]) >= 0) choose(nodeAt(line[0]));
   });
   mapCanvas.addEventListener("pointercancel", () => {
     hands.line = null;
@@ -167,14 +182,13 @@ function drawHands(pen) {
     pen.stroke();
   }
   if (hands.line) {
-    // As long as it cuts.
-    const [from, to] = hands.line, far = 1e4 / Math.max(Math.hypot(to.x - from.x, to.y - from.y), 1);
+    const from = hands.line[0], to = hands.line[hands.line.length - 1], far = 1e4 / Math.max(Math.hypot(to.x - from.x, to.y - from.y), 1);
     const x = (to.x - from.x) * far, y = (to.y - from.y) * far;
     pen.strokeStyle = colour("--bad");
     pen.setLineDash([9, 6]);
+    // A line is shown as long as it cuts.
     pen.beginPath();
-    pen.moveTo(from.x - x, from.y - y);
-    pen.lineTo(to.x + x, to.y + y);
+    for (const point of isLoop(hands.line) ? hands.line : [{ x: from.x - x, y: from.y - y }, { x: to.x + x, y: to.y + y }]) pen.lineTo(point.x, point.y);
     pen.stroke();
   }
   pen.restore();

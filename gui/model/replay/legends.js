@@ -51,6 +51,11 @@ function showLegends() {
   add(any((l) => l.hasCrown), (p) => crown(p, 11, 9, 7), text(run.authorities ? "crown" : "leads"));
   add(run.badgeLines.some(([kind]) => kind === LOG_LINE),
     (p) => ((p.strokeStyle = colour("--dim")), p.setLineDash([4, 2]), p.strokeRect(2, 2, 20, 12)), text("gap"));
+  add(run.badgeLines.some(([kind]) => [VALUE_LINE, LOG_LINE, SET_LINE].includes(kind)),
+    (p) => drawChangeMark(p, { left: 2, top: 2, width: 20, height: 12 }), text("newMark"));
+  const queue = run.badgeLines.find(([kind]) => kind === BAR_LINE);
+  if (queue) add(true, (p) => (shapes(p, [-1]), drawDot(p, { x: 7, y: 8 }, 3.5)), text("dot", pick(queue[1])));
+  if (queue) badges[badges.length - 1].id = "dot-sign";
   kinds.named = "";
   element("kinds").hidden = !messages.length || !showsKinds();
   add(messages.length && !showsKinds(), (p) => ((p.fillStyle = colour("--accent")), p.beginPath(), p.arc(9, 8, 4, 0, 7), p.fill()), text("message"));

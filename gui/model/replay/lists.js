@@ -9,7 +9,7 @@ function showHead() {
   for (const e of all("[data-language]"))
     e.setAttribute("aria-pressed", String((e.dataset.language === "es") === (language.at === 1)));
   for (const home of all("#home")) home.setAttribute("href", "index.html#lang=" + document.documentElement.lang);
-  element("title").textContent = run.title || pick(run.called);
+  element("title").textContent = (run.title || pick(run.called)) + (pick(run.chosen) ? " · " + pick(run.chosen) : "");
   element("about").textContent = (run.title ? pick(run.called) + " · " : "") + pick(run.about);
   element("run-line").textContent = text("seed") + " " + run.seed + " · " + text("run") + " " + run.fingerprint;
   element("run-line").title = pick(run.sampled);
@@ -40,7 +40,7 @@ function showTables(tables) {
       cell.colSpan = columns.length;
       return part("tr", [cell]);
     });
-    table.append(made("caption", "", title), part("thead", [line("th", columns.map(([name]) => name))]),
+    table.append(made("caption", "", pick(title)), part("thead", [line("th", columns.map(([name]) => pick(name)))]),
       part("tbody", rows.map((cells) => line("td", cells.map(pick)))), part("tfoot", foot));
     return table;
   }));

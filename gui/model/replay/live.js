@@ -77,6 +77,8 @@ async function runAgain(made) {
   play(false);
   takeRun(answer.run);
   showAll();
+  // A page in a sandboxed frame may not change its address.
+  await keepInAddress().catch(() => {});
   const field = element("text");
   // The field has what was done by hand, so that one can go on from there. Text that was typed stays.
   if (field.value === live.written) field.value = (await ask({ ask: "save", ...made })).text;
@@ -92,6 +94,7 @@ async function runAgain(made) {
 function prepare() {
   engine.prepared = engine.prepared || askRun(live.now).then((answer) => {
     if (answer.isStopped) {
+      complain(answer.trouble);
       engine.prepared = null;
       return false;
     }
@@ -135,13 +138,13 @@ function inTurn(work) {
 
 /**
  * A change that can be taken back.
- * @param {(before: Made) => Partial<Made>} change
+ * @param {(before: Made) => Partial<Made> | Promise<Partial<Made>>} change
  * @returns {Promise<boolean>} whether there is another run now
  */
 const change = (change) => inTurn(async () => {
   const before = live.now;
   said("");
-  const isRun = (await prepare()) && (await runAgain({ ...before, ...change(before) }));
+  const isRun = (await prepare()) && (await runAgain({ ...before, ...(await change(before)) }));
   if (isRun) {
     live.past.push(before);
     live.future.length = 0;
@@ -163,6 +166,13 @@ const goBack = (from, to) => inTurn(async () => {
   showHands();
 });
 
+function undo() {
+  // A change that waits for the reader's consent is the last one.
+  if (!element("patience").hidden) element("leave-it").click();
+  else goBack(live.past, live.future);
+}
+const redo = () => goBack(live.future, live.past);
+
 function stopRun() {
   live.patience = 0;
   stopEngine({ isStopped: true });
@@ -175,7 +185,7 @@ function beginLive() {
   live.first = live.now = { ...own, steps: [] };
   offer(true);
   const presses = {
-    change: () => openHands(!hands.open), why: askWhy, undo: () => goBack(live.past, live.future), redo: () => goBack(live.future, live.past),
+    change: () => openHands(!hands.open), why: askWhy, undo, redo,
     save: saveScenario, link: copyLink, stop: stopRun, "run-text": runText,
   };
   for (const [id, pressed] of Object.entries(presses)) element(id).addEventListener("click", pressed);
@@ -184,7 +194,7 @@ function beginLive() {
   element("link").hidden = !("CompressionStream" in globalThis);
   beginHands();
   // Unpacked while the reader looks around.
-  setTimeout(() => { engine.starting = engine.starting || startEngine(); }, 50);
+  setTimeout(() => { (engine.starting = engine.starting || startEngine()).catch(() => { engine.starting = null; }); }, 50);
   document.addEventListener("dragover", (event) => event.preventDefault());
   document.addEventListener("drop", (event) => {
     event.preventDefault();
@@ -219,6 +229,14 @@ async function linkToRun() {
   const address = new URL(location.href);
   address.hash = "t=" + Math.round(state.t / 1e4) / 100 + "&lang=" + (language.at ? "es" : "en") + "&do=" + packed;
   return address.href;
+}
+
+/// The address has the reader's changes, so that they survive a reload.
+async function keepInAddress() {
+  if (!("CompressionStream" in globalThis)) return;
+  const isAsItCame = Object.entries(live.first).every(([name, value]) => JSON.stringify(value) === JSON.stringify(live.now[name]));
+  const link = await linkToRun();
+  history.replaceState(null, "", isAsItCame ? link.slice(0, link.lastIndexOf("&do=")) : link);
 }
 
 async function copyLink() {

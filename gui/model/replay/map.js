@@ -20,11 +20,13 @@ let placesOnCircle;
 
 function takeMap() {
   // After a change everybody stays in place.
-  const names = nodes.map((node) => node.name).join("\n");
-  if (names !== map.nodes) circle = orderCircle();
+  const names = nodes.map((node) => node.id).join("\n");
+  if (names !== map.nodes) (circle = orderCircle()), (openedNode = -1);
   map.nodes = names;
   placesOnCircle = nodes.length + 0.5 * circle.filter((c) => c.gap).length + (circle.some((c) => c.gap) ? 0.5 : 0);
   map.places.length = 0;
+  document.body.classList.toggle("badged", run.badgeShapes.some(([, isTable, hasBar]) => isTable || hasBar));
+  mapCanvas.tabIndex = run.badgeShapes.length ? 0 : -1;
 }
 
 /// A point of the ellipse, this share of its length after the topmost one: nodes are equally far from each other.
@@ -75,15 +77,49 @@ function layOutMap() {
   }, Infinity);
   map.node = Math.max(3, Math.min(largest, nearest * 0.33));
   layOutBadges();
+  for (const sign of all("#dot-sign")) sign.style.visibility = badgeGrid ? "hidden" : "";
+}
+
+/**
+ * @param {Spot} point
+ * @returns {number} the node at or near it; -1 if there is none
+ */
+function nodeAt(point) {
+  const distance = (/** @type {number} */ n) => Math.hypot(map.places[n].x - point.x, map.places[n].y - point.y);
+  const nearest = nodes.reduce((best, _, n) => (distance(n) < distance(best) ? n : best), 0);
+  return distance(nearest) < map.node + 14 ? nearest : -1;
+}
+
+/**
+ * The messages that take less than `least` and are drawn for that long, as slow_down() in gui/model/tokens.hpp chooses them.
+ * @param {number} t
+ * @param {number} least
+ * @returns {Set<object>}
+ */
+function slowedMessages(t, least) {
+  const SLOTS = 4, MOST = 40, slots = new Set(), apart = sides.at(t);
+  const isCut = (m) => apart && apart.walls.some((w) => w.kind === CUT && w.from === apart.sideOf[m.from] && w.to === apart.sideOf[m.to]);
+  let shown = [];
+  for (let i = countUntil(sentTimes, t - least - least / SLOTS); i < messages.length && sentTimes[i] <= t; ++i) {
+    const m = messages[i], slot = [m.from, m.to, Math.floor((m.sent * SLOTS) / least)].join();
+    if (m.kind !== "ok" || m.ended - m.sent >= least) continue;
+    if ((m.bytes || !slots.has(slot)) && t < m.sent + least && !(t > m.ended && isCut(m))) shown.push(i);
+    slots.add(slot);
+  }
+  for (let bit = 1 << 31; shown.length > MOST && bit; bit >>>= 1) shown = shown.filter((i) => messages[i].bytes || !(Math.imul(i, 2654435769) & bit));
+  return new Set(shown.map((i) => messages[i]));
 }
 
 function drawFlying(pen, t, fade) {
+  // A loss stays for 0.7 s of the viewer's time, and a fast message for 0.4 s.
+  const least = Math.min((fade * 4) / 7, 5e6), slowed = slowedMessages(t, least);
   // Over the many small ones that wait behind them.
   const lorries = [], small = new Set();
   eachMessage(t - fade, t, (m) => {
     const from = map.places[m.from], to = map.places[m.to];
-    const took = Math.max(m.ended - m.sent, 1);
-    const over = t > m.ended;
+    const isSlowed = m.kind === "ok" && m.ended - m.sent < least, took = isSlowed ? least : Math.max(m.ended - m.sent, 1);
+    if (isSlowed && t >= m.ended && !slowed.has(m)) return;
+    const over = t > m.sent + took;
     if (over && m.kind !== "lost" && m.kind !== "held") return;
     const goes = m.kind === "lost" && !m.atTarget ? 0.5 : m.kind === "held" ? 0.45 : 1;
     const share = over ? goes : goes * ((t - m.sent) / took);
@@ -99,7 +135,7 @@ function drawFlying(pen, t, fade) {
     }
     pen.strokeStyle = pen.fillStyle = colour(m.kind === "lost" ? "--bad" : m.kind === "held" ? "--held" : "--accent");
     pen.lineWidth = 1;
-    pen.globalAlpha = 0.5;
+    pen.globalAlpha = isSlowed ? 0.12 : 0.5;
     pen.beginPath();
     pen.moveTo(from.x, from.y);
     pen.lineTo(x, y);
@@ -191,15 +227,18 @@ function drawWords(pen, words, x, y, ink) {
 }
 
 function drawNameUnder(pen, i, look, trouble) {
-  const { x, y } = map.places[i], r = map.node, name = nodes[i].name;
-  // The state badge says more than a flag, and needs the room.
-  const badge = badgeGrid && badgeRoom(i).width ? "" : badgeOf(look);
+  const { x, y } = map.places[i], r = map.node, name = badgeGrid ? nameInGrid(i) : nodes[i].name, room = badgeGrid && badgeGrid.rooms[i];
+  // The state badge says more than a flag, unless the flag explains a crown.
+  const badge = room && !(look.hasCrown && run.authorities) ? "" : badgeOf(look);
   pen.textAlign = "center";
   pen.textBaseline = "middle";
+  pen.font = badgeFont;
+  // The first node of a numbered group has the group's name.
+  if (name !== nodes[i].name && (i === 0 || nodes[i - 1].group !== nodes[i].group)) drawWords(pen, nodes[i].name.slice(0, -name.length), x, y - r - 9, "--dim");
   pen.font = nameFont;
   // A badge below the node leaves room only above it.
-  const down = badgeGrid && badgeGrid.isBelow ? -1 : 1;
-  let under = y + down * (r + 11);
+  const down = room && room.side === BELOW ? -1 : 1;
+  let under = y + down * (r + 11) - (down < 0 && look.hasCrown ? 19 : 0);
   if (r > 10 && pen.measureText(name).width < 1.5 * r) {
     const hasGroup = look.status === UP && look.view >= 0;
     if (look.status === DOWN) drawWords(pen, name, x, y, "--ink");
@@ -250,14 +289,15 @@ function drawMap(t, fade) {
   const moment = sides.at(t);
   const hasWalls = moment && moment.walls.length > 0;
   if (hasWalls) drawSides(pen, moment);
-  // A cut link that passes a badge stays visible.
+  drawFlying(pen, t, fade);
+  // Messages pass behind the badges, which must stay readable. A cut link must stay visible.
   drawBadges(pen, t);
   if (hasWalls) drawWalls(pen, moment);
-  drawFlying(pen, t, fade);
   const now = looks.map((l) => l.at(t));
   const troubles = hiddenTroublesAt(t);
-  now.forEach((look, i) => drawNode(pen, i, look));
+  now.forEach((look, i) => (drawNode(pen, i, look), drawBarAsDot(pen, i, t)));
   for (const node of troubles.keys()) drawTroubled(pen, node);
   now.forEach((look, i) => drawName(pen, i, look, troubles.get(i)));
+  drawOpenedBadge(pen, t);
   drawHands(pen);
 }

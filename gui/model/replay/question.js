@@ -68,7 +68,7 @@ function earlierAt(stop, t) {
   const verdicts = told.slice(t >= run.until ? 0 : -2).map((before) =>
     [before, isJudged(before) ? verdictOn(before) : { says: text("rightIs", pick(before.question.right)), is: "" }]);
   const last = verdicts.length ? verdicts[verdicts.length - 1][1].is : "";
-  return { says: verdicts.map(([before, verdict]) => pick(before.question.asks) + " " + verdict.says).join("\n"),
+  return { says: verdicts.map(([before, verdict]) => "• " + pick(before.question.asks) + " " + verdict.says).join("\n"),
     is: verdicts.every(([, verdict]) => verdict.is === last) ? last : "" };
 }
 

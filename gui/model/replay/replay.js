@@ -216,9 +216,20 @@ const keys = {
   "-": () => setSpeed(speeds[Math.max(speeds.indexOf(state.speed) - 1, 0)]),
 };
 
+/// Closes the last thing that was opened.
+function closeLast() {
+  if (!element("patience").hidden) element("leave-it").click();
+  else if (!element("reasons").hidden) forgetReasons();
+  else if (openedNode >= 0) (openedNode = -1), later();
+  else if (hands.open) openHands(false);
+}
+
 function press(event) {
   const { tagName, type } = event.target;
-  const typing = tagName === "SELECT" || tagName === "TEXTAREA" || type === "text" || event.ctrlKey || event.altKey || event.metaKey;
+  const isInField = tagName === "TEXTAREA" || type === "text", letter = (event.ctrlKey || event.metaKey) && event.key.toLowerCase();
+  if (event.key === "Escape" && !isInField) return closeLast();
+  if ((letter === "z" || letter === "y") && !isInField && live.first) return letter === "z" && !event.shiftKey ? undo() : redo();
+  const typing = tagName === "SELECT" || isInField || event.ctrlKey || event.altKey || event.metaKey;
   // A button that has the focus is pressed by Space, as everywhere.
   const pressing = event.key === " " && tagName === "BUTTON";
   if (typing || pressing || event.defaultPrevented || !keys[event.key]) return;
@@ -272,6 +283,7 @@ function begin() {
   beginStory();
   beginLanes();
   beginButtons();
+  beginBadges();
   setLanguage(language.at);
   readFragment();
   // The picture's own size changes with the window, and with the question beside it.

@@ -47,9 +47,9 @@ function set(name, value) {
 
 function settingOf(param) {
   const field = param.choices.length
-    ? chooser(param.choices.map(([value]) => [value, value]), param.value, (value) => set(param.name, value))
+    ? chooser(param.choices.map(([value, help]) => [value, value + (pick(help) ? " · " + pick(help).replaceAll("`", "") : "")]), param.value, (value) => set(param.name, value))
     : typedField(param.value, (value) => set(param.name, value));
-  return labelled(param.name, field, pick(param.help));
+  return labelled(pick(param.label), field, pick(param.help));
 }
 
 function showSetup() {
@@ -72,6 +72,7 @@ function showDifference() {
   // It tells how both runs end: not where a class is still to guess.
   element("difference").open = !hidesAhead || state.t >= run.until;
   element("parts").textContent = difference.at < 0 ? text("sameStory") : text("partsAt", shortTime(difference.at));
+  element("unreached").textContent = pick(difference.unreached);
   element("rows").closest("table").hidden = !difference.rows.length;
   element("rows").replaceChildren(...difference.rows.map(([name, before, now, better]) => {
     const row = made("tr", better > 0 ? "good" : better < 0 ? "bad" : "");

@@ -95,7 +95,7 @@ function followStory(t) {
   told = past;
   element("why").disabled = !past;
   element("nothing").hidden = past > 0 && happened.length > 0;
-  element("nothing").textContent = text(happened.length ? "nothingYet" : "nothingHappened");
+  element("nothing").textContent = text(happened.length || hidesAhead ? "nothingYet" : "nothingHappened");
   markLine(line);
 }
 

@@ -21,6 +21,14 @@ function wallBetween(a, b, others) {
   return { x, y, angle: best.angle, dx: -Math.sin(best.angle) * half, dy: Math.cos(best.angle) * half };
 }
 
+/**
+ * Points on the edge of a node, which a wall must not cross.
+ * @param {number} node
+ * @returns {Spot[]}
+ */
+const rimOf = (node) => Array.from({ length: 8 }, (_, i) => (
+  { x: map.places[node].x + map.node * Math.cos((i * Math.PI) / 4), y: map.places[node].y + map.node * Math.sin((i * Math.PI) / 4) }));
+
 /// What is to be drawn between the sides of a moment: walls where a line parts them, else links.
 function wallsOf(moment) {
   if (map.walls.has(moment)) return map.walls.get(moment);
@@ -37,7 +45,7 @@ function wallsOf(moment) {
     const pairs = within ? (a.length * (a.length - 1)) / 2 : a.length * b.length;
     // A wall says that the whole network is parted; few links say it of themselves.
     const tells = pairs > 60 || (a.length + b.length) * 2 > nodes.length;
-    const others = map.places.filter((_, n) => !a.includes(n) && !b.includes(n)), placesOf = (side) => side.flatMap((n) => pointsOf(n, 0));
+    const others = map.places.filter((_, n) => !a.includes(n) && !b.includes(n)), placesOf = (side) => side.flatMap((n) => [...pointsOf(n, 0), ...rimOf(n)]);
     const line = within || !tells ? null : wallBetween(placesOf(a), placesOf(b), others);
     if (line) drawn.push({ kind: wall.kind, line, both });
     else if (within && pairs > 60) drawn.push({ kind: wall.kind, ring: true, both: true });

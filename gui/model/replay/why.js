@@ -1,7 +1,10 @@
 // Why something happened: the whole chain of reasons, from the newest to the oldest.
 
-/** @param {Both[]} reasons */
-const reasonItems = (reasons) => (reasons.length ? reasons.map(pick) : [text("asStated")]).map((reason) => {
+/**
+ * @param {Both[]} reasons
+ * @param {string} otherwise the name of the text for an answer without reasons
+ */
+const reasonItems = (reasons, otherwise) => (reasons.length ? reasons.map(pick) : [text(otherwise)]).map((reason) => {
   const item = document.createElement("li");
   item.append(sentence("", reason));
   return item;
@@ -17,7 +20,8 @@ async function askWhy() {
   // They have the room that a table of both runs takes.
   element("difference").open = false;
   element("reasons").hidden = false;
-  element("reasons").replaceChildren(...reasonItems(because));
+  const isByHand = steps.some((step) => step.isByHand && step.begin === happenedTimes[line]);
+  element("reasons").replaceChildren(...reasonItems(because, isByHand ? "byHand" : "asStated"));
 }
 
 function forgetReasons() {
@@ -40,7 +44,7 @@ async function askWhyExpected(expected, home) {
     const { because, otherwise, tried } = await ask({ ask: "why", expected, tries });
     if (!because) return reasons.remove();
     const list = document.createElement("ol");
-    list.append(...reasonItems(because));
+    list.append(...reasonItems(because, "asStated"));
     const others = otherwise.map((says) => {
       const line = document.createElement("p");
       line.append(sentence("", pick(says)));

@@ -105,15 +105,13 @@ void seeks() {
              events, player.snapshots(), median(times), times[times.size() * 95 / 100]);
 }
 
-void pictures(bool lesson) {
+void pictures(bool lesson, const char* file) {
   Desk desk(Language::english);
   MainWindow window(desk);
   window.resize(1366, 768);
   window.show_lesson(lesson);
   window.show();
-  // A ring of a hundred that gossips all the time.
-  const Problems problems =
-      window.open(std::string(NETSPLIT_SOURCE_DIR) + "/tests/bench/window/hundred.json", {});
+  const Problems problems = window.open(std::string(NETSPLIT_SOURCE_DIR) + "/tests/bench/window/" + file, {});
   if (problems.has_errors()) throw BadInput(problems);
   while (!desk.is_settled()) QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
   std::vector<double> times;
@@ -184,7 +182,9 @@ int main(int argc, char** argv) {
     netsplit::gui::start_page(since_main);
     for (const bool lesson : {true, false}) netsplit::gui::first_picture(lesson);
     netsplit::gui::seeks();
-    for (const bool lesson : {true, false}) netsplit::gui::pictures(lesson);
+    // A hundred servers with queues, and a ring of a hundred that gossips all the time.
+    netsplit::gui::pictures(true, "hundred_servers.json");
+    for (const bool lesson : {true, false}) netsplit::gui::pictures(lesson, "hundred.json");
     netsplit::gui::recording();
   } catch (const netsplit::BadInput& error) {
     fmt::print(stderr, "{}\n", error.problems().to_text(netsplit::Language::english));

@@ -133,12 +133,12 @@ TEST_CASE("the page has the tables that bookmarks show, as they were there") {
   const std::string page = to_html(make_replay(player, {}));
   CHECK(has(
       page,
-      R"(["A · log",[["site",0],["entries",0],["last",0]],[[["A","A"],["a1 a2 a3","a1 a2 a3"],["a3","a3"]])"));
+      R"([["A · log","A · registro"],[[["site","sede"],0],[["entries","entradas"],0],[["last","última"],0]],[[["A","A"],["a1 a2 a3","a1 a2 a3"],["a3","a3"]])"));
   ReplayOptions later;
   later.from = SimTime{std::chrono::seconds{24}};
   const Replay part = make_replay(player, later);
   CHECK(part.shown[0].tables.empty());
-  CHECK(part.shown[2].tables.size() == 2);
+  CHECK(part.shown[3].tables.size() == 2);
 }
 
 TEST_CASE("texts of a replay cannot end the element or the line that they stand in") {

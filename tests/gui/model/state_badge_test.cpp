@@ -28,6 +28,18 @@ std::vector<StateBadge> badges_at(const std::string& scenario, Duration time) {
   return player.at(kStart + time).state_badges;
 }
 
+Entries entries_of(const BadgeLine& line) {
+  Entries texts;
+  for (const BadgeItem& item : line.entries) texts.push_back(item.text);
+  return texts;
+}
+
+std::string sentence_of(const StateBadge& badge) { return badge_sentence(badge, false).en; }
+
+std::string scene_line_at(const std::string& scenario, Duration time) {
+  return scene_line(badges_at(scenario, time), *ToldFile::blueprint(scenario, "")).en;
+}
+
 struct Box {
   double left, top, right, bottom;
   bool overlaps(const Box& b) const {
@@ -38,13 +50,16 @@ struct Box {
 /// Each node, and each badge.
 std::vector<Box> boxes_of(const BadgeLayout& layout, const std::vector<BadgeShape>& shapes) {
   std::vector<Box> boxes;
-  const double r = layout.radius, apart = layout.apart;
+  const double r = layout.radius;
   for (std::size_t n = 0; n < shapes.size(); ++n) {
-    const Point at = layout.places[n], extent = badge_extent(shapes[n], layout.is_short);
+    const auto [at, side, apart] = layout.places[n];
+    const Point extent = badge_extent(shapes[n], layout.is_short);
     boxes.push_back({at.x - r, at.y - r, at.x + r, at.y + r});
     const double width = extent.x * layout.letters, height = extent.y * layout.letters;
     const Point corner =
-        layout.is_below ? Point{at.x - width / 2, at.y + apart} : Point{at.x + apart, at.y - height / 2};
+        side == BadgeSide::below
+            ? Point{at.x - width / 2, at.y + apart}
+            : Point{side == BadgeSide::left ? at.x - apart - width : at.x + apart, at.y - height / 2};
     if (width > 0) boxes.push_back({corner.x, corner.y, corner.x + width, corner.y + height});
   }
   return boxes;
@@ -54,37 +69,86 @@ TEST_CASE("a log has a gap for each entry that another site has, and a session f
   const auto before = badges_at("tsae/three-logs", 19s), after = badges_at("tsae/three-logs", 25s);
   REQUIRE(before.size() == 3);
   // The first line has the headings.
-  CHECK(before[0].lines[1].entries == Entries{"a1", "a2", "a3"});
-  CHECK(before[0].lines[2].entries == Entries{"b1", ""});
-  CHECK(before[0].lines[3].entries == Entries{"c1", "", ""});
-  CHECK(before[1].lines[1].entries == Entries{"a1", "", ""});
-  CHECK(before[0].sentence.en.find("C: c1, 2 missing") != std::string::npos);
-  CHECK(before[0].sentence.es.find("C: c1, faltan 2") != std::string::npos);
+  CHECK(entries_of(before[0].lines[1]) == Entries{"a1", "a2", "a3"});
+  CHECK(entries_of(before[0].lines[2]) == Entries{"b1", ""});
+  CHECK(entries_of(before[0].lines[3]) == Entries{"c1", "", ""});
+  CHECK(entries_of(before[1].lines[1]) == Entries{"a1", "", ""});
+  CHECK(sentence_of(before[0]).find("C: c1, 2 missing") != std::string::npos);
+  CHECK(badge_sentence(before[0], false).es.find("C: c1, faltan 2") != std::string::npos);
   for (std::size_t line = 1; line <= 3; ++line)
-    CHECK(after[0].lines[line].entries == after[1].lines[line].entries);
-  CHECK(after[2].lines[1].entries == Entries{"a1", "", ""});
+    CHECK(entries_of(after[0].lines[line]) == entries_of(after[1].lines[line]));
+  CHECK(entries_of(after[2].lines[1]) == Entries{"a1", "", ""});
 }
 
 TEST_CASE("the phones show two lists during the cut, and one after it") {
   const auto split = badges_at("crdt/shopping-list", 43s), merged = badges_at("crdt/shopping-list", 80s);
-  CHECK(split[0].sentence.en == "list: milk; money: 70; dinner: 8");
-  CHECK(split[4].sentence.en == "list: tea, milk; money: 60; dinner: 9");
-  for (const StateBadge& badge : merged) CHECK(badge.sentence.en == "list: tea, milk; money: 30; dinner: 9");
+  CHECK(sentence_of(split[0]) == "list: milk; money: 70; dinner: 8");
+  CHECK(sentence_of(split[4]) == "list: tea, milk; money: 60; dinner: 9");
+  for (const StateBadge& badge : merged) CHECK(sentence_of(badge) == "list: tea, milk; money: 30; dinner: 9");
 }
 
 TEST_CASE("a server shows its queue, and its refusals only once there are some") {
   const auto early = badges_at("lessons/scale-out", 1s), late = badges_at("lessons/scale-out", 60s);
-  CHECK(early[0].shape.lines == 0);
-  CHECK(early[2].lines.back().kind == BadgeLine::Kind::value);
+  CHECK(early[2].lines.back().kind == BadgeLine::Kind::count);
   CHECK(late[2].lines.back().kind == BadgeLine::Kind::harm);
   CHECK(late[2].lines[1].places == 50);
   CHECK(late[2].lines[1].count > 40);
   CHECK(early[2].shape == late[2].shape);
 }
 
-TEST_CASE("a run has no badges if no protocol declares one, or if it only serves one that places shards") {
-  CHECK(badges_at("netsplits/two-halves", 20s).empty());
-  CHECK(badges_at("sharding/4-failures", 20s).empty());
+TEST_CASE("a stop marks what has changed since the cut, or since the stop before it") {
+  const auto split = badges_at("crdt/shopping-list", 43s);
+  CHECK(badge_sentence(split[0], true).en == "list: tea (removed), milk; money: 70, was 100; dinner: 8");
+  // The tea was there before, and has been added again.
+  CHECK(badge_sentence(split[3], true).en == "list: tea (new), milk; money: 60, was 100; dinner: 9");
+  CHECK(badge_sentence(badges_at("crdt/shopping-list", 46s)[0], true).en ==
+        "list: milk; money: 70; dinner: 8");
+  CHECK(badge_sentence(badges_at("crdt/shopping-list", 60s)[0], true).en ==
+        "list: tea (new), milk; money: 30, was 70; dinner: 9, was 8");
+}
+
+TEST_CASE("the marks of a moment do not depend on where the player was before") {
+  Player player(ToldFile::blueprint("crdt/shopping-list", ""));
+  player.record();
+  for (const Duration time : {80s, 5s, 43s, 31s, 80s}) {
+    const gui::Moment moment = player.at(kStart + time);
+    CHECK(moment.state_badges[0].lines == badges_at("crdt/shopping-list", time)[0].lines);
+    CHECK(moment.has_lasting_marks == (time > 30s));
+  }
+}
+
+TEST_CASE("the line in the scene says which replicas are equal") {
+  CHECK(scene_line_at("tsae/three-logs", 25s) == "A = B ≠ C");
+  CHECK(scene_line_at("crdt/shopping-list", 43s) == "a = b ≠ c = d = e");
+  CHECK(scene_line_at("crdt/shopping-list", 80s) == "all 5 are equal");
+  CHECK(scene_line_at("lessons/scale-out", 60s).empty());
+}
+
+TEST_CASE("a member that has stopped shows the entities that it held, and the scene counts those that live") {
+  const auto badges = badges_at("sharding/4-failures", 80s);
+  REQUIRE(badges[0].bar() != nullptr);
+  CHECK(badges[0].bar()->kind == BadgeLine::Kind::lost_bar);
+  CHECK(badges[2].bar()->kind == BadgeLine::Kind::bar);
+  CHECK(scene_line_at("sharding/4-failures", 80s) == "entities: 18 of 40");
+  CHECK(scene_line_at("sharding/4-failures", 140s).empty());
+}
+
+TEST_CASE("registers show their epoch, detectors whom they suspect, and a bank its balances") {
+  const auto halves = badges_at("netsplits/two-halves", 60s);
+  CHECK(sentence_of(halves[0]).starts_with("epoch: 1; log: "));
+  CHECK(sentence_of(halves[2]).starts_with("epoch: 2; log: "));
+  CHECK(sentence_of(badges_at("lessons/zones", 0s)[0]) == "suspects: nobody");
+  CHECK(sentence_of(badges_at("bank/aggregates", 30s)[0]).find(": balance ") != std::string::npos);
+  CHECK(badges_at("gossip/rumor", 1s).empty());
+}
+
+TEST_CASE("a balancer that gets no request stands apart from the other nodes") {
+  Player player(ToldFile::blueprint("lessons/scale-out", ""));
+  player.record();
+  const NodeSet idle = idle_nodes(player.recording());
+  CHECK(idle == NodeSet{NodeId{1}});
+  const std::vector<BadgeShape> shapes(3, {.lines = 2});
+  CHECK(badge_bands(*player.recording().blueprint, shapes, idle).back() == idle);
 }
 
 TEST_CASE("a badge keeps three rows and the last three entries of each, and counts the others") {
@@ -105,8 +169,8 @@ TEST_CASE("no badge covers a node or another badge, and all are in the picture")
         std::vector<BadgeShape> shapes(count + 1, shape);
         shapes[0] = {};
         const std::vector<NodeSet> bands{{NodeId{0}}, nodes_of({NodeRange{NodeId{1}, count}})};
-        const auto layout =
-            lay_out_badges(bands, shapes, {picture, 11, 24, count <= 12 ? 30.0 : 0.0, {70, 20}});
+        const auto layout = lay_out_badges(
+            bands, shapes, {picture, 11, 24, count <= 12 ? 30.0 : 0.0, 20, std::vector(count + 1, 70.0)});
         ++(!layout ? refused : layout->is_short ? shortened : whole);
         if (!layout) continue;
         INFO(count << " nodes in " << picture.x << " x " << picture.y);
@@ -125,7 +189,7 @@ TEST_CASE("no badge covers a node or another badge, and all are in the picture")
 TEST_CASE("a command reads as its sentence, behind its title if it has one") {
   const auto blueprint = ToldFile::blueprint("crdt/shopping-list", "");
   CHECK(fault_begins(FaultId{1}, *blueprint).en == "a adds tea to list");
-  CHECK(fault_begins(FaultId{1}, *blueprint).es == "«a» añade tea a list");
+  CHECK(fault_begins(FaultId{1}, *blueprint).es == "«a» añade tea a «list»");
   CHECK(fault_begins(FaultId{5}, *blueprint).en == "«tea bought»: a removes tea from list");
   CHECK(command_sentence(FaultId{0}, *blueprint).empty());
 }

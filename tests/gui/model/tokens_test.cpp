@@ -85,3 +85,21 @@ TEST_CASE("what waits in a transmitter's queue is not on its way: of each direct
   CHECK(tokens[1].flight == 1);
   CHECK(tokens[2].flight == 5);
 }
+
+TEST_CASE("for a class a fast message is shown for longer, and few at a time") {
+  Recording recording;
+  recording.longest = 1ms;
+  recording.flights = {flight(1000ms, 1ms, 1001ms)};
+  const auto shown = [&](Duration now) {
+    std::vector<Token> tokens = tokens_at(recording, SimTime{now}, 400ms, 100);
+    slow_down(tokens, recording, SimTime{now}, 400ms);
+    return tokens;
+  };
+  CHECK(shown(999ms).empty());
+  REQUIRE(shown(1100ms).size() == 1);
+  CHECK(shown(1100ms)[0].share == Approx(0.25));
+  CHECK(shown(1400ms).empty());
+  for (int i = 1; i < 500; ++i) recording.flights.push_back(flight(1000ms + i * 1ms, 1ms, 1001ms + i * 1ms));
+  // Four that have arrived, and one that has not.
+  CHECK(shown(1450ms).size() == 5);
+}

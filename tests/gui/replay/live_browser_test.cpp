@@ -109,6 +109,43 @@ TEST_CASE("changes in quick succession all count, and so does each step back", "
   CHECK(comes([&] { return shown_run() == before; }));
 }
 
+TEST_CASE("a student draws, types and undoes without waiting, and a reload keeps the result", "[.live]") {
+  const Page page = live_page("netsplits/two-halves.json");
+  browser().open(page.url() + "#t=10");
+  const std::string before = shown_run();
+  browser().click("#change");
+  REQUIRE(comes(shows_settings));
+  const auto has = [](const char* words) { return shown_run().find(words) != std::string::npos; };
+  // In one turn of the page: two lines, a seed, another seed, and Ctrl Z.
+  browser().script(
+      "const map = document.getElementById('map'), box = map.getBoundingClientRect();"
+      "map.setPointerCapture = () => {};"
+      "window.stroke = (points) => points.forEach(([x, y], i) => (i === 0 ? ['pointerdown'] : i + 1 < points.length ? ['pointermove']"
+      "  : ['pointermove', 'pointerup']).forEach((type) => map.dispatchEvent(new PointerEvent(type,"
+      "  {bubbles: true, clientX: box.left + x * box.width, clientY: box.top + y * box.height}))));"
+      "stroke([[0.5, 0.02], [0.5, 0.98]]); stroke([[0.02, 0.45], [0.98, 0.45]]);"
+      "const field = document.querySelector('#settings input');"
+      "for (const seed of ['5', '6']) { field.value = seed; field.dispatchEvent(new Event('change')); }"
+      "document.body.dispatchEvent(new KeyboardEvent('keydown', {key: 'z', ctrlKey: true, bubbles: true})); return ''");
+  REQUIRE(comes([&] {
+    return has("seed 5") &&
+           browser().script("return String(document.getElementById('redo').disabled)") == "false";
+  }));
+  const std::string saved = saved_text(), changed = shown_run();
+  Problems problems;
+  // The lesson's own cut, and both lines.
+  CHECK(read_json(saved, "saved.json", problems)->find("timeline")->items().size() == 3);
+  CHECK(changed.find(run_of(saved)) != std::string::npos);
+
+  const std::string address = browser().script("return location.href");
+  browser().open("about:blank");
+  browser().open(address);
+  REQUIRE(comes([&] { return shown_run() == changed; }));
+  browser().type("body", "\ue009z");
+  CHECK(comes([&] { return shown_run() == before; }));
+  CHECK(comes([] { return browser().script("return location.hash").find("do=") == std::string::npos; }));
+}
+
 TEST_CASE("a link that is opened where its lesson is open already runs", "[.live]") {
   const Page page = live_page("netsplits/two-halves.json");
   browser().open(page.url() + "#t=10");

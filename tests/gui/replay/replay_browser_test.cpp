@@ -108,6 +108,10 @@ TEST_CASE("a replay shows the tables of a stop until the next one") {
   CHECK(text_of("#tables").find("A · logsiteentrieslastAa1 a2 a3a3") == 0);
   browser().type("#playhead", kPageDown);
   settle();
+  // This table would give the answer away.
+  CHECK(text_of("#tables").find("B · sending") == std::string::npos);
+  browser().type("#playhead", kPageDown);
+  settle();
   CHECK(text_of("#tables").find("B · sending") != std::string::npos);
   check_alone(page);
 }

@@ -109,7 +109,7 @@ TEST_CASE("an answer is held against the run once the run has shown it") {
   CHECK(text_of("#earlier").empty());
   // The first node has decided at 64 s.
   go_to(89);
-  CHECK(text_of("#earlier").find("How long after the cut does the first node decide") == 0);
+  CHECK(text_of("#earlier").find("• How long after the cut does the first node decide") == 0);
   CHECK(text_of("#earlier").find("✔ Right: 24.46 s") != std::string::npos);
   CHECK(text_of("#earlier").find("c, d and e") == std::string::npos);
   go_to(90);
@@ -121,7 +121,7 @@ TEST_CASE("an answer is held against the run once the run has shown it") {
   browser().click("#offers button:nth-child(4)");
   CHECK(text_of("#result").find("✘ You said neither.") == 0);
   go_to(180);
-  CHECK(text_of("#earlier").find("How long after the cut does the first node decide") == 0);
+  CHECK(text_of("#earlier").find("• How long after the cut does the first node decide") == 0);
   check_alone(page);
 }
 
@@ -184,7 +184,7 @@ TEST_CASE("a step that repairs, or that people just do, is no fault") {
   browser().open(page.url() + "#t=50&lang=en");
   settle();
   CHECK(text_of("#happened li.repair").find("↺ restart-1") != std::string::npos);
-  CHECK(text_of("#happened li.deed").find("▸ do-1") != std::string::npos);
+  CHECK(text_of("#happened li.deed").find(" is told to leave the cluster") != std::string::npos);
   CHECK(text_of("#acting") == "no active fault");
   CHECK(browser().script("return String(document.querySelectorAll('#happened li.fault').length)") == "1");
   check_alone(page);
@@ -256,10 +256,24 @@ TEST_CASE("a page reads the badges of a stop aloud, also on a phone") {
     browser().resize(width, height);
     browser().open("about:blank");
     browser().open(page.url() + "#lang=en&t=43");
-    CHECK(comes(
-        [] { return text_of("#voice").find("a — list: milk; money: 70; dinner: 8") != std::string::npos; }));
-    CHECK(text_of("#voice").find("e — list: tea, milk; money: 60; dinner: 9") != std::string::npos);
+    CHECK(comes([] {
+      return text_of("#voice").find("a — list: tea (removed), milk; money: 70, was 100") != std::string::npos;
+    }));
+    CHECK(text_of("#voice").find("e — list: tea (new), milk; money: 60, was 100; dinner: 9") !=
+          std::string::npos);
   }
+  check_alone(page);
+}
+
+TEST_CASE("a page compares its replicas, and a key opens the badge of one node, in the page's language") {
+  const Page page("crdt/shopping-list.json");
+  browser().resize(1366, 768);
+  browser().open(page.url() + "#lang=es&t=60");
+  CHECK(comes([] { return text_of("#scene-line") == "los 5 son iguales"; }));
+  browser().type("#map", "\ue015\ue015");
+  CHECK(comes([] {
+    return text_of("#voice").find("b — lista: té (nuevo), leche; dinero: 30, antes 70") != std::string::npos;
+  }));
   check_alone(page);
 }
 

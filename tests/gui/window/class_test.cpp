@@ -1,5 +1,6 @@
 // A teacher gives a class with a clicker, cuts the network by a button, and keeps the language.
 
+#include <QAction>
 #include <QMenu>
 #include <QSettings>
 #include <QTemporaryDir>
@@ -29,7 +30,7 @@ MapPane& map_of(const OpenLesson& lesson) {
 TEST_CASE("Page Down alone leads to the end, where each question has its answer") {
   OpenLesson l("scenarios/crdt/shopping-list.json");
   REQUIRE(l.settled);
-  for (int press = 0; press < 5; ++press) {
+  for (int press = 0; press < 6; ++press) {
     QTest::keyClick(&l.w.window, Qt::Key_PageDown);
     REQUIRE(l.w.settle());
   }
@@ -61,7 +62,82 @@ TEST_CASE("a screen reader gets the badge of the selected node") {
   REQUIRE(l.w.settle());
   l.w.desk.select({NodeId{0}, kNobody, kNone});
   REQUIRE(l.w.settle());
-  CHECK(map_of(l).accessibleDescription().contains(QStringLiteral("money: 70")));
+  CHECK(map_of(l).accessibleDescription().contains(QStringLiteral("money: 70, was 100")));
+}
+
+TEST_CASE("a stop shows its tables in the lesson's language, until the next stop") {
+  OpenLesson l("scenarios/tsae/three-logs.json", Language::spanish);
+  const auto* tables = l.view->findChild<QLabel*>(QStringLiteral("stop-tables"));
+  REQUIRE(tables != nullptr);
+  l.w.desk.seek(SimTime{19500ms});
+  REQUIRE(l.w.settle());
+  CHECK(tables->isVisible());
+  for (const char* words : {"A · registro", "sede", "a1 a2 a3"})
+    CHECK(tables->text().contains(QString::fromUtf8(words)));
+  l.w.desk.seek(SimTime{5s});
+  REQUIRE(l.w.settle());
+  CHECK_FALSE(tables->isVisible());
+}
+
+TEST_CASE("a lesson has the display names of nodes and data, and the panes have those of the file") {
+  OpenLesson queue("scenarios/lessons/scale-out.json", Language::spanish);
+  CHECK(map_of(queue).scene().name(NodeId{0}) == QStringLiteral("usuarios"));
+  queue.w.window.show_lesson(false);
+  CHECK(queue.w.desk.text(UserText{"users", "users"}) == QStringLiteral("users"));
+  OpenLesson list("scenarios/crdt/shopping-list.json", Language::spanish);
+  list.w.desk.seek(SimTime{43s});
+  REQUIRE(list.w.settle());
+  CHECK(list.story().contains(QStringLiteral("«a» gasta 30")));
+  CHECK(list.story().contains(QStringLiteral("añade leche")));
+  CHECK(list.bar()->names().contains(QStringLiteral("acciones")));
+  CHECK(list.bar()->names().filter(QStringLiteral("orden")).isEmpty());
+}
+
+TEST_CASE("the lesson names its strategy, and Compare offers each other one and the table of all") {
+  OpenLesson l("scenarios/arena/3-2.json");
+  CHECK(l.says(QStringLiteral("strategy: keep-majority")));
+  const auto choose = [&](const QString& begin) {
+    l.button(QStringLiteral("Compare"))->click();
+    for (QMenu* menu : l.view->findChildren<QMenu*>()) {
+      menu->close();
+      for (QAction* action : menu->actions())
+        if (action->text().startsWith(begin))
+          return action->trigger(), QCoreApplication::processEvents(), true;
+    }
+    return false;
+  };
+  CHECK_FALSE(choose(QStringLiteral("keep-majority")));
+  REQUIRE(choose(QStringLiteral("strategy: all")));
+  auto* const table = l.view->findChild<QTextBrowser*>(QStringLiteral("alternatives"));
+  REQUIRE(table != nullptr);
+  REQUIRE(
+      QTest::qWaitFor([&] { return table->toPlainText().contains(QStringLiteral("auto-down")); }, 120'000));
+  CHECK(table->toPlainText().contains(QStringLiteral("keep-oldest")));
+  table->window()->close();
+  // This one needs the size of its quorum.
+  REQUIRE(choose(QStringLiteral("static-quorum")));
+  REQUIRE(l.w.settle());
+  REQUIRE(l.w.desk.rival().has_value());
+  CHECK(l.says(QStringLiteral("keep-majority — ")));
+  CHECK(l.says(QStringLiteral("static-quorum — ")));
+}
+
+TEST_CASE("a hundred servers show their queues as dots") {
+  OpenLesson l("scenarios/lessons/power-of-two.json");
+  REQUIRE(l.settled);
+  CHECK(map_of(l).scene().has_dots());
+  CHECK(map_of(l).scene().legend().items().back().sign == MapSign::dot);
+}
+
+TEST_CASE("nodes that were chosen for a cut are not chosen in the next scenario") {
+  OpenLesson l("scenarios/netsplits/two-halves.json");
+  MapPane& map = map_of(l);
+  QTest::mouseClick(&map, Qt::LeftButton, Qt::ShiftModifier, map.scene().at(NodeId{3}).toPoint());
+  REQUIRE_FALSE(map.chosen().empty());
+  REQUIRE_FALSE(l.w.window.open(project_file("scenarios/arena/3-2.json"), {}).has_errors());
+  REQUIRE(l.w.settle());
+  CHECK(map.chosen().empty());
+  CHECK(l.w.desk.selection().node == kNobody);
 }
 
 TEST_CASE("the scissors button cuts a node off") {

@@ -162,6 +162,9 @@ TEST_CASE("tiles of what a node holds stand nearer to it than to any other node"
     MapScene scene;
     scene.set_zoom(room.zoom);
     scene.update(w.desk, room.size);
+    // A layout that the user chose has tiles instead of badges.
+    scene.set_layout(MapLayout::clusters);
+    scene.update(w.desk, room.size);
     QImage image(room.size, QImage::Format_RGB32);
     QPainter ink(&image);
     MapPainter painter(ink, scene, w.desk);

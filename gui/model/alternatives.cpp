@@ -1,0 +1,65 @@
+#include "gui/model/alternatives.hpp"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "sim/batch/answer.hpp"
+#include "sim/batch/prepare.hpp"
+#include "sim/batch/row.hpp"
+#include "sim/batch/store.hpp"
+
+namespace netsplit::gui {
+namespace {
+
+std::optional<batch::Prepared> prepare_alternatives(const Draft& draft, const DeclaredParam& param,
+                                                    const Registry& registry, Problems& problems) {
+  batch::Plan plan;
+  plan.scenarios = {{draft.path(), to_json_text(draft.tree())}};
+  plan.variants = {draft.overrides().variant};
+  for (const std::string& set : draft.overrides().sets)
+    if (!set.starts_with(param.name + "=") && !set.starts_with(param.setting + "=")) plan.sets.push_back(set);
+  plan.axes = {{param.setting, {std::string(batch::kAllAlternatives)}}};
+  plan.seeds = {1, kAlternativeSeeds};
+  return batch::prepare(std::move(plan), registry, problems);
+}
+
+}  // namespace
+
+std::vector<AlternativeRun> alternative_runs(const Draft& draft, const DeclaredParam& param) {
+  Problems problems;
+  const auto prepared = prepare_alternatives(draft, param, make_registry(), problems);
+  if (!prepared) return {};
+  std::vector<AlternativeRun> runs;
+  for (const batch::Configuration& configuration : prepared->configurations) {
+    const std::string& value = configuration.values.front();
+    const auto choice =
+        std::ranges::find(param.choices, value.substr(0, value.find('(')), &DeclaredParam::Choice::value);
+    if (choice == param.choices.end()) continue;
+    runs.push_back({*choice, configuration.overrides});
+    runs.back().overrides.seed = draft.overrides().seed;
+  }
+  return runs;
+}
+
+std::optional<AlternativesTable> compare_alternatives(const Draft& draft, const DeclaredParam& param,
+                                                      Language language,
+                                                      const std::function<bool(double)>& go_on) {
+  const Registry registry = make_registry();
+  Problems problems;
+  const auto prepared = prepare_alternatives(draft, param, registry, problems);
+  if (!prepared) throw BadInput(std::move(problems));
+  batch::Store store("", *prepared);
+  // run_batch() forks, which a program with threads must not do.
+  batch::RowMaker maker(*prepared, registry);
+  for (std::uint64_t id = 0; id < prepared->rows(); ++id) {
+    if (!go_on(static_cast<double>(id) / static_cast<double>(prepared->rows()))) return {};
+    const batch::Row row = maker.make(id);
+    store.write(std::span(&row, 1));
+  }
+  const std::vector<batch::Table> tables{batch::make_default_table(*prepared, store, 0, language)};
+  return AlternativesTable{batch::answer_of(tables, *prepared, language),
+                           batch::overview_of(tables.front(), *prepared, language)};
+}
+
+}  // namespace netsplit::gui

@@ -1,0 +1,201 @@
+// Places nodes and their badges in a grid, as gui/model/badge_layout.cpp does. On a small picture, the nodes of a side share a badge.
+// Sizes are in units of a value's letters.
+const BADGE = { line: 1.5, margin: 0.4, radius: 1.3, tie: 0.6, label: 0.75, entryGap: 0.25, leastEntry: 1.9, cellGap: 0.7, bandGap: 0.4, cutGap: 3.4 };
+const RIGHT = 0, LEFT = 1, BELOW = 2;
+const MOST_WHOLE_BADGES = 12;
+/// Columns keep badges out of the way of messages. They win if their letters have this share of those of rows.
+const COLUMNS_SHARE = 0.75;
+/// Pixels. On a phone, the legend's button lies over the foot of the picture.
+const LEAST_LETTERS = 11, MOST_LETTERS = 24, GRID_EDGE = 8, BUTTON_FOOT = 22, NAME_HEIGHT = 21;
+
+/**
+ * @typedef {{x: number, y: number}} Spot
+ * @typedef {{left: number, top: number, width: number, height: number, side: number, nodes: number[]}} BadgeRoom in pixels
+ * @typedef {{letters: number, isShort: boolean, isBelow: boolean, hasColumns: boolean, perStrip: number}} GridPlan
+ * @typedef {{node: number, side: number, size: Spot, middle: Spot, apart: number}} GridCell
+ * @typedef {{letters: number, isShort: boolean, isShared: boolean, places: Spot[], rooms: BadgeRoom[]}} BadgeGrid rooms are by node
+ */
+
+/**
+ * Null if the nodes stand on the circle, without badges.
+ * @type {BadgeGrid | null}
+ */
+let badgeGrid = null;
+
+/**
+ * @param {number} node
+ * @param {boolean} isShort
+ * @returns {Spot}
+ */
+function badgeExtent(node, isShort) {
+  const [lines, isTable, hasBar] = run.badgeShapes[node] || [0, 0, 0];
+  if (!lines || (isShort && !hasBar)) return { x: 0, y: 0 };
+  return isShort ? { x: 5.5, y: BADGE.line + BADGE.margin } : { x: isTable ? 11.5 : 9.5, y: lines * BADGE.line + 2 * BADGE.margin };
+}
+
+/**
+ * In a crowd, the nodes of a group have only their numbers.
+ * @param {number} node
+ * @returns {string}
+ */
+function nameInGrid(node) {
+  const { name, group } = nodes[node], number = name.match(/\d+$/);
+  return number && nodes.length > MOST_WHOLE_BADGES && nodes.some((other, n) => n !== node && other.group === group) ? number[0] : name;
+}
+
+/**
+ * @param {number} node
+ * @param {number} side
+ * @param {GridPlan} plan
+ * @param {number} nameWidth in pixels
+ * @returns {GridCell}
+ */
+function gridCell(node, side, { letters, isShort }, nameWidth) {
+  const badge = badgeExtent(node, isShort), gap = BADGE.cellGap, isInside = nameWidth < 1.5 * BADGE.radius * letters;
+  const half = { x: Math.max(BADGE.radius + BADGE.tie / 2, nameWidth / letters / 2), y: BADGE.radius + Math.max(0.9, isInside ? 0 : NAME_HEIGHT / letters) };
+  const apart = Math.max(BADGE.radius + BADGE.tie, side === BELOW ? 0 : half.x);
+  if (!badge.x) return { node, side, apart, size: { x: 2 * half.x + gap, y: 2 * half.y }, middle: { x: half.x + gap / 2, y: half.y } };
+  if (side === BELOW) {
+    const size = { x: Math.max(2 * half.x, badge.x) + gap, y: half.y + apart + badge.y + gap };
+    return { node, side, apart, size, middle: { x: size.x / 2, y: half.y } };
+  }
+  const size = { x: half.x + apart + badge.x + gap, y: Math.max(2 * half.y, badge.y + gap) }, inset = gap / 2 + half.x;
+  return { node, side, apart, size, middle: { x: side === RIGHT ? inset : size.x - inset, y: size.y / 2 } };
+}
+
+/** @returns {Spot} in pixels */
+const gridPicture = () => ({ x: map.width - 2 * GRID_EDGE, y: map.height - 2 * GRID_EDGE - (element("signs").offsetWidth ? BUTTON_FOOT : 0) });
+
+/**
+ * A strip is a column or a row of cells. In columns, badges point away from the middle, where the messages travel.
+ * @param {GridPlan} plan
+ * @param {number[]} nameWidths
+ * @returns {{cells: GridCell[], gap: number, across: number, along: number}[]}
+ */
+function gridStrips(plan, nameWidths) {
+  const strips = run.badgeBands.flatMap((/** @type {number[]} */ band, /** @type {number} */ b) => band.flatMap((_, i) => (
+    i % plan.perStrip ? [] : [{ members: band.slice(i, i + plan.perStrip), gap: i > 0 || b === 0 ? 0 : run.badgeBands[b - 1].length ? BADGE.bandGap : BADGE.cutGap }])));
+  return strips.map((/** @type {{members: number[], gap: number}} */ { members, gap }, /** @type {number} */ s) => {
+    const side = plan.isBelow ? BELOW : !plan.hasColumns || strips.length === 1 ? RIGHT
+      : members.length === 1 ? BELOW : s < Math.floor(strips.length / 2) ? LEFT : RIGHT;
+    const cells = members.map((node) => gridCell(node, side, plan, nameWidths[node]));
+    return { cells, gap, across: Math.max(...cells.map(({ size }) => (plan.hasColumns ? size.x : size.y))),
+      along: cells.reduce((sum, { size }) => sum + (plan.hasColumns ? size.y : size.x), 0) };
+  });
+}
+
+/**
+ * @param {GridPlan} plan
+ * @param {number[]} nameWidths
+ * @param {Spot} picture
+ * @returns {BadgeGrid | null} null if it does not fit
+ */
+function gridOf(plan, nameWidths, picture) {
+  const { letters, isShort, hasColumns } = plan, strips = gridStrips(plan, nameWidths);
+  const [roomAcross, roomAlong] = (hasColumns ? [picture.x, picture.y] : [picture.y, picture.x]).map((pixels) => pixels / letters);
+  const spare = (roomAcross - strips.reduce((sum, strip) => sum + strip.gap + strip.across, 0)) / strips.length;
+  if (spare < 0 || strips.some((strip) => strip.along > roomAlong)) return null;
+  /** @type {BadgeGrid} */
+  const grid = { letters, isShort, isShared: false, places: [], rooms: [] };
+  let across = spare / 2;
+  // Single nodes zigzag, so that messages do not pass through the one in the middle.
+  const zigzags = strips.length > 2 && strips.length === nodes.length;
+  for (const [s, strip] of strips.entries()) {
+    across += strip.gap;
+    const between = (roomAlong - strip.along) / strip.cells.length;
+    let along = between * (!zigzags ? 0.5 : s % 2 ? 0.9 : 0.1);
+    for (const { node, side, size, middle, apart } of strip.cells) {
+      const corner = across + (strip.across - (hasColumns ? size.x : size.y)) / 2, extent = badgeExtent(node, isShort);
+      const x = GRID_EDGE + ((hasColumns ? corner : along) + middle.x) * letters, y = GRID_EDGE + ((hasColumns ? along : corner) + middle.y) * letters;
+      const width = extent.x * letters, height = extent.y * letters, far = apart * letters;
+      grid.places[node] = { x, y };
+      if (width) {
+        const left = side === BELOW ? x - width / 2 : side === RIGHT ? x + far : x - far - width;
+        grid.rooms[node] = { left, top: side === BELOW ? y + far : y - height / 2, width, height, side, nodes: [node] };
+      }
+      along += between + (hasColumns ? size.y : size.x);
+    }
+    across += strip.across + spare;
+  }
+  return grid;
+}
+
+/**
+ * Each band is a row: its nodes at the left, and one badge at the right, under the names of the nodes that have it.
+ * @param {number} letters
+ * @param {Spot} picture
+ * @returns {BadgeGrid | null} null if it does not fit
+ */
+function sharedGrid(letters, picture) {
+  const step = 2 * BADGE.radius + BADGE.cellGap, bands = run.badgeBands.filter((/** @type {number[]} */ band) => band.length), gap = 1.4;
+  const high = picture.y / letters / bands.length;
+  const perColumn = Math.floor((high - gap) / step);
+  /** @type {BadgeGrid} */
+  const grid = { letters, isShort: false, isShared: true, places: [], rooms: [] };
+  for (const [b, band] of bands.entries()) {
+    const extent = badgeExtent(band[0], false), columns = Math.ceil(band.length / perColumn), rows = Math.ceil(band.length / columns);
+    const spare = picture.x / letters - columns * step - extent.x - gap, middle = GRID_EDGE + (b + 0.5) * high * letters;
+    if (perColumn < 1 || spare < 0 || extent.y + BADGE.line + gap > high) return null;
+    const height = (extent.y + BADGE.line) * letters, left = GRID_EDGE + (spare / 2 + columns * step + BADGE.tie) * letters;
+    const room = { left, top: middle - height / 2, width: extent.x * letters, height, side: RIGHT, nodes: band };
+    band.forEach((/** @type {number} */ node, /** @type {number} */ i) => {
+      grid.places[node] = { x: GRID_EDGE + (spare / 2 + ((i % columns) + 0.5) * step) * letters,
+        y: middle + (Math.floor(i / columns) - (rows - 1) / 2) * step * letters };
+      grid.rooms[node] = room;
+    });
+  }
+  return grid;
+}
+
+/** @returns {BadgeGrid | null} the first that fits, with the largest letters: whole badges, bars alone, or shared tables */
+function chooseGrid() {
+  if (!run.badgeBands.length) return null;
+  const pen = mapCanvas.getContext("2d"), picture = gridPicture();
+  pen.font = nameFont;
+  const nameWidths = nodes.map((_, n) => pen.measureText(nameInGrid(n)).width);
+  // In a single line, messages would pass through other nodes.
+  const longest = run.badgeBands.length === 1 ? Math.ceil(nodes.length / 2) : Math.max(...run.badgeBands.map((/** @type {number[]} */ band) => band.length));
+  for (const isShort of [false, true]) {
+    const drawn = nodes.filter((_, n) => badgeExtent(n, isShort).x > 0).length;
+    if (!drawn || (!isShort && drawn > MOST_WHOLE_BADGES)) continue;
+    const [columns, rows] = [true, false].map((hasColumns) => {
+      for (let letters = MOST_LETTERS; letters >= LEAST_LETTERS; --letters)
+        for (const isBelow of [false, true])
+          for (let perStrip = longest; perStrip > 0; --perStrip) {
+            const grid = gridOf({ letters, isShort, isBelow, hasColumns, perStrip }, nameWidths, picture);
+            if (grid) return grid;
+          }
+      return null;
+    });
+    if (columns && (!rows || columns.letters >= COLUMNS_SHARE * rows.letters)) return columns;
+    if (rows) return rows;
+  }
+  const areReplicas = nodes.length <= MOST_WHOLE_BADGES && run.badgeShapes.every((/** @type {number[]} */ [, isTable]) => isTable);
+  for (let letters = MOST_LETTERS; areReplicas && letters >= LEAST_LETTERS; --letters) {
+    const grid = sharedGrid(letters, picture);
+    if (grid) return grid;
+  }
+  return null;
+}
+
+/// Puts the nodes into a grid, if their badges fit.
+function layOutBadges() {
+  badgeGrid = chooseGrid();
+  if (!badgeGrid) return;
+  badgeGrid.places.forEach((place, node) => { map.places[node] = { angle: 0, ...place }; });
+  Object.assign(map, { names: UNDER, node: BADGE.radius * badgeGrid.letters, middle: map.height / 2, reach: map.width / 2, radius: map.height / 2 });
+}
+
+/**
+ * The place of a node and the corners of its badge, moved inwards by `inset` pixels.
+ * @param {number} node
+ * @param {number} inset
+ * @returns {Spot[]}
+ */
+function pointsOf(node, inset) {
+  const room = badgeGrid && badgeGrid.rooms[node];
+  if (!room) return [map.places[node]];
+  const dx = Math.max(0, room.width / 2 - inset), dy = Math.max(0, room.height / 2 - inset);
+  const x = room.left + room.width / 2, y = room.top + room.height / 2;
+  return [map.places[node], ...[-dx, dx].flatMap((h) => [-dy, dy].map((v) => ({ x: x + h, y: y + v })))];
+}
