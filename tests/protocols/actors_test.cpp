@@ -189,7 +189,7 @@ TEST_CASE("with back-off an actor stays away longer each time, until it has held
 TEST_CASE("the other strategies do what they are called") {
   Supervision supervision;
   Stream stream(1);
-  CHECK(supervision.fail(Stop{}, at(1s), stream).directive == Directive::stop);
+  CHECK(supervision.fail(actors::Stop{}, at(1s), stream).directive == Directive::stop);
   CHECK(supervision.fail(Escalate{}, at(1s), stream).directive == Directive::escalate);
   CHECK(supervision.fail(Resume{}, at(1s), stream).directive == Directive::resume);
 }
