@@ -123,7 +123,7 @@ TEST_CASE("the lesson names its strategy, and Compare offers each other one and 
 }
 
 TEST_CASE("a hundred servers show their queues as dots") {
-  OpenLesson l("scenarios/lessons/power-of-two.json");
+  const OpenLesson l("scenarios/lessons/power-of-two.json");
   REQUIRE(l.settled);
   CHECK(map_of(l).scene().has_dots());
   CHECK(map_of(l).scene().legend().items().back().sign == MapSign::dot);
