@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "gui/model/badge_layout.hpp"
+#include "gui/model/layout.hpp"
 #include "sim/story/words.hpp"
 
 namespace netsplit::gui {
@@ -75,7 +76,9 @@ void ReplayBadges::write(const Blueprint& blueprint, const NodeSet& idle, Replay
         .number(shape.has_bar ? 1 : 0)
         .close(']');
   out.close(']').key("badgeBands").open('[');
-  for (const NodeSet& band : shapes.empty() ? std::vector<NodeSet>() : badge_bands(blueprint, shapes, idle)) {
+  // The nodes of a topology stay on the circle, in their order.
+  const bool has_grid = !shapes.empty() && topology_of(blueprint) == nullptr;
+  for (const NodeSet& band : has_grid ? badge_bands(blueprint, shapes, idle) : std::vector<NodeSet>()) {
     out.open('[');
     for (const NodeId node : band) out.number(node.value);
     out.close(']');
