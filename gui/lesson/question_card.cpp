@@ -85,6 +85,32 @@ void QuestionCard::set_close(bool is_close) {
   fill();
 }
 
+course::Guesses QuestionCard::guesses() const {
+  course::Guesses all;
+  for (const Bookmark& bookmark : desk().bookmarks())
+    if (const auto guess = bookmark.question ? guesses_.find(wording(bookmark)) : guesses_.end();
+        guess != guesses_.end())
+      all[course::key_of(bookmark)] =
+          course::words_of(guess->second, *bookmark.question, desk().blueprint()->scenario)
+              .in(Language::english);
+  return all;
+}
+
+void QuestionCard::set_guesses(const course::Guesses& guesses) {
+  // It clears the answers if it has not seen this run yet.
+  fill();
+  guesses_.clear();
+  revealed_.clear();
+  for (const Bookmark& bookmark : desk().bookmarks()) {
+    const auto given = bookmark.question ? guesses.find(course::key_of(bookmark)) : guesses.end();
+    if (given == guesses.end()) continue;
+    if (const auto guess =
+            course::read_guess(given->second, *bookmark.question, desk().blueprint()->scenario))
+      guesses_[wording(bookmark)] = *guess;
+  }
+  fill();
+}
+
 const KnownAnswer* QuestionCard::truth(const Bookmark& bookmark) const {
   const Lesson* lesson = desk().lesson().get();
   return lesson == nullptr ? nullptr : answer_to(bookmark, *lesson->blueprint, lesson->answers);
@@ -217,18 +243,15 @@ void QuestionCard::give(const Guess& guess) {
   const KnownAnswer* answer = truth(*bookmark);
   const auto* typed = std::get_if<std::string>(&guess);
   if (typed != nullptr && answer != nullptr && !answer->right.empty() &&
-      !is_right(*bookmark->question, *answer, guess))
+      !course::is_right(*bookmark->question, *answer, guess))
     refused_ = {desk().now(), *typed};
   else guesses_[wording(*bookmark)] = guess;
   fill();
+  if (on_answer) on_answer();
 }
 
 QString QuestionCard::words_of(const Question& question, const Guess& guess) const {
-  if (const auto* typed = std::get_if<std::string>(&guess)) return QString::fromStdString(*typed);
-  if (const auto* node = std::get_if<NodeId>(&guess))
-    return desk().text(UserText{desk().blueprint()->node_name(*node), {}});
-  return desk().text(
-      std::get<std::vector<Question::Option>>(question.answer)[std::get<std::size_t>(guess)].says);
+  return desk().text(course::words_of(guess, question, desk().blueprint()->scenario));
 }
 
 void QuestionCard::show_result(const Bookmark& bookmark) {
@@ -260,7 +283,7 @@ void QuestionCard::show_result(const Bookmark& bookmark) {
       if (is_shown) result_->setText(desk().text(quiz_words::right_is, right));
     } else {
       const std::string said = words_of(question, guess->second).toStdString();
-      const auto verdict = is_right(question, *answer, guess->second);
+      const auto verdict = course::is_right(question, *answer, guess->second);
       if (!verdict) {
         result_->setText(desk().text(quiz_words::no_number, said));
       } else if (!is_shown) {
@@ -292,7 +315,7 @@ QString QuestionCard::verdict_of(const Bookmark& asked) const {
   const std::string right = desk().text(answer->right).toStdString();
   const auto guess = guesses_.find(wording(asked));
   const auto verdict =
-      guess == guesses_.end() ? std::nullopt : is_right(*asked.question, *answer, guess->second);
+      guess == guesses_.end() ? std::nullopt : course::is_right(*asked.question, *answer, guess->second);
   // A teacher asks the room and clicks on no answer.
   if (!verdict) return is_at_end() ? desk().text(quiz_words::right_is, right) : QString();
   return *verdict

@@ -2,6 +2,7 @@
 // What is to be seen at the playhead, and the question that the scenario asks there: it can be answered, and
 // the run shows whether that was right.
 
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -9,6 +10,7 @@
 
 #include "gui/model/quiz.hpp"
 #include "gui/pane.hpp"
+#include "sim/course/quiz.hpp"
 
 class QGridLayout;
 class QLabel;
@@ -23,11 +25,18 @@ class QuestionCard final : public Pane {
   /// Where there is little height.
   void set_close(bool is_close);
 
+  /// The answers given in the open run.
+  course::Guesses guesses() const;
+  void set_guesses(const course::Guesses& guesses);
+  /// Called after each answer.
+  std::function<void()> on_answer;
+
  protected:
   void refresh(Change change) override;
   void resizeEvent(QResizeEvent* event) override;
 
  private:
+  using Guess = course::Guess;
   const Bookmark* current() const { return desk().current_stop(); }
   /// Null if the run is not told yet, or has no answer.
   const KnownAnswer* truth(const Bookmark& bookmark) const;

@@ -3,52 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
-#include <cmath>
 #include <utility>
-
-#include "gui/model/time_text.hpp"
-#include "sim/base/quantity.hpp"
 
 namespace netsplit::gui {
 namespace {
-
-/// As people type it, in the base unit of `wanted`.
-std::optional<std::int64_t> read_number(std::string text, Unit wanted) {
-  std::replace(text.begin(), text.end(), ',', '.');
-  if (wanted == Unit::duration) {
-    const auto read = read_time(text);
-    const auto* time = std::get_if<Duration>(&read);
-    return time == nullptr ? std::nullopt : std::optional(time->count());
-  }
-  const std::size_t digits = text.find_last_of("0123456789");
-  const bool is_bare =
-      digits != std::string::npos && text.find_first_not_of(' ', digits + 1) == std::string::npos;
-  // Who answers "20" to "what share?" means a fifth, and to "how much?" 20 dollars.
-  if (is_bare && wanted == Unit::proportion) text += "%";
-  if (is_bare && wanted == Unit::money) text += "USD";
-  const auto quantity = parse_quantity(text, {.wanted = wanted});
-  if (const auto* read = std::get_if<Quantity>(&quantity); read != nullptr && read->unit == wanted)
-    return read->value;
-  if (!is_bare) return std::nullopt;
-  double number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  return error == std::errc{} ? std::optional(static_cast<std::int64_t>(std::llround(number))) : std::nullopt;
-}
-
-/// "6200" of "6.200" and of "6,200".
-std::string without_thousands(const std::string& typed) {
-  const auto is_digit = [&](std::size_t at) {
-    return at < typed.size() && typed[at] >= '0' && typed[at] <= '9';
-  };
-  std::string whole;
-  for (std::size_t i = 0; i < typed.size(); ++i) {
-    const bool is_mark = (typed[i] == '.' || typed[i] == ',') && i > 0 && is_digit(i - 1) &&
-                         is_digit(i + 1) && is_digit(i + 2) && is_digit(i + 3) && !is_digit(i + 4);
-    if (!is_mark) whole += typed[i];
-  }
-  return whole;
-}
 
 /// Looks at a run's numbers, of which a class sees no difference between two.
 constexpr std::int64_t kLooks = 1000;
@@ -80,29 +38,6 @@ std::optional<SimTime> settled(const Judge& judge, std::size_t column, std::int6
 }
 
 }  // namespace
-
-std::optional<bool> is_right(const Question& question, const Answer& answer, const Guess& guess) {
-  if (answer.option) {
-    const auto* option = std::get_if<std::size_t>(&guess);
-    return option == nullptr ? std::nullopt : std::optional(*option == *answer.option);
-  }
-  if (answer.node != kNobody) {
-    const auto* node = std::get_if<NodeId>(&guess);
-    return node == nullptr ? std::nullopt : std::optional(*node == answer.node);
-  }
-  const auto* typed = std::get_if<std::string>(&guess);
-  const auto* number = std::get_if<Question::Number>(&question.answer);
-  if (typed == nullptr || number == nullptr || !answer.value) return std::nullopt;
-  const auto truth = static_cast<double>(answer.value->number);
-  std::optional<bool> is_right;
-  // "6.200" is six thousand to some and six to others: either may be right.
-  for (const std::string& reading : {*typed, without_thousands(*typed)})
-    if (const auto given = read_number(reading, answer.value->unit)) {
-      const double off = std::abs(static_cast<double>(*given) - truth);
-      is_right = is_right.value_or(false) || off <= std::abs(truth) * number->within.value + 0.5;
-    }
-  return is_right;
-}
 
 std::shared_ptr<const Blueprint> with_numbers(std::shared_ptr<const Blueprint> blueprint) {
   std::vector<ExpectationSpec::Source> numbers;

@@ -1,11 +1,11 @@
 #pragma once
-// The questions of a scenario, and what somebody answered before the run showed it.
+// The answers to the questions of a scenario, and when a playing run has shown them.
 
 #include <cstddef>
 #include <memory>
 #include <optional>
 #include <string>
-#include <variant>
+#include <vector>
 
 #include "gui/model/bookmarks.hpp"
 #include "sim/run/blueprint.hpp"
@@ -13,12 +13,6 @@
 #include "sim/story/answers.hpp"
 
 namespace netsplit::gui {
-
-/// The position of an option, a node, or a number as it was typed: "12", "12 s", "3,5 %".
-using Guess = std::variant<std::size_t, NodeId, std::string>;
-
-/// Whether a guess is right; nothing if it cannot be read as what is asked for.
-std::optional<bool> is_right(const Question& question, const Answer& answer, const Guess& guess);
 
 /// An answer of a run that is over.
 struct KnownAnswer : Answer {

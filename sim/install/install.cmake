@@ -27,6 +27,7 @@ endif()
 set(NETSPLIT_ENGINE "${engine}" CACHE FILEPATH "What the preset web has built")
 install(FILES "${NETSPLIT_ENGINE}" DESTINATION "${shared}/netsplit" COMPONENT program OPTIONAL)
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/scenarios" DESTINATION "${shared}/netsplit" COMPONENT program)
+install(DIRECTORY "${PROJECT_SOURCE_DIR}/docs/courses" DESTINATION "${shared}/netsplit/docs" COMPONENT program)
 # What the examples of --help name.
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/tests/data/members" "${PROJECT_SOURCE_DIR}/tests/data/conformance"
         DESTINATION "${shared}/netsplit/tests/data" COMPONENT program)

@@ -58,7 +58,9 @@ const std::vector<Banned>& in_the_model() {
        "sim/base/math.hpp",
        {"gui/"}},
       {{"long double"}, "double", {}},
-      {{"getenv", "this_thread::get_id"}, "an option", {"sim/cli/", "gui/", "sim/scenario/shipped.cpp"}},
+      {{"getenv", "this_thread::get_id"},
+       "an option",
+       {"sim/cli/", "gui/", "sim/scenario/shipped.cpp", "sim/course/progress.cpp"}},
   };
   return table;
 }

@@ -1,0 +1,124 @@
+#include "sim/course/check.hpp"
+
+#include <cmath>
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "sim/base/say.hpp"
+#include "sim/course/mystery.hpp"
+#include "sim/course/puzzle.hpp"
+#include "sim/course/quiz.hpp"
+#include "sim/run/simulation.hpp"
+
+namespace netsplit::course {
+namespace {
+
+constexpr Text kNoSolution{"no combination of the settings solves the exercise",
+                           "ninguna combinación de los ajustes resuelve el ejercicio"};
+constexpr Text kNoSolutionHint{"add values, or change \"expect\"", "añada valores o cambie \"expect\""};
+constexpr Text kUnreadableValue{"a value of this run cannot be measured",
+                                "no se puede medir un valor de esta ejecución"};
+constexpr Text kNoValueInRun{"{} has no value in this run", "{} no tiene valor en esta ejecución"};
+constexpr Text kOtherValue{"{0} is {1}, not {2}", "{0} vale {1}, no {2}"};
+constexpr Text kOtherValueHint{"check that the claim still holds, and correct \"is\"",
+                               "compruebe que la afirmación sigue siendo cierta y corrija \"is\""};
+
+/// Figures have three digits.
+constexpr double kFigureTolerance = 0.01;
+
+using Measurement = Claim::Measurement;
+
+void check_questions(const Run& run, Problems& problems) {
+  for (Problem& problem : unanswerable(quiz_of(prepare(run)), run)) problems.add(std::move(problem));
+}
+
+void check_exercise(const Exercise& exercise) {
+  if (std::holds_alternative<Mystery>(exercise.kind)) case_of(exercise);
+  else if (PuzzleJudge(exercise).solutions().empty())
+    refuse(exercise.run, say(kNoSolution), say(kNoSolutionHint));
+}
+
+ExpectationSpec spec_of(const Measurement& value, Duration length) {
+  using Mode = ExpectationSpec::Mode;
+  ExpectationSpec spec;
+  spec.at = value.at.value_or(length);
+  spec.mode = value.is_wait ? Mode::eventually : spec.at == length ? Mode::finally : Mode::at;
+  // The comparison is true of any value, and the judge notes what it read.
+  spec.claim = value.is_wait ? value.text : value.text + " <= " + value.text;
+  if (!value.after.empty()) spec.after = value.after;
+  spec.whatever_faults_did = true;
+  return spec;
+}
+
+std::optional<Quantity> measured(const Measurement& value, const Judgement& judgement) {
+  if (value.is_wait) {
+    const auto took = judgement.took();
+    return judgement.verdict == Verdict::held && took ? std::optional(to_quantity(*took)) : std::nullopt;
+  }
+  if (!judgement.witness || judgement.witness->readings.empty()) return {};
+  const auto& read = judgement.witness->readings[0].value;
+  return read ? std::optional(Quantity{read->unit, read->number}) : std::nullopt;
+}
+
+bool agrees(Quantity stated, Quantity found) {
+  if (stated.unit != found.unit) return false;
+  const double off = std::abs(static_cast<double>(stated.value) - static_cast<double>(found.value));
+  return off <=
+         (found.unit == Unit::none ? 0 : kFigureTolerance * std::abs(static_cast<double>(found.value)));
+}
+
+/// Requires values of one run.
+void check_values(const std::vector<const Measurement*>& values, Problems& problems) {
+  const Run& run = values.front()->run;
+  const auto blueprint = prepare(run);
+  Scenario scenario = blueprint->scenario;
+  scenario.expectations.clear();
+  for (const Measurement* value : values) scenario.expectations.push_back(spec_of(*value, scenario.length));
+  Simulation simulation(remake(*blueprint, std::move(scenario), problem_of(run, say(kUnreadableValue))));
+  play(simulation);
+  for (std::size_t i = 0; i < values.size(); ++i) {
+    const Measurement& value = *values[i];
+    const auto found = measured(value, simulation.judge().judgements()[i]);
+    if (!found) problems.add(problem_of(value.run, say(kNoValueInRun, shown(value.text))));
+    else if (!agrees(value.value, *found))
+      problems.add(problem_of(
+          value.run, say(kOtherValue, shown(value.text), quantity_words(*found), quantity_words(value.value)),
+          say(kOtherValueHint)));
+  }
+}
+
+}  // namespace
+
+Problems check_course(const Course& course, const std::function<void(std::size_t, std::size_t)>& report) {
+  Problems problems;
+  std::vector<std::function<void()>> parts;
+  for (const Lesson& lesson : course.lessons) {
+    parts.emplace_back([&] { check_questions(lesson.run, problems); });
+    // A missing scenario is reported once.
+    const auto is_new = [&](const Run& run) {
+      return !run.path.empty() || run.scenario != lesson.run.scenario;
+    };
+    for (const Try& further : lesson.tries)
+      if (is_new(further.run)) parts.emplace_back([&] { check_questions(further.run, problems); });
+    if (lesson.exercise && is_new(lesson.exercise->run))
+      parts.emplace_back([&] { check_exercise(*lesson.exercise); });
+  }
+  std::map<std::string, std::vector<const Measurement*>> by_run;
+  for (const Claim& claim : course.claims) {
+    if (claim.run && claim.measurements.empty()) parts.emplace_back([&] { prepare(*claim.run); });
+    for (const Measurement& value : claim.measurements) by_run[run_words(value.run)].push_back(&value);
+  }
+  for (const auto& of_run : by_run) parts.emplace_back([&] { check_values(of_run.second, problems); });
+  for (std::size_t i = 0; i < parts.size(); ++i) {
+    if (report) report(i, parts.size());
+    try {
+      parts[i]();
+    } catch (const BadInput& error) {
+      problems.add(error.problems());
+    }
+  }
+  return problems;
+}
+
+}  // namespace netsplit::course

@@ -1,0 +1,204 @@
+#include "sim/course/course.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <span>
+#include <utility>
+
+#include "sim/base/ascii.hpp"
+#include "sim/base/display.hpp"
+#include "sim/base/say.hpp"
+#include "sim/base/shell_word.hpp"
+#include "sim/base/suggest.hpp"
+#include "sim/course/words.hpp"
+#include "sim/run/simulation.hpp"
+#include "sim/scenario/shipped.hpp"
+#include "sim/story/words.hpp"
+
+namespace netsplit::course {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr Text kNoScenario{"there is no scenario {}", "no existe el escenario {}"};
+constexpr Text kScenarioMeant{"did you mean {}?", "¿quería decir {}?"};
+constexpr Text kWhereScenariosAre{
+    "put its file into the folder of the course, or name a shipped scenario: netsplit list scenarios",
+    "ponga su archivo en la carpeta del curso, o elija un escenario incluido: netsplit list scenarios"};
+constexpr Text kRunRefused{"the scenario {} does not run like this",
+                           "el escenario {} no se puede ejecutar así"};
+constexpr Text kRunRefusedHint{"correct \"variant\" and \"set\" here, or the scenario",
+                               "corrija aquí \"variant\" y \"set\", o el escenario"};
+
+constexpr const char* kCourseFile = "course.json";
+
+/// Empty if netsplit has no shipped files here.
+fs::path shipped_folder() {
+  const auto scenarios = shipped_scenarios();
+  return scenarios ? fs::path(*scenarios).parent_path() / "docs" / "courses" : fs::path();
+}
+
+/// A file with the usual name counts even if it is broken, so that its errors are reported as a course's.
+bool is_course_file(const fs::path& path) {
+  std::error_code none;
+  if (!fs::is_regular_file(path, none) || lower_case(path.extension().string()) != ".json") return false;
+  Problems ignored;
+  const auto tree = read_json_file(path.string(), ignored);
+  if (!tree) return path.filename() == kCourseFile;
+  return tree->find("nodes") == nullptr &&
+         (tree->find("lessons") != nullptr || tree->find("chapters") != nullptr);
+}
+
+}  // namespace
+
+const Lesson* Course::find(std::string_view lesson) const {
+  const auto found =
+      std::find_if(lessons.begin(), lessons.end(), [&](const Lesson& one) { return one.name == lesson; });
+  return found == lessons.end() ? nullptr : &*found;
+}
+
+const Lesson* Course::after(const Lesson& lesson) const {
+  return lesson.number < lessons.size() ? &lessons[lesson.number] : nullptr;
+}
+
+std::string find_course(const std::string& word) {
+  if (word.empty()) return {};
+  std::vector<fs::path> places = {word, fs::path(word) / kCourseFile};
+  if (const fs::path shipped = shipped_folder(); !shipped.empty())
+    places.push_back(shipped / word / kCourseFile);
+  const auto found = std::find_if(places.begin(), places.end(), is_course_file);
+  return found == places.end() ? std::string() : found->lexically_normal().string();
+}
+
+std::string default_course() {
+  if (is_course_file(kCourseFile)) return kCourseFile;
+  const std::vector<std::string> shipped = shipped_courses();
+  return shipped.empty() ? std::string() : (shipped_folder() / shipped.front() / kCourseFile).string();
+}
+
+std::vector<std::string> shipped_courses() {
+  std::vector<std::string> names;
+  std::error_code none;
+  for (const auto& entry : fs::directory_iterator(shipped_folder(), none))
+    if (fs::exists(entry.path() / kCourseFile, none)) names.push_back(entry.path().filename().string());
+  std::sort(names.begin(), names.end());
+  return names;
+}
+
+Problem problem_of(const Run& run, const UserText& message, const UserText& hint) {
+  Problem problem = run.origin;
+  problem.message = joined(problem.message, ": ", message);
+  problem.hint = joined(hint, "; ", problem.hint);
+  return problem;
+}
+
+Problem missing_scenario(const Run& run) {
+  const std::vector<std::string> known = shipped_scenario_names();
+  const auto near = nearest(run.scenario, std::span<const std::string>(known));
+  return problem_of(run, say(kNoScenario, shown(run.scenario, 100)),
+                    near ? say(kScenarioMeant, shown(*near)) : say(kWhereScenariosAre));
+}
+
+std::shared_ptr<const Blueprint> prepare(const Run& run) {
+  Problems all, of_scenario;
+  if (run.path.empty()) {
+    all.add(missing_scenario(run));
+    throw BadInput(std::move(all));
+  }
+  if (auto blueprint = ScenarioFile(run.path).blueprint(make_registry(), run.overrides, {}, of_scenario))
+    return blueprint;
+  all.add(problem_of(run, say(kRunRefused, shown(run.scenario, 100)), say(kRunRefusedHint)));
+  all.add(of_scenario);
+  throw BadInput(std::move(all));
+}
+
+void refuse(const Run& run, const UserText& message, const UserText& hint) {
+  Problems problems;
+  problems.add(problem_of(run, message, hint));
+  throw BadInput(std::move(problems));
+}
+
+std::shared_ptr<const Blueprint> remake(const Blueprint& blueprint, Scenario changed,
+                                        const Problem& refusal) {
+  Problems problems;
+  problems.add(refusal);
+  Problems own;
+  if (auto made = make_blueprint(std::move(changed), blueprint.seed, blueprint.limits, own, &blueprint))
+    return made;
+  problems.add(own);
+  throw BadInput(std::move(problems));
+}
+
+void play(Simulation& simulation) {
+  try {
+    if (simulation.run() != Simulation::State::finished) simulation.finish();
+  } catch (const RunFailed&) {
+    throw;
+  } catch (const CheckFailed& error) {
+    throw RunFailed(locate_failure(simulation, error));
+  }
+}
+
+UserText heading_of(const Lesson& lesson) {
+  return {fmt::format("{} {}", lesson.number, lesson.title.in(Language::english)),
+          fmt::format("{} {}", lesson.number, lesson.title.in(Language::spanish))};
+}
+
+UserText bases_of(const Lesson& lesson, const Course& course) {
+  UserText bases;
+  for (const std::size_t basis : lesson.builds_on)
+    bases = joined(bases, "; ", heading_of(course.lessons[basis]));
+  return bases.empty() ? bases : say(words::builds_on, bases);
+}
+
+std::string run_words(const Run& run) {
+  std::string line = shell_file(run.scenario);
+  if (!run.overrides.variant.empty()) line += " --variant " + shell_word(run.overrides.variant);
+  for (const std::string& set : run.overrides.sets) line += " --set " + shell_word(set);
+  return run.overrides.seed ? fmt::format("{} --seed {}", line, *run.overrides.seed) : line;
+}
+
+std::size_t figures_in(const Course& course) {
+  return static_cast<std::size_t>(
+      std::count_if(course.claims.begin(), course.claims.end(),
+                    [](const Claim& claim) { return !claim.measurements.empty(); }));
+}
+
+Text name_of(Claim::Verdict verdict) {
+  switch (verdict) {
+    case Claim::Verdict::with_conditions: return {"true with conditions", "cierta con condiciones"};
+    case Claim::Verdict::outdated: return {"outdated", "desactualizada"};
+    case Claim::Verdict::is_false: return {"false", "falsa"};
+    case Claim::Verdict::is_true: break;
+  }
+  return {"true", "cierta"};
+}
+
+std::string minutes_text(std::int64_t minutes) {
+  if (minutes < 60) return fmt::format("{} min", minutes);
+  return minutes % 60 == 0 ? fmt::format("{} h", minutes / 60)
+                           : fmt::format("{} h {} min", minutes / 60, minutes % 60);
+}
+
+UserText quantity_words(Quantity quantity) {
+  const auto in = [quantity](Language language) {
+    const auto value = static_cast<double>(quantity.value);
+    switch (quantity.unit) {
+      case Unit::none: return count_text(quantity.value);
+      case Unit::duration: return duration_text(to_three_digits(duration_of(quantity)), language);
+      case Unit::proportion: return percent_text(value / 1e12, language);
+      case Unit::money: return money_text(money_of(quantity), language);
+      case Unit::bytes:
+        return value >= 1e9   ? number_text(value / 1e9, 3, language) + " GB"
+               : value >= 1e6 ? number_text(value / 1e6, 3, language) + " MB"
+               : value >= 1e3 ? number_text(value / 1e3, 3, language) + " kB"
+                              : count_text(quantity.value) + " B";
+      default: return to_text(quantity);
+    }
+  };
+  return {in(Language::english), in(Language::spanish)};
+}
+
+}  // namespace netsplit::course

@@ -1,0 +1,189 @@
+#pragma once
+// A course as a value: lessons in order, with their runs, texts, claims and exercises. docs/courses.md
+// describes the files.
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "sim/base/quantity.hpp"
+#include "sim/base/text.hpp"
+#include "sim/base/time.hpp"
+#include "sim/run/library.hpp"
+#include "sim/scenario/overrides.hpp"
+#include "sim/scenario/problem.hpp"
+
+namespace netsplit::course {
+
+/// A scenario with its variant, settings and seed.
+struct Run {
+  /// As the course names it.
+  std::string scenario;
+  /// Empty if there is no such file.
+  std::string path;
+  Overrides overrides;
+  /// Where the course names the run. Its message is the owner: `lesson 3 "shards"`.
+  Problem origin;
+};
+
+/// A further run of a lesson.
+struct Try {
+  UserText says;
+  Run run;
+};
+
+/// An exercise in which the student picks one value for each setting.
+struct Puzzle {
+  enum class Goal : std::uint8_t { all_hold, one_fails };
+  struct Setting {
+    struct Option {
+      UserText title;
+      /// As `--set` takes it.
+      std::string value;
+    };
+    std::string name;
+    UserText title;
+    std::vector<Option> options;
+  };
+  Goal goal = Goal::all_hold;
+  std::vector<Setting> settings;
+  /// Names of the scenario's expectations. Empty: all of them.
+  std::vector<std::string> expectations;
+  /// The position of the setting whose options go from small to large. The best solution has the first one
+  /// that works.
+  std::optional<std::size_t> smallest;
+};
+
+/// An exercise in which the student sees curves of a run and names its hidden fault.
+struct Mystery {
+  struct Watch {
+    UserText title;
+    std::string measure;
+    /// Draws the increase in each interval instead of the value.
+    bool is_change = false;
+  };
+  std::vector<Watch> watches;
+  /// How far the guessed start of the fault may be off.
+  Duration within = std::chrono::seconds{5};
+};
+
+struct Exercise {
+  UserText task;
+  Run run;
+  std::variant<Puzzle, Mystery> kind;
+};
+
+/// A statement that the course makes about distributed systems.
+struct Claim {
+  enum class Verdict : std::uint8_t { is_true, with_conditions, outdated, is_false };
+  /// A number of the figure, and how to measure it again.
+  struct Measurement {
+    Run run;
+    /// A measure, or with `is_wait` a claim: the value is the time until it is true.
+    std::string text;
+    bool is_wait = false;
+    /// Default: the end of the run.
+    std::optional<Duration> at;
+    /// The moment from which a wait counts. Empty: the start.
+    std::string after;
+    Quantity value;
+  };
+  std::int64_t number = 0;
+  UserText says;
+  Verdict verdict = Verdict::is_true;
+  UserText note;
+  std::optional<Run> run;
+  /// With the values of `measurements` in its gaps. May be empty.
+  UserText figure;
+  std::vector<Measurement> measurements;
+};
+
+struct Lesson {
+  std::string name;
+  /// Its position in the course, from 1.
+  std::size_t number = 1;
+  /// A position in Course::chapters.
+  std::size_t chapter = 0;
+  UserText title, before, after, takeaway;
+  Run run;
+  std::int64_t minutes = 30;
+  /// Positions of earlier lessons, and positions in Course::claims.
+  std::vector<std::size_t> builds_on, claims;
+  std::vector<Try> tries;
+  std::optional<Exercise> exercise;
+};
+
+struct Course {
+  std::string file, name;
+  UserText title, about;
+  /// Titles. A course without chapters has one with an empty title.
+  std::vector<UserText> chapters;
+  /// Not empty.
+  std::vector<Lesson> lessons;
+  std::vector<Claim> claims;
+
+  /// Null if no lesson has this name. O(lessons).
+  const Lesson* find(std::string_view lesson) const;
+  /// Null after the last lesson.
+  const Lesson* after(const Lesson& lesson) const;
+};
+
+/// The file of the course that a word names: a file, a folder with a course.json, or a shipped course. Empty
+/// if it names none. A scenario's file is no course.
+std::string find_course(const std::string& word);
+
+/// course.json of the current folder, or else the first shipped course. Empty if there is neither.
+std::string default_course();
+
+/// The names of the shipped courses, sorted.
+std::vector<std::string> shipped_courses();
+
+/// Reads a course and its claims, but no scenario. Nothing if there was an error. A missing scenario is only
+/// a warning, so that the other lessons still work.
+std::optional<Course> read_course(const std::string& file, Problems& problems);
+
+/// An error at the place of the run, which begins with its lesson or claim.
+Problem problem_of(const Run& run, const UserText& message, const UserText& hint = {});
+
+/// The error for a run without a path.
+Problem missing_scenario(const Run& run);
+
+/// Reads the scenario. Throws BadInput that names the lesson.
+std::shared_ptr<const Blueprint> prepare(const Run& run);
+
+/// Throws BadInput with problem_of().
+[[noreturn]] void refuse(const Run& run, const UserText& message, const UserText& hint = {});
+
+/// The blueprint with a changed scenario. Throws BadInput with `refusal` and the scenario's own errors.
+std::shared_ptr<const Blueprint> remake(const Blueprint& blueprint, Scenario changed, const Problem& refusal);
+
+/// Runs to the end and judges. Throws RunFailed.
+void play(Simulation& simulation);
+
+/// "3 Split the data"
+UserText heading_of(const Lesson& lesson);
+
+/// "Builds on: 1 One server; 2 Replicas". Empty if the lesson builds on none.
+UserText bases_of(const Lesson& lesson, const Course& course);
+
+/// The run as the words after `netsplit run`: "lessons/slow --variant patient".
+std::string run_words(const Run& run);
+
+/// The number of claims that have a measured figure.
+std::size_t figures_in(const Course& course);
+
+/// "true", "true with conditions", "outdated" or "false".
+Text name_of(Claim::Verdict verdict);
+
+/// "45 min", "7 h", "7 h 30 min"
+std::string minutes_text(std::int64_t minutes);
+
+/// "4283", "47.1 ms", "259 kB"
+UserText quantity_words(Quantity quantity);
+
+}  // namespace netsplit::course

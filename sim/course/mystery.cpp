@@ -1,0 +1,138 @@
+#include "sim/course/mystery.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+#include <variant>
+
+#include "sim/base/say.hpp"
+#include "sim/run/simulation.hpp"
+#include "sim/scenario/title.hpp"
+#include "sim/story/words.hpp"
+
+namespace netsplit::course {
+namespace {
+
+constexpr Text kNotOneFault{"a mystery needs exactly one fault, and this run has {}",
+                            "un misterio necesita exactamente un fallo, y esta ejecución tiene {}"};
+constexpr Text kUnfitFault{
+    "the fault of a mystery is a crash, pause, slow, split, cut or degrade that happens once, at a time",
+    "el fallo de un misterio es un crash, pause, slow, split, cut o degrade que ocurre una vez, en un instante dado"};
+constexpr Text kOwnTimelineHint{"give the exercise its own timeline: \"set\": {{\"/timeline\": […]}}",
+                                "dé al ejercicio su propia línea de tiempo: \"set\": {{\"/timeline\": […]}}"};
+constexpr Text kIdleFault{"the fault of the mystery has no effect",
+                          "el fallo del misterio no tiene ningún efecto"};
+constexpr Text kTooManyNodes{"a mystery has at most {} nodes", "un misterio tiene como máximo {} nodos"};
+constexpr Text kBadCurve{"a curve cannot be drawn", "no se puede dibujar una curva"};
+constexpr Text kBadCurveHint{"correct \"watch\"", "corrija \"watch\""};
+constexpr Text kBeginsWithin{"{0} (± {1} counts)", "{0} (se acepta ± {1})"};
+
+constexpr std::size_t kMostSuspects = 40;
+
+std::optional<std::size_t> kind_of(const Verb& verb) {
+  // In the order of kFaultKinds.
+  constexpr std::string_view kWords[] = {"crash", "pause", "slow", "cut", "degrade"};
+  const std::string_view word = word_of(verb) == "split" ? "cut" : word_of(verb);
+  const auto* const found = std::find(std::begin(kWords), std::end(kWords), word);
+  if (found == std::end(kWords)) return {};
+  return static_cast<std::size_t>(found - std::begin(kWords));
+}
+
+const Step& only_fault(const Blueprint& blueprint, const Run& run) {
+  std::vector<const Step*> faults;
+  for (const Step& step : blueprint.scenario.timeline)
+    if (traits_of(step.verb).role == VerbRole::fault && !is_ruled_out(step.id, blueprint))
+      faults.push_back(&step);
+  if (faults.size() != 1) refuse(run, say(kNotOneFault, faults.size()), say(kOwnTimelineHint));
+  const Step& fault = *faults.front();
+  if (!kind_of(fault.verb) || fault.moment.kind != Moment::Kind::at || fault.every)
+    refuse(run, say(kUnfitFault), say(kOwnTimelineHint));
+  return fault;
+}
+
+std::vector<std::size_t> culprits_of(const ResolvedStep& step) {
+  std::vector<NodeSet> sides = step.sides;
+  if (sides.empty())
+    for (const PairRule& rule : step.pairs) sides.insert(sides.end(), {rule.from, rule.to});
+  if (sides.empty()) sides.push_back(step.nodes);
+  std::size_t smallest = sides.front().size();
+  for (const NodeSet& side : sides) smallest = std::min(smallest, side.size());
+  std::set<std::size_t> nodes;
+  for (const NodeSet& side : sides)
+    for (const NodeId node : side)
+      if (side.size() == smallest) nodes.insert(node.index());
+  return {nodes.begin(), nodes.end()};
+}
+
+std::shared_ptr<const Blueprint> watching(const Blueprint& blueprint, const Mystery& mystery,
+                                          const Run& run) {
+  Scenario scenario = blueprint.scenario;
+  scenario.sample = SampleSpec{std::max(scenario.length / std::int64_t{Case::kIntervals}, Duration{1}), {}};
+  for (const Mystery::Watch& watch : mystery.watches) scenario.sample->of.emplace_back(watch.measure);
+  return remake(blueprint, std::move(scenario), problem_of(run, say(kBadCurve), say(kBadCurveHint)));
+}
+
+Case::Curve curve_of(const Mystery::Watch& watch, const Judge& judge, std::size_t column) {
+  std::vector<std::int64_t> values(Case::kIntervals);
+  for (std::size_t row = 1; row < std::min(judge.sample_rows(), Case::kIntervals + 1); ++row) {
+    const SampledValue now = judge.sample(row, column), before = judge.sample(row - 1, column);
+    const std::int64_t base = watch.is_change && before.known ? before.value : 0;
+    if (now.known) values[row - 1] = std::max<std::int64_t>(now.value - base, 0);
+  }
+  const std::int64_t largest = *std::max_element(values.begin(), values.end());
+  Case::Curve curve{watch.title, {}, quantity_words({judge.plan().sample_of[column].unit, largest})};
+  for (const std::int64_t value : values)
+    curve.shares.push_back(largest == 0 ? 0 : static_cast<double>(value) / static_cast<double>(largest));
+  return curve;
+}
+
+}  // namespace
+
+std::vector<UserText> fault_kinds() {
+  std::vector<UserText> kinds;
+  kinds.reserve(kFaultKinds.size());
+  for (const Text& kind : kFaultKinds) kinds.push_back(say(kind));
+  return kinds;
+}
+
+Case case_of(const Exercise& exercise) {
+  const auto& mystery = std::get<Mystery>(exercise.kind);
+  const auto blueprint = watching(*prepare(exercise.run), mystery, exercise.run);
+  const Scenario& scenario = blueprint->scenario;
+  if (scenario.node_count() > kMostSuspects) refuse(exercise.run, say(kTooManyNodes, kMostSuspects));
+  const Step& fault = only_fault(*blueprint, exercise.run);
+  Simulation simulation(blueprint);
+  play(simulation);
+  if (!simulation.receipts()[fault.id.index()].touched())
+    refuse(exercise.run, say(kIdleFault), say(kOwnTimelineHint));
+
+  Case result;
+  result.length = scenario.length;
+  for (std::size_t i = 0; i < mystery.watches.size(); ++i)
+    result.curves.push_back(curve_of(mystery.watches[i], simulation.judge(), i));
+  for (const std::string& name : scenario.node_names)
+    result.nodes.push_back({with_display_words(name, scenario.words, Language::english),
+                            with_display_words(name, scenario.words, Language::spanish)});
+  const ResolvedStep& step = blueprint->steps[fault.id.index()];
+  result.kind = kind_of(fault.verb).value_or(0);
+  result.culprits = culprits_of(step);
+  result.begins = step.at.time_since_epoch();
+  result.ends = std::min(result.begins + fault.lasts.value_or(scenario.length), scenario.length);
+  result.within = mystery.within;
+  return result;
+}
+
+std::array<Finding, 3> judge(const Case& mystery, const Diagnosis& diagnosis) {
+  UserText culprits;
+  for (const std::size_t node : mystery.culprits) culprits = joined(culprits, ", ", mystery.nodes[node]);
+  const bool is_culprit =
+      std::binary_search(mystery.culprits.begin(), mystery.culprits.end(), diagnosis.node);
+  return {Finding{say(kAskWhere), mystery.nodes[diagnosis.node], culprits, is_culprit},
+          Finding{say(kAskWhat), say(kFaultKinds[diagnosis.kind]), say(kFaultKinds[mystery.kind]),
+                  diagnosis.kind == mystery.kind},
+          Finding{say(kAskWhen), both(diagnosis.begins),
+                  say(kBeginsWithin, both(mystery.begins), both(mystery.within)),
+                  std::chrono::abs(diagnosis.begins - mystery.begins) <= mystery.within}};
+}
+
+}  // namespace netsplit::course

@@ -1,0 +1,161 @@
+// Reads teacher.json, and writes it with the computed answers as the teacher's notes.
+
+#include <fmt/format.h>
+
+#include <filesystem>
+#include <map>
+
+#include "sim/base/escape.hpp"
+#include "sim/base/say.hpp"
+#include "sim/course/documents.hpp"
+#include "sim/course/mystery.hpp"
+#include "sim/course/puzzle.hpp"
+#include "sim/course/quiz.hpp"
+#include "sim/course/reader.hpp"
+#include "sim/course/words.hpp"
+#include "sim/story/words.hpp"
+
+namespace netsplit::course {
+namespace {
+
+constexpr Text kNotesHead{"# {}: teacher's notes\n", "# {}: notas para el docente\n"};
+constexpr Text kExpectedAnswers{"Expected answers", "Respuestas esperadas"};
+constexpr Text kMisconceptions{"Misconceptions", "Errores frecuentes"};
+constexpr Text kWhatToCut{"If time is short", "Si falta tiempo"};
+constexpr Text kWithoutAnswer{"no true answer: {}", "sin respuesta correcta: {}"};
+constexpr Text kSolution{"Solution: {}", "Solución: {}"};
+constexpr Text kMoreSolutions{"{0} more {0:solution|solutions}", "{0} {0:solución|soluciones} más"};
+constexpr Text kPlanColumns{"| week | lessons | time |", "| semana | lecciones | tiempo |"};
+constexpr Text kNotInCourse{"the course has no lesson {}", "el curso no tiene la lección {}"};
+constexpr Text kNotInCourseHint{"remove it from this file", "quítela de este archivo"};
+constexpr Text kKindOfNotes{"notes by the name of their lesson", "notas por el nombre de su lección"};
+constexpr Text kKindOfWeek{"a list of lesson names", "una lista de nombres de lecciones"};
+constexpr Text kWeeksHelp{"the lessons of each week", "las lecciones de cada semana"};
+
+constexpr std::size_t kListedSolutions = 4;
+
+class NotesWriter {
+ public:
+  NotesWriter(const Course& course, Language language) : course_(course), language_(language) {}
+
+  void read(const std::string& file, Problems& problems) {
+    const auto tree = read_json_file(file, problems);
+    if (!tree) return;
+    FileReader reader(file, problems);
+    const Spot root(*tree);
+    const KeyInfo keys[] = {{"lessons"}, {"plans"}};
+    const ObjectReader object(reader, root, keys);
+    if (const auto lessons = object.find("lessons"); lessons && !(*lessons)->is_object()) {
+      reader.wrong_kind(*lessons, kKindOfNotes);
+    } else if (lessons) {
+      for (const JsonMember& member : (*lessons)->members()) read_remarks(reader, Spot(*lessons, member));
+    }
+    reader.each(object, "plans", [&](const Spot& plan) { read_plan(reader, plan); });
+  }
+
+  std::string text() {
+    std::string all = format(language_, kNotesHead, cell(course_.title)) + plans_;
+    for (const Lesson& lesson : course_.lessons) {
+      all += fmt::format("\n## {} ({})\n", cell(heading_of(lesson)), minutes_text(lesson.minutes));
+      if (const std::string own = answers(lesson.run, ""); !own.empty())
+        all += fmt::format("\n**{}**\n\n{}", kExpectedAnswers.in(language_), own);
+      if (!lesson.tries.empty()) all += fmt::format("\n**{}**\n\n", words::try_this.in(language_));
+      for (const Try& further : lesson.tries)
+        all += fmt::format("- {}\n{}", markdown_code(one_line(run_words(further.run))),
+                           answers(further.run, "  "));
+      if (lesson.exercise)
+        all += paragraph(words::exercise, lesson.exercise->task) + "\n" + solution(*lesson.exercise);
+      all += remarks_[lesson.name];
+    }
+    return all;
+  }
+
+ private:
+  std::string cell(const UserText& text) const { return markdown_cell(text.in(language_)); }
+
+  std::string paragraph(const Text& title, const UserText& text) const {
+    return text.empty() ? std::string() : fmt::format("\n**{}.** {}\n", title.in(language_), cell(text));
+  }
+
+  /// Only warns of a lesson that the teacher has dropped.
+  const Lesson* lesson_at(FileReader& reader, const Spot& spot, std::string_view name) const {
+    const Lesson* lesson = course_.find(name);
+    if (lesson == nullptr) reader.warning(spot, say(kNotInCourse, shown(name)), say(kNotInCourseHint));
+    return lesson;
+  }
+
+  void read_remarks(FileReader& reader, const Spot& spot) {
+    const KeyInfo keys[] = {{"misconceptions"}, {"cut"}};
+    const ObjectReader object(reader, spot, keys);
+    if (const Lesson* lesson = lesson_at(reader, spot, spot.key()))
+      remarks_[lesson->name] = paragraph(kMisconceptions, reader.text_at(object, "misconceptions")) +
+                               paragraph(kWhatToCut, reader.text_at(object, "cut"));
+  }
+
+  void read_plan(FileReader& reader, const Spot& spot) {
+    const KeyInfo keys[] = {{"title"}, {"about"}, {"weeks", KeyKind::any, kWeeksHelp, true}};
+    const ObjectReader object(reader, spot, keys);
+    plans_ += fmt::format("\n## {}\n\n", cell(reader.text_at(object, "title")));
+    if (const UserText about = reader.text_at(object, "about"); !about.empty())
+      plans_ += markdown_text(about.in(language_)) + "\n\n";
+    plans_ += fmt::format("{}\n|---|---|---|\n", kPlanColumns.in(language_));
+    std::size_t number = 0;
+    reader.each(object, "weeks", [&](const Spot& week) {
+      if (!week->is_array()) return reader.wrong_kind(week, kKindOfWeek);
+      UserText lessons;
+      std::int64_t minutes = 0;
+      for (std::size_t i = 0; i < week->items().size(); ++i) {
+        const Spot item(week, i);
+        const auto name = reader.read_text(item);
+        const Lesson* lesson = name ? lesson_at(reader, item, *name) : nullptr;
+        if (lesson == nullptr) continue;
+        lessons = joined(lessons, "; ", heading_of(*lesson));
+        minutes += lesson->minutes;
+      }
+      plans_ += fmt::format("| {} | {} | {} |\n", ++number, cell(lessons), minutes_text(minutes));
+    });
+  }
+
+  std::string answers(const Run& run, std::string_view indent) const {
+    std::string list;
+    for (const Quiz::Item& item : quiz_of(prepare(run)).items)
+      list += fmt::format(
+          "{}- {} **{}**\n", indent, markdown_text(item.bookmark.question->text.in(language_)),
+          cell(item.answer.right.empty() ? say(kWithoutAnswer, item.answer.trouble) : item.answer.right));
+    return list;
+  }
+
+  std::string solution(const Exercise& exercise) const {
+    std::string list;
+    if (std::holds_alternative<Mystery>(exercise.kind)) {
+      for (const Finding& part : judge(case_of(exercise), {}))
+        list += fmt::format("- {} **{}**\n", cell(part.asked), cell(part.truth));
+      return list;
+    }
+    PuzzleJudge puzzle(exercise);
+    const std::vector<Choice> solutions = puzzle.solutions();
+    for (std::size_t i = 0; i < std::min(solutions.size(), kListedSolutions); ++i)
+      list += fmt::format("- {}\n", cell(say(kSolution, puzzle.words_of(solutions[i]))));
+    if (solutions.size() > kListedSolutions)
+      list += fmt::format("- {}\n", cell(say(kMoreSolutions, solutions.size() - kListedSolutions)));
+    return list;
+  }
+
+  const Course& course_;
+  Language language_;
+  std::string plans_;
+  /// By lesson.
+  std::map<std::string, std::string> remarks_;
+};
+
+}  // namespace
+
+std::optional<std::string> notes_document(const Course& course, Language language, Problems& problems) {
+  NotesWriter writer(course, language);
+  const std::filesystem::path file = std::filesystem::path(course.file).parent_path() / "teacher.json";
+  if (std::error_code none; std::filesystem::exists(file, none)) writer.read(file.string(), problems);
+  if (problems.has_errors()) return {};
+  return writer.text();
+}
+
+}  // namespace netsplit::course

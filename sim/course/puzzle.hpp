@@ -1,0 +1,58 @@
+#pragma once
+// Judges the exercises "tune" and "break" by running the student's settings.
+
+#include <cstddef>
+#include <map>
+#include <string_view>
+#include <vector>
+
+#include "sim/course/course.hpp"
+
+namespace netsplit::course {
+
+/// For each setting of a puzzle, the position of an option.
+using Choice = std::vector<std::size_t>;
+
+struct Attempt {
+  enum class Result : std::uint8_t { missed, not_smallest, solved };
+  /// One of the puzzle's expectations in this run.
+  struct Check {
+    UserText says;
+    bool held = false, failed = false;
+    std::string_view sign() const { return held ? "✔" : failed ? "✘" : "–"; }
+  };
+  Result result = Result::missed;
+  std::vector<Check> checks;
+  /// The result as a sentence.
+  UserText verdict;
+};
+
+/// All combinations. The last setting changes fastest.
+std::vector<Choice> choices_of(const Puzzle& puzzle);
+
+/// Runs each choice at most once.
+class PuzzleJudge {
+ public:
+  /// Requires a puzzle.
+  explicit PuzzleJudge(const Exercise& exercise);
+
+  /// May also run the smaller choices. Throws BadInput that names the lesson.
+  Attempt judge(const Choice& choice);
+  /// The choices that solve the puzzle. Runs all of them.
+  std::vector<Choice> solutions();
+
+  /// The run that a choice gives.
+  Run run_of(const Choice& choice) const;
+  /// "servers: 4, policy: by turns"
+  UserText words_of(const Choice& choice) const;
+
+ private:
+  const std::vector<Attempt::Check>& checks_of(const Choice& choice);
+  bool reaches_goal(const Choice& choice);
+
+  Puzzle puzzle_;
+  Run run_;
+  std::map<Choice, std::vector<Attempt::Check>> known_;
+};
+
+}  // namespace netsplit::course

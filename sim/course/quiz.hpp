@@ -1,0 +1,79 @@
+#pragma once
+// The questions of a run with their true answers, and the verdict on what a student predicted.
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "sim/course/course.hpp"
+#include "sim/story/answers.hpp"
+
+namespace netsplit::course {
+
+/// The position of an option, a node, or a number as it was typed: "12", "12 s", "3,5 %".
+using Guess = std::variant<std::size_t, NodeId, std::string>;
+
+/// Whether a guess is right. Nothing if it is not of the kind that the question asks for.
+std::optional<bool> is_right(const Question& question, const Answer& answer, const Guess& guess);
+
+/// A typed number in the base unit of the true value. Of two readings, as in "6.200", it is the nearer one.
+std::optional<std::int64_t> number_in(const std::string& typed, const Value& truth);
+
+/// The guess that a text names: an option or a node in either language, or a number. Nothing if the text
+/// names no option or node.
+std::optional<Guess> read_guess(std::string_view text, const Question& question, const Scenario& scenario);
+
+/// What read_guess() reads.
+UserText words_of(const Guess& guess, const Question& question, const Scenario& scenario);
+
+/// Whether `text` is `known` in some language, with or without the scenario's display names. Case does not
+/// count.
+bool is_text_of(std::string_view text, const UserText& known, const Scenario& scenario);
+
+/// A student's guesses in one run, as words_of() gives them in English, by key_of() their questions.
+using Guesses = std::map<std::string, std::string>;
+
+/// Identifies a question within its scenario. Requires a question.
+std::string key_of(const Bookmark& bookmark);
+
+bool has_questions(const Scenario& scenario);
+
+struct Quiz {
+  struct Item {
+    /// Has a question.
+    Bookmark bookmark;
+    Answer answer;
+  };
+  std::shared_ptr<const Blueprint> blueprint;
+  std::uint64_t fingerprint = 0;
+  /// In the order of time.
+  std::vector<Item> items;
+};
+
+/// From the answers of a finished run. A question without one gets a reason in Answer::trouble.
+Quiz quiz_of(std::shared_ptr<const Blueprint> blueprint, const std::vector<Answer>& answers,
+             std::uint64_t fingerprint);
+/// Runs the scenario. Throws RunFailed.
+Quiz quiz_of(const std::shared_ptr<const Blueprint>& blueprint);
+
+/// One error for each question that has no true answer in this run of a lesson.
+std::vector<Problem> unanswerable(const Quiz& quiz, const Run& run);
+
+/// A guess beside the truth.
+struct Prediction {
+  /// Empty if the student gave no answer.
+  UserText said;
+  /// Nothing without a guess, or without a true answer.
+  std::optional<bool> is_right;
+  /// A guessed number, in the unit of the true one.
+  std::optional<std::int64_t> number;
+};
+Prediction prediction_of(const Quiz& quiz, const Quiz::Item& item, const Guesses& guesses);
+
+}  // namespace netsplit::course

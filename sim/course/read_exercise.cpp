@@ -1,0 +1,123 @@
+// Reads the exercise of a lesson: tune, break or mystery.
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/base/say.hpp"
+#include "sim/course/reader.hpp"
+#include "sim/story/words.hpp"
+
+namespace netsplit::course {
+namespace {
+
+constexpr Text kExerciseOfNoKind{
+    "an exercise needs one of \"tune\", \"break\" and \"mystery\", with its task",
+    "un ejercicio necesita \"tune\", \"break\" o \"mystery\", con su enunciado"};
+constexpr Text kEmptyList{"this list is empty", "esta lista está vacía"};
+constexpr Text kTooManyCombinations{"these settings have more than {} combinations",
+                                    "estos ajustes tienen más de {} combinaciones"};
+constexpr Text kTooManyCombinationsHint{"remove some values", "quite algunos valores"};
+constexpr Text kTooManyCurves{"a mystery shows at most {} curves",
+                              "un misterio muestra como máximo {} curvas"};
+constexpr Text kNoSuchSetting{"there is no setting {}", "no existe el ajuste {}"};
+constexpr Text kSettingsHelp{"what the student may change", "lo que el estudiante puede cambiar"};
+constexpr Text kSettingNameHelp{"a name as --set takes it", "un nombre como los de --set"};
+constexpr Text kSettingValuesHelp{"the values to choose from", "los valores entre los que elegir"};
+constexpr Text kWatchHelp{"the curves that the student sees", "las curvas que ve el estudiante"};
+constexpr Text kWatchOfHelp{"the measure to draw", "la medida que se dibuja"};
+
+/// Pages hold the outcome of every combination.
+constexpr std::size_t kMostCombinations = 100, kMostCurves = 12;
+
+void require_items(FileReader& reader, const ObjectReader& object, std::string_view key) {
+  const auto list = object.find(key);
+  if (list && (*list)->is_array() && (*list)->items().empty()) reader.error(*list, say(kEmptyList));
+}
+
+Puzzle::Setting::Option read_option(FileReader& reader, const Spot& spot) {
+  const Json* value = spot->find("value");
+  if (value == nullptr || spot->find("title") == nullptr) {
+    const std::string text = setting_text(spot.json());
+    const QuantityOrError read = parse_quantity(text);
+    const auto* time = std::get_if<Quantity>(&read);
+    return {time != nullptr && time->unit == Unit::duration ? both(duration_of(*time)) : both(text), text};
+  }
+  const KeyInfo keys[] = {{"title"}, {"value"}};
+  return {reader.text_at(ObjectReader(reader, spot, keys), "title"), setting_text(*value)};
+}
+
+Puzzle::Setting read_setting(FileReader& reader, const Spot& spot) {
+  const KeyInfo keys[] = {{"name", KeyKind::any, kSettingNameHelp, true},
+                          {"title"},
+                          {"values", KeyKind::any, kSettingValuesHelp, true}};
+  const ObjectReader object(reader, spot, keys);
+  Puzzle::Setting setting{reader.word_at(object, "name"), reader.text_at(object, "title"), {}};
+  if (setting.title.empty()) setting.title = both(setting.name);
+  require_items(reader, object, "values");
+  reader.each(object, "values",
+              [&](const Spot& value) { setting.options.push_back(read_option(reader, value)); });
+  return setting;
+}
+
+Puzzle read_puzzle(FileReader& reader, const ObjectReader& object) {
+  Puzzle puzzle;
+  puzzle.goal = object.find("tune") ? Puzzle::Goal::all_hold : Puzzle::Goal::one_fails;
+  std::vector<std::string> names;
+  std::size_t combinations = 1;
+  require_items(reader, object, "settings");
+  reader.each(object, "settings", [&](const Spot& spot) {
+    puzzle.settings.push_back(read_setting(reader, spot));
+    names.push_back(puzzle.settings.back().name);
+    combinations = std::min(combinations * puzzle.settings.back().options.size(), kMostCombinations + 1);
+  });
+  if (combinations > kMostCombinations)
+    reader.error(*object.find("settings"), say(kTooManyCombinations, kMostCombinations),
+                 say(kTooManyCombinationsHint));
+  reader.each(object, "expect",
+              [&](const Spot& name) { puzzle.expectations.push_back(reader.read_text(name).value_or("")); });
+  if (const std::string smallest = reader.word_at(object, "smallest"); !smallest.empty()) {
+    const auto found = std::find(names.begin(), names.end(), smallest);
+    if (found == names.end()) reader.unknown(*object.find("smallest"), kNoSuchSetting, smallest, names);
+    else puzzle.smallest = static_cast<std::size_t>(found - names.begin());
+  }
+  return puzzle;
+}
+
+Mystery read_mystery(FileReader& reader, const ObjectReader& object) {
+  Mystery mystery;
+  require_items(reader, object, "watch");
+  reader.each(object, "watch", [&](const Spot& spot) {
+    const KeyInfo keys[] = {{"title"}, {"of", KeyKind::any, kWatchOfHelp, true}, {"change"}};
+    const ObjectReader parts(reader, spot, keys);
+    Mystery::Watch watch{reader.text_at(parts, "title"), reader.word_at(parts, "of")};
+    if (watch.title.empty()) watch.title = both(watch.measure);
+    if (const auto change = parts.find("change")) watch.is_change = reader.read_flag(*change).value_or(false);
+    mystery.watches.push_back(std::move(watch));
+  });
+  if (mystery.watches.size() > kMostCurves)
+    reader.error(*object.find("watch"), say(kTooManyCurves, kMostCurves));
+  if (const auto within = object.find("within"))
+    mystery.within = reader.read_time(*within).value_or(Duration{0});
+  return mystery;
+}
+
+}  // namespace
+
+Exercise read_exercise(FileReader& reader, const Spot& spot, const Run& of_lesson) {
+  std::string_view kind;
+  for (const std::string_view word : {"tune", "break", "mystery"})
+    if (kind.empty() && spot->find(word) != nullptr) kind = word;
+  if (kind.empty()) return reader.error(spot, say(kExerciseOfNoKind)), Exercise{};
+  const bool is_mystery = kind == "mystery";
+  const auto keys =
+      is_mystery ? with_run_keys({{kind}, {"watch", KeyKind::any, kWatchHelp, true}, {"within"}})
+                 : with_run_keys(
+                       {{kind}, {"settings", KeyKind::any, kSettingsHelp, true}, {"expect"}, {"smallest"}});
+  const ObjectReader object(reader, spot, keys);
+  Exercise exercise{reader.text_at(object, kind), reader.read_run(object, of_lesson), {}};
+  if (is_mystery) exercise.kind = read_mystery(reader, object);
+  else exercise.kind = read_puzzle(reader, object);
+  return exercise;
+}
+
+}  // namespace netsplit::course

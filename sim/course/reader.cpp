@@ -1,0 +1,103 @@
+#include "sim/course/reader.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <limits>
+#include <utility>
+
+#include "sim/scenario/shipped.hpp"
+
+namespace netsplit::course {
+namespace {
+
+constexpr Text kKindOfList{"a list", "una lista"};
+constexpr Text kKindOfSet{"settings, as in {\"timeout\": \"5s\"}", "ajustes, como en {\"timeout\": \"5s\"}"};
+
+/// A course names no protocols.
+const Registry& no_protocols() {
+  static const Registry none;
+  return none;
+}
+
+}  // namespace
+
+FileReader::FileReader(const std::string& file, Problems& problems)
+    : Reading(file, no_protocols(), {}, problems), path_(file), all_(problems) {}
+
+void FileReader::each(const ObjectReader& object, std::string_view key,
+                      const std::function<void(const Spot&)>& read) {
+  const auto list = object.find(key);
+  if (!list) return;
+  if (!(*list)->is_array()) return wrong_kind(*list, kKindOfList);
+  for (std::size_t i = 0; i < (*list)->items().size(); ++i) read(Spot(*list, i));
+}
+
+UserText FileReader::text_at(const ObjectReader& object, std::string_view key) {
+  const auto spot = object.find(key);
+  const UserText text = spot ? read_user_text(*spot) : UserText{};
+  return {text.in(Language::english), text.in(Language::spanish)};
+}
+
+std::string FileReader::word_at(const ObjectReader& object, std::string_view key) {
+  const auto spot = object.find(key);
+  return spot ? read_text(*spot).value_or("") : std::string();
+}
+
+/// Never looks into the current folder: a course must work wherever it is opened.
+std::string FileReader::path_of(const std::string& name) {
+  namespace fs = std::filesystem;
+  std::string portable = name;
+  std::replace(portable.begin(), portable.end(), '\\', '/');
+  std::vector<fs::path> folders = {fs::path(path_).parent_path()};
+  const auto home = shipped_scenarios();
+  if (home) folders.insert(folders.end(), {*home, fs::path(*home).parent_path()});
+  std::error_code none;
+  for (const fs::path& folder : folders)
+    for (const std::string& file : {portable, portable + ".json"})
+      if (fs::is_regular_file(folder / file, none)) return (folder / file).lexically_normal().string();
+  if (!home) return {};
+  if (!shipped_) shipped_ = shipped_scenario_names();
+  const auto is_meant = [end = "/" + portable](const std::string& known) { return known.ends_with(end); };
+  if (std::count_if(shipped_->begin(), shipped_->end(), is_meant) != 1) return {};
+  return (fs::path(*home) / (*std::find_if(shipped_->begin(), shipped_->end(), is_meant) + ".json")).string();
+}
+
+Run FileReader::read_run(const ObjectReader& object, const Run& around) {
+  const Spot& spot = object.spot();
+  Run run{around.scenario, around.path, {}, {path_, spot.place(), spot.pointer(), owner, advice}};
+  if (const std::string name = word_at(object, "scenario"); !name.empty()) {
+    run.scenario = name;
+    run.path = path_of(name);
+    if (run.path.empty() && !all_.full()) {
+      Problem missing = missing_scenario(run);
+      missing.severity = Severity::warning;
+      all_.add(std::move(missing));
+    }
+  }
+  run.overrides.variant = word_at(object, "variant");
+  if (run.overrides.variant == kBaseVariant) run.overrides.variant.clear();
+  if (const auto seed = object.find("seed"))
+    run.overrides.seed = read_whole(*seed, 0, std::numeric_limits<std::int64_t>::max());
+  const auto set = object.find("set");
+  if (set && !(*set)->is_object()) wrong_kind(*set, kKindOfSet);
+  if (set && (*set)->is_object())
+    for (const JsonMember& member : (*set)->members())
+      run.overrides.sets.push_back(member.key + "=" + setting_text(member.value));
+  return run;
+}
+
+std::vector<KeyInfo> with_run_keys(std::initializer_list<KeyInfo> keys) {
+  std::vector<KeyInfo> all = keys;
+  for (const std::string_view word : {"scenario", "variant", "set", "seed"})
+    if (std::none_of(keys.begin(), keys.end(), [&](const KeyInfo& key) { return key.word == word; }))
+      all.push_back({word});
+  return all;
+}
+
+std::string setting_text(const Json& value) {
+  // A text such as "4" needs its quotes.
+  const bool is_plain = value.is_string() && json_or_text(value.text()) == value;
+  return is_plain ? value.text() : to_json_text(value);
+}
+
+}  // namespace netsplit::course

@@ -1,0 +1,54 @@
+#pragma once
+// What the readers of a course's files share: lists, texts and runs.
+
+#include <functional>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/course/course.hpp"
+#include "sim/scenario/reading.hpp"
+
+namespace netsplit::course {
+
+/// Reads one JSON file of a course. Each function reports what is wrong, and then returns an empty value.
+class FileReader : public Reading {
+ public:
+  FileReader(const std::string& file, Problems& problems);
+
+  /// Calls `read` for each item of the list with this key, if the object has the key.
+  void each(const ObjectReader& object, std::string_view key, const std::function<void(const Spot&)>& read);
+  /// Has both languages: a text in one language serves for the other too. Empty if the key is missing.
+  UserText text_at(const ObjectReader& object, std::string_view key);
+  std::string word_at(const ObjectReader& object, std::string_view key);
+
+  /// The keys "scenario", "variant", "set" and "seed". Without "scenario", the run has that of `around`.
+  Run read_run(const ObjectReader& object, const Run& around);
+
+  /// Begins each message about the runs that are read from now on: `lesson 3 "shards"`.
+  UserText owner;
+  /// Ends each of these messages. May be empty.
+  UserText advice;
+
+ private:
+  std::string path_of(const std::string& name);
+
+  std::string path_;
+  Problems& all_;
+  std::optional<std::vector<std::string>> shipped_;
+};
+
+/// These keys, and those of a run.
+std::vector<KeyInfo> with_run_keys(std::initializer_list<KeyInfo> keys);
+
+/// A JSON value as `--set` takes it.
+std::string setting_text(const Json& value);
+
+Exercise read_exercise(FileReader& reader, const Spot& spot, const Run& of_lesson);
+
+/// `advice`: see FileReader.
+std::vector<Claim> read_claims(const std::string& file, const UserText& advice, Problems& problems);
+
+}  // namespace netsplit::course

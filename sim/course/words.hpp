@@ -1,0 +1,34 @@
+#pragma once
+// What the terminal, the window and pages say around the lessons of a course.
+
+#include "sim/base/text.hpp"
+
+namespace netsplit::course::words {
+
+inline constexpr Text lessons_done{"{0} of {1} lessons done", "{0} de {1} lecciones hechas"};
+inline constexpr Text time_left{"{0} to go", "Tiempo restante: {0}"};
+inline constexpr Text begin_here{"Begin here", "Empiece aquí"};
+inline constexpr Text stopped_here{"You stopped here", "Se quedó aquí"};
+inline constexpr Text up_next{"Next", "A continuación"};
+inline constexpr Text all_done{"You have done every lesson.", "Ha hecho todas las lecciones."};
+inline constexpr Text done{"done", "hecha"};
+inline constexpr Text start{"▶ Start", "▶ Empezar"};
+inline constexpr Text go_on{"▶ Continue", "▶ Continuar"};
+inline constexpr Text all_lessons{"All lessons", "Todas las lecciones"};
+inline constexpr Text next_lesson{"Next lesson ▶", "Lección siguiente ▶"};
+inline constexpr Text to_results{"Results ▶", "Resultados ▶"};
+inline constexpr Text back_to_run{"Back to the run", "Volver a la ejecución"};
+inline constexpr Text builds_on{"Builds on: {0}", "Se apoya en: {0}"};
+inline constexpr Text you_said{"You said", "Su respuesta"};
+inline constexpr Text it_was{"The answer", "La correcta"};
+inline constexpr Text score{"{0} of {1} right", "Aciertos: {0} de {1}"};
+inline constexpr Text explanation{"Why", "Por qué"};
+inline constexpr Text takeaway{"To remember", "Para recordar"};
+inline constexpr Text try_this{"Change one thing", "Cambie una cosa"};
+inline constexpr Text claims{"What the course claims", "Lo que afirma el curso"};
+inline constexpr Text exercise{"Exercise", "Ejercicio"};
+inline constexpr Text check{"Check", "Comprobar"};
+inline constexpr Text largest{"up to {0}", "hasta {0}"};
+inline constexpr Text save_answers{"Save my answers", "Guardar mis respuestas"};
+
+}  // namespace netsplit::course::words
