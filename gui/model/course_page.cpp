@@ -9,9 +9,9 @@
 #include <utility>
 
 #include "gui/model/contour.hpp"
-#include "gui/model/course.hpp"
 #include "gui/model/page_parts.hpp"
 #include "gui/model/replay_json.hpp"
+#include "gui/model/taught_shelves.hpp"
 #include "sim/scenario/json.hpp"
 
 namespace netsplit::gui {
@@ -79,14 +79,14 @@ void sort_shelves(Json& shelves) {
     return std::find_if(list.begin(), list.end(), fits) - list.begin();
   };
   const auto place_of = [&](const Json& shelf) {
-    return place(course(),
+    return place(taught_shelves(),
                  [title = text_at(shelf, "/title/0")](const Shelf& s) { return s.title.en == title; });
   };
   sort_by(shelves.items(), place_of);
   for (Json& shelf : shelves.items()) {
     const auto at = static_cast<std::size_t>(place_of(shelf));
     const std::vector<std::string> known =
-        at < course().size() ? course()[at].scenarios : std::vector<std::string>();
+        at < taught_shelves().size() ? taught_shelves()[at].scenarios : std::vector<std::string>();
     const auto key = [&](const Json& card) {
       std::string name = text_at(card, "/name");
       const auto rank = place(known, [&](const std::string& n) { return n == name; });

@@ -6,7 +6,7 @@
 #include <set>
 #include <utility>
 
-#include "gui/model/course.hpp"
+#include "gui/model/taught_shelves.hpp"
 #include "sim/scenario/shipped.hpp"
 
 namespace netsplit::gui {
@@ -72,7 +72,7 @@ std::vector<StartShelf> start_shelves(const StartPlaces& places) {
   const auto entry = [&](const std::string& name) {
     return StartShelf::Entry{places.home + "/" + name + ".json", name};
   };
-  for (const Shelf& shelf : course()) {
+  for (const Shelf& shelf : taught_shelves()) {
     std::vector<StartShelf::Entry> entries;
     for (const std::string& name : shelf.scenarios)
       if (left.erase(name) != 0) entries.push_back(entry(name));

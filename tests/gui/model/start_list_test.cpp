@@ -5,8 +5,8 @@
 #include <filesystem>
 #include <set>
 
-#include "gui/model/course.hpp"
 #include "gui/model/start_list.hpp"
+#include "gui/model/taught_shelves.hpp"
 #include "sim/base/has_words.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/scenario/shipped.hpp"
@@ -45,7 +45,7 @@ using namespace start_list_test;
 TEST_CASE("every scenario of the course is shipped, and stands on one shelf") {
   const std::vector<std::string> names = all_names();
   std::set<std::string> seen;
-  for (const Shelf& shelf : course()) {
+  for (const Shelf& shelf : taught_shelves()) {
     CHECK_FALSE(shelf.title.es.empty());
     CHECK_FALSE(shelf.says.es.empty());
     for (const std::string& name : shelf.scenarios) {
@@ -59,8 +59,8 @@ TEST_CASE("every scenario of the course is shipped, and stands on one shelf") {
 TEST_CASE("the page has the course first, then each other scenario once, under its folder") {
   const std::vector<std::string> names = all_names();
   const auto shelves = start_shelves({kHome, names, {}, {}});
-  REQUIRE(shelves.size() > course().size());
-  CHECK(shelves.front().title.en == course().front().title.en);
+  REQUIRE(shelves.size() > taught_shelves().size());
+  CHECK(shelves.front().title.en == taught_shelves().front().title.en);
   CHECK(shelves.front().entries.front().name == "netsplits/two-halves");
   CHECK(shelves.front().entries.front().path == kHome + "/netsplits/two-halves.json");
   std::vector<std::string> on_page;

@@ -5,7 +5,7 @@
 #include <QRegularExpression>
 
 #include "gui/lesson/time_bar.hpp"
-#include "gui/model/course.hpp"
+#include "gui/model/taught_shelves.hpp"
 #include "gui/panes/story_pane.hpp"
 #include "gui/whole_sentences.hpp"
 #include "tests/gui/window/window.hpp"
@@ -45,7 +45,7 @@ TEST_CASE("at every stop of the lessons that are taught first, all has room on e
   };
   constexpr std::size_t kShelves = 3;
   for (std::size_t shelf = 0; shelf < kShelves; ++shelf)
-    for (const std::string& name : course()[shelf].scenarios) {
+    for (const std::string& name : taught_shelves()[shelf].scenarios) {
       REQUIRE_FALSE(window.open(project_file("scenarios/" + name + ".json"), {}).has_errors());
       REQUIRE(settle());
       for (const Screen& screen : kScreens) {

@@ -18,7 +18,7 @@ struct Shelf {
 };
 
 /// What is taught, first things first; each scenario stands on one shelf at most.
-const std::vector<Shelf>& course();
+const std::vector<Shelf>& taught_shelves();
 
 /// The title of a folder of shipped scenarios, for those that are on no shelf; empty for one of others.
 Text title_of_folder(std::string_view folder);

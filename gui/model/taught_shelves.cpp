@@ -1,11 +1,11 @@
-#include "gui/model/course.hpp"
+#include "gui/model/taught_shelves.hpp"
 
 #include <algorithm>
 #include <utility>
 
 namespace netsplit::gui {
 
-const std::vector<Shelf>& course() {
+const std::vector<Shelf>& taught_shelves() {
   static const std::vector<Shelf> shelves = {
       {{"First lessons", "Primeras lecciones"},
        {"What happens to a program when it runs on more than one machine.",
@@ -60,6 +60,8 @@ const std::vector<Shelf>& course() {
 Text title_of_folder(std::string_view folder) {
   static constexpr std::pair<std::string_view, Text> kTitles[] = {
       {"arena", {"More netsplits, for every strategy", "Más particiones, para cada estrategia"}},
+      {"bank", {"More on the bank", "Más sobre el banco"}},
+      {"crdt", {"More replicated data types", "Más tipos de datos replicados"}},
       {"field", {"Reports from the field", "Casos contados por quienes los vivieron"}},
       {"incidents", {"Documented incidents", "Incidentes documentados"}},
       {"lessons", {"More lessons", "Más lecciones"}},
