@@ -33,7 +33,7 @@ struct DownCommand {
 /// Command: this node leaves the cluster in good order, and exits.
 struct LeaveCommand {
   static constexpr std::string_view name = "leave";
-  static constexpr Text says{"{node} is told to leave the cluster",
+  static constexpr Text says{"{node} gets the command to leave the cluster",
                              "{node} recibe la orden de dejar el clúster"};
   static constexpr Text help{"leave the cluster gracefully and exit",
                              "sale del clúster ordenadamente y termina"};

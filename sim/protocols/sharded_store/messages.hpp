@@ -233,7 +233,7 @@ struct Disagree {
 /// Command: the node gets a shard, and the keys that belong there.
 struct TakeShard {
   static constexpr std::string_view name = "take-shard";
-  static constexpr Text says{"{node} is told to take a shard",
+  static constexpr Text says{"{node} gets the command to take a shard",
                              "{node} recibe la orden de tomar un fragmento"};
   static constexpr Text help{"gets a shard of its own, and the keys that belong there",
                              "recibe un fragmento propio, y las claves que le tocan"};
@@ -241,7 +241,7 @@ struct TakeShard {
 /// Command: the node hands its keys over and goes on as a router.
 struct GiveUpShard {
   static constexpr std::string_view name = "give-up-shard";
-  static constexpr Text says{"{node} is told to give up its shard",
+  static constexpr Text says{"{node} gets the command to give up its shard",
                              "{node} recibe la orden de ceder su fragmento"};
   static constexpr Text help{"hands its keys over to the others; the last shard stays",
                              "entrega sus claves a los demás; el último fragmento se queda"};

@@ -184,7 +184,7 @@ TEST_CASE("a step that repairs, or that people just do, is no fault") {
   browser().open(page.url() + "#t=50&lang=en");
   settle();
   CHECK(text_of("#happened li.repair").find("↺ restart-1") != std::string::npos);
-  CHECK(text_of("#happened li.deed").find(" is told to leave the cluster") != std::string::npos);
+  CHECK(text_of("#happened li.deed").find(" gets the command to leave the cluster") != std::string::npos);
   CHECK(text_of("#acting") == "no active fault");
   CHECK(browser().script("return String(document.querySelectorAll('#happened li.fault').length)") == "1");
   check_alone(page);
