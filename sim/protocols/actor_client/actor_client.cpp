@@ -118,6 +118,7 @@ void ActorClient::tell(Ctx& ctx) {
 void ActorClient::redeliver(Ctx& ctx) {
   const auto* settings = std::get_if<AtLeastOnce>(&ctx.config().delivery);
   const std::vector<DeliveryId> overdue = durable.outbox.redeliver(ctx.now(), *settings);
+  resent_ += overdue.size();
   for (const DeliveryId id : overdue) {
     const actors::Outbox::Unconfirmed& message = durable.outbox.unconfirmed().at(id);
     send(ctx, ctx.config().holds == Holds::path ? message.to : reference_, message.parcel);
@@ -164,8 +165,12 @@ void ActorClient::end(Ctx& ctx, const Pending& pending, Outcome outcome) {
 }
 
 void ActorClient::badge(const ActorClient& self, Badge& b) {
-  b.count({"waiting", "en espera"}, self.pending_.size() + self.durable.unconfirmed.size());
-  b.harm({"failed", "fallidos"}, self.refused_ + self.unknown_);
+  if (self.reference_.node != kNobody)
+    b.value({"sends to", "envía al nodo"}, Value::set({self.reference_.node}));
+  else b.count({"waiting", "en espera"}, self.pending_.size() + self.durable.unconfirmed.size());
+  const std::uint64_t failed = self.refused_ + self.unknown_;
+  if (failed == 0 && self.resent_ > 0) b.count({"resent", "reenviados"}, self.resent_);
+  else b.harm({"failed", "fallidos"}, failed);
 }
 
 void ActorClient::observe(Observed<ActorClient>& o) {

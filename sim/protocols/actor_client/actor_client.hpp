@@ -124,6 +124,7 @@ struct ActorClient {
   std::uint64_t done_ = 0;
   std::uint64_t refused_ = 0;
   std::uint64_t unknown_ = 0;
+  std::uint64_t resent_ = 0;
 };
 
 }  // namespace netsplit::acting

@@ -1,5 +1,7 @@
 #include "sim/protocols/actor_system/actor_system.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "sim/base/display.hpp"
@@ -34,6 +36,14 @@ constexpr Text kLostAndRefused{
     "entretanto se {0:perdió|perdieron} {0} {0:mensaje|mensajes} y se {1:rechazó|rechazaron} {1}"};
 constexpr Text kNoServer{"that node does not serve requests: list in `calls` nodes that run a `server`",
                          "ese nodo no atiende peticiones: indique en `calls` nodos con un `server`"};
+
+constexpr Text kBadgeActor{"actor", "actor"};
+constexpr Text kBadgeActors{"actors", "actores"};
+constexpr Text kBadgeMailboxes{"in mailboxes", "en buzones"};
+constexpr Text kBadgeThreads{"busy threads", "hilos ocupados"};
+constexpr Text kBadgeRestarts{"restarts", "reinicios"};
+constexpr Text kBadgeBreakerStates[] = {
+    {"closed", "cerrado"}, {"open", "abierto"}, {"half-open", "semiabierto"}};
 
 }  // namespace
 
@@ -169,8 +179,10 @@ void ActorSystem::put(Ctx& ctx, std::size_t place, std::size_t instance, Envelop
   if (actor.mailbox.size() >= room_while_away(kind, actor))
     return drop(ctx, sender, kind.settings.path, Unheard::stash_full);
   if (kind.settings.deduplicates && task.settled > 0 &&
-      durable.handled[{kind.settings.path, sender}].has(task.number))
+      durable.handled[{kind.settings.path, sender}].has(task.number)) {
+    ++durable.repeats;
     return answer(ctx, envelope, serving::Result::ok);
+  }
   ctx.measure(1, static_cast<std::int64_t>(actor.mailbox.size()));
   if (const auto lost = actor.mailbox.put(std::move(envelope), kind.settings.mailbox))
     lose(ctx, kind, actor, *lost);
@@ -228,21 +240,58 @@ void ActorSystem::empty(Ctx& ctx, Actor& actor) {
   actor.mailbox = {};
 }
 
-void ActorSystem::badge(const ActorSystem& self, Badge& b) {
-  std::size_t busy = 0, failed = 0;
-  for (const actors::Dispatcher& dispatcher : self.dispatchers_) busy += dispatcher.busy();
-  const Kind* guarded = nullptr;
-  for (const Kind& kind : self.kinds_) {
-    if (!kind.lives) continue;
-    if (std::holds_alternative<resilience::BreakerSettings>(kind.settings.breaker)) guarded = &kind;
-    for (const Actor& actor : kind.actors) failed += actor.is_broken || actor.state == State::away ? 1 : 0;
+std::size_t ActorSystem::alive(const Kind& kind) {
+  return static_cast<std::size_t>(std::ranges::count_if(kind.actors, [](const Actor& actor) {
+    return !is_gone(actor) && actor.then.value_or(actor.state) != State::away;
+  }));
+}
+
+/// Parents and children show how many live. Other kinds compete for threads.
+void ActorSystem::show_kinds(const std::vector<const Kind*>& kinds, Badge& b) const {
+  const bool has_children =
+      std::ranges::any_of(kinds, [](const Kind* k) { return !k->settings.parent.empty(); });
+  b.headings(kBadgeActors, has_children ? Text{"alive", "vivos"} : Text{"threads", "hilos"});
+  for (const Kind* const kind : kinds) {
+    const auto busy = std::ranges::count(kind->actors, State::busy, &Actor::state);
+    b.row({.name = Value::text(kind->settings.path.text()),
+           .value = has_children
+                        ? Value::count(static_cast<std::int64_t>(alive(*kind)))
+                        : Value::text(fmt::format("{}/{}", busy, dispatchers_[kind->dispatcher].threads()))});
   }
-  b.bar({"in mailboxes", "en buzones"}, self.waiting_);
-  b.count({"busy threads", "hilos ocupados"}, busy);
-  constexpr Text kBreakerStates[] = {
-      {"closed", "cerrado"}, {"open", "abierto"}, {"half-open", "semiabierto"}};
-  if (guarded == nullptr) b.harm({"failed actors", "actores caídos"}, failed);
-  else b.value({"breaker", "circuito"}, kBreakerStates[static_cast<std::size_t>(guarded->breaker.state())]);
+  if (has_children) b.count(kBadgeRestarts, restarts_);
+  else b.count(kBadgeMailboxes, waiting_);
+}
+
+void ActorSystem::show_kind(const Kind& kind, Badge& b) const {
+  if (durable.effects > 0) {
+    b.count({"handled", "atendidos"}, durable.effects);
+    if (kind.settings.deduplicates) b.count({"repeats", "repetidos"}, durable.repeats);
+    return;
+  }
+  const bool is_guarded = std::holds_alternative<resilience::BreakerSettings>(kind.settings.breaker);
+  const auto broken = static_cast<std::size_t>(std::ranges::count(kind.actors, true, &Actor::is_broken));
+  const std::size_t failed = kind.actors.size() - alive(kind) + broken;
+  const bool can_fail = kind.settings.failures.value > 0 || restarts_ > 0 || failed > 0;
+  if (kind.settings.instances == 1 && !is_guarded && !can_fail) {
+    b.value(kBadgeActor, Value::text(kind.settings.path.text()));
+    return b.count(kBadgeMailboxes, waiting_);
+  }
+  b.bar(kBadgeMailboxes, waiting_);
+  if (can_fail && !is_guarded) b.count({"actors alive", "actores vivos"}, alive(kind));
+  else b.count(kBadgeThreads, dispatchers_[kind.dispatcher].busy());
+  if (is_guarded)
+    b.value({"breaker", "circuito"}, kBadgeBreakerStates[static_cast<std::size_t>(kind.breaker.state())]);
+  else if (can_fail && failed == 0) b.count(kBadgeRestarts, restarts_);
+  else b.harm({"failed actors", "actores caídos"}, failed);
+}
+
+void ActorSystem::badge(const ActorSystem& self, Badge& b) {
+  std::vector<const Kind*> kinds;
+  for (const Kind& kind : self.kinds_)
+    if (kind.lives) kinds.push_back(&kind);
+  if (kinds.empty()) b.value(kBadgeActor, Text{"none", "ninguno"});
+  else if (kinds.size() == 1) self.show_kind(*kinds.front(), b);
+  else self.show_kinds(kinds, b);
 }
 
 void ActorSystem::observe(Observed<ActorSystem>& o) {

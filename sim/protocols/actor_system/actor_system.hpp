@@ -49,6 +49,8 @@ struct ActorSystem : acting::ActorHost {
   /// have one: by path and sender.
   struct Durable {
     std::map<std::pair<Label, NodeId>, actors::Deduplication> handled;
+    /// For the badge: at-least-once messages that took effect, and their copies that were recognised.
+    std::uint64_t effects = 0, repeats = 0;
   };
   Durable durable;
 
@@ -234,6 +236,11 @@ struct ActorSystem : acting::ActorHost {
   void hand_over(Ctx& ctx, actors::ActorNumber parent, std::size_t kind);
   void stop_children(Ctx& ctx, actors::ActorNumber parent);
 
+  // The badge has little room, so it shows what the settings put at stake.
+  static std::size_t alive(const Kind& kind);
+  void show_kinds(const std::vector<const Kind*>& kinds, Badge& b) const;
+  void show_kind(const Kind& kind, Badge& b) const;
+
   std::vector<Kind> kinds_;
   std::set<Label> claimed_;
   /// The first is the default one; the others are named like the kind that they belong to.
@@ -242,6 +249,7 @@ struct ActorSystem : acting::ActorHost {
   std::map<std::uint64_t, actors::ActorNumber> calls_;
   std::uint64_t next_call_ = 0;
   std::uint64_t waiting_ = 0;
+  std::uint64_t restarts_ = 0;
   /// What was told of dead letters: by whom, to which path, and why.
   std::set<std::tuple<NodeId, Label, Unheard>> unheard_;
 };

@@ -37,6 +37,7 @@ void ActorSystem::supervise(Ctx& ctx, ActorNumber number, bool by_child) {
       if (is_news(ctx, kind)) tell(ctx, ActorResumed{kind.settings.path}, why);
       return;
     case Directive::restart:
+      ++restarts_;
       stop_children(ctx, number);
       if (decision.after == Duration{0}) {
         if (is_news(ctx, kind)) tell(ctx, ActorRestarted{kind.settings.path}, why);

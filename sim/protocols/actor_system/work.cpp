@@ -140,6 +140,7 @@ void ActorSystem::finish(Ctx& ctx, ActorNumber number, serving::Result result) {
       is_new = !memory.has(task.number);
       memory.handled(task.number, task.settled);
     }
+    if (task.settled > 0) ++(is_new ? durable.effects : durable.repeats);
     if (is_new) take_effect(ctx, at);
   }
   answer(ctx, at, result);

@@ -72,14 +72,22 @@ void Bulk::on_command(Context<Bulk>& ctx, const BulkSend& command) {
 
 void Bulk::send(Context<Bulk>& ctx, NodeId to, std::uint32_t size, bool commanded) {
   ++sent_;
+  bytes_sent_.count += size;
   ctx.send(to, BulkMessage{ctx.now(), size, commanded}, ctx.config().lane);
 }
 
 void Bulk::on_message(Context<Bulk>& ctx, NodeId from, const BulkMessage& parcel) {
   ++received_;
+  bytes_received_.count += parcel.size;
   const Duration took = ctx.now() - parcel.sent;
   ctx.measure(0, took);
   if (parcel.commanded) ctx.mark(BulkDelivered{Bytes{parcel.size}, from, took});
+}
+
+void Bulk::badge(const Bulk& self, Badge& b) {
+  if (self.sent_ > 0) b.count({"sent", "enviado"}, Value::quantity(Unit::bytes, self.bytes_sent_.count));
+  if (self.received_ > 0)
+    b.count({"received", "recibido"}, Value::quantity(Unit::bytes, self.bytes_received_.count));
 }
 
 void Bulk::observe(Observed<Bulk>& o) {

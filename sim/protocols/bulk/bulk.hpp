@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 
 namespace netsplit {
@@ -115,6 +116,7 @@ struct Bulk {
   void on_message(Context<Bulk>& ctx, NodeId from, const BulkMessage& parcel);
 
   static void observe(Observed<Bulk>& o);
+  static void badge(const Bulk& self, Badge& b);
 
  private:
   void arm_next(Context<Bulk>& ctx);
@@ -122,6 +124,7 @@ struct Bulk {
 
   std::uint64_t sent_ = 0;
   std::uint64_t received_ = 0;
+  Bytes bytes_sent_{0}, bytes_received_{0};
 };
 
 }  // namespace netsplit

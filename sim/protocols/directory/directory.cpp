@@ -18,6 +18,14 @@ void Directory::on_message(Context<Directory>& ctx, NodeId from, const naming::L
   ctx.send(from, naming::Found{question.node, known ? entry->second : Address{0}, known});
 }
 
+void Directory::badge(const Directory& self, Badge& b) {
+  b.headings({"node", "nodo"}, {"address", "dirección"});
+  // Nodes that have moved come first: only three rows are drawn.
+  for (const bool has_moved : {true, false})
+    for (const auto& [node, address] : self.durable.entries)
+      if ((address != 0) == has_moved) b.row({.name = Value::set({node}), .value = Value::count(address)});
+}
+
 void Directory::observe(Observed<Directory>& o) {
   o.number("entries", [](const Directory& d) { return d.durable.entries.size(); },
            {"nodes with a registered address", "nodos con una dirección registrada"});

@@ -6,6 +6,7 @@
 #include <map>
 #include <string_view>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/services/naming.hpp"
 
@@ -50,6 +51,7 @@ struct Directory {
   void on_message(Context<Directory>& ctx, NodeId from, const naming::LookUp& question);
 
   static void observe(Observed<Directory>& o);
+  static void badge(const Directory& self, Badge& b);
 
  private:
   std::uint64_t asked_ = 0;

@@ -16,6 +16,8 @@ constexpr std::string_view kOrderRhythms[] = {"poisson", "steady"};
 constexpr std::uint32_t kOrderStep = 0xffffffffU;
 /// A try is not given longer, however often the time is multiplied.
 constexpr Duration kLongestPatience = std::chrono::hours{1};
+/// The size of such an answer matters more than its delay. Unit: bytes.
+constexpr std::uint32_t kLargeAnswer = 100'000;
 /// A million of them cannot overflow what is summed up.
 constexpr std::int64_t kHighestPrice = 1'000'000'000'000;
 
@@ -172,9 +174,11 @@ void OrderClient::on_message(Ctx& ctx, NodeId, const ordering::Items& items) {
   Purchase* purchase = answered(ctx, items.order, items.step, items.attempt);
   if (purchase == nullptr) return;
   ++purchase->step;
+  if (items.bytes >= kLargeAnswer) downloaded_.count += items.bytes;
   if (purchase->step == purchase->look_ups) {
     const Duration took = ctx.now() - purchase->began;
     ctx.measure(0, took);
+    last_page_ = took;
     if (took > std::chrono::seconds{1} && !std::exchange(had_slow_page_, true))
       ctx.mark(SlowPage{took, purchase->look_ups});
   }
@@ -246,8 +250,15 @@ void OrderClient::end(Ctx& ctx, Purchases::iterator purchase, Outcome outcome) {
 }
 
 void OrderClient::badge(const OrderClient& self, Badge& b) {
-  b.count({"receipts", "recibos"}, Value::quantity(Unit::money, self.spent_.micro_usd));
-  b.harm({"lost", "perdidos"}, self.lost_);
+  const bool browses = self.last_page_ != Duration{0};
+  if (self.downloaded_.count > 0)
+    b.count({"received", "recibido"}, Value::quantity(Unit::bytes, self.downloaded_.count));
+  else if (browses)
+    b.count({"last page", "una página"}, Value::quantity(Unit::duration, self.last_page_.count()));
+  else b.count({"receipts", "recibos"}, Value::quantity(Unit::money, self.spent_.micro_usd));
+  // Until an order is lost, each timeout leads to a retry.
+  if (browses && self.lost_ == 0) b.harm({"retries", "reintentos"}, self.timeouts_);
+  else b.harm({"lost", "perdidos"}, self.lost_);
 }
 
 void OrderClient::observe(Observed<OrderClient>& o) {

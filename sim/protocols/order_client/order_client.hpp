@@ -224,6 +224,9 @@ struct OrderClient {
   resilience::Lately hasty_{32, 4};
   bool had_slow_page_ = false;
   Money spent_;
+  /// For the badge: how long the last page took, and the bytes of all large answers.
+  Duration last_page_{0};
+  Bytes downloaded_{0};
 };
 
 }  // namespace netsplit

@@ -111,7 +111,11 @@ void Orders::views(Views<Orders>& v) {
 }
 
 void Orders::badge(const Orders& self, Badge& b) {
-  b.count({"charged", "cobrado"}, Value::quantity(Unit::money, self.durable.takings.micro_usd));
+  // A large sum has no room for its cents.
+  constexpr std::int64_t kDollar = 1'000'000;
+  const std::int64_t takings = self.durable.takings.micro_usd;
+  b.count({"charged", "cobrado"},
+          Value::quantity(Unit::money, takings < 100 * kDollar ? takings : takings - takings % kDollar));
   b.harm({"charged twice", "cobros dobles"}, self.durable.charged_twice);
 }
 

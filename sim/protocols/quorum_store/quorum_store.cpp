@@ -207,6 +207,7 @@ void QuorumStore::finish(Ctx& ctx, std::uint64_t request) {
   ctx.disarm(Timer::late, About{request});
   if (operation.counted() < operation.needed) {
     ctx.add(0, 1);
+    ++missed_;
     if (short_keys_.insert(operation.key).second) {
       const auto silent = std::find_if(operation.asked.begin(), operation.asked.end(), [&](const Asked& one) {
         return operation.repairs.empty() ? !one.has_answered : one.node == operation.repairs.front();

@@ -212,6 +212,8 @@ struct QuorumStore {
   NodeSet silent_;
   /// Keys whose last operation fell short: that is told once, until one succeeds.
   std::set<std::int64_t> short_keys_;
+  /// Operations that fell short, for the badge.
+  std::uint64_t missed_ = 0;
   /// The time of its last write: its own never get an earlier one, though its clock may step.
   std::int64_t stamped_ = 0;
 };

@@ -121,8 +121,13 @@ std::vector<UserText> QuorumStore::advise(const Config& config, const Surroundin
 }
 
 void QuorumStore::badge(const QuorumStore& self, Badge& b) {
-  b.count({"keys", "claves"}, self.durable.entries.size());
+  b.headings({"key", "clave"}, {"value", "valor"});
+  for (const auto& [key, entry] : self.durable.entries) {
+    if (b.rows().size() == Badge::kMostRows) break;
+    b.row({.name = Value::count(key), .value = Value::count(entry.value)});
+  }
   b.count({"hints", "para entregar"}, self.durable.hints.size());
+  b.harm({"no quorum", "sin quórum"}, self.missed_);
 }
 
 void QuorumStore::observe(Observed<QuorumStore>& o) {

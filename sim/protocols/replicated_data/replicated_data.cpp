@@ -141,6 +141,9 @@ void ReplicatedData::badge(const ReplicatedData& self, Badge& b) {
   for (const auto& [key, held] : self.durable.values) {
     const std::optional<Data>& data = held.envelope->data;
     if (!data) continue;
+    // The keys of register clients are numbers, which say nothing without a heading.
+    if (key.text().find_first_not_of("0123456789") == std::string_view::npos)
+      b.headings({"key", "clave"}, {"value", "valor"});
     BadgeRow row{.name = Value::text(key.text())};
     if (auto parts = parts_of(*data)) {
       row.entries = std::move(*parts);

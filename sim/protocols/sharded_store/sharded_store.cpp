@@ -38,6 +38,7 @@ void ShardedStore::on_start(Ctx& ctx) {
     for (std::int64_t key = 0; key < std::int64_t{ctx.config().keys}; ++key)
       if (owner_of(key) == ctx.self()) durable.entries[key];
   }
+  self_ = ctx.self();
   has_shard_ = durable.map->now.has(ctx.self());
   hand_over(ctx);
   if (!durable.unsettled.empty()) ctx.arm(Timer::keeper, ctx.config().retry);

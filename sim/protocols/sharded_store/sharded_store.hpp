@@ -172,6 +172,8 @@ struct ShardedStore {
   /// Tells of nodes that "shards" names and that do not run the store.
   static void tell_of_strangers(Ctx& ctx);
 
+  /// For the badge.
+  NodeId self_ = kNobody;
   std::deque<Job> line_;
   bool busy_ = false, has_shard_ = false, has_disagreed_ = false;
   /// By key.

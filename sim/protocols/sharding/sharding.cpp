@@ -1,6 +1,7 @@
 #include "sim/protocols/sharding/sharding.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -226,8 +227,17 @@ void Sharding::on_timer(Ctx& ctx, Timer timer, About subject) {
 
 void Sharding::badge(const Sharding& self, Badge& b) {
   b.stock({"entities", "entidades"}, self.living_);
-  b.value({"shards", "fragmentos"}, self.shards_.size());
-  b.count({"buffered", "en espera"}, self.kept_letters_);
+  const bool has_names = self.living_ > 0 && self.living_ <= Badge::kMostEntries;
+  if (has_names) {
+    std::set<std::string_view> names;
+    for (const auto& [shard, own] : self.shards_)
+      for (const auto& [label, entity] : own.entities)
+        if (entity.state == Entity::State::lives || entity.state == Entity::State::stops)
+          names.insert(label.text());
+    b.value({"here", "aquí"}, Value::text(fmt::format("{}", fmt::join(names, ", "))));
+  }
+  if (!has_names || self.kept_letters_ == 0) b.value({"shards", "fragmentos"}, self.shards_.size());
+  if (!has_names || self.kept_letters_ > 0) b.count({"buffered", "en espera"}, self.kept_letters_);
 }
 
 void Sharding::observe(Observed<Sharding>& o) {

@@ -109,6 +109,10 @@ void StatusKeeper::hear(Context<StatusKeeper>& ctx, NodeId by, const StatusNews&
   believe(ctx, known_of(news.about), 0);
 }
 
+void StatusKeeper::badge(const StatusKeeper& self, Badge& b) {
+  b.value({"down", "caído"}, Value::set(self.fallen_));
+}
+
 void StatusKeeper::views(Views<StatusKeeper>& v) {
   v.table("news", {"the latest report about each node", "la última noticia sobre cada nodo"})
       .column("node", ValueType::nodes,

@@ -147,6 +147,7 @@ struct StatusKeeper : FailureDetector {
   NodeSet suspected() const override { return fallen_; }
   const NodeSet& monitored() const override { return others_; }
 
+  static void badge(const StatusKeeper& self, Badge& b);
   static void views(Views<StatusKeeper>& v);
 
  private:
