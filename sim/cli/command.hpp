@@ -133,5 +133,6 @@ Command decide_command();
 Command completion_command();
 Command gui_command();
 Command page_command();
+Command course_command();
 
 }  // namespace netsplit::cli

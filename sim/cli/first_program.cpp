@@ -12,6 +12,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/cli/command.hpp"
+#include "sim/cli/predict.hpp"
 #include "sim/cli/scenario_files.hpp"
 #include "sim/node/registry.hpp"
 #include "sim/scenario/problem.hpp"
@@ -59,6 +60,10 @@ Command with_fallback() {
 std::span<const Command> commands() {
   static const std::vector<Command> all = {with_fallback<run_command>(), with_fallback<why_command>()};
   return all;
+}
+
+void predict_run(const std::shared_ptr<const Blueprint>&, const Arguments&, const Terminal&) {
+  start_whole_program();
 }
 
 ScenarioFile scenario_file(const std::string& path) { return ScenarioFile(scenario_path(path)); }

@@ -79,7 +79,8 @@ const std::vector<Topic>& topics() {
           "ejecuta miles de semillas y guarda los resultados"}}}},
       {{"Write", "Escribir"},
        {{"new",
-         {"create a scenario, a protocol or a strategy", "crea un escenario, un protocolo o una estrategia"}},
+         {"create a scenario, a course, a protocol or a strategy",
+          "crea un escenario, un curso, un protocolo o una estrategia"}},
         {"check",
          {"run scenarios with all variants: ok or FAILED",
           "ejecuta escenarios y variantes, y dice cuáles fallan"}},
@@ -87,7 +88,10 @@ const std::vector<Topic>& topics() {
          {"print the JSON Schema, for completion in an editor",
           "imprime el JSON Schema, para el autocompletado"}}}},
       {{"Teach", "Enseñar"},
-       {{"page",
+       {{"course",
+         {"follow a course: lessons, predictions and exercises",
+          "sigue un curso: lecciones, predicciones y ejercicios"}},
+        {"page",
          {"turn scenarios into lessons for any browser",
           "convierte escenarios en lecciones para el navegador"}},
         {"notebook",
@@ -203,7 +207,7 @@ std::string translated(std::string_view text, Language language) {
       {"CLAIM", "AFIRMACIÓN"},   {"NODE", "NODO"},      {"NODES", "NODOS"},    {"METRIC", "MÉTRICA"},
       {"KIND", "TIPO"},          {"KINDS", "TIPOS"},    {"WHEN", "CUÁNDO"},    {"RESULTS", "RESULTADOS"},
       {"PART", "PARTE"},         {"TABLE", "TABLA"},    {"ALL", "CONJUNTO"},   {"REPORT", "INFORME"},
-      {"EVENT", "EVENTO"},       {"flags", "opciones"}};
+      {"EVENT", "EVENTO"},       {"COURSE", "CURSO"},   {"LESSON", "LECCIÓN"}, {"flags", "opciones"}};
   if (language != Language::spanish) return std::string(text);
   std::string page;
   while (!text.empty()) {

@@ -1,4 +1,5 @@
-// netsplit new: a protocol, a strategy or a scenario to begin from, which builds and passes as it is.
+// netsplit new: a protocol, a strategy, a scenario or a course to begin from, which builds and passes as it
+// is.
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -18,7 +19,9 @@
 #include "sim/cli/sentences.hpp"
 #include "sim/cli/templates.hpp"
 #include "sim/clusters/decide.hpp"
+#include "sim/course/course.hpp"
 #include "sim/node/registry.hpp"
+#include "sim/run/version.hpp"
 #include "sim/trace/output_file.hpp"
 
 namespace netsplit::cli {
@@ -256,17 +259,49 @@ int new_scenario(const std::string& name, const fs::path& root, const std::strin
   return exit_code::as_stated;
 }
 
+/// `model`: a course to copy, with the JSON files of its folder. The copy is named after its own folder, so
+/// that it has its own progress.
+std::vector<NewFile> copied_course(const std::string& model, const fs::path& folder) {
+  const std::string file = course::find_course(model);
+  if (file.empty())
+    throw BadInput(
+        "--template", say(kNewNoTemplate, shown(model)),
+        say(sentence::flag_choices, fmt::format("{}", fmt::join(course::shipped_courses(), ", "))));
+  std::vector<NewFile> files;
+  for (const auto& entry : fs::directory_iterator(fs::absolute(file).parent_path()))
+    if (entry.path().extension() == ".json")
+      files.push_back({folder / entry.path().filename(), text_of(entry.path())});
+  std::sort(files.begin(), files.end(), [](const NewFile& a, const NewFile& b) { return a.path < b.path; });
+  return files;
+}
+
+int new_course(const fs::path& folder, const std::optional<std::string>& model, const Terminal& terminal) {
+  std::vector<NewFile> files;
+  if (model) files = copied_course(*model, folder);
+  else
+    for (const FileTemplate& file : course_files()) {
+      files.push_back({folder / file.path, std::string(file.text)});
+      replace_all(files.back().text, "@version@", version());
+    }
+  write_files(files, terminal);
+  print(terminal, format(terminal.language, kNewNext, terminal.program, "course",
+                         shell_file(folder.generic_string()) + terminal.language_flag));
+  return exit_code::as_stated;
+}
+
 int make_new(const Arguments& arguments, const Terminal& terminal) {
   const std::string& kind = arguments.words()[0];
   const fs::path root = arguments.value("--dir").value_or(".");
   if (kind == "protocol") return new_protocol(arguments.words()[1], root, terminal);
   if (kind == "strategy") return new_strategy(arguments.words()[1], root, terminal);
+  if (kind == "course")
+    return new_course(below(root, arguments.words()[1]), arguments.value("--template"), terminal);
   if (kind == "scenario")
     return new_scenario(arguments.words()[1], root,
                         arguments.value("--template").value_or(std::string(scenario_templates()[0].name)),
                         terminal);
   throw BadInput("new", say(kNewKindUnknown, shown(kind)),
-                 say(sentence::flag_choices, "protocol, strategy, scenario"));
+                 say(sentence::flag_choices, "protocol, strategy, scenario, course"));
 }
 
 }  // namespace
@@ -274,33 +309,39 @@ int make_new(const Arguments& arguments, const Terminal& terminal) {
 Command new_command() {
   Command command;
   command.word = "new";
-  command.about = {"Create a scenario, a protocol or a split brain strategy that works as it is.",
-                   "Crea un escenario, un protocolo o una estrategia que ya funcionan tal cual."};
-  command.usage = "scenario NAME | protocol NAME | strategy NAME";
+  command.about = {"Create a scenario, a course, a protocol or a strategy that works as it is.",
+                   "Crea un escenario, un curso, un protocolo o una estrategia que ya funcionan."};
+  command.usage = "scenario NAME | course FOLDER | protocol NAME | strategy NAME";
   command.more = {
-      "A scenario is a file in scenarios/. A protocol is a folder. A strategy is a header with one function that decides "
+      "A scenario is a file in scenarios/. A course is a folder with a course.json. A protocol is a folder. "
+      "A strategy is a header with one function that decides "
       "which side survives. Protocols and strategies come with a test, and the build finds them by itself. Inside "
       "netsplit's sources they go to sim/protocols. Elsewhere they go to protocols/ and strategies/, with a CMakeLists.txt "
       "that builds netsplit with them. NAME is in kebab-case. Existing files are never overwritten.",
-      "Un escenario es un archivo de scenarios/. Un protocolo es una carpeta. Una estrategia es un archivo con una función "
+      "Un escenario es un archivo de scenarios/. Un curso es una carpeta con un course.json. Un protocolo es una carpeta. "
+      "Una estrategia es un archivo con una función "
       "que decide qué lado sobrevive. Los protocolos y las estrategias traen una prueba, y la compilación los encuentra "
       "sola. En las fuentes de netsplit van a sim/protocols; en cualquier otro sitio, a protocols/ y strategies/, con un "
       "CMakeLists.txt que compila netsplit con ellos. NAME va en kebab-case. Nunca se sobrescribe un archivo."};
-  command.flags = {{"--template",
-                    "",
-                    "NAME",
-                    {"what happens in the scenario: netsplit, crash or one-way. Default: netsplit",
-                     "lo que pasa en el escenario: netsplit, crash u one-way. Por defecto, netsplit"}},
-                   {"--dir",
-                    "",
-                    "FOLDER",
-                    {"netsplit's sources, or a project of your own. Default: the current folder",
-                     "las fuentes de netsplit o un proyecto propio. Por defecto, la carpeta actual"}}};
+  command.flags = {
+      {"--template",
+       "",
+       "NAME",
+       {"what happens in the scenario: netsplit, crash or one-way. Default: netsplit. For a course: the course to copy, "
+        "such as distributed-systems",
+        "lo que pasa en el escenario: netsplit, crash u one-way. Por defecto, netsplit. Para un curso, el curso que "
+        "se copia, como distributed-systems"}},
+      {"--dir",
+       "",
+       "FOLDER",
+       {"netsplit's sources, or a project of your own. Default: the current folder",
+        "las fuentes de netsplit o un proyecto propio. Por defecto, la carpeta actual"}}};
   command.exit = {"0 created, 2 wrong name, or a file exists",
                   "0 creado, 2 nombre incorrecto o un archivo ya existe"};
   command.examples = {
       {"new scenario my-split", {"a partition to change", "una partición para modificar"}},
       {"new scenario my-crash --template crash", {"a crash to change", "una caída para modificar"}},
+      {"new course my-course", {"two lessons to change", "dos lecciones para modificar"}},
       {"new protocol my-gossip", {"40 lines, a test, a scenario", "40 líneas, prueba y escenario"}},
       {"new strategy my-rule", {"one function, a test", "una función y una prueba"}}};
   command.least_words = command.most_words = 2;

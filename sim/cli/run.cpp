@@ -12,6 +12,7 @@
 #include "sim/batch/harm.hpp"
 #include "sim/cli/command.hpp"
 #include "sim/cli/output_paths.hpp"
+#include "sim/cli/predict.hpp"
 #include "sim/cli/run_files.hpp"
 #include "sim/cli/scenario_flags.hpp"
 #include "sim/cli/sentences.hpp"
@@ -28,6 +29,20 @@ namespace {
 constexpr Text kNothingInWindow{"--window {}: nothing happened then; the files are empty",
                                 "--window {}: en ese tiempo no pasó nada; los archivos están vacíos"};
 constexpr Text kRunIdleFault{"--strict: «{0}» had no effect", "--strict: «{0}» no tuvo efecto"};
+
+constexpr Text kPredictNeedsStreams{"the questions need standard input and output",
+                                    "las preguntas necesitan la entrada y la salida estándar"};
+constexpr Text kPredictNeedsStreamsHint{"name files instead of -, and leave out --json",
+                                        "indique archivos en vez de - y quite --json"};
+constexpr Text kOnlyWithPredict{"this flag needs --predict", "esta opción necesita --predict"};
+
+void check_predict_flags(const std::string& path, const Arguments& arguments) {
+  if (arguments.has("--predict") && (path == "-" || arguments.has("--json") || takes_stdout(arguments)))
+    throw BadInput("--predict", say(kPredictNeedsStreams), say(kPredictNeedsStreamsHint));
+  for (const Flag& flag : answer_file_flags())
+    if (arguments.has(flag.name) && !arguments.has("--predict"))
+      throw BadInput(std::string(flag.name), say(kOnlyWithPredict));
+}
 
 bool is_verbose(const Arguments& arguments) {
   return arguments.has("--details") || arguments.has("--verbose");
@@ -70,11 +85,13 @@ int run(const Arguments& arguments, const Terminal& terminal) {
   const std::string& path = arguments.words()[0];
   const Overrides overrides = overrides_of(arguments);
   check_output_paths(path, arguments);
+  check_predict_flags(path, arguments);
   const auto blueprint = load(path, overrides, limits_of(arguments), terminal);
   check_outputs_keep(blueprint->scenario.topology_file, arguments);
   Problems advice;
   advise(*blueprint, advice);
   if (!advice.empty()) complain(terminal, advice);
+  if (arguments.has("--predict")) predict_run(blueprint, arguments, terminal);
 
   const bool quiet = arguments.has("--quiet"), verbose = is_verbose(arguments);
   const bool has_text = !quiet && !arguments.has("--json") && !takes_stdout(arguments);
@@ -139,7 +156,16 @@ Command run_command() {
   command.flags = scenario_flags();
   command.flags.push_back({"--json", "", "", {"print the report as JSON", "imprime el informe como JSON"}});
   for (Flag& flag : run_file_flags()) command.flags.push_back(std::move(flag));
+  for (Flag& flag : answer_file_flags()) {
+    flag.group = FlagGroup::files;
+    command.flags.push_back(flag);
+  }
   const std::vector<Flag> own = {
+      {"--predict",
+       "",
+       "",
+       {"first ask the scenario's questions, and judge your answers",
+        "hace antes las preguntas del escenario y corrige sus respuestas"}},
       {"--no-lanes", "", "", {"leave out the picture", "omite el dibujo"}},
       {"--details",
        "",

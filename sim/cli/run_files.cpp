@@ -67,6 +67,15 @@ std::optional<ClockKind> clocks_of(const Arguments& arguments, std::uint32_t nod
 
 }  // namespace
 
+std::vector<Flag> answer_file_flags() {
+  return {{"--answers",
+           "",
+           "FILE",
+           {"save your predictions as a CSV file, to hand in",
+            "guarda sus predicciones en un archivo CSV, para entregarlo"}},
+          {"--name", "", "NAME", {"your name, for that file", "su nombre, para ese archivo"}}};
+}
+
 std::vector<Flag> run_file_flags() {
   std::vector<Flag> flags = {
       {"--trace",

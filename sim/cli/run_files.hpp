@@ -21,6 +21,9 @@ namespace netsplit::cli {
 /// The flags that name such files, and those that say what is in them.
 std::vector<Flag> run_file_flags();
 
+/// --answers and --name: the file with a student's predictions.
+std::vector<Flag> answer_file_flags();
+
 /// The names of a picture, which people read: faults have their titles.
 class PictureNames final : public BlueprintNames {
  public:

@@ -22,6 +22,9 @@ std::span<const FileTemplate> protocol_files();
 /// The files of a new strategy.
 std::span<const FileTemplate> strategy_files();
 
+/// The files of a new course, from its folder. @version@ stands for the version of netsplit.
+std::span<const FileTemplate> course_files();
+
 struct ScenarioTemplate {
   std::string_view name;
   Text about;

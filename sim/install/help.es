@@ -14,10 +14,11 @@ Decidir      compare     busca la mejor configuración con muchas semillas
              decide      predice qué lado de un clúster Akka o Pekko sobrevive
              hunt        busca cortes y caídas que hagan fallar una expectativa
              batch       ejecuta miles de semillas y guarda los resultados
-Escribir     new         crea un escenario, un protocolo o una estrategia
+Escribir     new         crea un escenario, un curso, un protocolo o una estrategia
              check       ejecuta escenarios y variantes, y dice cuáles fallan
              schema      imprime el JSON Schema, para el autocompletado
-Enseñar      page        convierte escenarios en lecciones para el navegador
+Enseñar      course      sigue un curso: lecciones, predicciones y ejercicios
+             page        convierte escenarios en lecciones para el navegador
              notebook    ejecuta un cuaderno de Jupyter con sus gráficas
 Comprobar    verify      repite ejecuciones guardadas y compara el resultado
              audit       detecta protocolos que no son deterministas
@@ -48,6 +49,8 @@ Cambiar la ejecución
 
 Cambiar el informe
   --json                  imprime el informe como JSON
+  --predict               hace antes las preguntas del escenario y corrige sus
+                          respuestas
   --no-lanes              omite el dibujo
   --details               añade cada evento, lo que afirma cada expectativa y
                           las ocho falacias
@@ -80,6 +83,9 @@ Escribir archivos
   --window A..B           escribe en los archivos solo ese tiempo: 29s..33s
   --svg-window A..B       el tiempo que dibuja --svg. Por defecto, un intervalo
                           en torno al primer fallo
+  --answers ARCHIVO       guarda sus predicciones en un archivo CSV, para
+                          entregarlo
+  --name NOMBRE           su nombre, para ese archivo
 
 Ejemplos
   ./netsplit run two-halves                            una partición de la red
@@ -516,19 +522,22 @@ Ejemplos
 
 Código de salida: 0 impreso, 2 entrada incorrecta
 === new
-Crea un escenario, un protocolo o una estrategia que ya funcionan tal cual.
-Uso: ./netsplit new scenario NOMBRE | protocol NOMBRE | strategy NOMBRE
+Crea un escenario, un curso, un protocolo o una estrategia que ya funcionan.
+Uso: ./netsplit new scenario NOMBRE | course CARPETA | protocol NOMBRE |
+       strategy NOMBRE
 
-Un escenario es un archivo de scenarios/. Un protocolo es una carpeta. Una
-estrategia es un archivo con una función que decide qué lado sobrevive. Los
-protocolos y las estrategias traen una prueba, y la compilación los encuentra
-sola. En las fuentes de netsplit van a sim/protocols; en cualquier otro sitio, a
-protocols/ y strategies/, con un CMakeLists.txt que compila netsplit con ellos.
-NOMBRE va en kebab-case. Nunca se sobrescribe un archivo.
+Un escenario es un archivo de scenarios/. Un curso es una carpeta con un
+course.json. Un protocolo es una carpeta. Una estrategia es un archivo con una
+función que decide qué lado sobrevive. Los protocolos y las estrategias traen
+una prueba, y la compilación los encuentra sola. En las fuentes de netsplit van
+a sim/protocols; en cualquier otro sitio, a protocols/ y strategies/, con un
+CMakeLists.txt que compila netsplit con ellos. NOMBRE va en kebab-case. Nunca se
+sobrescribe un archivo.
 
 Opciones
   --template NOMBRE       lo que pasa en el escenario: netsplit, crash u
-                          one-way. Por defecto, netsplit
+                          one-way. Por defecto, netsplit. Para un curso, el
+                          curso que se copia, como distributed-systems
   --dir CARPETA           las fuentes de netsplit o un proyecto propio. Por
                           defecto, la carpeta actual
   --lang en|es            idioma de la salida. Por defecto, el de LANG
@@ -541,6 +550,8 @@ Ejemplos
       una partición para modificar
   ./netsplit new scenario my-crash --template crash
       una caída para modificar
+  ./netsplit new course my-course
+      dos lecciones para modificar
   ./netsplit new protocol my-gossip
       40 líneas, prueba y escenario
   ./netsplit new strategy my-rule
@@ -650,8 +661,8 @@ Opciones:
   -v, --version        imprime la versión
 
 Argumentos:
-  scenario             un nombre, un archivo, - (stdin) o los resultados de un
-                       lote. Por defecto, la página de inicio
+  scenario             un nombre, un archivo, - (stdin), un curso o los
+                       resultados de un lote. Por defecto, la página de inicio
 
 Ejemplos:
   ./netsplit gui two-halves                   una partición de la red
@@ -661,12 +672,13 @@ Código de salida: 0 cerrada, 2 entrada incorrecta
 === page
 Convierte escenarios en lecciones para el navegador: mirar, responder, cortar
 cables.
-Uso: ./netsplit page ESCENARIO… -o PÁGINA
-       ESCENARIO: un nombre, un archivo o una carpeta
+Uso: ./netsplit page ESCENARIO…|CURSO -o PÁGINA
+       ESCENARIO, CURSO: un nombre, un archivo o una carpeta
 
 Opciones
-  -o, --output PÁGINA     la página que se escribe; para varias lecciones, una
-                          carpeta
+  -o, --output PÁGINA     la página que se escribe; para varias lecciones o un
+                          curso, una carpeta. Por defecto, el nombre del
+                          escenario o del curso
   --at MOMENTO            abre la lección en ese momento: 45s
   --recorded              escribe una página más pequeña, que reproduce la
                           ejecución sin poder cambiarla
@@ -692,8 +704,46 @@ Ejemplos
       un solo archivo, que no necesita red
   ./netsplit page scenarios/lessons scenarios/arena -o course
       una carpeta para un sitio web, con página de inicio
+  ./netsplit page distributed-systems -o site
+      un curso: lecciones en orden, con resultados y ejercicios
 
 Código de salida: 0 escrito, 2 entrada incorrecta, 4 falló un protocolo
+=== course
+Sigue un curso: lecciones en orden, con predicciones y ejercicios.
+Uso: ./netsplit course [CURSO] [LECCIÓN]
+       CURSO: una carpeta con un course.json, o un curso incluido. Por defecto,
+       el course.json de la carpeta actual o, si no lo hay, distributed-systems.
+       LECCIÓN: un número, un nombre o next
+
+Si no se indica una lección, muestra la lista y marca las que ya ha hecho. Los
+comandos gui y page también aceptan un curso.
+
+Opciones
+  --exercise              hace el ejercicio de la lección
+  --answers ARCHIVO       guarda sus predicciones en un archivo CSV, para
+                          entregarlo
+  --name NOMBRE           su nombre, para ese archivo
+  --restart               borra su progreso en el curso
+  --claims                imprime en Markdown las afirmaciones del curso, con
+                          sus veredictos y cifras
+  --notes                 imprime en Markdown las notas para el docente, con
+                          todas las respuestas
+  --collect CARPETA       cuenta las respuestas que guardaron los estudiantes y
+                          las muestra junto a las correctas
+  --check                 ejecuta todas las lecciones, ejercicios y cifras, e
+                          informa de los errores
+  --lang en|es            idioma de la salida. Por defecto, el de LANG
+  --color CUÁNDO          colores: auto (por defecto), always o never
+  --ascii                 imprime solo caracteres ASCII
+  -h, --help              imprime esta página
+
+Ejemplos
+  ./netsplit course               las lecciones del curso incluido
+  ./netsplit course next          continúa donde lo dejó
+  ./netsplit course 1 --exercise  el ejercicio de la lección 1
+
+Código de salida: 0 hecho, 1 --check halló un error, 2 entrada errónea, 4 falló
+un protocolo
 === completion
 Imprime el autocompletado para bash o zsh, o la página de manual.
 Uso: ./netsplit completion bash|zsh|man

@@ -56,7 +56,8 @@ class Copy {
       fs::copy(entry.path(), root_ / name, fs::copy_options::recursive);
     }
     std::ofstream script(root_ / "netsplit");
-    script << "#!/bin/bash\nexport NETSPLIT_HOME='" << root_.string() << "'\n";
+    script << "#!/bin/bash\nexport NETSPLIT_HOME='" << root_.string() << "'\n"
+           << "export XDG_STATE_HOME=\"$NETSPLIT_HOME/.state\"\n";
 #ifdef NETSPLIT_GUI_PROGRAM
     script << "if [ \"$1\" = gui ]; then shift; exec -a ./netsplit '" << NETSPLIT_GUI_PROGRAM
            << "' \"$@\"; fi\n";

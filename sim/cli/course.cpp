@@ -1,0 +1,348 @@
+// netsplit course: lists the lessons of a course, takes a student through one, and serves the teacher.
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "sim/base/ascii.hpp"
+#include "sim/base/say.hpp"
+#include "sim/base/shell_word.hpp"
+#include "sim/base/suggest.hpp"
+#include "sim/cli/course_parts.hpp"
+#include "sim/cli/predict.hpp"
+#include "sim/cli/run_files.hpp"
+#include "sim/cli/sentences.hpp"
+#include "sim/course/check.hpp"
+#include "sim/course/documents.hpp"
+#include "sim/course/progress.hpp"
+#include "sim/course/words.hpp"
+#include "sim/scenario/shipped.hpp"
+#include "sim/story/words.hpp"
+#include "sim/trace/output_file.hpp"
+
+namespace netsplit::cli {
+namespace {
+
+constexpr Text kCourseUnknown{"there is no course {}", "no existe el curso {}"};
+constexpr Text kCourseOrLessonUnknown{"there is no course or lesson {}",
+                                      "no existe ningún curso ni lección {}"};
+constexpr Text kCourseUnknownHint{"name a folder with a course.json, or a shipped course: {}",
+                                  "indique una carpeta con un course.json, o un curso incluido: {}"};
+constexpr Text kLessonUnknown{"there is no lesson {}", "no existe la lección {}"};
+constexpr Text kLessonUnknownHint{"write a number from 1 to {}, a lesson's name, or next",
+                                  "escriba un número del 1 al {}, el nombre de una lección o next"};
+constexpr Text kCourseNeedsLesson{"this flag needs a lesson", "esta opción necesita una lección"};
+constexpr Text kCourseIsWhole{"this flag applies to the whole course: leave the lesson out",
+                              "esta opción se aplica a todo el curso: no indique la lección"};
+constexpr Text kCourseOneFlag{"this flag cannot be combined with {}",
+                              "esta opción no se puede combinar con {}"};
+constexpr Text kLessonWithoutExercise{"lesson {} has no exercise", "la lección {} no tiene ejercicio"};
+constexpr Text kLessonHead{"Lesson {0} of {1}: {2} ({3})", "Lección {0} de {1}: {2} ({3})"};
+constexpr Text kLessonPaused{"You stopped in this lesson. To continue:",
+                             "Ha dejado la lección a medias. Para continuar:"};
+constexpr Text kLessonWatch{"To watch this run in a window:", "Para ver esta ejecución en una ventana:"};
+constexpr Text kCourseNotSaved{"your progress is not saved: {}", "no se guarda su progreso: {}"};
+constexpr Text kCourseRestarted{"Your progress in this course is deleted.",
+                                "Se ha borrado su progreso en este curso."};
+constexpr Text kCourseChecked{
+    "ok: {0} {0:lesson|lessons}, {1} {1:exercise|exercises} and {2} {2:figure|figures}",
+    "correcto: {0} {0:lección|lecciones}, {1} {1:ejercicio|ejercicios} y {2} {2:cifra|cifras}"};
+
+constexpr std::string_view kCourseFlags[] = {"--check", "--claims", "--notes", "--collect", "--restart"};
+constexpr std::string_view kLessonFlags[] = {"--exercise", "--answers", "--name"};
+
+/// A student's session with one course.
+class Student {
+ public:
+  /// `named`: the word by which the user named the course; may be empty.
+  Student(const course::Course& course, const std::string& named, const Dialogue& dialogue)
+      : course_(course),
+        dialogue_(dialogue),
+        command_(dialogue.terminal().program + " course" + (named.empty() ? "" : " " + shell_file(named))),
+        file_(course::progress_file(course)),
+        progress_(course::read_progress(file_)) {}
+
+  void list() const {
+    dialogue_.write(course_.title, Ink::bold);
+    if (!course_.about.empty()) dialogue_.write(course_.about);
+    std::size_t title_width = 0;
+    for (const course::Lesson& lesson : course_.lessons)
+      title_width = std::max(title_width, display_width(dialogue_.in(lesson.title)));
+    const course::Lesson* next = progress_.next_in(course_);
+    for (const course::Lesson& lesson : course_.lessons) {
+      if (lesson.number == 1 || course_.lessons[lesson.number - 2].chapter != lesson.chapter) {
+        print(dialogue_.terminal(), "\n");
+        if (!course_.chapters[lesson.chapter].empty())
+          dialogue_.write(course_.chapters[lesson.chapter], Ink::bold);
+      }
+      const char* sign = &lesson == next ? ">" : progress_.done.contains(lesson.name) ? "✔" : " ";
+      print(dialogue_.terminal(),
+            fmt::format("{} {:>2}  {}  {}  {}\n", sign, lesson.number,
+                        pad_right(dialogue_.in(lesson.title), title_width),
+                        pad_left(course::minutes_text(lesson.minutes), 6), printable(lesson.name)));
+    }
+    print_next(next);
+  }
+
+  /// Null if `word` is "next" and all lessons are done. Throws BadInput.
+  const course::Lesson* lesson_called(const std::string& word, const Text& unknown) const {
+    if (const course::Lesson* named = course_.find(word)) return named;
+    if (word == "next") return progress_.next_in(course_);
+    std::vector<std::string> names;
+    for (const course::Lesson& lesson : course_.lessons) {
+      if (word == fmt::to_string(lesson.number)) return &lesson;
+      names.push_back(lesson.name);
+    }
+    const auto near = nearest(word, std::span<const std::string>(names));
+    throw BadInput("course", say(unknown, shown(word)),
+                   near ? say(sentence::did_you_mean, *near) : say(kLessonUnknownHint, names.size()));
+  }
+
+  void take(const course::Lesson& lesson, const Arguments& arguments) {
+    check_answer_file(arguments);
+    const course::Quiz quiz = course::quiz_of(course::prepare(lesson.run));
+    print_head(lesson);
+    dialogue_.paragraph(lesson.before.empty() ? quiz.blueprint->scenario.about : lesson.before);
+    progress_.begin(lesson);
+    try {
+      ask_predictions(quiz, progress_.guesses[lesson.name], arguments, dialogue_.terminal(),
+                      [this](Duration at) {
+                        progress_.at = at;
+                        save();
+                      });
+    } catch (const EndOfInput&) {
+      dialogue_.paragraph(say(kLessonPaused));
+      return print_command(fmt::to_string(lesson.number));
+    }
+    progress_.finish(lesson);
+    save();
+    print_end(lesson);
+    print_next(course_.after(lesson) != nullptr ? course_.after(lesson) : progress_.next_in(course_));
+  }
+
+  void exercise(const course::Lesson& lesson) const {
+    if (!lesson.exercise) throw BadInput("--exercise", say(kLessonWithoutExercise, lesson.number));
+    course::prepare(lesson.exercise->run);
+    dialogue_.write(joined(say(course::words::exercise), ": ", course::heading_of(lesson)), Ink::bold);
+    try {
+      do_exercise(*lesson.exercise, dialogue_);
+    } catch (const EndOfInput&) {
+      return;  // The student gives up.
+    }
+  }
+
+  void restart() const {
+    if (!file_.empty()) std::filesystem::remove(file_);
+    dialogue_.write(say(kCourseRestarted));
+  }
+
+ private:
+  /// A lesson goes on without a place to save, and says so once.
+  void save() {
+    try {
+      course::write_progress(file_, progress_);
+    } catch (const OutputError& error) {
+      complain(dialogue_.terminal(), format(dialogue_.terminal().language, kCourseNotSaved, error.message()));
+      file_.clear();
+    }
+  }
+
+  void print_command(const std::string& words) const {
+    print(dialogue_.terminal(),
+          fmt::format("  {} {}{}\n", command_, words, dialogue_.terminal().language_flag));
+  }
+
+  void print_head(const course::Lesson& lesson) const {
+    dialogue_.write(say(kLessonHead, lesson.number, course_.lessons.size(), lesson.title,
+                        course::minutes_text(lesson.minutes)),
+                    Ink::bold);
+    if (const UserText bases = course::bases_of(lesson, course_); !bases.empty())
+      dialogue_.write(bases, Ink::dim);
+  }
+
+  void print_end(const course::Lesson& lesson) const {
+    const Terminal& terminal = dialogue_.terminal();
+    dialogue_.paragraph(lesson.after);
+    if (!lesson.takeaway.empty())
+      dialogue_.paragraph(joined(say(course::words::takeaway), ": ", lesson.takeaway), Ink::bold);
+    dialogue_.paragraph(say(kLessonWatch));
+    print(terminal, "  " + run_line(lesson.run, terminal, "gui") + "\n");
+    if (!lesson.tries.empty()) dialogue_.paragraph(say(course::words::try_this), Ink::bold);
+    for (const course::Try& further : lesson.tries) {
+      dialogue_.write(further.says, Ink::plain, "- ");
+      print(terminal,
+            "  " + run_line(further.run, terminal) + (has_questions(further.run) ? " --predict" : "") + "\n");
+    }
+    if (!lesson.exercise) return;
+    dialogue_.paragraph(say(course::words::exercise), Ink::bold);
+    dialogue_.write(lesson.exercise->task);
+    print_command(fmt::format("{} --exercise", lesson.number));
+  }
+
+  /// False for a broken run: its own command reports that.
+  static bool has_questions(const course::Run& run) {
+    try {
+      return course::has_questions(course::prepare(run)->scenario);
+    } catch (const BadInput&) {
+      return false;
+    }
+  }
+
+  void print_next(const course::Lesson* next) const {
+    const UserText done =
+        say(course::words::lessons_done, progress_.done_in(course_), course_.lessons.size());
+    if (next == nullptr) return dialogue_.paragraph(say(course::words::all_done));
+    dialogue_.paragraph(joined(
+        done, ". ", say(course::words::time_left, course::minutes_text(progress_.minutes_left_in(course_)))));
+    dialogue_.write(joined(say(progress_.heading_for(*next)), ": ", course::heading_of(*next)));
+    print_command(fmt::to_string(next->number));
+  }
+
+  const course::Course& course_;
+  const Dialogue& dialogue_;
+  std::string command_, file_;
+  course::Progress progress_;
+};
+
+int check_whole(const course::Course& course, const Problems& warnings, const Dialogue& dialogue) {
+  const Terminal& terminal = dialogue.terminal();
+  Problems problems = course::check_course(course, [&](std::size_t done, std::size_t all) {
+    if (terminal.progress) fmt::print(stderr, "\r{}/{}", done, all);
+  });
+  if (terminal.progress) fmt::print(stderr, "\r\x1b[K");
+  // A missing scenario is an error now.
+  const std::vector<Problem> errors = problems.sorted();
+  for (const Problem& warning : warnings.sorted())
+    if (std::none_of(errors.begin(), errors.end(),
+                     [&](const Problem& error) { return error.message.en == warning.message.en; }))
+      problems.add(warning);
+  if (!problems.empty()) complain(terminal, problems);
+  if (problems.has_errors()) return exit_code::not_as_stated;
+  const auto exercises = std::count_if(course.lessons.begin(), course.lessons.end(),
+                                       [](const course::Lesson& one) { return one.exercise.has_value(); });
+  dialogue.write(say(kCourseChecked, course.lessons.size(), exercises, course::figures_in(course)));
+  return exit_code::as_stated;
+}
+
+void check_course_flags(const Arguments& arguments, bool has_lesson) {
+  std::string_view first;
+  for (const std::string_view flag : kCourseFlags) {
+    if (!arguments.has(flag)) continue;
+    if (has_lesson) throw BadInput(std::string(flag), say(kCourseIsWhole));
+    if (!first.empty()) throw BadInput(std::string(flag), say(kCourseOneFlag, first));
+    first = flag;
+  }
+  for (const std::string_view flag : kLessonFlags)
+    if (arguments.has(flag) && !has_lesson) throw BadInput(std::string(flag), say(kCourseNeedsLesson));
+  if (arguments.has("--exercise") && arguments.has("--answers"))
+    throw BadInput("--answers", say(kCourseOneFlag, "--exercise"));
+}
+
+/// The file of the course. A single word that names no course is a lesson of the default course.
+std::string course_file_of(const std::vector<std::string>& words) {
+  if (std::string named = words.empty() ? std::string() : course::find_course(words[0]); !named.empty())
+    return named;
+  std::error_code none;
+  // The reader reports what a file lacks.
+  if (!words.empty() && std::filesystem::is_regular_file(words[0], none)) return words[0];
+  const bool may_be_lesson =
+      words.empty() || (words.size() == 1 && words[0].find_first_of("/.") == std::string::npos);
+  if (std::string usual = may_be_lesson ? course::default_course() : std::string(); !usual.empty())
+    return usual;
+  throw BadInput("course", say(kCourseUnknown, shown(words.empty() ? "course.json" : words[0], 100)),
+                 say(kCourseUnknownHint, fmt::format("{}", fmt::join(course::shipped_courses(), ", "))));
+}
+
+int act_on_course(const Arguments& arguments, const Terminal& terminal) {
+  const std::vector<std::string>& words = arguments.words();
+  const std::string file = course_file_of(words);
+  const bool is_named = !words.empty() && (file == words[0] || !course::find_course(words[0]).empty());
+  const bool has_lesson = words.size() > (is_named ? 1U : 0U);
+  Problems problems;
+  const auto course = course::read_course(file, problems);
+  if (!course) throw BadInput(std::move(problems));
+  const Dialogue dialogue(terminal);
+  Student student(*course, is_named ? words[0] : "", dialogue);
+  const course::Lesson* lesson =
+      has_lesson ? student.lesson_called(words.back(), is_named ? kLessonUnknown : kCourseOrLessonUnknown)
+                 : nullptr;
+  check_course_flags(arguments, has_lesson);
+  if (arguments.has("--check")) return check_whole(*course, problems, dialogue);
+  const auto notes =
+      arguments.has("--notes") ? course::notes_document(*course, terminal.language, problems) : std::nullopt;
+  if (problems.has_errors()) throw BadInput(std::move(problems));
+  if (!problems.empty() && lesson == nullptr) complain(terminal, problems);
+
+  if (notes) print(terminal, *notes);
+  else if (arguments.has("--claims")) print(terminal, course::claims_document(*course, terminal.language));
+  else if (arguments.has("--collect")) print_tally(*course, arguments.values("--collect"), dialogue);
+  else if (arguments.has("--restart")) student.restart();
+  else if (lesson == nullptr) student.list();
+  else if (arguments.has("--exercise")) student.exercise(*lesson);
+  else student.take(*lesson, arguments);
+  return exit_code::as_stated;
+}
+
+}  // namespace
+
+std::string run_line(const course::Run& run, const Terminal& terminal, std::string_view verb) {
+  course::Run from_here = run;
+  if (!run.path.empty()) from_here.scenario = scenario_word(run.path);
+  return printable(fmt::format("{} {} {}{}", terminal.program, verb, course::run_words(from_here),
+                               terminal.language_flag));
+}
+
+Command course_command() {
+  Command command;
+  command.word = "course";
+  command.about = {"Follow a course: lessons in order, with predictions and exercises.",
+                   "Sigue un curso: lecciones en orden, con predicciones y ejercicios."};
+  command.usage = "[COURSE] [LESSON]";
+  command.operands = {
+      "COURSE: a folder with a course.json, or a shipped course. Default: course.json of the current folder, "
+      "otherwise distributed-systems. LESSON: a number, a name, or next",
+      "COURSE: una carpeta con un course.json, o un curso incluido. Por defecto, el course.json de la carpeta "
+      "actual o, si no lo hay, distributed-systems. LESSON: un número, un nombre o next"};
+  command.more = {
+      "Without a lesson, it lists the lessons and marks those that you have done. The commands gui and page also take a course.",
+      "Si no se indica una lección, muestra la lista y marca las que ya ha hecho. Los comandos gui y page también aceptan un curso."};
+  command.flags = {
+      {"--exercise", "", "", {"do the exercise of the lesson", "hace el ejercicio de la lección"}}};
+  for (const Flag& flag : answer_file_flags()) command.flags.push_back(flag);
+  const std::vector<Flag> of_course = {
+      {"--restart", "", "", {"delete your progress in the course", "borra su progreso en el curso"}},
+      {"--claims",
+       "",
+       "",
+       {"print the claims of the course with their verdicts and figures, as Markdown",
+        "imprime en Markdown las afirmaciones del curso, con sus veredictos y cifras"}},
+      {"--notes",
+       "",
+       "",
+       {"print the teacher's notes with all answers, as Markdown",
+        "imprime en Markdown las notas para el docente, con todas las respuestas"}},
+      {"--collect",
+       "",
+       "FOLDER",
+       {"count the answers that students saved, and print them beside the truth",
+        "cuenta las respuestas que guardaron los estudiantes y las muestra junto a las correctas"},
+       true},
+      {"--check",
+       "",
+       "",
+       {"run every lesson, exercise and figure, and report what is wrong",
+        "ejecuta todas las lecciones, ejercicios y cifras, e informa de los errores"}}};
+  command.flags.insert(command.flags.end(), of_course.begin(), of_course.end());
+  command.exit = {"0 done, 1 --check found an error, 2 wrong input, 4 protocol crashed",
+                  "0 hecho, 1 --check halló un error, 2 entrada errónea, 4 falló un protocolo"};
+  command.examples = {{"course", {"the lessons of the shipped course", "las lecciones del curso incluido"}},
+                      {"course next", {"continue where you stopped", "continúa donde lo dejó"}},
+                      {"course 1 --exercise", {"the exercise of lesson 1", "el ejercicio de la lección 1"}}};
+  command.most_words = 2;
+  command.act = act_on_course;
+  return command;
+}
+
+}  // namespace netsplit::cli

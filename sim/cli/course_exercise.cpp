@@ -1,0 +1,113 @@
+// The exercise of a lesson in the terminal.
+
+#include <algorithm>
+#include <cmath>
+
+#include "sim/base/say.hpp"
+#include "sim/base/typed_time.hpp"
+#include "sim/cli/course_parts.hpp"
+#include "sim/course/mystery.hpp"
+#include "sim/course/puzzle.hpp"
+#include "sim/course/words.hpp"
+#include "sim/story/words.hpp"
+
+namespace netsplit::cli {
+namespace {
+
+constexpr Text kExerciseAgain{"Try again, or press Ctrl-D to stop.",
+                              "Inténtelo otra vez, o pulse Ctrl-D para dejarlo."};
+constexpr Text kExerciseReport{"The report of this run:", "El informe de esta ejecución:"};
+constexpr Text kMysteryTimePrompt{"A time: ", "Un instante: "};
+constexpr Text kMysteryTimeAgain{"Type a time within the run, such as 45 s or 1:30.",
+                                 "Escriba un instante de la ejecución, como 45 s o 1:30."};
+
+void do_puzzle(const course::Exercise& exercise, const Dialogue& dialogue) {
+  course::PuzzleJudge judge(exercise);
+  for (;;) {
+    course::Choice choice;
+    for (const course::Puzzle::Setting& setting : std::get<course::Puzzle>(exercise.kind).settings) {
+      dialogue.paragraph(setting.title, Ink::bold);
+      std::vector<UserText> titles;
+      titles.reserve(setting.options.size());
+      for (const auto& option : setting.options) titles.push_back(option.title);
+      choice.push_back(dialogue.choose(titles, false).value_or(0));
+    }
+    const course::Attempt attempt = judge.judge(choice);
+    const bool is_solved = attempt.result == course::Attempt::Result::solved;
+    print(dialogue.terminal(), "\n");
+    for (const course::Attempt::Check& check : attempt.checks)
+      dialogue.write(check.says, Ink::plain, std::string(check.sign()) + " ");
+    dialogue.write(attempt.verdict, is_solved ? Ink::green : Ink::yellow);
+    dialogue.write(say(kExerciseReport), Ink::dim);
+    print(dialogue.terminal(), "  " + run_line(judge.run_of(choice), dialogue.terminal()) + "\n");
+    if (is_solved) return;
+    dialogue.write(say(kExerciseAgain));
+  }
+}
+
+/// One character for each interval.
+std::string bars_of(const course::Case::Curve& curve, bool is_ascii) {
+  constexpr std::string_view kBars[] = {" ", "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"}, kDigits = " 12345678";
+  std::string bars;
+  for (const double share : curve.shares) {
+    const auto level = static_cast<std::size_t>(std::ceil(share * 8));
+    bars += is_ascii ? kDigits.substr(level, 1) : kBars[level];
+  }
+  return bars;
+}
+
+void print_curves(const course::Case& mystery, const Dialogue& dialogue) {
+  const Terminal& terminal = dialogue.terminal();
+  constexpr std::size_t kTickEvery = 10;
+  std::string axis;
+  for (std::size_t i = 0; i <= course::Case::kIntervals; i += kTickEvery) {
+    const Duration time =
+        mystery.length / std::int64_t{course::Case::kIntervals} * static_cast<std::int64_t>(i);
+    constexpr Duration kSecond = std::chrono::seconds{1};
+    const std::string label = mystery.length <= kSecond * 3600 && time % kSecond == Duration{0}
+                                  ? count_text(time / kSecond) + " s"
+                                  : duration_text(time, terminal.language);
+    axis = pad_right(axis, i) + "|" + label;
+  }
+  print(terminal, "\n");
+  for (const course::Case::Curve& curve : mystery.curves) {
+    dialogue.write(with_remark(curve.title, say(course::words::largest, curve.largest)));
+    print(terminal, "  |" + bars_of(curve, terminal.ascii) + "|\n");
+  }
+  print(terminal, "   " + axis + "\n");
+}
+
+void do_mystery(const course::Exercise& exercise, const Dialogue& dialogue) {
+  const course::Case mystery = course::case_of(exercise);
+  print_curves(mystery, dialogue);
+  course::Diagnosis diagnosis;
+  dialogue.paragraph(say(course::kAskWhere), Ink::bold);
+  diagnosis.node = dialogue.choose(mystery.nodes, false).value_or(0);
+  dialogue.paragraph(say(course::kAskWhat), Ink::bold);
+  diagnosis.kind = dialogue.choose(course::fault_kinds(), false).value_or(0);
+  dialogue.paragraph(say(course::kAskWhen), Ink::bold);
+  const auto accept = [&](const std::string& line) {
+    const auto read = read_time(line);
+    const auto* time = std::get_if<Duration>(&read);
+    if (time != nullptr) diagnosis.begins = *time;
+    return time != nullptr && *time <= mystery.length;
+  };
+  dialogue.ask(kMysteryTimePrompt, accept, kMysteryTimeAgain);
+  print(dialogue.terminal(), "\n");
+  const auto findings = course::judge(mystery, diagnosis);
+  for (const course::Finding& finding : findings)
+    dialogue.compare(finding.asked, finding.said, finding.truth, finding.is_right);
+  const auto right = std::count_if(findings.begin(), findings.end(),
+                                   [](const course::Finding& one) { return one.is_right; });
+  dialogue.write(say(course::words::score, right, findings.size()));
+}
+
+}  // namespace
+
+void do_exercise(const course::Exercise& exercise, const Dialogue& dialogue) {
+  dialogue.paragraph(exercise.task);
+  if (std::holds_alternative<course::Mystery>(exercise.kind)) do_mystery(exercise, dialogue);
+  else do_puzzle(exercise, dialogue);
+}
+
+}  // namespace netsplit::cli

@@ -1,0 +1,232 @@
+#include "sim/cli/predict.hpp"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "sim/base/name_marks.hpp"
+#include "sim/base/say.hpp"
+#include "sim/cli/dialogue.hpp"
+#include "sim/cli/output_paths.hpp"
+#include "sim/cli/scenario_flags.hpp"
+#include "sim/course/answer_file.hpp"
+#include "sim/course/words.hpp"
+#include "sim/story/report.hpp"
+#include "sim/story/words.hpp"
+#include "sim/trace/output_file.hpp"
+
+namespace netsplit::cli {
+namespace {
+
+constexpr Text kPredictQuestion{"Question {0} of {1}, at {2}", "Pregunta {0} de {1}, a los {2}"};
+constexpr Text kPredictStop{"At {}", "A los {}"};
+constexpr Text kPredictEarlier{"({0} earlier {0:event|events} not shown)",
+                               "({0} {0:suceso anterior|sucesos anteriores} sin mostrar)"};
+constexpr Text kPredictNumber{"A number (Enter skips): ", "Un número (Intro para saltarla): "};
+constexpr Text kPredictNumberAgain{"Type a number or a time, such as 12 or 20 s.",
+                                   "Escriba un número o un tiempo, como 12 o 20 s."};
+constexpr Text kPredictNode{"A node (Enter skips): ", "Un nodo (Intro para saltarla): "};
+constexpr Text kPredictNodeAgain{"Type the name of a node.", "Escriba el nombre de un nodo."};
+constexpr Text kPredictKept{"You answered: {}", "Su respuesta: {}"};
+constexpr Text kPredictUnanswerable{"In this run the question has no answer: {}",
+                                    "En esta ejecución la pregunta no tiene respuesta: {}"};
+constexpr Text kPredictResults{"Your predictions", "Sus predicciones"};
+constexpr Text kPredictSaved{"Your answers are in {}.", "Sus respuestas están en {}."};
+constexpr Text kPredictNothing{"this scenario asks no question", "este escenario no hace ninguna pregunta"};
+constexpr Text kPredictNothingHint{"add a bookmark with \"ask\", or leave the flag out",
+                                   "añada un marcador con \"ask\" o quite la opción"};
+constexpr Text kPredictNameAlone{"this flag needs --answers", "esta opción necesita --answers"};
+constexpr Text kPredictInputEnded{"The input ended before the last question.",
+                                  "La entrada terminó antes de la última pregunta."};
+
+/// Lines of the story before one stop, and nodes that are offered as an answer.
+constexpr std::size_t kLinesPerStop = 8, kOfferedNodes = 40;
+
+using Happening = RunReport::Happening;
+
+/// What a run has shown until each of its stops.
+class Walk {
+ public:
+  Walk(const Blueprint& blueprint, const Dialogue& dialogue) : dialogue_(dialogue) {
+    for (const Bookmark& bookmark : blueprint.scenario.bookmarks)
+      if (!bookmark.words().empty() || !bookmark.tables.empty()) stops_.push_back(&bookmark);
+    std::stable_sort(stops_.begin(), stops_.end(),
+                     [](const Bookmark* a, const Bookmark* b) { return a->at < b->at; });
+    Simulation simulation(with_quoted_names(blueprint));
+    Story story(simulation);
+    simulation.observe(&story);
+    std::vector<Stop> looks;
+    tables_.resize(stops_.size());
+    for (std::size_t i = 0; i < stops_.size(); ++i)
+      if (!stops_[i]->tables.empty())
+        looks.push_back(
+            {kStart + stops_[i]->at, [&, i] { tables_[i] = show_tables(*stops_[i], simulation); }});
+    run_to_end(simulation, dialogue.terminal(), true, looks);
+    simulation.observe(nullptr);
+    story.settle();
+    happened_ = make_happenings(simulation, story, true);
+  }
+
+  const std::vector<const Bookmark*>& stops() const { return stops_; }
+
+  /// Prints what happened since the last call, but nothing that lies after this time.
+  void tell_until(Duration time) {
+    const std::size_t first = told_;
+    while (told_ < happened_.size() && happened_[told_].time <= kStart + time) ++told_;
+    if (told_ > first) print(dialogue_.terminal(), "\n");
+    const std::size_t skipped = told_ - first > kLinesPerStop + 1 ? told_ - first - kLinesPerStop : 0;
+    const auto is_skipped = [&](std::size_t i) { return i < first + skipped && !happened_[i].is_fault(); };
+    std::size_t left_out = 0;
+    for (std::size_t i = first; i < told_; ++i) left_out += is_skipped(i) ? 1 : 0;
+    if (left_out > 0) dialogue_.write(say(kPredictEarlier, left_out), Ink::dim, "  ");
+    for (std::size_t i = first; i < told_; ++i)
+      if (!is_skipped(i)) tell(happened_[i], kStart + time);
+  }
+
+  void show_tables_of(std::size_t stop) const {
+    TextPage page(dialogue_.terminal().colour);
+    write_tables(page, tables_[stop], dialogue_.terminal().language, 2);
+    print(dialogue_.terminal(), page.text());
+  }
+
+ private:
+  void tell(const Happening& line, SimTime now) const {
+    constexpr std::size_t kTimeWidth = 14;
+    const auto so_far = std::find_if(line.so_far.begin(), line.so_far.end(),
+                                     [now](const auto& told) { return now < told.until; });
+    const UserText& says = line.is_fault()               ? line.whole
+                           : so_far != line.so_far.end() ? so_far->says
+                                                         : line.says;
+    const std::string time = moment_text(line.time.time_since_epoch(), dialogue_.terminal().language);
+    dialogue_.write({plain_names(says.en), plain_names(says.es)}, line.is_fault() ? Ink::yellow : Ink::plain,
+                    pad_left(time, kTimeWidth) + "  ");
+  }
+
+  const Dialogue& dialogue_;
+  std::vector<const Bookmark*> stops_;
+  /// For each stop.
+  std::vector<ShownMoment> tables_;
+  std::vector<Happening> happened_;
+  std::size_t told_ = 0;
+};
+
+std::string short_names_of(const Scenario& scenario) {
+  const auto& names = scenario.node_names;
+  const auto shown_end = names.begin() + static_cast<std::ptrdiff_t>(std::min(names.size(), kOfferedNodes));
+  return fmt::format("{}{}", fmt::join(names.begin(), shown_end, ", "), shown_end == names.end() ? "" : " …");
+}
+
+/// Nothing if the student skips the question.
+std::optional<course::Guess> ask_guess(const course::Quiz::Item& item, const Scenario& scenario,
+                                       const Dialogue& dialogue) {
+  const Question& question = *item.bookmark.question;
+  if (std::holds_alternative<Question::Number>(question.answer)) {
+    const auto accept = [&](const std::string& line) {
+      return line.empty() || course::is_right(question, item.answer, line).has_value();
+    };
+    const std::string typed = dialogue.ask(kPredictNumber, accept, kPredictNumberAgain);
+    return typed.empty() ? std::nullopt : std::optional<course::Guess>(typed);
+  }
+  if (std::holds_alternative<Question::Node>(question.answer)) {
+    dialogue.write(both(short_names_of(scenario)), Ink::plain, "  ");
+    const auto accept = [&](const std::string& line) {
+      return line.empty() || course::read_guess(line, question, scenario).has_value();
+    };
+    return course::read_guess(dialogue.ask(kPredictNode, accept, kPredictNodeAgain), question, scenario);
+  }
+  std::vector<UserText> offers;
+  for (const Question::Option& option : std::get<std::vector<Question::Option>>(question.answer))
+    offers.push_back(option.says);
+  const auto chosen = dialogue.choose(offers, true);
+  return chosen ? std::optional<course::Guess>(*chosen) : std::nullopt;
+}
+
+void ask_question(const course::Quiz& quiz, const course::Quiz::Item& item, course::Guesses& guesses,
+                  const Dialogue& dialogue) {
+  const Scenario& scenario = quiz.blueprint->scenario;
+  dialogue.write(item.bookmark.question->text);
+  if (item.answer.right.empty())
+    return dialogue.write(say(kPredictUnanswerable, item.answer.trouble), Ink::yellow);
+  if (const UserText said = course::prediction_of(quiz, item, guesses).said; !said.empty())
+    return dialogue.write(say(kPredictKept, said), Ink::dim);
+  if (const auto guess = ask_guess(item, scenario, dialogue))
+    guesses[course::key_of(item.bookmark)] =
+        course::words_of(*guess, *item.bookmark.question, scenario).in(Language::english);
+}
+
+void print_predictions(const course::Quiz& quiz, const course::Guesses& guesses, const Dialogue& dialogue) {
+  if (quiz.items.empty()) return;
+  dialogue.paragraph(say(kPredictResults), Ink::bold);
+  std::size_t right = 0, asked = 0;
+  for (const course::Quiz::Item& item : quiz.items) {
+    if (item.answer.right.empty()) continue;
+    const course::Prediction prediction = course::prediction_of(quiz, item, guesses);
+    ++asked;
+    right += prediction.is_right.value_or(false) ? 1 : 0;
+    dialogue.compare(item.bookmark.question->text, prediction.said, item.answer.right, prediction.is_right);
+  }
+  dialogue.write(say(course::words::score, right, asked));
+}
+
+void conclude(const course::Quiz& quiz, const course::Guesses& guesses, const Arguments& arguments,
+              const Dialogue& dialogue) {
+  print_predictions(quiz, guesses, dialogue);
+  const auto file = arguments.value("--answers");
+  if (!file) return;
+  write_file(*file, course::answer_table(arguments.value("--name").value_or(""), quiz, guesses,
+                                         dialogue.terminal().language));
+  dialogue.write(say(kPredictSaved, *file));
+}
+
+}  // namespace
+
+void check_answer_file(const Arguments& arguments) {
+  if (const auto file = arguments.value("--answers")) check_output_path("--answers", *file, {"csv"});
+  else if (arguments.has("--name")) throw BadInput("--name", say(kPredictNameAlone));
+}
+
+void ask_predictions(const course::Quiz& quiz, course::Guesses& guesses, const Arguments& arguments,
+                     const Terminal& terminal, const std::function<void(Duration)>& on_stop) {
+  const Dialogue dialogue(terminal);
+  const Scenario& scenario = quiz.blueprint->scenario;
+  Walk walk(*quiz.blueprint, dialogue);
+  std::size_t asked = 0;
+  for (std::size_t i = 0; i < walk.stops().size(); ++i) {
+    const Bookmark* stop = walk.stops()[i];
+    walk.tell_until(stop->at);
+    const UserText time = both(stop->at);
+    dialogue.paragraph(
+        stop->question ? say(kPredictQuestion, asked + 1, quiz.items.size(), time) : say(kPredictStop, time),
+        Ink::bold);
+    if (!stop->says.empty()) dialogue.write(stop->says);
+    walk.show_tables_of(i);
+    if (on_stop) on_stop(stop->at);
+    if (!stop->question) continue;
+    ask_question(quiz, quiz.items[asked++], guesses, dialogue);
+    if (on_stop) on_stop(stop->at);
+  }
+  walk.tell_until(scenario.length);
+  conclude(quiz, guesses, arguments, dialogue);
+}
+
+void predict_run(const std::shared_ptr<const Blueprint>& blueprint, const Arguments& arguments,
+                 const Terminal& terminal) {
+  check_answer_file(arguments);
+  if (!course::has_questions(blueprint->scenario))
+    throw BadInput("--predict", say(kPredictNothing), say(kPredictNothingHint));
+  const Dialogue dialogue(terminal);
+  const course::Quiz quiz = course::quiz_of(blueprint);
+  course::Guesses guesses;
+  // The description of a variant often gives the answers away.
+  const Scenario& scenario = blueprint->scenario;
+  dialogue.write(joined(with_remark(scenario.called(), scenario.variant_called()), ": ", scenario.about));
+  try {
+    ask_predictions(quiz, guesses, arguments, terminal);
+  } catch (const EndOfInput&) {
+    dialogue.write(say(kPredictInputEnded), Ink::yellow);
+    conclude(quiz, guesses, arguments, dialogue);
+  }
+  print(terminal, "\n");
+}
+
+}  // namespace netsplit::cli
