@@ -49,7 +49,8 @@ int complain(const std::string& text) {
 /// Until the run is on record and the playhead's state is there; without a scenario, all of the start page.
 void settle(const Desk& desk, const MainWindow& window) {
   const auto is_settled = [&] {
-    return desk.blueprint() ? desk.is_settled() : window.start_page().is_complete();
+    return desk.blueprint() ? desk.is_settled()
+                            : !window.start_page().isVisible() || window.start_page().is_complete();
   };
   while (!is_settled()) QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents, 50);
   QCoreApplication::processEvents();
@@ -138,8 +139,9 @@ int run(const Options& options) {
     QCoreApplication::processEvents();
     window.resize(size);
   }
-  if (!options.scenario.empty()) {
-    const Problems problems = window.open(options.scenario, options.overrides);
+  if (!options.scenario.empty() || !options.course.empty()) {
+    const Problems problems = options.course.empty() ? window.open(options.scenario, options.overrides)
+                                                     : window.open_course(options.course);
     if (problems.has_errors() && draws) throw BadInput(problems);
     if (problems.has_errors()) window.show_problems(problems);
     if (desk.blueprint()) {

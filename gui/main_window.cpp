@@ -43,6 +43,7 @@ constexpr Text play{"▶ play", "▶ reproducir"};
 constexpr Text step_on{"event ▶", "evento ▶"};
 constexpr Text to_end{"▶|", "▶|"};
 constexpr Text start_page{"Start page", "Página de inicio"};
+constexpr Text course_page{"Course", "Curso"};
 constexpr Text open_file{"Open…", "Abrir…"};
 constexpr Text save_file{"Save the scenario as…", "Guardar el escenario como…"};
 constexpr Text quit{"Quit", "Salir"};
@@ -261,6 +262,7 @@ void MainWindow::build_transport() {
 void MainWindow::build_menus() {
   QMenu* file = add_menu(sentence::menu_file);
   add(file, sentence::start_page, Qt::ALT | Qt::Key_Home, [this] { show_start_page(true); });
+  add(file, sentence::course_page, Qt::ALT | Qt::Key_End, [this] { show_course(); });
   add(file, sentence::open_file, QKeySequence::Open, [this] { ask_open(); });
   add(file, sentence::results_open, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O),
       [this] { ask_open_results(); });
@@ -314,6 +316,7 @@ Pane* MainWindow::alone(const std::string& name, QSize size) {
 Problems MainWindow::open(const std::string& path, const Overrides& overrides) {
   Problems problems = desk_.open(path, overrides);
   if (!problems.has_errors()) show_start_page(false);
+  if (!problems.has_errors() && view_ == View::course) show_view(View::lesson);
   if (const std::string left = desk_.left_edits(); !problems.has_errors() && !left.empty())
     statusBar()->showMessage(desk_.text(sentence::left_edits, left));
   return problems;
@@ -358,7 +361,8 @@ void MainWindow::refresh(Change change) {
   speed_text_->setText(desk_.text(sentence::speed_text, number_text(desk_.speed(), 3, desk_.language())));
   play_->setText(desk_.text(desk_.is_playing() ? sentence::pause : sentence::play));
   for (QAction* action : for_message_) action->setEnabled(selected_flight() != kNone);
-  for (QAction* action : for_bookmarks_) action->setEnabled(desk_.blueprint() != nullptr);
+  for (QAction* action : for_bookmarks_)
+    action->setEnabled(desk_.blueprint() != nullptr || view_ == View::course);
   undo_->setEnabled(desk_.draft().can_undo());
   redo_->setEnabled(desk_.draft().can_redo());
   if (desk_.blueprint()) setWindowTitle(title());
@@ -437,10 +441,19 @@ bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
   if (event->type() != QEvent::ShortcutOverride) return QMainWindow::eventFilter(watched, event);
   const int key = static_cast<QKeyEvent*>(event)->key();
   if (qobject_cast<QLineEdit*>(watched) != nullptr) {
-    const bool is_for_all = key == Qt::Key_Escape || (key >= Qt::Key_F1 && key <= Qt::Key_F35) ||
+    const bool has_alt = static_cast<QKeyEvent*>(event)->modifiers() == Qt::AltModifier;
+    const bool is_for_all = key == Qt::Key_Escape ||
+                            (has_alt && (key == Qt::Key_End || key == Qt::Key_Home)) ||
+                            (key >= Qt::Key_F1 && key <= Qt::Key_F35) ||
                             (!is_on_start_page() && (key == Qt::Key_PageDown || key == Qt::Key_PageUp));
     event->setAccepted(!is_for_all);
     return is_for_all;
+  }
+  // On the pages of a course, bare keys belong to buttons and lists, not to the run behind them.
+  if (view_ == View::course && static_cast<QKeyEvent*>(event)->modifiers() == Qt::NoModifier &&
+      key != Qt::Key_PageDown && key != Qt::Key_PageUp && (key < Qt::Key_F1 || key > Qt::Key_F35)) {
+    event->accept();
+    return true;
   }
   // Lists and labels would take these for themselves; docks that float are still of this window.
   const auto* widget = qobject_cast<QWidget*>(watched);
@@ -458,11 +471,13 @@ void MainWindow::showEvent(QShowEvent* event) {
   if (first_state_.isEmpty()) first_state_ = view_ == View::panes ? saveState() : panes_state_;
 }
 
-void MainWindow::closeEvent(QCloseEvent* event) {
-  if (!isWindowModified()) return event->accept();
+bool MainWindow::may_drop_edits() {
+  if (!isWindowModified()) return true;
   const auto answer = QMessageBox::question(this, QStringLiteral("netsplit"), desk_.text(sentence::ask_save),
                                             QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel);
-  if (answer == QMessageBox::Cancel || (answer == QMessageBox::Save && !ask_save())) event->ignore();
+  return answer == QMessageBox::Discard || (answer == QMessageBox::Save && ask_save());
 }
+
+void MainWindow::closeEvent(QCloseEvent* event) { event->setAccepted(may_drop_edits()); }
 
 }  // namespace netsplit::gui

@@ -9,6 +9,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -17,6 +18,7 @@
 #include "gui/model/find.hpp"
 #include "gui/model/message_edits.hpp"
 #include "gui/pane.hpp"
+#include "sim/course/course.hpp"
 
 class QAction;
 class QDockWidget;
@@ -34,9 +36,11 @@ struct ExportFormat;
 
 namespace netsplit::gui {
 
+class CourseView;
 class LessonView;
 class ResultsWindow;
 class StartPage;
+class Student;
 
 class MainWindow final : public QMainWindow {
   Q_OBJECT
@@ -53,6 +57,9 @@ class MainWindow final : public QMainWindow {
   bool shows_lesson() const { return view_ == View::lesson; }
   /// Says nothing by itself.
   Problems open(const std::string& path, const Overrides& overrides);
+  /// Shows the lessons of a course. With errors nothing has changed, and nothing is shown.
+  Problems open_course(const std::string& file);
+  CourseView& course_view() const { return *course_; }
   void show_problems(const Problems& problems);
   /// Another window, for the results of a batch, still without any; the runs that are chosen in it are opened
   /// here. It goes when it is closed, or with this one.
@@ -96,13 +103,35 @@ class MainWindow final : public QMainWindow {
   void build_view_menu();
   // main_window_views.cpp
   /// In the order in which views_ has them.
-  enum class View { panes, lesson, start };
+  enum class View { panes, lesson, start, course };
   void build_views(QWidget* panes);
   void show_view(View view);
   bool is_on_start_page() const { return view_ == View::start; }
   void show_start_page(bool on);
   /// For the back row: the lesson in large letters; afterwards what was there before.
   void project(bool on);
+  // main_window_course.cpp
+  /// A run that was opened from a lesson of the course.
+  struct CourseRun {
+    const course::Lesson* lesson = nullptr;
+    course::Run run;
+    /// The lesson's own run, whose answers count.
+    bool is_own = false;
+  };
+  void connect_course();
+  void fill_course_banner();
+  /// Without a course, asks for a file.
+  void show_course();
+  /// Shows its errors, and then returns false.
+  bool open_course_run(CourseRun opened);
+  void open_lesson_run(const course::Lesson& lesson);
+  void forget_course_run();
+  /// Saves the student's place and answers in the lesson's own run.
+  void note_progress();
+  /// Goes from the end of the run to the page of the course that comes after it.
+  void leave_course_run();
+  /// Asks about unsaved edits, if there are any. False if the user cancels.
+  bool may_drop_edits();
   void build_edit_menu();
   void build_go_menu();
   void build_export_menu(QMenu* file);
@@ -122,6 +151,7 @@ class MainWindow final : public QMainWindow {
   void edit_selected_step();
   void toggle_bookmark_here();
   void ask_note();
+  void ask_question();
   void go_bookmark(int by);
   void go(std::uint32_t entry);
   void go_verdict(Direction to);
@@ -193,6 +223,9 @@ class MainWindow final : public QMainWindow {
   QStackedWidget* views_ = nullptr;
   LessonView* lesson_ = nullptr;
   StartPage* start_ = nullptr;
+  Student* student_ = nullptr;
+  CourseView* course_ = nullptr;
+  std::optional<CourseRun> course_run_;
   /// What was open when the start page came: another scenario takes its place.
   std::shared_ptr<const Blueprint> behind_start_;
   QAction *lesson_action_ = nullptr, *projector_ = nullptr;

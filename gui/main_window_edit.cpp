@@ -7,9 +7,12 @@
 #include <variant>
 
 #include "gui/ask_dialog.hpp"
+#include "gui/course/course_view.hpp"
+#include "gui/lesson/lesson_view.hpp"
 #include "gui/main_window.hpp"
 #include "gui/model/message_edits.hpp"
 #include "gui/model/time_text.hpp"
+#include "gui/question_dialog.hpp"
 #include "gui/sentences.hpp"
 #include "gui/step_dialog.hpp"
 #include "sim/base/text.hpp"
@@ -24,6 +27,7 @@ constexpr Text kEditStep{"Edit the &step…", "Editar el &paso…"};
 constexpr Text kMessageDelay{"De&lay the selected message…", "Re&trasar el mensaje elegido…"};
 constexpr Text kMessageDouble{"D&uplicate the selected message", "D&uplicar el mensaje elegido"};
 constexpr Text kBookmarkNote{"&Note at the bookmark…", "&Nota en el marcador…"};
+constexpr Text kBookmarkQuestion{"&Question at this moment…", "Pre&gunta en este instante…"};
 constexpr Text kMessageUntouchable{
     "This message cannot be changed individually: it crosses no link, or other nodes forward it.",
     "Este mensaje no se puede modificar por separado: no cruza ningún enlace o lo reenvían otros nodos."};
@@ -53,6 +57,7 @@ void MainWindow::build_edit_menu() {
   edit->addSeparator();
   add(edit, sentence::bookmark_here, Qt::Key_B, [this] { toggle_bookmark_here(); });
   add(edit, kBookmarkNote, QKeySequence(Qt::CTRL | Qt::Key_B), [this] { ask_note(); });
+  add(edit, kBookmarkQuestion, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_B), [this] { ask_question(); });
 }
 
 std::uint32_t MainWindow::selected_flight() const {
@@ -128,7 +133,18 @@ void MainWindow::ask_note() {
   dialog->open();
 }
 
+void MainWindow::ask_question() {
+  if (!desk_.blueprint()) return;
+  desk_.play(false);
+  auto* dialog = new QuestionDialog(desk_, this);
+  // Only a new run finds the answer.
+  connect(dialog, &QDialog::accepted, this, [this] { run_with(desk_.draft().overrides()); });
+  dialog->open();
+}
+
 void MainWindow::go_bookmark(int by) {
+  if (view_ == View::course) return course_->turn(by);
+  if (by > 0 && view_ == View::lesson && lesson_->leads_to_course()) return leave_course_run();
   desk_.play(false);
   if (const Bookmark* to = desk_.next_stop(by)) desk_.seek(*to);
   else if (by > 0 && desk_.blueprint()) desk_.seek(desk_.blueprint()->end());

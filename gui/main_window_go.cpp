@@ -48,6 +48,7 @@ constexpr Text kAskClaim{"A claim, such as \"not a.up\". The search starts at th
 constexpr Text kLosesComments{"{} has comments, and saving will remove them. Replace it?",
                               "{} tiene comentarios que se perderán al guardar. ¿Reemplazarlo?"};
 constexpr Text kScenariosFilter{"Scenarios (*.json)", "Escenarios (*.json)"};
+constexpr Text kOpenFilter{"Scenarios and courses (*.json)", "Escenarios y cursos (*.json)"};
 
 }  // namespace
 
@@ -164,11 +165,12 @@ void MainWindow::ask_claim() {
 }
 
 void MainWindow::ask_open() {
-  const QString path = QFileDialog::getOpenFileName(this, QString(), QStringLiteral("scenarios"),
-                                                    desk_.text(kScenariosFilter));
+  const QString path =
+      QFileDialog::getOpenFileName(this, QString(), QStringLiteral("scenarios"), desk_.text(kOpenFilter));
   if (path.isEmpty()) return;
   if (batch::is_results_file(path.toStdString())) return open_results(path.toStdString());
-  const Problems problems = open(path.toStdString(), {});
+  const std::string course = course::find_course(path.toStdString());
+  const Problems problems = course.empty() ? open(path.toStdString(), {}) : open_course(course);
   if (problems.has_errors()) show_problems(problems);
 }
 

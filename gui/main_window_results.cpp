@@ -1,7 +1,6 @@
 // From the results of a batch to a run of it.
 
 #include <QFileDialog>
-#include <QMessageBox>
 
 #include <memory>
 
@@ -34,17 +33,13 @@ void MainWindow::open_results(const std::string& path) {
 }
 
 void MainWindow::open_run(const Draft& run) {
-  if (isWindowModified()) {
-    const auto answer =
-        QMessageBox::question(this, QStringLiteral("netsplit"), desk_.text(sentence::ask_save),
-                              QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel);
-    if (answer == QMessageBox::Cancel || (answer == QMessageBox::Save && !ask_save())) return;
-  }
+  if (!may_drop_edits()) return;
   const Problems problems = desk_.open(run);
   show();
   raise();
   activateWindow();
   if (problems.has_errors()) return show_problems(problems);
+  if (view_ == View::course) show_view(View::lesson);
   // Where it failed is known when the run is on record. Who has moved the playhead by then wants to be there.
   auto link = std::make_shared<QMetaObject::Connection>();
   *link = connect(&desk_, &Desk::changed, this, [this, link, opened = desk_.blueprint()](Change) {

@@ -1,7 +1,7 @@
-// What the middle of the window shows: the start page, the lesson, or the panes with their docks.
+// What the middle of the window shows: the start page, the pages of a course, the lesson, or the panes with
+// their docks.
 
 #include <QAction>
-#include <QCloseEvent>
 #include <QDockWidget>
 #include <QStackedWidget>
 #include <QStatusBar>
@@ -10,6 +10,7 @@
 
 #include <utility>
 
+#include "gui/course/course_view.hpp"
 #include "gui/lesson/lesson_view.hpp"
 #include "gui/main_window.hpp"
 #include "gui/pace_bar.hpp"
@@ -29,7 +30,11 @@ void MainWindow::build_views(QWidget* panes) {
   setCentralWidget(centre);
   lesson_ = new LessonView(desk_);
   start_ = new StartPage(desk_);
-  for (QWidget* view : std::initializer_list<QWidget*>{panes, lesson_, start_}) views_->addWidget(view);
+  student_ = new Student(this);
+  course_ = new CourseView(desk_, *student_);
+  for (QWidget* view : std::initializer_list<QWidget*>{panes, lesson_, start_, course_})
+    views_->addWidget(view);
+  connect_course();
   connect(lesson_, &LessonView::panes_asked, this, [this] { show_lesson(false); });
   connect(lesson_, &LessonView::why_asked, this, [this] { ask_why(); });
   connect(
@@ -44,10 +49,7 @@ void MainWindow::build_views(QWidget* panes) {
   connect(start_, &StartPage::open_asked, this, &MainWindow::ask_open);
   connect(start_, &StartPage::results_asked, this, &MainWindow::ask_open_results);
   connect(start_, &StartPage::chosen, this, [this](const QString& path) {
-    // Unsaved edits are asked about as when the window closes.
-    QCloseEvent leaves;
-    closeEvent(&leaves);
-    if (!leaves.isAccepted()) return;
+    if (!may_drop_edits()) return;
     const Problems problems = open(path.toStdString(), {});
     if (problems.has_errors()) show_problems(problems);
   });
@@ -78,6 +80,12 @@ void MainWindow::show_view(View view) {
     size_docks();
   }
   if (view == View::lesson) lesson_->map().setFocus();
+  if (view == View::start) fill_course_banner();
+  if (view == View::course) {
+    desk_.play(false);
+    course_->setFocus();
+    for (QAction* action : for_bookmarks_) action->setEnabled(true);
+  }
   statusBar()->setVisible(view == View::panes);
   lesson_action_->setChecked(view == View::lesson);
   bring_what_speaks();
@@ -86,7 +94,7 @@ void MainWindow::show_view(View view) {
 void MainWindow::show_lesson(bool on) {
   const View view = on ? View::lesson : View::panes;
   if (is_on_start_page()) after_start_ = view;
-  else show_view(view);
+  else if (view_ != View::course || desk_.blueprint()) show_view(view);
 }
 
 void MainWindow::show_start_page(bool on) {
@@ -100,7 +108,7 @@ void MainWindow::show_start_page(bool on) {
 
 void MainWindow::project(bool on) {
   if (on) came_from_panes_ = view_ == View::panes;
-  if (on) show_lesson(true);
+  if (on && view_ != View::course) show_lesson(true);
   desk_.set_projector(on);
   if (!on && std::exchange(came_from_panes_, false)) show_lesson(false);
 }

@@ -11,6 +11,7 @@
 #include "gui/sentences.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
+#include "sim/course/course.hpp"
 #include "sim/run/version.hpp"
 #include "sim/scenario/problem.hpp"
 #include "sim/scenario/shipped.hpp"
@@ -65,10 +66,12 @@ constexpr Text kAboutLang{"language. Default: from LANG", "idioma. Por defecto, 
 constexpr Text kAboutHelp{"print this page", "imprime esta página"};
 constexpr Text kAboutVersion{"print the version", "imprime la versión"};
 constexpr Text kAboutScenario{
-    "a name, a file, - (stdin), or the results of a batch. Default: the start page",
-    "un nombre, un archivo, - (stdin) o los resultados de un lote. Por defecto, la página de inicio"};
+    "a name, a file, - (stdin), a course, or the results of a batch. Default: the start page",
+    "un nombre, un archivo, - (stdin), un curso o los resultados de un lote. Por defecto, la página de inicio"};
 constexpr Text kFlagLanguage{"en or es", "en o es"};
 constexpr Text kFlagOverScenario{"it is the scenario itself", "es el propio escenario"};
+constexpr Text kFlagNotForCourse{"this flag needs a scenario, not a course",
+                                 "esta opción necesita un escenario, no un curso"};
 constexpr Text kFlagOneFile{"give one scenario", "indique un solo escenario"};
 constexpr Text kFlagNoFile{"a page, or a picture of a pane, needs a scenario",
                            "una página, o la imagen de un panel, necesita un escenario"};
@@ -199,7 +202,13 @@ Options read_options(const QStringList& arguments) {
   options.html = value("html").toStdString();
   const QStringList files = parser.positionalArguments();
   if (files.size() > 1) refuse("gui", files[1], kFlagOneFile);
-  if (!files.isEmpty()) options.scenario = scenario_path(files.front().toStdString());
+  if (!files.isEmpty()) options.course = course::find_course(files.front().toStdString());
+  for (const char* of_run :
+       {"at", "event", "select", "pane", "panes", "html", "seed", "set", "variant", "beside"})
+    if (!options.course.empty() && is_set(of_run))
+      throw BadInput(std::string("--") + of_run, say(kFlagNotForCourse));
+  if (!files.isEmpty() && options.course.empty())
+    options.scenario = scenario_path(files.front().toStdString());
   const auto check_output = [&](const std::string& flag, const std::string& path, const FileKind& kind) {
     if (replaces_input(path, options.scenario)) throw BadInput(flag, say(kFlagOverScenario));
     if (auto other = other_kind_at(path, kind))

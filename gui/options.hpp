@@ -18,8 +18,8 @@ struct Options {
   Language language = Language::english;
   /// --lang was given, so a remembered language does not count.
   bool has_language_flag = false;
-  /// May be empty.
-  std::string scenario;
+  /// Files. At most one is not empty.
+  std::string scenario, course;
   Overrides overrides;
   std::optional<SimTime> at;
   std::optional<std::uint64_t> event;

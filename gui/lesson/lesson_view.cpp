@@ -158,8 +158,21 @@ LessonView::LessonView(Desk& desk)
   fill();
 }
 
+void LessonView::set_course(InCourse place) {
+  course_ = std::move(place);
+  // Each run of a course opens at its own first stop.
+  if (!course_.heading.empty()) opened_.clear();
+  refresh(Change::look);
+}
+
+bool LessonView::leads_to_course() const {
+  return !course_.heading.empty() && desk().next_stop(1) == nullptr &&
+         desk().now() >= desk().blueprint()->end();
+}
+
 void LessonView::go_stop(int by) {
   if (!desk().blueprint()) return;
+  if (by > 0 && leads_to_course()) return Q_EMIT end_passed();
   desk().play(false);
   if (const Bookmark* to = desk().next_stop(by)) desk().seek(*to);
   else desk().seek(by > 0 ? desk().blueprint()->end() : kStart);
@@ -245,7 +258,8 @@ void LessonView::show_parting() {
 
 void LessonView::fill_variants() {
   const Setup setup = setup_of(desk().draft(), *desk().blueprint());
-  variants_->setVisible(!setup.variants.empty() && !compares());
+  // In a course, their descriptions would give answers away.
+  variants_->setVisible(!setup.variants.empty() && !compares() && course_.heading.empty());
   const QSignalBlocker quiet(variants_);
   variants_->clear();
   variants_->addItem(desk().text(sentence::run_base), QString());
@@ -303,8 +317,11 @@ void LessonView::fill_look() {
 
 void LessonView::fill_about(int most_lines) {
   const Scenario& scenario = desk().blueprint()->scenario;
-  QString title = desk().text(scenario.called()).toHtmlEscaped();
-  const QString all = desk().text(about_run(scenario));
+  const bool is_in_course = !course_.heading.empty();
+  QString title = (is_in_course ? QString::fromStdString(course_.heading.in(desk().language()))
+                                : desk().text(scenario.called()))
+                      .toHtmlEscaped();
+  const QString all = desk().text(is_in_course ? course_.says : about_run(scenario));
   const QString chosen =
       desk().text(chosen_text(alternative_params(desk().draft(), *desk().blueprint()), idle_));
   if (!chosen.isEmpty()) title += QStringLiteral(" · ") + chosen.toHtmlEscaped();
@@ -315,7 +332,8 @@ void LessonView::fill_about(int most_lines) {
   const int room = width() - (variants_->isHidden() ? 0 : variants_->sizeHint().width());
   const int most = about_->fontMetrics().lineSpacing() * (4 * most_lines + 2) / 4;
   const auto show = [&](const QString& said) {
-    about_->setText(QStringLiteral("<b>%1</b> — %2").arg(title, said.toHtmlEscaped()));
+    about_->setText(QStringLiteral("<b>%1</b>").arg(title) +
+                    (all.isEmpty() ? QString() : QStringLiteral(" — ") + said.toHtmlEscaped()));
   };
   const QString said = whole_sentences(all, [&](const QString& some) {
     show(some);
@@ -329,10 +347,11 @@ void LessonView::fill_about(int most_lines) {
 
 void LessonView::fill() {
   const Bookmark* next = desk().next_stop(1);
-  next_->setText(desk().text(next == nullptr  ? kToEnd
-                             : compares()     ? kWhereTheyPart
-                             : next->question ? kNextQuestion
-                                              : kNextStop));
+  next_->setText(desk().text(leads_to_course() ? course_.way_on
+                             : next == nullptr ? kToEnd
+                             : compares()      ? kWhereTheyPart
+                             : next->question  ? kNextQuestion
+                                               : kNextStop));
   play_->setText(desk().text(desk().is_playing() ? kPauseHere : kPlayOn));
   const auto lesson = desk().lesson();
   why_->setEnabled(!(desk().selection() == Selection{}) || (lesson && lesson->lines_by(desk().now()) > 0));

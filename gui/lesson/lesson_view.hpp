@@ -34,7 +34,22 @@ class LessonView final : public Pane {
   /// The line of the story that is marked, where nothing is selected: "Why?" is asked of it.
   void select_current();
 
+  QuestionCard& card() { return *card_; }
+
+  /// The place of the run in a course.
+  struct InCourse {
+    /// They replace the scenario's title and description. `heading` is empty outside a course.
+    UserText heading, says;
+    /// The label of the Next button at the end of the run.
+    Text way_on;
+  };
+  void set_course(InCourse place);
+  /// The playhead is at the end of a course's run.
+  bool leads_to_course() const;
+
  Q_SIGNALS:
+  /// Next was pressed while leads_to_course().
+  void end_passed();
   /// Somebody wants to see everything.
   void panes_asked();
   /// Of what is selected.
@@ -71,6 +86,7 @@ class LessonView final : public Pane {
   /// To the next faster or slower of a few speeds.
   void change_speed(int by);
 
+  InCourse course_;
   /// The scenario whose first moment has been chosen.
   std::string opened_;
   /// Nodes that take no part in the run. The lesson does not name their parameters.

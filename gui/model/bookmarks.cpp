@@ -5,6 +5,7 @@
 
 #include "gui/model/draft.hpp"
 #include "sim/base/quantity.hpp"
+#include "sim/scenario/title.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -59,6 +60,18 @@ Json said(const Json* before, const std::string& words, Language language) {
   return both;
 }
 
+/// The words of the old option that has the same words or claim; null if there is none.
+const Json* earlier_words(const Json* options, const WrittenQuestion::Option& option, Language language) {
+  if (options == nullptr || !options->is_array()) return nullptr;
+  for (const Json& old : options->items()) {
+    const Json* claim = old.at("/if/that");
+    if (text_in(old.find("says")).in(language) == option.says ||
+        (claim != nullptr && *claim == Json(option.claim)))
+      return old.find("says");
+  }
+  return nullptr;
+}
+
 }  // namespace
 
 std::vector<Bookmark> bookmarks_of(const Scenario& scenario) {
@@ -109,6 +122,30 @@ void note_bookmark(Json& tree, SimTime t, const std::string& says, Language lang
   Json note = said(entry->find("says"), says, language);
   erase(*entry, "says");
   if (!note.is_null()) entry->add("says", std::move(note));
+}
+
+void ask_at_bookmark(Json& tree, SimTime t, const WrittenQuestion& question, Language language,
+                     std::size_t nth) {
+  Json& list = list_of(tree);
+  Json* entry = find(list, t, nth);
+  if (entry == nullptr) entry = &insert(list, t);
+  const Json before = *entry;
+  // The reader reports an empty text.
+  const auto words = [language](const Json* old, const std::string& text) {
+    return text.empty() ? Json("") : said(old, text, language);
+  };
+  for (const std::string_view key : {"options", "number", "within", "node"}) erase(*entry, key);
+  entry->add("ask", words(before.find("ask"), question.text));
+  if (question.kind == WrittenQuestion::Kind::node) entry->add("node", question.claim);
+  if (question.kind == WrittenQuestion::Kind::number) entry->add("number", question.claim);
+  if (question.kind == WrittenQuestion::Kind::number && !question.within.empty())
+    entry->add("within", question.within);
+  if (question.kind != WrittenQuestion::Kind::options) return;
+  Json options = Json::array();
+  for (const WrittenQuestion::Option& option : question.options)
+    options.push(Json{{"says", words(earlier_words(before.find("options"), option, language), option.says)},
+                      {"if", Json{{"at", time_in_file(option.at)}, {"that", option.claim}}}});
+  entry->add("options", std::move(options));
 }
 
 }  // namespace netsplit::gui

@@ -3,6 +3,7 @@
 // in its file, and edits of them change nothing of the run.
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
@@ -34,5 +35,24 @@ void toggle_bookmark(Json& tree, SimTime t, std::size_t nth = 0);
 /// Notes at a bookmark what is to be seen, in this language, and sets the bookmark if there was none. The
 /// other language's words stay. Empty: nothing.
 void note_bookmark(Json& tree, SimTime t, const std::string& says, Language language, std::size_t nth = 0);
+
+/// A question as a form has it.
+struct WrittenQuestion {
+  /// In the order of Question::answer.
+  enum class Kind : std::uint8_t { options, number, node };
+  struct Option {
+    std::string says, claim;
+    Duration at{0};
+  };
+  std::string text;
+  Kind kind = Kind::options;
+  /// The measure of a number and its tolerance, or the flag of a node.
+  std::string claim, within;
+  std::vector<Option> options;
+};
+/// Writes a question at a bookmark in this language, and sets the bookmark if there was none. The other
+/// language stays, for the question and for each option whose words or claim are unchanged.
+void ask_at_bookmark(Json& tree, SimTime t, const WrittenQuestion& question, Language language,
+                     std::size_t nth = 0);
 
 }  // namespace netsplit::gui

@@ -82,6 +82,7 @@ StartPage::StartPage(Desk& desk, QWidget* parent)
 
   connect(filter_, &QLineEdit::textChanged, this, [this](const QString& typed) {
     shelves_->filter(typed);
+    if (banner_ != nullptr) banner_->setVisible(typed.isEmpty());
     say_if_empty();
   });
   connect(filter_, &QLineEdit::returnPressed, this, [this] {
@@ -97,6 +98,16 @@ StartPage::StartPage(Desk& desk, QWidget* parent)
   });
   connect(&desk, &Desk::changed, this, &StartPage::refresh);
   retranslate();
+}
+
+void StartPage::set_banner(QWidget* banner) {
+  if (QWidget* old = std::exchange(banner_, banner)) {
+    old->hide();
+    old->deleteLater();
+  }
+  static_cast<QVBoxLayout*>(layout())->insertWidget(1, banner);
+  banner->setVisible(filter_->text().isEmpty());
+  for (QPushButton* button : banner->findChildren<QPushButton*>()) button->installEventFilter(this);
 }
 
 void StartPage::read() {

@@ -59,6 +59,9 @@ class StartPage final : public QWidget {
   bool is_complete() const { return is_complete_; }
   ShelfView& shelves() const { return *shelves_; }
 
+  /// Takes a widget that stands above the scenarios while nothing is searched for.
+  void set_banner(QWidget* banner);
+
  Q_SIGNALS:
   /// A scenario's path.
   void chosen(const QString& path);
@@ -83,6 +86,7 @@ class StartPage final : public QWidget {
   QPushButton *open_, *results_;
   ShelfView* shelves_;
   QLabel* nothing_;
+  QWidget* banner_ = nullptr;
   /// What is read while there is a page already: it takes its place at once.
   std::optional<std::vector<FilledShelf>> again_;
   bool is_complete_ = false;

@@ -1,0 +1,293 @@
+#include "gui/course/course_view.hpp"
+
+#include <QBoxLayout>
+#include <QFileDialog>
+#include <QLabel>
+#include <QMessageBox>
+#include <QPushButton>
+#include <QScrollBar>
+
+#include "gui/ask_dialog.hpp"
+#include "gui/course/exercise_form.hpp"
+#include "gui/course/syllabus.hpp"
+#include "sim/course/answer_file.hpp"
+#include "sim/course/words.hpp"
+#include "sim/scenario/title.hpp"
+#include "sim/story/words.hpp"
+#include "sim/trace/output_file.hpp"
+
+namespace netsplit::gui {
+namespace {
+
+constexpr Text kAllScenarios{"All scenarios", "Todos los escenarios"};
+constexpr Text kStartOver{"Start over…", "Empezar de cero…"};
+constexpr Text kAskStartOver{"Delete your progress and your answers in this course?",
+                             "¿Borrar su progreso y sus respuestas de este curso?"};
+constexpr Text kHowALessonGoes{
+    "The run stops at each question. Answer it, and then continue with the buttons below the picture or with Page Down.",
+    "La ejecución se detiene en cada pregunta. Responda y continúe con los botones que hay bajo el dibujo, o con Av Pág."};
+constexpr Text kOpenRun{"▶ Watch", "▶ Ver"};
+constexpr Text kBackToResults{"◀ Back to the lesson", "◀ Volver a la lección"};
+constexpr Text kQuestionUnanswerable{"none in this run: {}", "ninguna en esta ejecución: {}"};
+constexpr Text kClaimVerdict{"Verdict: {}.", "Veredicto: {}."};
+constexpr Text kAskYourName{"Your name, for the file:", "Su nombre, para el archivo:"};
+
+/// The width of a paragraph that is easy to read. Unit: pixels at the usual text size.
+constexpr double kReadingWidth = 760;
+
+std::tuple<Language, bool, bool> look_of(const Desk& desk) {
+  return {desk.language(), desk.theme().projector, desk.theme().dark};
+}
+
+/// A column in the middle of the page.
+Sheet narrow(const Sheet& sheet) {
+  auto* column = new QWidget;
+  column->setMaximumWidth(static_cast<int>(kReadingWidth * sheet.desk().theme().scale()));
+  const Sheet row = sheet.row();
+  row.stretch();
+  row.layout().addWidget(column, 100);
+  row.stretch();
+  return Sheet(sheet.desk(), new QVBoxLayout(column)).column();
+}
+
+}  // namespace
+
+CourseView::CourseView(const Desk& desk, Student& student)
+    : desk_(desk), student_(student), look_(look_of(desk)) {
+  setWidgetResizable(true);
+  setFrameShape(QFrame::NoFrame);
+  connect(&desk, &Desk::changed, this, [this] {
+    if (std::exchange(look_, look_of(desk_)) != look_of(desk_) && widget() != nullptr) build();
+  });
+}
+
+void CourseView::show_page(Page page, const course::Lesson* lesson) {
+  page_ = page;
+  if (std::exchange(lesson_, lesson) != lesson) {
+    background_.reset();
+    quiz_.reset();
+    trouble_ = {};
+  }
+  if (page == Page::results) find_answers();
+  build();
+}
+
+void CourseView::go_on(const course::Lesson& lesson) {
+  show_page(Page::introduction, &lesson);
+  if (student_.progress().lesson == lesson.name) Q_EMIT lesson_run_asked(lesson);
+}
+
+void CourseView::go_to_next_lesson() {
+  const course::Lesson* next = student_.course()->after(*lesson_);
+  show_page(next != nullptr ? Page::introduction : Page::lessons, next);
+}
+
+void CourseView::turn(int by) {
+  QScrollBar* bar = verticalScrollBar();
+  if (bar->value() != (by > 0 ? bar->maximum() : bar->minimum()))
+    return bar->triggerAction(by > 0 ? QScrollBar::SliderPageStepAdd : QScrollBar::SliderPageStepSub);
+  switch (page_) {
+    case Page::lessons:
+      if (const course::Lesson* next = student_.progress().next_in(*student_.course());
+          next != nullptr && by > 0)
+        go_on(*next);
+      break;
+    case Page::introduction:
+      if (by > 0) Q_EMIT lesson_run_asked(*lesson_);
+      else show_page(Page::lessons);
+      break;
+    case Page::results:
+      if (by > 0) go_to_next_lesson();
+      else Q_EMIT lesson_run_asked(*lesson_);
+      break;
+    case Page::exercise:
+      if (by > 0) go_to_next_lesson();
+      else show_page(Page::results, lesson_);
+      break;
+  }
+}
+
+void CourseView::build() {
+  auto* content = new QWidget;
+  QPalette paper = palette();
+  paper.setColor(QPalette::Window, desk_.theme().background());
+  content->setPalette(paper);
+  content->setAutoFillBackground(true);
+  const Sheet sheet = Sheet(desk_, new QVBoxLayout(content)).column();
+  switch (page_) {
+    case Page::lessons: build_lessons(sheet); break;
+    case Page::introduction: build_introduction(sheet); break;
+    case Page::results: build_results(sheet); break;
+    case Page::exercise: build_exercise(sheet); break;
+  }
+  sheet.stretch();
+  // A button of the old page may have asked for this one.
+  if (QWidget* old = takeWidget()) old->deleteLater();
+  setWidget(content);
+  setFocusProxy(nullptr);
+  for (QPushButton* button : content->findChildren<QPushButton*>())
+    if (button->property("is_main").toBool()) setFocusProxy(button);
+  if (isVisible()) setFocus();
+}
+
+void CourseView::build_lessons(const Sheet& sheet) {
+  const Sheet buttons =
+      add_next_lesson(sheet, student_, [this](const course::Lesson& lesson) { go_on(lesson); });
+  buttons.button(say(kAllScenarios), [this] { Q_EMIT scenarios_asked(); });
+  sheet.text(student_.course()->about, Sheet::Style::remark);
+  add_chapters(sheet, student_,
+               [this](const course::Lesson& lesson) { show_page(Page::introduction, &lesson); });
+  if (student_.progress().done.empty() && student_.progress().lesson.empty()) return;
+  sheet.button(say(kStartOver), [this] {
+    if (QMessageBox::question(this, QStringLiteral("netsplit"), desk_.text(kAskStartOver)) !=
+        QMessageBox::Yes)
+      return;
+    student_.update([](course::Progress& progress) { progress = {}; });
+    build();
+  });
+}
+
+void CourseView::build_introduction(const Sheet& sheet) {
+  const course::Course& course = *student_.course();
+  const Sheet text = narrow(sheet);
+  text.text(joined(course.chapters[lesson_->chapter], " · ", both(course::minutes_text(lesson_->minutes))),
+            Sheet::Style::remark);
+  text.text(course::heading_of(*lesson_), Sheet::Style::title);
+  text.text(course::bases_of(*lesson_, course), Sheet::Style::remark);
+  text.text(lesson_->before);
+  text.text(say(kHowALessonGoes), Sheet::Style::remark);
+  const Sheet buttons = text.row();
+  const bool is_begun = student_.progress().lesson == lesson_->name;
+  buttons.button(
+      say(is_begun ? course::words::go_on : course::words::start),
+      [this] { Q_EMIT lesson_run_asked(*lesson_); }, true);
+  if (student_.progress().done.contains(lesson_->name))
+    buttons.button(say(course::words::to_results), [this] { show_page(Page::results, lesson_); });
+  buttons.button(say(course::words::all_lessons), [this] { show_page(Page::lessons); });
+  buttons.stretch();
+}
+
+void CourseView::find_answers() {
+  if (background_) return;
+  background_.emplace().run([run = lesson_->run] { return course::quiz_of(course::prepare(run)); },
+                            [this](const course::Quiz& quiz) {
+                              quiz_ = quiz;
+                              if (page_ == Page::results) build();
+                            },
+                            [this](const UserText& why) {
+                              trouble_ = why;
+                              if (page_ == Page::results) build();
+                            });
+}
+
+void CourseView::add_answers(const Sheet& sheet) {
+  sheet.text(trouble_);
+  if (!quiz_) return;
+  const course::Guesses guesses = student_.guesses(*lesson_);
+  const auto shown = [&words = quiz_->blueprint->scenario.words](const UserText& text) {
+    return UserText{with_display_words(text.in(Language::english), words, Language::english),
+                    with_display_words(text.in(Language::spanish), words, Language::spanish)};
+  };
+  for (const course::Quiz::Item& item : quiz_->items) {
+    const course::Prediction prediction = course::prediction_of(*quiz_, item, guesses);
+    const UserText truth =
+        item.answer.right.empty() ? say(kQuestionUnanswerable, item.answer.trouble) : item.answer.right;
+    Sheet::Comparison answers{shown(item.bookmark.question->text), shown(prediction.said), shown(truth),
+                              prediction.is_right};
+    if (prediction.number)
+      answers.numbers = {static_cast<double>(*prediction.number),
+                         static_cast<double>(item.answer.value->number)};
+    sheet.compare(answers);
+  }
+}
+
+void CourseView::add_claims(const Sheet& sheet) {
+  if (lesson_->claims.empty()) return;
+  auto* list = new QWidget;
+  const Sheet rows(desk_, new QVBoxLayout(list));
+  rows.layout().setContentsMargins(0, 0, 0, 0);
+  sheet.button(say(course::words::claims), [list] { list->setVisible(!list->isVisible()); })
+      ->setCheckable(true);
+  sheet.layout().addWidget(list);
+  list->hide();
+  for (const std::size_t position : lesson_->claims) {
+    const course::Claim& claim = student_.course()->claims[position];
+    const Sheet row = rows.card().row();
+    const Sheet words = row.column(1);
+    words.text(claim.says, Sheet::Style::heading);
+    words.text(joined(say(kClaimVerdict, course::name_of(claim.verdict)), " ",
+                      joined(claim.note, " ", claim.figure)));
+    if (claim.run)
+      row.button(say(kOpenRun),
+                 [this, &claim] { Q_EMIT further_run_asked(*lesson_, *claim.run, claim.says); });
+  }
+}
+
+void CourseView::build_results(const Sheet& sheet) {
+  const Sheet head = sheet.row();
+  head.layout().setStretchFactor(head.text(course::heading_of(*lesson_), Sheet::Style::title), 1);
+  const bool is_last = student_.course()->after(*lesson_) == nullptr;
+  head.button(say(course::words::all_lessons), [this] { show_page(Page::lessons); }, is_last);
+  if (!is_last) head.button(say(course::words::next_lesson), [this] { go_to_next_lesson(); }, true);
+  const Sheet both_sides = sheet.row();
+  const Sheet left = both_sides.column(3), right = both_sides.column(2);
+  both_sides.layout().setSpacing(24);
+  add_answers(left);
+  left.text(lesson_->after);
+  const Sheet buttons = left.row();
+  buttons.button(say(course::words::back_to_run), [this] { Q_EMIT lesson_run_asked(*lesson_); });
+  if (quiz_ && !quiz_->items.empty())
+    buttons.button(say(course::words::save_answers), [this] { save_answers(); });
+  buttons.stretch();
+  left.stretch();
+  if (!lesson_->takeaway.empty()) right.text(say(course::words::takeaway), Sheet::Style::remark);
+  right.text(lesson_->takeaway, Sheet::Style::title);
+  if (!lesson_->tries.empty()) right.text(say(course::words::try_this), Sheet::Style::remark);
+  for (const course::Try& further : lesson_->tries) {
+    const Sheet row = right.row();
+    row.layout().setStretchFactor(row.text(further.says), 1);
+    row.button(say(kOpenRun),
+               [this, &further] { Q_EMIT further_run_asked(*lesson_, further.run, further.says); });
+  }
+  if (lesson_->exercise)
+    right.button(say(course::words::exercise), [this] { show_page(Page::exercise, lesson_); });
+  right.stretch();
+  add_claims(sheet);
+}
+
+void CourseView::build_exercise(const Sheet& sheet) {
+  const course::Exercise& exercise = *lesson_->exercise;
+  // Curves need the whole width.
+  const Sheet page = std::holds_alternative<course::Mystery>(exercise.kind) ? sheet : narrow(sheet);
+  const Sheet head = page.row();
+  head.layout().setStretchFactor(
+      head.text(joined(say(course::words::exercise), ": ", lesson_->title), Sheet::Style::title), 1);
+  head.button(say(kBackToResults), [this] { show_page(Page::results, lesson_); });
+  page.text(exercise.task);
+  page.layout().addWidget(make_exercise_form(desk_, exercise, [this, &exercise](const course::Run& run) {
+    Q_EMIT further_run_asked(*lesson_, run, exercise.task);
+  }));
+}
+
+void CourseView::save_answers() {
+  auto* dialog = new AskDialog(this, desk_.text(kAskYourName));
+  dialog->answered = [this, dialog](const QString& typed) {
+    const QString name = typed.trimmed();
+    QString proposed =
+        QString::fromStdString(lesson_->name) + (name.isEmpty() ? QString() : QLatin1Char('-') + name);
+    proposed.replace(QLatin1Char('/'), QLatin1Char('-'));
+    const QString path = QFileDialog::getSaveFileName(dialog, QString(), proposed + QStringLiteral(".csv"),
+                                                      QStringLiteral("CSV (*.csv)"));
+    if (path.isEmpty()) return;
+    try {
+      write_file(path.toStdString(), course::answer_table(name.toStdString(), *quiz_,
+                                                          student_.guesses(*lesson_), desk_.language()));
+      dialog->accept();
+    } catch (const OutputError& error) {
+      dialog->say(desk_.text(error.message()));
+    }
+  };
+  dialog->open();
+}
+
+}  // namespace netsplit::gui

@@ -1,0 +1,65 @@
+#pragma once
+// The pages of a course around its runs: all lessons, and a lesson's introduction, results and exercise.
+
+#include <QScrollArea>
+
+#include <cstdint>
+#include <optional>
+#include <tuple>
+
+#include "gui/course/background.hpp"
+#include "gui/course/sheet.hpp"
+#include "gui/course/student.hpp"
+
+namespace netsplit::gui {
+
+class CourseView final : public QScrollArea {
+  Q_OBJECT
+
+ public:
+  enum class Page : std::uint8_t { lessons, introduction, results, exercise };
+
+  CourseView(const Desk& desk, Student& student);
+
+  /// Requires an open course, and for all pages but the first a lesson of it.
+  void show_page(Page page, const course::Lesson* lesson = nullptr);
+  Page page() const { return page_; }
+  /// Shows the introduction; or asks for the run, if the student stopped in it.
+  void go_on(const course::Lesson& lesson);
+  /// Page Down (1) and Page Up (-1): scrolls, and at the end of the page goes to the next one.
+  void turn(int by);
+
+ Q_SIGNALS:
+  void lesson_run_asked(const netsplit::course::Lesson& lesson);
+  /// A run that is not the lesson's own, and what to look for in it.
+  void further_run_asked(const netsplit::course::Lesson& lesson, const netsplit::course::Run& run,
+                         const netsplit::UserText& says);
+  void scenarios_asked();
+
+ private:
+  void build();
+  void build_lessons(const Sheet& sheet);
+  void build_introduction(const Sheet& sheet);
+  void build_results(const Sheet& sheet);
+  void build_exercise(const Sheet& sheet);
+  void add_answers(const Sheet& sheet);
+  void add_claims(const Sheet& sheet);
+  /// Runs the lesson for its true answers, unless they are known.
+  void find_answers();
+  void save_answers();
+  void go_to_next_lesson();
+
+  const Desk& desk_;
+  Student& student_;
+  Page page_ = Page::lessons;
+  const course::Lesson* lesson_ = nullptr;
+  /// The questions of `lesson_`, or why they are not known. Both are empty until the run is over.
+  std::optional<course::Quiz> quiz_;
+  UserText trouble_;
+  /// The language, projector and dark mode for which the page was built.
+  std::tuple<Language, bool, bool> look_;
+  /// Replaced with the lesson, so that a late result is dropped.
+  std::optional<Background> background_;
+};
+
+}  // namespace netsplit::gui

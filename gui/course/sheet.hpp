@@ -1,0 +1,59 @@
+#pragma once
+// The labels, buttons and cards that the pages of a course are made of. Texts are never markup.
+
+#include <QFrame>
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+
+#include "gui/desk.hpp"
+
+class QBoxLayout;
+class QLabel;
+class QPushButton;
+
+namespace netsplit::gui {
+
+/// Adds widgets to a layout, in the window's language and theme.
+class Sheet {
+ public:
+  enum class Style : std::uint8_t { title, heading, question, body, remark };
+
+  Sheet(const Desk& desk, QBoxLayout* layout) : desk_(&desk), layout_(layout) {}
+
+  const Desk& desk() const { return *desk_; }
+  QBoxLayout& layout() const { return *layout_; }
+  QFont font(Style style) const;
+
+  /// A paragraph. An empty one is hidden.
+  QLabel* text(const UserText& words, Style style = Style::body) const;
+  /// The page's main button is blue.
+  QPushButton* button(const UserText& words, const std::function<void()>& act, bool is_main = false) const;
+  /// A layout inside this one.
+  Sheet row(int stretch = 0) const;
+  Sheet column(int stretch = 0) const;
+  /// A column with a frame.
+  Sheet card() const;
+  void stretch() const;
+
+  /// A question with the given and the true answer. Two numbers are also drawn as bars on one scale.
+  struct Comparison {
+    UserText asked, said, truth;
+    /// Nothing if no answer was given.
+    std::optional<bool> is_right;
+    std::optional<std::pair<double, double>> numbers{};
+  };
+  void compare(const Comparison& answers) const;
+
+ private:
+  Sheet nested(QBoxLayout* inner, int stretch) const;
+
+  const Desk* desk_;
+  QBoxLayout* layout_;
+};
+
+/// Gives a label this text colour.
+void set_ink(QLabel* label, const QColor& ink);
+
+}  // namespace netsplit::gui

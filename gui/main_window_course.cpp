@@ -1,0 +1,145 @@
+// A course in the window: opens its runs, and follows the student through them.
+
+#include <QBoxLayout>
+#include <QStatusBar>
+
+#include <algorithm>
+#include <utility>
+
+#include "gui/course/course_view.hpp"
+#include "gui/course/syllabus.hpp"
+#include "gui/lesson/lesson_view.hpp"
+#include "gui/lesson/question_card.hpp"
+#include "gui/main_window.hpp"
+#include "gui/start/remembered.hpp"
+#include "gui/start/start_page.hpp"
+#include "sim/course/words.hpp"
+
+namespace netsplit::gui {
+namespace {
+
+constexpr Text kBackToLesson{"Back to the lesson ▶", "Volver a la lección ▶"};
+constexpr Text kProgressNotSaved{"Your progress is not saved: {}", "No se guarda su progreso: {}"};
+
+bool is_same_run(const Draft& draft, const course::Run& run) {
+  const Overrides& own = draft.overrides();
+  return !draft.is_other_run() && own.variant == run.overrides.variant && own.sets == run.overrides.sets &&
+         own.seed == run.overrides.seed;
+}
+
+}  // namespace
+
+void MainWindow::connect_course() {
+  connect(course_, &CourseView::scenarios_asked, this, [this] { show_start_page(true); });
+  connect(course_, &CourseView::lesson_run_asked, this, &MainWindow::open_lesson_run);
+  connect(course_, &CourseView::further_run_asked, this,
+          [this](const course::Lesson& lesson, const course::Run& run, const UserText& says) {
+            if (open_course_run({&lesson, run, false}))
+              lesson_->set_course({course::heading_of(lesson), says, kBackToLesson});
+          });
+  connect(lesson_, &LessonView::end_passed, this, &MainWindow::leave_course_run, Qt::QueuedConnection);
+  lesson_->card().on_answer = [this] { note_progress(); };
+  connect(&desk_, &Desk::changed, this, [this](Change change) {
+    if (course_run_ && desk_.draft().path() != course_run_->run.path) forget_course_run();
+    if (change == Change::moment) note_progress();
+    if (change == Change::look && is_on_start_page()) fill_course_banner();
+  });
+  connect(student_, &Student::not_saved, this, [this](const UserText& why) {
+    statusBar()->showMessage(desk_.text(kProgressNotSaved, why), 10'000);
+  });
+  // A course in the current folder comes first, then the last one, then the shipped one.
+  for (const std::string& file : {course::find_course("."), remembered_course(), course::default_course()})
+    if (student_->course() == nullptr && !file.empty()) student_->open(file);
+}
+
+void MainWindow::fill_course_banner() {
+  if (student_->course() == nullptr) return;
+  auto* banner = new QWidget;
+  const Sheet sheet(desk_, new QVBoxLayout(banner));
+  sheet.layout().setContentsMargins(10, 4, 10, 4);
+  const Sheet buttons = add_next_lesson(sheet, *student_, [this](const course::Lesson& lesson) {
+    show_course();
+    course_->go_on(lesson);
+  });
+  buttons.button(say(course::words::all_lessons), [this] { show_course(); });
+  start_->set_banner(banner);
+}
+
+Problems MainWindow::open_course(const std::string& file) {
+  Problems problems = student_->open(file);
+  if (problems.has_errors()) return problems;
+  forget_course_run();
+  remember_course(file);
+  show_course();
+  if (!problems.empty())
+    statusBar()->showMessage(QString::fromStdString(problems.sorted().front().to_text(desk_.language())),
+                             20'000);
+  return problems;
+}
+
+void MainWindow::show_course() {
+  if (student_->course() == nullptr) return ask_open();
+  course_->show_page(CourseView::Page::lessons);
+  show_view(View::course);
+}
+
+bool MainWindow::open_course_run(CourseRun opened) {
+  if (!may_drop_edits()) return false;
+  try {
+    // Its errors name the lesson.
+    course::prepare(opened.run);
+  } catch (const BadInput& error) {
+    show_problems(error.problems());
+    return false;
+  }
+  if (const Problems problems = open(opened.run.path, opened.run.overrides); problems.has_errors())
+    return show_problems(problems), false;
+  show_view(View::lesson);
+  course_run_ = std::move(opened);
+  return true;
+}
+
+void MainWindow::open_lesson_run(const course::Lesson& lesson) {
+  // From its results, the run of a lesson is a review: the answers stay.
+  const bool is_review = course_->page() == CourseView::Page::results;
+  if (!open_course_run({&lesson, lesson.run, true})) return;
+  if (!is_review) student_->update([&](course::Progress& progress) { progress.begin(lesson); });
+  // The description of a scenario may give its answers away, and the student has read the introduction.
+  lesson_->set_course({course::heading_of(lesson),
+                       lesson.before.empty() ? desk_.blueprint()->scenario.about : UserText{},
+                       course::words::to_results});
+  const Duration at = student_->progress().lesson == lesson.name ? student_->progress().at : Duration{0};
+  lesson_->card().set_guesses(student_->guesses(lesson));
+  desk_.seek(std::min(kStart + at, desk_.blueprint()->end()));
+}
+
+void MainWindow::forget_course_run() {
+  if (std::exchange(course_run_, std::nullopt)) lesson_->set_course({});
+}
+
+void MainWindow::note_progress() {
+  if (!course_run_ || !course_run_->is_own || !is_same_run(desk_.draft(), course_run_->run)) return;
+  const course::Lesson& lesson = *course_run_->lesson;
+  if (student_->progress().lesson != lesson.name) return;
+  const Bookmark* stop = desk_.current_stop();
+  const Duration at = stop != nullptr ? stop->at : student_->progress().at;
+  // Another variant clears the card, but the earlier answers stay.
+  course::Guesses guesses = lesson_->card().guesses();
+  guesses.merge(student_->guesses(lesson));
+  if (at == student_->progress().at && guesses == student_->guesses(lesson)) return;
+  student_->update([&](course::Progress& progress) {
+    progress.at = at;
+    progress.guesses[lesson.name] = guesses;
+  });
+}
+
+void MainWindow::leave_course_run() {
+  if (!course_run_) return;
+  if (course_run_->is_own) {
+    student_->update([this](course::Progress& progress) { progress.finish(*course_run_->lesson); });
+    course_->show_page(CourseView::Page::results, course_run_->lesson);
+  }
+  show_view(View::course);
+}
+
+}  // namespace netsplit::gui

@@ -1,0 +1,167 @@
+// A course in the window, and the dialog that writes a question.
+
+#include <QAbstractButton>
+#include <QComboBox>
+#include <QDialogButtonBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QTableWidget>
+
+#include <algorithm>
+
+#include "gui/course/course_view.hpp"
+#include "gui/question_dialog.hpp"
+#include "tests/cli/small_course.hpp"
+#include "tests/gui/window/open_lesson.hpp"
+#include "tests/support/catch.hpp"
+
+using namespace netsplit;
+using namespace netsplit::gui;
+
+namespace course_window_test {
+
+struct OpenCourse {
+  explicit OpenCourse(const std::string& text = netsplit::tests::small_course())
+      : desk(Language::english), window(desk) {
+    window.resize(1366, 768);
+    window.show();
+    window.activateWindow();
+    REQUIRE(QTest::qWaitForWindowActive(&window));
+    REQUIRE_FALSE(window.open_course(netsplit::tests::write_small_course(folder, text)).has_errors());
+  }
+  template <class Widget>
+  Widget* find(const QString& words) const {
+    for (Widget* widget : window.findChildren<Widget*>())
+      if (widget->isVisible() &&
+          (widget->text().simplified().contains(words) || widget->accessibleName().contains(words)))
+        return widget;
+    return nullptr;
+  }
+  bool says(const QString& words) const {
+    return QTest::qWaitFor([&] { return find<QLabel>(words) != nullptr; }, 20'000);
+  }
+  void press(const QString& words) const {
+    INFO(words.toStdString());
+    REQUIRE(QTest::qWaitFor([&] { return find<QAbstractButton>(words) != nullptr; }, 20'000));
+    find<QAbstractButton>(words)->click();
+    settle();
+  }
+  void page_down() {
+    QTest::keyClick(&window, Qt::Key_PageDown);
+    settle();
+  }
+  void settle() const {
+    QTest::qWait(10);
+    REQUIRE(QTest::qWaitFor([this] { return !desk.blueprint() || desk.is_settled(); }, 20'000));
+  }
+  netsplit::tests::Folder folder;
+  Desk desk;
+  MainWindow window;
+};
+
+}  // namespace course_window_test
+
+using namespace course_window_test;
+
+TEST_CASE("a clicker goes through a lesson to its results and on to the next lesson") {
+  OpenCourse c;
+  CHECK(c.says(QStringLiteral("0 of 2 lessons done")));
+  c.page_down();
+  CHECK(c.says(QStringLiteral("A cable breaks.")));
+  c.page_down();
+  REQUIRE(c.window.shows_lesson());
+  for (int i = 0; i < 5 && c.window.shows_lesson(); ++i) c.page_down();
+  REQUIRE(c.window.course_view().page() == CourseView::Page::results);
+  CHECK(c.says(QStringLiteral("Will b suspect a?")));
+  CHECK(c.find<QLabel>(QStringLiteral("You said")) == nullptr);
+  const QLabel* takeaway = c.find<QLabel>(QStringLiteral("Silence is <b>not</b> death."));
+  REQUIRE(takeaway != nullptr);
+  CHECK(takeaway->textFormat() == Qt::PlainText);
+  c.page_down();
+  CHECK(c.says(QStringLiteral("Builds on: 1 The cut")));
+  c.press(QStringLiteral("All lessons"));
+  CHECK(c.find<QAbstractButton>(QStringLiteral("1 The cut, 30 min, done")) != nullptr);
+}
+
+TEST_CASE("a student continues a lesson where it stopped, and sees the answers beside the truth") {
+  OpenCourse c;
+  c.press(QStringLiteral("Start"));
+  c.press(QStringLiteral("Start"));
+  c.page_down();
+  c.press(QStringLiteral("no"));
+  c.page_down();
+  QTest::keyClick(&c.window, Qt::Key_End, Qt::AltModifier);
+  CHECK(c.says(QStringLiteral("You stopped here")));
+  c.press(QStringLiteral("Continue"));
+  CHECK(c.desk.now() == SimTime{std::chrono::seconds{12}});
+  c.press(QStringLiteral("To the end"));
+  c.press(QStringLiteral("Results"));
+  CHECK(c.says(QStringLiteral("✘ wrong")));
+  c.press(QStringLiteral("Watch"));
+  CHECK(c.desk.blueprint()->scenario.variant == "patient");
+  CHECK(c.says(QStringLiteral("Wait longer.")));
+  c.desk.seek(c.desk.blueprint()->end());
+  c.press(QStringLiteral("Back to the lesson"));
+  CHECK(c.says(QStringLiteral("✘ wrong")));
+}
+
+TEST_CASE("the window judges a tuning and a diagnosis") {
+  OpenCourse c;
+  CourseView& view = c.window.course_view();
+  const course::Course& course = *c.window.findChild<Student*>()->course();
+  view.show_page(CourseView::Page::exercise, course.find("cut"));
+  c.press(QStringLiteral("Check"));
+  CHECK(c.says(QStringLiteral("Not yet")));
+  view.widget()->findChild<QComboBox*>()->setCurrentIndex(1);
+  c.press(QStringLiteral("Check"));
+  CHECK(c.says(QStringLiteral("Solved")));
+
+  view.show_page(CourseView::Page::exercise, course.find("patience"));
+  c.press(QStringLiteral("Check"));
+  CHECK(c.says(QStringLiteral("Choose a node")));
+  for (QComboBox* box : view.widget()->findChildren<QComboBox*>()) box->setCurrentIndex(1);
+  view.widget()->findChild<QLineEdit*>()->setText(QStringLiteral("21"));
+  c.press(QStringLiteral("Check"));
+  CHECK(c.says(QStringLiteral("it crashed")));
+  const auto labels = view.widget()->findChildren<QLabel*>();
+  CHECK(std::count_if(labels.begin(), labels.end(),
+                      [](const QLabel* label) { return label->text() == QStringLiteral("✔ right"); }) == 2);
+}
+
+TEST_CASE("a lesson without its scenario says so, and the course stays open") {
+  OpenCourse c(R"({"lessons": [{"name": "lost", "scenario": "gone"}]})");
+  c.press(QStringLiteral("Start"));
+  c.press(QStringLiteral("Start"));
+  CHECK(c.says(QStringLiteral("lesson 1 \"lost\": there is no scenario")));
+  CHECK(c.window.course_view().isVisible());
+}
+
+TEST_CASE("a question that is written in the window gets its answer from the run") {
+  gui::tests::OpenLesson l("scenarios/netsplits/two-halves.json");
+  l.w.desk.seek(SimTime{std::chrono::seconds{10}});
+  l.w.window.activateWindow();
+  REQUIRE(QTest::qWaitForWindowActive(&l.w.window));
+  QTest::keyClick(&l.w.window, Qt::Key_B, Qt::ControlModifier | Qt::ShiftModifier);
+  auto* dialog = dynamic_cast<QuestionDialog*>(l.w.window.findChild<QDialog*>());
+  REQUIRE(dialog != nullptr);
+  dialog->findChild<QLineEdit*>()->setText(QStringLiteral("Is c the primary at 1 min?"));
+  const auto write_row = [dialog](int row, const char* says, const char* claim) {
+    int column = 0;
+    for (const char* cell : {says, claim, "1:00"})
+      dialog->findChild<QTableWidget*>()->setItem(row, column++,
+                                                  new QTableWidgetItem(QString::fromUtf8(cell)));
+  };
+  write_row(0, "it is", "c.primry");
+  write_row(1, "it is not", "not c.primary");
+  QPushButton* ok = dialog->findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Ok);
+  ok->click();
+  REQUIRE(dialog->isVisible());
+  write_row(0, "it is", "c.primary");
+  ok->click();
+  REQUIRE(l.w.settle());
+  REQUIRE(l.button(QStringLiteral("Show the answer")) != nullptr);
+  l.button(QStringLiteral("Show the answer"))->click();
+  CHECK(l.says(QStringLiteral("The answer: it is")));
+  CHECK_FALSE(l.says(QStringLiteral("The answer: it is not")));
+  CHECK(l.w.desk.draft().is_edited());
+}
