@@ -144,6 +144,16 @@ bool has_fault_among(const NodeSet& nodes, const Blueprint& blueprint) {
   });
 }
 
+/// The sides of the first cut that parts the network, in both directions or else in one.
+std::vector<NodeSet> sides_of_cut(const Blueprint& blueprint) {
+  std::vector<NodeSet> sides = parting_sides(blueprint);
+  for (const ResolvedStep& step : blueprint.steps)
+    if (sides.empty() && step.sides.size() == 2 &&
+        2 * (step.sides[0].size() + step.sides[1].size()) > blueprint.scenario.node_count())
+      sides = step.sides;
+  return sides;
+}
+
 /// The grid with the largest letters. Long strips come before short ones.
 std::optional<BadgeLayout> best_grid(bool is_short, bool has_columns, const std::vector<NodeSet>& bands,
                                      const std::vector<BadgeShape>& shapes, const BadgeLimits& limits) {
@@ -191,7 +201,7 @@ std::vector<NodeSet> badge_bands(const Blueprint& blueprint, const std::vector<B
   const auto add = [&](const NodeSet& band) {
     if (!band.empty()) bands.push_back(band);
   };
-  const std::vector<NodeSet> sides = parting_sides(blueprint);
+  const std::vector<NodeSet> sides = sides_of_cut(blueprint);
   NodeSet others = nodes_of({NodeRange{NodeId{0}, blueprint.scenario.node_count()}});
   for (const NodeSet& side : sides) {
     NodeSet with, without;

@@ -148,6 +148,11 @@ class Looker {
     return field.layer != kNoLayer && simulation_.object(node, field.layer) != nullptr;
   }
 
+  /// A paused node keeps its flags. Those of a layer that does not run read as off.
+  bool is_on(NodeId node, FieldRef flag) const {
+    return flag.layer != kNoLayer && simulation_.read(node, flag).is_true();
+  }
+
   NodeLook node(NodeId id) const {
     const NodeTable& table = simulation_.nodes();
     NodeLook look;
@@ -159,12 +164,12 @@ class Looker {
     const Sources& from = sources_[blueprint_.group_of[id.index()].index()];
     for (std::size_t i = 0; i < from.flags.size(); ++i) {
       const FieldRef field = from.flags[i];
-      if (!runs(id, field) || !simulation_.read(id, field).is_true()) continue;
+      if (!is_on(id, field)) continue;
       const ObservationInfo& flag = blueprint_.protocols[field.layer.index()]->observations[field.index];
       look.flags.push_back(pictured_name(flag.name, flag.spanish));
       if (look.badge.empty() && i < from.telling) look.badge = look.flags.back();
     }
-    look.acts_alone = runs(id, from.authority) && simulation_.read(id, from.authority).is_true();
+    look.acts_alone = is_on(id, from.authority);
     if (blueprint_.scenario.node_count() <= Moment::kMostBelievers || id == selected_)
       believe(id, from, look);
     return look;
@@ -231,8 +236,7 @@ class Looker {
       const Sources& from = sources_[blueprint_.group_of[n].index()];
       if (moment_.nodes[n].status != NodeStatus::up || from.flags.empty()) continue;
       const FieldRef field = from.flags.front();
-      if (info(field).name != flag.name || !runs(id, field) || !simulation_.read(id, field).is_true())
-        continue;
+      if (info(field).name != flag.name || !is_on(id, field)) continue;
       moment_.nodes[n].view = 0;
       // A word at each of them would say less than the colour's meaning does. Who is the only one is called
       // so.

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <bit>
+#include <iterator>
 #include <map>
 #include <optional>
 #include <string>
 #include <utility>
 
+#include "gui/model/state_badge_facts.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/node/badge.hpp"
@@ -25,32 +27,63 @@ constexpr std::size_t kLongestNames = 9;
 /// The bar of a queue without a limit has at least this many places.
 constexpr std::uint64_t kLeastPlaces = 16;
 
-/// The layer whose badge a group shows; kNoLayer if there is none. A protocol that places things has its
-/// tiles beside the node, and the layers below it only serve it.
-LayerId badge_layer(const GroupWiring& group, const Blueprint& blueprint) {
+/// To three digits: "1.25 MB".
+UserText rounded_size(Bytes bytes) {
+  constexpr const char* kUnits[] = {" B", " kB", " MB", " GB", " TB"};
+  auto size = static_cast<double>(bytes.count);
+  std::size_t unit = 0;
+  for (; size >= 1000 && unit + 1 < std::size(kUnits); ++unit) size /= 1000;
+  return {number_text(size, 3, Language::english) + kUnits[unit],
+          number_text(size, 3, Language::spanish) + kUnits[unit]};
+}
+
+/// The layers whose badges a group shows, from the bottom up. A protocol that uses services hides the layers
+/// below it, which only serve it. So does one that places things, which has its tiles beside the node.
+std::vector<LayerId> badge_layers(const GroupWiring& group, const Blueprint& blueprint) {
+  std::vector<LayerId> layers;
   for (std::uint16_t h = group.height; h-- > 0;) {
     const LayerId layer{static_cast<std::uint16_t>(group.bottom.value + h)};
     const ProtocolInfo& protocol = *blueprint.protocols[layer.index()];
-    if (protocol.badge != nullptr) return layer;
-    if (std::ranges::any_of(protocol.views, [](const ViewInfo& v) { return v.kind == ViewKind::placement; }))
+    if (protocol.badge != nullptr) layers.insert(layers.begin(), layer);
+    if ((protocol.badge != nullptr && !protocol.uses.empty()) ||
+        std::ranges::any_of(protocol.views, [](const ViewInfo& v) { return v.kind == ViewKind::placement; }))
       break;
   }
-  return kNoLayer;
+  return layers;
+}
+
+/// A paused node keeps its state, and a crashed one keeps its last state until it restarts.
+std::vector<Badge> read_badges(const Simulation& simulation, NodeId node) {
+  const Blueprint& blueprint = simulation.blueprint();
+  std::vector<Badge> badges;
+  if (simulation.nodes().status(node) == NodeStatus::absent) return badges;
+  const GroupWiring& group = blueprint.wiring->groups[blueprint.group_of[node.index()].index()];
+  for (const LayerId layer : badge_layers(group, blueprint)) {
+    const LayerWiring& wiring = blueprint.wiring->layers[layer.index()];
+    if (wiring.height >= simulation.nodes().stopped_from(node)) break;
+    blueprint.protocols[layer.index()]->badge(
+        simulation.stacks().population(layer).observed(node.value - wiring.first.value),
+        badges.emplace_back());
+  }
+  return badges;
+}
+
+void append_badge(StateBadge& badge, const StateBadge& part) {
+  badge.lines.insert(badge.lines.end(), part.lines.begin(), part.lines.end());
+  const BadgeShape &a = badge.shape, &b = part.shape;
+  badge.shape = {a.lines + b.lines, a.is_table || b.is_table, a.has_bar || b.has_bar,
+                 a.has_scene_line || b.has_scene_line};
+  if (part.digest) badge.digest = part.digest;
+  badge.is_stock = badge.is_stock || part.is_stock;
 }
 
 /// Turns the badges of all nodes into lines. Gaps and the scale of bars depend on the other nodes.
 class BadgeWriter {
  public:
-  BadgeWriter(const std::vector<std::optional<Badge>>& badges, const Blueprint& blueprint)
+  BadgeWriter(const std::vector<std::vector<Badge>>& badges, const Blueprint& blueprint)
       : blueprint_(blueprint) {
-    for (const std::optional<Badge>& badge : badges) {
-      if (!badge) continue;
-      if (badge->bar() && badge->bar()->capacity == 0)
-        unlimited_places_ = std::max(unlimited_places_, std::bit_ceil(badge->bar()->count));
-      for (const BadgeRow& row : badge->rows())
-        for (const BadgeEntry& entry : row.entries)
-          if (row.received_up_to) orders_[words(row.name).en].push_back(entry.order);
-    }
+    for (const std::vector<Badge>& of_node : badges)
+      for (const Badge& badge : of_node) take_scales(badge);
     for (auto& [name, orders] : orders_) {
       std::ranges::sort(orders);
       orders.erase(std::unique(orders.begin(), orders.end()), orders.end());
@@ -79,9 +112,19 @@ class BadgeWriter {
   }
 
  private:
+  void take_scales(const Badge& badge) {
+    if (const auto& bar = badge.bar(); bar && bar->capacity == 0)
+      unlimited_places_ = std::max(unlimited_places_, std::bit_ceil(bar->count));
+    for (const BadgeRow& row : badge.rows())
+      for (const BadgeEntry& entry : row.entries)
+        if (row.received_up_to) orders_[words(row.name).en].push_back(entry.order);
+  }
+
   UserText words(const Value& value) const {
     if (value.type == ValueType::number && value.unit == Unit::duration)
       return both(to_three_digits(Duration{value.number}));
+    if (value.type == ValueType::number && value.unit == Unit::bytes)
+      return rounded_size(Bytes{value.number});
     if (value.type == ValueType::nodes && !value.nodes.empty()) {
       const std::string names = short_nodes(value.nodes, blueprint_);
       return value.nodes.size() == 1 || names.size() <= kLongestNames ? both(names)
@@ -162,7 +205,7 @@ const BadgeLine* StateBadge::bar() const {
 bool has_badges(const Blueprint& blueprint) {
   return blueprint.scenario.node_count() <= kMostBadgeNodes &&
          std::ranges::any_of(blueprint.wiring->groups, [&](const GroupWiring& group) {
-           return badge_layer(group, blueprint) != kNoLayer;
+           return !badge_layers(group, blueprint).empty();
          });
 }
 
@@ -170,18 +213,23 @@ std::vector<StateBadge> state_badges(const Simulation& simulation) {
   const Blueprint& blueprint = simulation.blueprint();
   if (!has_badges(blueprint)) return {};
   const std::uint32_t count = blueprint.scenario.node_count();
-  std::vector<std::optional<Badge>> read(count);
-  for (std::uint32_t n = 0; n < count; ++n) {
-    const LayerId layer = badge_layer(blueprint.wiring->groups[blueprint.group_of[n].index()], blueprint);
-    if (layer == kNoLayer || !simulation.nodes().is_up(NodeId{n})) continue;
-    if (const void* const object = simulation.object(NodeId{n}, layer))
-      blueprint.protocols[layer.index()]->badge(object, read[n].emplace());
-  }
+  std::vector<std::vector<Badge>> read(count);
+  for (std::uint32_t n = 0; n < count; ++n) read[n] = read_badges(simulation, NodeId{n});
   const BadgeWriter writer(read, blueprint);
-  std::vector<StateBadge> badges;
-  badges.reserve(count);
-  for (const std::optional<Badge>& badge : read)
-    badges.push_back(badge ? writer.write(*badge) : StateBadge{});
+  const std::vector<std::vector<BadgeLine>> facts = node_facts(simulation);
+  std::vector<StateBadge> badges(count);
+  for (std::uint32_t n = 0; n < count; ++n) {
+    if (read[n].empty()) continue;
+    StateBadge& badge = badges[n];
+    // A table begins with its headings.
+    if (read[n].front().entries_heading().empty())
+      badge = {.lines = facts[n], .shape = {.lines = facts[n].size()}};
+    for (const Badge& part : read[n]) append_badge(badge, writer.write(part));
+    if (simulation.nodes().is_up(NodeId{n})) continue;
+    badge.digest.reset();
+    // Other nodes take over a stock, so mark_changes() shows it only until the next stop.
+    if (badge.is_stock) badge = {};
+  }
   return badges;
 }
 

@@ -48,10 +48,12 @@ void mark_line(BadgeLine& line, const BadgeLine* before) {
   line.entries.insert(line.entries.begin(), removed.begin(), removed.end());
 }
 
-void show_lost_stock(StateBadge& badge, const BadgeLine& bar) {
-  badge.shape = {.lines = 2, .has_bar = true};
+void show_lost_stock(StateBadge& badge, const StateBadge& before, const BadgeLine& bar) {
+  badge.shape = before.shape;
   badge.lines = {{BadgeLine::Kind::harm, say(kBadgeHeld), bar.value}, bar};
   badge.lines.back().kind = BadgeLine::Kind::lost_bar;
+  for (const BadgeLine& line : before.lines)
+    if (line.kind == BadgeLine::Kind::value) badge.lines.push_back(line);
 }
 
 UserText entries_in_words(const BadgeLine& line) {
@@ -116,7 +118,7 @@ void mark_changes(std::vector<StateBadge>& badges, const std::vector<StateBadge>
     const BadgeLine* const stock = before[n].is_stock ? before[n].bar() : nullptr;
     if (stock == nullptr) continue;
     badge.stock_before = stock->count;
-    if (badge.lines.empty() && stock->count > 0) show_lost_stock(badge, *stock);
+    if (badge.lines.empty() && stock->count > 0) show_lost_stock(badge, before[n], *stock);
   }
 }
 
@@ -138,7 +140,9 @@ UserText badge_sentence(const StateBadge& badge, bool with_changes) {
     }
     const BadgeLine line = with_changes ? marked : without_marks(marked);
     UserText content = entries_in_words(line);
-    if (!line.value.empty()) content = joined(content, ", ", joined(values_heading, " ", line.value));
+    // The counts below a table are no rows of it.
+    const UserText heading = line.shows_changes() ? values_heading : UserText{};
+    if (!line.value.empty()) content = joined(content, ", ", joined(heading, " ", line.value));
     if (!line.was.empty()) content = joined(content, ", ", say(kBadgeWas, line.was));
     sentence = joined(sentence, "; ", joined(line.label, ": ", content));
   }

@@ -21,17 +21,18 @@ constexpr double kLabelLetters = 0.75, kEntryGap = 0.25, kLeastEntry = 1.9;
 /// Draws the lines of one badge, each into its rectangle.
 class BadgePen {
  public:
-  BadgePen(QPainter& painter, const MapScene& scene, double letters)
+  BadgePen(QPainter& painter, const MapScene& scene, double letters, const QColor& ink)
       : painter_(painter),
         scene_(scene),
         theme_(scene.theme()),
         letters_(letters),
+        ink_(ink),
         bold_(theme_.font(static_cast<int>(letters), true)),
         small_(theme_.font(static_cast<int>(letters * kLabelLetters))) {}
 
   void draw(const BadgeLine& line, QRectF room, bool is_short) {
     using Kind = BadgeLine::Kind;
-    const QColor ink = line.kind == Kind::harm || line.kind == Kind::lost_bar ? theme_.bad() : theme_.text();
+    const QColor ink = line.kind == Kind::harm || line.kind == Kind::lost_bar ? theme_.bad() : ink_;
     if (line.is_bar()) {
       if (is_short)
         room.setRight(
@@ -119,13 +120,12 @@ class BadgePen {
       const BadgeItem& entry = line.entries[i];
       const bool is_gap = entry.text.empty(), is_removed = entry.change == BadgeItem::Change::removed;
       if (entry.change != BadgeItem::Change::none) draw_change_mark(painter_, theme_, box);
-      painter_.setPen(
-          QPen(is_gap ? theme_.dim_text() : theme_.text(), 1.5, is_gap ? Qt::DashLine : Qt::SolidLine));
+      painter_.setPen(QPen(is_gap ? theme_.dim_text() : ink_, 1.5, is_gap ? Qt::DashLine : Qt::SolidLine));
       painter_.setBrush(Qt::NoBrush);
       if (!is_removed) painter_.drawRoundedRect(box, 3, 3);
-      write(scene_.text({entry.text, {}}), box, Qt::AlignHCenter, font, theme_.text());
+      write(scene_.text({entry.text, {}}), box, Qt::AlignHCenter, font, ink_);
       if (is_removed) {
-        painter_.setPen(QPen(theme_.text(), 0.08 * letters_));
+        painter_.setPen(QPen(ink_, 0.08 * letters_));
         painter_.drawLine(box.bottomLeft() + QPointF(gap, -gap), box.topRight() + QPointF(-gap, gap));
       }
       left += widths[i] * share;
@@ -143,7 +143,7 @@ class BadgePen {
     painter_.setPen(QPen(theme_.dim_text(), 1));
     painter_.setBrush(Qt::NoBrush);
     painter_.drawRect(room);
-    painter_.fillRect(QRectF(room.topLeft(), QSizeF(taken * unit, room.height())), theme_.text());
+    painter_.fillRect(QRectF(room.topLeft(), QSizeF(taken * unit, room.height())), ink_);
     if (line.places > kMostUnits || unit < 3) return;
     for (std::uint64_t place = 1; place < std::min(line.count, line.places); ++place)
       painter_.fillRect(
@@ -155,6 +155,7 @@ class BadgePen {
   const MapScene& scene_;
   const Theme& theme_;
   double letters_;
+  QColor ink_;
   QFont bold_, small_;
 };
 
@@ -164,15 +165,6 @@ void draw_change_mark(QPainter& painter, const Theme& theme, const QRectF& box) 
   painter.fillRect(box, theme.pale(theme.playhead()));
   painter.fillRect(QRectF(box.topLeft(), QSizeF(std::max(3.0, box.height() / 8), box.height())),
                    theme.playhead());
-}
-
-void MapPainter::draw_dot(QPointF at, double radius) {
-  QColor ink = theme_.text();
-  // The node's name stays readable on it.
-  ink.setAlpha(125);
-  painter_.setPen(Qt::NoPen);
-  painter_.setBrush(ink);
-  painter_.drawEllipse(at, radius, radius);
 }
 
 void MapPainter::draw_bar_as_dot(NodeId node) {
@@ -198,11 +190,13 @@ void MapPainter::draw_state_badge(NodeId node, const QRectF& room, double letter
   tie.setLength(std::max(0.0, tie.length() - 0.9 * scene_.radius()));
   painter_.setPen(QPen(theme_.dim_text(), 0.16 * letters, Qt::SolidLine, Qt::FlatCap));
   painter_.drawLine(tie);
-  painter_.setPen(QPen(theme_.dim_text(), 1.5));
+  // A node that is down shows its last state: grey, in a dashed frame.
+  const bool is_up = scene_.moment().nodes[node.index()].status == NodeStatus::up;
+  painter_.setPen(QPen(theme_.dim_text(), 1.5, is_up ? Qt::SolidLine : Qt::DashLine));
   painter_.setBrush(theme_.background());
   painter_.drawRoundedRect(box, 6, 6);
   taken_.push_back(box);
-  BadgePen pen(painter_, scene_, letters);
+  BadgePen pen(painter_, scene_, letters, is_up ? theme_.text() : theme_.dim_text());
   QRectF row(box.left() + margin, box.top() + margin, box.width() - 2 * margin, height);
   for (const BadgeLine& line : lines) {
     pen.draw(line, row, is_short);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <numbers>
+#include <optional>
 #include <set>
 
 #include "gui/panes/map_painter.hpp"
@@ -41,6 +42,57 @@ QPainterPath wave(QPointF from, QPointF to, double height, double length) {
   for (int i = 1; i <= steps; ++i)
     path.lineTo(from + along * i + across * std::sin(i * std::numbers::pi / 4));
   return path;
+}
+
+/// The wall of a one-way cut between two sets of nodes. `ahead` is the direction that is closed.
+struct OneWayWall {
+  QLineF line;
+  QPointF ahead;
+};
+
+/// Nothing if no upright or level line parts the two with their badges.
+std::optional<OneWayWall> wall_of(const ClosedWay& way, const MapScene& scene) {
+  const auto box_of = [&](const NodeSet& nodes) {
+    const QPointF corner(scene.radius(), scene.radius());
+    QRectF box;
+    for (const NodeId node : nodes)
+      box |= QRectF(scene.at(node) - corner, scene.at(node) + corner) | scene.badge_room(node);
+    return box;
+  };
+  const QRectF from = box_of(way.from), to = box_of(way.to), all = from | to;
+  const double x = (std::max(from.left(), to.left()) + std::min(from.right(), to.right())) / 2,
+               y = (std::max(from.top(), to.top()) + std::min(from.bottom(), to.bottom())) / 2;
+  if (from.right() < to.left() || to.right() < from.left())
+    return OneWayWall{{x, all.top(), x, all.bottom()}, {from.left() < x ? 1.0 : -1.0, 0}};
+  if (from.bottom() < to.top() || to.bottom() < from.top())
+    return OneWayWall{{all.left(), y, all.right(), y}, {0, from.top() < y ? 1.0 : -1.0}};
+  return {};
+}
+
+/// Red arrows end at the wall. Dark ones pass through it in the other direction.
+void draw_one_way_wall(QPainter& painter, const Theme& theme, const OneWayWall& wall) {
+  const double scale = theme.scale();
+  const QPointF step = wall.ahead * 22 * scale, across = QPointF(-step.y(), step.x()) * 0.35;
+  const auto arrow = [&](QPointF tail, QPointF tip, QPointF back, const QColor& ink) {
+    painter.setPen(QPen(ink, 3 * scale, Qt::SolidLine, Qt::FlatCap));
+    painter.drawLine(tail, tip + back);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(ink);
+    painter.drawPolygon(QPolygonF({tip, tip + back + across, tip + back - across}));
+  };
+  QPen dashes(theme.bad(), 4 * scale, Qt::SolidLine, Qt::FlatCap);
+  dashes.setDashPattern({2.5, 1.5});
+  painter.setPen(dashes);
+  painter.drawLine(wall.line);
+  for (const double share : {0.06, 0.82}) {
+    const QPointF closed = wall.line.pointAt(share), open = wall.line.pointAt(share + 0.12);
+    painter.setPen(QPen(theme.background(), 18 * scale, Qt::SolidLine, Qt::FlatCap));
+    painter.drawLine(open - step * 0.2, open + step * 0.2);
+    arrow(open + step, open - step * 1.2, step * 0.55, theme.text());
+    arrow(closed - step * 1.5, closed - step * 0.15, -step * 0.55, theme.bad());
+    painter.setPen(QPen(theme.bad(), 6 * scale));
+    painter.drawLine(closed + across * 1.5, closed - across * 1.5);
+  }
 }
 
 }  // namespace
@@ -224,6 +276,13 @@ void MapPainter::draw_arrow_head(QPointF tip, double degrees, double size) {
 
 void MapPainter::draw_closed_ways() {
   for (const ClosedWay& way : scene_.cuts().ways) {
+    // One arrow between the middles of two sets would seem to join two single nodes.
+    const bool parts_network = !way.both_ways && scene_.badge_layout() != nullptr && way.from.size() > 1 &&
+                               way.to.size() > 1 && 2 * (way.from.size() + way.to.size()) > scene_.count();
+    if (const auto wall = parts_network ? wall_of(way, scene_) : std::nullopt) {
+      draw_one_way_wall(painter_, theme_, *wall);
+      continue;
+    }
     const double gap = way.from.size() + way.to.size() > 2 ? 0 : scene_.radius() + 5 * scale_;
     draw_closed_way(scene_.middle_of(way.from), scene_.middle_of(way.to), way.both_ways, gap);
   }

@@ -41,6 +41,46 @@ void stamp_shape(QPainter& painter, int shape, QPointF at, double radius) {
   painter.drawPixmap(at - QPointF(half, half), stamp);
 }
 
+/// Writes words around `at` with the painter's pen and font, from a cached picture.
+void stamp_words(QPainter& painter, const QString& words, QPointF at) {
+  const double pixels = painter.device()->devicePixelRatioF();
+  const QString key = QString::asprintf("words %d %d %x ", painter.font().pixelSize(),
+                                        static_cast<int>(100 * pixels), painter.pen().color().rgba()) +
+                      words;
+  QPixmap stamp;
+  if (!QPixmapCache::find(key, &stamp)) {
+    const QFontMetricsF metrics(painter.font());
+    const QSizeF size(std::ceil(metrics.horizontalAdvance(words)) + 4, std::ceil(metrics.height()));
+    stamp = QPixmap((size * pixels).toSize());
+    stamp.setDevicePixelRatio(pixels);
+    stamp.fill(Qt::transparent);
+    QPainter own(&stamp);
+    own.setPen(painter.pen());
+    own.setFont(painter.font());
+    own.drawText(QRectF({}, size), Qt::AlignCenter, words);
+    own.end();
+    QPixmapCache::insert(key, stamp);
+  }
+  painter.drawPixmap(at - QPointF(stamp.width(), stamp.height()) / (2 * pixels), stamp);
+}
+
+/// Exports keep their shapes and words as vectors.
+bool uses_stamps(const QPainter& painter, const MapScene& scene) {
+  return scene.count() > kMostTracedNodes && painter.device()->devType() == QInternal::Widget;
+}
+
+/// The word under a node: its flag, or a badge of one line that has found no room of its own.
+QString word_under(NodeId node, const MapScene& scene, Language language) {
+  const NodeLook& look = scene.moment().nodes[node.index()];
+  constexpr std::size_t kMostWithValues = 30;
+  if (scene.count() <= kMostWithValues && scene.has_dots() && look.status == NodeStatus::up &&
+      !look.acts_alone) {
+    const StateBadge& badge = scene.moment().state_badges[node.index()];
+    if (badge.shape.lines == 1 && badge.lines.size() == 1) return scene.text(badge_sentence(badge, false));
+  }
+  return QString::fromStdString(look.badge.in(language));
+}
+
 }  // namespace
 
 QPainterPath node_shape(int shape, QPointF middle, double radius) {
@@ -135,7 +175,7 @@ void MapPainter::draw_names(const MapGesture& gesture) {
     dim(node);
     if (scene_.badge_layout() == nullptr) draw_placed(std::move(placed[n]), node);
     boxes.push_back(badge_box(node));
-    badges_ << QString::fromStdString(scene_.moment().nodes[n].badge.in(desk_.language()));
+    badges_ << word_under(node, scene_, desk_.language());
     if (boxes.back().isEmpty()) without_room << badges_.back();
   }
   for (std::uint32_t n = 0; n < scene_.count(); ++n) {
@@ -172,12 +212,20 @@ void MapPainter::draw_node(NodeId node, bool is_failed) {
   painter_.setPen(QPen(is_up ? theme_.text() : theme_.dim_text(), pen,
                        look.status == NodeStatus::absent ? Qt::DashLine : Qt::SolidLine));
   painter_.setBrush(has_view ? theme_.view(look.view) : is_up ? theme_.grid() : theme_.background());
-  // Exports keep their shapes as vectors.
-  if (scene_.count() > kMostTracedNodes && painter_.device()->devType() == QInternal::Widget)
-    stamp_shape(painter_, has_view ? Theme::shape(look.view) : 0, at, r);
+  if (uses_stamps(painter_, scene_)) stamp_shape(painter_, has_view ? Theme::shape(look.view) : 0, at, r);
   else painter_.drawPath(outline_of(node));
   if (is_up) draw_bar_as_dot(node);
   draw_condition(look, at, r);
+}
+
+void MapPainter::draw_dot(QPointF at, double radius) {
+  QColor ink = theme_.text();
+  // The node's name stays readable on it.
+  ink.setAlpha(125);
+  painter_.setPen(Qt::NoPen);
+  painter_.setBrush(ink);
+  if (uses_stamps(painter_, scene_)) stamp_shape(painter_, 0, at, radius);
+  else painter_.drawEllipse(at, radius, radius);
 }
 
 void MapPainter::draw_failed_ring(QPointF at, double radius, double width) {
@@ -267,7 +315,8 @@ void MapPainter::draw_name(NodeId node, bool anyway) {
                       : look.view == kNoView ? theme_.grid()
                                              : theme_.view(look.view);
   painter_.setPen(inside ? Theme::ink_on(fill) : is_up ? theme_.text() : theme_.dim_text());
-  painter_.drawText(box, Qt::AlignCenter, name);
+  if (uses_stamps(painter_, scene_)) stamp_words(painter_, name, box.center());
+  else painter_.drawText(box, Qt::AlignCenter, name);
 }
 
 bool MapPainter::is_free(const QRectF& box, NodeId own) const {
@@ -288,7 +337,8 @@ bool MapPainter::is_free(const QRectF& box, NodeId own) const {
 
 QRectF MapPainter::badge_box(NodeId node) {
   const NodeLook& look = scene_.moment().nodes[node.index()];
-  if (look.badge.empty() || scene_.radius() < kSmall * scale_) return {};
+  const QString text = word_under(node, scene_, desk_.language());
+  if (text.isEmpty() || scene_.radius() < kSmall * scale_) return {};
   // The state badge says more than a flag, unless the flag explains a crown.
   if (!look.acts_alone && !scene_.badge_room(node).isEmpty()) return {};
   // Its colour says it, and the legend what that is.
@@ -297,7 +347,6 @@ QRectF MapPainter::badge_box(NodeId node) {
   const double r = scene_.radius();
   painter_.setFont(theme_.font(theme_.small_text_size(), true));
   const QFontMetricsF metrics(painter_.font());
-  const QString text = QString::fromStdString(look.badge.in(desk_.language()));
   const QRectF& name = scene_.name_box(node);
   const bool is_named_below = !scene_.is_inside(node) && name.top() > at.y();
   const double width = metrics.horizontalAdvance(text) + 8 * scale_, height = metrics.height();

@@ -142,6 +142,64 @@ TEST_CASE("registers show their epoch, detectors whom they suspect, and a bank i
   CHECK(badges_at("gossip/rumor", 1s).empty());
 }
 
+TEST_CASE("a paused primary keeps its crown and its epoch") {
+  Player player(ToldFile::blueprint("netsplits/pause", ""));
+  player.record();
+  const gui::Moment moment = player.at(kStart + 39s);
+  REQUIRE(moment.nodes[0].is_paused);
+  CHECK(moment.nodes[0].acts_alone);
+  CHECK(moment.nodes[1].acts_alone);
+  CHECK(sentence_of(moment.state_badges[0]).starts_with("epoch: 1; "));
+}
+
+TEST_CASE("a crashed node keeps its last badge, also after the next stop") {
+  for (const Duration time : {31s, 40s})
+    CHECK(sentence_of(badges_at("bank/persisted-state", time)[1]) == "3: balance 60 USD");
+  CHECK(sentence_of(badges_at("sharding/5-persisted", 99s)[1]).starts_with("held: 1; here: ann"));
+}
+
+TEST_CASE("badges show the versions, settings, addresses and prices that a scenario is about") {
+  const auto upgraded = badges_at("fallacies/8-homogeneous", 70s);
+  CHECK(sentence_of(upgraded[0]).starts_with("version: 1; "));
+  CHECK(sentence_of(upgraded[2]).starts_with("version: 2; "));
+  const auto changed = badges_at("fallacies/6-administrator", 40s);
+  CHECK(sentence_of(changed[3]).starts_with("changed: yes; "));
+  CHECK(sentence_of(changed[4]).starts_with("changed: no; "));
+  const auto moved = badges_at("fallacies/5-topology", 65s);
+  CHECK(sentence_of(moved[0]).starts_with("shop is at: no. 0; "));
+  CHECK(moved[0].lines[0].kind == BadgeLine::Kind::harm);
+  CHECK(sentence_of(moved[3]).starts_with("address: no. 1; "));
+  CHECK(sentence_of(moved[4]).starts_with("shop: address 1; "));
+  CHECK(sentence_of(badges_at("lessons/cost", 12h)[0]) == "zone: eu-west-1; traffic: 0.24 USD; sent: 12 GB");
+  CHECK(sentence_of(badges_at("fallacies/1-reliable", 1s)[0]).starts_with("receipts: "));
+}
+
+TEST_CASE("only the side without a quorum shows failed operations") {
+  const auto badges = badges_at("studies/cap-dial", 35s);
+  CHECK(sentence_of(badges[0]).starts_with("0: value "));
+  CHECK(sentence_of(badges[0]).find("; no quorum: ") != std::string::npos);
+  CHECK(sentence_of(badges[2]).find("no quorum") == std::string::npos);
+}
+
+TEST_CASE("a node with an actor and its client shows both, and badges name what lives on a node") {
+  const auto before = badges_at("actors/location", 29s), after = badges_at("actors/location", 70s);
+  CHECK(sentence_of(before[0]).starts_with("actor: stock; "));
+  CHECK(sentence_of(before[1]) == "actor: none");
+  CHECK(sentence_of(after[0]).starts_with("actor: none; sends to: b"));
+  CHECK(sentence_of(after[1]).starts_with("actor: stock; "));
+  CHECK(sentence_of(badges_at("actors/bulkhead", 25s)[0]).find("reports: threads 4/4") != std::string::npos);
+  CHECK(sentence_of(badges_at("partitioning/by-letter", 1s)[0]).find("letters: a-f") != std::string::npos);
+  CHECK(sentence_of(badges_at("gossip/who-fell", 35s)[0]) == "down: s7");
+}
+
+TEST_CASE("the sides of a one-way cut stand apart") {
+  const auto blueprint = ToldFile::blueprint("netsplits/one-way", "");
+  const std::vector<BadgeShape> shapes(blueprint->scenario.node_count(), {.lines = 2});
+  const std::vector<NodeSet> bands = badge_bands(*blueprint, shapes, {});
+  REQUIRE(bands.size() == 3);
+  CHECK(bands[1].empty());
+}
+
 TEST_CASE("a balancer that gets no request stands apart from the other nodes") {
   Player player(ToldFile::blueprint("lessons/scale-out", ""));
   player.record();

@@ -1,0 +1,19 @@
+#pragma once
+// Lines of a badge that no protocol can declare, because only the simulation knows them.
+
+#include <vector>
+
+#include "gui/model/state_badge.hpp"
+#include "sim/run/simulation.hpp"
+
+namespace netsplit::gui {
+
+/// By NodeId, and only for what the scenario is about:
+/// - the version of the node's format, if the scenario names formats;
+/// - whether the node has its new setting, if nodes get one setting at different times;
+/// - the address that the node uses for the first node that moves;
+/// - the node's zone and the price of the traffic that has left the zone, if the scenario has prices.
+/// O(nodes × steps).
+std::vector<std::vector<BadgeLine>> node_facts(const Simulation& simulation);
+
+}  // namespace netsplit::gui
