@@ -6,7 +6,10 @@ const MOST_WHOLE_BADGES = 12;
 /// Columns keep badges out of the way of messages. They win if their letters have this share of those of rows.
 const COLUMNS_SHARE = 0.75;
 /// Pixels. On a phone, the legend's button lies over the foot of the picture.
-const LEAST_LETTERS = 11, MOST_LETTERS = 24, GRID_EDGE = 8, BUTTON_FOOT = 22, NAME_HEIGHT = 21;
+const LEAST_LETTERS = 11, MOST_LETTERS = 24, GRID_EDGE = 8, BUTTON_FOOT = 22, NAME_HEIGHT = 21, MAIN_LETTERS = 12, MAIN_NODE = 17;
+const MAIN_GAPS = [4, 12, 20, 28, 38, 56, 80];
+/// More nodes show no main values. The width of a main value is measured at so many moments.
+const MOST_MAIN_VALUES = 24, MOST_MEASURED = 60;
 
 /**
  * @typedef {{x: number, y: number}} Spot
@@ -14,6 +17,8 @@ const LEAST_LETTERS = 11, MOST_LETTERS = 24, GRID_EDGE = 8, BUTTON_FOOT = 22, NA
  * @typedef {{letters: number, isShort: boolean, isBelow: boolean, hasColumns: boolean, perStrip: number}} GridPlan
  * @typedef {{node: number, side: number, size: Spot, middle: Spot, apart: number}} GridCell
  * @typedef {{letters: number, isShort: boolean, isShared: boolean, places: Spot[], rooms: BadgeRoom[]}} BadgeGrid rooms are by node
+ * @typedef {{left: number, top: number, width: number, height: number}} Box in pixels
+ * @typedef {{count: number, isStacked: boolean, rooms: BadgeRoom[]}} MainValues `count` lines of each badge; rooms are by node
  */
 
 /**
@@ -21,6 +26,11 @@ const LEAST_LETTERS = 11, MOST_LETTERS = 24, GRID_EDGE = 8, BUTTON_FOOT = 22, NA
  * @type {BadgeGrid | null}
  */
 let badgeGrid = null;
+/**
+ * Null if there is a grid, or if not even these fit.
+ * @type {MainValues | null}
+ */
+let mainValues = null;
 
 /**
  * @param {number} node
@@ -178,9 +188,108 @@ function chooseGrid() {
   return null;
 }
 
-/// Puts the nodes into a grid, if their badges fit.
+/**
+ * The parts of the circle that a main value must not cover: each node with its crown, and its name.
+ * @returns {Box[]}
+ */
+function boxesOnCircle() {
+  const pen = mapCanvas.getContext("2d"), r = map.node;
+  pen.font = nameFont;
+  const boxes = nodes.flatMap(({ name }, n) => {
+    const { x, y, angle } = map.places[n], width = pen.measureText(name).width, items = looks[n].items;
+    const crown = map.names === UNDER && items.some((look) => look.hasCrown) ? 20 : 0;
+    const node = { left: x - r, top: y - r - crown, width: 2 * r, height: 2 * r + crown };
+    if (map.names === RAYS) {
+      const along = (/** @type {number} */ far) => (map.isInward ? -1 : 1) * (r + far);
+      return [node, ...[0.25, 0.7].map((share) => (
+        { left: x + Math.cos(angle) * along(share * width) - 7, top: y + Math.sin(angle) * along(share * width) - 7, width: 14, height: 14 }))];
+    }
+    if (map.names === BESIDE) {
+      const cos = Math.cos(angle), share = Math.abs(cos) < 0.1 ? 0.5 : cos > 0 ? 0 : 1;
+      return [node, { left: x + cos * (r + 8) - share * width, top: y + Math.sin(angle) * (r + 13) - 8, width, height: 16 }];
+    }
+    const isInside = r > 10 && width < 1.5 * r;
+    const hasWord = items.some((look) => look.status === PAUSED) || faults.some(({ trouble, troubled }) => trouble && troubled.includes(n));
+    const wide = Math.max(isInside ? 0 : width, hasWord ? 60 : 0), high = (isInside ? 0 : 18) + (hasWord ? 18 : 0);
+    return wide ? [node, { left: x - wide / 2, top: y + r, width: wide, height: high }] : [node];
+  });
+  const button = element("signs").offsetWidth;
+  return button ? [...boxes, { left: map.width - button - 10, top: map.height - 34, width: button + 10, height: 34 }] : boxes;
+}
+
+/**
+ * The size that a node's main values need at any time of the run.
+ * @param {number} node
+ * @param {{count: number, isStacked: boolean}} form
+ * @returns {Spot} in pixels; 0 if the node has none
+ */
+function mainExtent(node, { count, isStacked }) {
+  const pen = mapCanvas.getContext("2d"), room = { pen, letters: MAIN_LETTERS, left: 0, right: 0, y: 0 }, extent = { x: 0, y: 0 };
+  const widthOf = (/** @type {string} */ words, /** @type {boolean} */ isValue) => (useBadgeFont(room, isValue), pen.measureText(words).width);
+  const changes = run.badgeChanges[node] || [], stride = 2 * Math.ceil(changes.length / 2 / MOST_MEASURED);
+  for (let i = changes.length - 1; i > 0; i -= stride) {
+    const lines = mainLines(badgeContent(changes[i]).lines, count);
+    for (const { kind, label, value } of lines) {
+      const words = widthOf((kind === HARM_LINE ? "✕ " : "") + pick(label), false) + 8, number = widthOf(pick(value), true);
+      extent.x = Math.max(extent.x, (isStacked ? Math.max(words - 8, number) : words + number) + 10);
+      extent.y = Math.max(extent.y, ((isStacked ? 2 : lines.length) * BADGE.line + BADGE.margin) * MAIN_LETTERS);
+    }
+  }
+  return extent;
+}
+
+/**
+ * Puts a small box beside each node of the circle, as near as possible, and rather outside than inside.
+ * @param {Spot[]} extents by node
+ * @param {Box[]} taken gets the boxes too
+ * @param {{gaps: number[], first: number}} how the distances to try, in pixels, and the node that chooses first
+ * @returns {BadgeRoom[] | null} by node; null if one has no room
+ */
+function mainRooms(extents, taken, { gaps, first }) {
+  const rooms = [], ways = 24;
+  const overlap = (/** @type {Box} */ a, /** @type {Box} */ b) => (
+    a.left < b.left + b.width + 2 && b.left < a.left + a.width + 2 && a.top < b.top + b.height + 2 && b.top < a.top + a.height + 2);
+  for (const turn of nodes.keys()) {
+    const node = (first + turn) % nodes.length, { x: width, y: height } = extents[node];
+    if (!width) continue;
+    const { x, y, angle } = map.places[node], clamp = (/** @type {number} */ v) => Math.max(-1, Math.min(1, 1.5 * v));
+    const room = gaps.flatMap((gap) => Array.from({ length: ways }, (_, i) => {
+      const way = angle + ((i % 2 ? -1 : 1) * Math.ceil(i / 2) * 2 * Math.PI) / ways;
+      return { left: x + clamp(Math.cos(way)) * (map.node + gap + width / 2) - width / 2,
+        top: y + clamp(Math.sin(way)) * (map.node + gap + height / 2) - height / 2, width, height, side: RIGHT, nodes: [node] };
+    })).find((box) => box.left >= 1 && box.top >= 1 && box.left + width < map.width && box.top + height < map.height &&
+      !taken.some((other) => overlap(box, other)));
+    if (!room) return null;
+    taken.push((rooms[node] = room));
+  }
+  return rooms;
+}
+
+/**
+ * Makes the nodes smaller if it finds a form.
+ * @returns {MainValues | null} the first form that fits: two values, one value, or one value under its label
+ */
+function chooseMainValues() {
+  const shapes = run.badgeShapes.filter((/** @type {number[]} */ [lines]) => lines), radius = map.node;
+  if (!shapes.length || shapes.length > MOST_MAIN_VALUES) return null;
+  const forms = [{ count: 2, isStacked: false }, { count: 1, isStacked: false }, { count: 1, isStacked: true }];
+  map.node = Math.min(radius, MAIN_NODE);
+  const extents = forms.map((form) => nodes.map((_, n) => (run.badgeShapes[n][0] ? mainExtent(n, form) : { x: 0, y: 0 }))), taken = boxesOnCircle();
+  // A box that is far from its node seems to belong to another one.
+  for (const gaps of shapes.length > MOST_WHOLE_BADGES ? [MAIN_GAPS.slice(0, 2)] : [3, 4, 5, 7].map((count) => MAIN_GAPS.slice(0, count)))
+    for (const [f, form] of forms.entries())
+      for (const first of nodes.keys()) {
+        const rooms = mainRooms(extents[f], [...taken], { gaps, first });
+        if (rooms) return { ...form, rooms };
+      }
+  map.node = radius;
+  return null;
+}
+
+/// Puts the nodes into a grid, if their badges fit. Otherwise they stay on the circle, with their main values.
 function layOutBadges() {
   badgeGrid = chooseGrid();
+  mainValues = badgeGrid ? null : chooseMainValues();
   if (!badgeGrid) return;
   badgeGrid.places.forEach((place, node) => { map.places[node] = { angle: 0, ...place }; });
   Object.assign(map, { names: UNDER, node: BADGE.radius * badgeGrid.letters, middle: map.height / 2, reach: map.width / 2, radius: map.height / 2 });

@@ -5,16 +5,18 @@ const KEPT = 0, REMOVED = 2;
 const LEAST_LABEL = 11, OPENED_LETTERS = 15;
 /// While the run plays, a mark stays for so many microseconds of the viewer's time.
 const MARK_STAYS = 2e6;
+const MOST_TALLIED = 3;
 
 /**
  * @typedef {{kind: number, label: Both, value: Both, entries: [Both, number][], earlier: number, count: number, places: number,
  *   isNew: boolean, was: Both}} BadgeLine
- * @typedef {{pen: CanvasRenderingContext2D, letters: number, left: number, right: number, y: number}} LineRoom
+ * @typedef {{pen: CanvasRenderingContext2D, letters: number, left: number, right: number, y: number, isDown?: boolean}} LineRoom
  */
 
 /// The node whose badge the reader has opened, by a tap, the mouse or a key; -1 if there is none.
 let openedNode = -1;
 
+const isDownAt = (/** @type {number} */ node, /** @type {number} */ t) => looks[node].at(t).status === DOWN;
 const isBarLine = (/** @type {{kind: number}} */ { kind }) => kind === BAR_LINE || kind === LOST_BAR_LINE;
 
 /**
@@ -24,8 +26,15 @@ const isBarLine = (/** @type {{kind: number}} */ { kind }) => kind === BAR_LINE 
  */
 function badgeAt(node, t) {
   const badge = stateBadges[node] && stateBadges[node].at(t);
-  if (!badge) return { lines: [], sentence: null };
-  const [sentence, ...lines] = run.badgeContents[badge.content];
+  return badge ? badgeContent(badge.content) : { lines: [], sentence: null };
+}
+
+/**
+ * @param {number} content a place in run.badgeContents
+ * @returns {{lines: BadgeLine[], sentence: Both}}
+ */
+function badgeContent(content) {
+  const [sentence, ...lines] = run.badgeContents[content];
   return { sentence, lines: lines.map((/** @type {number} */ i) => {
     const [kind, label, value, entries, earlier, count, places, isNew, was] = run.badgeLines[i];
     return { kind, label, value, entries, earlier, count, places, isNew: isNew > 0, was };
@@ -65,14 +74,14 @@ function useBadgeFont({ pen, letters }, isLarge, isBold = isLarge) {
  * @param {{x: number, width: number, side: CanvasTextAlign, ink: string, isStruck?: boolean}} how
  * @returns {number} the width that they took, with a gap
  */
-function writeInBadge({ pen, letters, y }, words, { x, width, side, ink, isStruck }) {
+function writeInBadge({ pen, letters, y, isDown }, words, { x, width, side, ink, isStruck }) {
   if (!words) return 0;
   const signs = Array.from(words);
   let shown = words;
   while (signs.length > 1 && pen.measureText(shown).width > width + 1) shown = signs.slice(0, --signs.length).join("") + "…";
   const taken = pen.measureText(shown).width;
   pen.textAlign = side;
-  pen.fillStyle = colour(ink);
+  pen.fillStyle = colour(isDown && ink === "--ink" ? "--dim" : ink);
   pen.fillText(shown, x, y);
   if (isStruck) pen.fillRect(x - taken, y - 0.5, taken, 1.5);
   return taken + BADGE.entryGap * letters;
@@ -149,7 +158,7 @@ function drawBar(room, { kind, value, count, places }, withNumber) {
  */
 function drawBadgeLine(room, line) {
   const { pen, letters, y } = room, { kind } = line, gap = BADGE.entryGap * letters, whole = room.right - room.left;
-  const label = (kind === HARM_LINE ? "✕ " : "") + pick(line.label), value = pick(line.value);
+  const label = (kind === HARM_LINE && pick(line.label) ? "✕ " : "") + pick(line.label), value = pick(line.value);
   const isMain = kind === VALUE_LINE || kind === COUNT_LINE || kind === HARM_LINE, ink = kind === HARM_LINE ? "--bad" : "--ink";
   let { left, right } = room;
   useBadgeFont(room, false);
@@ -171,9 +180,10 @@ function drawBadgeLine(room, line) {
  * @param {CanvasRenderingContext2D} pen
  * @param {BadgeLine[]} lines
  * @param {BadgeRoom} room
- * @param {{letters: number, isShort: boolean, from: Spot | null}} how `from`: the node to which a tie leads
+ * @param {{letters: number, isShort: boolean, from: Spot | null, isDown?: boolean}} how `from`: the node to which a tie leads.
+ *   A node that is down shows its last state: grey, in a dashed frame
  */
-function drawBadge(pen, lines, { left, width, side, ...room }, { letters, isShort, from }) {
+function drawBadge(pen, lines, { left, width, side, ...room }, { letters, isShort, from, isDown }) {
   if (!lines.length) return;
   const margin = (BADGE.margin * letters) / (isShort ? 2 : 1), step = BADGE.line * letters, height = lines.length * step + 2 * margin;
   const top = side === BELOW ? room.top : room.top + (room.height - height) / 2;
@@ -190,9 +200,11 @@ function drawBadge(pen, lines, { left, width, side, ...room }, { letters, isShor
   pen.lineWidth = 1.5;
   pen.fillStyle = colour("--paper");
   pen.fillRect(left, top, width, height);
+  pen.setLineDash(isDown ? [5, 3] : []);
   pen.strokeRect(left, top, width, height);
+  pen.setLineDash([]);
   lines.forEach((line, i) => {
-    const lineRoom = { pen, letters, left: left + margin, right: left + width - margin, y: top + margin + (i + 0.5) * step };
+    const lineRoom = { pen, letters, isDown, left: left + margin, right: left + width - margin, y: top + margin + (i + 0.5) * step };
     if (isBarLine(line)) drawBar(lineRoom, line, isShort);
     else drawBadgeLine(lineRoom, line);
   });
@@ -211,8 +223,10 @@ const underName = (name, lines) => (
  */
 function sharedLines(band, t) {
   const key = (/** @type {number} */ node) => JSON.stringify(badgeAt(node, t).lines.map(withoutMarks));
-  const shown = band.includes(openedNode) ? openedNode : band.find((node) => badgeAt(node, t).lines.length) ?? band[0];
-  const lines = markedLines(shown, t), names = band.filter((node) => key(node) === key(shown)).map((node) => nodes[node].name).join(" = ");
+  const running = band.filter((node) => !isDownAt(node, t));
+  if (!running.length) return [];
+  const shown = running.includes(openedNode) ? openedNode : running.find((node) => badgeAt(node, t).lines.length) ?? running[0];
+  const lines = markedLines(shown, t), names = running.filter((node) => key(node) === key(shown)).map((node) => nodes[node].name).join(" = ");
   return underName(names, lines);
 }
 
@@ -228,7 +242,72 @@ function drawBadges(pen, t) {
   badgeGrid.rooms.forEach((room, node) => {
     if (isShared && node !== room.nodes[0]) return;
     const lines = isShared ? sharedLines(room.nodes, t) : markedLines(node, t).filter((l) => !isShort || isBarLine(l));
-    drawBadge(pen, lines, room, { letters, isShort, from: isShared ? null : map.places[node] });
+    drawBadge(pen, lines, room, { letters, isShort, from: isShared ? null : map.places[node], isDown: !isShared && isDownAt(node, t) });
+  });
+}
+
+/**
+ * The first values of a badge, for a picture without room for all of it. A harm comes second. A row of a table takes its heading.
+ * @param {BadgeLine[]} lines
+ * @param {number} count
+ * @returns {BadgeLine[]}
+ */
+function mainLines(lines, count) {
+  const values = lines.filter(({ kind }) => kind === VALUE_LINE || kind === COUNT_LINE || kind === HARM_LINE);
+  const heading = lines.length && lines[0].kind === HEADING_LINE ? pick(lines[0].label) + " " : "";
+  const harm = values.slice(1).find(({ kind }) => kind === HARM_LINE);
+  return (harm ? [values[0], harm] : values).slice(0, count).map((line) => {
+    const label = (line.kind === VALUE_LINE ? heading : "") + pick(line.label);
+    return { ...line, label: [label, label], was: ["", ""] };
+  });
+}
+
+/**
+ * @param {CanvasRenderingContext2D} pen
+ * @param {number} t
+ */
+function drawMainValues(pen, t) {
+  if (!mainValues && !badgeGrid) drawTally(pen, t);
+  if (!mainValues) return;
+  const { rooms, count, isStacked } = mainValues;
+  rooms.forEach((room, node) => {
+    const lines = mainLines(markedLines(node, t), count);
+    if (!lines.length) return;
+    pen.strokeStyle = colour("--dim");
+    pen.lineWidth = 2;
+    pen.stroke(pathOf([map.places[node], { x: room.left + room.width / 2, y: room.top + room.height / 2 }]));
+    /** @type {BadgeLine[]} */
+    const stacked = [{ ...withoutMarks(lines[0]), value: ["", ""] }, { ...lines[0], label: ["", ""] }];
+    drawBadge(pen, isStacked ? stacked : lines, room, { letters: MAIN_LETTERS, isShort: true, from: null, isDown: isDownAt(node, t) });
+  });
+}
+
+/**
+ * A crowd with badges of one line has the most frequent ones in its middle, each with the shape and the number of its nodes.
+ * @param {CanvasRenderingContext2D} pen
+ * @param {number} t
+ */
+function drawTally(pen, t) {
+  if (!run.badgeBands.length || run.badgeShapes.some(([lines]) => lines > 1)) return;
+  /** @type {Map<string, number[]>} */
+  const holders = new Map();
+  for (const node of nodes.keys()) {
+    const [line] = badgeAt(node, t).lines;
+    if (!line || isDownAt(node, t)) continue;
+    const words = pick(line.label) + ": " + pick(line.value);
+    holders.set(words, [...(holders.get(words) || []), node]);
+  }
+  const most = [...holders].sort(([, a], [, b]) => b.length - a.length).slice(0, MOST_TALLIED);
+  pen.font = nameFont;
+  pen.textAlign = "center";
+  pen.textBaseline = "middle";
+  most.forEach(([words, all], i) => {
+    const line = `${words} (${all.length})`, y = map.middle + (i - (most.length - 1) / 2) * 22, { view } = looks[all[0]].at(t);
+    drawWords(pen, line, map.width / 2 + 10, y, "--ink");
+    if (view < 0 || all.some((node) => looks[node].at(t).view !== view)) return;
+    shapePath(pen, view, map.width / 2 - pen.measureText(line).width / 2 - 4, y, 7);
+    pen.fillStyle = viewColour(view);
+    pen.fill();
   });
 }
 
@@ -239,7 +318,7 @@ function drawBadges(pen, t) {
  * @param {number} t
  */
 function drawBarAsDot(pen, node, t) {
-  const bar = badgeGrid ? undefined : badgeAt(node, t).lines.find(({ kind }) => kind === BAR_LINE);
+  const bar = badgeGrid || isDownAt(node, t) ? undefined : badgeAt(node, t).lines.find(({ kind }) => kind === BAR_LINE);
   if (bar) drawDot(pen, map.places[node], map.node * Math.sqrt(bar.count / Math.max(bar.places, bar.count, 1)));
 }
 
@@ -269,7 +348,8 @@ function drawOpenedBadge(pen, t) {
   const left = Math.max(1, Math.min(side === RIGHT ? from.x + apart : from.x - apart - width, map.width - width - 1));
   const top = Math.max(1, Math.min(from.y - height / 2, map.height - height - 1));
   const lines = underName(nodes[openedNode].name, markedLines(openedNode, t));
-  if (width) drawBadge(pen, lines, { left, top, width, height, side, nodes: [openedNode] }, { letters: OPENED_LETTERS, isShort: false, from });
+  if (width) drawBadge(pen, lines, { left, top, width, height, side, nodes: [openedNode] },
+    { letters: OPENED_LETTERS, isShort: false, from, isDown: isDownAt(openedNode, t) });
 }
 
 /**
@@ -280,7 +360,7 @@ function drawOpenedBadge(pen, t) {
  */
 function badgeSentence(node, t) {
   const { sentence } = badgeAt(node, t);
-  return sentence && pick(sentence) ? nodes[node].name + " — " + pick(sentence) : "";
+  return sentence && pick(sentence) ? nodes[node].name + (isDownAt(node, t) ? ` (${text("down")})` : "") + " — " + pick(sentence) : "";
 }
 
 /// A tap or the mouse opens a node's badge. With the focus on the picture, ↓ and ↑ go from node to node.

@@ -45,7 +45,7 @@ function showLegends() {
   const add = (when, draw, words) => when && badges.push(legendItem(draw, words));
   add(run.beliefs, (p) => shapes(p, [0, 1]), text("group"));
   if (run.filled) add(true, (p) => shapes(p, [0]), pick(run.filled));
-  add(!run.filled && any((l) => l.status === UP && l.view < 0), (p) => shapes(p, [-1]), text("noGroup"));
+  add(run.beliefs && any((l) => l.status === UP && l.view < 0), (p) => shapes(p, [-1]), text("noGroup"));
   add(any((l) => l.status === DOWN), (p) => (shapes(p, [-1]), (p.strokeStyle = colour("--ink")), cross(p, 7, 8, 3)), text("down"));
   add(any((l) => l.status === PAUSED), (p) => ((p.strokeStyle = colour("--ink")), bars(p, 8, 8, 5)), text("paused"));
   add(any((l) => l.hasCrown), (p) => crown(p, 11, 9, 7), text(run.authorities ? "crown" : "leads"));

@@ -25,7 +25,7 @@ function takeMap() {
   map.nodes = names;
   placesOnCircle = nodes.length + 0.5 * circle.filter((c) => c.gap).length + (circle.some((c) => c.gap) ? 0.5 : 0);
   map.places.length = 0;
-  document.body.classList.toggle("badged", run.badgeShapes.some(([, isTable, hasBar]) => isTable || hasBar));
+  document.body.classList.toggle("badged", run.badgeShapes.some(([lines, isTable, hasBar]) => isTable || hasBar || (lines && nodes.length > 4)));
   mapCanvas.tabIndex = run.badgeShapes.length ? 0 : -1;
 }
 
@@ -252,7 +252,9 @@ function drawNameUnder(pen, i, look, trouble) {
     drawWords(pen, name, x, under, "--ink");
     under += down * 15;
   }
-  const small = [badge || stateOf(look), trouble].filter((part) => part).join(" · ");
+  // Beside main values there is no room for the word of a crown, a cross or a pause.
+  const isCrowded = mainValues && mainValues.rooms[i];
+  const small = [isCrowded ? "" : badge || stateOf(look), trouble].filter((part) => part).join(" · ");
   pen.font = badgeFont;
   if (small) drawWords(pen, small, x, under, badge ? "--ink" : "--dim");
   if (look.hasCrown) crown(pen, x, y - r - 11, 9);
@@ -293,6 +295,7 @@ function drawMap(t, fade) {
   // Messages pass behind the badges, which must stay readable. A cut link must stay visible.
   drawBadges(pen, t);
   if (hasWalls) drawWalls(pen, moment);
+  drawMainValues(pen, t);
   const now = looks.map((l) => l.at(t));
   const troubles = hiddenTroublesAt(t);
   now.forEach((look, i) => (drawNode(pen, i, look), drawBarAsDot(pen, i, t)));

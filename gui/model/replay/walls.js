@@ -64,6 +64,38 @@ function wallStyle(pen, kind) {
   pen.setLineDash(kind === CUT ? [9, 6] : kind === HELD ? [10, 4, 2, 4] : [2, 5]);
 }
 
+/**
+ * In the pen's colour.
+ * @param {CanvasRenderingContext2D} pen
+ * @param {Spot} tail
+ * @param {Spot} tip
+ */
+function drawArrow(pen, tail, tip) {
+  const angle = Math.atan2(tip.y - tail.y, tip.x - tail.x);
+  const back = (/** @type {number} */ turn, length = 13) => ({ x: tip.x - length * Math.cos(angle + turn), y: tip.y - length * Math.sin(angle + turn) });
+  pen.setLineDash([]);
+  pen.stroke(pathOf([tail, back(0, 9)]));
+  pen.fill(pathOf([tip, back(0.5), back(-0.5)]));
+}
+
+/// At a one-way wall, coloured arrows end at a bar. Dark ones pass through it in the other direction.
+function drawDirections(pen, line, kind) {
+  const c = Math.cos(line.angle), s = Math.sin(line.angle), half = Math.hypot(line.dx, line.dy);
+  // The wall may be longer than the picture.
+  const inside = Math.min(half, (map.width / 2 - 20) / Math.max(Math.abs(s), 0.01), (map.height / 2 - 20) / Math.max(Math.abs(c), 0.01));
+  const at = (along, across) => ({ x: line.x - s * along + c * across, y: line.y + c * along + s * across });
+  for (const along of [-0.7 * inside, 0.7 * inside]) {
+    wallStyle(pen, kind);
+    drawArrow(pen, at(along - 15, -26), at(along - 15, -3));
+    pen.lineWidth = 6;
+    pen.lineCap = "butt";
+    pen.stroke(pathOf([at(along - 26, 0), at(along - 4, 0)]));
+    pen.lineWidth = 3;
+    pen.strokeStyle = pen.fillStyle = colour("--ink");
+    drawArrow(pen, at(along + 15, 14), at(along + 15, -20));
+  }
+}
+
 function drawWalls(pen, moment) {
   pen.save();
   for (const { kind, line, link, ring, thin, both } of wallsOf(moment)) {
@@ -82,22 +114,15 @@ function drawWalls(pen, moment) {
       pen.lineTo(link[1].x, link[1].y);
       pen.stroke();
       pen.globalAlpha = 1;
+      const [from, to] = link, along = (share) => ({ x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share });
+      if (!both && !thin) drawArrow(pen, along(0.45), along(0.55));
       continue;
     }
     pen.moveTo(line.x - line.dx, line.y - line.dy);
     pen.lineTo(line.x + line.dx, line.y + line.dy);
     pen.stroke();
     pen.setLineDash([]);
-    if (both) continue;
-    // Only this way nothing passes: an arrow into the wall, and a bar.
-    const c = Math.cos(line.angle), s = Math.sin(line.angle);
-    pen.beginPath();
-    pen.moveTo(line.x - 34 * c, line.y - 34 * s);
-    pen.lineTo(line.x - 4 * c, line.y - 4 * s);
-    pen.moveTo(line.x - 13 * c - 7 * s, line.y - 13 * s + 7 * c);
-    pen.lineTo(line.x - 4 * c, line.y - 4 * s);
-    pen.lineTo(line.x - 13 * c + 7 * s, line.y - 13 * s - 7 * c);
-    pen.stroke();
+    if (!both) drawDirections(pen, line, kind);
   }
   pen.restore();
 }
