@@ -10,15 +10,20 @@ namespace netsplit::gui {
 // With gaps: {{title}}.
 std::string_view replay_markup();
 std::string_view course_markup();
+std::string_view syllabus_markup();
 std::string_view replay_style();
 std::string_view course_style();
+std::string_view syllabus_style();
 std::string_view replay_script();
 std::string_view course_script();
+std::string_view syllabus_script();
 
 // Pages of a folder share these files beside them.
 inline constexpr std::string_view kStyleFile = "netsplit-page.css", kScriptFile = "netsplit-page.js",
                                   kCourseStyleFile = "netsplit-course.css",
                                   kCourseScriptFile = "netsplit-course.js",
+                                  kSyllabusStyleFile = "netsplit-syllabus.css",
+                                  kSyllabusScriptFile = "netsplit-syllabus.js",
                                   kEngineFile = "netsplit-engine.js";
 
 /// The simulator's script: that of $NETSPLIT_ENGINE, or what was installed with the program. Empty if there

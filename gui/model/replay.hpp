@@ -52,6 +52,8 @@ struct ReplayOptions {
   std::optional<SimTime> at;
   /// Without it the page plays the recorded run and no other.
   std::optional<LiveSource> live;
+  /// Syllabus::Page::data, if the page is part of a course. It then needs syllabus_files() beside it.
+  std::string course;
   // When there is more of something than this, the page has the time around the first fault, and says so.
   std::size_t most_messages = 20'000;
   /// Marks in the diagram.

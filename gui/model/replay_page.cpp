@@ -328,7 +328,7 @@ constexpr std::string_view kFolderPolicy =
     "worker-src 'self' blob:; img-src data:";
 
 bool is_in_folder(const Replay& replay) {
-  return replay.options.live && !replay.options.live->address.empty();
+  return !replay.options.course.empty() || (replay.options.live && !replay.options.live->address.empty());
 }
 
 /// The scenario as the page's simulator reads it.
@@ -385,6 +385,7 @@ std::string to_html(const Replay& replay) {
                                         : fmt::format("<style>{}</style>", replay_style())},
                     {"data", to_page_data(replay)},
                     {"made", made_of(replay)},
+                    {"course", replay.options.course.empty() ? "null" : replay.options.course},
                     {"home", in_folder ? "<a id=\"home\" href=\"index.html\" data-label=\"home\">⌂</a>" : ""},
                     {"engine", engine_of(replay)},
                     {"script", in_folder ? fmt::format("<script src=\"{}\"></script>", kScriptFile)

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
@@ -15,6 +16,7 @@
 #include "gui/model/replay.hpp"
 #include "gui/model/scenario_card.hpp"
 #include "gui/model/start_list.hpp"
+#include "gui/model/syllabus.hpp"
 #include "gui/model/time_text.hpp"
 #include "sim/base/characters.hpp"
 #include "sim/base/say.hpp"
@@ -22,6 +24,7 @@
 #include "sim/cli/output_paths.hpp"
 #include "sim/cli/scenario_files.hpp"
 #include "sim/cli/scenario_flags.hpp"
+#include "sim/course/course.hpp"
 #include "sim/run/replay_line.hpp"
 #include "sim/scenario/shipped.hpp"
 #include "sim/trace/output_file.hpp"
@@ -47,6 +50,22 @@ constexpr Text kOlderPages{
     "en la página de inicio"};
 constexpr Text kWritten{"{0} {0:page|pages}; open {1}\n", "{0} {0:página|páginas}; abra {1}\n"};
 constexpr Text kOwn{"More scenarios", "Más escenarios"};
+constexpr Text kOtherKindOfStart{"a course and single scenarios cannot share a start page",
+                                 "un curso y escenarios sueltos no pueden compartir página de inicio"};
+constexpr Text kCourseNeedsFolder{"a course needs a folder, and this is a file",
+                                  "un curso necesita una carpeta, y esto es un archivo"};
+constexpr Text kCourseNotAlone{"a course cannot be combined with scenarios or other courses",
+                               "un curso no se puede combinar con escenarios ni con otros cursos"};
+constexpr Text kCourseNotAloneHint{"use a separate command for it", "use una orden aparte para el curso"};
+constexpr Text kNotForCourse{"this option is for scenarios, not for a course",
+                             "esta opción es para escenarios, no para un curso"};
+constexpr Text kNotForCourseHint{
+    "remove it; each lesson has its own \"variant\", \"set\" and \"seed\" in the course's file",
+    "quite la opción; cada lección tiene sus propios \"variant\", \"set\" y \"seed\" en el archivo del curso"};
+constexpr Text kBesideTeacherNotes{"this folder also contains teacher.json: do not publish that file",
+                                   "esta carpeta también contiene teacher.json: no publique ese archivo"};
+
+constexpr const char* kStartFile = "index.html";
 
 std::string read_whole(const std::string& path) {
   std::ifstream in(path, std::ios::binary);
@@ -89,11 +108,12 @@ class Writer {
     std::shared_ptr<const Blueprint> blueprint;
   };
   /// Throws BadInput.
-  Scenario read(const std::string& file) const {
+  Scenario read(const std::string& file) const { return read(file, overrides_); }
+  Scenario read(const std::string& file, const Overrides& overrides) const {
     Problems problems;
     auto tree = read_json_file(file, problems);
     if (!tree || problems.has_errors()) throw BadInput(std::move(problems));
-    Scenario scenario{gui::Draft(file, std::move(*tree), overrides_, limits_), nullptr};
+    Scenario scenario{gui::Draft(file, std::move(*tree), overrides, limits_), nullptr};
     scenario.blueprint = scenario.draft.blueprint(problems);
     if (!scenario.blueprint) throw BadInput(std::move(problems));
     if (at_) gui::check_at(*at_, scenario.blueprint->end());
@@ -101,17 +121,18 @@ class Writer {
   }
 
   void write(const Scenario& scenario, const std::string& page, const std::string& script,
-             const std::string& address) const {
+             const std::string& address, const std::string& course_data = {}) const {
     const auto& [draft, blueprint] = scenario;
     const std::string& file = draft.path();
     gui::ReplayOptions options;
     options.language = terminal_.language;
     options.at = at_;
+    options.course = course_data;
     options.alternatives = gui::alternative_params(draft, *blueprint);
-    options.command = netsplit::replay_line("./netsplit", name_of(file), overrides_, blueprint->seed);
+    options.command = netsplit::replay_line("./netsplit", name_of(file), draft.overrides(), blueprint->seed);
     if (!script.empty() || !address.empty())
       options.live = gui::LiveSource{path_text(fs::path(file).filename().string()),
-                                     to_pretty_json(draft.tree()), overrides_, script, address};
+                                     to_pretty_json(draft.tree()), draft.overrides(), script, address};
     gui::write_replay(page, blueprint, options);
   }
 
@@ -139,7 +160,7 @@ class Addresses {
   }
 
  private:
-  std::set<std::string> taken_{"index.html"};
+  std::set<std::string> taken_{kStartFile};
 };
 
 /// Those that were shipped stand on the shelves of the course, others on one of their own.
@@ -153,6 +174,27 @@ std::vector<gui::StartShelf> shelves_of(const std::vector<std::string>& files) {
   std::vector<gui::StartShelf> shelves = gui::start_shelves(places);
   if (!own.entries.empty()) shelves.push_back(std::move(own));
   return shelves;
+}
+
+/// Throws BadInput.
+void make_folder(const fs::path& folder) {
+  std::error_code error;
+  fs::create_directories(folder, error);
+  if (error) throw BadInput(folder.string(), say(kFolderNotMade, error.message()));
+}
+
+/// The folder's start page; empty if it has none. Throws BadInput unless that page loads `script`.
+std::string own_start_page(const fs::path& folder, std::string_view script) {
+  const std::string path = (folder / kStartFile).string();
+  std::error_code none;
+  if (!fs::exists(path, none)) return {};
+  std::string page = read_whole(path);
+  const auto loads = [&](std::string_view name) {
+    return page.find(fmt::format("<script src=\"{}\">", name)) != std::string::npos;
+  };
+  if (loads(script)) return page;
+  const bool is_ours = loads(gui::kCourseScriptFile) || loads(gui::kSyllabusScriptFile);
+  throw BadInput(path, say(is_ours ? kOtherKindOfStart : kAnotherStart), say(kAnotherStartHint));
 }
 
 /// A folder of pages with their start page.
@@ -175,7 +217,7 @@ class Site {
   }
 
   std::size_t size() const { return pages_.size(); }
-  std::string start() const { return (folder_ / kStart).string(); }
+  std::string start() const { return (folder_ / kStartFile).string(); }
 
   /// The start page: the last one, since it leads to all others.
   void finish() {
@@ -186,19 +228,14 @@ class Site {
   }
 
  private:
-  static constexpr const char* kStart = "index.html";
-
   /// The folder may hold earlier pages. They stay on the start page if they can live with these scripts.
   void begin() {
     std::error_code error;
     if (fs::exists(folder_, error) && !fs::is_directory(folder_, error))
       throw BadInput(folder_.string(), say(kNotAFolder));
-    fs::create_directories(folder_, error);
-    if (error) throw BadInput(folder_.string(), say(kFolderNotMade, error.message()));
-    if (fs::exists(start(), error)) {
-      earlier_ = read_whole(start());
-      if (earlier_.find(gui::kCourseScriptFile) == std::string::npos)
-        throw BadInput(start(), say(kAnotherStart), say(kAnotherStartHint));
+    make_folder(folder_);
+    earlier_ = own_start_page(folder_, gui::kCourseScriptFile);
+    if (!earlier_.empty()) {
       const fs::path before = folder_ / gui::kScriptFile;
       if (!fs::exists(before, error) || read_whole(before.string()) != gui::replay_script()) {
         earlier_.clear();
@@ -254,7 +291,70 @@ int write_folder(const std::vector<std::string>& files, const fs::path& folder, 
   return code;
 }
 
+/// Throws BadInput if the pages of a course cannot go there. Creates nothing.
+fs::path folder_for(const course::Course& course, const Arguments& arguments) {
+  std::string name = course.name.empty() ? "course" : course.name;
+  // The name comes from a file, so it must not lead out of the current folder.
+  std::replace_if(name.begin(), name.end(), [](char c) { return c == '/' || c == '.'; }, '-');
+  std::error_code none;
+  // The course's own folder has files that are not for students.
+  if (fs::equivalent(name, fs::absolute(course.file).parent_path(), none)) name += "-pages";
+  fs::path folder = arguments.value("--output").value_or(name);
+  const bool is_file = fs::exists(folder, none) || folder.extension() == ".html" || folder == "-";
+  if (is_file && !fs::is_directory(folder, none)) throw BadInput(folder.string(), say(kCourseNeedsFolder));
+  own_start_page(folder, gui::kSyllabusScriptFile);
+  return folder;
+}
+
+/// Shows which lesson or page is being made. False after Ctrl-C.
+bool report_step(const Terminal& terminal, const std::string& step) {
+  if (terminal.progress) fmt::print(stderr, "\r{}\x1b[K", printable(step));
+  return Interrupts::signal() == 0;
+}
+
+/// Writes nothing if a lesson has an error, because the other lessons link to it.
+int write_course(const std::string& file, const Arguments& arguments, const Terminal& terminal) {
+  for (const char* flag : {"--variant", "--set", "--seed", "--at"})
+    if (arguments.has(flag)) throw BadInput(flag, say(kNotForCourse), say(kNotForCourseHint));
+  Problems notes;
+  const auto course = course::read_course(file, notes);
+  if (!course) throw BadInput(std::move(notes));
+  const fs::path folder = folder_for(*course, arguments);
+  const Writer writer(arguments, terminal);
+  const std::string script = engine_for(arguments, terminal);
+  const Interrupts interrupts;
+  const auto syllabus = gui::make_syllabus(*course, terminal.language, [&](const course::Lesson& lesson) {
+    // A message about an error overwrites this line.
+    const bool goes_on = report_step(terminal, fmt::format("{}/{}", lesson.number, course->lessons.size()));
+    if (terminal.progress) fmt::print(stderr, "\r");
+    return goes_on;
+  });
+  if (!syllabus) return exit_code::interrupted(Interrupts::signal());
+  if (!notes.empty()) complain(terminal, notes);
+  make_folder(folder);
+  for (const auto& [name, text] : gui::syllabus_files()) write_file((folder / name).string(), text);
+  if (!script.empty()) write_file((folder / gui::kEngineFile).string(), script);
+  std::size_t written = 0;
+  for (const gui::Syllabus::Page& page : syllabus->pages) {
+    if (!report_step(terminal, fmt::format("{}/{} {}", ++written, syllabus->pages.size(), page.file)))
+      return exit_code::interrupted(Interrupts::signal());
+    writer.write(writer.read(page.run.path, page.run.overrides), (folder / page.file).string(), {},
+                 script.empty() ? std::string() : std::string(gui::kEngineFile), page.data);
+  }
+  report_step(terminal, {});
+  write_file((folder / kStartFile).string(), syllabus->start_page);
+  if (fs::exists(folder / "teacher.json")) complain(terminal, kBesideTeacherNotes.in(terminal.language));
+  print(terminal, format(terminal.language, kWritten, written, (folder / kStartFile).string()));
+  return exit_code::as_stated;
+}
+
 int write_pages(const Arguments& arguments, const Terminal& terminal) {
+  for (const std::string& word : arguments.words()) {
+    const std::string file = course::find_course(word);
+    if (file.empty()) continue;
+    if (arguments.words().size() > 1) throw BadInput(word, say(kCourseNotAlone), say(kCourseNotAloneHint));
+    return write_course(file, arguments, terminal);
+  }
   Problems notes;
   const std::vector<std::string> files = scenario_files(arguments.words(), notes);
   if (!notes.empty()) complain(terminal, notes);

@@ -24,8 +24,9 @@ std::vector<Flag> page_flags() {
       {"--output",
        "-o",
        "PAGE",
-       {"the page to write; for several lessons a folder",
-        "la página que se escribe; para varias lecciones, una carpeta"}},
+       {"the page to write; for several lessons or a course, a folder. Default: the name of the scenario or course",
+        "la página que se escribe; para varias lecciones o un curso, una carpeta. Por defecto, el nombre del "
+        "escenario o del curso"}},
       {"--at", "", "TIME", {"open the lesson at this time: 45s", "abre la lección en ese momento: 45s"}},
       {"--recorded",
        "",
@@ -49,9 +50,9 @@ Command page_command() {
   command.word = "page";
   command.about = {"Turn scenarios into lessons for any browser: watch, answer questions, cut cables.",
                    "Convierte escenarios en lecciones para el navegador: mirar, responder, cortar cables."};
-  command.usage = "SCENARIO… -o PAGE";
-  command.operands = {"SCENARIO: a name, a file or a folder",
-                      "SCENARIO: un nombre, un archivo o una carpeta"};
+  command.usage = "SCENARIO…|COURSE -o PAGE";
+  command.operands = {"SCENARIO, COURSE: a name, a file or a folder",
+                      "SCENARIO, COURSE: un nombre, un archivo o una carpeta"};
   command.exit = {"0 written, 2 wrong input, 4 protocol crashed",
                   "0 escrito, 2 entrada incorrecta, 4 falló un protocolo"};
   command.flags = page_flags();
@@ -60,6 +61,9 @@ Command page_command() {
        {"one file, which needs no network", "un solo archivo, que no necesita red"}},
       {"page scenarios/lessons scenarios/arena -o course",
        {"a folder for a web site, with a start page", "una carpeta para un sitio web, con página de inicio"}},
+      {"page distributed-systems -o site",
+       {"a course: lessons in order, with results and exercises",
+        "un curso: lecciones en orden, con resultados y ejercicios"}},
   };
   command.least_words = 1;
   command.most_words = kAnyNumber;

@@ -38,10 +38,12 @@ function saveAnswers() {
 }
 
 /// A page that is loaded again has its answers, where the browser keeps them for as long as its window is open.
+/// A course keeps them longer: see lesson_page.js.
 const answersKey = () => "netsplit " + run.scenario + " " + firstRun.fingerprint;
 const firstRun = run;
 
 function keepAnswers() {
+  if (course) return keepWork();
   try {
     sessionStorage.setItem(answersKey(), JSON.stringify([...given.values()]));
   } catch {

@@ -101,7 +101,7 @@ function followQuestion(t) {
 }
 
 function beginQuestion() {
-  recallAnswers();
+  if (!course) recallAnswers();
   element("hand-in").addEventListener("click", saveAnswers);
   element("typed").addEventListener("submit", (event) => {
     event.preventDefault();

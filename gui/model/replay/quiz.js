@@ -25,11 +25,16 @@ function readNumber(typed, { bare, units }) {
   }, 0));
 }
 
-/// Nothing if it is no answer to what is asked. "6.200" is six thousand to some and six to others: either may be right.
+/// "6.200" is six thousand to some and six to others: either may be right.
+function readingsOf(guess, question) {
+  const readings = [guess, guess.replace(/(\d)[.,](?=\d{3}(?!\d))/g, "$1")].map((typed) => readNumber(typed, question));
+  return readings.filter((value) => !Number.isNaN(value));
+}
+
+/// Nothing if it is no answer to what is asked.
 function isRight({ question }, guess) {
   if (typeof guess === "number") return guess === question.offer;
-  const readings = [guess, guess.replace(/(\d)[.,](?=\d{3}(?!\d))/g, "$1")].map((typed) => readNumber(typed, question));
-  const values = readings.filter((value) => !Number.isNaN(value));
+  const values = readingsOf(guess, question);
   return values.length ? values.some((value) => question.least <= value && value <= question.most) : undefined;
 }
 

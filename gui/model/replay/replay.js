@@ -67,7 +67,9 @@ function draw() {
   const t = state.t;
   seenUntil.set(run.fingerprint, Math.max(seenUntil.get(run.fingerprint) ?? 0, t));
   element("clock").textContent = "t = " + timeText(t);
+  if (course) followCourse(t);
   followBar(t);
+  if (areResultsOpen()) return followButtons();
   followActing(t);
   // A loss stays in sight for 0.7 s of the viewer's time.
   drawMap(t, Math.max(1, 0.7e6 * state.speed));
@@ -87,6 +89,7 @@ function nextIn(times, by) {
 }
 
 function goStop(by) {
+  if (course && leaveRun(by)) return;
   if (hands.open) openHands(false);
   const reached = stopsReached(), isAt = reached > 0 && stopTimes[reached - 1] === Math.floor(state.t);
   const stop = stops[by > 0 ? reached : reached - (isAt ? 2 : 1)];
@@ -97,11 +100,15 @@ function goStop(by) {
 /// The next button says what waits there.
 function followButtons() {
   const next = stops[stopsReached()];
-  const words = text(!next ? "toEnd" : next.question ? "nextQuestion" : "nextStop");
+  const leaves = Boolean(course) && !next && state.t >= run.until;
+  const words = leaves ? onwardWords() : text(!next ? "toEnd" : next.question ? "nextQuestion" : "nextStop");
   if (element("next-stop").title === words) return;
   element("next-stop").title = words;
   element("next-stop").setAttribute("aria-label", words);
-  element("next-stop").replaceChildren(made("span", "wide", words + " "), next && next.question ? "?▶▎" : "▶▎");
+  element("next-stop").classList.toggle("primary", leaves && !areResultsOpen());
+  if (leaves && !areResultsOpen()) element("next-stop").textContent = words;
+  else if (leaves) element("next-stop").replaceChildren(made("span", "wide", words.replace("▶", "")), "▶▎");
+  else element("next-stop").replaceChildren(made("span", "wide", words + " "), next && next.question ? "?▶▎" : "▶▎");
 }
 
 function play(on) {
@@ -129,6 +136,7 @@ function setSpeed(speed) {
 /// All that has words or comes of the run: after another run, or in another language.
 function showAll() {
   showHead();
+  if (course) showCourse();
   showExpected();
   showStory();
   showQuestion(stopHere());
@@ -188,10 +196,11 @@ function layOut() {
   showBar();
   // At once: what lies ahead is not to be seen for a moment either.
   followBar(state.t);
+  later();
+  if (areResultsOpen()) return;
   layOutMap();
   layOutLanes();
   layOutStory();
-  later();
 }
 
 /// #t=45&lang=es&speed=2: where a link to the page begins.
@@ -222,6 +231,7 @@ function closeLast() {
   else if (!element("reasons").hidden) forgetReasons();
   else if (openedNode >= 0) (openedNode = -1), later();
   else if (hands.open) openHands(false);
+  else openResults(false);
 }
 
 function press(event) {
@@ -231,7 +241,7 @@ function press(event) {
   if ((letter === "z" || letter === "y") && !isInField && live.first) return letter === "z" && !event.shiftKey ? undo() : redo();
   const typing = tagName === "SELECT" || isInField || event.ctrlKey || event.altKey || event.metaKey;
   // A button that has the focus is pressed by Space, as everywhere.
-  const pressing = event.key === " " && tagName === "BUTTON";
+  const pressing = event.key === " " && (tagName === "BUTTON" || tagName === "SUMMARY");
   if (typing || pressing || event.defaultPrevented || !keys[event.key]) return;
   event.preventDefault();
   keys[event.key]();
@@ -284,8 +294,9 @@ function begin() {
   beginLanes();
   beginButtons();
   beginBadges();
-  setLanguage(language.at);
+  setLanguage(course ? progress.language(language.at) : language.at);
   readFragment();
+  if (course) beginCourse();
   // The picture's own size changes with the window, and with the question beside it.
   new ResizeObserver(layOut).observe(mapCanvas.parentElement);
   window.addEventListener("resize", layOut);

@@ -1,0 +1,125 @@
+// The page of a run as a part of a course: a lesson, or one of a lesson's tries. It keeps the student's place and answers.
+
+/** Null outside a course. */
+const course = JSON.parse(element("course").textContent);
+/** The lesson that the page belongs to. Several lessons and tries can share a run: the address selects one. */
+const lesson = course && (course.roles.find(({ role }) => role === new URLSearchParams(location.search).get("as")) || course.roles[0]);
+const progress = course && new Progress(course.name);
+/** The place in the run is stored at most this often while it plays. Unit: milliseconds. */
+const KEEPING_PAUSE = 500;
+const keeping = { timer: 0, question: NaN, round: course && progress.now.round };
+
+/** @type {(name: string, ...gaps: any[]) => string} */
+const courseText = (name, ...gaps) => fill(pick(course.texts[name]), gaps);
+const workKey = () => JSON.stringify([lesson.name, lesson.tryNumber]);
+
+/**
+ * The address is made again at the click, because it can carry the progress.
+ * @param {string} className
+ * @param {string} words
+ * @param {() => string} address
+ */
+function courseLink(className, words, address) {
+  const link = made("a", className, words);
+  link.href = address();
+  link.addEventListener("click", () => { link.href = address(); });
+  return link;
+}
+
+/** @type {(route?: Record<string, string>) => string} */
+const startPage = (route) => progress.link("index.html", route);
+const afterLesson = () => startPage(lesson.next ? { lesson: lesson.next.name } : {});
+const resultsOfLesson = () => progress.link(lesson.address, { open: "results" });
+
+function keepWork() {
+  clearTimeout(keeping.timer);
+  keeping.timer = 0;
+  // The student has started over in another tab.
+  if (keeping.round !== progress.now.round) return;
+  progress.keep(workKey(), {
+    run: firstRun.fingerprint, t: state.t, nth: state.nth, results: areResultsOpen(),
+    given: [...given.values()], revealed: [...revealed], seen: [...seenUntil],
+  });
+}
+
+/**
+ * Drops what belongs to another run or another question: the teacher may have changed the lesson.
+ * @returns {any} what was kept; null if there is nothing
+ */
+function recallWork() {
+  const work = progress.recall(workKey());
+  if (!work || work.run !== firstRun.fingerprint) return null;
+  const wording = ({ question }) => JSON.stringify(question && [question.asks[0], question.offers.map(([english]) => english)]);
+  try {
+    for (const answer of work.given) {
+      if (wording(answer.stop) !== wording(firstRun.stops[answer.stop.place] || {})) continue;
+      given.set(answer.stop.place, answer);
+      guesses.set(answer.stop.place, answer.guess);
+    }
+    for (const place of work.revealed) revealed.add(place);
+    for (const [of, t] of work.seen) seenUntil.set(of, t);
+  } catch {
+    return null;
+  }
+  return work;
+}
+
+/** @param {number} t */
+function followCourse(t) {
+  if (areResultsOpen() && (t < run.until || state.playing)) openResults(false);
+  keeping.timer = keeping.timer || setTimeout(keepWork, KEEPING_PAUSE);
+  if (lesson.tryNumber) return;
+  const question = firstRun.stops.filter((stop) => stop.question).findIndex((stop) => stop.at >= Math.floor(t));
+  if (question === keeping.question) return;
+  keeping.question = question;
+  progress.visit(lesson.name, { question });
+  element("home").href = startPage();
+}
+
+/** The Next button at the end of the run. */
+const onwardWords = () => courseText(lesson.tryNumber || !areResultsOpen() ? "toResults" : lesson.next ? "nextLesson" : "allLessons");
+
+/**
+ * Leads a presenter's clicker beyond the ends of the run.
+ * @param {number} by 1 or -1
+ * @returns {boolean} whether it did
+ */
+function leaveRun(by) {
+  const isOutside = by > 0 ? state.t >= run.until && !stops[stopsReached()] : areResultsOpen() || (state.t <= run.from && stopsReached() <= 1);
+  if (!isOutside) return false;
+  if (lesson.tryNumber) location.href = resultsOfLesson();
+  else if (areResultsOpen() === by < 0) openResults(by > 0);
+  else location.href = by > 0 ? afterLesson() : startPage({ lesson: lesson.name });
+  return true;
+}
+
+function showCourse() {
+  progress.keepLanguage();
+  element("home").href = startPage();
+  const title = pick(lesson.heading) + (lesson.tryNumber ? " · " + courseText("tryThis") : "");
+  document.title = title + " · " + pick(course.title);
+  element("title").textContent = title + (pick(run.chosen) ? " · " + pick(run.chosen) : "");
+  // The description of a variant often tells the outcome that the try asks about.
+  element("about").hidden = lesson.tryNumber > 0;
+  element("trying").hidden = !lesson.tryNumber;
+  if (lesson.tryNumber)
+    element("trying").replaceChildren(pick(lesson.tries[lesson.tryNumber - 1].says), " ", courseLink("", courseText("backToResults"), resultsOfLesson));
+  if (areResultsOpen()) showResults();
+}
+
+/** Opens where the address says, or else where the student stopped. */
+function beginCourse() {
+  const work = recallWork(), wanted = progress.takeFromAddress("open");
+  const resumes = work && !wanted && !new URLSearchParams(location.hash.slice(1)).has("t");
+  if (resumes && Number.isFinite(work.t)) go(work.t, Number(work.nth) || 0);
+  if (!lesson.tryNumber && (wanted === "results" || (resumes && work.results))) openResults(true);
+  // These buttons act on the run, so it must be in sight before they do.
+  for (const id of ["change", "details"]) element(id).addEventListener("click", () => openResults(false), { capture: true });
+  window.addEventListener("pagehide", keepWork);
+  document.addEventListener("visibilitychange", keepWork);
+  window.addEventListener("pageshow", (event) => {
+    progress.refresh();
+    // The browser has kept this page since before the student started over.
+    if (event.persisted && keeping.round !== progress.now.round) location.reload();
+  });
+}

@@ -1,0 +1,173 @@
+// The start page of a course: the way through its lessons, and each lesson's introduction. The address selects the view:
+// #lesson=NAME, #exercise=NAME, or neither.
+
+const phone = matchMedia("(max-width: 700px)");
+
+/** @type {(lesson: any) => boolean} */
+const hasStoppedIn = ({ name }) => progress.now.at === name && !progress.isDone(name);
+
+/** Where the student stopped, or else the next lesson that is not done. Undefined when all are done. */
+function currentLesson() {
+  const from = Math.max(course.lessons.findIndex(({ name }) => name === progress.now.at), 0);
+  return [...course.lessons.slice(from), ...course.lessons].find(({ name }) => !progress.isDone(name));
+}
+
+/**
+ * The link into a lesson's run. It notes the visit, because in Firefox the run's page cannot tell this page.
+ * @param {any} lesson
+ * @param {boolean} resumes at the student's place, instead of the start
+ */
+function runLink(lesson, resumes) {
+  const link = linkTo("primary", progress.link(lesson.address, resumes ? {} : { open: "start" }), text(resumes ? "goOn" : "start"));
+  if (!resumes) link.addEventListener("click", () => progress.visit(lesson.name, {}));
+  return link;
+}
+
+/** @param {any} lesson the current one */
+function placePanel(lesson) {
+  const left = course.lessons.filter(({ name }) => !progress.isDone(name)), total = course.lessons.length;
+  const tally = made("div", "tally", made("p", "count", text("lessonsDone", total - left.length, total)),
+    lesson && made("p", "dim", text("timeLeft", minutesText(left.reduce((sum, { minutes }) => sum + minutes, 0)))));
+  if (!lesson) return made("section", "panel place", made("h1", "", text("allDone")), tally);
+  const resumes = hasStoppedIn(lesson), isNew = !resumes && left.length === total, { question } = progress.now;
+  const asked = resumes && lesson.questions[question];
+  const line = asked ? text("questionOf", question + 1, lesson.questions.length, pick(asked)) : isNew && pick(course.about);
+  const button = resumes ? runLink(lesson, true) : linkTo("primary", introductionOf(lesson), text(isNew ? "start" : "goOn"));
+  return made("section", "panel place",
+    made("div", "", made("p", "dim", text(resumes ? "stoppedHere" : isNew ? "beginHere" : "upNext")), made("h1", "", pick(lesson.heading)),
+      line && made("p", "line", line), made("p", "row", button, minutesText(lesson.minutes))), tally);
+}
+
+/**
+ * @param {any} lesson
+ * @param {any} current
+ */
+function lessonStop(lesson, current) {
+  const isDone = progress.isDone(lesson.name), isBehind = !current || lesson.number < current.number;
+  const link = linkTo("", introductionOf(lesson), ornament("stop", isDone ? "✓" : String(lesson.number)), made("span", "unseen", lesson.number + " "),
+    made("span", "title", pick(lesson.title)), made("span", "minutes", minutesText(lesson.minutes)), isDone && made("span", "unseen", ", " + text("done")));
+  if (lesson === current) link.setAttribute("aria-current", "step");
+  return made("li", [isDone && "done", isBehind && "behind"].filter(Boolean).join(" "), link);
+}
+
+/**
+ * A chapter folds only on a phone.
+ * @param {string} title
+ * @param {any[]} lessons
+ * @param {{current: any, isOpen: boolean}} how
+ */
+function chapterRow(title, lessons, { current, isOpen }) {
+  const list = made("ol", "", ...lessons.map((lesson) => lessonStop(lesson, current)));
+  if (!title || !phone.matches) return made("section", "chapter", title && made("h2", "", title), list);
+  const done = lessons.map(({ name }) => progress.isDone(name));
+  const dots = ornament("dots", ...done.map((isDone) => made("i", isDone ? "done" : "", isDone && "✓")));
+  const count = made("span", "unseen", text("lessonsDone", done.filter(Boolean).length, done.length));
+  return Object.assign(made("details", "chapter", made("summary", "", made("h2", "", title), dots, count), list), { open: isOpen });
+}
+
+/** The lessons that have every word of the search, in either language. Accents and plurals do not count. */
+function foundLessons() {
+  const plain = (/** @type {string} */ words) => words.normalize("NFD").replace(/[\u0300-\u036f]/g, "").toLowerCase();
+  const wanted = plain(element("find").value).split(/\s+/).map((word) => (word.length > 5 ? word.replace(/e?s$/, "") : word));
+  return course.lessons.filter(({ name, heading, chapter, before, after, takeaway, questions, exercise }) => {
+    const words = plain([name, heading, course.chapters[chapter], before, after, takeaway, questions, exercise && exercise.task].flat(2).join(" "));
+    return wanted.every((word) => words.includes(word));
+  });
+}
+
+function startOver() {
+  if (!confirm(text("reallyStartOver"))) return;
+  progress.startOver();
+  show();
+  element("view").focus();
+}
+
+function wayView() {
+  const current = currentLesson(), found = foundLessons(), isSearch = element("find").value.trim() !== "";
+  if (isSearch) element("found").textContent = found.length ? text("found", found.length) : text("nothingFound");
+  const chapters = course.chapters.map((title, i) => {
+    const lessons = found.filter(({ chapter }) => chapter === i);
+    return lessons.length > 0 && chapterRow(pick(title), lessons, { current, isOpen: isSearch || current?.chapter === i });
+  });
+  const again = Object.assign(made("button", "", text("startOver")), { id: "start-over", type: "button", onclick: startOver });
+  const hasBegun = progress.now.at !== "" || progress.now.done.length > 0;
+  return [!isSearch && placePanel(current), found.length > 0 && made("nav", "panel way", ...chapters), hasBegun && !isSearch && made("p", "row end", again)];
+}
+
+/** @param {any} lesson */
+function introductionView(lesson) {
+  const bases = lesson.buildsOn.map((i) => linkTo("", introductionOf(course.lessons[i]), pick(course.lessons[i].heading)));
+  const [before, after] = text("buildsOn", "\n").split("\n"), isDone = progress.isDone(lesson.name);
+  const onward = Object.assign(runLink(lesson, false), { id: "onward" });
+  const resume = hasStoppedIn(lesson) && Object.assign(runLink(lesson, true), { className: "button" });
+  return [made("section", "panel sheet",
+    made("p", "dim", [pick(course.chapters[lesson.chapter]), minutesText(lesson.minutes), isDone && "✓ " + text("done")].filter(Boolean).join(" · ")),
+    made("h1", "", pick(lesson.heading)),
+    bases.length > 0 && made("p", "dim", before, ...bases.flatMap((basis, i) => [i > 0 && ", ", basis]), after),
+    made("p", "before", pick(lesson.before)),
+    made("p", "row", onward, resume, isDone && linkTo("button", resultsOf(lesson), text("results")),
+      isDone && lesson.exercise && linkTo("button", progress.link("", { exercise: lesson.name }), text("exercise")), allLessonsLink()))];
+}
+
+/** The lesson that the address names, if any. */
+function route() {
+  const parts = new URLSearchParams(location.hash.slice(1));
+  const lesson = course.lessons.find(({ name }) => name === (parts.get("exercise") ?? parts.get("lesson")));
+  return { lesson, isExercise: Boolean(lesson && lesson.exercise && parts.has("exercise")) };
+}
+
+function show() {
+  const { lesson, isExercise } = route();
+  progress.refresh();
+  document.documentElement.lang = language.at ? "es" : "en";
+  progress.keepLanguage();
+  document.title = (lesson ? pick(lesson.heading) + " · " : "") + pick(course.title);
+  Object.assign(element("home"), { textContent: pick(course.title), href: progress.link("") });
+  Object.assign(element("find"), { placeholder: text("find"), hidden: Boolean(lesson) }).setAttribute("aria-label", text("find"));
+  element("languages").setAttribute("aria-label", text("language"));
+  ["en", "es"].forEach((id, at) => element(id).setAttribute("aria-pressed", String(at === language.at)));
+  element("found").textContent = "";
+  const parts = !lesson ? wayView() : isExercise ? exerciseView(lesson) : introductionView(lesson);
+  element("view").replaceChildren(...parts.filter(Boolean));
+}
+
+/**
+ * A presenter's clicker leads from an introduction into the run, and back to the results of the lesson before.
+ * @param {KeyboardEvent} event
+ */
+function press(event) {
+  const { lesson, isExercise } = route();
+  const isInField = event.target instanceof HTMLInputElement || event.target instanceof HTMLSelectElement;
+  if (!lesson || isInField || event.ctrlKey || event.altKey || event.metaKey || !["PageDown", "PageUp"].includes(event.key)) return;
+  event.preventDefault();
+  const earlier = isExercise ? lesson : course.lessons[lesson.number - 2];
+  if (event.key === "PageDown") element("onward").click();
+  else location.href = earlier && progress.isDone(earlier.name) ? resultsOf(earlier) : progress.link("");
+}
+
+function begin() {
+  language.at = progress.language(language.at);
+  ["en", "es"].forEach((id, at) => element(id).addEventListener("click", () => {
+    language.at = at;
+    show();
+  }));
+  element("find").addEventListener("input", show);
+  element("find").addEventListener("keydown", (/** @type {KeyboardEvent} */ event) => {
+    if (event.key === "Enter" && element("find").value.trim()) element("view").querySelector(".way a")?.click();
+  });
+  document.addEventListener("keydown", press);
+  window.addEventListener("hashchange", () => {
+    language.at = progress.language(language.at);
+    element("find").value = "";
+    show();
+    element("view").focus({ preventScroll: true });
+    scrollTo(0, 0);
+  });
+  window.addEventListener("pageshow", (event) => event.persisted && show());
+  // A lesson was finished in another tab.
+  window.addEventListener("storage", (event) => event.key === progress.prefix + "progress" && !route().lesson && show());
+  phone.addEventListener("change", show);
+  show();
+}
+
+begin();

@@ -1,0 +1,214 @@
+#include "gui/model/syllabus_data.hpp"
+
+#include <fmt/format.h>
+
+#include <cmath>
+#include <cstdint>
+#include <string_view>
+#include <utility>
+#include <variant>
+
+#include "gui/model/replay_json.hpp"
+#include "sim/course/mystery.hpp"
+#include "sim/course/puzzle.hpp"
+#include "sim/course/words.hpp"
+
+namespace netsplit::gui {
+namespace {
+
+/// By the names that the scripts use.
+constexpr std::pair<std::string_view, Text> kSyllabusTexts[] = {
+    {"lessonsDone", course::words::lessons_done},
+    {"timeLeft", course::words::time_left},
+    {"beginHere", course::words::begin_here},
+    {"stoppedHere", course::words::stopped_here},
+    {"upNext", course::words::up_next},
+    {"allDone", course::words::all_done},
+    {"done", course::words::done},
+    {"start", course::words::start},
+    {"goOn", course::words::go_on},
+    {"allLessons", course::words::all_lessons},
+    {"nextLesson", course::words::next_lesson},
+    {"toResults", course::words::to_results},
+    {"backToRun", course::words::back_to_run},
+    {"buildsOn", course::words::builds_on},
+    {"youSaid", course::words::you_said},
+    {"itWas", course::words::it_was},
+    {"score", course::words::score},
+    {"explanation", course::words::explanation},
+    {"takeaway", course::words::takeaway},
+    {"tryThis", course::words::try_this},
+    {"claims", course::words::claims},
+    {"exercise", course::words::exercise},
+    {"check", course::words::check},
+    {"largest", course::words::largest},
+    {"saveAnswers", course::words::save_answers},
+    {"language", {"Language", "Idioma"}},
+    {"find", {"Search the lessons", "Buscar en las lecciones"}},
+    {"nothingFound", {"No lesson has these words.", "Ninguna lección tiene esas palabras."}},
+    {"found", {"Lessons found: {0}", "Lecciones encontradas: {0}"}},
+    {"questionOf", {"Question {0} of {1}: {2}", "Pregunta {0} de {1}: {2}"}},
+    {"startOver", {"Start over", "Empezar de nuevo"}},
+    {"reallyStartOver",
+     {"Delete your progress and your answers in this course?",
+      "¿Borrar su progreso y sus respuestas de este curso?"}},
+    {"results", {"Results", "Resultados"}},
+    {"backToResults", {"Back to the results", "Volver a los resultados"}},
+    {"right", {"right", "correcta"}},
+    {"wrong", {"wrong", "incorrecta"}},
+    {"tooLow", {"too low", "por debajo"}},
+    {"tooHigh", {"too high", "por encima"}},
+    {"held", {"holds", "se cumple"}},
+    {"failed", {"fails", "falla"}},
+    {"undecided", {"not decided", "sin decidir"}},
+    {"fault", {"the fault", "el fallo"}},
+    {"pointAtTime", {"Point at the curves to set the time.", "Señale las curvas para fijar el instante."}},
+};
+
+/// Curves are sent in thousandths of their largest value.
+constexpr double kCurveSteps = 1000;
+
+std::int64_t signed_count(std::size_t count) { return static_cast<std::int64_t>(count); }
+
+UserText both_of(const Text& text) { return {std::string(text.en), std::string(text.es)}; }
+
+/// Opens the object that each page of a course has.
+ReplayJson begin_course_data(const course::Course& course) {
+  ReplayJson out;
+  out.open('{').key("name").text(course.name).key("title").text(course.title).key("texts").open('{');
+  for (const auto& [name, text] : kSyllabusTexts) out.key(name).text(both_of(text));
+  out.close('}');
+  return out;
+}
+
+/// The attempts are in the order of choices_of().
+void write_puzzle(const course::Exercise& exercise, ReplayJson& out) {
+  const auto& puzzle = std::get<course::Puzzle>(exercise.kind);
+  out.key("settings").open('[');
+  for (const course::Puzzle::Setting& setting : puzzle.settings) {
+    out.open('{').key("title").text(setting.title).key("options").open('[');
+    for (const course::Puzzle::Setting::Option& option : setting.options) out.text(option.title);
+    out.close(']').close('}');
+  }
+  out.close(']').key("attempts").open('[');
+  course::PuzzleJudge judge(exercise);
+  for (const course::Choice& choice : course::choices_of(puzzle)) {
+    using Result = course::Attempt::Result;
+    const course::Attempt attempt = judge.judge(choice);
+    const char* near_miss = attempt.result == Result::not_smallest ? "nearly" : "missed";
+    out.open('{').key("result").text(attempt.result == Result::solved ? "solved" : near_miss);
+    out.key("verdict").text(attempt.verdict).key("checks").open('[');
+    for (const course::Attempt::Check& check : attempt.checks) {
+      const char* not_held = check.failed ? "failed" : "undecided";
+      out.open('[').text(check.says).text(check.held ? "held" : not_held).close(']');
+    }
+    out.close(']').close('}');
+  }
+  out.close(']');
+}
+
+void write_mystery(const course::Case& mystery, ReplayJson& out) {
+  out.key("length").time(kStart + mystery.length).key("within").time(kStart + mystery.within);
+  out.key("begins").time(kStart + mystery.begins).key("ends").time(kStart + mystery.ends);
+  out.key("kind").number(signed_count(mystery.kind)).key("culprits").open('[');
+  for (const std::size_t node : mystery.culprits) out.number(signed_count(node));
+  out.close(']').key("nodes").open('[');
+  for (const UserText& node : mystery.nodes) out.text(node);
+  out.close(']').key("kinds").open('[');
+  for (const Text& kind : course::kFaultKinds) out.text(both_of(kind));
+  out.close(']').key("findings").open('[');
+  for (const course::Finding& finding : course::judge(mystery, {}))
+    out.open('{').key("asked").text(finding.asked).key("truth").text(finding.truth).close('}');
+  out.close(']').key("curves").open('[');
+  for (const course::Case::Curve& curve : mystery.curves) {
+    out.open('{').key("title").text(curve.title).key("largest").text(curve.largest).key("shares").open('[');
+    for (const double share : curve.shares) out.number(std::llround(share * kCurveSteps));
+    out.close(']').close('}');
+  }
+  out.close(']');
+}
+
+/// The keys that both kinds of page have.
+void write_lesson_head(const course::Lesson& lesson, const LessonParts& parts, ReplayJson& out) {
+  out.key("name").text(lesson.name).key("heading").text(course::heading_of(lesson));
+  out.key("address").text(parts.address).key("after").text(lesson.after);
+  out.key("takeaway").text(lesson.takeaway);
+}
+
+void write_lesson_claims(const course::Course& course, const course::Lesson& lesson, ReplayJson& out) {
+  out.key("claims").open('[');
+  for (const std::size_t position : lesson.claims) {
+    const course::Claim& claim = course.claims[position];
+    out.open('{').key("says").text(claim.says).key("verdict").text(both_of(course::name_of(claim.verdict)));
+    out.key("note").text(claim.note).key("figure").text(claim.figure).close('}');
+  }
+  out.close(']');
+}
+
+}  // namespace
+
+std::string role_name(const PageRole& role) {
+  return role.try_number == 0 ? fmt::format("{}", role.lesson + 1)
+                              : fmt::format("{}.{}", role.lesson + 1, role.try_number);
+}
+
+std::string questions_data(const course::Quiz& quiz) {
+  ReplayJson out(quiz.blueprint->scenario.words);
+  out.open('[');
+  for (const course::Quiz::Item& item : quiz.items) out.text(item.bookmark.question->text);
+  return out.close(']').take();
+}
+
+std::string exercise_data(const course::Exercise& exercise) {
+  ReplayJson out;
+  out.open('{').key("task").text(exercise.task);
+  if (std::holds_alternative<course::Puzzle>(exercise.kind)) write_puzzle(exercise, out);
+  else write_mystery(course::case_of(exercise), out);
+  return out.close('}').take();
+}
+
+std::string start_page_data(const course::Course& course, const std::vector<LessonParts>& parts) {
+  ReplayJson out = begin_course_data(course);
+  out.key("about").text(course.about).key("chapters").open('[');
+  for (const UserText& title : course.chapters) out.text(title);
+  out.close(']').key("lessons").open('[');
+  for (const course::Lesson& lesson : course.lessons) {
+    const LessonParts& own = parts[lesson.number - 1];
+    write_lesson_head(lesson, own, out.open('{'));
+    out.key("number").number(signed_count(lesson.number)).key("chapter").number(signed_count(lesson.chapter));
+    out.key("title").text(lesson.title).key("minutes").number(lesson.minutes);
+    out.key("before").text(lesson.before).key("questions").value(own.questions).key("buildsOn").open('[');
+    for (const std::size_t basis : lesson.builds_on) out.number(signed_count(basis));
+    out.close(']');
+    if (!own.exercise.empty()) out.key("exercise").value(own.exercise);
+    out.close('}');
+  }
+  return out.close(']').close('}').take();
+}
+
+std::string run_page_data(const course::Course& course, const std::vector<LessonParts>& parts,
+                          const std::vector<PageRole>& roles) {
+  ReplayJson out = begin_course_data(course);
+  out.key("roles").open('[');
+  for (const PageRole& role : roles) {
+    const course::Lesson& lesson = course.lessons[role.lesson];
+    write_lesson_head(lesson, parts[role.lesson], out.open('{'));
+    out.key("role").text(role_name(role)).key("tryNumber").number(signed_count(role.try_number));
+    out.key("tries").open('[');
+    for (std::size_t i = 0; i < lesson.tries.size(); ++i) {
+      out.open('{').key("says").text(lesson.tries[i].says);
+      out.key("address").text(parts[role.lesson].tries[i]).close('}');
+    }
+    out.close(']');
+    write_lesson_claims(course, lesson, out);
+    if (lesson.exercise) out.key("task").text(lesson.exercise->task);
+    if (const course::Lesson* next = course.after(lesson)) {
+      out.key("next").open('{').key("name").text(next->name).key("heading").text(course::heading_of(*next));
+      out.key("takes").text(course::minutes_text(next->minutes)).close('}');
+    }
+    out.close('}');
+  }
+  return out.close(']').close('}').take();
+}
+
+}  // namespace netsplit::gui

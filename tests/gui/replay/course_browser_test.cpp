@@ -1,0 +1,173 @@
+// The pages of a course in a real browser: the way through a lesson, what the browser keeps, and exercises.
+
+#include <string>
+
+#include "gui/model/syllabus.hpp"
+#include "sim/trace/output_file.hpp"
+#include "tests/cli/small_course.hpp"
+#include "tests/gui/replay/page.hpp"
+#include "tests/support/catch.hpp"
+
+namespace course_browser_test {
+
+using namespace netsplit;
+using namespace netsplit::tests;
+
+/// The pages of write_small_course(). Each name of a course has its own progress in the browser.
+class Site {
+ public:
+  explicit Site(const std::string& name) {
+    Problems problems;
+    auto read = course::read_course(write_small_course(folder_), problems);
+    INFO(problems.to_text(Language::english));
+    REQUIRE(read);
+    read->name = name;
+    const auto syllabus = gui::make_syllabus(*read, Language::english);
+    REQUIRE(syllabus);
+    for (const auto& [file, text] : gui::syllabus_files()) write_file(folder_ / std::string(file), text);
+    write_file(folder_ / "index.html", syllabus->start_page);
+    for (const gui::Syllabus::Page& page : syllabus->pages) {
+      gui::ReplayOptions options;
+      options.course = page.data;
+      gui::write_replay(folder_ / page.file, course::prepare(page.run), options);
+    }
+    browser().resize(1366, 768);
+  }
+
+  void open(const std::string& route = {}) const {
+    browser().open("file://" + folder_.path() + "/index.html" + route);
+  }
+
+ private:
+  Folder folder_;
+};
+
+/// The text of the first match; empty without one. Unlike text_of(), it works while a page loads.
+std::string seen(const std::string& selector) {
+  return browser().script("return document.querySelector('" + selector + "')?.innerText ?? ''");
+}
+
+bool shows(const std::string& selector, const std::string& words) {
+  return comes([&] { return has(seen(selector), words); });
+}
+
+void page_down() { browser().type("body", kPageDown); }
+
+void check_quiet() {
+  CHECK(browser().console().empty());
+  for (const std::string& address : browser().requests()) CHECK_FALSE(begins(address, "http"));
+}
+
+}  // namespace course_browser_test
+
+using namespace course_browser_test;
+
+TEST_CASE("Page Down leads through introduction, run and results to the next lesson") {
+  const Site site("clicker");
+  site.open();
+  CHECK(has(seen(".place"), "0 of 2 lessons done"));
+  browser().click("#es");
+  browser().click(".primary");
+  REQUIRE(shows(".before", "Un cable se rompe."));
+  page_down();
+  REQUIRE(shows("#title", "1 El corte"));
+  browser().click("[data-language=en]");
+  // Two questions, the end, the results.
+  browser().type("body", std::string(kPageDown).append(kPageDown).append(kPageDown).append(kPageDown));
+  REQUIRE(shows("#results .takeaway", "Silence is <b>not</b> death."));
+  CHECK(has(seen(".card .itWas"), "yes"));
+  CHECK(seen(".youSaid").empty());
+  browser().click(".claims summary");
+  CHECK(has(seen(".claims"), "true with conditions"));
+
+  // The first try has the run of the second lesson.
+  browser().click(".tries a");
+  REQUIRE(shows("#trying", "Wait longer."));
+  browser().click("#trying a");
+  REQUIRE(shows("#results .heading", "2 Patience"));
+  page_down();
+  REQUIRE(shows("h1", "2 Patience"));
+  CHECK(has(seen("main"), "Builds on: 1 The cut"));
+  browser().click("#onward");
+  REQUIRE(shows("#title", "2 Patience"));
+  CHECK_FALSE(is_shown("#trying"));
+  check_quiet();
+}
+
+TEST_CASE("a course keeps the place and the answers until the student starts over") {
+  const Site site("small");
+  site.open("#lesson=cut");
+  browser().click("#onward");
+  REQUIRE(shows("#title", "1 The cut"));
+  page_down();
+  REQUIRE(shows("#asks", "suspect"));
+  browser().click(".offer:nth-child(2)");
+  page_down();
+  REQUIRE(shows("#asks", "How many"));
+  browser().type("#number", "1" + std::string(kEnter));
+
+  site.open();
+  CHECK(has(seen(".place"), "Question 2 of 2"));
+  browser().click(".primary");
+  REQUIRE(shows("#asks", "How many"));
+  CHECK(playhead() == 12'000'000);
+  page_down();
+  REQUIRE(shows("#next-stop", "Results"));
+  browser().click("#next-stop");
+  REQUIRE(shows("#results h2", "0 of 2 right"));
+  CHECK(seen(".card s") == "no");
+  CHECK(has(seen(".card:nth-child(2) .mark"), "too low"));
+  // Each suspicion of the cut: a of b and c, and both of a.
+  CHECK(browser().script("const [said, was] = document.querySelectorAll('.amount');"
+                         "return String(Math.round(was.offsetWidth / said.offsetWidth))") == "4");
+
+  // A browser that shares no storage between files has only the link.
+  const std::string home = browser().script("return document.getElementById('home').hash");
+  browser().script("localStorage.removeItem('netsplit course \"small\" progress'); return ''");
+  site.open(home);
+  CHECK(has(seen(".place"), "1 of 2 lessons done"));
+  CHECK(has(seen("[aria-current]"), "Patience"));
+
+  browser().script("window.confirm = () => true; return ''");
+  browser().click("#start-over");
+  CHECK(has(seen(".place"), "0 of 2 lessons done"));
+  // An older link does not bring the progress back.
+  browser().open("about:blank");
+  site.open(home);
+  CHECK(has(seen(".place"), "0 of 2 lessons done"));
+  browser().script("location.href = 'cut.html#open=results'; return ''");
+  REQUIRE(shows(".itWas", "yes"));
+  CHECK(seen(".youSaid").empty());
+  check_quiet();
+}
+
+TEST_CASE("the start page of a course judges exercises, searches, and folds chapters on a phone") {
+  const Site site("exercises");
+  site.open("#exercise=cut");
+  browser().click("#check");
+  CHECK(has(seen(".verdict"), "Not yet"));
+  browser().click("option:nth-child(2)");
+  CHECK(seen(".verdict").empty());
+  browser().click("#check");
+  CHECK(has(seen(".verdict"), "Solved"));
+
+  site.open("#exercise=patience");
+  REQUIRE(shows(".fault", "the fault: ?"));
+  browser().click("option:nth-child(2)");
+  browser().drag(".chart", 0.2, 0.5, 0.5, 0.5);
+  browser().click("#check");
+  CHECK(has(seen(".verdict"), "3 of 3 right"));
+  CHECK(is_shown(".fault i"));
+
+  browser().resize(390, 844);
+  site.open();
+  REQUIRE(shows("summary", "Silence"));
+  CHECK(browser().script("return [...document.querySelectorAll('details')].map((e) => e.open).join()") ==
+        "true,false");
+  CHECK(browser().script("return String(document.querySelector('.way a').offsetHeight >= 48 && "
+                         "document.documentElement.scrollWidth <= innerWidth)") == "true");
+  browser().type("#find", "paciencia");
+  CHECK(seen(".way .title") == "Patience");
+  browser().resize(1366, 768);
+  check_quiet();
+}
