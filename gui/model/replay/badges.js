@@ -6,6 +6,8 @@ const LEAST_LABEL = 11, OPENED_LETTERS = 15;
 /// While the run plays, a mark stays for so many microseconds of the viewer's time.
 const MARK_STAYS = 2e6;
 const MOST_TALLIED = 3;
+/// Words are narrowed to this share of their width before they are cut.
+const MOST_NARROWED = 0.68;
 
 /**
  * @typedef {{kind: number, label: Both, value: Both, entries: [Both, number][], earlier: number, count: number, places: number,
@@ -78,11 +80,11 @@ function writeInBadge({ pen, letters, y, isDown }, words, { x, width, side, ink,
   if (!words) return 0;
   const signs = Array.from(words);
   let shown = words;
-  while (signs.length > 1 && pen.measureText(shown).width > width + 1) shown = signs.slice(0, --signs.length).join("") + "…";
-  const taken = pen.measureText(shown).width;
+  while (signs.length > 1 && pen.measureText(shown).width * MOST_NARROWED > width + 1) shown = signs.slice(0, --signs.length).join("") + "…";
+  const taken = Math.min(pen.measureText(shown).width, Math.max(width + 1, 1));
   pen.textAlign = side;
   pen.fillStyle = colour(isDown && ink === "--ink" ? "--dim" : ink);
-  pen.fillText(shown, x, y);
+  pen.fillText(shown, x, y, taken);
   if (isStruck) pen.fillRect(x - taken, y - 0.5, taken, 1.5);
   return taken + BADGE.entryGap * letters;
 }
