@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <bit>
-#include <iterator>
 #include <map>
 #include <optional>
 #include <string>
@@ -11,6 +10,7 @@
 #include "gui/model/state_badge_facts.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
+#include "sim/base/size_text.hpp"
 #include "sim/node/badge.hpp"
 #include "sim/run/field_text.hpp"
 #include "sim/story/words.hpp"
@@ -26,16 +26,6 @@ constexpr Text kBadgeNodes{"{} nodes", "{} nodos"};
 constexpr std::size_t kLongestNames = 9;
 /// The bar of a queue without a limit has at least this many places.
 constexpr std::uint64_t kLeastPlaces = 16;
-
-/// To three digits: "1.25 MB".
-UserText rounded_size(Bytes bytes) {
-  constexpr const char* kUnits[] = {" B", " kB", " MB", " GB", " TB"};
-  auto size = static_cast<double>(bytes.count);
-  std::size_t unit = 0;
-  for (; size >= 1000 && unit + 1 < std::size(kUnits); ++unit) size /= 1000;
-  return {number_text(size, 3, Language::english) + kUnits[unit],
-          number_text(size, 3, Language::spanish) + kUnits[unit]};
-}
 
 /// The layers whose badges a group shows, from the bottom up. A protocol that uses services hides the layers
 /// below it, which only serve it. So does one that places things, which has its tiles beside the node.

@@ -1,5 +1,7 @@
 #include "gui/model/state_badge_facts.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <optional>
 #include <string>
@@ -71,7 +73,7 @@ void add_settings(const Simulation& simulation, NodeFacts& facts) {
   for (std::uint32_t n = 0; n < facts.size(); ++n) {
     const NodeId node{n};
     if (const std::optional<Format> format = format_of(node, steps, simulation.blueprint()))
-      facts[n].push_back({BadgeLine::Kind::value, say(kFactVersion), both(std::to_string(format->speaks))});
+      facts[n].push_back({BadgeLine::Kind::value, say(kFactVersion), both(fmt::to_string(format->speaks))});
     bool is_target = false, is_done = false;
     for (const SettingStep& step : steps) {
       if (!is_staggered || step.set->format) continue;
@@ -96,7 +98,7 @@ void add_addresses(const Simulation& simulation, NodeFacts& facts) {
     facts[n].push_back(
         {used == simulation.addresses().own(mover) ? BadgeLine::Kind::value : BadgeLine::Kind::harm,
          NodeId{n} == mover ? say(kFactAddress) : say(kFactAddressOf, blueprint.node_name(mover)),
-         say(kFactNumber, std::to_string(used))});
+         say(kFactNumber, fmt::to_string(used))});
   }
 }
 
