@@ -13,6 +13,7 @@
 
 #include "gui/model/setup.hpp"
 #include "sim/base/typed_time.hpp"
+#include "sim/scenario/title.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -40,9 +41,24 @@ constexpr std::array kQuestionHelps = {
 constexpr std::array kOptionColumns = {Text{"Option", "Opción"}, Text{"Right if", "Correcta si"},
                                        Text{"At", "Instante"}};
 
+constexpr Text kQuestionNodes{"In claims, the nodes are called: {}",
+                              "En las afirmaciones, los nodos se llaman: {}"};
+
 constexpr int kOptionRows = 6;
+constexpr std::size_t kNamedNodes = 16;
 
 std::string typed_in(const QLineEdit* line) { return line->text().trimmed().toStdString(); }
+
+/// "login1 (acceso1), db": the picture may show other names than claims use.
+std::string node_names_text(const Scenario& scenario, Language language) {
+  std::string text;
+  for (std::size_t i = 0; i < std::min(scenario.node_names.size(), kNamedNodes); ++i) {
+    const std::string& name = scenario.node_names[i];
+    const std::string pictured = with_display_words(name, scenario.words, language);
+    text += fmt::format("{}{}{}", i == 0 ? "" : ", ", name, pictured == name ? "" : " (" + pictured + ")");
+  }
+  return scenario.node_names.size() > kNamedNodes ? text + " …" : text;
+}
 
 }  // namespace
 
@@ -117,7 +133,8 @@ void QuestionDialog::show_kind() {
   form_->setRowVisible(options_, kind == WrittenQuestion::Kind::options);
   form_->setRowVisible(claim_, kind != WrittenQuestion::Kind::options);
   form_->setRowVisible(within_, kind == WrittenQuestion::Kind::number);
-  help_->setText(desk_.text(kQuestionHelps[static_cast<std::size_t>(kind)]));
+  help_->setText(desk_.text(kQuestionHelps[static_cast<std::size_t>(kind)]) + QLatin1Char('\n') +
+                 desk_.text(kQuestionNodes, node_names_text(desk_.blueprint()->scenario, desk_.language())));
 }
 
 void QuestionDialog::take() {

@@ -130,9 +130,11 @@ void ask_at_bookmark(Json& tree, SimTime t, const WrittenQuestion& question, Lan
   Json* entry = find(list, t, nth);
   if (entry == nullptr) entry = &insert(list, t);
   const Json before = *entry;
-  // The reader reports an empty text.
   const auto words = [language](const Json* old, const std::string& text) {
-    return text.empty() ? Json("") : said(old, text, language);
+    if (old != nullptr && text_in(old).in(language) == text) return *old;
+    // Unlike a note, it names its language, so that a translation can be added.
+    Json languages = old != nullptr && old->is_object() ? *old : Json::object();
+    return languages.add(std::string(key_of(language)), text);
   };
   for (const std::string_view key : {"options", "number", "within", "node"}) erase(*entry, key);
   entry->add("ask", words(before.find("ask"), question.text));

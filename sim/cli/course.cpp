@@ -30,6 +30,10 @@ constexpr Text kCourseOrLessonUnknown{"there is no course or lesson {}",
                                       "no existe ningún curso ni lección {}"};
 constexpr Text kCourseUnknownHint{"name a folder with a course.json, or a shipped course: {}",
                                   "indique una carpeta con un course.json, o un curso incluido: {}"};
+constexpr Text kFolderWithoutCourse{"the folder {} has no course.json with lessons",
+                                    "la carpeta {} no tiene un course.json con lecciones"};
+constexpr Text kFolderWithoutCourseHint{"check the name of the file: some editors add .txt",
+                                        "compruebe el nombre del archivo: algunos editores añaden .txt"};
 constexpr Text kLessonUnknown{"there is no lesson {}", "no existe la lección {}"};
 constexpr Text kLessonUnknownHint{"write a number from 1 to {}, a lesson's name, or next",
                                   "escriba un número del 1 al {}, el nombre de una lección o next"};
@@ -48,10 +52,16 @@ constexpr Text kCourseRestarted{"Your progress in this course is deleted.",
                                 "Se ha borrado su progreso en este curso."};
 constexpr Text kCourseChecked{
     "ok: {0} {0:lesson|lessons}, {1} {1:exercise|exercises} and {2} {2:figure|figures}",
-    "correcto: {0} {0:lección|lecciones}, {1} {1:ejercicio|ejercicios} y {2} {2:cifra|cifras}"};
+    "correcto: {0} {0:lección|lecciones}, {1} {1:ejercicio|ejercicios} y {2} {2:resultado medido|resultados medidos}"};
 
 constexpr std::string_view kCourseFlags[] = {"--check", "--claims", "--notes", "--collect", "--restart"};
 constexpr std::string_view kLessonFlags[] = {"--exercise", "--answers", "--name"};
+
+/// Requires a word that names no course.
+void refuse_folder(const std::string& word) {
+  if (std::error_code none; std::filesystem::is_directory(word, none))
+    throw BadInput("course", say(kFolderWithoutCourse, shown(word, 100)), say(kFolderWithoutCourseHint));
+}
 
 /// A student's session with one course.
 class Student {
@@ -95,14 +105,15 @@ class Student {
       if (word == fmt::to_string(lesson.number)) return &lesson;
       names.push_back(lesson.name);
     }
+    refuse_folder(word);
     const auto near = nearest(word, std::span<const std::string>(names));
     throw BadInput("course", say(unknown, shown(word)),
                    near ? say(sentence::did_you_mean, *near) : say(kLessonUnknownHint, names.size()));
   }
 
   void take(const course::Lesson& lesson, const Arguments& arguments) {
-    check_answer_file(arguments);
     const course::Quiz quiz = course::quiz_of(course::prepare(lesson.run));
+    check_answer_file(quiz, arguments);
     print_head(lesson);
     dialogue_.paragraph(lesson.before.empty() ? quiz.blueprint->scenario.about : lesson.before);
     progress_.begin(lesson);
@@ -212,6 +223,7 @@ int check_whole(const course::Course& course, const Problems& warnings, const Di
     if (terminal.progress) fmt::print(stderr, "\r{}/{}", done, all);
   });
   if (terminal.progress) fmt::print(stderr, "\r\x1b[K");
+  course::check_notes(course, problems);
   // A missing scenario is an error now.
   const std::vector<Problem> errors = problems.sorted();
   for (const Problem& warning : warnings.sorted())
@@ -251,6 +263,7 @@ std::string course_file_of(const std::vector<std::string>& words) {
       words.empty() || (words.size() == 1 && words[0].find_first_of("/.") == std::string::npos);
   if (std::string usual = may_be_lesson ? course::default_course() : std::string(); !usual.empty())
     return usual;
+  if (!words.empty()) refuse_folder(words[0]);
   throw BadInput("course", say(kCourseUnknown, shown(words.empty() ? "course.json" : words[0], 100)),
                  say(kCourseUnknownHint, fmt::format("{}", fmt::join(course::shipped_courses(), ", "))));
 }

@@ -19,8 +19,8 @@ constexpr Text kTallyNothing{"there are no answers here", "aquí no hay respuest
 constexpr Text kTallyNothingHint{"name a folder with the .csv files that the students saved",
                                  "indique una carpeta con los archivos .csv que guardaron los estudiantes"};
 constexpr Text kTallyHeadline{
-    "The most frequent mistake is in {0}. Of {2} {2:student|students}, {1} answered «{3}» to this question: {4}",
-    "El error más frecuente está en {0}. De {2} {2:estudiante|estudiantes}, {1} {1:respondió|respondieron} «{3}» a esta pregunta: {4}"};
+    "The most frequent mistake: {1} of {2} {2:student|students} answered «{3}». It is in «{0}», and the question was: {4}",
+    "El error más frecuente: {1} de {2} {2:estudiante|estudiantes} {1:respondió|respondieron} «{3}». Está en «{0}», y la pregunta era: {4}"};
 constexpr Text kTallyForeign{
     "The course does not have this run or question, so the verdicts are those of the files.",
     "El curso no tiene esta ejecución o esta pregunta, así que los veredictos son los de los archivos."};

@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <filesystem>
 
 #include "sim/base/display.hpp"
 #include "sim/base/quantity.hpp"
@@ -67,6 +68,8 @@ constexpr Text kDescribeTimeline{"Timeline", "Línea de tiempo"};
 constexpr Text kDescribeEvery{" every {0}, {1} {1:time|times}", " cada {0}, {1} {1:vez|veces}"};
 constexpr Text kDescribeExpectations{"Expectations", "Expectativas"};
 constexpr Text kDescribeQuestions{"Questions", "Preguntas"};
+constexpr Text kDescribeParams{"Params for --set, with their defaults",
+                               "Parámetros para --set, con sus valores por defecto"};
 constexpr Text kDescribeVariants{"Variants", "Variantes"};
 constexpr Text kDescribeUnknown{"there is no protocol, strategy, verb or law {}",
                                 "no existe ningún protocolo, estrategia, verbo o ley {}"};
@@ -270,6 +273,25 @@ std::string expectation_rows(const Blueprint& blueprint, Language language) {
   return table(rows);
 }
 
+/// Empty for standard input, which cannot be read again.
+Rows param_rows(const Scenario& scenario) {
+  constexpr std::size_t kLongestValue = 50;
+  std::error_code none;
+  Problems ignored;
+  const auto tree = std::filesystem::is_regular_file(scenario.file, none)
+                        ? read_json_file(scenario.file, ignored)
+                        : std::nullopt;
+  const Json* params = tree ? tree->find("params") : nullptr;
+  Rows rows;
+  if (params != nullptr && params->is_object())
+    for (const JsonMember& param : params->members())
+      rows.push_back(
+          {printable(param.key),
+           printable(cut_short(param.value.is_string() ? param.value.text() : to_json_text(param.value),
+                               kLongestValue))});
+  return rows;
+}
+
 std::string file_page(const Blueprint& blueprint, Language language) {
   const Scenario& s = blueprint.scenario;
   const std::string title = s.called().in(language);
@@ -311,6 +333,7 @@ std::string file_page(const Blueprint& blueprint, Language language) {
       language);
   page += section(kDescribeExpectations, expectation_rows(blueprint, language), language);
   page += section(kDescribeQuestions, table(question_rows(s, language)), language);
+  page += section(kDescribeParams, table(param_rows(s)), language);
   page += section(kDescribeVariants,
                   rows_of(s.variants,
                           [&](const VariantSpec& v) {

@@ -36,6 +36,9 @@ constexpr Text kPredictNothing{"this scenario asks no question", "este escenario
 constexpr Text kPredictNothingHint{"add a bookmark with \"ask\", or leave the flag out",
                                    "añada un marcador con \"ask\" o quite la opción"};
 constexpr Text kPredictNameAlone{"this flag needs --answers", "esta opción necesita --answers"};
+constexpr Text kPredictOtherAnswers{"this file has your answers to another run, of {}",
+                                    "este archivo tiene sus respuestas a otra ejecución, de {}"};
+constexpr Text kPredictOtherAnswersHint{"use one file for each lesson", "use un archivo para cada lección"};
 constexpr Text kPredictInputEnded{"The input ended before the last question.",
                                   "La entrada terminó antes de la última pregunta."};
 
@@ -180,9 +183,16 @@ void conclude(const course::Quiz& quiz, const course::Guesses& guesses, const Ar
 
 }  // namespace
 
-void check_answer_file(const Arguments& arguments) {
-  if (const auto file = arguments.value("--answers")) check_output_path("--answers", *file, {"csv"});
-  else if (arguments.has("--name")) throw BadInput("--name", say(kPredictNameAlone));
+void check_answer_file(const course::Quiz& quiz, const Arguments& arguments) {
+  const auto file = arguments.value("--answers");
+  if (!file && arguments.has("--name")) throw BadInput("--name", say(kPredictNameAlone));
+  if (!file) return;
+  check_output_path("--answers", *file, {"csv"});
+  Problems ignored;
+  for (const course::SavedAnswer& row : course::read_answer_table(*file, ignored))
+    if (row.fingerprint.value_or(quiz.fingerprint) != quiz.fingerprint)
+      throw BadInput("--answers " + printable(*file), say(kPredictOtherAnswers, shown(row.scenario)),
+                     say(kPredictOtherAnswersHint));
 }
 
 void ask_predictions(const course::Quiz& quiz, course::Guesses& guesses, const Arguments& arguments,
@@ -211,15 +221,16 @@ void ask_predictions(const course::Quiz& quiz, course::Guesses& guesses, const A
 
 void predict_run(const std::shared_ptr<const Blueprint>& blueprint, const Arguments& arguments,
                  const Terminal& terminal) {
-  check_answer_file(arguments);
   if (!course::has_questions(blueprint->scenario))
     throw BadInput("--predict", say(kPredictNothing), say(kPredictNothingHint));
   const Dialogue dialogue(terminal);
   const course::Quiz quiz = course::quiz_of(blueprint);
+  check_answer_file(quiz, arguments);
   course::Guesses guesses;
   // The description of a variant often gives the answers away.
   const Scenario& scenario = blueprint->scenario;
-  dialogue.write(joined(with_remark(scenario.called(), scenario.variant_called()), ": ", scenario.about));
+  dialogue.write(with_remark(scenario.called(), scenario.variant_called()), Ink::bold);
+  if (!scenario.about.empty()) dialogue.write(scenario.about);
   try {
     ask_predictions(quiz, guesses, arguments, terminal);
   } catch (const EndOfInput&) {

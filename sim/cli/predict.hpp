@@ -9,8 +9,8 @@
 
 namespace netsplit::cli {
 
-/// Throws BadInput if the file of --answers cannot be written.
-void check_answer_file(const Arguments& arguments);
+/// Throws BadInput if the file of --answers cannot be written, or has the answers to another run.
+void check_answer_file(const course::Quiz& quiz, const Arguments& arguments);
 
 /// Skips the questions that `guesses` answers, adds the other answers, and then prints all of them beside the
 /// truth. `on_stop` gets the time of each stop, and is called again after an answer. Writes the file of

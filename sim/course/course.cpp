@@ -11,9 +11,11 @@
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/shell_word.hpp"
+#include "sim/base/size_text.hpp"
 #include "sim/base/suggest.hpp"
 #include "sim/course/words.hpp"
 #include "sim/run/simulation.hpp"
+#include "sim/scenario/sentences.hpp"
 #include "sim/scenario/shipped.hpp"
 #include "sim/story/words.hpp"
 
@@ -23,7 +25,6 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr Text kNoScenario{"there is no scenario {}", "no existe el escenario {}"};
-constexpr Text kScenarioMeant{"did you mean {}?", "¿quería decir {}?"};
 constexpr Text kWhereScenariosAre{
     "put its file into the folder of the course, or name a shipped scenario: netsplit list scenarios",
     "ponga su archivo en la carpeta del curso, o elija un escenario incluido: netsplit list scenarios"};
@@ -98,7 +99,7 @@ Problem missing_scenario(const Run& run) {
   const std::vector<std::string> known = shipped_scenario_names();
   const auto near = nearest(run.scenario, std::span<const std::string>(known));
   return problem_of(run, say(kNoScenario, shown(run.scenario, 100)),
-                    near ? say(kScenarioMeant, shown(*near)) : say(kWhereScenariosAre));
+                    near ? say(sentence::read_did_you_mean, shown(*near)) : say(kWhereScenariosAre));
 }
 
 std::shared_ptr<const Blueprint> prepare(const Run& run) {
@@ -190,11 +191,7 @@ UserText quantity_words(Quantity quantity) {
       case Unit::duration: return duration_text(to_three_digits(duration_of(quantity)), language);
       case Unit::proportion: return percent_text(value / 1e12, language);
       case Unit::money: return money_text(money_of(quantity), language);
-      case Unit::bytes:
-        return value >= 1e9   ? number_text(value / 1e9, 3, language) + " GB"
-               : value >= 1e6 ? number_text(value / 1e6, 3, language) + " MB"
-               : value >= 1e3 ? number_text(value / 1e3, 3, language) + " kB"
-                              : count_text(quantity.value) + " B";
+      case Unit::bytes: return rounded_size(bytes_of(quantity)).in(language);
       default: return to_text(quantity);
     }
   };

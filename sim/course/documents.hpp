@@ -16,4 +16,7 @@ std::string claims_document(const Course& course, Language language);
 /// a lesson that does not run, and RunFailed.
 std::optional<std::string> notes_document(const Course& course, Language language, Problems& problems);
 
+/// Only reads teacher.json, and reports its mistakes.
+void check_notes(const Course& course, Problems& problems);
+
 }  // namespace netsplit::course

@@ -38,7 +38,9 @@ class NotesWriter {
  public:
   NotesWriter(const Course& course, Language language) : course_(course), language_(language) {}
 
-  void read(const std::string& file, Problems& problems) {
+  void read(Problems& problems) {
+    const std::string file = (std::filesystem::path(course_.file).parent_path() / "teacher.json").string();
+    if (std::error_code none; !std::filesystem::exists(file, none)) return;
     const auto tree = read_json_file(file, problems);
     if (!tree) return;
     FileReader reader(file, problems);
@@ -152,10 +154,13 @@ class NotesWriter {
 
 std::optional<std::string> notes_document(const Course& course, Language language, Problems& problems) {
   NotesWriter writer(course, language);
-  const std::filesystem::path file = std::filesystem::path(course.file).parent_path() / "teacher.json";
-  if (std::error_code none; std::filesystem::exists(file, none)) writer.read(file.string(), problems);
+  writer.read(problems);
   if (problems.has_errors()) return {};
   return writer.text();
+}
+
+void check_notes(const Course& course, Problems& problems) {
+  NotesWriter(course, Language::english).read(problems);
 }
 
 }  // namespace netsplit::course

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sim/base/say.hpp"
+#include "sim/course/reader.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/words.hpp"
 
@@ -74,7 +75,7 @@ UserText PuzzleJudge::words_of(const Choice& choice) const {
   UserText words;
   for (std::size_t i = 0; i < choice.size(); ++i)
     words = joined(words, ", ",
-                   joined(puzzle_.settings[i].title, ": ", puzzle_.settings[i].options[choice[i]].title));
+                   joined(puzzle_.settings[i].title, " = ", puzzle_.settings[i].options[choice[i]].title));
   return words;
 }
 
@@ -88,8 +89,8 @@ const std::vector<Attempt::Check>& PuzzleJudge::checks_of(const Choice& choice) 
   for (const std::size_t position : positions) {
     const ExpectationSpec& spec = scenario.expectations[position];
     const Verdict verdict = simulation.judge().judgements()[position].verdict;
-    const UserText says =
-        !spec.says.empty() ? spec.says : both(spec.name.empty() ? spec.claim.text : spec.name);
+    const UserText says = !spec.says.empty() ? in_both_languages(spec.says)
+                                             : both(spec.name.empty() ? spec.claim.text : spec.name);
     checks.push_back({says, verdict == Verdict::held, verdict == Verdict::failed});
   }
   return known_[choice] = std::move(checks);

@@ -43,7 +43,7 @@ class PuzzleJudge {
 
   /// The run that a choice gives.
   Run run_of(const Choice& choice) const;
-  /// "servers: 4, policy: by turns"
+  /// "servers = 4, policy = by turns"
   UserText words_of(const Choice& choice) const;
 
  private:

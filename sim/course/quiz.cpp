@@ -10,6 +10,7 @@
 #include "sim/base/ascii.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/typed_time.hpp"
+#include "sim/course/reader.hpp"
 #include "sim/scenario/title.hpp"
 #include "sim/story/words.hpp"
 
@@ -18,8 +19,8 @@ namespace {
 
 constexpr Text kAsksAboutNothing{"the questions name a node or a field that this run does not have",
                                  "las preguntas nombran un nodo o un campo que esta ejecución no tiene"};
-constexpr Text kNoTrueAnswer{"the question «{0}» has no true answer: {1}",
-                             "la pregunta «{0}» no tiene respuesta correcta: {1}"};
+constexpr Text kNoTrueAnswer{"the question «{0}» has no single true answer: {1}",
+                             "la pregunta «{0}» no tiene una única respuesta correcta: {1}"};
 constexpr Text kNoTrueAnswerHint{"choose other settings, or change the question in a copy of the scenario",
                                  "elija otros ajustes o cambie la pregunta en una copia del escenario"};
 
@@ -64,13 +65,23 @@ double distance(std::int64_t a, std::int64_t b) {
   return std::abs(static_cast<double>(a) - static_cast<double>(b));
 }
 
+void fill_languages(Quiz::Item& item) {
+  Question& question = *item.bookmark.question;
+  question.text = in_both_languages(question.text);
+  item.answer.right = in_both_languages(item.answer.right);
+  if (auto* options = std::get_if<std::vector<Question::Option>>(&question.answer))
+    for (Question::Option& option : *options) option.says = in_both_languages(option.says);
+}
+
 }  // namespace
 
 std::optional<std::int64_t> number_in(const std::string& typed, const Value& truth) {
   // "6.200" is six thousand in Spain and about six in England.
   const auto plain = read_number(typed, truth.unit),
              grouped = read_number(without_thousands(typed), truth.unit);
-  if (!plain || !grouped) return plain ? plain : grouped;
+  // A count has no decimals.
+  if (grouped && (!plain || truth.unit == Unit::none)) return grouped;
+  if (!grouped) return plain;
   return distance(*grouped, truth.number) < distance(*plain, truth.number) ? grouped : plain;
 }
 
@@ -146,6 +157,7 @@ Quiz quiz_of(std::shared_ptr<const Blueprint> blueprint, const std::vector<Answe
     quiz.items.push_back(
         {bookmarks[i], is_known ? *next++ : Answer{.bookmark = i, .trouble = say(kAsksAboutNothing)}});
   }
+  for (Quiz::Item& item : quiz.items) fill_languages(item);
   std::stable_sort(quiz.items.begin(), quiz.items.end(),
                    [](const Quiz::Item& a, const Quiz::Item& b) { return a.bookmark.at < b.bookmark.at; });
   return quiz;

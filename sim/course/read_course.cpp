@@ -68,7 +68,19 @@ class CourseReader {
     }
     if (course_.lessons.empty() && !problems_.has_errors())
       reader_.error(root, say(kNoLessons), say(kNoLessonsHint));
-    return std::move(course_);
+    return course_;
+  }
+
+  /// Begins each message about a lesson with the lesson's number and name.
+  Problem with_lesson(Problem problem) const {
+    for (const Lesson& lesson : course_.lessons) {
+      const Problem& origin = lesson.run.origin;
+      const bool is_inside =
+          problem.file == origin.file && (problem.pointer + "/").starts_with(origin.pointer + "/");
+      if (is_inside && !problem.message.en.starts_with(origin.message.en))
+        problem.message = joined(origin.message, ": ", problem.message);
+    }
+    return problem;
   }
 
  private:
@@ -201,8 +213,11 @@ class CourseReader {
 std::optional<Course> read_course(const std::string& file, Problems& problems) {
   const auto tree = read_json_file(file, problems);
   if (!tree) return {};
-  Course course = CourseReader(file, problems).read(Spot(*tree));
-  if (problems.has_errors()) return {};
+  Problems found;
+  CourseReader reader(file, found);
+  Course course = reader.read(Spot(*tree));
+  for (const Problem& problem : found.sorted()) problems.add(reader.with_lesson(problem));
+  if (found.has_errors() || problems.has_errors()) return {};
   return course;
 }
 

@@ -34,8 +34,7 @@ void FileReader::each(const ObjectReader& object, std::string_view key,
 
 UserText FileReader::text_at(const ObjectReader& object, std::string_view key) {
   const auto spot = object.find(key);
-  const UserText text = spot ? read_user_text(*spot) : UserText{};
-  return {text.in(Language::english), text.in(Language::spanish)};
+  return spot ? in_both_languages(read_user_text(*spot)) : UserText{};
 }
 
 std::string FileReader::word_at(const ObjectReader& object, std::string_view key) {
@@ -84,6 +83,10 @@ Run FileReader::read_run(const ObjectReader& object, const Run& around) {
     for (const JsonMember& member : (*set)->members())
       run.overrides.sets.push_back(member.key + "=" + setting_text(member.value));
   return run;
+}
+
+UserText in_both_languages(const UserText& text) {
+  return {text.in(Language::english), text.in(Language::spanish)};
 }
 
 std::vector<KeyInfo> with_run_keys(std::initializer_list<KeyInfo> keys) {

@@ -40,6 +40,9 @@ class FileReader : public Reading {
   std::optional<std::vector<std::string>> shipped_;
 };
 
+/// Fills a missing language with the other one, so that the text can be joined with others.
+UserText in_both_languages(const UserText& text);
+
 /// These keys, and those of a run.
 std::vector<KeyInfo> with_run_keys(std::initializer_list<KeyInfo> keys);
 

@@ -62,6 +62,36 @@ TEST_CASE("a student stops in a lesson, continues it, and comes to the next one"
   CHECK(has(room.ask({"course", "small"}).out, "Begin here: 1 The cut"));
 }
 
+TEST_CASE("a question in one language has its answers in the other one too") {
+  const Ended ended =
+      Classroom().ask({"run", "small/small.json", "--predict", "-q", "--lang", "es"}, "2\n\n");
+  CHECK(has(unwrapped(ended.out), "Su respuesta: no La correcta: yes"));
+}
+
+TEST_CASE("the answers to one lesson do not replace those to another") {
+  const Classroom room;
+  for (int i = 0; i < 2; ++i)
+    CHECK(room.ask({"course", "small", "1", "--answers", "ana.csv"}, "1\n4\n").code == 0);
+  CHECK(has(room.ask({"course", "small", "2", "--answers", "ana.csv"}, "1\n4\n").err,
+            "one file for each lesson"));
+}
+
+TEST_CASE("describe lists the params that a lesson can set") {
+  CHECK(has(Classroom().ask({"describe", "small/small.json"}).out, "with their defaults\n  timeout  3s\n"));
+}
+
+TEST_CASE("the exercises that docs/courses.md shows pass the check") {
+  const Classroom room;
+  const std::string page = text_of(NETSPLIT_SOURCE_DIR "/docs/courses.md"), begin = "\n\"exercise\": {";
+  std::size_t found = 0;
+  for (auto at = page.find(begin); at != std::string::npos; at = page.find(begin, at + 1), ++found) {
+    room.folder.file("own/course.json", R"({"lessons": [{"scenario": "lessons/scale-out",)" +
+                                            page.substr(at, page.find("```", at) - at) + "}]}");
+    CHECK(room.ask({"course", "own", "--check"}).out == "ok: 1 lesson, 1 exercise and 0 figures\n");
+  }
+  CHECK(found == 2);
+}
+
 TEST_CASE("exercises are judged in the terminal") {
   const Classroom room;
   const std::string tuned = room.ask({"course", "small", "1", "--exercise"}, "a\nb\n").out;
@@ -76,6 +106,7 @@ TEST_CASE("a wrong course, lesson or flag ends with exit code 2 and the fix") {
   const Classroom room;
   const std::pair<std::vector<std::string>, std::string> mistakes[] = {
       {{"course", "gone/", "1"}, "distributed-systems"},
+      {{"course", "."}, "some editors add .txt"},
       {{"course", "small", "3"}, "from 1 to 2"},
       {{"course", "small", "patiense"}, "patience"},
       {{"course", "small", "--exercise"}, "needs a lesson"},

@@ -51,3 +51,11 @@ TEST_CASE("a price may be typed without its currency") {
   CHECK(is_right(question, answer, std::string("20 USD")) == true);
   CHECK(is_right(question, answer, std::string("30")) == false);
 }
+
+TEST_CASE("a point or a comma before three digits of a count separates thousands") {
+  const Question question = of_number(0);
+  for (const char* typed : {"1.000", "1,000", "1 000"}) {
+    CHECK(is_right(question, answer_of(Value::count(1000)), std::string(typed)) == true);
+    CHECK(is_right(question, answer_of(Value::count(1)), std::string(typed)) == false);
+  }
+}

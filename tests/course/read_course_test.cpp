@@ -71,7 +71,7 @@ TEST_CASE("mistakes in a course are refused with their fix") {
       {R"({"format": 2, "units": []})", "newer netsplit"},
       {R"({"lessons": []})", "has no lesson"},
       {R"({"lessons": [{"scenario": "small"}, {"scenario": "small"}]})", "has the name \"small\" too"},
-      {one_lesson(R"("befor": "x")"), "\"before\""},
+      {one_lesson(R"("befor": "x")"), R"(lesson 1 "cut": there is no "befor")"},
       {one_lesson(R"("claims": [7])"), "there is no claim 7"},
       {one_lesson(R"("exercise": {"settings": []})"), "needs one of"},
       {one_lesson(R"("exercise": {"tune": "x", "settings": [{"name": "timeout", "values": []}]})"),
@@ -96,7 +96,7 @@ TEST_CASE("mistakes in a course are refused with their fix") {
 TEST_CASE("the check names the lesson whose question has no true answer under a changed parameter") {
   // With two nodes on the other side, b suspects two.
   const std::string said = checked(WrittenCourse(one_lesson(R"("set": {"/timeline/0/split": "b | a, c"})")));
-  CHECK(has(said, "lesson 1 \"cut\": the question «Will b suspect a?» has no true answer"));
+  CHECK(has(said, "lesson 1 \"cut\": the question «Will b suspect a?» has no single true answer"));
   CHECK(has(checked(WrittenCourse(one_lesson(R"("set": {"patience": 1})"))),
             "lesson 1 \"cut\": the scenario \"small\" does not run"));
 }
@@ -127,7 +127,7 @@ TEST_CASE("the teacher's notes have computed answers and solutions, and the plan
   const std::string notes = course::notes_document(written.read(), Language::english, problems).value_or("");
   CHECK(has(notes, "- Will b suspect a? **yes**"));
   CHECK(has(notes, "- Will b suspect a? **no**"));
-  CHECK(has(notes, "Solution: timeout: 3 s"));
+  CHECK(has(notes, "Solution: timeout = 3 s"));
   CHECK(has(notes, "- What happened to it? **it crashed**"));
   CHECK(has(notes, "Skip \\*it\\*."));
   CHECK(has(notes, "| 1 | 1 The cut; 2 Patience | 1 h |"));

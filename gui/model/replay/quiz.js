@@ -25,9 +25,10 @@ function readNumber(typed, { bare, units }) {
   }, 0));
 }
 
-/// "6.200" is six thousand to some and six to others: either may be right.
+/// "6.200" is six thousand in Spain and about six in England. Either may be right, but a count has no decimals.
 function readingsOf(guess, question) {
-  const readings = [guess, guess.replace(/(\d)[.,](?=\d{3}(?!\d))/g, "$1")].map((typed) => readNumber(typed, question));
+  const grouped = guess.replace(/(\d)[.,](?=\d{3}(?!\d))/g, "$1"), isCount = !Object.keys(question.units).length;
+  const readings = (isCount ? [grouped] : [guess, grouped]).map((typed) => readNumber(typed, question));
   return readings.filter((value) => !Number.isNaN(value));
 }
 

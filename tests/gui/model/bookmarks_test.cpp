@@ -143,3 +143,16 @@ TEST_CASE("bookmarks of one moment come one after the other, and are edited one 
   CHECK(edited[1].says.en == "b is fine");
   CHECK(edited[2].question->text.en == "What becomes of a?");
 }
+
+TEST_CASE("a question that is written in one language can be translated") {
+  Json tree = Json::object();
+  WrittenQuestion question{
+      "¿Cae?", WrittenQuestion::Kind::options, "", "", {{"sí", "not a.up"}, {"no", "a.up"}}};
+  ask_at_bookmark(tree, kStart, question, Language::spanish);
+  question.text = "Does it crash?";
+  question.options[0].says = "yes";
+  ask_at_bookmark(tree, kStart, question, Language::english);
+  CHECK(to_json_text(*tree.at("/bookmarks/0/ask")) == R"({"es":"¿Cae?","en":"Does it crash?"})");
+  CHECK(to_json_text(*tree.at("/bookmarks/0/options/0/says")) == R"({"es":"sí","en":"yes"})");
+  CHECK(to_json_text(*tree.at("/bookmarks/0/options/1/says")) == R"({"es":"no"})");
+}
