@@ -52,7 +52,7 @@ TEST_CASE("shells complete each word that a verb takes as it stands") {
   for (const char* shell : {"bash", "zsh"}) {
     const std::string script = call({"completion", shell}).out;
     for (const char* words :
-         {"merge status", "scenario protocol strategy", "all scenarios protocols", "bash zsh man"}) {
+         {"merge status", "scenario course protocol strategy", "all scenarios protocols", "bash zsh man"}) {
       INFO(shell << ": " << words);
       CHECK(has(script, words));
     }
