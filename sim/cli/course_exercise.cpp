@@ -67,7 +67,8 @@ void print_curves(const course::Case& mystery, const Dialogue& dialogue) {
     const std::string label = mystery.length <= kSecond * 3600 && time % kSecond == Duration{0}
                                   ? count_text(time / kSecond) + " s"
                                   : duration_text(time, terminal.language);
-    axis = pad_right(axis, i) + "|" + label;
+    axis = pad_right(axis, i);
+    axis += "|" + label;
   }
   print(terminal, "\n");
   for (const course::Case::Curve& curve : mystery.curves) {
