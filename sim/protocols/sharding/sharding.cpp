@@ -229,7 +229,7 @@ void Sharding::badge(const Sharding& self, Badge& b) {
   b.stock({"entities", "entidades"}, self.living_);
   const bool has_names = self.living_ > 0 && self.living_ <= Badge::kMostEntries;
   if (has_names) {
-    std::set<std::string_view> names;
+    std::set<std::string> names;
     for (const auto& [shard, own] : self.shards_)
       for (const auto& [label, entity] : own.entities)
         if (entity.state == Entity::State::lives || entity.state == Entity::State::stops)

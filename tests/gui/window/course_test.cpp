@@ -106,7 +106,7 @@ TEST_CASE("a student continues a lesson where it stopped, and sees the answers b
 }
 
 TEST_CASE("the window judges a tuning and a diagnosis") {
-  OpenCourse c;
+  const OpenCourse c;
   CourseView& view = c.window.course_view();
   const course::Course& course = *c.window.findChild<Student*>()->course();
   view.show_page(CourseView::Page::exercise, course.find("cut"));
@@ -129,7 +129,7 @@ TEST_CASE("the window judges a tuning and a diagnosis") {
 }
 
 TEST_CASE("a lesson without its scenario says so, and the course stays open") {
-  OpenCourse c(R"({"lessons": [{"name": "lost", "scenario": "gone"}]})");
+  const OpenCourse c(R"({"lessons": [{"name": "lost", "scenario": "gone"}]})");
   c.press(QStringLiteral("Start"));
   c.press(QStringLiteral("Start"));
   CHECK(c.says(QStringLiteral("lesson 1 \"lost\": there is no scenario")));
