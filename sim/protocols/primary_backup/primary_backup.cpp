@@ -16,7 +16,7 @@ void PrimaryBackup::Config::fields(Fields<Config>& f) {
   f.word(
       "replication", &Config::replication, kReplications,
       {"when a write is acknowledged: once every unsuspected backup has it, or immediately",
-       "cuándo se confirma una escritura: cuando la tienen todos los respaldos no sospechosos, o de inmediato"});
+       "cuándo se confirma una escritura: cuando la tienen todas las réplicas de respaldo no sospechosas, o de inmediato"});
   f("announce-every", &Config::announce_every,
     {"how often the primary announces its role to all replicas",
      "cada cuánto anuncia el primario su papel a todas las réplicas"})

@@ -28,7 +28,7 @@ struct PrimaryBackup {
   static constexpr std::string_view name = "primary-backup";
   static constexpr Text about{
       "replicated register: one primary, backups that take over when they suspect it",
-      "registro replicado: un primario y respaldos que lo relevan cuando sospechan de él"};
+      "registro replicado: un primario y réplicas de respaldo que lo relevan cuando sospechan de él"};
   static constexpr Guarantee guarantees[] = {
       {"one primary",
        {"At most one node is primary, as long as no live node is suspected. A split breaks this condition.",
@@ -40,8 +40,8 @@ struct PrimaryBackup {
       {"takeover",
        {"When the primary crashes, the first live backup takes over once its detector suspects the "
         "primary and all earlier backups.",
-        "Si el primario cae, lo releva el primer respaldo vivo en cuanto su detector sospecha del "
-        "primario y de todos los respaldos anteriores."}}};
+        "Si el primario cae, lo releva la primera réplica de respaldo viva en cuanto su detector sospecha del "
+        "primario y de todas las réplicas anteriores."}}};
   static constexpr Property properties[] = {
       {"two-primaries",
        "at least 2 of all: primary",

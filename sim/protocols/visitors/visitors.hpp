@@ -17,8 +17,9 @@ namespace netsplit::visits {
 /// goes on with it until he is sent away.
 struct LogOut {
   static constexpr std::string_view name = "log-out";
-  static constexpr Text says{"{visitors} {visitors:visitor logs|visitors log} out at {node}",
-                             "{visitors} {visitors:visitante cierra|visitantes cierran} su sesión en {node}"};
+  static constexpr Text says{
+      "{visitors} {visitors:visitor logs|visitors log} out at {node}",
+      "{visitors} {visitors:visitante cierra|visitantes cierran} su sesión en el nodo {node}"};
   static constexpr Text help{"visitors log out, and thieves keep using their cookies",
                              "unos visitantes cierran sesión, y unos ladrones siguen usando sus cookies"};
   std::uint32_t visitors = 1;
@@ -34,7 +35,7 @@ struct LoggedOut {
   static constexpr std::string_view name = "logged-out";
   static constexpr std::string_view spanish = "sesión perdida";
   static constexpr Text says{"visitors at {node} begin to lose their log-ins",
-                             "a los visitantes de {node} se les empiezan a perder las sesiones"};
+                             "los visitantes del nodo {node} empiezan a perder sus sesiones"};
   static constexpr Text because{"{server} does not know their sessions", "{server} no conoce sus sesiones"};
   NodeId server = kNobody;
   static void fields(Fields<LoggedOut>& f) {
