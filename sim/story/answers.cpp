@@ -13,7 +13,7 @@ namespace netsplit {
 namespace {
 
 constexpr Text kAnswerNoOption{"none of its options comes true", "no se cumple ninguna de sus opciones"};
-constexpr Text kAnswerWithin{"{0} (± {1} counts)", "{0} (se acepta ± {1})"};
+constexpr Text kAnswerWithin{"{0} (allowed error: ± {1})", "{0} (error admitido: ± {1})"};
 constexpr Text kAnswerTwoOptions{"«{}» and «{}» both come true", "se cumplen «{}» y «{}»"};
 constexpr Text kAnswerNotMeasured{"{} has no value in this run", "{} no tiene valor en esta ejecución"};
 constexpr Text kAnswerNobody{"no node has {} on", "ningún nodo tiene {} activo"};

@@ -68,7 +68,7 @@ TEST_CASE("the answer to a number is its value at the end of the run") {
     return answer_to(R"("at": "12s", "ask": "How much?", "number": )" + rest);
   };
   CHECK(number("\"count(promote)\"").right.en == "1");
-  CHECK(number("\"count(promote)\", \"within\": \"20%\"").right.en == "1 (± 20 % counts)");
+  CHECK(number("\"count(promote)\", \"within\": \"20%\"").right.en == "1 (allowed error: ± 20 %)");
   CHECK(number("\"p99(cpu.wait)\"").trouble.en == "p99(cpu.wait) has no value in this run");
 }
 
