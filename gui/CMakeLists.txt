@@ -32,10 +32,10 @@ function(join_scripts variable)
   # For tests/tidy/pages.sh.
   file(WRITE "${PROJECT_BINARY_DIR}/generated/pages/${variable}.js" "(() => {\n${whole}})();\n")
 endfunction()
-join_scripts(replay_script data elements pen signs kinds map badge_grid badges walls lanes bar quiz answers question story lists legends voice engine
+join_scripts(replay_script data elements files pen signs kinds map badge_grid badges walls lanes bar quiz answers question story lists legends voice engine
              live hands setup why progress lesson_page results replay)
 join_scripts(course_script pen course)
-join_scripts(syllabus_script progress syllabus_parts exercise syllabus)
+join_scripts(syllabus_script progress syllabus_parts files exercise syllabus)
 # What runs beside a page is checked with them; gui/web/pack.py puts it together.
 set(worker_script "const packed = '', size = 0;\n/** @type {(module: object) => Promise<any>} */\nconst Netsplit = async () => null;\n")
 foreach(part unpack worker)

@@ -1,28 +1,24 @@
 #include "gui/course/course_view.hpp"
 
 #include <QBoxLayout>
-#include <QFileDialog>
 #include <QLabel>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QScrollBar>
 
-#include "gui/ask_dialog.hpp"
 #include "gui/course/exercise_form.hpp"
+#include "gui/course/save_answers.hpp"
 #include "gui/course/syllabus.hpp"
 #include "sim/course/answer_file.hpp"
+#include "sim/course/display_names.hpp"
+#include "sim/course/puzzle.hpp"
 #include "sim/course/words.hpp"
-#include "sim/scenario/title.hpp"
 #include "sim/story/words.hpp"
-#include "sim/trace/output_file.hpp"
 
 namespace netsplit::gui {
 namespace {
 
 constexpr Text kAllScenarios{"All scenarios", "Todos los escenarios"};
-constexpr Text kStartOver{"Start over…", "Empezar de cero…"};
-constexpr Text kAskStartOver{"Delete your progress and your answers in this course?",
-                             "¿Borrar su progreso y sus respuestas de este curso?"};
 constexpr Text kHowALessonGoes{
     "The run stops at each question. Answer it, and then continue with the buttons below the picture or with Page Down.",
     "La ejecución se detiene en cada pregunta. Responda y continúe con los botones que hay bajo el dibujo, o con Av Pág."};
@@ -30,7 +26,6 @@ constexpr Text kOpenRun{"▶ Watch", "▶ Ver"};
 constexpr Text kBackToResults{"◀ Back to the lesson", "◀ Volver a la lección"};
 constexpr Text kQuestionUnanswerable{"none in this run: {}", "ninguna en esta ejecución: {}"};
 constexpr Text kClaimVerdict{"Verdict: {}.", "Veredicto: {}."};
-constexpr Text kAskYourName{"Your name, for the file:", "Su nombre, para el archivo:"};
 
 /// The width of a paragraph that is easy to read. Unit: pixels at the usual text size.
 constexpr double kReadingWidth = 760;
@@ -97,8 +92,9 @@ void CourseView::turn(int by) {
       else show_page(Page::lessons);
       break;
     case Page::results:
-      if (by > 0) go_to_next_lesson();
-      else Q_EMIT lesson_run_asked(*lesson_);
+      // A second press of a clicker must not skip results that are not there yet.
+      if (by < 0) Q_EMIT lesson_run_asked(*lesson_);
+      else if (quiz_ || !trouble_.empty()) go_to_next_lesson();
       break;
     case Page::exercise:
       if (by > 0) go_to_next_lesson();
@@ -138,13 +134,23 @@ void CourseView::build_lessons(const Sheet& sheet) {
   add_chapters(sheet, student_,
                [this](const course::Lesson& lesson) { show_page(Page::introduction, &lesson); });
   if (student_.progress().done.empty() && student_.progress().lesson.empty()) return;
-  sheet.button(say(kStartOver), [this] {
-    if (QMessageBox::question(this, QStringLiteral("netsplit"), desk_.text(kAskStartOver)) !=
+  const Sheet last = sheet.row();
+  if (!course::answered_lessons(*student_.course(), student_.progress()).empty())
+    last.button(say(course::words::save_all_answers), [this] {
+      ask_to_save_answers(this, desk_, student_.course()->name,
+                          [all = *student_.course(), progress = student_.progress()](const std::string& who,
+                                                                                     Language language) {
+                            return course::answer_table(who, all, progress, language);
+                          });
+    });
+  last.button(say(course::words::start_over), [this] {
+    if (QMessageBox::question(this, QStringLiteral("netsplit"), desk_.text(course::words::ask_start_over)) !=
         QMessageBox::Yes)
       return;
     student_.update([](course::Progress& progress) { progress = {}; });
     build();
   });
+  last.stretch();
 }
 
 void CourseView::build_introduction(const Sheet& sheet) {
@@ -185,8 +191,7 @@ void CourseView::add_answers(const Sheet& sheet) {
   if (!quiz_) return;
   const course::Guesses guesses = student_.guesses(*lesson_);
   const auto shown = [&words = quiz_->blueprint->scenario.words](const UserText& text) {
-    return UserText{with_display_words(text.in(Language::english), words, Language::english),
-                    with_display_words(text.in(Language::spanish), words, Language::spanish)};
+    return course::with_display_names(text, words);
   };
   for (const course::Quiz::Item& item : quiz_->items) {
     const course::Prediction prediction = course::prediction_of(*quiz_, item, guesses);
@@ -218,8 +223,11 @@ void CourseView::add_claims(const Sheet& sheet) {
     words.text(joined(say(kClaimVerdict, course::name_of(claim.verdict)), " ",
                       joined(claim.note, " ", claim.figure)));
     if (claim.run)
-      row.button(say(kOpenRun),
-                 [this, &claim] { Q_EMIT further_run_asked(*lesson_, *claim.run, claim.says); });
+      row.button(say(kOpenRun), [this, &claim] {
+        const course::Run& run = *claim.run;
+        Q_EMIT further_run_asked(*lesson_, run.overrides.sets.empty() ? run : course::without_stops(run),
+                                 claim.says);
+      });
   }
 }
 
@@ -229,6 +237,11 @@ void CourseView::build_results(const Sheet& sheet) {
   const bool is_last = student_.course()->after(*lesson_) == nullptr;
   head.button(say(course::words::all_lessons), [this] { show_page(Page::lessons); }, is_last);
   if (!is_last) head.button(say(course::words::next_lesson), [this] { go_to_next_lesson(); }, true);
+  // The explanation follows the answers, so it waits for them.
+  if (!quiz_ && trouble_.empty()) {
+    sheet.text(say(course::words::running), Sheet::Style::remark);
+    return;
+  }
   const Sheet both_sides = sheet.row();
   const Sheet left = both_sides.column(3), right = both_sides.column(2);
   both_sides.layout().setSpacing(24);
@@ -270,24 +283,11 @@ void CourseView::build_exercise(const Sheet& sheet) {
 }
 
 void CourseView::save_answers() {
-  auto* dialog = new AskDialog(this, desk_.text(kAskYourName));
-  dialog->answered = [this, dialog](const QString& typed) {
-    const QString name = typed.trimmed();
-    QString proposed =
-        QString::fromStdString(lesson_->name) + (name.isEmpty() ? QString() : QLatin1Char('-') + name);
-    proposed.replace(QLatin1Char('/'), QLatin1Char('-'));
-    const QString path = QFileDialog::getSaveFileName(dialog, QString(), proposed + QStringLiteral(".csv"),
-                                                      QStringLiteral("CSV (*.csv)"));
-    if (path.isEmpty()) return;
-    try {
-      write_file(path.toStdString(), course::answer_table(name.toStdString(), *quiz_,
-                                                          student_.guesses(*lesson_), desk_.language()));
-      dialog->accept();
-    } catch (const OutputError& error) {
-      dialog->say(desk_.text(error.message()));
-    }
-  };
-  dialog->open();
+  ask_to_save_answers(
+      this, desk_, lesson_->name,
+      [quiz = *quiz_, guesses = student_.guesses(*lesson_)](const std::string& who, Language language) {
+        return course::answer_table(who, quiz, guesses, language);
+      });
 }
 
 }  // namespace netsplit::gui

@@ -18,7 +18,6 @@
 namespace netsplit::gui {
 namespace {
 
-constexpr Text kFormRunning{"Running…", "Ejecutando…"};
 constexpr Text kFormWatch{"Watch this run", "Ver esta ejecución"};
 constexpr Text kFormTimeHint{"click a curve, or type a time", "pulse en una curva o escriba un instante"};
 constexpr Text kFormIncomplete{"Choose a node and a fault, and give a time within the run, such as 45 s.",
@@ -56,7 +55,7 @@ class Form : public QWidget {
   template <class Task, class Done>
   void run(Task task, Done done) {
     if (background_.is_busy()) return;
-    new_verdict().text(say(kFormRunning), Sheet::Style::remark);
+    new_verdict().text(say(course::words::running), Sheet::Style::remark);
     background_.run(std::move(task), std::move(done), [this](const UserText& why) {
       set_ink(new_verdict().text(why), sheet.desk().theme().bad());
     });
@@ -99,7 +98,7 @@ class PuzzleForm final : public Form {
       card.text(joined(both(std::string(one.sign())), " ", one.says));
     set_ink(card.text(attempt.verdict, Sheet::Style::heading),
             attempt.result == course::Attempt::Result::solved ? theme.good() : theme.held());
-    card.button(say(kFormWatch), [this, choice] { watch_(judge_->run_of(choice)); });
+    card.button(say(kFormWatch), [this, choice] { watch_(course::without_stops(judge_->run_of(choice))); });
   }
 
   std::shared_ptr<course::PuzzleJudge> judge_;

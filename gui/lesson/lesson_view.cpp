@@ -161,7 +161,10 @@ LessonView::LessonView(Desk& desk)
 void LessonView::set_course(InCourse place) {
   course_ = std::move(place);
   // Each run of a course opens at its own first stop.
-  if (!course_.heading.empty()) opened_.clear();
+  if (!course_.heading.empty()) {
+    opened_.clear();
+    course_command_ = run_command(desk().draft(), *desk().blueprint());
+  }
   refresh(Change::look);
 }
 
@@ -324,9 +327,12 @@ void LessonView::fill_about(int most_lines) {
   const QString all = desk().text(is_in_course ? course_.says : about_run(scenario));
   const QString chosen =
       desk().text(chosen_text(alternative_params(desk().draft(), *desk().blueprint()), idle_));
-  if (!chosen.isEmpty()) title += QStringLiteral(" · ") + chosen.toHtmlEscaped();
+  // The texts of a course explain its settings. The heading has them only after the student has changed one.
+  const bool shows_settings =
+      !is_in_course || run_command(desk().draft(), *desk().blueprint()) != course_command_;
+  if (shows_settings && !chosen.isEmpty()) title += QStringLiteral(" · ") + chosen.toHtmlEscaped();
   const std::string changes = changes_text(setup_of(desk().draft(), *desk().blueprint()), desk().language());
-  if (!changes.empty())
+  if (shows_settings && !changes.empty())
     title += QStringLiteral(" <span style=\"color:%1\">(%2)</span>")
                  .arg(desk().theme().selected().name(), QString::fromStdString(changes).toHtmlEscaped());
   const int room = width() - (variants_->isHidden() ? 0 : variants_->sizeHint().width());

@@ -87,6 +87,8 @@ class LessonView final : public Pane {
   void change_speed(int by);
 
   InCourse course_;
+  /// The command of the run as the course opened it.
+  std::string course_command_;
   /// The scenario whose first moment has been chosen.
   std::string opened_;
   /// Nodes that take no part in the run. The lesson does not name their parameters.

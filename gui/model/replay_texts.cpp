@@ -4,6 +4,7 @@
 #include "gui/model/quiz_words.hpp"
 #include "gui/model/replay_page.hpp"
 #include "gui/model/state_badge.hpp"
+#include "sim/course/words.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -37,15 +38,15 @@ constexpr std::pair<std::string_view, Text> kPageTexts[] = {
     {"reveal", quiz_words::reveal},
     {"numberHint", quiz_words::number_hint},
     {"answer", {"Answer", "Responder"}},
-    {"handIn", {"Save my answers", "Guardar mis respuestas"}},
-    {"answersFile", {"answers", "respuestas"}},
-    {"askedAt", {"asked at", "instante"}},
-    {"questionWord", {"question", "pregunta"}},
-    {"yourAnswer", {"answer", "respuesta"}},
-    {"rightAnswer", {"right answer", "respuesta correcta"}},
-    {"verdict", {"verdict", "veredicto"}},
-    {"isRight", {"right", "correcta"}},
-    {"isWrong", {"wrong", "incorrecta"}},
+    {"handIn", course::words::save_answers},
+    {"answersFile", course::words::answers_file},
+    {"askedAt", course::answer_words::asked_at},
+    {"questionWord", course::answer_words::question},
+    {"yourAnswer", course::answer_words::answer},
+    {"rightAnswer", course::answer_words::right_answer},
+    {"verdict", course::answer_words::verdict},
+    {"isRight", course::answer_words::right},
+    {"isWrong", course::answer_words::wrong},
     {"lanes", {"Space and time", "Espacio y tiempo"}},
     {"happened", {"What happened", "Qué pasó"}},
     {"nothingHappened", {"There were no marks and no faults.", "No hubo marcas ni fallos."}},
@@ -53,7 +54,7 @@ constexpr std::pair<std::string_view, Text> kPageTexts[] = {
     {"expected", {"Expectations", "Expectativas"}},
     {"nothingExpected", {"The scenario has none.", "El escenario no tiene ninguna."}},
     {"seed", {"seed", "semilla"}},
-    {"run", {"run", "ejecución"}},
+    {"run", course::answer_words::run},
     {"again", {"Run it again", "Repetir la ejecución"}},
     {"keys",
      {"Space plays, ← → go from event to event, Page Up and Page Down from stop to stop, + − change the speed",
@@ -111,16 +112,16 @@ constexpr std::pair<std::string_view, Text> kPageTexts[] = {
      {"Link copied: it opens this run on this computer. To share the run, save the scenario.",
       "Enlace copiado: abre esta ejecución en este equipo. Para compartirla, guarde el escenario."}},
     {"onTheMap", {"… and the others on the map", "… y los demás, en el mapa"}},
-    {"home", {"All lessons", "Todas las lecciones"}},
+    {"home", course::words::all_lessons},
     {"ownRun",
      {"You changed this run. The lesson's questions are about the original. Undo (under ✂) restores it.",
       "Ha cambiado la ejecución. Las preguntas de la lección son sobre la original. Deshacer (en ✂) la "
       "recupera."}},
     {"lookedUp", {"looked up", "consultada"}},
-    {"unanswered", {"not answered", "sin responder"}},
-    {"who", {"name", "nombre"}},
-    {"yourName", {"Your name, for the file:", "Su nombre, para el archivo:"}},
-    {"afterwards", {"answered after the run showed the result", "respondida después de ver el resultado"}},
+    {"unanswered", course::answer_words::unanswered},
+    {"who", course::answer_words::who},
+    {"yourName", course::words::ask_name},
+    {"afterwards", course::answer_words::afterwards},
     {"linkInAddress", {"The link is in the address bar.", "El enlace está en la barra de direcciones."}},
     {"linkTooLong",
      {"This scenario is too large for a link: save it and send the file.",

@@ -8,6 +8,7 @@
 #include <map>
 #include <set>
 #include <tuple>
+#include <utility>
 
 #include "gui/model/page_parts.hpp"
 #include "gui/model/syllabus_data.hpp"
@@ -65,7 +66,7 @@ class RunPages {
   std::set<std::string> files_{"index.html"};
 };
 
-/// Adds the lesson's errors to `problems`. The result is complete only without errors.
+/// Adds the lesson's errors and warnings to `problems`. The result is complete only without errors.
 LessonParts examine_lesson(const course::Lesson& lesson, Problems& problems) {
   LessonParts parts;
   const auto attempt = [&](const course::Run& run, const auto& work) {
@@ -82,7 +83,15 @@ LessonParts examine_lesson(const course::Lesson& lesson, Problems& problems) {
     for (const Problem& problem : course::unanswerable(quiz, lesson.run)) problems.add(problem);
     parts.questions = questions_data(quiz);
   });
-  for (const course::Try& other : lesson.tries) attempt(other.run, [&] { course::prepare(other.run); });
+  for (const course::Try& other : lesson.tries)
+    attempt(other.run, [&] {
+      const auto blueprint = course::prepare(other.run);
+      if (!course::has_questions(blueprint->scenario)) return;
+      for (Problem& problem : course::unanswerable(course::quiz_of(blueprint), other.run)) {
+        problem.severity = Severity::warning;
+        problems.add(std::move(problem));
+      }
+    });
   if (lesson.exercise)
     attempt(lesson.exercise->run, [&] { parts.exercise = exercise_data(*lesson.exercise); });
   return parts;
@@ -109,6 +118,7 @@ std::optional<Syllabus> make_syllabus(const course::Course& course, Language lan
       parts[lesson.number - 1].tries.push_back(pages.add(lesson.tries[i].run, lesson, i + 1));
 
   Syllabus syllabus;
+  syllabus.warnings = std::move(problems);
   for (const RunPages::Entry& entry : pages.entries())
     syllabus.pages.push_back({entry.file, entry.run, run_page_data(course, parts, entry.roles)});
   syllabus.start_page = fill_page(syllabus_markup(), {{"lang", language == Language::spanish ? "es" : "en"},

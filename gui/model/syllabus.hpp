@@ -25,10 +25,13 @@ struct Syllabus {
   std::vector<Page> pages;
   /// The text of index.html.
   std::string start_page;
+  /// Questions of further runs that have no true answer. Their pages work, and show the reason.
+  Problems warnings;
 };
 
-/// Runs each lesson and each choice of its exercise once. Calls `goes_on` before each lesson, and returns
-/// nothing if that returns false. Throws BadInput with the errors of all lessons, or RunFailed.
+/// Runs each lesson, each further run with questions and each choice of its exercise once. Calls `goes_on`
+/// before each lesson, and returns nothing if that returns false. Throws BadInput with the errors of all
+/// lessons, or RunFailed.
 std::optional<Syllabus> make_syllabus(const course::Course& course, Language language,
                                       const std::function<bool(const course::Lesson&)>& goes_on = {});
 

@@ -9,6 +9,7 @@
 #include <variant>
 
 #include "gui/model/replay_json.hpp"
+#include "sim/base/say.hpp"
 #include "sim/course/mystery.hpp"
 #include "sim/course/puzzle.hpp"
 #include "sim/course/words.hpp"
@@ -43,15 +44,16 @@ constexpr std::pair<std::string_view, Text> kSyllabusTexts[] = {
     {"check", course::words::check},
     {"largest", course::words::largest},
     {"saveAnswers", course::words::save_answers},
+    {"saveAllAnswers", course::words::save_all_answers},
+    {"yourName", course::words::ask_name},
+    {"answersFile", course::words::answers_file},
+    {"startOver", course::words::start_over},
+    {"reallyStartOver", course::words::ask_start_over},
     {"language", {"Language", "Idioma"}},
     {"find", {"Search the lessons", "Buscar en las lecciones"}},
     {"nothingFound", {"No lesson has these words.", "Ninguna lección tiene esas palabras."}},
     {"found", {"Lessons found: {0}", "Lecciones encontradas: {0}"}},
     {"questionOf", {"Question {0} of {1}: {2}", "Pregunta {0} de {1}: {2}"}},
-    {"startOver", {"Start over", "Empezar de nuevo"}},
-    {"reallyStartOver",
-     {"Delete your progress and your answers in this course?",
-      "¿Borrar su progreso y sus respuestas de este curso?"}},
     {"results", {"Results", "Resultados"}},
     {"backToResults", {"Back to the results", "Volver a los resultados"}},
     {"right", {"right", "correcta"}},
@@ -65,18 +67,21 @@ constexpr std::pair<std::string_view, Text> kSyllabusTexts[] = {
     {"pointAtTime", {"Point at the curves to set the time.", "Señale las curvas para fijar el instante."}},
 };
 
+/// The names of the texts for course::Attempt::Check::Outcome, in its order.
+constexpr const char* kOutcomeNames[] = {"held", "failed", "undecided"};
+
 /// Curves are sent in thousandths of their largest value.
 constexpr double kCurveSteps = 1000;
 
 std::int64_t signed_count(std::size_t count) { return static_cast<std::int64_t>(count); }
 
-UserText both_of(const Text& text) { return {std::string(text.en), std::string(text.es)}; }
-
 /// Opens the object that each page of a course has.
 ReplayJson begin_course_data(const course::Course& course) {
   ReplayJson out;
   out.open('{').key("name").text(course.name).key("title").text(course.title).key("texts").open('{');
-  for (const auto& [name, text] : kSyllabusTexts) out.key(name).text(both_of(text));
+  // The scripts fill the gaps, so say() must not.
+  for (const auto& [name, text] : kSyllabusTexts)
+    out.key(name).text(UserText{std::string(text.en), std::string(text.es)});
   out.close('}');
   return out;
 }
@@ -98,10 +103,12 @@ void write_puzzle(const course::Exercise& exercise, ReplayJson& out) {
     const char* near_miss = attempt.result == Result::not_smallest ? "nearly" : "missed";
     out.open('{').key("result").text(attempt.result == Result::solved ? "solved" : near_miss);
     out.key("verdict").text(attempt.verdict).key("checks").open('[');
-    for (const course::Attempt::Check& check : attempt.checks) {
-      const char* not_held = check.failed ? "failed" : "undecided";
-      out.open('[').text(check.says).text(check.held ? "held" : not_held).close(']');
-    }
+    for (const course::Attempt::Check& check : attempt.checks)
+      out.open('[')
+          .text(check.says)
+          .text(kOutcomeNames[static_cast<std::size_t>(check.outcome)])
+          .text(std::string(check.sign()))
+          .close(']');
     out.close(']').close('}');
   }
   out.close(']');
@@ -115,7 +122,7 @@ void write_mystery(const course::Case& mystery, ReplayJson& out) {
   out.close(']').key("nodes").open('[');
   for (const UserText& node : mystery.nodes) out.text(node);
   out.close(']').key("kinds").open('[');
-  for (const Text& kind : course::kFaultKinds) out.text(both_of(kind));
+  for (const Text& kind : course::kFaultKinds) out.text(say(kind));
   out.close(']').key("findings").open('[');
   for (const course::Finding& finding : course::judge(mystery, {}))
     out.open('{').key("asked").text(finding.asked).key("truth").text(finding.truth).close('}');
@@ -139,7 +146,7 @@ void write_lesson_claims(const course::Course& course, const course::Lesson& les
   out.key("claims").open('[');
   for (const std::size_t position : lesson.claims) {
     const course::Claim& claim = course.claims[position];
-    out.open('{').key("says").text(claim.says).key("verdict").text(both_of(course::name_of(claim.verdict)));
+    out.open('{').key("says").text(claim.says).key("verdict").text(say(course::name_of(claim.verdict)));
     out.key("note").text(claim.note).key("figure").text(claim.figure).close('}');
   }
   out.close(']');
@@ -193,6 +200,7 @@ std::string run_page_data(const course::Course& course, const std::vector<Lesson
   for (const PageRole& role : roles) {
     const course::Lesson& lesson = course.lessons[role.lesson];
     write_lesson_head(lesson, parts[role.lesson], out.open('{'));
+    out.key("isIntroduced").number(lesson.before.empty() ? 0 : 1);
     out.key("role").text(role_name(role)).key("tryNumber").number(signed_count(role.try_number));
     out.key("tries").open('[');
     for (std::size_t i = 0; i < lesson.tries.size(); ++i) {

@@ -330,6 +330,7 @@ int write_course(const std::string& file, const Arguments& arguments, const Term
     return goes_on;
   });
   if (!syllabus) return exit_code::interrupted(Interrupts::signal());
+  notes.add(syllabus->warnings);
   if (!notes.empty()) complain(terminal, notes);
   make_folder(folder);
   for (const auto& [name, text] : gui::syllabus_files()) write_file((folder / name).string(), text);

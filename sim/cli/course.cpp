@@ -14,6 +14,7 @@
 #include "sim/cli/predict.hpp"
 #include "sim/cli/run_files.hpp"
 #include "sim/cli/sentences.hpp"
+#include "sim/course/answer_file.hpp"
 #include "sim/course/check.hpp"
 #include "sim/course/documents.hpp"
 #include "sim/course/progress.hpp"
@@ -50,12 +51,14 @@ constexpr Text kLessonWatch{"To watch this run in a window:", "Para ver esta eje
 constexpr Text kCourseNotSaved{"your progress is not saved: {}", "no se guarda su progreso: {}"};
 constexpr Text kCourseRestarted{"Your progress in this course is deleted.",
                                 "Se ha borrado su progreso en este curso."};
+constexpr Text kCourseNoAnswers{"you have no answers in a finished lesson",
+                                "no tiene respuestas en ninguna lección terminada"};
+constexpr Text kCourseNoAnswersHint{"finish a lesson first", "termine antes una lección"};
 constexpr Text kCourseChecked{
     "ok: {0} {0:lesson|lessons}, {1} {1:exercise|exercises} and {2} {2:figure|figures}",
     "correcto: {0} {0:lección|lecciones}, {1} {1:ejercicio|ejercicios} y {2} {2:resultado medido|resultados medidos}"};
 
 constexpr std::string_view kCourseFlags[] = {"--check", "--claims", "--notes", "--collect", "--restart"};
-constexpr std::string_view kLessonFlags[] = {"--exercise", "--answers", "--name"};
 
 /// Requires a word that names no course.
 void refuse_folder(const std::string& word) {
@@ -144,13 +147,21 @@ class Student {
     }
   }
 
+  /// Writes the answers of all finished lessons. Throws BadInput if there are none.
+  void save_answers(const std::string& file, const std::string& who) const {
+    if (course::answered_lessons(course_, progress_).empty())
+      throw BadInput("--answers", say(kCourseNoAnswers), say(kCourseNoAnswersHint));
+    write_file(file, course::answer_table(who, course_, progress_, dialogue_.terminal().language));
+    dialogue_.write(say(course::words::answers_saved, file));
+  }
+
   void restart() const {
     if (!file_.empty()) std::filesystem::remove(file_);
     dialogue_.write(say(kCourseRestarted));
   }
 
  private:
-  /// A lesson goes on without a place to save, and says so once.
+  /// If the file cannot be written, prints one warning and stops saving. The lesson continues.
   void save() {
     try {
       course::write_progress(file_, progress_);
@@ -246,10 +257,12 @@ void check_course_flags(const Arguments& arguments, bool has_lesson) {
     if (!first.empty()) throw BadInput(std::string(flag), say(kCourseOneFlag, first));
     first = flag;
   }
-  for (const std::string_view flag : kLessonFlags)
-    if (arguments.has(flag) && !has_lesson) throw BadInput(std::string(flag), say(kCourseNeedsLesson));
-  if (arguments.has("--exercise") && arguments.has("--answers"))
-    throw BadInput("--answers", say(kCourseOneFlag, "--exercise"));
+  if (arguments.has("--exercise")) {
+    if (!has_lesson) throw BadInput("--exercise", say(kCourseNeedsLesson));
+    first = "--exercise";
+  }
+  if (arguments.has("--answers") && !first.empty()) throw BadInput("--answers", say(kCourseOneFlag, first));
+  check_answer_flags(arguments);
 }
 
 /// The file of the course. A single word that names no course is a lesson of the default course.
@@ -292,6 +305,8 @@ int act_on_course(const Arguments& arguments, const Terminal& terminal) {
   else if (arguments.has("--claims")) print(terminal, course::claims_document(*course, terminal.language));
   else if (arguments.has("--collect")) print_tally(*course, arguments.values("--collect"), dialogue);
   else if (arguments.has("--restart")) student.restart();
+  else if (const auto saved = arguments.value("--answers"); saved && !has_lesson)
+    student.save_answers(*saved, arguments.value("--name").value_or(""));
   else if (lesson == nullptr) student.list();
   else if (arguments.has("--exercise")) student.exercise(*lesson);
   else student.take(*lesson, arguments);
@@ -319,8 +334,8 @@ Command course_command() {
       "COURSE: una carpeta con un course.json, o un curso incluido. Por defecto, el course.json de la carpeta "
       "actual o, si no lo hay, distributed-systems. LESSON: un número, un nombre o next"};
   command.more = {
-      "Without a lesson, it lists the lessons and marks those that you have done. The commands gui and page also take a course.",
-      "Si no se indica una lección, muestra la lista y marca las que ya ha hecho. Los comandos gui y page también aceptan un curso."};
+      "Without a lesson, it lists the lessons and marks those that you have done; with --answers, it saves your answers to all of them. The commands gui and page also take a course.",
+      "Si no se indica una lección, muestra la lista y marca las que ya ha hecho; con --answers, guarda sus respuestas a todas ellas. Los comandos gui y page también aceptan un curso."};
   command.flags = {
       {"--exercise", "", "", {"do the exercise of the lesson", "hace el ejercicio de la lección"}}};
   for (const Flag& flag : answer_file_flags()) command.flags.push_back(flag);

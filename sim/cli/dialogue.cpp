@@ -37,7 +37,7 @@ std::vector<std::string> option_labels(const std::vector<UserText>& options, Lan
 }  // namespace
 
 std::string Dialogue::in(const UserText& text) const {
-  return printable(one_line(text.in(terminal_.language)));
+  return printable(one_line(with_display_words(text.in(terminal_.language), words_, terminal_.language)));
 }
 
 void Dialogue::write(const UserText& text, Ink ink, const std::string& lead) const {
@@ -88,7 +88,8 @@ std::optional<std::size_t> Dialogue::choose(const std::vector<UserText>& options
     for (std::size_t i = 0; i < options.size() && !chosen; ++i)
       if (typed == labels[i] || typed == labels[i] + ")") chosen = i;
     for (std::size_t i = 0; i < options.size() && !chosen; ++i)
-      if (typed == lower_case(options[i].in(terminal_.language))) chosen = i;
+      if (typed == lower_case(in(options[i])) || typed == lower_case(options[i].in(terminal_.language)))
+        chosen = i;
     return chosen || (may_skip && line.empty());
   };
   ask(may_skip ? kChooseOrSkipPrompt : kChoosePrompt, accept, kChooseAgain);

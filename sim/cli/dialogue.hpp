@@ -5,9 +5,11 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "sim/cli/terminal.hpp"
+#include "sim/scenario/title.hpp"
 #include "sim/story/text_page.hpp"
 
 namespace netsplit::cli {
@@ -17,7 +19,9 @@ struct EndOfInput {};
 
 class Dialogue {
  public:
-  explicit Dialogue(const Terminal& terminal) : terminal_(terminal) {}
+  /// All texts get the display names of `words`.
+  explicit Dialogue(const Terminal& terminal, DisplayWords words = {})
+      : terminal_(terminal), words_(std::move(words)) {}
 
   const Terminal& terminal() const { return terminal_; }
   /// The text in the user's language, safe for a terminal.
@@ -42,6 +46,7 @@ class Dialogue {
 
  private:
   const Terminal& terminal_;
+  DisplayWords words_;
 };
 
 }  // namespace netsplit::cli

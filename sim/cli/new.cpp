@@ -309,8 +309,8 @@ int make_new(const Arguments& arguments, const Terminal& terminal) {
 Command new_command() {
   Command command;
   command.word = "new";
-  command.about = {"Create a scenario, a course, a protocol or a strategy that works as it is.",
-                   "Crea un escenario, un curso, un protocolo o una estrategia que ya funcionan."};
+  command.about = {"Create a scenario, course, protocol or strategy from a working template.",
+                   "Crea un escenario, curso, protocolo o estrategia a partir de una plantilla."};
   command.usage = "scenario NAME | course FOLDER | protocol NAME | strategy NAME";
   command.more = {
       "A scenario is a file in scenarios/. A course is a folder with a course.json. A protocol is a folder. "

@@ -10,6 +10,7 @@
 #include "sim/cli/output_paths.hpp"
 #include "sim/cli/scenario_flags.hpp"
 #include "sim/course/answer_file.hpp"
+#include "sim/course/display_names.hpp"
 #include "sim/course/words.hpp"
 #include "sim/story/report.hpp"
 #include "sim/story/words.hpp"
@@ -31,7 +32,6 @@ constexpr Text kPredictKept{"You answered: {}", "Su respuesta: {}"};
 constexpr Text kPredictUnanswerable{"In this run the question has no answer: {}",
                                     "En esta ejecución la pregunta no tiene respuesta: {}"};
 constexpr Text kPredictResults{"Your predictions", "Sus predicciones"};
-constexpr Text kPredictSaved{"Your answers are in {}.", "Sus respuestas están en {}."};
 constexpr Text kPredictNothing{"this scenario asks no question", "este escenario no hace ninguna pregunta"};
 constexpr Text kPredictNothingHint{"add a bookmark with \"ask\", or leave the flag out",
                                    "añada un marcador con \"ask\" o quite la opción"};
@@ -46,6 +46,18 @@ constexpr Text kPredictInputEnded{"The input ended before the last question.",
 constexpr std::size_t kLinesPerStop = 8, kOfferedNodes = 40;
 
 using Happening = RunReport::Happening;
+
+ShownMoment with_names(ShownMoment moment, const DisplayWords& words, Language language) {
+  for (std::vector<ShownTable>& side_by_side : moment.tables)
+    for (ShownTable& table : side_by_side) {
+      table.title = with_display_words(table.title, words, language);
+      for (ShownTable::Column& column : table.columns)
+        column.name = with_display_words(column.name, words, language);
+      for (std::vector<UserText>& row : table.rows)
+        for (UserText& cell : row) cell = course::with_display_names(cell, words);
+    }
+  return moment;
+}
 
 /// What a run has shown until each of its stops.
 class Walk {
@@ -62,8 +74,10 @@ class Walk {
     tables_.resize(stops_.size());
     for (std::size_t i = 0; i < stops_.size(); ++i)
       if (!stops_[i]->tables.empty())
-        looks.push_back(
-            {kStart + stops_[i]->at, [&, i] { tables_[i] = show_tables(*stops_[i], simulation); }});
+        looks.push_back({kStart + stops_[i]->at, [&, i] {
+                           tables_[i] = with_names(show_tables(*stops_[i], simulation),
+                                                   blueprint.scenario.words, dialogue.terminal().language);
+                         }});
     run_to_end(simulation, dialogue.terminal(), true, looks);
     simulation.observe(nullptr);
     story.settle();
@@ -178,16 +192,22 @@ void conclude(const course::Quiz& quiz, const course::Guesses& guesses, const Ar
   if (!file) return;
   write_file(*file, course::answer_table(arguments.value("--name").value_or(""), quiz, guesses,
                                          dialogue.terminal().language));
-  dialogue.write(say(kPredictSaved, *file));
+  // The name of a file has no display names.
+  Dialogue(dialogue.terminal()).write(say(course::words::answers_saved, *file));
 }
 
 }  // namespace
 
-void check_answer_file(const course::Quiz& quiz, const Arguments& arguments) {
+void check_answer_flags(const Arguments& arguments) {
   const auto file = arguments.value("--answers");
   if (!file && arguments.has("--name")) throw BadInput("--name", say(kPredictNameAlone));
+  if (file) check_output_path("--answers", *file, {"csv"});
+}
+
+void check_answer_file(const course::Quiz& quiz, const Arguments& arguments) {
+  check_answer_flags(arguments);
+  const auto file = arguments.value("--answers");
   if (!file) return;
-  check_output_path("--answers", *file, {"csv"});
   Problems ignored;
   for (const course::SavedAnswer& row : course::read_answer_table(*file, ignored))
     if (row.fingerprint.value_or(quiz.fingerprint) != quiz.fingerprint)
@@ -197,8 +217,8 @@ void check_answer_file(const course::Quiz& quiz, const Arguments& arguments) {
 
 void ask_predictions(const course::Quiz& quiz, course::Guesses& guesses, const Arguments& arguments,
                      const Terminal& terminal, const std::function<void(Duration)>& on_stop) {
-  const Dialogue dialogue(terminal);
   const Scenario& scenario = quiz.blueprint->scenario;
+  const Dialogue dialogue(terminal, scenario.words);
   Walk walk(*quiz.blueprint, dialogue);
   std::size_t asked = 0;
   for (std::size_t i = 0; i < walk.stops().size(); ++i) {
@@ -223,13 +243,13 @@ void predict_run(const std::shared_ptr<const Blueprint>& blueprint, const Argume
                  const Terminal& terminal) {
   if (!course::has_questions(blueprint->scenario))
     throw BadInput("--predict", say(kPredictNothing), say(kPredictNothingHint));
-  const Dialogue dialogue(terminal);
+  const Dialogue dialogue(terminal, blueprint->scenario.words);
   const course::Quiz quiz = course::quiz_of(blueprint);
   check_answer_file(quiz, arguments);
   course::Guesses guesses;
   // The description of a variant often gives the answers away.
   const Scenario& scenario = blueprint->scenario;
-  dialogue.write(with_remark(scenario.called(), scenario.variant_called()), Ink::bold);
+  Dialogue(terminal).write(with_remark(scenario.called(), scenario.variant_called()), Ink::bold);
   if (!scenario.about.empty()) dialogue.write(scenario.about);
   try {
     ask_predictions(quiz, guesses, arguments, terminal);

@@ -9,7 +9,10 @@
 
 namespace netsplit::cli {
 
-/// Throws BadInput if the file of --answers cannot be written, or has the answers to another run.
+/// Throws BadInput for --name without --answers, and if the file of --answers cannot be written.
+void check_answer_flags(const Arguments& arguments);
+
+/// The same, and also if that file has the answers to another run.
 void check_answer_file(const course::Quiz& quiz, const Arguments& arguments);
 
 /// Skips the questions that `guesses` answers, adds the other answers, and then prints all of them beside the

@@ -15,6 +15,7 @@
 #include "sim/base/escape.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/say.hpp"
+#include "sim/course/words.hpp"
 
 namespace netsplit::course {
 namespace {
@@ -106,28 +107,57 @@ SavedAnswer saved_answer(const Cells& row) {
   return saved;
 }
 
-}  // namespace
+std::string csv_line(Cells row, Language language) {
+  for (std::string& cell : row) cell = quoted_cell(cell);
+  return fmt::format("{}\r\n", fmt::join(row, language == Language::spanish ? ";" : ","));
+}
 
-std::string answer_table(const std::string& who, const Quiz& quiz, const Guesses& guesses,
-                         Language language) {
-  std::string table = "\xEF\xBB\xBF";
-  const auto add = [&](Cells row) {
-    for (std::string& cell : row) cell = quoted_cell(cell);
-    table += fmt::format("{}\r\n", fmt::join(row, language == Language::spanish ? ";" : ","));
-  };
+std::string answer_head(Language language) {
   Cells head;
   for (const Text& column : kAnswerColumns) head.emplace_back(column.in(language));
-  add(head);
+  return "\xEF\xBB\xBF" + csv_line(head, language);
+}
+
+std::string answer_rows(const std::string& who, const Quiz& quiz, const Guesses& guesses, Language language) {
+  std::string rows;
   for (const Quiz::Item& item : quiz.items) {
     const Prediction prediction = prediction_of(quiz, item, guesses);
     const Text verdict = prediction.said.empty() ? answer_words::unanswered
                          : !prediction.is_right  ? Text{}
                          : *prediction.is_right  ? answer_words::right
                                                  : answer_words::wrong;
-    add({who, quiz.blueprint->scenario.name, duration_text(item.bookmark.at, language),
+    rows += csv_line(
+        {who, quiz.blueprint->scenario.name, duration_text(item.bookmark.at, language),
          item.bookmark.question->text.in(language), prediction.said.in(language),
-         std::string(verdict.in(language)), item.answer.right.in(language), hex_groups(quiz.fingerprint)});
+         std::string(verdict.in(language)), item.answer.right.in(language), hex_groups(quiz.fingerprint)},
+        language);
   }
+  return rows;
+}
+
+}  // namespace
+
+std::string answer_table(const std::string& who, const Quiz& quiz, const Guesses& guesses,
+                         Language language) {
+  return answer_head(language) + answer_rows(who, quiz, guesses, language);
+}
+
+std::vector<const Lesson*> answered_lessons(const Course& course, const Progress& progress) {
+  std::vector<const Lesson*> lessons;
+  for (const Lesson& lesson : course.lessons) {
+    const auto guesses = progress.guesses.find(lesson.name);
+    const bool is_finished = progress.done.contains(lesson.name) && progress.lesson != lesson.name;
+    if (is_finished && guesses != progress.guesses.end() && !guesses->second.empty())
+      lessons.push_back(&lesson);
+  }
+  return lessons;
+}
+
+std::string answer_table(const std::string& who, const Course& course, const Progress& progress,
+                         Language language) {
+  std::string table = answer_head(language);
+  for (const Lesson* lesson : answered_lessons(course, progress))
+    table += answer_rows(who, quiz_of(prepare(lesson->run)), progress.guesses.at(lesson->name), language);
   return table;
 }
 

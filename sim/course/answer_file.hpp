@@ -4,23 +4,22 @@
 #include <string>
 #include <vector>
 
+#include "sim/course/progress.hpp"
 #include "sim/course/quiz.hpp"
 
 namespace netsplit::course {
 
-/// The eight columns, and the words of the column "verdict".
-namespace answer_words {
-inline constexpr Text who{"name", "nombre"}, scenario{"scenario", "escenario"},
-    asked_at{"asked at", "instante"}, question{"question", "pregunta"}, answer{"answer", "respuesta"},
-    verdict{"verdict", "veredicto"}, right_answer{"right answer", "respuesta correcta"},
-    run{"run", "ejecución"};
-inline constexpr Text right{"right", "correcta"}, wrong{"wrong", "incorrecta"},
-    unanswered{"not answered", "sin responder"},
-    afterwards{"answered after the run showed the result", "respondida después de ver el resultado"};
-}  // namespace answer_words
-
 /// CSV with a byte order mark, and a row for each question. In Spanish, semicolons separate the cells.
 std::string answer_table(const std::string& who, const Quiz& quiz, const Guesses& guesses, Language language);
+
+/// The lessons that are finished and have an answer. A table of any other lesson would give its true answers
+/// away.
+std::vector<const Lesson*> answered_lessons(const Course& course, const Progress& progress);
+
+/// One table for all answered_lessons(). Runs each of them. Throws BadInput that names the lesson, or
+/// RunFailed.
+std::string answer_table(const std::string& who, const Course& course, const Progress& progress,
+                         Language language);
 
 /// A row of such a table.
 struct SavedAnswer {

@@ -1,13 +1,14 @@
 #include "sim/course/mystery.hpp"
 
 #include <algorithm>
+#include <numeric>
 #include <set>
 #include <utility>
 #include <variant>
 
 #include "sim/base/say.hpp"
+#include "sim/course/display_names.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/scenario/title.hpp"
 #include "sim/story/words.hpp"
 
 namespace netsplit::course {
@@ -22,10 +23,11 @@ constexpr Text kOwnTimelineHint{"give the exercise its own timeline: \"set\": {{
                                 "dé al ejercicio su propia línea de tiempo: \"set\": {{\"/timeline\": […]}}"};
 constexpr Text kIdleFault{"the fault of the mystery has no effect",
                           "el fallo del misterio no tiene ningún efecto"};
-constexpr Text kTooManyNodes{"a mystery has at most {} nodes", "un misterio tiene como máximo {} nodos"};
+constexpr Text kTooManyNodes{"a mystery offers at most {} nodes as answers",
+                             "un misterio ofrece como máximo {} nodos como respuesta"};
 constexpr Text kBadCurve{"a curve cannot be drawn", "no se puede dibujar una curva"};
 constexpr Text kBadCurveHint{"correct \"watch\"", "corrija \"watch\""};
-constexpr Text kBeginsWithin{"{0} (± {1} counts)", "{0} (se acepta ± {1})"};
+constexpr Text kBeginsWithin{"{0} (allowed error: ± {1})", "{0} (error admitido: ± {1})"};
 
 constexpr std::size_t kMostSuspects = 40;
 
@@ -64,6 +66,37 @@ std::vector<std::size_t> culprits_of(const ResolvedStep& step) {
   return {nodes.begin(), nodes.end()};
 }
 
+/// Whether a measure reads a field of the node, as "size(web1.suspects)" does.
+bool reads_node(std::string_view measure, const std::string& node) {
+  const std::string owner = node + ".";
+  for (auto at = measure.find(owner); at != std::string_view::npos; at = measure.find(owner, at + 1))
+    if (at == 0 || !is_one_word(measure.substr(at - 1, 2))) return true;
+  return false;
+}
+
+/// The nodes of each group that a curve watches, ascending. All nodes if that leaves no choice, or leaves out
+/// a culprit.
+std::vector<std::size_t> suspects_of(const Mystery& mystery, const Scenario& scenario,
+                                     const std::vector<std::size_t>& culprits) {
+  std::vector<std::size_t> suspects;
+  for (const Group& group : scenario.groups) {
+    std::vector<std::size_t> members(group.count);
+    std::iota(members.begin(), members.end(), std::size_t{group.first.index()});
+    bool is_watched = false;
+    for (const std::size_t node : members)
+      for (const Mystery::Watch& watch : mystery.watches)
+        is_watched = is_watched || reads_node(watch.measure, scenario.node_names[node]);
+    if (is_watched) suspects.insert(suspects.end(), members.begin(), members.end());
+  }
+  std::sort(suspects.begin(), suspects.end());
+  if (suspects.size() > culprits.size() &&
+      std::includes(suspects.begin(), suspects.end(), culprits.begin(), culprits.end()))
+    return suspects;
+  suspects.resize(scenario.node_count());
+  std::iota(suspects.begin(), suspects.end(), std::size_t{0});
+  return suspects;
+}
+
 std::shared_ptr<const Blueprint> watching(const Blueprint& blueprint, const Mystery& mystery,
                                           const Run& run) {
   Scenario scenario = blueprint.scenario;
@@ -99,8 +132,11 @@ Case case_of(const Exercise& exercise) {
   const auto& mystery = std::get<Mystery>(exercise.kind);
   const auto blueprint = watching(*prepare(exercise.run), mystery, exercise.run);
   const Scenario& scenario = blueprint->scenario;
-  if (scenario.node_count() > kMostSuspects) refuse(exercise.run, say(kTooManyNodes, kMostSuspects));
   const Step& fault = only_fault(*blueprint, exercise.run);
+  const ResolvedStep& step = blueprint->steps[fault.id.index()];
+  const std::vector<std::size_t> culprits = culprits_of(step),
+                                 suspects = suspects_of(mystery, scenario, culprits);
+  if (suspects.size() > kMostSuspects) refuse(exercise.run, say(kTooManyNodes, kMostSuspects));
   Simulation simulation(blueprint);
   play(simulation);
   if (!simulation.receipts()[fault.id.index()].touched())
@@ -110,12 +146,12 @@ Case case_of(const Exercise& exercise) {
   result.length = scenario.length;
   for (std::size_t i = 0; i < mystery.watches.size(); ++i)
     result.curves.push_back(curve_of(mystery.watches[i], simulation.judge(), i));
-  for (const std::string& name : scenario.node_names)
-    result.nodes.push_back({with_display_words(name, scenario.words, Language::english),
-                            with_display_words(name, scenario.words, Language::spanish)});
-  const ResolvedStep& step = blueprint->steps[fault.id.index()];
+  for (const std::size_t node : suspects) {
+    if (std::binary_search(culprits.begin(), culprits.end(), node))
+      result.culprits.push_back(result.nodes.size());
+    result.nodes.push_back(with_display_names(both(scenario.node_names[node]), scenario.words));
+  }
   result.kind = kind_of(fault.verb).value_or(0);
-  result.culprits = culprits_of(step);
   result.begins = step.at.time_since_epoch();
   result.ends = std::min(result.begins + fault.lasts.value_or(scenario.length), scenario.length);
   result.within = mystery.within;

@@ -37,13 +37,13 @@ struct Case {
   };
   Duration length{0};
   std::vector<Curve> curves;
-  /// Display names, by NodeId.
+  /// The display names of the nodes that the student chooses from.
   std::vector<UserText> nodes;
 
   // The hidden fault.
   /// A position in kFaultKinds.
   std::size_t kind = 0;
-  /// Each of these nodes is a right answer. For a fault of links, they are the smaller side.
+  /// Positions in `nodes`. Each is a right answer. For a fault of links, they are the smaller side.
   std::vector<std::size_t> culprits;
   Duration begins{0}, ends{0};
   /// How far a guess of `begins` may be off.

@@ -4,9 +4,11 @@
 
 #include <filesystem>
 #include <map>
+#include <set>
 
 #include "sim/base/escape.hpp"
 #include "sim/base/say.hpp"
+#include "sim/course/display_names.hpp"
 #include "sim/course/documents.hpp"
 #include "sim/course/mystery.hpp"
 #include "sim/course/puzzle.hpp"
@@ -28,6 +30,8 @@ constexpr Text kMoreSolutions{"{0} more {0:solution|solutions}", "{0} {0:soluci�
 constexpr Text kPlanColumns{"| week | lessons | time |", "| semana | lecciones | tiempo |"};
 constexpr Text kNotInCourse{"the course has no lesson {}", "el curso no tiene la lección {}"};
 constexpr Text kNotInCourseHint{"remove it from this file", "quítela de este archivo"};
+constexpr Text kInNoPlan{"{} is in no weekly plan", "la {} no está en ningún plan semanal"};
+constexpr Text kInNoPlanHint{"add its name to a week", "añada su nombre a una semana"};
 constexpr Text kKindOfNotes{"notes by the name of their lesson", "notas por el nombre de su lección"};
 constexpr Text kKindOfWeek{"a list of lesson names", "una lista de nombres de lecciones"};
 constexpr Text kWeeksHelp{"the lessons of each week", "las lecciones de cada semana"};
@@ -53,6 +57,11 @@ class NotesWriter {
       for (const JsonMember& member : (*lessons)->members()) read_remarks(reader, Spot(*lessons, member));
     }
     reader.each(object, "plans", [&](const Spot& plan) { read_plan(reader, plan); });
+    const auto plans = object.find("plans");
+    if (!plans || planned_.empty()) return;
+    for (const Lesson& lesson : course_.lessons)
+      if (!planned_.contains(lesson.name))
+        reader.warning(*plans, say(kInNoPlan, lesson.run.origin.message), say(kInNoPlanHint));
   }
 
   std::string text() {
@@ -112,6 +121,7 @@ class NotesWriter {
         const Lesson* lesson = name ? lesson_at(reader, item, *name) : nullptr;
         if (lesson == nullptr) continue;
         lessons = joined(lessons, "; ", heading_of(*lesson));
+        planned_.insert(lesson->name);
         minutes += lesson->minutes;
       }
       plans_ += fmt::format("| {} | {} | {} |\n", ++number, cell(lessons), minutes_text(minutes));
@@ -120,10 +130,16 @@ class NotesWriter {
 
   std::string answers(const Run& run, std::string_view indent) const {
     std::string list;
-    for (const Quiz::Item& item : quiz_of(prepare(run)).items)
-      list += fmt::format(
-          "{}- {} **{}**\n", indent, markdown_text(item.bookmark.question->text.in(language_)),
-          cell(item.answer.right.empty() ? say(kWithoutAnswer, item.answer.trouble) : item.answer.right));
+    const Quiz quiz = quiz_of(prepare(run));
+    const DisplayWords& names = quiz.blueprint->scenario.words;
+    for (const Quiz::Item& item : quiz.items) {
+      const UserText truth =
+          item.answer.right.empty() ? say(kWithoutAnswer, item.answer.trouble) : item.answer.right;
+      list +=
+          fmt::format("{}- {} **{}**\n", indent,
+                      markdown_text(with_display_names(item.bookmark.question->text, names).in(language_)),
+                      cell(with_display_names(truth, names)));
+    }
     return list;
   }
 
@@ -146,6 +162,8 @@ class NotesWriter {
   const Course& course_;
   Language language_;
   std::string plans_;
+  /// The lessons that some plan has.
+  std::set<std::string> planned_;
   /// By lesson.
   std::map<std::string, std::string> remarks_;
 };

@@ -6,8 +6,9 @@
 #include <utility>
 
 #include "sim/base/say.hpp"
-#include "sim/course/reader.hpp"
+#include "sim/course/display_names.hpp"
 #include "sim/run/simulation.hpp"
+#include "sim/story/report.hpp"
 #include "sim/story/words.hpp"
 
 namespace netsplit::course {
@@ -17,15 +18,29 @@ constexpr Text kNotAllHold{"Not yet: an expectation does not hold.",
                            "Todavía no: alguna expectativa no se cumple."};
 constexpr Text kNoneFails{"Not yet: the system survives this.", "Todavía no: el sistema lo resiste."};
 constexpr Text kAllHold{"Solved: every expectation holds.", "Resuelto: se cumplen todas las expectativas."};
-constexpr Text kOneFails{"Solved: an expectation fails.", "Resuelto: falla una expectativa."};
-constexpr Text kSmallerWorks{
-    "It works, but a better solution exists. Try a value of «{}» that is earlier in the list.",
-    "Funciona, pero hay una solución mejor. Pruebe un valor anterior de la lista «{}»."};
+constexpr Text kOneFails{"Solved: you have made the system fail.",
+                         "Resuelto: ha conseguido que el sistema falle."};
+constexpr Text kSmallerWorks{"Almost: there is also a solution with a smaller value of «{}».",
+                             "Casi: también hay una solución con un valor menor de «{}»."};
+constexpr Text kCheckMeasured{"measured: {}", "valor medido: {}"};
 constexpr Text kNoSuchExpectation{"the scenario has no expectation {}",
                                   "el escenario no tiene la expectativa {}"};
 constexpr Text kExpectationsAre{"its expectations are: {}", "sus expectativas son: {}"};
 constexpr Text kNothingExpected{"the scenario of the exercise has no expectation",
                                 "el escenario del ejercicio no tiene ninguna expectativa"};
+
+using CheckOutcome = Attempt::Check::Outcome;
+
+Attempt::Check check_of(const ExpectationSpec& spec, const RunReport::Expected& judged,
+                        const DisplayWords& words) {
+  UserText says = !spec.says.empty() ? with_display_names(spec.says, words)
+                                     : both(spec.name.empty() ? spec.claim.text : spec.name);
+  if (judged.is_amount && !judged.measured.empty())
+    says = with_remark(says, say(kCheckMeasured, judged.measured));
+  const Verdict verdict = judged.judgement.verdict;
+  if (verdict == Verdict::held) return {says, CheckOutcome::held};
+  return {says, verdict == Verdict::failed ? CheckOutcome::failed : CheckOutcome::undecided};
+}
 
 /// Positions of the puzzle's expectations in the scenario.
 std::vector<std::size_t> positions_of(const Puzzle& puzzle, const Scenario& scenario, const Run& run) {
@@ -47,6 +62,16 @@ std::vector<std::size_t> positions_of(const Puzzle& puzzle, const Scenario& scen
 }
 
 }  // namespace
+
+std::string_view Attempt::Check::sign() const {
+  if (outcome == Outcome::undecided) return "–";
+  return outcome == Outcome::held ? "✔" : "✘";
+}
+
+Run without_stops(Run run) {
+  run.overrides.sets.emplace_back("/bookmarks=[]");
+  return run;
+}
 
 std::vector<Choice> choices_of(const Puzzle& puzzle) {
   std::vector<Choice> choices(1);
@@ -85,14 +110,11 @@ const std::vector<Attempt::Check>& PuzzleJudge::checks_of(const Choice& choice) 
   const Scenario& scenario = simulation.blueprint().scenario;
   const std::vector<std::size_t> positions = positions_of(puzzle_, scenario, run_);
   play(simulation);
+  const std::vector<RunReport::Expected> judged = judged_expectations(simulation);
   std::vector<Attempt::Check> checks;
-  for (const std::size_t position : positions) {
-    const ExpectationSpec& spec = scenario.expectations[position];
-    const Verdict verdict = simulation.judge().judgements()[position].verdict;
-    const UserText says = !spec.says.empty() ? in_both_languages(spec.says)
-                                             : both(spec.name.empty() ? spec.claim.text : spec.name);
-    checks.push_back({says, verdict == Verdict::held, verdict == Verdict::failed});
-  }
+  checks.reserve(positions.size());
+  for (const std::size_t position : positions)
+    checks.push_back(check_of(scenario.expectations[position], judged.at(position), scenario.words));
   return known_[choice] = std::move(checks);
 }
 
@@ -100,8 +122,9 @@ bool PuzzleJudge::reaches_goal(const Choice& choice) {
   const auto& checks = checks_of(choice);
   if (puzzle_.goal == Puzzle::Goal::one_fails)
     return std::any_of(checks.begin(), checks.end(),
-                       [](const Attempt::Check& check) { return check.failed; });
-  return std::all_of(checks.begin(), checks.end(), [](const Attempt::Check& check) { return check.held; });
+                       [](const Attempt::Check& check) { return check.outcome == CheckOutcome::failed; });
+  return std::all_of(checks.begin(), checks.end(),
+                     [](const Attempt::Check& check) { return check.outcome == CheckOutcome::held; });
 }
 
 Attempt PuzzleJudge::judge(const Choice& choice) {

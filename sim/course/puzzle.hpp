@@ -2,6 +2,7 @@
 // Judges the exercises "tune" and "break" by running the student's settings.
 
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <string_view>
 #include <vector>
@@ -17,9 +18,12 @@ struct Attempt {
   enum class Result : std::uint8_t { missed, not_smallest, solved };
   /// One of the puzzle's expectations in this run.
   struct Check {
+    enum class Outcome : std::uint8_t { held, failed, undecided };
+    /// With the measured value, if the expectation has one.
     UserText says;
-    bool held = false, failed = false;
-    std::string_view sign() const { return held ? "✔" : failed ? "✘" : "–"; }
+    Outcome outcome = Outcome::undecided;
+    /// "✔", "✘" or "–"
+    std::string_view sign() const;
   };
   Result result = Result::missed;
   std::vector<Check> checks;
@@ -29,6 +33,9 @@ struct Attempt {
 
 /// All combinations. The last setting changes fastest.
 std::vector<Choice> choices_of(const Puzzle& puzzle);
+
+/// The same run without its bookmarks. Their notes and questions were written for other settings.
+Run without_stops(Run run);
 
 /// Runs each choice at most once.
 class PuzzleJudge {

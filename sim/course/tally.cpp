@@ -10,6 +10,7 @@
 #include "sim/base/ascii.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/answer_file.hpp"
+#include "sim/course/display_names.hpp"
 #include "sim/story/words.hpp"
 
 namespace netsplit::course {
@@ -67,13 +68,15 @@ void count(Tally& into, const SavedAnswer& row, const UserText& answer, std::opt
 Tally take_rows(const Quiz& quiz, const Quiz::Item& item, std::vector<SavedAnswer>& rows) {
   const Scenario& scenario = quiz.blueprint->scenario;
   const Question& question = *item.bookmark.question;
-  Tally result{.question = question.text, .truth = item.answer.right};
+  Tally result{.question = with_display_names(question.text, scenario.words),
+               .truth = with_display_names(item.answer.right, scenario.words)};
   std::erase_if(rows, [&](const SavedAnswer& row) {
     const bool is_of_run =
         row.scenario == scenario.name && row.fingerprint.value_or(quiz.fingerprint) == quiz.fingerprint;
     if (!is_of_run || !is_text_of(row.question, question.text, scenario)) return false;
     const auto guess = read_guess(row.answer, question, scenario);
-    UserText answer = guess ? words_of(*guess, question, scenario) : both(row.answer);
+    UserText answer =
+        guess ? with_display_names(words_of(*guess, question, scenario), scenario.words) : both(row.answer);
     // "2 s" and "2000ms" are one answer.
     if (const auto number = item.answer.value ? number_in(row.answer, *item.answer.value) : std::nullopt)
       answer = quantity_words({item.answer.value->unit, *number});

@@ -30,5 +30,25 @@ inline constexpr Text exercise{"Exercise", "Ejercicio"};
 inline constexpr Text check{"Check", "Comprobar"};
 inline constexpr Text largest{"up to {0}", "hasta {0}"};
 inline constexpr Text save_answers{"Save my answers", "Guardar mis respuestas"};
+inline constexpr Text save_all_answers{"Save the answers of all lessons",
+                                       "Guardar las respuestas de todas las lecciones"};
+inline constexpr Text ask_name{"Your name, for the file:", "Su nombre, para el archivo:"};
+inline constexpr Text answers_file{"answers", "respuestas"};
+inline constexpr Text answers_saved{"Your answers are in {0}.", "Sus respuestas están en {0}."};
+inline constexpr Text running{"Running…", "Ejecutando…"};
+inline constexpr Text start_over{"Start over…", "Empezar de nuevo…"};
+inline constexpr Text ask_start_over{"Delete your progress and your answers in this course?",
+                                     "¿Borrar su progreso y sus respuestas de este curso?"};
 
 }  // namespace netsplit::course::words
+
+/// The eight columns of a table of answers, and the words of the column "verdict".
+namespace netsplit::course::answer_words {
+inline constexpr Text who{"name", "nombre"}, scenario{"scenario", "escenario"},
+    asked_at{"asked at", "instante"}, question{"question", "pregunta"}, answer{"answer", "respuesta"},
+    verdict{"verdict", "veredicto"}, right_answer{"right answer", "respuesta correcta"},
+    run{"run", "ejecución"};
+inline constexpr Text right{"right", "correcta"}, wrong{"wrong", "incorrecta"},
+    unanswered{"not answered", "sin responder"},
+    afterwards{"answered after the run showed the result", "respondida después de ver el resultado"};
+}  // namespace netsplit::course::answer_words

@@ -522,7 +522,7 @@ Ejemplos
 
 Código de salida: 0 impreso, 2 entrada incorrecta
 === new
-Crea un escenario, un curso, un protocolo o una estrategia que ya funcionan.
+Crea un escenario, curso, protocolo o estrategia a partir de una plantilla.
 Uso: ./netsplit new scenario NOMBRE | course CARPETA | protocol NOMBRE |
        strategy NOMBRE
 
@@ -715,8 +715,9 @@ Uso: ./netsplit course [CURSO] [LECCIÓN]
        el course.json de la carpeta actual o, si no lo hay, distributed-systems.
        LECCIÓN: un número, un nombre o next
 
-Si no se indica una lección, muestra la lista y marca las que ya ha hecho. Los
-comandos gui y page también aceptan un curso.
+Si no se indica una lección, muestra la lista y marca las que ya ha hecho; con
+--answers, guarda sus respuestas a todas ellas. Los comandos gui y page también
+aceptan un curso.
 
 Opciones
   --exercise              hace el ejercicio de la lección

@@ -69,6 +69,16 @@ TEST_CASE("every broken lesson of a course is reported, and no page is written")
   CHECK_FALSE(std::filesystem::exists(folder / "site"));
 }
 
+TEST_CASE("a further run whose question has no true answer gets its page and a warning") {
+  const Folder folder;
+  const std::string file = write_small_course(folder, R"({"lessons": [{"name": "open", "scenario": "small",
+    "try": [{"says": "?", "set": {"/timeline/0/split": "b | a, c"}}]}]})");
+  const Ended ended = call({"page", file, "-o", folder / "site", "--recorded"});
+  CHECK(ended.code == 0);
+  CHECK(has(unwrapped(ended.err), "no single true answer"));
+  CHECK(std::filesystem::exists(folder / "site/open-try-1.html"));
+}
+
 TEST_CASE("the pages of a course refuse the options of a scenario, and a foreign start page") {
   const Folder folder;
   const std::string file = write_small_course(folder), site = folder / "site";

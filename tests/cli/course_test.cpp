@@ -76,6 +76,37 @@ TEST_CASE("the answers to one lesson do not replace those to another") {
             "one file for each lesson"));
 }
 
+TEST_CASE("one file has the answers of all finished lessons, and none of an unfinished one") {
+  const Classroom room;
+  const std::vector<std::string> save = {"course", "small", "--answers", "all.csv", "--name", "Ana"};
+  CHECK(has(room.ask(save).err, "no answers in a finished lesson"));
+  room.ask({"course", "small", "1"}, "1\n4\n");
+  room.ask({"course", "small", "2"}, "1\n");
+  CHECK(room.ask(save).out == "Your answers are in all.csv.\n");
+  CHECK_FALSE(has(room.ask({"course", "small", "--collect", "all.csv"}).out, "2 Patience"));
+  room.ask({"course", "small", "2"}, "4\n");
+  room.ask(save);
+  const std::string counted = room.ask({"course", "small", "--collect", "all.csv"}).out;
+  CHECK(has(counted, "1 The cut"));
+  CHECK(has(counted, "2 Patience"));
+}
+
+TEST_CASE("a lesson in the terminal has the display names of nodes") {
+  const std::string out = Classroom().ask({"course", "health-checks", "--lang", "es"}, "\n\n").out;
+  CHECK(has(unwrapped(out), "balanceador retira"));
+  CHECK_FALSE(has(out, "front"));
+}
+
+TEST_CASE("the check warns of a lesson that is in no weekly plan") {
+  const Classroom room;
+  CHECK(room.ask({"course", "small", "--check"}).err.empty());
+  room.folder.file("small/teacher.json", R"({"plans": [{"title": "Short", "weeks": [["cut"]]}]})");
+  const Ended checked = room.ask({"course", "small", "--check"});
+  CHECK(checked.code == 0);
+  CHECK(has(unwrapped(checked.err), "lesson 2 \"patience\" is in no weekly plan"));
+  CHECK_FALSE(has(checked.err, "lesson 1"));
+}
+
 TEST_CASE("describe lists the params that a lesson can set") {
   CHECK(has(Classroom().ask({"describe", "small/small.json"}).out, "with their defaults\n  timeout  3s\n"));
 }
@@ -110,6 +141,8 @@ TEST_CASE("a wrong course, lesson or flag ends with exit code 2 and the fix") {
       {{"course", "small", "3"}, "from 1 to 2"},
       {{"course", "small", "patiense"}, "patience"},
       {{"course", "small", "--exercise"}, "needs a lesson"},
+      {{"course", "small", "--name", "Ana"}, "needs --answers"},
+      {{"course", "small", "--restart", "--answers", "a.csv"}, "cannot be combined"},
       {{"course", "small", "1", "--check"}, "whole course"},
       {{"course", "small", "--collect", "small"}, "no answers"},
       {{"run", "small/small.json", "--predict", "--json"}, "leave out --json"},

@@ -34,7 +34,7 @@ TEST_CASE("to tune is to make the expectations hold") {
   course::PuzzleJudge judge(exercise_in(written));
   const course::Attempt slow = judge.judge({0});
   CHECK(slow.result == Result::missed);
-  CHECK(slow.checks.at(0).failed);
+  CHECK(slow.checks.at(0).sign() == "✘");
   CHECK(judge.judge({1}).result == Result::solved);
 }
 
@@ -51,6 +51,31 @@ TEST_CASE("only the smallest fault that defeats an expectation solves a break") 
   CHECK(judge.judge({1, 2}).result == Result::not_smallest);
   REQUIRE(judge.solutions() == std::vector<course::Choice>{{1, 1}});
   CHECK(has(judge.words_of({1, 1}).en, "a alone"));
+}
+
+TEST_CASE("an attempt shows the value that was measured, and its run can be watched without stops") {
+  const WrittenCourse written(one_lesson(R"json("exercise": {"tune": "Suspect nobody.",
+      "set": {"/expect": [{"name": "calm", "finally": "count(suspect) == 0"}], "/variants": {}},
+      "settings": [{"name": "timeout", "values": ["3s"]}]})json"));
+  course::PuzzleJudge judge(exercise_in(written));
+  CHECK(judge.judge({0}).checks.at(0).says.en == "calm (measured: 4)");
+  CHECK(course::prepare(course::without_stops(judge.run_of({0})))->scenario.bookmarks.empty());
+}
+
+TEST_CASE("a mystery offers the groups that its curves watch, unless the culprit is elsewhere") {
+  const auto case_with = [](const std::string& victim) {
+    const WrittenCourse written(R"({"lessons": [{"scenario": ")" NETSPLIT_SOURCE_DIR
+                                R"(/scenarios/lessons/health-checks", "exercise": {
+        "mystery": "Find it.", "watch": [{"of": "web1.served"}], "set": {"/length": "20s", "/expect": [],
+        "/bookmarks": [], "/variants": {}, "/timeline": [{"at": "5s", "crash": ")" +
+                                victim + R"("}]}}}]})");
+    return course::case_of(exercise_in(written));
+  };
+  const course::Case server = case_with("web3"), database = case_with("db");
+  CHECK(server.nodes.size() == 3);
+  CHECK(server.nodes.at(server.culprits.at(0)).en == "web3");
+  CHECK(database.nodes.size() == 6);
+  CHECK(database.nodes.at(database.culprits.at(0)).es == "BD");
 }
 
 TEST_CASE("an exercise that names an unknown expectation is refused") {

@@ -37,16 +37,3 @@ function row(className, at, words) {
   item.append(button);
   return item;
 }
-
-/**
- * @param {string} name
- * @param {string} words
- * @param {string} type
- */
-function offerFile(name, words, type) {
-  const link = document.createElement("a");
-  link.href = URL.createObjectURL(new Blob([words], { type }));
-  link.download = name;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), 10000);
-}

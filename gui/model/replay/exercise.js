@@ -65,13 +65,12 @@ function exerciseForm(lesson, fields, { read, judge }) {
 function puzzleView(lesson) {
   const { settings, attempts } = lesson.exercise, { values } = workOn(lesson);
   const fields = settings.map(({ title, options }, i) => selectField(pick(title), options, values[i]));
-  const signs = { held: "✔", failed: "✘", undecided: "–" };
   const judge = (/** @type {number[] | null} */ choice) => {
     if (!choice) return { lines: [], isOver: false };
     // The last setting changes fastest.
     const { result, verdict, checks } = attempts[choice.reduce((place, option, i) => place * settings[i].options.length + option, 0)];
-    const items = checks.map(([says, outcome]) =>
-      made("li", "", ornament("sign " + outcome, signs[outcome]), made("span", "", pick(says) + ": ", made("b", "", text(outcome)))));
+    const items = checks.map(([says, outcome, sign]) =>
+      made("li", "", ornament("sign " + outcome, sign), made("span", "", pick(says) + ": ", made("b", "", text(outcome)))));
     return { lines: [made("p", result, pick(verdict)), made("ul", "", ...items)], isOver: result === "solved" };
   };
   return exerciseForm(lesson, fields, { read: () => fields.map((field) => field.control.selectedIndex), judge });

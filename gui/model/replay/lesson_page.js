@@ -39,6 +39,8 @@ function keepWork() {
   progress.keep(workKey(), {
     run: firstRun.fingerprint, t: state.t, nth: state.nth, results: areResultsOpen(),
     given: [...given.values()], revealed: [...revealed], seen: [...seenUntil],
+    // For the start page, which saves the answers of all lessons.
+    table: given.size > 0 && answersTable(),
   });
 }
 
@@ -98,9 +100,10 @@ function showCourse() {
   element("home").href = startPage();
   const title = pick(lesson.heading) + (lesson.tryNumber ? " · " + courseText("tryThis") : "");
   document.title = title + " · " + pick(course.title);
-  element("title").textContent = title + (pick(run.chosen) ? " · " + pick(run.chosen) : "");
-  // The description of a variant often tells the outcome that the try asks about.
-  element("about").hidden = lesson.tryNumber > 0;
+  // The lesson's texts explain its settings. The heading names only those that the student has changed.
+  element("title").textContent = pick(lesson.heading) + (pick(run.chosen) === pick(firstRun.chosen) ? "" : " · " + pick(run.chosen));
+  // The description of a scenario or variant often tells the outcome that the lesson asks about.
+  element("about").hidden = lesson.tryNumber > 0 || Boolean(lesson.isIntroduced);
   element("trying").hidden = !lesson.tryNumber;
   if (lesson.tryNumber)
     element("trying").replaceChildren(pick(lesson.tries[lesson.tryNumber - 1].says), " ", courseLink("", courseText("backToResults"), resultsOfLesson));

@@ -82,6 +82,18 @@ function startOver() {
   element("view").focus();
 }
 
+/** The tables of answers that the pages of finished lessons have stored. */
+function answerTables() {
+  const finished = course.lessons.filter(({ name }) => progress.isDone(name));
+  return finished.map(({ name }) => progress.recall(JSON.stringify([name, 0]))?.table).filter((table) => table && Array.isArray(table.rows));
+}
+
+function saveAllAnswers() {
+  const who = prompt(text("yourName"), ""), tables = answerTables();
+  if (who === null || !tables.length) return;
+  offerAnswers(course.name + " " + text("answersFile"), who, { head: tables[0].head, rows: tables.flatMap(({ rows }) => rows) });
+}
+
 function wayView() {
   const current = currentLesson(), found = foundLessons(), isSearch = element("find").value.trim() !== "";
   if (isSearch) element("found").textContent = found.length ? text("found", found.length) : text("nothingFound");
@@ -90,8 +102,10 @@ function wayView() {
     return lessons.length > 0 && chapterRow(pick(title), lessons, { current, isOpen: isSearch || current?.chapter === i });
   });
   const again = Object.assign(made("button", "", text("startOver")), { id: "start-over", type: "button", onclick: startOver });
+  const save = answerTables().length > 0 &&
+    Object.assign(made("button", "", text("saveAllAnswers")), { id: "save-all", type: "button", onclick: saveAllAnswers });
   const hasBegun = progress.now.at !== "" || progress.now.done.length > 0;
-  return [!isSearch && placePanel(current), found.length > 0 && made("nav", "panel way", ...chapters), hasBegun && !isSearch && made("p", "row end", again)];
+  return [!isSearch && placePanel(current), found.length > 0 && made("nav", "panel way", ...chapters), hasBegun && !isSearch && made("p", "row end", save, again)];
 }
 
 /** @param {any} lesson */

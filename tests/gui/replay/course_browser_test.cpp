@@ -83,6 +83,7 @@ TEST_CASE("Page Down leads through introduction, run and results to the next les
   // The first try has the run of the second lesson.
   browser().click(".tries a");
   REQUIRE(shows("#trying", "Wait longer."));
+  CHECK(seen("#title") == "1 The cut");
   browser().click("#trying a");
   REQUIRE(shows("#results .heading", "2 Patience"));
   page_down();
@@ -127,6 +128,15 @@ TEST_CASE("a course keeps the place and the answers until the student starts ove
   site.open(home);
   CHECK(has(seen(".place"), "1 of 2 lessons done"));
   CHECK(has(seen("[aria-current]"), "Patience"));
+
+  browser().script(
+      "window.prompt = () => 'Ana';"
+      "URL.createObjectURL = (file) => { file.text().then((all) => { window.saved = all; }); return '#'; };"
+      "HTMLAnchorElement.prototype.click = () => {}; return ''");
+  browser().click("#save-all");
+  CHECK(comes([] {
+    return has(browser().script("return window.saved ?? ''"), R"("Will b suspect a?","no","wrong")");
+  }));
 
   browser().script("window.confirm = () => true; return ''");
   browser().click("#start-over");

@@ -3,12 +3,15 @@
 #include <QAbstractButton>
 #include <QComboBox>
 #include <QDialogButtonBox>
+#include <QFileDialog>
 #include <QLabel>
 #include <QLineEdit>
 #include <QTableWidget>
+#include <QTimer>
 
 #include <algorithm>
 
+#include "gui/ask_dialog.hpp"
 #include "gui/course/course_view.hpp"
 #include "gui/question_dialog.hpp"
 #include "tests/cli/small_course.hpp"
@@ -105,6 +108,40 @@ TEST_CASE("a student continues a lesson where it stopped, and sees the answers b
   CHECK(c.says(QStringLiteral("✘ wrong")));
 }
 
+TEST_CASE("the heading of a further run has no settings") {
+  const OpenCourse c(R"({"lessons": [{"name": "cut", "scenario": "small",
+    "try": [{"says": "Wait less.", "set": {"timeout": "2s"}}]}]})");
+  CourseView& view = c.window.course_view();
+  view.show_page(CourseView::Page::results, c.window.findChild<Student*>()->course()->find("cut"));
+  // The results wait for the true answers.
+  CHECK(c.find<QLabel>(QStringLiteral("Wait less.")) == nullptr);
+  c.press(QStringLiteral("Watch"));
+  CHECK(c.says(QStringLiteral("<b>1 cut</b> — Wait less.")));
+}
+
+TEST_CASE("the window saves the answers of all lessons, and confirms that") {
+  OpenCourse c;
+  c.press(QStringLiteral("Start"));
+  c.press(QStringLiteral("Start"));
+  c.page_down();
+  c.press(QStringLiteral("no"));
+  for (int i = 0; i < 5 && c.window.shows_lesson(); ++i) c.page_down();
+  c.press(QStringLiteral("All lessons"));
+  c.press(QStringLiteral("Save the answers of all lessons"));
+  auto* dialog = dynamic_cast<AskDialog*>(c.window.course_view().findChild<QDialog*>());
+  REQUIRE(dialog != nullptr);
+  const QString path = QString::fromStdString(c.folder / "ana.csv");
+  QTimer::singleShot(0, dialog, [&] {
+    auto* files = dialog->findChild<QFileDialog*>();
+    files->findChild<QLineEdit*>(QStringLiteral("fileNameEdit"))->setText(path);
+    static_cast<QDialog*>(files)->accept();
+  });
+  dialog->answered(QStringLiteral("Ana"));
+  REQUIRE(c.says(QStringLiteral("Your answers are in ") + path));
+  CHECK(netsplit::tests::has(netsplit::tests::text_of(path.toStdString()),
+                             R"("Will b suspect a?","no","wrong")"));
+}
+
 TEST_CASE("the window judges a tuning and a diagnosis") {
   const OpenCourse c;
   CourseView& view = c.window.course_view();
@@ -128,7 +165,7 @@ TEST_CASE("the window judges a tuning and a diagnosis") {
                       [](const QLabel* label) { return label->text() == QStringLiteral("✔ right"); }) == 2);
 }
 
-TEST_CASE("a lesson without its scenario says so, and the course stays open") {
+TEST_CASE("a missing scenario gives an error that names the lesson, and the course stays open") {
   const OpenCourse c(R"({"lessons": [{"name": "lost", "scenario": "gone"}]})");
   c.press(QStringLiteral("Start"));
   c.press(QStringLiteral("Start"));
