@@ -23,6 +23,8 @@ constexpr Text kTypeInteger{"a whole number", "un número entero"};
 constexpr Text kTypeNode{"a node", "un nodo"};
 constexpr Text kTypeNodes{"a node set", "un conjunto de nodos"};
 constexpr Text kTypeLaw{"a time or a delay law", "un tiempo o una ley de retardo"};
+constexpr Text kTypeList{"a list", "una lista"};
+constexpr Text kTypeNamedItems{"an object whose keys are names", "un objeto cuyas claves son nombres"};
 constexpr Text kTypeLabel{"a short text", "un texto corto"};
 constexpr Text kTypeLane{"the name of a lane", "el nombre de un carril"};
 constexpr Text kRangeBoth{"{0} to {1}", "de {0} a {1}"};
@@ -73,6 +75,14 @@ std::string choice_words(const FieldInfo& field, const ChosenValue& chosen) {
   return inside.empty() ? choice.name : choice.name + "(" + inside + ")";
 }
 
+/// The first field of each item: its name, or all of it.
+std::string item_words(const FieldInfo& field, const ListedValue& list) {
+  std::string words;
+  for (const FieldValues& item : list.items)
+    words.append(words.empty() ? "" : ", ").append(value_words(field.item_fields[0], item.at(0).second));
+  return words;
+}
+
 std::string joined_names(const FieldInfo& field) {
   std::string names;
   for (const std::string& word : field.words) names += (names.empty() ? "" : ", ") + word;
@@ -113,6 +123,8 @@ std::string type_words(const FieldInfo& field, Language language) {
     case FieldType::law: return std::string(kTypeLaw.in(language));
     case FieldType::lane: return std::string(kTypeLane.in(language));
     case FieldType::label: return std::string(kTypeLabel.in(language));
+    case FieldType::list:
+      return std::string((field.has_named_items() ? kTypeNamedItems : kTypeList).in(language));
     case FieldType::word:
     case FieldType::choice: return format(language, sentence::flag_choices, joined_names(field));
     default: return std::string(name_of(unit_of(field.type)).in(language));
@@ -127,6 +139,8 @@ std::string value_words(const FieldInfo& field, const FieldValue& value) {
   if (const auto* nodes = std::get_if<NodeSelection>(&value)) return nodes->text;
   if (const auto* lane = std::get_if<Lane>(&value)) return lane->name();
   if (const auto* law = std::get_if<Law>(&value)) return law_words(*law);
+  if (const auto* list = std::get_if<std::shared_ptr<const ListedValue>>(&value))
+    return item_words(field, **list);
   return choice_words(field, *std::get<std::shared_ptr<const ChosenValue>>(value));
 }
 
@@ -165,6 +179,20 @@ void add_fields(Rows& rows, const ChoiceInfo& choice, const FieldValue& chosen, 
   }
 }
 
+/// Adds the fields of a list's items, and those of the lists and choices in them.
+void add_item_fields(Rows& rows, const FieldInfo& list, const std::string& indent, Language language) {
+  const std::string deeper = indent + "  ";
+  for (std::size_t f = list.has_named_items() ? 1 : 0; f < list.item_fields.size(); ++f) {
+    const FieldInfo& field = list.item_fields[f];
+    if (list.has_named_items()) rows.push_back(field_row(field, indent + field.name, nullptr, language));
+    add_item_fields(rows, field, deeper, language);
+    for (const ChoiceInfo& choice : field.choices) {
+      rows.push_back({indent + choice.name, "", std::string(choice.help.in(language))});
+      add_fields(rows, choice, FieldValue{}, deeper, language);
+    }
+  }
+}
+
 }  // namespace
 
 std::string alternative_table(const ChoiceInfo& choice, const FieldValue& chosen, Language language) {
@@ -181,6 +209,7 @@ std::string field_table(const std::vector<FieldInfo>& fields, const void* defaul
     const std::optional<FieldValue> usual =
         defaults == nullptr ? std::nullopt : std::optional(field.get(defaults));
     rows.push_back(field_row(field, field.name, usual ? &*usual : nullptr, language));
+    add_item_fields(rows, field, "  ", language);
     for (std::size_t c = 0; c < field.choices.size(); ++c) {
       const ChoiceInfo& choice = field.choices[c];
       rows.push_back({"  " + choice.name, "", std::string(choice.help.in(language))});

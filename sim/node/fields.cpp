@@ -116,6 +116,7 @@ FieldRefinement FieldList::add(FieldType type, std::string_view name, std::size_
       break;
     case FieldType::integer:
     case FieldType::word:
+    case FieldType::list:
     case FieldType::choice: INVARIANT(false, "such a field is added by a function of its own");
   }
   return FieldRefinement(info);
@@ -158,6 +159,32 @@ FieldRefinement FieldList::add_choice(std::vector<ChoiceInfo> choices, ChoiceAcc
     chosen.fields.reserve(fields.size());
     for (std::size_t f = 0; f < fields.size(); ++f) chosen.fields.emplace_back(f, fields[f].get(settings));
     return FieldValue{std::make_shared<const ChosenValue>(std::move(chosen))};
+  };
+  return FieldRefinement(info);
+}
+
+FieldRefinement FieldList::add_list(std::vector<FieldInfo> item_fields, ListAccess access,
+                                    std::string_view name, std::size_t offset, const Text& help) {
+  INVARIANT(item_fields.size() == 1 || (item_fields.size() > 1 && item_fields[0].type == FieldType::label),
+            Text{"the items of a list need one field, or a Label as their first field",
+                 "los elementos de una lista necesitan un solo campo, o un Label como primer campo"});
+  FieldInfo& info = begin(FieldType::list, name, help);
+  info.item_fields = std::move(item_fields);
+  const auto fields = std::make_shared<const std::vector<FieldInfo>>(info.item_fields);
+  info.set = [fields, access, offset](void* c, const FieldValue& v, std::uint64_t seed) {
+    const auto& items = std::get<std::shared_ptr<const ListedValue>>(v)->items;
+    void* const list = static_cast<std::byte*>(c) + offset;
+    access.reset(list, items.size());
+    for (std::size_t i = 0; i < items.size(); ++i)
+      set_fields(access.item_to_change(list, i), *fields, items[i], seed);
+  };
+  info.get = [fields, access, offset](const void* c) {
+    const void* const list = static_cast<const std::byte*>(c) + offset;
+    ListedValue listed{std::vector<FieldValues>(access.size(list))};
+    for (std::size_t i = 0; i < listed.items.size(); ++i)
+      for (std::size_t f = 0; f < fields->size(); ++f)
+        listed.items[i].emplace_back(f, (*fields)[f].get(access.item(list, i)));
+    return FieldValue{std::make_shared<const ListedValue>(std::move(listed))};
   };
   return FieldRefinement(info);
 }

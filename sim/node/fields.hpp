@@ -50,17 +50,19 @@ enum class FieldType {
   word,
   lane,
   label,
-  choice
+  choice,
+  list
 };
 
 struct FieldInfo;
 struct ChosenValue;
+struct ListedValue;
 
 /// A field's value as read: a flag; a number in the base unit (ns, bytes, mean interval in ns,
 /// parts per 10^12, micro-USD); a word's position among the words; a selection of nodes (a single
-/// node for FieldType::node); a law; a lane, also for a label; a choice with its own values.
+/// node for FieldType::node); a law; a lane, also for a label; a choice with its own values; a list.
 using FieldValue = std::variant<bool, std::int64_t, std::size_t, NodeSelection, Law, Lane,
-                                std::shared_ptr<const ChosenValue>>;
+                                std::shared_ptr<const ChosenValue>, std::shared_ptr<const ListedValue>>;
 
 /// A value that a comparison sets where a scenario does not say one, and the reason for it.
 struct UsualValue {
@@ -95,6 +97,9 @@ struct FieldInfo {
   std::vector<Text> said;
   /// For FieldType::choice.
   std::vector<ChoiceInfo> choices;
+  /// For FieldType::list: the fields of an item. A file writes items with one field as a list of that field's
+  /// values. It writes items with more fields as an object, whose keys are the first field, a label.
+  std::vector<FieldInfo> item_fields;
   /// Must be given: there is no default that makes sense.
   bool required = false;
   /// The usual value in a cluster of these nodes, which stand in the order of the scenario. Null: there is
@@ -103,6 +108,9 @@ struct FieldInfo {
   /// Writes into / reads from the struct that declared the field. Node sets are resolved by the seed.
   std::function<void(void*, const FieldValue&, std::uint64_t seed)> set;
   std::function<FieldValue(const void*)> get;
+
+  /// Whether this is a list that a file writes as an object.
+  bool has_named_items() const { return item_fields.size() > 1; }
 };
 
 /// A choice's alternative and the values given for its fields (by position; the rest keep their defaults).
@@ -113,6 +121,11 @@ struct ChosenValue {
 
 /// Values given for a struct: field position and value, in the order of the file.
 using FieldValues = std::vector<std::pair<std::size_t, FieldValue>>;
+
+/// The items of a list, in the order of the file.
+struct ListedValue {
+  std::vector<FieldValues> items;
+};
 
 template <class C>
 class Fields;
@@ -174,6 +187,15 @@ struct ChoiceAccess {
   Held (*held)(const void* choice, const std::vector<ChoiceInfo>& choices);
 };
 
+/// Makes the items of a vector accessible, whatever their type.
+struct ListAccess {
+  /// Replaces the items by `count` items with their defaults.
+  void (*reset)(void* list, std::size_t count);
+  std::size_t (*size)(const void* list);
+  const void* (*item)(const void* list, std::size_t position);
+  void* (*item_to_change)(void* list, std::size_t position);
+};
+
 /// The part of a declaration that does not depend on the struct, so that it is compiled once and not with
 /// each protocol. A member is given by its offset in the struct, in bytes.
 class FieldList {
@@ -202,6 +224,8 @@ class FieldList {
                            std::span<const std::string_view> words, const Text& help);
   FieldRefinement add_choice(std::vector<ChoiceInfo> choices, ChoiceAccess access, std::string_view name,
                              std::size_t offset, const Text& help);
+  FieldRefinement add_list(std::vector<FieldInfo> item_fields, ListAccess access, std::string_view name,
+                           std::size_t offset, const Text& help);
 
  private:
   FieldInfo& begin(FieldType type, std::string_view name, const Text& help);
@@ -234,6 +258,20 @@ class Fields : public FieldList {
       static_assert(std::is_same_v<T, bool>, "netsplit: no field of this type; for an enum use f.word(...)");
       return add(FieldType::flag, name, offset, help);
     }
+  }
+
+  /// A list of structs that declare their own fields. See FieldInfo::item_fields for how a file writes it.
+  template <class T>
+  FieldRefinement list(std::string_view name, std::vector<T> C::* member, Text help) {
+    using Items = std::vector<T>;
+    const ListAccess access{
+        [](void* items, std::size_t count) { *static_cast<Items*>(items) = Items(count); },
+        [](const void* items) { return static_cast<const Items*>(items)->size(); },
+        [](const void* items, std::size_t i) -> const void* {
+          return &(*static_cast<const Items*>(items))[i];
+        },
+        [](void* items, std::size_t i) -> void* { return &(*static_cast<Items*>(items))[i]; }};
+    return add_list(fields_of<T>(), access, name, offset_of(member), help);
   }
 
   /// An enum whose values 0, 1, … are written as these words.

@@ -24,17 +24,20 @@ bool some_differ(const Agreement::Parameter& p, const NodeTable* up) {
 
 bool same_value(const FieldValue& a, const FieldValue& b, std::uint64_t seed) {
   if (a.index() != b.index()) return false;
+  const auto same_values = [seed](const FieldValues& x, const FieldValues& y) -> bool {
+    return std::equal(x.begin(), x.end(), y.begin(), y.end(), [seed](const auto& m, const auto& n) {
+      return m.first == n.first && same_value(m.second, n.second, seed);
+    });
+  };
   return std::visit(
       [&]<class T>(const T& x) {
         const T& y = std::get<T>(b);
         if constexpr (std::is_same_v<T, NodeSelection>) {
           return x.resolve(seed) == y.resolve(seed);
         } else if constexpr (std::is_same_v<T, std::shared_ptr<const ChosenValue>>) {
-          return x->alternative == y->alternative &&
-                 std::equal(x->fields.begin(), x->fields.end(), y->fields.begin(), y->fields.end(),
-                            [&](const auto& m, const auto& n) {
-                              return m.first == n.first && same_value(m.second, n.second, seed);
-                            });
+          return x->alternative == y->alternative && same_values(x->fields, y->fields);
+        } else if constexpr (std::is_same_v<T, std::shared_ptr<const ListedValue>>) {
+          return std::equal(x->items.begin(), x->items.end(), y->items.begin(), y->items.end(), same_values);
         } else {
           return x == y;
         }

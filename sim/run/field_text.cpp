@@ -39,6 +39,10 @@ Value to_value(const FieldInfo& field, const FieldValue& value, const Blueprint&
       const auto& chosen = std::get<std::shared_ptr<const ChosenValue>>(value);
       return Value::text(field.choices[chosen->alternative].name);
     }
+    case FieldType::list:
+      return Value::quantity(
+          Unit::none,
+          static_cast<std::int64_t>(std::get<std::shared_ptr<const ListedValue>>(value)->items.size()));
     case FieldType::law: return Value::text(kLawNames[std::get<Law>(value).index()]);
     case FieldType::nodes: return Value::set(std::get<NodeSelection>(value).resolve(blueprint.seed));
     case FieldType::node: {

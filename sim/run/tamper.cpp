@@ -40,6 +40,7 @@ bool may_change(const FieldInfo& field) {
     case FieldType::law:
     case FieldType::lane:
     case FieldType::label:
+    case FieldType::list:
     case FieldType::choice: return false;
   }
   return false;

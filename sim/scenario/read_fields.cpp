@@ -19,6 +19,11 @@ namespace netsplit {
 namespace {
 
 constexpr Text kKindOfChoice{"a word, or an object of one key", "una palabra, o un objeto de una clave"};
+constexpr Text kKindOfItems{"a list", "una lista"};
+constexpr Text kKindOfNamedItems{"an object whose keys are names", "un objeto cuyas claves son nombres"};
+constexpr Text kReadTooManyItems{"this has more than {} entries, which is the limit",
+                                 "esto tiene más de {} entradas, que es el límite"};
+constexpr Text kReadEmptyName{"the name is empty", "el nombre está vacío"};
 constexpr Text kKindOfNode{"a node", "un nodo"};
 constexpr Text kKindOfLane{"the name of a lane", "el nombre de un carril"};
 constexpr Text kKindOfLabel{"a short text", "un texto corto"};
@@ -119,6 +124,45 @@ std::optional<FieldValue> read_choice(Reading& reading, const Spot& spot, const 
   return FieldValue{std::make_shared<const ChosenValue>(std::move(chosen))};
 }
 
+bool is_label(std::string_view text) {
+  return text.size() <= Label::kMostLetters && text.find('\0') == std::string_view::npos;
+}
+
+/// The key of each member is the first field of its item.
+std::vector<FieldValues> read_named_items(Reading& reading, const Spot& spot, const FieldInfo& field) {
+  const std::vector<FieldInfo> others(field.item_fields.begin() + 1, field.item_fields.end());
+  std::vector<FieldValues> items;
+  for (const JsonMember& member : spot->members()) {
+    const Spot entry(spot, member);
+    if (member.key.empty() || !is_label(member.key)) {
+      reading.error_at_key(entry, member.key.empty()
+                                      ? say(kReadEmptyName)
+                                      : say(kReadLabel, shown(member.key), Label::kMostLetters));
+      continue;
+    }
+    FieldValues& item = items.emplace_back();
+    item.emplace_back(0, Lane(member.key));
+    for (auto& [position, value] : reading.read_fields(entry, others, sentence::read_unknown_parameter))
+      item.emplace_back(position + 1, std::move(value));
+  }
+  return items;
+}
+
+std::optional<FieldValue> read_list(Reading& reading, const Spot& spot, const FieldInfo& field) {
+  constexpr std::size_t kMostItems = 1000;
+  const bool is_named = field.has_named_items();
+  if (is_named ? !spot->is_object() : !spot->is_array())
+    return reading.wrong_kind(spot, is_named ? kKindOfNamedItems : kKindOfItems), std::nullopt;
+  if ((is_named ? spot->members().size() : spot->items().size()) > kMostItems)
+    return reading.error(spot, say(kReadTooManyItems, kMostItems)), std::nullopt;
+  ListedValue listed;
+  if (is_named) listed.items = read_named_items(reading, spot, field);
+  for (std::size_t i = 0; !is_named && i < spot->items().size(); ++i)
+    if (auto value = reading.read_field(Spot(spot, i), field.item_fields[0]))
+      listed.items.emplace_back().emplace_back(0, std::move(*value));
+  return FieldValue{std::make_shared<const ListedValue>(std::move(listed))};
+}
+
 }  // namespace
 
 std::optional<FieldValue> Reading::read_field(const Spot& spot, const FieldInfo& field) {
@@ -159,12 +203,13 @@ std::optional<FieldValue> Reading::read_field(const Spot& spot, const FieldInfo&
       const bool is_lane = field.type == FieldType::lane;
       if (!spot->is_string()) return wrong_kind(spot, is_lane ? kKindOfLane : kKindOfLabel), std::nullopt;
       const std::string& name = spot->text();
-      if (name.size() > Label::kMostLetters || name.find('\0') != std::string::npos)
+      if (!is_label(name))
         return error(spot, say(is_lane ? kReadLaneName : kReadLabel, shown(name), Label::kMostLetters)),
                std::nullopt;
       return FieldValue{Lane(name)};
     }
     case FieldType::choice: return read_choice(*this, spot, field);
+    case FieldType::list: return read_list(*this, spot, field);
     default: return read_number(*this, spot, field);
   }
 }

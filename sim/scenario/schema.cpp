@@ -180,6 +180,11 @@ Json of_field(const FieldInfo& field) {
       any.push(ref("param"));
       return {{"anyOf", any}};
     }
+    case FieldType::list: {
+      const std::vector<FieldInfo>& fields = field.item_fields;
+      if (!field.has_named_items()) return or_param(list_of(of_field(fields[0])));
+      return or_param(map_of(or_param(of_fields({fields.begin() + 1, fields.end()}))));
+    }
     default: return text();
   }
 }

@@ -45,6 +45,7 @@ void check_fields(const std::vector<FieldInfo>& fields) {
     REQUIRE(is_kebab(field.name));
     REQUIRE(names.insert(field.name).second);
     REQUIRE(in_both_languages(field.help));
+    check_fields(field.item_fields);
     for (const ChoiceInfo& choice : field.choices) {
       REQUIRE(is_kebab(choice.name));
       REQUIRE(in_both_languages(choice.help));
