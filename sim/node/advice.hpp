@@ -3,12 +3,31 @@
 // stands, and how long it takes to react to a fault.
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 #include <vector>
 
+#include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
 
 namespace netsplit {
+
+/// The parameters that a scenario gives to all of its nodes.
+class Deployment {
+ public:
+  /// The parameters of protocol P at that node. Null if the node does not run P.
+  template <class P>
+  const typename P::Config* config(NodeId node) const {
+    return static_cast<const typename P::Config*>(parameters(node, P::name));
+  }
+  /// Whether a protocol at that node serves the port of that name.
+  virtual bool serves(NodeId node, std::string_view port) const = 0;
+  virtual const std::string& name(NodeId node) const = 0;
+
+ protected:
+  virtual const void* parameters(NodeId node, std::string_view protocol) const = 0;
+  ~Deployment() = default;
+};
 
 /// Where a protocol is to run.
 struct Surroundings {
@@ -16,6 +35,10 @@ struct Surroundings {
   std::uint32_t nodes = 0, at_start = 0;
   /// Some nodes are further from each other than others, as far as the scenario says.
   bool has_distances = true;
+  /// Only `refuse` gets these: the other nodes, and the nodes of the group that is checked.
+  const Deployment* deployment = nullptr;
+  NodeId first = kNobody;
+  std::uint32_t count = 0;
 };
 
 /// How a protocol reacts when nodes or lines fail.

@@ -1,6 +1,8 @@
 #include "sim/run/surroundings.hpp"
 
 #include <algorithm>
+#include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <utility>
@@ -27,6 +29,41 @@ std::uint32_t most_that_fit(const ProtocolInfo& protocol, const void* config, st
   return fits;
 }
 
+/// Makes the parameters of a layer when they are first asked for.
+class ScenarioDeployment final : public Deployment {
+ public:
+  explicit ScenarioDeployment(const Scenario& scenario) : scenario_(scenario) {}
+
+  bool serves(NodeId node, std::string_view port) const override {
+    for (const StackEntry& entry : group_of(node).stack)
+      for (const PortInfo& served : entry.protocol->serves)
+        if (served.name == port) return true;
+    return false;
+  }
+  const std::string& name(NodeId node) const override { return scenario_.node_names[node.index()]; }
+
+ private:
+  const void* parameters(NodeId node, std::string_view protocol) const override {
+    const Group& group = group_of(node);
+    for (std::size_t height = 0; height < group.stack.size(); ++height) {
+      const StackEntry& entry = group.stack[height];
+      if (entry.protocol->name != protocol) continue;
+      std::unique_ptr<Population>& one = made_[{group.first, height}];
+      if (!one) one = entry.protocol->make({scenario_.seed, entry.name, group.first, 1, entry.parameters});
+      return one->config(0);
+    }
+    return nullptr;
+  }
+  const Group& group_of(NodeId node) const {
+    return *std::partition_point(
+        scenario_.groups.begin(), scenario_.groups.end(),
+        [node](const Group& group) { return group.first.value + group.count <= node.value; });
+  }
+
+  const Scenario& scenario_;
+  mutable std::map<std::pair<NodeId, std::size_t>, std::unique_ptr<Population>> made_;
+};
+
 }  // namespace
 
 Surroundings surroundings_of(const Scenario& scenario, const ProtocolInfo& protocol) {
@@ -42,13 +79,17 @@ Surroundings surroundings_of(const Scenario& scenario, const ProtocolInfo& proto
 }
 
 void refuse_layers(const Scenario& scenario, Problems& problems) {
+  const ScenarioDeployment deployment(scenario);
   std::set<std::string> seen;  // its groups share the table
   for (const Group& group : scenario.groups)
     for (const StackEntry& entry : group.stack) {
       const ProtocolInfo& protocol = *entry.protocol;
       if (!protocol.memory && !protocol.refuse) continue;
       const auto one = protocol.make({scenario.seed, entry.name, group.first, 1, entry.parameters});
-      const Surroundings around = surroundings_of(scenario, protocol);
+      Surroundings around = surroundings_of(scenario, protocol);
+      around.deployment = &deployment;
+      around.first = group.first;
+      around.count = group.count;
       const auto add = [&](UserText message, UserText hint) {
         problems.add({.file = scenario.file,
                       .place = entry.place,
