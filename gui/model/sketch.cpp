@@ -30,7 +30,7 @@ Mark mark_of(const Verb& verb) {
   return std::visit(
       [](const auto& of) {
         using T = std::decay_t<decltype(of)>;
-        if constexpr (std::is_same_v<T, verbs::Crash>) return Mark::down;
+        if constexpr (std::is_same_v<T, verbs::Crash> || std::is_same_v<T, verbs::Resize>) return Mark::down;
         else if constexpr (std::is_same_v<T, verbs::Pause>) return Mark::paused;
         else if constexpr (std::is_same_v<T, verbs::Slow>) return Mark::slow;
         else if constexpr (std::is_same_v<T, verbs::Skew>) return Mark::clock;

@@ -305,6 +305,11 @@ std::vector<Reading> read_column(const Column& column, const Prepared& prepared,
   return readings;
 }
 
+bool is_column_of_verdicts(std::string_view key) {
+  return key == "as-stated" || key == "points" || key == "events" || key.starts_with("took(") ||
+         key.starts_with("held(") || key.starts_with("failed(");
+}
+
 std::vector<Column> columns_of(std::string_view keys, const Prepared& prepared, Problems& problems) {
   std::vector<Column> columns;
   std::vector<std::string> known = {"as-stated", "points", "events"};

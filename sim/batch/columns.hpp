@@ -69,6 +69,9 @@ std::vector<Reading> readings_of(const Column& column, const Store& store);
 /// The same by row of the plan; a run that is not there, or failed a CHECK, reads nothing.
 std::vector<Reading> read_column(const Column& column, const Prepared& prepared, const Store& store);
 
+/// Whether the key names a column that is no measure, such as "points" or "took(1)".
+bool is_column_of_verdicts(std::string_view key);
+
 /// Columns by their keys, separated by commas. Unknown ones are problems, with the nearest name.
 std::vector<Column> columns_of(std::string_view keys, const Prepared& prepared, Problems& problems);
 

@@ -125,6 +125,21 @@ class Shortening {
     return grid;
   }
 
+  Grid unranked() const {
+    Grid grid;
+    grid.labels = table_.label_names.size();
+    for (const UserText& name : table_.label_names) grid.headings.push_back(name.in(language_));
+    for (const TableRow& row : table_.rows) grid.cells.push_back(row.labels);
+    grid.marks.resize(table_.rows.size());
+    for (const RankedColumn& in : table_.ranked) {
+      grid.headings.push_back(in.column.heading.in(language_));
+      for (std::size_t r = 0; r < in.cells.size(); ++r)
+        grid.cells[r].push_back(short_cell(in.cells[r], in.column, language_));
+    }
+    fit_headings(grid);
+    return grid;
+  }
+
   Grid of_chosen_columns() const {
     std::vector<ShortColumn> columns = chosen();
     const std::size_t labels = std::min(table_.label_names.size(), kMostColumns - kLeastValueColumns);
@@ -329,6 +344,10 @@ std::string short_cell(const TableCell& cell, const Column& column, Language lan
   if (column.unit == Unit::bytes) text += " B";
   const std::string left_out = left_out_text(cell, column, language);
   return left_out.empty() ? text : text + ", " + left_out;
+}
+
+Overview unranked_overview(const Table& table, const Prepared& prepared, Language language) {
+  return {Shortening(table, prepared, language).unranked(), {}};
 }
 
 Overview overview_of(const Table& table, const Prepared& prepared, Language language, bool keeps_columns) {

@@ -34,5 +34,7 @@ struct Overview {
 /// their intervals.
 Overview overview_of(const Table& table, const Prepared& prepared, Language language,
                      bool keeps_columns = false);
+/// Shows the means of the table's own columns, in the order of the plan, and ranks nothing.
+Overview unranked_overview(const Table& table, const Prepared& prepared, Language language);
 
 }  // namespace netsplit::batch

@@ -40,6 +40,8 @@ constexpr Text kMetricBetweenZones{"bytes that went from one zone to another",
 constexpr Text kMetricCostTraffic{"what the bytes sent cost so far", "lo que han costado los bytes enviados"};
 constexpr Text kMetricCostNodes{"what the nodes cost while they were up",
                                 "lo que han costado los nodos en marcha"};
+constexpr Text kMetricCostHourly{"the price of an hour of the nodes that are up",
+                                 "el precio por hora de los nodos que están en marcha"};
 constexpr Text kMetricCostLinks{"what the links cost so far", "lo que han costado los enlaces"};
 constexpr Text kMetricCostTotal{"what traffic, nodes and links cost so far",
                                 "lo que han costado el tráfico, los nodos y los enlaces"};
@@ -119,6 +121,8 @@ constexpr CounterName kCounterNames[] = {
     {"network.busiest", "enlace más ocupado", MessageCounter::busiest, kMetricBusiest, Unit::proportion},
     {"cpu.busiest", "procesador más ocupado", MessageCounter::cpu_busiest, kMetricCpuBusiest,
      Unit::proportion},
+    {"cost.hourly", "coste por hora", MessageCounter::cost_hourly, kMetricCostHourly, Unit::money,
+     Better::less},
 };
 
 struct MeasureOf {

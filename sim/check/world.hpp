@@ -52,8 +52,9 @@ enum class MessageCounter : std::uint8_t {
   in_flight,
   busiest,
   cpu_busiest,
+  cost_hourly,
 };
-inline constexpr std::size_t kMessageCounters = static_cast<std::size_t>(MessageCounter::cpu_busiest) + 1;
+inline constexpr std::size_t kMessageCounters = static_cast<std::size_t>(MessageCounter::cost_hourly) + 1;
 constexpr bool is_gauge(MessageCounter c) { return c >= MessageCounter::in_flight; }
 
 /// Measures of the links' transmitters that every run has; slots 0, 1, … of Vocabulary::measures().

@@ -8,6 +8,7 @@
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
+#include "sim/batch/columns.hpp"
 #include "sim/batch/replay.hpp"
 #include "sim/batch/table_words.hpp"
 #include "sim/cli/batch_part.hpp"
@@ -18,6 +19,7 @@
 #include "sim/cli/sentences.hpp"
 #include "sim/run/usable_cores.hpp"
 #include "sim/run/version.hpp"
+#include "sim/scenario/reader.hpp"
 
 namespace netsplit::cli {
 namespace {
@@ -156,7 +158,28 @@ void read_files(const Arguments& arguments, std::vector<std::string> words, batc
     if (auto planned = read_scenario_text(path, problems)) plan.scenarios.push_back(std::move(*planned));
 }
 
+/// Applies the scenario's own defaults where the command line chooses nothing else.
+void take_defaults(const Arguments& arguments, const Registry& registry, batch::Plan& plan) {
+  const ComparisonSpec spec = own_comparison(plan, registry);
+  const bool chooses_rows =
+      arguments.has("--variant") || arguments.has("--over") || arguments.has("--strategies");
+  if (!chooses_rows && !spec.variants.empty()) plan.variants = spec.variants;
+  if (!arguments.has("--seeds") && spec.seeds != 0) plan.seeds = {1, spec.seeds};
+  for (const auto& [key, heading] : spec.columns)
+    if (!batch::is_column_of_verdicts(key)) plan.measures.push_back(key);
+}
+
 }  // namespace
+
+ComparisonSpec own_comparison(const batch::Plan& plan, const Registry& registry) {
+  if (plan.scenarios.size() != 1) return {};
+  // Preparing the plan reports what is wrong with the file.
+  Problems ignored;
+  const auto tree = batch::read_planned_tree(plan, plan.scenarios[0], ignored);
+  if (!tree || tree->find("compare") == nullptr) return {};
+  const auto scenario = read_scenario(*tree, plan.scenarios[0].path, registry, {}, ignored);
+  return scenario ? scenario->comparison : ComparisonSpec{};
+}
 
 std::vector<Flag> plan_flags() {
   std::vector<Flag> flags = members_flags();
@@ -261,6 +284,7 @@ batch::Prepared prepared_of(const Arguments& arguments, const Registry& registry
     if (members && !paths.empty()) problems.add({"--members", {}, {}, say(sentence::members_with_files), {}});
     if (members) add_members(*members, arguments, folder, plan);
     else read_files(arguments, std::move(paths), plan, problems);
+    if (!members && !arguments.has("--plan")) take_defaults(arguments, registry, plan);
     plan.measures.insert(plan.measures.end(), measures.begin(), measures.end());
   }
   if (const auto output = arguments.value("--output"))

@@ -66,4 +66,7 @@ void tell_failures(const batch::Store& store, std::uint64_t runs, const Terminal
 /// 128 and the signal; else 4 if a run broke off, 2 if something could not be run, 0.
 int code_of(const BatchEnd& end, const batch::Store& store);
 
+/// What the plan's scenario has under `compare`. Empty if the plan has several scenarios.
+ComparisonSpec own_comparison(const batch::Plan& plan, const Registry& registry);
+
 }  // namespace netsplit::cli

@@ -201,7 +201,7 @@ int compare(const Arguments& arguments, const Terminal& terminal) {
   if (end.signal != 0 && end.progress.done() == 0) return exit_code::interrupted(end.signal);
 
   Comparison comparison(prepared, *store, terminal, head);
-  comparison.make_tables(keys);
+  comparison.make_tables(keys, own_comparison(prepared.plan, registry));
   if (prepared.scenarios.size() > 1 || arguments.has("--cell"))
     comparison.make_matrix(arguments.value("--cell").value_or(members ? members_left(prepared) : ""));
   const auto runs = store->runs();

@@ -10,6 +10,7 @@
 #include "sim/base/say.hpp"
 #include "sim/batch/replay.hpp"
 #include "sim/cli/scenario_flags.hpp"
+#include "sim/scenario/overrides.hpp"
 #include "sim/trace/output_file.hpp"
 
 namespace netsplit::cli {
@@ -80,13 +81,27 @@ std::string means_line(const batch::Table& table, Language language) {
 
 }  // namespace
 
-void Comparison::make_tables(const std::string& keys) {
+void Comparison::make_tables(const std::string& keys, const ComparisonSpec& own) {
   const Language language = terminal_.language;
   Problems problems;
-  const auto chosen = batch::columns_of(keys, prepared_, problems);
+  auto chosen = batch::columns_of(keys, prepared_, problems);
+  for (std::size_t c = 0; keys.empty() && c < own.columns.size(); ++c)
+    for (batch::Column& column : batch::columns_of(own.columns[c].first, prepared_, problems)) {
+      if (!own.columns[c].second.empty()) column.heading = own.columns[c].second;
+      chosen.push_back(std::move(column));
+    }
   for (std::size_t s = 0; s < prepared_.scenarios.size(); ++s)
     tables_.push_back(chosen.empty() ? batch::make_default_table(prepared_, store_, s, language, kTableWidth)
                                      : batch::make_table(prepared_, store_, s, chosen, language));
+  if (!own.base.empty() && prepared_.plan.variants.size() > 1)
+    for (batch::TableRow& row : tables_.front().rows)
+      if (!row.labels.empty() && row.labels.front() == kBaseVariant)
+        row.labels.front() = own.base.in(language);
+  // The author's table shows what each variant gives and costs. Such variants are not rivals.
+  if (keys.empty() && !own.columns.empty() && prepared_.plan.axes.empty()) {
+    overview_ = batch::unranked_overview(tables_.front(), prepared_, language);
+    return;
+  }
   answer_ = batch::answer_of(tables_, prepared_, language);
   answer_notes_ = batch::answer_notes(tables_, prepared_, language, terminal_.program);
   if (tables_.size() == 1)

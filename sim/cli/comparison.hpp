@@ -20,8 +20,8 @@ class Comparison {
              std::string head)
       : prepared_(prepared), store_(store), terminal_(terminal), head_(std::move(head)) {}
 
-  /// An empty list of keys chooses the default columns.
-  void make_tables(const std::string& keys);
+  /// An empty list of keys chooses the scenario's `own` columns, or the default ones if it has none.
+  void make_tables(const std::string& keys, const ComparisonSpec& own);
   /// Replaces the short table by a matrix. An empty key chooses the default column.
   void make_matrix(const std::string& key);
   /// Prints the answer, the short table or the matrix, and the notes.

@@ -257,9 +257,11 @@ class Context {
   /// Requires that it holds it.
   void let_go(std::size_t holding, std::int64_t key) { add_holding(Effect::Kind::let_go, holding, key); }
 
-  /// How long work takes at this node now that usually takes so long: more while a `slow` step acts. Ask
-  /// once, when the work begins.
+  /// How long work takes at this node now that usually takes so long on one core: less if the node has a size
+  /// with several cores, more while a `slow` step acts. Ask once, when the work begins.
   Duration work(Duration usual) {
+    if (frame_->machines != nullptr && frame_->machines->any())
+      usual = frame_->machines->scaled(frame_->self, usual);
     if (frame_->slowness == nullptr || !frame_->slowness->any()) return usual;
     const Duration takes = frame_->slowness->scaled(frame_->self, usual);
     if (takes != usual) frame_->effects->add({.kind = Effect::Kind::work});

@@ -13,6 +13,7 @@
 #include "sim/node/addresses.hpp"
 #include "sim/node/effects.hpp"
 #include "sim/node/fields.hpp"
+#include "sim/node/machines.hpp"
 #include "sim/node/slowness.hpp"
 
 namespace netsplit {
@@ -68,6 +69,8 @@ struct Frame {
   EventId event = kNoEvent;
   /// How often the node has gone down before.
   std::uint32_t incarnation = 0;
+  /// Null where no node has a size.
+  const Machines* machines = nullptr;
 };
 
 /// The ingredients of a population.

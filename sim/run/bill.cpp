@@ -72,7 +72,9 @@ Bill Simulation::bill() const {
       }
   }
   if (!cost) return bill;
-  bill.nodes = faults_.up_time().price(now, cost->node_hour);
+  bill.nodes = sum(faults_.up_time().price(now, cost->node_hour), faults_.priced_time().price(now, Money{1}));
+  const Wide without_size = run_.nodes.up() - run_.machines.up();
+  bill.nodes_an_hour = sum(rounded(without_size * cost->node_hour.micro_usd, 1), run_.machines.an_hour());
   UpTime links;
   links.change(kStart, link_count(*run_.blueprint));
   bill.links = links.price(now, cost->link_hour);

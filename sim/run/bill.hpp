@@ -15,6 +15,8 @@ struct Bill {
   Money traffic, nodes, links;
   /// Bytes that went from one zone to another; 0 without zones.
   Bytes between_zones;
+  /// The price of an hour of the nodes that are up now.
+  Money nodes_an_hour{};
   Money total() const;
 };
 

@@ -43,7 +43,8 @@ void Calls::call_at_once(const Parts& parts, NodeId node, const PendingCall& fir
               .addresses = &parts.transport.addresses(),
               .vicinity = &parts.transport,
               .event = run.current,
-              .incarnation = run.nodes.incarnation(node)};
+              .incarnation = run.nodes.incarnation(node),
+              .machines = &run.machines};
   node_ended_ = false;
   make_call(parts, first, frame);
   if (!calls_.empty()) [[unlikely]]

@@ -32,7 +32,7 @@ bool is_momentary(const Verb& verb) {
 
 void Faults::begin(const RunState& run) {
   marks_seen_.assign(run.blueprint->steps.size(), 0);
-  up_time_.change(kStart, run.nodes.up());
+  count_up_time(run);
   for (const Step& step : run.blueprint->scenario.timeline)
     if (step.moment.kind == Moment::Kind::at && run.blueprint->steps[step.id.index()].happens)
       timeline_.plan({.at = run.blueprint->steps[step.id.index()].at, .fault = step.id});
@@ -250,6 +250,10 @@ void Faults::act_on(const Parts& parts, FaultId fault) {
           [&](const verbs::Leave&) { each([&](NodeId n) { leave(parts, n, fault); }); },
           [&](const verbs::Churn&) { begin_churn(parts, fault); },
           [&](const verbs::Weather&) { begin_weather(parts, fault); },
+          [&](const verbs::Resize& v) {
+            each([&](NodeId n) { resize(parts, n, fault, v); });
+            if (holds_.nodes_of(fault).empty()) ended_if_over(run, fault);
+          },
           [&](const verbs::Move& v) {
             each([&](NodeId n) { move(parts, n, fault, v.away); });
             if (holds_.nodes_of(fault).empty()) ended_if_over(run, fault);  // All were down.
@@ -305,7 +309,7 @@ void Faults::restart(const Parts& parts, NodeId node, FaultId fault, bool loses_
   run.touch(fault, node);
   const bool keeps_durable = !loses_disk && !run.nodes.has_lost_disk(node);
   run.nodes.set_disk_lost(node, false);
-  run.nodes.set_status(node, NodeStatus::up);
+  run.set_status(node, NodeStatus::up);
   topology_changes(parts);
   if (run.is_watched())
     run.tell({.kind = RecordKind::restarted,

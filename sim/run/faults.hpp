@@ -44,8 +44,10 @@ class Faults {
 
   /// For how long until `now` nodes that were configured alike differed because of `set`.
   Duration disagreement(SimTime now) const { return agreement_.disagreement(now); }
-  /// For how long nodes were up.
+  /// For how long nodes without a size were up.
   const UpTime& up_time() const { return up_time_; }
+  /// The same for nodes with a size. Each counts once for each millionth of a dollar that it costs an hour.
+  const UpTime& priced_time() const { return priced_time_; }
 
  private:
   // faults.cpp: what steps do
@@ -69,6 +71,9 @@ class Faults {
   void join(const Parts& parts, NodeId node, FaultId fault);
   void leave(const Parts& parts, NodeId node, FaultId fault);
   void move(const Parts& parts, NodeId node, FaultId fault, Duration away);
+  void resize(const Parts& parts, NodeId node, FaultId fault, const verbs::Resize& verb);
+  void bring_back(const Parts& parts, NodeId node, FaultId fault, Duration after);
+  void count_up_time(const RunState& run);
   void pause(const Parts& parts, NodeId node, FaultId fault);
   void resume(const Parts& parts, NodeId node, FaultId fault);
   void hold_too(RunState& run, Holds::State state, NodeId node, FaultId fault);
@@ -98,7 +103,7 @@ class Faults {
   Holds holds_;
   std::map<FaultId, std::vector<ChurnedNode>> churns_;
   std::map<FaultId, WeatherState> weathers_;
-  UpTime up_time_;
+  UpTime up_time_, priced_time_;
   Agreement agreement_;
 };
 

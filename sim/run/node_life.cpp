@@ -82,7 +82,7 @@ void Faults::construct_node(const Parts& parts, NodeId node, bool keep_durable) 
 void Faults::take_down(const Parts& parts, NodeId node, NodeStatus status, FaultId fault) {
   RunState& run = parts.run;
   const bool was_paused = run.nodes.is_paused(node);
-  run.nodes.set_status(node, status);
+  run.set_status(node, status);
   run.nodes.set_paused(node, false);
   run.nodes.start(node);
   run.nodes.next_incarnation(node);
@@ -107,7 +107,7 @@ void Faults::join(const Parts& parts, NodeId node, FaultId fault) {
   RunState& run = parts.run;
   if (run.nodes.status(node) != NodeStatus::absent) return hold_too(run, Holds::State::joined, node, fault);
   run.touch(fault, node);
-  run.nodes.set_status(node, NodeStatus::up);
+  run.set_status(node, NodeStatus::up);
   topology_changes(parts);
   if (run.is_watched())
     run.tell({.kind = RecordKind::joined,
@@ -163,8 +163,13 @@ void Faults::topology_changes(const Parts& parts) {
   RunState& run = parts.run;
   ++run.counters.topology_changes;
   agreement_.nodes_change(run.nodes, run.scheduler.now());
-  up_time_.change(run.scheduler.now(), run.nodes.up());
+  count_up_time(run);
   parts.transport.follow_changes(run);
+}
+
+void Faults::count_up_time(const RunState& run) {
+  up_time_.change(run.now(), run.nodes.up() - run.machines.up());
+  priced_time_.change(run.now(), static_cast<std::uint64_t>(run.machines.an_hour().micro_usd));
 }
 
 /// The node goes down, and comes back elsewhere.
@@ -180,8 +185,26 @@ void Faults::move(const Parts& parts, NodeId node, FaultId fault, Duration away)
               .node = node,
               .fault = fault,
               .a = parts.transport.addresses().own(node)});
-  if (away == Duration{0}) return restart(parts, node, fault);
-  run.scheduler.schedule(run.scheduler.now() + away, pack(EventKind::restart, 0, kNoLayer), node,
+  bring_back(parts, node, fault, away);
+}
+
+/// A node that is down or absent gets its new size without being held down.
+void Faults::resize(const Parts& parts, NodeId node, FaultId fault, const verbs::Resize& verb) {
+  RunState& run = parts.run;
+  const bool was_up = run.nodes.is_up(node);
+  if (was_up) {
+    parts.transport.lanes().hang_up(run, node);
+    crash(parts, node, fault);
+  }
+  run.touch(fault, node);
+  run.resize(node, verb.size);
+  if (was_up) bring_back(parts, node, fault, verb.away);
+}
+
+void Faults::bring_back(const Parts& parts, NodeId node, FaultId fault, Duration after) {
+  RunState& run = parts.run;
+  if (after == Duration{0}) return restart(parts, node, fault);
+  run.scheduler.schedule(run.scheduler.now() + after, pack(EventKind::restart, 0, kNoLayer), node,
                          run.nodes.incarnation(node));
 }
 

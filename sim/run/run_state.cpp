@@ -26,6 +26,23 @@ RunState::RunState(std::shared_ptr<const Blueprint> made)
       receipts(blueprint->steps.size()) {
   for (std::size_t f = 0; f < receipts.size(); ++f)
     receipts[f].fault = FaultId{static_cast<std::uint32_t>(f)};
+  for (const Group& group : blueprint->scenario.groups)
+    for (std::uint32_t i = 0; group.size && i < group.count; ++i)
+      resize(NodeId{group.first.value + i}, *group.size);
+}
+
+void RunState::set_status(NodeId node, NodeStatus status) {
+  const bool was_up = nodes.is_up(node);
+  nodes.set_status(node, status);
+  if (was_up != nodes.is_up(node)) machines.set_up(node, !was_up);
+}
+
+void RunState::resize(NodeId node, std::size_t size) {
+  const Scenario& scenario = blueprint->scenario;
+  const NodeSize& chosen = scenario.cost->sizes[size];
+  if (nodes.is_up(node)) machines.set_up(node, false);
+  machines.equip(node, {chosen.cores, chosen.an_hour, scenario.groups[group_of(node).index()].scalability});
+  if (nodes.is_up(node)) machines.set_up(node, true);
 }
 
 LayerId RunState::layer_named(NodeId node, const std::string& name) const {

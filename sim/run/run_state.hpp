@@ -47,6 +47,7 @@ struct RunState {
   Stacks stacks;
   Bodies bodies;
   NodeTable nodes;
+  Machines machines;
 
   /// The event or step at hand, and how many packets it has sent.
   EventId current = kNoEvent;
@@ -91,6 +92,11 @@ struct RunState {
   }
   /// The node's layer of that name; kNoLayer if it has none. O(height).
   LayerId layer_named(NodeId node, const std::string& name) const;
+
+  /// Changes the node's status, and with it what the nodes cost.
+  void set_status(NodeId node, NodeStatus status);
+  /// Gives the node the size at that position of the price list.
+  void resize(NodeId node, std::size_t size);
 
   /// A step of the blueprint, or one that was added by hand.
   const Step& step_of(FaultId fault) const;

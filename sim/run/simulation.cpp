@@ -34,7 +34,7 @@ Simulation::Simulation(std::shared_ptr<const Blueprint> blueprint)
       if (group.drift != 0 || group.offset != Duration{0})
         run_.nodes.own_clock(node) = Clock(group.drift, group.offset);
       if (group.absent) {
-        run_.nodes.set_status(node, NodeStatus::absent);
+        run_.set_status(node, NodeStatus::absent);
         continue;
       }
       run_.scheduler.schedule(kStart, pack(EventKind::start, 0, kNoLayer), node, 0);
@@ -382,6 +382,7 @@ std::int64_t Simulation::counter(std::size_t index) const {
       case MessageCounter::cost_nodes: return static_cast<std::uint64_t>(bill().nodes.micro_usd);
       case MessageCounter::cost_links: return static_cast<std::uint64_t>(bill().links.micro_usd);
       case MessageCounter::cost_total: return static_cast<std::uint64_t>(bill().total().micro_usd);
+      case MessageCounter::cost_hourly: return static_cast<std::uint64_t>(bill().nodes_an_hour.micro_usd);
       case MessageCounter::in_flight: return run_.counters.in_flight();
       case MessageCounter::busiest:
         return static_cast<std::uint64_t>(transport_.network().busiest(run_.scheduler.now()) * kWhole + 0.5);

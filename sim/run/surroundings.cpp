@@ -41,6 +41,12 @@ class ScenarioDeployment final : public Deployment {
     return false;
   }
   const std::string& name(NodeId node) const override { return scenario_.node_names[node.index()]; }
+  std::vector<NodeId> groups() const override {
+    std::vector<NodeId> firsts;
+    firsts.reserve(scenario_.groups.size());
+    for (const Group& group : scenario_.groups) firsts.push_back(group.first);
+    return firsts;
+  }
 
  private:
   const void* parameters(NodeId node, std::string_view protocol) const override {

@@ -293,6 +293,8 @@ class Checker {
         nodes = ranges_union(nodes, churn->nodes.reach());
       if (const auto* move = std::get_if<verbs::Move>(&step.verb))
         nodes = ranges_union(nodes, move->nodes.reach());
+      if (const auto* resize = std::get_if<verbs::Resize>(&step.verb))
+        nodes = ranges_union(nodes, resize->nodes.reach());
     }
     return nodes;
   }

@@ -33,6 +33,19 @@ constexpr std::array kGateway = {
              "tiempo para traducir un mensaje, de uno en uno; por defecto: 0s"}},
 };
 
+constexpr std::array kComparison = {
+    KeyInfo{"base",
+            K::user_text,
+            {"the label of the row without a variant; default: base",
+             "el rótulo de la fila sin variante; por defecto: base"}},
+    KeyInfo{
+        "seeds", K::count, {"the number of seeds; default: 100", "el número de semillas; por defecto: 100"}},
+    KeyInfo{"columns",
+            K::headings,
+            {"the columns of the table, each with its heading",
+             "las columnas de la tabla, cada una con su encabezado"}},
+};
+
 constexpr std::array kScenario = {
     KeyInfo{"$schema",
             K::any,
@@ -73,6 +86,11 @@ constexpr std::array kScenario = {
             {"display names of nodes, parameters and data in lessons",
              "nombres que se muestran en las lecciones para nodos, parámetros y datos"}},
     KeyInfo{"variants", K::variants, {"variations of this scenario", "variaciones de este escenario"}},
+    KeyInfo{
+        "compare",
+        K::comparison,
+        {"makes batch and compare run the base and all variants, with these defaults",
+         "hace que batch y compare ejecuten la base y todas las variantes, con estos valores por defecto"}},
 };
 
 constexpr std::array kGroup = {
@@ -106,6 +124,18 @@ constexpr std::array kGroup = {
         K::format,
         {"version of their message format; default: 1", "versión de su formato de mensajes; por defecto: 1"}},
     KeyInfo{"cpu", K::cpu, {"processor time for messages", "tiempo de procesador para los mensajes"}},
+    KeyInfo{"size",
+            K::text,
+            {"their size, from the price list in cost; default: one core",
+             "su tamaño, de la lista de precios de cost; por defecto: un núcleo"}},
+    KeyInfo{"serial",
+            K::proportion,
+            {"share of their work that only one core can do; default: 0",
+             "parte de su trabajo que solo puede hacer un núcleo; por defecto: 0"}},
+    KeyInfo{"crosstalk",
+            K::proportion,
+            {"extra work for each ordered pair of cores; default: 0",
+             "trabajo adicional por cada par ordenado de núcleos; por defecto: 0"}},
     KeyInfo{"absent",
             K::flag,
             {"the nodes are absent until a join step adds them",
@@ -422,6 +452,7 @@ constexpr std::array kObjects = {
     ObjectInfo{"network", {"the network", "la red"}, kNetwork},
     ObjectInfo{"zones", {"delays between zones", "retardos entre zonas"}, kZones},
     ObjectInfo{"cost", {"prices", "precios"}, kCost},
+    ObjectInfo{"size", {"an entry of sizes", "una entrada de sizes"}, kSize},
     ObjectInfo{"link rule", {"an entry of links", "una entrada de links"}, kLinkRule},
     ObjectInfo{
         "bursts", {"losses in bursts (Gilbert-Elliott)", "pérdidas en ráfagas (Gilbert-Elliott)"}, kBursts},
@@ -447,6 +478,8 @@ constexpr std::array kObjects = {
     ObjectInfo{"table", {"a table to show", "una tabla que mostrar"}, kTable},
     ObjectInfo{"option", {"an answer to choose", "una respuesta que elegir"}, kOption},
     ObjectInfo{"if", {"when an option is right", "cuándo es correcta una opción"}, kOptionClaim},
+    ObjectInfo{
+        "compare", {"defaults of a comparison", "valores por defecto de una comparación"}, kComparison},
     ObjectInfo{"variant", {"an entry of variants", "una entrada de variants"}, kVariant},
 };
 

@@ -71,6 +71,12 @@ Text kind_help(KeyKind kind) {
     case K::clock: return {"an object: clock", "un objeto: clock"};
     case K::command:
       return {"a protocol's command: `\"bulk.send\"`", "una orden de un protocolo: `\"bulk.send\"`"};
+    case K::comparison: return {"an object: compare", "un objeto: compare"};
+    case K::headings:
+      return {"an object: `{\"cost.total\": \"bill\"}`", "un objeto: `{\"cost.total\": \"factura\"}`"};
+    case K::sizes:
+      return {"a price list: `\"aws-m7i\"`, or an object of sizes",
+              "una lista de precios: `\"aws-m7i\"`, o un objeto de tamaños"};
     case K::cost: return {"an object: cost", "un objeto: cost"};
     case K::cpu: return {"an object: cpu", "un objeto: cpu"};
     case K::count: return {"a whole number: `5`", "un número entero: `5`"};

@@ -35,12 +35,25 @@ inline constexpr std::array kCost = {
              "precio del tráfico dentro de una zona; por defecto: gratis"}},
     KeyInfo{"node-hour",
             KeyKind::money,
-            {"price of a node for each hour that it is up", "precio de un nodo por cada hora en marcha"}},
+            {"price of a node without a size, for each hour that it is up",
+             "precio de un nodo sin tamaño, por cada hora en marcha"}},
+    KeyInfo{"sizes",
+            KeyKind::sizes,
+            {"the sizes that nodes can have, with their prices",
+             "los tamaños que pueden tener los nodos, con sus precios"}},
     KeyInfo{
         "link-hour",
         KeyKind::money,
         {"price of a link per hour, even while cut; without a topology every pair of nodes has a link",
          "precio de un enlace por hora, aunque esté cortado; sin topología, cada par de nodos tiene un enlace"}},
+};
+
+inline constexpr std::array kSize = {
+    KeyInfo{"cores", KeyKind::count, {"number of cores", "número de núcleos"}, true},
+    KeyInfo{"hour",
+            KeyKind::money,
+            {"price for each hour that the node is up; default: free",
+             "precio por cada hora en marcha; por defecto: gratis"}},
 };
 
 inline constexpr std::array kCpu = {

@@ -27,6 +27,14 @@ void read_network(Reading& reading, const Spot& network);
 void read_cpu(Reading& reading, const Spot& spot, Group& group);
 /// Requires that groups and network are known. Fills scenario.cost.
 void read_cost(Reading& reading, const Spot& cost);
+/// Reads a price list: the name of a published one, or an object of sizes.
+std::vector<NodeSize> read_price_list(Reading& reading, const Spot& spot);
+/// Requires that the cost is read. Returns the position of the named size in the price list.
+std::optional<std::size_t> read_size(Reading& reading, const Spot& spot);
+/// Requires that groups and cost are read. Fills the size and the scalability of each group.
+void read_group_sizes(Reading& reading, const Spot& nodes);
+/// Reads the price of an hour; 0 after an error.
+Money read_hourly_price(Reading& reading, const Spot& spot);
 /// Names of steps: "cut, crash", or a list.
 std::vector<FaultId> read_faults(Reading& reading, const Spot& spot);
 void read_timeline(Reading& reading, const Spot& timeline);
@@ -42,6 +50,8 @@ void read_bookmarks(Reading& reading, const Spot& bookmarks, bool as_written);
 /// The tables of one bookmark. Where the scenario is not `as_written`, what nobody has any more is left out.
 std::vector<TableSpec> read_tables(Reading& reading, const Spot& tables, bool as_written);
 void read_variants(Reading& reading, const Spot& variants);
+/// Requires that the variants are read. Fills scenario.comparison.
+void read_comparison(Reading& reading, const Spot& spot);
 
 /// Every mark that the scenario's stacks can make, sorted: "promote" and "primary-backup.promote".
 std::vector<std::string> marks_of(const Scenario& scenario);

@@ -109,6 +109,13 @@ void read_cpu(Reading& reading, const Spot& spot, Group& group) {
   group.cpu = cpu;
 }
 
+Money read_hourly_price(Reading& reading, const Spot& spot) {
+  const Money money{reading.read_quantity(spot, Unit::money, false).value_or(0)};
+  if (money <= kDearestHour) return money;
+  reading.error(spot, say(kCostTooDear, to_text(to_quantity(kDearestHour))));
+  return {};
+}
+
 void read_cost(Reading& reading, const Spot& spot) {
   const ObjectReader object(reading, spot, keys_of("cost"));
   if (!object) return;
@@ -119,14 +126,9 @@ void read_cost(Reading& reading, const Spot& spot) {
     reading.error(traffic ? *traffic : *within, say(kCostWithoutZones));
   if (traffic) read_traffic(reading, *traffic, cost);
   if (within) cost.within = read_price(reading, *within);
-  const auto read_money = [&](std::string_view key) {
-    const auto value = object.find(key);
-    const Money money{value ? reading.read_quantity(*value, Unit::money, false).value_or(0) : 0};
-    if (money > kDearestHour) reading.error(*value, say(kCostTooDear, to_text(to_quantity(kDearestHour))));
-    return money;
-  };
-  cost.node_hour = read_money("node-hour");
-  cost.link_hour = read_money("link-hour");
+  if (const auto price = object.find("node-hour")) cost.node_hour = read_hourly_price(reading, *price);
+  if (const auto price = object.find("link-hour")) cost.link_hour = read_hourly_price(reading, *price);
+  if (const auto sizes = object.find("sizes")) cost.sizes = read_price_list(reading, *sizes);
   reading.scenario.cost = std::move(cost);
 }
 

@@ -101,12 +101,14 @@ std::optional<Scenario> read_scenario(const Json& root, const std::string& file,
   }
   if (const auto network = object.find("network")) read_network(reading, *network);
   if (const auto cost = object.find("cost")) read_cost(reading, *cost);
+  if (const auto nodes = object.find("nodes")) read_group_sizes(reading, *nodes);
   if (const auto timeline = object.find("timeline")) read_timeline(reading, *timeline);
   if (const auto expectations = object.find("expect")) read_expectations(reading, *expectations);
   if (const auto sample = object.find("sample")) read_sample(reading, *sample);
   if (const auto bookmarks = object.find("bookmarks"))
     read_bookmarks(reading, *bookmarks, overrides.sets.empty());
   if (const auto variants = object.find("variants")) read_variants(reading, *variants);
+  if (const auto comparison = object.find("compare")) read_comparison(reading, *comparison);
   if (problems.errors() != before) return {};
   const std::uint64_t own_seed = reading.scenario.seed;
   if (overrides.seed) reading.scenario.seed = *overrides.seed;

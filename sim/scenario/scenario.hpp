@@ -23,6 +23,7 @@
 #include "sim/net/stream.hpp"
 #include "sim/net/topology_kind.hpp"
 #include "sim/net/zones.hpp"
+#include "sim/node/machines.hpp"
 #include "sim/node/registry.hpp"
 #include "sim/scenario/problem.hpp"
 #include "sim/scenario/question.hpp"
@@ -64,6 +65,9 @@ struct Group {
   /// They are declared, and not there until they join.
   bool absent = false;
   Place place;
+  /// A position in CostSpec::sizes. Nothing: one core, at the price of CostSpec::node_hour.
+  std::optional<std::size_t> size{};
+  Scalability scalability{};
 
   NodeRange nodes() const { return {first, count}; }
 };
@@ -115,7 +119,14 @@ struct NetworkSpec {
   std::optional<NodesOfFile> nodes_of_file{};
 };
 
-/// Prices. Nothing costs anything unless said.
+/// A row of a price list.
+struct NodeSize {
+  std::string name;
+  std::uint32_t cores = 1;
+  Money an_hour{};
+};
+
+/// Prices. The default of each is 0.
 struct CostSpec {
   /// The price of bytes between two zones, or within one that is named twice; later ones win.
   struct Traffic {
@@ -129,6 +140,7 @@ struct CostSpec {
   /// The price of an hour of a node while it is up, and of a link of the topology, or of each two nodes
   /// without one.
   Money node_hour, link_hour;
+  std::vector<NodeSize> sizes{};
   bool has_traffic() const { return !traffic.empty() || between > BytePrice{} || within > BytePrice{}; }
 };
 
@@ -328,12 +340,25 @@ struct Weather {
   std::size_t preset = 0;
   std::int64_t speed = 1;
 };
+/// Nodes go down and come back after `away` with another size.
+struct Resize {
+  static constexpr VerbTraits traits{"resize",
+                                     VerbRole::fault,
+                                     Undo::by_itself,
+                                     {"{1} {0:shuts|shut} down to change to the size {2}",
+                                      "{0:se apaga|se apagan} {1} para pasar al tamaño {2}"}};
+  NodeSelection nodes;
+  /// A position in CostSpec::sizes, and that size's name.
+  std::size_t size = 0;
+  std::string text;
+  Duration away{0};
+};
 }  // namespace verbs
 
 using Verb = std::variant<verbs::Split, verbs::Cut, verbs::Heal, verbs::Crash, verbs::Restart, verbs::Pause,
                           verbs::Resume, verbs::Skew, verbs::Degrade, verbs::Hold, verbs::Release, verbs::Set,
                           verbs::Do, verbs::Intrude, verbs::Slow, verbs::Join, verbs::Leave, verbs::Move,
-                          verbs::Churn, verbs::Weather>;
+                          verbs::Churn, verbs::Weather, verbs::Resize>;
 
 const VerbTraits& traits_of(const Verb& verb);
 /// The verb's word in a file: "split", "cut", …
@@ -398,6 +423,18 @@ struct VariantSpec {
   UserText title{};
 };
 
+/// The defaults of `batch` and `compare` for this scenario.
+struct ComparisonSpec {
+  /// The base, which is "", and all variants. Empty if the file has no `compare`.
+  std::vector<std::string> variants;
+  /// The seeds are 1 to this. 0: the file names none.
+  std::uint64_t seeds = 0;
+  /// Keys as `--columns` takes them, each with its heading.
+  std::vector<std::pair<std::string, UserText>> columns;
+  /// The label of the base's row; may be empty.
+  UserText base;
+};
+
 struct Scenario {
   // In one place only: a copy of all this is much code.
   Scenario();
@@ -440,6 +477,7 @@ struct Scenario {
   std::uint64_t hash = 0;
   /// The path of the GraphML or GML file that the topology was read from; empty if there is none.
   std::string topology_file;
+  ComparisonSpec comparison;
 
   std::uint32_t node_count() const { return static_cast<std::uint32_t>(node_names.size()); }
   /// Its title, and its name in a language that has none.

@@ -78,6 +78,8 @@ Json of_kind(KeyKind kind) {
     case K::roles:
     case K::texts: return list_of(text());
     case K::clock: return ref("clock");
+    case K::comparison: return ref("compare");
+    case K::sizes: return {{"anyOf", Json::array({text(), map_of(or_param(ref("size")))})}};
     case K::cost: return ref("cost");
     case K::count: return {{"type", "integer"}, {"minimum", 0}};
     case K::delay: return ref("law");
@@ -114,6 +116,7 @@ Json of_kind(KeyKind kind) {
     case K::topology: return {{"anyOf", Json::array({words(bare_topologies()), ref("topology")})}};
     case K::translations: return list_of(list_of(of_kind(K::count)));
     case K::versions: return list_of(of_kind(K::count));
+    case K::headings:
     case K::words: return map_of(ref("user-text"));
     case K::user_text: return ref("user-text");
     case K::variants: return map_of(or_param(ref("variant")));

@@ -1,5 +1,7 @@
 #include "sim/scenario/verb_readers.hpp"
 
+#include "sim/scenario/parts.hpp"
+
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/scenario/reading.hpp"
@@ -75,6 +77,15 @@ std::optional<Verb> read_move(const StepReading& at) {
   const auto time = away ? at.reading.read_time(*away) : Duration{0};
   if (!nodes || !time) return {};
   return verbs::Move{std::move(*nodes), *time};
+}
+
+std::optional<Verb> read_resize(const StepReading& at) {
+  auto nodes = at.reading.read_nodes(at.value);
+  const auto to = at.step.find("to"), away = at.step.find("away");
+  const auto size = to ? read_size(at.reading, *to) : std::nullopt;
+  const auto time = away ? at.reading.read_time(*away) : Duration{0};
+  if (!nodes || !size || !time) return {};
+  return verbs::Resize{std::move(*nodes), *size, (*to)->text(), *time};
 }
 
 }  // namespace netsplit::verb_reading

@@ -9,6 +9,7 @@ namespace netsplit::verb_reading {
 std::optional<Verb> read_crash(const StepReading& at);
 std::optional<Verb> read_restart(const StepReading& at);
 std::optional<Verb> read_move(const StepReading& at);
+std::optional<Verb> read_resize(const StepReading& at);
 std::optional<Verb> read_churn(const StepReading& at);
 std::optional<Verb> read_weather(const StepReading& at);
 std::optional<Verb> read_set(const StepReading& at);

@@ -40,6 +40,23 @@ TEST_CASE("compare gives its answer first, and keeps the method for --details") 
   CHECK(ended.out.ends_with("--details\n"));
 }
 
+TEST_CASE("a scenario gives compare its variants, seeds and columns, and flags replace them") {
+  const Folder folder;
+  const std::string scenario = folder.file(
+      "sizes.json", R"json({"length": "10s", "params": {"size": "large"}, "cost": {"sizes": "aws-m7i"},
+    "nodes": {"users": {"stack": [{"load": {"rate": "50/s", "targets": "web"}}]},
+              "web": {"size": "$size", "stack": [{"server": {"queue": {"bounded": {"places": 5}}}}]}},
+    "variants": {"bigger": {"set": {"size": "4xlarge"}}},
+    "compare": {"seeds": 3, "columns": {"p50(request.per-second)": "pace", "cost.hourly": "rent", "points": "marks"}}})json");
+  const Ended own = call({"compare", scenario});
+  INFO(own.out << own.err);
+  for (const char* part : {"mean of 3 runs", "bigger", "pace", "rent", "marks"}) CHECK(has(own.out, part));
+  const Ended flags =
+      call({"compare", scenario, "--variant", "base", "--seeds", "1..2", "--columns", "messages.sent"});
+  CHECK(has(flags.out, "mean of 2 runs"));
+  for (const char* part : {"bigger", "rent"}) CHECK_FALSE(has(flags.out, part));
+}
+
 TEST_CASE("compare ranks the choices within each condition, and never the conditions") {
   const Folder folder;
   const std::string scenario = folder.file("cut.json", drawn_cut());

@@ -89,6 +89,7 @@ TEST_CASE("the tables exist in Spanish, with the same words") {
 
 TEST_CASE("every example of a verb that the tables show is a step that can be read") {
   for (const VerbInfo& verb : verb_infos()) {
+    if (verb.word == "resize") continue;                    // this needs a price list
     if (verb.word == "set" || verb.word == "do") continue;  // these name protocols of the product
     // A fault must have happened before heal, restart, resume or release undo it.
     const std::string before = verb.word == "heal"      ? R"({"at": "1s", "split": "a | b"}, )"

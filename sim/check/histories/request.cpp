@@ -1,0 +1,50 @@
+// Histories of kind "request": calls that are served or not. Their only checker measures the throughput.
+
+#include <algorithm>
+#include <map>
+
+#include "sim/check/history_kind.hpp"
+
+namespace netsplit {
+namespace {
+
+constexpr KnownOperation kRequestCalls[] = {{"call"}, {"tell"}, {"page"}, {"log-in"}, {"log-out"}};
+
+/// For each whole second between the first and the last request: the requests that were served in it.
+std::vector<std::int64_t> served_per_second(const HistoryView& view) {
+  // More seconds than this would take more memory than the history of a sparse run.
+  constexpr std::int64_t kMostSeconds = 10'000'000;
+  const auto second_of = [](SimTime time) { return (time - kStart) / std::chrono::seconds{1}; };
+  std::map<std::int64_t, std::int64_t> served;
+  std::optional<std::int64_t> first;
+  std::int64_t last = 0;
+  view.for_each([&](const Operation& request) {
+    if (request.acknowledged()) ++served[second_of(request.ended)];
+    if (!view.counts(request.id)) return;
+    first = std::min(first.value_or(second_of(request.invoked)), second_of(request.invoked));
+    last = std::max(last, second_of(request.invoked));
+  });
+  if (!first) return {};
+  // The first and the last second are incomplete.
+  std::vector<std::int64_t> counts;
+  for (std::int64_t second = *first + 1; second < std::min(last, *first + kMostSeconds); ++second) {
+    const auto found = served.find(second);
+    counts.push_back(found == served.end() ? 0 : found->second);
+  }
+  return counts;
+}
+
+constexpr HistoryMetric kRequestMetrics[] = {
+    {.name = "request.per-second",
+     .spanish = "respuestas por segundo",
+     .says = {"requests served in each second of the run",
+              "peticiones atendidas en cada segundo de la ejecución"},
+     .better = Better::more,
+     .measure = served_per_second}};
+
+}  // namespace
+
+namespace histories {
+HistoryKind request_history() { return {"request", kRequestCalls, kRequestMetrics, true}; }
+}  // namespace histories
+}  // namespace netsplit
