@@ -47,6 +47,9 @@ std::vector<BenchCase> cluster_cases();
 /// Entities of a cluster: a message to each, and the loss of their coordinator.
 std::vector<BenchCase> sharding_cases();
 
+/// A shop whose requests each pass eight services and a database.
+std::vector<BenchCase> service_cases();
+
 /// The cost of claims that are followed through a run: the same gossip without one, and with one.
 std::vector<BenchCase> judge_cases();
 

@@ -18,6 +18,8 @@ void Lease::observe(Observed<Lease>& o) {
   o.nodes("owner",
           [](const Lease& l) { return l.durable.owner == kNobody ? NodeSet{} : NodeSet{l.durable.owner}; },
           {"the lease holder", "el titular de la concesión"});
+  o.number("fence", [](const Lease& l) { return l.durable.fence; },
+           {"the last fencing number", "el último número de fencing"});
 }
 
 void Lease::views(Views<Lease>& v) {
@@ -50,13 +52,14 @@ void Lease::answer(Context<Lease>& ctx, const Question& question) {
       durable.owner == kNobody || ctx.now() - durable.heard >= ctx.config().heartbeat_timeout;
   const bool granted = is_free || durable.owner == question.asker;
   if (granted && durable.owner != question.asker) ctx.mark(LeaseGranted{question.asker});
-  if (granted) durable = {question.asker, ctx.now()};
+  if (granted) durable = {question.asker, ctx.now(), durable.fence + 1};
   else ctx.mark(LeaseRefused{question.asker, durable.owner});
-  ctx.send(question.asker, leasing::Answer{question.number, granted});
+  ctx.send(question.asker, leasing::Answer{question.number, granted, granted ? durable.fence : 0});
 }
 
-void Lease::on_message(Context<Lease>&, NodeId from, const leasing::Release&) {
-  if (durable.owner == from) durable = {};
+void Lease::on_message(Context<Lease>&, NodeId from, const leasing::Release& release) {
+  if (durable.owner == from && (release.fence == 0 || release.fence == durable.fence))
+    durable.owner = kNobody;
 }
 
 }  // namespace netsplit

@@ -56,6 +56,8 @@ struct Lease {
   struct Durable {
     NodeId owner = kNobody;
     LocalTime heard{};
+    /// The last fencing number that was given out.
+    std::uint32_t fence = 0;
   };
   Durable durable;
 
@@ -66,7 +68,7 @@ struct Lease {
   static constexpr std::string_view timer_names[] = {"answer"};
 
   void on_message(Context<Lease>& ctx, NodeId from, const leasing::Acquire& acquire);
-  void on_message(Context<Lease>& ctx, NodeId from, const leasing::Release&);
+  void on_message(Context<Lease>& ctx, NodeId from, const leasing::Release& release);
   void on_timer(Context<Lease>& ctx, Timer);
   static void observe(Observed<Lease>& o);
   static void views(Views<Lease>& v);

@@ -34,6 +34,16 @@ void Load::Config::fields(Fields<Config>& f) {
      "si se reintentan las peticiones rechazadas, fallidas o sin respuesta a tiempo"});
   f("retry-budget", &Config::retry_budget,
     {"limit on retries across all requests", "límite de reintentos para el conjunto de las peticiones"});
+  constexpr std::int64_t kMostKeys = 1'000'000'000;
+  f("operation", &Config::operation,
+    {"the operation of a service that each request asks for; default: its first one",
+     "la operación de un servicio que solicita cada petición; por defecto, la primera"});
+  f("keys", &Config::keys,
+    {"number of keys, such as customers; each request is about a random one",
+     "número de claves, por ejemplo clientes; cada petición trata de una al azar"})
+      .at_least(1)
+      .at_most(kMostKeys);
+  f("first-key", &Config::first_key, {"the lowest key", "la clave más baja"}).at_most(kMostKeys);
 }
 
 void Load::on_start(Ctx& ctx) {
@@ -43,6 +53,7 @@ void Load::on_start(Ctx& ctx) {
 }
 
 void Load::on_configured(Ctx& ctx) {
+  operation_ = serving::operation_code(ctx.config().operation);
   ctx.disarm(Timer::next);
   arm_next(ctx);
   seat_users(ctx);
@@ -96,7 +107,9 @@ void Load::ask(Ctx& ctx, std::uint32_t user) {
   if (ctx.config().targets.empty()) return;
   if (const auto* budget = std::get_if<resilience::BudgetSettings>(&ctx.config().retry_budget))
     budget_.earn(*budget);
-  send(ctx, {.operation = kNoOperation, .user = user});
+  const std::uint32_t keys = ctx.config().keys;
+  const auto drawn = keys == 1 ? 0 : static_cast<std::uint32_t>(ctx.random().below(keys));
+  send(ctx, {.operation = kNoOperation, .user = user, .key = ctx.config().first_key + drawn});
 }
 
 void Load::send(Ctx& ctx, Pending request) {
@@ -113,7 +126,7 @@ void Load::send(Ctx& ctx, Pending request) {
   }
   request.timed = config.patience > Duration{0};
   pending_[number] = request;
-  ctx.send(request.target, serving::Request{number, config.patience, again});
+  ctx.send(request.target, serving::Request{number, config.patience, again, operation_, request.key});
   if (request.timed) ctx.arm(Timer::patience, config.patience, About{number});
   retries_.send(ctx, again, last_failure_);
 }

@@ -78,9 +78,20 @@ struct Load {
     bool history = true;
     std::variant<resilience::NoRetry, resilience::Retry> retry;
     std::variant<resilience::NoBudget, resilience::BudgetSettings> retry_budget;
+    Label operation{};
+    std::uint32_t keys = 1;
+    std::uint32_t first_key = 0;
     static void fields(Fields<Config>& f);
   };
 
+  /// Command: one request, in addition to those of `arrivals`.
+  struct OneRequest {
+    static constexpr std::string_view name = "request";
+    static constexpr Text help{"sends one request", "envía una petición"};
+    static constexpr Text says{"{node} sends a request", "{node} envía una petición"};
+  };
+
+  using Commands = List<OneRequest>;
   using Serves = List<serving::Replies>;
   using Calls = List<serving::Port>;
   using Marks = List<Outage, OutageEnds, serving::RetryStorm, serving::RetriesFade>;
@@ -98,6 +109,7 @@ struct Load {
 
   void on_start(Context<Load>& ctx);
   void on_configured(Context<Load>& ctx);
+  void on_command(Context<Load>& ctx, const OneRequest&) { ask(ctx, kNoUser); }
   void on_timer(Context<Load>& ctx, Timer timer, About subject);
   void on_message(Context<Load>& ctx, NodeId from, const serving::Reply& reply);
   void on_message(Context<Load>&, NodeId, const serving::Checked&) {}
@@ -122,6 +134,7 @@ struct Load {
     bool may_be_done = false;
     /// For its next attempt.
     bool waits = false;
+    std::uint32_t key = 0;
   };
   struct Heard {
     LocalTime at{};
@@ -147,6 +160,7 @@ struct Load {
 
   Requests pending_;
   std::uint64_t next_ = 0;
+  std::uint32_t operation_ = 0;
   /// By user: thinks or waits for an answer.
   std::vector<bool> seated_;
   std::uint64_t done_ = 0;

@@ -1,6 +1,7 @@
 #include "sim/protocols/load_balancer/load_balancer.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/base/say.hpp"
 
@@ -45,6 +46,7 @@ void LoadBalancer::on_configured(Ctx& ctx) {
     const bool known = before < targets_.size();
     targets.push_back(known ? targets_[before] : Target{.node = node});
     health.push_back(known && checks != nullptr ? health_[before] : Health{.heard = ctx.now()});
+    if (!known && checks != nullptr) health.back().is_new = checks->check_first;
     if (known) health.back().ejection = health_[before].ejection;
     if (std::holds_alternative<NoDetection>(config.outlier_detection)) health.back().ejection = {};
   }
@@ -113,7 +115,11 @@ Because LoadBalancer::why_slow(std::size_t place) const {
 }
 
 void LoadBalancer::on_message(Ctx& ctx, NodeId from, const serving::Request& request) {
-  Forwarded first{.client = from, .number = request.number, .again = request.again};
+  Forwarded first{.client = from,
+                  .number = request.number,
+                  .again = request.again,
+                  .operation = request.operation,
+                  .key = request.key};
   if (request.patience > Duration{0}) first.until = ctx.now() + request.patience;
   begin(ctx, first);
 }
@@ -154,7 +160,9 @@ void LoadBalancer::forward(Ctx& ctx, Forwarded request) {
   request.sent = ctx.now();
   const bool again = request.again || request.retries > 0;
   if (request.visit) ctx.send(target.node, visits::Visit{id, request.visit->wish, request.visit->cookies});
-  else ctx.send(target.node, serving::Request{id, patience(ctx, request), again});
+  else
+    ctx.send(target.node,
+             serving::Request{id, patience(ctx, request), again, request.operation, request.key});
   if (request.timed) ctx.arm(Timer::request, timeout, About{id});
   pending_[id] = request;
   retries_.send(ctx, request.retries > 0, last_failure_);
@@ -312,6 +320,10 @@ void LoadBalancer::judge(Ctx& ctx, std::size_t place, bool well, const Because& 
   if (checks == nullptr) return;
   Health& health = health_[place];
   health.asked = 0;
+  if (std::exchange(health.is_new, false)) {
+    health.up = well;
+    return count_up(ctx);
+  }
   if (well == health.up) {
     health.contrary = 0;
     return;
@@ -346,12 +358,16 @@ void LoadBalancer::on_message(Ctx& ctx, NodeId from, const pods::PodIs& pod) {
 
 void LoadBalancer::count_up(Ctx& ctx) {
   const bool was_in_panic = in_.size() > up_.size();
+  // Until the first check ends, any target is better than none.
+  const bool are_all_new =
+      std::all_of(health_.begin(), health_.end(), [](const Health& h) { return h.is_new; });
   up_.clear();
   in_.clear();
   for (std::uint32_t place = 0; place < health_.size(); ++place) {
     if (contains(durable.unready, targets_[place].node)) continue;
     in_.push_back(place);
-    if (health_[place].up && !health_[place].ejection.is_out) up_.push_back(place);
+    const Health& health = health_[place];
+    if (health.up && !health.ejection.is_out && (!health.is_new || are_all_new)) up_.push_back(place);
   }
   const auto all = static_cast<std::uint32_t>(in_.size());
   const double enough = ctx.config().healthy_panic_threshold.value * static_cast<double>(all);

@@ -40,6 +40,7 @@ struct Checks {
   std::uint32_t rise = 2;
   std::uint32_t fall = 3;
   CheckKind kind = CheckKind::shallow;
+  bool check_first = false;
   static void fields(Fields<Checks>& f);
 };
 
@@ -121,6 +122,8 @@ struct LoadBalancer {
     bool again = false;
     /// A target got it and did not answer.
     bool may_be_done = false;
+    /// As in the request.
+    std::uint32_t operation = 0, key = 0;
   };
   /// The checks' opinion of a target, by its place among the targets.
   struct Health {
@@ -145,6 +148,8 @@ struct LoadBalancer {
     std::uint64_t all_got = 0;
     bool is_sinkhole = false;
     Ejection ejection;
+    /// With `check-first`: its first check has not ended yet.
+    bool is_new = false;
   };
 
   /// A client's request.

@@ -25,6 +25,9 @@ void Checks::fields(Fields<Checks>& f) {
   f.word("kind", &Checks::kind, kCheckKinds,
          {"shallow: the process answers; deep: the check follows the same path as a request",
           "shallow: responde el proceso; deep: la comprobación sigue el mismo camino que una petición"});
+  f("check-first", &Checks::check_first,
+    {"a new target gets no requests until it has passed a check; use it for servers that join later",
+     "un destino nuevo no recibe peticiones hasta que supera una comprobación; sirve para servidores que entran más tarde"});
 }
 
 void LoadBalancer::Config::fields(Fields<Config>& f) {

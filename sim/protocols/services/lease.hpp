@@ -2,6 +2,7 @@
 // The ports of a lease: what must be held by one alone, kept outside of those who want it. Source of the
 // terms: Akka Coordination, doc.akka.io/docs/akka/current/coordination.html.
 
+#include <cstddef>
 #include <cstdint>
 #include <string_view>
 
@@ -23,6 +24,10 @@ struct Acquire {
 struct Release {
   static constexpr std::string_view name = "release";
   static constexpr std::string_view spanish = "una renuncia a la concesión|renuncias a la concesión";
+  /// The fencing number of the last grant. A release that a later grant has overtaken is ignored. 0: any
+  /// grant.
+  std::uint32_t fence = 0;
+  static constexpr std::size_t wire_bytes() { return 1; }
 };
 
 struct Port {
@@ -37,6 +42,8 @@ struct Answer {
   static constexpr std::string_view answers = "acquire";
   std::uint64_t number = 0;
   bool granted = false;
+  /// The fencing number: higher with each grant or renewal. 0 if the lease was refused.
+  std::uint32_t fence = 0;
   static void fields(Fields<Answer>& f) {
     f("granted", &Answer::granted, {"the requester holds the lease", "el solicitante tiene la concesión"});
   }

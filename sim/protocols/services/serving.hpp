@@ -6,7 +6,9 @@
 #include <cstdint>
 #include <string_view>
 
+#include "sim/base/fingerprint.hpp"
 #include "sim/base/ids.hpp"
+#include "sim/base/label.hpp"
 #include "sim/base/time.hpp"
 #include "sim/node/fields.hpp"
 #include "sim/node/list.hpp"
@@ -22,6 +24,12 @@ enum class Result : std::uint8_t {
 };
 inline constexpr std::string_view kResults[] = {"ok", "refused", "failed", "unanswered"};
 
+/// Stands for the name of an operation, which would make a request too large to be stored in place. 0 for an
+/// empty name.
+inline std::uint32_t operation_code(const Label& name) {
+  return name.empty() ? 0 : static_cast<std::uint32_t>(hash_name(name.text())) | 1U;
+}
+
 /// Do this, and answer under the same number.
 struct Request {
   static constexpr std::string_view name = "request";
@@ -33,6 +41,10 @@ struct Request {
   Duration patience{0};
   /// It was asked before, and did not go well.
   bool again = false;
+  /// From operation_code(). 0: the target's first operation. Only `service` reads this and the key.
+  std::uint32_t operation = 0;
+  /// The customer or thing that the request is about. It chooses the shard and the row.
+  std::uint32_t key = 0;
   /// What tells of the request costs nothing.
   static constexpr std::size_t wire_bytes() { return sizeof(number); }
 };

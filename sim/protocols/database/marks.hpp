@@ -1,0 +1,80 @@
+#pragma once
+// The marks of a database: lost updates, deadlocks, refusals and recovery.
+
+#include <cstdint>
+#include <string_view>
+
+#include "sim/node/fields.hpp"
+
+namespace netsplit::sql {
+
+inline constexpr Text kClientHelp{"the client of the transaction", "el cliente de la transacción"};
+
+struct LostUpdate {
+  static constexpr std::string_view name = "lost-update";
+  static constexpr std::string_view spanish = "cambio perdido";
+  static constexpr Text says{"{node} loses an update of {table}",
+                             "{node} pierde una actualización de {table}"};
+  static constexpr Text because{"{client} wrote a value that it had computed from an old one",
+                                "{client} escribió un valor que había calculado a partir de uno antiguo"};
+  NodeId client;
+  Label table;
+  std::int64_t key = 0;
+  static void fields(Fields<LostUpdate>& f) {
+    f("client", &LostUpdate::client, kClientHelp);
+    f("table", &LostUpdate::table, {"the table", "la tabla"});
+    f("key", &LostUpdate::key, {"the key of the row", "la clave de la fila"});
+  }
+};
+
+struct Deadlock {
+  static constexpr std::string_view name = "deadlock";
+  static constexpr std::string_view spanish = "interbloqueo";
+  static constexpr Text says{"{node} rolls back a transaction of {client}",
+                             "{node} anula una transacción de {client}"};
+  static constexpr Text because{"transactions wait for each other's locks",
+                                "varias transacciones esperan cada una un bloqueo de otra"};
+  NodeId client;
+  static void fields(Fields<Deadlock>& f) { f("client", &Deadlock::client, kClientHelp); }
+};
+
+struct Fenced {
+  static constexpr std::string_view name = "fenced";
+  static constexpr std::string_view spanish = "número antiguo";
+  static constexpr Text says{"{node} refuses a statement of {client}",
+                             "{node} rechaza una sentencia de {client}"};
+  static constexpr Text because{
+      "its fencing number is {fence}, and the database has already seen {highest}",
+      "su número de fencing es {fence}, y la base de datos ya ha visto el {highest}"};
+  NodeId client;
+  std::uint32_t fence = 0, highest = 0;
+  static void fields(Fields<Fenced>& f) {
+    f("client", &Fenced::client, kClientHelp);
+    f("fence", &Fenced::fence, {"the statement's number", "el número de la sentencia"});
+    f("highest", &Fenced::highest, {"the highest number seen", "el número más alto recibido"});
+  }
+};
+
+struct Recovering {
+  static constexpr std::string_view name = "recovering";
+  static constexpr std::string_view spanish = "recuperación";
+  static constexpr Text says{"{node} replays its log and refuses queries",
+                             "{node} repite su registro y rechaza las consultas"};
+  static constexpr Text because{
+      "the log has {commits} {commits:commit|commits} since the last checkpoint",
+      "el registro tiene {commits} {commits:transacción|transacciones} desde el último punto de control"};
+  std::uint64_t commits = 0;
+  static void fields(Fields<Recovering>& f) {
+    f("commits", &Recovering::commits, {"commits to replay", "transacciones que hay que repetir"});
+  }
+};
+
+struct Recovered {
+  static constexpr std::string_view name = "recovered";
+  static constexpr std::string_view spanish = "recuperada";
+  static constexpr std::string_view ends = "recovering";
+  static constexpr Text says{"{node} accepts queries again", "{node} vuelve a aceptar consultas"};
+  static constexpr Text because{"it has replayed its log", "ha terminado de repetir su registro"};
+};
+
+}  // namespace netsplit::sql

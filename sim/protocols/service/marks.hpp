@@ -1,0 +1,154 @@
+#pragma once
+// The marks of a service: overload, calls and statements that fail, an exhausted pool, circuit breakers and
+// the lease.
+
+#include <cstdint>
+#include <string_view>
+
+#include "sim/node/fields.hpp"
+#include "sim/protocols/services/sql.hpp"
+
+namespace netsplit::microservice {
+
+inline constexpr Text kTargetHelp{"the called node", "el nodo llamado"};
+inline constexpr Text kDatabaseHelp{"the node of the database", "el nodo de la base de datos"};
+
+/// Mark: it refuses a request, after 64 in a row that it accepted.
+struct Overloaded {
+  static constexpr std::string_view name = "overload";
+  static constexpr std::string_view spanish = "sobrecarga";
+  static constexpr Text says{"{node} begins to refuse requests", "{node} empieza a rechazar peticiones"};
+  static constexpr Text because{
+      "workers and queue are full, with {requests} {requests:request|requests}",
+      "los trabajadores y la cola están llenos, con {requests} {requests:petición|peticiones}"};
+  std::uint32_t requests = 0;
+  static void fields(Fields<Overloaded>& f) {
+    f("requests", &Overloaded::requests, {"requests that it has", "peticiones que tiene"});
+  }
+};
+
+/// Mark: it has accepted 64 requests in a row.
+struct Relieved {
+  static constexpr std::string_view name = "relief";
+  static constexpr std::string_view spanish = "hay sitio";
+  static constexpr std::string_view ends = "overload";
+  static constexpr Text says{"{node} no longer refuses requests", "{node} deja de rechazar peticiones"};
+  static constexpr Text because{
+      "there is room again; {refused} {refused:request was|requests were} refused",
+      "vuelve a haber sitio; se {refused:rechazó|rechazaron} {refused} {refused:petición|peticiones}"};
+  std::uint64_t refused = 0;
+  static void fields(Fields<Relieved>& f) {
+    f("refused", &Relieved::refused, {"requests refused meanwhile", "peticiones rechazadas entretanto"});
+  }
+};
+
+/// Mark: an attempt failed or timed out, after 64 attempts in a row that did not.
+struct CallsFail {
+  static constexpr std::string_view name = "calls-fail";
+  static constexpr std::string_view spanish = "fallan llamadas";
+  static constexpr Text says{"calls from {node} to {target} begin to fail",
+                             "empiezan a fallar las llamadas de {node} a {target}"};
+  static constexpr Text because{"{target} does not answer in time", "{target} no responde a tiempo"};
+  NodeId target;
+  static void fields(Fields<CallsFail>& f) { f("target", &CallsFail::target, kTargetHelp); }
+};
+
+struct CallsSucceed {
+  static constexpr std::string_view name = "calls-succeed";
+  static constexpr std::string_view spanish = "llamadas bien";
+  static constexpr std::string_view ends = "calls-fail";
+  static constexpr Text says{"calls from {node} no longer fail", "ya no fallan las llamadas de {node}"};
+  static constexpr Text because{"the last 64 calls were answered",
+                                "las últimas 64 llamadas han tenido respuesta"};
+};
+
+inline constexpr Text kStatusesSaid[] = {
+    {"there was no error", "no hubo ningún error"},
+    {"the row does not exist there", "la fila no existe allí"},
+    {"the row did not match", "la fila no cumplía la condición"},
+    {"a concurrent transaction wrote first", "una transacción concurrente escribió antes"},
+    {"there was a deadlock", "hubo un interbloqueo"},
+    {"it waited too long for a lock", "esperó demasiado un bloqueo"},
+    {"its fencing number is old", "su número de fencing es antiguo"},
+    {"the database allows no more connections", "la base de datos no admite más conexiones"},
+    {"the database has ended the transaction", "la base de datos ha terminado la transacción"},
+    {"the database is recovering", "la base de datos se está recuperando"},
+    {"a replica does not accept this statement", "una réplica no acepta esta sentencia"},
+    {"the database does not answer in time", "la base de datos no responde a tiempo"}};
+
+/// Mark: a request failed in the database, after 64 statements in a row without an error.
+struct QueryFails {
+  static constexpr std::string_view name = "query-fails";
+  static constexpr std::string_view spanish = "falla una consulta";
+  static constexpr Text says{"a query of {node} fails", "falla una consulta de {node}"};
+  static constexpr Text because{"{status}", "{status}"};
+  NodeId database;
+  sql::Status status = sql::Status::ok;
+  static void fields(Fields<QueryFails>& f) {
+    f("database", &QueryFails::database, kDatabaseHelp);
+    f.word("status", &QueryFails::status, sql::kStatuses, {"the error", "el error"}).said(kStatusesSaid);
+  }
+};
+
+/// Mark: three in four of the last 64 requests for a connection had to wait.
+struct PoolExhausted {
+  static constexpr std::string_view name = "pool-exhausted";
+  static constexpr std::string_view spanish = "sin conexiones";
+  static constexpr Text says{"requests at {node} wait for a connection",
+                             "las peticiones esperan una conexión en {node}"};
+  static constexpr Text because{"{pool:its only connection is|all {pool} connections are} in use",
+                                "{pool:su única conexión está|sus {pool} conexiones están} en uso"};
+  NodeId database;
+  std::uint32_t pool = 0;
+  static void fields(Fields<PoolExhausted>& f) {
+    f("database", &PoolExhausted::database, kDatabaseHelp);
+    f("pool", &PoolExhausted::pool, {"the size of the pool", "el tamaño del pool"});
+  }
+};
+
+/// Mark: none of the last 64 requests for a connection had to wait.
+struct PoolFree {
+  static constexpr std::string_view name = "pool-free";
+  static constexpr std::string_view spanish = "con conexiones";
+  static constexpr std::string_view ends = "pool-exhausted";
+  static constexpr Text says{"{node} has free connections again", "{node} vuelve a tener conexiones libres"};
+  static constexpr Text because{"none of the last 64 requests had to wait",
+                                "ninguna de las últimas 64 peticiones tuvo que esperar"};
+};
+
+struct BreakerOpens {
+  static constexpr std::string_view name = "breaker-opens";
+  static constexpr std::string_view spanish = "abre el circuito";
+  static constexpr std::string_view comes_of = "calls-fail";
+  static constexpr Text says{"{node} stops calling {target}", "{node} deja de llamar a {target}"};
+  static constexpr Text because{"too many calls in a row have failed",
+                                "han fallado demasiadas llamadas seguidas"};
+  NodeId target;
+  static void fields(Fields<BreakerOpens>& f) { f("target", &BreakerOpens::target, kTargetHelp); }
+};
+
+struct BreakerCloses {
+  static constexpr std::string_view name = "breaker-closes";
+  static constexpr std::string_view spanish = "cierra el circuito";
+  static constexpr std::string_view ends = "breaker-opens";
+  static constexpr Text says{"{node} calls {target} again", "{node} vuelve a llamar a {target}"};
+  static constexpr Text because{"a trial call has succeeded", "una llamada de prueba ha salido bien"};
+  NodeId target;
+  static void fields(Fields<BreakerCloses>& f) { f("target", &BreakerCloses::target, kTargetHelp); }
+};
+
+/// Mark: a request for an operation that the service does not have. Made once in each life.
+struct UnknownOperation {
+  static constexpr std::string_view name = "unknown-operation";
+  static constexpr std::string_view spanish = "sin esa operación";
+  static constexpr Text says{"{node} answers {client} with an error",
+                             "{node} responde a {client} con un error"};
+  static constexpr Text because{"it does not have the requested operation",
+                                "no tiene la operación solicitada"};
+  NodeId client;
+  static void fields(Fields<UnknownOperation>& f) {
+    f("client", &UnknownOperation::client, {"the sender of the request", "el remitente de la petición"});
+  }
+};
+
+}  // namespace netsplit::microservice

@@ -1,0 +1,214 @@
+#include "sim/protocols/service/service.hpp"
+
+#include <utility>
+
+#include "sim/base/law.hpp"
+
+namespace netsplit::microservice {
+
+static_assert(Protocol<Service>);
+
+void Service::on_start(Ctx& ctx) {
+  // Answers to what was asked before a crash must not meet a number in use.
+  next_ = ctx.random().next() >> 1;
+  ctx.arm_every(Timer::load, LoadMeter::kPeriod);
+  on_configured(ctx);
+}
+
+void Service::on_configured(Ctx& ctx) {
+  const Config& config = ctx.config();
+  places_ = std::uint64_t{config.workers} + config.queue;
+  plans_.clear();
+  for (const Operation& operation : config.operations) {
+    Plan plan;
+    const auto* fixed = std::get_if<Constant>(&operation.work);
+    if (fixed == nullptr || fixed->value > Duration{0}) plan.steps.push_back({Work{operation.work}});
+    plan.steps.insert(plan.steps.end(), operation.steps.begin(), operation.steps.end());
+    for (const Step& step : plan.steps) {
+      const auto* call = std::get_if<Call>(&step.does);
+      plan.called.push_back(serving::operation_code(
+          call == nullptr || call->operation.empty() ? operation.name : call->operation));
+      uses_lease_ = uses_lease_ || std::holds_alternative<TakeLease>(step.does);
+    }
+    const auto shared = std::make_shared<const Plan>(std::move(plan));
+    plans_.emplace(0, shared);
+    plans_.emplace(serving::operation_code(operation.name), shared);
+  }
+  drive(ctx);
+}
+
+void Service::on_message(Ctx& ctx, NodeId from, const serving::Request& request) {
+  const auto plan = plans_.find(request.operation);
+  if (plan == plans_.end()) {
+    if (!std::exchange(has_marked_unknown_, true)) ctx.mark(UnknownOperation{from});
+    ++failed_;
+    return ctx.send(from, serving::Reply{request.number, serving::Result::failed});
+  }
+  if (!has_room(ctx)) return ctx.send(from, serving::Reply{request.number, serving::Result::refused});
+  jobs_.emplace(++next_, Job{.client = from, .request = request, .plan = plan->second, .arrived = ctx.now()});
+  admission_.push_back(next_);
+  drive(ctx);
+}
+
+bool Service::has_room(Ctx& ctx) {
+  const bool is_full = jobs_.size() >= places_;
+  const resilience::Lately::Turn turn = refusals_.add(is_full);
+  if (turn == resilience::Lately::Turn::begins) {
+    refused_before_ = refused_;
+    ctx.mark(Overloaded{static_cast<std::uint32_t>(jobs_.size())});
+  }
+  if (turn == resilience::Lately::Turn::ends) ctx.mark(Relieved{refused_ - refused_before_});
+  if (is_full) ++refused_;
+  return !is_full;
+}
+
+void Service::on_message(Ctx& ctx, NodeId from, const serving::Check& check) const {
+  ctx.send(from, serving::Checked{check.number, !check.deep || jobs_.size() < places_});
+}
+
+void Service::on_message(Ctx& ctx, NodeId from, const serving::AskLoad&) const {
+  ctx.send(from, serving::LoadIs{static_cast<std::uint32_t>(jobs_.size())});
+}
+
+void Service::on_timer(Ctx& ctx, Timer timer, About subject) {
+  const std::uint64_t id = subject.value;
+  switch (timer) {
+    case Timer::work:
+      --computing_;
+      next_step(id, jobs_.at(id));
+      break;
+    case Timer::call:
+      end_attempt(ctx, id,
+                  calls_.at(id).awaits_reply ? serving::Result::unanswered : serving::Result::failed);
+      break;
+    case Timer::retry: attempt(ctx, id); break;
+    case Timer::breaker: breakers_[subject.node()].attempt_reset(); break;
+    case Timer::pool: {
+      Job& job = jobs_.at(id);
+      std::erase(pools_.at(std::exchange(job.awaited_pool, kNobody)).waiting, id);
+      fail(id, job, serving::Result::failed);
+      break;
+    }
+    case Timer::query: end_statement(ctx, id, sql::Status::timeout, {}); break;
+    case Timer::lease: ask_for_lease(ctx); break;
+    case Timer::lease_timeout: fail(id, jobs_.at(id), serving::Result::failed); break;
+    case Timer::load: load_.sample(processor(ctx), ctx.now()); break;
+  }
+  drive(ctx);
+}
+
+void Service::drive(Ctx& ctx) {
+  for (;;) {
+    JobId id = 0;
+    if (!ready_.empty()) {
+      id = ready_.front();
+      ready_.pop_front();
+    } else if (!admission_.empty() && jobs_.size() - admission_.size() < ctx.config().workers) {
+      id = admission_.front();
+      admission_.pop_front();
+      ctx.measure(kWait, ctx.now() - jobs_.at(id).arrived);
+    } else {
+      return;
+    }
+    advance(ctx, id);
+  }
+}
+
+void Service::advance(Ctx& ctx, JobId id) {
+  Job& job = jobs_.at(id);
+  if (job.result != serving::Result::ok || job.is_declined || job.step == job.plan->steps.size())
+    return finish(ctx, id);
+  const auto& step = job.plan->steps[job.step].does;
+  if (const auto* work = std::get_if<Work>(&step)) {
+    ++computing_;
+    const Duration takes = ctx.work(draw(work->takes, ctx.random().unit()));
+    ctx.arm(Timer::work, processor(ctx).add(ctx.now(), takes), About{id});
+  } else if (std::holds_alternative<Call>(step)) {
+    start_calls(ctx, id, job);
+  } else if (std::holds_alternative<TakeLease>(step)) {
+    want_lease(ctx, id, job);
+  } else if (std::holds_alternative<Begin>(step)) {
+    job.begun_at = job.step;
+    job.read_before = job.read;
+    next_step(id, job);
+  } else {
+    query(ctx, id, job);
+  }
+}
+
+void Service::next_step(JobId id, Job& job) {
+  ++job.step;
+  ready_.push_back(id);
+}
+
+void Service::fail(JobId id, Job& job, serving::Result result) {
+  job.result = result;
+  ready_.push_back(id);
+}
+
+void Service::finish(Ctx& ctx, JobId id) {
+  Job job = std::move(jobs_.extract(id).mapped());
+  if (job.link) roll_back(ctx, job);
+  if (job.wants_lease) leave_lease(ctx, id);
+  if (job.result == serving::Result::refused && job.has_acted) job.result = serving::Result::failed;
+  const bool is_ok = job.result == serving::Result::ok;
+  if (is_ok) ctx.measure(kResponse, ctx.now() - job.arrived);
+  if (is_ok && !job.is_declined) ctx.add(0, 1);
+  ++(!is_ok ? failed_ : job.is_declined ? declined_ : served_);
+  ctx.send(job.client, serving::Reply{job.request.number, job.result});
+}
+
+WorkQueue& Service::processor(Ctx& ctx) {
+  const auto shared = ctx.use<SharedProcessor>();
+  return shared ? shared->processor() : own_processor_;
+}
+
+std::size_t Service::waiting() const {
+  std::size_t count = admission_.size() + (computing_ > 0 ? computing_ - 1 : 0) + lease_queue_.size() -
+                      (granted_ != 0 ? 1 : 0);
+  for (const auto& [database, pool] : pools_) count += pool.waiting.size();
+  return count;
+}
+
+void Service::badge(const Service& self, Badge& b) {
+  if (self.uses_lease_) {
+    if (self.granted_ != 0) b.value({"lease no.", "concesión n.º"}, self.granted_);
+    else
+      b.value({"lease", "concesión"}, self.lease_queue_.empty() ? Text{"no", "no"} : Text{"waits", "espera"});
+  } else {
+    b.bar({"in progress", "en curso"}, self.jobs_.size(), self.places_);
+    b.count({"load", "carga"}, Value::quantity(Unit::proportion, self.load_.share()));
+  }
+  b.count({"served", "atendidas"}, self.served_);
+}
+
+void Service::observe(Observed<Service>& o) {
+  o.number("requests", [](const Service& s) { return s.jobs_.size(); },
+           {"requests in progress or in the queue", "peticiones en curso o en la cola"});
+  o.number("queue", [](const Service& s) { return s.waiting(); },
+           {"requests that wait for a worker, the processor, a connection or the lease",
+            "peticiones que esperan un trabajador, el procesador, una conexión o la concesión"});
+  o.number(
+      "load", [](const Service& s) { return s.load_.share(); },
+      {"share of the last second in which the processor worked",
+       "parte del último segundo en que trabajó el procesador"},
+      Unit::proportion);
+  o.number("served", [](const Service& s) { return s.served_; },
+           {"requests that ran all of their steps", "peticiones que completaron todos sus pasos"});
+  o.number("declined", [](const Service& s) { return s.declined_; },
+           {"requests that ended at an `at-least` condition",
+            "peticiones que terminaron en una condición `at-least`"});
+  o.number(
+      "refused", [](const Service& s) { return s.refused_; },
+      {"requests refused because the queue was full", "peticiones rechazadas porque la cola estaba llena"});
+  o.number("failed", [](const Service& s) { return s.failed_; },
+           {"requests that failed in a step", "peticiones que fallaron en un paso"});
+  o.number("retried", [](const Service& s) { return s.retried_; },
+           {"retries of calls and transactions", "reintentos de llamadas y transacciones"});
+}
+
+}  // namespace netsplit::microservice
+
+namespace netsplit::protocols {
+ProtocolInfo service() { return describe<microservice::Service>(); }
+}  // namespace netsplit::protocols
