@@ -5,9 +5,10 @@ namespace netsplit::validation {
 const std::vector<Experiment>& experiments() {
   static const std::vector<Experiment> all = [] {
     std::vector<Experiment> collected;
-    for (const auto& group : {link_experiments(), graph_experiments(), detector_experiments(),
-                              swim_experiments(), queue_experiments(), balancing_experiments(),
-                              epidemic_experiments(), quorum_experiments(), partition_experiments()})
+    for (const auto& group :
+         {link_experiments(), graph_experiments(), detector_experiments(), swim_experiments(),
+          queue_experiments(), balancing_experiments(), epidemic_experiments(), quorum_experiments(),
+          partition_experiments(), scaling_experiments()})
       collected.insert(collected.end(), group.begin(), group.end());
     return collected;
   }();

@@ -94,5 +94,6 @@ std::vector<Experiment> balancing_experiments();
 std::vector<Experiment> epidemic_experiments();
 std::vector<Experiment> quorum_experiments();
 std::vector<Experiment> partition_experiments();
+std::vector<Experiment> scaling_experiments();
 
 }  // namespace netsplit::validation
