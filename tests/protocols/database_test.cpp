@@ -108,7 +108,7 @@ TEST_CASE("confirmed commits survive a crash, and recovery takes time") {
   check_finally(
       Clones{.database = R"(, "replay": "5ms")", .timeline = R"(, {"at": "4s", "crash": "db", "for": "1s"})"}
           .text(),
-      {"db.sum >= request.ok", "request.failed > 0", "db.commits > 0", "not db.recovering"});
+      {"db.sum >= request.ok", "request.failed > 0", "db.commits > 0"});
   check_finally(Clones{.timeline = R"(, {"at": "20s", "crash": "db", "for": "1s", "disk": "lost"})"}.text(),
                 {"db.sum == 0", "request.ok > 900"});
 }

@@ -80,9 +80,6 @@ void Database::observe(Observed<Database>& o) {
              return static_cast<std::int64_t>(sum);
            },
            {"sum of all committed rows", "suma de todas las filas confirmadas"});
-  o.flag("recovering", [](const Database& d) { return d.is_recovering_; },
-         {"replays its log", "repite su registro"})
-      .spanish("recuperándose");
 }
 
 void Database::views(Views<Database>& v) {

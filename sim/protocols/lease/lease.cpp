@@ -2,9 +2,16 @@
 
 #include <fmt/format.h>
 
+#include "sim/base/say.hpp"
+
 namespace netsplit {
 
 static_assert(Protocol<Lease>);
+
+namespace {
+constexpr Text kLeaseExpired{"the last holder did not renew it in time",
+                             "el último titular no la renovó a tiempo"};
+}  // namespace
 
 void Lease::Config::fields(Fields<Config>& f) {
   f("heartbeat-timeout", &Config::heartbeat_timeout,
@@ -34,7 +41,7 @@ void Lease::views(Views<Lease>& v) {
 }
 
 void Lease::on_message(Context<Lease>& ctx, NodeId from, const leasing::Acquire& acquire) {
-  const Question question{from, acquire.number};
+  const Question question{from, acquire.number, acquire.is_repeated};
   const Duration work = ctx.work(ctx.config().work);
   if (work == Duration{0} && waiting_.empty()) return answer(ctx, question);
   waiting_.push_back(question);
@@ -51,9 +58,11 @@ void Lease::answer(Context<Lease>& ctx, const Question& question) {
   const bool is_free =
       durable.owner == kNobody || ctx.now() - durable.heard >= ctx.config().heartbeat_timeout;
   const bool granted = is_free || durable.owner == question.asker;
-  if (granted && durable.owner != question.asker) ctx.mark(LeaseGranted{question.asker});
+  if (granted && durable.owner == kNobody) ctx.mark(LeaseGranted{question.asker});
+  else if (granted && durable.owner != question.asker)
+    ctx.mark(LeaseGranted{question.asker}, {.says = say(kLeaseExpired), .causes = {ctx.cause()}});
   if (granted) durable = {question.asker, ctx.now(), durable.fence + 1};
-  else ctx.mark(LeaseRefused{question.asker, durable.owner});
+  else if (!question.is_repeated) ctx.mark(LeaseRefused{question.asker, durable.owner});
   ctx.send(question.asker, leasing::Answer{question.number, granted, granted ? durable.fence : 0});
 }
 

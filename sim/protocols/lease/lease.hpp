@@ -77,6 +77,7 @@ struct Lease {
   struct Question {
     NodeId asker;
     std::uint64_t number = 0;
+    bool is_repeated = false;
   };
   void answer(Context<Lease>& ctx, const Question& question);
   /// In the order in which they came.

@@ -182,7 +182,7 @@ void Service::want_lease(Ctx& ctx, JobId id, Job& job) {
 
 void Service::ask_for_lease(Ctx& ctx) {
   const Peers services = ctx.peers<leasing::Port>();
-  if (!services.empty()) ctx.send(services.front(), leasing::Acquire{++next_});
+  if (!services.empty()) ctx.send(services.front(), leasing::Acquire{++next_, was_refused_});
   ctx.arm(Timer::lease, kAfterLeaseSilence);
 }
 
@@ -198,7 +198,8 @@ void Service::on_message(Ctx& ctx, NodeId from, const leasing::Answer& answer) {
     granted_ = std::max(granted_, answer.fence);
     return;
   }
-  if (!answer.granted) return ctx.arm(Timer::lease, kAfterLeaseRefusal);
+  was_refused_ = !answer.granted;
+  if (was_refused_) return ctx.arm(Timer::lease, kAfterLeaseRefusal);
   granted_ = answer.fence;
   const JobId id = lease_queue_.front();
   ctx.disarm(Timer::lease);
@@ -214,6 +215,7 @@ void Service::leave_lease(Ctx& ctx, JobId id) {
   std::erase(lease_queue_, id);
   if (!was_first) return;
   ctx.disarm(Timer::lease);
+  was_refused_ = false;
   if (granted_ != 0)
     ctx.send(ctx.peers<leasing::Port>().front(), leasing::Release{std::exchange(granted_, 0)});
   first_question_ = next_ + 1;

@@ -219,6 +219,7 @@ struct Service {
   std::uint32_t granted_ = 0;
   /// Answers to earlier questions were meant for another job.
   std::uint64_t first_question_ = 0;
+  bool was_refused_ = false;
 
   std::uint64_t served_ = 0, declined_ = 0, refused_ = 0, failed_ = 0, retried_ = 0;
   /// The value of `refused_` when the last overload began.

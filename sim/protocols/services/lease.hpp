@@ -18,6 +18,9 @@ struct Acquire {
   static constexpr std::string_view spanish = "una petición de concesión|peticiones de concesión";
   /// The sender's own number of the question.
   std::uint64_t number = 0;
+  /// The sender polls after a refusal. Another refusal gets no mark.
+  bool is_repeated = false;
+  static constexpr std::size_t wire_bytes() { return sizeof(number); }
 };
 
 /// I do not need it any more.
