@@ -29,8 +29,8 @@ struct OutageEnds {
   static constexpr std::string_view spanish = "con servicio";
   static constexpr std::string_view ends = "outage";
   static constexpr bool in_fingerprint = false;
-  static constexpr Text says{"requests from {node} succeed again",
-                             "las peticiones de {node} vuelven a atenderse"};
+  static constexpr Text says{"most requests from {node} succeed again",
+                             "vuelve a atenderse la mayoría de las peticiones de {node}"};
   static constexpr Text because{"meanwhile {failed} {failed:request|requests} failed",
                                 "entretanto {failed:falló|fallaron} {failed}"};
   std::uint64_t failed = 0;
