@@ -5,10 +5,8 @@
 #include <QClipboard>
 #include <QCloseEvent>
 #include <QDockWidget>
-#include <QKeyEvent>
 #include <QLabel>
 #include <QLibraryInfo>
-#include <QLineEdit>
 #include <QMenu>
 #include <QMenuBar>
 #include <QMessageBox>
@@ -433,37 +431,6 @@ void MainWindow::retranslate() {
   for (std::size_t i = 0; i < all_panes().size(); ++i)
     pane_exports_[i]->setText(
         desk_.text(sentence::export_picture, std::string(all_panes()[i].title.in(desk_.language()))));
-}
-
-/// Keys move the playhead wherever the focus is, but in a text that is being written; those that no line has
-/// a use for also from there: a presenter's clicker sends Page Down.
-bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
-  if (event->type() != QEvent::ShortcutOverride) return QMainWindow::eventFilter(watched, event);
-  const int key = static_cast<QKeyEvent*>(event)->key();
-  if (qobject_cast<QLineEdit*>(watched) != nullptr) {
-    const bool has_alt = static_cast<QKeyEvent*>(event)->modifiers() == Qt::AltModifier;
-    const bool is_for_all = key == Qt::Key_Escape ||
-                            (has_alt && (key == Qt::Key_End || key == Qt::Key_Home)) ||
-                            (key >= Qt::Key_F1 && key <= Qt::Key_F35) ||
-                            (!is_on_start_page() && (key == Qt::Key_PageDown || key == Qt::Key_PageUp));
-    event->setAccepted(!is_for_all);
-    return is_for_all;
-  }
-  // On the pages of a course, bare keys belong to buttons and lists, not to the run behind them.
-  if (view_ == View::course && static_cast<QKeyEvent*>(event)->modifiers() == Qt::NoModifier &&
-      key != Qt::Key_PageDown && key != Qt::Key_PageUp && (key < Qt::Key_F1 || key > Qt::Key_F35)) {
-    event->accept();
-    return true;
-  }
-  // Lists and labels would take these for themselves; docks that float are still of this window.
-  const auto* widget = qobject_cast<QWidget*>(watched);
-  const bool is_own = widget != nullptr && (widget->window() == this ||
-                                            qobject_cast<const QDockWidget*>(widget->window()) != nullptr);
-  if (is_own && !is_on_start_page() && (key == Qt::Key_Home || key == Qt::Key_End)) {
-    event->ignore();
-    return true;
-  }
-  return QMainWindow::eventFilter(watched, event);
 }
 
 void MainWindow::showEvent(QShowEvent* event) {

@@ -1,0 +1,42 @@
+// Decides whether a key belongs to the window's shortcuts or to the widget that has the focus.
+
+#include <QDockWidget>
+#include <QKeyEvent>
+#include <QLineEdit>
+
+#include "gui/main_window.hpp"
+
+namespace netsplit::gui {
+
+/// Keys move the playhead wherever the focus is, except in a text field. Keys that a text field does not use
+/// work there too, because a presenter's clicker sends Page Down.
+bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
+  if (event->type() != QEvent::ShortcutOverride) return QMainWindow::eventFilter(watched, event);
+  const int key = static_cast<QKeyEvent*>(event)->key();
+  if (qobject_cast<QLineEdit*>(watched) != nullptr) {
+    const bool has_alt = static_cast<QKeyEvent*>(event)->modifiers() == Qt::AltModifier;
+    const bool is_for_all = key == Qt::Key_Escape ||
+                            (has_alt && (key == Qt::Key_End || key == Qt::Key_Home)) ||
+                            (key >= Qt::Key_F1 && key <= Qt::Key_F35) ||
+                            (!is_on_start_page() && (key == Qt::Key_PageDown || key == Qt::Key_PageUp));
+    event->setAccepted(!is_for_all);
+    return is_for_all;
+  }
+  // On the pages of a course, bare keys belong to buttons and lists, not to the run behind them.
+  if (view_ == View::course && static_cast<QKeyEvent*>(event)->modifiers() == Qt::NoModifier &&
+      key != Qt::Key_PageDown && key != Qt::Key_PageUp && (key < Qt::Key_F1 || key > Qt::Key_F35)) {
+    event->accept();
+    return true;
+  }
+  // Lists and labels would take these for themselves; docks that float are still of this window.
+  const auto* widget = qobject_cast<QWidget*>(watched);
+  const bool is_own = widget != nullptr && (widget->window() == this ||
+                                            qobject_cast<const QDockWidget*>(widget->window()) != nullptr);
+  if (is_own && !is_on_start_page() && (key == Qt::Key_Home || key == Qt::Key_End)) {
+    event->ignore();
+    return true;
+  }
+  return QMainWindow::eventFilter(watched, event);
+}
+
+}  // namespace netsplit::gui
