@@ -41,6 +41,7 @@ void Player::record(const std::function<bool()>& keep_going) {
   }
   recorder_.settle();
   if (is_recorded()) session_.observe(nullptr);
+  if (recording().is_over && !recording().failure) bad_reads_ = BadReads(session_.simulation());
 }
 
 Moment Player::at(SimTime t, NodeId selected) {
@@ -142,6 +143,7 @@ Moment Player::moment(NodeId selected) {
   }
   Moment moment = look(session_.simulation(), selected);
   moment.before = std::move(before);
+  bad_reads_.add_to(moment.state_badges, *moment.blueprint, moment.time);
   return moment;
 }
 

@@ -11,6 +11,7 @@
 #include "gui/model/inspection.hpp"
 #include "gui/model/moment.hpp"
 #include "gui/model/recording.hpp"
+#include "gui/model/state_badge_reads.hpp"
 #include "sim/run/session.hpp"
 
 namespace netsplit::gui {
@@ -60,6 +61,7 @@ class Player {
   /// The badges at the landmark that was needed last.
   SimTime landmark_ = kForever;
   std::vector<StateBadge> landmark_badges_;
+  BadReads bad_reads_;
 };
 
 }  // namespace netsplit::gui

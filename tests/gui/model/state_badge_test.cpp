@@ -181,7 +181,7 @@ TEST_CASE("only the side without a quorum shows failed operations") {
   CHECK(sentence_of(badges[2]).find("no quorum") == std::string::npos);
 }
 
-TEST_CASE("a node with an actor and its client shows both, and badges name what lives on a node") {
+TEST_CASE("a badge lists the actors, clients and key ranges of its node") {
   const auto before = badges_at("actors/location", 29s), after = badges_at("actors/location", 70s);
   CHECK(sentence_of(before[0]).starts_with("actor: stock; "));
   CHECK(sentence_of(before[1]) == "actor: none");
@@ -190,6 +190,36 @@ TEST_CASE("a node with an actor and its client shows both, and badges name what 
   CHECK(sentence_of(badges_at("actors/bulkhead", 25s)[0]).find("reports: threads 4/4") != std::string::npos);
   CHECK(sentence_of(badges_at("partitioning/by-letter", 1s)[0]).find("letters: a-f") != std::string::npos);
   CHECK(sentence_of(badges_at("gossip/who-fell", 35s)[0]) == "down: s7");
+}
+
+TEST_CASE("the badges count the bad reads of each client, and their sums are those of the report") {
+  Player player(ToldFile::blueprint("quorum/guarantees", "any copy"));
+  player.record();
+  const auto sum_at = [&](Duration time, const std::string& label) {
+    int sum = 0;
+    for (const StateBadge& badge : player.at(kStart + time).state_badges)
+      for (const BadgeLine& line : badge.lines)
+        if (line.label.en == label) sum += line.value.en == "no" ? 1 : std::stoi(line.value.en);
+    return sum;
+  };
+  // The report has these numbers, and the times of the first bad reads.
+  CHECK(sum_at(60s, "old reads") == 97);
+  CHECK(sum_at(60s, "went back") == 19);
+  CHECK(sum_at(60s, "missed own") == 59);
+  CHECK(sum_at(2s, "old reads") == 0);
+  CHECK(sum_at(45s, "one order") == 0);
+  CHECK(sum_at(46s, "one order") == 1);
+  CHECK(player.at(kStart + 1s).state_badges[0].shape == player.at(kStart + 60s).state_badges[0].shape);
+}
+
+TEST_CASE("a run without bad reads keeps no room for them") {
+  const StateBadge strict = badges_at("quorum/baskets", 90s)[0];
+  CHECK(sentence_of(strict).find("old reads") == std::string::npos);
+  Player sloppy(ToldFile::blueprint("quorum/baskets", "sloppy quorum"));
+  sloppy.record();
+  const StateBadge badge = sloppy.at(kStart + 90s).state_badges[0];
+  CHECK(sentence_of(badge).find("old reads") != std::string::npos);
+  CHECK(badge.shape.lines == strict.shape.lines + 1);
 }
 
 TEST_CASE("the sides of a one-way cut stand apart") {
