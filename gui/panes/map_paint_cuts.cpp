@@ -44,6 +44,27 @@ QPainterPath wave(QPointF from, QPointF to, double height, double length) {
   return path;
 }
 
+/// The parts of a line that lie outside all badges, from its start on. Returns the whole line if no part is
+/// `least` pixels long, because a cut must stay visible.
+std::vector<QLineF> parts_between_badges(const QLineF& line, const MapScene& scene, double least) {
+  std::vector<QRectF> badges;
+  for (std::uint32_t n = 0; n < scene.count(); ++n)
+    if (const QRectF room = scene.badge_room(NodeId{n}); !room.isEmpty()) badges.push_back(room);
+  if (badges.empty()) return {line};
+  std::vector<QLineF> parts;
+  bool was_free = false;
+  const int steps = static_cast<int>(line.length()) + 1;
+  for (int step = 0; step <= steps; ++step) {
+    const QPointF at = line.pointAt(static_cast<double>(step) / steps);
+    const bool is_free = std::ranges::none_of(badges, [&](const QRectF& room) { return room.contains(at); });
+    if (is_free && was_free) parts.back().setP2(at);
+    else if (is_free) parts.emplace_back(at, at);
+    was_free = is_free;
+  }
+  if (std::ranges::none_of(parts, [&](const QLineF& part) { return part.length() >= least; })) return {line};
+  return parts;
+}
+
 /// The wall of a one-way cut between two sets of nodes. `ahead` is the direction that is closed.
 struct OneWayWall {
   QLineF line;
@@ -215,10 +236,14 @@ void MapPainter::draw_frontier() {
 void MapPainter::draw_frontier_names() {
   if (scene_.frontier().empty()) return;
   QStringList names;
+  FaultId named = kNoFault;
   for (const LinkLook& link : scene_.moment().links) {
+    // One cut has thousands of links.
+    if (link.fault == named) continue;
     if (link.kind != LinkLook::Kind::cut ||
         link.fault.index() >= scene_.moment().blueprint->scenario.timeline.size())
       continue;
+    named = link.fault;
     const QString name = desk_.text(fault_title(link.fault, *scene_.moment().blueprint));
     if (!names.contains(name)) names << name;
   }
@@ -292,24 +317,27 @@ void MapPainter::draw_closed_way(QPointF from, QPointF to, bool both_ways, doubl
   const QLineF whole(from, to);
   if (whole.length() < 2 * gap + 4) return;
   const QPointF unit = (to - from) / whole.length(), across(-unit.y(), unit.x());
-  const QPointF a = from + unit * gap, b = to - unit * gap, middle = (a + b) / 2;
-  painter_.setPen(QPen(theme_.bad(), 2.2 * scale_, Qt::DashLine));
-  painter_.setBrush(theme_.bad());
-  painter_.drawLine(a, middle - unit * 5 * scale_);
-  painter_.setPen(QPen(theme_.bad(), 3.2 * scale_));
   const double bar = 9 * scale_;
+  const std::vector<QLineF> parts = parts_between_badges({from + unit * gap, to - unit * gap}, scene_, bar);
+  // The sign of the cut stands in the longest part.
+  const auto longest = std::ranges::max_element(parts, {}, &QLineF::length);
+  const QPointF middle = longest->center(), b = parts.back().p2();
+  const QPen closed(theme_.bad(), 2.2 * scale_, Qt::DashLine);
+  painter_.setBrush(theme_.bad());
+  painter_.setPen(closed);
+  for (auto part = parts.begin(); part != longest; ++part) painter_.drawLine(*part);
+  painter_.drawLine(longest->p1(), middle - unit * 5 * scale_);
+  painter_.setPen(both_ways ? closed : QPen(theme_.bad(), 1.4 * scale_, Qt::DotLine));
+  painter_.drawLine(both_ways ? middle + unit * 5 * scale_ : middle, longest->p2());
+  for (auto part = longest + 1; part != parts.end(); ++part) painter_.drawLine(*part);
+  painter_.setPen(QPen(theme_.bad(), 3.2 * scale_));
   if (both_ways) {
-    painter_.setPen(QPen(theme_.bad(), 2.2 * scale_, Qt::DashLine));
-    painter_.drawLine(middle + unit * 5 * scale_, b);
-    painter_.setPen(QPen(theme_.bad(), 3.2 * scale_));
     painter_.drawLine(middle + (unit + across) * bar * 0.7, middle - (unit + across) * bar * 0.7);
     painter_.drawLine(middle + (unit - across) * bar * 0.7, middle - (unit - across) * bar * 0.7);
     return;
   }
   // The bar that stops it, and a head that shows where it would have gone.
   painter_.drawLine(middle + across * bar, middle - across * bar);
-  painter_.setPen(QPen(theme_.bad(), 1.4 * scale_, Qt::DotLine));
-  painter_.drawLine(middle, b);
   painter_.setPen(QPen(theme_.bad(), 1 * scale_));
   draw_arrow_head(b, -whole.angle(), 11 * scale_);
 }

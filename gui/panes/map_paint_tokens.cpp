@@ -54,7 +54,7 @@ void MapPainter::draw(const MapGesture& gesture) {
   draw_nodes(gesture);
   draw_reasons();
   if (!scene_.is_for_class()) draw_tokens();
-  // Messages pass behind the badges, which must stay readable. A cut link must stay visible.
+  // Messages pass behind the badges, which must stay readable. A cut link leaves them out.
   draw_state_badges();
   if (scene_.badge_layout() != nullptr) draw_closed_ways();
   draw_crowns();

@@ -12,6 +12,8 @@ namespace {
 
 /// The letters of a badge's values, in pixels. A picture for a class has larger ones than a pane.
 constexpr double kLeastBadgeLetters = 13, kLeastProjectedLetters = 18, kMostBadgeLetters = 16;
+/// On a projector, letters of this size are still better than no badges.
+constexpr double kLastProjectedLetters = 15;
 /// Up to this many nodes have their whole names, and are large enough for a class.
 constexpr std::size_t kMostNamedNodes = 12;
 /// Pixels. A small picture is that of a magnified screen, which also magnifies the nodes and letters.
@@ -95,6 +97,10 @@ bool MapScene::place_with_badges(double foot) {
   limits.name_height = is_crowd ? 0 : metrics.height() + 3;
   const std::vector<NodeSet> bands = badge_bands(*blueprint_, shapes, idle_);
   badge_layout_ = lay_out_badges(bands, shapes, limits);
+  if (!badge_layout_ && theme_.projector && !is_crowd) {
+    limits.least_letters = kLastProjectedLetters;
+    badge_layout_ = lay_out_badges(bands, shapes, limits);
+  }
   if (!badge_layout_) return false;
   inner_ = picture;
   scene_line_room_ = QRectF(edge, 0, picture.width(), head);
