@@ -2,9 +2,11 @@
 
 #include <QAction>
 #include <QBuffer>
+#include <QCoreApplication>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QMenu>
+#include <QShowEvent>
 #include <QStatusBar>
 #include <QSvgGenerator>
 
@@ -142,7 +144,12 @@ bool MainWindow::export_pane(const std::string& name, const QString& path) {
   if (shown == nullptr) return false;
   // One that is behind others may be as small as it was made.
   const QSize before = shown->size();
-  if (!shown->isVisible()) shown->resize(before.expandedTo(kOfHidden));
+  if (!shown->isVisible()) {
+    shown->resize(before.expandedTo(kOfHidden));
+    // Some panes follow the run only while they are shown.
+    QShowEvent event;
+    QCoreApplication::sendEvent(shown, &event);
+  }
   const bool as_svg = path.endsWith(QStringLiteral(".svg"), Qt::CaseInsensitive);
   const QByteArray bytes = as_svg ? svg_of(*shown, windowTitle()) : png_of(*shown);
   shown->resize(before);

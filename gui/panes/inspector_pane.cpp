@@ -218,6 +218,14 @@ void InspectorPane::show_reasons() {
   bar->setValue(scrolled);
 }
 
-void InspectorPane::refresh(Change) { fill(); }
+void InspectorPane::refresh(Change change) {
+  // Behind a playing lesson, a line for each node would cost more than the picture does.
+  if (change != Change::moment || isVisible()) fill();
+}
+
+void InspectorPane::showEvent(QShowEvent* event) {
+  Pane::showEvent(event);
+  fill();
+}
 
 }  // namespace netsplit::gui

@@ -27,6 +27,7 @@ class InspectorPane final : public Pane {
 
  protected:
   void refresh(Change change) override;
+  void showEvent(QShowEvent* event) override;
 
  private:
   void fill();

@@ -24,6 +24,8 @@ constexpr Text kStoryBack{"← What happened", "← Qué pasó"};
 
 /// Lines at a time: more are slow to lay out, and nobody reads them.
 constexpr std::size_t kMostBefore = 60, kMostAfter = 40;
+/// Above and below a line together, in pixels.
+constexpr int kLinePadding = 8;
 constexpr QLatin1String kBack("back");
 
 QColor ink_of(Tone tone, const Theme& theme) {
@@ -80,6 +82,13 @@ void StoryPane::show_current() {
 
 bool StoryPane::hides_future() const { return desk().hides_future() || for_class_; }
 
+std::size_t StoryPane::most_before(int text_size) const {
+  if (!desk().is_playing()) return kMostBefore;
+  // While the run plays, each new line scrolls to the end. Lines above the pane would never be seen.
+  const int fitting = height() / (text_size + kLinePadding) + 1;
+  return std::min(kMostBefore, static_cast<std::size_t>(fitting));
+}
+
 void StoryPane::fill() {
   const Lesson* lesson = desk().lesson().get();
   Theme theme = desk().theme();
@@ -92,7 +101,8 @@ void StoryPane::fill() {
       desk().language(),
       theme.text_size(),
       for_class_ && !desk().explanation().what.empty() ? markup_of(desk().explanation(), desk()) : QString(),
-      preface_};
+      preface_,
+      most_before(theme.text_size())};
   if (shown_ == now) return;
   // A better answer to the same question does not take the reader back to the top.
   QScrollBar* const bar = text_->verticalScrollBar();
@@ -120,7 +130,7 @@ QString StoryPane::lines(const Shown& shown) const {
   const auto& lines = shown.lesson->lines;
   if (shown.told == 0 && shown.hides) return note(desk().text(kStoryNothingYet));
   if (lines.empty()) return note(desk().text(kStoryNothing));
-  const std::size_t first = shown.told > kMostBefore ? shown.told - kMostBefore : 0;
+  const std::size_t first = shown.told > shown.most_before ? shown.told - shown.most_before : 0;
   const std::size_t last = shown.hides ? shown.told : std::min(lines.size(), shown.told + kMostAfter);
   QString html;
   if (first != 0) html += note(desk().text(kStoryEarlier, first));

@@ -36,11 +36,14 @@ class StoryPane final : public Pane {
     int size = 0;
     QString answer;
     QString preface;
+    /// The largest number of past lines that are written.
+    std::size_t most_before = 0;
     friend bool operator==(const Shown&, const Shown&) = default;
   };
   void fill();
   void show_current();
   bool hides_future() const;
+  std::size_t most_before(int text_size) const;
   QString lines(const Shown& shown) const;
   void follow(const QUrl& link);
 

@@ -105,6 +105,23 @@ void seeks() {
              events, player.snapshots(), median(times), times[times.size() * 95 / 100]);
 }
 
+/// Plays `length` of the run in real time. Returns the processor time of one picture, in milliseconds.
+double processor_time_while_playing(Desk& desk, Duration length) {
+  int drawn = 0;
+  const QObject counter;
+  QObject::connect(&desk, &Desk::changed, &counter,
+                   [&](Change change) { drawn += change == Change::moment ? 1 : 0; });
+  const SimTime end = desk.now() + length;
+  const std::clock_t before = std::clock();
+  desk.set_speed(1);
+  desk.play(true);
+  while (desk.is_playing() && desk.now() < end)
+    QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+  const double worked = 1000.0 * static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC / drawn;
+  desk.play(false);
+  return worked;
+}
+
 void pictures(bool lesson, const char* file) {
   Desk desk(Language::english);
   MainWindow window(desk);
@@ -116,6 +133,7 @@ void pictures(bool lesson, const char* file) {
   while (!desk.is_settled()) QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
   std::vector<double> times;
   constexpr int kFrames = 240;
+  const SimTime first = desk.now();
   const std::clock_t before = std::clock();
   for (int frame = 0; frame < kFrames; ++frame) {
     QElapsedTimer timer;
@@ -128,9 +146,13 @@ void pictures(bool lesson, const char* file) {
   }
   const double worked = 1000.0 * static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC / kFrames;
   fmt::print(
-      "playing {} nodes, a picture of {:<12}   {:9.1f} ms   (goal 16.7: 60 a second), {:.1f} ms of processor "
+      "stepping {} nodes, a picture of {:<12}  {:9.1f} ms   (goal 16.7: 60 a second), {:.1f} ms of processor "
       "time\n",
       desk.blueprint()->scenario.node_count(), lesson ? "the lesson" : "all panes", median(times), worked);
+  const Duration length = desk.now() - first;
+  desk.seek(first);
+  while (!desk.is_settled()) QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+  fmt::print("  playing, processor time {:29.1f} ms\n", processor_time_while_playing(desk, length));
   if (lesson) return;
   // Each pane by itself, all of it painted anew.
   for (const PaneInfo& info : all_panes()) {

@@ -1,6 +1,9 @@
 // The desk: one run, one playhead, whatever is asked in whatever order.
 
+#include <QTreeWidget>
+
 #include <random>
+#include <string>
 
 #include "gui/panes/inspector_pane.hpp"
 #include "sim/run/simulation.hpp"
@@ -67,6 +70,29 @@ TEST_CASE("a selected expectation is inspected and explained") {
   REQUIRE(w.settle());
   CHECK_FALSE(w.desk.explanation().sentences.empty());
   CHECK_FALSE(w.desk.highlighted().empty());
+}
+
+TEST_CASE("the inspector rests behind a lesson, and has the current state when it is shown again") {
+  OpenWindow w("scenarios/arena/3-2.json");
+  REQUIRE(w.settle());
+  const auto* tree = w.window.pane("inspector")->findChild<QTreeWidget*>();
+  const auto lines_at = [&](int seconds) {
+    w.desk.seek(SimTime{std::chrono::seconds{seconds}});
+    REQUIRE(w.settle());
+    QString lines;
+    for (int i = 0; i < tree->topLevelItemCount(); ++i) lines += tree->topLevelItem(i)->text(1);
+    return lines.toStdString();
+  };
+  w.window.show_lesson(false);
+  const std::string late = lines_at(100), early = lines_at(20);
+  REQUIRE(late != early);
+  w.window.show_lesson(true);
+  lines_at(20);
+  CHECK(lines_at(100) == early);
+  w.window.show_lesson(false);
+  QString shown;
+  for (int i = 0; i < tree->topLevelItemCount(); ++i) shown += tree->topLevelItem(i)->text(1);
+  CHECK(shown.toStdString() == late);
 }
 
 TEST_CASE("while a run plays, each picture is told once, with the state of its instant") {
