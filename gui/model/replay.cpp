@@ -107,7 +107,15 @@ void thin(std::vector<SimTime>& times, std::size_t most) {
   times.resize(most);
 }
 
-/// When to look: a third of the times at what happens to nodes and links, a third at marks, the rest evenly.
+/// The shortest of 1, 2, 5, 10, 20, … microseconds that divides `length` into at most `most` parts.
+Duration round_step(Duration length, std::size_t most) {
+  for (Duration decade = std::chrono::microseconds{1};; decade *= 10)
+    for (const int digit : {1, 2, 5})
+      if (length / (decade * digit) <= static_cast<std::int64_t>(most)) return decade * digit;
+}
+
+/// When to look: up to a third of the times at what happens to nodes and links, up to a third at marks, and
+/// evenly at round times, which people type into links and compare with the window.
 std::vector<SimTime> times_to_look(const Recording& recording, const Replay& replay) {
   const std::size_t nodes = recording.blueprint->scenario.node_count();
   const std::size_t most = std::clamp<std::size_t>(kMostPairs / (nodes * nodes + 1), 24,
@@ -128,11 +136,11 @@ std::vector<SimTime> times_to_look(const Recording& recording, const Replay& rep
   thin(marks, most / 3);
   std::vector<SimTime> times = std::move(faults);
   times.insert(times.end(), marks.begin(), marks.end());
-  const std::size_t evenly = most / 3;
-  const Duration step = (replay.until - replay.from) / static_cast<std::int64_t>(evenly);
-  for (std::size_t i = 0; i < evenly; ++i) times.push_back(replay.from + step * static_cast<std::int64_t>(i));
-  thin(times, most);
-  // A class looks at the badges at each stop, and at the end.
+  const Duration step = round_step(replay.until - replay.from, std::min(most / 2, most - times.size()));
+  times.push_back(replay.from);
+  for (SimTime t = replay.from - (replay.from - kStart) % step; t < replay.until; t += step) add(times, t);
+  // A class looks at the badges where the page opens, at each stop, and at the end.
+  add(times, replay.opening);
   for (const Bookmark& bookmark : replay.bookmarks) add(times, kStart + bookmark.at);
   add(times, replay.until);
   thin(times, times.size());

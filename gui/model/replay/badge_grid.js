@@ -1,6 +1,7 @@
-// Places nodes and their badges in a grid, as gui/model/badge_layout.cpp does. On a small picture, the nodes of a side share a badge.
+// Places nodes and their badges in a grid, as gui/model/badge_layout.cpp does. On a small picture, the nodes of a side share a badge,
+// or each node has only its main values.
 // Sizes are in units of a value's letters.
-const BADGE = { line: 1.5, margin: 0.4, radius: 1.3, tie: 0.6, label: 0.75, entryGap: 0.25, leastEntry: 1.9, cellGap: 0.7, bandGap: 0.4, cutGap: 3.4 };
+const BADGE = { line: 1.5, thinBar: 0.7, margin: 0.4, radius: 1.3, tie: 0.6, label: 0.75, entryGap: 0.25, leastEntry: 1.9, cellGap: 0.7, bandGap: 0.4, cutGap: 3.4 };
 const RIGHT = 0, LEFT = 1, BELOW = 2;
 const MOST_WHOLE_BADGES = 12;
 /// Columns keep badges out of the way of messages. They win if their letters have this share of those of rows.
@@ -8,6 +9,8 @@ const COLUMNS_SHARE = 0.75;
 /// Pixels. On a phone, the legend's button lies over the foot of the picture.
 const LEAST_LETTERS = 11, MOST_LETTERS = 24, GRID_EDGE = 8, BUTTON_FOOT = 22, NAME_HEIGHT = 21, MAIN_LETTERS = 12, MAIN_NODE = 17;
 const MAIN_GAPS = [4, 12, 20, 28, 38, 56, 80];
+/// Rows of main values: the most lines of a badge, and the room between two nodes, two rows and two sides, in pixels.
+const MOST_MAIN_LINES = 4, ROW_GAP = 5, ROW_CUT_GAP = 22;
 /// More nodes show no main values. The width of a main value is measured at so many moments.
 const MOST_MAIN_VALUES = 24, MOST_MEASURED = 60;
 
@@ -16,7 +19,8 @@ const MOST_MAIN_VALUES = 24, MOST_MEASURED = 60;
  * @typedef {{left: number, top: number, width: number, height: number, side: number, nodes: number[]}} BadgeRoom in pixels
  * @typedef {{letters: number, isShort: boolean, isBelow: boolean, hasColumns: boolean, perStrip: number}} GridPlan
  * @typedef {{node: number, side: number, size: Spot, middle: Spot, apart: number}} GridCell
- * @typedef {{letters: number, isShort: boolean, isShared: boolean, places: Spot[], rooms: BadgeRoom[]}} BadgeGrid rooms are by node
+ * @typedef {{letters: number, isShort: boolean, isShared: boolean, mainCount?: number, places: Spot[], rooms: BadgeRoom[]}} BadgeGrid
+ *   rooms are by node. With `mainCount`, a badge has only so many main values, and a thin bar
  * @typedef {{left: number, top: number, width: number, height: number}} Box in pixels
  * @typedef {{count: number, isStacked: boolean, rooms: BadgeRoom[]}} MainValues `count` lines of each badge; rooms are by node
  */
@@ -157,35 +161,104 @@ function sharedGrid(letters, picture) {
   return grid;
 }
 
-/** @returns {BadgeGrid | null} the first that fits, with the largest letters: whole badges, bars alone, or shared tables */
+/**
+ * Breaks the bands into rows. A band joins the row before it if all of it fits there, and a cut lies between two rows.
+ * @param {number[]} widths by node
+ * @param {number} room
+ * @returns {{members: number[], gap: number}[]}
+ */
+function rowsOfBands(widths, room) {
+  const widthOf = (/** @type {number[]} */ members) => members.reduce((sum, node) => sum + widths[node], 0);
+  /** @type {{members: number[], gap: number}[]} */
+  const lines = [];
+  run.badgeBands.forEach((/** @type {number[]} */ band, /** @type {number} */ b) => {
+    if (!band.length) return;
+    const last = lines[lines.length - 1], isAfterCut = b > 0 && !run.badgeBands[b - 1].length;
+    if (last && !isAfterCut && widthOf([...last.members, ...band]) <= room) return void last.members.push(...band);
+    // In a single line, messages would pass through other nodes.
+    const least = band.length === nodes.length && band.length > 2 ? 2 : 1;
+    const fitting = Math.max(1, Math.floor(room / Math.max(...band.map((node) => widths[node]))));
+    const perRow = Math.ceil(band.length / Math.max(least, Math.ceil(band.length / fitting)));
+    for (let i = 0; i < band.length; i += perRow) lines.push({ members: band.slice(i, i + perRow), gap: i === 0 && isAfterCut ? ROW_CUT_GAP : 0 });
+  });
+  return lines;
+}
+
+/**
+ * Rows of nodes, each with its main values below it. All sizes are in pixels.
+ * @param {number} count
+ * @param {number[]} nameWidths
+ * @param {Spot} picture
+ * @returns {BadgeGrid | null} null if it does not fit
+ */
+function mainGrid(count, nameWidths, picture) {
+  const radius = BADGE.radius * MAIN_LETTERS, apart = radius + ROW_GAP;
+  const cells = nodes.map((_, n) => {
+    const [lines, , hasBar] = run.badgeShapes[n], extent = lines ? mainExtent(n, { count, isStacked: false }) : { x: 0, y: 0 };
+    // Slightly narrower letters are better than another row.
+    const third = Math.floor(picture.x / 3) - ROW_GAP, width = extent.x * 0.8 < third ? Math.min(extent.x, third) : extent.x;
+    const height = extent.y && extent.y + hasBar * BADGE.thinBar * MAIN_LETTERS;
+    // The sign of a pause takes the place of the name.
+    const name = nameWidths[n] < 1.5 * radius && !looks[n].items.some((look) => look.status === PAUSED) ? 0 : NAME_HEIGHT;
+    const crown = looks[n].items.some((look) => look.hasCrown) ? 19 : 0;
+    return { width, height, above: radius + crown + (width ? name : 0), below: width ? apart + height : radius + name };
+  });
+  const widths = cells.map(({ width }, n) => Math.max(width, nameWidths[n], 2 * radius + ROW_GAP) + ROW_GAP);
+  const lines = rowsOfBands(widths, picture.x).map(({ members, gap }) => (
+    { members, gap, above: Math.max(...members.map((n) => cells[n].above)), below: Math.max(...members.map((n) => cells[n].below)) }));
+  const spare = (picture.y + ROW_GAP - lines.reduce((sum, { gap, above, below }) => sum + gap + above + below + ROW_GAP, 0)) / lines.length;
+  if (spare < 0 || Math.max(...widths) > picture.x || !cells.some(({ width }) => width)) return null;
+  /** @type {BadgeGrid} */
+  const grid = { letters: MAIN_LETTERS, isShort: true, isShared: false, mainCount: count, places: [], rooms: [] };
+  let top = GRID_EDGE + spare / 2;
+  for (const { members, gap, above, below } of lines) {
+    const between = (picture.x - members.reduce((sum, n) => sum + widths[n], 0)) / members.length, y = top + gap + above;
+    let left = GRID_EDGE + between / 2;
+    for (const n of members) {
+      const x = left + widths[n] / 2, { width, height } = cells[n];
+      grid.places[n] = { x, y };
+      if (width) grid.rooms[n] = { left: x - width / 2, top: y + apart, width, height, side: BELOW, nodes: [n] };
+      left += widths[n] + between;
+    }
+    top = y + below + ROW_GAP + spare;
+  }
+  return grid;
+}
+
+/**
+ * @param {boolean} isShort
+ * @param {number[]} nameWidths
+ * @param {Spot} picture
+ * @returns {BadgeGrid | null} the grid with the largest letters; null if none fits
+ */
+function bestGrid(isShort, nameWidths, picture) {
+  // In a single line, messages would pass through other nodes.
+  const longest = run.badgeBands.length === 1 ? Math.ceil(nodes.length / 2) : Math.max(...run.badgeBands.map((/** @type {number[]} */ band) => band.length));
+  if (!nodes.some((_, n) => badgeExtent(n, isShort).x > 0)) return null;
+  const [columns, rows] = [true, false].map((hasColumns) => {
+    for (let letters = MOST_LETTERS; letters >= LEAST_LETTERS; --letters)
+      for (const isBelow of [false, true])
+        for (let perStrip = longest; perStrip > 0; --perStrip) {
+          const grid = gridOf({ letters, isShort, isBelow, hasColumns, perStrip }, nameWidths, picture);
+          if (grid) return grid;
+        }
+    return null;
+  });
+  return columns && (!rows || columns.letters >= COLUMNS_SHARE * rows.letters) ? columns : rows;
+}
+
+/** @returns {BadgeGrid | null} the first that fits: whole badges, shared tables, main values, or bars alone */
 function chooseGrid() {
   if (!run.badgeBands.length) return null;
   const pen = mapCanvas.getContext("2d"), picture = gridPicture();
   pen.font = nameFont;
   const nameWidths = nodes.map((_, n) => pen.measureText(nameInGrid(n)).width);
-  // In a single line, messages would pass through other nodes.
-  const longest = run.badgeBands.length === 1 ? Math.ceil(nodes.length / 2) : Math.max(...run.badgeBands.map((/** @type {number[]} */ band) => band.length));
-  for (const isShort of [false, true]) {
-    const drawn = nodes.filter((_, n) => badgeExtent(n, isShort).x > 0).length;
-    if (!drawn || (!isShort && drawn > MOST_WHOLE_BADGES)) continue;
-    const [columns, rows] = [true, false].map((hasColumns) => {
-      for (let letters = MOST_LETTERS; letters >= LEAST_LETTERS; --letters)
-        for (const isBelow of [false, true])
-          for (let perStrip = longest; perStrip > 0; --perStrip) {
-            const grid = gridOf({ letters, isShort, isBelow, hasColumns, perStrip }, nameWidths, picture);
-            if (grid) return grid;
-          }
-      return null;
-    });
-    if (columns && (!rows || columns.letters >= COLUMNS_SHARE * rows.letters)) return columns;
-    if (rows) return rows;
-  }
-  const areReplicas = nodes.length <= MOST_WHOLE_BADGES && run.badgeShapes.every((/** @type {number[]} */ [, isTable]) => isTable);
-  for (let letters = MOST_LETTERS; areReplicas && letters >= LEAST_LETTERS; --letters) {
-    const grid = sharedGrid(letters, picture);
-    if (grid) return grid;
-  }
-  return null;
+  const areFew = run.badgeShapes.filter((/** @type {number[]} */ [lines]) => lines).length <= MOST_WHOLE_BADGES;
+  const areReplicas = areFew && run.badgeShapes.every((/** @type {number[]} */ [, isTable]) => isTable);
+  let grid = areFew ? bestGrid(false, nameWidths, picture) : null;
+  for (let letters = MOST_LETTERS; !grid && areReplicas && letters >= LEAST_LETTERS; --letters) grid = sharedGrid(letters, picture);
+  for (let count = MOST_MAIN_LINES; !grid && areFew && count > 0; --count) grid = mainGrid(count, nameWidths, picture);
+  return grid || bestGrid(true, nameWidths, picture);
 }
 
 /**

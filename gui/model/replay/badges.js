@@ -132,13 +132,13 @@ function drawEntries(room, { kind, entries }) {
 /**
  * @param {LineRoom} room
  * @param {BadgeLine} line
- * @param {boolean} withNumber
+ * @param {{height: number, withNumber: boolean}} how
  */
-function drawBar(room, { kind, value, count, places }, withNumber) {
+function drawBar(room, { kind, value, count, places }, { height, withNumber }) {
   const { pen, letters, left, y } = room, ink = kind === LOST_BAR_LINE ? "--bad" : "--ink";
   useBadgeFont(room, true);
   const number = withNumber ? Math.max(writeInBadge(room, pick(value), { x: room.right, width: room.right - left, side: "right", ink }), 1.6 * letters) : 0;
-  const width = room.right - number - left, unit = width / Math.max(places, 1), height = (BADGE.line - 0.4) * letters, top = y - height / 2;
+  const width = room.right - number - left, unit = width / Math.max(places, 1), top = y - height / 2;
   if (kind === LOST_BAR_LINE) {
     pen.strokeStyle = colour(ink);
     pen.setLineDash([5, 3]);
@@ -183,11 +183,14 @@ function drawBadgeLine(room, line) {
  * @param {BadgeLine[]} lines
  * @param {BadgeRoom} room
  * @param {{letters: number, isShort: boolean, from: Spot | null, isDown?: boolean}} how `from`: the node to which a tie leads.
+ *   In a short badge, a bar below its value is thin.
  *   A node that is down shows its last state: grey, in a dashed frame
  */
 function drawBadge(pen, lines, { left, width, side, ...room }, { letters, isShort, from, isDown }) {
   if (!lines.length) return;
-  const margin = (BADGE.margin * letters) / (isShort ? 2 : 1), step = BADGE.line * letters, height = lines.length * step + 2 * margin;
+  const margin = (BADGE.margin * letters) / (isShort ? 2 : 1), isBarAlone = isShort && lines.every(isBarLine);
+  const steps = lines.map((line) => (isShort && !isBarAlone && isBarLine(line) ? BADGE.thinBar : BADGE.line) * letters);
+  const height = steps.reduce((a, b) => a + b, 2 * margin);
   const top = side === BELOW ? room.top : room.top + (room.height - height) / 2;
   pen.save();
   pen.textBaseline = "middle";
@@ -205,10 +208,12 @@ function drawBadge(pen, lines, { left, width, side, ...room }, { letters, isShor
   pen.setLineDash(isDown ? [5, 3] : []);
   pen.strokeRect(left, top, width, height);
   pen.setLineDash([]);
+  let y = top + margin;
   lines.forEach((line, i) => {
-    const lineRoom = { pen, letters, isDown, left: left + margin, right: left + width - margin, y: top + margin + (i + 0.5) * step };
-    if (isBarLine(line)) drawBar(lineRoom, line, isShort);
+    const lineRoom = { pen, letters, isDown, left: left + margin, right: left + width - margin, y: y + steps[i] / 2 };
+    if (isBarLine(line)) drawBar(lineRoom, line, { height: Math.max(steps[i] - 0.4 * letters, 0.5 * letters), withNumber: isBarAlone });
     else drawBadgeLine(lineRoom, line);
+    y += steps[i];
   });
   pen.restore();
 }
@@ -240,16 +245,20 @@ function drawBadges(pen, t) {
   const line = sceneLines.at(t), words = line ? pick(line.says) : "";
   if (element("scene-line").textContent !== words) element("scene-line").textContent = words;
   if (!badgeGrid) return;
-  const { letters, isShort, isShared } = badgeGrid;
+  const { letters, isShort, isShared, mainCount } = badgeGrid;
   badgeGrid.rooms.forEach((room, node) => {
     if (isShared && node !== room.nodes[0]) return;
-    const lines = isShared ? sharedLines(room.nodes, t) : markedLines(node, t).filter((l) => !isShort || isBarLine(l));
+    const all = isShared ? sharedLines(room.nodes, t) : markedLines(node, t), bars = all.filter(isBarLine);
+    const lines = mainCount ? mainLines(all, mainCount) : isShort ? bars : all;
+    // A bar follows the line with its number.
+    const above = mainCount && bars.length ? lines.findIndex((line) => line.value === all[all.indexOf(bars[0]) - 1].value) : -1;
+    if (above >= 0) lines.splice(above + 1, 0, bars[0]);
     drawBadge(pen, lines, room, { letters, isShort, from: isShared ? null : map.places[node], isDown: !isShared && isDownAt(node, t) });
   });
 }
 
 /**
- * The first values of a badge, for a picture without room for all of it. A harm comes second. A row of a table takes its heading.
+ * The first values of a badge, for a picture without room for all of it. Harms are chosen before other values. A row of a table takes its heading.
  * @param {BadgeLine[]} lines
  * @param {number} count
  * @returns {BadgeLine[]}
@@ -257,8 +266,9 @@ function drawBadges(pen, t) {
 function mainLines(lines, count) {
   const values = lines.filter(({ kind }) => kind === VALUE_LINE || kind === COUNT_LINE || kind === HARM_LINE);
   const heading = lines.length && lines[0].kind === HEADING_LINE ? pick(lines[0].label) + " " : "";
-  const harm = values.slice(1).find(({ kind }) => kind === HARM_LINE);
-  return (harm ? [values[0], harm] : values).slice(0, count).map((line) => {
+  const rank = (/** @type {BadgeLine} */ line) => (line === values[0] ? 0 : line.kind === HARM_LINE ? 1 : 2);
+  const chosen = [...values].sort((a, b) => rank(a) - rank(b)).slice(0, count);
+  return values.filter((line) => chosen.includes(line)).map((line) => {
     const label = (line.kind === VALUE_LINE ? heading : "") + pick(line.label);
     return { ...line, label: [label, label], was: ["", ""] };
   });

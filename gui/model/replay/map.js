@@ -26,6 +26,7 @@ function takeMap() {
   placesOnCircle = nodes.length + 0.5 * circle.filter((c) => c.gap).length + (circle.some((c) => c.gap) ? 0.5 : 0);
   map.places.length = 0;
   document.body.classList.toggle("badged", run.badgeShapes.some(([lines, isTable, hasBar]) => isTable || hasBar || (lines && nodes.length > 4)));
+  document.body.classList.toggle("lacks-messages", run.messagesFrom > run.from || run.messagesUntil < run.until);
   mapCanvas.tabIndex = run.badgeShapes.length ? 0 : -1;
 }
 
@@ -253,7 +254,7 @@ function drawNameUnder(pen, i, look, trouble) {
     under += down * 15;
   }
   // Beside main values there is no room for the word of a crown, a cross or a pause.
-  const isCrowded = mainValues && mainValues.rooms[i];
+  const isCrowded = mainValues ? mainValues.rooms[i] : badgeGrid && badgeGrid.mainCount && room;
   const small = [isCrowded ? "" : badge || stateOf(look), trouble].filter((part) => part).join(" · ");
   pen.font = badgeFont;
   if (small) drawWords(pen, small, x, under, badge ? "--ink" : "--dim");
@@ -288,13 +289,14 @@ function drawNameOnRay(pen, i) {
 function drawMap(t, fade) {
   if (!map.width) return;
   const pen = penOf(mapCanvas, map.width, map.height);
+  element("no-messages").hidden = run.messagesFrom <= t && t <= run.messagesUntil;
   const moment = sides.at(t);
   const hasWalls = moment && moment.walls.length > 0;
   if (hasWalls) drawSides(pen, moment);
   drawFlying(pen, t, fade);
-  // Messages pass behind the badges, which must stay readable. A cut link must stay visible.
-  drawBadges(pen, t);
+  // Messages and cut links pass behind the badges, which must stay readable.
   if (hasWalls) drawWalls(pen, moment);
+  drawBadges(pen, t);
   drawMainValues(pen, t);
   const now = looks.map((l) => l.at(t));
   const troubles = hiddenTroublesAt(t);

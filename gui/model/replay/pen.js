@@ -64,9 +64,10 @@ function bars(pen, x, y, r) {
   pen.stroke();
 }
 
-/// A canvas of so many CSS pixels, sharp on any screen.
+/// A canvas of so many CSS pixels, sharp on any screen and on paper.
 function penOf(canvas, width, height) {
-  const scale = Math.min(window.devicePixelRatio || 1, 16000 / Math.max(height, 1));
+  const PRINTED_DOTS = 3, isPrinted = document.documentElement.classList.contains("printed");
+  const scale = Math.min(isPrinted ? PRINTED_DOTS : window.devicePixelRatio || 1, 16000 / Math.max(height, 1));
   const w = Math.round(width * scale), h = Math.round(height * scale);
   if (canvas.width !== w || canvas.height !== h) {
     canvas.width = w;

@@ -284,6 +284,19 @@ function takeRun(data) {
   moveTo(run.opening);
 }
 
+/**
+ * Lays the page out for paper, or for the screen again. Browsers print without another frame, so it draws at once.
+ * @param {boolean} on
+ */
+function showPrinted(on) {
+  document.documentElement.classList.toggle("printed", on);
+  if (on) play(false);
+  palette.clear();
+  showLegends();
+  layOut();
+  draw();
+}
+
 function begin() {
   for (const speed of speeds) element("speed").append(new Option("", String(speed)));
   takeRun(run);
@@ -301,6 +314,8 @@ function begin() {
   new ResizeObserver(layOut).observe(mapCanvas.parentElement);
   window.addEventListener("resize", layOut);
   window.addEventListener("hashchange", readFragment);
+  window.addEventListener("beforeprint", () => showPrinted(true));
+  window.addEventListener("afterprint", () => showPrinted(false));
   still.addEventListener("change", () => play(false));
   beginLive();
   for (const query of ["(prefers-color-scheme: dark)", "(prefers-contrast: more)", "(forced-colors: active)"])

@@ -29,6 +29,31 @@ function wallBetween(a, b, others) {
 const rimOf = (node) => Array.from({ length: 8 }, (_, i) => (
   { x: map.places[node].x + map.node * Math.cos((i * Math.PI) / 4), y: map.places[node].y + map.node * Math.sin((i * Math.PI) / 4) }));
 
+/// A link is drawn in so many straight pieces. It bends aside by one of these distances, in pixels.
+const LINK_PIECES = 24, LINK_BENDS = [0, 25, -25, 50, -50, 75, -75, 100, -100];
+
+/**
+ * The points of a link between two nodes. In a grid it bends around badges and other nodes, so that it stays visible.
+ * @param {number} from
+ * @param {number} to
+ * @param {boolean} mayBend
+ * @returns {Spot[]}
+ */
+function linkBetween(from, to, mayBend) {
+  const a = map.places[from], b = map.places[to], dx = b.x - a.x, dy = b.y - a.y, far = Math.hypot(dx, dy) || 1;
+  const bent = (/** @type {number} */ bend) => Array.from({ length: LINK_PIECES + 1 }, (_, i) => {
+    const share = i / LINK_PIECES, aside = (bend * Math.sqrt(4 * share * (1 - share))) / far;
+    return { x: a.x + dx * share - dy * aside, y: a.y + dy * share + dx * aside };
+  });
+  if (!badgeGrid || !mayBend) return bent(0);
+  const isHidden = (/** @type {Spot} */ { x, y }) => x < 0 || y < 0 || x > map.width || y > map.height ||
+    badgeGrid.rooms.some(({ left, top, width, height }) => left - 3 < x && x < left + width + 3 && top - 3 < y && y < top + height + 3) ||
+    map.places.some((place, n) => n !== from && n !== to && Math.hypot(place.x - x, place.y - y) < map.node + 3);
+  // A straighter link is worth a few hidden pieces.
+  const tried = LINK_BENDS.map((bend) => ({ points: bent(bend), cost: bent(bend).filter(isHidden).length + Math.abs(bend) / 20 }));
+  return tried.reduce((best, other) => (other.cost < best.cost ? other : best)).points;
+}
+
 /// What is to be drawn between the sides of a moment: walls where a line parts them, else links.
 function wallsOf(moment) {
   if (map.walls.has(moment)) return map.walls.get(moment);
@@ -53,7 +78,7 @@ function wallsOf(moment) {
       for (const from of a)
         for (const to of b)
           if (from !== to && (!within || from < to))
-            drawn.push({ kind: wall.kind, link: [map.places[from], map.places[to]], thin: pairs > 12, both });
+            drawn.push({ kind: wall.kind, link: linkBetween(from, to, pairs <= 12), thin: pairs > 12, both });
   }
   map.walls.set(moment, drawn);
   return drawn;
@@ -110,12 +135,10 @@ function drawWalls(pen, moment) {
     }
     if (link) {
       pen.globalAlpha = thin ? 0.5 : 0.8;
-      pen.moveTo(link[0].x, link[0].y);
-      pen.lineTo(link[1].x, link[1].y);
+      for (const { x, y } of link) pen.lineTo(x, y);
       pen.stroke();
       pen.globalAlpha = 1;
-      const [from, to] = link, along = (share) => ({ x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share });
-      if (!both && !thin) drawArrow(pen, along(0.45), along(0.55));
+      if (!both && !thin) drawArrow(pen, link[LINK_PIECES / 2 - 1], link[LINK_PIECES / 2 + 1]);
       continue;
     }
     pen.moveTo(line.x - line.dx, line.y - line.dy);

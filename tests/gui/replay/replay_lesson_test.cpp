@@ -1,6 +1,7 @@
 // The lesson in the page of a run: it halts and asks, judges what is answered, and fits on a phone.
 
 #include <string>
+#include <utility>
 
 #include "tests/gui/replay/page.hpp"
 #include "tests/support/catch.hpp"
@@ -274,6 +275,64 @@ TEST_CASE("a page compares its replicas, and a key opens the badge of one node, 
   CHECK(comes([] {
     return text_of("#voice").find("b — lista: té (nuevo), leche; dinero: 30, antes 70") != std::string::npos;
   }));
+  check_alone(page);
+}
+
+/// Collects the words that the network is drawn with from now on, in `window.written`.
+constexpr const char* kCollectWords = R"js(
+  const pen = document.getElementById("map").getContext("2d"), write = pen.fillText;
+  window.written = new Set();
+  pen.fillText = (words, ...place) => (window.written.add(words), write.call(pen, words, ...place));
+)js";
+
+TEST_CASE("a page has the balances of the window at a round time, and says where it has no messages") {
+  const Page page("bank/new-node.json");
+  browser().resize(1366, 768);
+  browser().open(page.url() + "#lang=en");
+  browser().script(kCollectWords);
+  go_to(50);
+  // The window shows this balance at 50 s.
+  CHECK(browser().script("return String(window.written.has('1474 USD'))") == "true");
+  CHECK(is_shown("#no-messages"));
+  go_to(41);
+  CHECK_FALSE(is_shown("#no-messages"));
+  check_alone(page);
+}
+
+TEST_CASE("badges keep their labels on a phone") {
+  for (const auto& [scenario, label] : {std::pair{"partitioning/by-letter.json", "keys"},
+                                        {"lessons/health-checks.json", "waiting"},
+                                        {"bank/3-2.json", "account 0"}}) {
+    const Page page(scenario);
+    browser().resize(390, 844);
+    browser().open(page.url() + "#lang=en");
+    browser().script(kCollectWords);
+    go_to(29);
+    INFO(scenario);
+    CHECK(browser().script("return [...window.written].join('|')").find(label) != std::string::npos);
+    check_alone(page);
+  }
+  browser().resize(1366, 768);
+}
+
+TEST_CASE("a dark page on a phone prints whole badges on white, without buttons") {
+  const Page page("quorum/baskets.json");
+  browser().resize(390, 844);
+  browser().prefer("prefers-color-scheme", "dark");
+  browser().open(page.url() + "#lang=en&t=45");
+  settle();
+  browser().script(kCollectWords);
+  // The browser prints at once after this event, without another frame.
+  CHECK(browser().script(
+            "dispatchEvent(new Event('beforeprint')); return String(window.written.has('hints'))") == "true");
+  const char* const paper = "return getComputedStyle(document.body).backgroundColor";
+  CHECK(browser().script(paper) == "rgb(255, 255, 255)");
+  CHECK_FALSE(is_shown("#play"));
+  browser().script("dispatchEvent(new Event('afterprint'))");
+  CHECK(browser().script(paper) != "rgb(255, 255, 255)");
+  CHECK(is_shown("#play"));
+  browser().prefer("prefers-color-scheme", "");
+  browser().resize(1366, 768);
   check_alone(page);
 }
 
