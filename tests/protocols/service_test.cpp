@@ -141,7 +141,7 @@ TEST_CASE("mistakes in operations are errors that name the fix") {
   CHECK(mentions(errors(R"("begin")"), R"(has no "commit")"));
   CHECK(mentions(errors(R"("commit")"), R"(has no "begin")"));
   CHECK(mentions(errors(R"("lease")"), "Add a node with the stack"));
-  CHECK(mentions(errors(R"({"cal": {"to": "a"}})"), R"(did you mean "call")"));
+  CHECK(mentions(errors(R"({"calll": {"to": "a"}})"), R"(Did you mean "call")"));
   CHECK(mentions(errors(R"({"call": {"to": "front"}})"), "calls itself without end (front → front)"));
 }
 

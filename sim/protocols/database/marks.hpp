@@ -59,13 +59,13 @@ struct Recovering {
   static constexpr std::string_view name = "recovering";
   static constexpr std::string_view spanish = "recuperación";
   static constexpr Text says{"{node} replays its log and refuses queries",
-                             "{node} repite su registro y rechaza las consultas"};
+                             "{node} reproduce su registro y rechaza las consultas"};
   static constexpr Text because{
       "the log has {commits} {commits:commit|commits} since the last checkpoint",
       "el registro tiene {commits} {commits:transacción|transacciones} desde el último punto de control"};
   std::uint64_t commits = 0;
   static void fields(Fields<Recovering>& f) {
-    f("commits", &Recovering::commits, {"commits to replay", "transacciones que hay que repetir"});
+    f("commits", &Recovering::commits, {"commits to replay", "transacciones que hay que reproducir"});
   }
 };
 
@@ -74,7 +74,7 @@ struct Recovered {
   static constexpr std::string_view spanish = "recuperada";
   static constexpr std::string_view ends = "recovering";
   static constexpr Text says{"{node} accepts queries again", "{node} vuelve a aceptar consultas"};
-  static constexpr Text because{"it has replayed its log", "ha terminado de repetir su registro"};
+  static constexpr Text because{"it has replayed its log", "ha terminado de reproducir su registro"};
 };
 
 }  // namespace netsplit::sql

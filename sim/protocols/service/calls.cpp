@@ -116,7 +116,7 @@ void Service::end_attempt(Ctx& ctx, std::uint64_t number, serving::Result result
 void Service::note_attempt(Ctx& ctx, const OpenCall& call, serving::Result result) {
   using Turn = resilience::Lately::Turn;
   const bool has_failed = result == serving::Result::failed || result == serving::Result::unanswered;
-  const Turn turn = calls_fail_.add(has_failed);
+  const Turn turn = result == serving::Result::refused ? Turn::none : calls_fail_.add(has_failed);
   if (turn == Turn::ends) ctx.mark(CallsSucceed{});
   if (turn == Turn::begins && call.has_reply)
     ctx.mark(CallsFail{call.target},

@@ -58,8 +58,7 @@ struct CallsSucceed {
   static constexpr std::string_view spanish = "llamadas bien";
   static constexpr std::string_view ends = "calls-fail";
   static constexpr Text says{"calls from {node} no longer fail", "ya no fallan las llamadas de {node}"};
-  static constexpr Text because{"the last 64 calls were answered",
-                                "las últimas 64 llamadas han tenido respuesta"};
+  static constexpr Text because{"64 calls have succeeded since the last failure", "64 llamadas han salido bien desde el último fallo"};
 };
 
 inline constexpr Text kStatusesSaid[] = {
@@ -80,13 +79,27 @@ inline constexpr Text kStatusesSaid[] = {
 struct QueryFails {
   static constexpr std::string_view name = "query-fails";
   static constexpr std::string_view spanish = "falla una consulta";
-  static constexpr Text says{"a query of {node} fails", "falla una consulta de {node}"};
+  static constexpr Text says{"{node} cannot complete a query", "{node} no puede completar una consulta"};
   static constexpr Text because{"{status}", "{status}"};
   NodeId database;
   sql::Status status = sql::Status::ok;
   static void fields(Fields<QueryFails>& f) {
     f("database", &QueryFails::database, kDatabaseHelp);
     f.word("status", &QueryFails::status, sql::kStatuses, {"the error", "el error"}).said(kStatusesSaid);
+  }
+};
+
+/// Mark: it declines a request, after 64 that ran all of their steps.
+struct Declines {
+  static constexpr std::string_view name = "declines";
+  static constexpr std::string_view spanish = "deniega";
+  static constexpr Text says{"{node} declines a request", "{node} deniega una petición"};
+  static constexpr Text because{"the value in {table} is below {least}", "el valor de {table} es menor que {least}"};
+  Label table;
+  std::int64_t least = 0;
+  static void fields(Fields<Declines>& f) {
+    f("table", &Declines::table, {"the table", "la tabla"});
+    f("least", &Declines::least, {"the step's `at-least`", "el `at-least` del paso"});
   }
 };
 

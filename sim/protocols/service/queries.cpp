@@ -142,6 +142,8 @@ void Service::end_statement(Ctx& ctx, JobId id, sql::Status status, const sql::C
   }
   const std::int64_t least = least_value_of(job.plan->steps[job.step]);
   job.is_declined = status == sql::Status::unchanged || (least != 0 && cell.value < least);
+  if (job.is_declined && declines_.add(true) == resilience::Lately::Turn::begins)
+    ctx.mark(Declines{statement.row.table, std::max(least, statement.at_least)});
   next_step(id, job);
 }
 
@@ -160,7 +162,7 @@ void Service::fail_statement(Ctx& ctx, JobId id, Job& job, sql::Status status) {
     return ready_.push_back(id);
   }
   if (queries_fail_.add(true) == resilience::Lately::Turn::begins) {
-    if (status == sql::Status::timeout) ctx.missing(link.database, ctx.now() - ctx.config().query_timeout);
+    if (status == sql::Status::timeout && link.database != ctx.self()) ctx.missing(link.database, ctx.now() - ctx.config().query_timeout);
     ctx.mark(QueryFails{link.database, status});
   }
   const sql::Verb verb = link.sent.value_or(sql::Statement{}).verb;

@@ -153,7 +153,10 @@ void Service::finish(Ctx& ctx, JobId id) {
   if (job.result == serving::Result::refused && job.has_acted) job.result = serving::Result::failed;
   const bool is_ok = job.result == serving::Result::ok;
   if (is_ok) ctx.measure(kResponse, ctx.now() - job.arrived);
-  if (is_ok && !job.is_declined) ctx.add(0, 1);
+  if (is_ok && !job.is_declined) {
+    ctx.add(0, 1);
+    declines_.add(false);
+  }
   ++(!is_ok ? failed_ : job.is_declined ? declined_ : served_);
   ctx.send(job.client, serving::Reply{job.request.number, job.result});
 }

@@ -43,7 +43,7 @@ TEST_CASE("at every stop of the lessons that are taught first, all has room on e
     QCoreApplication::processEvents();
     return is_settled;
   };
-  constexpr std::size_t kShelves = 3;
+  constexpr std::size_t kShelves = 4;
   for (std::size_t shelf = 0; shelf < kShelves; ++shelf)
     for (const std::string& name : taught_shelves()[shelf].scenarios) {
       REQUIRE_FALSE(window.open(project_file("scenarios/" + name + ".json"), {}).has_errors());
