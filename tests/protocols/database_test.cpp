@@ -105,10 +105,11 @@ TEST_CASE("group commit shares the disk") {
 }
 
 TEST_CASE("confirmed commits survive a crash, and recovery takes time") {
-  check_finally(
-      Clones{.database = R"(, "replay": "5ms")", .service = R"(, "query-timeout": "100ms")", .timeline = R"(, {"at": "4s", "crash": "db", "for": "1s"})"}
-          .text(),
-      {"db.sum >= request.ok", "request.failed > 0", "db.commits > 0"});
+  check_finally(Clones{.database = R"(, "replay": "5ms")",
+                       .service = R"(, "query-timeout": "100ms")",
+                       .timeline = R"(, {"at": "4s", "crash": "db", "for": "1s"})"}
+                    .text(),
+                {"db.sum >= request.ok", "request.failed > 0", "db.commits > 0"});
   check_finally(Clones{.timeline = R"(, {"at": "20s", "crash": "db", "for": "1s", "disk": "lost"})"}.text(),
                 {"db.sum == 0", "request.ok > 900"});
 }

@@ -58,7 +58,8 @@ struct CallsSucceed {
   static constexpr std::string_view spanish = "llamadas bien";
   static constexpr std::string_view ends = "calls-fail";
   static constexpr Text says{"calls from {node} no longer fail", "ya no fallan las llamadas de {node}"};
-  static constexpr Text because{"64 calls have succeeded since the last failure", "64 llamadas han salido bien desde el último fallo"};
+  static constexpr Text because{"64 calls have succeeded since the last failure",
+                                "64 llamadas han salido bien desde el último fallo"};
 };
 
 inline constexpr Text kStatusesSaid[] = {
@@ -94,7 +95,8 @@ struct Declines {
   static constexpr std::string_view name = "declines";
   static constexpr std::string_view spanish = "deniega";
   static constexpr Text says{"{node} declines a request", "{node} deniega una petición"};
-  static constexpr Text because{"the value in {table} is below {least}", "el valor de {table} es menor que {least}"};
+  static constexpr Text because{"the value in {table} is below {least}",
+                                "el valor de {table} es menor que {least}"};
   Label table;
   std::int64_t least = 0;
   static void fields(Fields<Declines>& f) {

@@ -162,7 +162,8 @@ void Service::fail_statement(Ctx& ctx, JobId id, Job& job, sql::Status status) {
     return ready_.push_back(id);
   }
   if (queries_fail_.add(true) == resilience::Lately::Turn::begins) {
-    if (status == sql::Status::timeout && link.database != ctx.self()) ctx.missing(link.database, ctx.now() - ctx.config().query_timeout);
+    if (status == sql::Status::timeout && link.database != ctx.self())
+      ctx.missing(link.database, ctx.now() - ctx.config().query_timeout);
     ctx.mark(QueryFails{link.database, status});
   }
   const sql::Verb verb = link.sent.value_or(sql::Statement{}).verb;

@@ -40,8 +40,8 @@ struct Service {
   using Serves = List<serving::Replies, serving::Port, sql::Replies, leasing::Replies>;
   using Calls = List<sql::Port, leasing::Port>;
   using MayUse = List<SharedProcessor>;
-  using Marks = List<Overloaded, Relieved, CallsFail, CallsSucceed, QueryFails, Declines, PoolExhausted, PoolFree,
-                     BreakerOpens, BreakerCloses, UnknownOperation>;
+  using Marks = List<Overloaded, Relieved, CallsFail, CallsSucceed, QueryFails, Declines, PoolExhausted,
+                     PoolFree, BreakerOpens, BreakerCloses, UnknownOperation>;
   enum class Timer : std::uint8_t { work, call, retry, breaker, pool, query, lease, lease_timeout, load };
   static constexpr std::string_view timer_names[] = {"work",  "call",  "retry",         "breaker", "pool",
                                                      "query", "lease", "lease-timeout", "load"};
@@ -224,7 +224,8 @@ struct Service {
   std::uint64_t served_ = 0, declined_ = 0, refused_ = 0, failed_ = 0, retried_ = 0;
   /// The value of `refused_` when the last overload began.
   std::uint64_t refused_before_ = 0;
-  resilience::Lately refusals_{1, 0}, declines_{1, 0}, calls_fail_{1, 0}, queries_fail_{1, 0}, pool_waits_{48, 0};
+  resilience::Lately refusals_{1, 0}, declines_{1, 0}, calls_fail_{1, 0}, queries_fail_{1, 0},
+      pool_waits_{48, 0};
   bool has_marked_unknown_ = false, uses_lease_ = false;
   std::uint64_t places_ = 0;
 };
