@@ -178,7 +178,10 @@ void QuestionCard::make_offers(const Bookmark& bookmark) {
   for (const auto& [offer, text] : offers_) offer->setFont(desk().theme().font(size));
   if (wanted == offered_) return wrap_offers();
   offered_ = wanted;
-  for (const auto& [offer, text] : offers_) offer->deleteLater();
+  for (const auto& [offer, text] : offers_) {
+    offer->hide();
+    offer->deleteLater();
+  }
   offers_.clear();
   number_->clear();
   refused_ = {};
