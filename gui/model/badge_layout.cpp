@@ -19,6 +19,8 @@ constexpr double kCellGap = 0.7, kBandGap = 0.4, kCutGap = 3.4;
 constexpr double kColumnsShare = 0.75;
 constexpr std::ptrdiff_t kMostWholeBadges = 12;
 constexpr std::size_t kMostInPairs = 6;
+/// With more groups than this, single nodes with equal stacks share a band.
+constexpr std::size_t kMostSeparateGroups = 4;
 
 /// One way to fill the grid. A strip is a column or a row of cells.
 struct GridPlan {
@@ -144,6 +146,15 @@ bool has_fault_among(const NodeSet& nodes, const Blueprint& blueprint) {
   });
 }
 
+/// Whether two groups are single nodes with the same protocols, such as two kinds of clients.
+bool are_alike_singles(const Group& a, const Group& b) {
+  const auto is_same = [](const StackEntry& x, const StackEntry& y) {
+    return x.protocol->name == y.protocol->name;
+  };
+  return a.count == 1 && b.count == 1 &&
+         std::equal(a.stack.begin(), a.stack.end(), b.stack.begin(), b.stack.end(), is_same);
+}
+
 /// The sides of the first cut that parts the network, in both directions or else in one.
 std::vector<NodeSet> sides_of_cut(const Blueprint& blueprint) {
   std::vector<NodeSet> sides = parting_sides(blueprint);
@@ -216,9 +227,16 @@ std::vector<NodeSet> badge_bands(const Blueprint& blueprint, const std::vector<B
     add(others);
     return bands;
   }
+  const Group* before = nullptr;
   for (const Group& group : blueprint.scenario.groups) {
     const NodeSet nodes = set_difference(nodes_of({group.nodes()}), idle);
     if (nodes.empty()) continue;
+    const Group* const last = std::exchange(before, &group);
+    if (last != nullptr && blueprint.scenario.groups.size() > kMostSeparateGroups &&
+        are_alike_singles(*last, group)) {
+      bands.back().push_back(group.first);
+      continue;
+    }
     // In pairs, so that a cut link does not pass through a third node.
     if (has_badge(nodes.front()) && nodes.size() <= kMostInPairs && has_fault_among(nodes, blueprint)) {
       for (std::size_t i = 0; i < nodes.size(); ++i) {

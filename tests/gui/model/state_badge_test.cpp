@@ -230,6 +230,16 @@ TEST_CASE("the sides of a one-way cut stand apart") {
   CHECK(bands[1].empty());
 }
 
+TEST_CASE("among many groups, single nodes with the same protocols share a band") {
+  const auto blueprint = ToldFile::blueprint("scaling/services", "");
+  const std::vector<BadgeShape> shapes(blueprint->scenario.node_count(), {.lines = 2});
+  const std::vector<NodeSet> bands = badge_bands(*blueprint, shapes, {});
+  CHECK(bands.size() < blueprint->scenario.groups.size());
+  std::size_t nodes = 0;
+  for (const NodeSet& band : bands) nodes += band.size();
+  CHECK(nodes == blueprint->scenario.node_count());
+}
+
 TEST_CASE("a balancer that gets no request stands apart from the other nodes") {
   Player player(ToldFile::blueprint("lessons/scale-out", ""));
   player.record();
