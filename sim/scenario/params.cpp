@@ -14,6 +14,10 @@ namespace {
 
 constexpr Text kParamOfParam{"the value of a param cannot be another param",
                              "el valor de un param no puede ser otro param"};
+constexpr Text kParamInParam{"a param cannot contain another param, so {} stays text",
+                             "un param no puede contener otro param, así que {} se queda como texto"};
+constexpr Text kParamInParamHint{"write the value here, or move this part out of \"params\"",
+                                 "escriba aquí el valor, o saque esta parte de \"params\""};
 constexpr Text kParamUnknown{"there is no param {}", "no existe el parámetro {}"};
 constexpr Text kParamUnknownHint{"declare it in \"params\"", "declárelo en \"params\""};
 constexpr Text kParamTooMuch{"with its params the file has more than {} values",
@@ -41,6 +45,8 @@ class Substitution {
       const bool refers = member.value.is_string() && is_reference(member.value.text());
       if (refers) report(member.value, pointer_to("/params", member.key), say(kParamOfParam), {});
     }
+    for (const JsonMember& member : params.members())
+      if (!member.value.is_string()) warn_of_references(member.value, pointer_to("/params", member.key));
   }
 
   void walk(Json& value, const std::string& pointer) {
@@ -63,8 +69,10 @@ class Substitution {
     return text.size() > 1 && text.front() == '$' && text[1] != '$';
   }
 
-  void report(const Json& at, const std::string& pointer, UserText message, UserText hint) {
+  void report(const Json& at, const std::string& pointer, UserText message, UserText hint,
+              Severity severity = Severity::error) {
     Problem problem;
+    problem.severity = severity;
     problem.file = file_;
     problem.place = at.place();
     if (!problem.place.known() && problem.place.column > 0 && problem.place.column <= flags_.size()) {
@@ -74,6 +82,20 @@ class Substitution {
     problem.message = std::move(message);
     problem.hint = std::move(hint);
     problems_.add(std::move(problem));
+  }
+
+  void warn_of_references(const Json& value, const std::string& pointer) {
+    if (value.is_string()) {
+      if (is_reference(value.text()) && params_.contains(std::string_view(value.text()).substr(1)))
+        report(value, pointer, say(kParamInParam, shown(value.text())), say(kParamInParamHint),
+               Severity::warning);
+    } else if (value.is_array()) {
+      for (std::size_t i = 0; i < value.items().size(); ++i)
+        warn_of_references(value.items()[i], pointer_to(pointer, i));
+    } else if (value.is_object()) {
+      for (const JsonMember& member : value.members())
+        warn_of_references(member.value, pointer_to(pointer, member.key));
+    }
   }
 
   void replace(Json& value, const std::string& pointer) {

@@ -198,6 +198,8 @@ TEST_CASE("a param that is not there, or stands for another, is an error where i
             .find("s.json:1 /network/loss: there is no param \"lost\". Did you mean \"$loss\"?") == 0);
   CHECK(wrong(R"("params": {"a": "$b", "b": 1})")
             .find("/params/a: the value of a param cannot be another param") != std::string::npos);
+  CHECK(wrong(R"("params": {"a": {"uniform": ["1ms", "$b"]}, "b": "2ms"}, "network": {"delay": "$a"})")
+            .find("a param cannot contain another param, so \"$b\" stays text") != std::string::npos);
   CHECK(wrong(R"("params": [1])").find("/params: expected an object, found a list") != std::string::npos);
 }
 
