@@ -98,7 +98,12 @@ std::optional<UserText> other_value(const Judgement& was, const Judgement& is, c
 }
 
 /// Without a repair more requests fail, so it is not to blame for them. Fewer of them may count, though.
-bool helps_requests(const OtherRuns::One& one, bool is_of_requests) { return is_of_requests && !one.toll; }
+/// A `resize` can both help and be to blame, because its nodes are down for a while.
+bool helps_requests(const OtherRuns::One& one, bool is_of_requests, const Blueprint& blueprint) {
+  const bool is_resize = one.fault.index() < blueprint.steps.size() &&
+                         std::holds_alternative<verbs::Resize>(blueprint.step(one.fault).verb);
+  return is_of_requests && !one.toll && !is_resize;
+}
 
 UserText listed_faults(const std::vector<UserText>& faults) {
   UserText all;
@@ -129,7 +134,8 @@ ChainCheck check_chain(const WhyChain& chain, std::vector<FaultId> named, const 
   std::vector<FaultId> causes;
   for (const OtherRuns::One& one : others.runs()) {
     const Verdict verdict = one.judgements[expectation].verdict;
-    if (verdict == Verdict::held && !helps_requests(one, is_of_requests)) causes.push_back(one.fault);
+    if (verdict == Verdict::held && !helps_requests(one, is_of_requests, blueprint))
+      causes.push_back(one.fault);
     if (verdict == Verdict::failed && one.fault == chain.steps.back().fault)
       check.spare = fault_in_sentence(one.fault, blueprint);
   }
@@ -194,7 +200,7 @@ std::vector<UserText> without_each_fault(const Simulation& simulation, std::size
   for (const OtherRuns::One& one : others.runs()) {
     const Judgement& is = one.judgements[expectation];
     if (is.verdict == Verdict::not_reached) continue;
-    if (helps_requests(one, is_of_requests)) {
+    if (helps_requests(one, is_of_requests, simulation.blueprint())) {
       is_any_repair = is_any_repair || is.verdict != was.verdict;
       continue;
     }
