@@ -322,6 +322,7 @@ void LoadBalancer::judge(Ctx& ctx, std::size_t place, bool well, const Because& 
   health.asked = 0;
   if (std::exchange(health.is_new, false)) {
     health.up = well;
+    health.was_never_up = !well;
     return count_up(ctx);
   }
   if (well == health.up) {
@@ -334,7 +335,8 @@ void LoadBalancer::judge(Ctx& ctx, std::size_t place, bool well, const Because& 
   health.contrary = 0;
   health.out_since = ctx.now();
   health.taken_out_in = ctx.cause();
-  if (well) ctx.mark(PutBack{targets_[place].node, in_a_row});
+  if (std::exchange(health.was_never_up, false)) ctx.mark(TakeIn{targets_[place].node, in_a_row});
+  else if (well) ctx.mark(PutBack{targets_[place].node, in_a_row});
   else if (because.says.empty()) ctx.mark(TakeOut{targets_[place].node, in_a_row});
   else ctx.mark(TakeOut{targets_[place].node, in_a_row}, because);
   count_up(ctx);

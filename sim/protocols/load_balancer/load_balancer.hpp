@@ -82,7 +82,7 @@ struct LoadBalancer {
   /// Replies first: what a target leaves unanswered is missing on that port.
   using Serves = List<serving::Replies, serving::Port, visits::Port, visits::Replies, pods::Watch>;
   using Marks = List<TakeOut, PutBack, NoTarget, Sinkhole, serving::RetryStorm, serving::RetriesFade, Panics,
-                     Ejects, EjectionEnds, serving::StackedRetries>;
+                     Ejects, EjectionEnds, serving::StackedRetries, TakeIn>;
   enum class Timer : std::uint8_t { request, report, check, check_timeout, penalty, outliers };
   static constexpr std::string_view timer_names[] = {"request",       "report",  "check",
                                                      "check-timeout", "penalty", "outliers"};
@@ -150,6 +150,8 @@ struct LoadBalancer {
     Ejection ejection;
     /// With `check-first`: its first check has not ended yet.
     bool is_new = false;
+    /// It failed that check and has not been in rotation yet.
+    bool was_never_up = false;
   };
 
   /// A client's request.

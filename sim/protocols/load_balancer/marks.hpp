@@ -41,6 +41,21 @@ struct PutBack {
   }
 };
 
+/// Mark: a target that failed its first check gets requests for the first time.
+struct TakeIn {
+  static constexpr std::string_view name = "take-in";
+  static constexpr std::string_view spanish = "incorpora";
+  static constexpr Text says{"{node} adds {target} to the rotation",
+                             "{node} incorpora a {target} al reparto"};
+  static constexpr Text because = PutBack::because;
+  NodeId target;
+  std::uint32_t checks = 0;
+  static void fields(Fields<TakeIn>& f) {
+    f("target", &TakeIn::target, {"the new target", "el nuevo destino"});
+    f("checks", &TakeIn::checks, {"successful checks", "comprobaciones correctas"});
+  }
+};
+
 /// Mark: the first request that found no target in, after a time in which there was one.
 struct NoTarget {
   static constexpr std::string_view name = "no-target";
