@@ -41,7 +41,39 @@ bool mentions(const std::string& text, const char* part) {
   return text.find(part) != std::string::npos;
 }
 
+/// The table `time` of `front` at the end of the run, with times in milliseconds.
+std::string phases_of(const Shop& shop) {
+  using namespace netsplit;
+  const Simulation run = test::run_text("{" + shop.text() + "}");
+  const Blueprint& blueprint = run.blueprint();
+  const NodeId front{1};
+  const LayerId layer = blueprint.wiring->groups[front.index()].bottom;
+  const ViewInfo& view = blueprint.protocols[layer.index()]->views.at(0);
+  ViewRows rows(view.columns);
+  view.read(run.object(front, layer), rows);
+  std::string text;
+  for (const ViewRows::Row& row : rows.rows())
+    text += fmt::format("{}{} {} {}%; ", row[0].word,
+                        row[1].nodes.empty() ? "" : " " + blueprint.node_name(row[1].nodes.front()),
+                        row[2].number / 1'000'000, row[3].number / 10'000'000'000);
+  return text;
+}
+
 }  // namespace
+
+TEST_CASE("the table of a service divides the time of its requests among work, calls and waits") {
+  CHECK(phases_of({R"({"work": {"takes": "50ms"}}, {"call": {"to": "a1"}}, {"read": {"table": "t"}})",
+                   R"(, "database": "b")"}) == "call a1 100 40%; query b 100 40%; work 50 20%; ");
+  CHECK(
+      phases_of(
+          {R"({"call": {"to": "a1"}}, {"call": {"to": "a1", "parallel": true}}, {"call": {"to": "a2", "parallel": true}})"}) ==
+      "call a1 200 100%; ");
+  const std::string overload = R"("rate": "20/s", "arrivals": "steady")";
+  CHECK(phases_of({R"({"read": {"table": "t"}})", R"(, "database": "b", "pool": 1)", overload})
+            .starts_with("connection b "));
+  CHECK(phases_of({R"({"work": {"takes": "100ms"}})", "", overload}).starts_with("processor "));
+  CHECK(phases_of({R"({"work": {"takes": "100ms"}})", R"(, "workers": 1)", overload}).starts_with("worker "));
+}
 
 TEST_CASE("calls in sequence add up, and parallel calls take as long as the slowest") {
   check_finally(Shop{R"({"call": {"to": "a1"}}, {"call": {"to": "b"}})"}.text(),

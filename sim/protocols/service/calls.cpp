@@ -116,8 +116,10 @@ void Service::end_attempt(Ctx& ctx, std::uint64_t number, serving::Result result
 void Service::note_attempt(Ctx& ctx, const OpenCall& call, serving::Result result) {
   using Turn = resilience::Lately::Turn;
   const bool has_failed = result == serving::Result::failed || result == serving::Result::unanswered;
-  const Turn turn = result == serving::Result::refused ? Turn::none : calls_fail_.add(has_failed);
-  if (turn == Turn::ends) ctx.mark(CallsSucceed{});
+  const Turn turn = result == serving::Result::refused
+                        ? Turn::none
+                        : calls_fail_.try_emplace(call.target, 1, 0).first->second.add(has_failed);
+  if (turn == Turn::ends) ctx.mark(CallsSucceed{call.target});
   if (turn == Turn::begins && call.has_reply)
     ctx.mark(CallsFail{call.target},
              {.says = {std::string(kAnswersWithError.en), std::string(kAnswersWithError.es)},
@@ -144,6 +146,8 @@ void Service::end_call(Ctx& ctx, std::uint64_t number, serving::Result result) {
   Job& job = jobs_.at(call.job);
   if (result != serving::Result::ok && call.may_be_done) result = serving::Result::unanswered;
   job.has_acted = job.has_acted || result != serving::Result::refused;
+  // Parallel calls count for the one that ends last.
+  job.stopwatch.wait_for(Phase::call, call.target);
   // The results are in order of severity.
   if (!step.optional) job.result = std::max(job.result, result);
   if (--job.open_calls == 0) ready_.push_back(call.job);

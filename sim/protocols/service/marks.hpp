@@ -42,7 +42,7 @@ struct Relieved {
   }
 };
 
-/// Mark: an attempt failed or timed out, after 64 attempts in a row that did not.
+/// Mark: an attempt failed or timed out, after 64 successful attempts at the same target.
 struct CallsFail {
   static constexpr std::string_view name = "calls-fail";
   static constexpr std::string_view spanish = "fallan llamadas";
@@ -57,9 +57,12 @@ struct CallsSucceed {
   static constexpr std::string_view name = "calls-succeed";
   static constexpr std::string_view spanish = "llamadas bien";
   static constexpr std::string_view ends = "calls-fail";
-  static constexpr Text says{"calls from {node} no longer fail", "ya no fallan las llamadas de {node}"};
+  static constexpr Text says{"calls from {node} to {target} no longer fail",
+                             "ya no fallan las llamadas de {node} a {target}"};
   static constexpr Text because{"64 calls have succeeded since the last failure",
                                 "64 llamadas han salido bien desde el último fallo"};
+  NodeId target;
+  static void fields(Fields<CallsSucceed>& f) { f("target", &CallsSucceed::target, kTargetHelp); }
 };
 
 inline constexpr Text kStatusesSaid[] = {

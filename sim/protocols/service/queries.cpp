@@ -48,6 +48,7 @@ void Service::query(Ctx& ctx, JobId id, Job& job) {
   if (!job.link) return;
   Link& link = *job.link;
   link.sent = statement;
+  job.stopwatch.wait_for(Phase::query, link.database);
   ctx.send(link.database,
            sql::Query{link.session, link.position, statement, !job.begun_at, job.fence, statement.verb});
   if (ctx.config().query_timeout > Duration{0}) ctx.arm(Timer::query, ctx.config().query_timeout, About{id});
@@ -69,6 +70,7 @@ void Service::borrow(Ctx& ctx, JobId id, Job& job) {
   job.waits_since = ctx.now();
   if (!must_wait) return connect(ctx, id, job, database);
   job.awaited_pool = database;
+  job.stopwatch.wait_for(Phase::connection, database);
   pool.waiting.push_back(id);
   if (config.pool_timeout > Duration{0}) ctx.arm(Timer::pool, config.pool_timeout, About{id});
 }

@@ -45,7 +45,11 @@ void Service::on_message(Ctx& ctx, NodeId from, const serving::Request& request)
     return ctx.send(from, serving::Reply{request.number, serving::Result::failed});
   }
   if (!has_room(ctx)) return ctx.send(from, serving::Reply{request.number, serving::Result::refused});
-  jobs_.emplace(++next_, Job{.client = from, .request = request, .plan = plan->second, .arrived = ctx.now()});
+  jobs_.emplace(++next_, Job{.client = from,
+                             .request = request,
+                             .plan = plan->second,
+                             .arrived = ctx.now(),
+                             .stopwatch = Stopwatch(ctx.now())});
   admission_.push_back(next_);
   drive(ctx);
 }
@@ -116,16 +120,19 @@ void Service::drive(Ctx& ctx) {
 
 void Service::advance(Ctx& ctx, JobId id) {
   Job& job = jobs_.at(id);
+  job.stopwatch.lap(ctx.now());
   if (job.result != serving::Result::ok || job.is_declined || job.step == job.plan->steps.size())
     return finish(ctx, id);
   const auto& step = job.plan->steps[job.step].does;
   if (const auto* work = std::get_if<Work>(&step)) {
     ++computing_;
     const Duration takes = ctx.work(draw(work->takes, ctx.random().unit()));
+    job.stopwatch.work(takes);
     ctx.arm(Timer::work, processor(ctx).add(ctx.now(), takes), About{id});
   } else if (std::holds_alternative<Call>(step)) {
     start_calls(ctx, id, job);
   } else if (std::holds_alternative<TakeLease>(step)) {
+    job.stopwatch.wait_for(Phase::lease);
     want_lease(ctx, id, job);
   } else if (std::holds_alternative<Begin>(step)) {
     job.begun_at = job.step;
@@ -152,7 +159,10 @@ void Service::finish(Ctx& ctx, JobId id) {
   if (job.wants_lease) leave_lease(ctx, id);
   if (job.result == serving::Result::refused && job.has_acted) job.result = serving::Result::failed;
   const bool is_ok = job.result == serving::Result::ok;
-  if (is_ok) ctx.measure(kResponse, ctx.now() - job.arrived);
+  if (is_ok) {
+    ctx.measure(kResponse, ctx.now() - job.arrived);
+    time_spent_.add(job.stopwatch);
+  }
   if (is_ok && !job.is_declined) {
     ctx.add(0, 1);
     declines_.add(false);
@@ -183,6 +193,21 @@ void Service::badge(const Service& self, Badge& b) {
     b.count({"load", "carga"}, Value::quantity(Unit::proportion, self.load_.share()));
   }
   b.count({"served", "atendidas"}, self.served_);
+}
+
+void Service::views(Views<Service>& v) {
+  v.table("time", {"where the time of a successful request goes, since the node's last start",
+                   "en qué se va el tiempo de una petición correcta, desde el último arranque del nodo"})
+      .column("phase", ValueType::word,
+              {"work, or what the request waits for", "el trabajo, o lo que espera la petición"})
+      .column("node", ValueType::nodes,
+              {"the called node or the database", "el nodo llamado o la base de datos"})
+      .column("mean", ValueType::number, {"mean time for each request", "tiempo medio por petición"},
+              Unit::duration)
+      .column("share", ValueType::number,
+              {"share of the time in the service", "parte del tiempo en el servicio"}, Unit::proportion)
+      .keys(2)
+      .rows([](const Service& s, ViewRows& rows) { s.time_spent_.add_rows(rows); });
 }
 
 void Service::observe(Observed<Service>& o) {

@@ -15,6 +15,7 @@
 #include "sim/protocols/resilience/lately.hpp"
 #include "sim/protocols/service/marks.hpp"
 #include "sim/protocols/service/operation.hpp"
+#include "sim/protocols/service/time_spent.hpp"
 #include "sim/protocols/services/lease.hpp"
 #include "sim/protocols/services/processor.hpp"
 #include "sim/protocols/services/serving.hpp"
@@ -84,6 +85,7 @@ struct Service {
     return mistakes_of(config, around);
   }
   static void observe(Observed<Service>& o);
+  static void views(Views<Service>& v);
   static void badge(const Service& self, Badge& b);
 
  private:
@@ -108,6 +110,7 @@ struct Service {
     serving::Request request;
     std::shared_ptr<const Plan> plan;
     LocalTime arrived{};
+    Stopwatch stopwatch{};
     /// The step that is running or runs next.
     std::size_t step = 0;
     serving::Result result = serving::Result::ok;
@@ -210,6 +213,8 @@ struct Service {
   std::map<std::uint64_t, OpenCall> calls_;
   std::map<NodeId, Dependency> dependencies_;
   std::map<NodeId, resilience::CircuitBreaker> breakers_;
+  /// By target, for the marks.
+  std::map<NodeId, resilience::Lately> calls_fail_;
   std::map<NodeId, Pool> pools_;
   std::uint64_t replica_turn_ = 0;
 
@@ -222,10 +227,10 @@ struct Service {
   bool was_refused_ = false;
 
   std::uint64_t served_ = 0, declined_ = 0, refused_ = 0, failed_ = 0, retried_ = 0;
+  TimeSpent time_spent_;
   /// The value of `refused_` when the last overload began.
   std::uint64_t refused_before_ = 0;
-  resilience::Lately refusals_{1, 0}, declines_{1, 0}, calls_fail_{1, 0}, queries_fail_{1, 0},
-      pool_waits_{48, 0};
+  resilience::Lately refusals_{1, 0}, declines_{1, 0}, queries_fail_{1, 0}, pool_waits_{48, 0};
   bool has_marked_unknown_ = false, uses_lease_ = false;
   std::uint64_t places_ = 0;
 };
