@@ -5,6 +5,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/scenario/reading.hpp"
+#include "sim/scenario/sentences.hpp"
 #include "sim/scenario/weather.hpp"
 
 #include <utility>
@@ -14,6 +15,10 @@ namespace {
 
 constexpr Text kStepChurnWithoutTime{"\"up\" and \"down\" are always 0, so no time would pass",
                                      "\"up\" y \"down\" son siempre 0, así que no pasaría el tiempo"};
+constexpr Text kStepSkewSaysNothing{"\"skew\" needs \"drift\", \"step\" or both",
+                                    "\"skew\" necesita \"drift\", \"step\" o ambos"};
+constexpr Text kStepFactorOutOfRange{"the factor must be from {0} to {1}",
+                                     "el factor debe estar entre {0} y {1}"};
 
 /// The fastest calendar of a weather: a year in half a minute.
 constexpr std::int64_t kMostSpeed = 1'000'000;
@@ -50,6 +55,32 @@ std::optional<Verb> read_restart(const StepReading& at) {
   const bool lost = loses_disk(at);
   if (!nodes) return {};
   return verbs::Restart{std::move(*nodes), lost};
+}
+
+std::optional<Verb> read_skew(const StepReading& at) {
+  auto nodes = at.reading.read_nodes(at.value);
+  verbs::Skew skew;
+  const auto drift = at.step.find("drift");
+  const auto step = at.step.find("step");
+  if (drift) skew.drift = at.reading.read_drift(*drift);
+  if (step) skew.step = at.reading.read_time(*step, TimeRules{true, false});
+  if (!drift && !step) at.reading.error(at.value, say(kStepSkewSaysNothing));
+  if (!nodes) return {};
+  skew.nodes = std::move(*nodes);
+  return skew;
+}
+
+std::optional<Verb> read_slow(const StepReading& at) {
+  auto nodes = at.reading.read_nodes(at.value);
+  const auto factor = at.step.find("factor");
+  if (!factor) return {};
+  if (!(*factor)->is_number()) return at.reading.wrong_kind(*factor, sentence::kind_of_number), std::nullopt;
+  constexpr double kLeast = 0.001, kMost = 1e6;
+  const double number = (*factor)->number();
+  if (!(number >= kLeast && number <= kMost))
+    return at.reading.error(*factor, say(kStepFactorOutOfRange, kLeast, kMost)), std::nullopt;
+  if (!nodes) return {};
+  return verbs::Slow{std::move(*nodes), static_cast<std::int64_t>(number * 1000.0 + 0.5)};
 }
 
 std::optional<Verb> read_churn(const StepReading& at) {

@@ -1,6 +1,5 @@
 #pragma once
-// Readers of verbs that do not stand beside their table: of nodes that come and go, of the weather, and of
-// what speaks of a protocol.
+// Readers of the verbs that act on nodes, on the weather and on protocols. verbs.cpp reads those for links.
 
 #include "sim/scenario/verbs.hpp"
 
@@ -10,6 +9,8 @@ std::optional<Verb> read_crash(const StepReading& at);
 std::optional<Verb> read_restart(const StepReading& at);
 std::optional<Verb> read_move(const StepReading& at);
 std::optional<Verb> read_resize(const StepReading& at);
+std::optional<Verb> read_skew(const StepReading& at);
+std::optional<Verb> read_slow(const StepReading& at);
 std::optional<Verb> read_churn(const StepReading& at);
 std::optional<Verb> read_weather(const StepReading& at);
 std::optional<Verb> read_set(const StepReading& at);

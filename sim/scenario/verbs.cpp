@@ -18,10 +18,6 @@ constexpr Text kStepNothingToUndo{"the timeline has no {} to end",
                                   "la línea de tiempo no tiene ningún {} que terminar"};
 constexpr Text kStepWrongUndo{"{0} is a {1}", "{0} es un {1}"};
 constexpr Text kStepWrongUndoHint{"end a {0} with {1}", "termine un {0} con {1}"};
-constexpr Text kStepSkewSaysNothing{"\"skew\" needs \"drift\", \"step\" or both",
-                                    "\"skew\" necesita \"drift\", \"step\" o ambos"};
-constexpr Text kStepFactorOutOfRange{"the factor must be from {0} to {1}",
-                                     "el factor debe estar entre {0} y {1}"};
 constexpr Text kStepWhoseDelay{"\"delay\" is ambiguous here: it may delay the step or the messages",
                                "\"delay\" es ambiguo aquí: puede retrasar el paso o los mensajes"};
 constexpr Text kStepWhoseDelayHint{
@@ -84,32 +80,6 @@ std::optional<Verb> read_undo(const StepReading& at, std::initializer_list<std::
 }
 std::optional<Verb> read_heal(const StepReading& at) { return read_undo<verbs::Heal>(at, {"split", "cut"}); }
 std::optional<Verb> read_release(const StepReading& at) { return read_undo<verbs::Release>(at, {"hold"}); }
-
-std::optional<Verb> read_skew(const StepReading& at) {
-  auto nodes = at.reading.read_nodes(at.value);
-  verbs::Skew skew;
-  const auto drift = at.step.find("drift");
-  const auto step = at.step.find("step");
-  if (drift) skew.drift = at.reading.read_drift(*drift);
-  if (step) skew.step = at.reading.read_time(*step, TimeRules{true, false});
-  if (!drift && !step) at.reading.error(at.value, say(kStepSkewSaysNothing));
-  if (!nodes) return {};
-  skew.nodes = std::move(*nodes);
-  return skew;
-}
-
-std::optional<Verb> read_slow(const StepReading& at) {
-  auto nodes = at.reading.read_nodes(at.value);
-  const auto factor = at.step.find("factor");
-  if (!factor) return {};
-  if (!(*factor)->is_number()) return at.reading.wrong_kind(*factor, sentence::kind_of_number), std::nullopt;
-  constexpr double kLeast = 0.001, kMost = 1e6;
-  const double number = (*factor)->number();
-  if (!(number >= kLeast && number <= kMost))
-    return at.reading.error(*factor, say(kStepFactorOutOfRange, kLeast, kMost)), std::nullopt;
-  if (!nodes) return {};
-  return verbs::Slow{std::move(*nodes), static_cast<std::int64_t>(number * 1000.0 + 0.5)};
-}
 
 std::optional<Verb> read_degrade(const StepReading& at) {
   auto pairs = at.reading.read_links(at.value);
