@@ -23,6 +23,8 @@ constexpr Text kCostSaysNothing{"no price is given", "no se da ningún precio"};
 constexpr Text kCostWithoutZones{
     "the price of bytes depends on zones, but no group has a \"zone\"",
     "el precio de los bytes depende de las zonas, pero ningún grupo tiene \"zone\""};
+constexpr Text kCostInEuros{"netsplit counts prices in USD only", "netsplit solo cuenta precios en USD"};
+constexpr Text kCostInEurosHint{"write a price such as \"0.10USD\"", "escriba un precio como \"0.10USD\""};
 constexpr Text kCostTooDear{"an hour can cost at most {}", "una hora puede costar como mucho {}"};
 
 /// Sums of such prices over all nodes of a run still fit.
@@ -110,6 +112,8 @@ void read_cpu(Reading& reading, const Spot& spot, Group& group) {
 }
 
 Money read_hourly_price(Reading& reading, const Spot& spot) {
+  if (spot->is_string() && spot->text().find("€") != std::string::npos)
+    return reading.error(spot, say(kCostInEuros), say(kCostInEurosHint)), Money{};
   const Money money{reading.read_quantity(spot, Unit::money, false).value_or(0)};
   if (money <= kDearestHour) return money;
   reading.error(spot, say(kCostTooDear, to_text(to_quantity(kDearestHour))));

@@ -15,8 +15,9 @@ constexpr Text kKindOfPriceList{"the name of a price list, or an object of sizes
 constexpr Text kUnknownPriceList{"there is no price list {}", "no existe la lista de precios {}"};
 constexpr Text kEmptyPriceList{"the price list has no size", "la lista de precios no tiene ningún tamaño"};
 constexpr Text kUnknownSize{"the price list has no size {}", "la lista de precios no tiene el tamaño {}"};
-constexpr Text kUnknownSizeHint{"choose one of {0}, or add {1} to \"sizes\" in \"cost\"",
-                                "elija uno de {0}, o añada {1} a \"sizes\" en \"cost\""};
+constexpr Text kUnknownSizeHint{
+    "choose one of {0}, or write a price list with {1}: \"sizes\": {{{1}: {{\"cores\": 2, \"hour\": \"0.1USD\"}}}}",
+    "elija uno de {0}, o escriba una lista de precios con {1}: \"sizes\": {{{1}: {{\"cores\": 2, \"hour\": \"0.1USD\"}}}}"};
 constexpr Text kNoPriceList{"the size {} needs a price list", "el tamaño {} necesita una lista de precios"};
 constexpr Text kNoPriceListHint{
     "add \"cost\": {{\"sizes\": \"aws-m7i\"}}, or \"cost\": {{\"sizes\": {{{0}: {{\"cores\": 2, \"hour\": \"0.1USD\"}}}}}}",

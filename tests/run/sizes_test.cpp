@@ -63,7 +63,8 @@ TEST_CASE("a size that the price list lacks is an error that names the fix") {
   const auto has = [](const std::string& errors, const char* part) {
     return errors.find(part) != std::string::npos;
   };
-  CHECK(has(errors_in(one_server(R"("size": "huge",)")), R"(Choose one of "small", "big", or add "huge")"));
+  CHECK(has(errors_in(one_server(R"("size": "huge",)")),
+            R"(Choose one of "small", "big", or write a price list with "huge")"));
   CHECK(has(errors_in(one_server("", R"({"at": "1s", "resize": "web", "to": "huge"})")),
             R"(has no size "huge")"));
   CHECK(has(errors_in(one_server(R"("size": "big",)", "", "")), "needs a price list"));

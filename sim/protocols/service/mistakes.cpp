@@ -38,8 +38,9 @@ constexpr Text kLacksOperation{
 constexpr Text kNoDatabase{
     "a step queries {}, which has no database. Name the database's node in \"database\", or put the protocol database below service",
     "un paso consulta a {}, que no tiene base de datos. Indique el nodo de la base de datos en \"database\", o ponga el protocolo database debajo de service"};
-constexpr Text kNoTable{"the database of {0} has no table \"{1}\". Add it to \"tables\" there",
-                        "la base de datos de {0} no tiene la tabla \"{1}\". Añádala allí a \"tables\""};
+constexpr Text kNoTable{
+    "the database of {0} has no table \"{1}\", only {2}. Correct the name, or add it to \"tables\" there",
+    "la base de datos de {0} no tiene la tabla \"{1}\", solo {2}. Corrija el nombre, o añádala allí a \"tables\""};
 constexpr Text kBeginTwice{"\"begin\" follows another \"begin\". Add a \"commit\" between them",
                            "un \"begin\" sigue a otro \"begin\". Añada un \"commit\" entre ellos"};
 constexpr Text kNoBegin{"\"commit\" has no \"begin\". Add one before the first statement",
@@ -64,6 +65,15 @@ using Callee = std::pair<NodeId, Label>;
 
 const Label& called_by(const Call& call, const Operation& operation) {
   return call.operation.empty() ? operation.name : call.operation;
+}
+
+/// The names of operations or tables, for a message.
+template <class Named>
+std::string quoted_names(const std::vector<Named>& all) {
+  std::string names;
+  for (const Named& one : all)
+    names.append(names.empty() ? "\"" : ", \"").append(one.name.text()).append("\"");
+  return names.empty() ? "{}" : names;
 }
 
 class Inspection {
@@ -150,7 +160,7 @@ class Inspection {
           add(operation, say(kNoDatabase, deployment_.name(node)));
       } else if (std::none_of(database->tables.begin(), database->tables.end(),
                               [&](const sql::Table& t) { return t.name == table; })) {
-        add(operation, say(kNoTable, deployment_.name(node), table.text()));
+        add(operation, say(kNoTable, deployment_.name(node), table.text(), quoted_names(database->tables)));
       }
     }
   }
@@ -189,10 +199,7 @@ class Inspection {
       return;
     const NodeSet services = services_behind(targets);
     if (std::find(services.begin(), services.end(), own_) == services.end()) return;
-    std::string names;
-    for (const Operation& operation : own)
-      names.append(names.empty() ? "\"" : ", \"").append(operation.name.text()).append("\"");
-    add(say(kLacksOperation, deployment_.name(caller), wanted.text(), names));
+    add(say(kLacksOperation, deployment_.name(caller), wanted.text(), quoted_names(own)));
   }
 
   /// The places that one calls. A whole group calls whole groups, and only if it has no timeout.
