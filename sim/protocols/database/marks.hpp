@@ -58,14 +58,14 @@ struct Fenced {
 struct Recovering {
   static constexpr std::string_view name = "recovering";
   static constexpr std::string_view spanish = "recuperación";
-  static constexpr Text says{"{node} replays its log and refuses queries",
-                             "{node} reproduce su registro y rechaza las consultas"};
+  static constexpr Text says{"{node} recovers its data and refuses queries",
+                             "{node} recupera sus datos y rechaza las consultas"};
   static constexpr Text because{
-      "the log has {commits} {commits:commit|commits} since the last checkpoint",
-      "el registro tiene {commits} {commits:transacción|transacciones} desde el último punto de control"};
+      "it must replay {commits} {commits:commit|commits} from its log",
+      "tiene que rehacer {commits} {commits:transacción|transacciones} de su registro"};
   std::uint64_t commits = 0;
   static void fields(Fields<Recovering>& f) {
-    f("commits", &Recovering::commits, {"commits to replay", "transacciones que hay que reproducir"});
+    f("commits", &Recovering::commits, {"commits to replay", "transacciones que hay que rehacer"});
   }
 };
 
@@ -74,7 +74,7 @@ struct Recovered {
   static constexpr std::string_view spanish = "recuperada";
   static constexpr std::string_view ends = "recovering";
   static constexpr Text says{"{node} accepts queries again", "{node} vuelve a aceptar consultas"};
-  static constexpr Text because{"it has replayed its log", "ha terminado de reproducir su registro"};
+  static constexpr Text because{"it has recovered its data", "ya ha recuperado sus datos"};
 };
 
 }  // namespace netsplit::sql

@@ -71,7 +71,8 @@ struct Failure {
 /// Marks what came of a failure, with the reason that is known.
 template <class Ctx, class M>
 void tell(Ctx& ctx, const M& mark, const Failure& failure) {
-  constexpr Text kErrors{"all answers are errors", "todas las respuestas son errores"};
+  constexpr Text kErrors{"requests are refused or end in an error",
+                         "las peticiones se rechazan o acaban en error"};
   constexpr Text kTooLate{"answers come too late", "las respuestas llegan tarde"};
   if (failure.heard != kNoEvent)
     return ctx.mark(mark, {.says = say(failure.is_error ? kErrors : kTooLate), .causes = {failure.heard}});
