@@ -20,8 +20,9 @@ namespace {
 
 constexpr Text kAllScenarios{"All scenarios", "Todos los escenarios"};
 constexpr Text kHowALessonGoes{
-    "The run stops at each question. Answer it, and then continue with the buttons below the picture or with Page Down.",
-    "La ejecución se detiene en cada pregunta. Responda y continúe con los botones que hay bajo el dibujo, o con Av Pág."};
+    "If the run stops at a question, answer it. Continue with the buttons below the picture or with Page Down.",
+    "Si la ejecución se detiene en una pregunta, respóndala. Continúe con los botones que hay bajo el dibujo, o con Av Pág."};
+constexpr Text kNoQuestionsInLesson{"This lesson has no questions.", "Esta lección no tiene preguntas."};
 constexpr Text kOpenRun{"▶ Watch", "▶ Ver"};
 constexpr Text kBackToResults{"◀ Back to the lesson", "◀ Volver a la lección"};
 constexpr Text kQuestionUnanswerable{"none in this run: {}", "ninguna en esta ejecución: {}"};
@@ -59,10 +60,12 @@ CourseView::CourseView(const Desk& desk, Student& student)
 void CourseView::show_page(Page page, const course::Lesson* lesson) {
   page_ = page;
   if (std::exchange(lesson_, lesson) != lesson) {
+    next_try_ = 0;
     background_.reset();
     quiz_.reset();
     trouble_ = {};
   }
+  if (page == Page::introduction) next_try_ = 0;
   if (page == Page::results) find_answers();
   build();
 }
@@ -77,6 +80,23 @@ void CourseView::go_to_next_lesson() {
   show_page(next != nullptr ? Page::introduction : Page::lessons, next);
 }
 
+void CourseView::go_to_previous_lesson() {
+  const course::Course& course = *student_.course();
+  for (const course::Lesson& earlier : course.lessons) {
+    if (course.after(earlier) != lesson_ || !student_.progress().done.contains(earlier.name)) continue;
+    show_page(Page::results, &earlier);
+    next_try_ = earlier.tries.size();
+    return;
+  }
+  show_page(Page::lessons);
+}
+
+void CourseView::open_try(std::size_t position) {
+  next_try_ = position + 1;
+  const course::Try& further = lesson_->tries[position];
+  Q_EMIT further_run_asked(*lesson_, further.run, further.says);
+}
+
 void CourseView::turn(int by) {
   QScrollBar* bar = verticalScrollBar();
   if (bar->value() != (by > 0 ? bar->maximum() : bar->minimum()))
@@ -89,12 +109,14 @@ void CourseView::turn(int by) {
       break;
     case Page::introduction:
       if (by > 0) Q_EMIT lesson_run_asked(*lesson_);
-      else show_page(Page::lessons);
+      else go_to_previous_lesson();
       break;
     case Page::results:
       // A second press of a clicker must not skip results that are not there yet.
       if (by < 0) Q_EMIT lesson_run_asked(*lesson_);
-      else if (quiz_ || !trouble_.empty()) go_to_next_lesson();
+      else if (!quiz_ && trouble_.empty()) break;
+      else if (next_try_ < lesson_->tries.size()) open_try(next_try_);
+      else go_to_next_lesson();
       break;
     case Page::exercise:
       if (by > 0) go_to_next_lesson();
@@ -189,6 +211,7 @@ void CourseView::find_answers() {
 void CourseView::add_answers(const Sheet& sheet) {
   sheet.text(trouble_);
   if (!quiz_) return;
+  if (quiz_->items.empty()) sheet.text(say(kNoQuestionsInLesson), Sheet::Style::remark);
   const course::Guesses guesses = student_.guesses(*lesson_);
   const auto shown = [&words = quiz_->blueprint->scenario.words](const UserText& text) {
     return course::with_display_names(text, words);
@@ -256,11 +279,10 @@ void CourseView::build_results(const Sheet& sheet) {
   if (!lesson_->takeaway.empty()) right.text(say(course::words::takeaway), Sheet::Style::remark);
   right.text(lesson_->takeaway, Sheet::Style::title);
   if (!lesson_->tries.empty()) right.text(say(course::words::try_this), Sheet::Style::remark);
-  for (const course::Try& further : lesson_->tries) {
+  for (std::size_t i = 0; i < lesson_->tries.size(); ++i) {
     const Sheet row = right.row();
-    row.layout().setStretchFactor(row.text(further.says), 1);
-    row.button(say(kOpenRun),
-               [this, &further] { Q_EMIT further_run_asked(*lesson_, further.run, further.says); });
+    row.layout().setStretchFactor(row.text(lesson_->tries[i].says), 1);
+    row.button(say(kOpenRun), [this, i] { open_try(i); });
   }
   if (lesson_->exercise)
     right.button(say(course::words::exercise), [this] { show_page(Page::exercise, lesson_); });

@@ -26,7 +26,8 @@ class CourseView final : public QScrollArea {
   Page page() const { return page_; }
   /// Shows the introduction; or asks for the run, if the student stopped in it.
   void go_on(const course::Lesson& lesson);
-  /// Page Down (1) and Page Up (-1): scrolls, and at the end of the page goes to the next one.
+  /// Page Down (1) and Page Up (-1): scrolls, and at the end of the page goes to the next one. The results
+  /// lead through the further runs first.
   void turn(int by);
 
  Q_SIGNALS:
@@ -48,11 +49,16 @@ class CourseView final : public QScrollArea {
   void find_answers();
   void save_answers();
   void go_to_next_lesson();
+  /// Shows the results of the lesson before, if it is done, and otherwise all lessons.
+  void go_to_previous_lesson();
+  void open_try(std::size_t position);
 
   const Desk& desk_;
   Student& student_;
   Page page_ = Page::lessons;
   const course::Lesson* lesson_ = nullptr;
+  /// The further run of `lesson_` that Page Down opens next.
+  std::size_t next_try_ = 0;
   /// The questions of `lesson_`, or why they are not known. Both are empty until the run is over.
   std::optional<course::Quiz> quiz_;
   UserText trouble_;

@@ -55,7 +55,7 @@ constexpr std::pair<std::string_view, Text> kSyllabusTexts[] = {
     {"found", {"Lessons found: {0}", "Lecciones encontradas: {0}"}},
     {"questionOf", {"Question {0} of {1}: {2}", "Pregunta {0} de {1}: {2}"}},
     {"results", {"Results", "Resultados"}},
-    {"backToResults", {"Back to the results", "Volver a los resultados"}},
+    {"backToResults", {"Back to the lesson", "Volver a la lección"}},
     {"right", {"right", "correcta"}},
     {"wrong", {"wrong", "incorrecta"}},
     {"tooLow", {"too low", "por debajo"}},

@@ -29,7 +29,9 @@ function courseLink(className, words, address) {
 /** @type {(route?: Record<string, string>) => string} */
 const startPage = (route) => progress.link("index.html", route);
 const afterLesson = () => startPage(lesson.next ? { lesson: lesson.next.name } : {});
-const resultsOfLesson = () => progress.link(lesson.address, { open: "results" });
+const resultsOfLesson = () => progress.link(lesson.address, { open: "results", tried: String(lesson.tryNumber) });
+/** The try that Page Down opens from the results: the one after the try that led back to them. Undefined after the last, and after "all". */
+const nextTry = course && lesson.tries[Number(progress.takeFromAddress("tried"))];
 
 function keepWork() {
   clearTimeout(keeping.timer);
@@ -79,7 +81,8 @@ function followCourse(t) {
 }
 
 /** The Next button at the end of the run. */
-const onwardWords = () => courseText(lesson.tryNumber || !areResultsOpen() ? "toResults" : lesson.next ? "nextLesson" : "allLessons");
+const onwardWords = () => courseText(
+  lesson.tryNumber ? "backToResults" : !areResultsOpen() ? "toResults" : nextTry ? "tryThis" : lesson.next ? "nextLesson" : "allLessons");
 
 /**
  * Leads a presenter's clicker beyond the ends of the run.
@@ -91,6 +94,7 @@ function leaveRun(by) {
   if (!isOutside) return false;
   if (lesson.tryNumber) location.href = resultsOfLesson();
   else if (areResultsOpen() === by < 0) openResults(by > 0);
+  else if (by > 0 && nextTry) location.href = progress.link(nextTry.address, { open: "start" });
   else location.href = by > 0 ? afterLesson() : startPage({ lesson: lesson.name });
   return true;
 }

@@ -156,7 +156,7 @@ function press(event) {
   event.preventDefault();
   const earlier = isExercise ? lesson : course.lessons[lesson.number - 2];
   if (event.key === "PageDown") element("onward").click();
-  else location.href = earlier && progress.isDone(earlier.name) ? resultsOf(earlier) : progress.link("");
+  else location.href = earlier && progress.isDone(earlier.name) ? progress.link(earlier.address, { open: "results", tried: "all" }) : progress.link("");
 }
 
 function begin() {

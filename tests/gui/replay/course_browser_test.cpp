@@ -62,7 +62,7 @@ void check_quiet() {
 
 using namespace course_browser_test;
 
-TEST_CASE("Page Down leads through introduction, run and results to the next lesson") {
+TEST_CASE("Page Down leads through introduction, run, results and further runs to the next lesson") {
   const Site site("clicker");
   site.open();
   CHECK(has(seen(".place"), "0 of 2 lessons done"));
@@ -81,9 +81,13 @@ TEST_CASE("Page Down leads through introduction, run and results to the next les
   CHECK(has(seen(".claims"), "true with conditions"));
 
   // The first try has the run of the second lesson.
-  browser().click(".tries a");
+  page_down();
   REQUIRE(shows("#trying", "Wait longer."));
   CHECK(seen("#title") == "1 The cut");
+  browser().click("#trying a");
+  REQUIRE(shows("#results .heading", "2 Patience"));
+  page_down();
+  REQUIRE(shows("#trying", "Wait less."));
   browser().click("#trying a");
   REQUIRE(shows("#results .heading", "2 Patience"));
   page_down();

@@ -66,7 +66,7 @@ struct OpenCourse {
 
 using namespace course_window_test;
 
-TEST_CASE("a clicker goes through a lesson to its results and on to the next lesson") {
+TEST_CASE("a clicker goes through a lesson, its results and its further runs to the next lesson") {
   OpenCourse c;
   CHECK(c.says(QStringLiteral("0 of 2 lessons done")));
   c.page_down();
@@ -80,6 +80,18 @@ TEST_CASE("a clicker goes through a lesson to its results and on to the next les
   const QLabel* takeaway = c.find<QLabel>(QStringLiteral("Silence is <b>not</b> death."));
   REQUIRE(takeaway != nullptr);
   CHECK(takeaway->textFormat() == Qt::PlainText);
+  const std::size_t tries = c.window.findChild<Student*>()->course()->find("cut")->tries.size();
+  REQUIRE(tries > 0);
+  for (std::size_t i = 0; i < tries; ++i) {
+    c.page_down();
+    REQUIRE(c.window.shows_lesson());
+    if (i == 0) CHECK(c.desk.blueprint()->scenario.variant == "patient");
+    for (int press = 0; press < 5 && c.window.shows_lesson(); ++press) c.page_down();
+  }
+  c.page_down();
+  CHECK(c.says(QStringLiteral("Builds on: 1 The cut")));
+  QTest::keyClick(&c.window, Qt::Key_PageUp);
+  CHECK(c.says(QStringLiteral("Will b suspect a?")));
   c.page_down();
   CHECK(c.says(QStringLiteral("Builds on: 1 The cut")));
   c.press(QStringLiteral("All lessons"));
