@@ -332,10 +332,15 @@ void QuestionCard::show_earlier(const Bookmark& bookmark) {
     if (&before == &bookmark) break;
     const QString verdict = verdict_of(before);
     if (verdict.isEmpty()) continue;
-    lines << QStringLiteral("• ") + desk().text(before.question->text) + QLatin1Char(' ') + verdict;
+    lines << QStringLiteral("<p style='margin:0 0 6px 0'>%1 <b>%2</b></p>")
+                 .arg(desk().text(before.question->text).toHtmlEscaped(), verdict.toHtmlEscaped());
   }
   if (!is_at_end()) lines = lines.mid(std::max<qsizetype>(0, lines.size() - kMostEarlier));
-  earlier_->setText(lines.join(QLatin1Char('\n')));
+  // At the end, the answers replace the note of an earlier stop.
+  if (is_at_end() && !lines.isEmpty() && !bookmark.question && kStart + bookmark.at < desk().now())
+    says_->hide();
+  earlier_->setTextFormat(Qt::RichText);
+  earlier_->setText(lines.join(QString()));
   earlier_->setVisible(!lines.isEmpty());
 }
 

@@ -9,7 +9,7 @@ namespace netsplit::gui {
 namespace {
 
 // In units of a badge's letters.
-constexpr double kTableWidth = 11.5, kValuesWidth = 9.5, kShortWidth = 5.5;
+constexpr double kTableWidth = 11.5, kValuesWidth = 9.5, kMainWidth = 8.5, kShortWidth = 5.5;
 /// Above and below a node, for its crown.
 constexpr double kCrownRoom = 0.9;
 constexpr double kCellGap = 0.7, kBandGap = 0.4, kCutGap = 3.4;
@@ -22,10 +22,16 @@ constexpr std::size_t kMostInPairs = 6;
 /// With more groups than this, single nodes with equal stacks share a band.
 constexpr std::size_t kMostSeparateGroups = 4;
 
+/// Which badges are below their nodes: those of strips with one cell, those of strips with room for it, or
+/// all.
+enum class Below : std::uint8_t { single, roomy, all };
+
 /// One way to fill the grid. A strip is a column or a row of cells.
 struct GridPlan {
   double letters = 0;
-  bool is_short = false, is_below = false, has_columns = false;
+  BadgeForm form = BadgeForm::whole;
+  Below below = Below::single;
+  bool has_columns = false;
   std::size_t per_strip = 1;
 };
 
@@ -65,8 +71,9 @@ class BadgeGrid {
     }
     for (std::size_t s = 0; s < strips_.size(); ++s) {
       GridStrip& strip = strips_[s];
+      const BadgeSide side = side_in(s);
       for (GridCell& cell : strip.cells) {
-        cell = cell_of(cell.node, side_in(s));
+        cell = cell_of(cell.node, side);
         strip.across = std::max(strip.across, plan.has_columns ? cell.size.x : cell.size.y);
         strip.along += plan.has_columns ? cell.size.y : cell.size.x;
       }
@@ -79,8 +86,7 @@ class BadgeGrid {
   /// Spreads the room that is left evenly between the strips, and between the cells of each.
   BadgeLayout layout() const {
     const double letters = plan_.letters, spare = (room_.x - needed_.x) / static_cast<double>(strips_.size());
-    BadgeLayout made{letters, radius_ * letters, plan_.is_short,
-                     std::vector<BadgeLayout::Place>(shapes_.size())};
+    BadgeLayout made{letters, radius_ * letters, plan_.form, std::vector<BadgeLayout::Place>(shapes_.size())};
     double across = spare / 2;
     // Single nodes zigzag, so that messages do not pass through the one in the middle.
     const bool zigzags = strips_.size() > 2 && strips_.size() == shapes_.size();
@@ -105,15 +111,20 @@ class BadgeGrid {
  private:
   /// In columns, badges point away from the middle, where the messages travel.
   BadgeSide side_in(std::size_t strip) const {
-    if (plan_.is_below) return BadgeSide::below;
+    if (plan_.below == Below::all) return BadgeSide::below;
     if (!plan_.has_columns || strips_.size() == 1) return BadgeSide::right;
     if (strips_[strip].cells.size() == 1) return BadgeSide::below;
+    if (plan_.below == Below::roomy) {
+      double height = 0;
+      for (const GridCell& cell : strips_[strip].cells) height += cell_of(cell.node, BadgeSide::below).size.y;
+      if (height <= room_.y) return BadgeSide::below;
+    }
     return strip < strips_.size() / 2 ? BadgeSide::left : BadgeSide::right;
   }
 
   GridCell cell_of(NodeId node, BadgeSide side) const {
     const double name = limits_.name_widths.empty() ? 0 : limits_.name_widths[node.index()] / plan_.letters;
-    const Point badge = badge_extent(shapes_[node.index()], plan_.is_short);
+    const Point badge = badge_extent(shapes_[node.index()], plan_.form);
     const Point half{std::max(radius_ + badge_size::tie / 2, name / 2),
                      radius_ + std::max(kCrownRoom, limits_.name_height / plan_.letters)};
     const double apart = std::max(radius_ + badge_size::tie, side == BadgeSide::below ? 0 : half.x);
@@ -166,17 +177,17 @@ std::vector<NodeSet> sides_of_cut(const Blueprint& blueprint) {
 }
 
 /// The grid with the largest letters. Long strips come before short ones.
-std::optional<BadgeLayout> best_grid(bool is_short, bool has_columns, const std::vector<NodeSet>& bands,
+std::optional<BadgeLayout> best_grid(BadgeForm form, bool has_columns, const std::vector<NodeSet>& bands,
                                      const std::vector<BadgeShape>& shapes, const BadgeLimits& limits) {
   std::size_t longest = 0;
   for (const NodeSet& band : bands) longest = std::max(longest, band.size());
   // In a single line, messages would pass through other nodes.
   if (bands.size() == 1) longest = (longest + 1) / 2;
   for (auto letters = static_cast<int>(limits.most_letters); letters >= limits.least_letters; --letters)
-    for (const bool is_below : {false, true})
+    for (const Below below : {Below::single, Below::all, Below::roomy})
       for (std::size_t per_strip = longest; per_strip > 0; --per_strip) {
         const BadgeGrid grid(bands, shapes, limits,
-                             {static_cast<double>(letters), is_short, is_below, has_columns, per_strip});
+                             {static_cast<double>(letters), form, below, has_columns, per_strip});
         if (grid.fits()) return grid.layout();
       }
   return {};
@@ -184,9 +195,12 @@ std::optional<BadgeLayout> best_grid(bool is_short, bool has_columns, const std:
 
 }  // namespace
 
-Point badge_extent(const BadgeShape& shape, bool is_short) {
-  if (shape.lines == 0 || (is_short && !shape.has_bar)) return {0, 0};
-  if (is_short) return {kShortWidth, badge_size::line + badge_size::margin};
+Point badge_extent(const BadgeShape& shape, BadgeForm form) {
+  if (shape.lines == 0 || (form == BadgeForm::bar && !shape.has_bar)) return {0, 0};
+  if (form == BadgeForm::bar) return {kShortWidth, badge_size::line + badge_size::margin};
+  if (form != BadgeForm::whole)
+    return {kMainWidth, static_cast<double>(std::min(shape.lines, main_values(form))) * badge_size::line +
+                            (shape.has_bar ? badge_size::thin_bar : 0) + badge_size::margin};
   return {shape.is_table ? kTableWidth : kValuesWidth,
           static_cast<double>(shape.lines) * badge_size::line + 2 * badge_size::margin};
 }
@@ -255,12 +269,16 @@ std::vector<NodeSet> badge_bands(const Blueprint& blueprint, const std::vector<B
 
 std::optional<BadgeLayout> lay_out_badges(const std::vector<NodeSet>& bands,
                                           const std::vector<BadgeShape>& shapes, const BadgeLimits& limits) {
-  for (const bool is_short : {false, true}) {
+  // A table of entries has no main values.
+  const bool has_tables = std::ranges::any_of(shapes, &BadgeShape::is_table);
+  for (const BadgeForm form :
+       {BadgeForm::whole, BadgeForm::two_values, BadgeForm::one_value, BadgeForm::bar}) {
+    if (form > limits.shortest || (has_tables && main_values(form) != 0)) continue;
     const auto drawn = std::ranges::count_if(
-        shapes, [&](const BadgeShape& shape) { return badge_extent(shape, is_short).x > 0; });
-    if (drawn == 0 || (!is_short && drawn > kMostWholeBadges)) continue;
-    auto columns = best_grid(is_short, true, bands, shapes, limits),
-         rows = best_grid(is_short, false, bands, shapes, limits);
+        shapes, [&](const BadgeShape& shape) { return badge_extent(shape, form).x > 0; });
+    if (drawn == 0 || (form != BadgeForm::bar && drawn > kMostWholeBadges)) continue;
+    auto columns = best_grid(form, true, bands, shapes, limits),
+         rows = best_grid(form, false, bands, shapes, limits);
     if (columns && (!rows || columns->letters >= kColumnsShare * rows->letters)) return columns;
     if (rows) return rows;
   }

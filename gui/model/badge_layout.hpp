@@ -14,18 +14,25 @@ namespace netsplit::gui {
 
 /// Sizes in units of BadgeLayout::letters.
 namespace badge_size {
-inline constexpr double line = 1.5, margin = 0.4, radius = 1.3, tie = 0.6;
+inline constexpr double line = 1.5, margin = 0.4, radius = 1.3, tie = 0.6, thin_bar = 0.7;
 }
 
 enum class BadgeSide : std::uint8_t { right, left, below };
+
+/// How much of each badge is drawn. Main values (main_lines()) have their labels, and a thin bar.
+enum class BadgeForm : std::uint8_t { whole, two_values, one_value, bar };
+
+/// The number of main values. 0 for the other forms.
+constexpr std::size_t main_values(BadgeForm form) {
+  return form == BadgeForm::two_values ? 2 : form == BadgeForm::one_value ? 1 : 0;
+}
 
 struct BadgeLayout {
   /// The height of a value's letters, in pixels.
   double letters = 0;
   /// In pixels.
   double radius = 0;
-  /// Only bars are drawn, without their other lines.
-  bool is_short = false;
+  BadgeForm form = BadgeForm::whole;
   struct Place {
     /// The middle of the node, in pixels.
     Point at{0, 0};
@@ -38,7 +45,7 @@ struct BadgeLayout {
 };
 
 /// The width and the height of a badge, in units of BadgeLayout::letters. 0 if it is not drawn.
-Point badge_extent(const BadgeShape& shape, bool is_short);
+Point badge_extent(const BadgeShape& shape, BadgeForm form);
 
 /// The groups that neither send nor get a message in the whole run. Empty until the run is recorded, and if
 /// all do so. O(messages).
@@ -58,9 +65,11 @@ struct BadgeLimits {
   /// The height of a node's name, and its width by NodeId. Empty if names stand inside their nodes.
   double name_height = 0;
   std::vector<double> name_widths{};
+  /// The shortest form that may be used.
+  BadgeForm shortest = BadgeForm::bar;
 };
 
-/// Tries whole badges if at most 12 nodes have one, and then bars alone. Returns nothing if neither fits.
+/// Uses the first form that fits. If more than 12 nodes have a badge, only bars are tried.
 /// `shapes` are by NodeId. O(n²).
 std::optional<BadgeLayout> lay_out_badges(const std::vector<NodeSet>& bands,
                                           const std::vector<BadgeShape>& shapes, const BadgeLimits& limits);

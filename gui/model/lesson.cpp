@@ -11,6 +11,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/shown_name.hpp"
 #include "sim/batch/harm.hpp"
+#include "sim/run/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/fault_text.hpp"
 #include "sim/story/words.hpp"
@@ -46,6 +47,23 @@ bool is_titled_deed(FaultId fault, const Blueprint& blueprint) {
          (std::holds_alternative<verbs::Do>(step.verb) || std::holds_alternative<verbs::Set>(step.verb));
 }
 
+/// The nodes and the rate that a `set` step gives them: "users: 16/s". Empty for other steps.
+UserText new_rate(FaultId fault, const Blueprint& blueprint) {
+  const auto* const set = std::get_if<verbs::Set>(&blueprint.step(fault).verb);
+  const NodeSet& nodes = blueprint.steps[fault.index()].nodes;
+  if (set == nullptr || set->format || set->one_by_one || nodes.empty()) return {};
+  for (const StackEntry& entry :
+       blueprint.scenario.groups[blueprint.group_of[nodes.front().index()].index()].stack) {
+    if (entry.name != set->layer) continue;
+    const Value value = to_value(entry.protocol->parameters[set->field], set->value, blueprint);
+    if (value.type != ValueType::number || value.unit != Unit::rate) return {};
+    return say(kFaultLine, short_nodes(nodes, blueprint),
+               UserText{words_of(value, blueprint, Language::english),
+                        words_of(value, blueprint, Language::spanish)});
+  }
+  return {};
+}
+
 /// `blueprint` marks the names of nodes.
 Line line_of(const Happening& happening, const Recording& recording, const Story& story,
              const Blueprint& blueprint) {
@@ -59,7 +77,8 @@ Line line_of(const Happening& happening, const Recording& recording, const Story
     const UserText command =
         command_sentence(happening.fault, blueprint, story.occurrence_of(happening.fault, happening.time));
     if (is_titled_deed(happening.fault, blueprint)) {
-      line.because = joined(command.empty() ? happening.says : command, "; ", line.because);
+      const UserText deed = command.empty() ? new_rate(happening.fault, blueprint) : command;
+      line.because = joined(deed.empty() ? happening.says : deed, "; ", line.because);
       line.says = happening.title;
       return line;
     }

@@ -20,6 +20,7 @@ namespace {
 
 constexpr Text kBadgeMoreRows{"and {} more", "y {} más"};
 constexpr Text kBadgeOfPlaces{"{0} of {1}", "{0} de {1}"};
+constexpr Text kBadgePercent{"{} %", "{} %"};
 constexpr Text kBadgeNodes{"{} nodes", "{} nodos"};
 
 /// A longer list of nodes is only counted. In bytes.
@@ -125,8 +126,10 @@ class BadgeWriter {
 
   void add_bar(const Badge::Bar& bar, StateBadge& made) const {
     made.shape = {.lines = 2, .has_bar = true};
-    const UserText count = words(Value::count(static_cast<std::int64_t>(bar.count)));
-    const UserText taken = bar.capacity == 0 ? count : say(kBadgeOfPlaces, count, bar.capacity);
+    const UserText number = words(Value::count(static_cast<std::int64_t>(bar.count)));
+    const UserText count = bar.is_percent ? say(kBadgePercent, number) : number;
+    const UserText taken =
+        bar.capacity == 0 || bar.is_percent ? count : say(kBadgeOfPlaces, count, bar.capacity);
     made.is_stock = bar.is_stock;
     made.lines.push_back({BadgeLine::Kind::count, say(bar.label), taken});
     made.lines.push_back({.kind = BadgeLine::Kind::bar,
@@ -192,6 +195,18 @@ const BadgeLine* StateBadge::bar() const {
   return found == lines.end() ? nullptr : &*found;
 }
 
+std::vector<BadgeLine> main_lines(const std::vector<BadgeLine>& lines, std::size_t count) {
+  using Kind = BadgeLine::Kind;
+  std::vector<BadgeLine> values = lines;
+  std::erase_if(values, [](const BadgeLine& line) {
+    return line.kind != Kind::value && line.kind != Kind::count && line.kind != Kind::harm;
+  });
+  for (std::size_t i = values.size(); values.size() > count && i-- > 1;)
+    if (values[i].kind != Kind::harm) values.erase(values.begin() + static_cast<std::ptrdiff_t>(i));
+  if (values.size() > count) values.resize(count);
+  return values;
+}
+
 bool has_badges(const Blueprint& blueprint) {
   return blueprint.scenario.node_count() <= kMostBadgeNodes &&
          std::ranges::any_of(blueprint.wiring->groups, [&](const GroupWiring& group) {
@@ -215,8 +230,12 @@ std::vector<StateBadge> state_badges(const Simulation& simulation) {
     if (read[n].front().entries_heading().empty())
       badge = {.lines = facts[n], .shape = {.lines = facts[n].size()}};
     for (const Badge& part : read[n]) append_badge(badge, writer.write(part));
+    if (const auto cores = cores_line(simulation, NodeId{n})) append_badge(badge, {{*cores}, {.lines = 1}});
     if (simulation.nodes().is_up(NodeId{n})) continue;
     badge.digest.reset();
+    // A node that is down has no queue and no load.
+    std::erase_if(badge.lines,
+                  [](const BadgeLine& line) { return line.is_bar() || line.kind == BadgeLine::Kind::count; });
     // Other nodes take over a stock, so mark_changes() shows it only until the next stop.
     if (badge.is_stock) badge = {};
   }

@@ -87,6 +87,10 @@ std::vector<StateBadge> state_badges(const Simulation& simulation);
 void mark_changes(std::vector<StateBadge>& badges, const std::vector<StateBadge>& before);
 BadgeLine without_marks(BadgeLine line);
 
+/// At most `count` values of a badge, for a picture without room for all of it: the first value, then harms,
+/// then the others. They keep their order.
+std::vector<BadgeLine> main_lines(const std::vector<BadgeLine>& lines, std::size_t count);
+
 /// All of a badge for a screen reader: "money: 70, was 100; dinner: 8".
 UserText badge_sentence(const StateBadge& badge, bool with_changes);
 

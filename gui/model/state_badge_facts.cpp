@@ -21,6 +21,7 @@ constexpr Text kFactPending{"no", "no"};
 constexpr Text kFactAddress{"address", "dirección"};
 constexpr Text kFactAddressOf{"{} is at", "{} en"};
 constexpr Text kFactNumber{"no. {}", "n.º {}"};
+constexpr Text kFactCores{"cores", "núcleos"};
 constexpr Text kFactZone{"zone", "zona"};
 constexpr Text kFactTraffic{"traffic", "tráfico"};
 
@@ -129,6 +130,26 @@ void add_prices(const Simulation& simulation, NodeFacts& facts) {
 }
 
 }  // namespace
+
+std::optional<BadgeLine> cores_line(const Simulation& simulation, NodeId node) {
+  const Blueprint& blueprint = simulation.blueprint();
+  const Scenario& scenario = blueprint.scenario;
+  std::optional<std::size_t> size = scenario.groups[blueprint.group_of[node.index()].index()].size;
+  if (!scenario.cost ||
+      std::ranges::all_of(scenario.cost->sizes, [](const NodeSize& s) { return s.cores == 1; }))
+    return {};
+  SimTime since = kStart;
+  for (std::size_t s = 0; s < scenario.timeline.size(); ++s) {
+    const auto* const resize = std::get_if<verbs::Resize>(&scenario.timeline[s].verb);
+    const Receipt& receipt = simulation.receipts()[s];
+    if (resize == nullptr || !contains(receipt.nodes, node) || receipt.first_begin < since) continue;
+    size = resize->size;
+    since = receipt.first_begin;
+  }
+  if (!size) return {};
+  return BadgeLine{BadgeLine::Kind::value, say(kFactCores),
+                   both(fmt::to_string(scenario.cost->sizes[*size].cores))};
+}
 
 std::vector<std::vector<BadgeLine>> node_facts(const Simulation& simulation) {
   NodeFacts facts(simulation.blueprint().scenario.node_count());

@@ -1,6 +1,7 @@
 #pragma once
 // Lines of a badge that no protocol can declare, because only the simulation knows them.
 
+#include <optional>
 #include <vector>
 
 #include "gui/model/state_badge.hpp"
@@ -15,5 +16,8 @@ namespace netsplit::gui {
 /// - the node's zone and the price of the traffic that has left the zone, if the scenario has prices.
 /// O(nodes × steps).
 std::vector<std::vector<BadgeLine>> node_facts(const Simulation& simulation);
+
+/// The cores of a node with a size. Nothing if every size of the price list has one core.
+std::optional<BadgeLine> cores_line(const Simulation& simulation, NodeId node);
 
 }  // namespace netsplit::gui

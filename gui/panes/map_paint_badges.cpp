@@ -30,15 +30,16 @@ class BadgePen {
         bold_(theme_.font(static_cast<int>(letters), true)),
         small_(theme_.font(static_cast<int>(letters * kLabelLetters))) {}
 
-  void draw(const BadgeLine& line, QRectF room, bool is_short) {
+  void draw(const BadgeLine& line, QRectF room, BadgeForm form) {
     using Kind = BadgeLine::Kind;
     const QColor ink = line.kind == Kind::harm || line.kind == Kind::lost_bar ? theme_.bad() : ink_;
     if (line.is_bar()) {
-      if (is_short)
+      if (form == BadgeForm::bar)
         room.setRight(
             room.right() -
             std::max(write(scene_.text(line.value), room, Qt::AlignRight, bold_, ink), 1.6 * letters_));
-      return draw_bar(line, room.adjusted(0, 0.2 * letters_, 0, -0.2 * letters_));
+      return draw_bar(line,
+                      room.adjusted(0, main_values(form) != 0 ? 0 : 0.2 * letters_, 0, -0.2 * letters_));
     }
     const QString label =
         (line.kind == Kind::harm ? QStringLiteral("✕ ") : QString()) + scene_.text(line.label);
@@ -159,6 +160,18 @@ class BadgePen {
   QFont bold_, small_;
 };
 
+/// The main values of a badge, with its bar below the value that has the bar's label.
+std::vector<BadgeLine> shortened(const std::vector<BadgeLine>& whole, BadgeForm form) {
+  std::vector<BadgeLine> lines = main_lines(whole, main_values(form));
+  const auto bar = std::ranges::find_if(whole, &BadgeLine::is_bar);
+  if (bar == whole.end()) return lines;
+  const auto labelled =
+      std::ranges::find(lines, bar->label.en, [](const BadgeLine& line) { return line.label.en; });
+  if (labelled != lines.end()) lines.insert(labelled + 1, *bar);
+  else if (lines.empty()) lines.push_back(*bar);
+  return lines;
+}
+
 }  // namespace
 
 void draw_change_mark(QPainter& painter, const Theme& theme, const QRectF& box) {
@@ -175,15 +188,20 @@ void MapPainter::draw_bar_as_dot(NodeId node) {
   draw_dot(scene_.at(node), scene_.radius() * std::sqrt(share));
 }
 
-void MapPainter::draw_state_badge(NodeId node, const QRectF& room, double letters, bool is_short) {
+void MapPainter::draw_state_badge(NodeId node, const QRectF& room, double letters, BadgeForm form) {
+  const bool is_whole = form == BadgeForm::whole;
   std::vector<BadgeLine> lines = scene_.badge_lines(node);
-  if (is_short) std::erase_if(lines, [](const BadgeLine& line) { return !line.is_bar(); });
+  if (!is_whole) lines = shortened(lines, form);
   if (lines.empty() || room.isEmpty()) return;
-  const double margin = badge_size::margin * letters / (is_short ? 2 : 1),
-               height = badge_size::line * letters;
+  const double margin = badge_size::margin * letters / (is_whole ? 1 : 2);
+  const auto height_of = [&](const BadgeLine& line) {
+    return (line.is_bar() && main_values(form) != 0 ? badge_size::thin_bar : badge_size::line) * letters;
+  };
+  double height = 2 * margin;
+  for (const BadgeLine& line : lines) height += height_of(line);
   // The badge is as high as its lines, and stays at its node.
   const QPointF at = scene_.at(node);
-  QRectF box(room.topLeft(), QSizeF(room.width(), static_cast<double>(lines.size()) * height + 2 * margin));
+  QRectF box(room.topLeft(), QSizeF(room.width(), height));
   if (room.top() < at.y()) box.moveTop(room.center().y() - box.height() / 2);
   const QPointF end(std::clamp(at.x(), box.left(), box.right()), std::clamp(at.y(), box.top(), box.bottom()));
   QLineF tie(end, at);
@@ -197,17 +215,18 @@ void MapPainter::draw_state_badge(NodeId node, const QRectF& room, double letter
   painter_.drawRoundedRect(box, 6, 6);
   taken_.push_back(box);
   BadgePen pen(painter_, scene_, letters, is_up ? theme_.text() : theme_.dim_text());
-  QRectF row(box.left() + margin, box.top() + margin, box.width() - 2 * margin, height);
+  QRectF row(box.left() + margin, box.top() + margin, box.width() - 2 * margin, 0);
   for (const BadgeLine& line : lines) {
-    pen.draw(line, row, is_short);
-    row.translate(0, height);
+    row.setHeight(height_of(line));
+    pen.draw(line, row, form);
+    row.translate(0, row.height());
   }
 }
 
 void MapPainter::draw_state_badges() {
   const BadgeLayout* const layout = scene_.badge_layout();
   for (std::uint32_t n = 0; layout != nullptr && n < scene_.moment().state_badges.size(); ++n)
-    draw_state_badge(NodeId{n}, scene_.badge_room(NodeId{n}), layout->letters, layout->is_short);
+    draw_state_badge(NodeId{n}, scene_.badge_room(NodeId{n}), layout->letters, layout->form);
   const QRectF& room = scene_.scene_line_room();
   if (room.isEmpty()) return;
   painter_.setFont(theme_.font(static_cast<int>(0.75 * room.height()), true));
@@ -223,9 +242,9 @@ void MapPainter::draw_state_badges() {
 void MapPainter::draw_opened_badge(NodeId node) {
   const BadgeLayout* const layout = scene_.badge_layout();
   const std::vector<StateBadge>& badges = scene_.moment().state_badges;
-  if (node.index() >= badges.size() || (layout != nullptr && !layout->is_short)) return;
+  if (node.index() >= badges.size() || (layout != nullptr && layout->form == BadgeForm::whole)) return;
   const double letters = theme_.text_size();
-  const Point extent = badge_extent(badges[node.index()].shape, false);
+  const Point extent = badge_extent(badges[node.index()].shape, BadgeForm::whole);
   QRectF room(0, 0, extent.x * letters, extent.y * letters);
   const QPointF at = scene_.at(node);
   const double apart = scene_.radius() + badge_size::tie * letters;
@@ -233,7 +252,7 @@ void MapPainter::draw_opened_badge(NodeId node) {
   if (at.x() + apart + room.width() <= painter_.viewport().width()) room.moveLeft(at.x() + apart);
   else room.moveRight(at.x() - apart);
   room.moveTop(std::max(0.0, std::min(room.top(), scene_.legend().top() - room.height())));
-  draw_state_badge(node, room, letters, false);
+  draw_state_badge(node, room, letters, BadgeForm::whole);
 }
 
 }  // namespace netsplit::gui

@@ -84,7 +84,7 @@ class MapPainter {
   void draw_dot(QPointF at, double radius);
   /// The whole badge of a node that the user points at or selects, if the picture has no room for all.
   void draw_opened_badge(NodeId node);
-  void draw_state_badge(NodeId node, const QRectF& room, double letters, bool is_short);
+  void draw_state_badge(NodeId node, const QRectF& room, double letters, BadgeForm form);
 
   // map_paint_tiles.cpp
   /// A tile for each thing that it holds.

@@ -3,6 +3,7 @@
 #include <QFontMetricsF>
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "gui/panes/map_scene.hpp"
@@ -25,6 +26,21 @@ constexpr std::size_t kMostLargeNodes = 30;
 constexpr double kSceneLineHeight = 2;
 /// In seconds of the viewer's time.
 constexpr double kMarkStays = 2;
+
+/// Prefers labelled values to large letters and large nodes. Bars without labels come last.
+std::optional<BadgeLayout> lay_out_few(const std::vector<NodeSet>& bands,
+                                       const std::vector<BadgeShape>& shapes, const BadgeLimits& large) {
+  BadgeLimits small_letters = large;
+  small_letters.least_letters = std::min(large.least_letters, kLastProjectedLetters);
+  BadgeLimits small_nodes = small_letters;
+  small_nodes.least_radius = kLeastLowRadius;
+  for (const BadgeForm form : {BadgeForm::whole, BadgeForm::two_values, BadgeForm::one_value, BadgeForm::bar})
+    for (BadgeLimits limits : {large, small_letters, small_nodes}) {
+      limits.shortest = form;
+      if (auto layout = lay_out_badges(bands, shapes, limits)) return layout;
+    }
+  return {};
+}
 
 }  // namespace
 
@@ -96,11 +112,7 @@ bool MapScene::place_with_badges(double foot) {
     limits.name_widths.push_back(metrics.horizontalAdvance(written_name(NodeId{n})) + 8);
   limits.name_height = is_crowd ? 0 : metrics.height() + 3;
   const std::vector<NodeSet> bands = badge_bands(*blueprint_, shapes, idle_);
-  badge_layout_ = lay_out_badges(bands, shapes, limits);
-  if (!badge_layout_ && theme_.projector && !is_crowd) {
-    limits.least_letters = kLastProjectedLetters;
-    badge_layout_ = lay_out_badges(bands, shapes, limits);
-  }
+  badge_layout_ = is_crowd ? lay_out_badges(bands, shapes, limits) : lay_out_few(bands, shapes, limits);
   if (!badge_layout_) return false;
   inner_ = picture;
   scene_line_room_ = QRectF(edge, 0, picture.width(), head);
@@ -114,7 +126,7 @@ bool MapScene::place_with_badges(double foot) {
 
 QRectF MapScene::badge_room(NodeId node) const {
   if (!badge_layout_ || contains(idle_, node)) return {};
-  const Point extent = badge_extent(badge_shapes_[node.index()], badge_layout_->is_short);
+  const Point extent = badge_extent(badge_shapes_[node.index()], badge_layout_->form);
   const QSizeF size(extent.x * badge_layout_->letters, extent.y * badge_layout_->letters);
   const BadgeLayout::Place& place = badge_layout_->places[node.index()];
   if (place.side == BadgeSide::below) return {at(node) + QPointF(-size.width() / 2, place.apart), size};

@@ -40,6 +40,11 @@ void Badge::bar(Text label, std::uint64_t count, std::uint64_t capacity) {
   bar_ = Bar{label, count, capacity};
 }
 
+void Badge::percent(Text label, std::uint64_t percent) {
+  bar(label, percent, 100);
+  bar_->is_percent = true;
+}
+
 void Badge::stock(Text label, std::uint64_t count) {
   bar(label, count);
   bar_->is_stock = true;

@@ -55,7 +55,7 @@ class Badge {
     std::uint64_t count = 0;
     /// 0: there is no limit.
     std::uint64_t capacity = 0;
-    bool is_stock = false;
+    bool is_stock = false, is_percent = false;
   };
 
   /// A part of the state. Lessons mark its changes. CHECKs that there are at most kMostValues values, counts
@@ -70,6 +70,8 @@ class Badge {
   void harm(Text label, std::uint64_t count);
   /// `count` of `capacity` places are taken. CHECKs that the badge has no rows and no other bar.
   void bar(Text label, std::uint64_t count, std::uint64_t capacity = 0);
+  /// A bar that shows a percentage, such as the load of a processor.
+  void percent(Text label, std::uint64_t percent);
   /// A bar of things that the node holds, such as entities. Lessons show how many were on a node that has
   /// failed.
   void stock(Text label, std::uint64_t count);

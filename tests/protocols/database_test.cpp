@@ -17,9 +17,9 @@ namespace {
 struct Clones {
   std::string steps = R"({"update": {"table": "t"}})";
   /// Further parameters, each with a leading comma.
-  std::string database{}, service{};
+  std::string database, service;
   std::string rate = "100/s";
-  std::string timeline{};
+  std::string timeline;
   std::string network = R"("delay": {"uniform": ["1ms", "3ms"]})";
 
   std::string text() const {

@@ -18,9 +18,9 @@ namespace {
 struct Shop {
   std::string steps;
   /// Further parameters, each with a leading comma.
-  std::string front{};
+  std::string front;
   std::string load = R"("rate": "1/s", "arrivals": "steady")";
-  std::string timeline{};
+  std::string timeline;
 
   std::string text() const {
     return fmt::format(R"("length": "20500ms", "network": {{"delay": "0ns"}}, "timeline": [{}],

@@ -98,8 +98,8 @@ void Database::badge(const Database& self, Badge& b) {
   std::uint64_t rows = 0;
   for (const Table& table : self.tables_) rows += table.rows;
   if (rows == 0 || rows > Badge::kMostRows) {
-    b.bar({"in use", "en uso"}, self.open_.size(), self.max_connections_);
-    b.count({"load", "carga"}, Value::quantity(Unit::proportion, self.load_.share()));
+    b.percent({"load", "carga"}, self.load_.percent());
+    b.count({"connections", "conexiones"}, self.connections_);
   } else {
     for (const Table& table : self.tables_)
       for (std::int64_t key = table.first_key; key < std::int64_t{table.first_key} + table.rows; ++key)

@@ -188,7 +188,9 @@ void Load::tell_of_outage(Ctx& ctx, bool served) {
 }
 
 void Load::badge(const Load& self, Badge& b) {
-  b.count({"response", "respuesta"}, Value::quantity(Unit::duration, self.recent_response_.count()));
+  b.count({"response", "respuesta"}, self.done_ == 0
+                                         ? Value::text("–")
+                                         : Value::quantity(Unit::duration, self.recent_response_.count()));
   b.harm({"failed", "fallidas"}, self.refused_ + self.failed_ + self.unknown_);
 }
 

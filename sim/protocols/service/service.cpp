@@ -189,8 +189,8 @@ void Service::badge(const Service& self, Badge& b) {
     else
       b.value({"lease", "concesión"}, self.lease_queue_.empty() ? Text{"no", "no"} : Text{"waits", "espera"});
   } else {
-    b.bar({"in progress", "en curso"}, self.jobs_.size(), self.places_);
-    b.count({"load", "carga"}, Value::quantity(Unit::proportion, self.load_.share()));
+    b.percent({"load", "carga"}, self.load_.percent());
+    b.count({"waiting", "en espera"}, self.waiting());
   }
   b.count({"served", "atendidas"}, self.served_);
 }

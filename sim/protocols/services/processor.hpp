@@ -40,6 +40,7 @@ class LoadMeter {
     percent_ = std::clamp<std::int64_t>(((worked - worked_) * 100 + kPeriod / 2) / kPeriod, 0, 100);
     worked_ = worked;
   }
+  std::uint64_t percent() const { return static_cast<std::uint64_t>(percent_); }
   /// In parts per 10^12, rounded to whole percents.
   std::int64_t share() const { return percent_ * 10'000'000'000; }
 

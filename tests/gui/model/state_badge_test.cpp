@@ -53,7 +53,7 @@ std::vector<Box> boxes_of(const BadgeLayout& layout, const std::vector<BadgeShap
   const double r = layout.radius;
   for (std::size_t n = 0; n < shapes.size(); ++n) {
     const auto [at, side, apart] = layout.places[n];
-    const Point extent = badge_extent(shapes[n], layout.is_short);
+    const Point extent = badge_extent(shapes[n], layout.form);
     boxes.push_back({at.x - r, at.y - r, at.x + r, at.y + r});
     const double width = extent.x * layout.letters, height = extent.y * layout.letters;
     const Point corner =
@@ -222,6 +222,24 @@ TEST_CASE("a run without bad reads keeps no room for them") {
   CHECK(badge.shape.lines == strict.shape.lines + 1);
 }
 
+TEST_CASE("a service shows its load and its cores, and no load while it is down") {
+  const std::string before = sentence_of(badges_at("scaling/monolith", 39s)[1]);
+  CHECK(before.find("load: 100 %") != std::string::npos);
+  CHECK(before.find("cores: 2") != std::string::npos);
+  CHECK(sentence_of(badges_at("scaling/monolith", 45s)[1]).find("load") == std::string::npos);
+  CHECK(sentence_of(badges_at("scaling/monolith", 60s)[1]).find("cores: 16") != std::string::npos);
+}
+
+TEST_CASE("the main values of a badge are its first value and its harms") {
+  using Kind = BadgeLine::Kind;
+  const std::vector<BadgeLine> lines{
+      {Kind::count, {"first", ""}}, {Kind::bar}, {Kind::count, {"second", ""}}, {Kind::harm, {"harm", ""}}};
+  CHECK(main_lines(lines, 0).empty());
+  CHECK(main_lines(lines, 1) == std::vector{lines[0]});
+  CHECK(main_lines(lines, 2) == std::vector{lines[0], lines[3]});
+  CHECK(main_lines(lines, 5) == std::vector{lines[0], lines[2], lines[3]});
+}
+
 TEST_CASE("the sides of a one-way cut stand apart") {
   const auto blueprint = ToldFile::blueprint("netsplits/one-way", "");
   const std::vector<BadgeShape> shapes(blueprint->scenario.node_count(), {.lines = 2});
@@ -269,7 +287,7 @@ TEST_CASE("no badge covers a node or another badge, and all are in the picture")
         const std::vector<NodeSet> bands{{NodeId{0}}, nodes_of({NodeRange{NodeId{1}, count}})};
         const auto layout = lay_out_badges(
             bands, shapes, {picture, 11, 24, count <= 12 ? 30.0 : 0.0, 20, std::vector(count + 1, 70.0)});
-        ++(!layout ? refused : layout->is_short ? shortened : whole);
+        ++(!layout ? refused : layout->form != BadgeForm::whole ? shortened : whole);
         if (!layout) continue;
         INFO(count << " nodes in " << picture.x << " x " << picture.y);
         const std::vector<Box> boxes = boxes_of(*layout, shapes);

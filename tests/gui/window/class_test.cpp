@@ -35,8 +35,8 @@ TEST_CASE("Page Down alone leads to the end, where each question has its answer"
     REQUIRE(l.w.settle());
   }
   CHECK(l.w.desk.now() == l.w.desk.blueprint()->end());
-  CHECK(l.says(QStringLiteral("on the list? The answer: milk and tea")));
-  CHECK(l.says(QStringLiteral("dinner? The answer: 30, and dinner at 9")));
+  CHECK(l.says(QStringLiteral("on the list? <b>The answer: milk and tea")));
+  CHECK(l.says(QStringLiteral("dinner? <b>The answer: 30, and dinner at 9")));
 }
 
 TEST_CASE("the lessons on logs, lists and queues have whole badges, and the cut crosses none") {
@@ -47,12 +47,25 @@ TEST_CASE("the lessons on logs, lists and queues have whole badges, and the cut 
     REQUIRE(l.w.settle());
     const MapScene& scene = map_of(l).scene();
     REQUIRE(scene.badge_layout() != nullptr);
-    CHECK_FALSE(scene.badge_layout()->is_short);
+    CHECK(scene.badge_layout()->form == BadgeForm::whole);
     CHECK(scene.badge_layout()->letters >= 16);
     for (const Outline& line : scene.frontier())
       for (const Point& point : line)
         for (std::uint32_t n = 0; n < scene.count(); ++n)
           REQUIRE_FALSE(scene.badge_room(NodeId{n}).contains(point.x, point.y));
+  }
+}
+
+TEST_CASE("on a projector, the scaling lessons keep labelled values beside their nodes") {
+  for (const std::string name : {"shared-database", "cube", "login", "countries"}) {
+    INFO(name);
+    OpenLesson l("scenarios/scaling/" + name + ".json", Language::spanish);
+    l.w.desk.set_projector(true);
+    l.w.desk.seek(SimTime{19s});
+    REQUIRE(l.w.settle());
+    const BadgeLayout* const layout = map_of(l).scene().badge_layout();
+    REQUIRE(layout != nullptr);
+    CHECK(layout->form != BadgeForm::bar);
   }
 }
 
