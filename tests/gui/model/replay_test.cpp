@@ -138,7 +138,7 @@ TEST_CASE("the page has the tables that bookmarks show, as they were there") {
   later.from = SimTime{std::chrono::seconds{24}};
   const Replay part = make_replay(player, later);
   CHECK(part.shown[0].tables.empty());
-  CHECK(part.shown[3].tables.size() == 2);
+  CHECK(part.shown[3].tables.size() == 1);
 }
 
 TEST_CASE("the page of a ring keeps its nodes on the circle, without a grid of badges") {
