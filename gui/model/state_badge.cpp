@@ -201,6 +201,9 @@ std::vector<BadgeLine> main_lines(const std::vector<BadgeLine>& lines, std::size
   std::erase_if(values, [](const BadgeLine& line) {
     return line.kind != Kind::value && line.kind != Kind::count && line.kind != Kind::harm;
   });
+  // The first value labels a bar. Without a bar, a single line goes to a harm.
+  const auto harm = std::ranges::find(values, Kind::harm, &BadgeLine::kind);
+  if (count == 1 && harm != values.end() && !std::ranges::any_of(lines, &BadgeLine::is_bar)) return {*harm};
   for (std::size_t i = values.size(); values.size() > count && i-- > 1;)
     if (values[i].kind != Kind::harm) values.erase(values.begin() + static_cast<std::ptrdiff_t>(i));
   if (values.size() > count) values.resize(count);

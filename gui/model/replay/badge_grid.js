@@ -206,7 +206,10 @@ function mainGrid(count, nameWidths, picture) {
   const widths = cells.map(({ width }, n) => Math.max(width, nameWidths[n], 2 * radius + ROW_GAP) + ROW_GAP);
   const lines = rowsOfBands(widths, picture.x).map(({ members, gap }) => (
     { members, gap, above: Math.max(...members.map((n) => cells[n].above)), below: Math.max(...members.map((n) => cells[n].below)) }));
-  const spare = (picture.y + ROW_GAP - lines.reduce((sum, { gap, above, below }) => sum + gap + above + below + ROW_GAP, 0)) / lines.length;
+  const spareHeight = () => (picture.y + ROW_GAP - lines.reduce((sum, { gap, above, below }) => sum + gap + above + below + ROW_GAP, 0)) / lines.length;
+  // One labelled value matters more than room for the cut.
+  if (count === 1 && spareHeight() < 0) for (const line of lines) line.gap = 0;
+  const spare = spareHeight();
   if (spare < 0 || Math.max(...widths) > picture.x || !cells.some(({ width }) => width)) return null;
   /** @type {BadgeGrid} */
   const grid = { letters: MAIN_LETTERS, isShort: true, isShared: false, mainCount: count, places: [], rooms: [] };

@@ -266,7 +266,9 @@ function drawBadges(pen, t) {
 function mainLines(lines, count) {
   const values = lines.filter(({ kind }) => kind === VALUE_LINE || kind === COUNT_LINE || kind === HARM_LINE);
   const heading = lines.length && lines[0].kind === HEADING_LINE ? pick(lines[0].label) + " " : "";
-  const rank = (/** @type {BadgeLine} */ line) => (line === values[0] ? 0 : line.kind === HARM_LINE ? 1 : 2);
+  // The first value labels a bar. Without a bar, a single line goes to a harm.
+  const keepsFirst = count > 1 || lines.some(isBarLine);
+  const rank = (/** @type {BadgeLine} */ line) => (line === values[0] && keepsFirst ? 0 : line.kind === HARM_LINE ? 1 : 2);
   const chosen = [...values].sort((a, b) => rank(a) - rank(b)).slice(0, count);
   return values.filter((line) => chosen.includes(line)).map((line) => {
     const label = (line.kind === VALUE_LINE ? heading : "") + pick(line.label);

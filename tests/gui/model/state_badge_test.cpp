@@ -236,6 +236,7 @@ TEST_CASE("the main values of a badge are its first value and its harms") {
       {Kind::count, {"first", ""}}, {Kind::bar}, {Kind::count, {"second", ""}}, {Kind::harm, {"harm", ""}}};
   CHECK(main_lines(lines, 0).empty());
   CHECK(main_lines(lines, 1) == std::vector{lines[0]});
+  CHECK(main_lines({lines[0], lines[3]}, 1) == std::vector{lines[3]});
   CHECK(main_lines(lines, 2) == std::vector{lines[0], lines[3]});
   CHECK(main_lines(lines, 5) == std::vector{lines[0], lines[2], lines[3]});
 }
