@@ -39,7 +39,8 @@ def edited(then: Any, now: Any, pointer: str, is_text: bool) -> dict[str, Any] |
         return {}
     if is_text:
         return {pointer: then}
-    if isinstance(then, dict) and isinstance(now, dict) and list(then) == list(now):
+    # A text or a variant that was added since has no former value.
+    if isinstance(then, dict) and isinstance(now, dict) and list(then) == [k for k in now if k in then]:
         members = [(key.replace("~", "~0").replace("/", "~1"), then[key], now[key], key in TEXTS) for key in then]
     elif isinstance(then, list) and isinstance(now, list) and len(then) == len(now):
         members = [(str(i), a, b, False) for i, (a, b) in enumerate(zip(then, now))]
