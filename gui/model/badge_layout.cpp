@@ -9,7 +9,7 @@ namespace netsplit::gui {
 namespace {
 
 // In units of a badge's letters.
-constexpr double kTableWidth = 11.5, kValuesWidth = 9.5, kMainWidth = 8.5, kShortWidth = 5.5;
+constexpr double kTableWidth = 11.5, kValuesWidth = 9.5, kMainWidth = 7.5, kShortWidth = 5.5;
 /// Above and below a node, for its crown.
 constexpr double kCrownRoom = 0.9;
 constexpr double kCellGap = 0.7, kBandGap = 0.4, kCutGap = 3.4;

@@ -136,7 +136,7 @@ std::optional<BadgeLine> cores_line(const Simulation& simulation, NodeId node) {
   const Scenario& scenario = blueprint.scenario;
   std::optional<std::size_t> size = scenario.groups[blueprint.group_of[node.index()].index()].size;
   if (!scenario.cost ||
-      std::ranges::all_of(scenario.cost->sizes, [](const NodeSize& s) { return s.cores == 1; }))
+      std::ranges::none_of(scenario.cost->sizes, [](const NodeSize& s) { return s.cores > 1; }))
     return {};
   SimTime since = kStart;
   for (std::size_t s = 0; s < scenario.timeline.size(); ++s) {

@@ -27,15 +27,13 @@ constexpr double kSceneLineHeight = 2;
 /// In seconds of the viewer's time.
 constexpr double kMarkStays = 2;
 
-/// Prefers labelled values to large letters and large nodes. Bars without labels come last.
+/// Prefers labelled values to large letters. Bars without labels come last.
 std::optional<BadgeLayout> lay_out_few(const std::vector<NodeSet>& bands,
                                        const std::vector<BadgeShape>& shapes, const BadgeLimits& large) {
   BadgeLimits small_letters = large;
   small_letters.least_letters = std::min(large.least_letters, kLastProjectedLetters);
-  BadgeLimits small_nodes = small_letters;
-  small_nodes.least_radius = kLeastLowRadius;
   for (const BadgeForm form : {BadgeForm::whole, BadgeForm::two_values, BadgeForm::one_value, BadgeForm::bar})
-    for (BadgeLimits limits : {large, small_letters, small_nodes}) {
+    for (BadgeLimits limits : {large, small_letters}) {
       limits.shortest = form;
       if (auto layout = lay_out_badges(bands, shapes, limits)) return layout;
     }

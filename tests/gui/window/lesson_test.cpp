@@ -240,6 +240,6 @@ TEST_CASE("two questions at one moment are asked one after the other, and judged
   l.button(QStringLiteral("Back"))->click();
   CHECK(l.says(QStringLiteral("Your answer: a falls")));
   l.w.desk.seek(SimTime{36s});
-  CHECK(l.says(QStringLiteral("What becomes of a? ✔ Right: a falls")));
+  CHECK(l.says(QStringLiteral("What becomes of a? <b>✔ Right: a falls")));
   CHECK(l.says(QStringLiteral("✘ You said b falls. Right answer: b stays")));
 }
