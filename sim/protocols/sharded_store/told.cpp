@@ -76,13 +76,13 @@ void ShardedStore::badge(const ShardedStore& self, Badge& b) {
   // A node without a shard only routes requests.
   if (!self.has_shard_ && self.durable.entries.empty()) return;
   b.stock({"keys", "claves"}, self.durable.entries.size());
+  b.count({"waiting", "en cola"}, self.line_.size());
   const auto& placement = self.durable.map->now;
   for (std::size_t i = 0; i < placement.nodes().size(); ++i) {
     if (placement.nodes()[i] != self.self_) continue;
     if (const std::string letters = placement.letters_of(i); !letters.empty())
       b.value({"letters", "letras"}, Value::text(letters));
   }
-  b.count({"waiting", "en cola"}, self.line_.size());
 }
 
 void ShardedStore::observe(Observed<ShardedStore>& o) {
