@@ -50,7 +50,7 @@ constexpr std::pair<std::string_view, Text> kPageTexts[] = {
     {"lanes", {"Space and time", "Espacio y tiempo"}},
     {"happened", {"What happened", "Qué pasó"}},
     {"nothingHappened", {"There were no marks and no faults.", "No hubo marcas ni fallos."}},
-    {"nothingYet", {"Nothing has happened yet.", "Todavía no ha pasado nada."}},
+    {"nothingYet", {"No faults or alerts yet.", "Todavía no hay averías ni avisos."}},
     {"expected", {"Expectations", "Expectativas"}},
     {"nothingExpected", {"The scenario has none.", "El escenario no tiene ninguna."}},
     {"seed", {"seed", "semilla"}},

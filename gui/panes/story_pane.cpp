@@ -16,7 +16,7 @@ namespace netsplit::gui {
 namespace {
 
 constexpr Text kStoryWaits{"Preparing the story…", "Preparando el relato…"};
-constexpr Text kStoryNothingYet{"Nothing has happened yet.", "Todavía no ha pasado nada."};
+constexpr Text kStoryNothingYet{"No faults or alerts yet.", "Todavía no hay averías ni avisos."};
 constexpr Text kStoryNothing{"There were no marks and no faults.", "No hubo marcas ni fallos."};
 constexpr Text kStoryEarlier{"… {0} earlier", "… {0} {0:anterior|anteriores}"};
 constexpr Text kStoryLater{"… {0} more", "… {0} más"};

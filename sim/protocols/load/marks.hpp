@@ -31,8 +31,8 @@ struct OutageEnds {
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"most requests from {node} succeed again",
                              "vuelve a atenderse la mayoría de las peticiones de {node}"};
-  static constexpr Text because{"meanwhile {failed} {failed:request|requests} failed",
-                                "entretanto {failed:falló|fallaron} {failed}"};
+  static constexpr Text because{"meanwhile {failed} more {failed:request|requests} failed",
+                                "entretanto {failed:falló|fallaron} {failed} más"};
   std::uint64_t failed = 0;
   static void fields(Fields<OutageEnds>& f) {
     f("failed", &OutageEnds::failed,

@@ -57,8 +57,8 @@ struct CallsSucceed {
   static constexpr std::string_view name = "calls-succeed";
   static constexpr std::string_view spanish = "llamadas bien";
   static constexpr std::string_view ends = "calls-fail";
-  static constexpr Text says{"calls from {node} to {target} no longer fail",
-                             "ya no fallan las llamadas de {node} a {target}"};
+  static constexpr Text says{"{target} serves calls from {node} again",
+                             "{target} vuelve a atender llamadas de {node}"};
   static constexpr Text because{"64 calls have succeeded since the last failure",
                                 "64 llamadas han salido bien desde el último fallo"};
   NodeId target;
