@@ -110,7 +110,7 @@ void MainWindow::open_lesson_run(const course::Lesson& lesson) {
                        course::words::to_results});
   const Duration at = student_->progress().lesson == lesson.name ? student_->progress().at : Duration{0};
   lesson_->card().set_guesses(student_->guesses(lesson));
-  desk_.seek(std::min(kStart + at, desk_.blueprint()->end()));
+  desk_.seek(is_review ? desk_.blueprint()->end() : std::min(kStart + at, desk_.blueprint()->end()));
 }
 
 void MainWindow::forget_course_run() {
