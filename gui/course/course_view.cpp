@@ -7,6 +7,7 @@
 #include <QScrollBar>
 
 #include "gui/course/exercise_form.hpp"
+#include "gui/course/picture_view.hpp"
 #include "gui/course/save_answers.hpp"
 #include "gui/course/syllabus.hpp"
 #include "sim/course/answer_file.hpp"
@@ -44,6 +45,14 @@ Sheet narrow(const Sheet& sheet) {
   row.layout().addWidget(column, 100);
   row.stretch();
   return Sheet(sheet.desk(), new QVBoxLayout(column)).column();
+}
+
+/// Fills the page with the picture at the right, and returns the column at its left.
+Sheet beside_picture(const Sheet& sheet, const course::Picture& picture) {
+  const Sheet row = sheet.row(100), text = row.column(9);
+  row.layout().setSpacing(24);
+  row.layout().addWidget(new PictureView(picture, sheet.desk().language()), 11);
+  return text;
 }
 
 }  // namespace
@@ -116,8 +125,10 @@ void CourseView::turn(int by) {
       if (by < 0) Q_EMIT lesson_run_asked(*lesson_);
       else if (!quiz_ && trouble_.empty()) break;
       else if (next_try_ < lesson_->tries.size()) open_try(next_try_);
+      else if (lesson_->summary) show_page(Page::summary, lesson_);
       else go_to_next_lesson();
       break;
+    case Page::summary:
     case Page::exercise:
       if (by > 0) go_to_next_lesson();
       else show_page(Page::results, lesson_);
@@ -136,6 +147,7 @@ void CourseView::build() {
     case Page::lessons: build_lessons(sheet); break;
     case Page::introduction: build_introduction(sheet); break;
     case Page::results: build_results(sheet); break;
+    case Page::summary: build_summary(sheet); break;
     case Page::exercise: build_exercise(sheet); break;
   }
   sheet.stretch();
@@ -177,13 +189,13 @@ void CourseView::build_lessons(const Sheet& sheet) {
 
 void CourseView::build_introduction(const Sheet& sheet) {
   const course::Course& course = *student_.course();
-  const Sheet text = narrow(sheet);
+  const Sheet text = lesson_->picture ? beside_picture(sheet, *lesson_->picture) : narrow(sheet);
   text.text(joined(course.chapters[lesson_->chapter], " · ", both(course::minutes_text(lesson_->minutes))),
             Sheet::Style::remark);
   text.text(course::heading_of(*lesson_), Sheet::Style::title);
   text.text(course::bases_of(*lesson_, course), Sheet::Style::remark);
   text.text(lesson_->before);
-  text.text(say(kHowALessonGoes), Sheet::Style::remark);
+  text.text(lesson_->picture ? lesson_->picture->says : say(kHowALessonGoes), Sheet::Style::remark);
   const Sheet buttons = text.row();
   const bool is_begun = student_.progress().lesson == lesson_->name;
   buttons.button(
@@ -193,6 +205,7 @@ void CourseView::build_introduction(const Sheet& sheet) {
     buttons.button(say(course::words::to_results), [this] { show_page(Page::results, lesson_); });
   buttons.button(say(course::words::all_lessons), [this] { show_page(Page::lessons); });
   buttons.stretch();
+  text.stretch();
 }
 
 void CourseView::find_answers() {
@@ -284,10 +297,27 @@ void CourseView::build_results(const Sheet& sheet) {
     row.layout().setStretchFactor(row.text(lesson_->tries[i].says), 1);
     row.button(say(kOpenRun), [this, i] { open_try(i); });
   }
+  if (lesson_->summary)
+    right.button(say(course::words::summary), [this] { show_page(Page::summary, lesson_); });
   if (lesson_->exercise)
     right.button(say(course::words::exercise), [this] { show_page(Page::exercise, lesson_); });
   right.stretch();
   add_claims(sheet);
+}
+
+void CourseView::build_summary(const Sheet& sheet) {
+  const Sheet text = beside_picture(sheet, *lesson_->summary);
+  text.text(joined(say(course::words::summary), ": ", lesson_->title), Sheet::Style::title);
+  text.text(lesson_->summary->says);
+  text.text(lesson_->takeaway, Sheet::Style::heading);
+  const Sheet buttons = text.row();
+  const bool is_last = student_.course()->after(*lesson_) == nullptr;
+  buttons.button(
+      say(is_last ? course::words::all_lessons : course::words::next_lesson), [this] { go_to_next_lesson(); },
+      true);
+  buttons.button(say(kBackToResults), [this] { show_page(Page::results, lesson_); });
+  buttons.stretch();
+  text.stretch();
 }
 
 void CourseView::build_exercise(const Sheet& sheet) {

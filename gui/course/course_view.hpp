@@ -1,5 +1,6 @@
 #pragma once
-// The pages of a course around its runs: all lessons, and a lesson's introduction, results and exercise.
+// The pages of a course around its runs: all lessons, and a lesson's introduction, results, summary and
+// exercise.
 
 #include <QScrollArea>
 
@@ -17,7 +18,7 @@ class CourseView final : public QScrollArea {
   Q_OBJECT
 
  public:
-  enum class Page : std::uint8_t { lessons, introduction, results, exercise };
+  enum class Page : std::uint8_t { lessons, introduction, results, summary, exercise };
 
   CourseView(const Desk& desk, Student& student);
 
@@ -27,7 +28,7 @@ class CourseView final : public QScrollArea {
   /// Shows the introduction; or asks for the run, if the student stopped in it.
   void go_on(const course::Lesson& lesson);
   /// Page Down (1) and Page Up (-1): scrolls, and at the end of the page goes to the next one. The results
-  /// lead through the further runs first.
+  /// lead through the further runs and the summary first.
   void turn(int by);
 
  Q_SIGNALS:
@@ -42,6 +43,7 @@ class CourseView final : public QScrollArea {
   void build_lessons(const Sheet& sheet);
   void build_introduction(const Sheet& sheet);
   void build_results(const Sheet& sheet);
+  void build_summary(const Sheet& sheet);
   void build_exercise(const Sheet& sheet);
   void add_answers(const Sheet& sheet);
   void add_claims(const Sheet& sheet);

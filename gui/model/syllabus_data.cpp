@@ -41,6 +41,7 @@ constexpr std::pair<std::string_view, Text> kSyllabusTexts[] = {
     {"tryThis", course::words::try_this},
     {"claims", course::words::claims},
     {"exercise", course::words::exercise},
+    {"summary", course::words::summary},
     {"check", course::words::check},
     {"largest", course::words::largest},
     {"saveAnswers", course::words::save_answers},
@@ -135,6 +136,34 @@ void write_mystery(const course::Case& mystery, ReplayJson& out) {
   out.close(']');
 }
 
+/// A data URL in Base64 (RFC 2397 and 4648). In an <img>, an SVG file can neither run scripts nor load files.
+std::string address_of(const course::Picture::Image& image) {
+  constexpr std::string_view kDigits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+  std::string address = fmt::format("data:{};base64,", image.media_type);
+  for (std::size_t at = 0; at < image.content.size(); at += 3) {
+    const std::string_view bytes = std::string_view(image.content).substr(at, 3);
+    std::uint32_t bits = 0;
+    for (std::size_t i = 0; i < 3; ++i)
+      bits = bits << 8U | (i < bytes.size() ? static_cast<unsigned char>(bytes[i]) : 0U);
+    for (std::size_t i = 0; i < 4; ++i)
+      address += i <= bytes.size() ? kDigits[bits >> (18 - 6 * i) & 63U] : '=';
+  }
+  return address;
+}
+
+void write_picture(std::string_view key, const std::optional<course::Picture>& picture, ReplayJson& out) {
+  if (!picture) return;
+  out.key(key)
+      .open('{')
+      .key("says")
+      .text(picture->says)
+      .key("addresses")
+      .open('[')
+      .text(address_of(picture->english));
+  if (picture->spanish.content != picture->english.content) out.text(address_of(picture->spanish));
+  out.close(']').close('}');
+}
+
 /// The keys that both kinds of page have.
 void write_lesson_head(const course::Lesson& lesson, const LessonParts& parts, ReplayJson& out) {
   out.key("name").text(lesson.name).key("heading").text(course::heading_of(lesson));
@@ -187,6 +216,8 @@ std::string start_page_data(const course::Course& course, const std::vector<Less
     out.key("before").text(lesson.before).key("questions").value(own.questions).key("buildsOn").open('[');
     for (const std::size_t basis : lesson.builds_on) out.number(signed_count(basis));
     out.close(']');
+    write_picture("picture", lesson.picture, out);
+    write_picture("summary", lesson.summary, out);
     if (!own.exercise.empty()) out.key("exercise").value(own.exercise);
     out.close('}');
   }
@@ -209,6 +240,7 @@ std::string run_page_data(const course::Course& course, const std::vector<Lesson
     }
     out.close(']');
     write_lesson_claims(course, lesson, out);
+    out.key("hasSummary").number(lesson.summary ? 1 : 0);
     if (lesson.exercise) out.key("task").text(lesson.exercise->task);
     if (const course::Lesson* next = course.after(lesson)) {
       out.key("next").open('{').key("name").text(next->name).key("heading").text(course::heading_of(*next));

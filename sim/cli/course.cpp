@@ -47,6 +47,8 @@ constexpr Text kLessonWithoutExercise{"lesson {} has no exercise", "la lección 
 constexpr Text kLessonHead{"Lesson {0} of {1}: {2} ({3})", "Lección {0} de {1}: {2} ({3})"};
 constexpr Text kLessonPaused{"You stopped in this lesson. To continue:",
                              "Ha dejado la lección a medias. Para continuar:"};
+constexpr Text kLessonPicture{"The window and the pages show a picture here: {}",
+                              "La ventana y las páginas muestran aquí una imagen: {}"};
 constexpr Text kLessonWatch{"To watch this run in a window:", "Para ver esta ejecución en una ventana:"};
 constexpr Text kCourseNotSaved{"your progress is not saved: {}", "no se guarda su progreso: {}"};
 constexpr Text kCourseRestarted{"Your progress in this course is deleted.",
@@ -119,6 +121,7 @@ class Student {
     check_answer_file(quiz, arguments);
     print_head(lesson);
     dialogue_.paragraph(lesson.before.empty() ? quiz.blueprint->scenario.about : lesson.before);
+    print_caption(lesson.picture);
     progress_.begin(lesson);
     try {
       ask_predictions(quiz, progress_.guesses[lesson.name], arguments, dialogue_.terminal(),
@@ -184,6 +187,10 @@ class Student {
       dialogue_.write(bases, Ink::dim);
   }
 
+  void print_caption(const std::optional<course::Picture>& picture) const {
+    if (picture) dialogue_.paragraph(say(kLessonPicture, picture->says), Ink::dim);
+  }
+
   void print_end(const course::Lesson& lesson) const {
     const Terminal& terminal = dialogue_.terminal();
     dialogue_.paragraph(lesson.after);
@@ -197,6 +204,7 @@ class Student {
       print(terminal,
             "  " + run_line(further.run, terminal) + (has_questions(further.run) ? " --predict" : "") + "\n");
     }
+    print_caption(lesson.summary);
     if (!lesson.exercise) return;
     dialogue_.paragraph(say(course::words::exercise), Ink::bold);
     dialogue_.write(lesson.exercise->task);

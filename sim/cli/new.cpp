@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+#include <set>
 
 #include "sim/base/installed.hpp"
 #include "sim/base/say.hpp"
@@ -259,8 +260,8 @@ int new_scenario(const std::string& name, const fs::path& root, const std::strin
   return exit_code::as_stated;
 }
 
-/// `model`: a course to copy, with the JSON files of its folder. The copy is named after its own folder, so
-/// that it has its own progress.
+/// `model`: a course to copy, with the JSON files and pictures of its folder. The copy is named after its own
+/// folder, so that it has its own progress.
 std::vector<NewFile> copied_course(const std::string& model, const fs::path& folder) {
   const std::string file = course::find_course(model);
   if (file.empty())
@@ -268,10 +269,17 @@ std::vector<NewFile> copied_course(const std::string& model, const fs::path& fol
         "--template", say(kNewNoTemplate, shown(model)),
         say(sentence::flag_choices, fmt::format("{}", fmt::join(course::shipped_courses(), ", "))));
   std::vector<NewFile> files;
-  for (const auto& entry : fs::directory_iterator(fs::absolute(file).parent_path()))
-    if (entry.path().extension() == ".json")
-      files.push_back({folder / entry.path().filename(), text_of(entry.path())});
-  std::sort(files.begin(), files.end(), [](const NewFile& a, const NewFile& b) { return a.path < b.path; });
+  const fs::path home = fs::absolute(file).parent_path().lexically_normal();
+  std::set<fs::path> names;
+  for (const auto& entry : fs::directory_iterator(home))
+    if (entry.path().extension() == ".json") names.insert(entry.path().filename());
+  Problems ignored;
+  for (const std::string& picture :
+       course::picture_files(course::read_course(file, ignored).value_or(course::Course{})))
+    if (const fs::path name = fs::absolute(picture).lexically_normal().lexically_relative(home);
+        !name.empty() && *name.begin() != "..")
+      names.insert(name);
+  for (const fs::path& name : names) files.push_back({folder / name, text_of(home / name)});
   return files;
 }
 

@@ -21,8 +21,9 @@ constexpr Text kUnreadableValue{"a value of this run cannot be measured",
                                 "no se puede medir un valor de esta ejecución"};
 constexpr Text kNoValueInRun{"{} has no value in this run", "{} no tiene valor en esta ejecución"};
 constexpr Text kOtherValue{"{0} is {1}, not {2}", "{0} vale {1}, no {2}"};
-constexpr Text kOtherValueHint{"check that the claim still holds, and correct \"is\"",
-                               "compruebe que la afirmación sigue siendo cierta y corrija \"is\""};
+constexpr Text kOtherValueHint{
+    "check that the claim or picture is still right, and correct \"is\"",
+    "compruebe que la afirmación o la imagen sigue siendo correcta y corrija \"is\""};
 
 /// Figures have three digits.
 constexpr double kFigureTolerance = 0.01;
@@ -109,6 +110,11 @@ Problems check_course(const Course& course, const std::function<void(std::size_t
     if (claim.run && claim.measurements.empty()) parts.emplace_back([&] { prepare(*claim.run); });
     for (const Measurement& value : claim.measurements) by_run[run_words(value.run)].push_back(&value);
   }
+  for (const Lesson& lesson : course.lessons)
+    for (const auto* picture : {&lesson.picture, &lesson.summary})
+      if (picture->has_value())
+        for (const Measurement& value : (*picture)->measurements)
+          by_run[run_words(value.run)].push_back(&value);
   for (const auto& of_run : by_run) parts.emplace_back([&] { check_values(of_run.second, problems); });
   for (std::size_t i = 0; i < parts.size(); ++i) {
     if (report) report(i, parts.size());

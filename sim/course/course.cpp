@@ -161,6 +161,15 @@ std::string run_words(const Run& run) {
   return run.overrides.seed ? fmt::format("{} --seed {}", line, *run.overrides.seed) : line;
 }
 
+std::vector<std::string> picture_files(const Course& course) {
+  std::vector<std::string> paths;
+  for (const Lesson& lesson : course.lessons)
+    for (const auto* picture : {&lesson.picture, &lesson.summary})
+      if (picture->has_value())
+        paths.insert(paths.end(), {(*picture)->english.path, (*picture)->spanish.path});
+  return paths;
+}
+
 std::size_t figures_in(const Course& course) {
   return static_cast<std::size_t>(
       std::count_if(course.claims.begin(), course.claims.end(),

@@ -103,6 +103,23 @@ struct Claim {
   std::vector<Measurement> measurements;
 };
 
+struct Picture {
+  struct Image {
+    static constexpr std::string_view kSvg = "image/svg+xml";
+    std::string path;
+    /// The bytes of the file. The gaps of an SVG file are filled.
+    std::string content;
+    /// "image/png", "image/jpeg" or kSvg.
+    std::string_view media_type{};
+  };
+  /// The caption, which is also the text for a screen reader.
+  UserText says;
+  Image english, spanish;
+  std::vector<Claim::Measurement> measurements;
+
+  const Image& in(Language language) const { return language == Language::spanish ? spanish : english; }
+};
+
 struct Lesson {
   std::string name;
   /// Its position in the course, from 1.
@@ -116,6 +133,8 @@ struct Lesson {
   std::vector<std::size_t> builds_on, claims;
   std::vector<Try> tries;
   std::optional<Exercise> exercise;
+  /// Beside the introduction, and after the last further run.
+  std::optional<Picture> picture, summary;
 };
 
 struct Course {
@@ -173,6 +192,9 @@ UserText bases_of(const Lesson& lesson, const Course& course);
 
 /// The run as the words after `netsplit run`: "lessons/slow --variant patient".
 std::string run_words(const Run& run);
+
+/// The paths of all pictures. May have duplicates.
+std::vector<std::string> picture_files(const Course& course);
 
 /// The number of claims that have a measured figure.
 std::size_t figures_in(const Course& course);

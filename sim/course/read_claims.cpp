@@ -41,25 +41,6 @@ Quantity read_value(FileReader& reader, const Spot& spot) {
   return {};
 }
 
-Claim::Measurement read_measurement(FileReader& reader, const Spot& spot, const Run& of_claim) {
-  const auto keys =
-      with_run_keys({{"of"}, {"at"}, {"until"}, {"after"}, {"is", KeyKind::any, kIsHelp, true}});
-  const ObjectReader object(reader, spot, keys);
-  Claim::Measurement value;
-  if (!object) return value;
-  value.run = reader.read_run(object, of_claim);
-  if (!object.find("scenario") && !object.find("variant") && !object.find("set") && !object.find("seed"))
-    value.run.overrides = of_claim.overrides;
-  if (value.run.scenario.empty()) reader.error(spot, say(kValueWithoutRun), say(kValueWithoutRunHint));
-  value.is_wait = object.find("until").has_value();
-  if (value.is_wait == object.find("of").has_value()) reader.error(spot, say(kValueOfWhat));
-  value.text = reader.word_at(object, value.is_wait ? "until" : "of");
-  value.after = reader.word_at(object, "after");
-  if (const auto at = object.find("at")) value.at = reader.read_time(*at);
-  if (const auto is = object.find("is")) value.value = read_value(reader, *is);
-  return value;
-}
-
 /// Replaces {0} to {9}. Other braces are text.
 void fill_figure(FileReader& reader, const Spot& spot, Claim& claim) {
   std::optional<std::size_t> missing;
@@ -106,6 +87,25 @@ Claim read_claim(FileReader& reader, const Spot& spot) {
 }
 
 }  // namespace
+
+Claim::Measurement read_measurement(FileReader& reader, const Spot& spot, const Run& around) {
+  const auto keys =
+      with_run_keys({{"of"}, {"at"}, {"until"}, {"after"}, {"is", KeyKind::any, kIsHelp, true}});
+  const ObjectReader object(reader, spot, keys);
+  Claim::Measurement value;
+  if (!object) return value;
+  value.run = reader.read_run(object, around);
+  if (!object.find("scenario") && !object.find("variant") && !object.find("set") && !object.find("seed"))
+    value.run.overrides = around.overrides;
+  if (value.run.scenario.empty()) reader.error(spot, say(kValueWithoutRun), say(kValueWithoutRunHint));
+  value.is_wait = object.find("until").has_value();
+  if (value.is_wait == object.find("of").has_value()) reader.error(spot, say(kValueOfWhat));
+  value.text = reader.word_at(object, value.is_wait ? "until" : "of");
+  value.after = reader.word_at(object, "after");
+  if (const auto at = object.find("at")) value.at = reader.read_time(*at);
+  if (const auto is = object.find("is")) value.value = read_value(reader, *is);
+  return value;
+}
 
 std::vector<Claim> read_claims(const std::string& file, const UserText& advice, Problems& problems) {
   const auto tree = read_json_file(file, problems);

@@ -142,7 +142,9 @@ class CourseReader {
                                      {"takeaway"},
                                      {"try"},
                                      {"claims"},
-                                     {"exercise"}});
+                                     {"exercise"},
+                                     {"picture"},
+                                     {"summary"}});
     const ObjectReader object(reader_, spot, keys);
     Lesson lesson;
     lesson.number = course_.lessons.size() + 1;
@@ -166,6 +168,10 @@ class CourseReader {
     });
     if (const auto exercise = object.find("exercise"))
       lesson.exercise = read_exercise(reader_, *exercise, lesson.run);
+    if (const auto picture = object.find("picture"))
+      lesson.picture = read_picture(reader_, *picture, lesson.run);
+    if (const auto summary = object.find("summary"))
+      lesson.summary = read_picture(reader_, *summary, lesson.run);
     return lesson;
   }
 

@@ -42,6 +42,11 @@ std::string FileReader::word_at(const ObjectReader& object, std::string_view key
   return spot ? read_text(*spot).value_or("") : std::string();
 }
 
+std::string FileReader::beside(std::string name) const {
+  std::replace(name.begin(), name.end(), '\\', '/');
+  return (std::filesystem::path(path_).parent_path() / name).lexically_normal().string();
+}
+
 /// Never looks into the current folder: a course must work wherever it is opened.
 std::string FileReader::path_of(const std::string& name) {
   namespace fs = std::filesystem;

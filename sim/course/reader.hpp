@@ -24,6 +24,9 @@ class FileReader : public Reading {
   UserText text_at(const ObjectReader& object, std::string_view key);
   std::string word_at(const ObjectReader& object, std::string_view key);
 
+  /// The path of a file that is named relative to this one.
+  std::string beside(std::string name) const;
+
   /// The keys "scenario", "variant", "set" and "seed". Without "scenario", the run has that of `around`.
   Run read_run(const ObjectReader& object, const Run& around);
 
@@ -50,6 +53,11 @@ std::vector<KeyInfo> with_run_keys(std::initializer_list<KeyInfo> keys);
 std::string setting_text(const Json& value);
 
 Exercise read_exercise(FileReader& reader, const Spot& spot, const Run& of_lesson);
+
+Picture read_picture(FileReader& reader, const Spot& spot, const Run& of_lesson);
+
+/// A value of a claim or a picture. `around` is its default run.
+Claim::Measurement read_measurement(FileReader& reader, const Spot& spot, const Run& around);
 
 /// `advice`: see FileReader.
 std::vector<Claim> read_claims(const std::string& file, const UserText& advice, Problems& problems);

@@ -27,6 +27,7 @@ inline constexpr Text takeaway{"To remember", "Para recordar"};
 inline constexpr Text try_this{"Change one thing", "Cambie una cosa"};
 inline constexpr Text claims{"What the course claims", "Lo que afirma el curso"};
 inline constexpr Text exercise{"Exercise", "Ejercicio"};
+inline constexpr Text summary{"Summary", "Resumen"};
 inline constexpr Text check{"Check", "Comprobar"};
 inline constexpr Text largest{"up to {0}", "hasta {0}"};
 inline constexpr Text save_answers{"Save my answers", "Guardar mis respuestas"};

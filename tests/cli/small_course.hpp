@@ -24,6 +24,15 @@ inline std::string small_course() {
                   "set": {"/timeline": [{"at": "20s", "crash": "b"}], "/expect": [], "/bookmarks": [], "/variants": {}}}}]}]})json";
 }
 
+/// The first lesson has a picture and a summary.
+inline std::string pictured_course() {
+  return R"json({"name": "pictured", "lessons": [
+    {"name": "first", "scenario": "small",
+     "picture": {"file": "square.svg", "says": "A red square.", "words": {"colour": "red"}},
+     "summary": {"file": "square.svg", "says": "A blue square.", "words": {"colour": "blue"}}},
+    {"name": "second", "scenario": "small"}]})json";
+}
+
 /// Writes the course with its scenario, claims and teacher's notes. Returns the path of course.json.
 inline std::string write_small_course(const Folder& folder, const std::string& text = small_course()) {
   folder.file("small/small.json", replaced(small_scenario(), "\"variants\"", R"json("bookmarks": [
@@ -34,6 +43,8 @@ inline std::string write_small_course(const Folder& folder, const std::string& t
   "variants")json"));
   folder.file("small/claims.json", R"json({"claims": [
     {"number": 1, "says": "Timeouts find failures.", "verdict": "with-conditions", "note": "Cuts look the same."}]})json");
+  folder.file("small/square.svg", R"(<svg xmlns="http://www.w3.org/2000/svg" width="40" height="40">
+    <rect width="40" height="40" fill="{colour}"/></svg>)");
   folder.file("small/teacher.json",
               R"json({"lessons": {"cut": {"misconceptions": "For teachers only."}}})json");
   return folder.file("small/course.json", text);

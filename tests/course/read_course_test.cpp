@@ -133,3 +133,37 @@ TEST_CASE("the teacher's notes have computed answers and solutions, and the plan
   CHECK(has(notes, "| 1 | 1 The cut; 2 Patience | 1 h |"));
   CHECK(has(problems.to_text(Language::english), "no lesson \"dropped\""));
 }
+
+TEST_CASE("an SVG picture gets its words and values, and the check measures the values") {
+  const auto with_value = [](const std::string& is) {
+    return one_lesson(
+        R"("summary": {"file": "p.svg", "says": "Suspicions.", "words": {"who": {"en": "a & b", "es": "a y b"}},
+        "values": [{"of": "count(suspect by b)",
+        "at" : "19s", "is" :) " + is + "}]
+}
+");
+}
+;
+const std::string svg = "<svg><style>text {fill: red}</style><text>{who}: {0}</text></svg>";
+const WrittenCourse right(with_value("1")), wrong(with_value("7"));
+right.folder.file("small/p.svg", svg);
+wrong.folder.file("small/p.svg", svg);
+const course::Picture picture = right.read().lessons.at(0).summary.value();
+CHECK(picture.english.content == "<svg><style>text {fill: red}</style><text>a &amp; b: 1</text></svg>");
+CHECK(has(picture.spanish.content, ">a y b: 1<"));
+CHECK(checked(right).empty());
+CHECK(has(checked(wrong), "is 1, not 7"));
+}
+
+TEST_CASE("a picture that cannot be shown is an error that names the fix") {
+  const WrittenCourse written(one_lesson(R"("picture": {"file": "p.png", "says": "A picture."})"));
+  CHECK(has(written.problems(), "put its file into the folder"));
+  written.folder.file("small/p.png", "GIF89a");
+  CHECK(has(written.problems(), "save it as PNG, JPEG, or SVG"));
+  written.folder.file("small/p.png", "\x89PNG" + std::string(2'000'000, 'x'));
+  CHECK(has(written.problems(), "larger than 2 MB"));
+  written.folder.file("small/p.png", "<svg>{0}</svg>");
+  CHECK(has(written.problems(), "gap for value 0"));
+  written.folder.file("small/p.png", "\x89PNG{0}");
+  CHECK(written.read().lessons.at(0).picture.value().spanish.media_type == "image/png");
+}

@@ -29,6 +29,7 @@ function courseLink(className, words, address) {
 /** @type {(route?: Record<string, string>) => string} */
 const startPage = (route) => progress.link("index.html", route);
 const afterLesson = () => startPage(lesson.next ? { lesson: lesson.next.name } : {});
+const summaryOfLesson = () => startPage({ summary: lesson.name });
 const resultsOfLesson = () => progress.link(lesson.address, { open: "results", tried: String(lesson.tryNumber) });
 /** The try that Page Down opens from the results: the one after the try that led back to them. Undefined after the last, and after "all". */
 const nextTry = course && lesson.tries[Number(progress.takeFromAddress("tried"))];
@@ -82,7 +83,8 @@ function followCourse(t) {
 
 /** The Next button at the end of the run. */
 const onwardWords = () => courseText(
-  lesson.tryNumber ? "backToResults" : !areResultsOpen() ? "toResults" : nextTry ? "tryThis" : lesson.next ? "nextLesson" : "allLessons");
+  lesson.tryNumber ? "backToResults" : !areResultsOpen() ? "toResults" : nextTry ? "tryThis"
+    : lesson.hasSummary ? "summary" : lesson.next ? "nextLesson" : "allLessons");
 
 /**
  * Leads a presenter's clicker beyond the ends of the run.
@@ -95,6 +97,7 @@ function leaveRun(by) {
   if (lesson.tryNumber) location.href = resultsOfLesson();
   else if (areResultsOpen() === by < 0) openResults(by > 0);
   else if (by > 0 && nextTry) location.href = progress.link(nextTry.address, { open: "start" });
+  else if (by > 0 && lesson.hasSummary) location.href = summaryOfLesson();
   else location.href = by > 0 ? afterLesson() : startPage({ lesson: lesson.name });
   return true;
 }

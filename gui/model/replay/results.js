@@ -95,6 +95,7 @@ function showResults() {
     resultPart("div", "", [
       pick(lesson.takeaway) && titledPart("takeaway", "", [made("p", "takeaway", pick(lesson.takeaway))]), onwardPart(),
       tries.length > 0 && titledPart("tryThis", "tries", [resultPart("ul", "", tries)]),
+      lesson.hasSummary && resultPart("section", "exercise summary", [courseLink("", courseText("summary"), summaryOfLesson)]),
       exercise && titledPart("exercise", "exercise", [exercise])]));
 }
 

@@ -108,17 +108,39 @@ function wayView() {
   return [!isSearch && placePanel(current), found.length > 0 && made("nav", "panel way", ...chapters), hasBegun && !isSearch && made("p", "row end", save, again)];
 }
 
+/**
+ * @param {{says: string[], addresses: string[]}} picture
+ * @returns {HTMLElement}
+ */
+function figureOf({ says, addresses }) {
+  // The caption is the text for a screen reader.
+  const image = Object.assign(made("img", ""), { src: pick(addresses) ?? addresses[0], alt: "" });
+  return made("figure", "", image, made("figcaption", "", pick(says)));
+}
+
+/** @param {any} lesson */
+function summaryView(lesson) {
+  const next = course.lessons[lesson.number];
+  const onward = Object.assign(next ? linkTo("", introductionOf(next), text("nextLesson")) : allLessonsLink(), { id: "onward", className: "primary" });
+  return [made("section", "panel sheet pictured",
+    made("h1", "", text("summary") + ": " + pick(lesson.title)),
+    figureOf(lesson.summary),
+    made("p", "before", pick(lesson.takeaway)),
+    made("p", "row", onward, linkTo("button", resultsOf(lesson), text("backToResults"))))];
+}
+
 /** @param {any} lesson */
 function introductionView(lesson) {
   const bases = lesson.buildsOn.map((i) => linkTo("", introductionOf(course.lessons[i]), pick(course.lessons[i].heading)));
   const [before, after] = text("buildsOn", "\n").split("\n"), isDone = progress.isDone(lesson.name);
   const onward = Object.assign(runLink(lesson, false), { id: "onward" });
   const resume = hasStoppedIn(lesson) && Object.assign(runLink(lesson, true), { className: "button" });
-  return [made("section", "panel sheet",
+  return [made("section", lesson.picture ? "panel sheet pictured" : "panel sheet",
     made("p", "dim", [pick(course.chapters[lesson.chapter]), minutesText(lesson.minutes), isDone && "✓ " + text("done")].filter(Boolean).join(" · ")),
     made("h1", "", pick(lesson.heading)),
     bases.length > 0 && made("p", "dim", before, ...bases.flatMap((basis, i) => [i > 0 && ", ", basis]), after),
     made("p", "before", pick(lesson.before)),
+    lesson.picture && figureOf(lesson.picture),
     made("p", "row", onward, resume, isDone && linkTo("button", resultsOf(lesson), text("results")),
       isDone && lesson.exercise && linkTo("button", progress.link("", { exercise: lesson.name }), text("exercise")), allLessonsLink()))];
 }
@@ -126,12 +148,13 @@ function introductionView(lesson) {
 /** The lesson that the address names, if any. */
 function route() {
   const parts = new URLSearchParams(location.hash.slice(1));
-  const lesson = course.lessons.find(({ name }) => name === (parts.get("exercise") ?? parts.get("lesson")));
-  return { lesson, isExercise: Boolean(lesson && lesson.exercise && parts.has("exercise")) };
+  const lesson = course.lessons.find(({ name }) => name === (parts.get("exercise") ?? parts.get("summary") ?? parts.get("lesson")));
+  const shows = (/** @type {string} */ part) => Boolean(lesson && lesson[part] && parts.has(part));
+  return { lesson, isExercise: shows("exercise"), isSummary: shows("summary") };
 }
 
 function show() {
-  const { lesson, isExercise } = route();
+  const { lesson, isExercise, isSummary } = route();
   progress.refresh();
   document.documentElement.lang = language.at ? "es" : "en";
   progress.keepLanguage();
@@ -141,7 +164,7 @@ function show() {
   element("languages").setAttribute("aria-label", text("language"));
   ["en", "es"].forEach((id, at) => element(id).setAttribute("aria-pressed", String(at === language.at)));
   element("found").textContent = "";
-  const parts = !lesson ? wayView() : isExercise ? exerciseView(lesson) : introductionView(lesson);
+  const parts = !lesson ? wayView() : isExercise ? exerciseView(lesson) : isSummary ? summaryView(lesson) : introductionView(lesson);
   element("view").replaceChildren(...parts.filter(Boolean));
 }
 
@@ -150,11 +173,11 @@ function show() {
  * @param {KeyboardEvent} event
  */
 function press(event) {
-  const { lesson, isExercise } = route();
+  const { lesson, isExercise, isSummary } = route();
   const isInField = event.target instanceof HTMLInputElement || event.target instanceof HTMLSelectElement;
   if (!lesson || isInField || event.ctrlKey || event.altKey || event.metaKey || !["PageDown", "PageUp"].includes(event.key)) return;
   event.preventDefault();
-  const earlier = isExercise ? lesson : course.lessons[lesson.number - 2];
+  const earlier = isExercise || isSummary ? lesson : course.lessons[lesson.number - 2];
   if (event.key === "PageDown") element("onward").click();
   else location.href = earlier && progress.isDone(earlier.name) ? progress.link(earlier.address, { open: "results", tried: "all" }) : progress.link("");
 }

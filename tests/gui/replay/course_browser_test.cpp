@@ -16,9 +16,9 @@ using namespace netsplit::tests;
 /// The pages of write_small_course(). Each name of a course has its own progress in the browser.
 class Site {
  public:
-  explicit Site(const std::string& name) {
+  explicit Site(const std::string& name, const std::string& text = small_course()) {
     Problems problems;
-    auto read = course::read_course(write_small_course(folder_), problems);
+    auto read = course::read_course(write_small_course(folder_, text), problems);
     INFO(problems.to_text(Language::english));
     REQUIRE(read);
     read->name = name;
@@ -183,5 +183,27 @@ TEST_CASE("the start page of a course judges exercises, searches, and folds chap
   browser().type("#find", "paciencia");
   CHECK(seen(".way .title") == "Patience");
   browser().resize(1366, 768);
+  check_quiet();
+}
+
+TEST_CASE("a lesson's page shows its picture in the introduction, and its summary before the next lesson") {
+  const Site site("pictures", pictured_course());
+  const auto is_drawn = [] {
+    return comes([] {
+      return browser().script("return String(document.querySelector('figure img')?.naturalWidth)") == "40";
+    });
+  };
+  site.open("#lesson=first");
+  REQUIRE(shows("figcaption", "A red square."));
+  CHECK(is_drawn());
+  page_down();
+  REQUIRE(shows("#title", "1 first"));
+  browser().type("body", std::string(kPageDown).append(kPageDown).append(kPageDown).append(kPageDown));
+  REQUIRE(shows("#results .summary", "Summary"));
+  page_down();
+  REQUIRE(shows("figcaption", "A blue square."));
+  CHECK(is_drawn());
+  page_down();
+  CHECK(shows("h1", "2 second"));
   check_quiet();
 }

@@ -214,3 +214,23 @@ TEST_CASE("a question that is written in the window gets its answer from the run
   CHECK_FALSE(l.says(QStringLiteral("The answer: it is not")));
   CHECK(l.w.desk.draft().is_edited());
 }
+
+TEST_CASE("a lesson shows its picture in the introduction, and its summary before the next lesson") {
+  OpenCourse c(netsplit::tests::pictured_course());
+  const auto colour_of_picture = [&] {
+    for (QWidget* picture : c.window.findChildren<QWidget*>(QStringLiteral("picture")))
+      if (picture->isVisible()) return picture->grab().toImage().pixelColor(picture->rect().center());
+    return QColor();
+  };
+  c.page_down();
+  CHECK(c.says(QStringLiteral("A red square.")));
+  CHECK(colour_of_picture() == QColor(Qt::red));
+  c.page_down();
+  for (int i = 0; i < 5 && c.window.shows_lesson(); ++i) c.page_down();
+  REQUIRE(c.says(QStringLiteral("Will b suspect a?")));
+  c.page_down();
+  CHECK(c.says(QStringLiteral("A blue square.")));
+  CHECK(colour_of_picture() == QColor(Qt::blue));
+  c.page_down();
+  CHECK(c.says(QStringLiteral("2 second")));
+}
