@@ -19,8 +19,8 @@ constexpr double kCellGap = 0.7, kBandGap = 0.4, kCutGap = 3.4;
 constexpr double kColumnsShare = 0.75;
 constexpr std::ptrdiff_t kMostWholeBadges = 12;
 constexpr std::size_t kMostInPairs = 6;
-/// With more groups than this, single nodes with equal stacks share a band.
-constexpr std::size_t kMostSeparateGroups = 4;
+/// Up to this many single nodes zigzag. In other runs, single nodes with equal stacks share a band.
+constexpr std::size_t kMostZigzagNodes = 4;
 
 /// Which badges are below their nodes: those of strips with one cell, those of strips with room for it, or
 /// all.
@@ -246,7 +246,7 @@ std::vector<NodeSet> badge_bands(const Blueprint& blueprint, const std::vector<B
     const NodeSet nodes = set_difference(nodes_of({group.nodes()}), idle);
     if (nodes.empty()) continue;
     const Group* const last = std::exchange(before, &group);
-    if (last != nullptr && blueprint.scenario.groups.size() > kMostSeparateGroups &&
+    if (last != nullptr && blueprint.scenario.node_count() > kMostZigzagNodes &&
         are_alike_singles(*last, group)) {
       bands.back().push_back(group.first);
       continue;
@@ -267,22 +267,17 @@ std::vector<NodeSet> badge_bands(const Blueprint& blueprint, const std::vector<B
   return bands;
 }
 
-std::optional<BadgeLayout> lay_out_badges(const std::vector<NodeSet>& bands,
+std::optional<BadgeLayout> lay_out_badges(BadgeForm form, const std::vector<NodeSet>& bands,
                                           const std::vector<BadgeShape>& shapes, const BadgeLimits& limits) {
   // A table of entries has no main values.
-  const bool has_tables = std::ranges::any_of(shapes, &BadgeShape::is_table);
-  for (const BadgeForm form :
-       {BadgeForm::whole, BadgeForm::two_values, BadgeForm::one_value, BadgeForm::bar}) {
-    if (form > limits.shortest || (has_tables && main_values(form) != 0)) continue;
-    const auto drawn = std::ranges::count_if(
-        shapes, [&](const BadgeShape& shape) { return badge_extent(shape, form).x > 0; });
-    if (drawn == 0 || (form != BadgeForm::bar && drawn > kMostWholeBadges)) continue;
-    auto columns = best_grid(form, true, bands, shapes, limits),
-         rows = best_grid(form, false, bands, shapes, limits);
-    if (columns && (!rows || columns->letters >= kColumnsShare * rows->letters)) return columns;
-    if (rows) return rows;
-  }
-  return {};
+  if (main_values(form) != 0 && std::ranges::any_of(shapes, &BadgeShape::is_table)) return {};
+  const auto drawn =
+      std::ranges::count_if(shapes, [&](const BadgeShape& shape) { return badge_extent(shape, form).x > 0; });
+  if (drawn == 0 || (form != BadgeForm::bar && drawn > kMostWholeBadges)) return {};
+  auto columns = best_grid(form, true, bands, shapes, limits),
+       rows = best_grid(form, false, bands, shapes, limits);
+  if (columns && (!rows || columns->letters >= kColumnsShare * rows->letters)) return columns;
+  return rows;
 }
 
 }  // namespace netsplit::gui

@@ -22,6 +22,10 @@ enum class BadgeSide : std::uint8_t { right, left, below };
 /// How much of each badge is drawn. Main values (main_lines()) have their labels, and a thin bar.
 enum class BadgeForm : std::uint8_t { whole, two_values, one_value, bar };
 
+/// From the longest to the shortest.
+inline constexpr BadgeForm kBadgeForms[] = {BadgeForm::whole, BadgeForm::two_values, BadgeForm::one_value,
+                                            BadgeForm::bar};
+
 /// The number of main values. 0 for the other forms.
 constexpr std::size_t main_values(BadgeForm form) {
   return form == BadgeForm::two_values ? 2 : form == BadgeForm::one_value ? 1 : 0;
@@ -65,13 +69,11 @@ struct BadgeLimits {
   /// The height of a node's name, and its width by NodeId. Empty if names stand inside their nodes.
   double name_height = 0;
   std::vector<double> name_widths{};
-  /// The shortest form that may be used.
-  BadgeForm shortest = BadgeForm::bar;
 };
 
-/// Uses the first form that fits. If more than 12 nodes have a badge, only bars are tried.
-/// `shapes` are by NodeId. O(n²).
-std::optional<BadgeLayout> lay_out_badges(const std::vector<NodeSet>& bands,
+/// Nothing if the form does not fit. If more than 12 nodes have a badge, only bars do. `shapes` are by
+/// NodeId. O(n²).
+std::optional<BadgeLayout> lay_out_badges(BadgeForm form, const std::vector<NodeSet>& bands,
                                           const std::vector<BadgeShape>& shapes, const BadgeLimits& limits);
 
 }  // namespace netsplit::gui

@@ -7,7 +7,8 @@
 
 namespace netsplit::gui::quiz_words {
 
-inline constexpr Text first_stop{"▶ Play: the first stop is at {0}.", "▶ Reproducir: se detiene a los {0}."};
+inline constexpr Text first_stop{"▶ Play: the first stop is at {0}.",
+                                 "▶ Reproducir: la primera parada está en t = {0}."};
 inline constexpr Text you_said{"Your answer: {0}. Play on to see whether it is right.",
                                "Respuesta dada: {0}. Siga la ejecución para ver si es correcta."};
 inline constexpr Text right{"✔ Right: {0}", "✔ Correcto: {0}"};

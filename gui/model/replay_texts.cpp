@@ -140,6 +140,7 @@ constexpr std::pair<std::string_view, Text> kPageTexts[] = {
     {"byHand", {"You did it by hand.", "Lo ha hecho usted a mano."}},
     {"newMark", kNewLegend},
     {"dot", kDotLegend},
+    {"barSign", kBarLegend},
     {"scenario", {"Scenario", "Escenario"}},
     {"runText", {"Run this", "Ejecutar esto"}},
     {"dropHere",

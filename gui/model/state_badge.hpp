@@ -71,6 +71,7 @@ struct StateBadge {
 
 inline constexpr Text kGapLegend{"missing: another node has it", "falta: la tiene otro nodo"};
 inline constexpr Text kNewLegend{"new; struck out: old", "nuevo; tachado: anterior"};
+inline constexpr Text kBarLegend{"bar: {0}", "barra: {0}"};
 inline constexpr Text kDotLegend{"inner circle: {0}", "círculo interior: {0}"};
 
 /// Larger runs have no badges.

@@ -58,6 +58,7 @@ void MapLegend::add_badge_signs(const Moment& moment, const Desk& desk, Badges b
   if (has_changes_ && moment.state_badges.size() <= kMostMarkedNodes)
     add(MapSign::change, desk.text(are_equals(moment) ? kNewLegend : kLegendNewValue));
   if (bar != nullptr && badges == Badges::no_room) add(MapSign::dot, desk.text(kDotLegend, bar->label));
+  if (bar != nullptr && badges == Badges::bars) add(MapSign::bar, desk.text(kBarLegend, bar->label));
 }
 
 void MapLegend::fill(const Moment& moment, const Desk& desk, const Theme& theme, QSizeF picture,

@@ -13,7 +13,7 @@
 
 namespace netsplit::gui {
 
-enum class MapSign : std::uint8_t { group, flag, failed, crown, tiles, gap, no_group, change, dot };
+enum class MapSign : std::uint8_t { group, flag, failed, crown, tiles, gap, no_group, change, dot, bar };
 
 class MapLegend {
  public:
@@ -31,8 +31,8 @@ class MapLegend {
     QRectF box;
   };
 
-  /// `none`: the map is not for a class.
-  enum class Badges : std::uint8_t { none, drawn, no_room };
+  /// `none`: the map is not for a class. `bars`: badges have no labels.
+  enum class Badges : std::uint8_t { none, drawn, bars, no_room };
 
   /// All that the protocols of a run may show, so that it does not change while the run plays. In letters no
   /// smaller than those of other panes, whatever the picture's size. `recording` may be null.

@@ -42,6 +42,12 @@ void MapPainter::draw_sign(MapSign sign, QPointF at, double size) {
       painter_.drawEllipse(at, size, size);
       if (sign == MapSign::dot) draw_dot(at, 0.65 * size);
       break;
+    case MapSign::bar:
+      painter_.setBrush(Qt::NoBrush);
+      painter_.drawRect(QRectF(at.x() - 1.2 * size, at.y() - 0.6 * size, 2.4 * size, 1.2 * size));
+      painter_.fillRect(QRectF(at.x() - 1.2 * size, at.y() - 0.6 * size, 1.4 * size, 1.2 * size),
+                        theme_.text());
+      break;
     case MapSign::change:
       draw_change_mark(painter_, theme_,
                        QRectF(at.x() - 1.2 * size, at.y() - 0.9 * size, 2.4 * size, 1.8 * size));

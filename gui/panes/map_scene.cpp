@@ -82,9 +82,10 @@ void MapScene::update(const Desk& desk, QSize size) {
 bool MapScene::fill_legend(const Desk& desk) {
   if (!moment_) return false;
   const double foot = legend_.top();
-  const auto badges = !is_for_class() ? MapLegend::Badges::none
-                      : badge_layout_ ? MapLegend::Badges::drawn
-                                      : MapLegend::Badges::no_room;
+  const auto badges = !is_for_class()                         ? MapLegend::Badges::none
+                      : !badge_layout_                        ? MapLegend::Badges::no_room
+                      : badge_layout_->form == BadgeForm::bar ? MapLegend::Badges::bars
+                                                              : MapLegend::Badges::drawn;
   legend_.fill(*moment_, desk, theme_, size_, recording_.get(), badges);
   return legend_.top() != foot;
 }

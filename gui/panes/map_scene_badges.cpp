@@ -27,17 +27,25 @@ constexpr double kSceneLineHeight = 2;
 /// In seconds of the viewer's time.
 constexpr double kMarkStays = 2;
 
-/// Prefers labelled values to large letters. Bars without labels come last.
-std::optional<BadgeLayout> lay_out_few(const std::vector<NodeSet>& bands,
-                                       const std::vector<BadgeShape>& shapes, const BadgeLimits& large) {
+/// A form, and the limits under which it is tried.
+using Attempt = std::pair<BadgeForm, BadgeLimits>;
+
+/// In the order of preference. Few nodes give up large letters, and then large nodes, before their labels.
+std::vector<Attempt> attempts_of(const BadgeLimits& large, bool is_crowd) {
   BadgeLimits small_letters = large;
   small_letters.least_letters = std::min(large.least_letters, kLastProjectedLetters);
-  for (const BadgeForm form : {BadgeForm::whole, BadgeForm::two_values, BadgeForm::one_value, BadgeForm::bar})
-    for (BadgeLimits limits : {large, small_letters}) {
-      limits.shortest = form;
-      if (auto layout = lay_out_badges(bands, shapes, limits)) return layout;
-    }
-  return {};
+  BadgeLimits small_nodes = small_letters;
+  small_nodes.least_radius = std::min(large.least_radius, kLeastLowRadius);
+  std::vector<Attempt> attempts;
+  for (const BadgeForm form : kBadgeForms) {
+    if (!is_crowd && form == BadgeForm::bar)
+      attempts.insert(attempts.end(),
+                      {{BadgeForm::two_values, small_nodes}, {BadgeForm::one_value, small_nodes}});
+    attempts.emplace_back(form, large);
+    if (!is_crowd) attempts.emplace_back(form, small_letters);
+  }
+  if (!is_crowd) attempts.emplace_back(BadgeForm::bar, small_nodes);
+  return attempts;
 }
 
 }  // namespace
@@ -110,7 +118,8 @@ bool MapScene::place_with_badges(double foot) {
     limits.name_widths.push_back(metrics.horizontalAdvance(written_name(NodeId{n})) + 8);
   limits.name_height = is_crowd ? 0 : metrics.height() + 3;
   const std::vector<NodeSet> bands = badge_bands(*blueprint_, shapes, idle_);
-  badge_layout_ = is_crowd ? lay_out_badges(bands, shapes, limits) : lay_out_few(bands, shapes, limits);
+  for (const auto& [form, within] : attempts_of(limits, is_crowd))
+    if (!badge_layout_) badge_layout_ = lay_out_badges(form, bands, shapes, within);
   if (!badge_layout_) return false;
   inner_ = picture;
   scene_line_room_ = QRectF(edge, 0, picture.width(), head);

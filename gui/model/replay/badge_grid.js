@@ -36,6 +36,9 @@ let badgeGrid = null;
  */
 let mainValues = null;
 
+/// Whether nodes show their bars as dots.
+const hasDots = () => !badgeGrid || !badgeGrid.rooms.length;
+
 /**
  * @param {number} node
  * @param {boolean} isShort
@@ -186,17 +189,17 @@ function rowsOfBands(widths, room) {
 
 /**
  * Rows of nodes, each with its main values below it. All sizes are in pixels.
- * @param {number} count
+ * @param {{count: number, perRow: number}} form the lines of a badge, and the number of badges that a row should hold
  * @param {number[]} nameWidths
  * @param {Spot} picture
  * @returns {BadgeGrid | null} null if it does not fit
  */
-function mainGrid(count, nameWidths, picture) {
+function mainGrid({ count, perRow }, nameWidths, picture) {
   const radius = BADGE.radius * MAIN_LETTERS, apart = radius + ROW_GAP;
   const cells = nodes.map((_, n) => {
     const [lines, , hasBar] = run.badgeShapes[n], extent = lines ? mainExtent(n, { count, isStacked: false }) : { x: 0, y: 0 };
     // Slightly narrower letters are better than another row.
-    const third = Math.floor(picture.x / 3) - ROW_GAP, width = extent.x * 0.8 < third ? Math.min(extent.x, third) : extent.x;
+    const share = Math.floor(picture.x / perRow) - ROW_GAP, width = extent.x * 0.8 < share ? Math.min(extent.x, share) : extent.x;
     const height = extent.y && extent.y + hasBar * BADGE.thinBar * MAIN_LETTERS;
     // The sign of a pause takes the place of the name.
     const name = nameWidths[n] < 1.5 * radius && !looks[n].items.some((look) => look.status === PAUSED) ? 0 : NAME_HEIGHT;
@@ -206,10 +209,7 @@ function mainGrid(count, nameWidths, picture) {
   const widths = cells.map(({ width }, n) => Math.max(width, nameWidths[n], 2 * radius + ROW_GAP) + ROW_GAP);
   const lines = rowsOfBands(widths, picture.x).map(({ members, gap }) => (
     { members, gap, above: Math.max(...members.map((n) => cells[n].above)), below: Math.max(...members.map((n) => cells[n].below)) }));
-  const spareHeight = () => (picture.y + ROW_GAP - lines.reduce((sum, { gap, above, below }) => sum + gap + above + below + ROW_GAP, 0)) / lines.length;
-  // One labelled value matters more than room for the cut.
-  if (count === 1 && spareHeight() < 0) for (const line of lines) line.gap = 0;
-  const spare = spareHeight();
+  const spare = (picture.y + ROW_GAP - lines.reduce((sum, { gap, above, below }) => sum + gap + above + below + ROW_GAP, 0)) / lines.length;
   if (spare < 0 || Math.max(...widths) > picture.x || !cells.some(({ width }) => width)) return null;
   /** @type {BadgeGrid} */
   const grid = { letters: MAIN_LETTERS, isShort: true, isShared: false, mainCount: count, places: [], rooms: [] };
@@ -250,7 +250,30 @@ function bestGrid(isShort, nameWidths, picture) {
   return columns && (!rows || columns.letters >= COLUMNS_SHARE * rows.letters) ? columns : rows;
 }
 
-/** @returns {BadgeGrid | null} the first that fits: whole badges, shared tables, main values, or bars alone */
+/**
+ * Each band is a column of nodes without badges. Unlike the circle, it has room for the names of several groups.
+ * @param {number[]} nameWidths
+ * @param {Spot} picture
+ * @returns {BadgeGrid | null} null if it does not fit, or if the nodes are of one group
+ */
+function dotGrid(nameWidths, picture) {
+  const bands = run.badgeBands.filter((/** @type {number[]} */ band) => band.length), radius = BADGE.radius * MAIN_LETTERS;
+  const widths = bands.map((/** @type {number[]} */ band) => Math.max(3 * radius, ...band.map((n) => nameWidths[n])));
+  const between = (picture.x - widths.reduce((/** @type {number} */ sum, /** @type {number} */ width) => sum + width, 0)) / bands.length;
+  const height = picture.y - NAME_HEIGHT / 2, longest = Math.max(...bands.map((/** @type {number[]} */ band) => band.length));
+  if (bands.length < 3 || between < 0 || height / longest < 2 * radius + ROW_GAP) return null;
+  /** @type {BadgeGrid} */
+  const grid = { letters: MAIN_LETTERS, isShort: true, isShared: false, places: [], rooms: [] };
+  let left = GRID_EDGE + between / 2;
+  for (const [b, band] of bands.entries()) {
+    for (const [i, node] of band.entries())
+      grid.places[node] = { x: left + widths[b] / 2, y: GRID_EDGE + NAME_HEIGHT / 2 + ((i + 0.5) * height) / band.length };
+    left += widths[b] + between;
+  }
+  return grid;
+}
+
+/** @returns {BadgeGrid | null} the first that fits: whole badges, shared tables, main values, bars alone, or dots */
 function chooseGrid() {
   if (!run.badgeBands.length) return null;
   const pen = mapCanvas.getContext("2d"), picture = gridPicture();
@@ -260,8 +283,9 @@ function chooseGrid() {
   const areReplicas = areFew && run.badgeShapes.every((/** @type {number[]} */ [, isTable]) => isTable);
   let grid = areFew ? bestGrid(false, nameWidths, picture) : null;
   for (let letters = MOST_LETTERS; !grid && areReplicas && letters >= LEAST_LETTERS; --letters) grid = sharedGrid(letters, picture);
-  for (let count = MOST_MAIN_LINES; !grid && areFew && count > 0; --count) grid = mainGrid(count, nameWidths, picture);
-  return grid || bestGrid(true, nameWidths, picture);
+  for (let count = MOST_MAIN_LINES; !grid && areFew && count > 0; --count)
+    grid = mainGrid({ count, perRow: 3 }, nameWidths, picture) || mainGrid({ count, perRow: 4 }, nameWidths, picture);
+  return grid || bestGrid(true, nameWidths, picture) || (areFew ? null : dotGrid(nameWidths, picture));
 }
 
 /**

@@ -332,7 +332,7 @@ function drawTally(pen, t) {
  * @param {number} t
  */
 function drawBarAsDot(pen, node, t) {
-  const bar = badgeGrid || isDownAt(node, t) ? undefined : badgeAt(node, t).lines.find(({ kind }) => kind === BAR_LINE);
+  const bar = !hasDots() || isDownAt(node, t) ? undefined : badgeAt(node, t).lines.find(({ kind }) => kind === BAR_LINE);
   if (bar) drawDot(pen, map.places[node], map.node * Math.sqrt(bar.count / Math.max(bar.places, bar.count, 1)));
 }
 

@@ -56,6 +56,8 @@ function showLegends() {
   const queue = run.badgeLines.find(([kind]) => kind === BAR_LINE);
   if (queue) add(true, (p) => (shapes(p, [-1]), drawDot(p, { x: 7, y: 8 }, 3.5)), text("dot", pick(queue[1])));
   if (queue) badges[badges.length - 1].id = "dot-sign";
+  if (queue) add(true, (p) => ((p.strokeStyle = p.fillStyle = colour("--ink")), p.strokeRect(2, 4, 20, 8), p.fillRect(2, 4, 12, 8)), text("barSign", pick(queue[1])));
+  if (queue) badges[badges.length - 1].id = "bar-sign";
   kinds.named = "";
   element("kinds").hidden = !messages.length || !showsKinds();
   add(messages.length && !showsKinds(), (p) => ((p.fillStyle = colour("--accent")), p.beginPath(), p.arc(9, 8, 4, 0, 7), p.fill()), text("message"));

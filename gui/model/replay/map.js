@@ -78,7 +78,8 @@ function layOutMap() {
   }, Infinity);
   map.node = Math.max(3, Math.min(largest, nearest * 0.33));
   layOutBadges();
-  for (const sign of all("#dot-sign")) sign.style.visibility = badgeGrid ? "hidden" : "";
+  for (const sign of all("#dot-sign")) sign.style.visibility = hasDots() ? "" : "hidden";
+  for (const sign of all("#bar-sign")) sign.style.visibility = !hasDots() && badgeGrid.isShort && !badgeGrid.mainCount ? "" : "hidden";
 }
 
 /**

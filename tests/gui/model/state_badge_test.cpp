@@ -286,8 +286,10 @@ TEST_CASE("no badge covers a node or another badge, and all are in the picture")
         std::vector<BadgeShape> shapes(count + 1, shape);
         shapes[0] = {};
         const std::vector<NodeSet> bands{{NodeId{0}}, nodes_of({NodeRange{NodeId{1}, count}})};
-        const auto layout = lay_out_badges(
-            bands, shapes, {picture, 11, 24, count <= 12 ? 30.0 : 0.0, 20, std::vector(count + 1, 70.0)});
+        const BadgeLimits limits{picture, 11, 24, count <= 12 ? 30.0 : 0.0, 20, std::vector(count + 1, 70.0)};
+        std::optional<BadgeLayout> layout;
+        for (const BadgeForm form : kBadgeForms)
+          if (!layout) layout = lay_out_badges(form, bands, shapes, limits);
         ++(!layout ? refused : layout->form != BadgeForm::whole ? shortened : whole);
         if (!layout) continue;
         INFO(count << " nodes in " << picture.x << " x " << picture.y);

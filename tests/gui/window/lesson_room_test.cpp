@@ -100,3 +100,27 @@ TEST_CASE("what has no room is left out by whole sentences") {
   CHECK(up_to(30) == QStringLiteral("Two shops. One costs 3.5 USD."));
   CHECK(up_to(3) == QStringLiteral("Two shops."));
 }
+
+TEST_CASE("on a projector, the further runs of the scaling lessons keep the labels of their badges") {
+  Desk desk(Language::spanish);
+  desk.set_projector(true);
+  MainWindow window(desk);
+  window.show_lesson(true);
+  window.resize(1366, 768);
+  window.show();
+  for (const auto& [name, variant] : {std::pair{"login", "clone the others"},
+                                      {"shared-database", "six clones"},
+                                      {"large-or-small", "one joins"}}) {
+    INFO(name);
+    Overrides overrides;
+    overrides.variant = variant;
+    REQUIRE_FALSE(window.open(project_file(std::string("scenarios/scaling/") + name + ".json"), overrides)
+                      .has_errors());
+    desk.seek(SimTime{std::chrono::seconds{25}});
+    REQUIRE(QTest::qWaitFor([&] { return desk.is_settled(); }, 60'000));
+    QCoreApplication::processEvents();
+    const BadgeLayout* layout = window.findChild<LessonView*>()->map().scene().badge_layout();
+    REQUIRE(layout != nullptr);
+    CHECK(layout->form != BadgeForm::bar);
+  }
+}
