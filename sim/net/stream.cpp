@@ -41,7 +41,8 @@ std::optional<Fragment> StreamSender::next(SimTime now, const StreamSettings& se
     leaving_.pop_front();
   }
   waits_for_window_ = false;
-  if (lost_ == 0 && queue_.empty()) return {};
+  if (lost_ == 0 && (queue_.empty() || (settings.waits_after_timeout && round_trip_.is_backed_off())))
+    return {};
   if (settings.interleave && turn_is_over_ && queue_.size() > 1) {
     queue_.push_back(queue_.front());
     queue_.pop_front();

@@ -32,6 +32,8 @@ struct StreamSettings {
   Bytes buffer{1'048'576};
   /// A stream breaks when nothing has been acknowledged for so long. Source: RFC 793, user timeout.
   Duration give_up = std::chrono::minutes{5};
+  /// See ConnectionSettings. Each connection sets it for itself.
+  bool waits_after_timeout = false;
 };
 
 /// One fragment on its way. Numbers of messages are the caller's.

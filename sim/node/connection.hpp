@@ -23,6 +23,9 @@ struct ConnectionSettings {
   /// on meanwhile. Else who has sent more than it holds hears nothing more until there is room, as on any
   /// lane.
   bool tells_when_full = true;
+  /// After a retransmission timeout, nothing new is sent until an acknowledgement arrives, as in TCP (RFC
+  /// 5681, 3.1). After a cut, the connection then stays silent until its next retransmission.
+  bool waits_after_timeout = false;
 };
 
 /// What a node knows of its end of a connection.

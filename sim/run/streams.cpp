@@ -79,6 +79,8 @@ Fate Lanes::transmit(RunState& run, ConnectionIndex index, Segment segment, std:
 void Lanes::pump(RunState& run, ConnectionIndex index) {
   StreamSettings settings = run.blueprint->scenario.network.streams;
   settings.fragment = streams_.connections[index].fragment;
+  if (const auto& two_way = streams_.connections[index].two_way)
+    settings.waits_after_timeout = two_way->settings.waits_after_timeout;
   const SimTime now = run.scheduler.now();
   while (streams_.connections[index].sends()) {
     const auto fragment = streams_.connections[index].sender.next(now, settings);
