@@ -23,6 +23,8 @@ class Deployment {
   /// Whether a protocol at that node serves the port of that name.
   virtual bool serves(NodeId node, std::string_view port) const = 0;
   virtual const std::string& name(NodeId node) const = 0;
+  /// The hosts on which the nodes of this node's group run. Empty if the scenario names none.
+  virtual const std::vector<std::string>& hosts(NodeId node) const = 0;
   /// The first node of each group. The nodes of a group have the same parameters.
   virtual std::vector<NodeId> groups() const = 0;
 

@@ -72,6 +72,16 @@ class Context {
     return Peers(frame_->stacks->peers(frame_->layer, index_in<Port, traits::Ports<P>>));
   }
 
+  /// The name of a node in the scenario. For a system that orders nodes by name, or registers names.
+  std::string_view name_of(NodeId node) const {
+    return frame_->names == nullptr ? std::string_view() : (*frame_->names)[node.index()];
+  }
+  /// The node's `host` in the scenario. Empty if it has none.
+  std::string_view host_of(NodeId node) const {
+    return frame_->hosts == nullptr || frame_->hosts->empty() ? std::string_view()
+                                                              : (*frame_->hosts)[node.index()];
+  }
+
   /// The node that this one stands near (`near` in the scenario), or kNobody: where a client goes first.
   NodeId near() const { return frame_->stacks->wiring(frame_->layer).near; }
 

@@ -24,11 +24,13 @@ namespace netsplit {
 /// all nodes side by side whatever protocols hold them.
 enum class Belief {
   none,
-  together,  ///< these and I are the group: members of my cluster
-  failed,    ///< these are gone, or I cannot reach them
-  watched,   ///< of these I would know whether they are gone; beside failed, where nothing tells who is
-             ///< together
-  leader,    ///< I follow this one; empty: nobody
+  together,      ///< these and I are the group: members of my cluster
+  failed,        ///< these are gone, or I cannot reach them
+  watched,       ///< of these I would know whether they are gone; beside failed, where nothing tells who is
+                 ///< together
+  leader,        ///< I follow this one; empty: nobody
+  connected,     ///< I have a connection with each of these
+  disconnected,  ///< I had a connection with each of these, and have lost it
 };
 
 /// A declared field: how to read it from the object that a population hands out for a node.

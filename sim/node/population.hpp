@@ -71,6 +71,8 @@ struct Frame {
   std::uint32_t incarnation = 0;
   /// Null where no node has a size.
   const Machines* machines = nullptr;
+  /// By NodeId. `hosts` is empty if the scenario names no host. Both are null outside of a run.
+  const std::vector<std::string>*names = nullptr, *hosts = nullptr;
 };
 
 /// The ingredients of a population.

@@ -218,6 +218,10 @@ std::shared_ptr<const Blueprint> make_blueprint(Scenario scenario, std::uint64_t
     const Group& group = b->scenario.groups[g];
     for (const StackEntry& entry : group.stack) b->protocols.push_back(entry.protocol);
     b->group_of.insert(b->group_of.end(), group.count, GroupId{static_cast<std::uint16_t>(g)});
+    if (group.hosts.empty()) continue;
+    b->host_of.resize(b->scenario.node_count());
+    for (std::uint32_t i = 0; i < group.count; ++i)
+      b->host_of[group.first.value + i] = group.hosts[i % group.hosts.size()];
   }
   for (const Step& step : b->scenario.timeline) {
     ResolvedStep resolved = resolve(b->scenario, step, seed);

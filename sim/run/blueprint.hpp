@@ -51,6 +51,8 @@ struct Blueprint {
   std::vector<std::shared_ptr<const ProtocolInfo>> protocols;
   /// By GroupId of each node.
   std::vector<GroupId> group_of;
+  /// By NodeId. Empty if no group has a host.
+  std::vector<std::string> host_of;
   /// By FaultId; of those that draw anew each time, the first time.
   std::vector<ResolvedStep> steps;
   /// Where nodes stand; null unless the scenario looks at it.

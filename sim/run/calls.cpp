@@ -44,7 +44,9 @@ void Calls::call_at_once(const Parts& parts, NodeId node, const PendingCall& fir
               .vicinity = &parts.transport,
               .event = run.current,
               .incarnation = run.nodes.incarnation(node),
-              .machines = &run.machines};
+              .machines = &run.machines,
+              .names = &run.blueprint->scenario.node_names,
+              .hosts = &run.blueprint->host_of};
   node_ended_ = false;
   make_call(parts, first, frame);
   if (!calls_.empty()) [[unlikely]]

@@ -41,6 +41,7 @@ class ScenarioDeployment final : public Deployment {
     return false;
   }
   const std::string& name(NodeId node) const override { return scenario_.node_names[node.index()]; }
+  const std::vector<std::string>& hosts(NodeId node) const override { return group_of(node).hosts; }
   std::vector<NodeId> groups() const override {
     std::vector<NodeId> firsts;
     firsts.reserve(scenario_.groups.size());
