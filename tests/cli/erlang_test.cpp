@@ -1,0 +1,23 @@
+// The experiments on real Erlang/OTP 25.2.3 nodes in tests/data/erlang, as scenarios of `beam` and `epmd`.
+
+#include <fmt/format.h>
+
+#include "tests/cli/program.hpp"
+#include "tests/support/catch.hpp"
+
+TEST_CASE("a report has one line for a command that repeats many times") {
+  const std::string report = netsplit::tests::unwrapped(
+      netsplit::tests::call({"run", NETSPLIT_SOURCE_DIR "/tests/data/erlang/hol_base.json"}).out);
+  CHECK(report.find("(every 100 ms, 200 times)") != std::string::npos);
+  CHECK(report.find("small on n1 sends") == report.rfind("small on n1 sends"));
+}
+
+TEST_CASE("beam behaves as real Erlang nodes did in 33 experiments, under 20 seeds") {
+  for (int seed = 1; seed <= 20; ++seed) {
+    const netsplit::tests::Ended ended = netsplit::tests::call(
+        {"check", NETSPLIT_SOURCE_DIR "/tests/data/erlang", "--seed", fmt::format("{}", seed)});
+    INFO("seed " << seed << "\n" << ended.out << ended.err);
+    CHECK(ended.code == 0);
+    CHECK(ended.out.find("43 runs of 33 scenarios") != std::string::npos);
+  }
+}
