@@ -20,6 +20,9 @@
 namespace netsplit {
 namespace {
 
+constexpr Text kHappenedRepeats{"{0} (every {1}, {2} times)", "{0} (cada {1}, {2} veces)"};
+/// A command with more repetitions is traffic, and has one line for all of them.
+constexpr std::uint32_t kMostToldRepetitions = 25;
 constexpr Text kHappenedFor{"for {}", "durante {}"};
 constexpr Text kChurnCrash{"{} is down", "{} está caído"};
 constexpr Text kHappenedEnds{"{} ends", "{}: fin"};
@@ -162,6 +165,11 @@ class Grouping {
   }
 
   void add_fault(const FaultMoment& moment) {
+    const Step* step =
+        moment.fault.index() < blueprint_.scenario.timeline.size() ? &blueprint_.step(moment.fault) : nullptr;
+    const bool is_traffic = !each_mark_ && step != nullptr && std::holds_alternative<verbs::Do>(step->verb) &&
+                            step->times > kMostToldRepetitions;
+    if (is_traffic && (!moment.begins || moment.occurrence != 0)) return;
     close_all();
     Happening h;
     h.time = moment.time;
@@ -174,6 +182,9 @@ class Grouping {
       if (const auto lasts = fault_lasts(moment.fault, blueprint_))
         h.says = joined(h.says, " ", say(kHappenedFor, both(*lasts)));
       h.whole = fault_begins(moment.fault, blueprint_, moment.occurrence);
+      if (is_traffic)
+        for (UserText* text : {&h.says, &h.whole})
+          *text = say(kHappenedRepeats, *text, both(step->every.value_or(Duration{0})), step->times);
     } else {
       // Steps that are over at once end as they begin: that says nothing.
       const Happening* last = happened_.empty() ? nullptr : &happened_.back().what;
