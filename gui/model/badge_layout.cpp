@@ -1,6 +1,8 @@
 #include "gui/model/badge_layout.hpp"
 
 #include <algorithm>
+#include <cmath>
+#include <numbers>
 #include <utility>
 
 #include "gui/model/layout.hpp"
@@ -193,6 +195,40 @@ std::optional<BadgeLayout> best_grid(BadgeForm form, bool has_columns, const std
   return {};
 }
 
+/// Nodes in the order of their bands, clockwise from the upper left, with their badges outside. Nothing if
+/// two overlap.
+std::optional<BadgeLayout> ring_of(BadgeForm form, double letters, const std::vector<NodeSet>& bands,
+                                   const std::vector<BadgeShape>& shapes, const BadgeLimits& limits) {
+  constexpr double kLeastRingShare = 0.17;
+  BadgeLayout ring{letters, std::max(badge_size::radius * letters, limits.least_radius), form,
+                   std::vector<BadgeLayout::Place>(shapes.size())};
+  double apart = ring.radius + badge_size::tie * letters;
+  for (const double name : limits.name_widths) apart = std::max(apart, name / 2);
+  Point cell{0, 2 * (ring.radius + limits.name_height)};
+  for (const BadgeShape& shape : shapes) {
+    const Point badge = badge_extent(shape, form);
+    cell = {std::max(cell.x, badge.x * letters), std::max(cell.y, (badge.y + kBandGap) * letters)};
+  }
+  const Point reach{limits.picture.x / 2 - apart - cell.x, (limits.picture.y - cell.y) / 2};
+  if (reach.x < kLeastRingShare * limits.picture.x || reach.y <= 0) return {};
+  const double step = 2 * std::numbers::pi / static_cast<double>(shapes.size());
+  std::vector<Point> corners;
+  for (const NodeSet& band : bands)
+    for (const NodeId node : band) {
+      const double angle = (static_cast<double>(corners.size()) - 0.5) * step;
+      const Point at{limits.picture.x / 2 + reach.x * std::sin(angle),
+                     limits.picture.y / 2 - reach.y * std::cos(angle)};
+      const bool is_left = at.x < limits.picture.x / 2 - 1;
+      const Point corner{at.x - apart - (is_left ? cell.x : 0), at.y};
+      for (const Point& other : corners)
+        if (std::abs(other.x - corner.x) < cell.x + 2 * apart && std::abs(other.y - corner.y) < cell.y)
+          return {};
+      corners.push_back(corner);
+      ring.places[node.index()] = {at, is_left ? BadgeSide::left : BadgeSide::right, apart};
+    }
+  return ring;
+}
+
 }  // namespace
 
 Point badge_extent(const BadgeShape& shape, BadgeForm form) {
@@ -274,6 +310,11 @@ std::optional<BadgeLayout> lay_out_badges(BadgeForm form, const std::vector<Node
   const auto drawn =
       std::ranges::count_if(shapes, [&](const BadgeShape& shape) { return badge_extent(shape, form).x > 0; });
   if (drawn == 0 || (form != BadgeForm::bar && drawn > kMostWholeBadges)) return {};
+  if (limits.is_ring) {
+    for (auto letters = static_cast<int>(limits.most_letters); letters >= limits.least_letters; --letters)
+      if (auto ring = ring_of(form, letters, bands, shapes, limits)) return ring;
+    return {};
+  }
   auto columns = best_grid(form, true, bands, shapes, limits),
        rows = best_grid(form, false, bands, shapes, limits);
   if (columns && (!rows || columns->letters >= kColumnsShare * rows->letters)) return columns;

@@ -69,6 +69,8 @@ struct BadgeLimits {
   /// The height of a node's name, and its width by NodeId. Empty if names stand inside their nodes.
   double name_height = 0;
   std::vector<double> name_widths{};
+  /// Puts the nodes on an ellipse instead of a grid, so that no line between two of them meets a third.
+  bool is_ring = false;
 };
 
 /// Nothing if the form does not fit. If more than 12 nodes have a badge, only bars do. `shapes` are by

@@ -16,7 +16,7 @@ constexpr Text kHeldTwice{"on two nodes", "en dos nodos"};
 
 /// Where the stacks of a group say what their nodes believe; kNoLayer where they do not.
 struct Sources {
-  FieldRef together, failed, watched, leader;
+  FieldRef together, failed, watched, leader, connected, disconnected;
   /// Flags, top of the stack first.
   std::vector<FieldRef> flags;
   /// The topmost flag of which a protocol says that two at once are wrong.
@@ -53,6 +53,7 @@ class Looker {
     number_views();
     fill_by_flag();
     links();
+    connections();
     moment_.longest_wait = longest(NetworkMeasure::wait);
     moment_.head_of_line = longest(NetworkMeasure::head_of_line);
     moment_.queues = simulation_.network().queues(simulation_.now());
@@ -80,6 +81,8 @@ class Looker {
           case Belief::failed: take(found.failed); break;
           case Belief::watched: take(found.watched); break;
           case Belief::leader: take(found.leader); break;
+          case Belief::connected: take(found.connected); break;
+          case Belief::disconnected: take(found.disconnected); break;
           case Belief::none: break;
         }
         if (observations[i].type != ValueType::flag) continue;
@@ -104,6 +107,20 @@ class Looker {
         return true;
     }
     return false;
+  }
+
+  void connections() {
+    if (moment_.nodes.size() > kMostConnectedNodes) return;
+    for (std::uint32_t n = 0; n < moment_.nodes.size(); ++n) {
+      const Sources& from = sources_[blueprint_.group_of[n].index()];
+      moment_.has_connections = moment_.has_connections || from.connected.layer != kNoLayer;
+      for (const bool is_open : {true, false}) {
+        const FieldRef field = is_open ? from.connected : from.disconnected;
+        if (moment_.nodes[n].status != NodeStatus::up || !runs(NodeId{n}, field)) continue;
+        const Value peers = simulation_.read(NodeId{n}, field);
+        for (const NodeId peer : peers.nodes) moment_.connections.push_back({NodeId{n}, peer, is_open});
+      }
+    }
   }
 
   void placements() {

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "gui/model/connections.hpp"
 #include "gui/model/state_badge.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/node_set.hpp"
@@ -82,6 +83,9 @@ struct Moment {
   bool has_authorities = false, has_leaders = false;
   /// Where nobody has a group: what is true of those that have a view, "it has heard some news". Else empty.
   UserText filled_by;
+  /// Whether some protocol declares its connections, and the run is small enough to draw them.
+  bool has_connections = false;
+  std::vector<ConnectionLook> connections;
   /// By FaultId, hand-made ones included: it acts now.
   std::vector<bool> acting;
   /// For each pair (from * nodes + to): false while a cut keeps packets from setting out that way. Empty

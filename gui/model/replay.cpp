@@ -184,6 +184,9 @@ void take_looks(Player& player, Replay& replay, const Progress& progress) {
       if (looks.empty() || !same_look(looks.back(), now)) looks.push_back(now);
     }
     replay.state_badges.take(t, moment);
+    if (moment.has_connections &&
+        (replay.connections.empty() || replay.connections.back().second != moment.connections))
+      replay.connections.emplace_back(t, moment.connections);
     replay.has_more_walls = replay.has_more_walls || leaves_out_links(moment);
     ReplaySides sides = sides_of(moment);
     sides.at = t;

@@ -133,6 +133,8 @@ struct Replay {
   NodeSet idle;
   /// Who was apart from whom, each where it differs from the one before.
   std::vector<ReplaySides> sides;
+  /// Each from its time on. Empty if the run shows no connections.
+  std::vector<std::pair<SimTime, std::vector<ConnectionLook>>> connections;
   /// Some walls are missing: there were too many links to tell.
   bool has_more_walls = false;
   /// How many times the run was looked at for these.

@@ -112,6 +112,7 @@ class Page {
     looks();
     replay_.state_badges.write(blueprint_, replay_.idle, out_);
     sides();
+    connections();
     messages();
     marks();
     expectations();
@@ -207,6 +208,17 @@ class Page {
       out_.open('[');
       for (const LaneLog::Change& change : changes) out_.time(change.at).number(static_cast<int>(change.to));
       out_.close(']');
+    }
+    out_.close(']');
+  }
+
+  void connections() {
+    out_.key("connections").open('[');
+    for (const auto& [at, ends] : replay_.connections) {
+      out_.open('[').time(at).open('[');
+      for (const ConnectionLook& end : ends)
+        out_.number(end.node.value).number(end.peer.value).number(end.is_open ? 1 : 0);
+      out_.close(']').close(']');
     }
     out_.close(']');
   }

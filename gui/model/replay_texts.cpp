@@ -1,5 +1,6 @@
 // What the page of a replay says by itself.
 
+#include "gui/model/connections.hpp"
 #include "gui/model/pace_words.hpp"
 #include "gui/model/quiz_words.hpp"
 #include "gui/model/replay_page.hpp"
@@ -140,6 +141,8 @@ constexpr std::pair<std::string_view, Text> kPageTexts[] = {
     {"byHand", {"You did it by hand.", "Lo ha hecho usted a mano."}},
     {"newMark", kNewLegend},
     {"dot", kDotLegend},
+    {"connection", kConnectionLegend},
+    {"lostConnection", kLostConnectionLegend},
     {"barSign", kBarLegend},
     {"scenario", {"Scenario", "Escenario"}},
     {"runText", {"Run this", "Ejecutar esto"}},

@@ -58,6 +58,11 @@ const std::vector<Shelf>& taught_shelves() {
         "Cuentas y transferencias en varios nodos. Al final las cuentas tienen que cuadrar, al céntimo."},
        {"bank/persisted-state", "bank/in-flight", "bank/aggregates", "bank/3-2", "bank/pause",
         "bank/rolling-restart", "bank/new-node", "bank/unsynced"}},
+      {{"Erlang nodes", "Nodos de Erlang"},
+       {"Each node has one connection to every other node. What happens when a connection breaks?",
+        "Cada nodo tiene una conexión con cada uno de los demás. ¿Qué pasa cuando se rompe una?"},
+       {"beam/middle", "beam/mesh-or-ring", "beam/name-twice", "beam/cookie", "beam/moved", "beam/cable",
+        "beam/heal", "beam/pid", "beam/links", "beam/big-message"}},
   };
   return shelves;
 }

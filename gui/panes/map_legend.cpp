@@ -85,6 +85,10 @@ void MapLegend::fill(const Moment& moment, const Desk& desk, const Theme& theme,
     has_tiles_ = std::any_of(placed.begin(), placed.end(), [](const auto& items) { return !items.empty(); });
   }
   if (has_tiles_ && badges != Badges::drawn) add(MapSign::tiles, desk.text(kLegendPlaced));
+  if (moment.has_connections) {
+    add(MapSign::connection, desk.text(kConnectionLegend));
+    add(MapSign::lost_connection, desk.text(kLostConnectionLegend));
+  }
   if (badges != Badges::none) add_badge_signs(moment, desk, badges);
 
   letters_ = std::max(theme.small_text_size(), desk.theme().small_text_size());

@@ -13,7 +13,20 @@
 
 namespace netsplit::gui {
 
-enum class MapSign : std::uint8_t { group, flag, failed, crown, tiles, gap, no_group, change, dot, bar };
+enum class MapSign : std::uint8_t {
+  group,
+  flag,
+  failed,
+  crown,
+  tiles,
+  gap,
+  no_group,
+  change,
+  dot,
+  bar,
+  connection,
+  lost_connection
+};
 
 class MapLegend {
  public:

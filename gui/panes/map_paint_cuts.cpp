@@ -165,6 +165,18 @@ void MapPainter::draw_links() {
   }
 }
 
+void MapPainter::draw_connections() {
+  constexpr std::size_t kFewNodes = 12;
+  const double width = (scene_.count() > kFewNodes ? 0.7 : 2) * scale_;
+  for (const ConnectionLook& end : scene_.moment().connections) {
+    // A cut has a red line of its own.
+    if (!end.is_open && !scene_.moment().can_reach(end.node, end.peer)) continue;
+    painter_.setPen(QPen(end.is_open ? theme_.text() : theme_.bad(), width,
+                         end.is_open ? Qt::SolidLine : Qt::DotLine, Qt::FlatCap));
+    painter_.drawLine(scene_.at(end.node), (scene_.at(end.node) + scene_.at(end.peer)) / 2);
+  }
+}
+
 void MapPainter::draw_troubled_links() {
   // Many at once are drawn for the selected node alone.
   constexpr std::size_t kMostDrawn = 300;

@@ -42,6 +42,12 @@ void MapPainter::draw_sign(MapSign sign, QPointF at, double size) {
       painter_.drawEllipse(at, size, size);
       if (sign == MapSign::dot) draw_dot(at, 0.65 * size);
       break;
+    case MapSign::connection:
+    case MapSign::lost_connection:
+      painter_.setPen(sign == MapSign::connection ? QPen(theme_.text(), 2 * scale_)
+                                                  : QPen(theme_.bad(), 2 * scale_, Qt::DotLine, Qt::FlatCap));
+      painter_.drawLine(at - QPointF(1.2 * size, 0), at + QPointF(1.2 * size, 0));
+      break;
     case MapSign::bar:
       painter_.setBrush(Qt::NoBrush);
       painter_.drawRect(QRectF(at.x() - 1.2 * size, at.y() - 0.6 * size, 2.4 * size, 1.2 * size));

@@ -44,6 +44,7 @@ void MapPainter::draw(const MapGesture& gesture) {
   draw_areas();
   painter_.setOpacity(reasons_.empty() ? 1 : kDim);
   draw_links();
+  draw_connections();
   painter_.setOpacity(1);
   draw_troubled_links();
   draw_queues();

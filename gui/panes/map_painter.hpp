@@ -45,6 +45,7 @@ class MapPainter {
   // map_paint_cuts.cpp
   void draw_areas();
   void draw_links();
+  void draw_connections();
   void draw_troubled_links();
   void draw_queues();
   void draw_frontier();

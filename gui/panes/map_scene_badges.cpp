@@ -117,6 +117,7 @@ bool MapScene::place_with_badges(double foot) {
   for (std::uint32_t n = 0; n < shapes.size(); ++n)
     limits.name_widths.push_back(metrics.horizontalAdvance(written_name(NodeId{n})) + 8);
   limits.name_height = is_crowd ? 0 : metrics.height() + 3;
+  limits.is_ring = moment_ && moment_->has_connections && shapes.size() > 2;
   const std::vector<NodeSet> bands = badge_bands(*blueprint_, shapes, idle_);
   for (const auto& [form, within] : attempts_of(limits, is_crowd))
     if (!badge_layout_) badge_layout_ = lay_out_badges(form, bands, shapes, within);

@@ -275,7 +275,8 @@ function dotGrid(nameWidths, picture) {
 
 /** @returns {BadgeGrid | null} the first that fits: whole badges, shared tables, main values, bars alone, or dots */
 function chooseGrid() {
-  if (!run.badgeBands.length) return null;
+  // On the circle, no connection passes through a third node.
+  if (!run.badgeBands.length || (run.connections.length && nodes.length > 2)) return null;
   const pen = mapCanvas.getContext("2d"), picture = gridPicture();
   pen.font = nameFont;
   const nameWidths = nodes.map((_, n) => pen.measureText(nameInGrid(n)).width);

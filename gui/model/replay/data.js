@@ -79,7 +79,7 @@ const CUT = 0, HELD = 1;
 /// All steps of the timeline that happened, and those that are trouble; others end it, or are what people do.
 const FAULT = 0;
 let steps, faults;
-let nodes, looks, stateBadges, sceneLines, states, sides, absences, marks, happened, happenedTimes, stops, stopTimes;
+let nodes, looks, stateBadges, sceneLines, states, sides, connections, absences, marks, happened, happenedTimes, stops, stopTimes;
 /// What should not have been, each with the times [from, until] at which it was.
 let conditions;
 /// Who is asked what comes next is not shown it.
@@ -100,6 +100,8 @@ function takeData(data) {
   states = run.states.map((flat) => rows(flat, 2, (f, i) => ({ at: f[i], state: f[i + 1] })));
   sides = lasting(run.sides.map(([at, sideOf, walls]) => (
     { at, sideOf, walls: rows(walls, 3, (f, i) => ({ from: f[i], to: f[i + 1], kind: f[i + 2] })) })));
+  connections = lasting(run.connections.map(([at, flat]) => (
+    { at, ends: rows(flat, 3, (f, i) => ({ node: f[i], peer: f[i + 1], isOpen: f[i + 2] > 0 })) })));
   steps = run.steps.map(([title, scope, begin, end, nature, byHand, trouble, troubled]) => (
     { title, scope, begin, end: end < 0 ? Infinity : end, nature, isByHand: byHand > 0, trouble, troubled }));
   faults = steps.filter((step) => step.nature === FAULT);

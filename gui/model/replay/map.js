@@ -287,6 +287,22 @@ function drawNameOnRay(pen, i) {
   pen.fillText(nodes[i].name, 0, 0);
 }
 
+/**
+ * Each node draws its own half of a connection.
+ * @param {CanvasRenderingContext2D} pen
+ * @param {number} t
+ */
+function drawConnections(pen, t) {
+  for (const { node, peer, isOpen } of connections.at(t)?.ends ?? []) {
+    const from = map.places[node], to = map.places[peer];
+    pen.strokeStyle = colour(isOpen ? "--ink" : "--bad");
+    pen.lineWidth = nodes.length > MOST_WHOLE_BADGES ? 0.7 : 2;
+    pen.setLineDash(isOpen ? [] : [2, 4]);
+    pen.stroke(pathOf([from, { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }]));
+  }
+  pen.setLineDash([]);
+}
+
 function drawMap(t, fade) {
   if (!map.width) return;
   const pen = penOf(mapCanvas, map.width, map.height);
@@ -294,6 +310,7 @@ function drawMap(t, fade) {
   const moment = sides.at(t);
   const hasWalls = moment && moment.walls.length > 0;
   if (hasWalls) drawSides(pen, moment);
+  drawConnections(pen, t);
   drawFlying(pen, t, fade);
   // Messages and cut links pass behind the badges, which must stay readable.
   if (hasWalls) drawWalls(pen, moment);
