@@ -84,7 +84,8 @@ void MapLegend::fill(const Moment& moment, const Desk& desk, const Theme& theme,
     const auto placed = placed_items(moment);
     has_tiles_ = std::any_of(placed.begin(), placed.end(), [](const auto& items) { return !items.empty(); });
   }
-  if (has_tiles_ && badges != Badges::drawn) add(MapSign::tiles, desk.text(kLegendPlaced));
+  if (has_tiles_ && badges != Badges::drawn && badges != Badges::bars)
+    add(MapSign::tiles, desk.text(kLegendPlaced));
   if (moment.has_connections) {
     add(MapSign::connection, desk.text(kConnectionLegend));
     add(MapSign::lost_connection, desk.text(kLostConnectionLegend));

@@ -27,10 +27,15 @@ constexpr double kSceneLineHeight = 2;
 /// In seconds of the viewer's time.
 constexpr double kMarkStays = 2;
 
-/// A form, and the limits under which it is tried.
-using Attempt = std::pair<BadgeForm, BadgeLimits>;
+struct Attempt {
+  BadgeForm form = BadgeForm::whole;
+  BadgeLimits limits;
+  /// Neighbouring bands are joined up to this many nodes.
+  std::size_t joined = 0;
+};
 
-/// In the order of preference. Few nodes give up large letters, and then large nodes, before their labels.
+/// In the order of preference. Few nodes give up large letters, large nodes and then their own columns
+/// before their labels.
 std::vector<Attempt> attempts_of(const BadgeLimits& large, bool is_crowd) {
   BadgeLimits small_letters = large;
   small_letters.least_letters = std::min(large.least_letters, kLastProjectedLetters);
@@ -39,13 +44,25 @@ std::vector<Attempt> attempts_of(const BadgeLimits& large, bool is_crowd) {
   std::vector<Attempt> attempts;
   for (const BadgeForm form : kBadgeForms) {
     if (!is_crowd && form == BadgeForm::bar)
-      attempts.insert(attempts.end(),
-                      {{BadgeForm::two_values, small_nodes}, {BadgeForm::one_value, small_nodes}});
-    attempts.emplace_back(form, large);
-    if (!is_crowd) attempts.emplace_back(form, small_letters);
+      for (const std::size_t joined : {0U, 2U, 3U})
+        attempts.insert(attempts.end(), {{BadgeForm::two_values, small_nodes, joined},
+                                         {BadgeForm::one_value, small_nodes, joined}});
+    attempts.push_back({form, large});
+    if (!is_crowd) attempts.push_back({form, small_letters});
   }
-  if (!is_crowd) attempts.emplace_back(BadgeForm::bar, small_nodes);
+  if (!is_crowd) attempts.push_back({BadgeForm::bar, small_nodes});
   return attempts;
+}
+
+/// An empty band, which is a cut, keeps its neighbours apart.
+std::vector<NodeSet> joined_bands(const std::vector<NodeSet>& bands, std::size_t most) {
+  std::vector<NodeSet> all;
+  for (const NodeSet& band : bands) {
+    if (all.empty() || all.back().empty() || band.empty() || all.back().size() + band.size() > most)
+      all.push_back(band);
+    else all.back() = set_union(all.back(), band);
+  }
+  return all;
 }
 
 }  // namespace
@@ -119,8 +136,10 @@ bool MapScene::place_with_badges(double foot) {
   limits.name_height = is_crowd ? 0 : metrics.height() + 3;
   limits.is_ring = moment_ && moment_->has_connections && shapes.size() > 2;
   const std::vector<NodeSet> bands = badge_bands(*blueprint_, shapes, idle_);
-  for (const auto& [form, within] : attempts_of(limits, is_crowd))
-    if (!badge_layout_) badge_layout_ = lay_out_badges(form, bands, shapes, within);
+  for (const Attempt& attempt : attempts_of(limits, is_crowd))
+    if (!badge_layout_)
+      badge_layout_ =
+          lay_out_badges(attempt.form, joined_bands(bands, attempt.joined), shapes, attempt.limits);
   if (!badge_layout_) return false;
   inner_ = picture;
   scene_line_room_ = QRectF(edge, 0, picture.width(), head);

@@ -189,7 +189,8 @@ function rowsOfBands(widths, room) {
 
 /**
  * Rows of nodes, each with its main values below it. All sizes are in pixels.
- * @param {{count: number, perRow: number}} form the lines of a badge, and the number of badges that a row should hold
+ * @param {{count: number, perRow: number}} form the lines of a badge, and the number of badges that a row should hold.
+ *   With more than three, a cut gets less room too
  * @param {number[]} nameWidths
  * @param {Spot} picture
  * @returns {BadgeGrid | null} null if it does not fit
@@ -208,7 +209,7 @@ function mainGrid({ count, perRow }, nameWidths, picture) {
   });
   const widths = cells.map(({ width }, n) => Math.max(width, nameWidths[n], 2 * radius + ROW_GAP) + ROW_GAP);
   const lines = rowsOfBands(widths, picture.x).map(({ members, gap }) => (
-    { members, gap, above: Math.max(...members.map((n) => cells[n].above)), below: Math.max(...members.map((n) => cells[n].below)) }));
+    { members, gap: perRow > 3 ? gap / 2 : gap, above: Math.max(...members.map((n) => cells[n].above)), below: Math.max(...members.map((n) => cells[n].below)) }));
   const spare = (picture.y + ROW_GAP - lines.reduce((sum, { gap, above, below }) => sum + gap + above + below + ROW_GAP, 0)) / lines.length;
   if (spare < 0 || Math.max(...widths) > picture.x || !cells.some(({ width }) => width)) return null;
   /** @type {BadgeGrid} */
