@@ -103,14 +103,16 @@ void Beam::views(Views<Beam>& v) {
 
 void Beam::badge(const Beam& self, Badge& b) {
   const Distribution& distribution = self.distribution_;
+  const bool shows_name = distribution.suspended() == 0 && self.global_.names().size() == 1;
+  // A short badge keeps the first value.
+  if (shows_name)
+    b.value({"name on", "nombre en"}, Value::set({self.global_.names().begin()->second.pid.node}));
   b.value({"nodes", "nodos"}, distribution.visible().size());
   if (distribution.suspended() > 0) b.harm({"suspended", "suspendidos"}, distribution.suspended());
-  else if (self.global_.names().size() == 1)
-    b.value({"name on", "nombre en"}, Value::set({self.global_.names().begin()->second.pid.node}));
-  else if (self.processes_.discarded() > 0 && self.processes_.received() == 0)
+  else if (!shows_name && self.processes_.discarded() > 0)
     b.harm({"discarded", "descartados"}, self.processes_.discarded());
-  else b.count({"received", "recibidos"}, self.processes_.received());
-  b.bar({"silent ticks", "tics en silencio"}, distribution.longest_silence(), self.intensity_);
+  else if (!shows_name) b.count({"received", "recibidos"}, self.processes_.received());
+  b.bar({"silence", "silencio"}, distribution.longest_silence(), self.intensity_);
 }
 
 }  // namespace netsplit::erlang
