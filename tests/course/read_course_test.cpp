@@ -137,22 +137,19 @@ TEST_CASE("the teacher's notes have computed answers and solutions, and the plan
 TEST_CASE("an SVG picture gets its words and values, and the check measures the values") {
   const auto with_value = [](const std::string& is) {
     return one_lesson(
-        R"("summary": {"file": "p.svg", "says": "Suspicions.", "words": {"who": {"en": "a & b", "es": "a y b"}},
-        "values": [{"of": "count(suspect by b)",
-        "at" : "19s", "is" :) " + is + "}]
-}
-");
-}
-;
-const std::string svg = "<svg><style>text {fill: red}</style><text>{who}: {0}</text></svg>";
-const WrittenCourse right(with_value("1")), wrong(with_value("7"));
-right.folder.file("small/p.svg", svg);
-wrong.folder.file("small/p.svg", svg);
-const course::Picture picture = right.read().lessons.at(0).summary.value();
-CHECK(picture.english.content == "<svg><style>text {fill: red}</style><text>a &amp; b: 1</text></svg>");
-CHECK(has(picture.spanish.content, ">a y b: 1<"));
-CHECK(checked(right).empty());
-CHECK(has(checked(wrong), "is 1, not 7"));
+        R"json("summary": {"file": "p.svg", "says": "Suspicions.", "words": {"who": {"en": "a & b", "es": "a y b"}},
+        "values": [{"of": "count(suspect by b)", "at": "19s", "is": )json" +
+        is + "}]}");
+  };
+  const std::string svg = "<svg><style>text {fill: red}</style><text>{who}: {0}</text></svg>";
+  const WrittenCourse right(with_value("1")), wrong(with_value("7"));
+  right.folder.file("small/p.svg", svg);
+  wrong.folder.file("small/p.svg", svg);
+  const course::Picture picture = right.read().lessons.at(0).summary.value();
+  CHECK(picture.english.content == "<svg><style>text {fill: red}</style><text>a &amp; b: 1</text></svg>");
+  CHECK(has(picture.spanish.content, ">a y b: 1<"));
+  CHECK(checked(right).empty());
+  CHECK(has(checked(wrong), "is 1, not 7"));
 }
 
 TEST_CASE("a picture that cannot be shown is an error that names the fix") {

@@ -37,7 +37,7 @@ struct MeshWatcher final : Observer {
   }
   std::set<Pair> listed;
   std::vector<Pair> timeouts;
-  SimTime last{};
+  SimTime last;
   /// Two nodes have noticed within a few round trips, so their reports may have crossed.
   bool is_race = false;
 };

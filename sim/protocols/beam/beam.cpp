@@ -78,7 +78,7 @@ void Beam::on_message(Ctx& ctx, NodeId from, const ClaimName& claim) const {
   if (claim.short_name == short_name_ && (has_started_ || self_ < from)) ctx.send(from, NameTaken{});
 }
 
-void Beam::on_message(Ctx& ctx, NodeId from, const NameTaken&) {
+void Beam::on_message(Ctx& ctx, NodeId from, const NameTaken&) const {
   if (!has_started_) refuse_to_start(ctx, from, kNameInUse);
 }
 

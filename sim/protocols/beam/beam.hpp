@@ -79,11 +79,11 @@ struct Beam {
   void on_message(Ctx& ctx, NodeId from, const Fragment&) { distribution_.hear(ctx, from); }
   void on_message(Ctx& ctx, NodeId from, const port_mapping::Registered& answer);
   void on_message(Ctx& ctx, NodeId from, const ClaimName& claim) const;
-  void on_message(Ctx& ctx, NodeId from, const NameTaken&);
+  void on_message(Ctx& ctx, NodeId from, const NameTaken&) const;
   void on_message(Ctx& ctx, NodeId from, const ProcessDown& down);
   /// Gives the message to the part that has a function for it.
   template <class M>
-    requires(!std::is_same_v<M, ClaimName>)
+    requires(!is_in<M, List<ClaimName, NameTaken>>)
   void on_message(Ctx& ctx, NodeId from, const M& message) {
     const Runtime node{ctx, distribution_};
     if constexpr (requires { distribution_.on(ctx, from, message); }) distribution_.on(ctx, from, message);
