@@ -3,11 +3,13 @@
 #include <QBoxLayout>
 #include <QLabel>
 #include <QMessageBox>
+#include <QPainter>
+#include <QPixmap>
 #include <QPushButton>
 #include <QScrollBar>
+#include <QSvgRenderer>
 
 #include "gui/course/exercise_form.hpp"
-#include "gui/course/picture_view.hpp"
 #include "gui/course/save_answers.hpp"
 #include "gui/course/syllabus.hpp"
 #include "sim/course/answer_file.hpp"
@@ -45,6 +47,52 @@ Sheet narrow(const Sheet& sheet) {
   row.layout().addWidget(column, 100);
   row.stretch();
   return Sheet(sheet.desk(), new QVBoxLayout(column)).column();
+}
+
+constexpr Text kPictureDamaged{"The picture {} is damaged. Save it again.",
+                               "La imagen {} está dañada. Vuelva a guardarla."};
+
+/// In pixels.
+constexpr int kLeastPictureSide = 320;
+
+/// The picture of a lesson, as large as its room allows.
+class PictureView final : public QWidget {
+ public:
+  PictureView(const course::Picture& picture, Language language);
+
+ protected:
+  void paintEvent(QPaintEvent* event) override;
+
+ private:
+  /// At most one of the two is valid. Neither is if the file is damaged.
+  QSvgRenderer svg_;
+  QPixmap pixels_;
+  QString damaged_;
+};
+
+PictureView::PictureView(const course::Picture& picture, Language language) {
+  const course::Picture::Image& image = picture.in(language);
+  const QByteArray content = QByteArray::fromStdString(image.content);
+  const bool is_read =
+      image.media_type == course::Picture::Image::kSvg ? svg_.load(content) : pixels_.loadFromData(content);
+  if (!is_read) damaged_ = QString::fromStdString(say(kPictureDamaged, image.path).in(language));
+  setObjectName(QStringLiteral("picture"));
+  setAccessibleName(QString::fromStdString(picture.says.in(language)));
+  setMinimumSize(kLeastPictureSide, kLeastPictureSide);
+  setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
+}
+
+void PictureView::paintEvent(QPaintEvent*) {
+  QPainter painter(this);
+  if (!damaged_.isEmpty()) return painter.drawText(rect(), Qt::AlignCenter | Qt::TextWordWrap, damaged_);
+  const QSize own = svg_.isValid() ? svg_.defaultSize() : pixels_.size();
+  QRect box(QPoint(), own.scaled(size(), Qt::KeepAspectRatio));
+  box.moveCenter(rect().center());
+  // Pictures are drawn for white paper, also in a dark window.
+  painter.fillRect(box, Qt::white);
+  painter.setRenderHints(QPainter::Antialiasing | QPainter::SmoothPixmapTransform);
+  if (svg_.isValid()) svg_.render(&painter, box);
+  else painter.drawPixmap(box, pixels_);
 }
 
 /// Fills the page with the picture at the right, and returns the column at its left.

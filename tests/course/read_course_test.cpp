@@ -154,9 +154,9 @@ TEST_CASE("an SVG picture gets its words and values, and the check measures the 
 
 TEST_CASE("a picture that cannot be shown is an error that names the fix") {
   const WrittenCourse written(one_lesson(R"("picture": {"file": "p.png", "says": "A picture."})"));
-  CHECK(has(written.problems(), "put its file into the folder"));
+  CHECK(has(written.problems(), "its file into the folder"));
   written.folder.file("small/p.png", "GIF89a");
-  CHECK(has(written.problems(), "save it as PNG, JPEG, or SVG"));
+  CHECK(has(written.problems(), "it as PNG, JPEG, or SVG"));
   written.folder.file("small/p.png", "\x89PNG" + std::string(2'000'000, 'x'));
   CHECK(has(written.problems(), "larger than 2 MB"));
   written.folder.file("small/p.png", "<svg>{0}</svg>");

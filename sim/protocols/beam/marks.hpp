@@ -187,7 +187,7 @@ struct HiddenUp {
 
 struct HiddenDown {
   static constexpr std::string_view name = "hidden-down";
-  static constexpr std::string_view spanish = "fin de conexión oculta";
+  static constexpr std::string_view spanish = "fin de la oculta";
   static constexpr Text says{"{node} loses the hidden connection to {peer}",
                              "{node} pierde la conexión oculta con {peer}"};
   NodeId peer;
