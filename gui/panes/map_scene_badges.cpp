@@ -35,12 +35,13 @@ struct Attempt {
 };
 
 /// In the order of preference. Few nodes give up large letters, large nodes and then their own columns
-/// before their labels.
-std::vector<Attempt> attempts_of(const BadgeLimits& large, bool is_crowd) {
+/// before their labels. Nodes whose colours show their groups stay large.
+std::vector<Attempt> attempts_of(const BadgeLimits& large, bool is_crowd, const Moment* moment) {
   BadgeLimits small_letters = large;
   small_letters.least_letters = std::min(large.least_letters, kLastProjectedLetters);
   BadgeLimits small_nodes = small_letters;
-  small_nodes.least_radius = std::min(large.least_radius, kLeastLowRadius);
+  if (moment == nullptr || !moment->has_beliefs)
+    small_nodes.least_radius = std::min(large.least_radius, kLeastLowRadius);
   std::vector<Attempt> attempts;
   for (const BadgeForm form : kBadgeForms) {
     if (!is_crowd && form == BadgeForm::bar)
@@ -136,7 +137,7 @@ bool MapScene::place_with_badges(double foot) {
   limits.name_height = is_crowd ? 0 : metrics.height() + 3;
   limits.is_ring = moment_ && moment_->has_connections && shapes.size() > 2;
   const std::vector<NodeSet> bands = badge_bands(*blueprint_, shapes, idle_);
-  for (const Attempt& attempt : attempts_of(limits, is_crowd))
+  for (const Attempt& attempt : attempts_of(limits, is_crowd, moment_.get()))
     if (!badge_layout_)
       badge_layout_ =
           lay_out_badges(attempt.form, joined_bands(bands, attempt.joined), shapes, attempt.limits);

@@ -39,8 +39,9 @@ inline std::vector<std::string> cramped(LessonView& view, double pixels) {
   const MapScene& scene = view.map().scene();
   // More nodes share the room that there is; on a magnified screen that is less.
   constexpr std::size_t kFew = 9, kMany = 30;
-  constexpr double kLeastNode = 60;
-  if (scene.count() <= (pixels > 1 ? kFew : kMany) && 2 * scene.radius() * pixels < kLeastNode)
+  // A node without a group's colour may give room to the labels of its badge.
+  const double least_node = scene.badge_layout() != nullptr && !scene.moment().has_beliefs ? 40 : 60;
+  if (scene.count() <= (pixels > 1 ? kFew : kMany) && 2 * scene.radius() * pixels < least_node)
     add(QStringLiteral("nodes of %1 pixels").arg(2 * scene.radius() * pixels));
   for (std::uint32_t n = 0; n < scene.count() && scene.count() <= kFew; ++n) {
     const NodeId node{n};
