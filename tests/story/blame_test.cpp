@@ -80,11 +80,12 @@ TEST_CASE("reasons of failed expectations name exactly the faults that they need
   }
   // The events of these reasons do not reach a fault that they need; docs/cli.md lists the kinds. The runs
   // without each fault, which `why` prints first, do name it.
-  const std::set<std::string> known = {"4-secure 3",      "6-administrator 2", "6-administrator 3",
-                                       "8-homogeneous 1", "8-homogeneous 2",   "busy-processor 2",
+  const std::set<std::string> known = {
+      "4-secure 3",      "6-administrator 2", "6-administrator 3", "8-homogeneous 1",
+      "8-homogeneous 2", "busy-processor 2",
 
-                                       "last-orders 1",   "marketplace 2",     "one-mistake-before-a-cut 1",
-                                       "shop 1",          "unsynced 1"};
+      "cookie 5",        "last-orders 1",     "marketplace 2",     "one-mistake-before-a-cut 1",
+      "shop 1",          "unsynced 1"};
   CHECK(incomplete == known);
   CHECK(score.right > 15);
 }
