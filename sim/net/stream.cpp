@@ -15,7 +15,7 @@ constexpr std::uint32_t kOvertaken = 3;
 
 void StreamSender::add(std::uint32_t message, std::int64_t bytes, std::uint32_t owner) {
   queue_.push_back({.message = message, .owner = owner, .left = bytes});
-  if (owner >= buffered_.size()) buffered_.resize(owner + 1, 0);
+  while (owner >= buffered_.size()) buffered_.push_back(0);
   buffered_[owner] += bytes;
 }
 
@@ -145,7 +145,12 @@ std::optional<SimTime> StreamSender::deadline() const {
 
 void StreamReceiver::receive(const Fragment& fragment, std::vector<std::uint32_t>& completed) {
   if (fragment.sequence < expected_) return;
-  early_.try_emplace(fragment.sequence, Piece{fragment.message, fragment.last});
+  if (fragment.sequence > expected_) {
+    early_.try_emplace(fragment.sequence, Piece{fragment.message, fragment.last});
+    return;
+  }
+  ++expected_;
+  if (fragment.last) completed.push_back(fragment.message);
   for (auto it = early_.begin(); it != early_.end() && it->first == expected_; it = early_.erase(it)) {
     ++expected_;
     if (it->second.last) completed.push_back(it->second.message);

@@ -5,12 +5,12 @@
 // when to look again.
 
 #include <cstdint>
-#include <deque>
 #include <map>
 #include <optional>
 #include <vector>
 
 #include "sim/base/round_trip.hpp"
+#include "sim/base/short_list.hpp"
 #include "sim/base/time.hpp"
 #include "sim/base/units.hpp"
 #include "sim/net/link.hpp"
@@ -116,11 +116,11 @@ class StreamSender {
     return in_link_ == 0 || in_link_ + bytes <= settings.window.count;
   }
 
-  std::deque<Queued> queue_;
+  ShortList<Queued> queue_;
   /// A fragment of the first message has just gone, and others may have waited for longer.
   bool turn_is_over_ = false;
   /// From sequence first_ on, in order.
-  std::deque<Outstanding> outstanding_;
+  ShortList<Outstanding> outstanding_;
   std::uint32_t first_ = 0;
   std::uint32_t transmissions_ = 0;
   /// The latest transmission that is known to have arrived, plus one.
@@ -129,12 +129,12 @@ class StreamSender {
   /// Position in outstanding_ of the fragment that next() gave.
   std::size_t given_ = 0;
 
-  std::deque<Leaving> leaving_;
+  ShortList<Leaving> leaving_;
   std::int64_t in_link_ = 0;
   bool waits_for_window_ = false;
 
   /// By owner.
-  std::vector<std::int64_t> buffered_;
+  ShortList<std::int64_t> buffered_;
   RoundTrip round_trip_;
   SimTime timer_from_{};
   SimTime progress_{};

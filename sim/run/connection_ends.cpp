@@ -28,7 +28,7 @@ void Lanes::break_stream(RunState& run, Above above, ConnectionIndex index, Conn
   Connection& c = streams_.connections[index];
   if (c.two_way) return end_connection(run, above, index, why);
   const NodeId from = c.from, to = c.to;
-  const std::vector<LayerId> users = c.users;
+  const std::vector<LayerId> users = c.users.to_vector();
   ++c.in_flight;  // it stays until all is done
   run.hash(kBrokenHash + to.value, from);
   if (run.is_watched())
@@ -51,7 +51,7 @@ void Lanes::end_connection(RunState& run, Above above, ConnectionIndex way, Conn
   if (c.state == Connection::State::over) return;
   const NodeId node = c.from, peer = c.to;
   const bool is_told = c.state == Connection::State::opening || c.state == Connection::State::open;
-  const std::vector<LayerId> users = c.users;
+  const std::vector<LayerId> users = c.users.to_vector();
   const ConnectionNews news{.kind = ConnectionNews::Kind::ended, .lane = c.lane, .why = why};
   if (is_told) tell_end(run, c, why);
   c.waiting.clear();
@@ -104,8 +104,8 @@ void Lanes::abandon(RunState& run, ConnectionIndex index) {
   if (c.state == Connection::State::over) return;
   c.state = Connection::State::over;
   c.timer = c.wake = kNoEvent;
-  const auto current = streams_.current.find({c.from, c.to, c.lane});
-  if (current != streams_.current.end() && current->second == index) streams_.current.erase(current);
+  const StreamKey key{c.from, c.to, c.lane};
+  if (streams_.current.find(key) == index) streams_.current.erase(key);
   settle(run, index);
 }
 
@@ -117,7 +117,7 @@ void Lanes::settle(RunState& run, ConnectionIndex index) {
     return c.state == Connection::State::over && c.in_flight == 0;
   };
   if (!is_over(index)) return;
-  const std::vector<std::uint32_t> lost = std::exchange(streams_.connections[index].messages, {});
+  const std::vector<std::uint32_t> lost = std::exchange(streams_.connections[index].messages, {}).to_vector();
   const ConnectionIndex back =
       streams_.connections[index].two_way ? streams_.connections[index].two_way->back : kNoConnection;
   if (back == kNoConnection || is_over(back)) {

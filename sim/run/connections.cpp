@@ -27,7 +27,7 @@ ConnectionIndex Lanes::add_way(const RunState& run, NodeId from, NodeId to, Lane
                                                   run.blueprint->scenario.network.streams.fragment.count)};
   fresh.asked = fresh.opened_at = run.scheduler.now();
   const ConnectionIndex index = streams_.connections.add(std::move(fresh));
-  streams_.current.insert_or_assign(Streams::Key{from, to, lane}, index);
+  streams_.current.assign({from, to, lane}, index);
   streams_.of_node[from].push_back(index);
   streams_.of_node[to].push_back(index);
   return index;
@@ -44,8 +44,8 @@ void Lanes::ask(RunState& run, ConnectionIndex way) {
 /// The connection that the lane's next message goes on; a new one asks to be accepted. None where a protocol
 /// has opened the lane, and it is not connected.
 ConnectionIndex Lanes::connection_for(RunState& run, NodeId from, NodeId to, Lane lane) {
-  const auto found = streams_.current.find({from, to, lane});
-  if (found != streams_.current.end()) return found->second;
+  if (const ConnectionIndex found = streams_.current.find({from, to, lane}); found != kNoConnection)
+    return found;
   if (streams_.opened.contains({from, to, lane})) return kNoConnection;
   const ConnectionIndex way = add_way(run, from, to, lane);
   ask(run, way);
@@ -73,8 +73,8 @@ void Lanes::open(RunState& run, Above above, const Streams::Key& key, LayerId la
                  const ConnectionSettings& settings) {
   const auto [node, peer, lane] = key;
   streams_.opened.insert(key);
-  if (const auto found = streams_.current.find(key); found != streams_.current.end()) {
-    Connection& c = streams_.connections[found->second];
+  if (const ConnectionIndex found = streams_.current.find(key); found != kNoConnection) {
+    Connection& c = streams_.connections[found];
     if (c.two_way) {
       const bool is_new = std::find(c.users.begin(), c.users.end(), layer) == c.users.end();
       position_of(layer, c.users);
@@ -93,9 +93,8 @@ void Lanes::open(RunState& run, Above above, const Streams::Key& key, LayerId la
 
 /// What was sent goes out, and then the word that it was all. Its users hear of the end at once.
 void Lanes::close(RunState& run, Above above, NodeId node, NodeId peer, Lane lane) {
-  const auto found = streams_.current.find({node, peer, lane});
-  if (found == streams_.current.end() || !streams_.connections[found->second].two_way) return;
-  const ConnectionIndex way = found->second;
+  const ConnectionIndex way = streams_.current.find({node, peer, lane});
+  if (way == kNoConnection || !streams_.connections[way].two_way) return;
   tell_closed(run, above, streams_.connections[way]);
   shut(run, way);
 }
@@ -104,7 +103,7 @@ void Lanes::close(RunState& run, Above above, NodeId node, NodeId peer, Lane lan
 void Lanes::tell_closed(RunState& run, Above above, const Connection& c) {
   if (c.state != Connection::State::open && c.state != Connection::State::opening) return;
   tell_end(run, c, ConnectionEnd::closed);
-  above.tell_after(c.from, c.users, c.to,
+  above.tell_after(c.from, c.users.to_vector(), c.to,
                    {.kind = ConnectionNews::Kind::ended, .lane = c.lane, .why = ConnectionEnd::closed});
 }
 
@@ -163,9 +162,8 @@ void Lanes::asked_to_connect(RunState& run, Above above, ConnectionIndex way, st
   if (is_accepting(c.two_way->back)) return say_accepted(run, way);  // it asks again
   const Lane lane = c.lane;
   const auto mine = [&] {
-    const auto found = streams_.current.find({node, peer, lane});
-    return found != streams_.current.end() && streams_.connections[found->second].two_way ? found->second
-                                                                                          : kNoConnection;
+    const ConnectionIndex found = streams_.current.find({node, peer, lane});
+    return found != kNoConnection && streams_.connections[found].two_way ? found : kNoConnection;
   };
   // Who hears that the old one is replaced may ask for another at once.
   while (mine() != kNoConnection && streams_.connections[mine()].state != Connection::State::opening)
@@ -218,7 +216,7 @@ void Lanes::accept(RunState& run, ConnectionIndex way, ConnectionIndex back) {
 void Lanes::connected(RunState& run, Above above, ConnectionIndex way) {
   Connection& c = streams_.connections[way];
   const NodeId node = c.from, peer = c.to;
-  const std::vector<LayerId> users = c.users;
+  const std::vector<LayerId> users = c.users.to_vector();
   const ConnectionNews news{.kind = ConnectionNews::Kind::connected, .lane = c.lane};
   c.state = Connection::State::open;
   ++c.in_flight;  // it stays until all is done

@@ -13,10 +13,48 @@ namespace {
 constexpr std::uint64_t kSegmentHash = hash_name("segment");
 constexpr std::uint64_t kLostSegmentHash = hash_name("lost segment");
 
+/// Loads all cache lines of a connection at once. A large mesh does not fit in the cache, and the code that
+/// handles a packet would otherwise wait for one line after the other.
+void prefetch(const Connection& c) {
+  constexpr std::size_t kCacheLine = 64;
+  const auto* const bytes = static_cast<const char*>(static_cast<const void*>(&c));
+  for (std::size_t at = 0; at < sizeof c; at += kCacheLine) __builtin_prefetch(bytes + at);
+}
+
 }  // namespace
 
-std::uint32_t position_of(LayerId layer, std::vector<LayerId>& all) {
-  const auto found = std::find(all.begin(), all.end(), layer);
+CurrentConnections::Entries::const_iterator CurrentConnections::place_in(const Entries& entries,
+                                                                         const StreamKey& key) {
+  return std::lower_bound(
+      entries.begin(), entries.end(), key, [](const Entry& entry, const StreamKey& sought) {
+        return std::tie(entry.to, entry.lane) < std::tie(std::get<1>(sought), std::get<2>(sought));
+      });
+}
+
+ConnectionIndex CurrentConnections::find(const StreamKey& key) const {
+  const auto& [from, to, lane] = key;
+  if (from.value >= by_sender_.size()) return kNoConnection;
+  const Entries& entries = by_sender_[from.value];
+  const auto place = place_in(entries, key);
+  return place != entries.end() && place->to == to && place->lane == lane ? place->index : kNoConnection;
+}
+
+void CurrentConnections::assign(const StreamKey& key, ConnectionIndex index) {
+  const auto& [from, to, lane] = key;
+  erase(key);
+  if (from.value >= by_sender_.size()) by_sender_.resize(std::size_t{from.value} + 1);
+  Entries& entries = by_sender_[from.value];
+  entries.insert(place_in(entries, key), {lane, to, index});
+}
+
+void CurrentConnections::erase(const StreamKey& key) {
+  if (find(key) == kNoConnection) return;
+  Entries& entries = by_sender_[std::get<0>(key).value];
+  entries.erase(place_in(entries, key));
+}
+
+std::uint32_t position_of(LayerId layer, ShortList<LayerId, 2>& all) {
+  const auto* const found = std::find(all.begin(), all.end(), layer);
   const auto position = static_cast<std::uint32_t>(found - all.begin());
   if (found == all.end()) all.push_back(layer);
   return position;
@@ -33,6 +71,7 @@ void Lanes::send(RunState& run, Above above, const PacketKey& key, Lane lane, st
                                   kNoFault);
   }
   Connection& c = streams_.connections[index];
+  prefetch(c);
   c.messages.push_back(message);
   const std::uint32_t owner = position_of(told.layer, c.users);
   c.sender.add(message, transport_.transits()[message].bytes, owner);
@@ -174,6 +213,7 @@ void Lanes::segment_at_door(RunState& run, Above above, const Event& event) {
   const std::uint32_t number = event.data;
   const NodeId node = event.node;
   const Connection& c = streams_.connections[streams_.segments[number].connection];
+  prefetch(c);
   const bool is_there = transport_.addresses().own(node) == (node == c.to ? c.to_address : c.from_address);
   if (!run.nodes.is_up(node)) {
     if (is_there) answer_for_process(run, node, Segment{streams_.segments[number]});
@@ -256,8 +296,8 @@ void Lanes::take_fragment(RunState& run, Above above, NodeId node, const Segment
       take_fin(run, above, index);
       continue;
     }
-    std::vector<std::uint32_t>& messages = streams_.connections[index].messages;
-    const auto found = std::find(messages.begin(), messages.end(), message);
+    auto& messages = streams_.connections[index].messages;
+    auto* const found = std::find(messages.begin(), messages.end(), message);
     INVARIANT(found != messages.end(), "a message comes twice on a stream");
     messages.erase(found);
     const Transit t = transport_.transits().take(message);
@@ -276,7 +316,7 @@ void Lanes::take_fragment(RunState& run, Above above, NodeId node, const Segment
 void Lanes::tell_held(RunState& run, const Segment& segment, FaultId fault) const {
   const Fragment& piece = segment.fragment;
   if (segment.kind != Segment::Kind::fragment || piece.again || !piece.last || piece.message == kFin) return;
-  const std::vector<std::uint32_t>& messages = streams_.connections[segment.connection].messages;
+  const auto& messages = streams_.connections[segment.connection].messages;
   if (std::find(messages.begin(), messages.end(), piece.message) == messages.end()) return;
   const Transit& t = transport_.transits()[piece.message];
   const Tag tag = unpack(t.tag);

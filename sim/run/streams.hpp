@@ -11,6 +11,7 @@
 
 #include "sim/base/ids.hpp"
 #include "sim/base/lane.hpp"
+#include "sim/base/short_list.hpp"
 #include "sim/base/time.hpp"
 #include "sim/net/stream.hpp"
 #include "sim/node/addresses.hpp"
@@ -71,9 +72,10 @@ struct Connection {
   StreamReceiver receiver;
 
   /// Messages that were sent on it and have not been delivered or dropped: numbers of transits.
-  std::vector<std::uint32_t> messages;
+  ShortList<std::uint32_t, 3> messages;
   /// Layers of the sender that have sent on it, and those that wait because its buffer is full.
-  std::vector<LayerId> users, waiting;
+  ShortList<LayerId, 2> users;
+  std::vector<LayerId> waiting;
 
   /// Events that will look at it again; kNoEvent: none.
   EventId timer = kNoEvent, wake = kNoEvent;
@@ -108,12 +110,37 @@ struct Segment {
   Fragment fragment;
 };
 
+/// Sender, target and lane.
+using StreamKey = std::tuple<NodeId, NodeId, Lane>;
+
+/// The connection on which the next message of each stream goes. A lookup takes O(log s) and a change O(s),
+/// where s is the number of streams of the sender.
+class CurrentConnections {
+ public:
+  /// Returns kNoConnection if the stream has none.
+  ConnectionIndex find(const StreamKey& key) const;
+  void assign(const StreamKey& key, ConnectionIndex index);
+  void erase(const StreamKey& key);
+
+ private:
+  struct Entry {
+    Lane lane;
+    NodeId to;
+    ConnectionIndex index = kNoConnection;
+  };
+  using Entries = std::vector<Entry>;
+  /// Returns the key's entry, or the place where it belongs.
+  static Entries::const_iterator place_in(const Entries& entries, const StreamKey& key);
+
+  /// Indexed by sender; each list is sorted by target and lane.
+  std::vector<Entries> by_sender_;
+};
+
 struct Streams {
-  using Key = std::tuple<NodeId, NodeId, Lane>;
+  using Key = StreamKey;
   Slab<Connection> connections;
   Slab<Segment> segments;
-  /// The connection on which a stream's next message goes.
-  std::map<Key, ConnectionIndex> current;
+  CurrentConnections current;
   /// By either end, all that are not yet forgotten; in the order in which they were opened.
   std::map<NodeId, std::vector<ConnectionIndex>> of_node;
   std::uint32_t next_serial = 0;
@@ -135,7 +162,7 @@ struct Streams {
 };
 
 /// The layer's position; it is added if it is not there.
-std::uint32_t position_of(LayerId layer, std::vector<LayerId>& all);
+std::uint32_t position_of(LayerId layer, ShortList<LayerId, 2>& all);
 
 /// The "message" by which a sender closes its way: it goes last, and is repeated like any other.
 inline constexpr std::uint32_t kFin = 0xffffffffU;

@@ -289,9 +289,9 @@ std::uint32_t Transport::begin_transit(RunState& run, const PacketKey& key, std:
 }
 
 ConnectionState Transport::connection(NodeId node, LayerId layer, NodeId peer, Lane lane) const {
-  const auto found = streams_.current.find({node, peer, lane});
-  if (found == streams_.current.end()) return {};
-  const Connection& c = streams_.connections[found->second];
+  const ConnectionIndex found = streams_.current.find({node, peer, lane});
+  if (found == kNoConnection) return {};
+  const Connection& c = streams_.connections[found];
   if (!c.two_way) return {};
   const auto user = std::find(c.users.begin(), c.users.end(), layer) - c.users.begin();
   const std::int64_t queued = c.sender.buffered(static_cast<std::uint32_t>(user));
