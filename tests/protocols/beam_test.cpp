@@ -224,6 +224,20 @@ TEST_CASE(
   check_finally(registered_on("a"), {"erlang.register.ok == 0"});
 }
 
+// Four nodes of OTP 25.2.3 end in the same state.
+TEST_CASE("a merge completes the mesh, but does not return a name that one node has lost") {
+  check_finally(
+      R"("length": "40s", "network": {"delay": "1ms"},
+    "nodes": {"vm": {"names": "a..d", "stack": [{"beam": {"prevent-overlapping-partitions": false}}]}},
+    "timeline": [{"at": "1s", "do": "beam.ping", "on": "b..d", "to": "a"},
+      {"at": "10s", "do": "beam.register", "on": "a", "process": "leader", "scope": "global"},
+      {"at": "12s", "do": "beam.disconnect", "on": "c", "to": "a"},
+      {"at": "12s", "do": "beam.disconnect", "on": "d", "to": "b"},
+      {"at": "12s", "do": "beam.disconnect", "on": "d", "to": "c"},
+      {"at": "15s", "do": "beam.ping", "on": "d", "to": "b"}])",
+      {"all of vm: connections == 3", "c.registered-names == 0", "exactly 3 of vm: registered-names == 1"});
+}
+
 TEST_CASE("loss in one direction ends a connection at both ends") {
   check_finally(
       three_nodes("",
