@@ -297,16 +297,21 @@ UserText command_sentence(FaultId fault, const Blueprint& blueprint, std::uint32
   Bodies bodies;
   const BodyId body = command->store(verb->values, seed_of_draws(step, occurrence, blueprint.seed), bodies);
   const std::vector<TraceField> fields = read_fields(command->fields, bodies.body(body), blueprint);
+  // The sentence must show all that the step gives, and must have no empty gap.
+  std::string others;
   for (std::size_t i = 0; i < fields.size(); ++i) {
     const bool is_given =
         std::ranges::any_of(verb->values, [&](const auto& value) { return value.first == i; });
     const bool is_blank = fields[i].value.type == ValueType::word && fields[i].value.word.empty();
-    // The sentence must show all that the step gives, and must have no empty gap.
-    if (has_gap(command->says, fields[i].name) ? is_blank : is_given) return {};
+    const bool is_shown = has_gap(command->says, fields[i].name);
+    if (is_shown && is_blank) return {};
+    const std::string name(fields[i].name);
+    if (!is_shown && is_given) others += (others.empty() ? " (" : ", ") + name + ": {" + name + "}";
   }
+  if (!others.empty()) others += ')';
   const auto in = [&](Language language) {
-    return fill(command->says.in(language), name_in_sentence(nodes.front(), blueprint, language), fields,
-                blueprint, language);
+    return fill(std::string(command->says.in(language)) + others,
+                name_in_sentence(nodes.front(), blueprint, language), fields, blueprint, language);
   };
   return {in(Language::english), in(Language::spanish)};
 }
