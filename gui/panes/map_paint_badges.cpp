@@ -17,6 +17,10 @@ namespace {
 constexpr std::uint64_t kMostUnits = 50;
 /// In units of a value's letters.
 constexpr double kLabelLetters = 0.75, kEntryGap = 0.25, kLeastEntry = 1.9;
+/// Labels have at least this size, or that of their values. Unit: pixels.
+constexpr double kLeastLabel = 12, kLeastProjectedLabel = 16;
+/// Words that lack room get narrower letters, down to this percentage, before they shrink or are cut.
+constexpr int kNarrowestLetters = 66;
 
 /// Draws the lines of one badge, each into its rectangle.
 class BadgePen {
@@ -28,7 +32,9 @@ class BadgePen {
         letters_(letters),
         ink_(ink),
         bold_(theme_.font(static_cast<int>(letters), true)),
-        small_(theme_.font(static_cast<int>(letters * kLabelLetters))) {}
+        small_(theme_.font(static_cast<int>(letters * kLabelLetters))),
+        label_(theme_.font(static_cast<int>(std::clamp(theme_.projector ? kLeastProjectedLabel : kLeastLabel,
+                                                       letters * kLabelLetters, letters)))) {}
 
   void draw(const BadgeLine& line, QRectF room, BadgeForm form) {
     using Kind = BadgeLine::Kind;
@@ -47,7 +53,7 @@ class BadgePen {
     room.setRight(room.right() - draw_value(line, room, std::min(label_width, 0.6 * room.width()), ink));
     const QRectF left(room.topLeft(),
                       QSizeF(room.width() * (line.entries.empty() ? 1 : 0.35), room.height()));
-    room.setLeft(room.left() + write(label, left, Qt::AlignLeft, small_,
+    room.setLeft(room.left() + write(label, left, Qt::AlignLeft, narrowed(label_, label, left.width()),
                                      line.kind == Kind::harm ? ink : theme_.dim_text()));
     if (line.earlier > 0)
       room.setLeft(room.left() + write(QStringLiteral("+%1").arg(line.earlier), room, Qt::AlignLeft, small_,
@@ -61,6 +67,12 @@ class BadgePen {
   static double width_of(const QString& words, const QFont& font) {
     return QFontMetricsF(font).horizontalAdvance(words);
   }
+  static QFont narrowed(QFont font, const QString& words, double room) {
+    // Few widths keep the cache of fonts small.
+    for (const int percent : {88, 76, kNarrowestLetters})
+      if (width_of(words, font) > room) font.setStretch(percent);
+    return font;
+  }
   static QFont struck(QFont font) {
     font.setStrikeOut(true);
     return font;
@@ -73,7 +85,8 @@ class BadgePen {
     const QString value = scene_.text(line.value);
     const double gap = kEntryGap * letters_;
     const bool is_main = line.kind == Kind::value || line.kind == Kind::count || line.kind == Kind::harm;
-    QFont font = is_main && width_of(value, bold_) <= room.width() - label_width ? bold_ : small_;
+    QFont font = narrowed(bold_, value, room.width() - label_width);
+    if (!is_main || width_of(value, font) > room.width() - label_width) font = small_;
     font.setBold(is_main);
     room.setLeft(room.left() + std::min(label_width, 0.3 * room.width()));
     const double width = std::min(width_of(value, font), room.width());
@@ -157,7 +170,7 @@ class BadgePen {
   const Theme& theme_;
   double letters_;
   QColor ink_;
-  QFont bold_, small_;
+  QFont bold_, small_, label_;
 };
 
 /// The main values of a badge, with its bar below the value that has the bar's label.
