@@ -130,6 +130,8 @@ class MainWindow final : public QMainWindow {
   void note_progress();
   /// Goes from the end of the run to the page of the course that comes after it.
   void leave_course_run();
+  /// Shows the page that leads to the run. Requires a run of a course.
+  void go_before_course_run();
   /// Asks about unsaved edits, if there are any. False if the user cancels.
   bool may_drop_edits();
   void build_edit_menu();

@@ -138,7 +138,15 @@ void MainWindow::leave_course_run() {
   if (course_run_->is_own) {
     student_->update([this](course::Progress& progress) { progress.finish(*course_run_->lesson); });
     course_->show_page(CourseView::Page::results, course_run_->lesson);
+  } else if (course_->page() == CourseView::Page::results) {
+    course_->come_back();
   }
+  show_view(View::course);
+}
+
+void MainWindow::go_before_course_run() {
+  if (!course_run_->is_own) return leave_course_run();
+  course_->show_page(CourseView::Page::introduction, course_run_->lesson);
   show_view(View::course);
 }
 

@@ -148,6 +148,7 @@ void MainWindow::go_bookmark(int by) {
   desk_.play(false);
   if (const Bookmark* to = desk_.next_stop(by)) desk_.seek(*to);
   else if (by > 0 && desk_.blueprint()) desk_.seek(desk_.blueprint()->end());
+  else if (by < 0 && view_ == View::lesson && course_run_) go_before_course_run();
 }
 
 }  // namespace netsplit::gui

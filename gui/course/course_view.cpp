@@ -118,6 +118,7 @@ void CourseView::show_page(Page page, const course::Lesson* lesson) {
   page_ = page;
   if (std::exchange(lesson_, lesson) != lesson) {
     next_try_ = 0;
+    seen_tries_.clear();
     background_.reset();
     quiz_.reset();
     trouble_ = {};
@@ -150,6 +151,7 @@ void CourseView::go_to_previous_lesson() {
 
 void CourseView::open_try(std::size_t position) {
   next_try_ = position + 1;
+  seen_tries_.insert(position);
   const course::Try& further = lesson_->tries[position];
   Q_EMIT further_run_asked(*lesson_, further.run, further.says);
 }
@@ -290,6 +292,18 @@ void CourseView::add_answers(const Sheet& sheet) {
   }
 }
 
+void CourseView::add_tries(const Sheet& sheet) {
+  if (!lesson_->tries.empty()) sheet.text(say(course::words::try_this), Sheet::Style::remark);
+  for (std::size_t i = 0; i < lesson_->tries.size(); ++i) {
+    const Sheet row = sheet.row();
+    // A projector has room for the whole text of the next run only.
+    const bool is_short = desk_.theme().projector && i != next_try_;
+    const UserText& says = lesson_->tries[i].says;
+    row.layout().setStretchFactor(is_short ? row.line(says) : row.text(says), 1);
+    row.button(say(seen_tries_.contains(i) ? course::words::seen : kOpenRun), [this, i] { open_try(i); });
+  }
+}
+
 void CourseView::add_claims(const Sheet& sheet) {
   if (lesson_->claims.empty()) return;
   auto* list = new QWidget;
@@ -329,6 +343,7 @@ void CourseView::build_results(const Sheet& sheet) {
   const Sheet both_sides = sheet.row();
   const Sheet left = both_sides.column(3), right = both_sides.column(2);
   both_sides.layout().setSpacing(24);
+  if (!seen_tries_.empty()) left.text(say(course::words::first_run), Sheet::Style::remark);
   add_answers(left);
   left.text(lesson_->after);
   const Sheet buttons = left.row();
@@ -336,21 +351,18 @@ void CourseView::build_results(const Sheet& sheet) {
   if (quiz_ && !quiz_->items.empty())
     buttons.button(say(course::words::save_answers), [this] { save_answers(); });
   buttons.stretch();
+  add_claims(left);
   left.stretch();
   if (!lesson_->takeaway.empty()) right.text(say(course::words::takeaway), Sheet::Style::remark);
   right.text(lesson_->takeaway, Sheet::Style::title);
-  if (!lesson_->tries.empty()) right.text(say(course::words::try_this), Sheet::Style::remark);
-  for (std::size_t i = 0; i < lesson_->tries.size(); ++i) {
-    const Sheet row = right.row();
-    row.layout().setStretchFactor(row.text(lesson_->tries[i].says), 1);
-    row.button(say(kOpenRun), [this, i] { open_try(i); });
-  }
+  add_tries(right);
+  const Sheet onward = right.row();
   if (lesson_->summary)
-    right.button(say(course::words::summary), [this] { show_page(Page::summary, lesson_); });
+    onward.button(say(course::words::summary), [this] { show_page(Page::summary, lesson_); });
   if (lesson_->exercise)
-    right.button(say(course::words::exercise), [this] { show_page(Page::exercise, lesson_); });
+    onward.button(say(course::words::exercise), [this] { show_page(Page::exercise, lesson_); });
+  onward.stretch();
   right.stretch();
-  add_claims(sheet);
 }
 
 void CourseView::build_summary(const Sheet& sheet) {

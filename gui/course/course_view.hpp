@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <tuple>
 
 #include "gui/course/background.hpp"
@@ -30,6 +31,8 @@ class CourseView final : public QScrollArea {
   /// Page Down (1) and Page Up (-1): scrolls, and at the end of the page goes to the next one. The results
   /// lead through the further runs and the summary first.
   void turn(int by);
+  /// Builds the page again after one of its further runs.
+  void come_back() { build(); }
 
  Q_SIGNALS:
   void lesson_run_asked(const netsplit::course::Lesson& lesson);
@@ -46,6 +49,7 @@ class CourseView final : public QScrollArea {
   void build_summary(const Sheet& sheet);
   void build_exercise(const Sheet& sheet);
   void add_answers(const Sheet& sheet);
+  void add_tries(const Sheet& sheet);
   void add_claims(const Sheet& sheet);
   /// Runs the lesson for its true answers, unless they are known.
   void find_answers();
@@ -61,6 +65,8 @@ class CourseView final : public QScrollArea {
   const course::Lesson* lesson_ = nullptr;
   /// The further run of `lesson_` that Page Down opens next.
   std::size_t next_try_ = 0;
+  /// The further runs of `lesson_` that were opened.
+  std::set<std::size_t> seen_tries_;
   /// The questions of `lesson_`, or why they are not known. Both are empty until the run is over.
   std::optional<course::Quiz> quiz_;
   UserText trouble_;

@@ -2,10 +2,12 @@
 
 #include <QBoxLayout>
 #include <QLabel>
+#include <QPainter>
 #include <QPushButton>
 
 #include <algorithm>
 
+#include "gui/elided.hpp"
 #include "sim/course/words.hpp"
 
 namespace netsplit::gui {
@@ -16,6 +18,14 @@ constexpr Text kSheetWrong{"✘ wrong", "✘ incorrecta"};
 
 /// Unit: pixels at the usual text size.
 constexpr double kSheetSpacing = 8, kLongestBar = 220;
+
+/// A label that shows as much of its text as fits in one line.
+class OneLineLabel final : public QLabel {
+ protected:
+  void paintEvent(QPaintEvent*) override {
+    QPainter(this).drawText(rect(), Qt::AlignVCenter, elided(text(), QFontMetricsF(font()), width()));
+  }
+};
 
 }  // namespace
 
@@ -51,6 +61,18 @@ QLabel* Sheet::text(const UserText& words, Style style) const {
                                           : theme.text());
   layout_->addWidget(label);
   if (words.empty()) label->hide();
+  return label;
+}
+
+QLabel* Sheet::line(const UserText& words) const {
+  auto* label = new OneLineLabel;
+  label->setTextFormat(Qt::PlainText);
+  label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+  label->setFont(font(Style::remark));
+  label->setText(QString::fromStdString(words.in(desk_->language())).simplified());
+  label->setToolTip(QStringLiteral("<p>%1</p>").arg(label->text().toHtmlEscaped()));
+  set_ink(label, desk_->theme().dim_text());
+  layout_->addWidget(label);
   return label;
 }
 

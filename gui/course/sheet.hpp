@@ -28,6 +28,8 @@ class Sheet {
 
   /// A paragraph. An empty one is hidden.
   QLabel* text(const UserText& words, Style style = Style::body) const;
+  /// A remark in one line. Its tool tip has the whole text.
+  QLabel* line(const UserText& words) const;
   /// The page's main button is blue.
   QPushButton* button(const UserText& words, const std::function<void()>& act, bool is_main = false) const;
   /// A layout inside this one.

@@ -39,6 +39,8 @@ constexpr std::pair<std::string_view, Text> kSyllabusTexts[] = {
     {"explanation", course::words::explanation},
     {"takeaway", course::words::takeaway},
     {"tryThis", course::words::try_this},
+    {"firstRun", course::words::first_run},
+    {"seen", course::words::seen},
     {"claims", course::words::claims},
     {"exercise", course::words::exercise},
     {"summary", course::words::summary},

@@ -25,6 +25,8 @@ inline constexpr Text score{"{0} of {1} right", "Aciertos: {0} de {1}"};
 inline constexpr Text explanation{"Why", "Por qué"};
 inline constexpr Text takeaway{"To remember", "Para recordar"};
 inline constexpr Text try_this{"Change one thing", "Cambie una cosa"};
+inline constexpr Text first_run{"The results of the first run", "Resultados de la primera ejecución"};
+inline constexpr Text seen{"✔ Seen", "✔ Vista"};
 inline constexpr Text claims{"What the course claims", "Lo que afirma el curso"};
 inline constexpr Text exercise{"Exercise", "Ejercicio"};
 inline constexpr Text summary{"Summary", "Resumen"};

@@ -31,8 +31,12 @@ const startPage = (route) => progress.link("index.html", route);
 const afterLesson = () => startPage(lesson.next ? { lesson: lesson.next.name } : {});
 const summaryOfLesson = () => startPage({ summary: lesson.name });
 const resultsOfLesson = () => progress.link(lesson.address, { open: "results", tried: String(lesson.tryNumber) });
+const triedNumber = Number(course && progress.takeFromAddress("tried"));
 /** The try that Page Down opens from the results: the one after the try that led back to them. Undefined after the last, and after "all". */
-const nextTry = course && lesson.tries[Number(progress.takeFromAddress("tried"))];
+const nextTry = course && lesson.tries[triedNumber];
+
+/** @type {(at: number) => boolean} `at` counts from 0 */
+const isTrySeen = (at) => at + 1 === triedNumber || progress.recall(JSON.stringify([lesson.name, at + 1])) !== null;
 
 function keepWork() {
   clearTimeout(keeping.timer);
@@ -92,6 +96,7 @@ const onwardWords = () => courseText(
  * @returns {boolean} whether it did
  */
 function leaveRun(by) {
+  if (areResultsOpen() && (turnPage(element("results"), by) || turnPage(document.documentElement, by))) return true;
   const isOutside = by > 0 ? state.t >= run.until && !stops[stopsReached()] : areResultsOpen() || (state.t <= run.from && stopsReached() <= 1);
   if (!isOutside) return false;
   if (lesson.tryNumber) location.href = resultsOfLesson();

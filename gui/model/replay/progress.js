@@ -162,3 +162,16 @@ class Progress {
     this.setInAddress("lang", document.documentElement.lang);
   }
 }
+
+/**
+ * Scrolls by a page, so that a presenter's clicker shows the whole text before it leaves.
+ * @param {Element} part
+ * @param {number} by 1 or -1
+ * @returns {boolean} whether the part has moved
+ */
+function turnPage(part, by) {
+  const before = part.scrollTop;
+  part.scrollTop += by * 0.9 * part.clientHeight;
+  // A few pixels are only a margin.
+  return Math.abs(part.scrollTop - before) > 24;
+}

@@ -86,12 +86,14 @@ function onwardPart() {
 }
 
 function showResults() {
-  const tries = lesson.tries.map(({ says, address }) =>
-    resultPart("li", "", [courseLink("", pick(says), () => progress.link(address, { open: "start" }))]));
+  const tries = lesson.tries.map(({ says, address }, at) => resultPart("li", isTrySeen(at) ? "seen" : "", [
+    courseLink("", (isTrySeen(at) ? courseText("seen") + ": " : "") + pick(says), () => progress.link(address, { open: "start" }))]));
+  const isAfterTry = lesson.tries.some((_, at) => isTrySeen(at));
   const exercise = lesson.task && courseLink("", pick(lesson.task), () => startPage({ exercise: lesson.name }));
   element("results").setAttribute("aria-label", courseText("results"));
   element("results").replaceChildren(
-    resultPart("div", "", [answersPart(), pick(lesson.after) && titledPart("explanation", "", [made("p", "", pick(lesson.after))]), claimsPart()]),
+    resultPart("div", "", [isAfterTry && made("h2", "", courseText("firstRun")), answersPart(),
+      pick(lesson.after) && titledPart("explanation", "", [made("p", "", pick(lesson.after))]), claimsPart()]),
     resultPart("div", "", [
       pick(lesson.takeaway) && titledPart("takeaway", "", [made("p", "takeaway", pick(lesson.takeaway))]), onwardPart(),
       tries.length > 0 && titledPart("tryThis", "tries", [resultPart("ul", "", tries)]),

@@ -177,6 +177,7 @@ function press(event) {
   const isInField = event.target instanceof HTMLInputElement || event.target instanceof HTMLSelectElement;
   if (!lesson || isInField || event.ctrlKey || event.altKey || event.metaKey || !["PageDown", "PageUp"].includes(event.key)) return;
   event.preventDefault();
+  if (turnPage(document.documentElement, event.key === "PageDown" ? 1 : -1)) return;
   const earlier = isExercise || isSummary ? lesson : course.lessons[lesson.number - 2];
   if (event.key === "PageDown") element("onward").click();
   else location.href = earlier && progress.isDone(earlier.name) ? progress.link(earlier.address, { open: "results", tried: "all" }) : progress.link("");

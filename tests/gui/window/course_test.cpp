@@ -118,6 +118,21 @@ TEST_CASE("a student continues a lesson where it stopped, and sees the answers b
   c.desk.seek(c.desk.blueprint()->end());
   c.press(QStringLiteral("Back to the lesson"));
   CHECK(c.says(QStringLiteral("✘ wrong")));
+  CHECK(c.says(QStringLiteral("The results of the first run")));
+  CHECK(c.find<QAbstractButton>(QStringLiteral("✔ Seen")) != nullptr);
+}
+
+TEST_CASE("Page Up leads from the start of a lesson's run to its introduction") {
+  OpenCourse c;
+  c.page_down();
+  c.page_down();
+  REQUIRE(c.window.shows_lesson());
+  for (int i = 0; i < 5 && c.window.shows_lesson(); ++i) {
+    QTest::keyClick(&c.window, Qt::Key_PageUp);
+    c.settle();
+  }
+  CHECK_FALSE(c.window.shows_lesson());
+  CHECK(c.says(QStringLiteral("A cable breaks.")));
 }
 
 TEST_CASE("the heading of a further run has no settings") {
