@@ -31,6 +31,8 @@ constexpr Text kAbsentShards{
     "en \"shards\" los nodos iniciales; los demás pueden tomar un fragmento después con la orden take-shard"};
 
 constexpr std::size_t kHottest = 10;
+/// The badge shows a queue of this many requests in red.
+constexpr std::size_t kLongQueue = 50;
 
 }  // namespace
 
@@ -76,7 +78,9 @@ void ShardedStore::badge(const ShardedStore& self, Badge& b) {
   // A node without a shard only routes requests.
   if (!self.has_shard_ && self.durable.entries.empty()) return;
   b.stock({"keys", "claves"}, self.durable.entries.size());
-  b.count({"waiting", "en cola"}, self.line_.size());
+  constexpr Text kWaiting{"waiting", "en cola"};
+  if (self.line_.size() >= kLongQueue) b.harm(kWaiting, self.line_.size());
+  else b.count(kWaiting, self.line_.size());
   const auto& placement = self.durable.map->now;
   for (std::size_t i = 0; i < placement.nodes().size(); ++i) {
     if (placement.nodes()[i] != self.self_) continue;
