@@ -200,6 +200,8 @@ void Lanes::accept(RunState& run, ConnectionIndex way, ConnectionIndex back) {
   }
   if (!b.two_way) b.two_way = TwoWay{.settings = c.two_way->settings};
   b.two_way->back = way;
+  // The answer goes to the address that the request came from, also if its sender has moved.
+  b.to_address = c.from_address;
   b.two_way->accepted_by = c.two_way->accepted_by;
   position_of(c.two_way->accepted_by, b.users);
   b.state = Connection::State::accepting;

@@ -238,6 +238,12 @@ TEST_CASE("a merge completes the mesh, but does not return a name that one node 
       {"all of vm: connections == 3", "c.registered-names == 0", "exactly 3 of vm: registered-names == 1"});
 }
 
+TEST_CASE("a node that has moved gets an answer on the first connection that it opens") {
+  check_finally(
+      three_nodes("", R"({"at": "5s", "move": "c"}, {"at": "10s", "do": "beam.ping", "on": "c", "to": "a"})"),
+      {"erlang.ping.ok == 1", "c in a.nodes"});
+}
+
 TEST_CASE("loss in one direction ends a connection at both ends") {
   check_finally(
       three_nodes("",

@@ -42,8 +42,8 @@ void Beam::Config::fields(Fields<Config>& f) {
     {"its short name on its host. Default: its name in the scenario",
      "su nombre corto en su máquina. Por defecto, su nombre en el escenario"});
   f("zdbbl", &Config::zdbbl,
-    {"size of a connection's queue at which senders are suspended",
-     "tamaño de la cola de una conexión con el que se suspende a los emisores"})
+    {"size of a connection's queue at which senders are suspended; +zdbbl 1024 is \"1024KiB\"",
+     "tamaño de la cola de una conexión con el que se suspende a los emisores; +zdbbl 1024 es \"1024KiB\""})
       .at_least(1024);
   f("fragments", &Config::fragments,
     {"sends large messages in pieces of 64 KiB, as since OTP 22",

@@ -14,6 +14,8 @@ constexpr Text kStalePid{"the pid belongs to an earlier start of the node",
                          "el pid es de un arranque anterior del nodo"};
 constexpr Text kEndedProcess{"the process with that pid has ended", "el proceso con ese pid ha terminado"};
 constexpr Text kNoPid{"it has no pid of that process", "no tiene ningún pid de ese proceso"};
+constexpr Text kNoCarriedPid{"it has no pid of the process in `carries`",
+                             "no tiene ningún pid del proceso de `carries`"};
 constexpr Text kKilledByCommand{"the timeline kills it", "lo mata la línea de tiempo"};
 constexpr Text kKilledByLink{"a linked process is gone, and this one does not trap exits",
                              "ha desaparecido un proceso enlazado, y este no captura las señales de salida"};
@@ -90,7 +92,7 @@ void Processes::run(Runtime node, const DoSend& send) {
     if (key.second == send.carries && message.carried.pid.node != node.ctx.self())
       message.carried = {send.carries, pid};
   if (!send.carries.empty() && message.carried.process.empty())
-    return discard(node.ctx, send.carries, kNoPid);
+    return discard(node.ctx, send.process, kNoCarriedPid);
   node.distribution.post(node.ctx, sender.number, send.to, message);
 }
 
