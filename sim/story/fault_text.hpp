@@ -35,8 +35,8 @@ std::string fault_scope_short(FaultId fault, const Blueprint& blueprint,
                               std::optional<std::uint32_t> occurrence = {},
                               Language language = Language::english);
 
-/// The sentence that a command declares: "a writes a1". Empty if the
-/// step is no such command, has several nodes, or gives other fields than the sentence shows.
+/// The sentence that a command declares: "a writes a1". Fields that it does not show follow in
+/// brackets. Empty if the step is no such command or has several nodes.
 UserText command_sentence(FaultId fault, const Blueprint& blueprint, std::uint32_t occurrence = 0);
 
 /// What a line of a story says: "«cut» begins: no message passes between {a,b} and {c,d,e}", "«cut» ends".

@@ -111,6 +111,9 @@ Absence Story::look_up(const Missing& missing) const {
   if (auto found = unanswered(messages_, missing.node, missing.from, ports, exchanges_.at(missing.layer),
                               missing.time, missing.since)) {
     absence = std::move(*found);
+    // The last exchange is complete, and a large message has held the connection since.
+    if (absence.count == 0 && messages_.in_front_of(missing.from, missing.node, missing.time) != nullptr)
+      absence = absence_of(messages_, missing.from, missing.node, absence.port, missing.time, missing.since);
   } else {
     absence = absence_of(messages_, missing.from, missing.node, ports.front(), missing.time, missing.since);
     for (std::size_t i = 1; absence.count == 0 && i < ports.size(); ++i) {

@@ -142,7 +142,8 @@ ChainCheck check_chain(const WhyChain& chain, std::vector<FaultId> named, const 
   if (causes.empty()) return {};
   for (const FaultId fault : without_repairs(std::move(causes), blueprint))
     if (!std::binary_search(named.begin(), named.end(), fault))
-      check.beyond.push_back(fault_in_sentence(fault, blueprint));
+      check.beyond.push_back(
+          fault_in_sentence(fault, blueprint, simulation.receipts()[fault.index()].first_begin));
   return check;
 }
 
