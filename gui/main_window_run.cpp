@@ -116,12 +116,14 @@ void MainWindow::ask_rival() {
 }
 
 QString MainWindow::title() const {
-  const Setup setup = setup_of(desk_.draft(), *desk_.blueprint());
+  // The settings of a course's run can hold whole questions.
+  const std::string run = course_run_
+                              ? course_run_->lesson->title.in(desk_.language())
+                              : setup_text(setup_of(desk_.draft(), *desk_.blueprint()), desk_.language());
   return QStringLiteral("%1[*] – %2 – netsplit")
       .arg(QString::fromStdString(desk_.draft().path())
                .replace(QStringLiteral("[*]"), QStringLiteral("[*][*]")),
-           QString::fromStdString(setup_text(setup, desk_.language()))
-               .replace(QStringLiteral("[*]"), QStringLiteral("[*][*]")));
+           QString::fromStdString(run).replace(QStringLiteral("[*]"), QStringLiteral("[*][*]")));
 }
 
 void MainWindow::build_pane_actions(QMenu* view) {

@@ -221,7 +221,7 @@ void MapPainter::draw_node(NodeId node, bool is_failed) {
 void MapPainter::draw_dot(QPointF at, double radius) {
   QColor ink = theme_.text();
   // The node's name stays readable on it.
-  ink.setAlpha(theme_.dark ? 80 : 125);
+  ink.setAlpha(theme_.dark ? 80 : 90);
   painter_.setPen(Qt::NoPen);
   painter_.setBrush(ink);
   if (uses_stamps(painter_, scene_)) stamp_shape(painter_, 0, at, radius);

@@ -144,6 +144,13 @@ void ReplicatedData::badge(const ReplicatedData& self, Badge& b) {
     // The keys of register clients are numbers, which say nothing without a heading.
     if (key.text().find_first_not_of("0123456789") == std::string_view::npos)
       b.headings({"key", "clave"}, {"value", "valor"});
+    // The counters of the only map get a row each: one row has no room for their names and values.
+    const auto* const counters = std::get_if<PNCounterMap>(&*data);
+    if (counters != nullptr && self.durable.values.size() == 1) {
+      for (const auto& [entry, counter] : counters->entries())
+        b.row({.name = Value::text(entry.text()), .value = Value::text(text_of(Data{counter}))});
+      return;
+    }
     BadgeRow row{.name = Value::text(key.text())};
     if (auto parts = parts_of(*data)) {
       row.entries = std::move(*parts);
