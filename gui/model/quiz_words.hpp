@@ -12,7 +12,8 @@ inline constexpr Text first_stop{"▶ Play: the first stop is at {0}.",
 inline constexpr Text you_said{"Your answer: {0}. Play on to see whether it is right.",
                                "Respuesta dada: {0}. Siga la ejecución para ver si es correcta."};
 inline constexpr Text right{"✔ Right: {0}", "✔ Correcto: {0}"};
-inline constexpr Text wrong{"✘ You said {0}. Right answer: {1}", "✘ Respondió {0}. Lo correcto: {1}"};
+inline constexpr Text wrong{"✘ You said {0}. Right answer: {1}",
+                            "✘ Su respuesta: {0}. Respuesta correcta: {1}"};
 inline constexpr Text right_is{"The answer: {0}", "La respuesta: {0}"};
 inline constexpr Text no_number{"\"{0}\" is not valid; write a number or a time, such as 12 or 20 s",
                                 "«{0}» no es válido; escriba un número o un tiempo, como 12 o 20 s"};

@@ -114,8 +114,10 @@ class Noting : AnswerParts {
     if (s.result == Result::recommended || s.result == Result::bad_end) add_failures(leader, notes);
     if (!s.unlucky.empty() && s.result != Result::harm) {
       const Failures of = failures_of(tables_, s.unlucky.front());
-      notes.push_back(
-          words(kNoteUnlucky, name(s.unlucky.front()), count_of(of.runs - of.went_well), count_of(of.runs)));
+      // With two seeds, a row can be unlucky in all its runs.
+      if (of.went_well > 0)
+        notes.push_back(words(kNoteUnlucky, name(s.unlucky.front()), count_of(of.runs - of.went_well),
+                              count_of(of.runs)));
     }
     if (s.result == Result::recommended) notes.push_back(more_good_runs_note(s));
     if (s.result != Result::recommended || tables_.size() > 1) return notes;

@@ -1,6 +1,6 @@
 #pragma once
 // Ranks the rows of a comparison by three rules: the least harm, then the fewest bad ends, then the highest
-// score. docs/batch.md defines them.
+// score. docs/batch-reference.md defines them.
 
 #include <cstdint>
 #include <span>

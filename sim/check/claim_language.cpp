@@ -16,7 +16,8 @@ constexpr ClaimForm kFacts[] = {
      {"the left set is not empty, and all its nodes are in the right set",
       "el conjunto izquierdo no está vacío y todos sus nodos están en el derecho"}},
     {{"not …, … and …, … or …", ""},
-     {"applied in this order; parentheses change it", "se aplican en este orden; los paréntesis lo cambian"}},
+     {"precedence: not, and, or; parentheses override it",
+      "se aplican en este orden; los paréntesis lo cambian"}},
 };
 
 constexpr ClaimForm kCounts[] = {

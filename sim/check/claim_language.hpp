@@ -1,6 +1,6 @@
 #pragma once
-// How claims and expectations are written, in rows. `list claims`, `describe` and docs/claims.md show the
-// same ones.
+// How claims and expectations are written, in rows. `list claims`, `describe` and docs/claims-reference.md
+// show the same ones.
 
 #include <span>
 #include <string_view>

@@ -236,11 +236,11 @@ Command compare_command() {
       "Prints a recommendation, and a table with the best setting first. Three rules rank the settings: the least harm, "
       "the fewest bad ends, and the most columns won. Several scenarios give a matrix with one value in each cell "
       "(--cell). RESULTS is a file of `batch`: it is compared without new runs. Without -o no results are kept. "
-      "docs/batch.md describes the rules, the columns and the statistics.",
+      "docs/batch-reference.md describes the rules, the columns and the statistics.",
       "Imprime una recomendación y una tabla que empieza por el mejor ajuste. Tres reglas ordenan los ajustes: el menor "
       "daño, menos finales malos y más columnas ganadas. Varios escenarios dan una "
       "matriz con un valor por celda (--cell). RESULTS es un archivo de `batch`: se compara sin volver a ejecutar nada. "
-      "Sin -o no se guardan los resultados. docs/batch.md describe las reglas, las columnas y la estadística."};
+      "Sin -o no se guardan los resultados. docs/batch-reference.md describe las reglas, las columnas y la estadística."};
   command.exit = {"0 compared, 2 wrong input, 4 protocol crashed",
                   "0 comparado, 2 entrada incorrecta, 4 falló un protocolo"};
   command.flags = plan_flags();

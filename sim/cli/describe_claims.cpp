@@ -13,12 +13,12 @@ constexpr Text kDescribeClaims{
     "claims: what an expectation says of the nodes, the messages and the clients of a run",
     "claims: lo que una expectativa afirma de los nodos, los mensajes y los clientes de una ejecución"};
 constexpr Text kDescribeModes{"How an expectation judges it", "Cómo la juzga una expectativa"};
-constexpr Text kDescribeClaimsMore{"docs/claims.md tells more, with examples.",
+constexpr Text kDescribeClaimsMore{"docs/claims.md has examples, and docs/claims-reference.md the rules.",
                                    "Hay más, con ejemplos, en docs/claims.md (en inglés)."};
 constexpr Text kDescribeDecided{"When it is decided", "Cuándo se decide"};
 constexpr Text kDescribeHeld{"held", "se cumple"};
 constexpr Text kDescribeFailed{"failed", "no se cumple"};
-constexpr Text kDescribeWindow{"Its window: the whole run, unless said",
+constexpr Text kDescribeWindow{"Its window; default: the whole run",
                                "Su ventana: toda la ejecución, si no se dice"};
 constexpr Text kDescribeModeMore{
     "How claims are written: netsplit describe claims, and docs/claims.md with examples.",

@@ -177,7 +177,7 @@ Command run_command() {
       {"--quiet",
        "-q",
        "",
-       {"print one line: as expected, or not", "imprime una línea: si fue lo previsto o no"}},
+       {"print one line: as expected, or not", "imprime una línea: si el resultado fue el previsto"}},
       {"--strict",
        "",
        "",

@@ -131,29 +131,34 @@ ProtocolInfo @folder@() { return describe<@Type@>(); }
 
 constexpr std::string_view kProtocolReadme = R"md(# @name@
 
-A rumour spreads from the first node: whoever knows it tells one peer after the other, one each `interval`, for ever.
-A node that crashes still knows the rumour when it is back.
+A rumour spreads from the first node. Each informed node sends it to one peer in each `interval`.
 
-## Messages
+## When to use it
 
-| message | from | to | says |
-|---|---|---|---|
-| `rumour` | a node that knows it | its peers in turn | "have you heard?" |
+Use it as the start of your own protocol. Run `scenarios/protocols/@name@.json`.
 
-## Settings
+## How it works
+
+An informed node sends the message `rumour` to its peers in turn, and never stops. The rumour survives a crash.
+
+## Parameters
 
 | name | default | meaning |
 |---|---|---|
-| `interval` | 1s | time between two tellings of a node |
+| `interval` | 1s | time between two messages of a node |
 
-## What can be seen
+## What it shows
 
-Field `informed`; mark `learns`.
+The field `informed` and the mark `learns`.
 
-## Guarantees, and when they do not hold
+## Guarantees and limits
 
-- *Spreading*: if no message is lost, everybody knows after one interval for each node. During a split only the side
-  of the first node learns; the other side follows after the heal.
+If no message is lost, all nodes are informed after one interval per node. During a split, only the side of the first node
+learns the rumour. The other side follows after the split.
+
+## Left out
+
+List the parts of the real system that the model lacks.
 
 ## Source
 

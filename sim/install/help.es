@@ -56,7 +56,7 @@ Cambiar el informe
                           las ocho falacias
   -v, --verbose           lo mismo que --details
   --legend                explica los signos del informe
-  -q, --quiet             imprime una línea: si fue lo previsto o no
+  -q, --quiet             imprime una línea: si el resultado fue el previsto
   --strict                termina con 1 si un fallo no tuvo efecto
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   --color CUÁNDO          colores: auto (por defecto), always o never
@@ -347,7 +347,7 @@ Imprime una recomendación y una tabla que empieza por el mejor ajuste. Tres
 reglas ordenan los ajustes: el menor daño, menos finales malos y más columnas
 ganadas. Varios escenarios dan una matriz con un valor por celda (--cell).
 RESULTADOS es un archivo de `batch`: se compara sin volver a ejecutar nada. Sin
--o no se guardan los resultados. docs/batch.md describe las reglas, las columnas
+-o no se guardan los resultados. docs/batch-reference.md describe las reglas, las columnas
 y la estadística.
 
 Opciones

@@ -220,7 +220,8 @@ constexpr auto kNetwork = with_link_values(
                  "ajustes de enlaces concretos; prevalece la última entrada"}},
         KeyInfo{"topology",
                 K::topology,
-                {"which nodes are linked; default: all", "qué nodos están enlazados; por defecto: todos"}},
+                {"which nodes are linked; default: every pair",
+                 "qué nodos están enlazados; por defecto: todos con todos"}},
         KeyInfo{"shortest",
                 K::shortest,
                 {"routing metric: total delay (default) or number of hops",
@@ -388,7 +389,7 @@ constexpr std::array kStep = {
              "probabilidad de que el paso ocurra; se sortea una vez por ejecución"}},
     KeyInfo{"unless",
             K::faults,
-            {"skips the step if one of these happens by its chance; they must come earlier in the file",
+            {"skips the step if one of these earlier steps happens",
              "omite el paso si uno de estos sale en su sorteo (chance); deben ir antes en el archivo"}},
 };
 

@@ -58,7 +58,7 @@ Qué pasó
   !              empieza un daño
   {a,b} | {c,d}  no pasa ningún mensaje entre estos lados
   {a} -> {b}     no pasa ningún mensaje de «a» a «b»; al revés sí
-  phi            cuánto sospecha un detector: con 8 se equivoca una vez de 10^8
+  phi            cuánto sospecha un detector: con 8 falla una de cada 10^8 veces
 
 Fallos
   mensajes perdidos    los que el fallo detuvo en un enlace

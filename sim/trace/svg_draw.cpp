@@ -26,7 +26,7 @@ constexpr Text kSvgNoRecords{"nothing happened in this window", "no pasó nada e
 constexpr Text kSvgPaused{"paused", "en pausa"};
 constexpr Text kSvgDown{"down", "caído"};
 constexpr Text kSvgMissingTitle{"{0}: {1} noticed that nothing came from {2}",
-                                "{0}: {1} notó que de {2} no llegaba nada"};
+                                "{0}: {1} notó que no llegaba nada de {2}"};
 constexpr Text kSvgLost{"lost at ✕", "perdido en ✕"};
 constexpr Text kSvgMissing{"expected, never came", "esperado, nunca llegó"};
 constexpr Text kSvgMark{"mark", "marca"};

@@ -38,7 +38,7 @@ std::string generated(const std::string& name, const std::string& table) {
 }  // namespace
 
 TEST_CASE("the tables of the claims' page are those that list and describe print") {
-  const std::string page = text_of("docs/claims.md");
+  const std::string page = text_of("docs/claims-reference.md");
   const char* names[] = {"facts", "counts", "values"};
   REQUIRE(claim_forms().size() == std::size(names));
   for (std::size_t i = 0; i < std::size(names); ++i) {

@@ -176,6 +176,10 @@ TEST_CASE("every question, exercise and figure of the shipped course holds, and 
   const Ended claims = call({"course", "distributed-systems", "--claims"},
                             {.environment = {"NETSPLIT_HOME=" NETSPLIT_SOURCE_DIR}});
   CHECK((claims.out == text_of(NETSPLIT_SOURCE_DIR "/docs/course.md")));
+  INFO("and with --lang es > docs/es/afirmaciones.md");
+  const Ended spanish = call({"course", "distributed-systems", "--claims", "--lang", "es"},
+                             {.environment = {"NETSPLIT_HOME=" NETSPLIT_SOURCE_DIR}});
+  CHECK((spanish.out == text_of(NETSPLIT_SOURCE_DIR "/docs/es/afirmaciones.md")));
 }
 
 #endif

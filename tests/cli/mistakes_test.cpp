@@ -1,4 +1,4 @@
-// What a student's mistake in a protocol prints: the table of docs/writing-a-protocol.md.
+// What a student's mistake in a protocol prints: the table of docs/protocol-reference.md.
 
 #include <SQLiteCpp/SQLiteCpp.h>
 #include <unistd.h>

@@ -19,8 +19,8 @@ void ConsecutiveErrors::fields(Fields<ConsecutiveErrors>& f) {
      "tiempo entre dos revisiones de las expulsiones vencidas"})
       .at_least(std::chrono::microseconds{1});
   f("base-ejection-time", &ConsecutiveErrors::base_ejection_time,
-    {"duration of a target's first ejection; the second lasts twice as long, and so on",
-     "duración de la primera expulsión de un destino; la segunda dura el doble, y así sucesivamente"});
+    {"duration of a target's first ejection; the nth lasts n times as long",
+     "duración de la primera expulsión de un destino; la enésima dura n veces lo que la primera"});
   f("max-ejection-time", &ConsecutiveErrors::max_ejection_time,
     {"maximum duration of an ejection", "duración máxima de una expulsión"});
   f("max-ejection-percent", &ConsecutiveErrors::max_ejection_percent,

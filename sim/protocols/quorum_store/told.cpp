@@ -22,7 +22,7 @@ constexpr Text kNeverReads{
     "read-quorum {} es más que las {} réplicas de una clave: ninguna lectura saldrá bien. Escriba como mucho {}"};
 constexpr Text kRepairsNothing{
     "blocking-repair waits for read repair, which is off: write \"read-repair\": true",
-    "blocking-repair espera a la reparación de lectura, que está desactivada: escriba \"read-repair\": true"};
+    "blocking-repair espera a la reparación al leer, que está desactivada: escriba \"read-repair\": true"};
 constexpr Text kNoStandIns{
     "sloppy needs nodes that are not replicas of a key, but every node is a replica: write fewer \"replicas\"",
     "sloppy necesita nodos que no sean réplicas de una clave, pero todos lo son: escriba menos \"replicas\""};

@@ -20,7 +20,7 @@ struct Overloaded {
   static constexpr Text says{"{node} begins to refuse requests", "{node} empieza a rechazar peticiones"};
   static constexpr Text because{
       "workers and queue are full, with {requests} {requests:request|requests}",
-      "los trabajadores y la cola están llenos, con {requests} {requests:petición|peticiones}"};
+      "todos los trabajadores están ocupados y la cola está llena, con {requests} {requests:petición|peticiones}"};
   std::uint32_t requests = 0;
   static void fields(Fields<Overloaded>& f) {
     f("requests", &Overloaded::requests, {"requests that it has", "peticiones que tiene"});
