@@ -290,8 +290,8 @@ interrumpido, incluso tras kill -9 o un corte de luz, continúa al repetir la
 orden. Con varias máquinas, cada una ejecuta una parte (--part 0/4). `batch
 status PARTES…` muestra su progreso, y `batch merge PARTES… -o TOTAL.sqlite`
 reúne sus resultados: docs/many-machines.md. Código de salida: 4 si una
-ejecución abortó; si no, 0, sean cuales sean los resultados. docs/batch.md
-describe planes, tablas y vistas.
+ejecución abortó; si no, 0, sean cuales sean los resultados.
+docs/batch-reference.md describe planes, tablas y vistas.
 
 Opciones
   --members ARCHIVO       en vez de archivos de escenarios, usa los cortes
@@ -347,8 +347,8 @@ Imprime una recomendación y una tabla que empieza por el mejor ajuste. Tres
 reglas ordenan los ajustes: el menor daño, menos finales malos y más columnas
 ganadas. Varios escenarios dan una matriz con un valor por celda (--cell).
 RESULTADOS es un archivo de `batch`: se compara sin volver a ejecutar nada. Sin
--o no se guardan los resultados. docs/batch-reference.md describe las reglas, las columnas
-y la estadística.
+-o no se guardan los resultados. docs/batch-reference.md describe las reglas,
+las columnas y la estadística.
 
 Opciones
   --members ARCHIVO       en vez de archivos de escenarios, usa los cortes

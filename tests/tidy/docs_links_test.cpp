@@ -1,4 +1,5 @@
 // Every relative link of every Markdown file leads to a file of the repository, and to a heading of it.
+// The pages of protocols have the same headings.
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -7,6 +8,7 @@
 #include <filesystem>
 #include <regex>
 #include <set>
+#include <sstream>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -83,6 +85,21 @@ TEST_CASE("every link of the docs leads somewhere") {
   const auto found = broken_links(pages);
   INFO(fmt::format("{}", fmt::join(found, "\n")));
   CHECK(found.empty());
+}
+
+TEST_CASE("every protocol page has the same sections in the same order") {
+  const std::vector<std::string> expected = {"When to use it",        "Parameters", "What it shows",
+                                             "Guarantees and limits", "Left out",   "Source"};
+  const auto pages = files_in({"sim/protocols/"}, {".md"});
+  REQUIRE(pages.size() > 50);
+  for (const SourceFile& page : pages) {
+    std::vector<std::string> sections;
+    std::istringstream lines(page.text);
+    for (std::string line; std::getline(lines, line);)
+      if (line.starts_with("## ") && line != "## How it works") sections.push_back(line.substr(3));
+    INFO(page.path);
+    CHECK(sections == expected);
+  }
 }
 
 TEST_CASE("a broken link is found, a good one is not") {
