@@ -276,21 +276,21 @@ void MapPainter::draw_frontier_names() {
                        (some ? QStringLiteral(" …") : QString());
   const double width = metrics.horizontalAdvance(text) + 12 * scale_, height = metrics.height() + 4 * scale_;
   const QRectF all(2, 2, painter_.viewport().width() - 4.0, scene_.legend().top() - 4);
-  // On the longest line, as high up as it covers no node and nothing that is written there.
+  // On the longest line, at the highest place where it covers the least of the nodes and their words.
   std::vector<QRectF> nodes = taken_;
   for (std::uint32_t n = 0; n < scene_.count(); ++n) nodes.push_back(room_of(NodeId{n}));
-  QRectF first;
+  QRectF best;
+  double least = 0;
   for (const QPointF& place : places_along(longest, 8 * scale_)) {
     QRectF box(place.x() - width / 2, place.y() - height / 2, width, height);
     box.moveLeft(std::clamp(box.left(), all.left(), std::max(all.left(), all.right() - width)));
     box.moveTop(std::clamp(box.top(), all.top(), std::max(all.top(), all.bottom() - height)));
-    if (first.isEmpty()) first = box;
-    if (std::any_of(nodes.begin(), nodes.end(), [&](const QRectF& node) { return node.intersects(box); }))
-      continue;
-    draw_pill(box, text, theme_.bad());
-    return;
+    double covered = 0;
+    for (const QRectF& node : nodes) covered += (node & box).width() * (node & box).height();
+    if (best.isEmpty() || covered < least) best = box, least = covered;
+    if (least == 0) break;
   }
-  draw_pill(first, text, theme_.bad());
+  draw_pill(best, text, theme_.bad());
 }
 
 QRectF MapPainter::room_of(NodeId node) const {
