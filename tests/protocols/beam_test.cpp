@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 #include <string>
+#include <type_traits>
 #include <vector>
 
 #include "sim/base/random.hpp"
@@ -242,6 +243,16 @@ TEST_CASE("a node that has moved gets an answer on the first connection that it 
   check_finally(
       three_nodes("", R"({"at": "5s", "move": "c"}, {"at": "10s", "do": "beam.ping", "on": "c", "to": "a"})"),
       {"erlang.ping.ok == 1", "c in a.nodes"});
+}
+
+template <class... M>
+constexpr bool have_portable_sizes(List<M...>) {
+  return ((std::is_trivially_copyable_v<M> || requires(const M& m) { m.wire_bytes(); }) && ...);
+}
+
+// A vector has 24 bytes here and 12 in a browser.
+TEST_CASE("each message with a list or a string states its size") {
+  CHECK(have_portable_sizes(erlang::DistributionPort::Messages{}));
 }
 
 TEST_CASE("loss in one direction ends a connection at both ends") {

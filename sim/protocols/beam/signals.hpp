@@ -2,6 +2,7 @@
 // The messages between Erlang nodes: the handshake, ticks, signals between processes, and those of `global`.
 
 #include <compare>
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -28,6 +29,12 @@ struct Target {
 enum class ExitReason : std::uint8_t { noconnection, noproc, killed };
 /// The functions of `global` that resolve a conflict of names.
 enum class Resolve : std::uint8_t { random_exit_name, random_notify_name, notify_all_name };
+
+/// Estimates the size of a message with lists. The size of its struct differs between platforms.
+constexpr std::uint32_t list_bytes(std::size_t names, std::size_t nodes = 0) {
+  constexpr std::size_t kHeader = 16, kName = 32, kNode = 4;
+  return static_cast<std::uint32_t>(kHeader + names * kName + nodes * kNode);
+}
 
 // Connections.
 
@@ -64,6 +71,7 @@ struct ClaimName {
   static constexpr std::string_view name = "claim-name";
   static constexpr std::string_view spanish = "una petición de nombre|peticiones de nombre";
   std::string short_name;
+  std::uint32_t wire_bytes() const { return list_bytes(1); }
 };
 struct NameTaken {
   static constexpr std::string_view name = "name-taken";
@@ -194,18 +202,21 @@ struct Exchange {
   static constexpr std::string_view name = "exchange";
   static constexpr std::string_view spanish = "una lista de nombres|listas de nombres";
   std::vector<Registration> names;
+  std::uint32_t wire_bytes() const { return list_bytes(names.size()); }
 };
 struct Resolved {
   static constexpr std::string_view name = "resolved";
   static constexpr std::string_view spanish = "una resolución|resoluciones";
   NameChanges changes;
   NodeSet known;
+  std::uint32_t wire_bytes() const { return list_bytes(changes.size(), known.size()); }
 };
 struct NewNodes {
   static constexpr std::string_view name = "new-nodes";
   static constexpr std::string_view spanish = "una lista de nodos|listas de nodos";
   NameChanges changes;
   NodeSet nodes;
+  std::uint32_t wire_bytes() const { return list_bytes(changes.size(), nodes.size()); }
 };
 struct InSync {
   static constexpr std::string_view name = "in-sync";
