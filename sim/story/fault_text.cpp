@@ -306,7 +306,8 @@ UserText command_sentence(FaultId fault, const Blueprint& blueprint, std::uint32
     const bool is_shown = has_gap(command->says, fields[i].name);
     if (is_shown && is_blank) return {};
     const std::string name(fields[i].name);
-    if (!is_shown && is_given) others += (others.empty() ? " (" : ", ") + name + ": {" + name + "}";
+    if (!is_shown && is_given)
+      others.append(others.empty() ? " (" : ", ").append(name).append(": {").append(name).append("}");
   }
   if (!others.empty()) others += ')';
   const auto in = [&](Language language) {
