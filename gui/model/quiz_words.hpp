@@ -1,5 +1,5 @@
 #pragma once
-// What is said to whoever answers a scenario's question, in the window and in the page of a run.
+// Defines the texts around a scenario's question, for the window and the page of a run.
 
 #include <cstddef>
 
@@ -22,7 +22,7 @@ inline constexpr Text no_answer{"In this run the question has no answer: {0}",
 inline constexpr Text reveal{"Show the answer", "Mostrar la respuesta"};
 inline constexpr Text number_hint{"a number, then Enter", "escriba un número y pulse Intro"};
 
-/// Nodes that are offered one by one as an answer.
+/// A question offers at most this many nodes as separate answers.
 inline constexpr std::size_t most_nodes = 16;
 
 }  // namespace netsplit::gui::quiz_words

@@ -1,4 +1,4 @@
-// Words the notes below a comparison: what could change the reader's decision.
+// Writes the notes below a comparison. They list facts that could change the reader's decision.
 
 #include <algorithm>
 

@@ -37,7 +37,7 @@ struct Standings {
   Result result = Result::no_runs;
   /// All rows, the best first.
   Rows order;
-  /// Each is a part of the one before, in ascending order. Candidates have no warning and need no operator.
+  /// Each is a subset of the previous, in ascending order. Candidates have no warning and need no operator.
   /// Finalists pass the rules for harm and bad ends. Leaders have the highest score.
   Rows candidates, finalists, leaders;
   /// Candidates that are not finalists only because of failures that may be chance.

@@ -1,6 +1,6 @@
 #pragma once
-// How claims and expectations are written, in rows. `list claims`, `describe` and docs/claims-reference.md
-// show the same ones.
+// Describes the syntax of claims and expectations as tables. `list claims`, `describe` and
+// docs/claims-reference.md show the same tables.
 
 #include <span>
 #include <string_view>
@@ -9,7 +9,7 @@
 
 namespace netsplit {
 
-/// Something that can stand in a claim, as an example or with gaps in capitals, and what it means.
+/// A part of a claim and its meaning. The part is an example, or a pattern with placeholders in capitals.
 struct ClaimForm {
   Text written;
   Text meaning;
@@ -20,13 +20,13 @@ struct ClaimForms {
   std::span<const ClaimForm> forms;
 };
 
-/// Facts, counts of nodes, values: in the order in which one learns them.
+/// Returns facts, counts of nodes and values, in the order in which a user learns them.
 std::span<const ClaimForms> claim_forms();
 
-/// When an expectation of this mode is decided.
+/// Describes when an expectation of this mode holds and when it fails.
 struct ExpectationMode {
   std::string_view word;
-  /// An expectation, as a file has it.
+  /// An expectation in the syntax of a scenario file.
   std::string_view example;
   Text held, failed;
   /// `finally` and `at` look at one instant.

@@ -1,4 +1,4 @@
-// netsplit batch: every configuration of scenarios under every seed, into one results file.
+// netsplit batch: runs every configuration with every seed, and writes one results file.
 
 #include <algorithm>
 
@@ -41,7 +41,7 @@ void tell_failures(const batch::Store& store, std::uint64_t runs, const Terminal
 
 namespace {
 
-/// Where the results are, and what can be done with them.
+/// Returns the line that names the results file and the next command to run.
 std::string closing_line(const std::string& path, const std::optional<batch::Part>& part,
                          const Terminal& terminal) {
   if (!part) return format(terminal.language, kBatchAgain, shell_file(path), terminal.program);
@@ -77,8 +77,8 @@ int run_a_batch(const Arguments& arguments, const Terminal& terminal) {
   return code_of(end, *store);
 }
 
-/// Parts, and what merges them, are for schedulers: they are told when to try again. Of other batches scripts
-/// expect the code of a wrong input.
+/// Handles a busy results file. A part or a merge returns `try_again`, because a scheduler runs it. Other
+/// batches keep the exit code for bad input, which scripts expect.
 int run_or_merge(const Arguments& arguments, const Terminal& terminal) {
   if (is_about_parts(arguments, "status")) return show_status(arguments, terminal);
   const bool merges = is_about_parts(arguments, "merge");

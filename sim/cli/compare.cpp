@@ -1,4 +1,4 @@
-// netsplit compare: a batch and its table, or the table of a results file; many scenarios: a matrix.
+// netsplit compare: prints the table of a new batch or of a results file. Several scenarios give a matrix.
 
 #include <fmt/format.h>
 
@@ -38,7 +38,7 @@ constexpr Text kCompareMore{"All measures, their intervals and the method: --det
 constexpr Text kComparePlan{"Plan {0} · netsplit {1} · again: {2}\n",
                             "Plan {0} · netsplit {1} · otra vez: {2}\n"};
 
-/// Metrics among the keys that a plan does not measure of itself.
+/// Returns the metrics among `keys` that the plan does not measure by default.
 std::vector<std::string> unmeasured(std::string_view keys, const batch::Prepared& prepared) {
   std::vector<std::string> missing;
   for (const std::string_view key : split_at_commas(keys)) {
@@ -49,7 +49,7 @@ std::vector<std::string> unmeasured(std::string_view keys, const batch::Prepared
   return missing;
 }
 
-/// The batch of a comparison, with what its columns need.
+/// Prepares the batch of a comparison, including the metrics that its columns need.
 batch::Prepared prepare(const Arguments& arguments, const Registry& registry, const Terminal& terminal,
                         const std::optional<MembersPlan>& members, const std::string& folder,
                         std::string& keys) {
@@ -63,7 +63,7 @@ batch::Prepared prepare(const Arguments& arguments, const Registry& registry, co
   auto missing = unmeasured(wanted, prepared);
   if (missing.empty()) return prepared;
   if (!results) {
-    // It may be one that takes time to find out, and is measured on request only.
+    // The key may name an expensive metric, which is measured only on request.
     try {
       batch::Prepared measured = prepared_of(arguments, registry, terminal, missing, members, folder);
       missing = unmeasured(wanted, measured);
@@ -77,7 +77,7 @@ batch::Prepared prepare(const Arguments& arguments, const Registry& registry, co
   throw BadInput(std::move(problems));
 }
 
-/// Throws BadInput if there is no such folder and none can be made.
+/// Creates the folder if it does not exist. Throws BadInput if that fails.
 void make_folder(const std::string& folder) {
   std::error_code error;
   if (std::filesystem::exists(folder, error) && !std::filesystem::is_directory(folder, error))
@@ -86,7 +86,7 @@ void make_folder(const std::string& folder) {
   if (error) throw BadInput("--out " + printable(folder), say(sentence::file_not_writable, error.message()));
 }
 
-/// The same, before anything runs: if the program is ended, no empty folder is left.
+/// Checks that make_folder() would succeed. Leaves no empty folder, because the batch may be interrupted.
 void check_folder(const std::string& folder) {
   namespace fs = std::filesystem;
   std::error_code none;
@@ -97,7 +97,7 @@ void check_folder(const std::string& folder) {
   for (const fs::path& path : made) fs::remove(path, none);
 }
 
-/// Throws BadInput if --out would replace a file of the user's. Each earlier comparison has left its plan.
+/// Throws BadInput if --out would replace a file of the user's. A comparison's folder contains a plan.
 void check_is_comparison(const std::string& folder) {
   std::error_code none;
   const auto has = [&](const char* name) {
@@ -111,8 +111,8 @@ void check_is_comparison(const std::string& folder) {
                      say(kCompareOtherFileHint));
 }
 
-/// Whether a plan that is read lies where --out would write one: it stays as its author has it. Throws
-/// BadInput if something else that is read would be replaced, or if that plan is not what is run.
+/// Returns whether the input plan is the file that --out would write. That file then stays unchanged. Throws
+/// BadInput if --out would replace another input, or if the batch differs from that plan.
 bool keeps_plan(const Arguments& arguments, const batch::Prepared& prepared, const std::string& folder) {
   for (const char* name : kOutNames) {
     for (const std::string& word : arguments.words()) check_not_input("--out", folder + "/" + name, word);
@@ -134,13 +134,13 @@ bool keeps_plan(const Arguments& arguments, const batch::Prepared& prepared, con
   return true;
 }
 
-/// Who made the results: "0.1.0 (052c42fa1b)".
+/// Returns the version that wrote the results: "0.1.0 (052c42fa1b)".
 std::string program_of(const batch::Prepared& prepared) {
   const std::string version = printable(prepared.version);
   return prepared.commit.empty() ? version : fmt::format("{} ({})", version, printable(prepared.commit));
 }
 
-/// The command that shows the same again.
+/// Returns the command that prints this table again.
 std::string again(const Arguments& arguments, const Terminal& terminal, const std::string& path) {
   std::string line = terminal.program + " compare";
   const auto add = [&](std::initializer_list<std::string_view> flags) {
@@ -161,7 +161,7 @@ std::string again(const Arguments& arguments, const Terminal& terminal, const st
   return line;
 }
 
-/// What --x names.
+/// Returns the axis that --x selects.
 std::optional<batch::Abscissa> abscissa(const Arguments& arguments, const batch::Prepared& prepared) {
   const auto name = arguments.value("--x");
   if (!name) return {};
@@ -172,7 +172,8 @@ std::optional<batch::Abscissa> abscissa(const Arguments& arguments, const batch:
   return x;
 }
 
-/// How many members are left: what a cluster's operator asks first, also where one strategy stands alone.
+/// Returns the name of the measure that counts running members, or an empty string. Operators need this
+/// column even if there is only one strategy.
 std::string members_left(const batch::Prepared& prepared) {
   const auto found = std::find_if(prepared.measures.begin(), prepared.measures.end(),
                                   [](const auto& entry) { return entry.name.rfind("up(", 0) == 0; });

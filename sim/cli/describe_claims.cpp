@@ -1,4 +1,4 @@
-// The pages of `describe` on claims and expectations.
+// Prints the pages of `describe` on claims and expectations.
 
 #include <algorithm>
 #include <initializer_list>

@@ -1,4 +1,4 @@
-// netsplit run FILE: runs a scenario, tells its story, judges it.
+// netsplit run FILE: runs a scenario, checks its expectations and prints the report.
 
 #include <fmt/format.h>
 
@@ -60,7 +60,7 @@ TextOptions text_options(const Arguments& arguments, const Terminal& terminal) {
   return options;
 }
 
-/// Looks at the bookmarks that show tables, in the order of time.
+/// Returns a stop for each bookmark that shows tables, sorted by time.
 std::vector<Stop> stops_at_tables(const Simulation& simulation, std::vector<ShownMoment>& shown) {
   std::vector<Stop> stops;
   for (const Bookmark& bookmark : simulation.blueprint().scenario.bookmarks)

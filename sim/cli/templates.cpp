@@ -6,8 +6,8 @@ namespace netsplit::cli {
 namespace {
 
 constexpr std::string_view kProtocolHeader = R"code(#pragma once
-// A rumour spreads: the first node knows it, and whoever knows it tells one peer after the other.
-// Written to be changed: replace messages, timers and marks by your own.
+// Spreads a rumour. The first node knows it, and each informed node sends it to one peer after another.
+// Replace the messages, timers and marks with your own.
 
 @include@ <cstdint>
 @include@ <string_view>
@@ -16,7 +16,7 @@ constexpr std::string_view kProtocolHeader = R"code(#pragma once
 
 namespace netsplit {
 
-/// Message: "have you heard?" Members would travel with it.
+/// Message: the rumour. Add members to send data with it.
 struct @Type@Rumour {
   static constexpr std::string_view name = "rumour";
   static constexpr std::string_view spanish = "un rumor|rumores";
@@ -28,7 +28,7 @@ struct @Type@Port {
   using Messages = List<@Type@Rumour>;
 };
 
-/// Mark: a moment that the report tells and that claims may name.
+/// Mark: an event that the report shows and that claims can refer to.
 struct @Type@Learns {
   static constexpr std::string_view name = "learns";
   static constexpr std::string_view spanish = "se entera";
@@ -49,7 +49,7 @@ struct @Type@ {
        {"If no message is lost, everybody knows after one interval for each node.",
         "Si no se pierde ningún mensaje, todos lo saben tras un intervalo por cada nodo."}}};
 
-  /// The parameters, each with its default, its unit by its type, and a line of help.
+  /// The parameters. Each has a default and a line of help. Its type sets its unit.
   struct Config {
     Duration interval = std::chrono::seconds{1};
     static void fields(Fields<Config>& f) {
@@ -63,12 +63,12 @@ struct @Type@ {
   enum class Timer : std::uint8_t { tell };
   static constexpr std::string_view timer_names[] = {"tell"};
 
-  // The handlers. Each is atomic; what it sends, arms and marks happens when it returns.
+  // The handlers. Each is atomic: its messages, timers and marks take effect when it returns.
   void on_start(Context<@Type@>& ctx);
   void on_message(Context<@Type@>& ctx, NodeId from, const @Type@Rumour&);
   void on_timer(Context<@Type@>& ctx, Timer timer, About about);
 
-  /// Declares what claims may read of a node: "all of member: informed".
+  /// Declares the fields that claims can read: "all of member: informed".
   static void observe(Observed<@Type@>& o) {
     o.flag("informed", [](const @Type@& p) { return p.durable.informed; }, {"it knows the rumour", "conoce el rumor"})
         .spanish("informado");
@@ -83,7 +83,7 @@ struct @Type@ {
  private:
   void learn(Context<@Type@>& ctx, NodeId teller);
 
-  // The rest of its state. A crash loses it.
+  // A crash erases the remaining state.
   std::size_t next_ = 0;
 };
 
@@ -101,7 +101,7 @@ void @Type@::on_start(Context<@Type@>& ctx) {
     ctx.arm_every(Timer::tell, ctx.config().interval);
     return;
   }
-  // peers(): all nodes that run this protocol, this one among them, in the order of the file.
+  // peers() lists all nodes that run this protocol, including this node, in the order of the file.
   if (ctx.self() == ctx.peers().front()) learn(ctx, ctx.self());
 }
 
@@ -123,7 +123,7 @@ void @Type@::learn(Context<@Type@>& ctx, NodeId teller) {
 
 }  // namespace netsplit
 
-// The build finds the folder and this function by their name: there is no list to edit.
+// The build finds the folder and this function by name. You do not need to register them.
 namespace netsplit::protocols {
 ProtocolInfo @folder@() { return describe<@Type@>(); }
 }  // namespace netsplit::protocols
@@ -180,7 +180,7 @@ namespace {
 constexpr NodeId a{0}, b{1}, c{2};
 using Bench = HandlerBench<@Type@>;
 
-/// One node on a bench: a test calls its handlers by hand and reads what they wanted to happen.
+/// Returns one node without a simulation. A test calls its handlers and checks their effects.
 Bench bench_of(NodeId self) { return Bench(self, {{a, b, c}}, {{"interval", 1s}}); }
 
 }  // namespace
@@ -366,7 +366,7 @@ std::string camel_case(std::string_view name) {
 
 std::string filled(std::string_view text, std::string_view name) {
   std::string result(text);
-  // An include at the beginning of a line would be taken for one of this file.
+  // The templates use a placeholder, because tools would read a real include as a dependency of this file.
   replace_all(result, "@include@", "#include");
   replace_all(result, "@name@", name);
   replace_all(result, "@folder@", snake_case(name));

@@ -185,7 +185,7 @@ constexpr std::array kLinkValues = {
          "tamaño máximo de paquete, en bytes; un mensaje mayor se descarta. Mínimo: 18, la cabecera del paquete"}},
 };
 
-/// Own keys, then those of every link, then the rest.
+/// Concatenates `own`, the keys that every link has, and `rest`.
 template <std::size_t N, std::size_t M>
 constexpr auto with_link_values(const std::array<KeyInfo, N>& own, const std::array<KeyInfo, M>& rest) {
   std::array<KeyInfo, N + kLinkValues.size() + M> all{};

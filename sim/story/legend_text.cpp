@@ -1,4 +1,4 @@
-// The signs and words of a report of `run`.
+// Explains the signs and words in a report of `run`.
 
 #include <string>
 

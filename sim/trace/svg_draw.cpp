@@ -1,4 +1,4 @@
-// The drawing half of svg.hpp.
+// Draws the diagram that svg.hpp records.
 
 #include <fmt/format.h>
 
@@ -38,7 +38,7 @@ constexpr double kMarginRight = 30, kBandRow = 17, kLegend = 26;
 constexpr std::string_view kColours[] = {"#0072b2", "#009e73", "#cc79a7", "#e69f00", "#56b4e9", "#7a5195"};
 constexpr std::string_view kLost = "#d00000", kInk = "#222222", kFaint = "#8a8a8a", kBand = "#d55e00";
 
-/// About as wide as the text is at this size in a common sans-serif font.
+/// Estimates the width of the text at this size in a common sans-serif font.
 double text_width(std::string_view text, double size) {
   return 0.56 * size * static_cast<double>(display_width(text));
 }
@@ -50,7 +50,7 @@ class Drawing {
     end_ = std::max(seen.window_end(end), begin_ + Duration{1});
     choose_nodes();
     choose_scale();
-    // Colours go by the order of the stacks, whoever sends first.
+    // Colours follow the order of the stacks, not the order of the first messages.
     std::set<LayerId> layers;
     for (const auto& m : seen.messages()) layers.insert(m.layer);
     for (const LayerId layer : layers) colour(layer);
@@ -126,7 +126,7 @@ class Drawing {
     } else {
       typical_ = (end_ - begin_) / 100;
     }
-    // A message that takes a typical time leans by some pixels, as far as the picture may be wide.
+    // A message with a typical delay leans by a few pixels, if the maximum width allows it.
     const double wanted =
         static_cast<double>((end_ - begin_).count()) / static_cast<double>(typical_.count() + 1) * 8;
     width_ = left_ + kMarginRight + std::clamp(wanted, 1100.0, 3600.0);
@@ -157,7 +157,7 @@ class Drawing {
     std::string name;
     std::size_t row;
   };
-  /// Names stand above the lanes, in as many rows as they need not to overlap.
+  /// Places the names above the lanes. Uses enough rows to avoid overlaps.
   void place_bands() {
     std::vector<double> taken;
     for (const auto& fault : seen_.faults()) {
@@ -217,8 +217,8 @@ class Drawing {
     }
   }
 
-  /// How far along its way a lost message got, in 0..1: to where the cut met it, to the target's door when
-  /// the target refused it, half the way when the line itself lost it.
+  /// Returns how far a lost message travelled, in 0..1. It ends where a cut dropped it, at the target if the
+  /// target refused it, or halfway if the link lost it.
   double progress(const SpaceTime::Message& m) const {
     if (m.drop == Drop::loss || m.drop == Drop::degraded) return 0.5;
     if (m.drop != Drop::cut) return 1;
@@ -288,8 +288,8 @@ class Drawing {
     }
   }
 
-  /// Every mark is a dot; its name stands beside it where there is room, above or below the lane. Dots too
-  /// close together for a name each share one: "suspect ×3".
+  /// Draws each mark as a dot, with its name above or below the lane if there is room. Dots that are close
+  /// together share one name: "suspect ×3".
   void marks() {
     struct Label {
       double at, end;
@@ -313,7 +313,7 @@ class Drawing {
       for (const Label& l : own) {
         double& row = above <= l.at ? above : below;
         if (row > l.at) continue;
-        // Near the right edge the name stands before the dot.
+        // The name goes before the dot near the right edge.
         const bool before = l.end > width_;
         const std::string text = l.count == 1 ? l.name : fmt::format("{} ×{}", l.name, l.count);
         put(R"(<text x="{:.1f}" y="{:.1f}" font-size="11" fill="{}" text-anchor="{}" stroke="#ffffff" stroke-width="3" paint-order="stroke">{}</text>)",

@@ -1,4 +1,4 @@
-// The command `course`, `run --predict` and `new course`.
+// Tests the commands `course`, `run --predict` and `new course`.
 
 #include "tests/cli/small_course.hpp"
 #include "tests/support/catch.hpp"

@@ -1,4 +1,4 @@
-// What a student's mistake in a protocol prints: the table of docs/protocol-reference.md.
+// Tests the messages for mistakes in a protocol. docs/protocol-reference.md lists them.
 
 #include <SQLiteCpp/SQLiteCpp.h>
 #include <unistd.h>
@@ -18,7 +18,7 @@ using namespace netsplit::tests;
 namespace mistakes_test {
 
 #if defined(__SANITIZE_ADDRESS__) || defined(__clang__)
-// The sanitizers tell of these by themselves, and end the program with a code of their own.
+// The sanitizers report these faults themselves, and use their own exit code.
 constexpr bool kFaultsAreOurs = false;
 #else
 constexpr bool kFaultsAreOurs = true;
@@ -29,7 +29,7 @@ std::string scenario_with(const std::string& protocol) {
          R"("]}}, "expect": [{"always": "all of n: up"}]})";
 }
 
-/// Killed after a minute: then its code is 137.
+/// Kills the program after a minute. Its exit code is then 137.
 Ended call_within_a_minute(std::vector<std::string> words) {
   words.insert(words.begin(), {"-s", "KILL", "60", "/bin/bash", "-c", "exec -a ./netsplit \"$0\" \"$@\"",
                                NETSPLIT_FAILING_PROGRAM});
@@ -46,7 +46,7 @@ constexpr Mistake kMistakes[] = {
     {"past-vector", "on_message(hello)", "throw std::out_of_range: vector::"},
     {"null-pointer", "on_message(hello)", "it followed a null pointer", true},
     {"wild-pointer", "on_message(hello)", "memory that is not there", true},
-#ifdef __x86_64__  // Others give 0 and go on.
+#ifdef __x86_64__  // Other processors return 0 and continue.
     {"divides-by-zero", "on_message(hello)", "it divided a whole number by zero", true},
 #endif
     {"calls-itself", "on_message(hello)", "a function that calls itself for ever?", true},

@@ -26,7 +26,7 @@ bool leaves_the_repository(const std::string& target) {
   return target.find("://") != std::string::npos || target.substr(0, 7) == "mailto:";
 }
 
-/// Tells what is wrong with that link in that page; empty when it leads somewhere.
+/// Returns the problem with a link of this page, or an empty string if the link is valid.
 std::string link_error(const SourceFile& page, const Link& link) {
   const auto hash = link.target.find('#');
   const std::string to = link.target.substr(0, hash);
@@ -55,7 +55,7 @@ std::vector<std::string> broken_links(const std::vector<SourceFile>& pages) {
   return found;
 }
 
-/// Headers that a page names in backquotes, or includes, and that are not there.
+/// Returns the headers that a page includes or names in backquotes, and that do not exist.
 std::vector<std::string> missing_headers(const SourceFile& page) {
   static const std::regex kHeader(R"(["`](sim/[a-z0-9_/]+\.hpp)["`])");
   std::vector<std::string> missing;
@@ -70,7 +70,7 @@ std::vector<std::string> missing_headers(const SourceFile& page) {
 TEST_CASE("every header that the docs name is there") {
   std::vector<std::string> missing;
   for (const SourceFile& page : files_in({"docs/"}, {".md"})) {
-    // These pages say how to write headers of one's own.
+    // These pages name headers that the reader creates.
     if (page.path.starts_with("docs/writing-a-")) continue;
     for (std::string& header : missing_headers(page)) missing.push_back(std::move(header));
   }

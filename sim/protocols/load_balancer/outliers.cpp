@@ -1,4 +1,4 @@
-// Whom a balancer ejects for its errors, and for how long. Source: Envoy,
+// Decides which servers a balancer ejects for their errors, and for how long. Source: Envoy,
 // source/common/upstream/outlier_detection_impl.cc.
 
 #include "sim/protocols/load_balancer/outliers.hpp"
@@ -38,7 +38,7 @@ void LoadBalancer::watch_for_outlier(Ctx& ctx, NodeId target, serving::Result re
   if (ejection.is_out || ejection.errors_in_a_row < settings->errors) return;
   const auto out =
       std::count_if(health_.begin(), health_.end(), [](const Health& h) { return h.ejection.is_out; });
-  // The same tolerance for rounding as in count_up().
+  // Uses the same rounding tolerance as count_up().
   const double most = settings->max_ejection_percent.value * static_cast<double>(health_.size()) - 1e-6;
   if (out > 0 && static_cast<double>(out) >= most) return;
   ctx.mark(Ejects{target, ejection.errors_in_a_row});

@@ -1,4 +1,4 @@
-// What people are told of a quorum store: its parameters, fields and tables, and advice.
+// Describes the parameters, fields and tables of a quorum store, and gives advice on its settings.
 
 #include <algorithm>
 

@@ -13,7 +13,7 @@ namespace netsplit::microservice {
 inline constexpr Text kTargetHelp{"the called node", "el nodo llamado"};
 inline constexpr Text kDatabaseHelp{"the node of the database", "el nodo de la base de datos"};
 
-/// Mark: it refuses a request, after 64 in a row that it accepted.
+/// Mark: the service refuses a request after it has accepted 64 in a row.
 struct Overloaded {
   static constexpr std::string_view name = "overload";
   static constexpr std::string_view spanish = "sobrecarga";
@@ -27,7 +27,7 @@ struct Overloaded {
   }
 };
 
-/// Mark: it has accepted 64 requests in a row.
+/// Mark: the service has accepted 64 requests in a row.
 struct Relieved {
   static constexpr std::string_view name = "relief";
   static constexpr std::string_view spanish = "hay sitio";
@@ -93,7 +93,7 @@ struct QueryFails {
   }
 };
 
-/// Mark: it declines a request, after 64 that ran all of their steps.
+/// Mark: the service declines a request, after 64 that ran all of their steps.
 struct Declines {
   static constexpr std::string_view name = "declines";
   static constexpr std::string_view spanish = "deniega";
@@ -155,7 +155,7 @@ struct BreakerCloses {
   static void fields(Fields<BreakerCloses>& f) { f("target", &BreakerCloses::target, kTargetHelp); }
 };
 
-/// Mark: a request for an operation that the service does not have. Made once in each life.
+/// Mark: a request for an operation that the service does not have. Recorded once after each start.
 struct UnknownOperation {
   static constexpr std::string_view name = "unknown-operation";
   static constexpr std::string_view spanish = "sin esa operación";
