@@ -35,7 +35,7 @@ spec:
               trap 'trap "" TERM; kill -TERM $run; wait $run' TERM
               netsplit batch plan.sqlite --part "$JOB_COMPLETION_INDEX/16" -o "part-$JOB_COMPLETION_INDEX.sqlite" & run=$!
               wait $run; code=$?
-              # 4 says that a run broke off: a result, and no reason to run the part again.
+              # 4 means that a run crashed. That is a result, so the part does not run again.
               [ $code = 4 ] || exit $code
           resources:
             limits: {cpu: "4", memory: 2Gi}

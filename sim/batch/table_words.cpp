@@ -33,10 +33,10 @@ constexpr Text kMatrixHarm{"“{0}” occurred with: {1}.", "Hubo «{0}» con: {
 constexpr Text kAdvice{"warning: {0}: {1}.", "aviso: {0}: {1}."};
 constexpr Text kTableMissed{"not in time", "fuera de plazo"};
 constexpr Text kTableMissedOf{"not in time ({})", "fuera de plazo ({})"};
-constexpr Text kTableIncomplete{"Only {0} of {1} {1:run|runs} {0:is|are} there: the batch has not ended.",
+constexpr Text kTableIncomplete{"The batch is incomplete: it has {0} of {1} {1:run|runs}.",
                                 "Solo hay {0} de {1} {1:ejecución|ejecuciones}: el lote no ha terminado."};
 constexpr Text kTableFailed{
-    "{} {0:run|runs} broke off or could not be made, and {0:is|are} left out.",
+    "{} {0:run|runs} crashed or could not start, and {0:is|are} left out.",
     "{} {0:ejecución abortó o no pudo|ejecuciones abortaron o no pudieron} hacerse, y no {0:cuenta|cuentan}."};
 constexpr Text kTableMethod{
     "±: the 95 % interval of a mean (Student's t). All rows ran with the same {} seeds.",
@@ -45,8 +45,8 @@ constexpr Text kTableMethodSoFar{
     "± 95 % interval of the mean (Student's t). Paired by seed, where both rows have it.",
     "± intervalo del 95 % de la media (t de Student). Emparejado por semilla, donde la tienen ambas filas."};
 constexpr Text kTableNotDrawn{
-    "Nothing here is left to chance: the {} seeds of a row are one and the same run, and say no more than one.",
-    "Aquí nada depende del azar: las {} semillas de una fila son la misma ejecución, y no dicen más que una."};
+    "This scenario draws nothing at random, so all {} seeds of a row give the same run.",
+    "Aquí nada depende del azar: las {} semillas de una fila dan la misma ejecución."};
 constexpr Text kTableNeverMethod{
     "never (n), not in time (n): that was the result of n runs. The mean covers the other runs.",
     "nunca (n), fuera de plazo (n): así acabaron n ejecuciones. La media es la de las demás."};

@@ -21,7 +21,7 @@
 namespace netsplit::cli {
 namespace {
 
-constexpr Text kWholeProgram{"this takes the whole program", "esto necesita el programa completo"};
+constexpr Text kWholeProgram{"this command needs the full program", "esto necesita el programa completo"};
 constexpr Text kWholeProgramHint{"build it: ./netsplit build", "compílelo: ./netsplit build"};
 
 /// Gives the same command line to ./netsplit again, which then builds the whole program and starts it.

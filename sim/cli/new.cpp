@@ -36,7 +36,7 @@ constexpr Text kNewFolderNotMade{"the folder cannot be made: {}; choose another 
 constexpr Text kNewWrote{"wrote {}\n", "creado: {}\n"};
 constexpr Text kNewNameTaken{"there is a protocol {} already", "ya existe un protocolo {}"};
 constexpr Text kNewNameReserved{"{} means something to C++", "{} ya significa algo para C++"};
-constexpr Text kNewNameDeclared{"{0} would declare {1}, which stands in {2} already",
+constexpr Text kNewNameDeclared{"{0} would declare {1}, which {2} already declares",
                                 "{0} declararía {1}, que ya está en {2}"};
 constexpr Text kNewNameOther{"another name will do: my-{}", "sirve otro nombre: my-{}"};
 constexpr Text kNewNext{"next: {0} {1} {2}\n", "siguiente: {0} {1} {2}\n"};

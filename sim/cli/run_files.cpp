@@ -21,7 +21,7 @@ constexpr Text kWindowOfNothing{"no file is written that it could be of",
                                 "no se escribe ningún archivo al que aplicarlo"};
 constexpr Text kNameFile{"name one: --trace, --svg or an export",
                          "nombre uno: --trace, --svg o una exportación"};
-constexpr Text kWithTrace{"write --trace run.jsonl beside it: the clocks stand in the trace",
+constexpr Text kWithTrace{"add --trace run.jsonl: the clocks are part of the trace",
                           "escriba también --trace run.jsonl: los relojes van en la traza"};
 constexpr Text kNoTrace{"there is no trace", "no hay traza"};
 constexpr Text kNoClocks{"{} is no kind of clock", "{} no es un tipo de reloj"};

@@ -6,8 +6,8 @@ namespace netsplit::cli {
 namespace {
 
 constexpr std::string_view kStrategyHeader = R"code(#pragma once
-// @name@: the side of the member with the lowest address stays. Written to be changed: replace the rule
-// by your own.
+// @name@: the side of the member with the lowest address stays.
+// Replace this rule with your own.
 //
 // After a split each side asks the strategy by itself, once nothing has changed for stable-after. It answers
 // from what that one node knows, and cannot ask the other side. So the rule is good when the two answers fit

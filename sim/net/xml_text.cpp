@@ -31,7 +31,7 @@ constexpr Text kXmlTagOpen{"not well-formed XML: the tag of <{}> does not end as
                            "no es XML correcto: la etiqueta de <{}> no termina como debe"};
 constexpr Text kXmlClosesNothing{"not well-formed XML: </{}> closes nothing",
                                  "no es XML correcto: </{}> no cierra nada"};
-constexpr Text kXmlClosesOther{"not well-formed XML: </{0}> stands where </{1}> should",
+constexpr Text kXmlClosesOther{"not well-formed XML: found </{0}>, expected </{1}>",
                                "no es XML correcto: </{0}> está donde debería estar </{1}>"};
 constexpr Text kXmlEndsInside{"the file ends inside <{}>", "el archivo termina dentro de <{}>"};
 

@@ -17,14 +17,14 @@ namespace netsplit {
 namespace {
 
 constexpr Text kBrokeOff{
-    "the run broke off at {0}, after {1} {1:event|events}, at node {2}, seed {3}, in {4}: {5}",
+    "the run crashed at {0}, after {1} {1:event|events}, at node {2}, seed {3}, in {4}: {5}",
     "la ejecución abortó a los {0}, tras {1} {1:evento|eventos}, en el nodo {2}, semilla {3}, en {4}: {5}"};
 constexpr Text kInterruptedInEvent{
     "interrupted at {0}, after {1} {1:event|events}, at node {2}, seed {3}, in {4}: {5}",
     "interrumpido a los {0}, tras {1} {1:evento|eventos}, en el nodo {2}, semilla {3}, en {4}: {5}"};
 constexpr Text kBrokeOffOutside{
-    "the program broke off outside any run, perhaps by what a protocol has damaged: {0}",
-    "el programa abortó fuera de toda ejecución, quizá por lo que dañó un protocolo: {0}"};
+    "the program crashed outside a run, perhaps because a protocol damaged its memory: {0}",
+    "el programa abortó fuera de una ejecución, quizá porque un protocolo dañó su memoria: {0}"};
 
 /// As docs/exit-codes.md has them.
 constexpr int kCheckFailed = 4, kInterrupted = 128;

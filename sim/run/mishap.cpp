@@ -51,8 +51,7 @@ volatile std::sig_atomic_t telling = 0, asked_to_end = 0;
 
 [[noreturn]] void tell(Mishap::Kind kind, int signal = 0) {
   if (telling != 0) {
-    constexpr std::string_view text =
-        "netsplit: the run broke off, and its state is too damaged to tell where\n";
+    constexpr std::string_view text = "netsplit: the run crashed. Its state is too damaged to report where\n";
     if (write(STDERR_FILENO, text.data(), text.size()) < 0) _exit(4);
     _exit(4);
   }
@@ -228,34 +227,35 @@ long pages_of_machine() {
 
 Text says(Mishap::Kind kind) {
   switch (kind) {
-    case Mishap::Kind::null_pointer: return {"it followed a null pointer", "desreferenció un puntero nulo"};
+    case Mishap::Kind::null_pointer:
+      return {"it dereferenced a null pointer", "desreferenció un puntero nulo"};
     case Mishap::Kind::foreign_memory:
       return {
-          "it reached for memory that is not there: an index past an end, or a pointer to what is gone?",
-          "accedió a memoria que no existe: ¿un índice más allá del final, o un puntero a algo que ya no está?"};
+          "it accessed invalid memory. Look for an index out of range or a dangling pointer",
+          "accedió a memoria no válida. Busque un índice fuera de rango o un puntero a un objeto destruido"};
     case Mishap::Kind::stack:
-      return {"the stack ran out: a function that calls itself for ever?",
-              "se agotó la pila: ¿una función que se llama a sí misma sin fin?"};
+      return {"the stack overflowed. Look for endless recursion",
+              "se desbordó la pila. Busque una recursión infinita"};
     case Mishap::Kind::division:
-      return {"it divided a whole number by zero", "dividió un número entero por cero"};
+      return {"it divided an integer by zero", "dividió un número entero por cero"};
     case Mishap::Kind::instruction:
-      return {"it went where no code is: a function without its return?",
-              "fue a donde no hay código: ¿una función sin su return?"};
-    case Mishap::Kind::abort: return {"it was ended by abort()", "lo terminó abort()"};
+      return {"it executed an illegal instruction. Look for a missing return",
+              "ejecutó una instrucción no válida. Compruebe si falta un return"};
+    case Mishap::Kind::abort: return {"it called abort()", "llamó a abort()"};
     case Mishap::Kind::endless:
-      return {"it did not come back in 10 s of processor time: an endless loop?",
-              "no volvió en 10 s de procesador: ¿un bucle sin fin?"};
+      return {"it did not return within 10 s of processor time. Look for an endless loop",
+              "no terminó en 10 s de procesador. Busque un bucle infinito"};
     case Mishap::Kind::memory:
-      return {"it took very much memory and did not come back: an endless loop?",
-              "tomó muchísima memoria y no volvió: ¿un bucle sin fin?"};
+      return {"it used too much memory and did not return. Look for an endless loop",
+              "usó demasiada memoria y no terminó. Busque un bucle infinito"};
     case Mishap::Kind::exit: return {"it called exit()", "llamó a exit()"};
     case Mishap::Kind::ended:
-      return {"this event did not come to its end, so there is no report",
-              "este evento no llegó a su fin, así que no hay informe"};
+      return {"this event did not finish, so there is no report",
+              "este evento no terminó, así que no hay informe"};
     case Mishap::Kind::no_memory: return {"memory ran out", "se acabó la memoria"};
     case Mishap::Kind::killed:
-      return {"its process was killed: had the machine no memory left?",
-              "mataron su proceso: ¿no quedaba memoria en la máquina?"};
+      return {"its process was killed. The machine may have run out of memory",
+              "su proceso fue eliminado. Puede que la máquina se quedara sin memoria"};
   }
   return {};
 }

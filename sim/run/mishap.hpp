@@ -39,7 +39,7 @@ struct Mishap {
   Whereabouts at;
 };
 
-/// "it followed a null pointer".
+/// "it dereferenced a null pointer".
 Text says(Mishap::Kind kind);
 /// Whether the machine ended the run, and not the code that ran: the same run may come to its end elsewhere.
 bool is_of_machine(Mishap::Kind kind);

@@ -172,7 +172,7 @@ void Simulation::check_time_goes_on(const Event& event) {
                   ? Busy{event.node, tag.layer, is_timer ? Call::Kind::timer : Call::Kind::message, tag.index}
                   : Busy{event.node};
   throw CheckFailed(UserText{
-      "time stands still: tens of millions of events at this instant, each caused by one before it. "
+      "time does not advance: this instant has a chain of tens of millions of events. "
       "Is a timer armed for 0 s, again and again?",
       "el tiempo no avanza: decenas de millones de eventos en este instante, cada uno causado por otro anterior. "
       "¿Se arma un temporizador para 0 s, una y otra vez?"});

@@ -376,7 +376,7 @@ TEST_CASE("a huge plan of which little is there is shown by what is there") {
   const std::string path = folder / "r.sqlite";
   run_some(path, made, 5);
   const std::string text = shown(path);
-  CHECK(says(text, "Only 5 of 80 000 000 runs are there"));
+  CHECK(says(text, "it has 5 of 80 000 000 runs"));
 }
 
 }  // namespace stored_test

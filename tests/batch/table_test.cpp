@@ -138,8 +138,8 @@ TEST_CASE("runs that are not there, and runs that broke, are said and read as no
   const auto notes =
       batch::notes_of(table, made.prepared(), [](std::uint64_t) { return std::string(); }, Language::english);
   REQUIRE(notes.size() >= 2);
-  CHECK(notes[0] == "Only 2 of 12 runs are there: the batch has not ended.");
-  CHECK(notes[1].find("1 run broke off") == 0);
+  CHECK(notes[0] == "The batch is incomplete: it has 2 of 12 runs.");
+  CHECK(notes[1].find("1 run crashed") == 0);
 }
 
 TEST_CASE("the difference of two shares is told in points: 30 % is not 49 % less than 79 %") {
@@ -173,7 +173,7 @@ TEST_CASE("seeds that change nothing are said to be one run") {
                Language::english)
         .at(0);
   };
-  CHECK(method(7).find("Nothing here is left to chance: the 4 seeds") == 0);
+  CHECK(method(7).find("This scenario draws nothing at random, so all 4 seeds") == 0);
   CHECK(method(8).find("±: the 95 % interval") == 0);
 }
 

@@ -44,15 +44,15 @@ struct Mistake {
 constexpr Mistake kMistakes[] = {
     {"throws-int", "on_message(hello)", "throw int"},
     {"past-vector", "on_message(hello)", "throw std::out_of_range: vector::"},
-    {"null-pointer", "on_message(hello)", "it followed a null pointer", true},
-    {"wild-pointer", "on_message(hello)", "memory that is not there", true},
+    {"null-pointer", "on_message(hello)", "it dereferenced a null pointer", true},
+    {"wild-pointer", "on_message(hello)", "it accessed invalid memory", true},
 #ifdef __x86_64__  // Other processors return 0 and continue.
-    {"divides-by-zero", "on_message(hello)", "it divided a whole number by zero", true},
+    {"divides-by-zero", "on_message(hello)", "it divided an integer by zero", true},
 #endif
-    {"calls-itself", "on_message(hello)", "a function that calls itself for ever?", true},
+    {"calls-itself", "on_message(hello)", "Look for endless recursion", true},
     {"aborts", "on_message(hello)", "abort()", true},
     {"exits", "on_message(hello)", "it called exit()"},
-    {"loops-for-ever", "on_message(hello)", "an endless loop?"},
+    {"loops-for-ever", "on_message(hello)", "Look for an endless loop"},
     {"no-time-between", "on_timer(again)", "Is a timer armed for 0 s, again and again?"},
     {"nameless-timer", "on_message(hello)", "no name in `timer_names`"},
     {"past-peers", "on_message(hello)", "an index past the end of peers()"},
@@ -74,7 +74,7 @@ TEST_CASE("each mistake in a protocol is told with time, node, handler, reason a
     const Ended ended = call_within_a_minute({"run", file, "--seed", "7"});
     INFO(mistake.protocol << "\n" << ended.out << ended.err);
     CHECK(ended.code == 4);
-    CHECK(begins(ended.err, "netsplit: the run broke off at 1.5 s, after "));
+    CHECK(begins(ended.err, "netsplit: the run crashed at 1.5 s, after "));
     CHECK(
         has(ended.err, "at node b, seed 7, in " + std::string(mistake.protocol) + "." + mistake.code + ": "));
     CHECK(has(ended.err, mistake.says));
@@ -173,7 +173,7 @@ TEST_CASE("a batch is whole but for the runs that end their process, and says wh
   INFO(ended.out << ended.err);
   CHECK(ended.code == 4);
   CHECK(has(ended.out,
-            "8 of 12 runs crashed. The first one: null-pointer.on_message(hello): it followed a null"));
+            "8 of 12 runs crashed. The first one: null-pointer.on_message(hello): it dereferenced a null"));
   CHECK(has(ended.out, "--seed 1 --set mistake=null-pointer"));
   SQLite::Database db(results);
   const auto count = [&](const std::string& where) {
@@ -196,8 +196,9 @@ TEST_CASE("check gives every verdict, also after a protocol that crashes") {
   INFO(ended.out << ended.err);
   CHECK(ended.code == 4);
   CHECK(has(ended.out, "FAILED  a              crashed\n1 of 2 runs failed.\n"));
-  CHECK(has(ended.err,
-            "in null-pointer.on_message(hello): it followed a null pointer\nagain: ./netsplit run " + bad));
+  CHECK(
+      has(ended.err,
+          "in null-pointer.on_message(hello): it dereferenced a null pointer\nagain: ./netsplit run " + bad));
   CHECK(has(text_of(folder / "r.xml"), "tests=\"2\""));
 }
 

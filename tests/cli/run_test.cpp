@@ -90,7 +90,7 @@ TEST_CASE("a trace carries logical clocks when it is asked to, and says what is 
   CHECK(has(text_of(trace), "\"clock\":{\"a\":1}}\n"));
   CHECK(call({"run", file, "--trace", trace, "--clocks=lamport", "-q"}).code == 0);
   CHECK(has(text_of(trace), "\"clock\":1}\n"));
-  CHECK(has(call({"run", file, "--clocks", "vector"}).err, "Write --trace run.jsonl beside it"));
+  CHECK(has(call({"run", file, "--clocks", "vector"}).err, "Add --trace run.jsonl"));
   CHECK(has(call({"run", file, "--trace", trace, "--clocks", "victor"}).err, "One of lamport, vector"));
   const std::string many =
       folder.file("many.json", R"({"length": "1s", "nodes": {"n": {"count": 1001, "stack": ["gossip"]}}})");

@@ -117,7 +117,7 @@ TEST_CASE("a file may be in another encoding than UTF-8: it says so, or begins w
   }
   // "𝄞" takes two units. Errors name the line there too.
   const std::string clef("<\0a\0>\0\n\0\x34\xd8\x1e\xdd<\0/\0b\0>\0", 20);
-  CHECK(error_of("\xff\xfe" + clef) == "2: not well-formed XML: </b> stands where </a> should");
+  CHECK(error_of("\xff\xfe" + clef) == "2: not well-formed XML: found </b>, expected </a>");
 }
 
 TEST_CASE("a value is its text: entities, CDATA and all, with blanks as in a sentence") {
@@ -234,11 +234,11 @@ TEST_CASE("a file cut off anywhere is an error, and never a smaller graph") {
 
 TEST_CASE("elements close in the order they opened") {
   CHECK(error_of("<graphml>\n<graph>\n</graphml></graph>") ==
-        "3: not well-formed XML: </graphml> stands where </graph> should");
+        "3: not well-formed XML: found </graphml>, expected </graph>");
   CHECK(error_of("</graphml>") == "1: not well-formed XML: </graphml> closes nothing");
   CHECK(error_of("<graphml><></graphml>") == "1: not well-formed XML: < without a name");
   CHECK(error_of("<graphml>\n<graph>\n<node id=\"a\" x='>'/>\n<!-- </graph> -->\n</grahp></graphml>") ==
-        "5: not well-formed XML: </grahp> stands where </graph> should");
+        "5: not well-formed XML: found </grahp>, expected </graph>");
   CHECK(error_of("<graphml>\n</graphml>\n</graph>") == "3: not well-formed XML: </graph> closes nothing");
 }
 

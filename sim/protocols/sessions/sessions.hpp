@@ -67,12 +67,12 @@ struct Sessions {
       "a web server with log-ins: where they are stored, and which are lost in a crash",
       "un servidor web con sesiones: dónde se guardan, y cuáles se pierden en una caída"};
   static constexpr Guarantee guarantees[] = {
-      {"whoever logged in is known",
+      {"log-ins are recognized",
        {"With a running store, replication or a token, every server recognizes a log-in. Otherwise only "
         "one server does, until it crashes.",
         "Con un almacén en marcha, con réplicas o con un token, todos los servidores reconocen la "
         "sesión. Si no, solo la reconoce uno, hasta que cae."}},
-      {"whoever logged out is not",
+      {"log-outs take effect",
        {"After a log-out the old cookies get no pages. A token is the exception: it is valid until it expires.",
         "Tras cerrar la sesión, las cookies anteriores ya no dan acceso a páginas. La excepción es el "
         "token: vale hasta que caduca."}}};
