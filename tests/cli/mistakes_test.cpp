@@ -107,8 +107,8 @@ TEST_CASE("a signal ends a run whose handler does not come back, and says where 
     INFO(ended.err);
     CHECK(ended.code == 128 + SIGTERM);
     CHECK(begins(ended.err, "netsplit: interrupted at 1.5 s, after "));
-    CHECK(
-        has(ended.err, "at node b, seed 1, in " + protocol + ".on_message(hello): this event did not come"));
+    CHECK(has(ended.err,
+              "at node b, seed 1, in " + protocol + ".on_message(hello): this event did not finish"));
   }
 }
 
