@@ -15,7 +15,7 @@ using netsplit::tests::text_of;
 
 namespace {
 
-const std::string kMembers = std::string(NETSPLIT_SOURCE_DIR) + "/tests/data/members/";
+const std::string kMembersFile = std::string(NETSPLIT_SOURCE_DIR) + "/tests/data/members/";
 
 /// "a: a b c d e | c by a b, d by a b": the node itself, its members, and whom it does not reach.
 std::string summary(const std::string& path) {
@@ -43,14 +43,15 @@ std::string summary_of(const std::string& text) {
 
 TEST_CASE("the status of the JMX bean says the same as the answer of Management") {
   const std::string same = "a: a b c d e | c by a b d by a b e by a b";
-  CHECK(summary(kMembers + "a.json") == same);
-  CHECK(summary(kMembers + "cluster-status.json") == same);
+  CHECK(summary(kMembersFile + "a.json") == same);
+  CHECK(summary(kMembersFile + "cluster-status.json") == same);
   // What the script `akka-cluster` prints around it.
-  CHECK(summary_of("Querying cluster status\n" + text_of(kMembers + "cluster-status.json") + "\n") == same);
+  CHECK(summary_of("Querying cluster status\n" + text_of(kMembersFile + "cluster-status.json") + "\n") ==
+        same);
 }
 
 TEST_CASE("an answer is read with what the terminal showed around it") {
-  const std::string answer = text_of(kMembers + "a.json"), clean = summary(kMembers + "a.json");
+  const std::string answer = text_of(kMembersFile + "a.json"), clean = summary(kMembersFile + "a.json");
   const std::string command = "curl -s http://10.1.0.1:7626/cluster/members\n";
   const std::string progress =
       "  % Total    % Received % Xferd  Average Speed   Time    Time     Time  Current\n"
@@ -69,7 +70,7 @@ TEST_CASE("an answer is read with what the terminal showed around it") {
 }
 
 TEST_CASE("an error in a pasted answer has its own line, and two answers in one file are refused") {
-  const std::string answer = text_of(kMembers + "a.json");
+  const std::string answer = text_of(kMembersFile + "a.json");
   CHECK(summary_of("$ curl …\n{\"selfNode\": \"x@a:1\",\n \"members\": [{\"node\": \"a\"}]}\n")
             .find("answer.txt:3: \"a\" is not an address") != std::string::npos);
   CHECK(summary_of("$ curl …\n" + answer + "\n$ curl …\n" + answer)

@@ -47,7 +47,7 @@ struct Pair {
     return true;
   }
 
-  Transactions all{{Table{kTable, 2, 0, kFirstValue}}, {}};
+  Transactions all{{sql::Table{kTable, 2, 0, kFirstValue}}, {}};
   TransactionId a, b;
 };
 
@@ -129,7 +129,7 @@ void take_turn(Transactions& all, std::vector<Script>& scripts, Script& script) 
 /// Interleaves four random transactions on three rows.
 bool is_serializable(const Rules& rules, std::uint64_t seed) {
   Stream random(seed);
-  Transactions all({Table{kTable, 3, 0, kFirstValue}}, {});
+  Transactions all({sql::Table{kTable, 3, 0, kFirstValue}}, {});
   std::vector<Script> scripts(4);
   std::int64_t unique = 100;
   for (Script& script : scripts) {

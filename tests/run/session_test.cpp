@@ -70,7 +70,7 @@ ResolvedStep pairs_of(std::initializer_list<std::uint32_t> left, std::initialize
   return where;
 }
 
-struct Count : Observer {
+struct RecordCount : Observer {
   std::size_t records = 0;
   void on(const Record&) override { ++records; }
 };
@@ -241,7 +241,7 @@ TEST_CASE("a fork goes its own way and leaves the original alone") {
 }
 
 TEST_CASE("who watches a session sees what is played, not what a seek repeats") {
-  Count count;
+  RecordCount count;
   Session session(eventful(), kSparse);
   session.observe(&count);
   session.play_until(SimTime{seconds{5}});

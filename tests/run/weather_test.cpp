@@ -51,7 +51,7 @@ ScenarioBuilder weathered(std::string_view word, Duration length, std::int64_t s
   return builder;
 }
 
-Strikes watched(const ScenarioBuilder& builder) {
+Strikes strikes_of(const ScenarioBuilder& builder) {
   Strikes strikes;
   auto s = builder.simulation();
   s.observe(&strikes);
@@ -62,7 +62,7 @@ Strikes watched(const ScenarioBuilder& builder) {
 }  // namespace
 
 TEST_CASE("the data centre's links fail 40.8 times a day and its devices 5.2 times, half for at most 5 min") {
-  const Strikes strikes = watched(weathered("data-centre", 1000 * kDay));
+  const Strikes strikes = strikes_of(weathered("data-centre", 1000 * kDay));
   const auto links = strikes.seconds_of(true), nodes = strikes.seconds_of(false);
   // Within 5 standard deviations of the counts, which are Poisson.
   CHECK(std::abs(static_cast<double>(links.size()) - 40'800) < 5 * std::sqrt(40'800));
@@ -77,8 +77,8 @@ TEST_CASE("the data centre's links fail 40.8 times a day and its devices 5.2 tim
 
 TEST_CASE("CENIC's partitions come 508 times in five years, with the median and the p95 that were found") {
   const Duration years = 20 * 5 * 365 * kDay;
-  const Strikes software = watched(weathered("cenic-software", years)),
-                hardware = watched(weathered("cenic-hardware", years));
+  const Strikes software = strikes_of(weathered("cenic-software", years)),
+                hardware = strikes_of(weathered("cenic-hardware", years));
   const auto short_ones = software.seconds_of(false), long_ones = hardware.seconds_of(false);
   CHECK(std::abs(static_cast<double>(short_ones.size()) - 10'160) < 5 * std::sqrt(10'160));
   const auto share = [](const std::vector<double>& sorted, double p) {
@@ -94,8 +94,8 @@ TEST_CASE("CENIC's partitions come 508 times in five years, with the median and 
 }
 
 TEST_CASE("a calendar that runs faster has the same weather, sooner") {
-  const Strikes slow = watched(weathered("data-centre", 10 * kDay)),
-                fast = watched(weathered("data-centre", 10 * kDay / 1000, 1000));
+  const Strikes slow = strikes_of(weathered("data-centre", 10 * kDay)),
+                fast = strikes_of(weathered("data-centre", 10 * kDay / 1000, 1000));
   REQUIRE(slow.all.size() > 300);
   CHECK(std::abs(static_cast<double>(slow.all.size()) - static_cast<double>(fast.all.size())) <= 2);
   for (std::int64_t i = 1; i <= 100; ++i) {

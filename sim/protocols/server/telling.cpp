@@ -10,7 +10,7 @@
 namespace netsplit {
 namespace {
 
-using Turn = resilience::Lately::Turn;
+using LatelyTurn = resilience::Lately::Turn;
 
 constexpr Text kSetToErr{"it is configured to fail", "está configurado para fallar"};
 constexpr Text kDependencyFails{"its dependency fails or answers too late",
@@ -36,11 +36,11 @@ void Server::tell_of_errors(Ctx& ctx) {
 }
 
 void Server::tell_of_dependency(Ctx& ctx, bool failed) {
-  const Turn turn = failing_.add(failed);
-  if (turn == Turn::ends) ctx.mark(Mended{failed_ - failed_before_});
-  if (turn == Turn::begins && silent_ == kNobody)
+  const LatelyTurn turn = failing_.add(failed);
+  if (turn == LatelyTurn::ends) ctx.mark(Mended{failed_ - failed_before_});
+  if (turn == LatelyTurn::begins && silent_ == kNobody)
     ctx.mark(Failing{}, {.says = say(kDependencyFails), .causes = {dependency_failed_}});
-  if (turn == Turn::begins && silent_ != kNobody) {
+  if (turn == LatelyTurn::begins && silent_ != kNobody) {
     ctx.missing(silent_, silent_since_);
     ctx.mark(Failing{});
   }
@@ -53,12 +53,12 @@ void Server::tell_of_wait(Ctx& ctx, const Job& job, bool slowed) {
   const Duration waited = ctx.now() - job.arrived;
   const bool in_vain = waited > job.patience;
   if (in_vain) ++wasted_;
-  const Turn turn = late_.add(in_vain);
-  if (turn == Turn::ends) {
+  const LatelyTurn turn = late_.add(in_vain);
+  if (turn == LatelyTurn::ends) {
     ctx.mark(InTime{std::exchange(wasted_, 0)});
     metastable_ = false;
   }
-  if (turn != Turn::begins) return;
+  if (turn != LatelyTurn::begins) return;
   const TooLate late{waited, job.patience, static_cast<std::uint32_t>(waiting_.size())};
   if (!slowed) return ctx.mark(late, {.says = {}, .causes = {job.came_in}});
   ctx.mark(late, {.says = say(kSlowed, duration_text(job.patience)), .causes = {ctx.cause()}});

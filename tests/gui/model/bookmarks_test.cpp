@@ -120,7 +120,7 @@ TEST_CASE("bookmarks of one moment come one after the other, and are edited one 
   Draft draft(std::string(NETSPLIT_SOURCE_DIR) + "/tests/data/questions.json", {}, problems);
   const auto bookmarks = bookmarks_of(blueprint_of(draft)->scenario);
   REQUIRE(bookmarks.size() == 4);
-  constexpr SimTime kFirst{20s}, kSecond{29s};
+  static constexpr SimTime kFirst{20s}, kSecond{29s};
   // There and back again: a time, and which of its bookmarks.
   CHECK(next_bookmark(bookmarks, kStart, 1) == &bookmarks[0]);
   CHECK(next_bookmark(bookmarks, kFirst, 1, 0) == &bookmarks[1]);

@@ -95,7 +95,7 @@ std::string answer_to(int port, const std::string& request) {
   return answer;
 }
 
-std::string text_of(const Json& value) { return value.is_string() ? value.text() : to_json_text(value); }
+std::string as_text(const Json& value) { return value.is_string() ? value.text() : to_json_text(value); }
 
 }  // namespace
 
@@ -148,7 +148,7 @@ Json Browser::ask(std::string_view method, const std::string& path, const Json& 
   if (value == nullptr) throw std::runtime_error("chromedriver answered: " + answer);
   if (const Json* error = value->find("error"))
     throw std::runtime_error(
-        fmt::format("{} {}: {}: {}", method, path, text_of(*error), text_of(*value->find("message"))));
+        fmt::format("{} {}: {}: {}", method, path, as_text(*error), as_text(*value->find("message"))));
   return *value;
 }
 
@@ -206,7 +206,7 @@ void Browser::prefer(const std::string& feature, const std::string& value) {
 }
 
 std::string Browser::script(const std::string& body) {
-  return text_of(
+  return as_text(
       ask("POST", session_ + "/execute/sync", Json::object().add("script", body).add("args", Json::array())));
 }
 

@@ -42,7 +42,7 @@ class Site {
   Folder folder_;
 };
 
-/// The text of the first match; empty without one. Unlike text_of(), it works while a page loads.
+/// The text of the first match; empty without one. Unlike shown_text(), it works while a page loads.
 std::string seen(const std::string& selector) {
   return browser().script("return document.querySelector('" + selector + "')?.innerText ?? ''");
 }

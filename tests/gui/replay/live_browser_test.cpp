@@ -33,7 +33,7 @@ Page live_page(const char* scenario) {
   return Page(scenario, {}, options);
 }
 
-std::string shown_run() { return text_of("#run-line"); }
+std::string shown_run() { return shown_text("#run-line"); }
 
 /// The fields exist only after the simulator has started.
 bool shows_settings() {
@@ -77,7 +77,7 @@ TEST_CASE("a line across the network cuts it, and the saved scenario is that run
   REQUIRE(comes([&] { return shown_run() != before; }));
   CHECK(playhead() == 10'000'000);
   CHECK(is_shown("#difference"));
-  CHECK(text_of("#acting").find("no active fault") == std::string::npos);
+  CHECK(shown_text("#acting").find("no active fault") == std::string::npos);
   const std::string changed = shown_run();
   CHECK(changed.find(run_of(saved_text())) != std::string::npos);
 
@@ -166,14 +166,14 @@ TEST_CASE("nodes are chosen and crashed without a mouse, and the page says why",
   const std::string before = shown_run();
   browser().type("#change", kEnter);
   browser().type("#picks button:first-child", kEnter);
-  REQUIRE(comes([] { return text_of("#deeds").find("Crash a") != std::string::npos; }));
+  REQUIRE(comes([] { return shown_text("#deeds").find("Crash a") != std::string::npos; }));
   browser().script(
       "[...document.querySelectorAll('#deeds button')].find((b) => b.textContent === 'Crash a').click(); return ''");
   REQUIRE(comes([&] { return shown_run() != before; }));
   browser().type("#playhead", kEnd);
   browser().click("#why");
   REQUIRE(comes([] { return is_shown("#reasons"); }));
-  CHECK(text_of("#reasons").size() > 20);
+  CHECK(shown_text("#reasons").size() > 20);
 }
 
 TEST_CASE("a scenario that is typed into the page runs, or is told what is wrong with it", "[.live]") {
@@ -185,12 +185,12 @@ TEST_CASE("a scenario that is typed into the page runs, or is told what is wrong
   browser().script("document.getElementById('run-text').scrollIntoView(); return ''");
   browser().script(field + "window.sound = field.value; field.value = '{\\n \"nodes\": ['; return ''");
   browser().click("#run-text");
-  REQUIRE(comes([] { return text_of("#text-problems").find("lesson.json:2") != std::string::npos; }));
+  REQUIRE(comes([] { return shown_text("#text-problems").find("lesson.json:2") != std::string::npos; }));
   CHECK(shown_run() == before);
   browser().script(field + "field.value = JSON.stringify({...JSON.parse(window.sound), seed: 5}); return ''");
   browser().click("#run-text");
   REQUIRE(comes([&] { return shown_run() != before; }));
-  CHECK(text_of("#text-problems").empty());
+  CHECK(shown_text("#text-problems").empty());
 
   // Keys that play the run are letters there, and what is typed stays when something else is changed.
   const std::int64_t at = playhead();
@@ -218,7 +218,7 @@ TEST_CASE("a run of minutes asks before it is played in a page, and can be stopp
       "document.getElementById('run-text').scrollIntoView(); return ''");
   browser().click("#run-text");
   REQUIRE(comes([] { return is_shown("#patience"); }));
-  CHECK(text_of("#patience").find("This run will take about ") == 0);
+  CHECK(shown_text("#patience").find("This run will take about ") == 0);
   browser().click("#leave-it");
   CHECK_FALSE(is_shown("#patience"));
   browser().click("#run-text");

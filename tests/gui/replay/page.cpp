@@ -47,7 +47,7 @@ std::int64_t playhead_after(std::int64_t place) {
   return playhead();
 }
 
-std::string text_of(const std::string& selector) {
+std::string shown_text(const std::string& selector) {
   return browser().script("return document.querySelector('" + selector + "').textContent");
 }
 

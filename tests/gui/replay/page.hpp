@@ -34,7 +34,7 @@ std::int64_t playhead();
 std::int64_t playhead_after(std::int64_t place);
 
 /// Of the first element that the CSS selector finds.
-std::string text_of(const std::string& selector);
+std::string shown_text(const std::string& selector);
 bool is_shown(const std::string& selector);
 
 void wait(int milliseconds);

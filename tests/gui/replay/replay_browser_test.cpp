@@ -43,13 +43,13 @@ TEST_CASE("a replay plays, pauses and goes where the slider goes, without a netw
   browser().type("#playhead", kEnd);
   settle();
   CHECK(playhead() == 180'000'000);
-  CHECK(text_of("#clock") == "t = 3 min 0.00 s");
+  CHECK(shown_text("#clock") == "t = 3 min 0.00 s");
   browser().type("#playhead", kHome);
   settle();
   CHECK(playhead() == 0);
   browser().type("#playhead", kRight);
   settle();
-  CHECK(text_of("#happened li.now .when") == "57.9 ms");
+  CHECK(shown_text("#happened li.now .when") == "57.9 ms");
   check_alone(page);
 }
 
@@ -61,15 +61,15 @@ TEST_CASE("all else that a replay has of its run is behind one button") {
   settle();
   CHECK(painted("lanes") == "true");
   // Nothing is decided yet, and the page does not tell what will be.
-  CHECK(text_of("#expected li:last-child .sign") == "?");
+  CHECK(shown_text("#expected li:last-child .sign") == "?");
   browser().type("#playhead", kEnd);
   settle();
-  CHECK(text_of("#expected li:last-child .sign") == "✔");
+  CHECK(shown_text("#expected li:last-child .sign") == "✔");
   browser().script("document.querySelector('#happened li.fault button').click()");
   settle();
   CHECK(playhead() > 30'000'000);
   CHECK(playhead() < 40'000'000);
-  CHECK(text_of("#acting").find("{a,b} | {c,d,e}") != std::string::npos);
+  CHECK(shown_text("#acting").find("{a,b} | {c,d,e}") != std::string::npos);
   browser().script("document.querySelector('#expected li:last-child button').click()");
   settle();
   // When `goes` was decided.
@@ -90,12 +90,12 @@ TEST_CASE("a replay begins where its address or its author says, and speaks both
   browser().open(page.url() + "#t=45&lang=es");
   settle();
   CHECK(playhead() == 45'000'000);
-  CHECK(text_of("#clock") == "t = 45,00 s");
-  CHECK(text_of("#play").find("Reproducir") != std::string::npos);
+  CHECK(shown_text("#clock") == "t = 45,00 s");
+  CHECK(shown_text("#play").find("Reproducir") != std::string::npos);
   CHECK(browser().script("return document.documentElement.lang") == "es");
   browser().click("[data-language=en]");
-  CHECK(text_of("#play").find("Play") != std::string::npos);
-  CHECK(text_of("#happened").find("cut: ") != std::string::npos);
+  CHECK(shown_text("#play").find("Play") != std::string::npos);
+  CHECK(shown_text("#happened").find("cut: ") != std::string::npos);
   check_alone(page);
 }
 
@@ -105,14 +105,14 @@ TEST_CASE("a replay shows the tables of a stop until the next one") {
   CHECK_FALSE(is_shown("#tables"));
   browser().type("#playhead", kPageDown);
   settle();
-  CHECK(text_of("#tables").find("A · logsiteentrieslastAa1 a2 a3a3") == 0);
+  CHECK(shown_text("#tables").find("A · logsiteentrieslastAa1 a2 a3a3") == 0);
   browser().type("#playhead", kPageDown);
   settle();
   // This table would give the answer away.
-  CHECK(text_of("#tables").find("B · sending") == std::string::npos);
+  CHECK(shown_text("#tables").find("B · sending") == std::string::npos);
   browser().type("#playhead", kPageDown);
   settle();
-  CHECK(text_of("#tables").find("B · sending") != std::string::npos);
+  CHECK(shown_text("#tables").find("B · sending") != std::string::npos);
   check_alone(page);
 }
 
@@ -127,12 +127,12 @@ TEST_CASE("what people wrote cannot break out of a replay") {
   });
   browser().open(page.url() + "#t=0");
   settle();
-  CHECK(text_of("#title") == kHostile);
+  CHECK(shown_text("#title") == kHostile);
   CHECK(browser().script("return document.title").find("</script>") == 0);
-  CHECK(text_of("#about") == kHostile);
-  CHECK(text_of("#expected").find(kHostile) != std::string::npos);
-  CHECK(text_of("#seen") == kHostile);
-  CHECK(text_of("#asks") == kHostile);
+  CHECK(shown_text("#about") == kHostile);
+  CHECK(shown_text("#expected").find(kHostile) != std::string::npos);
+  CHECK(shown_text("#seen") == kHostile);
+  CHECK(shown_text("#asks") == kHostile);
   CHECK(browser().script("return String(window.broken)") == "undefined");
   CHECK(browser().script("return String(document.querySelectorAll('img').length)") == "0");
   CHECK(painted("map") == "true");

@@ -58,14 +58,14 @@ TEST_CASE("a replay opens at its first stop, and play halts at the next, whose q
   const Page page("arena/3-2.json");
   browser().open(page.url() + "#speed=30");
   CHECK(playhead() == 29'000'000);
-  CHECK(text_of("#seen").find("The five nodes form one cluster.") == 0);
-  CHECK(text_of("#next-stop").find("Next question") == 0);
+  CHECK(shown_text("#seen").find("The five nodes form one cluster.") == 0);
+  CHECK(shown_text("#next-stop").find("Next question") == 0);
   browser().click("#play");
   CHECK(comes([] { return playhead() == 41'000'000; }));
-  CHECK(text_of("#play").find("Play") != std::string::npos);
-  CHECK(text_of("#asks").find("How long after the cut") == 0);
+  CHECK(shown_text("#play").find("Play") != std::string::npos);
+  CHECK(shown_text("#asks").find("How long after the cut") == 0);
   browser().click("[data-language=es]");
-  CHECK(text_of("#seen").find("Se ha cortado el cable.") == 0);
+  CHECK(shown_text("#seen").find("Se ha cortado el cable.") == 0);
   go_to_stop(kPageUp);
   CHECK(playhead() == 29'000'000);
   check_alone(page);
@@ -89,60 +89,60 @@ TEST_CASE("an answer is held against the run once the run has shown it") {
   browser().open(page.url() + "#t=41");
   browser().type("#number", "soon");
   browser().type("#number", kEnter);
-  CHECK(text_of("#result").find("\"soon\" is not valid") == 0);
+  CHECK(shown_text("#result").find("\"soon\" is not valid") == 0);
   // What is typed next mends it.
   CHECK(browser().script("return document.activeElement.id") == "number");
   browser().script("document.getElementById('number').value = '24,5 s'");
   browser().type("#number", kEnter);
-  CHECK(text_of("#result").find("Your answer: 24,5 s") == 0);
+  CHECK(shown_text("#result").find("Your answer: 24,5 s") == 0);
   // What answers nothing takes no answer away.
   browser().script("document.getElementById('number').value = 'twelve'");
   browser().type("#number", kEnter);
-  CHECK(text_of("#result").find("\"twelve\" is not valid") == 0);
-  CHECK(text_of("#result").find("Your answer: 24,5 s") != std::string::npos);
+  CHECK(shown_text("#result").find("\"twelve\" is not valid") == 0);
+  CHECK(shown_text("#result").find("Your answer: 24,5 s") != std::string::npos);
 
   browser().click("#next-stop");
   settle();
   CHECK(playhead() == 50'000'000);
   browser().click("#offers button:nth-child(2)");
-  CHECK(text_of("#result").find("Your answer: c, d and e: there are more of them") == 0);
+  CHECK(shown_text("#result").find("Your answer: c, d and e: there are more of them") == 0);
   go_to(60);
-  CHECK(text_of("#earlier").empty());
+  CHECK(shown_text("#earlier").empty());
   // The first node has decided at 64 s.
   go_to(89);
-  CHECK(text_of("#earlier").find("• How long after the cut does the first node decide") == 0);
-  CHECK(text_of("#earlier").find("✔ Right: 24.46 s") != std::string::npos);
-  CHECK(text_of("#earlier").find("c, d and e") == std::string::npos);
+  CHECK(shown_text("#earlier").find("• How long after the cut does the first node decide") == 0);
+  CHECK(shown_text("#earlier").find("✔ Right: 24.46 s") != std::string::npos);
+  CHECK(shown_text("#earlier").find("c, d and e") == std::string::npos);
   go_to(90);
-  CHECK(text_of("#earlier").find("✔ Right: c, d and e: there are more of them") != std::string::npos);
+  CHECK(shown_text("#earlier").find("✔ Right: c, d and e: there are more of them") != std::string::npos);
 
   go_to(50);
   browser().click("#reveal");
-  CHECK(text_of("#result").find("✔ Right") == 0);
+  CHECK(shown_text("#result").find("✔ Right") == 0);
   browser().click("#offers button:nth-child(4)");
-  CHECK(text_of("#result").find("✘ You said neither.") == 0);
+  CHECK(shown_text("#result").find("✘ You said neither.") == 0);
   go_to(180);
-  CHECK(text_of("#earlier").find("• How long after the cut does the first node decide") == 0);
+  CHECK(shown_text("#earlier").find("• How long after the cut does the first node decide") == 0);
   check_alone(page);
 }
 
 TEST_CASE("two questions at one moment are asked one after the other, and judged each by its own answer") {
   const Page page("../tests/data/questions.json");
   browser().open(page.url() + "#t=29");
-  CHECK(text_of("#asks") == "What becomes of a?");
+  CHECK(shown_text("#asks") == "What becomes of a?");
   browser().click("#offers button:nth-child(2)");
   browser().click("#play");
-  CHECK(comes([] { return text_of("#asks") == "What becomes of b?"; }));
+  CHECK(comes([] { return shown_text("#asks") == "What becomes of b?"; }));
   CHECK(playhead() == 29'000'000);
-  CHECK(text_of("#result").empty());
+  CHECK(shown_text("#result").empty());
   browser().click("#offers button:nth-child(2)");
   go_to_stop(kPageUp);
-  CHECK(text_of("#result").find("Your answer: a falls") == 0);
+  CHECK(shown_text("#result").find("Your answer: a falls") == 0);
   browser().click(".stop:nth-child(4)");
-  CHECK(comes([] { return text_of("#result").find("Your answer: b falls") == 0; }));
+  CHECK(comes([] { return shown_text("#result").find("Your answer: b falls") == 0; }));
   go_to(36);
-  CHECK(text_of("#earlier").find("What becomes of a? ✔ Right: a falls") != std::string::npos);
-  CHECK(text_of("#result") == "✘ You said b falls. Right answer: b stays");
+  CHECK(shown_text("#earlier").find("What becomes of a? ✔ Right: a falls") != std::string::npos);
+  CHECK(shown_text("#result") == "✘ You said b falls. Right answer: b stays");
   browser().script(
       "window.prompt = () => 'Ann'; const make = URL.createObjectURL;"
       "URL.createObjectURL = (blob) => { blob.text().then((text) => window.saved = text); return make.call(URL, blob); }");
@@ -155,7 +155,7 @@ TEST_CASE("two questions at one moment are asked one after the other, and judged
   go_to(0);
   for (const char* said : {"Look at a.", "Look at b."}) {
     go_to_stop(kPageDown);
-    CHECK(text_of("#seen") == said);
+    CHECK(shown_text("#seen") == said);
   }
   check_alone(page);
 }
@@ -167,13 +167,13 @@ TEST_CASE("on a phone a verdict comes into sight, and the signs when asked for")
   browser().click("#offers button:first-child");
   browser().click("#next-stop");
   go_to(100);
-  CHECK(text_of("#earlier").find("✘") != std::string::npos);
+  CHECK(shown_text("#earlier").find("✘") != std::string::npos);
   CHECK(browser().script("const top = (s) => document.querySelector(s).getBoundingClientRect().top;"
                          "return String(top('#earlier') >= top('.words'))") == "true");
   CHECK_FALSE(is_shown("#map-legend"));
   browser().click("#signs");
   CHECK(is_shown("#map-legend"));
-  CHECK(text_of("#map-legend").find("must be the only one") != std::string::npos);
+  CHECK(shown_text("#map-legend").find("must be the only one") != std::string::npos);
   browser().click("#signs");
   CHECK_FALSE(is_shown("#map-legend"));
   browser().resize(1366, 768);
@@ -184,9 +184,9 @@ TEST_CASE("a step that repairs, or that people just do, is no fault") {
   const Page page("arena/rolling-restart.json");
   browser().open(page.url() + "#t=50&lang=en");
   settle();
-  CHECK(text_of("#happened li.repair").find("↺ restart-1") != std::string::npos);
-  CHECK(text_of("#happened li.deed").find(" gets the command to leave the cluster") != std::string::npos);
-  CHECK(text_of("#acting") == "no active fault");
+  CHECK(shown_text("#happened li.repair").find("↺ restart-1") != std::string::npos);
+  CHECK(shown_text("#happened li.deed").find(" gets the command to leave the cluster") != std::string::npos);
+  CHECK(shown_text("#acting") == "no active fault");
   CHECK(browser().script("return String(document.querySelectorAll('#happened li.fault').length)") == "1");
   check_alone(page);
 }
@@ -208,7 +208,7 @@ TEST_CASE("a slow node does not look like the others") {
   };
   CHECK(alarm(20) == 0);
   CHECK(alarm(60) > 100);
-  CHECK(text_of("#map-legend").find("slow") != std::string::npos);
+  CHECK(shown_text("#map-legend").find("slow") != std::string::npos);
   check_alone(page);
 }
 
@@ -217,7 +217,7 @@ TEST_CASE("a replay that asks what comes next does not show it") {
   browser().open(page.url() + "#t=50");
   const char* shown = "return String(document.querySelectorAll('#happened li:not([hidden])').length)";
   const std::string before = browser().script(shown);
-  CHECK(text_of("#happened li.now .because").find("heartbeats") != std::string::npos);
+  CHECK(shown_text("#happened li.now .because").find("heartbeats") != std::string::npos);
   go_to(80);
   CHECK(std::stoi(browser().script(shown)) > std::stoi(before));
   check_alone(page);
@@ -244,9 +244,9 @@ TEST_CASE(
   browser().click("#play");
   // The cut is the next that happens: there is nothing between.
   CHECK(playhead_after(35'000'000) > 39'000'000);
-  CHECK(text_of("#happened").find("cut: ") != std::string::npos);
+  CHECK(shown_text("#happened").find("cut: ") != std::string::npos);
   browser().click("#play");
-  CHECK(comes([] { return text_of("#voice").find("{a,b} | {c,d,e}") != std::string::npos; }));
+  CHECK(comes([] { return shown_text("#voice").find("{a,b} | {c,d,e}") != std::string::npos; }));
   browser().prefer("prefers-reduced-motion", "");
   check_alone(page);
 }
@@ -258,9 +258,10 @@ TEST_CASE("a page reads the badges of a stop aloud, also on a phone") {
     browser().open("about:blank");
     browser().open(page.url() + "#lang=en&t=43");
     CHECK(comes([] {
-      return text_of("#voice").find("a — list: tea (removed), milk; money: 70, was 100") != std::string::npos;
+      return shown_text("#voice").find("a — list: tea (removed), milk; money: 70, was 100") !=
+             std::string::npos;
     }));
-    CHECK(text_of("#voice").find("e — list: tea (new), milk; money: 60, was 100; dinner: 9") !=
+    CHECK(shown_text("#voice").find("e — list: tea (new), milk; money: 60, was 100; dinner: 9") !=
           std::string::npos);
   }
   check_alone(page);
@@ -270,10 +271,11 @@ TEST_CASE("a page compares its replicas, and a key opens the badge of one node, 
   const Page page("crdt/shopping-list.json");
   browser().resize(1366, 768);
   browser().open(page.url() + "#lang=es&t=60");
-  CHECK(comes([] { return text_of("#scene-line") == "los 5 son iguales"; }));
+  CHECK(comes([] { return shown_text("#scene-line") == "los 5 son iguales"; }));
   browser().type("#map", "\ue015\ue015");
   CHECK(comes([] {
-    return text_of("#voice").find("b — lista: té (nuevo), leche; dinero: 30, antes 70") != std::string::npos;
+    return shown_text("#voice").find("b — lista: té (nuevo), leche; dinero: 30, antes 70") !=
+           std::string::npos;
   }));
   check_alone(page);
 }
@@ -339,8 +341,8 @@ TEST_CASE("a dark page on a phone prints whole badges on white, without buttons"
 TEST_CASE("the end of a page has the answers to questions that nobody answered") {
   const Page page("crdt/shopping-list.json");
   browser().open(page.url() + "#lang=en&t=90");
-  CHECK(comes([] { return text_of("#earlier").find("The answer: milk and tea") != std::string::npos; }));
-  CHECK(text_of("#earlier").find("The answer: 30, and dinner at 9") != std::string::npos);
+  CHECK(comes([] { return shown_text("#earlier").find("The answer: milk and tea") != std::string::npos; }));
+  CHECK(shown_text("#earlier").find("The answer: 30, and dinner at 9") != std::string::npos);
   check_alone(page);
 }
 
@@ -348,10 +350,10 @@ TEST_CASE("a line on what several nodes do names only those that have done it by
   const Page page("gossip/who-fell.json");
   browser().open(page.url() + "#lang=en&t=22.43");
   settle();
-  CHECK(text_of("#happened li.now .says").find("s17 learns that s7 is down") == 0);
+  CHECK(shown_text("#happened li.now .says").find("s17 learns that s7 is down") == 0);
   go_to(23);
-  CHECK(text_of("#happened li.now .says").find("s2, s11, s13 and s17 learn that s7 is down") == 0);
-  CHECK(text_of("#caption .says") == "s2, s11, s13 and s17 learn that s7 is down");
+  CHECK(shown_text("#happened li.now .says").find("s2, s11, s13 and s17 learn that s7 is down") == 0);
+  CHECK(shown_text("#caption .says") == "s2, s11, s13 and s17 learn that s7 is down");
   check_alone(page);
 }
 
@@ -393,11 +395,11 @@ TEST_CASE("on a phone nodes of a crowd can be told apart") {
 TEST_CASE("a page names the messages that are on their way, in both languages") {
   const Page page("arena/3-2.json");
   browser().open(page.url() + "#t=42");
-  CHECK(text_of("#kinds").find("put") != std::string::npos);
-  CHECK(text_of("#kinds").find("lead") != std::string::npos);
+  CHECK(shown_text("#kinds").find("put") != std::string::npos);
+  CHECK(shown_text("#kinds").find("lead") != std::string::npos);
   browser().open(page.url() + "#t=42&lang=es");
-  CHECK(text_of("#kinds").find("escritura") != std::string::npos);
+  CHECK(shown_text("#kinds").find("escritura") != std::string::npos);
   go_to(0);
-  CHECK(text_of("#kinds").find("escritura") == std::string::npos);
+  CHECK(shown_text("#kinds").find("escritura") == std::string::npos);
   check_alone(page);
 }
