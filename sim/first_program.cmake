@@ -45,7 +45,7 @@ list(TRANSFORM first_verbs PREPEND cli/)
 list(TRANSFORM first_verbs APPEND .cpp)
 add_library(netsplit_first_verbs OBJECT EXCLUDE_FROM_ALL ${first_verbs})
 target_link_libraries(netsplit_first_verbs PRIVATE netsplit_flags fmt::fmt CLI11::CLI11)
-target_compile_options(netsplit_first_verbs PRIVATE ${less_optimised})
+target_compile_options(netsplit_first_verbs PRIVATE ${least_optimised})
 set_target_properties(netsplit_first_verbs PROPERTIES UNITY_BUILD ${NETSPLIT_UNITY} UNITY_BUILD_BATCH_SIZE 20)
 
 set(first_protocols netsplit_protocols)
@@ -64,8 +64,10 @@ if(NETSPLIT_FIRST_PROTOCOLS)
   set_target_properties(netsplit_first_protocols PROPERTIES UNITY_BUILD ${NETSPLIT_UNITY} UNITY_BUILD_BATCH_SIZE 20)
 endif()
 
-add_executable(netsplit_first EXCLUDE_FROM_ALL $<TARGET_OBJECTS:netsplit_first_verbs> $<TARGET_OBJECTS:netsplit_kernel>
-               $<TARGET_OBJECTS:netsplit_build> $<TARGET_OBJECTS:${first_protocols}> $<TARGET_OBJECTS:netsplit_texts>)
+# The linker keeps the first copy of each template function, so the most optimised parts come first.
+add_executable(netsplit_first EXCLUDE_FROM_ALL $<TARGET_OBJECTS:netsplit_kernel> $<TARGET_OBJECTS:${first_protocols}>
+               $<TARGET_OBJECTS:netsplit_recorders> $<TARGET_OBJECTS:netsplit_texts> $<TARGET_OBJECTS:netsplit_first_verbs>
+               $<TARGET_OBJECTS:netsplit_build>)
 target_link_libraries(netsplit_first PRIVATE netsplit_flags fmt::fmt pugixml::pugixml SQLiteCpp Threads::Threads)
 set_target_properties(netsplit_first PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
 if(TARGET netsplit_protocols_words)

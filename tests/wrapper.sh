@@ -32,11 +32,11 @@ printf '#!/bin/sh\necho "%s $*"\n[ "$1" != page ] || echo "$*" >"%s/page.html"\n
 chmod +x "$2/program"
 mv -- "$2/program" "$2/${target/netsplit_page/netsplit-page}"
 END
-# "ninja -t commands" prints how two files are compiled.
+# "ninja -t commands" prints how two files and a unit are compiled.
 cat >"$there/bin/ninja" <<'END'
 #!/bin/sh
-[ "$3" != -t ] || for file in base/names protocols/ping/ping; do
-  echo "${CXX:-g++} -MD -MF x.d -o x.o -c $(readlink -f "$(dirname "$0")/..")/sim/$file.cpp"
+[ "$3" != -t ] || for file in sim/base/names.cpp sim/protocols/ping/ping.cpp unity_setup_0_cxx.cxx; do
+  echo "${CXX:-g++} -MD -MF x.d -o x.o -c $(readlink -f "$(dirname "$0")/..")/$file"
 done
 END
 printf '#!/bin/sh\n' >"$there/bin/em++"
@@ -121,9 +121,9 @@ for words in '- -o page.html' 'x.json -o -' 'x.json --output=/dev/stdout'; do
 done
 
 echo '— the processor time of a build'
-mkdir sim/base && touch sim/base/names.cpp
+mkdir sim/base && touch sim/base/names.cpp unity_setup_0_cxx.cxx
 spent=$(netsplit bench build)
-for row in '^base  *1  *[0-9.]*$' '^protocols  *1  *[0-9.]*$' '^all  *2  *[0-9.]*$'; do
+for row in '^base  *1  *[0-9.]*$' '^protocols  *1  *[0-9.]*$' '^setup  *1  *[0-9.]*$' '^all  *3  *[0-9.]*$'; do
   grep -q "$row" <<<"$spent" || fail "no row «$row» in: $spent"
 done
 [[ $(netsplit bench build ping) =~ ^ping\ +0\.[0-9]\ s$ ]] || fail 'the time of a protocol is missing'

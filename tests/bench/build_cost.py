@@ -36,10 +36,10 @@ def compilations(build: Path) -> dict[Path, list[str]]:
 
 
 def folder_of(unit: Path) -> str:
-    """The folder of sim/ whose files the unit includes; "generated" for files that CMake writes."""
-    files = re.findall(r'^#include "(.*)"$', unit.read_text(), re.MULTILINE) if "/Unity/" in str(unit) else [str(unit)]
-    path = Path(files[0])
-    return path.relative_to(SOURCES / "sim").parts[0] if path.is_relative_to(SOURCES / "sim") else "generated"
+    """The unit's name in sim/parts.cmake. For a single source, its folder in sim/, or "generated" if CMake writes it."""
+    if named := re.fullmatch(r"unity_(.+)_\d+_cxx\.cxx", unit.name):
+        return named[1]
+    return unit.relative_to(SOURCES / "sim").parts[0] if unit.is_relative_to(SOURCES / "sim") else "generated"
 
 
 def seconds(build: Path, command: list[str], source: Path) -> float:

@@ -1,6 +1,6 @@
 # Puts sources that are compiled alike into common units for clang-tidy, which spends most of its time on what they
 # include. A unit is a folder with `unit.cpp` and its compilation database; those of the tests are in the folder `tests`,
-# which has options of its own. Prints the units, each ended by NUL.
+# which has options of its own. Prints the units, the largest first, each ended by NUL.
 #
 #   awk -v folder=FOLDER -f together.awk SOURCES compile_commands.json    (SOURCES: a path a line)
 
@@ -14,8 +14,8 @@ FILENAME == ARGV[1] { wanted[$0]; next }
   # Each program defines commands() anew: none of them stands beside another. The window's tests use names that protocols
   # have as well.
   key = flags (source ~ /_program\.cpp$/ ? source : "") (source ~ /\/tests\/gui\//)
-  # A dozen units in all: fewer would leave a core without work at the end.
-  if (!(key in unit) || lines[unit[key]] > 3500) {
+  # The headers of a unit take as long as 5 000 lines of sources. Still larger units would leave a core idle at the end.
+  if (!(key in unit) || lines[unit[key]] > 12000) {
     unit[key] = folder (source ~ /\/tests\// ? "/tests/" : "/") ++units
     lines[unit[key]] = 0
     system("mkdir -p '" unit[key] "'")
@@ -28,6 +28,11 @@ FILENAME == ARGV[1] { wanted[$0]; next }
   close(source)
 }
 END {
-  for (name in lines) printf "%s%c", name, 0
+  for (printed = 0; printed < units; ++printed) {
+    largest = ""
+    for (name in lines) if (largest == "" || lines[name] > most) most = lines[largest = name]
+    printf "%s%c", largest, 0
+    delete lines[largest]
+  }
   for (source in wanted) print "not compiled, so not looked at: " source > "/dev/stderr"
 }

@@ -1,0 +1,94 @@
+# Divides the library into parts and units, to keep a clean build short.
+#
+# A part is an object library with one optimisation level. A unit is a group of sources that are compiled together if
+# NETSPLIT_UNITY is on. A compiler spends much of its time on headers and templates, so few large units are the fastest.
+# docs/working-on-netsplit.md has the times.
+
+# unity(NAME MOST source…): puts the sources into the units NAME_0, NAME_1, …, each with at most MOST sources.
+function(unity name most)
+  set(count 0)
+  foreach(source IN LISTS ARGN)
+    math(EXPR number "${count} / ${most}")
+    math(EXPR count "${count} + 1")
+    set_source_files_properties("${source}" PROPERTIES UNITY_GROUP "${name}_${number}")
+  endforeach()
+endfunction()
+
+# use_units(target…): compiles the targets in the units that unity() has defined. A source without a unit is compiled alone.
+function(use_units)
+  set_target_properties(${ARGN} PROPERTIES UNITY_BUILD ${NETSPLIT_UNITY} UNITY_BUILD_MODE GROUP)
+endfunction()
+
+# add_unit(PART NAME pattern…): adds a unit to a part. It gets each source that no earlier unit has, and whose path below sim/
+# begins with one of the regular expressions.
+function(add_unit part name)
+  list(JOIN ARGN "|" patterns)
+  set(sources ${unassigned})
+  list(FILTER sources INCLUDE REGEX "^(${patterns})")
+  list(FILTER unassigned EXCLUDE REGEX "^(${patterns})")
+  set(unassigned ${unassigned} PARENT_SCOPE)
+  set(${part}_sources ${${part}_sources} ${sources} PARENT_SCOPE)
+  unity(${name} 1000 ${sources})
+endfunction()
+set(unassigned "")
+foreach(source IN LISTS library_sources)
+  file(RELATIVE_PATH source "${CMAKE_CURRENT_SOURCE_DIR}" "${source}")
+  list(APPEND unassigned "${source}")
+endforeach()
+
+add_unit(protocols protocols protocols/)
+unity(protocols ${NETSPLIT_PROTOCOL_UNIT} ${protocols_sources})
+
+# Code that runs for each recorded event, or once for each node.
+add_unit(recorders recorders trace/ "batch/measures\\."
+         "story/(absence|lane_log|message_log|reasons|silences|story|subjects)\\."
+         "net/topology_(facts|make|random)\\."
+         "run/(blueprint|field_text|trace_names|wiring)\\.")
+
+# Code that runs before or after a simulation. The three units define some of the same names, so they cannot be one.
+add_unit(texts scenario scenario/)
+add_unit(texts story story/ "batch/harm\\.")
+add_unit(texts setup
+         "net/(gml|graph_builder|graphml|graphml_values|topology_kind|xml_text)\\."
+         "run/(audit|called|expectations|last_words|library|mishap|replay_line|run_briefly|same_state|session)\\."
+         "run/(surroundings|usable_cores|version|without|workers)\\."
+         "check/(advice|claim_language|expectations|history_kind|lexer|lookup|moment|parser|typing|value_parser|vocabulary)\\.")
+
+# Code that a first run does not need.
+add_unit(tools batch batch/)
+add_unit(tools validate validate/)
+add_unit(tools layout "net/layout\\.")
+add_unit(commands clusters clusters/)
+add_unit(commands course course/)
+add_unit(commands hunt hunt/)
+
+# Code that runs for each event. It includes every new file of engine/, net/, node/, run/ and check/.
+add_unit(kernel base base/)
+add_unit(kernel run .)
+
+# g++ 12 reports an iterator in the shortest paths of Boost.Graph as uninitialised.
+set_source_files_properties(net/layout.cpp PROPERTIES COMPILE_OPTIONS "$<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>")
+
+# The registries and home.cpp are in no unit, so that a user's program can replace them.
+set(registries "${generated}/registry.cpp" "${generated}/strategies.cpp")
+list(APPEND protocols_sources ${registries})
+list(REMOVE_ITEM generated_sources ${registries} "${generated}/home.cpp")
+unity(generated 1000 ${generated_sources} "${commit_source}")
+set(build_sources ${generated_sources} "${commit_source}" "${generated}/home.cpp")
+
+# ninja starts targets in the order of their definition, so the part with the longest unit is first.
+set(parts "")
+foreach(part kernel protocols recorders tools texts commands build)
+  if(${part}_sources)  # A page has no commands.
+    list(APPEND parts netsplit_${part})
+    add_library(netsplit_${part} OBJECT ${${part}_sources})
+    target_link_libraries(netsplit_${part} PRIVATE netsplit_flags fmt::fmt nlohmann_json::nlohmann_json Boost::headers
+                                                   pugixml::pugixml SQLiteCpp)
+    if(part MATCHES "recorders|tools")
+      target_compile_options(netsplit_${part} PRIVATE ${less_optimised})
+    elseif(part MATCHES "texts|commands")
+      target_compile_options(netsplit_${part} PRIVATE ${least_optimised})
+    endif()
+  endif()
+endforeach()
+use_units(${parts})
