@@ -77,18 +77,14 @@ unity(generated 1000 ${generated_sources} "${commit_source}")
 set(build_sources ${generated_sources} "${commit_source}" "${generated}/home.cpp")
 
 # ninja starts targets in the order of their definition, so the part with the longest unit is first.
-set(parts "")
-foreach(part kernel protocols recorders tools texts commands build)
-  if(${part}_sources)  # A page has no commands.
-    list(APPEND parts netsplit_${part})
-    add_library(netsplit_${part} OBJECT ${${part}_sources})
-    target_link_libraries(netsplit_${part} PRIVATE netsplit_flags fmt::fmt nlohmann_json::nlohmann_json Boost::headers
-                                                   pugixml::pugixml SQLiteCpp)
-    if(part MATCHES "recorders|tools")
-      target_compile_options(netsplit_${part} PRIVATE ${less_optimised})
-    elseif(part MATCHES "texts|commands")
-      target_compile_options(netsplit_${part} PRIVATE ${least_optimised})
-    endif()
-  endif()
+set(parts kernel protocols recorders tools texts commands build)
+foreach(part IN LISTS parts)
+  add_library(netsplit_${part} OBJECT ${${part}_sources})
+  target_link_libraries(netsplit_${part} PRIVATE netsplit_flags fmt::fmt nlohmann_json::nlohmann_json Boost::headers
+                                                 pugixml::pugixml SQLiteCpp)
+  use_units(netsplit_${part})
 endforeach()
-use_units(${parts})
+target_compile_options(netsplit_recorders PRIVATE ${less_optimised})
+target_compile_options(netsplit_tools PRIVATE ${less_optimised})
+target_compile_options(netsplit_texts PRIVATE ${least_optimised})
+target_compile_options(netsplit_commands PRIVATE ${least_optimised})
