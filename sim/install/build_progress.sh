@@ -6,8 +6,9 @@ planned() {
   local dir=$1 object size
   # With build.ninja itself, ninja would stop at the search for new files, which comes before the first step.
   cp -- "$dir/build.ninja" "$dir/planned.ninja" 2>/dev/null || return 0
+  # A generated source may not exist yet. It counts as empty.
   ninja -C "$dir" -f planned.ninja -n "${@:2}" 2>/dev/null | sed -n 's/^.* Building CXX object //p' | while IFS= read -r object; do
-    size=$(sed -n 's/^#include "\(.*\)"$/\1/p' "$dir/${object%.o}" 2>/dev/null | xargs -r -d '\n' cat -- | wc -c)
+    size=$(sed -n 's/^#include "\(.*\)"$/\1/p' "$dir/${object%.o}" 2>/dev/null | xargs -r -d '\n' cat -- 2>/dev/null | wc -c)
     printf '%s %s\n' $((size + 25000)) "$object"
   done
 }
