@@ -104,8 +104,8 @@ TEST_CASE("a read gives the newest of R answers, and repairs who had an older on
   REQUIRE(bench.sent<GetOk>().size() == 1);
   CHECK(bench.sent<GetOk>()[0].message.value == 8);
   bench.message(c, Fetched{1, {}});
-  CHECK(receivers<Repair>(bench) == std::vector<NodeId>{a, c});
-  CHECK(bench.sent<Repair>()[0].message.entry.value == 8);
+  CHECK(receivers<quorum_store::Repair>(bench) == std::vector<NodeId>{a, c});
+  CHECK(bench.sent<quorum_store::Repair>()[0].message.entry.value == 8);
   CHECK(bench.added().size() == 2);
 }
 
@@ -216,7 +216,7 @@ TEST_CASE("a read returns what its quorum agreed on, though a later answer is ne
   bench.message(a, Stored{1});
   REQUIRE(bench.sent<GetOk>().size() == 1);
   CHECK(bench.sent<GetOk>()[0].message.value == 8);
-  CHECK(receivers<Repair>(bench) == std::vector<NodeId>{a, b});
+  CHECK(receivers<quorum_store::Repair>(bench) == std::vector<NodeId>{a, b});
 }
 
 TEST_CASE("quorums that meet are linearizable with a blocking repair, and not without") {
