@@ -69,11 +69,12 @@ add_unit(kernel run .)
 # g++ 12 reports an iterator in the shortest paths of Boost.Graph as uninitialised.
 set_source_files_properties(net/layout.cpp PROPERTIES COMPILE_OPTIONS "$<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>")
 
-# The registries and home.cpp are in no unit, so that a user's program can replace them.
+# A user's program replaces the registries, home.cpp and commit.cpp (install/program.cmake). The linker replaces only whole
+# object files, so these sources are in no unit.
 set(registries "${generated}/registry.cpp" "${generated}/strategies.cpp")
 list(APPEND protocols_sources ${registries})
 list(REMOVE_ITEM generated_sources ${registries} "${generated}/home.cpp")
-unity(generated 1000 ${generated_sources} "${commit_source}")
+unity(generated 1000 ${generated_sources})
 set(build_sources ${generated_sources} "${commit_source}" "${generated}/home.cpp")
 
 # ninja starts targets in the order of their definition, so the part with the longest unit is first.
