@@ -4,11 +4,23 @@
 # NETSPLIT_UNITY is on. A compiler spends much of its time on headers and templates, so few large units are the fastest.
 # docs/working-on-netsplit.md has the times.
 
-# unity(NAME MOST source…): puts the sources into the units NAME_0, NAME_1, …, each with at most MOST sources.
-function(unity name most)
+# An author of a protocol waits for one unit after each edit, so these units are small by default.
+set(protocol_unit 10)
+if(NETSPLIT_LARGE_UNITS)
+  set(protocol_unit 55)
+endif()
+set(protocol_unit ${protocol_unit} PARENT_SCOPE)  # for the tests
+
+# unity(NAME [MOST N] source…): puts the sources into the unit NAME_0. With MOST, each unit gets at most N sources, and the
+# others go into NAME_1, NAME_2, …
+function(unity name)
+  cmake_parse_arguments(arg "" MOST "" ${ARGN})
   set(count 0)
-  foreach(source IN LISTS ARGN)
-    math(EXPR number "${count} / ${most}")
+  set(number 0)
+  foreach(source IN LISTS arg_UNPARSED_ARGUMENTS)
+    if(arg_MOST)
+      math(EXPR number "${count} / ${arg_MOST}")
+    endif()
     math(EXPR count "${count} + 1")
     set_source_files_properties("${source}" PROPERTIES UNITY_GROUP "${name}_${number}")
   endforeach()
@@ -19,16 +31,17 @@ function(use_units)
   set_target_properties(${ARGN} PROPERTIES UNITY_BUILD ${NETSPLIT_UNITY} UNITY_BUILD_MODE GROUP)
 endfunction()
 
-# add_unit(PART NAME pattern…): adds a unit to a part. It gets each source that no earlier unit has, and whose path below sim/
-# begins with one of the regular expressions.
+# add_unit(PART NAME [MOST N] pattern…): adds a unit to a part. It gets each source that no earlier unit has, and whose path
+# below sim/ begins with one of the regular expressions.
 function(add_unit part name)
-  list(JOIN ARGN "|" patterns)
+  cmake_parse_arguments(arg "" MOST "" ${ARGN})
+  list(JOIN arg_UNPARSED_ARGUMENTS "|" patterns)
   set(sources ${unassigned})
   list(FILTER sources INCLUDE REGEX "^(${patterns})")
   list(FILTER unassigned EXCLUDE REGEX "^(${patterns})")
   set(unassigned ${unassigned} PARENT_SCOPE)
   set(${part}_sources ${${part}_sources} ${sources} PARENT_SCOPE)
-  unity(${name} 1000 ${sources})
+  unity(${name} ${sources} MOST ${arg_MOST})
 endfunction()
 set(unassigned "")
 foreach(source IN LISTS library_sources)
@@ -36,8 +49,7 @@ foreach(source IN LISTS library_sources)
   list(APPEND unassigned "${source}")
 endforeach()
 
-add_unit(protocols protocols protocols/)
-unity(protocols ${NETSPLIT_PROTOCOL_UNIT} ${protocols_sources})
+add_unit(protocols protocols MOST ${protocol_unit} protocols/)
 
 # Code that runs for each recorded event, or once for each node.
 add_unit(recorders recorders trace/ "batch/measures\\."
@@ -74,7 +86,7 @@ set_source_files_properties(net/layout.cpp PROPERTIES COMPILE_OPTIONS "$<$<CXX_C
 set(registries "${generated}/registry.cpp" "${generated}/strategies.cpp")
 list(APPEND protocols_sources ${registries})
 list(REMOVE_ITEM generated_sources ${registries} "${generated}/home.cpp")
-unity(generated 1000 ${generated_sources})
+unity(generated ${generated_sources})
 set(build_sources ${generated_sources} "${commit_source}" "${generated}/home.cpp")
 
 # ninja starts targets in the order of their definition, so the part with the longest unit is first.

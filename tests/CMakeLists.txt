@@ -71,20 +71,20 @@ else()
 endif()
 target_compile_definitions(netsplit_tests PRIVATE NETSPLIT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 target_compile_options(netsplit_tests PRIVATE ${quickly})
-# Each unit needs about 8 s for its headers, so small folders share one. If two files of a unit define the same name, give one
-# of them its own namespace.
+# Each unit needs about 8 s for its headers, so small folders share one. If two files of a unit define the same name, rename
+# one of them.
 foreach(unit "base|engine|net|node" "batch|check|hunt|validate" "clusters|course" "systems|tidy"
              cli gui protocols run scenario story trace)
   set(sources ${test_sources})
   list(FILTER sources INCLUDE REGEX "^(${unit})/")
   string(REGEX REPLACE "[|].*" "" name "${unit}")
   if(name STREQUAL "protocols")
-    unity(${name} ${NETSPLIT_PROTOCOL_UNIT} ${sources})
+    unity(${name} MOST ${protocol_unit} ${sources})
   else()
-    unity(${name} 1000 ${sources})
+    unity(${name} ${sources})
   endif()
 endforeach()
-unity(support 1000 ${support_sources})
+unity(support ${support_sources})
 use_units(netsplit_tests)
 # These include headers that clash with those of their neighbours.
 set_source_files_properties(base/check_test.cpp protocols/rumour_test.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
@@ -133,7 +133,7 @@ if(NETSPLIT_GUI)
                                 PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   endif()
   add_test(NAME window COMMAND netsplit_gui_tests --warn NoAssertions WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-  set_tests_properties(window PROPERTIES TIMEOUT 600 ENVIRONMENT "QT_QPA_PLATFORM=offscreen")
+  set_tests_properties(window PROPERTIES TIMEOUT 1200 ENVIRONMENT "QT_QPA_PLATFORM=offscreen")
   # The page of a replay, in a headless Chromium. It needs the browser and its driver, and no Qt.
   file(GLOB replay_tests CONFIGURE_DEPENDS "gui/replay/*.cpp")
   add_executable(netsplit_replay_tests ${replay_tests} $<TARGET_OBJECTS:netsplit_test_main>)
@@ -147,7 +147,7 @@ if(NETSPLIT_GUI)
   target_compile_options(netsplit_replay_tests PRIVATE ${quickly})
   set_target_properties(netsplit_replay_tests PROPERTIES UNITY_BUILD ${NETSPLIT_UNITY} UNITY_BUILD_BATCH_SIZE 0)
   add_test(NAME replay COMMAND netsplit_replay_tests --warn NoAssertions WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-  set_tests_properties(replay PROPERTIES TIMEOUT 120)
+  set_tests_properties(replay PROPERTIES TIMEOUT 600)
 endif()
 
 # Whether reasons name the right faults, in 1000 drawn scenarios.

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures the processor time that a build of the program needs: build_cost.py BUILD_FOLDER [PROTOCOL...]
 
-Compiles each unit once, without a compiler cache, and prints the sum for each folder of sim/. With names of protocols, it
+Compiles each unit once, without a compiler cache, and prints the sum for each name of a unit. With names of protocols, it
 compiles the sources of each protocol as one unit instead. Nothing in the build folder changes.
 """
 
@@ -35,7 +35,7 @@ def compilations(build: Path) -> dict[Path, list[str]]:
     return {Path(command[command.index("-c") + 1]): command for command in commands}
 
 
-def folder_of(unit: Path) -> str:
+def name_of(unit: Path) -> str:
     """The unit's name in sim/parts.cmake. For a single source, its folder in sim/, or "generated" if CMake writes it."""
     if named := re.fullmatch(r"unity_(.+)_\d+_cxx\.cxx", unit.name):
         return named[1]
@@ -59,12 +59,12 @@ def measure_program(build: Path) -> None:
     units = {source: command for source, command in compilations(build).items() if source.exists()}
     with ThreadPoolExecutor(os.cpu_count()) as pool:
         times = list(pool.map(lambda unit: seconds(build, units[unit], unit), units))
-    by_folder: defaultdict[str, list[float]] = defaultdict(list)
+    by_name: defaultdict[str, list[float]] = defaultdict(list)
     for unit, time in zip(units, times):
-        by_folder[folder_of(unit)].append(time)
-    print(f"{'folder':12}{'units':>6}{'seconds':>9}")
-    for folder, spent in sorted(by_folder.items(), key=lambda row: -sum(row[1])):
-        print(f"{folder:12}{len(spent):6}{sum(spent):9.1f}")
+        by_name[name_of(unit)].append(time)
+    print(f"{'name':12}{'units':>6}{'seconds':>9}")
+    for name, spent in sorted(by_name.items(), key=lambda row: -sum(row[1])):
+        print(f"{name:12}{len(spent):6}{sum(spent):9.1f}")
     print(f"{'all':12}{len(times):6}{sum(times):9.1f}")
 
 
@@ -73,7 +73,7 @@ def measure_protocols(build: Path, names: list[str]) -> None:
     for name, folder in zip(names, folders):
         if not (folder / f"{folder.name}.hpp").exists():
             fail(f"there is no protocol {name}; ./netsplit list protocols prints their names")
-    command = next(command for unit, command in compilations(build).items() if folder_of(unit) == "protocols")
+    command = next(command for unit, command in compilations(build).items() if name_of(unit) == "protocols")
     with tempfile.TemporaryDirectory() as there:
         for name, folder in zip(names, folders):
             unit = Path(there, f"{folder.name}.cpp")

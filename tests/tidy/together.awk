@@ -14,7 +14,7 @@ FILENAME == ARGV[1] { wanted[$0]; next }
   # Each program defines commands() anew: none of them stands beside another. The window's tests use names that protocols
   # have as well.
   key = flags (source ~ /_program\.cpp$/ ? source : "") (source ~ /\/tests\/gui\//)
-  # The headers of a unit take as long as 5 000 lines of sources. Still larger units would leave a core idle at the end.
+  # Each unit needs about 40 s for its headers. Still larger units would leave a core idle at the end.
   if (!(key in unit) || lines[unit[key]] > 12000) {
     unit[key] = folder (source ~ /\/tests\// ? "/tests/" : "/") ++units
     lines[unit[key]] = 0
