@@ -20,6 +20,7 @@ there=$(dirname -- "$0")/..
 echo "$*" >>"$there/calls"
 if [[ $1 == --preset ]]; then
   echo "CMAKE_HOME_DIRECTORY:INTERNAL=$(readlink -f -- "$there")" >"$4/CMakeCache.txt"
+  printf '%s\n' "${@:5}" | sed 's/^-D//; s/=/:BOOL=/' >>"$4/CMakeCache.txt"
   : >"$4/build.ninja"
   exit
 fi
@@ -42,7 +43,7 @@ END
 printf '#!/bin/sh\n' >"$there/bin/em++"
 chmod +x "$there"/bin/*
 export PATH=$there/bin:$PATH NETSPLIT_NO_APT=1 LC_ALL=C.UTF-8
-unset NETSPLIT_BUILD_DIR
+unset NETSPLIT_BUILD_DIR NETSPLIT_WERROR NETSPLIT_LARGE_UNITS
 cd -- "$there"
 netsplit() { ./netsplit "$@" 2>err; }
 calls() { [[ ! -f calls ]] || grep -c -- "${1:-}" calls || true; }
@@ -67,12 +68,13 @@ holds "$(netsplit clean --help)" NETSPLIT_BUILD_DIR
 echo '— a first run builds the small program, and says how far the build is'
 [[ $(netsplit run x.json) == 'netsplit_first run x.json' ]] || fail 'run did not start netsplit_first'
 grep -q '^netsplit: building ([0-9]* %)$' err || fail 'there is no progress'
+holds "$(<err)" 'compiling the commands run and why for the first time'
 grep -q 'cpp' err && fail 'the progress names files'
 [[ $(grep -c 'building (' err) -le 11 ]] || fail 'the progress has more than a line every 10 %'
 
 echo '— while the whole program is built, run uses the small one'
 touch netsplit.waits
-./netsplit list 2>/dev/null >listed &
+./netsplit list 2>listing >listed &
 until [[ $(calls '--target netsplit$') == 1 ]]; do sleep 0.1; done
 [[ $(netsplit run y.json) == 'netsplit_first run y.json' ]] || fail 'run did not start netsplit_first'
 [[ ! -s err ]] || fail 'there is something to say'
@@ -82,6 +84,7 @@ until grep -q waiting err; do sleep 0.1; done
 rm netsplit.waits
 wait
 [[ $(<listed) == 'netsplit list' ]] || fail "list started: $(<listed)"
+holds "$(<listing)" 'compiling all commands for the first time'
 [[ $(<late) == 'netsplit_first why y.json' ]] || fail "after a change, why started: $(<late)"
 [[ $(calls '--target netsplit_first$') == 2 ]] || fail 'an outdated program was used'
 
@@ -126,6 +129,10 @@ spent=$(netsplit bench build)
 for row in '^base  *1  *[0-9.]*$' '^protocols  *1  *[0-9.]*$' '^setup  *1  *[0-9.]*$' '^all  *3  *[0-9.]*$'; do
   grep -q "$row" <<<"$spent" || fail "no row «$row» in: $spent"
 done
-[[ $(netsplit bench build ping) =~ ^ping\ +0\.[0-9]\ s$ ]] || fail 'the time of a protocol is missing'
+[[ $(netsplit bench build ping) =~ ^ping\ +0\.[0-9]\ s.budget:\ 5\ s ]] || fail 'the time of a protocol is missing'
 netsplit bench build pong && fail 'an unknown protocol was measured'
-holds "$(<err)" 'no protocol pong'
+holds "$(<err)" 'no protocol pong. Did you mean ping?'
+
+echo '— an option in the environment changes a configured build, once'
+for value in ON ON OFF; do NETSPLIT_LARGE_UNITS=$value netsplit build; done
+[[ $(calls LARGE_UNITS=ON) == 1 && $(calls LARGE_UNITS=OFF) == 1 ]] || fail "cmake was called like this: $(<calls)"

@@ -2,9 +2,10 @@
 """Measures the processor time that a build of the program needs: build_cost.py BUILD_FOLDER [PROTOCOL...]
 
 Compiles each unit once, without a compiler cache, and prints the sum for each name of a unit. With names of protocols, it
-compiles the sources of each protocol as one unit instead. Nothing in the build folder changes.
+compiles the sources of each protocol as one unit instead. It writes no object files.
 """
 
+import difflib
 import os
 import re
 import shlex
@@ -18,7 +19,7 @@ from typing import NoReturn
 
 SOURCES = Path(__file__).resolve().parents[2]
 PROTOCOLS = SOURCES / "sim" / "protocols"
-BUDGET = 5.0  # seconds for one protocol: docs/working-on-netsplit.md
+BUDGET = "budget: 5 s for a protocol, or 10 s on a Xeon at 2.0 GHz (docs/working-on-netsplit.md)"
 
 
 def fail(message: str) -> NoReturn:
@@ -72,14 +73,16 @@ def measure_protocols(build: Path, names: list[str]) -> None:
     folders = [PROTOCOLS / name.replace("-", "_") for name in names]
     for name, folder in zip(names, folders):
         if not (folder / f"{folder.name}.hpp").exists():
-            fail(f"there is no protocol {name}; ./netsplit list protocols prints their names")
+            similar = difflib.get_close_matches(folder.name, os.listdir(PROTOCOLS), n=1)
+            hint = f"Did you mean {similar[0]}?" if similar else "Protocols are named after their folders in sim/protocols."
+            fail(f"there is no protocol {name}. {hint}")
     command = next(command for unit, command in compilations(build).items() if name_of(unit) == "protocols")
     with tempfile.TemporaryDirectory() as there:
         for name, folder in zip(names, folders):
             unit = Path(there, f"{folder.name}.cpp")
             unit.write_text("".join(f'#include "{source}"\n' for source in sorted(folder.glob("*.cpp"))))
-            time = seconds(build, command, unit)
-            print(f"{name:24}{time:6.1f} s" + (f", more than {BUDGET:.0f} s" if time > BUDGET else ""), flush=True)
+            print(f"{name:24}{seconds(build, command, unit):6.1f} s", flush=True)
+    print(BUDGET)
 
 
 if __name__ == "__main__":
