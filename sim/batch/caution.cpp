@@ -42,14 +42,18 @@ bool Caution::has_harm(std::uint32_t measure) const {
 std::vector<Caution> cautions_of(const Prepared& prepared, const Store& store, std::size_t scenario) {
   const std::uint64_t seeds = prepared.plan.seeds.count();
   const std::size_t each = prepared.configurations_each();
+  // A plan may have millions of seeds that have not run yet.
+  const std::vector<RunFacts> runs = store.runs();
+  std::uint64_t seeds_so_far = 0;
+  for (const RunFacts& run : runs) seeds_so_far = std::max(seeds_so_far, run.id % seeds + 1);
   std::vector<Caution> cautions(each);
   for (std::size_t i = 0; i < each; ++i) {
     const Configuration& c = prepared.configurations[scenario * each + i];
     cautions[i].is_warned = !c.advice.empty();
     cautions[i].is_left_to_operator = c.is_left_to_operator;
-    cautions[i].went_well.resize(static_cast<std::size_t>(seeds));
+    cautions[i].went_well.resize(static_cast<std::size_t>(seeds_so_far));
   }
-  for (const RunFacts& run : store.runs()) {
+  for (const RunFacts& run : runs) {
     const std::uint64_t configuration = run.id / seeds;
     if (!tells(run.ending) || configuration / each != scenario) continue;
     cautions[configuration % each].went_well[run.id % seeds] = 1;
@@ -64,6 +68,7 @@ std::vector<Caution> cautions_of(const Prepared& prepared, const Store& store, s
     if (!needless && failing == Failing::none) continue;
     std::vector<std::size_t> times(each);
     wherever(prepared, store, scenario, entry.name, [&](std::size_t i, std::size_t seed, double) {
+      if (seed >= seeds_so_far) return;  // A running batch has stored it in the meantime.
       cautions[i].went_well[seed] = 0;
       if (!harm) cautions[i].ended_well[seed] = 0;
       ++times[i];

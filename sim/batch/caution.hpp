@@ -32,8 +32,8 @@ struct Caution {
   std::vector<BadEnd> ends;
   /// Runs that have a result.
   std::size_t runs = 0;
-  /// By seed: 1 or 0, or nothing for a run without a result. A run ended well if it had no bad end. It went
-  /// well if it also did no harm.
+  /// By seed, up to the last stored one: 1 or 0, or nothing for a run without a result. A run ended well if
+  /// it had no bad end. It went well if it also did no harm.
   std::vector<std::optional<double>> ended_well, went_well;
 
   std::size_t bad_ends() const;
