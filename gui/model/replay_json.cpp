@@ -2,8 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <iterator>
-
 namespace netsplit::gui {
 
 std::int64_t microseconds(SimTime t) { return t == kForever ? -1 : t.time_since_epoch().count() / 1000; }
@@ -34,7 +32,7 @@ ReplayJson& ReplayJson::key(std::string_view name) {
 
 ReplayJson& ReplayJson::number(std::int64_t value) {
   comma();
-  fmt::format_to(std::back_inserter(text_), "{}", value);
+  text_ += fmt::format_int(value).c_str();
   return *this;
 }
 
@@ -72,7 +70,7 @@ void ReplayJson::quote(std::string_view value) {
       text_ += value[i + 2] == '\xa8' ? "\\u2028" : "\\u2029";
       i += 2;
     } else if (c < 0x20 || c == '"' || c == '\\' || c == '<' || c == '>' || c == '&' || c == 0x7f) {
-      fmt::format_to(std::back_inserter(text_), "\\u{:04x}", static_cast<unsigned>(c));
+      text_ += fmt::format("\\u{:04x}", static_cast<unsigned>(c));
     } else {
       text_ += value[i];
     }

@@ -59,4 +59,10 @@ std::string choose_counted(std::string_view sentence, std::initializer_list<bool
   return chosen;
 }
 
+std::string detail::fill_gaps(std::string_view sentence, std::initializer_list<bool> is_one,
+                              fmt::format_args arguments) {
+  if (sentence.find('|') == std::string_view::npos) return fmt::vformat(sentence, arguments);
+  return fmt::vformat(choose_counted(sentence, is_one), arguments);
+}
+
 }  // namespace netsplit

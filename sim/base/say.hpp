@@ -44,14 +44,25 @@ decltype(auto) in_language(Language language, const A& argument) {
   }
 }
 
+namespace detail {
+
+/// Fills the gaps of a sentence. It does not depend on the types of the arguments, so it is compiled once.
+std::string fill_gaps(std::string_view sentence, std::initializer_list<bool> is_one,
+                      fmt::format_args arguments);
+
+/// Refers to the arguments, which may be temporaries of the caller's expression. fmt 10 accepts only lvalues.
+template <class... A>
+auto gap_arguments(const A&... arguments) {
+  return fmt::make_format_args(arguments...);
+}
+
+}  // namespace detail
+
 /// The sentence in one language. Throws fmt::format_error when the sentence has a gap too many.
 template <class... A>
 std::string format(Language language, const Text& sentence, const A&... arguments) {
-  const std::string_view text = sentence.in(language);
-  if (text.find('|') == std::string_view::npos)
-    return fmt::format(fmt::runtime(text), in_language(language, arguments)...);
-  return fmt::format(fmt::runtime(choose_counted(text, {shows_as_one(arguments)...})),
-                     in_language(language, arguments)...);
+  return detail::fill_gaps(sentence.in(language), {shows_as_one(arguments)...},
+                           detail::gap_arguments(in_language(language, arguments)...));
 }
 
 /// The sentence in both languages. An argument may be a Text or a UserText itself.

@@ -76,17 +76,17 @@ template <class List>
 struct Described;
 template <class... T>
 struct Described<List<T...>> {
-  static std::vector<std::string> names() { return name_list({std::string_view(T::name)...}); }
-  static std::vector<ParcelIn> parcels() { return parcel_list({parcel_in<T>()...}); }
-  static std::vector<MessageInfo> messages() { return message_infos({message<T>()...}); }
+  [[gnu::cold]] static std::vector<std::string> names() { return name_list({std::string_view(T::name)...}); }
+  [[gnu::cold]] static std::vector<ParcelIn> parcels() { return parcel_list({parcel_in<T>()...}); }
+  [[gnu::cold]] static std::vector<MessageInfo> messages() { return message_infos({message<T>()...}); }
   template <class Yielded>
-  static std::vector<PortInfo> ports() {
+  [[gnu::cold]] static std::vector<PortInfo> ports() {
     return port_infos({PortParts{std::string_view(T::name), &Described<traits::Messages<T>>::messages,
                                  is_in<T, Yielded>}...});
   }
-  static std::vector<CommandInfo> commands() { return command_infos({command<T>()...}); }
-  static std::vector<MarkInfo> marks() { return mark_infos({mark<T>()...}); }
-  static std::vector<ServiceInfo> services() {
+  [[gnu::cold]] static std::vector<CommandInfo> commands() { return command_infos({command<T>()...}); }
+  [[gnu::cold]] static std::vector<MarkInfo> marks() { return mark_infos({mark<T>()...}); }
+  [[gnu::cold]] static std::vector<ServiceInfo> services() {
     return service_infos({ServiceParts{std::string_view(T::name), &Described<traits::Requests<T>>::names,
                                        &Described<traits::Indications<T>>::names}...});
   }
@@ -184,9 +184,10 @@ void add_holding(const Holding& holding, ProtocolInfo& info);
 
 }  // namespace detail
 
-/// Everything that P declares.
+/// Everything that P declares. The attribute `cold` saves the compiler the optimisation of code that runs
+/// once.
 template <class P>
-ProtocolInfo describe() {
+[[gnu::cold]] ProtocolInfo describe() {
   static_assert(Protocol<P>);
   static_assert(traits::Received<P>::size <= 64 && traits::timer_count<P>() <= 64,
                 "netsplit: at most 64 each");

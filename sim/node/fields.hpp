@@ -134,7 +134,7 @@ template <class C>
 concept HasFields = requires(Fields<C>& f) { C::fields(f); };
 
 template <class C>
-std::vector<FieldInfo> fields_of();
+[[gnu::cold]] std::vector<FieldInfo> fields_of();
 
 /// Refines the field just declared.
 class FieldRefinement {

@@ -95,7 +95,7 @@ class PopulationOf final : public Population {
     nodes_[local] = make(local, durable);
   }
 
-  void configure(std::uint32_t local, std::size_t field, const FieldValue& value) override {
+  [[gnu::cold]] void configure(std::uint32_t local, std::size_t field, const FieldValue& value) override {
     const auto own = std::make_shared<Config>(config_at(local));
     set_fields(own.get(), &fields_of<Config>, {{field, value}}, seed_);
     own_configs_.set(local, own);
@@ -136,7 +136,7 @@ class PopulationOf final : public Population {
       "A crash would lose this protocol's durable state: declare `struct Durable { ... };` and the member "
       "`Durable durable;` above `private:`.");
 
-  P make(std::uint32_t local, const Durable& durable) const {
+  [[gnu::noinline]] P make(std::uint32_t local, const Durable& durable) const {
     const Config& config = config_at(local);
     if constexpr (std::is_constructible_v<P, const Config&, const Durable&>) {
       return P(config, durable);

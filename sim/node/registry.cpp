@@ -8,16 +8,22 @@ namespace netsplit {
 FieldInfo::FieldInfo() = default;
 FieldInfo::FieldInfo(const FieldInfo&) = default;
 FieldInfo::FieldInfo(FieldInfo&&) noexcept = default;
-FieldInfo& FieldInfo::operator=(const FieldInfo&) = default;
+FieldInfo& FieldInfo::operator=(const FieldInfo& other) { return *this = FieldInfo(other); }
 FieldInfo& FieldInfo::operator=(FieldInfo&&) noexcept = default;
 FieldInfo::~FieldInfo() = default;
 
 ProtocolInfo::ProtocolInfo() = default;
 ProtocolInfo::ProtocolInfo(const ProtocolInfo&) = default;
 ProtocolInfo::ProtocolInfo(ProtocolInfo&&) noexcept = default;
-ProtocolInfo& ProtocolInfo::operator=(const ProtocolInfo&) = default;
+ProtocolInfo& ProtocolInfo::operator=(const ProtocolInfo& other) { return *this = ProtocolInfo(other); }
 ProtocolInfo& ProtocolInfo::operator=(ProtocolInfo&&) noexcept = default;
 ProtocolInfo::~ProtocolInfo() = default;
+
+void Registry::add(ProtocolInfo info) {
+  protocols_.push_back(std::make_shared<const ProtocolInfo>(std::move(info)));
+}
+
+void Registry::leave_out(std::string name) { left_out_.push_back(std::move(name)); }
 
 std::shared_ptr<const ProtocolInfo> Registry::find(std::string_view name) const {
   for (const auto& protocol : protocols_)

@@ -157,9 +157,9 @@ struct ProtocolLeftOut {};
 
 class Registry {
  public:
-  void add(ProtocolInfo info) { protocols_.push_back(std::make_shared<const ProtocolInfo>(std::move(info))); }
+  void add(ProtocolInfo info);
   /// There is a protocol of this name, and this program does not have it.
-  void leave_out(std::string name) { left_out_.push_back(std::move(name)); }
+  void leave_out(std::string name);
   /// Null if there is none of that name. Throws ProtocolLeftOut.
   std::shared_ptr<const ProtocolInfo> find(std::string_view name) const;
   /// Throws ProtocolLeftOut.

@@ -402,8 +402,14 @@ std::size_t Simulation::node_memory_bytes() const {
   return bytes;
 }
 
+FaultId Simulation::act(Step step, ResolvedStep where) {
+  return faults_.act(parts(), std::move(step), std::move(where));
+}
+
 Simulation::Simulation(const Simulation&) = default;
-Simulation& Simulation::operator=(const Simulation&) = default;
+// The default would compile the copy assignment of every container in the state.
+Simulation& Simulation::operator=(const Simulation& other) { return *this = Simulation(other); }
+Simulation& Simulation::operator=(Simulation&&) noexcept = default;
 Simulation::~Simulation() = default;
 
 }  // namespace netsplit

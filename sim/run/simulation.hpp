@@ -25,6 +25,7 @@ class Simulation final : public World {
   /// A snapshot: everything but the observer.
   Simulation(const Simulation&);
   Simulation& operator=(const Simulation&);
+  Simulation& operator=(Simulation&&) noexcept;
   ~Simulation() override;
 
   const Blueprint& blueprint() const { return *run_.blueprint; }
@@ -46,9 +47,7 @@ class Simulation final : public World {
 
   /// Adds a step to the timeline, to act now: what a hand in a window does. Returns its number; its
   /// moment is ignored, its id and an empty name are given by the simulation.
-  FaultId act(Step step, ResolvedStep where) {
-    return faults_.act(parts(), std::move(step), std::move(where));
-  }
+  FaultId act(Step step, ResolvedStep where);
   /// A step of the blueprint, or one that was added by hand.
   const Step& step_of(FaultId fault) const { return run_.step_of(fault); }
   const ResolvedStep& resolved(FaultId fault) const { return run_.resolved(fault); }

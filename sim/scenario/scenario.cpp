@@ -7,7 +7,7 @@ namespace netsplit {
 Scenario::Scenario() = default;
 Scenario::Scenario(const Scenario&) = default;
 Scenario::Scenario(Scenario&&) noexcept = default;
-Scenario& Scenario::operator=(const Scenario&) = default;
+Scenario& Scenario::operator=(const Scenario& other) { return *this = Scenario(other); }
 Scenario& Scenario::operator=(Scenario&&) noexcept = default;
 Scenario::~Scenario() = default;
 

@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <iterator>
 #include <string_view>
 
 #include "sim/base/because.hpp"
@@ -145,7 +144,7 @@ std::string JsonLines::clock_of(const Record& record) {
   for (const auto& [node, count] : clock.counts()) {
     if (text.size() > 1) text += ',';
     text += keys_[node.index()];
-    fmt::format_to(std::back_inserter(text), "{}", count);
+    text += fmt::format_int(count).c_str();
   }
   return text + "}";
 }

@@ -3,15 +3,13 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <iterator>
-
 namespace netsplit {
 namespace {
 
 void add_value(std::string& out, const Value& value, const TraceNames& names) {
   switch (value.type) {
     case ValueType::flag: out += value.is_true() ? "true" : "false"; break;
-    case ValueType::number: fmt::format_to(std::back_inserter(out), "{}", value.number); break;
+    case ValueType::number: out += fmt::format_int(value.number).c_str(); break;
     case ValueType::word: add_quoted(out, value.word); break;
     case ValueType::nodes:
       out += '[';
@@ -33,8 +31,7 @@ void add_quoted(std::string& out, std::string_view text) {
       out += '\\';
       out += c;
     } else if (static_cast<unsigned char>(c) < 0x20) {
-      fmt::format_to(std::back_inserter(out), "\\u{:04x}",
-                     static_cast<unsigned>(static_cast<unsigned char>(c)));
+      out += fmt::format("\\u{:04x}", static_cast<unsigned>(static_cast<unsigned char>(c)));
     } else {
       out += c;
     }
@@ -44,7 +41,7 @@ void add_quoted(std::string& out, std::string_view text) {
 
 void add_value(std::string& out, const OperationValue& value, const TraceNames& names) {
   if (value.single() != nullptr) add_value(out, *value.single(), names);
-  else fmt::format_to(std::back_inserter(out), "[{}]", fmt::join(*value.numbers(), ","));
+  else out += fmt::format("[{}]", fmt::join(*value.numbers(), ","));
 }
 
 void add_fields(std::string& out, const std::vector<TraceField>& fields, const TraceNames& names) {
@@ -66,13 +63,13 @@ void JsonObject::key(std::string_view name) {
 
 JsonObject& JsonObject::number(std::string_view name, std::int64_t value) {
   key(name);
-  fmt::format_to(std::back_inserter(text_), "{}", value);
+  text_ += fmt::format_int(value).c_str();
   return *this;
 }
 
 JsonObject& JsonObject::id(std::string_view name, std::uint64_t value) {
   key(name);
-  fmt::format_to(std::back_inserter(text_), "{}", value);
+  text_ += fmt::format_int(value).c_str();
   return *this;
 }
 

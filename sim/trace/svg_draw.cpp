@@ -71,7 +71,7 @@ class Drawing {
  private:
   template <class... A>
   void put(fmt::format_string<A...> text, A&&... arguments) {
-    fmt::format_to(std::back_inserter(out_), text, std::forward<A>(arguments)...);
+    out_ += fmt::format(text, std::forward<A>(arguments)...);
     out_ += '\n';
   }
   void label(double at_x, double at_y, double size, std::string_view colour, std::string_view anchor,
