@@ -44,7 +44,7 @@ TEST_CASE("all basic cases of the split brain resolver pass") {
   CHECK(results.size() == 62);
   for (const CaseResult& result : results) {
     INFO(result.id << ": " << result.detail.en);
-    CHECK(result.outcome == Outcome::passed);
+    CHECK(result.outcome == clusters::Outcome::passed);
   }
 }
 
@@ -53,7 +53,7 @@ TEST_CASE("a member that exits does not make a resolver down everybody when othe
   CHECK(results.size() == 2);
   for (const CaseResult& result : results) {
     INFO(result.id << ": " << result.detail.en);
-    CHECK(result.outcome == Outcome::passed);
+    CHECK(result.outcome == clusters::Outcome::passed);
   }
 }
 
@@ -62,7 +62,7 @@ TEST_CASE("all cases of detectors, gossip, rings, clocks, replicated data and sh
   CHECK(results.size() == 140);
   for (const CaseResult& result : results) {
     INFO(result.section << " " << result.id << ": " << result.detail.en);
-    CHECK(result.outcome == Outcome::passed);
+    CHECK(result.outcome == clusters::Outcome::passed);
   }
 }
 
@@ -71,7 +71,7 @@ TEST_CASE("our own cases of shard allocation pass", "[sharding]") {
   CHECK(results.size() == 10);
   for (const CaseResult& result : results) {
     INFO(result.id << ": " << result.detail.en);
-    CHECK(result.outcome == Outcome::passed);
+    CHECK(result.outcome == clusters::Outcome::passed);
   }
 }
 
@@ -101,7 +101,7 @@ TEST_CASE("our own cases of replicated types pass, and each type has one") {
   CHECK(results.size() == 20);
   for (const CaseResult& result : results) {
     INFO(result.id << ": " << result.detail.en);
-    CHECK(result.outcome == Outcome::passed);
+    CHECK(result.outcome == clusters::Outcome::passed);
   }
 }
 
@@ -153,16 +153,16 @@ TEST_CASE("an operation that a type refuses is the result of its case, and the o
     {"id": "after", "max_sample_size": 3, "intervals_ms": [4, 6], "mean": 5}]}})",
                                 problems);
   REQUIRE(results.size() == 7);
-  CHECK(results[0].outcome == Outcome::passed);
-  CHECK(results[1].outcome == Outcome::failed);
+  CHECK(results[0].outcome == clusters::Outcome::passed);
+  CHECK(results[1].outcome == clusters::Outcome::failed);
   CHECK(results[1].detail.en == "line 5: an ORSet is changed with update(); put() would lose its history");
   CHECK(results[1].detail.es == "línea 5: un ORSet se cambia con update(); put() perdería su historial");
   CHECK(results[2].detail.en == "line 8: a GCounter only grows");
   CHECK(results[3].detail.en == "error: false instead of true");
   CHECK(results[4].detail.en == "line 13: this list is too short for what it says");
-  CHECK(results[5].outcome == Outcome::failed);
+  CHECK(results[5].outcome == clusters::Outcome::failed);
   CHECK(results[5].detail.en.find("the mean of no gaps") != std::string::npos);
-  CHECK(results[6].outcome == Outcome::passed);
+  CHECK(results[6].outcome == clusters::Outcome::passed);
 }
 
 TEST_CASE("numbers and lists that no code can take fail their case, with the bounds") {
@@ -189,7 +189,7 @@ TEST_CASE("replies of a write name replicas, the first that are asked, and all o
         run_one("ddata_write", fmt::format(R"({{"id": "w", "remote_replicas": ["a", "b", "c", "d"],
                  "level": "{}", "replies": {}, "expect": {{"result": "success"}}}})",
                                            level, replies));
-    CHECK(written.outcome != Outcome::skipped);
+    CHECK(written.outcome != clusters::Outcome::skipped);
     return written.detail.en;
   };
   const std::string too_few = "result: timeout instead of success";
@@ -220,7 +220,7 @@ TEST_CASE("a case that is not met has failed, and says what came out instead") {
   const CaseResult clock = run_one(
       "version_clocks",
       R"({"id": "x", "let": {"a": {"increments": ["1"]}, "b": {"increments": []}}, "checks": [["before", "a", "b", true]]})");
-  CHECK(clock.outcome == Outcome::failed);
+  CHECK(clock.outcome == clusters::Outcome::failed);
   CHECK(clock.detail.en == "a before b: false instead of true");
   const CaseResult ring = run_one(
       "heartbeat_ring",
@@ -229,23 +229,23 @@ TEST_CASE("a case that is not met has failed, and says what came out instead") {
   const CaseResult phi = run_one(
       "phi",
       R"({"id": "p", "kind": "phi", "time_diff_ms": 0, "mean_ms": 0, "std_ms": 10, "cdf": 0.6, "tolerance": 0.01})");
-  CHECK(phi.outcome == Outcome::failed);
+  CHECK(phi.outcome == clusters::Outcome::failed);
 }
 
 TEST_CASE("a case that says more than is known is skipped, one that is not in the format has failed") {
   const CaseResult more = run_one(
       "heartbeat_ring", R"({"id": "r", "nodes": ["a"], "monitored_by": 1, "expect": {"colour": "red"}})");
-  CHECK(more.outcome == Outcome::skipped);
+  CHECK(more.outcome == clusters::Outcome::skipped);
   CHECK(more.detail.en == "netsplit does not know \"colour\" in such a case");
   const CaseResult wrong =
       run_one("heartbeat_ring", R"({"id": "r", "nodes": "a", "monitored_by": 1, "expect": {}})");
-  CHECK(wrong.outcome == Outcome::failed);
+  CHECK(wrong.outcome == clusters::Outcome::failed);
   CHECK(wrong.detail.en == "line 1: a list is wanted here, not a text");
   const CaseResult stranger = run_one(
       "membership",
       R"({"id": "m", "kind": "leader", "members": {"a": {}}, "self": "a", "unreachable_records": [["a", "z"]], "expect": {}})");
-  CHECK(stranger.outcome == Outcome::failed);
-  CHECK(run_one("sharding", R"({"id": "s"})").outcome == Outcome::skipped);
+  CHECK(stranger.outcome == clusters::Outcome::failed);
+  CHECK(run_one("sharding", R"({"id": "s"})").outcome == clusters::Outcome::skipped);
   CHECK(run_one("phi", "{}").detail.en == "line 1: \"id\" is missing");
 }
 
@@ -275,10 +275,10 @@ TEST_CASE("counts of a resolver: up and leaving, unless a query says otherwise")
                                 problems);
   REQUIRE(results.size() == 4);
   CHECK(results[0].detail.en == "");
-  CHECK(results[0].outcome == Outcome::passed);
-  CHECK(results[1].outcome == Outcome::failed);
-  CHECK(results[2].outcome == Outcome::passed);
-  CHECK(results[3].outcome == Outcome::skipped);
+  CHECK(results[0].outcome == clusters::Outcome::passed);
+  CHECK(results[1].outcome == clusters::Outcome::failed);
+  CHECK(results[2].outcome == clusters::Outcome::passed);
+  CHECK(results[3].outcome == clusters::Outcome::skipped);
 }
 
 TEST_CASE("a member that is removed or downed has seen nothing") {
@@ -288,11 +288,12 @@ TEST_CASE("a member that is removed or downed has seen nothing") {
   CHECK(run_one("membership", fmt::format(kText, "mark-down", R"({"a": "up", "b": "down"})")).detail.en ==
         "");
   CHECK(run_one("membership", fmt::format(kText, "remove", R"({"a": "up"})")).detail.en == "");
-  CHECK(run_one("membership", fmt::format(kText, "remove", R"({"b": "up"})")).outcome == Outcome::failed);
+  CHECK(run_one("membership", fmt::format(kText, "remove", R"({"b": "up"})")).outcome ==
+        clusters::Outcome::failed);
   CHECK(
       run_one(
           "membership",
           R"({"id": "y", "kind": "youngest", "members": {"a": {"up_number": 3}, "b": {"up_number": 7}, "c": {}},
     "expect": {"youngest": "b"}})")
-          .outcome == Outcome::passed);
+          .outcome == clusters::Outcome::passed);
 }

@@ -13,7 +13,7 @@ namespace {
 using namespace topologies;
 using tests::near;
 
-TopologyFacts facts(const TopologyKind& kind, std::uint32_t nodes, std::uint64_t seed = 1) {
+TopologyFacts facts_for(const TopologyKind& kind, std::uint32_t nodes, std::uint64_t seed = 1) {
   return facts_of(*make_topology(kind, nodes, seed));
 }
 
@@ -50,7 +50,7 @@ const Edge kNoEdge{kNobody, kNobody};
 
 TEST_CASE("a ring's diameter is half of it, and its mean path the closed form") {
   for (const std::uint32_t n : {3U, 4U, 9U, 10U, 101U, 500U}) {
-    const TopologyFacts ring = facts(Ring{}, n);
+    const TopologyFacts ring = facts_for(Ring{}, n);
     CHECK(ring.hops.diameter == n / 2);
     CHECK(near(ring.hops.mean, n % 2 == 0 ? n * n / (4.0 * (n - 1)) : (n + 1) / 4.0));
     CHECK_FALSE(ring.hops.sampled);
@@ -63,7 +63,7 @@ TEST_CASE("a ring's diameter is half of it, and its mean path the closed form") 
 TEST_CASE("a hypercube of d dimensions has diameter d and mean path d 2^(d-1) / (2^d - 1)") {
   for (const std::uint32_t d : {1U, 3U, 6U, 8U}) {
     const std::uint32_t nodes = 1U << d;
-    const TopologyFacts cube = facts(Hypercube{}, nodes);
+    const TopologyFacts cube = facts_for(Hypercube{}, nodes);
     CHECK(cube.hops.diameter == d);
     CHECK(near(cube.hops.mean, d * (nodes / 2.0) / (nodes - 1)));
     CHECK(cube.degree_min == d);
@@ -72,28 +72,28 @@ TEST_CASE("a hypercube of d dimensions has diameter d and mean path d 2^(d-1) / 
 }
 
 TEST_CASE("a line breaks anywhere, a star at its hub, a tree at its inner nodes") {
-  const TopologyFacts line = facts(Line{}, 5);
+  const TopologyFacts line = facts_for(Line{}, 5);
   CHECK(line.cut_edges.size() == 4);
   CHECK(line.cut_nodes == std::vector<NodeId>{NodeId{1}, NodeId{2}, NodeId{3}});
   CHECK(line.hops.diameter == 4);
   CHECK(line.edge_connectivity == 1U);
-  const TopologyFacts star = facts(Star{}, 5);
+  const TopologyFacts star = facts_for(Star{}, 5);
   CHECK(star.cut_nodes == std::vector<NodeId>{NodeId{0}});
   CHECK(star.hops.diameter == 2);
   CHECK(star.degree_max == 4);
-  const TopologyFacts tree = facts(Tree{2}, 7);
+  const TopologyFacts tree = facts_for(Tree{2}, 7);
   CHECK(tree.cut_edges.size() == 6);
   CHECK(tree.cut_nodes == std::vector<NodeId>{NodeId{0}, NodeId{1}, NodeId{2}});
 }
 
 TEST_CASE("a grid's diameter is the way round its edge, a torus' half of each") {
-  const TopologyFacts grid = facts(Grid{7, 4, false}, 28);
+  const TopologyFacts grid = facts_for(Grid{7, 4, false}, 28);
   CHECK(grid.hops.diameter == 6 + 3);
   CHECK(grid.edges == 6 * 4 + 7 * 3);
   CHECK(grid.degree_min == 2);
   CHECK(grid.degree_max == 4);
   CHECK(grid.edge_connectivity == 2U);
-  const TopologyFacts torus = facts(Grid{7, 4, true}, 28);
+  const TopologyFacts torus = facts_for(Grid{7, 4, true}, 28);
   CHECK(torus.hops.diameter == 3 + 2);
   CHECK(torus.edge_connectivity == 4U);
   CHECK(torus.clustering == 0.0);
@@ -102,7 +102,7 @@ TEST_CASE("a grid's diameter is the way round its edge, a torus' half of each") 
 TEST_CASE("a complete graph has the closed forms, built or not") {
   for (const std::uint32_t nodes : {0U, 1U, 2U, 3U, 6U}) {
     INFO(nodes);
-    const TopologyFacts complete = facts(Complete{}, nodes);
+    const TopologyFacts complete = facts_for(Complete{}, nodes);
     CHECK(complete.edges == (nodes < 2 ? 0 : nodes * (nodes - 1) / 2));
     CHECK(complete.components == (nodes == 0 ? 0 : 1));
     CHECK(complete.hops.diameter == (nodes < 2 ? 0 : 1));
@@ -114,7 +114,7 @@ TEST_CASE("a complete graph has the closed forms, built or not") {
   // One edge less, and it is searched.
   std::vector<Edge> all_but_one = make_topology(Complete{}, 6, 1)->edges();
   all_but_one.pop_back();
-  const TopologyFacts almost = facts(Explicit{all_but_one}, 6);
+  const TopologyFacts almost = facts_for(Explicit{all_but_one}, 6);
   CHECK(almost.hops.diameter == 2);
   CHECK(almost.edge_connectivity == 4U);
   CHECK(*almost.clustering < 1);
@@ -122,7 +122,7 @@ TEST_CASE("a complete graph has the closed forms, built or not") {
 
 TEST_CASE("parts are counted, and paths within them only") {
   const Explicit two_lines{{{NodeId{0}, NodeId{1}}, {NodeId{1}, NodeId{2}}, {NodeId{4}, NodeId{5}}}};
-  const TopologyFacts parts = facts(two_lines, 6);
+  const TopologyFacts parts = facts_for(two_lines, 6);
   CHECK(parts.components == 3);
   CHECK(parts.largest_component == 3);
   CHECK_FALSE(parts.connected());
@@ -179,22 +179,22 @@ TEST_CASE("clustering is the share of linked neighbours, counted by looking at e
 
 TEST_CASE(
     "a graph too large for an exact diameter says that it sampled, and finds that of a line all the same") {
-  const TopologyFacts line = facts(Line{}, 200'000);
+  const TopologyFacts line = facts_for(Line{}, 200'000);
   CHECK(line.hops.sampled);
   CHECK(line.hops.diameter == 199'999);
   CHECK(line.cut_nodes.size() == 199'998);
   CHECK(line.cut_edges.size() == 199'999);
   // A hub of that many neighbours is not looked at pair by pair.
-  const TopologyFacts star = facts(Star{}, 200'000);
+  const TopologyFacts star = facts_for(Star{}, 200'000);
   CHECK(star.clustering == 0.0);
   CHECK(star.hops.diameter == 2);
   CHECK(near(star.hops.mean, 2.0, 0.02));
 }
 
 TEST_CASE("connectivity of a large graph is left open where nothing gives it away") {
-  CHECK_FALSE(facts(WattsStrogatz{6, {0.0}}, 600).edge_connectivity);
-  CHECK(facts(WattsStrogatz{6, {0.0}}, 400).edge_connectivity == 6U);
-  CHECK(facts(Ring{}, 600).edge_connectivity == 2U);
+  CHECK_FALSE(facts_for(WattsStrogatz{6, {0.0}}, 600).edge_connectivity);
+  CHECK(facts_for(WattsStrogatz{6, {0.0}}, 400).edge_connectivity == 6U);
+  CHECK(facts_for(Ring{}, 600).edge_connectivity == 2U);
 }
 
 }  // namespace netsplit

@@ -35,7 +35,7 @@ std::pair<pid_t, std::string> start_driver() {
   std::string said;
   char byte = 0;
   while (said.find("started successfully on port ") == std::string::npos || said.back() != '\n')
-    if (read(ends[0], &byte, 1) == 1) said += byte;
+    if (::read(ends[0], &byte, 1) == 1) said += byte;
     else break;
   // It may go on talking: the pipe stays open as long as it lives.
   return {child, said};
