@@ -22,7 +22,7 @@ namespace {
 const std::string kFormat1 = NETSPLIT_SOURCE_DIR "/tests/compat/052c42f/stored/results.sqlite";
 
 std::string copy_of(const std::string& file, const Folder& folder) {
-  const std::string path = folder / "copy.sqlite";
+  std::string path = folder / "copy.sqlite";
   std::filesystem::copy_file(file, path);
   std::filesystem::permissions(path, std::filesystem::perms{0644});
   return path;

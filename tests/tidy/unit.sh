@@ -6,7 +6,7 @@ set -uo pipefail
 
 look() {
   local folder=$1 found half code=0
-  found=$(clang-tidy-19 --quiet -p "$folder" "${@:2}" "$folder/unit.cpp" 2>&1) && return
+  found=$(clang-tidy-22 --quiet -p "$folder" "${@:2}" "$folder/unit.cpp" 2>&1) && return
   if [[ $(wc -l <"$folder/unit.cpp") == 1 ]]; then
     printf '%s\n' "$found"
     return 1

@@ -20,7 +20,7 @@ namespace {
 
 /// A script that stands for ./netsplit.
 std::string script(const netsplit::tests::Folder& folder, const std::string& does) {
-  const std::string file = folder.file("netsplit", "#!/bin/sh\n" + does + "\n");
+  std::string file = folder.file("netsplit", "#!/bin/sh\n" + does + "\n");
   std::filesystem::permissions(file, std::filesystem::perms::owner_all);
   return file;
 }
