@@ -10,7 +10,6 @@ foreach(name fmt::fmt nlohmann_json::nlohmann_json Boost::headers)
 endforeach()
 # An imported library's folders count as the system's: no warnings come from there.
 target_include_directories(fmt::fmt INTERFACE "${headers}")
-target_compile_definitions(fmt::fmt INTERFACE FMT_HEADER_ONLY)
 # A page has no files, no threads and no command line.
 foreach(name pugixml::pugixml SQLiteCpp Threads::Threads CLI11::CLI11)
   add_library(${name} INTERFACE IMPORTED GLOBAL)
