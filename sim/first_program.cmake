@@ -46,6 +46,7 @@ list(TRANSFORM first_verbs APPEND .cpp)
 add_library(netsplit_first_verbs OBJECT EXCLUDE_FROM_ALL ${first_verbs})
 target_link_libraries(netsplit_first_verbs PRIVATE netsplit_flags fmt::fmt CLI11::CLI11)
 target_compile_options(netsplit_first_verbs PRIVATE ${least_optimised})
+use_precompiled(simulation netsplit_first_verbs)
 set_target_properties(netsplit_first_verbs PROPERTIES UNITY_BUILD ${NETSPLIT_UNITY} UNITY_BUILD_BATCH_SIZE 20)
 
 set(first_protocols netsplit_protocols)

@@ -4,13 +4,6 @@
 # NETSPLIT_UNITY is on. A compiler spends much of its time on headers and templates, so few large units are the fastest.
 # docs/working-on-netsplit.md has the times.
 
-# An author of a protocol waits for one unit after each edit, so these units are small by default.
-set(protocol_unit 10)
-if(NETSPLIT_LARGE_UNITS)
-  set(protocol_unit 55)
-endif()
-set(protocol_unit ${protocol_unit} PARENT_SCOPE)  # for the tests
-
 # unity(NAME [MOST N] source…): puts the sources into the unit NAME_0. With MOST, each unit gets at most N sources, and the
 # others go into NAME_1, NAME_2, …
 function(unity name)
@@ -89,6 +82,9 @@ list(REMOVE_ITEM generated_sources ${registries} "${generated}/home.cpp")
 unity(generated ${generated_sources})
 set(build_sources ${generated_sources} "${commit_source}" "${generated}/home.cpp")
 
+precompile(simulation LEVEL ${least_optimised} HEADERS filesystem fstream sim/base/say.hpp sim/run/simulation.hpp)
+precompile(protocol HEADERS deque set sim/base/say.hpp sim/node/badge.hpp sim/node/protocol.hpp)
+
 # ninja starts targets in the order of their definition, so the part with the longest unit is first.
 set(parts kernel protocols recorders tools texts commands build)
 foreach(part IN LISTS parts)
@@ -101,3 +97,9 @@ target_compile_options(netsplit_recorders PRIVATE ${less_optimised})
 target_compile_options(netsplit_tools PRIVATE ${less_optimised})
 target_compile_options(netsplit_texts PRIVATE ${least_optimised})
 target_compile_options(netsplit_commands PRIVATE ${least_optimised})
+use_precompiled(protocol netsplit_protocols)
+use_precompiled(simulation netsplit_texts netsplit_commands)
+# In these builds, the two lower optimisation levels are the same.
+if(EMSCRIPTEN OR CMAKE_BUILD_TYPE STREQUAL "Debug")
+  use_precompiled(simulation netsplit_recorders netsplit_tools)
+endif()

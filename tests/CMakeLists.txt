@@ -8,14 +8,23 @@ file(GLOB_RECURSE test_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURC
 list(FILTER test_sources EXCLUDE REGEX "^(bench|fuzz|support|gui/window|gui/replay|compat)/")
 list(SORT test_sources)
 
-# The tests are compiled a third faster with little optimisation. What they test is optimised.
-set(quickly $<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:-Og>)
+# compile_quickly(target…): compiles tests with little optimisation. The code that they test is optimised.
+function(compile_quickly)
+  foreach(target IN LISTS ARGN)
+    target_compile_options(${target} PRIVATE ${least_optimised})
+  endforeach()
+  use_precompiled(simulation ${ARGN})
+endfunction()
+
+list(FILTER support_sources EXCLUDE REGEX "/(main|scenario_builder)\\.cpp$")
+add_library(netsplit_scenario_builder OBJECT EXCLUDE_FROM_ALL support/scenario_builder.cpp)
+target_link_libraries(netsplit_scenario_builder PRIVATE netsplit_flags fmt::fmt)
 
 if(NETSPLIT_BENCH AND bench_sources)
   # A build with tests only checks that the benchmarks compile. `./netsplit bench` measures with the release build.
-  add_executable(netsplit_bench ${bench_sources} support/scenario_builder.cpp)
+  add_executable(netsplit_bench ${bench_sources} $<TARGET_OBJECTS:netsplit_scenario_builder>)
   if(NETSPLIT_TESTS)
-    target_compile_options(netsplit_bench PRIVATE ${quickly})
+    compile_quickly(netsplit_bench netsplit_scenario_builder)
   else()
     set_target_properties(netsplit_bench PROPERTIES EXCLUDE_FROM_ALL ON)
   endif()
@@ -58,11 +67,11 @@ endif()
 
 find_package(Catch2 REQUIRED)
 # The test runner's own main is half a minute of compiling: once for all.
-list(FILTER support_sources EXCLUDE REGEX "/main\\.cpp$")
 add_library(netsplit_test_main OBJECT support/main.cpp)
 target_link_libraries(netsplit_test_main PRIVATE netsplit_flags Catch2::Catch2)
-target_compile_options(netsplit_test_main PRIVATE ${quickly})
-add_executable(netsplit_tests ${test_sources} ${support_sources} $<TARGET_OBJECTS:netsplit_test_main>)
+target_compile_options(netsplit_test_main PRIVATE ${least_optimised})
+add_executable(netsplit_tests ${test_sources} ${support_sources} $<TARGET_OBJECTS:netsplit_test_main>
+                              $<TARGET_OBJECTS:netsplit_scenario_builder>)
 target_link_libraries(netsplit_tests PRIVATE netsplit_gui_model netsplit_lib nlohmann_json::nlohmann_json)
 if(TARGET Catch2::Catch2WithMain)
   target_link_libraries(netsplit_tests PRIVATE Catch2::Catch2WithMain)
@@ -70,8 +79,8 @@ else()
   target_link_libraries(netsplit_tests PRIVATE Catch2::Catch2)
 endif()
 target_compile_definitions(netsplit_tests PRIVATE NETSPLIT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-target_compile_options(netsplit_tests PRIVATE ${quickly})
-# Each unit needs about 8 s for its headers, so small folders share one. If two files of a unit define the same name, rename
+compile_quickly(netsplit_tests)
+# Each unit needs several seconds for its headers, so small folders share one. If two files of a unit define the same name, rename
 # one of them.
 foreach(unit "base|engine|net|node" "batch|check|hunt|validate" "clusters|course" "systems|tidy"
              cli gui protocols run scenario story trace)
@@ -91,6 +100,7 @@ set_source_files_properties(base/check_test.cpp protocols/rumour_test.cpp PROPER
 # The program with a protocol that fails: its own make_registry comes before the library's.
 add_executable(netsplit_failing $<TARGET_OBJECTS:netsplit_cli> cli/failing/registry.cpp)
 target_link_libraries(netsplit_failing PRIVATE netsplit_lib)
+compile_quickly(netsplit_failing)
 add_dependencies(netsplit_tests netsplit netsplit_first netsplit_page netsplit_failing)
 target_compile_definitions(netsplit_tests PRIVATE NETSPLIT_PROGRAM="$<TARGET_FILE:netsplit>"
                                                   NETSPLIT_FIRST_PROGRAM="$<TARGET_FILE:netsplit_first>"
@@ -119,18 +129,18 @@ if(NETSPLIT_GUI)
   add_dependencies(netsplit_tests netsplit_gui)
   find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
   file(GLOB window_tests CONFIGURE_DEPENDS "gui/window/*.cpp")
-  add_executable(netsplit_gui_tests ${window_tests} support/scenario_builder.cpp $<TARGET_OBJECTS:netsplit_gui_window>)
+  add_executable(netsplit_gui_tests ${window_tests} $<TARGET_OBJECTS:netsplit_gui_window>
+                                    $<TARGET_OBJECTS:netsplit_scenario_builder>)
   target_link_libraries(netsplit_gui_tests PRIVATE netsplit_gui_window Qt6::Test Catch2::Catch2)
   target_compile_definitions(netsplit_gui_tests PRIVATE NETSPLIT_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
                                                         NETSPLIT_PROGRAM="$<TARGET_FILE:netsplit>"
                                                         NETSPLIT_GUI_PROGRAM="$<TARGET_FILE:netsplit_gui>")
-  target_compile_options(netsplit_gui_tests PRIVATE ${quickly})
+  target_compile_options(netsplit_gui_tests PRIVATE ${least_optimised})
   add_dependencies(netsplit_gui_tests netsplit netsplit_gui)
   if(NETSPLIT_UNITY)
     set_target_properties(netsplit_gui_tests PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
     # The runner's main, and a test with a protocol of its own, whose CHECK is not Catch2's.
-    set_source_files_properties(gui/window/main.cpp gui/window/trouble_test.cpp support/scenario_builder.cpp
-                                PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+    set_source_files_properties(gui/window/main.cpp gui/window/trouble_test.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   endif()
   add_test(NAME window COMMAND netsplit_gui_tests --warn NoAssertions WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   set_tests_properties(window PROPERTIES TIMEOUT 1200 ENVIRONMENT "QT_QPA_PLATFORM=offscreen")
@@ -144,7 +154,7 @@ if(NETSPLIT_GUI)
     target_link_libraries(netsplit_replay_tests PRIVATE Catch2::Catch2)
   endif()
   target_compile_definitions(netsplit_replay_tests PRIVATE NETSPLIT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-  target_compile_options(netsplit_replay_tests PRIVATE ${quickly})
+  compile_quickly(netsplit_replay_tests)
   set_target_properties(netsplit_replay_tests PROPERTIES UNITY_BUILD ${NETSPLIT_UNITY} UNITY_BUILD_BATCH_SIZE 0)
   add_test(NAME replay COMMAND netsplit_replay_tests --warn NoAssertions WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   set_tests_properties(replay PROPERTIES TIMEOUT 600)

@@ -25,6 +25,7 @@ if [[ $1 == --preset ]]; then
   exit
 fi
 target=${*: -1}
+echo "${GLIBC_TUNABLES:-}" >"$there/tunables"
 [[ ! -e $there/$target.breaks ]] || { echo 'error: it breaks'; exit 1; }
 for step in {1..20}; do echo "[$step/20] Building CXX object one/$step.cpp.o"; done
 while [[ -e $there/$target.waits ]]; do sleep 0.1; done
@@ -33,17 +34,18 @@ printf '#!/bin/sh\necho "%s $*"\n[ "$1" != page ] || echo "$*" >"%s/page.html"\n
 chmod +x "$2/program"
 mv -- "$2/program" "$2/${target/netsplit_page/netsplit-page}"
 END
-# "ninja -t commands" prints how two files and a unit are compiled.
+# "ninja -t commands" prints how two files, a unit and a header are compiled.
 cat >"$there/bin/ninja" <<'END'
 #!/bin/sh
-[ "$3" != -t ] || for file in sim/base/names.cpp sim/protocols/ping/ping.cpp unity_setup_0_cxx.cxx; do
-  echo "${CXX:-g++} -MD -MF x.d -o x.o -c $(readlink -f "$(dirname "$0")/..")/$file"
+echo "$3" >>"$(dirname "$0")/../ninja-calls"
+[ "$3" != -t ] || for file in sim/base/names.cpp sim/protocols/ping/ping.cpp unity_setup_0_cxx.cxx cmake_pch.hxx.cxx; do
+  echo "${CXX:-g++} -MD -MF x.d -o $file.o -c $(readlink -f "$(dirname "$0")/..")/$file"
 done
 END
 printf '#!/bin/sh\n' >"$there/bin/em++"
 chmod +x "$there"/bin/*
 export PATH=$there/bin:$PATH NETSPLIT_NO_APT=1 LC_ALL=C.UTF-8
-unset NETSPLIT_BUILD_DIR NETSPLIT_WERROR NETSPLIT_LARGE_UNITS
+unset NETSPLIT_BUILD_DIR NETSPLIT_WERROR NETSPLIT_LARGE_UNITS NETSPLIT_PRECOMPILE GLIBC_TUNABLES
 cd -- "$there"
 netsplit() { ./netsplit "$@" 2>err; }
 calls() { [[ ! -f calls ]] || grep -c -- "${1:-}" calls || true; }
@@ -124,14 +126,25 @@ for words in '- -o page.html' 'x.json -o -' 'x.json --output=/dev/stdout'; do
 done
 
 echo '— the processor time of a build'
-mkdir sim/base && touch sim/base/names.cpp unity_setup_0_cxx.cxx
+mkdir sim/base && touch sim/base/names.cpp unity_setup_0_cxx.cxx cmake_pch.hxx.cxx
 spent=$(netsplit bench build)
-for row in '^base  *1  *[0-9.]*$' '^protocols  *1  *[0-9.]*$' '^setup  *1  *[0-9.]*$' '^all  *3  *[0-9.]*$'; do
+for row in '^base  *1  *[0-9.]*$' '^protocols  *1  *[0-9.]*$' '^setup  *1  *[0-9.]*$' '^headers  *1 ' '^all  *4  *[0-9.]*$'; do
   grep -q "$row" <<<"$spent" || fail "no row «$row» in: $spent"
 done
+rm ninja-calls
 [[ $(netsplit bench build ping) =~ ^ping\ +0\.[0-9]\ s.budget:\ 5\ s ]] || fail 'the time of a protocol is missing'
+holds "$(<ninja-calls)" cmake_pch.hxx.cxx.o
 netsplit bench build pong && fail 'an unknown protocol was measured'
 holds "$(<err)" 'no protocol pong. Did you mean ping?'
+mkdir sim/protocols/actors
+netsplit bench build actors && fail 'a folder without a protocol was measured'
+holds "$(<err)" 'no protocol actors. A protocol NAME has the file'
+
+echo "— compilers get large pages, unless the user has set the variable"
+netsplit build
+holds "$(<tunables)" hugetlb=1
+GLIBC_TUNABLES=glibc.malloc.hugetlb=0 netsplit build
+[[ $(<tunables) == glibc.malloc.hugetlb=0 ]] || fail "the variable became $(<tunables)"
 
 echo '— an option in the environment changes a configured build, once'
 for value in ON ON OFF; do NETSPLIT_LARGE_UNITS=$value netsplit build; done

@@ -2,7 +2,7 @@
 """Measures the processor time that a build of the program needs: build_cost.py BUILD_FOLDER [PROTOCOL...]
 
 Compiles each unit once, without a compiler cache, and prints the sum for each name of a unit. With names of protocols, it
-compiles the sources of each protocol as one unit instead. It writes no object files.
+compiles the sources of each protocol as one unit instead. It builds only the precompiled headers.
 """
 
 import difflib
@@ -27,29 +27,45 @@ def fail(message: str) -> NoReturn:
     sys.exit(2)
 
 
+def ninja(build: Path, *arguments: str) -> str:
+    done = subprocess.run(["ninja", "-C", str(build), *arguments], check=False, capture_output=True, text=True)
+    if done.returncode != 0:
+        fail(f"ninja failed:\n{done.stdout}{done.stderr}")
+    return done.stdout
+
+
+def prepare(build: Path) -> None:
+    """Updates the list of sources and the precompiled headers. The compiler would use an outdated header without notice."""
+    ninja(build, "build.ninja")
+    for unit, command in compilations(build).items():
+        if name_of(unit) == "headers":
+            ninja(build, command[command.index("-o") + 1])
+
+
 def compilations(build: Path) -> dict[Path, list[str]]:
     """The commands that compile the program, by source file."""
-    lines = subprocess.run(
-        ["ninja", "-C", str(build), "-t", "commands", "netsplit"], check=True, capture_output=True, text=True
-    ).stdout.splitlines()
+    lines = ninja(build, "-t", "commands", "netsplit").splitlines()
     commands = (shlex.split(line) for line in lines if " -c " in line)
     return {Path(command[command.index("-c") + 1]): command for command in commands}
 
 
 def name_of(unit: Path) -> str:
     """The unit's name in sim/parts.cmake. For a single source, its folder in sim/, or "generated" if CMake writes it."""
+    if unit.name.startswith("cmake_pch"):
+        return "headers"
     if named := re.fullmatch(r"unity_(.+)_\d+_cxx\.cxx", unit.name):
         return named[1]
     return unit.relative_to(SOURCES / "sim").parts[0] if unit.is_relative_to(SOURCES / "sim") else "generated"
 
 
 def seconds(build: Path, command: list[str], source: Path) -> float:
-    """User and system time of a compiler run that writes nothing."""
+    """User and system time of a compiler run whose output is discarded."""
     words = list(command)
-    for flag, value in (("-c", str(source)), ("-o", os.devnull), ("-MF", os.devnull)):
-        words[words.index(flag) + 1] = value
-    process = subprocess.Popen(words, cwd=build, env={**os.environ, "CCACHE_DISABLE": "1"})
-    _, status, usage = os.wait4(process.pid, 0)
+    with tempfile.TemporaryDirectory() as there:
+        for flag, value in (("-c", str(source)), ("-o", f"{there}/output"), ("-MF", os.devnull)):
+            words[words.index(flag) + 1] = value
+        process = subprocess.Popen(words, cwd=build, env={**os.environ, "CCACHE_DISABLE": "1"})
+        _, status, usage = os.wait4(process.pid, 0)
     process.returncode = os.waitstatus_to_exitcode(status)
     if process.returncode != 0:
         fail(f"{source} does not compile")
@@ -57,6 +73,7 @@ def seconds(build: Path, command: list[str], source: Path) -> float:
 
 
 def measure_program(build: Path) -> None:
+    prepare(build)
     units = {source: command for source, command in compilations(build).items() if source.exists()}
     with ThreadPoolExecutor(os.cpu_count()) as pool:
         times = list(pool.map(lambda unit: seconds(build, units[unit], unit), units))
@@ -71,11 +88,13 @@ def measure_program(build: Path) -> None:
 
 def measure_protocols(build: Path, names: list[str]) -> None:
     folders = [PROTOCOLS / name.replace("-", "_") for name in names]
+    known = [folder.name for folder in PROTOCOLS.iterdir() if (folder / f"{folder.name}.hpp").exists()]
     for name, folder in zip(names, folders):
-        if not (folder / f"{folder.name}.hpp").exists():
-            similar = difflib.get_close_matches(folder.name, os.listdir(PROTOCOLS), n=1)
-            hint = f"Did you mean {similar[0]}?" if similar else "Protocols are named after their folders in sim/protocols."
+        if folder.name not in known:
+            similar = difflib.get_close_matches(folder.name, known, n=1)
+            hint = f"Did you mean {similar[0]}?" if similar else "A protocol NAME has the file sim/protocols/NAME/NAME.hpp."
             fail(f"there is no protocol {name}. {hint}")
+    prepare(build)
     command = next(command for unit, command in compilations(build).items() if name_of(unit) == "protocols")
     with tempfile.TemporaryDirectory() as there:
         for name, folder in zip(names, folders):

@@ -37,8 +37,9 @@ inside() { chroot "$root" env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C.UTF
 case $what in
   check)
     rm -rf -- "$root/check"
+    # Precompiled headers would hide a missing #include.
     inside cmake -S /netsplit -B /check -G Ninja -DNETSPLIT_UNITY=ON -DNETSPLIT_BENCH=OFF -DCMAKE_BUILD_TYPE=Release \
-      -DNETSPLIT_LARGE_UNITS=ON >"$root.log" 2>&1 || { cat "$root.log"; exit 1; }
+      -DNETSPLIT_LARGE_UNITS=ON -DNETSPLIT_PRECOMPILE=OFF >"$root.log" 2>&1 || { cat "$root.log"; exit 1; }
     inside ninja -C /check generated/commit.cpp >"$root.log" || { cat "$root.log"; exit 1; }
     inside ninja -C /check -t commands netsplit | grep -- ' -c ' |
       sed 's/ -MD .* -c / -fsyntax-only /' >"$root/check/units"
