@@ -21,10 +21,10 @@ namespace {
 constexpr Text kWillBeRecorded{
     "This page will play the recorded run: its readers can watch it but not change it.\n\nIn a live "
     "page they can cut links, crash nodes and ask why. A live page needs the browser simulator, "
-    "which is built once, in about ten minutes.",
+    "which is built once, in about five minutes.",
     "Esta página reproducirá la ejecución grabada: quien la lea podrá verla, pero no "
     "cambiarla.\n\nEn una página interactiva se puede cortar la red, hacer caer nodos y preguntar "
-    "por qué. Necesita el simulador para navegadores, que se compila una sola vez, en unos diez minutos."};
+    "por qué. Necesita el simulador para navegadores, que se compila una sola vez, en unos cinco minutos."};
 constexpr Text kCommandForLive{
     "In a live page they can cut links, crash nodes and ask why. To write one, run this in "
     "netsplit's source folder:\n{}",

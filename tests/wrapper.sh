@@ -105,7 +105,7 @@ touch netsplit_engine.waits
 env --default-signal=INT setsid ./netsplit page x.json -o page.html >out 2>err &
 until [[ $(calls 'netsplit_engine$') == 1 ]]; do sleep 0.1; done
 [[ $(<page.html) == 'page --recorded x.json -o page.html' ]] || fail "the page is: $(<page.html)"
-holds "$(<err)" 'about 10 min'
+holds "$(<err)" 'about 5 min'
 kill -INT -- "-$!"
 wait "$!" && fail 'an interrupted command ended well'
 [[ $(<page.html) == 'page --recorded x.json -o page.html' ]] || fail "after an interrupt, the page is: $(<page.html)"

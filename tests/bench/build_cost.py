@@ -9,6 +9,7 @@ import difflib
 import os
 import re
 import shlex
+import signal
 import subprocess
 import sys
 import tempfile
@@ -19,7 +20,7 @@ from typing import NoReturn
 
 SOURCES = Path(__file__).resolve().parents[2]
 PROTOCOLS = SOURCES / "sim" / "protocols"
-BUDGET = "budget: 5 s for a protocol, or 10 s on a Xeon at 2.0 GHz (docs/working-on-netsplit.md)"
+BUDGET = "budget: 5 s for a protocol (docs/working-on-netsplit.md)"
 
 
 def fail(message: str) -> NoReturn:
@@ -105,6 +106,7 @@ def measure_protocols(build: Path, names: list[str]) -> None:
 
 
 if __name__ == "__main__":
+    signal.signal(signal.SIGPIPE, signal.SIG_DFL)  # `| head` must not cause a traceback.
     if len(sys.argv) > 2:
         measure_protocols(Path(sys.argv[1]), sys.argv[2:])
     else:
