@@ -74,6 +74,8 @@ holds "$(<err)" 'compiling the commands run and why for the first time'
 grep -q 'cpp' err && fail 'the progress names files'
 [[ $(grep -c 'building (' err) -le 11 ]] || fail 'the progress has more than a line every 10 %'
 
+[[ $(netsplit --lang es run x.json) == 'netsplit_first --lang es run x.json' ]] || fail 'a flag before run changes the program'
+
 echo '— while the whole program is built, run uses the small one'
 touch netsplit.waits
 ./netsplit list 2>listing >listed &
@@ -88,7 +90,7 @@ wait
 [[ $(<listed) == 'netsplit list' ]] || fail "list started: $(<listed)"
 holds "$(<listing)" 'compiling all commands for the first time'
 [[ $(<late) == 'netsplit_first why y.json' ]] || fail "after a change, why started: $(<late)"
-[[ $(calls '--target netsplit_first$') == 2 ]] || fail 'an outdated program was used'
+[[ $(calls '--target netsplit_first$') == 3 ]] || fail 'an outdated program was used'
 
 [[ $(netsplit show --help) == *Usage* ]] || fail 'an outdated program told its help'
 touch -d '1 minute ago' -- sim/one.cpp

@@ -1,0 +1,29 @@
+# Reads the command line for ./netsplit, and prints text as the command line asks. It follows sim/cli/main.cpp and terminal.cpp.
+
+# read_command_line WORD…: sets command, language, ascii and wants_help. The command of the general help is "main".
+read_command_line() {
+  local locale=${LC_ALL:-${LC_MESSAGES:-${LANG:-}}} letters=${LC_ALL:-${LC_CTYPE:-${LANG:-}}}
+  command='' language=en ascii='' wants_help=''
+  [[ $locale != es* ]] || language=es
+  [[ ! -t 1 || $letters =~ UTF-8|utf-?8 ]] || ascii=yes
+  while (($#)) && [[ $1 != -- ]]; do
+    case $1 in
+      --lang=* | --color=*) set -- "${1%%=*}" "${1#*=}" "${@:2}"; continue ;;
+      --lang) language=${2:-}; shift ;;
+      --color) shift ;;
+      --ascii) ascii=yes ;;
+      -h | --help) wants_help=yes command=${command:-main} ;;
+      help) [[ $command ]] || wants_help=yes ;;
+      *) command=${command:-${1:- }} ;;
+    esac
+    shift
+  done
+  [[ $command ]] || wants_help=yes command=main
+}
+
+print_text() {
+  local text=${1//'./netsplit'/"$0"}
+  if [[ ! $ascii ]]; then printf '%s\n' "$text"; return; fi
+  # Like to_ascii() of the program, for the characters that its help has.
+  env LC_ALL=C sed 's/…/~/g; s/«/"/g; s/»/"/g; s/¿/?/g; s/á/a/g; s/é/e/g; s/í/i/g; s/ó/o/g; s/ú/u/g; s/ñ/n/g; s/Á/A/g; s/É/E/g; s/Í/I/g; s/Ó/O/g; s/Ú/U/g' <<<"$text"
+}
