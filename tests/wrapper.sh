@@ -67,6 +67,16 @@ for verb in $own; do holds " $(netsplit --help | tr '\n' ' ')" " $verb "; done
 holds "$(netsplit clean --help)" 'remove everything'
 holds "$(netsplit clean --help)" NETSPLIT_BUILD_DIR
 
+echo '— a mistyped command builds nothing'
+for words in 'rnu x.json' 'help rnu' '--ascii rnu'; do
+  # shellcheck disable=SC2086
+  netsplit $words && fail "accepted: $words" || [[ $? == 2 ]] || fail "wrong exit code: $words"
+  holds "$(<err)" '"rnu" is not a command'
+done
+netsplit ayuda --lang es && fail 'accepted: ayuda'
+holds "$(<err)" '"ayuda" no es un comando'
+[[ ! -e calls ]] || fail 'a mistyped command started a build'
+
 echo '— a first run builds the small program, and says how far the build is'
 [[ $(netsplit run x.json) == 'netsplit_first run x.json' ]] || fail 'run did not start netsplit_first'
 grep -q '^netsplit: building ([0-9]* %)$' err || fail 'there is no progress'
@@ -98,6 +108,42 @@ netsplit list >/dev/null
 before=$(calls)
 [[ $(netsplit help show) == 'netsplit show --help --lang en' ]] || fail 'a current program did not tell its help'
 [[ $(calls) == "$before" ]] || fail 'help was built'
+
+echo '— a new command needs no stored help'
+rm -r build
+mkdir sim/cli && echo 'Command rate_command() {' >sim/cli/rate.cpp
+[[ $(netsplit rate) == 'netsplit rate' ]] || fail 'a new command was refused'
+
+echo "— an unfinished first build continues, in the user's language"
+rm -r build
+for name in heartbeat two_phase swim; do mkdir sim/protocols/$name && touch sim/protocols/$name/$name.hpp; done
+for name in ping two-phase swim; do echo "[\"$name\"]" >$name.json; done
+find . -exec touch -d '1 minute ago' -- {} +
+touch netsplit_first.breaks
+netsplit run ping.json --lang es --ascii && fail 'a failed build ended well'
+holds "$(<err)" 'compilando los comandos run y why por primera vez. Tardara'
+rm netsplit_first.breaks
+netsplit run ping.json --lang es >out
+holds "$(<err)" 'continúa la compilación'
+holds "$(<err)" 'compilando (100 %)'
+[[ $(netsplit --version) == 'netsplit_first --version' ]] || fail '--version built the full program'
+
+echo '— another scenario adds its protocols, and an unfinished build of them delays no other run'
+touch netsplit_first.breaks
+netsplit run two-phase.json && fail 'a failed build ended well'
+holds "$(<err)" 'more protocols for this scenario: two-phase'
+[[ $(netsplit run ping.json) == 'netsplit_first run ping.json' && ! -s err ]] || fail 'a run waited for protocols that it does not need'
+rm netsplit_first.breaks
+netsplit run swim.json >out
+[[ $(calls 'PROTOCOLS=heartbeat;ping;swim$') == 1 ]] || fail "cmake was called like this: $(<calls)"
+rm -r sim/protocols/swim
+netsplit run two-phase.json >out
+grep -q '=heartbeat;ping;two_phase$' build/release/CMakeCache.txt || fail 'a deleted protocol is still built'
+
+echo '— the percentage grows before the first step ends'
+said=$(sleep 3 | cores=2 language=en bash -c '. sim/install/command_line.sh; . sim/install/build_progress.sh
+  progress building "15000 one.o"' 2>&1)
+[[ $said == *'building ('[1-9][0-9]' %)' ]] || fail "the progress is: $said"
 
 echo '— the recorded page is there before the live one'
 find . -exec touch -d '1 minute ago' -- {} +

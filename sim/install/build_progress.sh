@@ -1,4 +1,4 @@
-# Progress of a build, for ./netsplit: the percentage and the time left. Needs $cores.
+# Progress of a build, for ./netsplit: the percentage and the time left. Needs $cores and command_line.sh.
 
 # planned DIR [TARGET…]: prints "COST OBJECT" for each file that ninja will compile. Compilers need about 0.13 s per kilobyte of
 # sources and 3 s for the headers of a unit, so a cost is the size of the sources plus 25 000.
@@ -49,16 +49,19 @@ count_step() {
 
 # Part of progress. Between two steps the percentage grows with the time, at most half of the way to the end.
 show_progress() {
-  local now=$((SECONDS - begun)) most=$(((100 + percent) / 2)) by_time=0 left=0 text
+  local now=$((SECONDS - begun)) most=$(((100 + percent) / 2)) by_time=0 left=0 time='' text
   ((expected == 0)) || by_time=$((100 * now / expected))
   ((by_time <= most)) || by_time=$most
+  # Until a step ends, the machine's speed is unknown. The percentage reaches 50 after the usual time of one compiler.
+  ((finished)) || by_time=$((100 * now / (now + 1 + total / 7500)))
   ((shown >= percent)) || shown=$percent
   ((shown >= by_time)) || shown=$by_time
   # There is no basis for a time before a tenth is done.
   ((now < 10 || percent < 10)) || left=$((expected - now))
-  text="netsplit: $what ($shown %"
-  if ((left >= 90)); then text+=", about $(((left + 30) / 60)) min left"
-  elif ((left > 0)); then text+=", about $(((left + 9) / 10 * 10)) s left"; fi
+  if ((left >= 90)); then time="$(((left + 30) / 60)) min"
+  elif ((left > 0)); then time="$(((left + 9) / 10 * 10)) s"; fi
+  [[ ! $time ]] || translate time ", about $time left" ", quedan unos $time"
+  text="netsplit: $what ($shown %$time"
   if [[ $on_terminal ]]; then printf '%s)\e[K\r' "$text" >&2
   elif ((shown / 10 > printed)); then printf '%s)\n' "$text" >&2; printed=$((shown / 10)); fi
 }

@@ -27,3 +27,13 @@ print_text() {
   # Like to_ascii() of the program, for the characters that its help has.
   env LC_ALL=C sed 's/…/~/g; s/«/"/g; s/»/"/g; s/¿/?/g; s/á/a/g; s/é/e/g; s/í/i/g; s/ó/o/g; s/ú/u/g; s/ñ/n/g; s/Á/A/g; s/É/E/g; s/Í/I/g; s/Ó/O/g; s/Ú/U/g' <<<"$text"
 }
+
+translate() {  # translate VARIABLE ENGLISH SPANISH
+  if [[ $language == es ]]; then printf -v "$1" %s "$3"; else printf -v "$1" %s "$2"; fi
+}
+
+tell() {  # tell ENGLISH SPANISH: prints a message in the user's language.
+  local message
+  translate message "$@"
+  print_text "netsplit: $message" >&2
+}

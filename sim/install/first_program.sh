@@ -5,20 +5,68 @@
 # If it lacks a protocol, it calls ./netsplit again with NETSPLIT_WHOLE.
 choose_program() {
   program=netsplit words=("$@")
-  [[ ! $command =~ ^(run|why)$ || "$*" == *'#'* || "$*" == *--predict* || ${NETSPLIT_WHOLE:-} ||
+  [[ ! $command =~ ^(run|why|--version)$ || "$*" == *'#'* || "$*" == *--predict* || ${NETSPLIT_WHOLE:-} ||
     -x $builds/release/netsplit ]] || program=netsplit_first
+}
+
+# A mistyped command must not start the first build. The stored help may lack a new command, but its source exists.
+refuse_unknown_command() {
+  [[ ! -x $builds/release/netsplit && $command != --version ]] || return 0
+  ! grep -qxF -- "=== $command" "$here/sim/install/help.en" || return 0
+  ! grep -rqsF -- "Command ${command//-/_}_command(" "$here/sim/cli" || return 0
+  local word=${command//[[:cntrl:]]/?}
+  tell "\"$word\" is not a command. ./netsplit --help lists the commands." \
+    "\"$word\" no es un comando. ./netsplit --help enumera los comandos."
+  exit 2
 }
 
 announce_first_build() {
   [[ ! -x $builds/release/$program ]] || return 0
-  local commands='the commands run and why'
-  [[ $program != netsplit ]] || commands='all commands'
-  say "compiling $commands for the first time. This takes a few minutes."
-  say 'Ctrl-C is safe: the next call continues the build.'
+  local commands started=$builds/release/.started-$program
+  if [[ $program == netsplit ]]; then translate commands 'all commands' 'todos los comandos'
+  else translate commands 'the commands run and why' 'los comandos run y why'; fi
+  if [[ -f $started ]]; then
+    tell "continuing to compile $commands. The percentage counts only the remaining work." \
+      "continúa la compilación de $commands. El porcentaje solo cuenta el trabajo pendiente."
+    return
+  fi
+  tell "compiling $commands for the first time. This takes a few minutes." \
+    "compilando $commands por primera vez. Tardará unos minutos."
+  tell 'Ctrl-C is safe: the next call continues the build.' \
+    'puede interrumpir con Ctrl-C: la próxima vez, la compilación seguirá donde se quedó.'
+  touch -- "$started" 2>/dev/null
 }
 
-protocols_for() {  # protocols_for WORD…: the protocols that this command line and its scenarios name, by folder; one at least
-  local word file name
+# choose_protocols DIR: part of build. Sets `protocols` to those of the last finished build and those that $words need, and `added`
+# to the new ones. Appends the option for CMake to `with`. Fails if no build is needed.
+choose_protocols() {
+  local built configured wanted
+  built=$(cat -- "$1/.first-protocols" 2>/dev/null)
+  configured=$(sed -n 's/^NETSPLIT_FIRST_PROTOCOLS:[A-Z]*=//p' "$1/CMakeCache.txt" 2>/dev/null)
+  protocols=$({ printf '%s\n' "$built" && names_in "${words[@]}"; } | LC_ALL=C sort -u | existing_protocols)
+  added=$(grep -vxF -- "$built" <<<"$protocols" | tr _ -)
+  wanted=${protocols//$'\n'/;}
+  if [[ $built && $added ]]; then
+    tell "compiling more protocols for this scenario: ${added//$'\n'/, }" \
+      "compilando más protocolos para este escenario: ${added//$'\n'/, }"
+  fi
+  [[ $wanted != "$configured" ]] || return 0
+  # A build of other protocols was interrupted or failed. The program from before that build still works.
+  if [[ ! $added && -x $1/netsplit_first ]] && is_current release netsplit_first; then return 1; fi
+  with+=("-DNETSPLIT_FIRST_PROTOCOLS=$wanted")
+}
+
+existing_protocols() {  # Copies the lines of standard input that are the folder of a protocol.
+  local name
+  while read -r name; do
+    [[ ! -f $here/sim/protocols/$name/$name.hpp ]] || printf '%s\n' "$name"
+  done
+}
+
+# names_in WORD…: the words of this command line and of its scenarios that may name a protocol. It adds `heartbeat`, because an
+# empty list would mean all protocols.
+names_in() {
+  local word file
   for word; do
     printf '%s\n' "$word"
     for file in "$word" "$here"/{,scenarios/,scenarios/*/,scenarios/*/*/}"$word"{,.json}; do
@@ -26,7 +74,6 @@ protocols_for() {  # protocols_for WORD…: the protocols that this command line
       # What can be read only once may name any of them.
       if [[ $file == - || -p $file ]]; then ls -- "$here/sim/protocols"; break; fi
     done
-  done | tr -cs 'a-z0-9_-' '\n' | tr - _ | { cat; echo heartbeat; } | sort -u | while read -r name; do
-    [[ ! -f $here/sim/protocols/$name/$name.hpp ]] || printf '%s\n' "$name"
-  done
+  done | tr -cs 'a-z0-9_-' '\n' | tr - _
+  echo heartbeat
 }
