@@ -184,6 +184,11 @@ rm ninja-calls
 holds "$(<ninja-calls)" cmake_pch.hxx.cxx.o
 netsplit bench build pong && fail 'an unknown protocol was measured'
 holds "$(<err)" 'no protocol pong. Did you mean ping?'
+echo '#error broken' >sim/protocols/ping/ping.cpp
+netsplit bench build sim/protocols/ping/ && fail "a folder's sources were not compiled"
+holds "$(<err)" 'netsplit: ping does not compile'
+netsplit bench biuld ping && fail 'a mistyped argument was accepted'
+holds "$(<err)" 'bench has no argument "biuld"'
 mkdir sim/protocols/actors
 netsplit bench build actors && fail 'a folder without a protocol was measured'
 holds "$(<err)" 'no protocol actors. A protocol NAME has the file'

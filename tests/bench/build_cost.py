@@ -20,7 +20,7 @@ from typing import NoReturn
 
 SOURCES = Path(__file__).resolve().parents[2]
 PROTOCOLS = SOURCES / "sim" / "protocols"
-BUDGET = "budget: 5 s for a protocol (docs/working-on-netsplit.md)"
+BUDGET_SECONDS = 5
 
 
 def fail(message: str) -> NoReturn:
@@ -69,7 +69,7 @@ def seconds(build: Path, command: list[str], source: Path) -> float:
         _, status, usage = os.wait4(process.pid, 0)
     process.returncode = os.waitstatus_to_exitcode(status)
     if process.returncode != 0:
-        fail(f"{source} does not compile")
+        fail(f"{source.stem} does not compile")
     return float(usage.ru_utime + usage.ru_stime)
 
 
@@ -88,11 +88,11 @@ def measure_program(build: Path) -> None:
 
 
 def measure_protocols(build: Path, names: list[str]) -> None:
-    folders = [PROTOCOLS / name.replace("-", "_") for name in names]
+    folders = [PROTOCOLS / Path(name).name.replace("-", "_") for name in names]
     known = [folder.name for folder in PROTOCOLS.iterdir() if (folder / f"{folder.name}.hpp").exists()]
     for name, folder in zip(names, folders):
         if folder.name not in known:
-            similar = difflib.get_close_matches(folder.name, known, n=1)
+            similar = difflib.get_close_matches(folder.name, known, n=1, cutoff=0.7)
             hint = f"Did you mean {similar[0]}?" if similar else "A protocol NAME has the file sim/protocols/NAME/NAME.hpp."
             fail(f"there is no protocol {name}. {hint}")
     prepare(build)
@@ -101,8 +101,10 @@ def measure_protocols(build: Path, names: list[str]) -> None:
         for name, folder in zip(names, folders):
             unit = Path(there, f"{folder.name}.cpp")
             unit.write_text("".join(f'#include "{source}"\n' for source in sorted(folder.glob("*.cpp"))))
-            print(f"{name:24}{seconds(build, command, unit):6.1f} s", flush=True)
-    print(BUDGET)
+            spent = round(seconds(build, command, unit), 1)
+            verdict = "  over budget" if spent > BUDGET_SECONDS else ""
+            print(f"{name:24}{spent:6.1f} s{verdict}", flush=True)
+    print(f"budget: {BUDGET_SECONDS} s for a protocol (docs/working-on-netsplit.md)")
 
 
 if __name__ == "__main__":
