@@ -26,7 +26,7 @@ if [[ $1 == --preset ]]; then
 fi
 target=${*: -1}
 echo "${GLIBC_TUNABLES:-}" >"$there/tunables"
-[[ ! -e $there/$target.breaks ]] || { echo 'error: it breaks'; exit 1; }
+[[ ! -e $there/$target.breaks ]] || { echo 'error: it breaks'; cat "$there/$target.breaks"; exit 1; }
 for step in {1..20}; do echo "[$step/20] Building CXX object one/$step.cpp.o"; done
 while [[ -e $there/$target.waits ]]; do sleep 0.1; done
 # netsplit-page writes into the file after -o which page it is.
@@ -172,6 +172,16 @@ for words in '- -o page.html' 'x.json -o -' 'x.json --output=/dev/stdout'; do
   netsplit page $words >out
   [[ $(wc -l <out) == 1 && $(<err) != *recorded* ]] || fail "written twice: page $words"
 done
+
+echo "— a failed build shows the compiler's notes"
+printf 'void arm(char*);\n' >inner.hpp
+printf '#include "inner.hpp"\n' >outer.hpp
+printf '#include "outer.hpp"\nvoid arm(int, int);\nvoid f() { arm(1.5); }\n' >wrong.cpp
+"${CXX:-g++}" -fsyntax-only wrong.cpp 2>netsplit.breaks && fail 'a wrong call compiles'
+netsplit list && fail 'a failed build ended well'
+holds "$(<err)" 'void arm(char*);'
+[[ $(<err) != *'included from'* ]] || fail 'the chain of includes is shown'
+rm netsplit.breaks
 
 echo '— the processor time of a build'
 mkdir sim/base && touch sim/base/names.cpp unity_setup_0_cxx.cxx cmake_pch.hxx.cxx
