@@ -4,13 +4,18 @@
 # NETSPLIT_UNITY is on. A compiler spends much of its time on headers and templates, so few large units are the fastest.
 # docs/working-on-netsplit.md has the times.
 
-# unity(NAME [MOST N] source…): puts the sources into the unit NAME_0. With MOST, each unit gets at most N sources, and the
-# others go into NAME_1, NAME_2, …
+# unity(NAME source… [MOST N | SPLIT_AT path…]): puts the sources into the unit NAME_0, or into NAME_0, NAME_1, … With MOST, each
+# unit gets at most N sources. With SPLIT_AT, a unit begins at each path, in alphabetical order.
 function(unity name)
-  cmake_parse_arguments(arg "" MOST "" ${ARGN})
+  cmake_parse_arguments(arg "" MOST SPLIT_AT ${ARGN})
   set(count 0)
-  set(number 0)
   foreach(source IN LISTS arg_UNPARSED_ARGUMENTS)
+    set(number 0)
+    foreach(start IN LISTS arg_SPLIT_AT)
+      if(source STRGREATER_EQUAL start)
+        math(EXPR number "${number} + 1")
+      endif()
+    endforeach()
     if(arg_MOST)
       math(EXPR number "${count} / ${arg_MOST}")
     endif()
@@ -24,17 +29,17 @@ function(use_units)
   set_target_properties(${ARGN} PROPERTIES UNITY_BUILD ${NETSPLIT_UNITY} UNITY_BUILD_MODE GROUP)
 endfunction()
 
-# add_unit(PART NAME [MOST N] pattern…): adds a unit to a part. It gets each source that no earlier unit has, and whose path
-# below sim/ begins with one of the regular expressions.
+# add_unit(PART NAME pattern… [SPLIT_AT path…]): adds a unit to a part. It gets each source that no earlier unit has, and whose
+# path below sim/ begins with one of the regular expressions.
 function(add_unit part name)
-  cmake_parse_arguments(arg "" MOST "" ${ARGN})
+  cmake_parse_arguments(arg "" "" SPLIT_AT ${ARGN})
   list(JOIN arg_UNPARSED_ARGUMENTS "|" patterns)
   set(sources ${unassigned})
   list(FILTER sources INCLUDE REGEX "^(${patterns})")
   list(FILTER unassigned EXCLUDE REGEX "^(${patterns})")
   set(unassigned ${unassigned} PARENT_SCOPE)
   set(${part}_sources ${${part}_sources} ${sources} PARENT_SCOPE)
-  unity(${name} ${sources} MOST ${arg_MOST})
+  unity(${name} ${sources} SPLIT_AT ${arg_SPLIT_AT})
 endfunction()
 set(unassigned "")
 foreach(source IN LISTS library_sources)
@@ -42,7 +47,15 @@ foreach(source IN LISTS library_sources)
   list(APPEND unassigned "${source}")
 endforeach()
 
-add_unit(protocols protocols MOST ${protocol_unit} protocols/)
+# An author waits for one unit after each edit, so the units of protocols are small by default. Their bounds are fixed, so that a
+# new protocol changes only one unit. If a unit grows slow, add a bound.
+set(bounds bank beam database lease membership net_ticks phi_accrual quorum_store replicated_data server sharded_store shop
+           status_news)
+if(NETSPLIT_LARGE_UNITS)
+  set(bounds membership server)
+endif()
+list(TRANSFORM bounds PREPEND protocols/)
+add_unit(protocols protocols protocols/ SPLIT_AT ${bounds})
 
 # Code that runs for each recorded event, or once for each node.
 add_unit(recorders recorders trace/ "batch/measures\\."
