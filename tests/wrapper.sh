@@ -140,6 +140,11 @@ rm -r sim/protocols/swim
 netsplit run two-phase.json >out
 grep -q '=heartbeat;ping;two_phase$' build/release/CMakeCache.txt || fail 'a deleted protocol is still built'
 
+echo '— a build folder from an earlier version keeps its protocols'
+rm build/release/.first-protocols
+netsplit run ping.json >out
+grep -q '=heartbeat;ping;two_phase$' build/release/CMakeCache.txt || fail 'a protocol was dropped'
+
 echo '— the percentage grows before the first step ends'
 said=$(sleep 3 | cores=2 language=en bash -c '. sim/install/command_line.sh; . sim/install/build_progress.sh
   progress building "15000 one.o"' 2>&1)

@@ -37,23 +37,33 @@ announce_first_build() {
   touch -- "$started" 2>/dev/null
 }
 
-# choose_protocols DIR: part of build. Sets `protocols` to those of the last finished build and those that $words need, and `added`
-# to the new ones. Appends the option for CMake to `with`. Fails if no build is needed.
-choose_protocols() {
-  local built configured wanted
-  built=$(cat -- "$1/.first-protocols" 2>/dev/null)
-  configured=$(sed -n 's/^NETSPLIT_FIRST_PROTOCOLS:[A-Z]*=//p' "$1/CMakeCache.txt" 2>/dev/null)
-  protocols=$({ printf '%s\n' "$built" && names_in "${words[@]}"; } | LC_ALL=C sort -u | existing_protocols)
-  added=$(grep -vxF -- "$built" <<<"$protocols" | tr _ -)
-  wanted=${protocols//$'\n'/;}
-  if [[ $built && $added ]]; then
-    tell "compiling more protocols for this scenario: ${added//$'\n'/, }" \
-      "compilando más protocolos para este escenario: ${added//$'\n'/, }"
-  fi
-  [[ $wanted != "$configured" ]] || return 0
-  # A build of other protocols was interrupted or failed. The program from before that build still works.
-  if [[ ! $added && -x $1/netsplit_first ]] && is_current release netsplit_first; then return 1; fi
-  with+=("-DNETSPLIT_FIRST_PROTOCOLS=$wanted")
+# The next three functions print one protocol per line.
+configured_protocols() {
+  sed -n 's/^NETSPLIT_FIRST_PROTOCOLS:[A-Z]*=//p' "$builds/release/CMakeCache.txt" 2>/dev/null | tr ';' '\n'
+}
+
+built_protocols() {  # An earlier version may have built the program without recording its protocols.
+  [[ -x $builds/release/netsplit_first ]] || return 0
+  cat -- "$builds/release/.first-protocols" 2>/dev/null || configured_protocols
+}
+
+needed_protocols() {  # needed_protocols WORD…: includes the built protocols, so that earlier scenarios need no new build.
+  { built_protocols; names_in "$@"; } | LC_ALL=C sort -u | existing_protocols
+}
+
+# can_skip_unfinished_build PROTOCOLS: succeeds if a build of other protocols was interrupted or failed, and the program from before
+# that build is sufficient.
+can_skip_unfinished_build() {
+  [[ $1 != "$(configured_protocols)" && $1 == "$(built_protocols)" ]] && is_current release netsplit_first
+}
+
+announce_protocols() {  # announce_protocols PROTOCOLS
+  local built added
+  built=$(built_protocols)
+  added=$(grep -vxF -- "$built" <<<"$1" | tr _ -)
+  [[ $built && $added ]] || return 0
+  tell "compiling more protocols for this scenario: ${added//$'\n'/, }" \
+    "compilando más protocolos para este escenario: ${added//$'\n'/, }"
 }
 
 existing_protocols() {  # Copies the lines of standard input that are the folder of a protocol.
