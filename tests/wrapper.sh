@@ -178,6 +178,13 @@ for words in '- -o page.html' 'x.json -o -' 'x.json --output=/dev/stdout'; do
   [[ $(wc -l <out) == 1 && $(<err) != *recorded* ]] || fail "written twice: page $words"
 done
 
+echo "— flags may precede the wrapper's own commands"
+before=$(calls '--target netsplit$')
+[[ $(netsplit --lang=es page x.json -o -) == 'netsplit_page page --lang=es x.json -o -' ]] || fail 'page lost a flag'
+netsplit --lang es build release netsplit_page
+holds "$(<err)" compilando
+[[ $(calls '--target netsplit$') == "$before" ]] || fail 'a flag started the build of the full program'
+
 echo "— a failed build shows the compiler's notes"
 printf 'void arm(char*);\n' >inner.hpp
 printf '#include "inner.hpp"\n' >outer.hpp

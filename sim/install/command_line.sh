@@ -1,9 +1,10 @@
 # Reads the command line for ./netsplit, and prints text as the command line asks. It follows sim/cli/main.cpp and terminal.cpp.
 
 # read_command_line WORD…: sets command, language, ascii and wants_help. The command of the general help is "main".
+# Also sets three arrays: words, and its parts before_command and after_command.
 read_command_line() {
   local locale=${LC_ALL:-${LC_MESSAGES:-${LANG:-}}} letters=${LC_ALL:-${LC_CTYPE:-${LANG:-}}}
-  command='' language=en ascii='' wants_help=''
+  command='' language=en ascii='' wants_help='' words=("$@") before_command=() after_command=()
   [[ $locale != es* ]] || language=es
   [[ ! -t 1 || $letters =~ UTF-8|utf-?8 ]] || ascii=yes
   while (($#)) && [[ $1 != -- ]]; do
@@ -14,7 +15,7 @@ read_command_line() {
       --ascii) ascii=yes ;;
       -h | --help) wants_help=yes command=${command:-main} ;;
       help) [[ $command ]] || wants_help=yes ;;
-      *) command=${command:-${1:- }} ;;
+      *) [[ $command ]] || command=${1:- } before_command=("${words[@]:0:${#words[@]}-$#}") after_command=("${@:2}") ;;
     esac
     shift
   done

@@ -1,10 +1,10 @@
 # The first commands in a new clone, for ./netsplit. `run` and `why` build netsplit_first (sim/first_program.cmake), which has only
 # the protocols that they need. Needs $here, $builds, is_current and command_line.sh.
 
-# choose_program WORD…: sets program and words. netsplit_first cannot predict, and cannot read a live cluster's split (FILE#NAME).
+# choose_program WORD…: sets program. netsplit_first cannot predict, and cannot read a live cluster's split (FILE#NAME).
 # If it lacks a protocol, it calls ./netsplit again with NETSPLIT_WHOLE.
 choose_program() {
-  program=netsplit words=("$@")
+  program=netsplit
   [[ ! $command =~ ^(run|why|--version)$ || "$*" == *'#'* || "$*" == *--predict* || ${NETSPLIT_WHOLE:-} ||
     -x $builds/release/netsplit ]] || program=netsplit_first
 }

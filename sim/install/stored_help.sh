@@ -1,8 +1,8 @@
 # Help without a build, for ./netsplit. help.en and help.es beside this file hold the pages that the program prints;
 # tests/stored_help.sh compares and rewrites them. Needs $here, $builds, is_current and command_line.sh.
 
-# Prints $command and ends the script. Returns where only a build can tell, as for an unknown verb. A program that is newer than
-# its sources answers itself, because its texts may have changed.
+# Prints the help for $command and exits. Returns if no page is stored for the command or the language. A program that is newer
+# than its sources prints its own help, because its texts may have changed.
 answer_help() {
   local text program=netsplit words=(--help --lang "$language")
   [[ ! $ascii || $command == gui ]] || words+=(--ascii)
