@@ -150,6 +150,10 @@ said=$(sleep 3 | cores=2 language=en bash -c '. sim/install/command_line.sh; . s
   progress building "15000 one.o"' 2>&1)
 [[ $said == *'building ('[1-9][0-9]' %)' ]] || fail "the progress is: $said"
 
+echo '— --ascii does not change a path'
+NETSPLIT_BUILD_DIR=simulación netsplit run x.json --ascii --lang es >out
+holds "$(<err)" "compilacion en $PWD/simulación"
+
 echo '— the recorded page is there before the live one'
 find . -exec touch -d '1 minute ago' -- {} +
 rm -r build
@@ -193,6 +197,9 @@ printf '#include "outer.hpp"\nvoid arm(int, int);\nvoid f() { arm(1.5); }\n' >wr
 netsplit list && fail 'a failed build ended well'
 holds "$(<err)" 'void arm(char*);'
 [[ $(<err) != *'included from'* ]] || fail 'the chain of includes is shown'
+printf '[1/1] Linking CXX executable netsplit\nFAILED: netsplit\n' >netsplit.breaks
+netsplit list && fail 'a failed build ended well'
+[[ $(<err) != *'100 %'* ]] || fail 'a failed build reached 100 %'
 rm netsplit.breaks
 
 echo '— the processor time of a build'
@@ -204,6 +211,8 @@ done
 rm ninja-calls
 [[ $(netsplit bench build ping) =~ ^ping\ +0\.[0-9]\ s.budget:\ 5\ s ]] || fail 'the time of a protocol is missing'
 holds "$(<ninja-calls)" cmake_pch.hxx.cxx.o
+sed -i 's/^BUDGET_SECONDS = .*/BUDGET_SECONDS = -1/' tests/bench/build_cost.py
+holds "$(netsplit bench build ping)" 's  over budget'
 netsplit bench build pong && fail 'an unknown protocol was measured'
 holds "$(<err)" 'no protocol pong. Did you mean ping?'
 echo '#error broken' >sim/protocols/ping/ping.cpp

@@ -17,7 +17,7 @@ planned() {
 # changes every second; elsewhere there is a line every 10 %. Prints nothing when there is nothing to build.
 progress() {
   local what=$1 begun=$SECONDS total=0 finished=0 percent=0 expected=0 shown=0 printed=-1
-  local cost object part status line='' on_terminal=''
+  local cost object part status line='' on_terminal='' has_failed=''
   local -A costs=()
   [[ ! -t 2 || ${TERM:-dumb} == dumb ]] || on_terminal=yes
   while read -r cost object; do
@@ -31,8 +31,10 @@ progress() {
     ((status == 0)) || continue
     [[ ! $line =~ ^\[([0-9]+)/([0-9]+)\]\ (Building|Linking)\ (CXX object )?(.*) ]] ||
       count_step "${BASH_REMATCH[1]}" "${BASH_REMATCH[2]}" "${BASH_REMATCH[5]}"
+    [[ $line != FAILED:* ]] || has_failed=yes
     line=''
   done
+  [[ $has_failed || $on_terminal || $percent -lt 100 ]] || printf 'netsplit: %s (100 %%)\n' "$what" >&2
   [[ ! $on_terminal || $total == 0 ]] || printf '\e[K' >&2
 }
 
@@ -56,6 +58,7 @@ show_progress() {
   ((finished)) || by_time=$((100 * now / (now + 1 + total / 7500)))
   ((shown >= percent)) || shown=$percent
   ((shown >= by_time)) || shown=$by_time
+  ((shown < 100)) || shown=99  # ninja counts a step before it reports that the step failed.
   # There is no basis for a time before a tenth is done.
   ((now < 10 || percent < 10)) || left=$((expected - now))
   if ((left >= 90)); then time="$(((left + 30) / 60)) min"

@@ -33,8 +33,8 @@ translate() {  # translate VARIABLE ENGLISH SPANISH
   if [[ $language == es ]]; then printf -v "$1" %s "$3"; else printf -v "$1" %s "$2"; fi
 }
 
-tell() {  # tell ENGLISH SPANISH: prints a message in the user's language.
+tell() {  # tell ENGLISH SPANISH [PATH]: prints a message in the user's language, followed by the unchanged path.
   local message
   translate message "$@"
-  print_text "netsplit: $message" >&2
+  printf 'netsplit: %s\n' "$(print_text "$message")${3:+ $3}" >&2
 }
