@@ -33,10 +33,10 @@ struct @Type@Learns {
   static constexpr std::string_view name = "learns";
   static constexpr std::string_view spanish = "se entera";
   static constexpr Text says{"{node} learns the rumour", "{node} se entera del rumor"};
-  static constexpr Text because{"{teller} told it", "se lo contó {teller}"};
+  static constexpr Text because{"the rumour came from {teller}", "el rumor vino de {teller}"};
   NodeId teller;
   static void fields(Fields<@Type@Learns>& f) {
-    f("teller", &@Type@Learns::teller, {"who told it", "quién lo contó"});
+    f("teller", &@Type@Learns::teller, {"the source of the rumour", "el origen del rumor"});
   }
 };
 
