@@ -33,7 +33,8 @@ TEST_CASE("of two faults the one that made operations fail is blamed") {
   const Folder folder;
   const std::string file = folder.file("outage.json", kOutage);
   const std::string run = call({"run", file}).out;
-  const std::string expected = run.substr(run.find("Expectations"));
+  // The lines after "Messages:" contain the folder's random name, which can contain "gc".
+  const std::string expected = run.substr(0, run.rfind("Messages:")).substr(run.find("Expectations"));
   INFO(run);
   CHECK(has(expected, "«line» began"));
   CHECK_FALSE(has(expected, "gc"));
