@@ -10,7 +10,7 @@ holds() { [[ $1 == *"$2"* ]] || fail "«$2» is missing in «$1»"; }
 
 mkdir -p "$there/bin" "$there/sim/install" "$there/sim/protocols/ping" "$there/gui" "$there/tests/bench"
 cp -- "$sources/netsplit" "$there"
-cp -- "$sources"/sim/install/{*.sh,help.*,own_verbs.es} "$there/sim/install"
+cp -- "$sources"/sim/install/{*.sh,*.awk,help.*,own_verbs.es} "$there/sim/install"
 cp -- "$sources/tests/bench/build_cost.py" "$there/tests/bench"
 touch -- "$there/CMakeLists.txt" "$there/CMakePresets.json" "$there/sim/one.cpp" "$there"/sim/protocols/ping/ping.{c,h}pp
 find "$there" -exec touch -d '1 minute ago' -- {} +
@@ -144,6 +144,12 @@ echo '— a build folder from an earlier version keeps its protocols'
 rm build/release/.first-protocols
 netsplit run ping.json >out
 grep -q '=heartbeat;ping;two_phase$' build/release/CMakeCache.txt || fail 'a protocol was dropped'
+
+echo "— a protocol's name can differ from its folder"
+cp -r -- "$sources/sim/protocols/replicated_register" sim/protocols
+echo '["register"]' >register.json
+netsplit run register.json >out
+grep -q ';replicated_register;' build/release/CMakeCache.txt || fail 'the protocol "register" was overlooked'
 
 echo '— the percentage grows before the first step ends'
 said=$(sleep 3 | cores=2 language=en bash -c '. sim/install/command_line.sh; . sim/install/build_progress.sh

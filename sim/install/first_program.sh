@@ -37,7 +37,7 @@ announce_first_build() {
   touch -- "$started" 2>/dev/null
 }
 
-# The next three functions print one protocol per line.
+# The next three functions print one protocol's folder per line.
 configured_protocols() {
   sed -n 's/^NETSPLIT_FIRST_PROTOCOLS:[A-Z]*=//p' "$builds/release/CMakeCache.txt" 2>/dev/null | tr ';' '\n'
 }
@@ -48,7 +48,7 @@ built_protocols() {  # An earlier version may have built the program without rec
 }
 
 needed_protocols() {  # needed_protocols WORD…: includes the built protocols, so that earlier scenarios need no new build.
-  { built_protocols; names_in "$@"; } | LC_ALL=C sort -u | existing_protocols
+  { built_protocols; names_in "$@"; } | protocol_folders | LC_ALL=C sort
 }
 
 # can_skip_unfinished_build PROTOCOLS: succeeds if a build of other protocols was interrupted or failed, and the program from before
@@ -66,11 +66,9 @@ announce_protocols() {  # announce_protocols PROTOCOLS
     "compilando más protocolos para este escenario: ${added//$'\n'/, }"
 }
 
-existing_protocols() {  # Copies the lines of standard input that are the folder of a protocol.
-  local name
-  while read -r name; do
-    [[ ! -f $here/sim/protocols/$name/$name.hpp ]] || printf '%s\n' "$name"
-  done
+protocol_folders() {  # Prints the folder of each protocol whose name or folder is a line of standard input.
+  awk 'NR == FNR { wanted[$0]; next } $1 in wanted || $2 in wanted { print $1 }' - \
+    <(awk -f "$here/sim/install/protocol_names.awk" "$here"/sim/protocols/*/*.hpp | tr - _)
 }
 
 # names_in WORD…: the words of this command line and of its scenarios that may name a protocol. It adds `heartbeat`, because an

@@ -1,14 +1,13 @@
 # Which protocols and strategies a program has is written down by its build: a function of each, in the order of their
 # names. No self-registering statics, because a linker drops them from a static library.
 
-# write_registry(FILE protocol… [LEFT_OUT protocol…]): make_registry() of these protocols, named as their folders are. A program
+# write_registry(FILE protocol… [LEFT_OUT name…]): make_registry() of these protocols, named as their folders are. A program
 # that has only a part of the protocols knows the names of those that are left out.
 function(write_registry file)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "LEFT_OUT")
   set(declarations "")
   set(additions "")
-  foreach(protocol IN LISTS arg_LEFT_OUT)
-    string(REPLACE "_" "-" name "${protocol}")
+  foreach(name IN LISTS arg_LEFT_OUT)
     string(APPEND additions "  registry.leave_out(\"${name}\");\n")
   endforeach()
   foreach(protocol IN LISTS arg_UNPARSED_ARGUMENTS)

@@ -3,6 +3,7 @@
 #include <set>
 #include <sstream>
 
+#include "sim/node/registry.hpp"
 #include "tests/cli/program.hpp"
 
 #include "tests/support/catch.hpp"
@@ -72,6 +73,20 @@ TEST_CASE("the first program hands its command line on if it meets a protocol th
   const Ended refused = call({"run", typo}, first);
   CHECK(refused.code == 2);
   CHECK(refused.err == call({"run", typo}).err);
+}
+
+TEST_CASE("the first program knows the name of every protocol") {
+  const Folder folder;
+  std::filesystem::permissions(folder.file("netsplit", "#!/bin/sh\necho whole\n"),
+                               std::filesystem::perms::owner_all);
+  const Calling first{.environment = {"NETSPLIT_HOME=" + folder.path()}, .program = NETSPLIT_FIRST_PROGRAM};
+  for (const std::string& name : netsplit::make_registry().names()) {
+    const std::string file =
+        folder.file("one.json", R"({"length": "1s", "nodes": {"n": {"stack": [")" + name + R"("]}}})");
+    const Ended ended = call({"run", file}, first);
+    INFO(name << ": " << ended.err);
+    CHECK((ended.out == "whole\n" || ended.err == call({"run", file}).err));
+  }
 }
 
 TEST_CASE("run ends with 1 when an expectation is not as stated") {
