@@ -75,6 +75,9 @@ for words in 'rnu x.json' 'help rnu' '--ascii rnu'; do
 done
 netsplit ayuda --lang es && fail 'accepted: ayuda'
 holds "$(<err)" '"ayuda" no es un comando'
+holds "$(<err)" 'por ejemplo: ./netsplit run'
+netsplit --help --lang ES && fail 'accepted: --lang ES'
+holds "$(<err)" 'must be en or es'
 [[ ! -e calls ]] || fail 'a mistyped command started a build'
 
 echo '— a first run builds the small program, and says how far the build is'
@@ -122,6 +125,7 @@ find . -exec touch -d '1 minute ago' -- {} +
 touch netsplit_first.breaks
 netsplit run ping.json --lang es --ascii && fail 'a failed build ended well'
 holds "$(<err)" 'compilando los comandos run y why por primera vez. Tardara'
+holds "$(<err)" 'ha fallado'
 rm netsplit_first.breaks
 netsplit run ping.json --lang es >out
 holds "$(<err)" 'continúa la compilación'
@@ -169,6 +173,7 @@ env --default-signal=INT setsid ./netsplit page x.json -o page.html >out 2>err &
 until [[ $(calls 'netsplit_engine$') == 1 ]]; do sleep 0.1; done
 [[ $(<page.html) == 'page --recorded x.json -o page.html' ]] || fail "the page is: $(<page.html)"
 holds "$(<err)" 'about 5 min'
+holds "$(<err)" 'compiling the command page for the first time'
 kill -INT -- "-$!"
 wait "$!" && fail 'an interrupted command ended well'
 [[ $(<page.html) == 'page --recorded x.json -o page.html' ]] || fail "after an interrupt, the page is: $(<page.html)"

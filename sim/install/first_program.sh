@@ -16,15 +16,20 @@ refuse_unknown_command() {
   ! grep -rqsF -- "Command ${command//-/_}_command(" "$here/sim/cli" || return 0
   local word=${command//[[:cntrl:]]/?}
   tell "\"$word\" is not a command. ./netsplit --help lists the commands." \
-    "\"$word\" no es un comando. ./netsplit --help enumera los comandos."
+    "\"$word\" no es un comando. ./netsplit --help --lang es enumera los comandos."
+  tell 'the command comes first, as in: ./netsplit run two-halves --seed 7' \
+    'el comando va al principio, por ejemplo: ./netsplit run two-halves --seed 7 --lang es'
   exit 2
 }
 
-announce_first_build() {
-  [[ ! -x $builds/release/$program ]] || return 0
-  local commands started=$builds/release/.started-$program
-  if [[ $program == netsplit ]]; then translate commands 'all commands' 'todos los comandos'
-  else translate commands 'the commands run and why' 'los comandos run y why'; fi
+announce_first_build() {  # announce_first_build PROGRAM
+  [[ ! -x $builds/release/$1 ]] || return 0
+  local commands started=$builds/release/.started-$1
+  case $1 in
+    netsplit) translate commands 'all commands' 'todos los comandos' ;;
+    netsplit_first) translate commands 'the commands run and why' 'los comandos run y why' ;;
+    *) translate commands "the command $command" "el comando $command" ;;
+  esac
   if [[ -f $started ]]; then
     tell "continuing to compile $commands. The percentage counts only the remaining work." \
       "continúa la compilación de $commands. El porcentaje solo cuenta el trabajo pendiente."
@@ -34,7 +39,7 @@ announce_first_build() {
     "compilando $commands por primera vez. Tardará unos minutos."
   tell 'Ctrl-C is safe: the next call continues the build.' \
     'puede interrumpir con Ctrl-C: la próxima vez, la compilación seguirá donde se quedó.'
-  touch -- "$started" 2>/dev/null
+  { mkdir -p -- "$builds/release" && touch -- "$started"; } 2>/dev/null
 }
 
 # The next three functions print one protocol's folder per line.

@@ -1,8 +1,8 @@
 # Help without a build, for ./netsplit. help.en and help.es beside this file hold the pages that the program prints;
-# tests/stored_help.sh compares and rewrites them. Needs $here, $builds, is_current and command_line.sh.
+# tests/stored_help.sh compares and rewrites them. Needs $here, $builds, die, is_current and command_line.sh.
 
-# Prints the help for $command and exits. Returns if no page is stored for the command or the language. A program that is newer
-# than its sources prints its own help, because its texts may have changed.
+# Prints the help for $command and exits. Returns if no page is stored for the command. A program that is newer than its
+# sources prints its own help, because its texts may have changed.
 answer_help() {
   local text program=netsplit words=(--help --lang "$language")
   [[ ! $ascii || $command == gui ]] || words+=(--ascii)
@@ -16,6 +16,7 @@ answer_help() {
       [[ ! $text ]] || { print_text "$text"; exit 0; } ;;
   esac
   ! is_current release "${program/-/_}" || exec -a "$0" "$builds/release/$program" "${words[@]}"
+  [[ $language =~ ^(en|es)$ ]] || die '--lang must be en or es.'
   text=$(awk -v title="=== $command" '/^=== /{ on = $0 == title; next } on' "$here/sim/install/help.$language" 2>/dev/null)
   [[ ! $text ]] || { print_text "$text"; exit 0; }
 }
