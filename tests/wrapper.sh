@@ -220,7 +220,7 @@ for row in '^base  *1  *[0-9.]*$' '^protocols  *1  *[0-9.]*$' '^setup  *1  *[0-9
   grep -q "$row" <<<"$spent" || fail "no row «$row» in: $spent"
 done
 rm ninja-calls
-[[ $(netsplit bench build ping) =~ ^ping\ +0\.[0-9]\ s.budget:\ 5\ s ]] || fail 'the time of a protocol is missing'
+[[ $(netsplit bench build ping --lang es) =~ ^ping\ +0\.[0-9]\ s\ +within\ budget.budget:\ 5\ s ]] || fail 'the time of a protocol is missing'
 holds "$(<ninja-calls)" cmake_pch.hxx.cxx.o
 sed -i 's/^BUDGET_SECONDS = .*/BUDGET_SECONDS = -1/' tests/bench/build_cost.py
 holds "$(netsplit bench build ping)" 's  over budget'

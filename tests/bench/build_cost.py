@@ -5,6 +5,7 @@ Compiles each unit once, without a compiler cache, and prints the sum for each n
 compiles the sources of each protocol as one unit instead. It builds only the precompiled headers.
 """
 
+import argparse
 import difflib
 import os
 import re
@@ -102,14 +103,18 @@ def measure_protocols(build: Path, names: list[str]) -> None:
             unit = Path(there, f"{folder.name}.cpp")
             unit.write_text("".join(f'#include "{source}"\n' for source in sorted(folder.glob("*.cpp"))))
             spent = round(seconds(build, command, unit), 1)
-            verdict = "  over budget" if spent > BUDGET_SECONDS else ""
+            verdict = "  over budget" if spent > BUDGET_SECONDS else "  within budget"
             print(f"{name:24}{spent:6.1f} s{verdict}", flush=True)
-    print(f"budget: {BUDGET_SECONDS} s for a protocol (docs/working-on-netsplit.md)")
+    print(f"budget: {BUDGET_SECONDS} s of processor time for a protocol (docs/working-on-netsplit.md)")
 
 
 if __name__ == "__main__":
     signal.signal(signal.SIGPIPE, signal.SIG_DFL)  # `| head` must not cause a traceback.
-    if len(sys.argv) > 2:
-        measure_protocols(Path(sys.argv[1]), sys.argv[2:])
+    parser = argparse.ArgumentParser(prog="netsplit bench build", usage="./netsplit bench build [NAME...]")
+    parser.add_argument("names", nargs="*", default=[])
+    parser.add_argument("--lang")  # ./netsplit uses it for its own messages.
+    options = parser.parse_intermixed_args(sys.argv[2:])
+    if options.names:
+        measure_protocols(Path(sys.argv[1]), options.names)
     else:
         measure_program(Path(sys.argv[1]))
