@@ -53,7 +53,7 @@ struct @Type@ {
   struct Config {
     Duration interval = std::chrono::seconds{1};
     static void fields(Fields<Config>& f) {
-      f("interval", &Config::interval, {"time between two tellings", "tiempo entre dos avisos"})
+      f("interval", &Config::interval, {"time between two messages", "tiempo entre dos avisos"})
           .at_least(std::chrono::milliseconds{1});
     }
   };
