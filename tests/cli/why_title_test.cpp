@@ -7,8 +7,7 @@
 
 #ifdef NETSPLIT_PROGRAM
 
-using netsplit::tests::call;
-using netsplit::tests::Folder;
+using namespace netsplit::tests;
 
 namespace {
 
