@@ -16,9 +16,17 @@ function(compile_quickly)
   use_precompiled(simulation ${ARGN})
 endfunction()
 
-list(FILTER support_sources EXCLUDE REGEX "/(main|scenario_builder)\\.cpp$")
+list(FILTER support_sources EXCLUDE REGEX "/(main|paths|scenario_builder)\\.cpp$")
 add_library(netsplit_scenario_builder OBJECT EXCLUDE_FROM_ALL support/scenario_builder.cpp)
 target_link_libraries(netsplit_scenario_builder PRIVATE netsplit_flags fmt::fmt)
+
+# Only this source contains absolute paths. A clone at another path finds all other objects in the compiler cache.
+foreach(target netsplit_paths netsplit_program_paths)
+  add_library(${target} STATIC EXCLUDE_FROM_ALL support/paths.cpp)
+  target_link_libraries(${target} PRIVATE netsplit_flags)
+  target_compile_definitions(${target} PRIVATE NETSPLIT_SOURCE_DIR="${PROJECT_SOURCE_DIR}" NETSPLIT_BUILD_DIR="${PROJECT_BINARY_DIR}")
+endforeach()
+target_compile_definitions(netsplit_program_paths PRIVATE NETSPLIT_STARTS_PROGRAMS NETSPLIT_HAS_WINDOW=$<BOOL:${NETSPLIT_GUI}>)
 
 if(NETSPLIT_BENCH AND bench_sources)
   # A build with tests only checks that the benchmarks compile. `./netsplit bench` measures with the release build.
@@ -38,8 +46,7 @@ if(NETSPLIT_BENCH AND NETSPLIT_GUI)
   if(NOT NETSPLIT_TESTS)
     set_target_properties(netsplit_gui_bench PROPERTIES EXCLUDE_FROM_ALL ON)
   endif()
-  target_link_libraries(netsplit_gui_bench PRIVATE netsplit_gui_window)
-  target_compile_definitions(netsplit_gui_bench PRIVATE NETSPLIT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+  target_link_libraries(netsplit_gui_bench PRIVATE netsplit_gui_window netsplit_paths)
 endif()
 
 if(NETSPLIT_FUZZ)
@@ -72,13 +79,12 @@ target_link_libraries(netsplit_test_main PRIVATE netsplit_flags Catch2::Catch2)
 target_compile_options(netsplit_test_main PRIVATE ${least_optimised})
 add_executable(netsplit_tests ${test_sources} ${support_sources} $<TARGET_OBJECTS:netsplit_test_main>
                               $<TARGET_OBJECTS:netsplit_scenario_builder>)
-target_link_libraries(netsplit_tests PRIVATE netsplit_gui_model netsplit_lib nlohmann_json::nlohmann_json)
+target_link_libraries(netsplit_tests PRIVATE netsplit_program_paths netsplit_gui_model netsplit_lib nlohmann_json::nlohmann_json)
 if(TARGET Catch2::Catch2WithMain)
   target_link_libraries(netsplit_tests PRIVATE Catch2::Catch2WithMain)
 else()
   target_link_libraries(netsplit_tests PRIVATE Catch2::Catch2)
 endif()
-target_compile_definitions(netsplit_tests PRIVATE NETSPLIT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 compile_quickly(netsplit_tests)
 # Each unit needs several seconds for its headers, so small folders share one. If two files of a unit define the same name, rename
 # one of them.
@@ -105,9 +111,6 @@ add_executable(netsplit_failing $<TARGET_OBJECTS:netsplit_cli> cli/failing/regis
 target_link_libraries(netsplit_failing PRIVATE netsplit_lib)
 compile_quickly(netsplit_failing)
 add_dependencies(netsplit_tests netsplit netsplit_first netsplit_page netsplit_failing)
-target_compile_definitions(netsplit_tests PRIVATE NETSPLIT_PROGRAM="$<TARGET_FILE:netsplit>"
-                                                  NETSPLIT_FIRST_PROGRAM="$<TARGET_FILE:netsplit_first>"
-                                                  NETSPLIT_FAILING_PROGRAM="$<TARGET_FILE:netsplit_failing>")
 
 # One CTest test a folder, so that the closing line counts something a reader knows. Catch2 names
 # the files as tags; ~[.] leaves out what a test file hides on purpose.
@@ -128,16 +131,12 @@ endforeach()
 
 # The window itself, on Qt's offscreen platform.
 if(NETSPLIT_GUI)
-  target_compile_definitions(netsplit_tests PRIVATE NETSPLIT_GUI_PROGRAM="$<TARGET_FILE:netsplit_gui>")
   add_dependencies(netsplit_tests netsplit_gui)
   find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
   file(GLOB window_tests CONFIGURE_DEPENDS "gui/window/*.cpp")
   add_executable(netsplit_gui_tests ${window_tests} $<TARGET_OBJECTS:netsplit_gui_window>
                                     $<TARGET_OBJECTS:netsplit_scenario_builder>)
-  target_link_libraries(netsplit_gui_tests PRIVATE netsplit_gui_window Qt6::Test Catch2::Catch2)
-  target_compile_definitions(netsplit_gui_tests PRIVATE NETSPLIT_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
-                                                        NETSPLIT_PROGRAM="$<TARGET_FILE:netsplit>"
-                                                        NETSPLIT_GUI_PROGRAM="$<TARGET_FILE:netsplit_gui>")
+  target_link_libraries(netsplit_gui_tests PRIVATE netsplit_gui_window netsplit_program_paths Qt6::Test Catch2::Catch2)
   target_compile_options(netsplit_gui_tests PRIVATE ${least_optimised})
   add_dependencies(netsplit_gui_tests netsplit netsplit_gui)
   if(NETSPLIT_UNITY)
@@ -150,13 +149,12 @@ if(NETSPLIT_GUI)
   # The page of a replay, in a headless Chromium. It needs the browser and its driver, and no Qt.
   file(GLOB replay_tests CONFIGURE_DEPENDS "gui/replay/*.cpp")
   add_executable(netsplit_replay_tests ${replay_tests} $<TARGET_OBJECTS:netsplit_test_main>)
-  target_link_libraries(netsplit_replay_tests PRIVATE netsplit_gui_model)
+  target_link_libraries(netsplit_replay_tests PRIVATE netsplit_gui_model netsplit_paths)
   if(TARGET Catch2::Catch2WithMain)
     target_link_libraries(netsplit_replay_tests PRIVATE Catch2::Catch2WithMain)
   else()
     target_link_libraries(netsplit_replay_tests PRIVATE Catch2::Catch2)
   endif()
-  target_compile_definitions(netsplit_replay_tests PRIVATE NETSPLIT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
   compile_quickly(netsplit_replay_tests)
   set_target_properties(netsplit_replay_tests PROPERTIES UNITY_BUILD ${NETSPLIT_UNITY} UNITY_BUILD_BATCH_SIZE 0)
   add_test(NAME replay COMMAND netsplit_replay_tests --warn NoAssertions WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")

@@ -13,6 +13,7 @@
 #include "tests/batch/batches.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::tests;
@@ -311,9 +312,8 @@ TEST_CASE("advice that all groups share names none of them, and counts those who
   CHECK(begins(lines[0], "warning: 3s: split-brain: stable-after 3 s is short for 5 members: "));
 }
 
-#ifdef NETSPLIT_PROGRAM
 TEST_CASE("of a live cluster's short pause the answer is the duration that kills nobody") {
-  const std::string members = NETSPLIT_SOURCE_DIR "/tests/data/members/a.json";
+  const std::string members = source_dir() + "/tests/data/members/a.json";
   const Ended ended =
       call({"compare", "--members", members, "--splits", "short-pause,zone-dies", "--strategies",
             "keep-majority,keep-oldest", "--over", "stable-after=7s,20s", "--seeds", "1..3", "--lang", "en"});
@@ -322,4 +322,3 @@ TEST_CASE("of a live cluster's short pause the answer is the duration that kills
   // What is said of the split has to be true of each duration.
   CHECK_FALSE(has(ended.out, "shorter than stable-after"));
 }
-#endif

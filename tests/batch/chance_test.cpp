@@ -11,6 +11,7 @@
 #include "sim/scenario/reader.hpp"
 #include "tests/batch/batches.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 namespace {
 
@@ -18,7 +19,7 @@ using namespace netsplit;
 using namespace netsplit::tests;
 
 std::string crash_or_cut() {
-  std::ifstream file(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/studies/crash-or-cut.json");
+  std::ifstream file(source_dir() + "/scenarios/studies/crash-or-cut.json");
   return {std::istreambuf_iterator<char>(file), {}};
 }
 

@@ -11,6 +11,7 @@
 #include "tests/batch/batches.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::tests;
@@ -19,7 +20,7 @@ namespace stored_test {
 namespace {
 
 /// Twelve runs of two scenarios, written by the first released version: format 1.
-const std::string kFormat1 = NETSPLIT_SOURCE_DIR "/tests/compat/052c42f/stored/results.sqlite";
+const std::string kFormat1 = source_dir() + "/tests/compat/052c42f/stored/results.sqlite";
 
 std::string copy_of(const std::string& file, const Folder& folder) {
   std::string path = folder / "copy.sqlite";

@@ -11,6 +11,7 @@
 #include "sim/scenario/language.hpp"
 #include "sim/scenario/problem.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 namespace claim_language_test {
 
@@ -19,7 +20,7 @@ using namespace netsplit;
 namespace {
 
 std::string text_of(const std::string& path) {
-  std::ifstream in(std::string(NETSPLIT_SOURCE_DIR) + "/" + path);
+  std::ifstream in(netsplit::tests::source_dir() + "/" + path);
   return {std::istreambuf_iterator<char>(in), {}};
 }
 

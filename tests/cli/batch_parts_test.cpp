@@ -15,8 +15,6 @@
 using namespace netsplit;
 using namespace netsplit::tests;
 
-#ifdef NETSPLIT_PROGRAM
-
 TEST_CASE("parts of a plan that needs no other file are run, watched and merged") {
   const Folder folder;
   const std::string scenario = folder.file("cut.json", drawn_cut()), plan = folder / "plan.sqlite",
@@ -207,5 +205,3 @@ TEST_CASE("a part is watched while it is being written") {
   kill(pid, SIGINT);
   CHECK(finish(folder, pid).code == 130);
 }
-
-#endif

@@ -11,11 +11,10 @@
 #include "tests/batch/batches.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::tests;
-
-#ifdef NETSPLIT_PROGRAM
 
 namespace {
 
@@ -243,7 +242,7 @@ TEST_CASE("a batch that was ended early is shown to who may only read it, and no
   // Who may do everything becomes nobody, for whom permissions count.
   const std::string as = geteuid() == 0 ? "setpriv --reuid=65534 --regid=65534 --clear-groups " : "";
   const std::string command =
-      as + "'" NETSPLIT_PROGRAM "' compare '" + path + "' >'" + (folder / "shown") + "' 2>&1";
+      as + "'" + program_path() + "' compare '" + path + "' >'" + (folder / "shown") + "' 2>&1";
   CHECK(std::system(command.c_str()) == 0);
   const std::string with_log = text_of(folder / "shown");
   INFO(with_log);
@@ -287,7 +286,7 @@ TEST_CASE("a run that fails a CHECK is a row with the command that repeats it") 
 }
 )");
   const Ended ended = call({"batch", scenario, "--seeds", "4..6", "-o", folder / "r.sqlite"},
-                           {.program = NETSPLIT_FAILING_PROGRAM});
+                           {.program = program_path("tests/netsplit_failing")});
   INFO(ended.out << ended.err);
   CHECK(ended.code == 4);
   CHECK(has(ended.out, "3 of 3 runs crashed"));
@@ -299,5 +298,3 @@ TEST_CASE("a run that fails a CHECK is a row with the command that repeats it") 
             .getInt() == 3);
   CHECK(db.execAndGet("SELECT \"messages.sent\" IS NULL FROM runs WHERE id = 0").getInt() == 1);
 }
-
-#endif

@@ -10,8 +10,6 @@
 
 using namespace netsplit::tests;
 
-#ifdef NETSPLIT_PROGRAM
-
 namespace {
 
 /// Five nodes whose entities have a journal; `disk` runs on the side of a and b.
@@ -106,5 +104,3 @@ TEST_CASE("a fault without which an expectation fails as well is not blamed") {
   CHECK(has(run, "Meanwhile: "));
   CHECK_FALSE(has(run.substr(run.find("Expectations")), "«cut»"));
 }
-
-#endif

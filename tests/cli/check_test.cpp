@@ -1,10 +1,9 @@
 #include "tests/cli/program.hpp"
 
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit::tests;
-
-#ifdef NETSPLIT_PROGRAM
 
 TEST_CASE("check runs the base and every variant, and lists nothing if all is as expected") {
   const Folder folder;
@@ -58,8 +57,7 @@ TEST_CASE("nothing checked is not passed") {
   const std::string empty = folder.file("empty.json", "[]");
   for (const std::vector<std::string>& command : std::vector<std::vector<std::string>>{
            {"verify", "--golden", folder.file("empty.tsv", "# file\n")},
-           {"verify", "--golden", std::string(NETSPLIT_SOURCE_DIR) + "/tests/golden/scenarios.tsv", "--seeds",
-            "0"},
+           {"verify", "--golden", source_dir() + "/tests/golden/scenarios.tsv", "--seeds", "0"},
            {"conform", empty},
            {"validate", empty}}) {
     const Ended ended = call(command);
@@ -160,7 +158,7 @@ TEST_CASE("a CI shows each file as a class in the package of its folder") {
 }
 
 TEST_CASE("each file of the corpus of bad input is refused with a message, and nothing is run") {
-  for (const auto& entry : std::filesystem::directory_iterator(NETSPLIT_SOURCE_DIR "/tests/data/corpus")) {
+  for (const auto& entry : std::filesystem::directory_iterator(source_dir() + "/tests/data/corpus")) {
     if (entry.path().extension() != ".json") continue;
     const Ended ended = call({"run", entry.path().string()});
     INFO(entry.path().string() << "\n" << ended.err);
@@ -169,5 +167,3 @@ TEST_CASE("each file of the corpus of bad input is refused with a message, and n
     CHECK(has(ended.err, entry.path().filename().string()));
   }
 }
-
-#endif

@@ -10,14 +10,13 @@
 #include "tests/cli/program.hpp"
 
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit::tests;
 
-#ifdef NETSPLIT_PROGRAM
-
 namespace {
 
-const std::string kData = std::string(NETSPLIT_SOURCE_DIR) + "/tests/data/";
+const std::string kData = source_dir() + "/tests/data/";
 
 }  // namespace
 
@@ -183,5 +182,3 @@ TEST_CASE("conform names the cases that fail, and ends with 1") {
   CHECK(call({"conform", folder.file("empty.json", "{}")}).code == 2);
   CHECK(call({"conform", folder.file("broken.json", "{")}).code == 2);
 }
-
-#endif

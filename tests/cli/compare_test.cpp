@@ -8,10 +8,9 @@
 #include "tests/batch/batches.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit::tests;
-
-#ifdef NETSPLIT_PROGRAM
 
 namespace {
 
@@ -72,9 +71,9 @@ TEST_CASE("compare ranks the choices within each condition, and never the condit
 }
 
 TEST_CASE("compare prefers the fix of a lesson to the failure that the lesson expects") {
-  const Ended ended = call({"compare", NETSPLIT_SOURCE_DIR "/scenarios/fallacies/1-reliable.json",
-                            "--variant", "base", "--variant", "retry", "--variant", "retry, idempotent",
-                            "--variant", "if it were true", "--seeds", "1..12"});
+  const Ended ended = call({"compare", source_dir() + "/scenarios/fallacies/1-reliable.json", "--variant",
+                            "base", "--variant", "retry", "--variant", "retry, idempotent", "--variant",
+                            "if it were true", "--seeds", "1..12"});
   INFO(ended.out << ended.err);
   CHECK(begins(ended.out, "Use “retry, idempotent” for this scenario."));
   CHECK(has(ended.out, "because the conditions differ: “if it were true”."));
@@ -82,7 +81,7 @@ TEST_CASE("compare prefers the fix of a lesson to the failure that the lesson ex
 
 TEST_CASE("with few seeds, a short latency does not win over an expectation that always fails") {
   const auto answer = [](const char* seeds) {
-    return call({"compare", NETSPLIT_SOURCE_DIR "/scenarios/fallacies/4-secure.json", "--over",
+    return call({"compare", source_dir() + "/scenarios/fallacies/4-secure.json", "--over",
                  "protection=none,tls", "--seeds", seeds})
         .out;
   };
@@ -91,15 +90,15 @@ TEST_CASE("with few seeds, a short latency does not win over an expectation that
 }
 
 TEST_CASE("five failures in twenty runs do not make the faster timeout win") {
-  const Ended ended = call(
-      {"compare", NETSPLIT_SOURCE_DIR "/docs/tutorial.json", "--over", "timeout=3s,4s", "--seeds", "1..20"});
+  const Ended ended =
+      call({"compare", source_dir() + "/docs/tutorial.json", "--over", "timeout=3s,4s", "--seeds", "1..20"});
   INFO(ended.out << ended.err);
   CHECK(begins(ended.out, "No recommendation."));
 }
 
 TEST_CASE("a faster variant of a cluster does not win if it fails an expectation") {
-  const Ended ended = call({"compare", NETSPLIT_SOURCE_DIR "/scenarios/sharding/5-persisted.json",
-                            "--variant", "base", "--variant", "nothing written down", "--seeds", "1..10"});
+  const Ended ended = call({"compare", source_dir() + "/scenarios/sharding/5-persisted.json", "--variant",
+                            "base", "--variant", "nothing written down", "--seeds", "1..10"});
   INFO(ended.out << ended.err);
   CHECK_FALSE(begins(ended.out, "Use “nothing written down”"));
   CHECK(has(ended.out, "“remembers”"));
@@ -107,8 +106,8 @@ TEST_CASE("a faster variant of a cluster does not win if it fails an expectation
 
 TEST_CASE("the answer about all strategies fits a page in both languages") {
   for (const char* language : {"en", "es"}) {
-    const Ended ended = call({"compare", NETSPLIT_SOURCE_DIR "/scenarios/arena/3-2.json", "--strategies",
-                              "all", "--seeds", "1..3", "--lang", language});
+    const Ended ended = call({"compare", source_dir() + "/scenarios/arena/3-2.json", "--strategies", "all",
+                              "--seeds", "1..3", "--lang", language});
     INFO(ended.out << ended.err);
     CHECK(begins(ended.out, "Use keep-oldest "));
     CHECK(std::count(ended.out.begin(), ended.out.end(), '\n') <= 32);
@@ -165,8 +164,8 @@ TEST_CASE("compare refuses a column that a run has many values of, beside one th
 }
 
 TEST_CASE("compare judges by the statistics that the scenario's expectations limit") {
-  const Ended ended = call({"compare", NETSPLIT_SOURCE_DIR "/scenarios/actors/bulkhead.json", "--variant",
-                            "base", "--variant", "one dispatcher", "--seeds", "1..5", "--details"});
+  const Ended ended = call({"compare", source_dir() + "/scenarios/actors/bulkhead.json", "--variant", "base",
+                            "--variant", "one dispatcher", "--seeds", "1..5", "--details"});
   INFO(ended.out << ended.err);
   REQUIRE(ended.code == 0);
   // Payments and reports share a history, and its latency knows only what was answered.
@@ -259,7 +258,7 @@ TEST_CASE("several scenarios give a matrix of one value a cell") {
 }
 
 TEST_CASE("the matrix marks where a bad property held, and shows how many nodes are left if that differs") {
-  const std::string scenarios = NETSPLIT_SOURCE_DIR "/scenarios/netsplits/";
+  const std::string scenarios = source_dir() + "/scenarios/netsplits/";
   const Ended bad =
       call({"compare", scenarios + "two-halves.json", scenarios + "bridge.json", "--seeds", "1..2"});
   INFO(bad.out << bad.err);
@@ -279,7 +278,7 @@ TEST_CASE("the matrix marks where a bad property held, and shows how many nodes 
 }
 
 TEST_CASE("what stands above a matrix keeps to a hundred columns, its marks whole") {
-  const std::string scenarios = NETSPLIT_SOURCE_DIR "/scenarios/netsplits/";
+  const std::string scenarios = source_dir() + "/scenarios/netsplits/";
   for (const std::string language : {"en", "es"}) {
     const Ended ended = call({"compare", scenarios + "two-halves.json", scenarios + "bridge.json", "--seeds",
                               "1..2", "--lang", language});
@@ -301,7 +300,7 @@ TEST_CASE("what stands above a matrix keeps to a hundred columns, its marks whol
 
 TEST_CASE(
     "a comparison of strategies says when each decided, whom it killed, and who never had two clusters") {
-  const std::string arena = NETSPLIT_SOURCE_DIR "/scenarios/arena/";
+  const std::string arena = source_dir() + "/scenarios/arena/";
   const std::vector<std::string> flags = {"--strategies", "keep-majority,auto-down,none", "--seeds", "1..2",
                                           "--details"};
   std::vector<std::string> one = {"compare", arena + "3-2.json"},
@@ -320,7 +319,7 @@ TEST_CASE(
 }
 
 TEST_CASE("the terminal and the files of compare give the same answer, which is never harm or waiting") {
-  const std::string scenario = NETSPLIT_SOURCE_DIR "/scenarios/arena/3-2.json";
+  const std::string scenario = source_dir() + "/scenarios/arena/3-2.json";
   const Folder folder;
   const Ended ended = call({"compare", scenario, "--strategies", "none,auto-down,keep-oldest", "--seeds",
                             "1..3", "--out", folder / "o"});
@@ -338,7 +337,7 @@ TEST_CASE("the terminal and the files of compare give the same answer, which is 
     CHECK(has(text, "With none, an operator must decide"));
   }
   const Ended matrix =
-      call({"compare", scenario, NETSPLIT_SOURCE_DIR "/scenarios/arena/1-1-1.json", "--strategies",
+      call({"compare", scenario, source_dir() + "/scenarios/arena/1-1-1.json", "--strategies",
             "keep-majority,keep-oldest,none", "--seeds", "1..3", "--lang", "es"});
   INFO(matrix.out << matrix.err);
   CHECK(has(matrix.out, "\nejecuciones buenas "));
@@ -348,7 +347,7 @@ TEST_CASE("the terminal and the files of compare give the same answer, which is 
 
 TEST_CASE("compare warns of a setting once, as run does, and does not recommend it") {
   const Ended ended =
-      call({"compare", NETSPLIT_SOURCE_DIR "/scenarios/arena/3-2.json", "--over", "stable-after=1s,3s,7s,20s",
+      call({"compare", source_dir() + "/scenarios/arena/3-2.json", "--over", "stable-after=1s,3s,7s,20s",
             "--set", "strategy=keep-oldest", "--seeds", "1..4", "--details"});
   INFO(ended.out << ended.err);
   CHECK(has(ended.out, "\nwarning: 1s: split-brain of member: stable-after 1 s is short for 5 members"));
@@ -362,9 +361,9 @@ TEST_CASE("compare warns of a setting once, as run does, and does not recommend 
 }
 
 TEST_CASE("a metric that takes time to find out is measured when a column asks for it") {
-  const std::vector<std::string> words = {
-      "compare",   NETSPLIT_SOURCE_DIR "/scenarios/netsplits/two-halves.json", "--seeds", "1..2",
-      "--columns", "register.linearizable,reads.stale,p99(network.wait)"};
+  const std::vector<std::string> words = {"compare",   source_dir() + "/scenarios/netsplits/two-halves.json",
+                                          "--seeds",   "1..2",
+                                          "--columns", "register.linearizable,reads.stale,p99(network.wait)"};
   const Ended ended = call(words);
   INFO(ended.out << ended.err);
   CHECK(ended.code == 0);
@@ -414,5 +413,3 @@ TEST_CASE("a file whose variant is called base is refused with the fix, by compa
         "/variants/base: \"base\" already means the scenario without a variant. Give this variant another name."));
   }
 }
-
-#endif

@@ -2,8 +2,7 @@
 
 #include "tests/cli/small_course.hpp"
 #include "tests/support/catch.hpp"
-
-#ifdef NETSPLIT_PROGRAM
+#include "tests/support/paths.hpp"
 
 using namespace netsplit::tests;
 
@@ -15,7 +14,7 @@ struct Classroom {
   Ended ask(const std::vector<std::string>& words, const std::string& input = {}) const {
     return call(words, {.input = input,
                         .from = folder.path(),
-                        .environment = {"HOME=" + folder.path(), "NETSPLIT_HOME=" NETSPLIT_SOURCE_DIR}});
+                        .environment = {"HOME=" + folder.path(), "NETSPLIT_HOME=" + source_dir()}});
   }
   Folder folder;
 };
@@ -113,7 +112,7 @@ TEST_CASE("describe lists the params that a lesson can set") {
 
 TEST_CASE("the exercises that docs/courses.md shows pass the check") {
   const Classroom room;
-  const std::string page = text_of(NETSPLIT_SOURCE_DIR "/docs/courses.md"), begin = "\n\"exercise\": {";
+  const std::string page = text_of(source_dir() + "/docs/courses.md"), begin = "\n\"exercise\": {";
   std::size_t found = 0;
   for (auto at = page.find(begin); at != std::string::npos; at = page.find(begin, at + 1), ++found) {
     room.folder.file("own/course.json", R"({"lessons": [{"scenario": "lessons/scale-out",)" +
@@ -173,13 +172,11 @@ TEST_CASE("every question, exercise and figure of the shipped course holds, and 
   CHECK(checked.err.empty());
   CHECK(checked.code == 0);
   INFO("write it again: ./netsplit course distributed-systems --claims --lang en > docs/course.md");
-  const Ended claims = call({"course", "distributed-systems", "--claims"},
-                            {.environment = {"NETSPLIT_HOME=" NETSPLIT_SOURCE_DIR}});
-  CHECK((claims.out == text_of(NETSPLIT_SOURCE_DIR "/docs/course.md")));
+  const Ended claims =
+      call({"course", "distributed-systems", "--claims"}, {.environment = {"NETSPLIT_HOME=" + source_dir()}});
+  CHECK((claims.out == text_of(source_dir() + "/docs/course.md")));
   INFO("and with --lang es > docs/es/afirmaciones.md");
   const Ended spanish = call({"course", "distributed-systems", "--claims", "--lang", "es"},
-                             {.environment = {"NETSPLIT_HOME=" NETSPLIT_SOURCE_DIR}});
-  CHECK((spanish.out == text_of(NETSPLIT_SOURCE_DIR "/docs/es/afirmaciones.md")));
+                             {.environment = {"NETSPLIT_HOME=" + source_dir()}});
+  CHECK((spanish.out == text_of(source_dir() + "/docs/es/afirmaciones.md")));
 }
-
-#endif

@@ -4,10 +4,11 @@
 
 #include "tests/cli/program.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 TEST_CASE("a report has one line for a command that repeats many times") {
   const std::string report = netsplit::tests::unwrapped(
-      netsplit::tests::call({"run", NETSPLIT_SOURCE_DIR "/tests/data/erlang/hol_base.json"}).out);
+      netsplit::tests::call({"run", netsplit::tests::source_dir() + "/tests/data/erlang/hol_base.json"}).out);
   CHECK(report.find("(every 100 ms, 200 times)") != std::string::npos);
   CHECK(report.find("small on n1 sends") == report.rfind("small on n1 sends"));
 }
@@ -29,7 +30,7 @@ TEST_CASE("why names the large message that kept a connection silent, also if no
 TEST_CASE("beam behaves as real Erlang nodes did in 33 experiments, under 20 seeds") {
   for (int seed = 1; seed <= 20; ++seed) {
     const netsplit::tests::Ended ended = netsplit::tests::call(
-        {"check", NETSPLIT_SOURCE_DIR "/tests/data/erlang", "--seed", fmt::format("{}", seed)});
+        {"check", netsplit::tests::source_dir() + "/tests/data/erlang", "--seed", fmt::format("{}", seed)});
     INFO("seed " << seed << "\n" << ended.out << ended.err);
     CHECK(ended.code == 0);
     CHECK(ended.out.find("43 runs of 33 scenarios") != std::string::npos);

@@ -7,8 +7,6 @@
 #include "tests/cli/program.hpp"
 #include "tests/support/catch.hpp"
 
-#ifdef NETSPLIT_PROGRAM
-
 namespace exports_test {
 namespace {
 
@@ -107,5 +105,3 @@ TEST_CASE(
 }
 
 }  // namespace exports_test
-
-#endif

@@ -6,13 +6,9 @@
 
 using namespace netsplit::tests;
 
-#ifdef NETSPLIT_PROGRAM
-
 TEST_CASE("help VERB is VERB --help") {
   CHECK(call({"help", "run"}).out == call({"run", "--help"}).out);
   CHECK(call({"--lang", "es", "help", "why"}).out == call({"why", "--help", "--lang", "es"}).out);
   CHECK(call({"help", "help"}).out == call({"--help"}).out);
   CHECK(has(call({"help", "rnu"}).err, "Did you mean run?"));
 }
-
-#endif

@@ -14,8 +14,6 @@
 using namespace netsplit;
 using namespace netsplit::tests;
 
-#ifdef NETSPLIT_PROGRAM
-
 namespace {
 
 /// Two clusters under auto-down, in a folder.
@@ -128,5 +126,3 @@ TEST_CASE("Ctrl-C ends a hunt cleanly") {
   CHECK(has(ended.err, "interrupted after"));
   CHECK_FALSE(std::filesystem::exists(small));
 }
-
-#endif

@@ -7,14 +7,13 @@
 
 #include "tests/cli/program.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit::tests;
 
-#ifdef NETSPLIT_PROGRAM
-
 TEST_CASE("list without a word shows each list with its size and a name that it has") {
   Calling calling;
-  calling.environment = {std::string("NETSPLIT_HOME=") + NETSPLIT_SOURCE_DIR};
+  calling.environment = {"NETSPLIT_HOME=" + source_dir()};
   std::istringstream lines(call({"list"}, calling).out);
   std::string line;
   std::getline(lines, line);
@@ -46,7 +45,7 @@ TEST_CASE("list leaves what has a text in its name or sentence") {
 TEST_CASE("list finds scenarios in both languages, and by words of the field that they do not say") {
   const auto found = [](const char* text, const char* language) {
     Calling calling;
-    calling.environment = {std::string("NETSPLIT_HOME=") + NETSPLIT_SOURCE_DIR};
+    calling.environment = {"NETSPLIT_HOME=" + source_dir()};
     return call({"list", "scenarios", text, "--names", "--lang", language}, calling).out;
   };
   for (const char* text : {"split brain", "cerebro dividido", "particion"}) {
@@ -70,7 +69,7 @@ TEST_CASE("list finds scenarios in both languages, and by words of the field tha
 
 TEST_CASE("list finds scenarios by the words of a course, with the best one first") {
   Calling calling;
-  calling.environment = {std::string("NETSPLIT_HOME=") + NETSPLIT_SOURCE_DIR};
+  calling.environment = {"NETSPLIT_HOME=" + source_dir()};
   const auto found = [&](const char* text) {
     return call({"list", "scenarios", text, "--names"}, calling).out;
   };
@@ -106,7 +105,7 @@ TEST_CASE("scenarios are found by their short names, and misspelled names lead t
   const Folder folder;
   Calling calling;
   calling.from = folder.path();
-  calling.environment = {std::string("NETSPLIT_HOME=") + NETSPLIT_SOURCE_DIR};
+  calling.environment = {"NETSPLIT_HOME=" + source_dir()};
   const auto describe = [&](const std::string& name) { return call({"describe", name}, calling); };
   const std::string expected = describe("netsplits/two-halves").out;
   REQUIRE(has(expected, "two halves"));
@@ -132,5 +131,3 @@ TEST_CASE("scenarios are found by their short names, and misspelled names lead t
   folder.file("two-halves.json", small_scenario());
   for (const char* name : {"two-halves", "two-halves.json"}) CHECK(has(describe(name).out, "small"));
 }
-
-#endif

@@ -7,14 +7,13 @@
 #include "tests/cli/program.hpp"
 
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit::tests;
 
-#ifdef NETSPLIT_PROGRAM
-
 namespace {
 
-const std::string kAnswer = std::string(NETSPLIT_SOURCE_DIR) + "/tests/data/members/a.json";
+const std::string kAnswer = source_dir() + "/tests/data/members/a.json";
 
 /// The line that begins so, without that beginning; empty if there is none.
 std::string line_after(const std::string& text, const std::string& beginning) {
@@ -152,5 +151,3 @@ TEST_CASE("compare --members refuses what it cannot use, and prints nothing") {
   refused({"run", kAnswer + "#bridg"}, "Did you mean bridge?");
   refused({"run", folder / "none.json#bridge"}, "none.json");
 }
-
-#endif  // NETSPLIT_PROGRAM

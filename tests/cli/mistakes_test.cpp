@@ -10,10 +10,9 @@
 
 #include "tests/cli/program.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit::tests;
-
-#ifdef NETSPLIT_PROGRAM
 
 namespace mistakes_test {
 
@@ -32,7 +31,7 @@ std::string scenario_with(const std::string& protocol) {
 /// Kills the program after a minute. Its exit code is then 137.
 Ended call_within_a_minute(std::vector<std::string> words) {
   words.insert(words.begin(), {"-s", "KILL", "60", "/bin/bash", "-c", "exec -a ./netsplit \"$0\" \"$@\"",
-                               NETSPLIT_FAILING_PROGRAM});
+                               program_path("tests/netsplit_failing")});
   return call(words, {.program = "/usr/bin/timeout"});
 }
 
@@ -87,9 +86,9 @@ Ended interrupted(const std::string& protocol, int signal) {
   const Folder folder;
   const std::string trace = folder / "trace";
   REQUIRE(mkfifo(trace.c_str(), 0600) == 0);
-  const pid_t pid = start(
-      folder, {"run", folder.file("m.json", scenario_with(protocol)), "--trace", trace},
-      {.environment = {"NETSPLIT_TEST_BEGUN=" + folder / "begun"}, .program = NETSPLIT_FAILING_PROGRAM});
+  const pid_t pid = start(folder, {"run", folder.file("m.json", scenario_with(protocol)), "--trace", trace},
+                          {.environment = {"NETSPLIT_TEST_BEGUN=" + folder / "begun"},
+                           .program = program_path("tests/netsplit_failing")});
   REQUIRE(pid > 0);
   // The program opens it when the run begins.
   std::ifstream lines(trace, std::ios::binary);
@@ -237,5 +236,3 @@ TEST_CASE("the last words are in the language of the terminal") {
   CHECK(begins(ended.err, "netsplit: la ejecucion aborto a los 1,5 s, tras "));
   CHECK(has(ended.err, "exits.on_message(hello): llamo a exit()"));
 }
-
-#endif

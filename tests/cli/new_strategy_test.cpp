@@ -6,10 +6,9 @@
 #include "tests/cli/program.hpp"
 
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit::tests;
-
-#ifdef NETSPLIT_PROGRAM
 
 namespace {
 
@@ -17,15 +16,15 @@ namespace fs = std::filesystem;
 
 /// The sources in a folder of their own.
 void copy_sources(const Folder& folder) {
-  fs::copy(std::string(NETSPLIT_SOURCE_DIR) + "/sim", folder / "sim", fs::copy_options::recursive);
+  fs::copy(source_dir() + "/sim", folder / "sim", fs::copy_options::recursive);
 }
 
 /// Compiles a file of that folder, and gives the compiler's exit status.
 int compile(const Folder& folder, const std::string& file) {
   const std::string command =
       "c++ -std=c++20 -Wall -Wextra -Wno-missing-field-initializers -Werror -fsyntax-only -I '" +
-      folder.path() + "' -I '" + NETSPLIT_SOURCE_DIR + "' '" + (folder / file) + "' >'" +
-      (folder / "compiled") + "' 2>&1";
+      folder.path() + "' -I '" + source_dir() + "' '" + (folder / file) + "' >'" + (folder / "compiled") +
+      "' 2>&1";
   return std::system(command.c_str());
 }
 
@@ -53,7 +52,7 @@ TEST_CASE("new strategy writes a decision function and its test, and both compil
 }
 
 TEST_CASE("new strategy refuses names that are taken or cannot be") {
-  const std::string checkout = NETSPLIT_SOURCE_DIR;
+  const std::string checkout = source_dir();
   for (const char* name : {"keep-majority", "static-quorum", "auto-down", "manual", "none"}) {
     const Ended ended = call({"new", "strategy", name, "--dir", checkout});
     INFO(name << ended.err);
@@ -69,5 +68,3 @@ TEST_CASE("new strategy refuses names that are taken or cannot be") {
   CHECK(call({"new", "strategy", "keep-majority", "--dir", folder.path()}).code == 2);
   CHECK(fs::is_empty(folder.path()));
 }
-
-#endif

@@ -13,8 +13,6 @@
 
 using namespace netsplit::tests;
 
-#ifdef NETSPLIT_PROGRAM
-
 namespace odd_file_names_test {
 namespace {
 
@@ -110,5 +108,3 @@ TEST_CASE("characters that turn the text around them do not reach a terminal, a 
 }
 
 }  // namespace odd_file_names_test
-
-#endif

@@ -9,8 +9,6 @@
 
 using namespace netsplit::tests;
 
-#ifdef NETSPLIT_PROGRAM
-
 namespace other_kinds_test {
 namespace {
 
@@ -120,5 +118,3 @@ TEST_CASE("a file of the same kind, one that netsplit wrote, an empty one and a 
 }
 
 }  // namespace other_kinds_test
-
-#endif

@@ -8,10 +8,9 @@
 #include "tests/batch/batches.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit::tests;
-
-#ifdef NETSPLIT_PROGRAM
 
 namespace outputs_test {
 namespace {
@@ -23,7 +22,7 @@ std::string endless_scenario() {
 
 /// What a shell says of a command in that folder; "$N" is the program.
 int shell(const Folder& folder, const std::string& command) {
-  const std::string line = "cd '" + folder.path() + "'; N='" NETSPLIT_PROGRAM "'; " + command;
+  const std::string line = "cd '" + folder.path() + "'; N='" + program_path() + "'; " + command;
   const int status = std::system(line.c_str());
   return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
 }
@@ -34,7 +33,7 @@ TEST_CASE("no output replaces what a verb reads") {
   const Folder folder;
   const std::string scenario = folder.file("small.json", small_scenario());
   const std::string entries = folder.file("entries.json", "[]");
-  const std::string members = text_of(NETSPLIT_SOURCE_DIR "/tests/data/members/a.json");
+  const std::string members = text_of(source_dir() + "/tests/data/members/a.json");
   folder.file("splits/bridge.json", members);
   std::filesystem::create_symlink("small.json", folder / "link.json");
   folder.file("scenarios/s.json", small_scenario());
@@ -85,7 +84,7 @@ TEST_CASE("what has no room leaves the old file as it was") {
   const Folder folder;
   folder.file("small.json", small_scenario());
   folder.file("scenarios/s.json", small_scenario());
-  folder.file("entries.json", text_of(NETSPLIT_SOURCE_DIR "/tests/compat/052c42f/stored/published.json"));
+  folder.file("entries.json", text_of(source_dir() + "/tests/compat/052c42f/stored/published.json"));
   const std::string page =
       "my words\n<!-- generated: validation -->\n\n<!-- end -->\n<testsuites/>" + std::string(1'500, '.');
   // Each over a file of its own kind.
@@ -125,5 +124,3 @@ TEST_CASE("a trace whose run is killed, or whose terminal is closed, leaves the 
 }
 
 }  // namespace outputs_test
-
-#endif

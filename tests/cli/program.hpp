@@ -15,6 +15,8 @@
 #include <string>
 #include <vector>
 
+#include "tests/support/paths.hpp"
+
 namespace netsplit::tests {
 
 /// An empty folder that goes when the test ends.
@@ -79,8 +81,6 @@ struct Calling {
   std::string called = "./netsplit";
 };
 
-#ifdef NETSPLIT_PROGRAM
-
 /// Starts the program; its streams are the files "in", "out" and "err" of the folder.
 inline pid_t start(const Folder& folder, const std::vector<std::string>& words, const Calling& calling = {}) {
   folder.file("in", calling.input);
@@ -93,7 +93,7 @@ inline pid_t start(const Folder& folder, const std::vector<std::string>& words, 
   std::vector<std::string> environment = {"PATH=/usr/bin:/bin", "LC_ALL=C", "TERM=dumb"};
   environment.insert(environment.end(), calling.environment.begin(), calling.environment.end());
   std::vector<char*> argv, envp;
-  std::string program = calling.program.empty() ? NETSPLIT_PROGRAM : calling.program;
+  std::string program = calling.program.empty() ? program_path() : calling.program;
   // As the wrapper calls it.
   std::string called = calling.called;
   argv.push_back(called.data());
@@ -135,8 +135,6 @@ inline Ended call(const std::vector<std::string>& words, const Calling& calling 
   const Folder folder;
   return finish(folder, start(folder, words, calling));
 }
-
-#endif
 
 /// Two nodes that watch each other, and a cut of 10 s: three expectations, all as stated.
 inline std::string small_scenario() {

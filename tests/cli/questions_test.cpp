@@ -6,8 +6,6 @@
 
 using namespace netsplit::tests;
 
-#ifdef NETSPLIT_PROGRAM
-
 namespace {
 
 /// small_scenario() with a question at 12 s: whether b suspects a, c or nobody at this time.
@@ -91,5 +89,3 @@ TEST_CASE("describe lists the questions without their answers, and a run passes 
   CHECK(told(asks).code == told(silent).code);
   CHECK_FALSE(has(told(asks).out, "Whom"));
 }
-
-#endif

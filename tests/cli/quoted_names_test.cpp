@@ -6,8 +6,6 @@
 #include "tests/cli/program.hpp"
 #include "tests/support/catch.hpp"
 
-#ifdef NETSPLIT_PROGRAM
-
 using netsplit::tests::call;
 using netsplit::tests::Folder;
 
@@ -41,5 +39,3 @@ TEST_CASE("JSON and traces have bare names in English") {
   call({"run", file, "--trace", folder / "trace"});
   CHECK_FALSE(shows(netsplit::tests::text_of(folder / "trace"), "«"));
 }
-
-#endif

@@ -7,10 +7,9 @@
 #include "tests/cli/program.hpp"
 
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit::tests;
-
-#ifdef NETSPLIT_PROGRAM
 
 namespace {
 
@@ -48,7 +47,7 @@ TEST_CASE("the program that a new clone builds first runs and says why as the wh
   const std::vector<std::vector<std::string>> lines{
       {"run", file, "--trace", "-"}, {"why", file, "1"}, {"why", file, "cut"}};
   for (const auto& words : lines) {
-    const Ended first = call(words, {.program = NETSPLIT_FIRST_PROGRAM});
+    const Ended first = call(words, {.program = program_path("netsplit_first")});
     INFO(words[0] << first.err);
     CHECK(first.code == 0);
     CHECK(first.out == call(words).out);
@@ -61,7 +60,8 @@ TEST_CASE("the first program hands its command line on if it meets a protocol th
   std::filesystem::permissions(whole, std::filesystem::perms::owner_all);
   const std::string file =
       folder.file("gossip.json", R"({"length": "1s", "nodes": {"n": {"count": 2, "stack": ["gossip"]}}})");
-  const Calling first{.environment = {"NETSPLIT_HOME=" + folder.path()}, .program = NETSPLIT_FIRST_PROGRAM};
+  const Calling first{.environment = {"NETSPLIT_HOME=" + folder.path()},
+                      .program = program_path("netsplit_first")};
   CHECK(call({"run", file, "--quiet"}, first).out == "whole: 1 run " + file + " --quiet\n");
   // An error that lists protocols: which of them provide a service.
   const std::string no_service =
@@ -79,7 +79,8 @@ TEST_CASE("the first program knows the name of every protocol") {
   const Folder folder;
   std::filesystem::permissions(folder.file("netsplit", "#!/bin/sh\necho whole\n"),
                                std::filesystem::perms::owner_all);
-  const Calling first{.environment = {"NETSPLIT_HOME=" + folder.path()}, .program = NETSPLIT_FIRST_PROGRAM};
+  const Calling first{.environment = {"NETSPLIT_HOME=" + folder.path()},
+                      .program = program_path("netsplit_first")};
   for (const std::string& name : netsplit::make_registry().names()) {
     const std::string file =
         folder.file("one.json", R"({"length": "1s", "nodes": {"n": {"stack": [")" + name + R"("]}}})");
@@ -116,7 +117,7 @@ TEST_CASE("a trace carries logical clocks when it is asked to, and says what is 
 }
 
 TEST_CASE("run draws the tables of bookmarks side by side, and nothing of them where nobody reads a story") {
-  const std::string file = std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/tsae/three-logs.json";
+  const std::string file = source_dir() + "/scenarios/tsae/three-logs.json";
   const Ended told = call({"run", file});
   INFO(told.out);
   CHECK(has(told.out,
@@ -140,7 +141,7 @@ TEST_CASE("run of a variant is judged as the variant says") {
 }
 
 TEST_CASE("a decision is told with the rule that decided, the same that `decide` gives") {
-  const std::string file = std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/arena/3-2.json";
+  const std::string file = source_dir() + "/scenarios/arena/3-2.json";
   const Ended quorum = call({"run", file, "--set", "strategy=static-quorum(quorum-size=2)"});
   INFO(quorum.out);
   CHECK(has(unwrapped(quorum.out), "5 members are too many for a quorum of 2"));
@@ -150,7 +151,7 @@ TEST_CASE("a decision is told with the rule that decided, the same that `decide`
 }
 
 TEST_CASE("a strategy without what it needs is refused with an example, written as there") {
-  const std::string file = std::string(NETSPLIT_SOURCE_DIR) + "/tests/data/members/3-2.json";
+  const std::string file = source_dir() + "/tests/data/members/3-2.json";
   const Ended flag = call({"run", file, "--set", "strategy=static-quorum"});
   CHECK(flag.code == 2);
   CHECK(has(flag.err, ". For example static-quorum(quorum-size=3)\n"));
@@ -177,7 +178,7 @@ TEST_CASE("the command that a report gives repeats its run") {
   const Ended first = call({"run", file, "--seed", "9", "--set", "timeout=4s", "--details"});
   std::string line = line_with(first.out, "./netsplit run ");
   line = line.substr(line.find("./netsplit"));
-  std::filesystem::create_symlink(NETSPLIT_PROGRAM, folder / "netsplit");
+  std::filesystem::create_symlink(program_path(), folder / "netsplit");
   const std::string command = "cd '" + folder.path() + "' && LC_ALL=C " + line + " > again";
   REQUIRE(std::system(command.c_str()) == 0);
   const std::string fingerprint = line_with(first.out, "fingerprint").substr(0, 39);
@@ -259,7 +260,7 @@ std::size_t columns_of(const std::string& page, const std::string& text) {
 
 TEST_CASE(
     "names of nodes are bold where there are colours, and in quotation marks where they read as words") {
-  const std::string file = std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/arena/3-2.json";
+  const std::string file = source_dir() + "/scenarios/arena/3-2.json";
   for (const std::vector<std::string>& verb :
        {std::vector<std::string>{"run", file, "-v"}, {"why", file, "cut"}}) {
     std::vector<std::string> spanish = verb;
@@ -336,7 +337,7 @@ TEST_CASE("a full disk is said aloud") {
 TEST_CASE("a reader who leaves ends the program without a word") {
   const Folder folder;
   const std::string file = folder.file("small.json", small_scenario());
-  const std::string command = "cd '" + folder.path() + "'; '" NETSPLIT_PROGRAM "' run '" + file +
+  const std::string command = "cd '" + folder.path() + "'; '" + program_path() + "' run '" + file +
                               "' --trace - 2>err | head -c 1 >out; test ! -s err && test -s out";
   CHECK(std::system(command.c_str()) == 0);
 }
@@ -345,7 +346,7 @@ TEST_CASE("closed standard streams harm no file that is written") {
   const Folder folder;
   const std::string file = folder.file("small.json", small_scenario());
   const std::string command =
-      "'" NETSPLIT_PROGRAM "' run '" + file + "' --trace '" + (folder / "trace") + "' <&- >&- 2>&-";
+      "'" + program_path() + "' run '" + file + "' --trace '" + (folder / "trace") + "' <&- >&- 2>&-";
   CHECK(std::system(command.c_str()) == 0);
   CHECK(begins(text_of(folder / "trace"), "{"));
   CHECK(!has(text_of(folder / "trace"), "fingerprint"));
@@ -400,7 +401,7 @@ TEST_CASE("a CHECK that fails ends with 4, says when and where, and how to see i
   "name": "failing", "length": "3s", "nodes": {"n": {"names": "a..c", "stack": ["failing"]}},
   "expect": [{"always": "all of n: up"}]
 })");
-  const Calling calling{.program = NETSPLIT_FAILING_PROGRAM};
+  const Calling calling{.program = program_path("tests/netsplit_failing")};
   const std::vector<std::vector<std::string>> lines = {
       {"run", file}, {"check", file}, {"audit", file}, {"why", file, "1"}};
   for (const auto& line : lines) {
@@ -414,5 +415,3 @@ TEST_CASE("a CHECK that fails ends with 4, says when and where, and how to see i
   CHECK(has(ended.err, "at node b, seed 7"));
   CHECK(has(ended.err, "run " + file + " --seed 7"));
 }
-
-#endif

@@ -6,15 +6,14 @@
 #include "tests/cli/program.hpp"
 
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::tests;
 
-#ifdef NETSPLIT_PROGRAM
-
 namespace {
 
-const std::string kThreeTwo = std::string(NETSPLIT_SOURCE_DIR) + "/tests/data/members/3-2.json";
+const std::string kThreeTwo = source_dir() + "/tests/data/members/3-2.json";
 
 /// Two groups of one cluster; c is cut off at 20 s, d crashes before it has joined.
 std::string four_members() {
@@ -272,5 +271,3 @@ TEST_CASE("addresses of a large cluster stand in the order of its nodes as texts
   CHECK(members == 120);
   CHECK(has(call({"show", file, "--at", "30s"}).err, "120"));
 }
-
-#endif

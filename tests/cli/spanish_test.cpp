@@ -6,16 +6,13 @@
 #include "tests/cli/program.hpp"
 
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit::tests;
 
-#ifdef NETSPLIT_PROGRAM
-
 namespace {
 
-std::string scenario_told(const std::string& name) {
-  return std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/" + name + ".json";
-}
+std::string scenario_told(const std::string& name) { return source_dir() + "/scenarios/" + name + ".json"; }
 
 /// Reports break lines and have columns.
 std::string in_spanish(std::vector<std::string> words) {
@@ -69,5 +66,3 @@ TEST_CASE("a fault whose title names its node does not name it twice") {
   CHECK(has(run, "empieza «muerte de c»"));
   CHECK_FALSE(has(run, "muerte de c c "));
 }
-
-#endif

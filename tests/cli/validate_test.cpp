@@ -4,8 +4,6 @@
 
 using namespace netsplit::tests;
 
-#ifdef NETSPLIT_PROGRAM
-
 namespace {
 
 /// Three entries: one that is right, one that is wrong, one that nothing covers.
@@ -99,5 +97,3 @@ TEST_CASE("the table goes into a page where its old one stood, and the rest of t
   CHECK(ends(text, "|\n\n<!-- end -->\n\nThe end.\n"));
   CHECK_FALSE(has(text, "old"));
 }
-
-#endif

@@ -6,10 +6,9 @@
 #include "tests/cli/program.hpp"
 
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit::tests;
-
-#ifdef NETSPLIT_PROGRAM
 
 TEST_CASE("without words, and with --help, the program explains itself") {
   for (const std::vector<std::string>& words :
@@ -24,8 +23,8 @@ TEST_CASE("without words, and with --help, the program explains itself") {
 TEST_CASE("--version names the commit that the program was built from") {
   const std::string said = call({"--version"}).out;
   CHECK(begins(said, "netsplit " + std::string(netsplit::version())));
-  const Ended git = call({"git", "-C", NETSPLIT_SOURCE_DIR, "rev-parse", "--short=10", "HEAD"},
-                         {.program = "/usr/bin/env"});
+  const Ended git =
+      call({"git", "-C", source_dir(), "rev-parse", "--short=10", "HEAD"}, {.program = "/usr/bin/env"});
   if (git.code == 0) CHECK(has(said, "(" + git.out.substr(0, git.out.find('\n')) + ")\n"));
 }
 
@@ -211,7 +210,7 @@ TEST_CASE("examples that help names are found from any folder") {
   const Folder folder;
   Calling calling;
   calling.from = folder.path();
-  calling.environment = {std::string("NETSPLIT_HOME=") + NETSPLIT_SOURCE_DIR};
+  calling.environment = {"NETSPLIT_HOME=" + source_dir()};
   CHECK(call({"decide", "--all", "tests/data/members/a.json"}, calling).code == 0);
   CHECK(call({"conform", "tests/data/conformance/sbr-exiting.json"}, calling).code == 0);
   CHECK(
@@ -291,7 +290,7 @@ TEST_CASE("new refuses names that cannot be, and writes nothing then") {
     CHECK(call({"new", "scenario", name}, there).code == 2);
   }
   CHECK(call({"new", "protocol", "heartbeat"}, there).code == 2);
-  const std::string checkout = NETSPLIT_SOURCE_DIR;
+  const std::string checkout = source_dir();
   for (const char* name :
        {"heartbeat", "class", "fields", "services", "register", "not-eq", "story", "network"}) {
     INFO(name);
@@ -340,7 +339,7 @@ TEST_CASE("a check of nothing does not pass") {
   const Folder folder;
   const std::string header = "# file\tvariant\tseed\tfingerprint\tevents\tscenario-hash";
   const std::string empty = folder.file("empty.tsv", header + "\n"), list = folder.file("list.json", "[]");
-  const std::string table = NETSPLIT_SOURCE_DIR "/tests/golden/scenarios.tsv";
+  const std::string table = source_dir() + "/tests/golden/scenarios.tsv";
   for (const std::vector<std::string>& words :
        std::vector<std::vector<std::string>>{{"verify", "--golden", empty},
                                              {"verify", "--golden", table, "--seeds", "0"},
@@ -357,7 +356,7 @@ TEST_CASE("a check of nothing does not pass") {
   std::replace(first.begin(), first.end(), '\n', '\r');
   folder.file("old/tests/golden/mac.tsv", first);
   const Ended ended =
-      call({"verify", "--golden", folder / "old/tests/golden/mac.tsv"}, {.from = NETSPLIT_SOURCE_DIR});
+      call({"verify", "--golden", folder / "old/tests/golden/mac.tsv"}, {.from = source_dir()});
   INFO(ended.out << ended.err);
   CHECK(ended.code == 0);
   CHECK(has(ended.out, "1 passed"));
@@ -407,5 +406,3 @@ TEST_CASE("a folder that cannot be made is named, with the remedy") {
     CHECK_FALSE(has(ended.err, "filesystem error"));
   }
 }
-
-#endif

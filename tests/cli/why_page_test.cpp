@@ -6,15 +6,14 @@
 
 #include "tests/cli/program.hpp"
 #include "tests/support/catch.hpp"
-
-#ifdef NETSPLIT_PROGRAM
+#include "tests/support/paths.hpp"
 
 namespace why_page_test {
 namespace {
 
 using namespace netsplit::tests;
 
-std::string two_halves() { return std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/netsplits/two-halves.json"; }
+std::string two_halves() { return source_dir() + "/scenarios/netsplits/two-halves.json"; }
 
 bool has_in_order(const std::string& page, std::initializer_list<const char*> parts) {
   const std::string text = unwrapped(page);
@@ -109,9 +108,9 @@ TEST_CASE("a fault that a second step ends has the same answer as one with `for`
 }
 
 TEST_CASE("a node loses its writes because it is downed itself") {
-  const std::string page = call({"why", "arena/3-2", "node a loses 50 writes"},
-                                {.environment = {"NETSPLIT_HOME=" NETSPLIT_SOURCE_DIR}})
-                               .out;
+  const std::string page =
+      call({"why", "arena/3-2", "node a loses 50 writes"}, {.environment = {"NETSPLIT_HOME=" + source_dir()}})
+          .out;
   INFO(page);
   CHECK(has(unwrapped(page), "node a downs itself"));
   CHECK_FALSE(has(unwrapped(page), "downs node b"));
@@ -228,5 +227,3 @@ TEST_CASE("the report of a scenario from standard input has no commands") {
 
 }  // namespace
 }  // namespace why_page_test
-
-#endif

@@ -5,8 +5,6 @@
 #include "tests/cli/program.hpp"
 #include "tests/support/catch.hpp"
 
-#ifdef NETSPLIT_PROGRAM
-
 using namespace netsplit::tests;
 
 namespace {
@@ -129,5 +127,3 @@ TEST_CASE("a report in Spanish calls a scenario by its Spanish title") {
   CHECK(ended.out.starts_with("dos nodos\n"));
   CHECK(ended.out.find("old-cable") == std::string::npos);
 }
-
-#endif

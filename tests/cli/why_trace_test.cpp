@@ -8,8 +8,7 @@
 #include "sim/scenario/json.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/support/catch.hpp"
-
-#ifdef NETSPLIT_PROGRAM
+#include "tests/support/paths.hpp"
 
 namespace why_trace_test {
 namespace {
@@ -177,12 +176,12 @@ TEST_CASE("why answers each line of its own answer about an expectation") {
 }
 
 TEST_CASE("a failed operation names the fault that took one of its later attempts") {
-  const std::string file = std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/arena/3-2.json";
+  const std::string file = source_dir() + "/scenarios/arena/3-2.json";
   CHECK(has(call({"why", file, R"({"kind":"operation","outcome":"fail","event":7965})"}).out, "«cut»"));
 }
 
 TEST_CASE("why finds a timer whose number needs all 64 bits") {
-  const std::string file = std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/actors/supervision.json";
+  const std::string file = source_dir() + "/scenarios/actors/supervision.json";
   const Ended ended =
       call({"why", file, R"({"kind":"timer","timer":"patience","about":15157213240681017106})"});
   INFO(ended.err);
@@ -207,7 +206,7 @@ TEST_CASE("why takes the line of one crash of a churn for that churn") {
 }
 
 TEST_CASE("a line whose reason names a fault is not taken for that fault") {
-  const std::string file = std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/actors/location.json";
+  const std::string file = source_dir() + "/scenarios/actors/location.json";
   const std::string line = "30.00 s node a gets the command “stop”";
   const std::vector<std::string> events = listed_events(call({"why", file, line}).out);
   REQUIRE_FALSE(events.empty());
@@ -216,5 +215,3 @@ TEST_CASE("a line whose reason names a fault is not taken for that fault") {
 
 }  // namespace
 }  // namespace why_trace_test
-
-#endif

@@ -6,13 +6,14 @@
 
 #include "sim/clusters/cases.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::clusters;
 
 namespace {
 
-const std::string kData = std::string(NETSPLIT_SOURCE_DIR) + "/tests/data/conformance/";
+const std::string kData = netsplit::tests::source_dir() + "/tests/data/conformance/";
 
 std::vector<CaseResult> run_file(const std::string& name) {
   Problems problems;

@@ -7,6 +7,7 @@
 #include "sim/clusters/members_json.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::clusters;
@@ -15,7 +16,7 @@ using netsplit::tests::text_of;
 
 namespace {
 
-const std::string kMembersFile = std::string(NETSPLIT_SOURCE_DIR) + "/tests/data/members/";
+const std::string kMembersFile = netsplit::tests::source_dir() + "/tests/data/members/";
 
 /// "a: a b c d e | c by a b, d by a b": the node itself, its members, and whom it does not reach.
 std::string summary(const std::string& path) {

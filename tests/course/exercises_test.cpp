@@ -5,6 +5,7 @@
 #include "sim/course/mystery.hpp"
 #include "sim/course/puzzle.hpp"
 #include "tests/course/written.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::tests;
@@ -64,7 +65,7 @@ TEST_CASE("an attempt shows the value that was measured, and its run can be watc
 
 TEST_CASE("a mystery offers the groups that its curves watch, unless the culprit is elsewhere") {
   const auto case_with = [](const std::string& victim) {
-    const WrittenCourse written(R"({"lessons": [{"scenario": ")" NETSPLIT_SOURCE_DIR
+    const WrittenCourse written(R"({"lessons": [{"scenario": ")" + source_dir() +
                                 R"(/scenarios/lessons/health-checks", "exercise": {
         "mystery": "Find it.", "watch": [{"of": "web1.served"}], "set": {"/length": "20s", "/expect": [],
         "/bookmarks": [], "/variants": {}, "/timeline": [{"at": "5s", "crash": ")" +

@@ -9,6 +9,7 @@
 
 #include "tests/cli/program.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 
@@ -131,8 +132,8 @@ TEST_CASE("what is no cell is told in a word by the compiler") {
                     "#include \"sim/node/views.hpp\"\nstruct Chair {};\nenum class Colour { red };\n"
                     "void show(netsplit::ViewRows& rows) { rows.add(1, " +
                         cell + "); }\n");
-    const std::string command = "c++ -std=c++20 -fsyntax-only -I '" + std::string(NETSPLIT_SOURCE_DIR) +
-                                "' '" + file + "' 2>'" + (folder / "errors") + "'";
+    const std::string command = "c++ -std=c++20 -fsyntax-only -I '" + netsplit::tests::source_dir() + "' '" +
+                                file + "' 2>'" + (folder / "errors") + "'";
     const bool compiles = std::system(command.c_str()) == 0;
     const std::string errors = netsplit::tests::text_of(folder / "errors");
     CHECK(compiles == errors.empty());

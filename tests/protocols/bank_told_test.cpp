@@ -14,6 +14,7 @@
 #include "sim/story/story.hpp"
 #include "sim/story/why.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 namespace bank_told_test {
 
@@ -92,7 +93,7 @@ TEST_CASE("events that a power cut took are traced to it") {
 
 TEST_CASE("a wrong balance is traced to the events that a power cut took from that account") {
   Problems problems;
-  const ScenarioFile file(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/bank/unsynced.json");
+  const ScenarioFile file(netsplit::tests::source_dir() + "/scenarios/bank/unsynced.json");
   const auto blueprint = file.blueprint(make_registry(), {}, {}, problems);
   REQUIRE(blueprint);
   Simulation simulation(blueprint);
@@ -110,7 +111,7 @@ TEST_CASE("a wrong balance is traced to the events that a power cut took from th
 TEST_CASE("expectations about money fail where it is lost, and where no books could tell") {
   const auto held = [](const std::string& scenario, const std::string& set) {
     Problems problems;
-    const ScenarioFile file(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/bank/" + scenario);
+    const ScenarioFile file(netsplit::tests::source_dir() + "/scenarios/bank/" + scenario);
     const auto blueprint = file.blueprint(make_registry(), {.sets = {set}}, {}, problems);
     INFO(problems.to_text(Language::english));
     REQUIRE(blueprint);
@@ -129,7 +130,7 @@ TEST_CASE("expectations about money fail where it is lost, and where no books co
 
 TEST_CASE("why money came from nowhere begins where it first did") {
   Problems problems;
-  const ScenarioFile file(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/bank/3-2.json");
+  const ScenarioFile file(netsplit::tests::source_dir() + "/scenarios/bank/3-2.json");
   const auto blueprint = file.blueprint(make_registry(), {{}, {}, "auto-down"}, {}, problems);
   REQUIRE(blueprint);
   Simulation simulation(blueprint);

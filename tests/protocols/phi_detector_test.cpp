@@ -10,6 +10,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 namespace phi_detector_test {
 
@@ -19,7 +20,7 @@ using Json = nlohmann::json;
 namespace {
 
 Json cases(const char* section) {
-  std::ifstream in(std::string(NETSPLIT_SOURCE_DIR) + "/tests/data/pekko-phi.json");
+  std::ifstream in(netsplit::tests::source_dir() + "/tests/data/pekko-phi.json");
   REQUIRE(in.good());
   Json found = Json::parse(in).at("sections").at(section);
   REQUIRE_FALSE(found.empty());

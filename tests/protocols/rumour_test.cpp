@@ -15,12 +15,13 @@
 #include "tests/support/scenario_builder.hpp"
 
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 namespace netsplit {
 namespace {
 
 std::string read(const std::string& path) {
-  std::ifstream in(std::string(NETSPLIT_SOURCE_DIR) + "/" + path);
+  std::ifstream in(netsplit::tests::source_dir() + "/" + path);
   return {std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>()};
 }
 

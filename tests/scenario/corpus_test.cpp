@@ -7,6 +7,7 @@
 
 #include "tests/scenario/world.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 namespace corpus_test {
 
@@ -16,7 +17,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-const fs::path kCorpus = fs::path(NETSPLIT_SOURCE_DIR) / "tests/data/corpus";
+const fs::path kCorpus = fs::path(source_dir()) / "tests/data/corpus";
 
 /// expected.txt: `file:line pointer: what is said`, the beginning of each line that the reader prints.
 std::map<std::string, std::vector<std::string>> expected() {

@@ -14,6 +14,7 @@
 #include "tests/batch/batches.hpp"
 #include "tests/scenario/world.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 namespace identity_test {
 namespace {
@@ -48,7 +49,7 @@ TEST_CASE("shipped scenarios are known by the hashes that reports of commit 527c
   const std::set<std::string> others = {"scenarios/netsplits/bridge.json",
                                         "scenarios/sharding/one-journal.json",
                                         "scenarios/sharding/specs/remembered.json"};
-  std::ifstream table(NETSPLIT_SOURCE_DIR "/tests/compat/527c6886/scenarios.tsv");
+  std::ifstream table(source_dir() + "/tests/compat/527c6886/scenarios.tsv");
   const Registry registry = make_registry();
   std::string line;
   std::size_t known = 0;
@@ -59,7 +60,7 @@ TEST_CASE("shipped scenarios are known by the hashes that reports of commit 527c
     for (std::string* cell : {&file, &variant, &seed, &fingerprint, &events, &hash})
       std::getline(cells, *cell, '\t');
     if (others.contains(file)) continue;
-    const ScenarioFile scenario(std::string(NETSPLIT_SOURCE_DIR "/") + file);
+    const ScenarioFile scenario(source_dir() + "/" + file);
     const Overrides overrides{{}, {}, variant};
     Problems problems;
     const auto blueprint = scenario.blueprint(registry, overrides, {}, problems);

@@ -12,13 +12,14 @@
 
 #include "sim/scenario/json.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 namespace fs = std::filesystem;
 
 namespace {
 
-const std::string kCorpus = NETSPLIT_SOURCE_DIR "/tests/data/corpus/";
+const std::string kCorpus = netsplit::tests::source_dir() + "/tests/data/corpus/";
 
 /// The problems of a text as one reads them, under the name "f".
 std::string problems_of(std::string_view text, Language language = Language::english) {

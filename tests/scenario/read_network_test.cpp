@@ -3,6 +3,7 @@
 #include "sim/net/topology.hpp"
 #include "tests/scenario/world.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::tests;
@@ -68,7 +69,7 @@ TEST_CASE("topologies are words, or objects of one key") {
 }
 
 TEST_CASE("a GraphML file gives the links, by the names of its nodes, and what they are like") {
-  const std::string file = std::string(NETSPLIT_SOURCE_DIR) + "/tests/data/triangle.graphml";
+  const std::string file = source_dir() + "/tests/data/triangle.graphml";
   const Scenario s = good(R"("nodes": {"n": {"names": "a..c", "stack": ["pulse"]}},
     "network": {"topology": {"graphml": ")" +
                           file + R"("}})");

@@ -7,6 +7,7 @@
 #include "sim/scenario/language.hpp"
 #include "tests/scenario/world.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::tests;
@@ -248,7 +249,7 @@ TEST_CASE("names that sort as text in a surprising way are a warning where addre
 
 TEST_CASE("a repeated name leaves nothing to run") {
   Problems problems;
-  CHECK_FALSE(load_scenario(std::string(NETSPLIT_SOURCE_DIR) + "/tests/data/corpus/duplicate-keys.json",
-                            registry(), {}, problems));
+  CHECK_FALSE(
+      load_scenario(source_dir() + "/tests/data/corpus/duplicate-keys.json", registry(), {}, problems));
   CHECK(problems.has_errors());
 }

@@ -8,6 +8,7 @@
 
 #include "tests/scenario/world.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::tests;
@@ -46,7 +47,7 @@ TEST_CASE("a sentence may be put better without making it another scenario") {
 TEST_CASE("every expectation of a shipped scenario is a sentence in both languages") {
   std::size_t expectations = 0;
   std::vector<std::string> silent;
-  const std::string folder = std::string(NETSPLIT_SOURCE_DIR) + "/scenarios";
+  const std::string folder = source_dir() + "/scenarios";
   for (const auto& entry : std::filesystem::recursive_directory_iterator(folder)) {
     if (entry.path().extension() != ".json") continue;
     Problems problems;

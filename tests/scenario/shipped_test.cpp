@@ -5,13 +5,14 @@
 
 #include "sim/scenario/shipped.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 
 TEST_CASE("a scenario's path becomes the shortest name that leads back to it") {
   const char* const before = std::getenv("NETSPLIT_HOME");
   const std::string kept = before != nullptr ? before : "";
-  setenv("NETSPLIT_HOME", NETSPLIT_SOURCE_DIR, 1);
+  setenv("NETSPLIT_HOME", netsplit::tests::source_dir().c_str(), 1);
   for (const char* const name : {"two-halves", "arena/3-2", "bank/3-2"}) {
     INFO(name);
     CHECK(scenario_word(scenario_path(name)) == name);

@@ -9,6 +9,7 @@
 #include "sim/scenario/verbs.hpp"
 #include "tests/scenario/world.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::tests;
@@ -118,8 +119,7 @@ TEST_CASE("who types a title instead of the variant's name is told both") {
 
 TEST_CASE("every shipped scenario has a title in Spanish, and so have its named steps and its variants") {
   std::size_t files = 0;
-  for (const auto& entry :
-       std::filesystem::recursive_directory_iterator(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios")) {
+  for (const auto& entry : std::filesystem::recursive_directory_iterator(source_dir() + "/scenarios")) {
     if (entry.path().extension() != ".json") continue;
     ++files;
     INFO(entry.path().string());

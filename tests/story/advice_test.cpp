@@ -11,6 +11,7 @@
 #include "sim/scenario/reader.hpp"
 #include "sim/story/advice.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/run_text.hpp"
 
 using namespace netsplit;
@@ -202,7 +203,7 @@ TEST_CASE("no scenario that is shipped needs advice, but for those that show wha
   const std::set<std::string> lessons = {"all the same", "few shards", "quorum of 5, 1|2"};
   std::size_t read = 0;
   for (const auto& file :
-       std::filesystem::recursive_directory_iterator(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios")) {
+       std::filesystem::recursive_directory_iterator(netsplit::tests::source_dir() + "/scenarios")) {
     if (file.path().extension() != ".json") continue;
     const ScenarioFile scenario(file.path().string());
     std::vector<std::string> variants = {""};

@@ -17,6 +17,7 @@
 #include "sim/story/why.hpp"
 #include "tests/story/counterfactuals.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 namespace blame_test {
 namespace {
@@ -65,7 +66,7 @@ TEST_CASE("reasons of failed expectations name exactly the faults that they need
   const Registry registry = make_registry();
   test::BlameScore score;
   for (const auto& file :
-       std::filesystem::recursive_directory_iterator(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios")) {
+       std::filesystem::recursive_directory_iterator(netsplit::tests::source_dir() + "/scenarios")) {
     if (file.path().extension() != ".json") continue;
     Problems problems;
     const auto blueprint =
@@ -94,7 +95,7 @@ TEST_CASE("the report gives the reason that why begins with, in every shipped sc
   const Registry registry = make_registry();
   std::size_t compared = 0;
   for (const auto& file :
-       std::filesystem::recursive_directory_iterator(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios")) {
+       std::filesystem::recursive_directory_iterator(netsplit::tests::source_dir() + "/scenarios")) {
     if (file.path().extension() != ".json") continue;
     const ScenarioFile scenario(file.path().string());
     std::vector<std::string> variants{""};

@@ -8,6 +8,7 @@
 #include "sim/run/library.hpp"
 #include "sim/story/story.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 namespace netsplit::test {
 
@@ -23,7 +24,7 @@ struct ToldFile {
   static std::shared_ptr<const Blueprint> blueprint(const std::string& name, const std::string& variant) {
     static const Registry registry = make_registry();
     Problems problems;
-    const ScenarioFile file(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/" + name + ".json");
+    const ScenarioFile file(netsplit::tests::source_dir() + "/scenarios/" + name + ".json");
     auto found = file.blueprint(registry, {{}, {}, variant}, {}, problems);
     REQUIRE(found);
     return found;

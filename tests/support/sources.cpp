@@ -9,6 +9,8 @@
 #include <iterator>
 #include <set>
 
+#include "tests/support/paths.hpp"
+
 namespace netsplit::tests {
 namespace {
 
@@ -22,7 +24,7 @@ std::string read(const fs::path& path) {
 }
 
 std::vector<SourceFile> read_repository() {
-  const fs::path root = NETSPLIT_SOURCE_DIR;
+  const fs::path root = source_dir();
   const std::set<std::string> skipped = {".git", "build", ".cache"};
   std::vector<SourceFile> files;
   auto entry = fs::recursive_directory_iterator(root);

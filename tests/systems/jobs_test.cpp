@@ -11,8 +11,7 @@
 #include "tests/batch/batches.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/support/catch.hpp"
-
-#ifdef NETSPLIT_PROGRAM
+#include "tests/support/paths.hpp"
 
 namespace jobs_test {
 namespace {
@@ -27,7 +26,7 @@ class JobFolder : public Folder {
     const Ended planned = call({"batch", file("cut.json", drawn_cut()), "--seeds", fmt::format("1..{}", runs),
                                 "--only-plan", "-o", *this / "plan.sqlite"});
     REQUIRE(planned.code == 0);
-    std::filesystem::create_symlink(NETSPLIT_PROGRAM, *this / "netsplit");
+    std::filesystem::create_symlink(program_path(), *this / "netsplit");
   }
   /// Starts a shell that finds the programs of the folder first. `words` may begin with variables: "A=1".
   pid_t start_job(std::vector<std::string> words) const {
@@ -35,7 +34,7 @@ class JobFolder : public Folder {
     return start(*this, words, {.from = path(), .program = "/usr/bin/env", .called = "env"});
   }
   pid_t start_in_slurm(int part, int parts) const {
-    const std::string script = NETSPLIT_SOURCE_DIR "/docs/jobs/slurm.sh";
+    const std::string script = source_dir() + "/docs/jobs/slurm.sh";
     return start_job({fmt::format("SLURM_ARRAY_TASK_ID={}", part), "SLURM_JOB_ID=42", "SLURM_CPUS_PER_TASK=1",
                       "bash", script, "plan.sqlite", fmt::format("{}", parts)});
   }
@@ -45,7 +44,7 @@ class JobFolder : public Folder {
 
 /// The script of the manifest, without its indentation.
 std::string script_of_pod() {
-  const std::string manifest = text_of(NETSPLIT_SOURCE_DIR "/docs/jobs/kubernetes.yaml");
+  const std::string manifest = text_of(source_dir() + "/docs/jobs/kubernetes.yaml");
   const std::string begin = "            - |\n", indent(14, ' ');
   std::string script;
   auto at = manifest.find(begin);
@@ -121,5 +120,3 @@ TEST_CASE("the manifest for Kubernetes runs the part of its pod") {
 }
 
 }  // namespace jobs_test
-
-#endif

@@ -16,6 +16,7 @@
 
 #include "tests/support/catch.hpp"
 #include "tests/support/markdown.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/sources.hpp"
 
 namespace {
@@ -35,12 +36,9 @@ bool is_for_developers(std::string_view command) {
 /// A window that somebody has to look at, or any where none was built.
 bool needs_a_screen(std::string_view command) {
   if (command.find("./netsplit gui") == std::string_view::npos) return false;
-#ifdef NETSPLIT_GUI_PROGRAM
+  if (!has_window()) return true;
   return command.find("--screenshot") == std::string_view::npos &&
          command.find("--html") == std::string_view::npos;
-#else
-  return true;
-#endif
 }
 
 /// A copy of what users have beside the program, removed at the end.
@@ -50,7 +48,7 @@ class Copy {
     std::string pattern = (fs::temp_directory_path() / "netsplit-docs-XXXXXX").string();
     REQUIRE(mkdtemp(pattern.data()) != nullptr);
     root_ = pattern;
-    for (const auto& entry : fs::directory_iterator(NETSPLIT_SOURCE_DIR)) {
+    for (const auto& entry : fs::directory_iterator(source_dir())) {
       const std::string name = entry.path().filename().string();
       if (name == ".git" || name == "build" || name == "netsplit") continue;
       fs::copy(entry.path(), root_ / name, fs::copy_options::recursive);
@@ -58,10 +56,9 @@ class Copy {
     std::ofstream script(root_ / "netsplit");
     script << "#!/bin/bash\nexport NETSPLIT_HOME='" << root_.string() << "'\n"
            << "export XDG_STATE_HOME=\"$NETSPLIT_HOME/.state\"\n";
-#ifdef NETSPLIT_GUI_PROGRAM
-    script << "if [ \"$1\" = gui ]; then shift; exec -a ./netsplit '" << NETSPLIT_GUI_PROGRAM
-           << "' \"$@\"; fi\n";
-#endif
+    if (has_window())
+      script << "if [ \"$1\" = gui ]; then shift; exec -a ./netsplit '" << program_path("netsplit-gui")
+             << "' \"$@\"; fi\n";
     script << "exec -a ./netsplit '" << program << "' \"$@\"\n";
     script.close();
     fs::permissions(root_ / "netsplit", fs::perms::owner_all);
@@ -91,14 +88,13 @@ class Copy {
 
 }  // namespace
 
-#ifdef NETSPLIT_PROGRAM
 TEST_CASE("every command of the docs does what its page says") {
   std::size_t run = 0;
   for (const SourceFile& page : files_in({"README.md", "docs/", "sim/protocols/", "scenarios/"}, {".md"})) {
     const auto commands = commands_of(page.text);
     auto samples = samples_of(page.text);
     if (commands.empty() && samples.empty()) continue;
-    const Copy copy(NETSPLIT_PROGRAM);
+    const Copy copy(program_path());
     for (const Command& command : commands) {
       if (!command.run || is_for_developers(command.text) || needs_a_screen(command.text)) continue;
       const int code = copy.run(command.text);
@@ -122,7 +118,6 @@ TEST_CASE("a command of the docs runs beside a copy of the scenarios, and its ex
   CHECK(copy.output() == "hello there\n");
   CHECK(copy.run("test -d scenarios && exit 3") == 3);
 }
-#endif
 
 TEST_CASE("commands are read from sh blocks, joined, and with what is expected of them") {
   const auto commands = commands_of(

@@ -15,6 +15,7 @@
 
 #include "tests/support/catch.hpp"
 #include "tests/support/markdown.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/sources.hpp"
 
 namespace {
@@ -33,8 +34,7 @@ std::string link_error(const SourceFile& page, const Link& link) {
   const std::string anchor = hash == std::string::npos ? "" : link.target.substr(hash + 1);
   const std::string path =
       to.empty() ? page.path : (fs::path(page.path).parent_path() / to).lexically_normal().generic_string();
-  if (!to.empty() && !fs::exists(fs::path(NETSPLIT_SOURCE_DIR) / path))
-    return fmt::format("no file {}", path);
+  if (!to.empty() && !fs::exists(fs::path(source_dir()) / path)) return fmt::format("no file {}", path);
   if (anchor.empty()) return "";
   const auto& files = repository();
   const auto target =
@@ -60,7 +60,7 @@ std::vector<std::string> missing_headers(const SourceFile& page) {
   static const std::regex kHeader(R"(["`](sim/[a-z0-9_/]+\.hpp)["`])");
   std::vector<std::string> missing;
   for (std::sregex_iterator found(page.text.begin(), page.text.end(), kHeader), end; found != end; ++found)
-    if (!fs::exists(fs::path(NETSPLIT_SOURCE_DIR) / (*found)[1].str()))
+    if (!fs::exists(fs::path(source_dir()) / (*found)[1].str()))
       missing.push_back(page.path + ": " + (*found)[1].str());
   return missing;
 }

@@ -11,6 +11,7 @@
 
 #include "tests/support/catch.hpp"
 #include "tests/support/layers.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/sources.hpp"
 
 namespace layers_test {
@@ -107,7 +108,7 @@ TEST_CASE("every include of ours is a file where it says, not the old place of o
     for (std::size_t i = 0; i < lines.size(); ++i) {
       const std::string include = include_of(lines[i]);
       if (!begins(include, "sim/") && !begins(include, "gui/") && !begins(include, "tests/")) continue;
-      if (!std::filesystem::exists(std::filesystem::path(NETSPLIT_SOURCE_DIR) / include))
+      if (!std::filesystem::exists(std::filesystem::path(source_dir()) / include))
         found.push_back(at(file.path, i, include));
     }
   }

@@ -5,6 +5,7 @@
 
 #include "tests/cli/program.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 namespace outside_words_test {
 
@@ -14,8 +15,7 @@ using namespace netsplit::tests;
 std::string warning_of(const std::string& line) {
   const Folder folder;
   folder.file("mine.cpp", "\n" + line + "\n");
-  const std::string command = "cd '" + folder.path() +
-                              "' && awk -f '" NETSPLIT_SOURCE_DIR
+  const std::string command = "cd '" + folder.path() + "' && awk -f '" + source_dir() +
                               "/sim/install/outside_words.awk' mine.cpp > said";
   REQUIRE(std::system(command.c_str()) == 0);
   return text_of(folder / "said");

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/sources.hpp"
 
 namespace page_sources_test {
@@ -24,10 +25,10 @@ using namespace netsplit::tests;
 const std::string kReplaced = "sim/net/graphml.hpp";
 
 std::set<std::string> sources_of_pages() {
-  std::ifstream list(fs::path(NETSPLIT_PROGRAM).parent_path() / "generated/pages/sources.txt");
+  std::ifstream list(build_dir() + "/generated/pages/sources.txt");
   std::set<std::string> sources;
   for (std::string line; std::getline(list, line);)
-    sources.insert(fs::path(line).lexically_relative(NETSPLIT_SOURCE_DIR).generic_string());
+    sources.insert(fs::path(line).lexically_relative(source_dir()).generic_string());
   return sources;
 }
 
@@ -53,7 +54,7 @@ TEST_CASE("what a page is built of includes nothing that is left out of it") {
       const std::string include = own_include(lines[i]);
       if (include.empty() || include == kReplaced) continue;
       const std::string needed = include.substr(0, include.size() - 4) + ".cpp";
-      if (fs::exists(fs::path(NETSPLIT_SOURCE_DIR) / needed) && sources.count(needed) == 0)
+      if (fs::exists(fs::path(source_dir()) / needed) && sources.count(needed) == 0)
         found.push_back(at(file.path, i, include));
     }
   }

@@ -13,6 +13,7 @@
 #include "sim/scenario/json.hpp"
 #include "sim/story/run_export.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 namespace netsplit::test {
 
@@ -32,7 +33,7 @@ inline std::string exported(const ExportFormat& format, const std::shared_ptr<co
 /// A scenario that is shipped.
 inline std::shared_ptr<const Blueprint> shipped(const std::string& name) {
   Problems problems;
-  auto blueprint = ScenarioFile(NETSPLIT_SOURCE_DIR "/scenarios/" + name)
+  auto blueprint = ScenarioFile(netsplit::tests::source_dir() + "/scenarios/" + name)
                        .blueprint(make_registry(), {}, RunLimits{}, problems);
   INFO(problems.to_text(Language::english));
   REQUIRE(blueprint);

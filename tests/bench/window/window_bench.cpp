@@ -18,6 +18,7 @@
 #include "gui/start/shelf_view.hpp"
 #include "gui/start/start_page.hpp"
 #include "sim/story/story.hpp"
+#include "tests/support/paths.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -28,7 +29,7 @@ double median(std::vector<double> values) {
   return values[values.size() / 2];
 }
 
-std::string scenario(const char* path) { return std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/" + path; }
+std::string scenario(const char* path) { return netsplit::tests::source_dir() + "/scenarios/" + path; }
 
 std::shared_ptr<const Blueprint> blueprint(const char* path, const std::vector<std::string>& sets = {}) {
   Problems problems;
@@ -44,7 +45,8 @@ double ms(const QElapsedTimer& timer) { return static_cast<double>(timer.nsecsEl
 /// From the beginning of main() to a picture of the window with the first shelves of the start page: the
 /// first thing that is done here, as in the program.
 void start_page(const QElapsedTimer& since_main) {
-  if (qEnvironmentVariableIsEmpty("NETSPLIT_HOME")) qputenv("NETSPLIT_HOME", NETSPLIT_SOURCE_DIR);
+  if (qEnvironmentVariableIsEmpty("NETSPLIT_HOME"))
+    qputenv("NETSPLIT_HOME", netsplit::tests::source_dir().c_str());
   Desk desk(Language::english);
   MainWindow window(desk);
   window.resize(1366, 768);
@@ -128,7 +130,7 @@ void pictures(bool lesson, const char* file) {
   window.resize(1366, 768);
   window.show_lesson(lesson);
   window.show();
-  const Problems problems = window.open(std::string(NETSPLIT_SOURCE_DIR) + "/tests/bench/window/" + file, {});
+  const Problems problems = window.open(netsplit::tests::source_dir() + "/tests/bench/window/" + file, {});
   if (problems.has_errors()) throw BadInput(problems);
   while (!desk.is_settled()) QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
   std::vector<double> times;

@@ -9,6 +9,7 @@
 #include "sim/run/simulation.hpp"
 #include "tests/gui/model/hand_made.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -19,7 +20,7 @@ namespace {
 
 Draft draft_of_2_2() {
   Problems problems;
-  return Draft(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/arena/2-2.json", {}, problems);
+  return Draft(netsplit::tests::source_dir() + "/scenarios/arena/2-2.json", {}, problems);
 }
 
 constexpr SimTime kAt{45s}, kEarlier{1500ms};
@@ -75,7 +76,7 @@ TEST_CASE("a note in one language leaves the other") {
 
 TEST_CASE("a scenario with variants keeps them when bookmarks are set and it is saved") {
   Problems problems;
-  Draft draft(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/fallacies/1-reliable.json", {}, problems);
+  Draft draft(netsplit::tests::source_dir() + "/scenarios/fallacies/1-reliable.json", {}, problems);
   REQUIRE(draft.tree().find("variants") != nullptr);
   draft.annotate([](Json& tree) { toggle_bookmark(tree, kAt); });
   const std::string path = std::filesystem::temp_directory_path() / "netsplit-bookmarks.json";
@@ -86,7 +87,7 @@ TEST_CASE("a scenario with variants keeps them when bookmarks are set and it is 
   // The schema is found from where the file is now.
   const std::filesystem::path schema = saved.tree().find("$schema")->text();
   CHECK((std::filesystem::path(path).parent_path() / schema).lexically_normal() ==
-        std::filesystem::path(NETSPLIT_SOURCE_DIR) / "scenarios/scenario.schema.json");
+        std::filesystem::path(netsplit::tests::source_dir()) / "scenarios/scenario.schema.json");
   std::filesystem::remove(path);
 }
 
@@ -117,7 +118,7 @@ TEST_CASE("bookmarks change neither the run nor the scenario's hash") {
 
 TEST_CASE("bookmarks of one moment come one after the other, and are edited one by one") {
   Problems problems;
-  Draft draft(std::string(NETSPLIT_SOURCE_DIR) + "/tests/data/questions.json", {}, problems);
+  Draft draft(netsplit::tests::source_dir() + "/tests/data/questions.json", {}, problems);
   const auto bookmarks = bookmarks_of(blueprint_of(draft)->scenario);
   REQUIRE(bookmarks.size() == 4);
   static constexpr SimTime kFirst{20s}, kSecond{29s};

@@ -9,6 +9,7 @@
 #include "tests/cli/program.hpp"
 #include "tests/gui/model/hand_made.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -16,7 +17,7 @@ using netsplit::gui::tests::blueprint_of;
 
 namespace {
 
-std::string in_project(const std::string& path) { return std::string(NETSPLIT_SOURCE_DIR) + "/" + path; }
+std::string in_project(const std::string& path) { return netsplit::tests::source_dir() + "/" + path; }
 
 Draft draft_of(const std::string& path, Overrides overrides = {}) {
   Problems problems;

@@ -10,6 +10,7 @@
 #include "sim/base/name_marks.hpp"
 #include "sim/run/library.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 namespace field_answers_test {
 namespace {
@@ -92,7 +93,7 @@ TEST_CASE("the window tells each operator why, in both languages") {
   for (const Answer& wanted : kAnswers) {
     Problems problems;
     const auto blueprint =
-        ScenarioFile(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/field/" + wanted.scenario + ".json")
+        ScenarioFile(netsplit::tests::source_dir() + "/scenarios/field/" + wanted.scenario + ".json")
             .blueprint(registry, {}, {}, problems);
     REQUIRE(blueprint);
     Player player(blueprint);

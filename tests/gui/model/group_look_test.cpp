@@ -8,6 +8,7 @@
 #include "gui/model/player.hpp"
 #include "gui/model/sketch.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -16,7 +17,7 @@ namespace group_look_test {
 
 std::shared_ptr<const Blueprint> shipped_blueprint(const std::string& name) {
   Problems problems;
-  const Draft draft(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/" + name + ".json", {}, problems);
+  const Draft draft(netsplit::tests::source_dir() + "/scenarios/" + name + ".json", {}, problems);
   auto blueprint = draft.blueprint(problems);
   REQUIRE(blueprint);
   return blueprint;

@@ -8,12 +8,13 @@
 #include "gui/model/draft.hpp"
 #include "gui/model/recording.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 namespace netsplit::gui::tests {
 
 inline std::shared_ptr<const Blueprint> blueprint_of(const std::string& scenario) {
   Problems problems;
-  return Draft(std::string(NETSPLIT_SOURCE_DIR) + "/" + scenario, {}, problems).blueprint(problems);
+  return Draft(netsplit::tests::source_dir() + "/" + scenario, {}, problems).blueprint(problems);
 }
 
 /// Of a draft without mistakes.

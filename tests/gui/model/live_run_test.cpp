@@ -9,6 +9,7 @@
 
 #include "sim/run/simulation.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 namespace live_run_test {
 
@@ -16,7 +17,7 @@ using namespace netsplit;
 using namespace netsplit::gui;
 
 std::string scenario_text(const std::string& scenario) {
-  std::ifstream in(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/" + scenario, std::ios::binary);
+  std::ifstream in(netsplit::tests::source_dir() + "/scenarios/" + scenario, std::ios::binary);
   return {std::istreambuf_iterator<char>(in), {}};
 }
 

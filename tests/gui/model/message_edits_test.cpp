@@ -6,6 +6,7 @@
 #include "gui/model/player.hpp"
 #include "tests/gui/model/hand_made.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -24,7 +25,7 @@ Recording record(const std::shared_ptr<const Blueprint>& blueprint) {
 /// The run after something was done to a message of the run before.
 Recording after(const Recording& before, std::uint32_t flight, MessageDeed deed, Duration by = {}) {
   Problems problems;
-  Draft draft(std::string(NETSPLIT_SOURCE_DIR) + "/" + kFile, {}, problems);
+  Draft draft(netsplit::tests::source_dir() + "/" + kFile, {}, problems);
   const auto step = message_step(before, flight, deed, by);
   REQUIRE(step);
   draft.edit([&](Json& tree) { add_step(tree, *step, before.blueprint->scenario); });

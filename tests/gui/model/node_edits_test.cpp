@@ -9,6 +9,7 @@
 #include "gui/model/draft.hpp"
 #include "gui/model/node_beliefs.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -135,7 +136,7 @@ TEST_CASE("what is offered fits the nodes' state, and every step that is offered
 
 TEST_CASE("commands that need no fields are offered to the nodes whose protocols have them") {
   Problems problems;
-  const auto five = read_json_file(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/arena/3-2.json", problems);
+  const auto five = read_json_file(netsplit::tests::source_dir() + "/scenarios/arena/3-2.json", problems);
   const auto blueprint = blueprint_of_tree(*five);
   const gui::Moment moment = look(Simulation(blueprint));
   NodeSet all;

@@ -7,6 +7,7 @@
 #include "gui/model/draft.hpp"
 #include "gui/model/player.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -19,7 +20,7 @@ std::vector<std::vector<PlacedItem>> after_split(const std::string& strategy) {
   Overrides overrides;
   overrides.sets = {"split-brain.strategy=" + strategy};
   Problems problems;
-  const Draft draft(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/bank/3-2.json", overrides, problems);
+  const Draft draft(netsplit::tests::source_dir() + "/scenarios/bank/3-2.json", overrides, problems);
   Player player(draft.blueprint(problems));
   player.record();
   return placed_items(player.at(SimTime{120s}));

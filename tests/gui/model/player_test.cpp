@@ -14,6 +14,7 @@
 #include "gui/model/words.hpp"
 #include "sim/node/protocol.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 #include "tests/support/scenario_builder.hpp"
 
 using namespace netsplit;
@@ -46,7 +47,7 @@ struct Throwing {
 
 std::shared_ptr<const Blueprint> scenario(const std::string& path, Overrides overrides = {}) {
   Problems problems;
-  const Draft draft(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/" + path, std::move(overrides), problems);
+  const Draft draft(netsplit::tests::source_dir() + "/scenarios/" + path, std::move(overrides), problems);
   auto blueprint = draft.blueprint(problems);
   INFO(problems.to_text(Language::english));
   REQUIRE(blueprint);
@@ -185,7 +186,7 @@ TEST_CASE("meters read what the fallacies' scenarios show") {
 
 TEST_CASE("one finds the next fault, mark and verdict, and when a claim first holds") {
   Problems problems;
-  const Draft draft(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/arena/3-2.json", {}, problems);
+  const Draft draft(netsplit::tests::source_dir() + "/scenarios/arena/3-2.json", {}, problems);
   Player player(draft.blueprint(problems));
   player.record();
   const Recording& run = player.recording();

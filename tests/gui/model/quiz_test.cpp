@@ -5,6 +5,7 @@
 #include "gui/model/replay.hpp"
 #include "tests/gui/model/hand_made.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -13,7 +14,7 @@ using namespace std::chrono_literals;
 
 TEST_CASE("each of two questions at one moment has its own answer, whatever becomes of other bookmarks") {
   Problems problems;
-  Draft draft(std::string(NETSPLIT_SOURCE_DIR) + "/tests/data/questions.json", {}, problems);
+  Draft draft(netsplit::tests::source_dir() + "/tests/data/questions.json", {}, problems);
   Player player(blueprint_of(draft));
   const Lesson lesson = make_replay(player, {}).lesson;
   const auto right = [&] {

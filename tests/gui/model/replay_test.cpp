@@ -10,6 +10,7 @@
 #include "gui/model/replay_json.hpp"
 #include "sim/trace/output_file.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 namespace {
 
@@ -19,7 +20,7 @@ using namespace netsplit::gui;
 std::shared_ptr<const Blueprint> shipped(const char* scenario) {
   Problems problems;
   auto blueprint =
-      Draft(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/" + scenario, {}, problems).blueprint(problems);
+      Draft(netsplit::tests::source_dir() + "/scenarios/" + scenario, {}, problems).blueprint(problems);
   REQUIRE(blueprint != nullptr);
   return blueprint;
 }

@@ -6,6 +6,7 @@
 
 #include "tests/gui/model/hand_made.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -14,7 +15,7 @@ namespace {
 
 gui::Outcome outcome_with(const Overrides& overrides) {
   Problems problems;
-  return outcome_of(Draft(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/arena/3-2.json", overrides, problems)
+  return outcome_of(Draft(netsplit::tests::source_dir() + "/scenarios/arena/3-2.json", overrides, problems)
                         .blueprint(problems));
 }
 
@@ -81,7 +82,7 @@ TEST_CASE(
     "an expectation that one of two runs did not reach speaks for neither, and comes after the figures") {
   const auto shipped = [](std::string_view cut) {
     Problems problems;
-    Draft draft(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/arena/3-2.json", {}, problems);
+    Draft draft(netsplit::tests::source_dir() + "/scenarios/arena/3-2.json", {}, problems);
     if (!cut.empty())
       draft.edit([&](Json& tree) {
         Json step = Json::object();

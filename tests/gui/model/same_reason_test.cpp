@@ -16,6 +16,7 @@
 #include "sim/story/other_runs.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/outage.hpp"
+#include "tests/support/paths.hpp"
 
 namespace same_reason_test {
 namespace {
@@ -72,7 +73,7 @@ TEST_CASE("the report, why, the window and a page blame the same in every shippe
   const Registry registry = make_registry();
   std::size_t compared = 0;
   for (const auto& file :
-       std::filesystem::recursive_directory_iterator(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios")) {
+       std::filesystem::recursive_directory_iterator(netsplit::tests::source_dir() + "/scenarios")) {
     if (file.path().extension() != ".json") continue;
     Problems problems;
     const ScenarioFile scenario(file.path().string());

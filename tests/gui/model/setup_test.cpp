@@ -7,6 +7,7 @@
 #include "gui/model/time_text.hpp"
 #include "sim/scenario/problem.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -14,7 +15,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-const std::string kReliable = std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/fallacies/1-reliable.json";
+const std::string kReliable = netsplit::tests::source_dir() + "/scenarios/fallacies/1-reliable.json";
 
 Duration time_of(const char* text) {
   const auto read = read_time(text);

@@ -6,6 +6,7 @@
 #include "gui/model/draft.hpp"
 #include "gui/model/sketch.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -14,7 +15,7 @@ namespace sketch_test {
 
 Sketch sketch_of_file(const std::string& name) {
   Problems problems;
-  const Draft draft(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/" + name + ".json", {}, problems);
+  const Draft draft(netsplit::tests::source_dir() + "/scenarios/" + name + ".json", {}, problems);
   const auto blueprint = draft.blueprint(problems);
   INFO(problems.to_text(Language::english));
   REQUIRE(blueprint);

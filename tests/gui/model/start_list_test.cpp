@@ -12,13 +12,14 @@
 #include "sim/scenario/shipped.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
 
 namespace start_list_test {
 
-const std::string kHome = std::string(NETSPLIT_SOURCE_DIR) + "/scenarios";
+const std::string kHome = netsplit::tests::source_dir() + "/scenarios";
 
 std::vector<std::string> all_names() {
   std::vector<std::string> names;

@@ -11,6 +11,7 @@
 #include "sim/run/simulation.hpp"
 #include "tests/gui/replay/page.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 namespace live_browser_test {
 
@@ -27,7 +28,7 @@ Page live_page(const char* scenario) {
   const char* engine = std::getenv("NETSPLIT_ENGINE");
   REQUIRE(engine != nullptr);
   Problems problems;
-  const gui::Draft draft(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/" + scenario, {}, problems);
+  const gui::Draft draft(source_dir() + "/scenarios/" + scenario, {}, problems);
   gui::ReplayOptions options;
   options.live = gui::LiveSource{"lesson.json", to_pretty_json(draft.tree()), {}, whole(engine), {}};
   return Page(scenario, {}, options);

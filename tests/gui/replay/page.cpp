@@ -11,13 +11,14 @@
 
 #include "gui/model/draft.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 namespace netsplit::tests {
 
 Page::Page(const char* scenario, const std::function<void(Json&)>& change,
            const gui::ReplayOptions& options) {
   Problems problems;
-  gui::Draft draft(std::string(NETSPLIT_SOURCE_DIR) + "/scenarios/" + scenario, {}, problems);
+  gui::Draft draft(source_dir() + "/scenarios/" + scenario, {}, problems);
   if (change) draft.edit(change);
   const auto blueprint = draft.blueprint(problems);
   INFO(problems.to_text(Language::english));

@@ -7,6 +7,7 @@
 #include "tests/cli/program.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using netsplit::gui::tests::project_file;
 using netsplit::tests::Folder;
@@ -15,7 +16,7 @@ namespace {
 
 netsplit::tests::Ended window_program(const std::vector<std::string>& words) {
   netsplit::tests::Calling calling;
-  calling.program = NETSPLIT_GUI_PROGRAM;
+  calling.program = netsplit::tests::program_path("netsplit-gui");
   return netsplit::tests::call(words, calling);
 }
 

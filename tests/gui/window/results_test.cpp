@@ -18,6 +18,7 @@
 #include "tests/gui/small_batch.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -197,7 +198,8 @@ TEST_CASE("the program draws a results file, and refuses half of one with code 2
   const Folder folder;
   const std::string path = folder / "r.sqlite", picture = folder / "r.png";
   write_results(path, small_plan({"x.json"}));
-  const std::string program = std::string("QT_QPA_PLATFORM=offscreen ") + NETSPLIT_GUI_PROGRAM;
+  const std::string program =
+      std::string("QT_QPA_PLATFORM=offscreen ") + netsplit::tests::program_path("netsplit-gui");
   CHECK(std::system((program + " --screenshot " + picture + " " + path).c_str()) == 0);
   CHECK(std::filesystem::file_size(picture) > 1000);
   std::filesystem::resize_file(path, std::filesystem::file_size(path) / 2);

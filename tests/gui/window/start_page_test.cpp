@@ -15,6 +15,7 @@
 #include "gui/start/start_page.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -24,7 +25,7 @@ namespace start_page_test {
 
 /// Where the shipped scenarios are, as the program's wrapper says it.
 struct Home {
-  Home() { qputenv("NETSPLIT_HOME", NETSPLIT_SOURCE_DIR); }
+  Home() { qputenv("NETSPLIT_HOME", netsplit::tests::source_dir().c_str()); }
   ~Home() { qunsetenv("NETSPLIT_HOME"); }
 };
 

@@ -6,12 +6,13 @@
 #include <string>
 
 #include "gui/main_window.hpp"
+#include "tests/support/paths.hpp"
 
 namespace netsplit::gui::tests {
 
 /// A file of the project, by its path from the root.
 inline std::string project_file(const std::string& path) {
-  return std::string(NETSPLIT_SOURCE_DIR) + "/" + path;
+  return netsplit::tests::source_dir() + "/" + path;
 }
 
 struct OpenWindow {
