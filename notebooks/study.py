@@ -20,15 +20,32 @@ FOLDER = Path(os.environ.get("NETSPLIT_RESULTS", Path(__file__).parent.parent / 
 STYLES: list[dict[str, Any]] = [
     {"color": color, "marker": marker, "linestyle": dashes}
     for color, marker, dashes in [
-        ("#0072B2", "o", "-"), ("#D55E00", "s", "--"), ("#009E73", "^", "-."),
-        ("#CC79A7", "D", ":"), ("#000000", "v", (0, (5, 1))), ("#E69F00", "P", (0, (3, 1, 1, 1))),
+        ("#0072B2", "o", "-"),
+        ("#D55E00", "s", "--"),
+        ("#009E73", "^", "-."),
+        ("#CC79A7", "D", ":"),
+        ("#000000", "v", (0, (5, 1))),
+        ("#E69F00", "P", (0, (3, 1, 1, 1))),
     ]
 ]
-plt.rcParams.update({
-    "figure.dpi": 110, "figure.constrained_layout.use": True, "savefig.bbox": "tight", "pdf.fonttype": 42,
-    "font.size": 9, "axes.spines.top": False, "axes.spines.right": False, "axes.grid": True, "axes.axisbelow": True,
-    "grid.color": "#dddddd", "grid.linewidth": 0.6, "lines.markersize": 4.5, "lines.linewidth": 1.3, "legend.frameon": False,
-})
+plt.rcParams.update(
+    {
+        "figure.dpi": 110,
+        "figure.constrained_layout.use": True,
+        "savefig.bbox": "tight",
+        "pdf.fonttype": 42,
+        "font.size": 9,
+        "axes.spines.top": False,
+        "axes.spines.right": False,
+        "axes.grid": True,
+        "axes.axisbelow": True,
+        "grid.color": "#dddddd",
+        "grid.linewidth": 0.6,
+        "lines.markersize": 4.5,
+        "lines.linewidth": 1.3,
+        "legend.frameon": False,
+    }
+)
 
 SECONDS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1.0, "min": 60.0, "h": 3600.0, "d": 86400.0}
 
@@ -91,8 +108,12 @@ def half_width(values: pd.Series) -> float:
     if n < 2:
         return float("nan")
     f = n - 1
-    t = (z + (z**3 + z) / (4 * f) + (5 * z**5 + 16 * z**3 + 3 * z) / (96 * f**2)
-         + (3 * z**7 + 19 * z**5 + 17 * z**3 - 15 * z) / (384 * f**3))
+    t = (
+        z
+        + (z**3 + z) / (4 * f)
+        + (5 * z**5 + 16 * z**3 + 3 * z) / (96 * f**2)
+        + (3 * z**7 + 19 * z**5 + 17 * z**3 - 15 * z) / (384 * f**3)
+    )
     return float(t * values.std() / n**0.5)
 
 
@@ -105,8 +126,9 @@ def draw_lines(axes: Axes, runs: pd.DataFrame, x: str, y: str, by: str, names: M
     for style, (value, line) in zip(cycle(STYLES), runs.groupby(by, sort=False)):
         way = style if is_way else {**style, "linestyle": "none"}
         points = line.groupby(x, sort=is_way)[y].agg(["mean", half_width, "count", "size"]).dropna(subset=["mean"])
-        axes.errorbar(points.index, points["mean"], yerr=points["half_width"], capsize=2.5,
-                      label=names[value] if names else value, **way)
+        axes.errorbar(
+            points.index, points["mean"], yerr=points["half_width"], capsize=2.5, label=names[value] if names else value, **way
+        )
         hollow = points[points["count"] < points["size"]]
         axes.plot(hollow.index, hollow["mean"], **{**style, "linestyle": "none"}, markerfacecolor="white", zorder=3)
 

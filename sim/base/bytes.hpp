@@ -46,6 +46,7 @@ class ByteReader {
 
   template <PlainData T>
   void get(T& value) {
+    // NOLINTNEXTLINE(bugprone-suspicious-stringview-data-usage): memcpy gets the size.
     std::memcpy(&value, take(sizeof value).data(), sizeof value);
   }
   void get(std::string& text) {
@@ -58,6 +59,7 @@ class ByteReader {
     std::size_t size = 0;
     get(size);
     list.resize(size);
+    // NOLINTNEXTLINE(bugprone-suspicious-stringview-data-usage): memcpy gets the size.
     if (size != 0) std::memcpy(list.data(), take(size * sizeof(T)).data(), size * sizeof(T));
   }
 

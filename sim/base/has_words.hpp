@@ -2,6 +2,7 @@
 // Finds texts by words that somebody typed.
 
 #include <cstddef>
+#include <cstdint>
 #include <span>
 #include <string>
 #include <string_view>
@@ -12,7 +13,7 @@ namespace netsplit {
 std::string plain_letters(std::string_view text);
 
 /// How well a text fits the typed words, from the worst to the best.
-enum class Fit {
+enum class Fit : std::uint8_t {
   none,
   /// Each typed word begins a word of the text.
   words,

@@ -95,6 +95,7 @@ class VectorClockOf {
   /// Nodes with a count, ascending.
   std::vector<Node> nodes() const {
     std::vector<Node> nodes;
+    nodes.reserve(counts_.size());
     for (const Count& c : counts_) nodes.push_back(c.node);
     return nodes;
   }

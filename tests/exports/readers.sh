@@ -76,7 +76,7 @@ END
       (let [all (mapv edn/read-string (text/split-lines (slurp "run.edn")))]
         (assert (= (map :index all) (range (count all))))
         (assert (every? #{:read :write} (map :f all)))
-        (println (count all)))' >read 2>errors || fail "$(cat errors)"
+        (println (count all)))' >"read" 2>errors || fail "$(cat errors)"
     [[ $(cat read) == "$(wc -l <run.edn)" ]] || fail "not every line is a value"
     # The Clojure of docs/exports.md, on two histories that netsplit finds correct.
     run protocols/register.json --variant majority --history register.edn

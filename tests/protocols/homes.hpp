@@ -39,7 +39,7 @@ struct FixedHomes : Entities {
     const std::uint64_t hash = hash_name(tell.entity.text());
     ctx.send(homes[hash % homes.size()], Home{tell.entity, tell.parcel});
   }
-  void on_request(Ctx& ctx, const PassivateEntity& passivate) {
+  void on_request(Ctx& ctx, const PassivateEntity& passivate) const {
     if (here.count(passivate.entity) != 0) ctx.indicate(EntityStops{passivate.entity});
   }
   void on_request(Ctx&, const EntityStopped& stopped) { here.erase(stopped.entity); }

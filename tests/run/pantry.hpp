@@ -22,6 +22,7 @@ struct PantryPort {
   using Messages = List<Stocked>;
 };
 
+// NOLINTNEXTLINE(performance-enum-size): histories store these values as 64-bit numbers.
 enum PantryCall : std::int64_t { kStore, kTake, kLook, kThrowAway, kStoreWord, kLookForNumber, kEndNothing };
 
 struct Visit {
