@@ -1,0 +1,143 @@
+#!/usr/bin/env python3
+"""Runs the commands of a transcript and compares their output: transcript.py PROGRAM FILE
+
+With NETSPLIT_WRITE=1, it stores the present output in FILE instead. docs/testing.md describes the format.
+"""
+
+import difflib
+import os
+import re
+import shlex
+import shutil
+import subprocess
+import sys
+import tempfile
+from dataclasses import dataclass, field
+from pathlib import Path
+
+SOURCES = Path(__file__).resolve().parents[2]
+INDENT = "  "
+ANY_TEXT, ANY_LINES = "[..]", "[...]"
+# Batches and hunts print these lines only if the machine is slow.
+PROGRESS = re.compile((SOURCES / "tests/support/progress_lines.txt").read_text(encoding="utf-8").strip())
+
+
+@dataclass
+class Case:
+    """A command. Its expected output is lines[begin:end] of the file."""
+
+    line: int
+    command: str
+    begin: int
+    expected: list[str] = field(default_factory=list)
+
+    @property
+    def end(self) -> int:
+        return self.begin + len(self.expected)
+
+
+def read_cases(path: Path, lines: list[str]) -> list[Case]:
+    cases: list[Case] = []
+    case = None
+    for index, line in enumerate(map(str.rstrip, lines)):
+        if line.startswith("$ "):
+            case = Case(index + 1, line[2:], index + 1)
+            cases.append(case)
+        elif case and index == case.begin and (line + " ").startswith("> "):
+            case.command += "\n" + line[2:]
+            case.begin += 1
+        elif case and line.startswith(INDENT):
+            case.expected += [""] * (index - case.end) + [line.removeprefix(INDENT)]
+        elif line.startswith("#"):
+            case = None
+        elif line:
+            sys.exit(f'{path}:{index + 1}: expected "$ COMMAND", "# COMMENT", or output below a command, indented by two spaces')
+    if not cases:
+        sys.exit(f'{path}: the file has no command. A command begins with "$ "')
+    return cases
+
+
+def line_matches(pattern: str, line: str) -> bool:
+    return re.fullmatch(".*".join(map(re.escape, pattern.split(ANY_TEXT))), line) is not None
+
+
+def matches(expected: list[str], output: list[str]) -> bool:
+    # No wildcard may hide the exit code.
+    if output and output[-1].startswith("[exit ") and expected[-1:] != output[-1:]:
+        return False
+    reached = {0}  # The numbers of output lines that the patterns so far can cover.
+    for pattern in expected:
+        if pattern == ANY_LINES and reached:
+            reached = set(range(min(reached), len(output) + 1))
+        else:
+            reached = {n + 1 for n in reached if n < len(output) and line_matches(pattern, output[n])}
+    return len(output) in reached
+
+
+def with_wildcards(expected: list[str], output: list[str]) -> list[str]:
+    """Returns the output, but keeps each expected line with a wildcard that still matches."""
+    patterns = [pattern for pattern in expected if ANY_TEXT in pattern and pattern.strip() != ANY_TEXT]
+    lines = []
+    for line in output:
+        kept = next((pattern for pattern in patterns if line_matches(pattern, line)), None)
+        if kept is not None:
+            patterns.remove(kept)
+        lines.append(kept or line)
+    return lines if matches(lines, output) else output
+
+
+def prepare(folder: Path, program: Path) -> None:
+    """Copies the data that commands read, so that no command can change the repository by accident."""
+    for data in ("scenarios", "docs/courses", "tests/data"):
+        shutil.copytree(SOURCES / data, folder / data)
+    wrapper = folder / "netsplit"
+    wrapper.write_text(f'#!/bin/bash\nexec -a ./netsplit {shlex.quote(str(program))} "$@"\n', encoding="utf-8")
+    wrapper.chmod(0o755)
+
+
+def run(command: str, folder: Path) -> list[str]:
+    done = subprocess.run(
+        ["bash", "-c", command],
+        cwd=folder,
+        env={"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "TERM": "dumb", "HOME": str(folder), "NETSPLIT_HOME": str(folder)},
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        encoding="utf-8",
+        errors="backslashreplace",
+        check=False,
+    )
+    text = done.stdout.replace(str(folder), "$PWD").expandtabs().rstrip()
+    lines = [line.rstrip() for line in text.split("\n") if text and not PROGRESS.fullmatch(line)]
+    return lines + ([f"[exit {done.returncode}]"] if done.returncode else [])
+
+
+def main(program: Path, path: Path, writes: bool) -> int:
+    try:
+        lines = path.read_text(encoding="utf-8-sig").rstrip("\n").split("\n")
+    except UnicodeDecodeError:
+        sys.exit(f"{path}: the file is not UTF-8. Save it as UTF-8")
+    cases = read_cases(path, lines)
+    with tempfile.TemporaryDirectory() as name:
+        folder = Path(name).resolve()
+        prepare(folder, program)
+        outputs = [(case, run(case.command, folder)) for case in cases]
+    wrong = [(case, with_wildcards(case.expected, output)) for case, output in outputs if not matches(case.expected, output)]
+    for case, output in wrong:
+        print(f"{path}:{case.line}: $ {case.command}")
+        print("\n".join(difflib.unified_diff(case.expected, output, "expected", "printed", lineterm="")))
+    if wrong and writes:
+        for case, output in reversed(wrong):
+            lines[case.begin : case.end] = [(INDENT + line).rstrip() for line in output]
+        path.write_text("\n".join(lines) + "\n", encoding="utf-8")
+    elif wrong:
+        print(f"If the printed output is right, store it: ./netsplit test {path.parent.name} --write")
+    failed = 0 if writes else len(wrong)
+    print(f"{len(cases) - failed} passed, {failed} failed")
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    if len(sys.argv) != 3:
+        sys.exit(__doc__)
+    sys.exit(main(Path(sys.argv[1]).resolve(), Path(sys.argv[2]), os.environ.get("NETSPLIT_WRITE") == "1"))
