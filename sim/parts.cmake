@@ -4,11 +4,18 @@
 # NETSPLIT_UNITY is on. A compiler spends much of its time on headers and templates, so few large units are the fastest.
 # docs/working-on-netsplit.md has the times.
 
-# unity(NAME source… [MOST N | SPLIT_AT path…]): puts the sources into the unit NAME_0, or into NAME_0, NAME_1, … With MOST, each
-# unit gets at most N sources. With SPLIT_AT, a unit begins at each path, in alphabetical order.
+# The largest number of sources in a unit of tests, and in any unit if NETSPLIT_SMALL_UNITS is on.
+set(netsplit_small_unit 17 CACHE INTERNAL "")
+
+# unity(NAME source… [MOST N | SPLIT_AT path…]): puts the sources into the unit NAME_0, or into NAME_0, NAME_1, … With MOST, the
+# units have equal sizes of at most N sources. With SPLIT_AT, a unit begins at each path, in alphabetical order.
 function(unity name)
   cmake_parse_arguments(arg "" MOST SPLIT_AT ${ARGN})
+  if(NETSPLIT_SMALL_UNITS AND NOT arg_SPLIT_AT)
+    set(arg_MOST ${netsplit_small_unit})
+  endif()
   set(count 0)
+  list(LENGTH arg_UNPARSED_ARGUMENTS total)
   foreach(source IN LISTS arg_UNPARSED_ARGUMENTS)
     set(number 0)
     foreach(start IN LISTS arg_SPLIT_AT)
@@ -17,7 +24,7 @@ function(unity name)
       endif()
     endforeach()
     if(arg_MOST)
-      math(EXPR number "${count} / ${arg_MOST}")
+      math(EXPR number "${count} * ((${total} + ${arg_MOST} - 1) / ${arg_MOST}) / ${total}")
     endif()
     math(EXPR count "${count} + 1")
     set_source_files_properties("${source}" PROPERTIES UNITY_GROUP "${name}_${number}")
@@ -82,6 +89,11 @@ add_unit(commands hunt hunt/)
 
 # Code that runs for each event. It includes every new file of engine/, net/, node/, run/ and check/.
 add_unit(kernel base base/)
+if(NETSPLIT_SMALL_UNITS)
+  add_unit(kernel check check/)
+  add_unit(kernel net net/)
+  add_unit(kernel node engine/ node/)
+endif()
 add_unit(kernel run .)
 
 # g++ 12 reports an iterator in the shortest paths of Boost.Graph as uninitialised.

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Compares the help that ./netsplit prints in a new clone with the help of the program: stored_help.sh PROGRAM [--write]. With
 # --write, it first stores the pages of the program. The pages of `gui` and `page` need netsplit-gui and netsplit-page beside
-# the program. Without them, their stored pages are kept.
+# the program. Without them, their stored pages are kept. --no-window ignores netsplit-gui, which may be out of date.
 set -euo pipefail
 program=$(readlink -f -- "$1")
 sources=$(dirname -- "$(readlink -f -- "$0")")/..
@@ -24,7 +24,8 @@ own_page() {  # own_page PAGE FLAG…: as ./netsplit starts the programs
 verbs=$("$program" completion bash | sed -n "s/.*compgen -W '\\(run .*\\) --help --version'.*/\\1/p" | tr ' ' '\n')
 mapfile -t pages <<<"main"$'\n'"$verbs"
 ((${#pages[@]} > 10)) || { echo "no verbs in the help of $program" >&2; exit 1; }
-is_there() { [[ $1 != gui && $1 != page || -x $program-$1 ]]; }
+flag=${2:-}
+is_there() { [[ $1 != gui && $1 != page || -x $program-$1 && $1$flag != gui--no-window ]]; }
 stored() { awk -v title="=== $1" '/^=== /{ on = $0 == title; next } on' "$2"; }
 
 for language in en es; do
@@ -39,7 +40,7 @@ for language in en es; do
     for flags in --color=never --ascii; do
       # Qt reads the window's flags.
       [[ $page != gui ]] || flags=--lang=$language
-      words=("$page" --help --lang $language $flags)
+      words=("$page" --help --lang "$language" "$flags")
       [[ $page != main ]] || words=("${words[@]:1}")
       said=$(wrapper "${words[@]}") own=$(own_page "$page" --lang $language $flags)
       if [[ $said != "$own" ]]; then

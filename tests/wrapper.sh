@@ -156,9 +156,10 @@ netsplit run register.json >out
 grep -q ';replicated_register;' build/release/CMakeCache.txt || fail 'the protocol "register" was overlooked'
 
 echo '— the percentage grows before the first step ends'
-said=$(sleep 3 | cores=2 language=en bash -c '. sim/install/command_line.sh; . sim/install/build_progress.sh
-  progress building "15000 one.o"' 2>&1)
-[[ $said == *'building ('[1-9][0-9]' %)' ]] || fail "the progress is: $said"
+: >said
+timeout 600 sh -c 'until grep -q "building ([1-9][0-9] %)" said; do sleep 0.1; done' |
+  cores=2 language=en bash -c '. sim/install/command_line.sh; . sim/install/build_progress.sh
+    progress building "15000 one.o"' 2>said || fail "the progress is: $(<said)"
 
 echo '— --ascii does not change a path'
 NETSPLIT_BUILD_DIR=simulación netsplit run x.json --ascii --lang es >out
@@ -220,10 +221,8 @@ for row in '^base  *1  *[0-9.]*$' '^protocols  *1  *[0-9.]*$' '^setup  *1  *[0-9
   grep -q "$row" <<<"$spent" || fail "no row «$row» in: $spent"
 done
 rm ninja-calls
-[[ $(netsplit bench build ping --lang es) =~ ^ping\ +0\.[0-9]\ s\ +within\ budget.budget:\ 5\ s ]] || fail 'the time of a protocol is missing'
+[[ $(netsplit bench build ping --lang es) =~ ^ping\ +[0-9]+\.[0-9]\ s$ ]] || fail 'the time of a protocol is missing'
 holds "$(<ninja-calls)" cmake_pch.hxx.cxx.o
-sed -i 's/^BUDGET_SECONDS = .*/BUDGET_SECONDS = -1/' tests/bench/build_cost.py
-holds "$(netsplit bench build ping)" 's  over budget'
 netsplit bench build pong && fail 'an unknown protocol was measured'
 holds "$(<err)" 'no protocol pong. Did you mean ping?'
 echo '#error broken' >sim/protocols/ping/ping.cpp

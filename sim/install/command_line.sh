@@ -1,10 +1,11 @@
 # Reads the command line for ./netsplit, and prints text as the command line asks. It follows sim/cli/main.cpp and terminal.cpp.
 
 # read_command_line WORD…: sets command, language, ascii and wants_help. The command of the general help is "main".
-# Also sets three arrays: words, and its parts before_command and after_command.
+# Also sets four arrays: words, its parts before_command and after_command, and arguments. The last one is after_command without
+# the flags that this function reads.
 read_command_line() {
   local locale=${LC_ALL:-${LC_MESSAGES:-${LANG:-}}} letters=${LC_ALL:-${LC_CTYPE:-${LANG:-}}}
-  command='' language=en ascii='' wants_help='' words=("$@") before_command=() after_command=()
+  command='' language=en ascii='' wants_help='' words=("$@") before_command=() after_command=() arguments=()
   [[ $locale != es* ]] || language=es
   [[ ! -t 1 || $letters =~ UTF-8|utf-?8 ]] || ascii=yes
   while (($#)) && [[ $1 != -- ]]; do
@@ -14,8 +15,10 @@ read_command_line() {
       --color) shift ;;
       --ascii) ascii=yes ;;
       -h | --help) wants_help=yes command=${command:-main} ;;
-      help) [[ $command ]] || wants_help=yes ;;
-      *) [[ $command ]] || command=${1:- } before_command=("${words[@]:0:${#words[@]}-$#}") after_command=("${@:2}") ;;
+      *)
+        if [[ $command ]]; then arguments+=("$1")
+        elif [[ $1 == help ]]; then wants_help=yes
+        else command=${1:- } before_command=("${words[@]:0:${#words[@]}-$#}") after_command=("${@:2}"); fi ;;
     esac
     shift
   done

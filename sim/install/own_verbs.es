@@ -5,13 +5,23 @@ Instala los paquetes que faltan, recompila netsplit si hace falta y lo ejecuta.
                                   escribe lecciones para cualquier navegador
   ./netsplit notebook [NOMBRE]    ejecuta un estudio de notebooks/ y dibuja sus
                                   gráficas. Sin NOMBRE: enumera los estudios
-  ./netsplit setup                instala los paquetes que usan los comandos
+  ./netsplit setup [PAQUETE…]     instala los paquetes de desarrollo, o PAQUETE…
   ./netsplit build [PRESET]       compila netsplit, o un preset de
                                   CMakePresets.json. Por defecto, release
-  ./netsplit test [ARG…]          compila y ejecuta las pruebas. ARG es para
-                                  ctest: -R NOMBRE
-  ./netsplit test --all           también con otros compiladores y sistemas
-  ./netsplit asan                 ejecuta las pruebas con AddressSanitizer y
+  ./netsplit test [CARPETA…]      compila y ejecuta las pruebas rápidas, o las
+                                  de tests/CARPETA
+  ./netsplit test --slow [CARPETA…]
+                                  ejecuta las pruebas lentas, con la ventana y
+                                  el navegador
+  ./netsplit test -R NOMBRE       ejecuta las pruebas con ese nombre. Admite las
+                                  demás opciones de ctest: -N las enumera
+  ./netsplit test --write [CARPETA…]
+                                  guarda la salida actual en NOMBRE_test.txt
+  ./netsplit test --all [GRUPO…]  ejecuta todo lo que aún no se ha superado, o
+                                  el GRUPO: sanitizers, sweeps, web, compilers,
+                                  debian13, packages, tools
+  ./netsplit test --all --status  enumera los grupos y su último commit correcto
+  ./netsplit asan [CARPETA…]      ejecuta las pruebas con AddressSanitizer y
                                   UndefinedBehaviorSanitizer
   ./netsplit bench [ARG…]         mide el rendimiento. ARG: --filter NOMBRE,
                                   --rounds N, --json ARCHIVO
@@ -22,8 +32,8 @@ Instala los paquetes que faltan, recompila netsplit si hace falta y lo ejecuta.
   ./netsplit fmt [--check]        da formato al código. --check: solo enumera
                                   los archivos que lo necesitan
   ./netsplit tidy [ARCHIVO…]      pasa clang-tidy a ARCHIVO… Por defecto, a todo
-  ./netsplit tidy --new           pasa clang-tidy al código que revisa la
-                                  integración continua
+  ./netsplit tidy --new           ejecuta el análisis estático de la integración
+                                  continua
   ./netsplit package              crea paquetes Debian en build/package
   ./netsplit clean                borra todo lo compilado
 

@@ -21,7 +21,6 @@ from typing import NoReturn
 
 SOURCES = Path(__file__).resolve().parents[2]
 PROTOCOLS = SOURCES / "sim" / "protocols"
-BUDGET_SECONDS = 5
 
 
 def fail(message: str) -> NoReturn:
@@ -102,18 +101,14 @@ def measure_protocols(build: Path, names: list[str]) -> None:
         for name, folder in zip(names, folders):
             unit = Path(there, f"{folder.name}.cpp")
             unit.write_text("".join(f'#include "{source}"\n' for source in sorted(folder.glob("*.cpp"))))
-            spent = round(seconds(build, command, unit), 1)
-            verdict = "  over budget" if spent > BUDGET_SECONDS else "  within budget"
-            print(f"{name:24}{spent:6.1f} s{verdict}", flush=True)
-    print(f"budget: {BUDGET_SECONDS} s of processor time for a protocol (docs/working-on-netsplit.md)")
+            print(f"{name:24}{seconds(build, command, unit):6.1f} s", flush=True)
 
 
 if __name__ == "__main__":
     signal.signal(signal.SIGPIPE, signal.SIG_DFL)  # `| head` must not cause a traceback.
     parser = argparse.ArgumentParser(prog="netsplit bench build", usage="./netsplit bench build [NAME...]")
     parser.add_argument("names", nargs="*", default=[])
-    parser.add_argument("--lang")  # ./netsplit uses it for its own messages.
-    options = parser.parse_intermixed_args(sys.argv[2:])
+    options = parser.parse_args(sys.argv[2:])
     if options.names:
         measure_protocols(Path(sys.argv[1]), options.names)
     else:

@@ -1,7 +1,6 @@
 # What users of earlier versions have goes on working: a folder for each version, named by its commit, with protocols,
 # programs and scripts as its users wrote them, and files that it has stored. They are not changed to make a test pass.
 
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 set(then "${CMAKE_CURRENT_SOURCE_DIR}/052c42f")
 
 # The protocols of a checkout lie where its own build would find them.
@@ -15,12 +14,9 @@ target_link_libraries(compat_checkout PUBLIC netsplit_lib)
 add_executable(compat_netsplit $<TARGET_OBJECTS:netsplit_cli> $<TARGET_OBJECTS:compat_checkout>)
 target_link_libraries(compat_netsplit PRIVATE netsplit_lib)
 
-add_executable(compat_protocol_tests ${protocol_tests} $<TARGET_OBJECTS:compat_checkout> $<TARGET_OBJECTS:netsplit_test_main>)
+add_executable(compat_protocol_tests ${protocol_tests} $<TARGET_OBJECTS:compat_checkout>)
 target_include_directories(compat_protocol_tests PRIVATE "${then}/checkout")
-target_link_libraries(compat_protocol_tests PRIVATE netsplit_lib Catch2::Catch2)
-if(TARGET Catch2::Catch2WithMain)
-  target_link_libraries(compat_protocol_tests PRIVATE Catch2::Catch2WithMain)
-endif()
+target_link_libraries(compat_protocol_tests PRIVATE netsplit_test_main netsplit_lib)
 
 add_executable(compat_program "${then}/program/story.cpp" "${then}/program/every_header.cpp")
 target_link_libraries(compat_program PRIVATE netsplit_lib)
@@ -30,8 +26,8 @@ foreach(target compat_checkout compat_protocol_tests compat_program)
   target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O0>)
 endforeach()
 
-add_test(NAME compat-protocols COMMAND compat_protocol_tests --warn NoAssertions)
-add_test(NAME compat-program COMMAND compat_program "${then}/program/huts.json")
-add_test(NAME compat-readers COMMAND Python3::Interpreter "${then}/readers.py" $<TARGET_FILE:netsplit>)
-add_test(NAME compat-command-line COMMAND "${then}/command_line.sh" $<TARGET_FILE:netsplit> $<TARGET_FILE:compat_netsplit>)
-set_tests_properties(compat-protocols compat-program compat-readers compat-command-line PROPERTIES TIMEOUT 300)
+declare_cases(compat-protocols quick compat_protocol_tests "~[.]" FOLDER compat)
+declare_test(compat-program quick FOLDER compat BUILDS compat_program COMMAND compat_program "${then}/program/huts.json")
+declare_test(compat-readers quick FOLDER compat BUILDS netsplit COMMAND Python3::Interpreter "${then}/readers.py" ${program})
+declare_test(compat-command-line quick FOLDER compat BUILDS netsplit compat_netsplit
+             COMMAND "${then}/command_line.sh" ${program} $<TARGET_FILE:compat_netsplit>)

@@ -1,0 +1,102 @@
+# The tests that are written with Catch2: one executable for each folder, the window, and pages in a browser.
+
+find_package(Catch2 REQUIRED)
+# The test runner's own main is half a minute of compiling: once for all.
+add_library(netsplit_test_main STATIC support/main.cpp)
+target_link_libraries(netsplit_test_main PUBLIC netsplit_flags Catch2::Catch2 $<TARGET_NAME_IF_EXISTS:Catch2::Catch2WithMain>)
+target_compile_options(netsplit_test_main PRIVATE ${least_optimised})
+
+file(GLOB support_sources CONFIGURE_DEPENDS "support/*.cpp")
+list(FILTER support_sources EXCLUDE REGEX "/(main|paths|scenario_builder)\\.cpp$")
+add_library(netsplit_test_support STATIC ${support_sources} $<TARGET_OBJECTS:netsplit_scenario_builder>)
+target_link_libraries(netsplit_test_support PUBLIC netsplit_lib nlohmann_json::nlohmann_json Catch2::Catch2)
+compile_quickly(netsplit_test_support)
+unity(support ${support_sources})
+use_units(netsplit_test_support)
+
+# The program with a protocol that fails: its own make_registry comes before the library's.
+add_executable(netsplit_failing $<TARGET_OBJECTS:netsplit_cli> cli/failing/registry.cpp)
+target_link_libraries(netsplit_failing PRIVATE netsplit_lib)
+compile_quickly(netsplit_failing)
+
+# The programs that the tests of a folder start. Other folders cannot link program_path().
+set(batch_programs netsplit)
+set(cli_programs netsplit netsplit_first netsplit_page netsplit_failing)
+set(systems_programs netsplit)
+set(tidy_programs netsplit)
+set(gui_libraries netsplit_gui_model)
+# The commands of the documentation write pages and take screenshots.
+set(tidy_slow BUILDS netsplit_page)
+if(NETSPLIT_GUI OR NETSPLIT_CONFIGURATIONS)
+  list(APPEND tidy_slow netsplit_gui NEEDS window)
+endif()
+
+file(GLOB_RECURSE test_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" "*_test.cpp")
+list(FILTER test_sources EXCLUDE REGEX "^(bench|fuzz|support|gui/window|gui/replay|compat)/")
+list(TRANSFORM test_sources REPLACE "[/.].*" "" OUTPUT_VARIABLE folders)
+list(REMOVE_DUPLICATES folders)
+# These include headers that clash with those of their neighbours.
+set_source_files_properties(base/check_test.cpp protocols/rumour_test.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+
+# The cases of all folders, for a tag that several folders use.
+add_executable(netsplit_tests)
+target_link_libraries(netsplit_tests PRIVATE netsplit_test_main)
+add_dependencies(netsplit_tests ${cli_programs})
+
+foreach(folder IN LISTS folders)
+  set(sources ${test_sources})
+  list(FILTER sources INCLUDE REGEX "^${folder}[/.]")
+  add_library(${folder}_cases OBJECT ${sources})
+  target_link_libraries(${folder}_cases PUBLIC ${${folder}_libraries} netsplit_test_support)
+  compile_quickly(${folder}_cases)
+  # If two files of a unit define the same name, rename one of them.
+  unity(${folder} ${sources} MOST ${netsplit_small_unit})
+  use_units(${folder}_cases)
+  target_link_libraries(netsplit_tests PRIVATE ${folder}_cases)
+
+  set(paths netsplit_paths)
+  add_executable(${folder}_tests)
+  if(${folder}_programs)
+    set(paths netsplit_program_paths)
+    add_dependencies(${folder}_tests ${${folder}_programs})
+  endif()
+  target_link_libraries(${folder}_tests PRIVATE ${folder}_cases netsplit_test_main netsplit_test_support ${paths})
+  declare_cases(${folder} quick ${folder}_tests "~[slow]~[.]" FOLDER ${folder})
+  declare_cases(${folder}.slow slow ${folder}_tests "[slow]~[.]" FOLDER ${folder} ${${folder}_slow})
+endforeach()
+target_link_libraries(netsplit_tests PRIVATE netsplit_test_support netsplit_program_paths)
+
+set(all_scenarios PROPERTIES ENVIRONMENT NETSPLIT_SWEEP=all)
+declare_cases(sweep.layers sweeps netsplit_tests "[sweep]" ${all_scenarios})
+# Whether reasons name the right faults, in 1000 drawn scenarios.
+declare_cases(reasons.search sweeps story_tests "[blame-search]" FOLDER story)
+
+# The window itself, on Qt's offscreen platform.
+if(NETSPLIT_GUI)
+  find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
+  file(GLOB window_tests CONFIGURE_DEPENDS "gui/window/*.cpp")
+  add_executable(netsplit_gui_tests ${window_tests} $<TARGET_OBJECTS:netsplit_gui_window>)
+  target_link_libraries(netsplit_gui_tests PRIVATE netsplit_gui_window netsplit_test_support netsplit_program_paths Qt6::Test)
+  target_compile_options(netsplit_gui_tests PRIVATE ${least_optimised})
+  add_dependencies(netsplit_gui_tests netsplit netsplit_gui)
+  unity(window ${window_tests} MOST ${netsplit_small_unit})
+  use_units(netsplit_gui_tests)
+  # The runner's main, and a test with a protocol of its own, whose CHECK is not Catch2's.
+  set_source_files_properties(gui/window/main.cpp gui/window/trouble_test.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+endif()
+set(in_window FOLDER gui/window NEEDS window)
+declare_cases(window slow netsplit_gui_tests "~[sweep]~[.]" ${in_window} PROPERTIES COST 100)
+declare_cases(window.scenarios slow netsplit_gui_tests "[sweep]" ${in_window} PROPERTIES COST 50)
+declare_cases(sweep.window sweeps netsplit_gui_tests "[sweep]" ${in_window} ${all_scenarios} COST 100)
+
+# The page of a replay, in a headless Chromium. It needs the browser and its driver, and no Qt.
+set(in_browser FOLDER gui/replay NEEDS chromium chromium-driver fonts-dejavu-core)
+if(NETSPLIT_GUI OR NETSPLIT_CONFIGURATIONS)
+  file(GLOB replay_tests CONFIGURE_DEPENDS "gui/replay/*.cpp")
+  add_executable(netsplit_replay_tests ${replay_tests})
+  target_link_libraries(netsplit_replay_tests PRIVATE netsplit_test_main netsplit_gui_model netsplit_test_support netsplit_paths)
+  compile_quickly(netsplit_replay_tests)
+  unity(replay ${replay_tests})
+  use_units(netsplit_replay_tests)
+  declare_cases(replay slow netsplit_replay_tests "~[.]" ${in_browser} PROPERTIES COST 50)
+endif()

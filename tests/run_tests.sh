@@ -1,0 +1,223 @@
+# `./netsplit test`: selects tests, installs and builds what they need, and runs them with ctest.
+# tests/tiers.cmake declares the tests. Needs $here, $builds, $cores, to_test, need, have, build and command_line.sh.
+
+. "$here/tests/test_records.sh"
+
+groups=(sanitizers sweeps web compilers debian13 packages tools)
+
+refuse() { tell "$@"; exit 2; }
+
+# read_test_arguments WORD…: sets mode, names (folders or groups), for_ctest, has_filter and only_lists.
+read_test_arguments() {
+  local word expects_value='' without_value='^(-(V|VV|N|Q|U|F|j[0-9]+)|--.*(=.*|verbose|quiet|failure|failed|progress|random|only))$'
+  mode=quick names=() for_ctest=() has_filter='' only_lists=''
+  for word; do
+    case $word in
+      --slow | --all | --status | --write)
+        case $mode$word in
+          quick* | all--status) mode=${word#--} ;;
+          status--all) ;;
+          *) refuse "--$mode and $word cannot be combined." "--$mode y $word no se pueden combinar." ;;
+        esac ;;
+      -*)
+        [[ $word != --* || $(ctest --help 2>/dev/null || echo "$word ") == *"${word%%=*}"[!a-z-]* ]] ||
+          refuse "test has no flag $word. ./netsplit test --help lists the flags." \
+            "test no tiene la opción $word. ./netsplit test --help --lang es enumera las opciones."
+        [[ ! $word =~ ^(-R|-L$|--tests-regex|--label-regex|--rerun-failed) ]] || has_filter=yes
+        [[ ! $word =~ ^(-N|--show-only|--print-labels) ]] || only_lists=yes
+        [[ $word =~ $without_value ]] && expects_value='' || expects_value=yes
+        for_ctest+=("$word") ;;
+      *)
+        if [[ $expects_value ]]; then for_ctest+=("$word"); else names+=("$word"); fi
+        expects_value='' ;;
+    esac
+  done
+}
+
+missing_packages() {
+  local package
+  for package in $(printf '%s\n' "$@" | sort -u); do have "$package" || printf '%s ' "$package"; done
+}
+
+announce_tests() {
+  local missing
+  if [[ $mode == all ]]; then
+    tell 'the groups of --all build netsplit with other compilers and systems. Each group installs its own packages.' \
+      'los grupos de --all compilan netsplit con otros compiladores y sistemas. Cada grupo instala sus paquetes.'
+  elif [[ ${names[*]}$has_filter || $mode == write ]]; then
+    tell 'building only what the selected tests need, in' 'se compilará solo lo que necesitan las pruebas elegidas, en' "$test_dir"
+  elif [[ $mode == slow ]]; then
+    tell 'building the simulator, the window and the slow tests in' \
+      'se compilarán el simulador, la ventana y las pruebas lentas en' "$test_dir"
+  else
+    tell 'building the simulator and the quick tests, without the window, in' \
+      'se compilarán el simulador y las pruebas rápidas, sin la ventana, en' "$test_dir"
+  fi
+  [[ -f $test_dir/sim/libnetsplit_lib.a ]] ||
+    tell 'the first build takes several minutes. Ctrl-C is safe: the next call continues the build.' \
+      'la primera compilación tarda varios minutos. Si pulsa Ctrl-C, la próxima vez seguirá donde se quedó.'
+  missing=$(missing_packages "${to_test[@]}")
+  [[ ! $missing ]] || tell "packages to install: ${missing% }" "paquetes que hay que instalar: ${missing% }"
+}
+
+# tests_with LABEL: prints the tests whose label TIER:FOLDER matches that regular expression, and that the arguments for ctest
+# select. It includes their fixtures.
+tests_with() {
+  (cd -- "$test_dir" && ctest -L "$1" "${for_ctest[@]}" -N) | sed -n 's/ (Disabled)$//; s/^ *Test *#[0-9]*: //p'
+}
+
+column_of() {  # column_of NUMBER TESTS: prints the distinct words of that column of tests.tsv.
+  awk -F '\t' -v column="$1" 'NR == FNR { wanted[$0]; next } $1 in wanted { print $column }' - "$test_dir/tests.tsv" <<<"$2" |
+    tr ' ' '\n' | sed '/^$/d' | sort -u
+}
+
+# folder_of PATH: prints the folder of tests for `story`, `tests/story/`, `sim/story/why.cpp` or `window`.
+folder_of() {
+  local path=${1#"$here/"} known candidate
+  known=$(cut -f 3 "$test_dir/tests.tsv" | sed '/^$/d' | sort -u)
+  path=${path#./} && path=${path#tests/} && path=${path#sim/} && path=${path%/}
+  while true; do
+    for candidate in "$path" "gui/$path"; do grep -xF -- "$candidate" <<<"$known" && return; done
+    [[ $path == */* && (-e $here/tests/$path || -e $here/sim/$path || -e $here/$path) ]] || break
+    path=${path%/*}
+  done
+  [[ " ${groups[*]} " != *" $1 "* ]] ||
+    refuse "\"$1\" is a group. Run: ./netsplit test --all $1" "\"$1\" es un grupo. Ejecute: ./netsplit test --all $1"
+  refuse "\"$1\" is not a folder of tests. The folders are:" "\"$1\" no es una carpeta de pruebas. Las carpetas son:" "${known//$'\n'/ }"
+}
+
+# label_for FOLDER: prints the label of the lowest tier that has selected tests in the folder. A filter selects from both
+# tiers of CI.
+label_for() {
+  local tiers=("$mode") tier
+  if [[ $mode == quick && $has_filter ]]; then tiers=('(quick|slow)' '.*')
+  elif [[ $mode == quick && ${names[*]} ]]; then tiers=(quick slow '.*'); fi
+  for tier in "${tiers[@]}"; do [[ ! $(tests_with "^$tier:$1\$") ]] || break; done
+  echo "^$tier:$1\$"
+}
+
+prepare_tests() {  # prepare_tests TESTS: installs their packages and builds their targets.
+  local word packages=() targets=() missing
+  mapfile -t targets < <(column_of 4 "$1")
+  for word in $(column_of 5 "$1"); do
+    case $word in
+      window) packages+=("${to_build_window[@]}") targets+=(netsplit_gui) ;;
+      jupyter) packages+=("${to_draw[@]}") ;;
+      *) packages+=("$word") ;;
+    esac
+  done
+  read -ra missing <<<"$(missing_packages "${packages[@]}")"
+  if [[ ! ${missing[*]} ]]; then
+    tell 'the packages for these tests are installed.' 'los paquetes de estas pruebas ya están instalados.'
+  elif ! (need "${missing[@]}"); then
+    [[ $mode == all ]] || exit 2
+    tell 'tests that need these packages will be skipped or fail.' 'las pruebas que necesitan esos paquetes se omitirán o fallarán.'
+  fi
+  [[ ! ${targets[*]} ]] || build "$test_preset" "${targets[@]}"
+}
+
+# count_cases JUNIT: adds the counts that Catch2, unittest, golden runs and transcripts print. Any other test is one case.
+count_cases() {
+  awk '
+    /<testcase / { cases = /status="(run|fail)"/ }
+    { sub(/.*<system-out>/, "") }
+    /^No tests ran/ { cases = 0 }
+    /^All tests passed \(/ { cases = $7 }
+    /^test cases: / { cases = $3 }
+    /^Ran [0-9]+ tests? in / { cases = $2 }
+    /^[0-9]+ passed, [0-9]+ failed/ { cases = $1 + $3 }
+    /<\/testcase>/ { total += cases }
+    END { print total + 0 }' "$1"
+}
+
+report_omissions() {  # report_omissions TESTS
+  local quick slow others
+  read -r quick slow others < <(awk -F '\t' 'NR == FNR { ran[$0]; next } !($1 in ran) { ++left[$2]; ++all }
+    END { print left["quick"] + 0, left["slow"] + 0, all - left["quick"] - left["slow"] }' - "$test_dir/tests.tsv" <<<"$1")
+  ((quick == 0)) || tell "left out: $quick of the quick tests (./netsplit $test_preset)" \
+    "sin ejecutar: $quick de las pruebas rápidas (./netsplit $test_preset)"
+  ((slow == 0)) || tell "left out: $slow of the slow tests (./netsplit $test_preset --slow)" \
+    "sin ejecutar: $slow de las pruebas lentas (./netsplit $test_preset --slow)"
+  ((others == 0)) || tell "left out: $others of the tests in the groups ${groups[*]} (./netsplit test --all)" \
+    "sin ejecutar: $others de las pruebas de los grupos ${groups[*]} (./netsplit test --all)"
+}
+
+hold_closing_lines() {  # hold_closing_lines FILE: passes ctest's progress on, and writes its summary to FILE.
+  local line
+  while IFS= read -r line; do
+    # A failed test can print the summary of another ctest.
+    [[ ! -s $1 || ! $line =~ ^\ *[0-9]+/[0-9]+\ Test ]] || { cat -- "$1"; : >"$1"; }
+    if [[ -s $1 || $line =~ ^[0-9]+%\ tests\ passed ]]; then printf '%s\n' "$line" >>"$1"; else printf '%s\n' "$line"; fi
+  done
+}
+
+# run_label LABEL [TIER]: runs the tests with that label. With TIER, it records the result, unless ctest has further arguments.
+run_label() (
+  [[ ! $only_lists ]] || { cd -- "$test_dir" && exec ctest -L "$1" "${for_ctest[@]}"; }
+  tests=$(tests_with "$1") || exit 2
+  [[ $tests ]] || refuse 'no test matches. ./netsplit test --all -N lists all tests.' \
+    'ninguna prueba coincide. ./netsplit test --all -N enumera todas las pruebas.'
+  tier=${2:-}
+  [[ ! ${for_ctest[*]} ]] || tier=''
+  [[ ! $tier ]] || begin_record "$tier"
+  prepare_tests "$tests"
+  scratch=$(mktemp -d) || die "cannot write to ${TMPDIR:-/tmp}"
+  trap 'rm -rf -- "$scratch"' EXIT
+  : >"$scratch/closing"
+  cd -- "$test_dir" || exit 2
+  # The counts are at the end of a test's output, which ctest would cut.
+  ctest --output-on-failure --no-label-summary -j "$cores" --output-junit "$scratch/junit.xml" -L "$1" \
+    --test-output-size-passed 10000000 --test-output-size-failed 10000000 "${for_ctest[@]}" 2>&1 | hold_closing_lines "$scratch/closing"
+  code=$?
+  [[ ! -f $scratch/junit.xml ]] || tell 'test cases run:' 'casos de prueba ejecutados:' "$(count_cases "$scratch/junit.xml")"
+  [[ $mode == all ]] || report_omissions "$tests"
+  cat -- "$scratch/closing"
+  if ((code)); then result=failed
+  elif grep -q 'did not run' "$scratch/closing"; then result=incomplete
+  else result=passed; fi
+  [[ ! $tier ]] || end_record "$tier" $result
+  exit "$code"
+)
+
+# Runs the named groups. Without names, it runs every tier and group that has not passed with the present sources.
+run_groups() {
+  local group chosen=("${names[@]}") code=0
+  [[ ${names[*]} ]] || chosen=(quick slow "${groups[@]}")
+  if [[ $has_filter$only_lists ]]; then run_label "^($(IFS='|' && echo "${chosen[*]}")):"; return; fi
+  for group in "${chosen[@]}"; do
+    if [[ ! ${names[*]} ]] && has_passed "$group"; then
+      tell "$group: already passed with these sources" "$group: ya se superó con este código"
+      continue
+    fi
+    tell "running $group" "ejecutando $group"
+    run_label "^$group:" "$group" || code=$?
+    ((code < 128)) || return "$code"
+  done
+  ((${#chosen[@]} == 1 || ${#for_ctest[@]})) || { print_records "${chosen[@]}"; count_records "${chosen[@]}"; }
+  return "$code"
+}
+
+run_tests() {  # run_tests PRESET WORD…
+  local test_preset=$1 test_dir=$builds/$1 name folder label=''
+  read_test_arguments "${@:2}"
+  [[ $mode != all && $mode != status ]] || for name in "${names[@]}"; do
+    [[ " quick slow ${groups[*]} " == *" $name "* ]] ||
+      refuse "\"$name\" is not a group. The groups are:" "\"$name\" no es un grupo. Los grupos son:" "${groups[*]}"
+  done
+  if [[ $mode == status ]]; then
+    [[ ${names[*]} ]] || names=(quick slow "${groups[@]}")
+    print_records "${names[@]}"
+    return
+  fi
+  [[ $only_lists ]] || announce_tests
+  need "${to_test[@]}"
+  build "$test_preset" build.ninja  # Finds new tests.
+  if [[ $mode == write ]]; then export NETSPLIT_WRITE=1; else unset NETSPLIT_WRITE; fi
+  if [[ $mode == all ]]; then run_groups; return; fi
+  if [[ ! ${names[*]} ]]; then run_label "$(label_for '.*')" "${mode#write}"; return; fi
+  for name in "${names[@]}"; do
+    folder=$(folder_of "$name") || exit
+    label+=${label:+|}$(label_for "$folder")
+  done
+  run_label "$label"
+}

@@ -1,0 +1,125 @@
+"""Tests `./netsplit test` with the real CMake, ninja and ctest, in a project whose tests are small scripts."""
+
+import os
+import shutil
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+SOURCES = Path(__file__).resolve().parents[2]
+GROUPS = {"sanitizers", "sweeps", "web", "compilers", "debian13", "packages", "tools"}
+# A test has 3 cases. It exits with the code in the file NAME.code, or with 0.
+PROJECT = """
+cmake_minimum_required(VERSION 3.22)
+project(small NONE)
+option(NETSPLIT_GUI "" OFF)
+enable_testing()
+include(tests/tiers.cmake)
+function(small name tier)
+  add_custom_target(${name}_tests COMMAND touch ${name}.built)
+  declare_test(${name} ${tier} ${ARGN} BUILDS ${name}_tests COMMAND sh -c
+    "touch ${name}.ran && echo 'All tests passed (9 assertions in 3 test cases)' && exit $(cat ../../${name}.code || echo 0)")
+endfunction()
+small(net quick FOLDER net)
+small(story quick FOLDER story)
+small(story.slow slow FOLDER story)
+small(replay slow FOLDER gui/replay)
+foreach(group sanitizers sweeps web compilers debian13 packages tools)
+  small(${group} ${group})
+endforeach()
+"""
+
+
+class RunnerTest(unittest.TestCase):
+    def setUp(self):
+        self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        shutil.copytree(SOURCES / "sim/install", self.root / "sim/install")
+        (self.root / "tests").mkdir()
+        for file in ("netsplit", "CMakePresets.json", "tests/run_tests.sh", "tests/test_records.sh", "tests/tiers.cmake"):
+            shutil.copy(SOURCES / file, self.root / file)
+        self.write("CMakeLists.txt", PROJECT)
+
+    def write(self, name, text):
+        (self.root / name).write_text(text)
+
+    def expect(self, words, tests, code=0):
+        """Checks that exactly these tests are built and run."""
+        environment = {"PATH": os.environ["PATH"], "NETSPLIT_NO_APT": "1", "LC_ALL": "C.UTF-8", "CXX": os.environ.get("CXX", "")}
+        command = ["./netsplit", "test", *words.split()]
+        done = subprocess.run(
+            command, cwd=self.root, env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
+        )
+        self.output = done.stdout
+        self.assertEqual(done.returncode, code, self.output)
+        for ending in ("built", "ran"):
+            files = list(self.root.glob(f"build/test/*.{ending}"))
+            self.assertEqual({file.stem for file in files}, set(tests), self.output)
+            for file in files:
+                file.unlink()
+
+    def test_the_default_announces_counts_and_ends_with_ctest(self):
+        self.write("CMakeLists.txt", PROJECT + "small(window slow NEEDS window no-such-package)")
+        self.expect("", ["net", "story"])
+        self.assertRegex(self.output, r"^netsplit: building the simulator and the quick tests")
+        self.assertRegex(
+            self.output, r"test cases run: 6\n.* 3 of the slow tests.*\n.*--all\)\n100% tests passed.*\s+Total Test.*\n$"
+        )
+        self.expect("--slow", [], code=2)
+        self.assertIn("no-such-package", self.output)
+
+    def test_a_folder_selects_its_lowest_tier(self):
+        self.expect("tests/story/ --lang es", ["story"])
+        self.expect("story --slow", ["story.slow"])
+        self.expect("-j 1 sim/net replay", ["net", "replay"])
+
+    def test_a_name_selects_groups_only_if_nothing_else_matches(self):
+        self.expect("-R ^s", ["story", "story.slow"])
+        self.expect("-R web", ["web"])
+        self.expect("--all -R ^s[aw]", ["sanitizers", "sweeps"])
+
+    def test_a_mistake_runs_nothing_and_names_the_choices(self):
+        for words, hint in (
+            ("stroy", "net story"),
+            ("web", "--all web"),
+            ("--all x", "sweeps"),
+            ("-R x", "-N"),
+            ("--slwo", "--help"),
+        ):
+            self.expect(words, [], code=2)
+            self.assertIn(hint, self.output)
+
+    def test_all_repeats_only_what_has_not_passed_with_these_sources(self):
+        everything = GROUPS | {"net", "story", "story.slow", "replay"}
+        self.write("web.code", "1")
+        self.write("tools.code", "77")
+        self.expect("--all", everything, code=8)
+        self.assertTrue(self.output.endswith("groups: 7 passed, 1 failed, 1 skipped\n"), self.output)
+        self.write("web.code", "0")
+        self.expect("--all", ["web", "tools"])
+        self.expect("--all web", ["web"])
+        self.write("sim/new.cpp", "")
+        self.expect("--all --status", [])
+        self.assertRegex(self.output, r"\nweb .* the sources have changed")
+        self.expect("--all", everything)
+
+    def test_a_part_of_a_tier_is_not_recorded(self):
+        self.expect("-E net", ["story"])
+        self.expect("net", ["net"])
+        self.expect("--all --status", [])
+        self.assertRegex(self.output, r"\nquick +- +not run")
+
+    @unittest.skipUnless(shutil.which("git"), "git is not installed")
+    def test_a_failure_keeps_the_commit_of_the_last_pass(self):
+        self.write(".gitignore", "build\n*.code\n")
+        commit = "git init -q && git add . && git -c user.name=a -c user.email=a commit -qm a && git rev-parse --short=10 HEAD"
+        head = subprocess.check_output(commit, shell=True, cwd=self.root, env={"PATH": os.environ["PATH"]}, text=True).strip()
+        self.expect("--all web", ["web"])
+        self.write("web.code", "1")
+        self.expect("--all web", ["web"], code=8)
+        self.expect("--all --status", [])
+        self.assertRegex(self.output, rf"\nweb +{head} .* failed")
+
+
+if __name__ == "__main__":
+    unittest.main()
