@@ -194,10 +194,10 @@ TEST_CASE("a part is watched while it is being written") {
   const pid_t pid =
       start(folder, {"batch", scenario, "--seeds", "1..400000", "--part", "0/2", "-o", path, "-q"});
   Ended watched;
-  for (int i = 0; i < 300 && !has(watched.out, "left\n"); ++i) {
-    usleep(100'000);
+  wait_until([&] {
     watched = call({"batch", "status", path});
-  }
+    return has(watched.out, "left\n");
+  });
   INFO(watched.out << watched.err);
   CHECK(has(watched.out, " per second, "));
   CHECK(has(watched.out, " of 400 000 runs done, "));

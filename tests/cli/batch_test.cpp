@@ -39,9 +39,17 @@ int number_in(const std::string& path, const std::string& query) {
   return SQLite::Database(path, SQLite::OPEN_READWRITE).execAndGet(query).getInt();
 }
 
+/// Waits until a running batch has stored its first runs.
+bool wait_for_rows(const std::string& path) {
+  return wait_until([&] {
+    return std::filesystem::exists(path + "-wal") && std::filesystem::file_size(path + "-wal") >= 500'000 &&
+           number_in(path, "SELECT count(*) FROM run") > 0;
+  });
+}
+
 }  // namespace
 
-TEST_CASE("a batch that is killed again and again loses no row and doubles none") {
+TEST_CASE("a batch that is killed again and again loses no row and doubles none", "[slow]") {
   const Folder folder;
   const std::string scenario = folder.file("cut.json", drawn_cut());
   const std::string whole = folder / "whole.sqlite", broken = folder / "broken.sqlite";
@@ -55,7 +63,10 @@ TEST_CASE("a batch that is killed again and again loses no row and doubles none"
   Stream moments(7);
   int killed = 0, partly = 0;
   Ended ended;
-  for (int attempt = 0; attempt < 60 && ended.code != 0; ++attempt) {
+  for (int attempt = 0; killed < 3 || partly < 1 || (attempt < 60 && ended.code != 0); ++attempt) {
+    REQUIRE(attempt < 300);
+    // The batch ended before it was killed often enough.
+    if (ended.code == 0) std::filesystem::remove(broken);
     const pid_t pid = start(folder, words(broken, attempt % 2 == 0 ? "2" : "1"));
     // Later and later, so that a slow machine gets somewhere too.
     usleep(static_cast<useconds_t>(1'000 + moments.unit() * 1'000 * (400 + 20 * attempt)));
@@ -63,17 +74,14 @@ TEST_CASE("a batch that is killed again and again loses no row and doubles none"
     ended = finish(folder, pid);
     if (ended.code != -SIGKILL) continue;
     ++killed;
-    const int rows =
-        std::filesystem::exists(broken) && number_in(broken, "SELECT count(*) FROM sqlite_master") > 0
-            ? number_in(broken, "SELECT count(*) FROM run")
-            : 0;
+    if (!std::filesystem::exists(broken) || number_in(broken, "SELECT count(*) FROM sqlite_master") == 0)
+      continue;
+    const int rows = number_in(broken, "SELECT count(*) FROM run");
     partly += rows > 0 && rows < 16000 ? 1 : 0;
     CHECK(number_in(broken,
                     "SELECT count(*) FROM (SELECT run FROM verdict GROUP BY run HAVING count(*) = 2)") ==
           rows);
   }
-  CHECK(killed >= 3);
-  CHECK(partly >= 1);
   if (ended.code != 0) REQUIRE(call(words(broken, "2")).code == 0);
   CHECK(rows_of(broken) == rows_of(whole));
   CHECK(number_in(broken, "SELECT count(*) FROM run") == 16000);
@@ -84,9 +92,9 @@ TEST_CASE("Ctrl-C keeps what is done and says how to go on") {
   const Folder folder;
   const std::string path = folder / "r.sqlite";
   const std::vector<std::string> words = {
-      "batch", folder.file("cut.json", drawn_cut()), "--seeds", "1..20000", "-o", path};
+      "batch", folder.file("cut.json", drawn_cut()), "--seeds", "1..2000000", "-o", path};
   const pid_t pid = start(folder, words);
-  usleep(700'000);
+  CHECK(wait_for_rows(path));
   kill(pid, SIGINT);
   const Ended ended = finish(folder, pid);
   INFO(ended.out << ended.err);
@@ -95,7 +103,7 @@ TEST_CASE("Ctrl-C keeps what is done and says how to go on") {
   CHECK_FALSE(std::filesystem::exists(path + "-wal"));
   const int rows = number_in(path, "SELECT count(*) FROM run");
   CHECK(rows > 0);
-  CHECK(rows < 20000);
+  CHECK(rows < 2'000'000);
 }
 
 TEST_CASE("Ctrl-C in compare shows the runs that are done, and writes them with --out") {
@@ -104,9 +112,7 @@ TEST_CASE("Ctrl-C in compare shows the runs that are done, and writes them with 
   // -o only to see when some are done.
   const pid_t pid = start(folder, {"compare", scenario, "--over", "timeout=2s,4s", "--seeds", "1..200000",
                                    "-o", path, "--out", folder / "rep", "-q"});
-  while (!std::filesystem::exists(path + "-wal") || std::filesystem::file_size(path + "-wal") < 500'000)
-    usleep(10'000);
-  while (number_in(path, "SELECT count(*) FROM run") == 0) usleep(10'000);
+  CHECK(wait_for_rows(path));
   kill(pid, SIGINT);
   const Ended ended = finish(folder, pid);
   INFO(ended.out << ended.err);
@@ -229,10 +235,8 @@ TEST_CASE("a batch that was ended early is shown to who may only read it, and no
   const Folder folder;
   const std::string scenario = folder.file("cut.json", drawn_cut()), path = folder / "theirs/r.sqlite";
   std::filesystem::create_directories(folder / "theirs");
-  const pid_t pid = start(folder, {"batch", scenario, "--seeds", "1..60000", "-o", path, "-q"});
-  while (!std::filesystem::exists(path + "-wal") || std::filesystem::file_size(path + "-wal") < 500'000)
-    usleep(10'000);
-  while (number_in(path, "SELECT count(*) FROM run") == 0) usleep(10'000);
+  const pid_t pid = start(folder, {"batch", scenario, "--seeds", "1..2000000", "-o", path, "-q"});
+  CHECK(wait_for_rows(path));
   kill(pid, SIGKILL);
   finish(folder, pid);
   std::filesystem::remove(path + "-shm");
@@ -246,7 +250,7 @@ TEST_CASE("a batch that was ended early is shown to who may only read it, and no
   CHECK(std::system(command.c_str()) == 0);
   const std::string with_log = text_of(folder / "shown");
   INFO(with_log);
-  CHECK(has(with_log, " of 60 000 runs."));
+  CHECK(has(with_log, " of 2 000 000 runs."));
   CHECK_FALSE(has(with_log, "it has 0 of"));
   CHECK(text_of(path) == bytes);
   CHECK(text_of(path + "-wal") == log);
@@ -255,7 +259,7 @@ TEST_CASE("a batch that was ended early is shown to who may only read it, and no
   std::filesystem::remove(path + "-wal");
   std::filesystem::permissions(folder / "theirs", std::filesystem::perms{0555});
   CHECK(std::system(command.c_str()) == 0);
-  CHECK(has(text_of(folder / "shown"), " of 60 000 runs."));
+  CHECK(has(text_of(folder / "shown"), " of 2 000 000 runs."));
   CHECK(text_of(path) == bytes);
   std::filesystem::permissions(folder / "theirs", std::filesystem::perms{0755});
 }

@@ -166,7 +166,8 @@ TEST_CASE("a new course passes its check, and a copy of the shipped one has its 
   CHECK(has(room.ask({"course"}).out, "\n0 of "));
 }
 
-TEST_CASE("every question, exercise and figure of the shipped course holds, and docs/course.md has them") {
+TEST_CASE("every question, exercise and figure of the shipped course holds, and docs/course.md has them",
+          "[slow]") {
   const Classroom room;
   const Ended checked = room.ask({"course", "distributed-systems", "--check"});
   CHECK(checked.err.empty());

@@ -27,7 +27,7 @@ TEST_CASE("why names the large message that kept a connection silent, also if no
   CHECK(why.find("sent nothing") == std::string::npos);
 }
 
-TEST_CASE("beam behaves as real Erlang nodes did in 33 experiments, under 20 seeds") {
+TEST_CASE("beam behaves as real Erlang nodes did in 33 experiments, under 20 seeds", "[slow]") {
   for (int seed = 1; seed <= 20; ++seed) {
     const netsplit::tests::Ended ended = netsplit::tests::call(
         {"check", netsplit::tests::source_dir() + "/tests/data/erlang", "--seed", fmt::format("{}", seed)});

@@ -114,11 +114,19 @@ TEST_CASE("hunt says all that is wrong with an order, and writes nothing") {
   CHECK(call({"hunt", scenario, "--break", "1", "-o", folder / "no/small.json"}).code == 2);
 }
 
+TEST_CASE("tests ignore the progress that a slow hunt prints, and no other message", "[slow]") {
+  const Folder folder;
+  const pid_t pid = start(folder, {"hunt", halves(folder), "--break", "1", "--runs", "1000000"});
+  CHECK(wait_until([&] { return has(text_of(folder / "err"), " per second, "); }));
+  kill(pid, SIGINT);
+  CHECK(begins(finish(folder, pid).err, "netsplit: interrupted after"));
+}
+
 TEST_CASE("Ctrl-C ends a hunt cleanly") {
   const Folder folder;
   const std::string small = folder / "small.json";
   const pid_t pid = start(folder, {"hunt", halves(folder), "--break", "1", "--runs", "1000000", "-o", small});
-  usleep(700'000);
+  CHECK(wait_until([&] { return handles_signal(pid, SIGINT); }));
   kill(pid, SIGINT);
   const Ended ended = finish(folder, pid);
   INFO(ended.out << ended.err);

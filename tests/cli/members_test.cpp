@@ -25,7 +25,8 @@ std::string line_after(const std::string& text, const std::string& beginning) {
 
 }  // namespace
 
-TEST_CASE("compare --members shows who they are, what is done to them, and a matrix of all strategies") {
+TEST_CASE("compare --members shows who they are, what is done to them, and a matrix of all strategies",
+          "[slow]") {
   const Ended ended = call({"compare", "--members", kAnswer, "--seeds", "1..1", "-q", "--details"});
   INFO(ended.err);
   CHECK(ended.code == 0);

@@ -28,10 +28,10 @@ std::string scenario_with(const std::string& protocol) {
          R"("]}}, "expect": [{"always": "all of n: up"}]})";
 }
 
-/// Kills the program after a minute. Its exit code is then 137.
-Ended call_within_a_minute(std::vector<std::string> words) {
-  words.insert(words.begin(), {"-s", "KILL", "60", "/bin/bash", "-c", "exec -a ./netsplit \"$0\" \"$@\"",
-                               program_path("tests/netsplit_failing")});
+/// Kills the program if it hangs. Its exit code is then 137.
+Ended call_or_kill(std::vector<std::string> words) {
+  words.insert(words.begin(), {"-s", "KILL", std::to_string(kHangMs / 1000), "/bin/bash", "-c",
+                               "exec -a ./netsplit \"$0\" \"$@\"", program_path("tests/netsplit_failing")});
   return call(words, {.program = "/usr/bin/timeout"});
 }
 
@@ -65,12 +65,12 @@ constexpr Mistake kMistakes[] = {
 
 using namespace mistakes_test;
 
-TEST_CASE("each mistake in a protocol is told with time, node, handler, reason and the way back") {
+TEST_CASE("each mistake in a protocol is told with time, node, handler, reason and the way back", "[slow]") {
   const Folder folder;
   for (const Mistake& mistake : kMistakes) {
     if (mistake.is_fault && !kFaultsAreOurs) continue;
     const std::string file = folder.file("m.json", scenario_with(mistake.protocol));
-    const Ended ended = call_within_a_minute({"run", file, "--seed", "7"});
+    const Ended ended = call_or_kill({"run", file, "--seed", "7"});
     INFO(mistake.protocol << "\n" << ended.out << ended.err);
     CHECK(ended.code == 4);
     CHECK(begins(ended.err, "netsplit: the run crashed at 1.5 s, after "));
@@ -92,7 +92,7 @@ Ended interrupted(const std::string& protocol, int signal) {
   REQUIRE(pid > 0);
   // The program opens it when the run begins.
   std::ifstream lines(trace, std::ios::binary);
-  for (int i = 0; i < 6'000 && !std::filesystem::exists(folder / "begun"); ++i) usleep(10'000);
+  CHECK(wait_until([&] { return std::filesystem::exists(folder / "begun"); }));
   kill(pid, signal);
   std::string line;
   while (std::getline(lines, line)) {
@@ -100,7 +100,7 @@ Ended interrupted(const std::string& protocol, int signal) {
   return finish(folder, pid);
 }
 
-TEST_CASE("a signal ends a run whose handler does not come back, and says where it was") {
+TEST_CASE("a signal ends a run whose handler does not come back, and says where it was", "[slow]") {
   for (const std::string protocol : {"waits", "loops-for-ever"}) {
     const Ended ended = interrupted(protocol, SIGTERM);
     INFO(ended.err);
@@ -126,15 +126,14 @@ TEST_CASE("memory that runs out in a protocol is not its mistake") {
   const Folder folder;
   const std::string bad = folder.file("a.json", scenario_with("no-memory"));
   const std::string good = folder.file("b.json", scenario_with("no-mistake"));
-  const Ended run = call_within_a_minute({"run", bad});
+  const Ended run = call_or_kill({"run", bad});
   INFO(run.out << run.err);
   CHECK(run.code == 2);
   CHECK(run.err == "netsplit: memory ran out\n");
-  const Ended hunt =
-      call_within_a_minute({"hunt", bad, "--break", "1", "--runs", "3", "-o", folder / "h.json"});
+  const Ended hunt = call_or_kill({"hunt", bad, "--break", "1", "--runs", "3", "-o", folder / "h.json"});
   CHECK(hunt.code == 2);
   CHECK(has(hunt.err, "3 of 3 runs have no result, because memory ran out"));
-  const Ended check = call_within_a_minute({"check", bad, good});
+  const Ended check = call_or_kill({"check", bad, good});
   INFO(check.out << check.err);
   CHECK(check.code == 2);
   CHECK(has(check.out, "FAILED  a              memory ran out\n1 of 2 runs failed.\n"));
@@ -146,7 +145,7 @@ TEST_CASE("runs without memory have no row in a batch, and the same command trie
       "m.json", replaced(scenario_with("$mistake"), "{", R"({"params": {"mistake": "no-mistake"}, )"));
   const std::string results = folder / "r.sqlite";
   for (const bool is_first : {true, false}) {
-    const Ended ended = call_within_a_minute(
+    const Ended ended = call_or_kill(
         {"batch", file, "--over", "mistake=no-mistake,no-memory", "--seeds", "1..4", "-o", results, "-q"});
     INFO(ended.out << ended.err);
     CHECK(ended.code == 2);
@@ -165,8 +164,8 @@ TEST_CASE("a batch is whole but for the runs that end their process, and says wh
       "m.json", replaced(scenario_with("$mistake"), "{", R"({"params": {"mistake": "no-mistake"}, )"));
   const std::string results = folder / "r.sqlite";
   const auto batch = [&](const std::string& path, const char* jobs) {
-    return call_within_a_minute({"batch", file, "--over", "mistake=no-mistake,null-pointer,exits", "--seeds",
-                                 "1..4", "-j", jobs, "-o", path, "-q"});
+    return call_or_kill({"batch", file, "--over", "mistake=no-mistake,null-pointer,exits", "--seeds", "1..4",
+                         "-j", jobs, "-o", path, "-q"});
   };
   const Ended ended = batch(results, "2");
   INFO(ended.out << ended.err);
@@ -191,7 +190,7 @@ TEST_CASE("check gives every verdict, also after a protocol that crashes") {
   const Folder folder;
   const std::string bad = folder.file("a.json", scenario_with("null-pointer"));
   const std::string good = folder.file("b.json", scenario_with("no-mistake"));
-  const Ended ended = call_within_a_minute({"check", bad, good, "--junit", folder / "r.xml"});
+  const Ended ended = call_or_kill({"check", bad, good, "--junit", folder / "r.xml"});
   INFO(ended.out << ended.err);
   CHECK(ended.code == 4);
   CHECK(has(ended.out, "FAILED  a              crashed\n1 of 2 runs failed.\n"));
@@ -206,7 +205,7 @@ TEST_CASE("a hunt goes on past the runs that end their process") {
   const Folder folder;
   const std::string file = folder.file("m.json", scenario_with("null-pointer"));
   const Ended ended =
-      call_within_a_minute({"hunt", file, "--break", "1", "--runs", "3", "-o", folder / "h.json", "-q"});
+      call_or_kill({"hunt", file, "--break", "1", "--runs", "3", "-o", folder / "h.json", "-q"});
   INFO(ended.out << ended.err);
   CHECK(ended.code == 4);
   CHECK(has(ended.err, "3 of 3 runs crashed. The first was run 1: null-pointer.on_message(hello): "));
@@ -217,13 +216,13 @@ TEST_CASE("a hunt that draws its faults keeps the first run that broke off") {
   const Folder folder;
   const std::string file = folder.file("m.json", scenario_with("nameless-timer"));
   const std::string kept = folder / "h.json";
-  const Ended ended = call_within_a_minute({"hunt", file, "--break", "always some of n: up", "--runs", "3",
-                                            "--vary", "crash", "-o", kept, "-q", "--lang", "es"});
+  const Ended ended = call_or_kill({"hunt", file, "--break", "always some of n: up", "--runs", "3", "--vary",
+                                    "crash", "-o", kept, "-q", "--lang", "es"});
   INFO(ended.out << ended.err);
   CHECK(ended.code == 4);
   CHECK(has(ended.err, "este valor de Timer no tiene nombre en `timer_names`"));
   CHECK(ends(ended.err, "\notra vez: ./netsplit run " + kept + "\n"));
-  const Ended again = call_within_a_minute({"run", kept, "--lang", "es"});
+  const Ended again = call_or_kill({"run", kept, "--lang", "es"});
   CHECK(again.code == 4);
   CHECK(has(again.err, "no tiene nombre en `timer_names`"));
 }
@@ -231,7 +230,7 @@ TEST_CASE("a hunt that draws its faults keeps the first run that broke off") {
 TEST_CASE("the last words are in the language of the terminal") {
   const Folder folder;
   const std::string file = folder.file("m.json", scenario_with("exits"));
-  const Ended ended = call_within_a_minute({"run", file, "--lang", "es", "--ascii"});
+  const Ended ended = call_or_kill({"run", file, "--lang", "es", "--ascii"});
   INFO(ended.err);
   CHECK(begins(ended.err, "netsplit: la ejecucion aborto a los 1,5 s, tras "));
   CHECK(has(ended.err, "exits.on_message(hello): llamo a exit()"));

@@ -30,7 +30,7 @@ int compile(const Folder& folder, const std::string& file) {
 
 }  // namespace
 
-TEST_CASE("new strategy writes a decision function and its test, and both compile") {
+TEST_CASE("new strategy writes a decision function and its test, and both compile", "[slow]") {
   const Folder folder;
   copy_sources(folder);
   const Ended ended = call({"new", "strategy", "my-2nd-rule", "--dir", folder.path()});

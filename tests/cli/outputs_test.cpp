@@ -113,7 +113,7 @@ TEST_CASE("a trace whose run is killed, or whose terminal is closed, leaves the 
   for (const int signal : {SIGHUP, SIGKILL}) {
     const std::string trace = folder.file("traces/trace.jsonl", "the old trace\n");
     const pid_t pid = start(folder, {"run", scenario, "--trace", trace, "--quiet"});
-    usleep(300'000);
+    CHECK(wait_until([&] { return is_writing_in(pid, folder / "traces"); }));
     kill(pid, signal);
     CHECK(finish(folder, pid).code == -signal);
     CHECK(text_of(trace) == "the old trace\n");

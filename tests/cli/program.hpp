@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "tests/support/paths.hpp"
+#include "tests/support/waiting.hpp"
 
 namespace netsplit::tests {
 
@@ -127,7 +128,7 @@ inline Ended finish(const Folder& folder, pid_t pid) {
   if (pid < 0 || waitpid(pid, &status, 0) != pid) return ended;
   ended.code = WIFEXITED(status) ? WEXITSTATUS(status) : -WTERMSIG(status);
   ended.out = text_of(folder / "out");
-  ended.err = text_of(folder / "err");
+  ended.err = without_progress(text_of(folder / "err"));
   return ended;
 }
 

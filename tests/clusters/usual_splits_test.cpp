@@ -163,7 +163,7 @@ TEST_CASE("the oldest of each role comes up before the others that have it") {
   CHECK(ages[4] < ages[3]);
 }
 
-TEST_CASE("every split of clusters of any size reads without a problem and runs to its end") {
+TEST_CASE("every split of clusters of any size reads without a problem and runs to its end", "[slow]") {
   for (const std::size_t size : {2U, 3U, 4U, 5U, 7U, 9U}) {
     std::vector<Live> members;
     for (std::size_t i = 0; i < size; ++i)

@@ -97,7 +97,7 @@ TEST_CASE("an LWWRegister obeys the laws of replicated types, whoever wins") {
   CHECK(first.agreement_broken() == -1);
 }
 
-TEST_CASE("maps whose keys stay obey the laws of replicated types") {
+TEST_CASE("maps whose keys stay obey the laws of replicated types", "[slow]") {
   check_all(ORMap<std::int64_t, GSet<std::int64_t>>(),
             [](ORMap<std::int64_t, GSet<std::int64_t>>& map, Writer& w) {
               map.update(w.node, w.versions, w.below(3), {}, [&](auto& set) { set.add(w.below(9)); });

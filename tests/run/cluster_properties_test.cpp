@@ -51,7 +51,7 @@ std::vector<Converged> converged(const Simulation& simulation) {
 
 }  // namespace
 
-TEST_CASE("in a converged view there is one leader, a thousand times over random faults") {
+TEST_CASE("in a converged view there is one leader, a thousand times over random faults", "[slow]") {
   std::uint64_t looks = 0, agreements = 0, by_the_downed = 0;
   for (std::uint64_t seed = 1; seed <= 1000; ++seed) {
     Simulation simulation = simulation_of({.timeline = kFaults,

@@ -56,7 +56,7 @@ TEST_CASE("a number whose process is killed is tried once more, then it has fail
   }
 }
 
-TEST_CASE("whenever processes are killed, no number is lost and none comes twice") {
+TEST_CASE("whenever processes are killed, no number is lost and none comes twice", "[slow]") {
   void* const shared =
       mmap(nullptr, sizeof(std::atomic<int>), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   REQUIRE(shared != MAP_FAILED);
@@ -101,9 +101,10 @@ TEST_CASE("nothing is begun after the end was moved, and what is at hand is fini
   std::vector<Workers::Done> done;
   while (done.empty()) REQUIRE(workers.collect(done));
   workers.stop_at(workers.next());
+  const std::uint64_t begun = workers.next();
   while (workers.collect(done)) {
   }
-  CHECK(done.size() < 10'000);
+  CHECK(done.size() <= begun + 2);
   std::sort(done.begin(), done.end(), [](const auto& a, const auto& b) { return a.number < b.number; });
   for (std::size_t i = 0; i < done.size(); ++i) REQUIRE(done[i].number == i);
 }

@@ -17,7 +17,7 @@
 #include "sim/story/why.hpp"
 #include "tests/story/counterfactuals.hpp"
 #include "tests/support/catch.hpp"
-#include "tests/support/paths.hpp"
+#include "tests/support/sweep.hpp"
 
 namespace blame_test {
 namespace {
@@ -62,17 +62,18 @@ void judge_failures(const std::shared_ptr<const Blueprint>& blueprint, const std
   }
 }
 
-TEST_CASE("reasons of failed expectations name exactly the faults that they need, but for the known gaps") {
+TEST_CASE("reasons of failed expectations name exactly the faults that they need, but for the known gaps",
+          "[slow][sweep]") {
   const Registry registry = make_registry();
   test::BlameScore score;
-  for (const auto& file :
-       std::filesystem::recursive_directory_iterator(netsplit::tests::source_dir() + "/scenarios")) {
-    if (file.path().extension() != ".json") continue;
+  std::set<std::string> swept;
+  for (const auto& file : netsplit::tests::swept_scenarios()) {
     Problems problems;
     const auto blueprint =
-        ScenarioFile(file.path().string()).blueprint(registry, {}, {.max_events = kMostEvents}, problems);
+        ScenarioFile(file.string()).blueprint(registry, {}, {.max_events = kMostEvents}, problems);
     REQUIRE(blueprint);
-    judge_failures(blueprint, file.path().stem().string(), score);
+    judge_failures(blueprint, file.stem().string(), score);
+    swept.insert(file.stem().string());
   }
   std::set<std::string> incomplete;
   for (const std::string& wrong : score.wrong) {
@@ -87,17 +88,19 @@ TEST_CASE("reasons of failed expectations name exactly the faults that they need
 
       "cookie 5",        "last-orders 1",     "marketplace 2",     "one-mistake-before-a-cut 1",
       "shop 1",          "unsynced 1"};
-  CHECK(incomplete == known);
-  CHECK(score.right > 15);
+  std::set<std::string> expected;
+  for (const std::string& gap : known)
+    if (netsplit::tests::sweeps_all() || swept.contains(gap.substr(0, gap.find(' ')))) expected.insert(gap);
+  CHECK(incomplete == expected);
+  CHECK(score.right > (netsplit::tests::sweeps_all() ? 15U : 0U));
 }
 
-TEST_CASE("the report gives the reason that why begins with, in every shipped scenario and variant") {
+TEST_CASE("the report gives the reason that why begins with, in every shipped scenario and variant",
+          "[slow][sweep]") {
   const Registry registry = make_registry();
   std::size_t compared = 0;
-  for (const auto& file :
-       std::filesystem::recursive_directory_iterator(netsplit::tests::source_dir() + "/scenarios")) {
-    if (file.path().extension() != ".json") continue;
-    const ScenarioFile scenario(file.path().string());
+  for (const auto& file : netsplit::tests::swept_scenarios()) {
+    const ScenarioFile scenario(file.string());
     std::vector<std::string> variants{""};
     for (std::size_t v = 0; v < variants.size(); ++v) {
       Problems problems;
@@ -114,7 +117,7 @@ TEST_CASE("the report gives the reason that why begins with, in every shipped sc
       for (std::size_t e = 0; e < reported.size(); ++e) {
         const UserText& why = reported[e].why;
         if (why.empty()) continue;
-        INFO(file.path().string() << " " << variants[v] << " " << e + 1);
+        INFO(file.string() << " " << variants[v] << " " << e + 1);
         const WhyChain chain = why_expectation(simulation, story, e);
         CHECK(why.en == brief_of(chain).en);
         // Names of timers are for who writes protocols.
@@ -124,7 +127,7 @@ TEST_CASE("the report gives the reason that why begins with, in every shipped sc
       }
     }
   }
-  CHECK(compared > 100);
+  CHECK(compared > (netsplit::tests::sweeps_all() ? 100U : 0U));
 }
 
 }  // namespace

@@ -64,10 +64,10 @@ pid_t JobFolder::start_in_pod(int index) const {
 /// Sends TERM to the shell of a job that is at work on a part, and to no other process.
 void check_end(const JobFolder& folder, pid_t shell, const std::string& part) {
   std::string before;
-  for (int i = 0; i < 300 && !has(before, " per second, "); ++i) {
-    usleep(100'000);
+  wait_until([&] {
     before = folder.status(part);
-  }
+    return has(before, " per second, ");
+  });
   INFO(before);
   REQUIRE(has(before, " per second, "));
   kill(shell, SIGTERM);
@@ -89,12 +89,12 @@ void check_end(const JobFolder& folder, pid_t shell, const std::string& part) {
 }  // namespace
 
 TEST_CASE("a job of Slurm whose shell gets SIGTERM finishes the runs in progress and stores them") {
-  const JobFolder folder(40'000);
+  const JobFolder folder(1'000'000);
   check_end(folder, folder.start_in_slurm(1, 2), "part-1.sqlite");
 }
 
 TEST_CASE("a pod whose shell gets SIGTERM finishes the runs in progress and stores them") {
-  const JobFolder folder(320'000);
+  const JobFolder folder(4'000'000);
   check_end(folder, folder.start_in_pod(3), "part-3.sqlite");
 }
 

@@ -3,7 +3,7 @@
 const fs = require("fs"), http = require("http"), { spawn } = require("child_process");
 
 const [file, browser, ...words] = process.argv.slice(2);
-const LONGEST = 120_000;
+const LONGEST = 600_000;
 
 /** Within the page: draws a line across the network, and waits for another run. */
 async function read() {

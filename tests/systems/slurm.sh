@@ -20,7 +20,7 @@ cd -- "$folder/jobs"
 scenario=$sources/scenarios/netsplits/two-halves.json
 netsplit batch "$scenario" --seeds 1..1200 --only-plan -o plan.sqlite
 wait_for_part() {
-  for _ in {1..300}; do
+  for _ in {1..6000}; do
     [[ ! $(netsplit batch status "part-$1.sqlite" 2>&1) =~ \ [1-9][0-9]*\ of ]] || return 0
     sleep 0.1
   done

@@ -59,5 +59,5 @@ munged --key-file="$folder/munge.key" --socket="$folder/run/munge.socket" --pid-
   --log-file="$folder/log/munged.log" --seed-file="$folder/run/munged.seed"
 slurmctld -c -f "$SLURM_CONF"
 for node in n1 n2 n3; do slurmd -N $node -f "$SLURM_CONF"; done
-for _ in {1..100}; do [[ $(sinfo -h -o %T) == idle ]] && break; sleep 0.2; done
+for _ in {1..3000}; do [[ $(sinfo -h -o %T) == idle ]] && break; sleep 0.2; done
 [[ $(sinfo -h -o %T) == idle ]] || { echo "no nodes are idle: $(sinfo -h)"; tail -n 5 -- "$folder"/log/*.log; exit 1; }

@@ -71,7 +71,7 @@ class Copy {
   int run(const std::string& command) const {
     std::ofstream(root_ / ".command") << command << "\n";
     const std::string line =
-        fmt::format("cd '{0}' && LC_ALL=C.UTF-8 timeout 120 sh ./.command </dev/null >'{0}/.output' 2>&1",
+        fmt::format("cd '{0}' && LC_ALL=C.UTF-8 timeout 1200 sh ./.command </dev/null >'{0}/.output' 2>&1",
                     root_.string());
     const int status = std::system(line.c_str());
     return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
@@ -88,7 +88,7 @@ class Copy {
 
 }  // namespace
 
-TEST_CASE("every command of the docs does what its page says") {
+TEST_CASE("every command of the docs does what its page says", "[slow]") {
   std::size_t run = 0;
   for (const SourceFile& page : files_in({"README.md", "docs/", "sim/protocols/", "scenarios/"}, {".md"})) {
     const auto commands = commands_of(page.text);

@@ -88,7 +88,7 @@ std::string all_of(const std::vector<UserText>& sentences, Language language) {
 
 bool has(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
 
-TEST_CASE("the window tells each operator why, in both languages") {
+TEST_CASE("the window tells each operator why, in both languages", "[slow]") {
   const Registry registry = make_registry();
   for (const Answer& wanted : kAnswers) {
     Problems problems;

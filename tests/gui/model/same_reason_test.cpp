@@ -16,7 +16,7 @@
 #include "sim/story/other_runs.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/outage.hpp"
-#include "tests/support/paths.hpp"
+#include "tests/support/sweep.hpp"
 
 namespace same_reason_test {
 namespace {
@@ -69,14 +69,13 @@ std::set<std::uint32_t> named_in(const WhyChain& chain) {
   return faults;
 }
 
-TEST_CASE("the report, why, the window and a page blame the same in every shipped scenario") {
+TEST_CASE("the report, why, the window and a page blame the same in every shipped scenario",
+          "[slow][sweep]") {
   const Registry registry = make_registry();
   std::size_t compared = 0;
-  for (const auto& file :
-       std::filesystem::recursive_directory_iterator(netsplit::tests::source_dir() + "/scenarios")) {
-    if (file.path().extension() != ".json") continue;
+  for (const auto& file : netsplit::tests::swept_scenarios()) {
     Problems problems;
-    const ScenarioFile scenario(file.path().string());
+    const ScenarioFile scenario(file.string());
     const auto blueprint = scenario.blueprint(registry, {}, {.max_events = kMostEvents}, problems);
     REQUIRE(blueprint);
     Simulation simulation(blueprint);
@@ -104,11 +103,10 @@ TEST_CASE("the report, why, the window and a page blame the same in every shippe
     explainer.play();
     explainer.try_without_faults();
     LiveRun page;
-    page.answer(
-        to_json_text(Json{{"ask", "run"}, {"file", file.path().string()}, {"text", file_text(file.path())}}));
+    page.answer(to_json_text(Json{{"ask", "run"}, {"file", file.string()}, {"text", file_text(file)}}));
 
     for (const std::size_t e : open) {
-      INFO(file.path().string() << " " << e + 1);
+      INFO(file.string() << " " << e + 1);
       const WhyChain chain = why_expectation(simulation, story, e, others);
       CHECK(report.expected[e].meanwhile.en == (besides.too_long() == 0 ? brief_of(chain).en : ""));
       const Explanation window = explainer.why_expectation(player.recording(), e);
@@ -124,7 +122,7 @@ TEST_CASE("the report, why, the window and a page blame the same in every shippe
       ++compared;
     }
   }
-  CHECK(compared > 5);
+  CHECK(compared > (netsplit::tests::sweeps_all() ? 5U : 0U));
 }
 
 TEST_CASE("a report blames nobody where that was not tried") {

@@ -12,6 +12,7 @@
 #include "gui/model/draft.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"
+#include "tests/support/waiting.hpp"
 
 namespace netsplit::tests {
 
@@ -66,10 +67,7 @@ void settle() {
       "const frame = () => (--frames ? requestAnimationFrame(frame) : done('')); frame(); })");
 }
 
-bool comes(const std::function<bool()>& condition) {
-  for (int i = 0; i < 200 && !condition(); ++i) wait(50);
-  return condition();
-}
+bool comes(const std::function<bool()>& condition) { return wait_until(condition); }
 
 void check_alone(const Page& page) {
   CHECK(browser().console().empty());

@@ -12,6 +12,7 @@
 #include "gui/start/remembered.hpp"
 #include "tests/gui/window/open_lesson.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/waiting.hpp"
 
 namespace class_test {
 namespace {
@@ -123,8 +124,8 @@ TEST_CASE("the lesson names its strategy, and Compare offers each other one and 
   REQUIRE(choose(QStringLiteral("strategy: all")));
   auto* const table = l.view->findChild<QTextBrowser*>(QStringLiteral("alternatives"));
   REQUIRE(table != nullptr);
-  REQUIRE(
-      QTest::qWaitFor([&] { return table->toPlainText().contains(QStringLiteral("auto-down")); }, 120'000));
+  REQUIRE(QTest::qWaitFor([&] { return table->toPlainText().contains(QStringLiteral("auto-down")); },
+                          netsplit::tests::kHangMs));
   CHECK(table->toPlainText().contains(QStringLiteral("keep-oldest")));
   table->window()->close();
   // This one needs the size of its quorum.

@@ -17,6 +17,7 @@
 #include "tests/cli/small_course.hpp"
 #include "tests/gui/window/open_lesson.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/waiting.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -29,7 +30,7 @@ struct OpenCourse {
     window.resize(1366, 768);
     window.show();
     window.activateWindow();
-    REQUIRE(QTest::qWaitForWindowActive(&window));
+    REQUIRE(QTest::qWaitForWindowActive(&window, netsplit::tests::kHangMs));
     REQUIRE_FALSE(window.open_course(netsplit::tests::write_small_course(folder, text)).has_errors());
   }
   template <class Widget>
@@ -41,11 +42,12 @@ struct OpenCourse {
     return nullptr;
   }
   bool says(const QString& words) const {
-    return QTest::qWaitFor([&] { return find<QLabel>(words) != nullptr; }, 20'000);
+    return QTest::qWaitFor([&] { return find<QLabel>(words) != nullptr; }, netsplit::tests::kHangMs);
   }
   void press(const QString& words) const {
     INFO(words.toStdString());
-    REQUIRE(QTest::qWaitFor([&] { return find<QAbstractButton>(words) != nullptr; }, 20'000));
+    REQUIRE(
+        QTest::qWaitFor([&] { return find<QAbstractButton>(words) != nullptr; }, netsplit::tests::kHangMs));
     find<QAbstractButton>(words)->click();
     settle();
   }
@@ -55,7 +57,8 @@ struct OpenCourse {
   }
   void settle() const {
     QTest::qWait(10);
-    REQUIRE(QTest::qWaitFor([this] { return !desk.blueprint() || desk.is_settled(); }, 20'000));
+    REQUIRE(
+        QTest::qWaitFor([this] { return !desk.blueprint() || desk.is_settled(); }, netsplit::tests::kHangMs));
   }
   netsplit::tests::Folder folder;
   Desk desk;
@@ -204,7 +207,7 @@ TEST_CASE("a question that is written in the window gets its answer from the run
   gui::tests::OpenLesson l("scenarios/netsplits/two-halves.json");
   l.w.desk.seek(SimTime{std::chrono::seconds{10}});
   l.w.window.activateWindow();
-  REQUIRE(QTest::qWaitForWindowActive(&l.w.window));
+  REQUIRE(QTest::qWaitForWindowActive(&l.w.window, netsplit::tests::kHangMs));
   QTest::keyClick(&l.w.window, Qt::Key_B, Qt::ControlModifier | Qt::ShiftModifier);
   auto* dialog = dynamic_cast<QuestionDialog*>(l.w.window.findChild<QDialog*>());
   REQUIRE(dialog != nullptr);

@@ -9,6 +9,7 @@
 #include "sim/run/simulation.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/waiting.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -105,7 +106,7 @@ TEST_CASE("while a run plays, each picture is told once, with the state of its i
     ++told;
     early += w.desk.moment()->time == w.desk.now() ? 0 : 1;
   });
-  CHECK(QTest::qWaitFor([&] { return told >= 10; }, 20'000));
+  CHECK(QTest::qWaitFor([&] { return told >= 10; }, netsplit::tests::kHangMs));
   w.desk.play(false);
   CHECK(early == 0);
 }

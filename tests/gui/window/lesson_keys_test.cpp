@@ -12,6 +12,7 @@
 #include "sim/story/fault_text.hpp"
 #include "tests/gui/window/open_lesson.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/waiting.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -158,7 +159,7 @@ TEST_CASE("what opens over a lesson has its large letters, and room on the scree
   for (const auto& [key, modifier] :
        {std::pair(Qt::Key_F1, Qt::NoModifier), std::pair(Qt::Key_R, Qt::ControlModifier)}) {
     l.w.window.activateWindow();
-    REQUIRE(QTest::qWaitForWindowActive(&l.w.window));
+    REQUIRE(QTest::qWaitForWindowActive(&l.w.window, netsplit::tests::kHangMs));
     QTest::keyClick(&l.w.window, key, modifier);
     auto* dialog = l.w.window.findChild<QDialog*>();
     REQUIRE(dialog != nullptr);

@@ -10,6 +10,7 @@
 #include "gui/whole_sentences.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/waiting.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -39,7 +40,7 @@ TEST_CASE("at every stop of the lessons that are taught first, all has room on e
   window.show();
   auto* view = window.findChild<LessonView*>();
   const auto settle = [&] {
-    const bool is_settled = QTest::qWaitFor([&] { return desk.is_settled(); }, 60'000);
+    const bool is_settled = QTest::qWaitFor([&] { return desk.is_settled(); }, netsplit::tests::kHangMs);
     QCoreApplication::processEvents();
     return is_settled;
   };
@@ -117,7 +118,7 @@ TEST_CASE("on a projector, the further runs of the scaling lessons keep the labe
     REQUIRE_FALSE(window.open(project_file(std::string("scenarios/scaling/") + name + ".json"), overrides)
                       .has_errors());
     desk.seek(SimTime{std::chrono::seconds{25}});
-    REQUIRE(QTest::qWaitFor([&] { return desk.is_settled(); }, 60'000));
+    REQUIRE(QTest::qWaitFor([&] { return desk.is_settled(); }, netsplit::tests::kHangMs));
     QCoreApplication::processEvents();
     const BadgeLayout* layout = window.findChild<LessonView*>()->map().scene().badge_layout();
     REQUIRE(layout != nullptr);

@@ -14,6 +14,7 @@
 #include "gui/sentences.hpp"
 #include "tests/gui/window/open_lesson.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/waiting.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -28,7 +29,7 @@ TEST_CASE("a lesson begins where its author begins, and plays up to the next que
   CHECK(l.says(QStringLiteral("The five nodes form one cluster")));
   l.w.desk.set_speed(1000);
   l.w.desk.play(true);
-  CHECK(QTest::qWaitFor([&] { return !l.w.desk.is_playing(); }, 20'000));
+  CHECK(QTest::qWaitFor([&] { return !l.w.desk.is_playing(); }, netsplit::tests::kHangMs));
   CHECK(l.w.desk.now() == SimTime{41s});
   CHECK(l.says(QStringLiteral("How long after the cut")));
 }
@@ -222,7 +223,7 @@ TEST_CASE("two questions at one moment are asked one after the other, and judged
   const auto play = [&] {
     l.w.desk.set_speed(1000);
     l.w.desk.play(true);
-    REQUIRE(QTest::qWaitFor([&] { return !l.w.desk.is_playing(); }, 20'000));
+    REQUIRE(QTest::qWaitFor([&] { return !l.w.desk.is_playing(); }, netsplit::tests::kHangMs));
     REQUIRE(l.w.settle());
   };
   l.w.desk.seek(SimTime{10s});

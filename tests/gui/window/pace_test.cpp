@@ -6,6 +6,7 @@
 #include "gui/pace_bar.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/waiting.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -31,8 +32,8 @@ TEST_CASE("a run of many minutes says how long it takes before it is played, and
   const PaceBar bar(desk);
   const auto* words = bar.findChild<QLabel*>();
   auto* act = bar.findChild<QPushButton*>();
-  REQUIRE_FALSE(desk.open(arena_for("3000h")).has_errors());
-  REQUIRE(QTest::qWaitFor([&] { return desk.is_halted(); }, 5000));
+  REQUIRE_FALSE(desk.open(arena_for("30000h")).has_errors());
+  REQUIRE(QTest::qWaitFor([&] { return desk.is_halted(); }, netsplit::tests::kHangMs));
   CHECK(words->text().startsWith(QStringLiteral("This run will take about ")));
   const std::uint64_t events = desk.recording()->events;
   QTest::qWait(300);
@@ -40,10 +41,10 @@ TEST_CASE("a run of many minutes says how long it takes before it is played, and
 
   act->click();
   CHECK_FALSE(desk.is_halted());
-  REQUIRE(QTest::qWaitFor([&] { return desk.recording()->events > events; }, 5000));
+  REQUIRE(QTest::qWaitFor([&] { return desk.recording()->events > events; }, netsplit::tests::kHangMs));
   CHECK(act->text() == QStringLiteral("Stop"));
   act->click();
-  REQUIRE(QTest::qWaitFor([&] { return desk.is_halted(); }, 5000));
+  REQUIRE(QTest::qWaitFor([&] { return desk.is_halted(); }, netsplit::tests::kHangMs));
   CHECK(act->text() == QStringLiteral("Run it"));
 }
 
@@ -52,6 +53,6 @@ TEST_CASE("a run of a moment is played without a question") {
   desk.set_asks_first(true);
   const PaceBar bar(desk);
   REQUIRE_FALSE(desk.open(arena_for("3min")).has_errors());
-  REQUIRE(QTest::qWaitFor([&] { return desk.is_settled(); }, 20'000));
+  REQUIRE(QTest::qWaitFor([&] { return desk.is_settled(); }, netsplit::tests::kHangMs));
   CHECK(bar.isHidden());
 }

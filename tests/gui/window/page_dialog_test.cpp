@@ -11,6 +11,7 @@
 #include "tests/cli/program.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/waiting.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -44,7 +45,7 @@ TEST_CASE("a page is said to be a recorded one, and the simulator for a live one
   CHECK(dialog->said().contains(QStringLiteral("will play the recorded run")));
   REQUIRE(dialog->build().isVisible());
   dialog->build().click();
-  REQUIRE(QTest::qWaitFor([&] { return was_chosen; }, 10'000));
+  REQUIRE(QTest::qWaitFor([&] { return was_chosen; }, netsplit::tests::kHangMs));
   CHECK(netsplit::tests::text_of(asked) == "build web netsplit_engine\n");
 }
 
@@ -61,7 +62,7 @@ TEST_CASE("why the simulator could not be built is said, and the recorded page c
   dialog->show();
   dialog->build().click();
   REQUIRE(QTest::qWaitFor([&] { return dialog->said().contains(QStringLiteral("missing: emscripten")); },
-                          10'000));
+                          netsplit::tests::kHangMs));
   CHECK_FALSE(dialog->said().contains(QStringLiteral("building")));
   CHECK_FALSE(was_chosen);
   CHECK(dialog->build().isEnabled());
@@ -73,16 +74,22 @@ TEST_CASE("a build that is left ends with all that it has started") {
   const netsplit::tests::Folder folder;
   OpenWindow w("scenarios/netsplits/two-halves.json");
   REQUIRE(w.settle());
-  const std::string late = folder / "late";
-  auto* dialog = new PageDialog(
-      w.desk, script(folder, "(sleep 2; echo x >'" + late + "') & echo 'netsplit: building (10 %)'; wait"),
-      &w.window);
+  const std::string child = folder / "child";
+  auto* dialog = new PageDialog(w.desk,
+                                script(folder, "sleep 3600 & echo /proc/$!/cmdline >'" + child +
+                                                   "'; echo 'netsplit: building (10 %)'; wait"),
+                                &w.window);
   dialog->show();
   dialog->build().click();
-  QTest::qWait(300);
+  REQUIRE(QTest::qWaitFor([&] { return netsplit::tests::text_of(child).ends_with('\n'); },
+                          netsplit::tests::kHangMs));
+  std::string command_line = netsplit::tests::text_of(child);
+  command_line.pop_back();
+  // A process that has ended has no command line.
+  const auto is_running = [&] { return std::ifstream(command_line).peek() != EOF; };
+  REQUIRE(QTest::qWaitFor(is_running, netsplit::tests::kHangMs));
   dialog->reject();
-  QTest::qWait(2'500);
-  CHECK_FALSE(std::filesystem::exists(late));
+  CHECK(QTest::qWaitFor([&] { return !is_running(); }, netsplit::tests::kHangMs));
 }
 
 TEST_CASE("without netsplit's sources the command is told") {

@@ -10,6 +10,7 @@
 #include "tests/cli/program.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/waiting.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -154,7 +155,9 @@ TEST_CASE(
   Desk desk(Language::english);
   MainWindow window(desk);
   REQUIRE_FALSE(window.open(file, {}).has_errors());
-  const auto settles = [&] { return QTest::qWaitFor([&] { return desk.is_settled(); }, 30'000); };
+  const auto settles = [&] {
+    return QTest::qWaitFor([&] { return desk.is_settled(); }, netsplit::tests::kHangMs);
+  };
   REQUIRE(settles());
   std::vector<QString> answers;
   QObject::connect(&desk, &Desk::changed, &window, [&](Change change) {
@@ -180,7 +183,7 @@ TEST_CASE("a map in a window of its own selects nobody by itself") {
   REQUIRE(w.settle());
   const std::unique_ptr<Pane> map(w.window.alone("map", {600, 400}));
   map->activateWindow();
-  CHECK(QTest::qWaitForWindowExposed(map.get()));
+  CHECK(QTest::qWaitForWindowExposed(map.get(), netsplit::tests::kHangMs));
   QTest::qWait(50);
   CHECK(w.desk.selection().node == kNobody);
 }

@@ -19,6 +19,7 @@
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"
+#include "tests/support/waiting.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -36,7 +37,7 @@ struct OpenResults {
     wait();
   }
   void wait() {
-    REQUIRE(QTest::qWaitFor([this] { return !shown->view().is_reading(); }, 30'000));
+    REQUIRE(QTest::qWaitFor([this] { return !shown->view().is_reading(); }, netsplit::tests::kHangMs));
   }
   QString cell(int row, int column) { return shown->view().table().table().item(row, column)->text(); }
 
@@ -66,7 +67,8 @@ TEST_CASE("a results file shows its rows, and a run opens where it first failed"
   QTest::mouseDClick(view.runs().viewport(), Qt::LeftButton, {}, place);
   REQUIRE(w.desk.blueprint());
   CHECK(w.desk.blueprint()->seed == 2);
-  REQUIRE(QTest::qWaitFor([&] { return w.desk.is_settled() && w.desk.now() != kStart; }, 30'000));
+  REQUIRE(QTest::qWaitFor([&] { return w.desk.is_settled() && w.desk.now() != kStart; },
+                          netsplit::tests::kHangMs));
   CHECK(w.window.isVisible());
   CHECK(w.desk.recording()->fingerprint == view.results()->runs()[4].facts.fingerprint);
   const auto standing = standings(*w.desk.recording(), w.desk.recording()->end());
@@ -85,7 +87,7 @@ TEST_CASE("Enter in the list of runs opens one too") {
   QTest::keyClick(&view.runs(), Qt::Key_Return);
   REQUIRE(w.desk.blueprint());
   CHECK(w.desk.blueprint()->seed == seed);
-  REQUIRE(QTest::qWaitFor([&] { return w.desk.is_settled(); }, 30'000));
+  REQUIRE(QTest::qWaitFor([&] { return w.desk.is_settled(); }, netsplit::tests::kHangMs));
   CHECK(w.desk.recording()->fingerprint == view.results()->runs()[seed - 1].facts.fingerprint);
 }
 

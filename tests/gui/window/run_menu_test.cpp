@@ -19,6 +19,7 @@
 #include "tests/cli/program.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/waiting.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -164,7 +165,8 @@ TEST_CASE("a claim that is wrong, holds already or never is answered in its dial
   const auto ask = [&](const char* claim) {
     dialog->line().setText(QString::fromUtf8(claim));
     press(*dialog, Qt::Key_Return);
-    REQUIRE(QTest::qWaitFor([&] { return dialog->said() != w.desk.text(sentence::claim_looks); }, 30'000));
+    REQUIRE(QTest::qWaitFor([&] { return dialog->said() != w.desk.text(sentence::claim_looks); },
+                            netsplit::tests::kHangMs));
     CHECK(dialog->isVisible());
     return dialog->said();
   };
@@ -211,7 +213,7 @@ TEST_CASE("Home goes to the start of the run from a list, a label and a diagram 
   OpenWindow w("scenarios/arena/3-2.json");
   REQUIRE(w.settle());
   w.window.activateWindow();
-  REQUIRE(QTest::qWaitForWindowActive(&w.window));
+  REQUIRE(QTest::qWaitForWindowActive(&w.window, netsplit::tests::kHangMs));
   for (const char* name : {"events", "compare", "outline", "space-time"}) {
     QList<QWidget*> widgets = w.window.pane(name)->findChildren<QWidget*>();
     widgets << w.window.pane(name);
@@ -303,9 +305,11 @@ TEST_CASE("a pane behind others comes to the front, the one in front closes, and
   };
   QAction* outline = shown_action("Scenario");
   REQUIRE(outline != nullptr);
-  REQUIRE(QTest::qWaitFor([&] { return dock("outline")->visibleRegion().isEmpty(); }, 2000));
+  REQUIRE(
+      QTest::qWaitFor([&] { return dock("outline")->visibleRegion().isEmpty(); }, netsplit::tests::kHangMs));
   outline->trigger();
-  REQUIRE(QTest::qWaitFor([&] { return !dock("outline")->visibleRegion().isEmpty(); }, 2000));
+  REQUIRE(
+      QTest::qWaitFor([&] { return !dock("outline")->visibleRegion().isEmpty(); }, netsplit::tests::kHangMs));
   CHECK(outline->isChecked());
   outline->trigger();
   CHECK(dock("outline")->isHidden());

@@ -13,6 +13,8 @@
 #include "tests/cli/program.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/sweep.hpp"
+#include "tests/support/waiting.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -22,30 +24,23 @@ using netsplit::gui::tests::project_file;
 
 namespace {
 
-std::vector<std::string> shipped() {
-  std::vector<std::string> files;
-  for (const auto& entry : std::filesystem::recursive_directory_iterator(project_file("scenarios")))
-    if (entry.path().extension() == ".json") files.push_back(entry.path().string());
-  std::sort(files.begin(), files.end());
-  return files;
-}
-
 bool settle(Desk& desk) {
-  return QTest::qWaitFor([&] { return desk.is_settled(); }, 120'000);
+  return QTest::qWaitFor([&] { return desk.is_settled(); }, netsplit::tests::kHangMs);
 }
 
 }  // namespace
 
 TEST_CASE(
     "every shipped scenario opens, is recorded, and is drawn at its begin, middle and end in both "
-    "languages") {
+    "languages",
+    "[sweep]") {
   Desk desk(Language::english);
   MainWindow window(desk);
   window.resize(1366, 768);
   window.show();
-  const auto files = shipped();
-  REQUIRE(files.size() > 50);
-  for (const std::string& file : files) {
+  const auto files = netsplit::tests::swept_scenarios();
+  REQUIRE(files.size() > (netsplit::tests::sweeps_all() ? 50U : 20U));
+  for (const auto& file : files) {
     INFO(file);
     const Problems problems = window.open(file, {});
     INFO(problems.to_text(Language::english));
@@ -171,7 +166,7 @@ TEST_CASE("playing moves the playhead by the speed, and stops at the end") {
   REQUIRE(w.settle());
   w.desk.set_speed(1000);
   w.desk.play(true);
-  CHECK(QTest::qWaitFor([&] { return !w.desk.is_playing(); }, 20'000));
+  CHECK(QTest::qWaitFor([&] { return !w.desk.is_playing(); }, netsplit::tests::kHangMs));
   REQUIRE(w.settle());
   CHECK(w.desk.now() == w.desk.blueprint()->end());
 }

@@ -16,6 +16,7 @@
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"
+#include "tests/support/waiting.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -35,7 +36,7 @@ struct Page : Home {
     page.resize(size);
     page.show();
     page.activateWindow();
-    REQUIRE(QTest::qWaitFor([this] { return page.is_complete(); }, 30'000));
+    REQUIRE(QTest::qWaitFor([this] { return page.is_complete(); }, netsplit::tests::kHangMs));
   }
   QLineEdit* filter() { return page.findChild<QLineEdit*>(); }
   ScenarioButton* focused() { return dynamic_cast<ScenarioButton*>(page.focusWidget()); }
@@ -161,7 +162,7 @@ TEST_CASE("scenarios that were opened are at the top the next time, the last one
     Page p;
     for (const char* name : {"arena/2-2", "arena/3-2"})
       REQUIRE_FALSE(p.desk.open(project_file(std::string("scenarios/") + name + ".json"), {}).has_errors());
-    REQUIRE(QTest::qWaitFor([&] { return p.desk.is_settled(); }, 30'000));
+    REQUIRE(QTest::qWaitFor([&] { return p.desk.is_settled(); }, netsplit::tests::kHangMs));
   }
   remember_scenario("/no/such/file.json");
   remember_scenario(project_file("scenarios/arena/2-2.json"));
@@ -179,13 +180,13 @@ TEST_CASE("the window opens with the start page, a scenario takes its place, and
   MainWindow window(desk);
   window.resize(1366, 768);
   window.show();
-  REQUIRE(QTest::qWaitForWindowActive(&window));
+  REQUIRE(QTest::qWaitForWindowActive(&window, netsplit::tests::kHangMs));
   StartPage& page = window.start_page();
   CHECK(page.isVisible());
   CHECK_FALSE(window.pane("map")->isVisible());
-  REQUIRE(QTest::qWaitFor([&] { return page.is_complete(); }, 30'000));
+  REQUIRE(QTest::qWaitFor([&] { return page.is_complete(); }, netsplit::tests::kHangMs));
   page.shelves().shown().front()->click();
-  REQUIRE(QTest::qWaitFor([&] { return desk.is_settled(); }, 30'000));
+  REQUIRE(QTest::qWaitFor([&] { return desk.is_settled(); }, netsplit::tests::kHangMs));
   CHECK_FALSE(page.isVisible());
   CHECK(window.pane("map")->isVisible());
   CHECK(window.pane("inspector")->isVisible());
@@ -202,7 +203,7 @@ TEST_CASE("keys of the window work on the start page, but for those that write a
   window.resize(1366, 768);
   window.show();
   window.activateWindow();
-  REQUIRE(QTest::qWaitForWindowActive(&window));
+  REQUIRE(QTest::qWaitForWindowActive(&window, netsplit::tests::kHangMs));
   const StartPage& page = window.start_page();
   auto* filter = page.findChild<QLineEdit*>();
   QTest::keyClick(filter, Qt::Key_F5);

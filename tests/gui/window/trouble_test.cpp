@@ -9,6 +9,7 @@
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/scenario_builder.hpp"
+#include "tests/support/waiting.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -40,7 +41,7 @@ struct Heard {
   template <class Wanted>
   bool wait(Wanted wanted) {
     std::unique_lock lock(mutex);
-    return said.wait_for(lock, 10s, wanted);
+    return said.wait_for(lock, std::chrono::milliseconds{netsplit::tests::kHangMs}, wanted);
   }
 };
 
@@ -73,15 +74,15 @@ TEST_CASE("an engine whose protocol throws when it is looked at says so, and sho
 }
 
 TEST_CASE("a question that throws is answered by the bar, and the window goes on") {
-  tests::OpenWindow w("scenarios/arena/3-2.json");
+  gui::tests::OpenWindow w("scenarios/arena/3-2.json");
   REQUIRE(w.settle());
   bool done = false;
   w.desk.ask([](Player&) -> int { throw std::runtime_error("no such thing"); }, [&](int) { done = true; });
-  REQUIRE(QTest::qWaitFor([&] { return !w.desk.trouble().empty(); }, 10'000));
+  REQUIRE(QTest::qWaitFor([&] { return !w.desk.trouble().empty(); }, netsplit::tests::kHangMs));
   CHECK(w.desk.trouble() == "no such thing");
   CHECK_FALSE(done);
   w.desk.seek(SimTime{10s});
-  REQUIRE(QTest::qWaitFor([&] { return w.desk.trouble().empty(); }, 10'000));
+  REQUIRE(QTest::qWaitFor([&] { return w.desk.trouble().empty(); }, netsplit::tests::kHangMs));
   REQUIRE(w.settle());
   CHECK(w.desk.moment()->time == SimTime{10s});
 }

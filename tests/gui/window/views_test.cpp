@@ -9,6 +9,7 @@
 #include "gui/pane.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/waiting.hpp"
 
 using namespace netsplit;
 using namespace netsplit::gui;
@@ -24,7 +25,7 @@ struct WithTables {
     // It stands behind another tab.
     auto* dock = w.window.findChild<QDockWidget*>(QStringLiteral("tables-dock"));
     dock->raise();
-    settled = settled && QTest::qWaitFor([this] { return pane->isVisible(); });
+    settled = settled && QTest::qWaitFor([this] { return pane->isVisible(); }, netsplit::tests::kHangMs);
   }
   QTableWidget& table() const { return *pane->findChild<QTableWidget*>(); }
   QComboBox& choice() const { return *pane->findChild<QComboBox*>(); }

@@ -7,6 +7,7 @@
 
 #include "gui/main_window.hpp"
 #include "tests/support/paths.hpp"
+#include "tests/support/waiting.hpp"
 
 namespace netsplit::gui::tests {
 
@@ -23,9 +24,9 @@ struct OpenWindow {
     window.show();
     opened = !window.open(project_file(scenario), overrides).has_errors();
   }
-  /// Until the run is on record and the playhead's state is there. False after 30 seconds.
+  /// Until the run is on record and the playhead's state is there. False if it hangs.
   bool settle() {
-    return QTest::qWaitFor([this] { return desk.is_settled(); }, 30'000);
+    return QTest::qWaitFor([this] { return desk.is_settled(); }, netsplit::tests::kHangMs);
   }
   Desk desk;
   MainWindow window;
