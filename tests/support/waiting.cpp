@@ -28,10 +28,10 @@ regex_t progress_pattern() {
 }  // namespace
 
 bool wait_until(const std::function<bool()>& condition) {
-  const auto limit = std::chrono::steady_clock::now() + std::chrono::milliseconds{kHangMs};
-  while (!condition()) {
-    if (std::chrono::steady_clock::now() > limit) return false;
-    std::this_thread::sleep_for(std::chrono::milliseconds{20});
+  constexpr int kPollMs = 20;
+  for (int waited_ms = 0; !condition(); waited_ms += kPollMs) {
+    if (waited_ms >= kHangMs) return false;
+    std::this_thread::sleep_for(std::chrono::milliseconds{kPollMs});
   }
   return true;
 }
