@@ -7,10 +7,10 @@ groups=(sanitizers sweeps web compilers debian13 packages tools)
 
 refuse() { tell "$@"; exit 2; }
 
-# read_test_arguments WORD…: sets mode, names (folders or groups), for_ctest, has_filter and only_lists.
+# read_test_arguments WORD…: sets mode, names (folders or groups), for_ctest, has_filter, only_lists and junit.
 read_test_arguments() {
   local word expects_value='' without_value='^(-(V|VV|N|Q|U|F|j[0-9]+)|--.*(=.*|verbose|quiet|failure|failed|progress|random|only))$'
-  mode=quick names=() for_ctest=() has_filter='' only_lists=''
+  mode=quick names=() for_ctest=() has_filter='' only_lists='' junit=''
   for word; do
     case $word in
       --slow | --all | --status | --write)
@@ -21,13 +21,14 @@ read_test_arguments() {
         esac ;;
       -*)
         [[ $word != --* || $(ctest --help 2>/dev/null || echo "$word ") == *"${word%%=*}"[!a-z-]* ]] ||
-          refuse "test has no flag $word. ./netsplit test --help lists the flags." \
-            "test no tiene la opción $word. ./netsplit test --help --lang es enumera las opciones."
+          refuse "test has no flag $word. ./netsplit test --help and ctest --help list the flags." \
+            "test no tiene la opción $word. ./netsplit test --help --lang es y ctest --help enumeran las opciones."
         [[ ! $word =~ ^(-R|-L$|--tests-regex|--label-regex|--rerun-failed) ]] || has_filter=yes
-        [[ ! $word =~ ^(-N|--show-only|--print-labels) ]] || only_lists=yes
-        [[ $word =~ $without_value ]] && expects_value='' || expects_value=yes
+        [[ ! $word =~ ^(-N|--show-only|--print-labels) ]] || only_lists=$word
+        [[ $word =~ $without_value ]] && expects_value='' || expects_value=$word
         for_ctest+=("$word") ;;
       *)
+        [[ $expects_value != --output-junit ]] || junit=$word
         if [[ $expects_value ]]; then for_ctest+=("$word"); else names+=("$word"); fi
         expects_value='' ;;
     esac
@@ -63,7 +64,9 @@ announce_tests() {
 # tests_with LABEL: prints the tests whose label TIER:FOLDER matches that regular expression, and that the arguments for ctest
 # select. It includes their fixtures.
 tests_with() {
-  (cd -- "$test_dir" && ctest -L "$1" "${for_ctest[@]}" -N) | sed -n 's/ (Disabled)$//; s/^ *Test *#[0-9]*: //p'
+  local word flags=()
+  for word in "${for_ctest[@]}"; do [[ $word =~ ^(-Q|--quiet|--show-only) ]] || flags+=("$word"); done
+  (cd -- "$test_dir" && ctest -L "$1" "${flags[@]}" -N) | sed -n 's/ (Disabled)$//; s/^ *Test *#[0-9]*: //p'
 }
 
 column_of() {  # column_of NUMBER TESTS: prints the distinct words of that column of tests.tsv.
@@ -153,10 +156,13 @@ hold_closing_lines() {  # hold_closing_lines FILE: passes ctest's progress on, a
 
 # run_label LABEL [TIER]: runs the tests with that label. With TIER, it records the result, unless ctest has further arguments.
 run_label() (
-  [[ ! $only_lists ]] || { cd -- "$test_dir" && exec ctest -L "$1" "${for_ctest[@]}"; }
   tests=$(tests_with "$1") || exit 2
   [[ $tests ]] || refuse 'no test matches. ./netsplit test --all -N lists all tests.' \
     'ninguna prueba coincide. ./netsplit test --all -N enumera todas las pruebas.'
+  case $only_lists in
+    -N | --show-only) printf '%s\n' "$tests" && exit ;;  # ctest would complain about each test that is not built yet.
+    -*) cd -- "$test_dir" && exec ctest -L "$1" "${for_ctest[@]}" ;;
+  esac
   tier=${2:-}
   [[ ! ${for_ctest[*]} ]] || tier=''
   [[ ! $tier ]] || begin_record "$tier"
@@ -165,11 +171,12 @@ run_label() (
   trap 'rm -rf -- "$scratch"' EXIT
   : >"$scratch/closing"
   cd -- "$test_dir" || exit 2
+  junit=${junit:-$scratch/junit.xml}
   # The counts are at the end of a test's output, which ctest would cut.
-  ctest --output-on-failure --no-label-summary -j "$cores" --output-junit "$scratch/junit.xml" -L "$1" \
+  ctest --output-on-failure --no-label-summary -j "$cores" --output-junit "$junit" -L "$1" \
     --test-output-size-passed 10000000 --test-output-size-failed 10000000 "${for_ctest[@]}" 2>&1 | hold_closing_lines "$scratch/closing"
   code=$?
-  [[ ! -f $scratch/junit.xml ]] || tell 'test cases run:' 'casos de prueba ejecutados:' "$(count_cases "$scratch/junit.xml")"
+  [[ ! -f $junit ]] || tell 'test cases run:' 'casos de prueba ejecutados:' "$(count_cases "$junit")"
   [[ $mode == all ]] || report_omissions "$tests"
   cat -- "$scratch/closing"
   if ((code)); then result=failed
@@ -212,9 +219,9 @@ run_tests() {  # run_tests PRESET WORD…
   [[ $only_lists ]] || announce_tests
   need "${to_test[@]}"
   build "$test_preset" build.ninja  # Finds new tests.
-  if [[ $mode == write ]]; then export NETSPLIT_WRITE=1; else unset NETSPLIT_WRITE; fi
+  if [[ $mode == write ]]; then export NETSPLIT_WRITE=1 && for_ctest+=(--verbose); else unset NETSPLIT_WRITE; fi
   if [[ $mode == all ]]; then run_groups; return; fi
-  if [[ ! ${names[*]} ]]; then run_label "$(label_for '.*')" "${mode#write}"; return; fi
+  if [[ ! ${names[*]} ]]; then run_label "$(label_for '.*')" "$mode"; return; fi
   for name in "${names[@]}"; do
     folder=$(folder_of "$name") || exit
     label+=${label:+|}$(label_for "$folder")

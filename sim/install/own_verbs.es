@@ -13,8 +13,9 @@ Instala los paquetes que faltan, recompila netsplit si hace falta y lo ejecuta.
   ./netsplit test --slow [CARPETA…]
                                   ejecuta las pruebas lentas, con la ventana y
                                   el navegador
-  ./netsplit test -R NOMBRE       ejecuta las pruebas con ese nombre. Admite las
-                                  demás opciones de ctest: -N las enumera
+  ./netsplit test -R NOMBRE       ejecuta las pruebas cuyo nombre coincide con
+                                  esa expresión regular. Admite las demás
+                                  opciones de ctest: -N enumera las pruebas
   ./netsplit test --write [CARPETA…]
                                   guarda la salida actual en NOMBRE_test.txt
   ./netsplit test --all [GRUPO…]  ejecuta todo lo que aún no se ha superado, o

@@ -78,6 +78,12 @@ class RunnerTest(unittest.TestCase):
         self.expect("-R web", ["web"])
         self.expect("--all -R ^s[aw]", ["sanitizers", "sweeps"])
 
+    def test_flags_of_ctest_change_neither_the_selection_nor_the_count(self):
+        self.expect("net -Q --output-junit own.xml", ["net"])
+        self.assertIn("test cases run: 3", self.output)
+        self.expect("-N", [])
+        self.assertEqual(self.output, "net\nstory\n")
+
     def test_a_mistake_runs_nothing_and_names_the_choices(self):
         for words, hint in (
             ("stroy", "net story"),

@@ -42,6 +42,21 @@ class TranscriptTest(unittest.TestCase):
         self.assertEqual(self.text, text.replace("  old", "  new\n  [exit 2]") + "  $PWD\n")
         self.assertEqual(self.play(self.text), 0)
 
+    def test_write_keeps_omitted_lines_between_matching_ones(self):
+        text = "$ seq 60\n  [...]\n  30\n  [...]\n  59\n  61\n"
+        self.assertEqual(self.play(text, write="1"), 0)
+        self.assertEqual(self.text, text.replace("61", "60"))
+
+    def test_write_does_not_hide_a_mistake_in_the_file(self):
+        for text, cause in (("$ netsplt\n", "did not find"), ("$ :\n  $ ls\n", "is indented"), ("$ :\n  a [...]\n", "alone")):
+            self.assertEqual(self.play(text, write="1"), 1)
+            self.assertIn(cause, self.output)
+            self.assertEqual(self.text, text)
+
+    def test_exit_code_0_may_be_written(self):
+        self.assertEqual(self.play("$ true\n  [exit 0]\n"), 0)
+        self.assertEqual(self.play("$ false\n  [...]\n  [exit 0]\n"), 1)
+
     def test_a_file_from_windows_gives_the_same_result(self):
         self.assertEqual(self.play("\ufeff$ cat <<E \r\n> a\r\n> E \r\n  a  \r\n"), 0)
 

@@ -36,6 +36,28 @@ class Case:
         return self.begin + len(self.expected)
 
 
+def advice_for(line: str) -> str:
+    if line.startswith(INDENT):
+        return "output must follow its command. Commands are not indented, and comments go above them"
+    if line.startswith("\t"):
+        return "indent output by two spaces, not by a tab"
+    if line[0] in "$>" and line[1:2].strip():
+        return f'write a space after "{line[0]}"'
+    return 'expected "$ COMMAND", "# COMMENT", or output below a command, indented by two spaces'
+
+
+def likely_mistake(case: Case, output: list[str]) -> str:
+    """Names a mistake in the file that storing the output would hide. Returns "" if there is none."""
+    if output[-1:] == ["[exit 127]"]:
+        return "bash did not find a command. If that is intended, write the output yourself"
+    for line in (line for line in case.expected if line not in output):
+        if line.startswith("$ "):
+            return f'"{line}" is indented, so it counts as output. Remove the indentation or the line'
+        if ANY_LINES in line and line != ANY_LINES:
+            return f"{ANY_LINES} must be alone on its line. Within a line, write {ANY_TEXT}"
+    return ""
+
+
 def read_cases(path: Path, lines: list[str]) -> list[Case]:
     cases: list[Case] = []
     case = None
@@ -51,7 +73,7 @@ def read_cases(path: Path, lines: list[str]) -> list[Case]:
         elif line.startswith("#"):
             case = None
         elif line:
-            sys.exit(f'{path}:{index + 1}: expected "$ COMMAND", "# COMMENT", or output below a command, indented by two spaces')
+            sys.exit(f"{path}:{index + 1}: {advice_for(line)}")
     if not cases:
         sys.exit(f'{path}: the file has no command. A command begins with "$ "')
     return cases
@@ -65,6 +87,8 @@ def matches(expected: list[str], output: list[str]) -> bool:
     # No wildcard may hide the exit code.
     if output and output[-1].startswith("[exit ") and expected[-1:] != output[-1:]:
         return False
+    if expected[-1:] == ["[exit 0]"]:
+        expected = expected[:-1]
     reached = {0}  # The numbers of output lines that the patterns so far can cover.
     for pattern in expected:
         if pattern == ANY_LINES and reached:
@@ -75,7 +99,7 @@ def matches(expected: list[str], output: list[str]) -> bool:
 
 
 def with_wildcards(expected: list[str], output: list[str]) -> list[str]:
-    """Returns the output, but keeps each expected line with a wildcard that still matches."""
+    """Returns the output, but keeps each [..] that still matches, and each [...] between lines that still match."""
     patterns = [pattern for pattern in expected if ANY_TEXT in pattern and pattern.strip() != ANY_TEXT]
     lines = []
     for line in output:
@@ -83,7 +107,10 @@ def with_wildcards(expected: list[str], output: list[str]) -> list[str]:
         if kept is not None:
             patterns.remove(kept)
         lines.append(kept or line)
-    return lines if matches(lines, output) else output
+    shortened = []
+    for _, begin, end, new_begin, new_end in difflib.SequenceMatcher(None, expected, lines, autojunk=False).get_opcodes():
+        shortened += [ANY_LINES] if expected[begin:end] == [ANY_LINES] else lines[new_begin:new_end]
+    return next((form for form in (shortened, lines) if matches(form, output)), output)
 
 
 def prepare(folder: Path, program: Path) -> None:
@@ -126,13 +153,17 @@ def main(program: Path, path: Path, writes: bool) -> int:
     for case, output in wrong:
         print(f"{path}:{case.line}: $ {case.command}")
         print("\n".join(difflib.unified_diff(case.expected, output, "expected", "printed", lineterm="")))
-    if wrong and writes:
+    mistakes = [f"{path}:{case.line}: {mistake}" for case, output in wrong if (mistake := likely_mistake(case, output))]
+    if mistakes:
+        print("\n".join(mistakes))
+    elif wrong and writes:
+        print(f"rewriting {path}")
         for case, output in reversed(wrong):
             lines[case.begin : case.end] = [(INDENT + line).rstrip() for line in output]
         path.write_text("\n".join(lines) + "\n", encoding="utf-8")
     elif wrong:
-        print(f"If the printed output is right, store it: ./netsplit test {path.parent.name} --write")
-    failed = 0 if writes else len(wrong)
+        print(f"If the printed output is right, store it: ./netsplit test {os.path.relpath(path.parent, SOURCES)} --write")
+    failed = 0 if writes and not mistakes else len(wrong)
     print(f"{len(cases) - failed} passed, {failed} failed")
     return 1 if failed else 0
 
