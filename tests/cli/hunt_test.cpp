@@ -119,7 +119,10 @@ TEST_CASE("tests ignore the progress that a slow hunt prints, and no other messa
   const pid_t pid = start(folder, {"hunt", halves(folder), "--break", "1", "--runs", "1000000"});
   CHECK(wait_until([&] { return has(text_of(folder / "err"), " per second, "); }));
   kill(pid, SIGINT);
-  CHECK(begins(finish(folder, pid).err, "netsplit: interrupted after"));
+  const Ended ended = finish(folder, pid);
+  INFO(ended.err);
+  CHECK_FALSE(has(ended.err, " per second, "));
+  CHECK(has(ended.err, "netsplit: interrupted after"));
 }
 
 TEST_CASE("Ctrl-C ends a hunt cleanly") {
