@@ -57,6 +57,12 @@ class TranscriptTest(unittest.TestCase):
         self.assertEqual(self.play("$ true\n  [exit 0]\n"), 0)
         self.assertEqual(self.play("$ false\n  [...]\n  [exit 0]\n"), 1)
 
+    def test_write_adds_only_a_missing_exit_code(self):
+        for text, code in (("$ seq 9; exit 3\n  [...]\n", 3), ("$ echo '[exit 5]'\n  [exit 5]\n", 0)):
+            self.assertEqual(self.play(text, write="1"), 0)
+            self.assertEqual(self.text, f"{text}  [exit {code}]\n")
+            self.assertEqual(self.play(self.text), 0)
+
     def test_a_file_from_windows_gives_the_same_result(self):
         self.assertEqual(self.play("\ufeff$ cat <<E \r\n> a\r\n> E \r\n  a  \r\n"), 0)
 

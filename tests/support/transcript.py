@@ -83,11 +83,15 @@ def line_matches(pattern: str, line: str) -> bool:
     return re.fullmatch(".*".join(map(re.escape, pattern.split(ANY_TEXT))), line) is not None
 
 
+def without_exit(lines: list[str]) -> list[str]:
+    return lines[:-1] if lines and lines[-1].startswith("[exit ") else lines
+
+
 def matches(expected: list[str], output: list[str]) -> bool:
     # No wildcard may hide the exit code.
-    if output and output[-1].startswith("[exit ") and expected[-1:] != output[-1:]:
+    if output != without_exit(output) and expected[-1:] != output[-1:]:
         return False
-    if expected[-1:] == ["[exit 0]"]:
+    if expected[-1:] == ["[exit 0]"] != output[-1:]:
         expected = expected[:-1]
     reached = {0}  # The numbers of output lines that the patterns so far can cover.
     for pattern in expected:
@@ -100,6 +104,9 @@ def matches(expected: list[str], output: list[str]) -> bool:
 
 def with_wildcards(expected: list[str], output: list[str]) -> list[str]:
     """Returns the output, but keeps each [..] that still matches, and each [...] between lines that still match."""
+    printed = without_exit(output)
+    if matches(without_exit(expected), printed):
+        return without_exit(expected) + output[len(printed) :]
     patterns = [pattern for pattern in expected if ANY_TEXT in pattern and pattern.strip() != ANY_TEXT]
     lines = []
     for line in output:
@@ -136,7 +143,8 @@ def run(command: str, folder: Path) -> list[str]:
     )
     text = done.stdout.replace(str(folder), "$PWD").expandtabs().rstrip()
     lines = [line.rstrip() for line in text.split("\n") if text and not PROGRESS.fullmatch(line)]
-    return lines + ([f"[exit {done.returncode}]"] if done.returncode else [])
+    # Printed text must not pass for the exit code.
+    return lines + ([f"[exit {done.returncode}]"] if done.returncode or lines != without_exit(lines) else [])
 
 
 def main(program: Path, path: Path, writes: bool) -> int:
