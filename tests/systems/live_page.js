@@ -42,7 +42,8 @@ const server = http.createServer((request, response) => {
 /** @param {number} code */
 function finish(code) {
   process.exitCode = code;
-  child.kill();
+  // xvfb-run does not pass a signal on to the browser, so the whole process group gets it.
+  if (child.pid && child.exitCode === null && child.signalCode === null) process.kill(-child.pid);
   server.close();
   server.closeAllConnections();
   clearTimeout(patience);
@@ -55,7 +56,8 @@ const patience = setTimeout(() => {
 }, LONGEST);
 server.listen(0, "127.0.0.1", () => {
   const address = "http://127.0.0.1:" + server.address().port + "/";
-  child = spawn(browser, [...words, address], { stdio: "ignore" });
+  child = spawn(browser, [...words, address], { stdio: "ignore", detached: true });
+  for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => finish(1));
   child.on("error", (error) => {
     console.log(String(error));
     finish(1);
