@@ -65,7 +65,8 @@ constexpr Mistake kMistakes[] = {
 
 using namespace mistakes_test;
 
-TEST_CASE("each mistake in a protocol is told with time, node, handler, reason and the way back", "[slow]") {
+TEST_CASE("an error in a protocol prints time, node, handler, reason and the command to repeat it",
+          "[slow]") {
   const Folder folder;
   for (const Mistake& mistake : kMistakes) {
     if (mistake.is_fault && !kFaultsAreOurs) continue;

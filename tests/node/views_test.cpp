@@ -124,7 +124,7 @@ TEST_CASE("a row that does not fit its columns fails a CHECK") {
   CHECK(rows.rows().size() == 1);
 }
 
-TEST_CASE("what is no cell is told in a word by the compiler", "[slow]") {
+TEST_CASE("a value that cannot be a cell gets a short compiler error", "[slow]") {
   const netsplit::tests::Folder folder;
   const auto errors_of = [&](const std::string& cell) {
     const std::string file =

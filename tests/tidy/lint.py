@@ -172,8 +172,8 @@ def units_of(sources: list[Source]) -> list[list[Source]]:
     """Returns the largest unit first."""
     kinds: defaultdict[object, list[list[Source]]] = defaultdict(lambda: [[]])
     for source in sorted(sources, key=lambda source: source.path):
-        # Each program defines its own commands(). The window's tests use names that protocols have too.
-        program = source.path if source.path.name.endswith("_program.cpp") else None
+        # Each program defines its own commands() or registry. The window's tests use names that protocols have too.
+        program = source.path if source.path.name.endswith("_program.cpp") or source.path.parent.name == "failing" else None
         units = kinds[source.command, source.configurations, program, "/tests/gui/" in str(source.path)]
         if size_of(units[-1]) > UNIT_BYTES:
             units.append([])

@@ -7,6 +7,7 @@
 #include "tests/cli/small_course.hpp"
 #include "tests/gui/replay/page.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/waiting.hpp"
 
 namespace course_browser_test {
 
@@ -48,7 +49,7 @@ std::string seen(const std::string& selector) {
 }
 
 bool shows(const std::string& selector, const std::string& words) {
-  return comes([&] { return has(seen(selector), words); });
+  return wait_until([&] { return has(seen(selector), words); });
 }
 
 void page_down() { browser().type("body", kPageDown); }
@@ -138,7 +139,7 @@ TEST_CASE("a course keeps the place and the answers until the student starts ove
       "URL.createObjectURL = (file) => { file.text().then((all) => { window.saved = all; }); return '#'; };"
       "HTMLAnchorElement.prototype.click = () => {}; return ''");
   browser().click("#save-all");
-  CHECK(comes([] {
+  CHECK(wait_until([] {
     return has(browser().script("return window.saved ?? ''"), R"("Will b suspect a?","no","wrong")");
   }));
 
@@ -189,7 +190,7 @@ TEST_CASE("the start page of a course judges exercises, searches, and folds chap
 TEST_CASE("a lesson's page shows its picture in the introduction, and its summary before the next lesson") {
   const Site site("pictures", pictured_course());
   const auto is_drawn = [] {
-    return comes([] {
+    return wait_until([] {
       return browser().script("return String(document.querySelector('figure img')?.naturalWidth)") == "40";
     });
   };

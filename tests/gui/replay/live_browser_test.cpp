@@ -12,6 +12,7 @@
 #include "tests/gui/replay/page.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"
+#include "tests/support/waiting.hpp"
 
 namespace live_browser_test {
 
@@ -61,7 +62,7 @@ std::string saved_text() {
       "URL.createObjectURL = (blob) => { if (blob.type === 'application/json') blob.text().then((t) => window.saved = t);"
       " return make.call(URL, blob); }; return ''");
   browser().click("#save");
-  REQUIRE(comes([] { return !browser().script("return window.saved").empty(); }));
+  REQUIRE(wait_until([] { return !browser().script("return window.saved").empty(); }));
   return browser().script("return window.saved");
 }
 
@@ -75,7 +76,7 @@ TEST_CASE("a line across the network cuts it, and the saved scenario is that run
   const std::string before = shown_run();
   browser().click("#change");
   browser().drag("#map", 0.5, 0.02, 0.5, 0.98);
-  REQUIRE(comes([&] { return shown_run() != before; }));
+  REQUIRE(wait_until([&] { return shown_run() != before; }));
   CHECK(playhead() == 10'000'000);
   CHECK(is_shown("#difference"));
   CHECK(shown_text("#acting").find("no active fault") == std::string::npos);
@@ -83,9 +84,9 @@ TEST_CASE("a line across the network cuts it, and the saved scenario is that run
   CHECK(changed.find(run_of(saved_text())) != std::string::npos);
 
   browser().click("#undo");
-  REQUIRE(comes([&] { return shown_run() == before; }));
+  REQUIRE(wait_until([&] { return shown_run() == before; }));
   browser().click("#redo");
-  REQUIRE(comes([&] { return shown_run() == changed; }));
+  REQUIRE(wait_until([&] { return shown_run() == changed; }));
   CHECK(browser().console().empty());
 }
 
@@ -94,7 +95,7 @@ TEST_CASE("changes in quick succession all count, and so does each step back", "
   browser().open(page.url() + "#t=10");
   const std::string before = shown_run();
   browser().click("#change");
-  REQUIRE(comes(shows_settings));
+  REQUIRE(wait_until(shows_settings));
   const std::string type_seed =
       "const field = document.querySelector('#settings input');"
       "for (const seed of ['5', '6']) { field.value = seed; field.dispatchEvent(new Event('change')); }";
@@ -102,12 +103,13 @@ TEST_CASE("changes in quick succession all count, and so does each step back", "
       type_seed +
       "document.querySelector('#settings select').selectedIndex = 1;"
       "document.querySelector('#settings select').dispatchEvent(new Event('change')); return ''");
-  REQUIRE(comes([] { return shown_run().find("seed 6") != std::string::npos && is_shown("#difference"); }));
-  REQUIRE(comes([] {
+  REQUIRE(
+      wait_until([] { return shown_run().find("seed 6") != std::string::npos && is_shown("#difference"); }));
+  REQUIRE(wait_until([] {
     return browser().script("return String(document.querySelector('#settings select').selectedIndex)") == "1";
   }));
   browser().script("for (let i = 0; i < 3; ++i) document.getElementById('undo').click(); return ''");
-  CHECK(comes([&] { return shown_run() == before; }));
+  CHECK(wait_until([&] { return shown_run() == before; }));
 }
 
 TEST_CASE("a student draws, types and undoes without waiting, and a reload keeps the result", "[.live]") {
@@ -115,7 +117,7 @@ TEST_CASE("a student draws, types and undoes without waiting, and a reload keeps
   browser().open(page.url() + "#t=10");
   const std::string before = shown_run();
   browser().click("#change");
-  REQUIRE(comes(shows_settings));
+  REQUIRE(wait_until(shows_settings));
   const auto has = [](const char* words) { return shown_run().find(words) != std::string::npos; };
   // In one turn of the page: two lines, a seed, another seed, and Ctrl Z.
   browser().script(
@@ -128,7 +130,7 @@ TEST_CASE("a student draws, types and undoes without waiting, and a reload keeps
       "const field = document.querySelector('#settings input');"
       "for (const seed of ['5', '6']) { field.value = seed; field.dispatchEvent(new Event('change')); }"
       "document.body.dispatchEvent(new KeyboardEvent('keydown', {key: 'z', ctrlKey: true, bubbles: true})); return ''");
-  REQUIRE(comes([&] {
+  REQUIRE(wait_until([&] {
     return has("seed 5") &&
            browser().script("return String(document.getElementById('redo').disabled)") == "false";
   }));
@@ -141,10 +143,10 @@ TEST_CASE("a student draws, types and undoes without waiting, and a reload keeps
   const std::string address = browser().script("return location.href");
   browser().open("about:blank");
   browser().open(address);
-  REQUIRE(comes([&] { return shown_run() == changed; }));
+  REQUIRE(wait_until([&] { return shown_run() == changed; }));
   browser().type("body", "\ue009z");
-  CHECK(comes([&] { return shown_run() == before; }));
-  CHECK(comes([] { return browser().script("return location.hash").find("do=") == std::string::npos; }));
+  CHECK(wait_until([&] { return shown_run() == before; }));
+  CHECK(wait_until([] { return browser().script("return location.hash").find("do=") == std::string::npos; }));
 }
 
 TEST_CASE("a link that is opened where its lesson is open already runs", "[.live]") {
@@ -157,7 +159,7 @@ TEST_CASE("a link that is opened where its lesson is open already runs", "[.live
       "  .pipeThrough(new CompressionStream('deflate-raw'))).arrayBuffer();"
       "return packed.then((bytes) => { location.hash = 't=10&do=' + btoa(String.fromCharCode(...new Uint8Array(bytes)))"
       "  .replace(/\\+/g, '-').replace(/\\//g, '_').replace(/=+$/, ''); return ''; })");
-  CHECK(comes([&] { return shown_run() != before; }));
+  CHECK(wait_until([&] { return shown_run() != before; }));
   CHECK(shown_run().find(" 5 ") != std::string::npos);
 }
 
@@ -167,13 +169,13 @@ TEST_CASE("nodes are chosen and crashed without a mouse, and the page says why",
   const std::string before = shown_run();
   browser().type("#change", kEnter);
   browser().type("#picks button:first-child", kEnter);
-  REQUIRE(comes([] { return shown_text("#deeds").find("Crash a") != std::string::npos; }));
+  REQUIRE(wait_until([] { return shown_text("#deeds").find("Crash a") != std::string::npos; }));
   browser().script(
       "[...document.querySelectorAll('#deeds button')].find((b) => b.textContent === 'Crash a').click(); return ''");
-  REQUIRE(comes([&] { return shown_run() != before; }));
+  REQUIRE(wait_until([&] { return shown_run() != before; }));
   browser().type("#playhead", kEnd);
   browser().click("#why");
-  REQUIRE(comes([] { return is_shown("#reasons"); }));
+  REQUIRE(wait_until([] { return is_shown("#reasons"); }));
   CHECK(shown_text("#reasons").size() > 20);
 }
 
@@ -186,11 +188,11 @@ TEST_CASE("a scenario that is typed into the page runs, or is told what is wrong
   browser().script("document.getElementById('run-text').scrollIntoView(); return ''");
   browser().script(field + "window.sound = field.value; field.value = '{\\n \"nodes\": ['; return ''");
   browser().click("#run-text");
-  REQUIRE(comes([] { return shown_text("#text-problems").find("lesson.json:2") != std::string::npos; }));
+  REQUIRE(wait_until([] { return shown_text("#text-problems").find("lesson.json:2") != std::string::npos; }));
   CHECK(shown_run() == before);
   browser().script(field + "field.value = JSON.stringify({...JSON.parse(window.sound), seed: 5}); return ''");
   browser().click("#run-text");
-  REQUIRE(comes([&] { return shown_run() != before; }));
+  REQUIRE(wait_until([&] { return shown_run() != before; }));
   CHECK(shown_text("#text-problems").empty());
 
   // Keys that play the run are letters there, and what is typed stays when something else is changed.
@@ -201,10 +203,10 @@ TEST_CASE("a scenario that is typed into the page runs, or is told what is wrong
   CHECK(playhead() == at);
   const std::string run = shown_run();
   browser().click("#change");
-  REQUIRE(comes(shows_settings));
+  REQUIRE(wait_until(shows_settings));
   browser().script(
       "const seed = document.querySelector('#settings input'); seed.value = '8'; seed.dispatchEvent(new Event('change')); return ''");
-  REQUIRE(comes([&] { return shown_run() != run; }));
+  REQUIRE(wait_until([&] { return shown_run() != run; }));
   CHECK(browser().script(field + "return field.value") == typed);
 }
 
@@ -218,15 +220,15 @@ TEST_CASE("a run of minutes asks before it is played in a page, and can be stopp
       "field.value = JSON.stringify({...JSON.parse(field.value), length: '30000h'});"
       "document.getElementById('run-text').scrollIntoView(); return ''");
   browser().click("#run-text");
-  REQUIRE(comes([] { return is_shown("#patience"); }));
+  REQUIRE(wait_until([] { return is_shown("#patience"); }));
   CHECK(shown_text("#patience").find("This run will take about ") == 0);
   browser().click("#leave-it");
   CHECK_FALSE(is_shown("#patience"));
   browser().click("#run-text");
-  REQUIRE(comes([] { return is_shown("#patience"); }));
+  REQUIRE(wait_until([] { return is_shown("#patience"); }));
   browser().click("#run-it");
-  REQUIRE(comes([] { return is_shown("#working"); }));
+  REQUIRE(wait_until([] { return is_shown("#working"); }));
   browser().click("#stop");
-  REQUIRE(comes([] { return !is_shown("#working"); }));
+  REQUIRE(wait_until([] { return !is_shown("#working"); }));
   CHECK(shown_run() == before);
 }

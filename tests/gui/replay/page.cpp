@@ -45,7 +45,7 @@ std::int64_t playhead() {
 }
 
 std::int64_t playhead_after(std::int64_t place) {
-  comes([place] { return playhead() > place; });
+  wait_until([place] { return playhead() > place; });
   return playhead();
 }
 
@@ -66,8 +66,6 @@ void settle() {
       "return new Promise((done) => { let frames = 5;"
       "const frame = () => (--frames ? requestAnimationFrame(frame) : done('')); frame(); })");
 }
-
-bool comes(const std::function<bool()>& condition) { return wait_until(condition); }
 
 void check_alone(const Page& page) {
   CHECK(browser().console().empty());

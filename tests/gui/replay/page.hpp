@@ -40,8 +40,6 @@ bool is_shown(const std::string& selector);
 void wait(int milliseconds);
 /// Until the page has drawn what was asked of it, however slow the machine is.
 void settle();
-/// Waits for the condition. Returns false if the page hangs.
-bool comes(const std::function<bool()>& condition);
 
 /// Nothing went wrong in the page, and it asked for nothing but itself.
 void check_alone(const Page& page);

@@ -5,6 +5,7 @@
 
 #include "tests/gui/replay/page.hpp"
 #include "tests/support/catch.hpp"
+#include "tests/support/waiting.hpp"
 
 namespace {
 
@@ -61,7 +62,7 @@ TEST_CASE("a replay opens at its first stop, and play halts at the next, whose q
   CHECK(shown_text("#seen").find("The five nodes form one cluster.") == 0);
   CHECK(shown_text("#next-stop").find("Next question") == 0);
   browser().click("#play");
-  CHECK(comes([] { return playhead() == 41'000'000; }));
+  CHECK(wait_until([] { return playhead() == 41'000'000; }));
   CHECK(shown_text("#play").find("Play") != std::string::npos);
   CHECK(shown_text("#asks").find("How long after the cut") == 0);
   browser().click("[data-language=es]");
@@ -132,14 +133,14 @@ TEST_CASE("two questions at one moment are asked one after the other, and judged
   CHECK(shown_text("#asks") == "What becomes of a?");
   browser().click("#offers button:nth-child(2)");
   browser().click("#play");
-  CHECK(comes([] { return shown_text("#asks") == "What becomes of b?"; }));
+  CHECK(wait_until([] { return shown_text("#asks") == "What becomes of b?"; }));
   CHECK(playhead() == 29'000'000);
   CHECK(shown_text("#result").empty());
   browser().click("#offers button:nth-child(2)");
   go_to_stop(kPageUp);
   CHECK(shown_text("#result").find("Your answer: a falls") == 0);
   browser().click(".stop:nth-child(4)");
-  CHECK(comes([] { return shown_text("#result").find("Your answer: b falls") == 0; }));
+  CHECK(wait_until([] { return shown_text("#result").find("Your answer: b falls") == 0; }));
   go_to(36);
   CHECK(shown_text("#earlier").find("What becomes of a? ✔ Right: a falls") != std::string::npos);
   CHECK(shown_text("#result") == "✘ You said b falls. Right answer: b stays");
@@ -147,7 +148,7 @@ TEST_CASE("two questions at one moment are asked one after the other, and judged
       "window.prompt = () => 'Ann'; const make = URL.createObjectURL;"
       "URL.createObjectURL = (blob) => { blob.text().then((text) => window.saved = text); return make.call(URL, blob); }");
   browser().click("#hand-in");
-  REQUIRE(comes([] { return browser().script("return String(window.saved)") != "undefined"; }));
+  REQUIRE(wait_until([] { return browser().script("return String(window.saved)") != "undefined"; }));
   const std::string saved = browser().script("return window.saved");
   CHECK(saved.find("\"What becomes of a?\",\"a falls\",\"right\",\"a falls\"") != std::string::npos);
   CHECK(saved.find("\"What becomes of b?\",\"b falls\",\"wrong\",\"b stays\"") != std::string::npos);
@@ -246,7 +247,7 @@ TEST_CASE(
   CHECK(playhead_after(35'000'000) > 39'000'000);
   CHECK(shown_text("#happened").find("cut: ") != std::string::npos);
   browser().click("#play");
-  CHECK(comes([] { return shown_text("#voice").find("{a,b} | {c,d,e}") != std::string::npos; }));
+  CHECK(wait_until([] { return shown_text("#voice").find("{a,b} | {c,d,e}") != std::string::npos; }));
   browser().prefer("prefers-reduced-motion", "");
   check_alone(page);
 }
@@ -257,7 +258,7 @@ TEST_CASE("a page reads the badges of a stop aloud, also on a phone") {
     browser().resize(width, height);
     browser().open("about:blank");
     browser().open(page.url() + "#lang=en&t=43");
-    CHECK(comes([] {
+    CHECK(wait_until([] {
       return shown_text("#voice").find("a — list: tea (removed), milk; money: 70, was 100") !=
              std::string::npos;
     }));
@@ -271,9 +272,9 @@ TEST_CASE("a page compares its replicas, and a key opens the badge of one node, 
   const Page page("crdt/shopping-list.json");
   browser().resize(1366, 768);
   browser().open(page.url() + "#lang=es&t=60");
-  CHECK(comes([] { return shown_text("#scene-line") == "los 5 son iguales"; }));
+  CHECK(wait_until([] { return shown_text("#scene-line") == "los 5 son iguales"; }));
   browser().type("#map", "\ue015\ue015");
-  CHECK(comes([] {
+  CHECK(wait_until([] {
     return shown_text("#voice").find("b — lista: té (nuevo), leche; dinero: 30, antes 70") !=
            std::string::npos;
   }));
@@ -341,7 +342,8 @@ TEST_CASE("a dark page on a phone prints whole badges on white, without buttons"
 TEST_CASE("the end of a page has the answers to questions that nobody answered") {
   const Page page("crdt/shopping-list.json");
   browser().open(page.url() + "#lang=en&t=90");
-  CHECK(comes([] { return shown_text("#earlier").find("The answer: milk and tea") != std::string::npos; }));
+  CHECK(wait_until(
+      [] { return shown_text("#earlier").find("The answer: milk and tea") != std::string::npos; }));
   CHECK(shown_text("#earlier").find("The answer: 30, and dinner at 9") != std::string::npos);
   check_alone(page);
 }
