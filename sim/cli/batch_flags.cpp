@@ -252,10 +252,10 @@ std::optional<std::string> results_word(const Arguments& arguments) {
   return {};
 }
 
-void check_stands_alone(const Arguments& arguments) {
+void check_stands_alone(const Arguments& arguments, std::string_view allowed) {
   for (const std::string_view flag :
        {"--over", "--strategies", "--seeds", "--seed", "--set", "--variant", "--plan", "--max-events"})
-    if (arguments.has(flag)) throw BadInput(std::string(flag), say(kBatchOnlyAlone));
+    if (flag != allowed && arguments.has(flag)) throw BadInput(std::string(flag), say(kBatchOnlyAlone));
 }
 
 unsigned jobs_of(const Arguments& arguments) {

@@ -32,7 +32,7 @@ batch::Prepared prepared_of(const Arguments& arguments, const Registry& registry
 std::optional<std::string> results_word(const Arguments& arguments);
 
 /// Throws BadInput if a flag would change the plan of a results file.
-void check_stands_alone(const Arguments& arguments);
+void check_stands_alone(const Arguments& arguments, std::string_view allowed = {});
 
 /// Opens the results at that path, empty for in memory; replay commands are the program's. Warns of complete
 /// ones that another version has made.

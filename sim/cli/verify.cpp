@@ -22,7 +22,7 @@
 #include "sim/cli/scenario_flags.hpp"
 #include "sim/cli/sentences.hpp"
 #include "sim/cli/verify_results.hpp"
-#include "sim/run/version.hpp"
+#include "sim/cli/verify_versions.hpp"
 #include "sim/scenario/json.hpp"
 
 namespace netsplit::cli {
@@ -32,10 +32,9 @@ constexpr Text kVerifyNotAReport{"this is not a report of `run --json`: {} is mi
                                  "esto no es un informe de `run --json`: falta {}"};
 constexpr Text kVerifyBadFingerprint{"{} is not a fingerprint, which has 16 hexadecimal digits",
                                      "{} no es una huella, que tiene 16 dígitos hexadecimales"};
-constexpr Text kVerifyVersion{"  {0}: run by netsplit {1}, repeated by {2}\n",
-                              "  {0}: ejecutado por netsplit {1}, repetido por {2}\n"};
 constexpr Text kVerifySame{"ok  {0}: same fingerprint, {1}, after {2} {2:event|events}\n",
                            "bien  {0}: la misma huella, {1}, tras {2} {2:evento|eventos}\n"};
+constexpr Text kVerifySetIgnored{"--set has no effect with --golden", "--set no tiene efecto con --golden"};
 constexpr Text kVerifyWhat{
     "there is nothing to verify. Name a report, a results file, a scenario with --fingerprint, or a "
     "table with --golden",
@@ -49,7 +48,7 @@ struct Claimed {
   RunLimits limits;
   std::uint64_t fingerprint = 0;
   std::optional<std::uint64_t> scenario_hash;
-  std::optional<std::string> version;
+  std::optional<FileWriter> writer;
   /// The run ended there, by hand or for its limit; else it went to its end.
   std::optional<std::uint64_t> events;
 };
@@ -86,7 +85,8 @@ Claimed read_report(const std::string& path) {
     return wanted(*report, name, JsonKind::string, path).text();
   };
   Claimed claimed;
-  claimed.version = text_at("netsplit");
+  const Json* commit = report->find("commit");
+  claimed.writer = {text_at("netsplit"), commit != nullptr && commit->is_string() ? commit->text() : ""};
   claimed.fingerprint = hash_of(text_at("fingerprint"), path);
   claimed.scenario_hash = hash_of(text_at("scenario-hash"), path);
   std::vector<std::string> replay = words_of_line(text_at("replay"));
@@ -115,17 +115,34 @@ Claimed read_flags(const Arguments& arguments) {
   return claimed;
 }
 
-int verify_run(const Claimed& claimed, const Terminal& terminal) {
-  const ScenarioFile file = scenario_file(claimed.file);
-  const auto blueprint = load(file, claimed.overrides, claimed.limits, terminal);
-  Simulation simulation(blueprint);
-  int signal = 0;
-  if (!claimed.events) signal = run_to_end(simulation, terminal);
-  while (claimed.events && simulation.counters().events < *claimed.events &&
-         simulation.run(*claimed.events - simulation.counters().events, blueprint->end()) ==
+/// Runs as far as the stored run went. Returns the signal that interrupted it, or 0.
+int repeat_run(Simulation& simulation, const Claimed& claimed, const Terminal& terminal) {
+  if (!claimed.events) return run_to_end(simulation, terminal);
+  while (simulation.counters().events < *claimed.events &&
+         simulation.run(*claimed.events - simulation.counters().events, simulation.blueprint().end()) ==
              Simulation::State::running) {
   }
-  if (signal != 0) return exit_code::interrupted(signal);
+  return 0;
+}
+
+Overrides with_further(Overrides overrides, const Overrides& further) {
+  overrides.sets.insert(overrides.sets.end(), further.sets.begin(), further.sets.end());
+  if (further.seed) overrides.seed = further.seed;
+  if (!further.variant.empty()) overrides.variant = further.variant;
+  return overrides;
+}
+
+/// `further` changes the run, but not the scenario whose hash is compared.
+int verify_run(const Claimed& claimed, const Overrides& further, const Terminal& terminal) {
+  const ScenarioFile file = scenario_file(claimed.file);
+  const auto blueprint = load(file, claimed.overrides, claimed.limits, terminal);
+  const Overrides overrides = with_further(claimed.overrides, further);
+  Problems problems;
+  const auto changed = file.blueprint(make_registry(), overrides, claimed.limits, problems);
+  if (!changed) throw BadInput(std::move(problems));
+  Simulation simulation(changed);
+  if (const int signal = repeat_run(simulation, claimed, terminal); signal != 0)
+    return exit_code::interrupted(signal);
 
   const Language language = terminal.language;
   bool same = true;
@@ -138,22 +155,31 @@ int verify_run(const Claimed& claimed, const Terminal& terminal) {
   if (claimed.scenario_hash && !file.has_hash(*claimed.scenario_hash, claimed.overrides, blueprint->scenario))
     compare(sentence::verify_scenario, hex_groups(blueprint->scenario.hash),
             hex_groups(*claimed.scenario_hash));
+  const bool is_same_scenario = same;
   compare(sentence::verify_fingerprint, hex_groups(simulation.fingerprint()),
           hex_groups(claimed.fingerprint));
   if (same)
     print(terminal,
           format(language, kVerifySame, printable(claimed.file), hex_groups(simulation.fingerprint()),
                  count_text(static_cast<std::int64_t>(simulation.counters().events))));
-  // Another version may well run the same.
-  if (claimed.version && *claimed.version != version())
-    print(terminal,
-          format(language, kVerifyVersion, printable(claimed.file), printable(*claimed.version), version()));
+  const auto restores = [&](const std::vector<std::string>& sets) {
+    Problems ignored;
+    const auto former =
+        file.blueprint(make_registry(), with_further(overrides, {{}, sets, {}}), claimed.limits, ignored);
+    if (!former) return false;
+    Simulation again(former);
+    return repeat_run(again, claimed, terminal) == 0 && again.fingerprint() == claimed.fingerprint;
+  };
+  if (claimed.writer) print(terminal, other_build_line(*claimed.writer, language));
+  if (claimed.writer && is_same_scenario && !same)
+    print(terminal, changes_text(*claimed.writer, blueprint->scenario, restores, language));
   return same ? exit_code::as_stated : exit_code::not_as_stated;
 }
 
 int verify(const Arguments& arguments, const Terminal& terminal) {
   if (const auto table = arguments.value("--golden")) {
     if (!arguments.words().empty()) throw BadInput("verify", say(kVerifyWhat));
+    if (arguments.has("--set")) complain(terminal, std::string(kVerifySetIgnored.in(terminal.language)));
     constexpr std::uint64_t kMost = 1'000'000, kSeedsWritten = 3;
     const bool writes = arguments.has("--write");
     std::uint64_t seeds = writes ? kSeedsWritten : kMost;
@@ -165,8 +191,8 @@ int verify(const Arguments& arguments, const Terminal& terminal) {
   }
   if (arguments.words().empty()) throw BadInput("verify", say(kVerifyWhat));
   if (batch::is_results_file(arguments.words()[0])) return verify_results(arguments, terminal);
-  if (arguments.has("--fingerprint")) return verify_run(read_flags(arguments), terminal);
-  return verify_run(read_report(arguments.words()[0]), terminal);
+  if (arguments.has("--fingerprint")) return verify_run(read_flags(arguments), {}, terminal);
+  return verify_run(read_report(arguments.words()[0]), overrides_of(arguments), terminal);
 }
 
 }  // namespace

@@ -10,7 +10,8 @@
 #include "sim/batch/replay.hpp"
 #include "sim/cli/batch_flags.hpp"
 #include "sim/cli/progress_bar.hpp"
-#include "sim/run/version.hpp"
+#include "sim/cli/verify_versions.hpp"
+#include "sim/scenario/reader.hpp"
 
 namespace netsplit::cli {
 namespace {
@@ -19,8 +20,6 @@ constexpr Text kRecheckOk{"ok", "bien"}, kRecheckFailed{"FAILED", "FALLA"};
 constexpr Text kRecheckNoRuns{"this file contains no runs", "este archivo no contiene ejecuciones"};
 constexpr Text kRecheckSame{"{0}  {1}: {2} of {3} {3:fingerprint|fingerprints} {2:is|are} the same\n",
                             "{0}  {1}: {2} de {3} {3:huella|huellas} {2:es igual|son iguales}\n"};
-constexpr Text kRecheckMadeBy{"  run by netsplit {0}, repeated by {1}\n",
-                              "  ejecutado por netsplit {0}, repetido por {1}\n"};
 constexpr Text kRecheckBroken{"  {0} of the runs crashed. To count them: ./netsplit compare {1}\n",
                               "  {0} de las ejecuciones abortaron. Para contarlas: ./netsplit compare {1}\n"};
 constexpr Text kRecheckOther{"  differs: {}\n", "  distinta: {}\n"};
@@ -80,22 +79,45 @@ batch::Progress run_again(const batch::Prepared& prepared, const Registry& regis
   return batch::run_batch(prepared, registry, recheck, options);
 }
 
+std::string changes_of_row(const batch::Prepared& prepared, const batch::RunFacts& run,
+                           const FileWriter& writer, const Arguments& arguments, const Terminal& terminal) {
+  const Registry registry = make_registry();
+  const auto restores = [&](const std::vector<std::string>& sets) {
+    batch::Plan plan = prepared.plan;
+    plan.sets.insert(plan.sets.end(), sets.begin(), sets.end());
+    Problems ignored;
+    const auto former = batch::prepare(plan, registry, ignored);
+    if (!former) return false;
+    Recheck recheck(*former, {run});
+    run_again(*former, registry, 1, recheck, arguments, terminal);
+    return recheck.same() == 1;
+  };
+  const std::size_t position = prepared.configuration_of(run.id).scenario;
+  Problems ignored;
+  const auto scenario =
+      read_scenario(prepared.scenarios[position].tree, prepared.plan.scenarios[position].path, registry,
+                    prepared.overrides_of(run.id), ignored);
+  return scenario ? changes_text(writer, *scenario, restores, terminal.language) : std::string();
+}
+
 }  // namespace
 
 int verify_results(const Arguments& arguments, const Terminal& terminal) {
   const std::string& path = arguments.words()[0];
-  check_stands_alone(arguments);
+  check_stands_alone(arguments, "--set");
   const Registry registry = make_registry();
   Problems problems;
-  const auto prepared = batch::prepare(batch::stored_plan(path), registry, problems);
+  batch::Plan plan = batch::stored_plan(path);
+  for (const std::string& set : arguments.values("--set")) plan.sets.push_back(set);
+  const auto prepared = batch::prepare(plan, registry, problems);
   if (!prepared || problems.has_errors()) throw BadInput(std::move(problems));
   std::vector<batch::RunFacts> stored;
-  std::string made_by;
+  FileWriter writer;
   {
     const batch::Prepared then = batch::stored_batch(path, registry);
     const batch::Store store(path, then, {.read_only = true});
     stored = store.runs();
-    made_by = store.version();
+    writer = {store.version(), store.commit()};
   }
   if (stored.empty()) throw BadInput(printable(path), say(kRecheckNoRuns));
 
@@ -103,7 +125,7 @@ int verify_results(const Arguments& arguments, const Terminal& terminal) {
   const std::uint64_t runs = stored.size();
   const auto broken = static_cast<std::uint64_t>(std::count_if(
       stored.begin(), stored.end(), [](const batch::RunFacts& run) { return !batch::tells(run.ending); }));
-  Recheck recheck(*prepared, std::move(stored));
+  Recheck recheck(*prepared, stored);
   const batch::Progress progress = run_again(*prepared, registry, runs, recheck, arguments, terminal);
 
   const Language language = terminal.language;
@@ -111,12 +133,15 @@ int verify_results(const Arguments& arguments, const Terminal& terminal) {
   const std::vector<std::uint64_t> others = recheck.others();
   std::string text = format(language, kRecheckSame, others.empty() ? kRecheckOk : kRecheckFailed,
                             printable(path), count(recheck.same()), count(recheck.same() + others.size()));
-  if (made_by != version()) text += format(language, kRecheckMadeBy, printable(made_by), version());
+  text += other_build_line(writer, language);
   if (broken > 0) text += format(language, kRecheckBroken, count(broken), printable(path));
   for (std::size_t i = 0; i < std::min(others.size(), kRecheckShown); ++i)
     text += format(language, kRecheckOther, batch::replay_line(terminal.program, *prepared, others[i]));
   if (others.size() > kRecheckShown)
     text += format(language, kRecheckMore, count(others.size() - kRecheckShown));
+  if (!others.empty() && Interrupts::signal() == 0)
+    text += changes_of_row(*prepared, *std::ranges::find(stored, others.front(), &batch::RunFacts::id),
+                           writer, arguments, terminal);
   print(terminal, text);
   tell_without_row(progress, terminal);
   if (Interrupts::signal() != 0) return exit_code::interrupted(Interrupts::signal());

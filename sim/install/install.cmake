@@ -61,7 +61,7 @@ install(FILES "${PROJECT_SOURCE_DIR}/tests/support/handler_bench.hpp" "${PROJECT
 
 configure_package_config_file("${CMAKE_CURRENT_LIST_DIR}/netsplitConfig.cmake.in" "${PROJECT_BINARY_DIR}/netsplitConfig.cmake"
                               INSTALL_DESTINATION "${config_dir}" PATH_VARS shared headers)
-write_basic_package_version_file("${PROJECT_BINARY_DIR}/netsplitVersion.cmake" COMPATIBILITY SameMinorVersion)
+write_basic_package_version_file("${PROJECT_BINARY_DIR}/netsplitVersion.cmake" COMPATIBILITY AnyNewerVersion)
 install(FILES "${PROJECT_BINARY_DIR}/netsplitVersion.cmake" "${CMAKE_CURRENT_LIST_DIR}/netsplitConfigVersion.cmake"
         DESTINATION "${config_dir}" COMPONENT dev)
 install(FILES "${PROJECT_BINARY_DIR}/netsplitConfig.cmake"

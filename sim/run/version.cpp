@@ -4,9 +4,12 @@
 
 namespace netsplit {
 
-std::string program_and_version() {
-  const std::string program = fmt::format("netsplit {}", version());
-  return commit().empty() ? program : fmt::format("{} ({})", program, commit());
+bool is_modified(std::string_view commit) { return commit.find("-modified") != std::string_view::npos; }
+
+std::string build_name(std::string_view version, std::string_view commit) {
+  return commit.empty() ? std::string(version) : fmt::format("{} ({})", version, commit);
 }
+
+std::string program_and_version() { return "netsplit " + build_name(version(), commit()); }
 
 }  // namespace netsplit

@@ -11,7 +11,14 @@ namespace netsplit {
 std::string_view version();
 
 /// "052c42fa1b", the commit of the sources; empty where they are in no repository and no archive of one.
+/// If the sources differ from it, a hash of the changes follows: "052c42fa1b-modified-9f2c01".
 std::string_view commit();
+
+/// Whether this result of commit() stands for changed sources.
+bool is_modified(std::string_view commit);
+
+/// "0.1.0 (052c42fa1b)". The commit may be empty.
+std::string build_name(std::string_view version, std::string_view commit);
 
 /// "netsplit 0.1.0 (052c42fa1b)": what `--version` prints.
 std::string program_and_version();

@@ -12,6 +12,7 @@
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
+#include "sim/run/version.hpp"
 #include "sim/story/cost_text.hpp"
 #include "sim/story/expectation_table.hpp"
 #include "sim/story/fallacy_table.hpp"
@@ -253,7 +254,10 @@ class Page {
     next_steps();
     const std::string scenario = hex_groups(report_.scenario_hash).substr(0, 9);
     const std::string run = in(sentence::foot_run, report_.seed, hex_groups(report_.fingerprint));
-    out_.wrapped(run + (options_.verbose ? in(sentence::foot_versions, report_.version, scenario)
+    out_.wrapped(run + (options_.verbose ? in(sentence::foot_versions,
+                                              build_name(report_.version,
+                                                         is_modified(report_.commit) ? report_.commit : ""),
+                                              scenario)
                                          : " " + in(sentence::foot_legend)),
                  0);
     if (options_.verbose) command(in(sentence::foot_repeat), report_.replay);

@@ -1,0 +1,28 @@
+#pragma once
+// What `verify` prints about a file that another build of netsplit wrote.
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "sim/scenario/scenario.hpp"
+
+namespace netsplit::cli {
+
+/// The build that wrote a file. The commit may be empty.
+struct FileWriter {
+  std::string version, commit;
+};
+
+/// A line that names both builds. Empty if they are the same.
+std::string other_build_line(const FileWriter& writer, Language language);
+
+/// Whether the stored run comes out the same with these further values of --set.
+using RestoreTest = std::function<bool(const std::vector<std::string>&)>;
+
+/// Lines that name the changes behind a different fingerprint. They call a change the cause only if undoing
+/// it restores the run. Empty if the same build wrote the file.
+std::string changes_text(const FileWriter& writer, const Scenario& scenario, const RestoreTest& restores,
+                         Language language);
+
+}  // namespace netsplit::cli

@@ -1,0 +1,99 @@
+#include "sim/run/changed_results.hpp"
+
+#include <algorithm>
+
+namespace netsplit {
+namespace {
+
+/// With a parameter: whether a layer of the protocol sets it.
+bool has_layer(const Scenario& scenario, std::string_view protocol, std::string_view parameter = {}) {
+  for (const Group& group : scenario.groups)
+    for (const StackEntry& entry : group.stack) {
+      const auto is_it = [&](const auto& value) {
+        return entry.protocol->parameters[value.first].name == parameter;
+      };
+      if (entry.protocol->name == protocol &&
+          (parameter.empty() || std::ranges::any_of(entry.parameters, is_it)))
+        return true;
+    }
+  return false;
+}
+
+template <class... Verbs>
+std::ptrdiff_t steps_with(const Scenario& scenario) {
+  return std::ranges::count_if(
+      scenario.timeline, [](const Step& step) { return (std::holds_alternative<Verbs>(step.verb) || ...); });
+}
+
+constexpr ChangedResult kChangedResults[] = {
+    {Release::of_052c42f,
+     [](const Scenario& s) { return has_layer(s, "split-brain"); },
+     {"A removed node decides only once, and a primary that shuts down loses no write that another node has.",
+      "Un nodo expulsado decide una sola vez, y un primario que se apaga no pierde las escrituras que tiene otro nodo."}},
+    {Release::of_052c42f,
+     [](const Scenario& s) { return has_layer(s, "load"); },
+     {"A request that is answered with an error counts as failed.",
+      "Una petición que recibe un error cuenta como fallida."}},
+    {Release::of_527c6886,
+     [](const Scenario& s) { return has_layer(s, "sharding"); },
+     {"sharding stores the coordinator's data as Pekko does: on the oldest members first, with at most 5 keys in a message.",
+      "sharding guarda los datos del coordinador como Pekko: primero en los miembros más antiguos, con un máximo de 5 claves por mensaje."},
+     "sharding.prefer-oldest=false, sharding.max-delta-elements=500"},
+    {Release::of_527c6886,
+     [](const Scenario& s) { return has_layer(s, "sharding", "remember-entities"); },
+     {"Remembered entities start again after all nodes have restarted.",
+      "Las entidades recordadas vuelven a arrancar tras reiniciarse todos los nodos."},
+     "sharding.durable=false"},
+    {Release::of_527c6886,
+     [](const Scenario& s) { return has_layer(s, "sharding", "active-entity-limit"); },
+     {"With active-entity-limit, idle entities are not stopped.",
+      "Con active-entity-limit no se detienen las entidades inactivas."},
+     "sharding.idle-timeout=120001ms"},
+    {Release::of_527c6886,
+     [](const Scenario& s) {
+       return has_layer(s, "sharding", "role") || (has_layer(s, "sharding") && has_layer(s, "journal"));
+     },
+     {"Only nodes that can run the coordinator have its table. With a journal, the shards of a stopped region move at once.",
+      "Solo los nodos que pueden ejecutar el coordinador tienen su tabla. Con un diario, los fragmentos de una región detenida se trasladan de inmediato."}},
+    {Release::of_527c6886,
+     [](const Scenario& s) { return has_layer(s, "replicated-data", "durable"); },
+     {"Durable replicated data keeps its pruning markers for 10 days.",
+      "Los datos replicados persistentes conservan 10 días sus marcas de poda."},
+     "replicated-data.pruning-marker-time-to-live=6h"},
+    {Release::of_527c6886,
+     [](const Scenario& s) { return has_layer(s, "primary-replica", "replication"); },
+     {"A semi-synchronous replica reconnects after 60 s.",
+      "Una réplica semisíncrona se reconecta a los 60 s."},
+     "primary-replica.retry=5s"},
+    {Release::of_527c6886,
+     [](const Scenario& s) { return has_layer(s, "actor"); },
+     {"At most 1000 messages wait for a restarting actor.",
+      "A un actor que se reinicia lo esperan como mucho 1000 mensajes."}},
+    {Release::of_527c6886,
+     [](const Scenario& s) {
+       return steps_with<verbs::Crash, verbs::Pause, verbs::Leave, verbs::Churn, verbs::Move>(s) > 1;
+     },
+     {"A node with overlapping faults returns when the last of them has ended.",
+      "Un nodo con fallos solapados vuelve cuando termina el último."}},
+    {Release::of_527c6886,
+     [](const Scenario& s) { return steps_with<verbs::Move>(s) > 0; },
+     {"A node that has moved gets answers on the connections that it opens.",
+      "Un nodo que ha cambiado de dirección recibe respuesta en las conexiones que abre."}},
+};
+
+}  // namespace
+
+Release release_of(std::string_view version, std::string_view commit) {
+  if (version != "0.1.0") return Release::current;
+  if (commit.starts_with("c2ec83e1")) return Release::of_c2ec83e1;
+  return commit.starts_with("527c6886") ? Release::of_527c6886 : Release::of_052c42f;
+}
+
+std::vector<ChangedResult> changes_since(Release release, const Scenario& scenario) {
+  std::vector<ChangedResult> changes;
+  for (const ChangedResult& change : kChangedResults)
+    if (release <= change.until && change.may_affect(scenario)) changes.push_back(change);
+  return changes;
+}
+
+}  // namespace netsplit

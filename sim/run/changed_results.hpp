@@ -1,0 +1,31 @@
+#pragma once
+// The corrections that have changed fingerprints between releases. docs/stability.md has the same list.
+
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+#include "sim/scenario/scenario.hpp"
+
+namespace netsplit {
+
+/// The oldest first. The first three are all called 0.1.0, and differ by their commit.
+enum class Release : std::uint8_t { of_052c42f, of_527c6886, of_c2ec83e1, current };
+
+/// The release that wrote a file. An unknown commit of 0.1.0 counts as the oldest.
+Release release_of(std::string_view version, std::string_view commit);
+
+struct ChangedResult {
+  /// The last release with the former behaviour.
+  Release until;
+  /// False if the change cannot affect the scenario.
+  bool (*may_affect)(const Scenario&);
+  Text says;
+  /// Values of --set that restore the former behaviour, with commas between them. May be empty.
+  std::string_view undo{};
+};
+
+/// The changes after a release that may affect the scenario.
+std::vector<ChangedResult> changes_since(Release release, const Scenario& scenario);
+
+}  // namespace netsplit
