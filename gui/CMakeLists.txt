@@ -32,7 +32,7 @@ function(join_scripts variable)
   # For tests/tidy/pages.sh.
   file(WRITE "${PROJECT_BINARY_DIR}/generated/pages/${variable}.js" "(() => {\n${whole}})();\n")
 endfunction()
-join_scripts(replay_script data elements files pen signs kinds map badge_grid badges walls lanes bar quiz answers question story lists legends voice engine
+join_scripts(replay_script data elements files pen signs kinds map badge_grid badges walls lanes bar quiz answers kept_answers question story lists legends voice engine
              live hands setup why progress lesson_page results replay)
 join_scripts(course_script pen course)
 join_scripts(syllabus_script progress syllabus_parts files exercise syllabus)

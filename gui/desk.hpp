@@ -74,6 +74,9 @@ enum class Change {
   look,       ///< language(), theme(), hides_future()
 };
 
+/// For a user's text on a button or in a menu, where Qt takes & as the mark of a shortcut.
+inline QString without_mnemonic(QString text) { return text.replace(QLatin1Char('&'), QStringLiteral("&&")); }
+
 class Desk : public QObject {
   Q_OBJECT
 

@@ -117,6 +117,8 @@ class MainWindow final : public QMainWindow {
     course::Run run;
     /// The lesson's own run, whose answers count.
     bool is_own = false;
+    /// Answers are stored. False once the lesson is finished, and in a review.
+    bool is_attempt = false;
   };
   void connect_course();
   void fill_course_banner();
@@ -128,6 +130,8 @@ class MainWindow final : public QMainWindow {
   void forget_course_run();
   /// Saves the student's place and answers in the lesson's own run.
   void note_progress();
+  /// The lesson whose answers are being stored. Null in a review, a further run or a changed run.
+  const course::Lesson* attempted_lesson() const;
   /// Goes from the end of the run to the page of the course that comes after it.
   void leave_course_run();
   /// Shows the page that leads to the run. Requires a run of a course.

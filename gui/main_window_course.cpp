@@ -19,7 +19,6 @@ namespace netsplit::gui {
 namespace {
 
 constexpr Text kBackToLesson{"Back to the lesson ▶", "Volver a la lección ▶"};
-constexpr Text kProgressNotSaved{"Your progress is not saved: {}", "No se guarda su progreso: {}"};
 
 bool is_same_run(const Draft& draft, const course::Run& run) {
   const Overrides& own = draft.overrides();
@@ -38,15 +37,18 @@ void MainWindow::connect_course() {
               lesson_->set_course({course::heading_of(lesson), says, kBackToLesson});
           });
   connect(lesson_, &LessonView::end_passed, this, &MainWindow::leave_course_run, Qt::QueuedConnection);
-  lesson_->card().on_answer = [this] { note_progress(); };
+  lesson_->card().on_answer = [this](const course::GivenAnswer& given) {
+    if (const course::Lesson* lesson = attempted_lesson())
+      student_->update(
+          [&](course::Progress& progress) { course::add_answer(progress.attempts[lesson->id], given); });
+  };
   connect(&desk_, &Desk::changed, this, [this](Change change) {
     if (course_run_ && desk_.draft().path() != course_run_->run.path) forget_course_run();
     if (change == Change::moment) note_progress();
     if (change == Change::look && is_on_start_page()) fill_course_banner();
   });
-  connect(student_, &Student::not_saved, this, [this](const UserText& why) {
-    statusBar()->showMessage(desk_.text(kProgressNotSaved, why), 10'000);
-  });
+  connect(student_, &Student::warned, this,
+          [this](const UserText& warning) { statusBar()->showMessage(desk_.text(warning), 10'000); });
   // A course in the current folder comes first, then the last one, then the shipped one.
   for (const std::string& file : {course::find_course("."), remembered_course(), course::default_course()})
     if (student_->course() == nullptr && !file.empty()) student_->open(file);
@@ -102,14 +104,15 @@ bool MainWindow::open_course_run(CourseRun opened) {
 void MainWindow::open_lesson_run(const course::Lesson& lesson) {
   // From its results, the run of a lesson is a review: the answers stay.
   const bool is_review = course_->page() == CourseView::Page::results;
-  if (!open_course_run({&lesson, lesson.run, true})) return;
+  if (!open_course_run({&lesson, lesson.run, true, !is_review})) return;
   if (!is_review) student_->update([&](course::Progress& progress) { progress.begin(lesson); });
   // The description of a scenario may give its answers away, and the student has read the introduction.
   lesson_->set_course({course::heading_of(lesson),
                        lesson.before.empty() ? desk_.blueprint()->scenario.about : UserText{},
                        course::words::to_results});
-  const Duration at = student_->progress().lesson == lesson.name ? student_->progress().at : Duration{0};
-  lesson_->card().set_guesses(student_->guesses(lesson));
+  const Duration at = student_->progress().lesson == lesson.id ? student_->progress().at : Duration{0};
+  lesson_->card().set_answers(is_review ? student_->progress().answers_in(lesson)
+                                        : student_->progress().attempt_in(lesson));
   desk_.seek(is_review ? desk_.blueprint()->end() : std::min(kStart + at, desk_.blueprint()->end()));
 }
 
@@ -117,26 +120,23 @@ void MainWindow::forget_course_run() {
   if (std::exchange(course_run_, std::nullopt)) lesson_->set_course({});
 }
 
+const course::Lesson* MainWindow::attempted_lesson() const {
+  const bool counts = course_run_ && course_run_->is_attempt && is_same_run(desk_.draft(), course_run_->run);
+  return counts ? course_run_->lesson : nullptr;
+}
+
 void MainWindow::note_progress() {
-  if (!course_run_ || !course_run_->is_own || !is_same_run(desk_.draft(), course_run_->run)) return;
-  const course::Lesson& lesson = *course_run_->lesson;
-  if (student_->progress().lesson != lesson.name) return;
+  const course::Lesson* lesson = attempted_lesson();
   const Bookmark* stop = desk_.current_stop();
-  const Duration at = stop != nullptr ? stop->at : student_->progress().at;
-  // Another variant clears the card, but the earlier answers stay.
-  course::Guesses guesses = lesson_->card().guesses();
-  guesses.merge(student_->guesses(lesson));
-  if (at == student_->progress().at && guesses == student_->guesses(lesson)) return;
-  student_->update([&](course::Progress& progress) {
-    progress.at = at;
-    progress.guesses[lesson.name] = guesses;
-  });
+  if (lesson == nullptr || stop == nullptr || stop->at == student_->progress().at) return;
+  student_->update([&](course::Progress& progress) { progress.reach(*lesson, stop->at); });
 }
 
 void MainWindow::leave_course_run() {
   if (!course_run_) return;
   if (course_run_->is_own) {
-    student_->update([this](course::Progress& progress) { progress.finish(*course_run_->lesson); });
+    if (std::exchange(course_run_->is_attempt, false))
+      student_->update([this](course::Progress& progress) { progress.finish(*course_run_->lesson); });
     course_->show_page(CourseView::Page::results, course_run_->lesson);
   } else if (course_->page() == CourseView::Page::results) {
     course_->come_back();

@@ -52,7 +52,7 @@ void MainWindow::fill_variants() {
   const Setup setup = setup_of(desk_.draft(), *desk_.blueprint());
   const auto add_variant = [&](const QString& words, const std::string& name) {
     // An ampersand would underline what is behind it.
-    QAction* action = variants_->addAction(QString(words).replace(QLatin1Char('&'), QStringLiteral("&&")));
+    QAction* action = variants_->addAction(without_mnemonic(words));
     action->setCheckable(true);
     action->setChecked(name == setup.variant);
     group->addAction(action);

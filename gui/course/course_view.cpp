@@ -130,7 +130,7 @@ void CourseView::show_page(Page page, const course::Lesson* lesson) {
 
 void CourseView::go_on(const course::Lesson& lesson) {
   show_page(Page::introduction, &lesson);
-  if (student_.progress().lesson == lesson.name) Q_EMIT lesson_run_asked(lesson);
+  if (student_.progress().lesson == lesson.id) Q_EMIT lesson_run_asked(lesson);
 }
 
 void CourseView::go_to_next_lesson() {
@@ -141,7 +141,7 @@ void CourseView::go_to_next_lesson() {
 void CourseView::go_to_previous_lesson() {
   const course::Course& course = *student_.course();
   for (const course::Lesson& earlier : course.lessons) {
-    if (course.after(earlier) != lesson_ || !student_.progress().done.contains(earlier.name)) continue;
+    if (course.after(earlier) != lesson_ || !student_.progress().done.contains(earlier.id)) continue;
     show_page(Page::results, &earlier);
     next_try_ = earlier.tries.size();
     return;
@@ -246,12 +246,14 @@ void CourseView::build_introduction(const Sheet& sheet) {
   text.text(course::bases_of(*lesson_, course), Sheet::Style::remark);
   text.text(lesson_->before);
   text.text(lesson_->picture ? lesson_->picture->says : say(kHowALessonGoes), Sheet::Style::remark);
+  if (!student_.progress().answers_in(*lesson_).empty())
+    text.text(say(course::words::answers_stay), Sheet::Style::remark);
   const Sheet buttons = text.row();
-  const bool is_begun = student_.progress().lesson == lesson_->name;
+  const bool is_begun = student_.progress().lesson == lesson_->id;
   buttons.button(
       say(is_begun ? course::words::go_on : course::words::start),
       [this] { Q_EMIT lesson_run_asked(*lesson_); }, true);
-  if (student_.progress().done.contains(lesson_->name))
+  if (student_.progress().done.contains(lesson_->id))
     buttons.button(say(course::words::to_results), [this] { show_page(Page::results, lesson_); });
   buttons.button(say(course::words::all_lessons), [this] { show_page(Page::lessons); });
   buttons.stretch();
@@ -275,19 +277,20 @@ void CourseView::add_answers(const Sheet& sheet) {
   sheet.text(trouble_);
   if (!quiz_) return;
   if (quiz_->items.empty()) sheet.text(say(kNoQuestionsInLesson), Sheet::Style::remark);
-  const course::Guesses guesses = student_.guesses(*lesson_);
   const auto shown = [&words = quiz_->blueprint->scenario.words](const UserText& text) {
     return course::with_display_names(text, words);
   };
-  for (const course::Quiz::Item& item : quiz_->items) {
-    const course::Prediction prediction = course::prediction_of(*quiz_, item, guesses);
-    const UserText truth =
-        item.answer.right.empty() ? say(kQuestionUnanswerable, item.answer.trouble) : item.answer.right;
-    Sheet::Comparison answers{shown(item.bookmark.question->text), shown(prediction.said), shown(truth),
-                              prediction.is_right};
-    if (prediction.number)
-      answers.numbers = {static_cast<double>(*prediction.number),
-                         static_cast<double>(item.answer.value->number)};
+  for (const course::Prediction& prediction :
+       course::predictions_of(*quiz_, student_.progress().answers_in(*lesson_))) {
+    const course::GivenAnswer& given = prediction.given;
+    Sheet::Comparison answers{shown(prediction.heading()), shown(given.answer), shown(given.right_answer),
+                              given.is_right};
+    if (!prediction.is_earlier) {
+      const Answer& truth = prediction.item->answer;
+      if (truth.right.empty()) answers.truth = shown(say(kQuestionUnanswerable, truth.trouble));
+      if (const auto number = truth.value ? course::number_in(given.answer.en, *truth.value) : std::nullopt)
+        answers.numbers = {static_cast<double>(*number), static_cast<double>(truth.value->number)};
+    }
     sheet.compare(answers);
   }
 }
@@ -395,11 +398,11 @@ void CourseView::build_exercise(const Sheet& sheet) {
 }
 
 void CourseView::save_answers() {
-  ask_to_save_answers(
-      this, desk_, lesson_->name,
-      [quiz = *quiz_, guesses = student_.guesses(*lesson_)](const std::string& who, Language language) {
-        return course::answer_table(who, quiz, guesses, language);
-      });
+  ask_to_save_answers(this, desk_, lesson_->name,
+                      [quiz = *quiz_, answers = student_.progress().answers_in(*lesson_)](
+                          const std::string& who, Language language) {
+                        return course::answer_table(who, quiz, answers, language);
+                      });
 }
 
 }  // namespace netsplit::gui

@@ -11,8 +11,8 @@
 
 #include "gui/course/background.hpp"
 #include "gui/course/mystery_curves.hpp"
-#include "sim/base/typed_time.hpp"
 #include "sim/course/puzzle.hpp"
+#include "sim/course/quiz.hpp"
 #include "sim/course/words.hpp"
 
 namespace netsplit::gui {
@@ -137,9 +137,7 @@ class MysteryForm final : public Form {
   }
 
   std::optional<Duration> typed_time() const {
-    const auto read = read_time(time_->text().toStdString());
-    const auto* time = std::get_if<Duration>(&read);
-    return time != nullptr && *time <= case_.length ? std::optional(*time) : std::nullopt;
+    return course::time_in(time_->text().toStdString(), case_.length);
   }
 
   void check() {

@@ -78,8 +78,7 @@ QLabel* Sheet::line(const UserText& words) const {
 
 QPushButton* Sheet::button(const UserText& words, const std::function<void()>& act, bool is_main) const {
   // An ampersand would underline the next letter.
-  auto* button = new QPushButton(
-      QString::fromStdString(words.in(desk_->language())).replace(QLatin1Char('&'), QStringLiteral("&&")));
+  auto* button = new QPushButton(without_mnemonic(QString::fromStdString(words.in(desk_->language()))));
   const Theme& theme = desk_->theme();
   button->setFont(font(is_main ? Style::heading : Style::body));
   // Enter presses it while it has the focus.
@@ -141,7 +140,7 @@ void Sheet::compare(const Comparison& answers) const {
     QLabel* words =
         line.text(is_truth ? answers.truth : answers.said, is_truth ? Style::heading : Style::body);
     line.layout().setStretchFactor(words, 1);
-    if (is_truth) return;
+    if (is_truth || !answers.is_right) return;
     QFont struck = words->font();
     struck.setStrikeOut(!*answers.is_right && !answers.numbers);
     words->setFont(struck);
@@ -149,8 +148,8 @@ void Sheet::compare(const Comparison& answers) const {
     verdict->setWordWrap(false);
     set_ink(verdict, *answers.is_right ? theme.good() : theme.bad());
   };
-  if (answers.is_right) add_line(false);
-  add_line(true);
+  if (!answers.said.empty()) add_line(false);
+  if (!answers.truth.empty()) add_line(true);
 }
 
 }  // namespace netsplit::gui

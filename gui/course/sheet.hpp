@@ -42,7 +42,7 @@ class Sheet {
   /// A question with the given and the true answer. Two numbers are also drawn as bars on one scale.
   struct Comparison {
     UserText asked, said, truth;
-    /// Nothing if no answer was given.
+    /// Nothing without an answer or a verdict.
     std::optional<bool> is_right;
     std::optional<std::pair<double, double>> numbers{};
   };

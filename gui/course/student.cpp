@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "gui/start/remembered.hpp"
-#include "sim/trace/output_file.hpp"
 
 namespace netsplit::gui {
 
@@ -11,27 +10,14 @@ Problems Student::open(const std::string& file) {
   Problems problems;
   auto read = course::read_course(file, problems);
   if (!read) return problems;
+  if (course_ && course_->name != read->name) warning_ = {};
   course_ = std::move(read);
-  file_ = keeps_settings() ? course::progress_file(*course_) : std::string();
-  progress_ = course::read_progress(file_);
+  file_ = course::ProgressFile(keeps_settings() ? course::progress_path(*course_) : std::string(),
+                               [this](const UserText& warning) {
+                                 warning_ = warning;
+                                 Q_EMIT warned(warning);
+                               });
   return problems;
-}
-
-course::Guesses Student::guesses(const course::Lesson& lesson) const {
-  const auto found = progress_.guesses.find(lesson.name);
-  return found == progress_.guesses.end() ? course::Guesses{} : found->second;
-}
-
-void Student::update(const std::function<void(course::Progress&)>& change) {
-  // A terminal or another window may have written the file meanwhile.
-  if (!file_.empty()) progress_ = course::read_progress(file_);
-  change(progress_);
-  try {
-    course::write_progress(file_, progress_);
-  } catch (const OutputError& error) {
-    file_.clear();
-    Q_EMIT not_saved(error.message());
-  }
 }
 
 }  // namespace netsplit::gui

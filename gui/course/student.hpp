@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "sim/course/progress.hpp"
+#include "sim/course/progress_file.hpp"
 
 namespace netsplit::gui {
 
@@ -21,22 +21,20 @@ class Student final : public QObject {
   Problems open(const std::string& file);
   /// Null until a course is open.
   const course::Course* course() const { return course_ ? &*course_ : nullptr; }
-  const course::Progress& progress() const { return progress_; }
-  /// The answers given in a lesson.
-  course::Guesses guesses(const course::Lesson& lesson) const;
+  const course::Progress& progress() const { return file_.progress(); }
+  /// The last warning about the progress file. May be empty.
+  const UserText& warning() const { return warning_; }
 
   /// Changes the progress and saves it. Requires a course.
-  void update(const std::function<void(course::Progress&)>& change);
+  void update(const std::function<void(course::Progress&)>& change) { file_.update(change); }
 
  Q_SIGNALS:
-  /// Comes once for each course.
-  void not_saved(const netsplit::UserText& why);
+  void warned(const netsplit::UserText& warning);
 
  private:
   std::optional<course::Course> course_;
-  course::Progress progress_;
-  /// Empty if progress is not kept.
-  std::string file_;
+  course::ProgressFile file_;
+  UserText warning_;
 };
 
 }  // namespace netsplit::gui

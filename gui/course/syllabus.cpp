@@ -97,10 +97,11 @@ Sheet add_next_lesson(const Sheet& sheet, const Student& student, const LessonAc
   left.text(next == nullptr ? course.title : joined(course.title, " · ", say(progress.heading_for(*next))),
             Sheet::Style::remark);
   left.text(next == nullptr ? say(course::words::all_done) : course::heading_of(*next), Sheet::Style::title);
+  if (!student.warning().empty()) left.text(joined(both("⚠"), " ", student.warning()));
   const Sheet buttons = right.row();
   if (next != nullptr)
     buttons.button(
-        say(next->name == progress.lesson ? course::words::go_on : course::words::start),
+        say(next->id == progress.lesson ? course::words::go_on : course::words::start),
         [go_on, next] { go_on(*next); }, true);
   UserText done = say(course::words::lessons_done, progress.done_in(course), course.lessons.size());
   if (next != nullptr)
@@ -132,7 +133,7 @@ void add_chapters(const Sheet& sheet, const Student& student, const LessonAction
       grid->addWidget(title, row, 0, Qt::AlignTop);
     }
     auto* stop =
-        new LessonStop(sheet, lesson, {student.progress().done.contains(lesson.name), &lesson == next});
+        new LessonStop(sheet, lesson, {student.progress().done.contains(lesson.id), &lesson == next});
     QObject::connect(
         stop, &QAbstractButton::clicked, stop, [choose, &lesson] { choose(lesson); }, Qt::QueuedConnection);
     grid->addWidget(stop, row, ++column);

@@ -211,7 +211,7 @@ void LessonView::add_rival(const QString& words, const std::function<void()>& ac
   const QFontMetrics metrics(rivals_->font());
   const QString fitting = metrics.elidedText(words, Qt::ElideRight, width() - 4 * desk().theme().text_size());
   // An ampersand would underline what is behind it.
-  QAction* action = rivals_->addAction(QString(fitting).replace(QLatin1Char('&'), QStringLiteral("&&")));
+  QAction* action = rivals_->addAction(without_mnemonic(fitting));
   action->setToolTip(words);
   connect(action, &QAction::triggered, this, act, Qt::QueuedConnection);
 }

@@ -85,30 +85,30 @@ void QuestionCard::set_close(bool is_close) {
   fill();
 }
 
-course::Guesses QuestionCard::guesses() const {
-  course::Guesses all;
-  for (const Bookmark& bookmark : desk().bookmarks())
-    if (const auto guess = bookmark.question ? guesses_.find(wording(bookmark)) : guesses_.end();
-        guess != guesses_.end())
-      all[course::key_of(bookmark)] =
-          course::words_of(guess->second, *bookmark.question, desk().blueprint()->scenario)
-              .in(Language::english);
-  return all;
-}
-
-void QuestionCard::set_guesses(const course::Guesses& guesses) {
+void QuestionCard::set_answers(course::Answers answers) {
   // It clears the answers if it has not seen this run yet.
   fill();
   guesses_.clear();
   revealed_.clear();
-  for (const Bookmark& bookmark : desk().bookmarks()) {
-    const auto given = bookmark.question ? guesses.find(course::key_of(bookmark)) : guesses.end();
-    if (given == guesses.end()) continue;
-    if (const auto guess =
-            course::read_guess(given->second, *bookmark.question, desk().blueprint()->scenario))
-      guesses_[wording(bookmark)] = *guess;
-  }
+  unjudged_.clear();
+  stored_ = std::move(answers);
   fill();
+}
+
+void QuestionCard::settle_answers() {
+  const Lesson* lesson = desk().lesson().get();
+  if (lesson == nullptr || desk().draft().is_other_run() || (stored_.empty() && unjudged_.empty())) return;
+  const course::Quiz quiz = course::quiz_of(
+      lesson->blueprint, {lesson->answers.begin(), lesson->answers.end()}, lesson->fingerprint);
+  const std::set<std::string> unjudged = std::exchange(unjudged_, {});
+  for (const course::Prediction& prediction : course::predictions_of(quiz, std::exchange(stored_, {}))) {
+    if (prediction.item == nullptr) continue;
+    const std::string asked =
+        wording(lesson->blueprint->scenario.bookmarks[prediction.item->answer.bookmark]);
+    if (prediction.guess) guesses_.emplace(asked, *prediction.guess);
+    if (on_answer && unjudged.contains(asked))
+      on_answer(course::given_answer(quiz, *prediction.item, guesses_.at(asked)));
+  }
 }
 
 const KnownAnswer* QuestionCard::truth(const Bookmark& bookmark) const {
@@ -129,7 +129,10 @@ void QuestionCard::fill() {
     of_ = std::move(of);
     guesses_.clear();
     revealed_.clear();
+    stored_.clear();
+    unjudged_.clear();
   }
+  settle_answers();
   const Bookmark* bookmark = current();
   const Bookmark* first = next_bookmark(desk().bookmarks(), kStart - Duration{1}, 1);
   // The answer to "Why?" needs the room.
@@ -211,7 +214,7 @@ void QuestionCard::wrap_offers() {
   placed_ = now;
   for (auto& [offer, text] : offers_) {
     offer->setStyleSheet(QStringLiteral("text-align:left; padding:%1px 8px").arg(is_close_ ? 1 : 4));
-    offer->setText(wrapped(text, offer->fontMetrics(), std::max(120, width() - kMargin)));
+    offer->setText(without_mnemonic(wrapped(text, offer->fontMetrics(), std::max(120, width() - kMargin))));
   }
   place_offers();
 }
@@ -246,11 +249,15 @@ void QuestionCard::give(const Guess& guess) {
   const KnownAnswer* answer = truth(*bookmark);
   const auto* typed = std::get_if<std::string>(&guess);
   if (typed != nullptr && answer != nullptr && !answer->right.empty() &&
-      !course::is_right(*bookmark->question, *answer, guess))
+      !course::is_right(*bookmark->question, *answer, guess)) {
     refused_ = {desk().now(), *typed};
-  else guesses_[wording(*bookmark)] = guess;
+  } else if (typed == nullptr || !typed->empty()) {
+    guesses_[wording(*bookmark)] = guess;
+    unjudged_.insert(wording(*bookmark));
+    if (on_answer && answer == nullptr)
+      on_answer(course::given_answer(*bookmark, desk().blueprint()->scenario, guess));
+  }
   fill();
-  if (on_answer) on_answer();
 }
 
 QString QuestionCard::words_of(const Question& question, const Guess& guess) const {

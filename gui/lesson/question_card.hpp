@@ -10,7 +10,7 @@
 
 #include "gui/model/quiz.hpp"
 #include "gui/pane.hpp"
-#include "sim/course/quiz.hpp"
+#include "sim/course/given_answer.hpp"
 
 class QGridLayout;
 class QLabel;
@@ -25,11 +25,11 @@ class QuestionCard final : public Pane {
   /// Where there is little height.
   void set_close(bool is_close);
 
-  /// The answers given in the open run.
-  course::Guesses guesses() const;
-  void set_guesses(const course::Guesses& guesses);
-  /// Called after each answer.
-  std::function<void()> on_answer;
+  /// Shows those of the stored answers that were given for the open run, once that run is judged.
+  void set_answers(course::Answers answers);
+  /// Called after each answer. An answer that comes before the run is judged is passed again with its
+  /// verdict.
+  std::function<void(const course::GivenAnswer&)> on_answer;
 
  protected:
   void refresh(Change change) override;
@@ -41,6 +41,7 @@ class QuestionCard final : public Pane {
   /// Null if the run is not told yet, or has no answer.
   const KnownAnswer* truth(const Bookmark& bookmark) const;
   void fill();
+  void settle_answers();
   /// Nothing is asked.
   void show_only(const QString& words);
   void make_offers(const Bookmark& bookmark);
@@ -68,6 +69,9 @@ class QuestionCard final : public Pane {
   /// What was said to the questions of the run `of_`, by their wording(), and which were given up.
   std::map<std::string, Guess> guesses_;
   std::set<std::string> revealed_;
+  /// These wait for the judged run: stored answers, and the wording() of questions with new ones.
+  course::Answers stored_;
+  std::set<std::string> unjudged_;
   /// What was typed last, and where, if it answers nothing: an earlier answer stays. Gone when the playhead
   /// or the question is.
   std::pair<SimTime, std::string> refused_;

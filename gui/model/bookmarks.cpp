@@ -1,6 +1,7 @@
 #include "gui/model/bookmarks.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "gui/model/draft.hpp"
@@ -60,14 +61,14 @@ Json said(const Json* before, const std::string& words, Language language) {
   return both;
 }
 
-/// The words of the old option that has the same words or claim; null if there is none.
-const Json* earlier_words(const Json* options, const WrittenQuestion::Option& option, Language language) {
+/// The old option that has the same words or claim; null if there is none.
+const Json* earlier_option(const Json* options, const WrittenQuestion::Option& option, Language language) {
   if (options == nullptr || !options->is_array()) return nullptr;
   for (const Json& old : options->items()) {
     const Json* claim = old.at("/if/that");
     if (text_in(old.find("says")).in(language) == option.says ||
         (claim != nullptr && *claim == Json(option.claim)))
-      return old.find("says");
+      return &old;
   }
   return nullptr;
 }
@@ -144,9 +145,15 @@ void ask_at_bookmark(Json& tree, SimTime t, const WrittenQuestion& question, Lan
     entry->add("within", question.within);
   if (question.kind != WrittenQuestion::Kind::options) return;
   Json options = Json::array();
-  for (const WrittenQuestion::Option& option : question.options)
-    options.push(Json{{"says", words(earlier_words(before.find("options"), option, language), option.says)},
-                      {"if", Json{{"at", time_in_file(option.at)}, {"that", option.claim}}}});
+  std::set<const Json*> kept;
+  for (const WrittenQuestion::Option& option : question.options) {
+    const Json* old = earlier_option(before.find("options"), option, language);
+    Json item{{"says", words(old == nullptr ? nullptr : old->find("says"), option.says)},
+              {"if", Json{{"at", time_in_file(option.at)}, {"that", option.claim}}}};
+    if (old != nullptr && old->find("id") != nullptr && kept.insert(old).second)
+      item.add("id", *old->find("id"));
+    options.push(std::move(item));
+  }
   entry->add("options", std::move(options));
 }
 

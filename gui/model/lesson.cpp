@@ -202,6 +202,7 @@ Lesson make_lesson(const Recording& recording, const Explainer& explainer) {
   }
   lesson.left_out = happened.size() - lesson.lines.size();
   lesson.conditions = conditions_of(run, story);
+  lesson.fingerprint = run.fingerprint();
   lesson.answers = known_answers(run, *recording.blueprint);
   return lesson;
 }

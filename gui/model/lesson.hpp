@@ -48,6 +48,7 @@ struct Lesson {
   std::vector<Condition> conditions;
   /// Of the scenario's questions; none if they do not fit the run any more.
   std::vector<KnownAnswer> answers;
+  std::uint64_t fingerprint = 0;
 
   /// How many lines had come about at a time.
   std::size_t lines_by(SimTime t) const;

@@ -9,25 +9,11 @@
 #include "gui/model/quiz_words.hpp"
 #include "gui/model/replay_page.hpp"
 #include "sim/base/quantity.hpp"
+#include "sim/story/typed_answer.hpp"
 #include "sim/story/words.hpp"
 
 namespace netsplit::gui {
 namespace {
-
-/// Units that may be typed behind a number.
-constexpr std::string_view kUnits[] = {"ns", "us",  "µs",  "ms",    "s",      "min",    "h",     "d",
-                                       "B",  "kB",  "KiB", "MB",    "MiB",    "GB",     "GiB",   "TB",
-                                       "%",  "ppm", "USD", "bit/s", "kbit/s", "Mbit/s", "Gbit/s"};
-
-/// The unit of a number without one.
-std::string_view bare_unit(Unit unit) {
-  switch (unit) {
-    case Unit::duration: return "s";
-    case Unit::proportion: return "%";
-    case Unit::money: return "USD";
-    default: return "";
-  }
-}
 
 void write_lines(const Lesson& lesson, ReplayJson& out) {
   out.key("happened").open('[');
@@ -86,19 +72,29 @@ void write_range(const Value& value, const Question::Number& number, ReplayJson&
   const double off = std::floor(std::abs(truth) * number.within.value + 0.5);
   out.key("least").number(static_cast<std::int64_t>(truth - off));
   out.key("most").number(static_cast<std::int64_t>(truth + off));
-  out.key("bare").text(bare_unit(value.unit)).key("units").open('{');
-  for (const std::string_view unit : kUnits) {
-    if (value.unit == Unit::none) break;
-    const auto one = parse_quantity("1" + std::string(unit), {.wanted = value.unit});
-    if (const auto* read = std::get_if<Quantity>(&one)) out.key(unit).number(read->value);
-  }
+  out.key("units").open('{');
+  for (const auto& [word, factor] : answer_units(value.unit)) out.key(word).number(factor);
   out.close('}');
+}
+
+/// Each id is a pair: the one to store, and the derived one.
+void write_ids(const Question& question, ReplayJson& out) {
+  const auto write = [&out](const QuestionId& id) {
+    out.open('[').text(id.text()).text(id.derived).close(']');
+  };
+  out.key("id");
+  write(question.id);
+  out.key("offerIds").open('[');
+  if (const auto* options = std::get_if<std::vector<Question::Option>>(&question.answer))
+    for (const Question::Option& option : *options) write(option.id);
+  out.close(']');
 }
 
 void write_question(const Replay& replay, const Bookmark& bookmark, ReplayJson& out) {
   const Question& question = *bookmark.question;
   const Blueprint& blueprint = *replay.blueprint;
   out.open('{').key("asks").text(question.text);
+  write_ids(question, out);
   write_offers(question, blueprint, out);
   const KnownAnswer* answer = answer_to(bookmark, *replay.lesson.blueprint, replay.lesson.answers);
   if (answer != nullptr && answer->right.empty()) out.key("trouble").text(answer->trouble);

@@ -168,7 +168,7 @@ void write_picture(std::string_view key, const std::optional<course::Picture>& p
 
 /// The keys that both kinds of page have.
 void write_lesson_head(const course::Lesson& lesson, const LessonParts& parts, ReplayJson& out) {
-  out.key("name").text(lesson.name).key("heading").text(course::heading_of(lesson));
+  out.key("name").text(lesson.id).key("heading").text(course::heading_of(lesson));
   out.key("address").text(parts.address).key("after").text(lesson.after);
   out.key("takeaway").text(lesson.takeaway);
 }
@@ -245,7 +245,7 @@ std::string run_page_data(const course::Course& course, const std::vector<Lesson
     out.key("hasSummary").number(lesson.summary ? 1 : 0);
     if (lesson.exercise) out.key("task").text(lesson.exercise->task);
     if (const course::Lesson* next = course.after(lesson)) {
-      out.key("next").open('{').key("name").text(next->name).key("heading").text(course::heading_of(*next));
+      out.key("next").open('{').key("name").text(next->id).key("heading").text(course::heading_of(*next));
       out.key("takes").text(course::minutes_text(next->minutes)).close('}');
     }
     out.close('}');

@@ -59,7 +59,7 @@ void MapPane::offer_cuts(QPoint above) {
     const Blueprint& blueprint = *desk().blueprint();
     for (std::uint32_t n = 0; n < std::min<std::size_t>(scene_.count(), kMostInMenu); ++n)
       if (const auto step = split_step({NodeId{n}}, desk().now(), blueprint))
-        connect(menu->addAction(desk().text(cut_off_words(blueprint.node_name(NodeId{n})))),
+        connect(menu->addAction(without_mnemonic(desk().text(cut_off_words(blueprint.node_name(NodeId{n}))))),
                 &QAction::triggered, this, [this, step] { do_step(*step); });
   }
   add_cuts(*menu, gesture_.chosen);
@@ -77,7 +77,7 @@ QMenu* MapPane::make_menu(const NodeSet& nodes) {
     bool commands = false;
     for (Deed& deed : deeds_for(nodes, scene_.moment(), desk().now())) {
       if (deed.kind == Deed::Kind::command && !std::exchange(commands, true)) menu->addSeparator();
-      QAction* action = menu->addAction(desk().text(gui::words_of(deed, who)));
+      QAction* action = menu->addAction(without_mnemonic(desk().text(gui::words_of(deed, who))));
       action->setData(QString::fromStdString(to_json_text(deed.step)));
       connect(action, &QAction::triggered, this, [this, step = std::move(deed.step)] { do_step(step); });
     }
@@ -90,14 +90,15 @@ QMenu* MapPane::make_menu(const NodeSet& nodes) {
 void MapPane::add_cuts(QMenu& menu, const NodeSet& nodes) {
   const Blueprint& blueprint = *desk().blueprint();
   const auto add = [&](QMenu& into, const QString& words, const Json& step) {
-    QAction* action = into.addAction(words);
+    QAction* action = into.addAction(without_mnemonic(words));
     action->setData(QString::fromStdString(to_json_text(step)));
     connect(action, &QAction::triggered, this, [this, step] { do_step(step); });
   };
   if (const auto step = split_step(nodes, desk().now(), blueprint))
     add(menu, desk().text(cut_off_words(hunt::text_of_nodes(nodes, blueprint.scenario))), *step);
   if (nodes.size() == 1 && scene_.count() <= kMostInMenu) {
-    QMenu* ways = menu.addMenu(desk().text(kMapCutTo, scene_.name(nodes.front()).toStdString()));
+    QMenu* ways =
+        menu.addMenu(without_mnemonic(desk().text(kMapCutTo, scene_.name(nodes.front()).toStdString())));
     for (std::uint32_t n = 0; n < scene_.count(); ++n)
       if (NodeId{n} != nodes.front())
         add(*ways, scene_.name(NodeId{n}),

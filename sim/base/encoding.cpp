@@ -8,6 +8,8 @@
 
 #include <boost/locale/encoding_utf.hpp>
 
+#include "sim/base/characters.hpp"
+
 namespace netsplit {
 namespace {
 
@@ -50,6 +52,23 @@ std::string as_utf8(std::string bytes) {
   while (bytes.compare(marks, kMark.size(), kMark) == 0) marks += kMark.size();
   bytes.erase(0, marks);
   return bytes;
+}
+
+std::string from_windows_1252(std::string_view bytes) {
+  // Bytes 0x80 to 0x9F. The later ones are those of Latin-1.
+  constexpr std::string_view kSigns[] = {"€", "?", "‚", "ƒ", "„", "…", "†", "‡", "ˆ", "‰", "Š",
+                                         "‹", "Œ", "?", "Ž", "?", "?", "‘", "’", "“", "”", "•",
+                                         "–", "—", "˜", "™", "š", "›", "œ", "?", "ž", "Ÿ"};
+  std::string text;
+  while (!bytes.empty()) {
+    const std::size_t length = character_length(bytes);
+    const auto byte = static_cast<unsigned char>(bytes.front());
+    if (length > 0) text += bytes.substr(0, length);
+    else if (byte < 0xA0U) text += kSigns[byte - 0x80U];
+    else text += {static_cast<char>(0xC0U | (byte >> 6U)), static_cast<char>(0x80U | (byte & 0x3FU))};
+    bytes.remove_prefix(length > 0 ? length : 1);
+  }
+  return text;
 }
 
 std::string_view take_line(std::string_view& text) {

@@ -17,7 +17,7 @@
 #include "sim/course/answer_file.hpp"
 #include "sim/course/check.hpp"
 #include "sim/course/documents.hpp"
-#include "sim/course/progress.hpp"
+#include "sim/course/progress_file.hpp"
 #include "sim/course/words.hpp"
 #include "sim/scenario/shipped.hpp"
 #include "sim/story/words.hpp"
@@ -50,7 +50,6 @@ constexpr Text kLessonPaused{"You stopped in this lesson. To continue:",
 constexpr Text kLessonPicture{"The window and the pages show a picture here: {}",
                               "La ventana y las páginas muestran aquí una imagen: {}"};
 constexpr Text kLessonWatch{"To watch this run in a window:", "Para ver esta ejecución en una ventana:"};
-constexpr Text kCourseNotSaved{"your progress is not saved: {}", "no se guarda su progreso: {}"};
 constexpr Text kCourseRestarted{"Your progress in this course is deleted.",
                                 "Se ha borrado su progreso en este curso."};
 constexpr Text kCourseNoAnswers{"you have no answers in a finished lesson",
@@ -76,8 +75,9 @@ class Student {
       : course_(course),
         dialogue_(dialogue),
         command_(dialogue.terminal().program + " course" + (named.empty() ? "" : " " + shell_file(named))),
-        file_(course::progress_file(course)),
-        progress_(course::read_progress(file_)) {}
+        file_(course::progress_path(course), [&terminal = dialogue.terminal()](const UserText& warning) {
+          complain(terminal, warning.in(terminal.language));
+        }) {}
 
   void list() const {
     dialogue_.write(course_.title, Ink::bold);
@@ -85,14 +85,14 @@ class Student {
     std::size_t title_width = 0;
     for (const course::Lesson& lesson : course_.lessons)
       title_width = std::max(title_width, display_width(dialogue_.in(lesson.title)));
-    const course::Lesson* next = progress_.next_in(course_);
+    const course::Lesson* next = progress().next_in(course_);
     for (const course::Lesson& lesson : course_.lessons) {
       if (lesson.number == 1 || course_.lessons[lesson.number - 2].chapter != lesson.chapter) {
         print(dialogue_.terminal(), "\n");
         if (!course_.chapters[lesson.chapter].empty())
           dialogue_.write(course_.chapters[lesson.chapter], Ink::bold);
       }
-      const char* sign = &lesson == next ? ">" : progress_.done.contains(lesson.name) ? "✔" : " ";
+      const char* sign = &lesson == next ? ">" : progress().done.contains(lesson.id) ? "✔" : " ";
       print(dialogue_.terminal(),
             fmt::format("{} {:>2}  {}  {}  {}\n", sign, lesson.number,
                         pad_right(dialogue_.in(lesson.title), title_width),
@@ -104,7 +104,7 @@ class Student {
   /// Null if `word` is "next" and all lessons are done. Throws BadInput.
   const course::Lesson* lesson_called(const std::string& word, const Text& unknown) const {
     if (const course::Lesson* named = course_.find(word)) return named;
-    if (word == "next") return progress_.next_in(course_);
+    if (word == "next") return progress().next_in(course_);
     std::vector<std::string> names;
     for (const course::Lesson& lesson : course_.lessons) {
       if (word == fmt::to_string(lesson.number)) return &lesson;
@@ -122,21 +122,23 @@ class Student {
     print_head(lesson);
     dialogue_.paragraph(lesson.before.empty() ? quiz.blueprint->scenario.about : lesson.before);
     print_caption(lesson.picture);
-    progress_.begin(lesson);
+    const PredictionListener listener{
+        [&](Duration at) { file_.update([&](course::Progress& now) { now.reach(lesson, at); }); },
+        [&](const course::GivenAnswer& given) {
+          file_.update([&](course::Progress& now) { course::add_answer(now.attempts[lesson.id], given); });
+        }};
+    if (!progress().answers_in(lesson).empty())
+      dialogue_.paragraph(say(course::words::answers_stay), Ink::dim);
     try {
-      ask_predictions(quiz, progress_.guesses[lesson.name], arguments, dialogue_.terminal(),
-                      [this](Duration at) {
-                        progress_.at = at;
-                        save();
-                      });
+      ask_predictions(quiz, progress().attempt_in(lesson), dialogue_.terminal(), listener);
     } catch (const EndOfInput&) {
       dialogue_.paragraph(say(kLessonPaused));
-      return print_command(fmt::to_string(lesson.number));
+      return print_command(word_for(lesson));
     }
-    progress_.finish(lesson);
-    save();
+    file_.update([&](course::Progress& now) { now.finish(lesson); });
+    conclude_predictions(quiz, progress().answers_in(lesson), arguments, dialogue_.terminal());
     print_end(lesson);
-    print_next(course_.after(lesson) != nullptr ? course_.after(lesson) : progress_.next_in(course_));
+    print_next(course_.after(lesson) != nullptr ? course_.after(lesson) : progress().next_in(course_));
   }
 
   void exercise(const course::Lesson& lesson) const {
@@ -152,26 +154,24 @@ class Student {
 
   /// Writes the answers of all finished lessons. Throws BadInput if there are none.
   void save_answers(const std::string& file, const std::string& who) const {
-    if (course::answered_lessons(course_, progress_).empty())
+    if (course::answered_lessons(course_, progress()).empty())
       throw BadInput("--answers", say(kCourseNoAnswers), say(kCourseNoAnswersHint));
-    write_file(file, course::answer_table(who, course_, progress_, dialogue_.terminal().language));
+    write_file(file, course::answer_table(who, course_, progress(), dialogue_.terminal().language));
     dialogue_.write(say(course::words::answers_saved, file));
   }
 
-  void restart() const {
-    if (!file_.empty()) std::filesystem::remove(file_);
+  void restart() {
+    file_.update([](course::Progress& now) { now = {}; });
     dialogue_.write(say(kCourseRestarted));
   }
 
  private:
-  /// If the file cannot be written, prints one warning and stops saving. The lesson continues.
-  void save() {
-    try {
-      course::write_progress(file_, progress_);
-    } catch (const OutputError& error) {
-      complain(dialogue_.terminal(), format(dialogue_.terminal().language, kCourseNotSaved, error.message()));
-      file_.clear();
-    }
+  const course::Progress& progress() const { return file_.progress(); }
+
+  /// The lesson's number, unless another lesson has that as its name.
+  std::string word_for(const course::Lesson& lesson) const {
+    const std::string number = fmt::to_string(lesson.number);
+    return course_.find(number) == nullptr ? number : printable(shell_word(lesson.name));
   }
 
   void print_command(const std::string& words) const {
@@ -208,7 +208,7 @@ class Student {
     if (!lesson.exercise) return;
     dialogue_.paragraph(say(course::words::exercise), Ink::bold);
     dialogue_.write(lesson.exercise->task);
-    print_command(fmt::format("{} --exercise", lesson.number));
+    print_command(word_for(lesson) + " --exercise");
   }
 
   /// False for a broken run: its own command reports that.
@@ -222,18 +222,19 @@ class Student {
 
   void print_next(const course::Lesson* next) const {
     const UserText done =
-        say(course::words::lessons_done, progress_.done_in(course_), course_.lessons.size());
+        say(course::words::lessons_done, progress().done_in(course_), course_.lessons.size());
     if (next == nullptr) return dialogue_.paragraph(say(course::words::all_done));
-    dialogue_.paragraph(joined(
-        done, ". ", say(course::words::time_left, course::minutes_text(progress_.minutes_left_in(course_)))));
-    dialogue_.write(joined(say(progress_.heading_for(*next)), ": ", course::heading_of(*next)));
-    print_command(fmt::to_string(next->number));
+    dialogue_.paragraph(
+        joined(done, ". ",
+               say(course::words::time_left, course::minutes_text(progress().minutes_left_in(course_)))));
+    dialogue_.write(joined(say(progress().heading_for(*next)), ": ", course::heading_of(*next)));
+    print_command(word_for(*next));
   }
 
   const course::Course& course_;
   const Dialogue& dialogue_;
-  std::string command_, file_;
-  course::Progress progress_;
+  std::string command_;
+  course::ProgressFile file_;
 };
 
 int check_whole(const course::Course& course, const Problems& warnings, const Dialogue& dialogue) {
@@ -243,7 +244,7 @@ int check_whole(const course::Course& course, const Problems& warnings, const Di
   });
   if (terminal.progress) fmt::print(stderr, "\r\x1b[K");
   course::check_notes(course, problems);
-  // A missing scenario is an error now.
+  // A missing scenario or a broken picture is an error now.
   const std::vector<Problem> errors = problems.sorted();
   for (const Problem& warning : warnings.sorted())
     if (std::none_of(errors.begin(), errors.end(),

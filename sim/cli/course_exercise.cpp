@@ -4,10 +4,10 @@
 #include <cmath>
 
 #include "sim/base/say.hpp"
-#include "sim/base/typed_time.hpp"
 #include "sim/cli/course_parts.hpp"
 #include "sim/course/mystery.hpp"
 #include "sim/course/puzzle.hpp"
+#include "sim/course/quiz.hpp"
 #include "sim/course/words.hpp"
 #include "sim/story/words.hpp"
 
@@ -88,10 +88,9 @@ void do_mystery(const course::Exercise& exercise, const Dialogue& dialogue) {
   diagnosis.kind = dialogue.choose(course::fault_kinds(), false).value_or(0);
   dialogue.paragraph(say(course::kAskWhen), Ink::bold);
   const auto accept = [&](const std::string& line) {
-    const auto read = read_time(line);
-    const auto* time = std::get_if<Duration>(&read);
-    if (time != nullptr) diagnosis.begins = *time;
-    return time != nullptr && *time <= mystery.length;
+    const auto time = course::time_in(line, mystery.length);
+    if (time) diagnosis.begins = *time;
+    return time.has_value();
   };
   dialogue.ask(kMysteryTimePrompt, accept, kMysteryTimeAgain);
   print(dialogue.terminal(), "\n");

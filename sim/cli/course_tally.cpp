@@ -22,8 +22,8 @@ constexpr Text kTallyHeadline{
     "The most frequent mistake: {1} of {2} {2:student|students} answered «{3}». It is in «{0}», and the question was: {4}",
     "El error más frecuente: {1} de {2} {2:estudiante|estudiantes} {1:respondió|respondieron} «{3}». Está en «{0}», y la pregunta era: {4}"};
 constexpr Text kTallyForeign{
-    "The course does not have this run or question, so the verdicts are those of the files.",
-    "El curso no tiene esta ejecución o esta pregunta, así que los veredictos son los de los archivos."};
+    "The course does not have this run or question, so the verdicts are those of the files. The answers were given for an earlier version or for other settings.",
+    "El curso no tiene esta ejecución o esta pregunta, así que los veredictos son los de los archivos. Las respuestas se dieron para una versión anterior o con otros ajustes."};
 constexpr Text kTallyOthers{"other answers", "otras respuestas"};
 constexpr Text kTallyBlank{"{} without an answer", "{} sin responder"};
 constexpr Text kTallyLate{"{} answered after seeing the result",

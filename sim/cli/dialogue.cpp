@@ -55,9 +55,13 @@ void Dialogue::paragraph(const UserText& text, Ink ink) const {
 void Dialogue::compare(const UserText& asked, const UserText& said, const UserText& truth,
                        std::optional<bool> is_right) const {
   write(asked, Ink::plain, !is_right ? "– " : *is_right ? "✔ " : "✘ ");
-  if (is_right)
-    write(joined(say(course::words::you_said), ": ", said), *is_right ? Ink::green : Ink::red, "    ");
-  if (!is_right.value_or(false) || said.en != truth.en)
+  if (!said.empty())
+    write(joined(say(course::words::you_said), ": ", said),
+          !is_right   ? Ink::plain
+          : *is_right ? Ink::green
+                      : Ink::red,
+          "    ");
+  if (!truth.empty() && (!is_right.value_or(false) || said.en != truth.en))
     write(joined(say(course::words::it_was), ": ", truth), Ink::plain, "    ");
 }
 

@@ -24,8 +24,8 @@ constexpr Text kPredictStop{"At {}", "A los {}"};
 constexpr Text kPredictEarlier{"({0} earlier {0:event|events} not shown)",
                                "({0} {0:suceso anterior|sucesos anteriores} sin mostrar)"};
 constexpr Text kPredictNumber{"A number (Enter skips): ", "Un número (Intro para saltarla): "};
-constexpr Text kPredictNumberAgain{"Type a number or a time, such as 12 or 20 s.",
-                                   "Escriba un número o un tiempo, como 12 o 20 s."};
+constexpr Text kPredictNumberAgain{"Type one number. A unit must fit the question.",
+                                   "Escriba un solo número. La unidad debe corresponder a la pregunta."};
 constexpr Text kPredictNode{"A node (Enter skips): ", "Un nodo (Intro para saltarla): "};
 constexpr Text kPredictNodeAgain{"Type the name of a node.", "Escriba el nombre de un nodo."};
 constexpr Text kPredictKept{"You answered: {}", "Su respuesta: {}"};
@@ -158,42 +158,29 @@ std::optional<course::Guess> ask_guess(const course::Quiz::Item& item, const Sce
   return chosen ? std::optional<course::Guess>(*chosen) : std::nullopt;
 }
 
-void ask_question(const course::Quiz& quiz, const course::Quiz::Item& item, course::Guesses& guesses,
-                  const Dialogue& dialogue) {
-  const Scenario& scenario = quiz.blueprint->scenario;
+void ask_question(const course::Quiz& quiz, const course::Prediction& before, const Dialogue& dialogue,
+                  const PredictionListener& listener) {
+  const course::Quiz::Item& item = *before.item;
   dialogue.write(item.bookmark.question->text);
   if (item.answer.right.empty())
     return dialogue.write(say(kPredictUnanswerable, item.answer.trouble), Ink::yellow);
-  if (const UserText said = course::prediction_of(quiz, item, guesses).said; !said.empty())
-    return dialogue.write(say(kPredictKept, said), Ink::dim);
-  if (const auto guess = ask_guess(item, scenario, dialogue))
-    guesses[course::key_of(item.bookmark)] =
-        course::words_of(*guess, *item.bookmark.question, scenario).in(Language::english);
+  if (before.guess) return dialogue.write(say(kPredictKept, before.given.answer), Ink::dim);
+  if (const auto guess = ask_guess(item, quiz.blueprint->scenario, dialogue))
+    listener.on_answer(course::given_answer(quiz, item, guess));
 }
 
-void print_predictions(const course::Quiz& quiz, const course::Guesses& guesses, const Dialogue& dialogue) {
-  if (quiz.items.empty()) return;
+void print_predictions(const std::vector<course::Prediction>& predictions, const Dialogue& dialogue) {
+  if (predictions.empty()) return;
   dialogue.paragraph(say(kPredictResults), Ink::bold);
   std::size_t right = 0, asked = 0;
-  for (const course::Quiz::Item& item : quiz.items) {
-    if (item.answer.right.empty()) continue;
-    const course::Prediction prediction = course::prediction_of(quiz, item, guesses);
-    ++asked;
-    right += prediction.is_right.value_or(false) ? 1 : 0;
-    dialogue.compare(item.bookmark.question->text, prediction.said, item.answer.right, prediction.is_right);
+  for (const course::Prediction& prediction : predictions) {
+    const course::GivenAnswer& given = prediction.given;
+    if (given.right_answer.empty() && given.answer.empty()) continue;
+    asked += given.right_answer.empty() ? 0 : 1;
+    right += given.is_right.value_or(false) ? 1 : 0;
+    dialogue.compare(prediction.heading(), given.answer, given.right_answer, given.is_right);
   }
   dialogue.write(say(course::words::score, right, asked));
-}
-
-void conclude(const course::Quiz& quiz, const course::Guesses& guesses, const Arguments& arguments,
-              const Dialogue& dialogue) {
-  print_predictions(quiz, guesses, dialogue);
-  const auto file = arguments.value("--answers");
-  if (!file) return;
-  write_file(*file, course::answer_table(arguments.value("--name").value_or(""), quiz, guesses,
-                                         dialogue.terminal().language));
-  // The name of a file has no display names.
-  Dialogue(dialogue.terminal()).write(say(course::words::answers_saved, *file));
 }
 
 }  // namespace
@@ -210,13 +197,14 @@ void check_answer_file(const course::Quiz& quiz, const Arguments& arguments) {
   if (!file) return;
   Problems ignored;
   for (const course::SavedAnswer& row : course::read_answer_table(*file, ignored))
-    if (row.fingerprint.value_or(quiz.fingerprint) != quiz.fingerprint)
+    if (row.given.run.value_or(quiz.fingerprint) != quiz.fingerprint)
       throw BadInput("--answers " + printable(*file), say(kPredictOtherAnswers, shown(row.scenario)),
                      say(kPredictOtherAnswersHint));
 }
 
-void ask_predictions(const course::Quiz& quiz, course::Guesses& guesses, const Arguments& arguments,
-                     const Terminal& terminal, const std::function<void(Duration)>& on_stop) {
+void ask_predictions(const course::Quiz& quiz, const course::Answers& given, const Terminal& terminal,
+                     const PredictionListener& listener) {
+  const std::vector<course::Prediction> before = course::predictions_of(quiz, given);
   const Scenario& scenario = quiz.blueprint->scenario;
   const Dialogue dialogue(terminal, scenario.words);
   Walk walk(*quiz.blueprint, dialogue);
@@ -230,13 +218,27 @@ void ask_predictions(const course::Quiz& quiz, course::Guesses& guesses, const A
         Ink::bold);
     if (!stop->says.empty()) dialogue.write(stop->says);
     walk.show_tables_of(i);
-    if (on_stop) on_stop(stop->at);
-    if (!stop->question) continue;
-    ask_question(quiz, quiz.items[asked++], guesses, dialogue);
-    if (on_stop) on_stop(stop->at);
+    if (listener.on_stop) listener.on_stop(stop->at);
+    if (stop->question) ask_question(quiz, before[asked++], dialogue, listener);
   }
   walk.tell_until(scenario.length);
-  conclude(quiz, guesses, arguments, dialogue);
+}
+
+void conclude_predictions(const course::Quiz& quiz, const course::Answers& answers,
+                          const Arguments& arguments, const Terminal& terminal) {
+  print_predictions(course::predictions_of(quiz, answers),
+                    Dialogue(terminal, quiz.blueprint->scenario.words));
+  const auto file = arguments.value("--answers");
+  if (!file) return;
+  const std::string who = arguments.value("--name").value_or("");
+  course::Answers all;
+  Problems ignored;
+  for (const course::SavedAnswer& row : course::read_answer_table(*file, ignored))
+    if (row.who == who && !row.is_late && !row.is_earlier) all.push_back(row.given);
+  for (const course::GivenAnswer& given : answers) course::add_answer(all, given);
+  write_file(*file, course::answer_table(who, quiz, all, terminal.language));
+  // The name of a file has no display names.
+  Dialogue(terminal).write(say(course::words::answers_saved, *file));
 }
 
 void predict_run(const std::shared_ptr<const Blueprint>& blueprint, const Arguments& arguments,
@@ -246,17 +248,18 @@ void predict_run(const std::shared_ptr<const Blueprint>& blueprint, const Argume
   const Dialogue dialogue(terminal, blueprint->scenario.words);
   const course::Quiz quiz = course::quiz_of(blueprint);
   check_answer_file(quiz, arguments);
-  course::Guesses guesses;
+  course::Answers answers;
   // The description of a variant often gives the answers away.
   const Scenario& scenario = blueprint->scenario;
   Dialogue(terminal).write(with_remark(scenario.called(), scenario.variant_called()), Ink::bold);
   if (!scenario.about.empty()) dialogue.write(scenario.about);
   try {
-    ask_predictions(quiz, guesses, arguments, terminal);
+    ask_predictions(quiz, {}, terminal,
+                    {{}, [&](const course::GivenAnswer& given) { answers.push_back(given); }});
   } catch (const EndOfInput&) {
     dialogue.write(say(kPredictInputEnded), Ink::yellow);
-    conclude(quiz, guesses, arguments, dialogue);
   }
+  conclude_predictions(quiz, answers, arguments, terminal);
   print(terminal, "\n");
 }
 

@@ -5,7 +5,7 @@
 #include <memory>
 
 #include "sim/cli/command.hpp"
-#include "sim/course/quiz.hpp"
+#include "sim/course/given_answer.hpp"
 
 namespace netsplit::cli {
 
@@ -15,11 +15,20 @@ void check_answer_flags(const Arguments& arguments);
 /// The same, and also if that file has the answers to another run.
 void check_answer_file(const course::Quiz& quiz, const Arguments& arguments);
 
-/// Skips the questions that `guesses` answers, adds the other answers, and then prints all of them beside the
-/// truth. `on_stop` gets the time of each stop, and is called again after an answer. Writes the file of
-/// --answers. Throws EndOfInput.
-void ask_predictions(const course::Quiz& quiz, course::Guesses& guesses, const Arguments& arguments,
-                     const Terminal& terminal, const std::function<void(Duration)>& on_stop = {});
+/// Hears of each stop that the student reaches, and of each answer.
+struct PredictionListener {
+  std::function<void(Duration)> on_stop;
+  std::function<void(const course::GivenAnswer&)> on_answer;
+};
+
+/// Skips the questions that `given` answers for this run. Throws EndOfInput.
+void ask_predictions(const course::Quiz& quiz, const course::Answers& given, const Terminal& terminal,
+                     const PredictionListener& listener);
+
+/// Prints the answers beside the truth, and writes the file of --answers. A skipped question keeps the answer
+/// that the same student has in that file.
+void conclude_predictions(const course::Quiz& quiz, const course::Answers& answers,
+                          const Arguments& arguments, const Terminal& terminal);
 
 /// `run --predict`. The end of the input skips the remaining questions.
 void predict_run(const std::shared_ptr<const Blueprint>& blueprint, const Arguments& arguments,

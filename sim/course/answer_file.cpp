@@ -9,13 +9,13 @@
 #include <iterator>
 
 #include "sim/base/ascii.hpp"
-#include "sim/base/characters.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/encoding.hpp"
 #include "sim/base/escape.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/words.hpp"
+#include "sim/story/words.hpp"
 
 namespace netsplit::course {
 namespace {
@@ -24,13 +24,20 @@ constexpr Text kNoAnswerTable{"this is not a table of answers, so it was left ou
                               "esto no es una tabla de respuestas, así que no se cuenta"};
 constexpr Text kNoAnswerTableHint{"ask for the .csv file that \"Save my answers\" writes",
                                   "pida el archivo .csv que escribe «Guardar mis respuestas»"};
+constexpr Text kLargeTable{"this file is larger than 4 MB, so it was left out",
+                           "este archivo ocupa más de 4 MB, así que no se cuenta"};
+constexpr Text kLargeTableHint{"split it into files that each begin with the row of titles",
+                               "divídalo en archivos que empiecen con la fila de títulos"};
 constexpr Text kBrokenRows{
     "{0} {0:row is|rows are} incomplete and {0:was|were} left out",
     "{0} {0:fila está incompleta y no se cuenta|filas están incompletas y no se cuentan}"};
 
 constexpr std::array kAnswerColumns = {
-    answer_words::who,    answer_words::scenario, answer_words::asked_at,     answer_words::question,
-    answer_words::answer, answer_words::verdict,  answer_words::right_answer, answer_words::run};
+    answer_words::who,         answer_words::scenario, answer_words::asked_at,     answer_words::question,
+    answer_words::answer,      answer_words::verdict,  answer_words::right_answer, answer_words::run,
+    answer_words::question_id, answer_words::option_id};
+/// Version 0.1.0 wrote no ids.
+constexpr std::size_t kRequiredColumns = 8;
 /// A lesson's table has about 1 kB.
 constexpr std::uintmax_t kLargestTable = 4'000'000;
 
@@ -40,19 +47,6 @@ using Cells = std::vector<std::string>;
 std::string quoted_cell(std::string_view text) {
   const std::string field = csv_field(text);
   return field.starts_with('"') ? field : '"' + field + '"';
-}
-
-/// Spreadsheets on Windows save CSV as Windows-1252, whose Spanish letters are those of Latin-1.
-std::string with_latin1_converted(std::string_view bytes) {
-  std::string text;
-  while (!bytes.empty()) {
-    const std::size_t length = character_length(bytes);
-    const auto byte = static_cast<unsigned char>(bytes.front());
-    if (length > 0) text += bytes.substr(0, length);
-    else text += {static_cast<char>(0xC0U | (byte >> 6U)), static_cast<char>(0x80U | (byte & 0x3FU))};
-    bytes.remove_prefix(std::max<std::size_t>(length, 1));
-  }
-  return text;
 }
 
 /// RFC 4180, with any line end. The first comma, semicolon or tab of the text is the separator.
@@ -88,23 +82,50 @@ bool begins_with(const std::string& cell, const Text& words) {
   return cell.starts_with(words.en) || cell.starts_with(words.es);
 }
 
-bool is_head(const Cells& row) {
-  if (row.size() < kAnswerColumns.size()) return false;
-  for (std::size_t i = 0; i < kAnswerColumns.size(); ++i)
-    if (!begins_with(lower_case(row[i]), kAnswerColumns[i])) return false;
-  return true;
+/// For each of kAnswerColumns, its position in a row. A missing id column has the position npos.
+using ColumnPlaces = std::array<std::size_t, kAnswerColumns.size()>;
+
+/// Nothing if the row is no head.
+std::optional<ColumnPlaces> column_places(const Cells& row) {
+  ColumnPlaces places{};
+  places.fill(std::string::npos);
+  for (std::size_t place = 0; place < row.size(); ++place) {
+    // Tables that were joined have a byte order mark before each head.
+    std::string title = lower_case(as_utf8(row[place]));
+    std::erase(title, '"');
+    // Backwards, because "question id" begins with "question".
+    for (std::size_t column = kAnswerColumns.size(); column-- > 0;) {
+      if (!begins_with(title, kAnswerColumns[column])) continue;
+      places[column] = std::min(places[column], place);
+      break;
+    }
+  }
+  if (std::count(places.begin(), places.begin() + kRequiredColumns, std::string::npos) > 0) return {};
+  return places;
 }
 
-SavedAnswer saved_answer(const Cells& row) {
-  SavedAnswer saved{
-      .who = row[0], .scenario = row[1], .question = row[3], .answer = row[4], .right_answer = row[6]};
-  const std::string& verdict = row[5];
-  if (begins_with(verdict, answer_words::right)) saved.is_right = true;
-  if (begins_with(verdict, answer_words::wrong)) saved.is_right = false;
-  saved.is_late = verdict.find(answer_words::afterwards.en) != std::string::npos ||
-                  verdict.find(answer_words::afterwards.es) != std::string::npos;
-  saved.fingerprint = read_fingerprint(row[7]);
-  return saved;
+/// Nothing if the row is too short.
+std::optional<SavedAnswer> saved_answer(const Cells& cells, const ColumnPlaces& places) {
+  std::array<std::string, kAnswerColumns.size()> row;
+  for (std::size_t column = 0; column < row.size(); ++column) {
+    if (places[column] < cells.size()) row[column] = cells[places[column]];
+    else if (column < kRequiredColumns) return {};
+  }
+  const auto& [who, scenario, at, question, answer, verdict, right_answer, run, question_id, option_id] = row;
+  GivenAnswer given{.question_id = question_id,
+                    .option_id = option_id,
+                    .at = time_in(at, Duration::max()).value_or(Duration::max()),
+                    .question = both(question),
+                    .answer = both(answer),
+                    .run = read_fingerprint(run),
+                    .right_answer = both(right_answer)};
+  if (begins_with(verdict, answer_words::right)) given.is_right = true;
+  if (begins_with(verdict, answer_words::wrong)) given.is_right = false;
+  const auto has_remark = [&verdict = verdict](const Text& remark) {
+    return verdict.find(remark.en) != std::string::npos || verdict.find(remark.es) != std::string::npos;
+  };
+  return SavedAnswer{who, scenario, given, has_remark(answer_words::afterwards),
+                     has_remark(answer_words::earlier)};
 }
 
 std::string csv_line(Cells row, Language language) {
@@ -118,18 +139,22 @@ std::string answer_head(Language language) {
   return "\xEF\xBB\xBF" + csv_line(head, language);
 }
 
-std::string answer_rows(const std::string& who, const Quiz& quiz, const Guesses& guesses, Language language) {
+UserText verdict_words(const Prediction& prediction) {
+  const GivenAnswer& given = prediction.given;
+  if (given.answer.empty()) return say(answer_words::unanswered);
+  UserText remark = prediction.is_earlier ? say(answer_words::earlier) : UserText{};
+  if (!given.is_right) return remark;
+  return with_remark(say(*given.is_right ? answer_words::right : answer_words::wrong), remark);
+}
+
+std::string answer_rows(const std::string& who, const Quiz& quiz, const Answers& answers, Language language) {
   std::string rows;
-  for (const Quiz::Item& item : quiz.items) {
-    const Prediction prediction = prediction_of(quiz, item, guesses);
-    const Text verdict = prediction.said.empty() ? answer_words::unanswered
-                         : !prediction.is_right  ? Text{}
-                         : *prediction.is_right  ? answer_words::right
-                                                 : answer_words::wrong;
+  for (const Prediction& prediction : predictions_of(quiz, answers)) {
+    const GivenAnswer& given = prediction.given;
     rows += csv_line(
-        {who, quiz.blueprint->scenario.name, duration_text(item.bookmark.at, language),
-         item.bookmark.question->text.in(language), prediction.said.in(language),
-         std::string(verdict.in(language)), item.answer.right.in(language), hex_groups(quiz.fingerprint)},
+        {who, quiz.blueprint->scenario.name, duration_text(given.at, language), given.question.in(language),
+         given.answer.in(language), verdict_words(prediction).in(language), given.right_answer.in(language),
+         given.run ? hex_groups(*given.run) : "", given.question_id, given.option_id},
         language);
   }
   return rows;
@@ -137,19 +162,15 @@ std::string answer_rows(const std::string& who, const Quiz& quiz, const Guesses&
 
 }  // namespace
 
-std::string answer_table(const std::string& who, const Quiz& quiz, const Guesses& guesses,
+std::string answer_table(const std::string& who, const Quiz& quiz, const Answers& answers,
                          Language language) {
-  return answer_head(language) + answer_rows(who, quiz, guesses, language);
+  return answer_head(language) + answer_rows(who, quiz, answers, language);
 }
 
 std::vector<const Lesson*> answered_lessons(const Course& course, const Progress& progress) {
   std::vector<const Lesson*> lessons;
-  for (const Lesson& lesson : course.lessons) {
-    const auto guesses = progress.guesses.find(lesson.name);
-    const bool is_finished = progress.done.contains(lesson.name) && progress.lesson != lesson.name;
-    if (is_finished && guesses != progress.guesses.end() && !guesses->second.empty())
-      lessons.push_back(&lesson);
-  }
+  for (const Lesson& lesson : course.lessons)
+    if (!progress.answers_in(lesson).empty()) lessons.push_back(&lesson);
   return lessons;
 }
 
@@ -157,28 +178,34 @@ std::string answer_table(const std::string& who, const Course& course, const Pro
                          Language language) {
   std::string table = answer_head(language);
   for (const Lesson* lesson : answered_lessons(course, progress))
-    table += answer_rows(who, quiz_of(prepare(lesson->run)), progress.guesses.at(lesson->name), language);
+    table += answer_rows(who, quiz_of(prepare(lesson->run)), progress.answers_in(*lesson), language);
   return table;
 }
 
 std::vector<SavedAnswer> read_answer_table(const std::string& file, Problems& problems) {
   std::error_code unreadable;
-  std::vector<Cells> rows;
-  if (std::filesystem::file_size(file, unreadable) <= kLargestTable) {
-    std::ifstream in(file, std::ios::binary);
-    rows = csv_rows(with_latin1_converted(as_utf8({std::istreambuf_iterator<char>(in), {}})));
-  }
-  if (rows.empty() || !is_head(rows.front())) {
-    problems.add({file, {}, {}, say(kNoAnswerTable), say(kNoAnswerTableHint), Severity::warning});
+  const std::uintmax_t size = std::filesystem::file_size(file, unreadable);
+  if (!unreadable && size > kLargestTable) {
+    problems.add({file, {}, {}, say(kLargeTable), say(kLargeTableHint), Severity::warning});
     return {};
   }
+  std::ifstream in;
+  if (!unreadable) in.open(file, std::ios::binary);
+  std::vector<Cells> rows = csv_rows(from_windows_1252(as_utf8({std::istreambuf_iterator<char>(in), {}})));
+  std::optional<ColumnPlaces> places;
   std::vector<SavedAnswer> answers;
   std::size_t broken = 0;
   for (Cells& row : rows) {
     std::transform(row.begin(), row.end(), row.begin(), plain_cell);
     // Several tables in one file each have a head.
-    if (row.size() < kAnswerColumns.size()) ++broken;
-    else if (!is_head(row)) answers.push_back(saved_answer(row));
+    if (const auto head = column_places(row)) places = head;
+    else if (auto saved = places ? saved_answer(row, *places) : std::nullopt)
+      answers.push_back(std::move(*saved));
+    else ++broken;
+  }
+  if (!places) {
+    problems.add({file, {}, {}, say(kNoAnswerTable), say(kNoAnswerTableHint), Severity::warning});
+    return {};
   }
   if (broken > 0) problems.add({file, {}, {}, say(kBrokenRows, broken), {}, Severity::warning});
   return answers;

@@ -10,7 +10,7 @@
 namespace netsplit::course {
 
 /// CSV with a byte order mark, and a row for each question. In Spanish, semicolons separate the cells.
-std::string answer_table(const std::string& who, const Quiz& quiz, const Guesses& guesses, Language language);
+std::string answer_table(const std::string& who, const Quiz& quiz, const Answers& answers, Language language);
 
 /// The lessons that are finished and have an answer. A table of any other lesson would give its true answers
 /// away.
@@ -23,15 +23,13 @@ std::string answer_table(const std::string& who, const Course& course, const Pro
 
 /// A row of such a table.
 struct SavedAnswer {
-  std::string who, scenario, question;
-  /// Empty if the student gave none.
-  std::string answer;
-  /// Both are empty if the student had not seen the run that far.
-  std::string right_answer;
-  std::optional<bool> is_right;
+  std::string who, scenario;
+  /// Has no verdict and no true answer if the student had not seen the run that far.
+  GivenAnswer given;
   /// The student had already seen the result.
   bool is_late = false;
-  std::optional<std::uint64_t> fingerprint;
+  /// The file marks it as given for an earlier version.
+  bool is_earlier = false;
 };
 
 /// Reads a table in either language, also after a spreadsheet has saved it. Any other file gives a warning

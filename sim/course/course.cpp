@@ -161,6 +161,23 @@ std::string run_words(const Run& run) {
   return run.overrides.seed ? fmt::format("{} --seed {}", line, *run.overrides.seed) : line;
 }
 
+std::vector<const Run*> all_runs(const Course& course) {
+  std::vector<const Run*> runs;
+  for (const Lesson& lesson : course.lessons) {
+    runs.push_back(&lesson.run);
+    for (const Try& further : lesson.tries) runs.push_back(&further.run);
+    if (lesson.exercise) runs.push_back(&lesson.exercise->run);
+    for (const auto* picture : {&lesson.picture, &lesson.summary})
+      if (picture->has_value())
+        for (const Claim::Measurement& value : (*picture)->measurements) runs.push_back(&value.run);
+  }
+  for (const Claim& claim : course.claims) {
+    if (claim.run) runs.push_back(&*claim.run);
+    for (const Claim::Measurement& value : claim.measurements) runs.push_back(&value.run);
+  }
+  return runs;
+}
+
 std::vector<std::string> picture_files(const Course& course) {
   std::vector<std::string> paths;
   for (const Lesson& lesson : course.lessons)

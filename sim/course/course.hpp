@@ -111,6 +111,8 @@ struct Picture {
     std::string content;
     /// "image/png", "image/jpeg" or kSvg.
     std::string_view media_type{};
+    /// A warning, if browsers cannot draw it.
+    std::optional<Problem> defect{};
   };
   /// The caption, which is also the text for a screen reader.
   UserText says;
@@ -122,6 +124,8 @@ struct Picture {
 
 struct Lesson {
   std::string name;
+  /// Identifies it in progress. Default: the name.
+  std::string id;
   /// Its position in the course, from 1.
   std::size_t number = 1;
   /// A position in Course::chapters.
@@ -139,6 +143,8 @@ struct Lesson {
 
 struct Course {
   std::string file, name;
+  /// Empty if it has no claims.
+  std::string claims_file;
   UserText title, about;
   /// Titles. A course without chapters has one with an empty title.
   std::vector<UserText> chapters;
@@ -192,6 +198,9 @@ UserText bases_of(const Lesson& lesson, const Course& course);
 
 /// The run as the words after `netsplit run`: "lessons/slow --variant patient".
 std::string run_words(const Run& run);
+
+/// The runs of all lessons, exercises, claims and figures.
+std::vector<const Run*> all_runs(const Course& course);
 
 /// The paths of all pictures. May have duplicates.
 std::vector<std::string> picture_files(const Course& course);

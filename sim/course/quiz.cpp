@@ -1,17 +1,14 @@
 #include "sim/course/quiz.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <utility>
 
 #include "sim/base/ascii.hpp"
 #include "sim/base/say.hpp"
-#include "sim/base/typed_time.hpp"
 #include "sim/course/reader.hpp"
 #include "sim/scenario/title.hpp"
+#include "sim/story/typed_answer.hpp"
 #include "sim/story/words.hpp"
 
 namespace netsplit::course {
@@ -23,43 +20,6 @@ constexpr Text kNoTrueAnswer{"the question «{0}» has no single true answer: {1
                              "la pregunta «{0}» no tiene una única respuesta correcta: {1}"};
 constexpr Text kNoTrueAnswerHint{"choose other settings, or change the question in a copy of the scenario",
                                  "elija otros ajustes o cambie la pregunta en una copia del escenario"};
-
-/// As people type it, in the base unit of `wanted`.
-std::optional<std::int64_t> read_number(std::string text, Unit wanted) {
-  std::replace(text.begin(), text.end(), ',', '.');
-  if (wanted == Unit::duration) {
-    const auto read = read_time(text);
-    const auto* time = std::get_if<Duration>(&read);
-    return time == nullptr ? std::nullopt : std::optional(time->count());
-  }
-  const std::size_t digits = text.find_last_of("0123456789");
-  const bool is_bare =
-      digits != std::string::npos && text.find_first_not_of(' ', digits + 1) == std::string::npos;
-  // "20" means 20 % as a share, and 20 dollars as an amount of money.
-  if (is_bare && wanted == Unit::proportion) text += "%";
-  if (is_bare && wanted == Unit::money) text += "USD";
-  const auto quantity = parse_quantity(text, {.wanted = wanted});
-  if (const auto* read = std::get_if<Quantity>(&quantity); read != nullptr && read->unit == wanted)
-    return read->value;
-  if (!is_bare) return std::nullopt;
-  double number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  const bool fits = error == std::errc{} && std::abs(number) < 9e18;
-  return fits ? std::optional(static_cast<std::int64_t>(std::llround(number))) : std::nullopt;
-}
-
-/// Turns "6.200", "6,200" and "6 200" into "6200".
-std::string without_thousands(const std::string& typed) {
-  const auto has_digit = [&](std::size_t at) { return at < typed.size() && is_digit(typed[at]); };
-  std::string whole;
-  for (std::size_t i = 0; i < typed.size(); ++i) {
-    const bool is_mark = (typed[i] == '.' || typed[i] == ',' || typed[i] == ' ') && i > 0 &&
-                         has_digit(i - 1) && has_digit(i + 1) && has_digit(i + 2) && has_digit(i + 3) &&
-                         !has_digit(i + 4);
-    if (!is_mark) whole += typed[i];
-  }
-  return whole;
-}
 
 double distance(std::int64_t a, std::int64_t b) {
   return std::abs(static_cast<double>(a) - static_cast<double>(b));
@@ -76,13 +36,16 @@ void fill_languages(Quiz::Item& item) {
 }  // namespace
 
 std::optional<std::int64_t> number_in(const std::string& typed, const Value& truth) {
-  // "6.200" is six thousand in Spain and about six in England.
-  const auto plain = read_number(typed, truth.unit),
-             grouped = read_number(without_thousands(typed), truth.unit);
-  // A count has no decimals.
-  if (grouped && (!plain || truth.unit == Unit::none)) return grouped;
-  if (!grouped) return plain;
-  return distance(*grouped, truth.number) < distance(*plain, truth.number) ? grouped : plain;
+  std::optional<std::int64_t> nearest;
+  for (const std::int64_t reading : typed_readings(typed, truth.unit))
+    if (!nearest || distance(reading, truth.number) < distance(*nearest, truth.number)) nearest = reading;
+  return nearest;
+}
+
+std::optional<Duration> time_in(const std::string& typed, Duration latest) {
+  for (const std::int64_t reading : typed_readings(typed, Unit::duration))
+    if (reading >= 0 && reading <= latest.count()) return Duration{reading};
+  return {};
 }
 
 std::optional<bool> is_right(const Question& question, const Answer& answer, const Guess& guess) {
@@ -141,11 +104,6 @@ bool has_questions(const Scenario& scenario) {
                      [](const Bookmark& bookmark) { return bookmark.question.has_value(); });
 }
 
-std::string key_of(const Bookmark& bookmark) {
-  return fmt::format("{} {}", to_text(to_quantity(bookmark.at)),
-                     bookmark.question->text.in(Language::english));
-}
-
 Quiz quiz_of(std::shared_ptr<const Blueprint> blueprint, const std::vector<Answer>& answers,
              std::uint64_t fingerprint) {
   Quiz quiz{std::move(blueprint), fingerprint, {}};
@@ -177,17 +135,6 @@ std::vector<Problem> unanswerable(const Quiz& quiz, const Run& run) {
                                     say(kNoTrueAnswer, item.bookmark.question->text, item.answer.trouble),
                                     say(kNoTrueAnswerHint)));
   return problems;
-}
-
-Prediction prediction_of(const Quiz& quiz, const Quiz::Item& item, const Guesses& guesses) {
-  const Question& question = *item.bookmark.question;
-  const Scenario& scenario = quiz.blueprint->scenario;
-  const auto found = guesses.find(key_of(item.bookmark));
-  const auto guess = found == guesses.end() ? std::nullopt : read_guess(found->second, question, scenario);
-  if (!guess) return {};
-  Prediction prediction{words_of(*guess, question, scenario), is_right(question, item.answer, *guess), {}};
-  if (item.answer.value) prediction.number = number_in(found->second, *item.answer.value);
-  return prediction;
 }
 
 }  // namespace netsplit::course

@@ -3,7 +3,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -25,6 +24,9 @@ std::optional<bool> is_right(const Question& question, const Answer& answer, con
 /// A typed number in the base unit of the true value. Of two readings, as in "6.200", it is the nearer one.
 std::optional<std::int64_t> number_in(const std::string& typed, const Value& truth);
 
+/// A typed time from 0 to `latest`. Of two readings it is the smaller one.
+std::optional<Duration> time_in(const std::string& typed, Duration latest);
+
 /// The guess that a text names: an option or a node in either language, or a number. Nothing if the text
 /// names no option or node.
 std::optional<Guess> read_guess(std::string_view text, const Question& question, const Scenario& scenario);
@@ -35,12 +37,6 @@ UserText words_of(const Guess& guess, const Question& question, const Scenario& 
 /// Whether `text` is `known` in some language, with or without the scenario's display names. Case does not
 /// count.
 bool is_text_of(std::string_view text, const UserText& known, const Scenario& scenario);
-
-/// A student's guesses in one run, as words_of() gives them in English, by key_of() their questions.
-using Guesses = std::map<std::string, std::string>;
-
-/// Identifies a question within its scenario. Requires a question.
-std::string key_of(const Bookmark& bookmark);
 
 bool has_questions(const Scenario& scenario);
 
@@ -64,16 +60,5 @@ Quiz quiz_of(const std::shared_ptr<const Blueprint>& blueprint);
 
 /// One error for each question that has no true answer in this run of a lesson.
 std::vector<Problem> unanswerable(const Quiz& quiz, const Run& run);
-
-/// A guess beside the truth.
-struct Prediction {
-  /// Empty if the student gave no answer.
-  UserText said;
-  /// Nothing without a guess, or without a true answer.
-  std::optional<bool> is_right;
-  /// A guessed number, in the unit of the true one.
-  std::optional<std::int64_t> number;
-};
-Prediction prediction_of(const Quiz& quiz, const Quiz::Item& item, const Guesses& guesses);
 
 }  // namespace netsplit::course

@@ -33,6 +33,8 @@ constexpr Text kChaptersAndLessonsHint{"move these lessons into a chapter",
 constexpr Text kLessonNameTwice{"lesson {0} has the name {1} too", "la lección {0} también se llama {1}"};
 constexpr Text kLessonNameTwiceHint{"give each lesson its own \"name\"",
                                     "dé a cada lección su propio \"name\""};
+constexpr Text kLessonIdTwice{"lesson {0} has the id {1} too", "la lección {0} también tiene el id {1}"};
+constexpr Text kLessonIdTwiceHint{"give each lesson its own \"id\"", "dé a cada lección su propio \"id\""};
 constexpr Text kBuildsOnNothing{"{0} builds on {1}, but no earlier lesson has that name",
                                 "{0} se apoya en {1}, pero ninguna lección anterior se llama así"};
 constexpr Text kBuildsOnNothingHint{"remove the name from \"builds-on\", or put that lesson first",
@@ -109,7 +111,8 @@ class CourseReader {
     course_.about = reader_.text_at(object, "about");
     if (const std::string claims = reader_.word_at(object, "claims"); !claims.empty()) {
       const std::size_t errors = problems_.errors();
-      course_.claims = read_claims((file.parent_path() / claims).string(), reader_.advice, problems_);
+      course_.claims_file = (file.parent_path() / claims).string();
+      course_.claims = read_claims(course_.claims_file, reader_.advice, problems_);
       knows_claims_ = problems_.errors() == errors;
     }
     for (std::size_t i = 0; i < course_.claims.size(); ++i) claims_[course_.claims[i].number] = i;
@@ -133,6 +136,7 @@ class CourseReader {
 
   Lesson read_lesson(const Spot& spot) {
     const auto keys = with_run_keys({{"name"},
+                                     {"id"},
                                      {"title"},
                                      {"scenario", KeyKind::any, kScenarioHelp, true},
                                      {"minutes"},
@@ -150,6 +154,7 @@ class CourseReader {
     lesson.number = course_.lessons.size() + 1;
     lesson.chapter = course_.chapters.size();
     lesson.name = read_name(object);
+    lesson.id = read_id(object, lesson.name);
     reader_.owner = say(kLessonOwner, lesson.number, shown(lesson.name));
     lesson.run = reader_.read_run(object, {});
     lesson.title = reader_.text_at(object, "title");
@@ -186,6 +191,15 @@ class CourseReader {
       reader_.error(object.spot(), say(kLessonNameTwice, other->number, shown(name)),
                     say(kLessonNameTwiceHint));
     return name;
+  }
+
+  std::string read_id(const ObjectReader& object, const std::string& name) {
+    std::string id = reader_.word_at(object, "id");
+    if (id.empty()) id = name;
+    for (const Lesson& other : course_.lessons)
+      if (other.id == id && other.name != name)
+        reader_.error(object.spot(), say(kLessonIdTwice, other.number, shown(id)), say(kLessonIdTwiceHint));
+    return id;
   }
 
   /// Only warns: teachers drop and reorder lessons.

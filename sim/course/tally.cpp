@@ -20,8 +20,11 @@ constexpr Text kReplacedFile{
     "{0} has a newer file for this run, so this one was left out: {1}",
     "{0} tiene un archivo más reciente para esta ejecución, así que este no se cuenta: {1}"};
 
+/// The rows of one file that name the same scenario and run.
+using RunRows = std::vector<SavedAnswer>;
+
 /// The rows of all files, without those that a newer file of the same student replaces.
-std::vector<SavedAnswer> counting_rows(std::vector<std::string> files, Problems& notes) {
+std::vector<RunRows> counting_rows(std::vector<std::string> files, Problems& notes) {
   std::map<std::string, std::filesystem::file_time_type> written;
   std::error_code none;
   for (const std::string& file : files) written[file] = std::filesystem::last_write_time(file, none);
@@ -29,31 +32,34 @@ std::vector<SavedAnswer> counting_rows(std::vector<std::string> files, Problems&
     return std::tie(written[a], a) > std::tie(written[b], b);
   });
   files.erase(std::unique(files.begin(), files.end()), files.end());
-  std::vector<SavedAnswer> counting;
+  std::vector<RunRows> counting;
   std::map<std::tuple<std::string, std::string, std::optional<std::uint64_t>>, std::string> newest;
   for (const std::string& file : files) {
     std::vector<SavedAnswer> rows = read_answer_table(file, notes);
     // Pages name the run only in the rows that have an answer.
     std::map<std::string, std::uint64_t> runs;
     for (const SavedAnswer& row : rows)
-      if (row.fingerprint) runs.emplace(row.scenario, *row.fingerprint);
+      if (row.given.run && !row.is_earlier) runs.emplace(row.scenario, *row.given.run);
     bool is_noted = false;
+    std::map<std::pair<std::string, std::optional<std::uint64_t>>, RunRows> by_run;
     for (SavedAnswer& row : rows) {
-      if (!row.fingerprint && runs.contains(row.scenario)) row.fingerprint = runs[row.scenario];
+      if (!row.given.run && !row.is_earlier && runs.contains(row.scenario))
+        row.given.run = runs[row.scenario];
       const std::string& other =
-          newest.try_emplace({lower_case(row.who), row.scenario, row.fingerprint}, file).first->second;
-      if (row.who.empty() || other == file) counting.push_back(std::move(row));
+          newest.try_emplace({lower_case(row.who), row.scenario, row.given.run}, file).first->second;
+      if (row.who.empty() || other == file) by_run[{row.scenario, row.given.run}].push_back(row);
       else if (!std::exchange(is_noted, true))
         notes.add(
             {file, {}, {}, say(kReplacedFile, shown(row.who), printable(other)), {}, Severity::warning});
     }
+    for (auto& [run, of_run] : by_run) counting.push_back(std::move(of_run));
   }
   return counting;
 }
 
 /// Counts a row that gives this answer.
 void count(Tally& into, const SavedAnswer& row, const UserText& answer, std::optional<bool> is_right) {
-  if (row.answer.empty() || row.is_late) {
+  if (row.given.answer.empty() || row.is_late) {
     ++(row.is_late ? into.late : into.blank);
     return;
   }
@@ -64,30 +70,35 @@ void count(Tally& into, const SavedAnswer& row, const UserText& answer, std::opt
   if (is_right) same->is_right = is_right;
 }
 
-/// Counts the rows that answer this question, and removes them.
-Tally take_rows(const Quiz& quiz, const Quiz::Item& item, std::vector<SavedAnswer>& rows) {
-  const Scenario& scenario = quiz.blueprint->scenario;
+void count_against(const Quiz::Item& item, const Scenario& scenario, const SavedAnswer& row, Tally& into) {
   const Question& question = *item.bookmark.question;
-  Tally result{.question = with_display_names(question.text, scenario.words),
-               .truth = with_display_names(item.answer.right, scenario.words)};
-  std::erase_if(rows, [&](const SavedAnswer& row) {
-    const bool is_of_run =
-        row.scenario == scenario.name && row.fingerprint.value_or(quiz.fingerprint) == quiz.fingerprint;
-    if (!is_of_run || !is_text_of(row.question, question.text, scenario)) return false;
-    const auto guess = read_guess(row.answer, question, scenario);
-    UserText answer =
-        guess ? with_display_names(words_of(*guess, question, scenario), scenario.words) : both(row.answer);
-    // "2 s" and "2000ms" are one answer.
-    if (const auto number = item.answer.value ? number_in(row.answer, *item.answer.value) : std::nullopt)
-      answer = quantity_words({item.answer.value->unit, *number});
-    count(result, row, answer, guess ? is_right(question, item.answer, *guess) : row.is_right);
-    return true;
-  });
-  return result;
+  const auto guess = guess_in(row.given, question, scenario);
+  if (!guess) return count(into, row, row.given.answer, row.given.is_right);
+  UserText answer = with_display_names(words_of(*guess, question, scenario), scenario.words);
+  // "2 s" and "2000ms" are one answer.
+  if (const auto number =
+          item.answer.value ? number_in(row.given.answer.en, *item.answer.value) : std::nullopt)
+    answer = quantity_words({item.answer.value->unit, *number});
+  count(into, row, answer, is_right(question, item.answer, *guess));
 }
 
-void add_run(const Run& run, const UserText& heading, std::vector<SavedAnswer>& rows,
-             std::vector<Tally>& tallies, Problems& notes) {
+/// Counts the rows that answer a question of this run, and removes them. `tallies` has one for each question.
+void take_rows(const Quiz& quiz, RunRows& rows, std::vector<Tally>& tallies) {
+  Answers answers;
+  for (const SavedAnswer& row : rows) answers.push_back(row.given);
+  const auto questions = find_questions(answers, quiz);
+  RunRows left;
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    const bool is_of_run = rows[i].given.run ? rows[i].given.run == quiz.fingerprint : !rows[i].is_earlier;
+    if (const auto question = questions[i]; question && is_of_run)
+      count_against(quiz.items[*question], quiz.blueprint->scenario, rows[i], tallies[*question]);
+    else left.push_back(std::move(rows[i]));
+  }
+  rows = std::move(left);
+}
+
+void add_run(const Run& run, const UserText& heading, std::vector<RunRows>& rows, std::vector<Tally>& tallies,
+             Problems& notes) {
   std::shared_ptr<const Blueprint> blueprint;
   try {
     blueprint = prepare(run);
@@ -95,26 +106,34 @@ void add_run(const Run& run, const UserText& heading, std::vector<SavedAnswer>& 
     notes.add(error.problems());
     return;
   }
-  const auto is_of_scenario = [&](const SavedAnswer& row) {
-    return row.scenario == blueprint->scenario.name;
-  };
+  const Scenario& scenario = blueprint->scenario;
+  const auto is_of_scenario = [&](const RunRows& of_run) { return of_run.front().scenario == scenario.name; };
   if (std::none_of(rows.begin(), rows.end(), is_of_scenario)) return;
   const Quiz quiz = quiz_of(blueprint);
-  for (const Quiz::Item& item : quiz.items) {
-    Tally one = take_rows(quiz, item, rows);
-    one.heading = heading;
+  std::vector<Tally> own;
+  own.reserve(quiz.items.size());
+  for (const Quiz::Item& item : quiz.items)
+    own.push_back({.heading = heading,
+                   .question = with_display_names(item.bookmark.question->text, scenario.words),
+                   .truth = with_display_names(item.answer.right, scenario.words)});
+  for (RunRows& of_run : rows)
+    if (is_of_scenario(of_run)) take_rows(quiz, of_run, own);
+  std::erase_if(rows, [](const RunRows& of_run) { return of_run.empty(); });
+  for (Tally& one : own)
     if (one.answered() + one.blank + one.late > 0) tallies.push_back(std::move(one));
-  }
 }
 
-void add_foreign(const std::vector<SavedAnswer>& rows, std::vector<Tally>& tallies) {
-  std::map<std::tuple<std::string, std::optional<std::uint64_t>, std::string>, Tally> found;
-  for (const SavedAnswer& row : rows) {
-    const Tally empty{.heading = both(row.scenario), .question = both(row.question), .is_foreign = true};
-    Tally& into = found.try_emplace({row.scenario, row.fingerprint, row.question}, empty).first->second;
-    if (into.truth.empty()) into.truth = both(row.right_answer);
-    count(into, row, both(row.answer), row.is_right);
-  }
+void add_foreign(const std::vector<RunRows>& rows, std::vector<Tally>& tallies) {
+  std::map<std::tuple<std::string, std::optional<std::uint64_t>, Duration, std::string>, Tally> found;
+  for (const RunRows& of_run : rows)
+    for (const SavedAnswer& row : of_run) {
+      const GivenAnswer& given = row.given;
+      const Tally empty{.heading = both(row.scenario), .question = given.question, .is_foreign = true};
+      Tally& into =
+          found.try_emplace({row.scenario, given.run, given.at, given.question.en}, empty).first->second;
+      if (into.truth.empty()) into.truth = given.right_answer;
+      count(into, row, given.answer, given.is_right);
+    }
   for (auto& [key, one] : found) tallies.push_back(std::move(one));
 }
 
@@ -133,7 +152,7 @@ std::size_t Tally::right() const {
 }
 
 std::vector<Tally> tally(const Course& course, const std::vector<std::string>& files, Problems& notes) {
-  std::vector<SavedAnswer> rows = counting_rows(files, notes);
+  std::vector<RunRows> rows = counting_rows(files, notes);
   std::vector<Tally> tallies;
   // Lessons first: one lesson's run may be a further run of another.
   std::vector<std::vector<Tally>> by_lesson(course.lessons.size());

@@ -38,6 +38,9 @@ inline constexpr Text save_all_answers{"Save the answers of all lessons",
 inline constexpr Text ask_name{"Your name, for the file:", "Su nombre, para el archivo:"};
 inline constexpr Text answers_file{"answers", "respuestas"};
 inline constexpr Text answers_saved{"Your answers are in {0}.", "Sus respuestas están en {0}."};
+inline constexpr Text answers_stay{
+    "You have finished this lesson. Your answers stay until you finish it with new ones.",
+    "Ya ha terminado esta lección. Sus respuestas se conservan hasta que la termine con otras nuevas."};
 inline constexpr Text running{"Running…", "Ejecutando…"};
 inline constexpr Text start_over{"Start over…", "Empezar de nuevo…"};
 inline constexpr Text ask_start_over{"Delete your progress and your answers in this course?",
@@ -45,13 +48,15 @@ inline constexpr Text ask_start_over{"Delete your progress and your answers in t
 
 }  // namespace netsplit::course::words
 
-/// The eight columns of a table of answers, and the words of the column "verdict".
+/// The columns of a table of answers, and the words of the column "verdict".
 namespace netsplit::course::answer_words {
 inline constexpr Text who{"name", "nombre"}, scenario{"scenario", "escenario"},
     asked_at{"asked at", "instante"}, question{"question", "pregunta"}, answer{"answer", "respuesta"},
     verdict{"verdict", "veredicto"}, right_answer{"right answer", "respuesta correcta"},
-    run{"run", "ejecución"};
+    run{"run", "ejecución"}, question_id{"question id", "id de la pregunta"},
+    option_id{"option id", "id de la opción"};
 inline constexpr Text right{"right", "correcta"}, wrong{"wrong", "incorrecta"},
     unanswered{"not answered", "sin responder"},
+    earlier{"answer given for an earlier version", "respuesta dada para una versión anterior"},
     afterwards{"answered after the run showed the result", "respondida después de ver el resultado"};
 }  // namespace netsplit::course::answer_words

@@ -36,6 +36,11 @@ inline constexpr std::array kBookmark = {
     KeyInfo{"points",
             KeyKind::count,
             {"points for the question; default: 1", "puntos que vale la pregunta; por defecto: 1"}},
+    KeyInfo{
+        "id",
+        KeyKind::text,
+        {"identifies the question in stored answers; default: derived from its claims",
+         "identifica la pregunta en las respuestas guardadas; por defecto, se deriva de sus afirmaciones"}},
 };
 
 inline constexpr std::array kTable = {
@@ -58,6 +63,10 @@ inline constexpr std::array kOption = {
             KeyKind::option_claim,
             {"the option is right if this claim holds", "la opción es correcta si se cumple esta afirmación"},
             true},
+    KeyInfo{"id",
+            KeyKind::text,
+            {"identifies the option in stored answers; default: derived from its claim",
+             "identifica la opción en las respuestas guardadas; por defecto, se deriva de su afirmación"}},
 };
 
 inline constexpr std::array kOptionClaim = {

@@ -2,6 +2,7 @@
 // What a bookmark may ask of whoever watches, and the claims by which a run finds the right answer.
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 #include <variant>
 #include <vector>
@@ -13,6 +14,18 @@
 
 namespace netsplit {
 
+/// Identifies a question or an option in stored answers.
+struct QuestionId {
+  /// The key `id`. May be empty.
+  std::string written{};
+  /// A hash of the claims, so it does not depend on wording or order.
+  std::string derived{};
+
+  const std::string& text() const { return written.empty() ? derived : written; }
+  /// Also accepts answers from before the key was added.
+  bool matches(std::string_view id) const { return !id.empty() && (id == written || id == derived); }
+};
+
 struct Question {
   /// An answer to choose. The right one is the only one whose claim holds at its time.
   struct Option {
@@ -20,6 +33,7 @@ struct Question {
     /// From the beginning of the run.
     Duration at{0};
     ExpectationSpec::Source that;
+    QuestionId id{};
   };
   /// The value of a metric at the end of the run.
   struct Number {
@@ -35,6 +49,7 @@ struct Question {
   UserText text;
   std::variant<std::vector<Option>, Number, Node> answer;
   std::int64_t points = 1;
+  QuestionId id{};
 };
 
 /// What stands before the flag in the claim that finds a node.

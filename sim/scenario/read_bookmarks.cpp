@@ -3,6 +3,7 @@
 
 #include "sim/scenario/parts.hpp"
 
+#include "sim/base/fingerprint.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
@@ -11,6 +12,8 @@
 #include "sim/scenario/sentences.hpp"
 
 #include <algorithm>
+#include <map>
+#include <set>
 
 namespace netsplit {
 namespace {
@@ -39,12 +42,49 @@ constexpr Text kNodeIsNoFlagHint{"write only the name of a field that is, such a
                                  "escriba solo el nombre de un campo que lo sea, como \"up\""};
 constexpr Text kOnlyAtEndHint{"check it at the end of the run: \"at\": \"{}\"",
                               "compruébelo al final de la ejecución: \"at\": \"{}\""};
+constexpr Text kIdTwice{"the id {} is used twice", "el id {} se usa dos veces"};
+constexpr Text kIdTwiceHint{"give each its own \"id\"", "use un \"id\" distinto en cada caso"};
 
 constexpr std::string_view kAnswers[] = {"options", "number", "node"};
-constexpr std::string_view kOfQuestions[] = {"options", "number", "within", "node", "points"};
+constexpr std::string_view kOfQuestions[] = {"options", "number", "within", "node", "points", "id"};
 constexpr std::int64_t kMostQuestionPoints = 1'000'000;
 
 using Source = ExpectationSpec::Source;
+
+/// Stored answers contain these ids, so the hash must never change. The letter keeps a spreadsheet from
+/// reading an id as a number.
+std::string hashed_id(char letter, std::string content) {
+  std::erase(content, ' ');
+  return fmt::format("{}-{:08x}", letter, static_cast<std::uint32_t>(hash_name(content)));
+}
+
+/// The part of a question that decides its answer.
+std::string question_content(const Question& question, Duration asked) {
+  if (const auto* number = std::get_if<Question::Number>(&question.answer)) return number->metric.text;
+  if (const auto* node = std::get_if<Question::Node>(&question.answer))
+    return fmt::format("{}@{}", node->flag.text, asked.count());
+  std::set<std::string> options;
+  for (const Question::Option& option : std::get<std::vector<Question::Option>>(question.answer))
+    options.insert(option.id.derived);
+  std::string content;
+  for (const std::string& option : options) content += option;
+  return content;
+}
+
+/// Questions with the same content differ by their time, and then by their order.
+void derive_question_ids(std::vector<Bookmark>& bookmarks) {
+  std::map<std::string, int> uses, uses_at_time;
+  for (Bookmark& bookmark : bookmarks)
+    if (auto& question = bookmark.question) {
+      question->id.derived = hashed_id('q', question_content(*question, bookmark.at));
+      ++uses[question->id.derived];
+    }
+  for (Bookmark& bookmark : bookmarks)
+    if (auto& question = bookmark.question; question && uses[question->id.derived] > 1) {
+      const std::string timed = fmt::format("{}@{}", question->id.derived, bookmark.at.count());
+      question->id.derived = hashed_id('q', fmt::format("{}#{}", timed, ++uses_at_time[timed]));
+    }
+}
 
 class BookmarksReader {
  public:
@@ -75,8 +115,18 @@ class BookmarksReader {
     return time;
   }
 
+  std::string written_id(const ObjectReader& object, std::set<std::string>& taken) {
+    const auto spot = object.find("id");
+    if (!spot) return {};
+    std::string id = reading_.read_text(*spot).value_or("");
+    if (!id.empty() && !taken.insert(id).second)
+      reading_.error(*spot, say(kIdTwice, shown(id)), say(kIdTwiceHint));
+    return id;
+  }
+
   Question question(const ObjectReader& object) {
     Question question;
+    question.id.written = written_id(object, question_ids_);
     question.text = reading_.read_user_text(*object.find("ask"));
     if (const auto points = object.find("points"))
       question.points = reading_.read_whole(*points, 0, kMostQuestionPoints).value_or(1);
@@ -110,13 +160,21 @@ class BookmarksReader {
     std::vector<Question::Option> options;
     if (!spot->is_array()) return reading_.wrong_kind(spot, kKindOfOptions), options;
     if (spot->items().size() < 2) reading_.error(spot, say(kTooFewOptions), say(kTooFewOptionsHint));
-    for (std::size_t i = 0; i < spot->items().size(); ++i) options.push_back(option(Spot(spot, i)));
+    std::set<std::string> ids;
+    std::map<std::string, int> uses;
+    for (std::size_t i = 0; i < spot->items().size(); ++i) {
+      Question::Option& read = options.emplace_back(option(Spot(spot, i), ids));
+      const std::string id = hashed_id('o', fmt::format("{}@{}", read.that.text, read.at.count()));
+      // Several wrong options may share a claim that is never true.
+      read.id.derived = ++uses[id] == 1 ? id : fmt::format("{}-{}", id, uses[id]);
+    }
     return options;
   }
 
-  Question::Option option(const Spot& spot) {
+  Question::Option option(const Spot& spot, std::set<std::string>& ids) {
     Question::Option option;
     const ObjectReader object(reading_, spot, keys_of("option"));
+    option.id.written = written_id(object, ids);
     if (const auto says = object.find("says")) option.says = reading_.read_user_text(*says);
     const auto claim = object.find("if");
     if (!claim) return option;
@@ -202,6 +260,7 @@ class BookmarksReader {
 
   Reading& reading_;
   bool as_written_;
+  std::set<std::string> question_ids_;
   std::shared_ptr<const Vocabulary> vocabulary_;
 };
 
@@ -212,6 +271,7 @@ void read_bookmarks(Reading& reading, const Spot& bookmarks, bool as_written) {
   BookmarksReader reader(reading, as_written);
   for (std::size_t i = 0; i < bookmarks->items().size(); ++i)
     reading.scenario.bookmarks.push_back(reader.read(Spot(bookmarks, i)));
+  derive_question_ids(reading.scenario.bookmarks);
 }
 
 }  // namespace netsplit

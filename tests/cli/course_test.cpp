@@ -32,7 +32,7 @@ TEST_CASE("--predict asks each question before it shows what follows, and then p
   CHECK(ended.out.find("no message passes") < ended.out.find("Question 1 of 2"));
   CHECK(ended.out.find("Question 2 of 2") < ended.out.find(" suspects "));
   CHECK(has(ended.out, "Type the number or letter"));
-  CHECK(has(ended.out, "Type a number or a time"));
+  CHECK(has(ended.out, "Type one number"));
   CHECK(has(unwrapped(ended.out), "You said: no The answer: yes"));
   CHECK(ended.out.find("1 of 2 right") < ended.out.find("Result:"));
   CHECK(has(ended.out, "Result:"));

@@ -3,6 +3,7 @@
 #include <chrono>
 
 #include "sim/course/quiz.hpp"
+#include "tests/course/typed_answers.hpp"
 #include "tests/support/catch.hpp"
 
 using namespace netsplit;
@@ -57,5 +58,14 @@ TEST_CASE("a point or a comma before three digits of a count separates thousands
   for (const char* typed : {"1.000", "1,000", "1 000"}) {
     CHECK(is_right(question, answer_of(Value::count(1000)), std::string(typed)) == true);
     CHECK(is_right(question, answer_of(Value::count(1)), std::string(typed)) == false);
+  }
+}
+
+TEST_CASE("each answer of the table of typed answers gets its verdict") {
+  for (const tests::TypedAnswer& row : tests::typed_answers()) {
+    INFO(row.typed);
+    const auto verdict =
+        is_right(of_number(0), answer_of(Value::quantity(row.truth.unit, row.truth.value)), row.typed);
+    CHECK(row.verdict == (!verdict ? "refused" : *verdict ? "right" : "wrong"));
   }
 }

@@ -18,10 +18,13 @@ struct Class {
 
   std::string table(const std::string& who, const std::string& first, const std::string& second,
                     Language language = Language::english) const {
-    course::Guesses guesses;
-    if (!first.empty()) guesses[course::key_of(quiz.items[0].bookmark)] = first;
-    if (!second.empty()) guesses[course::key_of(quiz.items[1].bookmark)] = second;
-    return course::answer_table(who, quiz, guesses, language);
+    course::Answers answers;
+    for (const course::Quiz::Item& item : quiz.items)
+      answers.push_back(
+          course::given_answer(quiz, item,
+                               course::read_guess(answers.empty() ? first : second, *item.bookmark.question,
+                                                  quiz.blueprint->scenario)));
+    return course::answer_table(who, quiz, answers, language);
   }
   void hand_in(const std::string& name, const std::string& text) {
     files.push_back(written.folder.file(name, text));

@@ -1,23 +1,24 @@
 // What was answered, as a table to hand in.
 
 /// What the run has not shown yet is not told by the file either.
-function verdictInFile({ stop, guess, run: of, wasShown }) {
+function verdictInFile({ stop, guess, run: of, wasShown, isEarlier }) {
   const { right, shown } = stop.question;
   const known = right && (revealed.has(stop.place) || (seenUntil.get(of) ?? -1) >= shown);
-  const is = known ? isRight(stop, guess) : undefined;
-  if (is === undefined) return ["", ""];
-  return [text(is ? "isRight" : "isWrong") + (wasShown ? " (" + text("afterwards") + ")" : ""), pick(right)];
+  const is = known ? isRight(stop, guess) : undefined, earlier = isEarlier ? text("earlierVersion") : "";
+  if (is === undefined) return [earlier, ""];
+  const remarks = [wasShown && text("afterwards"), earlier].filter(Boolean).map((remark) => " (" + remark + ")");
+  return [text(is ? "isRight" : "isWrong") + remarks.join(""), pick(right)];
 }
 
 /** For offerAnswers(). In a course every row names its run, because one file can have several runs of a scenario. */
 function answersTable() {
-  const rows = firstRun.stops.filter((stop) => stop.question).map((stop) => {
-    const answer = given.get(stop.place), begin = [firstRun.scenario, shortTime(stop.at), pick(stop.question.asks)];
-    return answer ? [...begin, wordsOf(answer.stop, answer.guess), ...verdictInFile(answer), answer.run]
-      : [...begin, "", text(revealed.has(stop.place) ? "lookedUp" : "unanswered"), "", course ? firstRun.fingerprint : ""];
-  });
-  const head = ["who", "scenario", "askedAt", "questionWord", "yourAnswer", "verdict", "rightAnswer", "run"].map((name) => text(name));
-  return { head, rows };
+  const begin = (stop) => [firstRun.scenario, shortTime(stop.at), pick(stop.question.asks)];
+  const answered = (answer) => [...begin(answer.stop), wordsOf(answer.stop, answer.guess), ...verdictInFile(answer), answer.run,
+    questionIdOf(answer.stop), optionIdOf(answer)];
+  const rows = firstRun.stops.filter((stop) => stop.question).map((stop) => (given.has(stop.place) ? answered(given.get(stop.place))
+    : [...begin(stop), "", text(revealed.has(stop.place) ? "lookedUp" : "unanswered"), "", course ? firstRun.fingerprint : "", questionIdOf(stop), ""]));
+  const head = ["who", "scenario", "askedAt", "questionWord", "yourAnswer", "verdict", "rightAnswer", "run", "questionId", "optionId"];
+  return { head: head.map((name) => text(name)), rows: [...rows, ...[...withoutQuestion.values()].map(answered)] };
 }
 
 function saveAnswers() {
@@ -33,7 +34,7 @@ const firstRun = run;
 function keepAnswers() {
   if (course) return keepWork();
   try {
-    sessionStorage.setItem(answersKey(), JSON.stringify([...given.values()]));
+    sessionStorage.setItem(answersKey(), JSON.stringify(allAnswers()));
   } catch {
     // It keeps nothing for pages from a disk, or for nobody.
   }
@@ -41,10 +42,7 @@ function keepAnswers() {
 
 function recallAnswers() {
   try {
-    for (const answer of JSON.parse(sessionStorage.getItem(answersKey()) || "[]")) {
-      given.set(answer.stop.place, answer);
-      guesses.set(answer.stop.place, answer.guess);
-    }
+    takeAnswers(JSON.parse(sessionStorage.getItem(answersKey()) || "[]"), firstRun.fingerprint);
   } catch {
     // The same.
   }

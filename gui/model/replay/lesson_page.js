@@ -43,31 +43,33 @@ function keepWork() {
   keeping.timer = 0;
   // The student has started over in another tab.
   if (keeping.round !== progress.now.round) return;
+  // Another tab may have stored answers meanwhile.
+  recallWork();
   progress.keep(workKey(), {
     run: firstRun.fingerprint, t: state.t, nth: state.nth, results: areResultsOpen(),
-    given: [...given.values()], revealed: [...revealed], seen: [...seenUntil],
+    given: allAnswers(), seen: [...seenUntil],
+    revealed: firstRun.stops.filter((stop) => stop.question && revealed.has(stop.place)).map(questionIdOf),
     // For the start page, which saves the answers of all lessons.
-    table: given.size > 0 && answersTable(),
+    table: allAnswers().length > 0 && answersTable(),
   });
 }
 
 /**
- * Drops what belongs to another run or another question: the teacher may have changed the lesson.
- * @returns {any} what was kept; null if there is nothing
+ * Adds the stored answers to those of the page.
+ * @returns {any} what was kept; null if there is nothing, or if the teacher has changed the run
  */
 function recallWork() {
   const work = progress.recall(workKey());
-  if (!work || work.run !== firstRun.fingerprint) return null;
-  const wording = ({ question }) => JSON.stringify(question && [question.asks[0], question.offers.map(([english]) => english)]);
+  if (!work) return null;
   try {
-    for (const answer of work.given) {
-      if (wording(answer.stop) !== wording(firstRun.stops[answer.stop.place] || {})) continue;
-      given.set(answer.stop.place, answer);
-      guesses.set(answer.stop.place, answer.guess);
-    }
-    for (const place of work.revealed) revealed.add(place);
-    for (const [of, t] of work.seen) seenUntil.set(of, t);
+    takeAnswers(work.given, work.run);
+    for (const [of, t] of work.seen) seenUntil.set(of, Math.max(t, seenUntil.get(of) ?? t));
+    if (work.run !== firstRun.fingerprint) return null;
+    // Version 0.1.0 stored places instead of ids.
+    for (const { place, question } of firstRun.stops)
+      if (question && [place, ...question.id].some((id) => work.revealed.includes(id))) revealed.add(place);
   } catch {
+    progress.setAside("work " + workKey());
     return null;
   }
   return work;

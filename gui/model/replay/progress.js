@@ -4,7 +4,7 @@
 /**
  * @typedef {object} Standing
  * @property {number} round When the student last started over; 0 before that. Unit: milliseconds since 1970.
- * @property {string[]} done Names of lessons.
+ * @property {string[]} done Ids of lessons.
  * @property {string} at The lesson that the student worked on last.
  * @property {number} question The next question of that lesson, from 0; -1 if there is none.
  * @property {number} when When `at` and `question` were set.
@@ -33,7 +33,20 @@ class Progress {
     try {
       return JSON.parse(localStorage.getItem(this.prefix + key));
     } catch {
+      this.setAside(key);
       return null;
+    }
+  }
+
+  /**
+   * Keeps a copy of a damaged entry, which the next write replaces.
+   * @param {string} key
+   */
+  setAside(key) {
+    try {
+      localStorage.setItem(this.prefix + "damaged " + key, localStorage.getItem(this.prefix + key));
+    } catch {
+      // The browser refuses storage.
     }
   }
 

@@ -43,7 +43,7 @@ function answer(guess) {
   guesses.set(asked.place, guess);
   const { shown } = asked.question;
   const wasShown = revealed.has(asked.place) || (shown > asked.at && seenUntil.get(run.fingerprint) >= shown);
-  given.set(asked.place, { stop: asked, guess, run: run.fingerprint, wasShown });
+  given.set(asked.place, { stop: asked, guess, run: run.fingerprint, wasShown, page: firstRun.fingerprint, when: Date.now() });
   keepAnswers();
   draw();
 }

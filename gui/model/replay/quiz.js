@@ -9,27 +9,40 @@ const given = new Map();
 /// By run, how far it was seen.
 const seenUntil = new Map();
 
-/// "12", "3,5 %", "2 min 30 s", "1:30" in the unit that the run counts in; null if it is no number.
-function readNumber(typed, { bare, units }) {
-  const factor = (unit) => (Object.hasOwn(units, unit) ? units[unit] : NaN);
-  const words = typed.replace(/\s/g, " ").trim().replace(/,/g, ".").replace(/(\d) (?=\d{3}(\D|$))/g, "$1");
-  if (/^\d+(:\d+){1,2}(\.\d+)?$/.test(words))
-    return Math.round(words.split(":").reduce((sum, part) => sum * 60 + Number(part), 0) * factor("s"));
-  const pieces = [...words.matchAll(/(-?\d+(?:\.\d+)?) ?([^\d .-]*) */g)];
-  const isWhole = pieces.length > 0 && pieces.map(([piece]) => piece).join("") === words;
-  // Only times have several units.
-  if (!isWhole || (pieces.length > 1 && !Object.hasOwn(units, "min"))) return NaN;
-  return Math.round(pieces.reduce((sum, [, number, unit]) => {
-    const alone = !unit && pieces.length === 1;
-    return sum + Number(number) * (alone ? (bare ? factor(bare) : 1) : factor(unit));
-  }, 0));
+/**
+ * Reads "1 200", "3,5 %", "2 min 30 s" or "1:30", with the grammar of sim/story/typed_answer.cpp.
+ * @param {string} typed without a sign
+ * @param {string} mark the decimal mark
+ * @param {Map<string, number>} units
+ * @returns {number} in the base unit; NaN if the text is not one number
+ */
+function readNumber(typed, mark, units) {
+  const group = mark === "." ? "[, ']" : "[. ']";
+  const number = `(?:(?:[1-9]\\d{0,2}(?:${group}\\d{3}(?!\\d))+|\\d+)(?:[${mark}]\\d*)?|[${mark}]\\d+)(?:e[+-]?\\d\\d?)?`;
+  const valueOf = (/** @type {string} */ digits) => Number(digits.replace(new RegExp(group, "g"), "").replace(",", "."));
+  const clock = typed.match(`^(?:(\\d+):)?(\\d+):(${number})$`);
+  if (clock) return ((Number(clock[1] || 0) * 60 + Number(clock[2])) * 60 + valueOf(clock[3])) * units.get("s");
+  const pieces = [...typed.matchAll(new RegExp(`(${number})(\\D*)`, "gy"))];
+  const words = pieces.map((piece) => piece[2].trim()), factors = words.map((word) => units.get(word));
+  // Only a time has several pieces, and their units get smaller.
+  const isTime = units.has("min") && words.every((word, i) => word && (i === 0 || factors[i] < factors[i - 1]));
+  if (!pieces.length || (pieces.length > 1 && !isTime)) return NaN;
+  return pieces.reduce((sum, piece, i) => sum + valueOf(piece[1]) * factors[i], 0);
 }
 
-/// "6.200" is six thousand in Spain and about six in England. Either may be right, but a count has no decimals.
-function readingsOf(guess, question) {
-  const grouped = guess.replace(/(\d)[.,](?=\d{3}(?!\d))/g, "$1"), isCount = !Object.keys(question.units).length;
-  const readings = (isCount ? [grouped] : [guess, grouped]).map((typed) => readNumber(typed, question));
-  return readings.filter((value) => !Number.isNaN(value));
+/**
+ * "6.200" is six thousand in Spain and about six in England. Either may be right, but a count has no decimals.
+ * @param {string} guess
+ * @param {{units?: Record<string, number>, bare?: string}} question version 0.1.0 stored `bare`, and units with capitals
+ * @returns {number[]}
+ */
+function readingsOf(guess, { units: written = {}, bare = "" }) {
+  const units = new Map(Object.entries({ "": written[bare] || 1, ...written }).map(([word, factor]) => [word.toLowerCase(), factor]));
+  const plain = guess.replace(/[A-Z]/g, (letter) => letter.toLowerCase()).replace(/[\t\u00a0\u2009\u202f]/g, " ")
+    .replace(/\u2019/g, "'").replace(/\u2212/g, "-").trim();
+  const unsigned = plain.replace(units.has("$") ? /^[+-]?(\$ *)?/ : /^[+-]?/, "");
+  const sizes = [".", ","].map((mark) => Math.round(readNumber(unsigned, mark, units))).filter((size) => size < 9e18).sort((a, b) => a - b);
+  return [...new Set(sizes)].slice(units.size === 1 ? -1 : 0).map((size) => (plain.startsWith("-") ? -size : size));
 }
 
 /// Nothing if it is no answer to what is asked.

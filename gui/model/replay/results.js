@@ -37,8 +37,8 @@ function answerLine(label, words, share) {
 }
 
 /** An answer counts against the run in which it was given: that can have another seed or variant. */
-function resultCard(stop) {
-  const answer = given.get(stop.place), { question } = answer ? answer.stop : stop;
+function resultCard(stop, answer) {
+  const { question } = answer ? answer.stop : stop;
   const is = answer && question.right ? isRight(answer.stop, answer.guess) : undefined;
   const numbers = is === undefined ? null : numbersOf(answer);
   const scale = numbers && numbers.typed >= 0 && numbers.truth >= 0 && (Math.max(numbers.typed, numbers.truth) || 1);
@@ -53,7 +53,8 @@ function resultCard(stop) {
     lines[0].append(made("dd", is ? "mark good" : "mark bad", (is ? "✔ " : "✘ ") + courseText(verdict)));
   }
   const late = is !== undefined && answer.wasShown && made("small", "", text("afterwards"));
-  return resultPart("li", "card", [made("h3", "", pick(question.asks)), resultPart("dl", "", lines), late]);
+  const earlier = answer && answer.isEarlier && made("small", "", text("earlierVersion"));
+  return resultPart("li", "card", [made("h3", "", pick(question.asks)), resultPart("dl", "", lines), late, earlier]);
 }
 
 /** @type {(name: string, className: string, children: (Node | string | false)[]) => HTMLElement} */
@@ -63,7 +64,9 @@ function answersPart() {
   const questions = firstRun.stops.filter((stop) => stop.question);
   const right = [...given.values()].filter(({ stop, guess }) => stop.question.right && isRight(stop, guess)).length;
   const title = given.size ? courseText("score", right, questions.length) : courseText("results");
-  return questions.length > 0 && resultPart("section", "", [made("h2", "", title), resultPart("ol", "", questions.map(resultCard))]);
+  const cards = [...questions.map((stop) => resultCard(stop, given.get(stop.place))),
+    ...[...withoutQuestion.values()].map((answer) => resultCard(answer.stop, answer))];
+  return cards.length > 0 && resultPart("section", "", [made("h2", "", title), resultPart("ol", "", cards)]);
 }
 
 function claimsPart() {

@@ -91,7 +91,10 @@ function answerTables() {
 function saveAllAnswers() {
   const who = prompt(text("yourName"), ""), tables = answerTables();
   if (who === null || !tables.length) return;
-  offerAnswers(course.name + " " + text("answersFile"), who, { head: tables[0].head, rows: tables.flatMap(({ rows }) => rows) });
+  // The tables of version 0.1.0 lack the last columns.
+  const [head] = tables.map((table) => table.head).sort((a, b) => b.length - a.length);
+  const rows = tables.flatMap((table) => table.rows).map((row) => head.slice(1).map((_, i) => row[i] ?? ""));
+  offerAnswers(course.name + " " + text("answersFile"), who, { head, rows });
 }
 
 function wayView() {

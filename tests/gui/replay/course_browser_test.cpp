@@ -3,8 +3,10 @@
 #include <string>
 
 #include "gui/model/syllabus.hpp"
+#include "sim/story/typed_answer.hpp"
 #include "sim/trace/output_file.hpp"
 #include "tests/cli/small_course.hpp"
+#include "tests/course/typed_answers.hpp"
 #include "tests/gui/replay/page.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/waiting.hpp"
@@ -53,6 +55,26 @@ bool shows(const std::string& selector, const std::string& words) {
 }
 
 void page_down() { browser().type("body", kPageDown); }
+
+/// Presses a button that saves answers, and returns the file.
+std::string saved_by(const std::string& button) {
+  browser().script(
+      "window.prompt = () => 'Ana';"
+      "URL.createObjectURL = (file) => { file.text().then((all) => { window.saved = all; }); return '#'; };"
+      "HTMLAnchorElement.prototype.click = () => {}; return ''");
+  browser().click(button);
+  std::string saved;
+  wait_until([&] { return !(saved = browser().script("return window.saved ?? ''")).empty(); });
+  return saved;
+}
+
+/// Opens the results of the lesson, and saves its answers.
+std::string answers_of(const Site& site, const std::string& lesson) {
+  site.open();
+  browser().script("location.href = '" + lesson + ".html#open=results&lang=en'; return ''");
+  REQUIRE(shows("#save-answers", "Save"));
+  return saved_by("#save-answers");
+}
 
 void check_quiet() {
   CHECK(browser().console().empty());
@@ -134,14 +156,7 @@ TEST_CASE("a course keeps the place and the answers until the student starts ove
   CHECK(has(seen(".place"), "1 of 2 lessons done"));
   CHECK(has(seen("[aria-current]"), "Patience"));
 
-  browser().script(
-      "window.prompt = () => 'Ana';"
-      "URL.createObjectURL = (file) => { file.text().then((all) => { window.saved = all; }); return '#'; };"
-      "HTMLAnchorElement.prototype.click = () => {}; return ''");
-  browser().click("#save-all");
-  CHECK(wait_until([] {
-    return has(browser().script("return window.saved ?? ''"), R"("Will b suspect a?","no","wrong")");
-  }));
+  CHECK(has(saved_by("#save-all"), R"("Will b suspect a?","no","wrong")"));
 
   browser().script("window.confirm = () => true; return ''");
   browser().click("#start-over");
@@ -206,5 +221,56 @@ TEST_CASE("a lesson's page shows its picture in the introduction, and its summar
   CHECK(is_drawn());
   page_down();
   CHECK(shows("h1", "2 second"));
+  check_quiet();
+}
+
+TEST_CASE("a page gives each answer of the table of typed answers its verdict") {
+  const std::string script = text_of(source_dir() + "/gui/model/replay/quiz.js");
+  browser().open("about:blank");
+  for (const TypedAnswer& row : typed_answers()) {
+    Json question{{"least", row.truth.value}, {"most", row.truth.value}};
+    for (const auto& [word, factor] : answer_units(row.truth.unit)) question["units"].add(word, factor);
+    INFO(row.typed);
+    CHECK(browser().script(script + "const is = isRight({question: " + to_json_text(question) + "}, " +
+                           json_quoted(row.typed) +
+                           "); return is === undefined ? 'refused' : is ? 'right' : 'wrong'") == row.verdict);
+  }
+}
+
+TEST_CASE("a page keeps an answer when its question is reworded, its run changes, or it is removed") {
+  const auto with = [](const std::string& set) {
+    return R"({"lessons": [{"name": "cut", "scenario": "small", "set": {)" + set + "}}]}";
+  };
+  const Site first("edited", with(""));
+  first.open("#lesson=cut");
+  browser().click("#onward");
+  REQUIRE(shows("#title", "1 cut"));
+  page_down();
+  REQUIRE(shows("#asks", "suspect"));
+  browser().click(".offer:nth-child(1)");
+  CHECK(has(answers_of(first, "cut"), R"("Will b suspect a?","yes","right")"));
+  CHECK(has(answers_of(Site("edited", with(R"("timeout": "15s")")), "cut"),
+            R"x("yes","right (answer given for an earlier version)")x"));
+  CHECK(has(answers_of(Site("edited", with(R"("/bookmarks/0": {"at": "11s"})")), "cut"),
+            R"("Will b suspect a?","yes","right ()"));
+  const std::string reworded = R"x("/bookmarks/0": {"at": "13s", "ask": "And b?", "options": [
+      {"says": "trusts", "if": {"at": "19s", "that": "count(suspect by b) == 0"}},
+      {"says": "suspects", "if": {"at": "19s", "that": "count(suspect by b) == 1"}}]})x";
+  CHECK(has(answers_of(Site("edited", with(reworded)), "cut"), R"("And b?","suspects","right")"));
+  check_quiet();
+}
+
+TEST_CASE("the browser storage of commit c2ec83e1 opens whole, also after a question was reworded") {
+  const std::string then = source_dir() + "/tests/compat/c2ec83e1/";
+  const Site site("Panadería 2027",
+                  R"({"lessons": [{"set": {"/bookmarks/1/ask": "How many are served?"}, "scenario": )" +
+                      json_quoted(then + "course/bakery.json") + "}]}");
+  site.open();
+  browser().script("Object.assign(localStorage, " + text_of(then + "browser-storage.json") + "); return ''");
+  const std::string saved = answers_of(site, "bakery");
+  INFO(saved);
+  for (const char* row :
+       {R"(upgrade?","none","wrong")", R"("How many are served?","1.150","right")", R"(end?","0,8","right")"})
+    CHECK(has(saved, row));
   check_quiet();
 }

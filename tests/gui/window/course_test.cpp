@@ -252,3 +252,29 @@ TEST_CASE("a lesson shows its picture in the introduction, and its summary befor
   c.page_down();
   CHECK(c.says(QStringLiteral("2 second")));
 }
+
+TEST_CASE("paging through a finished lesson keeps its answers, with their run") {
+  OpenCourse c;
+  const Student& student = *c.window.findChild<Student*>();
+  const course::Lesson& lesson = student.course()->lessons[0];
+  for (const bool answers : {true, false}) {
+    c.window.course_view().show_page(CourseView::Page::introduction, &lesson);
+    c.press(QStringLiteral("Start"));
+    c.page_down();
+    if (answers) c.press(QStringLiteral("no"));
+    for (int i = 0; i < 5 && c.window.shows_lesson(); ++i) c.page_down();
+    const course::Answers stored = student.progress().answers_in(lesson);
+    REQUIRE(stored.size() == 1);
+    CHECK(stored[0].answer.en == "no");
+    CHECK(stored[0].is_right == false);
+    CHECK(stored[0].run == course::quiz_of(course::prepare(lesson.run)).fingerprint);
+  }
+}
+
+TEST_CASE("an ampersand in an option is no shortcut") {
+  OpenCourse c(R"({"lessons": [{"scenario": "small", "set": {"/bookmarks/0/options/0/says": "only R&D"}}]})");
+  for (int i = 0; i < 3; ++i) c.page_down();
+  const auto* option = c.find<QAbstractButton>(QStringLiteral("only R&&D"));
+  REQUIRE(option != nullptr);
+  CHECK(option->shortcut().isEmpty());
+}
