@@ -48,7 +48,7 @@ std::string markdown_cell(std::string_view text) {
     if (edge || std::string_view("|\\<*`[]&~").find(text[i]) != std::string_view::npos) out += '\\';
     out += text[i];
   }
-  return out;
+  return one_line(out);
 }
 
 std::string markdown_text(std::string_view text) {

@@ -15,7 +15,7 @@ std::string xml_escaped(std::string_view text);
 std::string one_line(std::string_view text);
 
 /// For a cell of a table in Markdown: what begins markup there, < and * and | for some, stands behind a
-/// backslash.
+/// backslash. Line breaks become spaces.
 std::string markdown_cell(std::string_view text);
 
 /// The same for a paragraph or a heading in Markdown: nor does its beginning make a list, a heading or a

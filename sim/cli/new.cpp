@@ -10,6 +10,7 @@
 #include <iterator>
 #include <set>
 
+#include "sim/base/encoding.hpp"
 #include "sim/base/installed.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/shell_word.hpp"
@@ -23,6 +24,8 @@
 #include "sim/course/course.hpp"
 #include "sim/node/registry.hpp"
 #include "sim/run/version.hpp"
+#include "sim/scenario/reader.hpp"
+#include "sim/scenario/shipped.hpp"
 #include "sim/trace/output_file.hpp"
 
 namespace netsplit::cli {
@@ -46,6 +49,9 @@ constexpr Text kNewAddLines{
     "siguiente: añada a su CMakeLists.txt: find_package(netsplit REQUIRED), y después netsplit_program(mine)\n"};
 constexpr Text kNewStrategyTaken{"there is a strategy {} already", "ya existe una estrategia {}"};
 constexpr Text kNewNoTemplate{"there is no template {}", "no existe la plantilla {}"};
+constexpr Text kNewNotCopied{
+    "{} is outside the folder of the course, and is not copied. Check its path in the copy",
+    "{} está fuera de la carpeta del curso y no se copia. Revise su ruta en la copia"};
 constexpr Text kNewKindUnknown{"{} cannot be made", "no se puede crear {}"};
 
 namespace fs = std::filesystem;
@@ -260,9 +266,41 @@ int new_scenario(const std::string& name, const fs::path& root, const std::strin
   return exit_code::as_stated;
 }
 
-/// `model`: a course to copy, with the JSON files and pictures of its folder. The copy is named after its own
-/// folder, so that it has its own progress.
-std::vector<NewFile> copied_course(const std::string& model, const fs::path& folder) {
+/// The pictures, claims, scenarios and topologies that a course reads, except for shipped scenarios.
+std::set<std::string> files_of_course(const course::Course& course) {
+  const std::vector<std::string> pictures = course::picture_files(course);
+  std::set<std::string> paths(pictures.begin(), pictures.end());
+  paths.insert(course.claims_file);
+  const Registry registry = make_registry();
+  const auto shipped = shipped_scenarios();
+  for (const course::Run* run : course::all_runs(course)) {
+    if (run->path.empty() || (shipped && run->path.starts_with(*shipped))) continue;
+    paths.insert(run->path);
+    Problems ignored;
+    if (const auto scenario = load_scenario(run->path, registry, run->overrides, ignored))
+      paths.insert(scenario->topology_file);
+  }
+  paths.erase("");
+  return paths;
+}
+
+/// Replaces the value of the key "name", and keeps the file's layout and comments.
+std::string with_course_name(const std::string& bytes, const std::string& name) {
+  Problems ignored;
+  auto wanted = read_json(bytes, "", ignored);
+  if (!wanted || wanted->find("name") == nullptr) return bytes;
+  const std::string text = as_utf8(bytes), old = to_json_text(std::exchange((*wanted)["name"], name));
+  for (auto at = text.find(old); at != std::string::npos; at = text.find(old, at + 1))
+    if (std::string changed = std::string(text).replace(at, old.size(), json_quoted(name));
+        read_json(changed, "", ignored) == wanted)
+      return changed;
+  return to_pretty_json(*wanted) + "\n";
+}
+
+/// `model`: a course to copy, with the JSON files of its folder and all files that it reads there. The copy
+/// is named after its own folder, so that it has its own progress.
+std::vector<NewFile> copied_course(const std::string& model, const fs::path& folder,
+                                   const Terminal& terminal) {
   const std::string file = course::find_course(model);
   if (file.empty())
     throw BadInput(
@@ -274,18 +312,25 @@ std::vector<NewFile> copied_course(const std::string& model, const fs::path& fol
   for (const auto& entry : fs::directory_iterator(home))
     if (entry.path().extension() == ".json") names.insert(entry.path().filename());
   Problems ignored;
-  for (const std::string& picture :
-       course::picture_files(course::read_course(file, ignored).value_or(course::Course{})))
-    if (const fs::path name = fs::absolute(picture).lexically_normal().lexically_relative(home);
-        !name.empty() && *name.begin() != "..")
-      names.insert(name);
-  for (const fs::path& name : names) files.push_back({folder / name, text_of(home / name)});
+  for (const std::string& path :
+       files_of_course(course::read_course(file, ignored).value_or(course::Course{}))) {
+    const fs::path name = fs::absolute(path).lexically_normal().lexically_relative(home);
+    if (!name.empty() && *name.begin() != "..") names.insert(name);
+    else complain(terminal, format(terminal.language, kNewNotCopied, printable(path)));
+  }
+  const std::string own_name =
+      (fs::absolute(folder) / "").lexically_normal().parent_path().filename().string();
+  for (const fs::path& name : names) {
+    const std::string text = text_of(home / name);
+    files.push_back(
+        {folder / name, name == fs::path(file).filename() ? with_course_name(text, own_name) : text});
+  }
   return files;
 }
 
 int new_course(const fs::path& folder, const std::optional<std::string>& model, const Terminal& terminal) {
   std::vector<NewFile> files;
-  if (model) files = copied_course(*model, folder);
+  if (model) files = copied_course(*model, folder, terminal);
   else
     for (const FileTemplate& file : course_files()) {
       files.push_back({folder / file.path, std::string(file.text)});

@@ -112,9 +112,12 @@ Problems check_course(const Course& course, const std::function<void(std::size_t
   }
   for (const Lesson& lesson : course.lessons)
     for (const auto* picture : {&lesson.picture, &lesson.summary})
-      if (picture->has_value())
+      if (picture->has_value()) {
         for (const Measurement& value : (*picture)->measurements)
           by_run[run_words(value.run)].push_back(&value);
+        for (const Picture::Image* image : {&(*picture)->english, &(*picture)->spanish})
+          if (image->defect) problems.add(*image->defect);
+      }
   for (const auto& of_run : by_run) parts.emplace_back([&] { check_values(of_run.second, problems); });
   for (std::size_t i = 0; i < parts.size(); ++i) {
     if (report) report(i, parts.size());

@@ -2,10 +2,12 @@
 
 #include <fmt/format.h>
 
+#include <filesystem>
 #include <set>
 
 #include "sim/base/escape.hpp"
 #include "sim/base/say.hpp"
+#include "sim/base/shell_word.hpp"
 #include "sim/course/documents.hpp"
 #include "sim/story/words.hpp"
 
@@ -14,14 +16,24 @@ namespace {
 
 constexpr Text kClaimsHead{
     "# {0}: claims and figures\n\n"
-    "`netsplit course {1} --claims` generates this page. The course makes {2} {2:claim|claims}, and a run gives a figure for {3} of them.\n"
-    "To repeat a run, put `netsplit run` before it. `netsplit course {1} --check` measures every figure again.\n",
+    "{1} generates this page. The course makes {2} {2:claim|claims}, and a run gives a figure for {3} of them.\n"
+    "To repeat a run, put `netsplit run` before it. {4} measures every figure again.\n",
     "# {0}: afirmaciones y cifras\n\n"
-    "Esta página se genera con `netsplit course {1} --claims`. El curso hace {2} {2:afirmación|afirmaciones}, y {3} tienen una cifra medida en una ejecución.\n"
-    "Para repetir una ejecución, escriba antes `netsplit run`. `netsplit course {1} --check` vuelve a medir todas las cifras.\n"};
+    "Esta página se genera con {1}. El curso hace {2} {2:afirmación|afirmaciones}, y {3} tienen una cifra medida en una ejecución.\n"
+    "Para repetir una ejecución, escriba antes `netsplit run`. {4} vuelve a medir todas las cifras.\n"};
 constexpr Text kClaimsColumns{"| # | claim | verdict | run | figure |",
                               "| n.º | afirmación | veredicto | ejecución | cifra |"};
 constexpr Text kOtherClaims{"Claims of no lesson", "Afirmaciones que no están en ninguna lección"};
+
+/// A command that names the course from the current folder, as Markdown.
+std::string course_line(const Course& course, std::string_view flag) {
+  const std::filesystem::path folder = std::filesystem::path(course.file).parent_path();
+  std::string word = course.file;
+  for (const std::string& shorter : {folder.string(), folder.filename().string()})
+    if (std::error_code none; std::filesystem::equivalent(find_course(shorter), course.file, none))
+      word = shorter;
+  return markdown_code(one_line(fmt::format("netsplit course {} {}", shell_file(word), flag)));
+}
 
 std::string claim_row(const Claim& claim, Language language) {
   std::string verdict = fmt::format("**{}**", name_of(claim.verdict).in(language));
@@ -39,8 +51,9 @@ std::string claim_row(const Claim& claim, Language language) {
 }  // namespace
 
 std::string claims_document(const Course& course, Language language) {
-  std::string text = format(language, kClaimsHead, markdown_cell(course.title.in(language)),
-                            one_line(course.name), course.claims.size(), figures_in(course));
+  std::string text =
+      format(language, kClaimsHead, markdown_cell(course.title.in(language)), course_line(course, "--claims"),
+             course.claims.size(), figures_in(course), course_line(course, "--check"));
   std::set<std::size_t> listed;
   const auto add_table = [&](const std::string& heading, const std::vector<std::size_t>& claims) {
     if (claims.empty()) return;

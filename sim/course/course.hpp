@@ -111,7 +111,7 @@ struct Picture {
     std::string content;
     /// "image/png", "image/jpeg" or kSvg.
     std::string_view media_type{};
-    /// A warning, if browsers cannot draw it.
+    /// The error for --check, if browsers cannot draw it.
     std::optional<Problem> defect{};
   };
   /// The caption, which is also the text for a screen reader.

@@ -7,6 +7,7 @@
 
 #include "sim/base/escape.hpp"
 #include "sim/base/say.hpp"
+#include "sim/course/picture_check.hpp"
 #include "sim/course/reader.hpp"
 
 namespace netsplit::course {
@@ -21,6 +22,7 @@ constexpr Text kPictureFormat{"{} is not a picture that a lesson can show",
                               "{} no es una imagen que una lección pueda mostrar"};
 constexpr Text kPictureFormatHint{"save it as PNG, JPEG, or SVG in UTF-8",
                                   "guárdela como PNG, JPEG o SVG en UTF-8"};
+constexpr Text kPictureDefect{"browsers cannot draw {0}: {1}", "los navegadores no pueden mostrar {0}: {1}"};
 constexpr Text kPictureGap{
     "the picture has a gap for value {}, but \"values\" has no such item",
     "la imagen tiene un hueco para el valor {}, pero \"values\" no tiene ese elemento"};
@@ -67,7 +69,9 @@ std::string fill_gaps(std::string& svg, const std::map<std::string, UserText>& t
     const std::size_t end = rest.substr(0, kLongestName).find('}');
     const std::string name(rest.substr(0, end == std::string_view::npos ? 0 : end));
     if (const auto text = texts.find(name); !name.empty() && text != texts.end()) {
-      filled += xml_escaped(text->second.in(language));
+      // The gap may be in an attribute with single quotes.
+      for (const char c : xml_escaped(text->second.in(language)))
+        filled += c == '\'' ? "&apos;" : std::string(1, c);
       rest.remove_prefix(end + 1);
       continue;
     }
@@ -106,9 +110,17 @@ Picture read_picture(FileReader& reader, const Spot& spot, const Run& of_lesson)
     if (!object.find("file") || reader.errors() != errors) break;
     Picture::Image& image = language == Language::english ? picture.english : picture.spanish;
     image = read_image(reader, *object.find("file"), file.in(language));
-    if (image.media_type != Picture::Image::kSvg) continue;
-    if (const std::string missing = fill_gaps(image.content, texts, language); !missing.empty())
-      reader.error(spot, say(kPictureGap, missing), say(kPictureGapHint));
+    if (image.media_type == Picture::Image::kSvg) {
+      if (const std::string missing = fill_gaps(image.content, texts, language); !missing.empty())
+        reader.error(spot, say(kPictureGap, missing), say(kPictureGapHint));
+      image.content = completed_svg(std::move(image.content));
+    }
+    const UserText defect =
+        image.media_type.empty() || picture.english.defect ? UserText{} : defect_of(image);
+    if (defect.empty()) continue;
+    const UserText message = say(kPictureDefect, shown(file.in(language)), defect);
+    reader.warning(spot, message);
+    image.defect = problem_of(of_lesson, message);
   }
   return picture;
 }

@@ -146,7 +146,9 @@ TEST_CASE("an SVG picture gets its words and values, and the check measures the 
   right.folder.file("small/p.svg", svg);
   wrong.folder.file("small/p.svg", svg);
   const course::Picture picture = right.read().lessons.at(0).summary.value();
-  CHECK(picture.english.content == "<svg><style>text {fill: red}</style><text>a &amp; b: 1</text></svg>");
+  CHECK(
+      picture.english.content ==
+      "<svg xmlns=\"http://www.w3.org/2000/svg\" font-size=\"16\"><style>text {fill: red}</style><text>a &amp; b: 1</text></svg>");
   CHECK(has(picture.spanish.content, ">a y b: 1<"));
   CHECK(checked(right).empty());
   CHECK(has(checked(wrong), "is 1, not 7"));

@@ -32,7 +32,7 @@ const std::vector<Library>& libraries() {
       {"SQLiteCpp/", {"sim/batch/"}},
       {"sqlite3", {"sim/batch/"}},
       {"boost/", {"sim/net/", "sim/base/encoding.cpp"}},
-      {"pugixml", {"sim/net/"}},
+      {"pugixml", {"sim/net/", "sim/course/picture_check.cpp"}},
       {"Q", {"gui/"}},
   };
   return table;
