@@ -29,12 +29,12 @@ constexpr std::array kQuestionKinds = {Text{"one of several options", "una de va
 constexpr std::array kQuestionHelps = {
     Text{
         "The run finds the right option: the only one whose claim holds at its time. A claim is written like \"a.up\" or "
-        "\"request.failed > 10\". Default time: the end of the run.",
+        "\"request.not-ok > 10\". Default time: the end of the run.",
         "La ejecución determina la opción correcta: la única cuya afirmación se cumple en su instante. Una afirmación se escribe "
-        "como «a.up» o «request.failed > 10». Instante por defecto: el final de la ejecución."},
+        "como «a.up» o «request.not-ok > 10». Instante por defecto: el final de la ejecución."},
     Text{
-        "The right answer is the value of a measure at the end of the run, such as \"request.failed\". The tolerance is a share, such as 20%.",
-        "La respuesta correcta es el valor de una medida al final de la ejecución, como «request.failed». La tolerancia es una proporción, como 20%."},
+        "The right answer is the value of a measure at the end of the run, such as \"request.not-ok\". The tolerance is a share, such as 20%.",
+        "La respuesta correcta es el valor de una medida al final de la ejecución, como «request.not-ok». La tolerancia es una proporción, como 20%."},
     Text{
         "The right answer is the only node that has this flag on at this moment, such as \"primary\".",
         "La respuesta correcta es el único nodo que tiene activo este indicador en este instante, como «primary»."}};

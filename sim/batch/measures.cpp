@@ -43,6 +43,7 @@ Better direction(const MetricInfo& metric, const Expectations& plan) {
     case Kind::ok: return Better::more;
     case Kind::failed:
     case Kind::unknown:
+    case Kind::not_ok:
     case Kind::latency: return Better::less;
     case Kind::property:
     case Kind::property_seconds: {

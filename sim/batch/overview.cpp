@@ -12,7 +12,7 @@
 namespace netsplit::batch {
 namespace {
 
-constexpr Text kShortFailed{"requests failed", "peticiones fallidas"};
+constexpr Text kShortFailed{"requests not ok", "peticiones sin éxito"};
 constexpr Text kShortLeft{"nodes left", "nodos vivos"};
 constexpr Text kShortAsStated{"runs as expected", "ejecuciones según lo previsto"};
 constexpr Text kShortTook{"time until {}", "tiempo hasta cumplir la expectativa {}"};

@@ -20,7 +20,7 @@ const MeasureEntry* lasting_violation(const TableRow& row, const Prepared& prepa
 /// Returns the column that counts the nodes that are left, or null if there is not exactly one.
 const RankedColumn* nodes_left(const Table& table);
 
-/// "two primaries", "requests failed".
+/// "two primaries", "requests not ok".
 UserText short_heading(const Column& column, const Table& table, const Prepared& prepared);
 /// A mean without its interval: "24.5 s", "16 %", "44/100".
 std::string short_cell(const TableCell& cell, const Column& column, Language language);

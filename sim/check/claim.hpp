@@ -4,12 +4,14 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
 
 #include "sim/base/ids.hpp"
 #include "sim/base/node_set.hpp"
+#include "sim/base/time.hpp"
 #include "sim/base/value.hpp"
 #include "sim/check/world.hpp"
 
@@ -22,6 +24,24 @@ struct MarkRef {
   LayerId layer;
   std::uint8_t mark = 0;
   friend constexpr auto operator<=>(const MarkRef&, const MarkRef&) = default;
+};
+
+/// When a window opens or closes.
+struct WindowMoment {
+  enum class Kind : std::uint8_t { time, fault, fault_end, mark };
+  Kind kind = Kind::time;
+  SimTime time{};
+  FaultId fault = kNoFault;
+  /// Any of these, ascending.
+  std::vector<MarkRef> marks;
+  /// 1 is the first.
+  std::uint32_t occurrence = 1;
+};
+
+/// The part of a run whose values a statistic covers. It includes `from`, but not `until`. Neither is a mark.
+struct StatisticPeriod {
+  WindowMoment from{};
+  WindowMoment until{.time = kForever, .marks = {}};
 };
 
 /// Marks a part of a claim that is no input of a quantifier.
@@ -55,6 +75,9 @@ struct MetricValue {
 struct MetricStatistic {
   Statistic statistic = Statistic::mean;
   std::size_t metric = 0;
+  std::optional<StatisticPeriod> period{};
+  /// With a period: its position in Expectations::periods; given when expectations are compiled.
+  std::optional<std::size_t> slot{};
 };
 /// `count(promote by a)`
 struct MarkCount {
@@ -73,7 +96,7 @@ struct Distinct {
   /// Which of a run this is; given when expectations are compiled.
   std::size_t slot = 0;
 };
-/// `share(request.failed of request.invoked)`
+/// `share(request.not-ok of request.invoked)`
 struct Share {
   std::vector<Operand> of;  ///< exactly two: the part and the whole
 };

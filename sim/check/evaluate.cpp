@@ -228,7 +228,7 @@ std::optional<Value> read_source(const Operand& operand, const Scene& scene, Nod
     return scene.measured.metric(metric->metric, scene.world, scene.now);
   }
   if (const auto* metric = std::get_if<operands::MetricStatistic>(&operand.source)) {
-    const auto value = scene.measured.statistic(metric->metric, metric->statistic);
+    const auto value = scene.measured.statistic(*metric);
     if (!value) return {};
     return Value::quantity(operand.unit, *value);
   }

@@ -331,6 +331,10 @@ class ExpectationsMaker {
     } else if (auto* distinct = std::get_if<operands::Distinct>(&operand.source)) {
       distinct->slot = result_->varieties.size();
       result_->varieties.push_back({distinct->places, distinct->of, watch});
+    } else if (auto* statistic = std::get_if<operands::MetricStatistic>(&operand.source);
+               statistic && statistic->period) {
+      statistic->slot = result_->periods.size();
+      result_->periods.emplace_back(statistic->metric, *statistic->period);
     }
   }
 
@@ -429,22 +433,6 @@ bool Expectations::reads(std::size_t expectation, std::string_view metric) const
 std::variant<std::shared_ptr<const Expectations>, std::vector<ExpectationError>> make_expectations(
     ExpectationsSetup setup) {
   return ExpectationsMaker(std::move(setup)).make();
-}
-
-ExpectationText::operator ExpectationSpec() const {
-  ExpectationSpec spec;
-  spec.mode = mode;
-  spec.claim = claim;
-  spec.at = at.time_since_epoch();
-  spec.from = from;
-  spec.until = until;
-  spec.after = after;
-  if (by) spec.by = by->time_since_epoch();
-  spec.within = within;
-  spec.despite = despite;
-  spec.points = points;
-  if (meant_to_fail) spec.fails = {"meant to fail", "debía fallar"};
-  return spec;
 }
 
 }  // namespace netsplit

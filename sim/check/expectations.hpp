@@ -173,6 +173,8 @@ struct Expectations {
   std::size_t mark_slots = 0;
   /// By operands::Distinct::slot.
   std::vector<VarietyPlan> varieties;
+  /// The statistics that have a period, each with the position of its metric.
+  std::vector<std::pair<std::size_t, StatisticPeriod>> periods;
   Duration sample_every{0};
   std::vector<Operand> sample_of;
   SimTime measure_from{};

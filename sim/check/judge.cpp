@@ -68,6 +68,7 @@ void Judge::act_on_times(const World& world, std::size_t e, SimTime next) {
     const bool leaves_out = expectation.window.until.has_value();
     close(e, leaves_out ? s.closes_at : s.closes_at - Duration{1}, &world);
   }
+  if (s.phase == Phase::closed) find_undercounts(e, world);
 }
 
 void Judge::take_samples(const World& world, SimTime next) {
@@ -117,6 +118,7 @@ void Judge::on_operation(const OperationRecord& record) {
 void Judge::add_measure(std::size_t slot, std::int64_t value) {
   if (now_ < plan_->measure_from) return;
   measured_.add_measure(slot, value);
+  if (!plan_->periods.empty()) measured_.add_to_periods(slot, now_, value);
   for (std::size_t w = 0; w < followed_.size(); ++w)
     if (plan_->watches[w].reads_operations) mark_dirty(w);
 }
@@ -151,6 +153,7 @@ void Judge::on_fault_effect(FaultId fault) {
 }
 
 void Judge::fault_moment(WindowMoment::Kind kind, FaultId fault, std::uint32_t occurrence, SimTime now) {
+  measured_.reach({kind, now, fault, {}, occurrence});
   const auto is_it = [&](const WindowMoment& m) {
     return m.kind == kind && m.fault == fault && m.occurrence == occurrence;
   };

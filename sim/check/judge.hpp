@@ -47,6 +47,8 @@ struct Judgement {
   std::optional<SimTime> decided;
   /// The state that decided it, or in which it was judged. Null if it held or lapsed without one.
   std::shared_ptr<const Witness> witness;
+  /// The metrics whose inclusive metric (MetricInfo::part_of) was larger when the window closed, with its value.
+  std::vector<std::pair<std::size_t, std::int64_t>> undercounts{};
 
   /// From the opening of the window to the decision.
   std::optional<Duration> took() const {
@@ -145,7 +147,7 @@ class Judge {
     SimTime opens_at = kForever, closes_at = kForever;
     SimTime opened{}, closed{};
     bool seen_true = false, seen_false = false;
-    bool decided = false;
+    bool decided = false, has_undercounts = false;
     Judgement judgement;
   };
   struct Followed {
@@ -189,6 +191,7 @@ class Judge {
   void note_turn(std::size_t watch, Truth truth, const Turn& turn);
   Witness witness_of(std::size_t watch, const Scene& scene, EventId event, NodeId touched) const;
   void close(std::size_t e, SimTime at, const World* world);
+  void find_undercounts(std::size_t e, const World& world);
   void judge_in_the_end(std::size_t e, SimTime end);
   FaultId without_effect(const Expectation& expectation, SimTime closed) const;
   void mark_dirty(std::size_t watch);

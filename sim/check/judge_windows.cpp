@@ -11,6 +11,14 @@ namespace {
 
 using Mode = ExpectationSpec::Mode;
 
+/// Whether a failure shows a wrong state. An expectation that waits for a fault's effect, or is meant to
+/// fail, needs that effect.
+bool is_violation_whatever_faults_did(const Expectation& expectation) {
+  if (expectation.meant_to_fail || expectation.mode == Mode::eventually) return false;
+  return !expectation.is_judged_once() ||
+         (expectation.despite.empty() && expectation.window.begin.fault == kNoFault);
+}
+
 }  // namespace
 
 /// The moment of its opening; its claim is looked at after the event.
@@ -33,6 +41,24 @@ void Judge::begin_window(std::size_t e, SimTime now) {
 
 void Judge::end_window(std::size_t e, SimTime now) {
   if (states_[e].phase != Phase::closed) close(e, now, nullptr);
+  // For find_undercounts(), which needs a world.
+  due_ = std::min(due_, now);
+}
+
+void Judge::find_undercounts(std::size_t e, const World& world) {
+  State& s = states_[e];
+  if (std::exchange(s.has_undercounts, true)) return;
+  const Vocabulary& vocabulary = *plan_->vocabulary;
+  const auto value_of = [&](std::size_t metric) {
+    return measured_.metric(metric, world, now_).value_or(Value::count(0)).number;
+  };
+  const auto compare = [&](const Operand& operand, const facts::Quantified*) {
+    const auto* part = std::get_if<operands::MetricValue>(&operand.source);
+    if (part == nullptr || vocabulary.metrics()[part->metric].part_of.empty()) return;
+    const std::int64_t all = value_of(vocabulary.metric(vocabulary.metrics()[part->metric].part_of));
+    if (all > value_of(part->metric)) s.judgement.undercounts.emplace_back(part->metric, all);
+  };
+  walk(plan_->watches[plan_->expectations[e].watch].claim, compare, [](const facts::Quantified&) {});
 }
 
 /// Requires a phase of `opening`.
@@ -166,6 +192,7 @@ void Judge::finish(const World& world, SimTime end) {
     State& s = states_[e];
     const bool to_the_end = !plan_->expectations[e].window.ends_before_the_run();
     if (s.phase == Phase::open && to_the_end && end >= plan_->end) close(e, end, &world);
+    find_undercounts(e, world);
     judge_in_the_end(e, end);
     judgements_.push_back(s.judgement);
   }
@@ -185,9 +212,11 @@ void Judge::judge_in_the_end(std::size_t e, SimTime end) {
     if (began) j.unreached = Unreached::never_ended;
   }
   // A verdict on a claim whose fault did nothing would be about another run than the one that was meant.
-  if (j.verdict != Verdict::not_reached) {
+  const bool has_failed = j.verdict == Verdict::failed;
+  if (j.verdict != Verdict::not_reached && !(has_failed && is_violation_whatever_faults_did(expectation))) {
     const SimTime closed = s.phase == Phase::closed ? s.closed : end;
-    j.fault = without_effect(expectation, closed);
+    // A fault that begins after a failure cannot take it back.
+    j.fault = without_effect(expectation, has_failed && expectation.despite.empty() ? *j.decided : closed);
     if (j.fault != kNoFault) {
       j.verdict = Verdict::not_reached;
       j.unreached = Unreached::fault_without_effect;

@@ -35,6 +35,37 @@ Measured::Measured(std::shared_ptr<const Expectations> plan)
     histories_.back().by_operation.resize(history.operations.size());
     histories_.back().tallies.resize(history.declared.metrics.size());
   }
+  const auto time_of = [](const WindowMoment& moment) {
+    return moment.kind == WindowMoment::Kind::time ? moment.time : kForever;
+  };
+  for (const auto& [metric, period] : plan_->periods)
+    periods_.push_back({time_of(period.from), time_of(period.until)});
+}
+
+void Measured::reach(const WindowMoment& moment) {
+  const auto is_it = [&](const WindowMoment& m) {
+    return m.kind == moment.kind && m.fault == moment.fault && m.occurrence == moment.occurrence;
+  };
+  for (std::size_t p = 0; p < periods_.size(); ++p) {
+    if (is_it(plan_->periods[p].second.from)) periods_[p].from = moment.time;
+    if (is_it(plan_->periods[p].second.until)) periods_[p].until = moment.time;
+  }
+}
+
+void Measured::add_to_periods(std::size_t slot, SimTime now, std::int64_t value) {
+  for (std::size_t p = 0; p < periods_.size(); ++p) {
+    const MetricInfo& metric = plan_->vocabulary->metrics()[plan_->periods[p].first];
+    if (metric.kind == MetricInfo::Kind::measure && metric.of == slot) periods_[p].add(now, value);
+  }
+}
+
+void Measured::add_latency_to_periods(const Operation& operation) {
+  for (std::size_t p = 0; p < periods_.size(); ++p) {
+    const MetricInfo& metric = plan_->vocabulary->metrics()[plan_->periods[p].first];
+    if (metric.kind == MetricInfo::Kind::latency && metric.of == operation.history &&
+        (metric.operation == MetricInfo::kEveryOperation || metric.operation == operation.operation))
+      periods_[p].add(operation.ended, (operation.ended - operation.invoked).count());
+  }
 }
 
 void Measured::begin(const World& world) {
@@ -84,6 +115,7 @@ bool Measured::add(const OperationRecord& record) {
   if (is_new || has_ended != had_ended) {
     count(histories_[history].all, after, after.outcome);
     count(histories_[history].by_operation[operation], after, after.outcome);
+    if (after.outcome == Outcome::ok) add_latency_to_periods(after);
   }
   if (has_ended && in_kind != Operation::kNotInKind) tally(before, after);
   return is_new || has_ended != had_ended || was_discarded != after.discarded;
@@ -182,6 +214,7 @@ std::optional<Value> Measured::metric(std::size_t metric, const World& world, Si
     case Kind::ok: return Value::count(totals(info).ok);
     case Kind::failed: return Value::count(totals(info).failed);
     case Kind::unknown: return Value::count(totals(info).unknown);
+    case Kind::not_ok: return Value::count(totals(info).failed + totals(info).unknown);
     case Kind::tally: return Value::count(histories_[info.of].tallies[info.operation].count);
     case Kind::finding: {
       const auto value = finding(metric).value;
@@ -220,6 +253,11 @@ std::span<const OperationId> Measured::shown_operations(std::size_t metric) cons
 
 std::optional<std::int64_t> Measured::statistic(std::size_t metric, Statistic statistic) const {
   return distribution(metric).statistic(statistic);
+}
+
+std::optional<std::int64_t> Measured::statistic(const operands::MetricStatistic& operand) const {
+  if (!operand.period) return statistic(operand.metric, operand.statistic);
+  return operand.slot ? periods_[*operand.slot].values.statistic(operand.statistic) : std::nullopt;
 }
 
 const Distribution& Measured::spread(std::size_t metric) const {

@@ -41,6 +41,10 @@ class Measured {
   void rank(const OperationRecord& write, const WriteRank& rank) { operations_.rank(write, rank); }
   /// A value of measure number `slot` of the vocabulary.
   void add_measure(std::size_t slot, std::int64_t value) { measures_[slot].add(value); }
+  /// The same for the statistics whose period includes `now`.
+  void add_to_periods(std::size_t slot, SimTime now, std::int64_t value);
+  /// A step has begun or ended.
+  void reach(const WindowMoment& moment);
   /// All values of it so far. Requires slot < Vocabulary::measures().
   const Distribution& measure(std::size_t slot) const { return measures_[slot]; }
   /// To total number `slot` of the vocabulary; it stops at the ends of what can be counted.
@@ -57,6 +61,7 @@ class Measured {
   /// The value of a metric that has one; nothing while it is not known.
   std::optional<Value> metric(std::size_t metric, const World& world, SimTime now) const;
   std::optional<std::int64_t> statistic(std::size_t metric, Statistic statistic) const;
+  std::optional<std::int64_t> statistic(const operands::MetricStatistic& operand) const;
 
   const Operations& operations() const { return operations_; }
   /// The first operation that a tally counted, or that speaks against a finding. Null if there is none, and
@@ -98,6 +103,17 @@ class Measured {
     bool is_beyond_judgement = false;
   };
 
+  /// The times are kForever until their steps come.
+  struct Period {
+    SimTime from, until;
+    Distribution values{};
+
+    void add(SimTime now, std::int64_t value) {
+      if (from <= now && now < until) values.add(value);
+    }
+  };
+
+  void add_latency_to_periods(const Operation& operation);
   Duration held(std::size_t property, SimTime now) const;
   void note_first_time(Property& property, SimTime now) const;
   const HistoryFinding& finding(std::size_t metric) const;
@@ -117,6 +133,8 @@ class Measured {
   std::vector<History> histories_;
   /// By Vocabulary::measures().
   std::vector<Distribution> measures_;
+  /// By Expectations::periods.
+  std::vector<Period> periods_;
   /// By Vocabulary::totals().
   std::vector<std::int64_t> totals_;
   Operations operations_;

@@ -33,18 +33,6 @@ std::variant<Claim, ClaimError> parse_claim(std::string_view text, const Vocabul
 /// `a.up`.
 std::variant<Operand, ClaimError> parse_measure(std::string_view text, const Vocabulary& vocabulary);
 
-/// When a window opens or closes.
-struct WindowMoment {
-  enum class Kind : std::uint8_t { time, fault, fault_end, mark };
-  Kind kind = Kind::time;
-  SimTime time{};
-  FaultId fault = kNoFault;
-  /// Any of these, ascending.
-  std::vector<MarkRef> marks;
-  /// 1 is the first.
-  std::uint32_t occurrence = 1;
-};
-
 /// `20s` · `cut` · `cut.end` · `promote` · `promote#2`
 std::variant<WindowMoment, ClaimError> parse_moment(std::string_view text, const Vocabulary& vocabulary);
 

@@ -39,6 +39,18 @@ constexpr Text kClaimOfWhom{"expected \"of\" and nodes after the field, found {}
 constexpr Text kClaimDistinctHint{"write \"distinct({} of NODES)\"", "escriba \"distinct({} of NODOS)\""};
 constexpr Text kClaimNotEachOnes{"not every one of these nodes has the field {}",
                                  "no todos estos nodos tienen el campo {}"};
+constexpr Text kPeriodHint{
+    "write a period as \"from 20s until 30s\", \"from cut.end\" or \"during cut\"",
+    "escriba un periodo como \"from 20s until 30s\", \"from cut.end\" o \"during cut\""};
+constexpr Text kPeriodNoMoment{"a period needs a time or a step here",
+                               "el periodo necesita aquí un tiempo o un paso"};
+constexpr Text kPeriodNoStep{"\"during\" needs the name of a step",
+                             "\"during\" necesita el nombre de un paso"};
+constexpr Text kPeriodEmpty{"the period ends before it begins", "el periodo acaba antes de empezar"};
+constexpr Text kPeriodAtEnd{"{} is computed at the end of the run, and has no period",
+                            "{} se calcula al final de la ejecución y no admite un periodo"};
+constexpr Text kPeriodAtEndHint{"use the scenario key \"measure-from\"",
+                                "use la clave \"measure-from\" del escenario"};
 
 constexpr std::size_t kLongestClaim = 4096;
 
@@ -252,7 +264,11 @@ ValueParser::Side ValueParser::function(const ClaimToken& name) {
     auto found = lookup_.distribution({metric.text, metric.offset});
     if (auto* wrong = std::get_if<ClaimError>(&found)) throw ParseStop{std::move(*wrong)};
     const std::size_t position = std::get<std::size_t>(found);
-    operand.source = operands::MetricStatistic{statistic->second, position};
+    operands::MetricStatistic source{statistic->second, position};
+    if (is_word("from") || is_word("until") || is_word("during"))
+      source.period = period(vocabulary_.metrics()[position]);
+    if (is(Kind::word)) stop_at(token_.offset, say(kClaimExpectedClose), say(kPeriodHint));
+    operand.source = std::move(source);
     operand.unit = vocabulary_.metrics()[position].unit;
   } else {
     stop_at(name.offset, say(kClaimUnknownFunction, in_quotes(name.text)), say(kClaimUnknownFunctionHint));
@@ -261,6 +277,37 @@ ValueParser::Side ValueParser::function(const ClaimToken& name) {
   take();
   operand.text = since(name.offset);
   return {operand, {}, false, text_.substr(name.offset, end_ - name.offset), name.offset};
+}
+
+/// `from 20s until cut.end`, `during cut`
+StatisticPeriod ValueParser::period(const MetricInfo& metric) {
+  const std::size_t offset = token_.offset;
+  if (metric.at_end_only()) stop_at(offset, say(kPeriodAtEnd, metric.name), say(kPeriodAtEndHint));
+  StatisticPeriod read;
+  if (take_word("during")) {
+    read.from = read.until = period_moment();
+    if (read.from.kind != WindowMoment::Kind::fault) stop_at(offset, say(kPeriodNoStep), say(kPeriodHint));
+    read.until.kind = WindowMoment::Kind::fault_end;
+    return read;
+  }
+  if (take_word("from")) read.from = period_moment();
+  if (take_word("until")) read.until = period_moment();
+  if (read.until.kind == WindowMoment::Kind::time && read.until.time <= read.from.time)
+    stop_at(offset, say(kPeriodEmpty));
+  return read;
+}
+
+WindowMoment ValueParser::period_moment() {
+  if (!is(Kind::word) && !is(Kind::number)) stop_at(token_.offset, say(kPeriodNoMoment), say(kPeriodHint));
+  const std::size_t offset = take().offset;
+  // "cut#2.end" has several tokens.
+  while (!is(Kind::end) && !is(Kind::close) && token_.offset == end_) take();
+  auto moment = parse_moment(since(offset), vocabulary_);
+  if (auto* wrong = std::get_if<ClaimError>(&moment))
+    stop_at(offset + wrong->offset, std::move(wrong->message), std::move(wrong->hint));
+  if (std::get<WindowMoment>(moment).kind == WindowMoment::Kind::mark)
+    stop_at(offset, say(kPeriodNoMoment), say(kPeriodHint));
+  return std::get<WindowMoment>(std::move(moment));
 }
 
 operands::MarkCount ValueParser::mark_count() {

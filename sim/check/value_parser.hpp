@@ -83,6 +83,8 @@ class ValueParser {
   Side number();
   Side function(const ClaimToken& name);
   Side part_of(const ClaimToken& token, Side proportion);
+  StatisticPeriod period(const MetricInfo& metric);
+  WindowMoment period_moment();
   operands::MarkCount mark_count();
   operands::Distinct distinct();
   Operand set_to_measure();

@@ -14,8 +14,10 @@ constexpr Text kMetricDuplicated{"duplicates of messages", "duplicados de mensaj
 constexpr Text kMetricDelivered{"messages delivered", "mensajes entregados"};
 constexpr Text kMetricDropped{"messages that never arrived, for any cause",
                               "mensajes que no llegaron, por cualquier causa"};
-constexpr Text kMetricCut{"messages lost to splits and cuts", "mensajes perdidos por particiones y cortes"};
-constexpr Text kMetricLost{"messages lost by links", "mensajes perdidos por los enlaces"};
+constexpr Text kMetricCut{"messages dropped by splits and cuts",
+                          "mensajes descartados por particiones y cortes"};
+constexpr Text kMetricLost{"messages lost to a link's loss rate",
+                           "mensajes perdidos por la tasa de pérdida de un enlace"};
 constexpr Text kMetricQueueFull{"messages that found a link's buffer full",
                                 "mensajes que encontraron lleno el búfer de un enlace"};
 constexpr Text kMetricCorrupted{"messages that arrived damaged", "mensajes que llegaron dañados"};
@@ -71,9 +73,12 @@ constexpr Text kMetricAfter{"time from the first fault until it first became tru
                             "tiempo desde el primer fallo hasta que fue cierta por primera vez"};
 constexpr Text kMetricInvoked{"operations begun", "operaciones iniciadas"};
 constexpr Text kMetricOk{"operations that succeeded", "operaciones que terminaron con éxito"};
-constexpr Text kMetricFailed{"operations that failed and had no effect",
-                             "operaciones que fallaron y no tuvieron efecto"};
+constexpr Text kMetricFailed{"operations that certainly failed, without timeouts",
+                             "operaciones que fallaron con certeza, sin las que agotan su plazo"};
 constexpr Text kMetricUnknown{"operations with an unknown outcome", "operaciones con resultado desconocido"};
+constexpr Text kMetricNotOk{
+    "operations that failed or have an unknown outcome, such as timeouts",
+    "operaciones que fallaron o tienen un resultado desconocido, como las que agotan su plazo"};
 constexpr Text kMetricLatency{"time from an operation's start to its ok",
                               "tiempo desde el inicio de una operación hasta su ok"};
 
@@ -156,6 +161,7 @@ Vocabulary::Vocabulary(NodeNames names, std::uint64_t seed) : names_(std::move(n
     add_metric({std::string(c.name), kind, ValueType::number, c.unit, static_cast<std::size_t>(c.counter), 0,
                 c.help, c.better, std::string(c.spanish)});
   }
+  metrics_[metric("messages.lost")].part_of = "messages.dropped";
   for (const MeasureOf& known : kNetworkMeasures) add_measure(known.owner, known.measure);
 }
 
@@ -295,6 +301,8 @@ void Vocabulary::add_operation_metrics(const std::string& prefix, const std::str
   add("ok", Kind::ok, Unit::none, kMetricOk, " con éxito");
   add("failed", Kind::failed, Unit::none, kMetricFailed, " con fallo");
   add("unknown", Kind::unknown, Unit::none, kMetricUnknown, " de final incierto");
+  add("not-ok", Kind::not_ok, Unit::none, kMetricNotOk, " sin éxito");
+  metrics_[metric(prefix + ".failed")].part_of = prefix + ".not-ok";
   add("latency", Kind::latency, Unit::duration, kMetricLatency, ": latencia");
 }
 

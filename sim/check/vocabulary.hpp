@@ -32,6 +32,7 @@ struct MetricInfo {
     ok,
     failed,
     unknown,
+    not_ok,   ///< failed and unknown
     latency,  ///< of operations that ended ok; a distribution
     measure,  ///< `of`: a measure of protocols; a distribution
     total,    ///< `of`: a total of protocols, since measure-from
@@ -53,6 +54,8 @@ struct MetricInfo {
   Harm harm = Harm::by_name;
   /// The mark that explains a total. May be empty.
   std::string mark{};
+  /// The inclusive metric that a reader may take this one for. May be empty.
+  std::string part_of{};
 
   static constexpr std::size_t kEveryOperation = ~std::size_t{0};
   /// Has statistics (p99 …), no single value.

@@ -16,6 +16,7 @@
 #include "sim/cli/output_paths.hpp"
 #include "sim/cli/scenario_flags.hpp"
 #include "sim/cli/sentences.hpp"
+#include "sim/run/version.hpp"
 #include "sim/trace/output_file.hpp"
 
 namespace netsplit::cli {
@@ -136,8 +137,7 @@ bool keeps_plan(const Arguments& arguments, const batch::Prepared& prepared, con
 
 /// Returns the version that wrote the results: "0.1.0 (052c42fa1b)".
 std::string program_of(const batch::Prepared& prepared) {
-  const std::string version = printable(prepared.version);
-  return prepared.commit.empty() ? version : fmt::format("{} ({})", version, printable(prepared.commit));
+  return printable(build_name(prepared.version, prepared.commit));
 }
 
 /// Returns the command that prints this table again.

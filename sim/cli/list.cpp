@@ -235,7 +235,7 @@ constexpr Listing kListings[] = {
     {"metrics",
      {"Metrics, for claims", "Métricas, para afirmaciones"},
      metric_rows,
-     {"messages.lost"},
+     {"messages.dropped"},
      {"numbers measured in a run", "números medidos al ejecutar"}},
 };
 

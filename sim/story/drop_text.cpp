@@ -11,11 +11,11 @@ constexpr Text sentence_for(Drop drop) {
     case Drop::none:
     case Drop::loss: return {"lost on the link", "{0:se perdió|se perdieron} en el enlace"};
     case Drop::cut:
-    case Drop::degraded: return {"lost to {1}", "{0:se perdió|se perdieron} por {1}"};
+    case Drop::degraded: return {"dropped by {1}", "{0:se descartó|se descartaron} por {1}"};
     case Drop::node_down:
-      return {"lost because {2} was down", "{0:se perdió|se perdieron} porque {2} estaba caído"};
+      return {"dropped because {2} was down", "{0:se descartó|se descartaron} porque {2} estaba caído"};
     case Drop::node_absent:
-      return {"lost because {2} was absent", "{0:se perdió|se perdieron} porque {2} estaba ausente"};
+      return {"dropped because {2} was absent", "{0:se descartó|se descartaron} porque {2} estaba ausente"};
     case Drop::no_port:
       return {"refused: {2} does not serve that port",
               "{0:se rechazó|se rechazaron}: {2} no atiende ese puerto"};
@@ -40,9 +40,9 @@ constexpr Text sentence_for(Drop drop) {
     case Drop::rejected:
       return {"rejected by {2} as forged", "{0:se rechazó|se rechazaron} en {2} como falsificación"};
     case Drop::stream_reset:
-      return {"lost when the connection broke", "{0:se perdió|se perdieron} al romperse la conexión"};
+      return {"dropped when the connection broke", "{0:se descartó|se descartaron} al romperse la conexión"};
   }
-  return {"lost", "{0:se perdió|se perdieron}"};
+  return {"dropped", "{0:se descartó|se descartaron}"};
 }
 
 }  // namespace

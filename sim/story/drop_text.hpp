@@ -8,7 +8,7 @@
 
 namespace netsplit {
 
-/// Follows "3 heartbeats" or "all": "lost on the link", "lost to «cut»", "lost because b was down". In
+/// Follows "3 heartbeats" or "all": "lost on the link", "dropped by «cut»", "lost because b was down". In
 /// Spanish it begins with the verb, which agrees with `count`. `fault`: what cut or degraded the link;
 /// `target`: where the messages were going, "the target" if empty.
 UserText drop_text(Drop drop, std::uint64_t count, const UserText& fault = {}, const UserText& target = {});

@@ -9,6 +9,7 @@
 #include "sim/base/display.hpp"
 #include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
+#include "sim/story/sentences.hpp"
 
 namespace netsplit {
 namespace {
@@ -136,6 +137,7 @@ class ExpectationTable {
     else if (!e.why.empty()) line(in(kRowWhy, in(e.why)));
     else if (!e.meanwhile.empty()) line(in(kRowMeanwhile, in(e.meanwhile)));
     if (!e.further_causes.empty()) line(in(e.further_causes));
+    for (const UserText& note : e.notes) line(in(sentence::note, note), Ink::yellow);
     if (!j.as_stated && !e.hint.empty()) line(in(kRowHint, in(e.hint)));
   }
 

@@ -11,7 +11,7 @@ namespace {
 
 constexpr Text kFallacyTitle{"The eight fallacies in this run", "Las ocho falacias en esta ejecución"};
 constexpr Text kFallacyReliable{"The network is reliable", "La red es fiable"};
-constexpr Text kFallacyLost{"{} of the messages were lost", "se perdió el {} de los mensajes"};
+constexpr Text kFallacyLost{"{} of the messages were dropped", "se descartó el {} de los mensajes"};
 constexpr Text kFallacyLatency{"Latency is zero", "La latencia es cero"};
 constexpr Text kFallacyTook{"messages took {0}, the slowest 1 % took {1} or more",
                             "los mensajes tardaron {0}; el 1 % más lento, {1} o más"};
@@ -58,7 +58,7 @@ void write_fallacies(TextPage& page, const RunReport& report, const TextOptions&
     page.wrapped(pad_right(fmt::format("  {}  {}", ++number, in(fallacy)), kText) + came_of_it, kText);
   };
   page.title(in(kFallacyTitle), "");
-  row(kFallacyReliable, in(kFallacyLost, percent_text(report.lost_share, options.language)));
+  row(kFallacyReliable, in(kFallacyLost, percent_text(report.dropped_share, options.language)));
   row(kFallacyLatency, report.latency
                            ? in(kFallacyTook, time(report.latency->median), time(report.latency->p99))
                            : in(kFallacyTookNothing));

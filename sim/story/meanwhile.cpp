@@ -46,7 +46,8 @@ SimTime last_failure(const Simulation& simulation, const Story& story, const Wit
     const std::size_t metric = vocabulary.metric(f.text);
     if (metric == vocabulary.metrics().size()) return false;
     const MetricInfo::Kind kind = vocabulary.metrics()[metric].kind;
-    return kind == MetricInfo::Kind::unknown || kind == MetricInfo::Kind::failed;
+    return kind == MetricInfo::Kind::unknown || kind == MetricInfo::Kind::failed ||
+           kind == MetricInfo::Kind::not_ok;
   };
   if (std::none_of(witness.readings.begin(), witness.readings.end(), is_count)) return kForever;
   std::size_t last = Story::kColumns;

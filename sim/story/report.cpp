@@ -138,6 +138,8 @@ RunReport make_report(const Simulation& simulation, const Story& story, const Re
   report.disagreement = simulation.disagreement();
   const std::uint64_t sent = report.counters.sent + report.counters.duplicated;
   if (sent != 0) report.lost_share = static_cast<double>(lost) / static_cast<double>(sent);
+  if (sent != 0)
+    report.dropped_share = static_cast<double>(report.counters.dropped_total()) / static_cast<double>(sent);
   return report;
 }
 

@@ -186,6 +186,8 @@ struct RunReport {
     std::vector<UserText> seen{};
     /// Names the faults that the failure needs and that `why` does not reach. May be empty.
     UserText further_causes{};
+    /// Sentences about what the verdict does not cover.
+    std::vector<UserText> notes{};
   };
   std::vector<Expected> expected;
 
@@ -197,6 +199,8 @@ struct RunReport {
   std::optional<Latency> latency;
   /// Messages that the network lost or a fault cut, of all sent.
   double lost_share = 0;
+  /// Messages that never arrived, for any cause, of all sent.
+  double dropped_share = 0;
   /// The longest that a message waited in a link's queue; nothing when no link has a bandwidth.
   std::optional<Duration> longest_wait;
   /// The longest that a message waited on its lane before it began to leave; nothing without lanes.

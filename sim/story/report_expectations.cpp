@@ -8,6 +8,7 @@
 #include "sim/base/text.hpp"
 #include "sim/run/field_text.hpp"
 #include "sim/run/simulation.hpp"
+#include "sim/story/claim_notes.hpp"
 #include "sim/story/fault_text.hpp"
 #include "sim/story/holders.hpp"
 #include "sim/story/offence.hpp"
@@ -257,6 +258,7 @@ std::vector<RunReport::Expected> judged_expectations(const Simulation& simulatio
     Expected& row = rows[i];
     row.judgement = simulation.judge().judgements()[i];
     row.measured = measured_text(row.judgement, blueprint.scenario.expectations[i].mode, blueprint);
+    row.notes = claim_notes(simulation, i);
     row.is_amount = has_amount(row.judgement, blueprint.scenario.expectations[i].mode);
     row.is_explained = row.judgement.verdict == Verdict::failed && blueprint.scenario.is_as_written &&
                        has_own_reason(blueprint.scenario, i);

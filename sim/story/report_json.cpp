@@ -132,6 +132,7 @@ Json json_of(const RunReport::Expected& e) {
   }
   if (!e.why.empty()) json["why"] = json_of(e.why);
   if (!e.hint.empty()) json["hint"] = json_of(e.hint);
+  for (const UserText& note : e.notes) json["notes"].push(json_of(note));
   if (!e.see.empty()) json["see"] = e.see;
   return json;
 }
@@ -207,6 +208,7 @@ std::string to_json(const RunReport& report) {
   for (const auto& e : report.expected) json["expectations"].push(json_of(e));
   json["counters"] = json_of(report.counters);
   json["lost-share"] = Json::fraction(report.lost_share);
+  json["dropped-share"] = Json::fraction(report.dropped_share);
   json["head-of-line"] = report.head_of_line ? Json(report.head_of_line->count()) : Json();
   json["longest-wait"] = report.longest_wait ? Json(report.longest_wait->count()) : Json();
   json["configuration-disagreement"] = report.disagreement.count();

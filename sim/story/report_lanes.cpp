@@ -42,8 +42,8 @@ constexpr Text kLaneOperationsNone{"no operation ended", "no terminó ninguna op
 // Of those that ended: others may still wait.
 constexpr Text kLaneOperationsFine{"{} ended, {0:ok|all ok}", "{} {0:terminada|terminadas}, bien"};
 constexpr Text kLaneRequestsFine{"{} {0:request|requests} answered", "{} {0:respuesta|respuestas}"};
-constexpr Text kLaneRequests{"{0} of {1} failed", "{0} de {1} {0:fallida|fallidas}"};
-constexpr Text kLaneRequestsShort{"{} failed", "{} {0:fallida|fallidas}"};
+constexpr Text kLaneRequests{"{0} of {1} not ok", "{0} de {1} sin éxito"};
+constexpr Text kLaneRequestsShort{"{} not ok", "{} sin éxito"};
 constexpr Text kLaneRequestsNone{"no request ended", "ninguna terminó"};
 constexpr Text kLaneOperations{"! {0} of {1} not ok", "! {0} de {1} sin éxito"};
 constexpr Text kLaneOperationsShort{"! {} not ok", "! {} sin éxito"};

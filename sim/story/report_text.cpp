@@ -94,6 +94,20 @@ class Page {
     out_.wrapped("  " + in(sentence::head_network, report_.network, duration_text(report_.length)), 4);
   }
 
+  std::string unexpected_verdicts() const {
+    std::vector<std::string> parts;
+    const auto add = [&](Verdict verdict, const Text& words) {
+      const auto rows = std::ranges::count_if(report_.expected, [&](const auto& e) {
+        return !e.judgement.as_stated && e.judgement.verdict == verdict;
+      });
+      if (rows != 0) parts.push_back(in(words, rows, report_.expected.size()));
+    };
+    add(Verdict::failed, sentence::result_failed);
+    add(Verdict::held, sentence::result_held);
+    add(Verdict::not_reached, sentence::result_untested);
+    return fmt::format("{}", fmt::join(parts, "; "));
+  }
+
   void result() {
     const std::size_t failed = report_.expected.size() - report_.as_stated();
     std::string text = in(sentence::result_expected);
@@ -105,7 +119,7 @@ class Page {
       text = in(sentence::head_interrupted, time(report_.ended));
       ink = Ink::yellow;
     } else if (failed != 0) {
-      text = in(sentence::result_unexpected, failed, report_.expected.size());
+      text = in(sentence::result_unexpected, unexpected_verdicts());
       ink = Ink::red;
     } else if (report_.expected.empty()) {
       text = in(sentence::result_none);
@@ -267,7 +281,8 @@ class Page {
   void messages() {
     const Counters& c = report_.counters;
     const auto dropped = [&](Drop why) { return c.dropped[static_cast<std::size_t>(why)]; };
-    const std::uint64_t lost = dropped(Drop::cut) + dropped(Drop::loss) + dropped(Drop::degraded),
+    const std::uint64_t cut = dropped(Drop::cut), full = dropped(Drop::queue_full),
+                        lost = dropped(Drop::loss) + dropped(Drop::degraded),
                         down = dropped(Drop::node_down) + dropped(Drop::crashed),
                         refused = c.refused() + dropped(Drop::rejected);
     std::string line = in(sentence::foot_sent, count(c.sent));
@@ -276,10 +291,12 @@ class Page {
     const auto add = [&](const Text& what, std::uint64_t n) {
       if (n != 0) line += " + " + in(what, count(n));
     };
+    add(sentence::foot_cut, cut);
     add(sentence::foot_lost, lost);
+    add(sentence::foot_queue_full, full);
     add(sentence::foot_down, down);
     add(sentence::foot_refused, refused);
-    add(sentence::foot_undelivered, c.dropped_total() - lost - down - refused);
+    add(sentence::foot_undelivered, c.dropped_total() - cut - lost - full - down - refused);
     add(sentence::foot_in_transit, c.in_flight());
     out_.line("");
     out_.wrapped(in(sentence::foot_messages, line), 2);

@@ -19,10 +19,15 @@ inline constexpr Text head_out_of_events{
     "Result: stopped at {0}, after {1} {1:event|events}. To continue, set a higher --max-events.",
     "Resultado: detenido a los {0}, tras {1} {1:evento|eventos}. Para seguir, aumente --max-events."};
 inline constexpr Text result_expected{"Result: as expected.", "Resultado: el previsto."};
-inline constexpr Text result_unexpected{
-    "Result: NOT as expected: {0} of {1} {1:expectation|expectations} failed.",
-    "Resultado: NO es el previsto: {0:falló|fallaron} {0} de {1} "
-    "{1:expectativa|expectativas}."};
+inline constexpr Text result_unexpected{"Result: NOT as expected: {}.", "Resultado: NO es el previsto: {}."};
+inline constexpr Text result_failed{"{0} of {1} {1:expectation|expectations} failed",
+                                    "{0:falló|fallaron} {0} de {1} {1:expectativa|expectativas}"};
+inline constexpr Text result_untested{
+    "{0} of {1} {1:expectation|expectations} {0:was|were} not tested",
+    "{0:quedó|quedaron} sin probar {0} de {1} {1:expectativa|expectativas}"};
+inline constexpr Text result_held{
+    "{0} of {1} {1:expectation|expectations} held, but {0:was|were} meant to fail",
+    "se {0:cumplió|cumplieron} {0} de {1} {1:expectativa|expectativas}, aunque {0:debía|debían} fallar"};
 inline constexpr Text result_none{"Result: the scenario has no expectations.",
                                   "Resultado: el escenario no tiene expectativas."};
 inline constexpr Text result_harm{"Harm: {}.", "Daños: {}."};
@@ -34,14 +39,14 @@ inline constexpr Text happened_unkept{"{} further {0:mark|marks} {0:was|were} no
 inline constexpr Text fault_title{"Faults", "Fallos"};
 inline constexpr Text fault_began{"from", "desde"};
 inline constexpr Text fault_ended{"to", "hasta"};
-inline constexpr Text fault_column_cut{"messages lost", "mensajes perdidos"};
+inline constexpr Text fault_column_cut{"dropped", "descartados"};
 inline constexpr Text fault_column_delayed{"delayed", "retrasados"};
 inline constexpr Text fault_column_doubled{"duplicated", "duplicados"};
 inline constexpr Text fault_column_held{"held", "retenidos"};
 inline constexpr Text fault_column_parked{"waiting", "en espera"};
 inline constexpr Text fault_column_overheard{"overheard", "escuchados"};
 inline constexpr Text fault_column_tampered{"forged", "falsos"};
-inline constexpr Text fault_column_failed{"failed requests", "fallidas"};
+inline constexpr Text fault_column_failed{"requests not ok", "sin éxito"};
 inline constexpr Text fault_column_late{"slow requests", "peticiones lentas"};
 inline constexpr Text fault_column_late_too{"slow", "lentas"};
 inline constexpr Text fault_note_parked{
@@ -57,6 +62,9 @@ inline constexpr Text foot_sent{"{} sent", "{} {0:enviado|enviados}"};
 inline constexpr Text foot_doubled{"{} {0:duplicate|duplicates}", "{} {0:duplicado|duplicados}"};
 inline constexpr Text foot_delivered{"{} delivered", "{} {0:entregado|entregados}"};
 inline constexpr Text foot_lost{"{} lost", "{} {0:perdido|perdidos}"};
+inline constexpr Text foot_cut{"{} cut", "{} {0:cortado|cortados}"};
+inline constexpr Text foot_queue_full{"{} dropped by full queues",
+                                      "{} {0:descartado|descartados} por colas llenas"};
 inline constexpr Text foot_down{"{} to nodes that were down", "{} a nodos caídos"};
 inline constexpr Text foot_refused{"{} refused", "{} {0:rechazado|rechazados}"};
 inline constexpr Text foot_undelivered{"{} undeliverable", "{} sin entregar"};

@@ -22,6 +22,7 @@ inline constexpr Text sender_crashed{"{} was down", "{} estaba caído"};
 inline constexpr Text sender_exited{"{} had shut down", "{} se había apagado"};
 inline constexpr Text sender_paused{"{} was paused", "{} estaba en pausa"};
 inline constexpr Text sender_silent{"{} sent nothing", "{} no envió nada"};
+inline constexpr Text note{"Note: {}", "Nota: {}"};
 inline constexpr Text why_meanwhile{"No single event decided it. This happened meanwhile:",
                                     "No lo decidió un solo evento. Entretanto pasó esto:"};
 inline constexpr Text why_unknown{"{0} at {1}", "{0} a los {1}"};

@@ -29,7 +29,7 @@ constexpr Text kBriefQueued{"waiting for a busy processor", "{0:esperaba|esperab
 constexpr Text kBriefParked{"waiting at the paused node", "{0:esperaba|esperaban} en el nodo en pausa"};
 constexpr Text kBriefHeld{"held by {0}", "{1:quedó|quedaron} en espera por {0}"};
 constexpr Text kBriefAll{"all {0}", "{1:todas|todos} {0}"};
-constexpr Text kBriefAllByFault{"all lost to {0}", "{1:todas perdidas|todos perdidos} por {0}"};
+constexpr Text kBriefAllByFault{"all dropped by {0}", "{1:todas descartadas|todos descartados} por {0}"};
 constexpr Text kBriefSome{"{0} {2:was|were} {1}", "{0} {1}"};
 
 constexpr Text kFateQueued{"waiting for the processor of {0}, which is busy",
@@ -38,8 +38,8 @@ constexpr Text kFateParked{"waiting at {0}, which was paused",
                            "{1:esperaba|esperaban} en {0}, que estaba en pausa"};
 constexpr Text kFateHeld{"held by {0}, which was active {2}",
                          "{1:quedó|quedaron} en espera por {0}, que actuó {2}"};
-constexpr Text kFateLostTo{"lost to {0}, which was active {2}",
-                           "{1:se perdió|se perdieron} por {0}, que actuó {2}"};
+constexpr Text kFateLostTo{"dropped by {0}, which was active {2}",
+                           "{1:se descartó|se descartaron} por {0}, que actuó {2}"};
 constexpr Text kEach{"{0:the message was|all of them were} {1}", "{0:el mensaje|los mensajes} {1}"};
 constexpr Text kSome{"{0} of them {0:was|were} {1}", "{0} {0:mensaje|mensajes} {1}"};
 

@@ -10,8 +10,8 @@ class Story;
 struct Blueprint;
 struct Trouble;
 
-/// "2 were lost on the link"; "b was down"; "16 “grant” messages were lost to «cut»" or, where the words
-/// before it tell already how many messages of which kind were missing, "all lost to «cut»".
+/// "2 were lost on the link"; "b was down"; "16 “grant” messages were dropped by «cut»" or, where the words
+/// before it tell already how many messages of which kind were missing, "all dropped by «cut»".
 UserText silence_in_brief(const Absence& absence, const Story& story, const Blueprint& blueprint,
                           bool is_counted);
 
@@ -19,7 +19,7 @@ UserText silence_in_brief(const Absence& absence, const Story& story, const Blue
 struct SilenceAccount {
   /// Goes behind a "because": "3 “beat” messages from a to c did not arrive".
   UserText what;
-  /// "all of them were lost to «cut», which was active from 30 s to 90 s"; empty if `what` tells it all.
+  /// "all of them were dropped by «cut», which was active from 30 s to 90 s"; empty if `what` tells it all.
   UserText fates;
   /// `what`, for one kind of message only.
   UserText brief;

@@ -174,6 +174,7 @@ std::string why_text(const Simulation& simulation, const Story& story, std::size
   write_heading(page, row, spec, language);
   if (!row.first.empty()) page.wrapped("   " + row.first.in(language), 3);
   if (row.is_explained) page.wrapped("   " + format(language, kScenarioNote, spec.fails), 3);
+  for (const UserText& note : row.notes) page.wrapped("   " + format(language, sentence::note, note), 3);
   for (const std::string& line : drawn(row.operations, language)) page.line("   " + line);
   if (!answer.empty()) page.line("");
   for (const UserText& sentence : answer) page.wrapped(sentence.in(language), 0, Ink::bold);

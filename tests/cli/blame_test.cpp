@@ -38,7 +38,7 @@ TEST_CASE("of two faults the one that made operations fail is blamed") {
   CHECK_FALSE(has(expected, "gc"));
   const std::string why = unwrapped(call({"why", file, "1"}).out);
   INFO(why);
-  CHECK(has(why, "lost to «line»"));
+  CHECK(has(why, "dropped by «line»"));
   CHECK(has(why, "The cause is «line»:"));
   CHECK_FALSE(has(why, "paused"));
 }
@@ -87,7 +87,7 @@ TEST_CASE("visits without an answer are traced to the store that was cut off") {
   const std::string why = unwrapped(call({"why", file, "1"}).out);
   INFO(why);
   CHECK(has(why, "cannot reach its journal"));
-  CHECK(has(why, "lost to «cut»"));
+  CHECK(has(why, "dropped by «cut»"));
   CHECK_FALSE(has(why, "heartbeat"));
 }
 

@@ -24,8 +24,8 @@ TEST_CASE("questions and answers that were lost are each told by name, direction
   INFO(text);
   CHECK(has(text,
             "3 “heartbeat” messages from a to b and 1 “heartbeat-rsp” message from b to a did not arrive"));
-  CHECK(has(text, "3 “heartbeat” messages from a to b were lost to «there»"));
-  CHECK(has(text, "1 “heartbeat-rsp” message from b to a was lost to «back»"));
+  CHECK(has(text, "3 “heartbeat” messages from a to b were dropped by «there»"));
+  CHECK(has(text, "1 “heartbeat-rsp” message from b to a was dropped by «back»"));
 }
 
 TEST_CASE("a parameter that was changed is the cause where every message came") {
@@ -70,7 +70,7 @@ TEST_CASE("of several removed at once the reason is about the two that are two c
     "expect": [{"never": "two-clusters"}]})");
   INFO(text);
   CHECK(text.find("106.03 s: a removes b") == 0);
-  CHECK(has(text, "lost to «switch»"));
+  CHECK(has(text, "dropped by «switch»"));
   CHECK_FALSE(has(text, "a removes d"));
 }
 
@@ -98,7 +98,7 @@ TEST_CASE("a decision goes on from the report that it rests on, though others pa
   INFO(text);
   CHECK(has(text, "had reported others as unreachable themselves: a"));
   CHECK(has(text, "31 s: a suspects b"));
-  CHECK(has(text, "lost to «hiccup»"));
+  CHECK(has(text, "dropped by «hiccup»"));
 }
 
 TEST_CASE("two that are indirectly connected go because of what they reported, though others passed it on") {
@@ -107,7 +107,7 @@ TEST_CASE("two that are indirectly connected go because of what they reported, t
     "timeline": [{"name": "cable", "at": "30s", "cut": "b - d"}], "expect": [{"finally": "b.up"}]})");
   INFO(text);
   CHECK(has(text, "a decides to down the indirectly connected nodes: b and d"));
-  CHECK(has(text, "lost to «cable»"));
+  CHECK(has(text, "dropped by «cable»"));
 }
 
 TEST_CASE("who hears by others that it was downed knows by whom, and why") {
@@ -117,7 +117,7 @@ TEST_CASE("who hears by others that it was downed knows by whom, and why") {
   INFO(text);
   CHECK(has(text.substr(0, text.find('\n')), " s: c shuts down"));
   CHECK(has(text, " s: a downs c"));
-  CHECK(has(text, "lost to «cable»"));
+  CHECK(has(text, "dropped by «cable»"));
 }
 
 TEST_CASE("who is told that it was removed knows why: the others had decided so") {
@@ -137,7 +137,7 @@ TEST_CASE("auto-down is named where it brought a split brain about") {
     "expect": [{"never": "two-clusters"}]})");
   INFO(text);
   CHECK(has(text, "(auto-down)"));
-  CHECK(has(text, "lost to «cut»"));
+  CHECK(has(text, "dropped by «cut»"));
 }
 
 TEST_CASE("what did not arrive is a reason only once it should have arrived") {
@@ -152,7 +152,7 @@ TEST_CASE("what did not arrive is a reason only once it should have arrived") {
   const std::string lasting = with(R"({"finally": "c.entries < a.entries"})");
   INFO(at_once << lasting);
   CHECK_FALSE(has(at_once, "«cut»"));
-  CHECK(has(lasting, "was lost to «cut»"));
+  CHECK(has(lasting, "was dropped by «cut»"));
 }
 
 TEST_CASE("who does not do what was awaited is told by what it decided instead") {
@@ -239,7 +239,7 @@ TEST_CASE("a decision for want of rest leads to what gave none") {
     "expect": [{"finally": "all of a..d: up"}]})");
   INFO(text);
   CHECK(has(text, "decides to down all nodes"));
-  CHECK(has(text, "lost to «bad-line»"));
+  CHECK(has(text, "dropped by «bad-line»"));
 }
 
 TEST_CASE("a clock that was set is named with the fault that set it") {
@@ -303,7 +303,7 @@ TEST_CASE("an order that nobody answered is told by its own fate, not by those o
     if (!mark.reason.absence) continue;
     ++given_up;
     CHECK(because_of(mark, story, simulation.blueprint()).en ==
-          "shop did not answer 1 request (the message “order” was lost to «outage»)");
+          "shop did not answer 1 request (the message “order” was dropped by «outage»)");
   }
   CHECK(given_up == 6);
 }
@@ -356,7 +356,7 @@ TEST_CASE("what is judged in the end is explained from the event with which it b
       {"name": "late", "at": "1min", "cut": "a | b"}],
     "expect": [{"finally": "not b in a.suspects"}]})");
   INFO(text);
-  CHECK(has(text, "lost to «late»"));
+  CHECK(has(text, "dropped by «late»"));
   CHECK_FALSE(has(text, "early"));
 }
 

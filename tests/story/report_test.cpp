@@ -60,7 +60,7 @@ TEST_CASE("marks of several nodes that say the same make one line, the verb in t
   REQUIRE(line != report.happened.end());
   CHECK(line->says.es == "n1 y n2 echan de menos a n3 y n4");
   CHECK(line->marks.size() == 4);
-  CHECK(has(line->because.en, "all lost to «cable»"));
+  CHECK(has(line->because.en, "all dropped by «cable»"));
   CHECK(line->reason.kind == "missing");
   CHECK(line->reason.message == "tick");
   CHECK(line->reason.faults == std::vector<std::string>{"cable"});
@@ -84,7 +84,7 @@ TEST_CASE("a reason that counts no messages is told which ones were lost") {
                                   [](const auto& h) { return h.title.en == "fence"; });
   REQUIRE(fence != report.happened.end());
   CHECK(fence->because.en ==
-        "its role as primary was not confirmed in time (2 “ask” messages were lost to «cut»)");
+        "its role as primary was not confirmed in time (2 “ask” messages were dropped by «cut»)");
 }
 
 TEST_CASE("an expectation without a sentence is shown by its name, and its claim below") {
@@ -157,7 +157,7 @@ TEST_CASE("a store that a cut keeps from hearing anything is not said to be sile
   const auto silent = std::find_if(report.happened.begin(), report.happened.end(),
                                    [](const auto& h) { return h.title.en == "store-silent"; });
   REQUIRE(silent != report.happened.end());
-  CHECK(has(silent->because.en, "lost to «cut»"));
+  CHECK(has(silent->because.en, "dropped by «cut»"));
 }
 
 TEST_CASE("a cut that touched nothing says so") {
@@ -428,7 +428,7 @@ TEST_CASE("why tells the walk of an expectation, what a fault did, and refuses w
   const Told told(four());
   const std::string text = why_text(told.simulation, told.story, 3, Language::english);
   CHECK(has(text, "3  never n3.alarmed: failed"));
-  CHECK(has(text, "all of them were lost to «cable»"));
+  CHECK(has(text, "all of them were dropped by «cable»"));
   CHECK(has(why_text(told.simulation, told.story, 2, Language::spanish), "como prevé el escenario"));
   CHECK_THROWS_AS(why_text(told.simulation, told.story, 4, Language::english), BadInput);
   CHECK_THROWS_AS(why_text(told.simulation, told.story, 0, Language::english), BadInput);

@@ -38,7 +38,7 @@ TEST_CASE("a node that has restarted waits for the other one's messages, not for
       "expect": [{"never": "b in a.suspects", "from": "20s"}])"));
   INFO(text);
   CHECK(has(text, "“beat” messages from b to a did not arrive"));
-  CHECK(has(text, "lost to «deaf»"));
+  CHECK(has(text, "dropped by «deaf»"));
 }
 
 TEST_CASE("an expectation about one member of a set is explained by that member") {

@@ -161,7 +161,8 @@ TEST_CASE("a mark after silence is traced to the messages that a cut took, and t
   REQUIRE(chain.steps.size() == 3);
   CHECK(chain.steps[0].sentence.en.find(" raises the alarm") != std::string::npos);
   CHECK(chain.steps[1].sentence.en.find("2 “tick” messages") != std::string::npos);
-  CHECK(chain.steps[2].sentence.en == "all of them were lost to «cable», which was active from 10 s to 20 s");
+  CHECK(chain.steps[2].sentence.en ==
+        "all of them were dropped by «cable», which was active from 10 s to 20 s");
   CHECK(chain.steps[2].fault == FaultId{0});
   CHECK(chain.meanwhile.empty());
   CHECK(brief_of(chain).en.find("«cable» began at 10 s") != std::string::npos);

@@ -13,8 +13,8 @@ struct Outage {
   static constexpr std::string_view name = "outage";
   static constexpr std::string_view spanish = "sin servicio";
   static constexpr bool in_fingerprint = false;
-  static constexpr Text says{"most requests from {node} fail",
-                             "falla la mayoría de las peticiones de {node}"};
+  static constexpr Text says{"most requests from {node} do not succeed",
+                             "deja de atenderse la mayoría de las peticiones de {node}"};
   static constexpr Text because{"{target} does not answer in time", "{target} no responde a tiempo"};
   NodeId target;
   static void fields(Fields<Outage>& f) {
@@ -31,8 +31,8 @@ struct OutageEnds {
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"most requests from {node} succeed again",
                              "vuelve a atenderse la mayoría de las peticiones de {node}"};
-  static constexpr Text because{"meanwhile {failed} more {failed:request|requests} failed",
-                                "entretanto {failed:falló|fallaron} {failed} más"};
+  static constexpr Text because{"meanwhile {failed} more {failed:request|requests} did not succeed",
+                                "entretanto {failed:quedó|quedaron} sin atender {failed} más"};
   std::uint64_t failed = 0;
   static void fields(Fields<OutageEnds>& f) {
     f("failed", &OutageEnds::failed,

@@ -172,7 +172,7 @@ TEST_CASE("the first answer is there at once, and the better one when the run wa
   CHECK_FALSE(last.tried);
   const std::string told = joined_lines(last.sentences);
   INFO(told);
-  CHECK(told.find("lost to «line»") != std::string::npos);
+  CHECK(told.find("dropped by «line»") != std::string::npos);
   CHECK(told.find("gc") == std::string::npos);
   CHECK(joined_lines(last.otherwise).find("The cause is «line»:") != std::string::npos);
 

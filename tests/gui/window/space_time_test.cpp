@@ -185,7 +185,7 @@ TEST_CASE("what the mouse points at is said in words: a lost message with its re
   REQUIRE(lost != recording.flights.end());
   const QString words = describe_flight(*lost, recording, s.w.desk);
   INFO(words.toStdString());
-  CHECK(words.contains(QStringLiteral("lost to «cut»")));
+  CHECK(words.contains(QStringLiteral("dropped by «cut»")));
   CHECK(words.contains(QStringLiteral(" → ")));
   s.w.desk.set_language(Language::spanish);
   CHECK(describe_flight(*lost, recording, s.w.desk).contains(QStringLiteral("por «corte»")));
