@@ -50,25 +50,42 @@ std::optional<Text> unknown_ring_fact(const Paper& paper, Laboratory&) {
   return sentence::skip_metric;
 }
 
-/// The value below which a share p of all like these lies; the i-th of n sorted ones stands for i / (n + 1).
+/// The value below which a share p of all like these lies; the i-th of n sorted ones stands for
+/// (i - 3/8) / (n + 1/4), which is nearly unbiased for normal values (Hyndman and Fan 1996, definition 9).
 double quantile_of(const std::vector<double>& sorted, double p) {
-  const double place =
-      std::clamp(p * static_cast<double>(sorted.size() + 1), 1.0, static_cast<double>(sorted.size()));
+  const double place = std::clamp(p * (static_cast<double>(sorted.size()) + 0.25) + 0.375, 1.0,
+                                  static_cast<double>(sorted.size()));
   const auto below = static_cast<std::size_t>(place);
   const std::size_t above = std::min(below + 1, sorted.size());
   return sorted[below - 1] + (place - static_cast<double>(below)) * (sorted[above - 1] - sorted[below - 1]);
 }
 
+/// The shares of the nodes of several rings, divided by their mean, in ascending order.
+std::vector<double> sorted_ring_shares(const Paper& paper, std::uint64_t seed, std::int64_t rings) {
+  const std::int64_t n = paper.integer("n");
+  const std::vector<NodeId> all = nodes_of(seed, n * rings);
+  std::vector<double> shares;
+  for (auto first = all.begin(); first != all.end(); first += n) {
+    const std::vector<NodeId> nodes(first, first + n);
+    partitioner::Ring ring(static_cast<std::uint32_t>(paper.integer("v")));
+    ring.add(nodes);
+    for (const double share : ring.shares_of(nodes)) shares.push_back(share * static_cast<double>(n));
+  }
+  std::sort(shares.begin(), shares.end());
+  return shares;
+}
+
 /// "ring consistent hashing, v random points a bucket; sd of (bucket share / mean), arc lengths (infinitely
-/// many keys)"; "0.5% and 99.5% quantiles of share/mean"; "largest share / mean": of one ring.
+/// many keys)"; "0.5% and 99.5% quantiles of share/mean"; "largest share / mean".
 Samples measure_ring(const Paper& paper, std::uint64_t seed, Laboratory&) {
   const std::int64_t n = paper.integer("n");
-  const std::vector<NodeId> nodes = nodes_of(seed, n);
-  partitioner::Ring ring(static_cast<std::uint32_t>(paper.integer("v")));
-  ring.add(nodes);
-  std::vector<double> shares = ring.shares_of(nodes);
-  for (double& share : shares) share *= static_cast<double>(n);  // the mean is 1 / n
-  std::sort(shares.begin(), shares.end());
+  // With few points the shares are skewed. A quantile that rests on a few of them is then biased, and a mean
+  // over seeds keeps that bias. So quantiles come from rings with this many points in all.
+  constexpr std::int64_t kPooledPoints = 50'000;
+  const std::int64_t rings = ring_fact_of(paper) == RingFact::extremes
+                                 ? std::max<std::int64_t>(1, kPooledPoints / (n * paper.integer("v")))
+                                 : 1;
+  const std::vector<double> shares = sorted_ring_shares(paper, seed, rings);
   switch (*ring_fact_of(paper)) {
     case RingFact::most: return {shares.back()};
     case RingFact::extremes: return {quantile_of(shares, 0.005), quantile_of(shares, 0.995)};
