@@ -124,8 +124,15 @@ void Lanes::settle(RunState& run, ConnectionIndex index) {
     remove(index);
     if (back != kNoConnection) remove(back);
   }
+  FaultId blocked_by = kNoFault;
   for (const std::uint32_t message : lost) {
     const Transit t = transport_.transits().take(message);
+    // A message that never arrives was not delayed. Those behind it share its fate.
+    if (t.delayed_by != kNoFault) {
+      blocked_by = t.delayed_by;
+      --run.receipts[blocked_by.index()].delayed;
+    }
+    if (blocked_by != kNoFault) ++run.receipts[blocked_by.index()].taken;
     transport_.drop_packet(run, transport_.packet_event(run, t), unpack(t.tag), Drop::stream_reset, kNoFault);
   }
 }

@@ -84,8 +84,11 @@ Fate Transport::forward(RunState& run, std::uint32_t packet) {
     lose(run, packet, fate.drop, fate.fault);
     return fate;
   }
-  if (fate.fault != kNoFault) ++run.effect_of(fate.fault).delayed;
   const Tag tag = unpack(t.tag);
+  if (fate.fault != kNoFault && std::exchange(t.delayed_by, fate.fault) != fate.fault) {
+    if (tag.kind == EventKind::segment) lanes().count_delay(run, t.body.value, fate.fault);
+    else ++run.effect_of(fate.fault).delayed;
+  }
   run.scheduler.schedule(now + fate.delay, pack(EventKind::hop, tag.index, tag.layer), next, packet);
   if (!intruders_.active.empty() && tag.kind != EventKind::segment) [[unlikely]]
     tap(run, {t.at, next, t.key, now, 0}, t.tag, t.body, {t.message, t.layer, t.index, t.slot});

@@ -32,6 +32,8 @@ class Lanes {
   void arrive_segment(RunState& run, Above above, const Event& event);
   void segment_at_door(RunState& run, Above above, const Event& event);
   void lose_segment(RunState& run, std::uint32_t number, NodeId to, FaultId fault);
+  /// A fault has dropped or slowed this segment. Its receipt counts each message that waits for it once.
+  void count_delay(RunState& run, std::uint32_t number, FaultId fault);
   void stream_timer(RunState& run, Above above, const Event& event);
   void stream_wake(RunState& run, const Event& event);
   /// Whether the connection of a stream_timer or stream_wake still waits for this event.

@@ -28,10 +28,13 @@ struct Receipt {
   std::uint64_t ended = 0;
   /// Nodes that it acted on itself: crashed, restarted, paused, resumed, skewed, set, commanded.
   NodeSet nodes;
+  /// Packets of lanes that it dropped or delayed, with retransmissions and acknowledgements.
+  std::uint64_t segments = 0;
 
   /// Whether it had any effect at all.
   bool touched() const {
-    return taken + held + delayed + doubled + parked + overheard + tampered + ended != 0 || !nodes.empty();
+    return taken + held + delayed + doubled + parked + overheard + tampered + ended + segments != 0 ||
+           !nodes.empty();
   }
 };
 

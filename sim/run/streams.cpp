@@ -109,7 +109,7 @@ Fate Lanes::transmit(RunState& run, ConnectionIndex index, Segment segment, std:
     lose_segment(run, number, to, fate.fault);
     return fate;
   }
-  if (fate.fault != kNoFault) ++run.effect_of(fate.fault).delayed;
+  if (fate.fault != kNoFault) count_delay(run, number, fate.fault);
   run.scheduler.schedule(now + fate.delay, tag, to, number);
   return fate;
 }
@@ -329,10 +329,23 @@ void Lanes::tell_held(RunState& run, const Segment& segment, FaultId fault) cons
             .fault = fault});
 }
 
+void Lanes::count_delay(RunState& run, std::uint32_t number, FaultId fault) {
+  Receipt& receipt = run.effect_of(fault);
+  ++receipt.segments;
+  const Segment& segment = streams_.segments[number];
+  const Connection& c = streams_.connections[segment.connection];
+  const auto* first = c.state == Connection::State::opening ? c.messages.begin() : c.messages.end();
+  if (segment.kind == Segment::Kind::fragment)
+    first = std::find(c.messages.begin(), c.messages.end(), segment.fragment.message);
+  // Messages arrive in order, so the later ones wait too.
+  for (const auto* message = c.messages.end(); message != first; ++receipt.delayed)
+    if (std::exchange(transport_.transits()[*--message].delayed_by, fault) == fault) break;
+}
+
 /// A packet of a connection does not arrive. Nothing tells its sender.
 void Lanes::lose_segment(RunState& run, std::uint32_t number, NodeId to, FaultId fault) {
+  if (fault != kNoFault) count_delay(run, number, fault);
   const Segment segment = streams_.segments.take(number);
-  if (fault != kNoFault) ++run.effect_of(fault).delayed;
   if (fault != kNoFault && run.is_watched()) tell_held(run, segment, fault);
   run.hash(kLostSegmentHash + static_cast<std::uint64_t>(segment.kind), to);
   Connection& c = streams_.connections[segment.connection];

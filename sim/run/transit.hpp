@@ -35,6 +35,8 @@ struct Transit {
   std::uint16_t slot = 0;
   /// The intruder's step that sends it.
   FaultId fault = kNoFault;
+  /// The fault whose receipt has last counted it as delayed.
+  FaultId delayed_by = kNoFault;
 };
 
 using Transits = Slab<Transit>;

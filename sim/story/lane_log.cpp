@@ -44,6 +44,11 @@ bool acts_on_node(RecordKind kind) {
     case RecordKind::exited:
     case RecordKind::joined:
     case RecordKind::left:
+    case RecordKind::stream_broken:
+    case RecordKind::send_resumed:
+    case RecordKind::connected:
+    case RecordKind::connection_ended:
+    case RecordKind::mark:
     case RecordKind::stopped_above:
     case RecordKind::started_above: return true;
     default: return false;

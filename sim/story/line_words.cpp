@@ -24,6 +24,7 @@ constexpr Text kTheyHadEnded{"they had shut down", "se habían apagado"};
 constexpr Text kTheyWerePaused{"they were paused", "estaban en pausa"};
 constexpr Text kTheyWereAbsent{"they were absent", "estaban ausentes"};
 constexpr Text kAboutSoLong{"about {}", "unos {}"};
+constexpr Text kEitherReason{"{0} or, in other cases, {1}", "{0} o, en otros casos, {1}"};
 constexpr Text kInEachCase{"{} (per node)", "{} (por nodo)"};
 
 /// Nodes that a sentence names.
@@ -103,9 +104,7 @@ class LineWords {
       if (!is_known) reasons.push_back(because);
     }
     if (reasons.size() > 2) return {};
-    UserText all;
-    for (const UserText& reason : reasons) all = joined(all, "; ", reason);
-    return all;
+    return reasons.size() == 1 ? reasons[0] : say(kEitherReason, reasons[0], reasons[1]);
   }
 
   /// The reason that all of the marks share, numbers as ranges ("3–4 heartbeats missed"); empty if they

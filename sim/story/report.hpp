@@ -130,6 +130,8 @@ struct RunReport {
       std::optional<std::size_t> line;
     };
     Reason reason{};
+    /// From its first mark to its last.
+    Duration lasts{0};
     bool is_fault() const { return kind != Kind::mark; }
   };
   std::vector<Happening> happened;

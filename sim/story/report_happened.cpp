@@ -256,6 +256,7 @@ class Grouping {
     const ToldMark& first = story_.marks()[marks.front()];
     Happening h;
     h.time = first.time;
+    h.lasts = story_.marks()[marks.back()].time - first.time;
     h.title = shown_name(info.name, info.spanish);
     h.key = info.name;
     h.marks = marks;

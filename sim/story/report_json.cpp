@@ -79,6 +79,7 @@ Json json_of(const RunReport::Fault& f, const std::vector<std::string>& node_nam
             {"cut", r.taken},
             {"held", r.held},
             {"delayed", r.delayed},
+            {"segments", r.segments},
             {"doubled", r.doubled},
             {"parked", r.parked},
             {"overheard", r.overheard},
@@ -198,6 +199,7 @@ std::string to_json(const RunReport& report) {
                            {"name", h.key},
                            {"nodes", h.nodes},
                            {"marks", h.marks.size()},
+                           {"until", ns(h.time + h.lasts)},
                            {"says", json_of(h.says)},
                            {"because", json_of(h.because)},
                            {"reason", json_of(h.reason)}});

@@ -26,6 +26,8 @@ namespace netsplit {
 namespace {
 
 constexpr std::size_t kMostHappenings = 12;
+/// A line whose events are this far apart also gives the time of the last one.
+constexpr Duration kLeastToldSpan = std::chrono::milliseconds{100};
 
 class Page {
  public:
@@ -241,8 +243,9 @@ class Page {
   }
 
   void happening(const RunReport::Happening& h) {
-    moment(h.time, in(h.is_fault() ? h.whole : with_reason(h.says, h.because)), false,
-           h.is_fault() ? Ink::yellow : Ink::plain);
+    std::string text = in(h.is_fault() ? h.whole : with_reason(h.says, h.because));
+    if (h.lasts >= kLeastToldSpan) text += " " + in(sentence::happened_until, time(h.time + h.lasts));
+    moment(h.time, text, false, h.is_fault() ? Ink::yellow : Ink::plain);
   }
 
   /// A line of the story; harm has a mark in front.

@@ -34,6 +34,7 @@ inline constexpr Text result_harm{"Harm: {}.", "Daños: {}."};
 inline constexpr Text happened_title{"What happened", "Qué pasó"};
 inline constexpr Text shown_title{"At the marked times", "En los momentos señalados"};
 inline constexpr Text happened_nothing{"No node recorded anything.", "Ningún nodo registró nada."};
+inline constexpr Text happened_until{"(the last at {})", "(el último, a los {})"};
 inline constexpr Text happened_unkept{"{} further {0:mark|marks} {0:was|were} not kept",
                                       "no se {0:guardó otra marca|guardaron otras {0} marcas}"};
 inline constexpr Text fault_title{"Faults", "Fallos"};

@@ -50,7 +50,9 @@ constexpr Text kNotAnswered{"{0} did not answer {1} from {2}", "{0} no respondi�
 constexpr Text kNeitherArrived{"{0} from {1} to {2} and {3} from {4} to {5} did not arrive",
                                "no llegaron {0} de {1} a {2} ni {3} de {4} a {5}"};
 constexpr Text kOfKind{"{0} from {1} to {2} {4:was|were} {3}", "{0} de {1} a {2} {3}"};
-constexpr Text kOtherThingsCame{"only other messages arrived from {}", "de {} solo llegaron otros mensajes"};
+constexpr Text kOtherThingsCame{
+    "{} had not sent the awaited message, although its other messages arrived",
+    "{} no había enviado el mensaje esperado, aunque sí llegaron otros mensajes suyos"};
 constexpr Text kClockChanged{"{1} changed the clock of {0}", "{1} cambió el reloj de {0}"};
 constexpr Text kParameterChanged{"{1} changed a parameter of {0}", "{1} cambió un parámetro de {0}"};
 constexpr Text kBusy{"the processor of {0} was busy", "el procesador de {0} estaba ocupado"};
@@ -106,7 +108,9 @@ class Account {
     }
     if (a.count == 0 || account.trouble != nullptr || a.disturbance) {
       const UserText brief = silence_in_brief(a, story_, blueprint_, true);
-      account.what = a.disturbance ? brief : say(kNothingCame, name(a.silent), brief);
+      account.what = a.disturbance || (a.something_came && account.trouble == nullptr)
+                         ? brief
+                         : say(kNothingCame, name(a.silent), brief);
       if (a.disturbance) account.fault = a.disturbance->by;
       account.brief = account.what;
       return account;

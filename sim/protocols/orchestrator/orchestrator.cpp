@@ -21,8 +21,8 @@ constexpr Text kImpatient{
 
 constexpr Text kJustFailedOver{"it replaced another primary less than {} ago",
                                "reemplazó a otro primario hace menos de {}"};
-constexpr Text kIsHeard{"a replica still receives messages from that primary",
-                        "una réplica todavía recibe mensajes de ese primario"};
+constexpr Text kIsHeard{"a replica's connection to that primary has not timed out",
+                        "la conexión de una réplica con ese primario aún no ha caducado"};
 constexpr Text kNobodyAnswers{"no replica answers either", "tampoco responde ninguna réplica"};
 constexpr Text kTooFarBehind{"no replica that answers is up to date",
                              "ninguna réplica que responda está al día"};
