@@ -108,6 +108,8 @@ struct FieldInfo {
   /// Writes into / reads from the struct that declared the field. Node sets are resolved by the seed.
   std::function<void(void*, const FieldValue&, std::uint64_t seed)> set;
   std::function<FieldValue(const void*)> get;
+  /// The name of a timer, or empty. See FieldRefinement::restarts().
+  std::string_view restarted_timer;
 
   /// Whether this is a list that a file writes as an object.
   bool has_named_items() const { return item_fields.size() > 1; }
@@ -145,6 +147,9 @@ class FieldRefinement {
   FieldRefinement& at_least(Duration v) { return at_least(v.count()); }
   FieldRefinement& at_most(Duration v) { return at_most(v.count()); }
   FieldRefinement& required() { return info_->required = true, *this; }
+  /// A `set` step of this parameter lets on_configured restart that timer. A step of a parameter that does
+  /// not name the timer leaves it running.
+  FieldRefinement& restarts(std::string_view timer) { return info_->restarted_timer = timer, *this; }
   /// What sentences say in place of each word.
   template <std::size_t N>
   FieldRefinement& said(const Text (&phrases)[N]) {

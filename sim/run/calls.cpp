@@ -102,6 +102,8 @@ void Calls::make_call(const Parts& parts, const PendingCall& c, const Frame& fra
   if (c.last_use && c.body != kNoBody) run.bodies.release(c.body);
   if (effects.list().empty()) return;
   run.last_mark = c.behind;
+  if (c.kind == Call::Kind::configured) [[unlikely]]
+    return apply(parts, without_needless_restarts(run, frame, c.index), frame.self, c.layer);
   apply(parts, effects.list(), frame.self, c.layer);
 }
 

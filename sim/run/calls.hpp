@@ -122,6 +122,9 @@ class Calls {
     if (parts.run.judge.is_watching()) parts.above.after_event(event, node);
   }
   void apply(const Parts& parts, const std::vector<Effect>& effects, NodeId node, LayerId layer);
+  /// The effects of on_configured, without those on timers that go on (kept_timers.cpp).
+  [[gnu::cold]] std::vector<Effect> without_needless_restarts(RunState& run, const Frame& frame,
+                                                              std::size_t parameter);
   void apply_exit(const Parts& parts, const Effect& effect, NodeId node, LayerId layer);
   void apply_arm(RunState& run, const Effect& effect, NodeId node, LayerId layer);
   void apply_disarm(RunState& run, const Effect& effect, NodeId node, LayerId layer);

@@ -25,6 +25,25 @@ std::ptrdiff_t steps_with(const Scenario& scenario) {
       scenario.timeline, [](const Step& step) { return (std::holds_alternative<Verbs>(step.verb) || ...); });
 }
 
+/// Whether a `set` step may have restarted a timer that now goes on.
+bool restarted_timers(const Scenario& scenario) {
+  // These have no periodic timer that a step could restart.
+  constexpr std::string_view kUnaffected[] = {
+      "actor",       "actor-system", "bank-client",     "beam",   "buyer",   "orchestrator", "order-client",
+      "orders",      "phi-accrual",  "register-client", "server", "service", "shop",         "singleton",
+      "split-brain", "swim",         "visits"};
+  for (const Step& step : scenario.timeline)
+    if (const auto* set = std::get_if<verbs::Set>(&step.verb); set != nullptr && !set->format)
+      for (const Group& group : scenario.groups)
+        for (const StackEntry& entry : group.stack)
+          if (const auto& parameters = entry.protocol->parameters;
+              entry.name == set->layer && set->field < parameters.size() &&
+              parameters[set->field].restarted_timer.empty() &&
+              std::ranges::count(kUnaffected, entry.protocol->name) == 0)
+            return true;
+  return false;
+}
+
 constexpr ChangedResult kChangedResults[] = {
     {Release::of_052c42f,
      [](const Scenario& s) { return has_layer(s, "split-brain"); },
@@ -79,6 +98,10 @@ constexpr ChangedResult kChangedResults[] = {
      [](const Scenario& s) { return steps_with<verbs::Move>(s) > 0; },
      {"A node that has moved gets answers on the connections that it opens.",
       "Un nodo que ha cambiado de dirección recibe respuesta en las conexiones que abre."}},
+    {Release::of_c2ec83e1,
+     restarted_timers,
+     {"A set step restarts only the timers that its parameter affects.",
+      "Un paso set solo reinicia los temporizadores a los que afecta su parámetro."}},
 };
 
 }  // namespace

@@ -358,7 +358,9 @@ void Faults::configure(const Parts& parts, NodeId node, FaultId fault, const ver
               .node = node,
               .fault = fault});
   if (!run.nodes.is_up(node) || run.layer(layer).height >= run.nodes.stopped_from(node)) return;
-  parts.calls.make_or_keep(parts, node, {layer, Call::Kind::configured, 0, kNobody, {}, kNoBody, false});
+  parts.calls.make_or_keep(
+      parts, node,
+      {layer, Call::Kind::configured, static_cast<std::uint8_t>(set.field), kNobody, {}, kNoBody, false});
 }
 
 void Faults::command(const Parts& parts, NodeId node, FaultId fault, const verbs::Do& verb) {

@@ -24,6 +24,7 @@ struct Bill {
   static constexpr std::string_view name = "bill";
   std::vector<std::int64_t> lines;
   std::int64_t total = 0;
+  static std::uint32_t wire_bytes() { return 32; }
   static void fields(Fields<Bill>& f) { f("total", &Bill::total, {"the sum", "la suma"}); }
 };
 /// Empty, and declares nothing.

@@ -17,6 +17,7 @@ struct Note {
 struct Letter {
   static constexpr std::string_view name = "letter";
   std::vector<std::int64_t> lines;
+  static std::uint32_t wire_bytes() { return 24; }
 };
 struct NotePort {
   static constexpr std::string_view name = "note";

@@ -25,10 +25,12 @@ std::uint32_t exponential_size(std::int64_t mean, double unit) {
 void Bulk::Config::fields(Fields<Config>& f) {
   f("rate", &Config::rate,
     {"mean rate of background messages; default: none",
-     "tasa media de mensajes de fondo; por defecto, ninguno"});
+     "tasa media de mensajes de fondo; por defecto, ninguno"})
+      .restarts("next");
   f.word("arrivals", &Config::arrivals, kArrivals,
          {"when messages are sent: at random times or at regular intervals",
-          "cuándo se envían los mensajes: en instantes aleatorios o a intervalos regulares"});
+          "cuándo se envían los mensajes: en instantes aleatorios o a intervalos regulares"})
+      .restarts("next");
   f("size", &Config::size, {"mean message size in bytes", "tamaño medio de un mensaje, en bytes"})
       .at_least(1)
       .at_most(kLargestParcel);

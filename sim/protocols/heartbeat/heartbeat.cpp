@@ -28,10 +28,16 @@ constexpr Text kSuspectsAll{
 
 }  // namespace
 
-std::vector<UserText> Heartbeat::advise(const Config& config, const Surroundings&) {
+std::vector<UserText> Heartbeat::advise(const Config& config, const Surroundings& around) {
   std::vector<UserText> advice;
-  if (config.timeout <= config.interval)
-    advice.push_back(say(kSuspectsAll, duration_text(config.timeout), duration_text(config.interval)));
+  // The timeout must suit the intervals of the other nodes.
+  Duration interval = around.deployment == nullptr ? config.interval : Duration::max();
+  for (const NodeId node : around.deployment == nullptr ? NodeSet{} : around.deployment->groups())
+    if (const Config* other = around.deployment->config<Heartbeat>(node);
+        other != nullptr && (node != around.first || around.count > 1 || around.nodes == 1))
+      interval = std::min(interval, other->interval);
+  if (config.timeout <= interval)
+    advice.push_back(say(kSuspectsAll, duration_text(config.timeout), duration_text(interval)));
   if (config.broken_lane == BrokenLane::suspects && config.lane.none()) advice.push_back(say(kNoLane));
   if (config.connection && config.lane.none()) advice.push_back(say(kNoConnection));
   if (config.clock == SilenceClock::wall && config.alive_on == SignOfLife::any_traffic)
@@ -160,13 +166,19 @@ void Heartbeat::on_configured(Context<Heartbeat>& ctx) {
 
 void Heartbeat::begin_watching(Context<Heartbeat>& ctx) {
   const Config& config = ctx.config();
-  monitored_ = watched_by(ctx.self(), ctx.peers(), config.monitor);
+  const NodeSet before = std::exchange(monitored_, watched_by(ctx.self(), ctx.peers(), config.monitor));
   watchers_ = watchers_of(ctx.self(), ctx.peers(), config.monitor);
+  const auto heard_before = heard_;
   heard_.assign(monitored_.size(), ctx.now());
   const bool by_wall = config.clock == SilenceClock::wall && config.alive_on == SignOfLife::beats;
   ahead_.assign(by_wall ? monitored_.size() : 0, ahead_of(ctx.now(), ctx.wall()));
-  for (const NodeId peer : monitored_) {
-    ctx.arm(Timer::deadline, config.timeout, peer);
+  for (std::size_t place = 0; place < monitored_.size(); ++place) {
+    const NodeId peer = monitored_[place];
+    // A new configuration is no sign of life.
+    if (const auto old = std::lower_bound(before.begin(), before.end(), peer);
+        old != before.end() && *old == peer)
+      heard_[place] = heard_before[static_cast<std::size_t>(old - before.begin())];
+    ctx.arm(Timer::deadline, std::max(config.timeout - (ctx.now() - heard_[place]), Duration{0}), peer);
     if (config.alive_on == SignOfLife::any_traffic) ctx.listen(peer);
   }
   if (interval_ == config.interval) return;

@@ -20,9 +20,10 @@ void Load::Config::fields(Fields<Config>& f) {
     {"target servers or balancers; each request goes to one of them at random",
      "servidores o balanceadores de destino; cada petición va a uno de ellos al azar"})
       .required();
-  f("rate", &Config::rate, {"mean rate of new requests", "tasa media de peticiones nuevas"});
+  f("rate", &Config::rate, {"mean rate of new requests", "tasa media de peticiones nuevas"}).restarts("next");
   f("arrivals", &Config::arrivals,
-    {"the arrival process of requests", "el proceso de llegada de las peticiones"});
+    {"the arrival process of requests", "el proceso de llegada de las peticiones"})
+      .restarts("next");
   f("patience", &Config::patience,
     {"timeout for each attempt; 0s: no limit", "plazo de cada intento; 0s: sin límite"});
   f("history", &Config::history,

@@ -96,7 +96,7 @@ struct NetTicks : FailureDetector {
       f("lane", &Config::lane,
         {"the name of the connection; any other traffic on it counts as a sign of life",
          "el nombre de la conexión; cualquier otro tráfico que pase por ella cuenta como señal de vida"});
-      f.word("phase", &Config::phase, kPeriodPhases, kPeriodPhaseHelp);
+      f.word("phase", &Config::phase, kPeriodPhases, kPeriodPhaseHelp).restarts("tick");
     }
   };
 
