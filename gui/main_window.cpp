@@ -31,6 +31,7 @@
 #include "sim/base/display.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/text.hpp"
+#include "sim/story/model_check.hpp"
 
 namespace netsplit::gui::sentence {
 
@@ -315,6 +316,9 @@ Problems MainWindow::open(const std::string& path, const Overrides& overrides) {
   Problems problems = desk_.open(path, overrides);
   if (!problems.has_errors()) show_start_page(false);
   if (!problems.has_errors() && view_ == View::course) show_view(View::lesson);
+  if (const Problems mistakes = problems.has_errors() ? Problems() : check_model(*desk_.blueprint());
+      !mistakes.empty())
+    statusBar()->showMessage(QString::fromStdString(mistakes.sorted().front().to_text(desk_.language())));
   if (const std::string left = desk_.left_edits(); !problems.has_errors() && !left.empty())
     statusBar()->showMessage(desk_.text(sentence::left_edits, left));
   return problems;

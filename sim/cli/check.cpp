@@ -11,6 +11,7 @@
 #include <sstream>
 
 #include "sim/base/display.hpp"
+#include "sim/base/encoding.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/cli/check_result.hpp"
@@ -24,8 +25,12 @@
 #include "sim/run/workers.hpp"
 #include "sim/scenario/shipped.hpp"
 #include "sim/story/advice.hpp"
+#include "sim/story/claim_notes.hpp"
 #include "sim/story/fault_text.hpp"
+#include "sim/story/model_check.hpp"
 #include "sim/story/report.hpp"
+#include "sim/story/run_warnings.hpp"
+#include "sim/story/sentences.hpp"
 #include "sim/trace/output_file.hpp"
 
 namespace netsplit::cli {
@@ -177,6 +182,10 @@ class Checker {
   /// In a process of its own: a protocol that crashes takes no other verdict with it.
   Checked judge(const std::shared_ptr<const Blueprint>& blueprint) {
     const Language language = terminal_.language;
+    if (const std::size_t mistakes = strict_ ? check_model(*blueprint).count() : 0; mistakes != 0) {
+      const std::string why = format(language, sentence::model_warnings, mistakes);
+      return failed(exit_code::not_as_stated, why, why);
+    }
     if (is_static_) return {true, exit_code::as_stated, ""};
     const Interrupts interrupts;
     const auto done =
@@ -258,6 +267,14 @@ class Checker {
         const std::string title = printable(fault_title(receipt.fault, blueprint).in(language));
         add(format(language, kCheckUntouched, title), format(language, kCheckIdleFault, title));
       }
+    for (const UserText& warning : run_warnings(simulation)) {
+      const std::string text = printable(warning.in(language));
+      if (strict_) add(text, text);
+      else checked.notes += format(language, netsplit::sentence::run_warning, text) + "\n";
+    }
+    for (std::size_t e = 0; e < judgements.size(); ++e)
+      for (const UserText& note : claim_notes(simulation, e))
+        checked.notes += format(language, netsplit::sentence::note, note) + "\n";
     checked.passed = checked.reason.empty();
     checked.code = checked.passed ? exit_code::as_stated : exit_code::not_as_stated;
     if (shows_answers_) checked.answers = table(answer_rows(answers, blueprint.scenario, language), 4);
@@ -267,6 +284,11 @@ class Checker {
   void add(const std::string& variant, Checked checked) {
     if (signal_ != 0) return;
     ++runs_;
+    for (std::string_view notes = checked.notes; !notes.empty();)
+      complain(terminal_,
+               fmt::format("{}: {}",
+                           printable(variant.empty() ? path_ : path_ + " --variant " + shell_word(variant)),
+                           take_line(notes)));
     if (!checked.passed) ++failed_;
     code_ = worse(code_, checked.code);
     if (why_.empty() && checked.expectation != 0) why_ = why_line(variant, checked.expectation);
@@ -381,8 +403,8 @@ Command check_command() {
                    {"--strict",
                     "",
                     "",
-                    {"a run also fails if a fault had no effect",
-                     "una ejecución también falla si un fallo no tuvo efecto"}},
+                    {"a run also fails for a wrong model or an idle fault",
+                     "también falla si hay avisos o fallos sin efecto"}},
                    {"--answers",
                     "",
                     "",

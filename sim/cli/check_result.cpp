@@ -43,6 +43,7 @@ std::string to_bytes(const Checked& checked) {
   bytes.put(checked.expectation);
   bytes.put(checked.answers);
   bytes.put(checked.is_violated);
+  bytes.put(checked.notes);
   return bytes.take();
 }
 
@@ -57,6 +58,7 @@ Checked checked_of(const std::string& text) {
   bytes.get(checked.expectation);
   bytes.get(checked.answers);
   bytes.get(checked.is_violated);
+  bytes.get(checked.notes);
   return checked;
 }
 

@@ -29,6 +29,8 @@ struct Checked {
   std::string answers{};
   /// The only trouble is that this expectation failed although it should have held.
   bool is_violated = false;
+  /// Warnings and notes that do not fail the run: lines.
+  std::string notes{};
 };
 
 /// A run happens in a process of its own, which returns its result as bytes.

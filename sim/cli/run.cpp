@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/batch/harm.hpp"
@@ -19,6 +20,7 @@
 #include "sim/cli/what_if.hpp"
 #include "sim/run/called.hpp"
 #include "sim/story/advice.hpp"
+#include "sim/story/model_check.hpp"
 #include "sim/story/report.hpp"
 #include "sim/story/report_json.hpp"
 #include "sim/story/report_text.hpp"
@@ -70,11 +72,18 @@ std::vector<Stop> stops_at_tables(const Simulation& simulation, std::vector<Show
   return stops;
 }
 
-void complain_of_idle_faults(const RunReport& report, const Terminal& terminal) {
+/// Prints each reason why it does not.
+bool passes_strict(const Blueprint& blueprint, const RunReport& report, const Terminal& terminal) {
   for (const RunReport::Fault& fault : report.faults)
     if (!fault.ruled_out && !fault.receipt.touched())
       complain(terminal,
                format(terminal.language, kRunIdleFault, printable(fault.title.in(terminal.language))));
+  for (const UserText& warning : report.warnings)
+    complain(terminal, "--strict: " + printable(plain_names(warning.in(terminal.language))));
+  const std::size_t mistakes = check_model(blueprint).count();
+  if (mistakes != 0)
+    complain(terminal, "--strict: " + format(terminal.language, sentence::model_warnings, mistakes));
+  return !report.has_idle_fault() && report.warnings.empty() && mistakes == 0;
 }
 
 int run(const Arguments& arguments, const Terminal& terminal) {
@@ -115,6 +124,7 @@ int run(const Arguments& arguments, const Terminal& terminal) {
   options.program = arguments.has("--json") ? program_in_reports() : terminal.program;
   options.overrides = given_overrides(overrides);
   options.interrupted = signal != 0;
+  options.with_warnings = !quiet || arguments.has("--strict") || arguments.has("--json");
   RunReport report = make_report(simulation, story, options);
   report.shown = std::move(shown);
   // The description of a variant may be false under other settings.
@@ -128,10 +138,8 @@ int run(const Arguments& arguments, const Terminal& terminal) {
   if (has_text && arguments.has("--legend")) print(terminal, "\n" + legend_text(terminal.language));
 
   if (signal != 0) return exit_code::interrupted(signal);
-  if (arguments.has("--strict") && report.has_idle_fault()) {
-    complain_of_idle_faults(report, terminal);
+  if (arguments.has("--strict") && !passes_strict(*blueprint, report, terminal))
     return exit_code::not_as_stated;
-  }
   return report.all_as_stated() ? exit_code::as_stated : exit_code::not_as_stated;
 }
 
@@ -181,7 +189,8 @@ Command run_command() {
       {"--strict",
        "",
        "",
-       {"exit with 1 if a fault had no effect", "termina con 1 si un fallo no tuvo efecto"}}};
+       {"exit with 1 for a wrong model or an idle fault",
+        "termina con 1 si hay avisos o fallos sin efecto"}}};
   command.flags.insert(command.flags.end(), own.begin(), own.end());
   command.examples = {{"run two-halves", {"a network partition", "una partición de la red"}},
                       {"run two-halves --seed 7 --set timeout=5s", {"more patience", "con más paciencia"}},

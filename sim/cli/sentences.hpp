@@ -7,6 +7,8 @@ namespace netsplit::cli::sentence {
 
 inline constexpr Text about_program{"a deterministic simulator of distributed systems",
                                     "un simulador determinista de sistemas distribuidos"};
+inline constexpr Text model_warnings{"the model has {0} {0:warning|warnings}",
+                                     "el modelo tiene {0} {0:aviso|avisos}"};
 inline constexpr Text check_closing{"{0} passed, {1} failed",
                                     "{0} {0:correcto|correctos}, {1} {1:fallido|fallidos}"};
 inline constexpr Text file_exists{"it exists already and is not overwritten",

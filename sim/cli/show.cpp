@@ -18,6 +18,7 @@
 #include "sim/scenario/json.hpp"
 #include "sim/scenario/reader.hpp"
 #include "sim/story/inspect.hpp"
+#include "sim/story/model_check.hpp"
 #include "sim/story/view_text.hpp"
 
 namespace netsplit::cli {
@@ -366,6 +367,7 @@ void complain_of_centres(const Scenario& scenario, const Terminal& terminal) {
 int show(const Arguments& arguments, const Terminal& terminal) {
   const Language language = terminal.language;
   const auto blueprint = load(arguments.words()[0], overrides_of(arguments), limits_of(arguments), terminal);
+  if (const Problems mistakes = check_model(*blueprint); !mistakes.empty()) complain(terminal, mistakes);
   const SimTime at = moment_of(arguments, *blueprint);
   const auto format = arguments.value("--as");
   const NodeSet nodes = nodes_of(arguments, *blueprint);

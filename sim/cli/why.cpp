@@ -16,6 +16,7 @@
 #include "sim/cli/what_if.hpp"
 #include "sim/run/without.hpp"
 #include "sim/story/fault_text.hpp"
+#include "sim/story/model_check.hpp"
 #include "sim/story/overdue.hpp"
 #include "sim/story/report_text.hpp"
 #include "sim/story/sentences.hpp"
@@ -137,6 +138,7 @@ int print_answer(const Question& question, const Simulation& simulation, const S
 int why(const Arguments& arguments, const Terminal& terminal) {
   const std::string& what = arguments.words()[1];
   const auto plain = load(arguments.words()[0], overrides_of(arguments), limits_of(arguments), terminal);
+  if (const Problems mistakes = check_model(*plain); !mistakes.empty()) complain(terminal, mistakes);
   const auto blueprint = terminal.colour ? with_marked_names(*plain) : with_quoted_names(*plain);
   const bool is_of_trace = is_trace_line(what);
   const auto [fault, number] = is_of_trace ? AskedAbout{} : asked_about(what, *plain);

@@ -82,9 +82,10 @@ void LinkValues::make_lines(const Link& base, const RuleLists& lists) {
   const auto number = [&](std::uint32_t list) {
     if (line_of[list] != kNone) return line_of[list];
     Link link = base;
+    std::vector<std::uint32_t>& applied = rules_of_line_.emplace_back();
     for (const std::uint32_t r : lists.rules_of(list)) {
       if (r < first_rule()) link.delay = *zones_->latencies.laws[r];
-      else apply(rules_[r - first_rule()].change, link);
+      else apply(rules_[applied.emplace_back(r - first_rule())].change, link);
     }
     lines_.push_back({.link = link, .is_plain = link.is_plain(), .own_loss = link.loss, .own_mtu = link.mtu});
     may_duplicate_ = may_duplicate_ || link.duplicate.value > 0;

@@ -32,6 +32,8 @@ class LinkValues {
   struct Rule {
     PairRule pairs;
     LinkChange change;
+    /// Its position among the rules of the scenario.
+    std::size_t origin = 0;
   };
   /// Rules for at most so many pairs are kept by pair; others colour the nodes.
   static constexpr std::size_t kFewPairs = 64;
@@ -63,6 +65,8 @@ class LinkValues {
   }
   /// One more than the largest number.
   std::size_t count() const { return lines_.size(); }
+  /// The positions in rules() of those that apply to links with this number.
+  const std::vector<std::uint32_t>& rules_of(std::uint32_t number) const { return rules_of_line_[number]; }
   const Line& line(std::uint32_t number) const { return lines_[number]; }
   const Link& link(NodeId from, NodeId to) const { return lines_[number_of(from, to)].link; }
 
@@ -78,6 +82,7 @@ class LinkValues {
   std::vector<Rule> rules_;
   /// By number; the first is the base.
   std::vector<Line> lines_;
+  std::vector<std::vector<std::uint32_t>> rules_of_line_;
   bool may_duplicate_ = false;
 
   /// By zones and by rules for many pairs: classes of nodes, and numbers from class to class; none without

@@ -44,8 +44,17 @@ void Network::set_zones(std::shared_ptr<const Zones> zones) {
 
 void Network::set_links(std::shared_ptr<const LinkValues> links) {
   links_ = std::move(links);
+  is_line_used_.assign(links_->count(), 0);
   if (zones() != nullptr) traffic_.assign((zones()->count() + 1) * (zones()->count() + 1), 0);
   rebuild();
+}
+
+std::vector<bool> Network::used_rules() const {
+  std::vector<bool> used(links_->rules().size());
+  for (std::uint32_t line = 0; line < is_line_used_.size(); ++line)
+    if (is_line_used_[line] != 0)
+      for (const std::uint32_t rule : links_->rules_of(line)) used[rule] = true;
+  return used;
 }
 
 void Network::count_traffic(NodeId from, NodeId to, std::uint32_t bytes, Drop drop) {
@@ -134,10 +143,12 @@ bool Network::duplicates(const PacketKey& key, FaultId& fault) const {
 
 Fate Network::send_looked_up(const PacketKey& key, std::uint32_t bytes) {
   const Cell cell = cell_of(key.from, key.to);
+  const std::uint32_t own = links_->number_of(key.from, key.to);
+  is_line_used_[own] = 1;
   last_bad_run_ = 0;
   if (cell.cut != kNoFault) return {.drop = Drop::cut, .fault = cell.cut};
   Draws draws = packet_draws(seed_, key.from, key.to, key.port_hash, key.sent, key.ordinal);
-  const Line& line = line_of(key.from, key.to, cell);
+  const Line& line = line_of(own, cell);
   const FaultId degraded = degraded_by(cell);
   const Fate fate = line.is_plain ? along(line, draws, degraded) : through(line, draws, degraded, key, bytes);
   if (zones() != nullptr) count_traffic(key.from, key.to, bytes, fate.drop);

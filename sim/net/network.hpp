@@ -115,6 +115,8 @@ class Network {
   };
   /// Transmitters that had anything to send so far, in the order of their first packets.
   std::vector<Queue> queues(SimTime now) const;
+  /// For each of LinkValues::rules(), whether a packet was offered to one of its links.
+  std::vector<bool> used_rules() const;
   /// Bytes that transmitters have taken.
   std::int64_t bytes_taken() const { return bytes_taken_; }
   /// Whether a link can duplicate; if so, `duplicates` draws it for a packet.
@@ -206,7 +208,9 @@ class Network {
   }
   /// The link with what the cell's faults change of it.
   const Line& line_of(NodeId from, NodeId to, const Cell& cell) const {
-    const std::uint32_t own = links_->number_of(from, to);
+    return line_of(links_->number_of(from, to), cell);
+  }
+  const Line& line_of(std::uint32_t own, const Cell& cell) const {
     return cell.degrading == 0 ? links_->line(own) : degraded_line(own, cell.degrading);
   }
   const Line& degraded_line(std::uint32_t own, std::uint32_t degrading) const;
@@ -226,6 +230,8 @@ class Network {
   /// The result of conditions(), and the value of `changes_` that it belongs to.
   mutable std::vector<Condition> listed_;
   mutable std::uint64_t listed_at_ = 0;
+  /// By the number of a link.
+  std::vector<std::uint8_t> is_line_used_;
   /// By zone and zone, as bytes_between says.
   std::vector<std::int64_t> traffic_;
 

@@ -3,14 +3,32 @@
 // stands, and how long it takes to react to a fault.
 
 #include <cstdint>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
+#include "sim/node/fields.hpp"
 
 namespace netsplit {
+
+struct ProtocolInfo;
+
+/// A reason why a model cannot work. Both texts begin in lower case and have no full stop.
+struct Mismatch {
+  UserText what, remedy;
+};
+
+/// The value of a field that declares a NodeUse.
+struct NamedNodes {
+  const FieldInfo* field = nullptr;
+  NodeSet nodes;
+};
+/// Also looks into choices and lists.
+std::vector<NamedNodes> named_nodes(const std::vector<FieldInfo>& fields, const FieldValues& values,
+                                    std::uint64_t seed);
 
 /// The parameters that a scenario gives to all of its nodes.
 class Deployment {
@@ -28,6 +46,16 @@ class Deployment {
   /// The first node of each group. The nodes of a group have the same parameters.
   virtual std::vector<NodeId> groups() const = 0;
 
+  struct Layer {
+    const ProtocolInfo* protocol = nullptr;
+    std::vector<NamedNodes> named;
+  };
+  /// The stack of a node, from the bottom up. It has a default, so that older subclasses compile.
+  virtual std::span<const Layer> layers(NodeId /*node*/) const { return {}; }
+  bool runs(NodeId node, std::string_view protocol) const;
+  /// Whether a protocol at that node uses the service of that name.
+  bool uses(NodeId node, std::string_view service) const;
+
  protected:
   virtual const void* parameters(NodeId node, std::string_view protocol) const = 0;
   ~Deployment() = default;
@@ -39,7 +67,7 @@ struct Surroundings {
   std::uint32_t nodes = 0, at_start = 0;
   /// Some nodes are further from each other than others, as far as the scenario says.
   bool has_distances = true;
-  /// Only `refuse` gets these: the other nodes, and the nodes of the group that is checked.
+  /// Only `refuse` and `mismatches` get these: the other nodes, and the nodes of the group that is checked.
   const Deployment* deployment = nullptr;
   NodeId first = kNobody;
   std::uint32_t count = 0;

@@ -261,6 +261,14 @@ class Context {
   void add(std::size_t total, Money amount) { add(total, amount.micro_usd); }
   void add(std::size_t total, Duration amount) { add(total, amount.count()); }
 
+  /// The real system would now do something that the model leaves out. The report prints the text at that
+  /// position in P::model_limits, once. The run and its fingerprint do not change.
+  void meet_limit(std::size_t limit) {
+    INVARIANT(limit < std::size(P::model_limits), Text{"this limit is not in the list `model_limits`",
+                                                       "este límite no está en la lista `model_limits`"});
+    frame_->effects->add({.kind = Effect::Kind::limit, .index = static_cast<std::uint8_t>(limit)});
+  }
+
   /// This node holds, from now on, the thing with that key of the holding at that position in P::holdings;
   /// until it lets it go, goes down, or this protocol is stopped. A pause does not end it.
   void hold(std::size_t holding, std::int64_t key) { add_holding(Effect::Kind::hold, holding, key); }

@@ -254,6 +254,13 @@ template <class P>
     info.refuse = [](const void* c, const Surroundings& s) {
       return P::refuse(*static_cast<const Config*>(c), s);
     };
+  if constexpr (requires(const Config& c, const Surroundings& s) { P::mismatches(c, s); })
+    info.mismatches = [](const void* c, const Surroundings& s) {
+      return P::mismatches(*static_cast<const Config*>(c), s);
+    };
+  if constexpr (requires { requires std::is_same_v<decltype(P::formed), const FormedWhen>; })
+    info.formed = P::formed;
+  if constexpr (requires { info.model_limits = P::model_limits; }) info.model_limits = P::model_limits;
   if constexpr (requires(const Config& c) { P::reaction(c); })
     info.reaction = [](const void* c) { return P::reaction(*static_cast<const Config*>(c)); };
   if constexpr (requires(const Config& c, const Surroundings& s) { P::memory_bytes(c, s); })

@@ -63,6 +63,7 @@ struct Effect {
     let_go,      // index holding, a key
     connection,  // slot own port, node peer, body ConnectionWish
     follow,      // about the mark that what comes next follows from
+    limit,       // index the limit of the model that was met
   };
   Kind kind = Kind::send;
   std::uint8_t index = 0;

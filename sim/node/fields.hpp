@@ -54,6 +54,9 @@ enum class FieldType {
   list
 };
 
+/// What a protocol does with the nodes that a field names. The check of a model warns if they do not fit.
+enum class NodeUse : std::uint8_t { any, target, next_hop, peer, filter };
+
 struct FieldInfo;
 struct ChosenValue;
 struct ListedValue;
@@ -110,6 +113,9 @@ struct FieldInfo {
   std::function<FieldValue(const void*)> get;
   /// The name of a timer, or empty. See FieldRefinement::restarts().
   std::string_view restarted_timer;
+  NodeUse node_use = NodeUse::any;
+  /// The port of a target or a next hop. Otherwise empty.
+  std::string_view port;
 
   /// Whether this is a list that a file writes as an object.
   bool has_named_items() const { return item_fields.size() > 1; }
@@ -147,6 +153,18 @@ class FieldRefinement {
   FieldRefinement& at_least(Duration v) { return at_least(v.count()); }
   FieldRefinement& at_most(Duration v) { return at_most(v.count()); }
   FieldRefinement& required() { return info_->required = true, *this; }
+  /// Each of the nodes must serve that port.
+  FieldRefinement& sends_to(std::string_view port) {
+    return info_->node_use = NodeUse::target, info_->port = port, *this;
+  }
+  /// The same, and the protocol passes its own requests on to them, so they must not lead back to it.
+  FieldRefinement& forwards_to(std::string_view port) {
+    return info_->node_use = NodeUse::next_hop, info_->port = port, *this;
+  }
+  /// Each of the nodes must run this protocol too.
+  FieldRefinement& names_peers() { return info_->node_use = NodeUse::peer, *this; }
+  /// At least one of the nodes must run this protocol.
+  FieldRefinement& filters_peers() { return info_->node_use = NodeUse::filter, *this; }
   /// A `set` step of this parameter lets on_configured restart that timer. A step of a parameter that does
   /// not name the timer leaves it running.
   FieldRefinement& restarts(std::string_view timer) { return info_->restarted_timer = timer, *this; }

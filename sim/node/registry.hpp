@@ -149,7 +149,21 @@ struct ProtocolInfo {
   std::function<std::unique_ptr<Population>(const PopulationSetup&)> make;
   /// Fills the badge that lessons draw beside a node, from the object that `observations` read. May be null.
   void (*badge)(const void*, Badge&) = nullptr;
+  /// Why the protocol cannot work with the other nodes of the scenario. May be empty.
+  ReadFunction<std::vector<Mismatch>, const Surroundings&> mismatches;
+  /// Empty unless the protocol forms a cluster.
+  FormedWhen formed;
+  /// See Context::meet_limit().
+  std::span<const Text> model_limits;
 };
+
+/// Whether a list of ports or services has one of this name.
+template <class Named>
+bool has_name(const std::vector<Named>& all, std::string_view name) {
+  for (const Named& one : all)
+    if (one.name == name) return true;
+  return false;
+}
 
 /// Thrown by a registry that has only a part of the protocols, if it is asked for another one. It is no
 /// std::exception: only the program with such a registry can handle it.

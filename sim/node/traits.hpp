@@ -76,12 +76,27 @@ struct Need {
     as_many,  ///< `parameter` is at most that of `protocol`. In `says`, {0} is the own value and {1} the
               ///< other
     same,     ///< `parameter` equals that of `protocol`, in the first group that also runs `beside`
+    served,   ///< some node serves `port`
+    peers,    ///< another node runs this protocol too
+    used,     ///< a layer above uses a service of this protocol
   };
   std::string_view protocol;
   Kind kind = Kind::runs;
   std::string_view parameter{}, alternative{}, beside{};
-  /// The warning and its fix. Kind::same has a fixed warning.
+  /// The warning and its fix. Kind::same has a fixed warning, and the later kinds also have a fixed remedy.
   Text says{}, remedy{};
+  std::string_view port{};
+
+  static constexpr Need server_of(std::string_view port) {
+    return {.protocol = {}, .kind = Kind::served, .port = port};
+  }
+  static constexpr Need peers() { return {.protocol = {}, .kind = Kind::peers}; }
+  static constexpr Need user_above() { return {.protocol = {}, .kind = Kind::used}; }
+};
+
+/// A cluster has formed when this word field has had this value on each of its first nodes.
+struct FormedWhen {
+  std::string_view field{}, word{};
 };
 
 /// Something that nodes hold and let go, by a key each: leases, entities, locks. Claims read, under its name,

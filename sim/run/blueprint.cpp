@@ -126,7 +126,8 @@ std::shared_ptr<const LinkValues> make_links(const Blueprint& b, const Topology*
                     .place = rule.place,
                     .pointer = pointer_to("/network/links", rule.pairs.text),
                     .message = say(kRuleWithoutLink, rule.pairs.text)});
-    for (PairRule& some : pairs) rules.push_back({std::move(some), rule.change});
+    for (PairRule& some : pairs)
+      rules.push_back({std::move(some), rule.change, static_cast<std::size_t>(&rule - spec.links.data())});
   }
   return std::make_shared<const LinkValues>(b.scenario.node_count(), spec.base, b.zones, std::move(rules));
 }

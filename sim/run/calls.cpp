@@ -144,6 +144,10 @@ void Calls::apply(const Parts& parts, const std::vector<Effect>& effects, NodeId
                     .other = e.node,
                     .a = e.a});
         break;
+      case Effect::Kind::limit:
+        run.oddities.meet(
+            {run.blueprint->protocols[layer.index()].get(), e.index, node, run.scheduler.now()});
+        break;
       case Effect::Kind::exit: apply_exit(parts, e, node, layer); break;
       case Effect::Kind::stop_above: apply_stop(parts, node, layer); break;
       case Effect::Kind::start_above: start_above(run, node, layer); break;

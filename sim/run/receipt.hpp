@@ -3,6 +3,7 @@
 // shows.
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "sim/base/ids.hpp"
@@ -35,6 +36,32 @@ struct Receipt {
   bool touched() const {
     return taken + held + delayed + doubled + parked + overheard + tampered + ended + segments != 0 ||
            !nodes.empty();
+  }
+};
+
+struct ProtocolInfo;
+
+/// The first signs that a run has left what its model describes.
+struct Oddities {
+  struct Pair {
+    NodeId from, to;
+  };
+  /// The first message to a port that its target does not serve.
+  std::optional<Pair> first_unserved;
+  struct Limit {
+    /// Belongs to the blueprint.
+    const ProtocolInfo* protocol = nullptr;
+    std::size_t limit = 0;
+    NodeId node;
+    SimTime time{};
+  };
+  /// Each limit once, in the order of time.
+  std::vector<Limit> limits;
+
+  [[gnu::cold]] void meet(const Limit& met) {
+    for (const Limit& known : limits)
+      if (known.protocol == met.protocol && known.limit == met.limit) return;
+    limits.push_back(met);
   }
 };
 

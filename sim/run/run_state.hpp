@@ -64,6 +64,7 @@ struct RunState {
   Judge judge;
   /// By FaultId.
   std::vector<Receipt> receipts;
+  Oddities oddities;
   Transient<Observer*> observer;
 
   /// Steps that were added by hand, numbered after the blueprint's.

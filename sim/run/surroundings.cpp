@@ -29,49 +29,47 @@ std::uint32_t most_that_fit(const ProtocolInfo& protocol, const void* config, st
   return fits;
 }
 
-/// Makes the parameters of a layer when they are first asked for.
-class ScenarioDeployment final : public Deployment {
- public:
-  explicit ScenarioDeployment(const Scenario& scenario) : scenario_(scenario) {}
-
-  bool serves(NodeId node, std::string_view port) const override {
-    for (const StackEntry& entry : group_of(node).stack)
-      for (const PortInfo& served : entry.protocol->serves)
-        if (served.name == port) return true;
-    return false;
-  }
-  const std::string& name(NodeId node) const override { return scenario_.node_names[node.index()]; }
-  const std::vector<std::string>& hosts(NodeId node) const override { return group_of(node).hosts; }
-  std::vector<NodeId> groups() const override {
-    std::vector<NodeId> firsts;
-    firsts.reserve(scenario_.groups.size());
-    for (const Group& group : scenario_.groups) firsts.push_back(group.first);
-    return firsts;
-  }
-
- private:
-  const void* parameters(NodeId node, std::string_view protocol) const override {
-    const Group& group = group_of(node);
-    for (std::size_t height = 0; height < group.stack.size(); ++height) {
-      const StackEntry& entry = group.stack[height];
-      if (entry.protocol->name != protocol) continue;
-      std::unique_ptr<Population>& one = made_[{group.first, height}];
-      if (!one) one = entry.protocol->make({scenario_.seed, entry.name, group.first, 1, entry.parameters});
-      return one->config(0);
-    }
-    return nullptr;
-  }
-  const Group& group_of(NodeId node) const {
-    return *std::partition_point(
-        scenario_.groups.begin(), scenario_.groups.end(),
-        [node](const Group& group) { return group.first.value + group.count <= node.value; });
-  }
-
-  const Scenario& scenario_;
-  mutable std::map<std::pair<NodeId, std::size_t>, std::unique_ptr<Population>> made_;
-};
-
 }  // namespace
+
+bool ScenarioDeployment::serves(NodeId node, std::string_view port) const {
+  return std::ranges::any_of(group_of(node).stack,
+                             [&](const StackEntry& entry) { return has_name(entry.protocol->serves, port); });
+}
+
+std::vector<NodeId> ScenarioDeployment::groups() const {
+  std::vector<NodeId> firsts;
+  firsts.reserve(scenario_.groups.size());
+  for (const Group& group : scenario_.groups) firsts.push_back(group.first);
+  return firsts;
+}
+
+std::span<const Deployment::Layer> ScenarioDeployment::layers(NodeId node) const {
+  const Group& group = group_of(node);
+  std::vector<Layer>& known = layers_[group.first];
+  if (known.empty())
+    for (const StackEntry& entry : group.stack)
+      known.push_back(
+          {entry.protocol.get(), named_nodes(entry.protocol->parameters, entry.parameters, scenario_.seed)});
+  return known;
+}
+
+const void* ScenarioDeployment::parameters(NodeId node, std::string_view protocol) const {
+  const Group& group = group_of(node);
+  for (std::size_t height = 0; height < group.stack.size(); ++height) {
+    const StackEntry& entry = group.stack[height];
+    if (entry.protocol->name != protocol) continue;
+    std::unique_ptr<Population>& one = made_[{group.first, height}];
+    if (!one) one = entry.protocol->make({scenario_.seed, entry.name, group.first, 1, entry.parameters});
+    return one->config(0);
+  }
+  return nullptr;
+}
+
+const Group& ScenarioDeployment::group_of(NodeId node) const {
+  return *std::partition_point(scenario_.groups.begin(), scenario_.groups.end(), [node](const Group& group) {
+    return group.first.value + group.count <= node.value;
+  });
+}
 
 Surroundings surroundings_of(const Scenario& scenario, const ProtocolInfo& protocol) {
   const NetworkSpec& network = scenario.network;

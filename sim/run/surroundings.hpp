@@ -2,6 +2,8 @@
 // Among how many nodes a protocol runs, and whether what they keep of each other fits into a machine.
 
 #include <cstdint>
+#include <map>
+#include <memory>
 
 #include "sim/node/advice.hpp"
 #include "sim/node/registry.hpp"
@@ -12,6 +14,26 @@ namespace netsplit {
 
 /// More than this and a scenario is refused: bytes that its protocols say they keep.
 inline constexpr std::uint64_t kMostProtocolMemory = 16'000'000'000;
+
+/// Makes the parameters of a layer when they are first asked for. The scenario must outlive it.
+class ScenarioDeployment final : public Deployment {
+ public:
+  explicit ScenarioDeployment(const Scenario& scenario) : scenario_(scenario) {}
+
+  bool serves(NodeId node, std::string_view port) const override;
+  const std::string& name(NodeId node) const override { return scenario_.node_names[node.index()]; }
+  const std::vector<std::string>& hosts(NodeId node) const override { return group_of(node).hosts; }
+  std::vector<NodeId> groups() const override;
+  std::span<const Layer> layers(NodeId node) const override;
+
+ private:
+  const void* parameters(NodeId node, std::string_view protocol) const override;
+  const Group& group_of(NodeId node) const;
+
+  const Scenario& scenario_;
+  mutable std::map<std::pair<NodeId, std::size_t>, std::unique_ptr<Population>> made_;
+  mutable std::map<NodeId, std::vector<Layer>> layers_;
+};
 
 /// Nodes on whose stacks the protocol is.
 Surroundings surroundings_of(const Scenario& scenario, const ProtocolInfo& protocol);

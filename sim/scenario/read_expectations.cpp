@@ -47,9 +47,6 @@ constexpr Text kKindOfExpectations{"a list of expectations", "una lista de expec
 constexpr Text kExpectNameTwice{"another expectation has the name {}", "otra expectativa tiene el nombre {}"};
 constexpr Text kSampleTooOften{"this would take more than {} samples", "esto tomaría más de {} muestras"};
 constexpr Text kSampleOfNothing{"there is nothing to sample", "no hay nada que muestrear"};
-constexpr Text kVariantBase{"{} already means the scenario without a variant",
-                            "{} ya significa el escenario sin variante"};
-constexpr Text kVariantBaseHint{"give this variant another name", "dé otro nombre a esta variante"};
 constexpr Text kKindOfVariants{"an object of variants", "un objeto de variantes"};
 
 using Mode = ExpectationSpec::Mode;
@@ -189,8 +186,6 @@ void read_variant(Reading& reading, const Spot& spot, const std::vector<std::str
   variant.name = std::string(spot.key());
   variant.place = spot.key_place();
   if (variant.name.empty()) reading.error_at_key(spot, say(sentence::read_text_empty));
-  if (variant.name == kBaseVariant)
-    reading.error_at_key(spot, say(kVariantBase, shown(variant.name)), say(kVariantBaseHint));
   const ObjectReader object(reading, spot, keys_of("variant"));
   if (const auto title = object.find("title")) reading.read_user_text(*title);
   variant.title = title_in(spot.json(), variant.name);

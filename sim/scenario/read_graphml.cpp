@@ -214,6 +214,7 @@ class GraphLinks {
   void add_rule(Pairs::Kind kind, NodeId from, NodeId to, const GraphLink& values) {
     if (values.empty()) return;
     LinkRule rule;
+    rule.is_from_topology = true;
     rule.place = spot_.place();
     if (values.delay) rule.change.delay = Constant{Duration{*values.delay}};
     if (values.jitter > 0)

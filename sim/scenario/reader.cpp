@@ -114,7 +114,8 @@ std::optional<Scenario> read_scenario(const Json& root, const std::string& file,
   if (overrides.seed) reading.scenario.seed = *overrides.seed;
   reading.scenario.variant = overrides.variant;
   reading.scenario.is_as_written = overrides.sets.empty() && reading.scenario.seed == own_seed;
-  if (overrides.variant == kBaseVariant) reading.scenario.variant.clear();
+  if (overrides.variant == kBaseVariant && root.at("/variants/base") == nullptr)
+    reading.scenario.variant.clear();
   reading.scenario.hash = scenario_hash(effective->tree, reading.scenario.timeline);
   return std::move(reading.scenario);
 }

@@ -88,6 +88,8 @@ struct LinkRule {
   Pairs pairs;
   LinkChange change;
   Place place;
+  /// It has the values of an edge in a GraphML or GML file.
+  bool is_from_topology = false;
 };
 
 /// What a topology's file calls the scenario's nodes.

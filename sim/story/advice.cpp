@@ -9,6 +9,7 @@
 #include "sim/run/surroundings.hpp"
 #include "sim/story/counterparts.hpp"
 #include "sim/story/fault_text.hpp"
+#include "sim/story/model_check.hpp"
 #include "sim/story/words.hpp"
 
 namespace netsplit {
@@ -255,6 +256,7 @@ void advise_layer(const Blueprint& blueprint, const Group& group, const StackEnt
 }  // namespace
 
 void advise(const Blueprint& blueprint, Problems& problems) {
+  problems.add(check_model(blueprint));
   for (const Group& group : blueprint.scenario.groups)
     for (const StackEntry& entry : group.stack) advise_layer(blueprint, group, entry, problems);
   advise_counterparts(blueprint, problems);

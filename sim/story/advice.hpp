@@ -7,9 +7,9 @@
 
 namespace netsplit {
 
-/// Adds a warning for each. An expectation is looked at where it is sure what it waits for: it waits for a
-/// claim that a split, cut, crash or pause cannot make true by itself, with nothing else happening before or
-/// meanwhile, and it is not meant to fail.
+/// Adds a warning for each, and those of check_model(). An expectation is looked at where it is sure what it
+/// waits for: it waits for a claim that a split, cut, crash or pause cannot make true by itself, with nothing
+/// else happening before or meanwhile, and it is not meant to fail.
 void advise(const Blueprint& blueprint, Problems& problems);
 
 }  // namespace netsplit

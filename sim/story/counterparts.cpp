@@ -42,17 +42,6 @@ Problem warning_at(const Blueprint& blueprint, const StackEntry& entry, UserText
           .severity = Severity::warning};
 }
 
-/// Returns a layer's value of a parameter. Returns nothing if its protocol has no such parameter.
-std::optional<Value> setting(const Blueprint& blueprint, const Group& group, const StackEntry& entry,
-                             std::string_view parameter) {
-  const auto& parameters = entry.protocol->parameters;
-  const auto field = std::find_if(parameters.begin(), parameters.end(),
-                                  [&](const FieldInfo& info) { return info.name == parameter; });
-  if (field == parameters.end()) return {};
-  const auto one = entry.protocol->make({blueprint.seed, entry.name, group.first, 1, entry.parameters});
-  return to_value(*field, field->get(one->config(0)), blueprint);
-}
-
 const StackEntry* layer_of(const Group& group, std::string_view protocol) {
   const auto found = std::find_if(group.stack.begin(), group.stack.end(),
                                   [&](const StackEntry& entry) { return entry.protocol->name == protocol; });
@@ -68,7 +57,7 @@ std::optional<std::pair<Value, Layers::value_type>> wanted_value(const Blueprint
   std::optional<std::pair<Value, Layers::value_type>> wanted;
   for (const auto& layer : others) {
     if (!need.beside.empty() && layer_of(*layer.first, need.beside) == nullptr) continue;
-    const auto value = setting(blueprint, *layer.first, *layer.second, need.parameter);
+    const auto value = layer_setting(blueprint, *layer.first, *layer.second, need.parameter);
     if (value && (!wanted || value->number < wanted->first.number)) wanted = {*value, layer};
     if (need.kind == Need::Kind::same) break;
   }
@@ -78,15 +67,12 @@ std::optional<std::pair<Value, Layers::value_type>> wanted_value(const Blueprint
 /// Warns about each of these layers that does not get what its protocol needs.
 void check_need(const Blueprint& blueprint, const Need& need, const Layers& layers, const Layers& others,
                 Problems& problems) {
-  const bool only_runs = need.kind == Need::Kind::runs;
-  const auto wanted = only_runs ? std::nullopt : wanted_value(blueprint, need, others);
-  if (only_runs ? !others.empty() : !wanted) return;
+  if (need.kind != Need::Kind::as_many && need.kind != Need::Kind::same) return;
+  const auto wanted = wanted_value(blueprint, need, others);
+  if (!wanted) return;
   for (const auto& [group, entry] : layers) {
-    const auto own = setting(blueprint, *group, *entry, need.parameter);
-    if (!wanted) {
-      if (need.parameter.empty() || (own && own->word == need.alternative))
-        problems.add(warning_of_layer(blueprint, *group, *entry, say(need.says), say(need.remedy)));
-    } else if (own && need.kind == Need::Kind::as_many && own->number > wanted->first.number) {
+    const auto own = layer_setting(blueprint, *group, *entry, need.parameter);
+    if (own && need.kind == Need::Kind::as_many && own->number > wanted->first.number) {
       problems.add(warning_of_layer(blueprint, *group, *entry,
                                     say(need.says, own->number, wanted->first.number), say(need.remedy)));
     } else if (own && need.kind == Need::Kind::same) {
@@ -115,6 +101,16 @@ void look_for_resolvers(const Blueprint& blueprint, Problems& problems) {
 }
 
 }  // namespace
+
+std::optional<Value> layer_setting(const Blueprint& blueprint, const Group& group, const StackEntry& entry,
+                                   std::string_view parameter) {
+  const auto& parameters = entry.protocol->parameters;
+  const auto field = std::find_if(parameters.begin(), parameters.end(),
+                                  [&](const FieldInfo& info) { return info.name == parameter; });
+  if (field == parameters.end()) return {};
+  const auto one = entry.protocol->make({blueprint.seed, entry.name, group.first, 1, entry.parameters});
+  return to_value(*field, field->get(one->config(0)), blueprint);
+}
 
 Problem warning_of_layer(const Blueprint& blueprint, const Group& group, const StackEntry& entry,
                          const UserText& what, UserText remedy) {

@@ -10,7 +10,11 @@ namespace netsplit {
 Problem warning_of_layer(const Blueprint& blueprint, const Group& group, const StackEntry& entry,
                          const UserText& what, UserText remedy = {});
 
-/// Adds a warning for each layer whose counterpart is nowhere, or has other settings than it counts on.
+/// Returns a layer's value of a parameter. Returns nothing if its protocol has no such parameter.
+std::optional<Value> layer_setting(const Blueprint& blueprint, const Group& group, const StackEntry& entry,
+                                   std::string_view parameter);
+
+/// Adds a warning for each layer whose counterpart has other settings than it counts on.
 void advise_counterparts(const Blueprint& blueprint, Problems& problems);
 
 }  // namespace netsplit

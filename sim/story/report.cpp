@@ -14,6 +14,7 @@
 #include "sim/run/version.hpp"
 #include "sim/scenario/shipped.hpp"
 #include "sim/story/fault_text.hpp"
+#include "sim/story/run_warnings.hpp"
 #include "sim/story/sentences.hpp"
 #include "sim/story/words.hpp"
 
@@ -112,6 +113,7 @@ RunReport make_report(const Simulation& simulation, const Story& story, const Re
   const std::string seed = seed_given ? "" : fmt::format(" --seed {}", blueprint.seed);
   report.replay = options.program + " run " + again + seed;
   report.watch = options.program + " gui " + again;
+  if (options.with_warnings) report.warnings = run_warnings(simulation);
   report.lanes = make_lanes(simulation, story);
   report.picture = make_picture(simulation, story, options.columns);
   report.happened = make_happenings(simulation, story);

@@ -29,6 +29,8 @@ struct ReportOptions {
   bool interrupted = false;
   /// Columns of the picture at most.
   std::size_t columns = 40;
+  /// Fills RunReport::warnings, which may repeat the start of the run.
+  bool with_warnings = true;
 };
 
 struct RunReport {
@@ -90,6 +92,8 @@ struct RunReport {
     EventId event = kNoEvent;
   };
   std::vector<Harm> harm;
+  /// From run_warnings().
+  std::vector<UserText> warnings;
 
   /// A line of "What happened": a fault begins or ends, or nodes mark something.
   struct Happening {

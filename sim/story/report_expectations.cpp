@@ -13,6 +13,7 @@
 #include "sim/story/holders.hpp"
 #include "sim/story/offence.hpp"
 #include "sim/story/report.hpp"
+#include "sim/story/run_warnings.hpp"
 #include "sim/story/words.hpp"
 
 namespace netsplit {
@@ -273,6 +274,8 @@ std::vector<RunReport::Expected> make_expected(const Simulation& simulation, con
   std::vector<Expected> rows = judged_expectations(simulation);
   for (Expected& row : rows) {
     if (row.judgement.verdict == Verdict::held) continue;
+    if (UserText note = early_failure_note(simulation, row.number - 1); !note.empty())
+      row.notes.push_back(std::move(note));
     const WhyChain chain = why_expectation(simulation, story, row.number - 1);
     if (row.judgement.verdict == Verdict::failed)
       (chain.is_only_meanwhile ? row.meanwhile : row.why) = brief_of(chain);

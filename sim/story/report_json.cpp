@@ -203,6 +203,8 @@ std::string to_json(const RunReport& report) {
                            {"says", json_of(h.says)},
                            {"because", json_of(h.because)},
                            {"reason", json_of(h.reason)}});
+  json["warnings"] = Json::array();
+  for (const UserText& warning : report.warnings) json["warnings"].push(json_of(warning));
   json["marks-not-kept"] = report.marks_unkept;
   json["faults"] = Json::array();
   for (const auto& fault : report.faults) json["faults"].push(json_of(fault, report.node_names));

@@ -86,6 +86,8 @@ class Page {
     }
     if (options_.verbose) groups();
     result();
+    for (const UserText& warning : report_.warnings)
+      out_.wrapped(in(sentence::run_warning, in(warning)), 2, Ink::yellow);
   }
 
   /// Who runs what, over which network.

@@ -22,6 +22,7 @@ inline constexpr Text sender_crashed{"{} was down", "{} estaba caído"};
 inline constexpr Text sender_exited{"{} had shut down", "{} se había apagado"};
 inline constexpr Text sender_paused{"{} was paused", "{} estaba en pausa"};
 inline constexpr Text sender_silent{"{} sent nothing", "{} no envió nada"};
+inline constexpr Text run_warning{"Warning: {}", "Aviso: {}"};
 inline constexpr Text note{"Note: {}", "Nota: {}"};
 inline constexpr Text why_meanwhile{"No single event decided it. This happened meanwhile:",
                                     "No lo decidió un solo evento. Entretanto pasó esto:"};

@@ -187,7 +187,7 @@ std::string why_text(const Simulation& simulation, const Story& story, std::size
     if (chain.is_only_meanwhile) page.line(sentence::why_meanwhile.in(language));
     write_chain(page, chain, story, simulation.blueprint(), language);
   } else if (row.judgement.verdict != Verdict::held && row.operations.empty() && !row.is_explained &&
-             !is_outranked) {
+             !is_outranked && row.notes.empty()) {
     page.line("");
     page.wrapped(no_reason(story, row.judgement, spec).in(language), 0);
     if (!row.hint.empty()) page.wrapped(format(language, kScenarioHint, row.hint), 0);

@@ -21,7 +21,8 @@ void ActorClient::Config::fields(Fields<Config>& f) {
   f("at", &Config::at,
     {"nodes that run the actors; each message goes to one of them at random",
      "nodos que ejecutan los actores; cada mensaje va a uno de ellos al azar"})
-      .required();
+      .required()
+      .sends_to(Port::name);
   f("path", &Config::path, {"the path of the actors on those nodes", "la ruta de los actores en esos nodos"});
   f("rate", &Config::rate,
     {"mean rate of new messages, sent at random times",

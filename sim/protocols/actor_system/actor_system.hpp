@@ -54,6 +54,7 @@ struct ActorSystem : acting::ActorHost {
   };
   Durable durable;
 
+  static constexpr Need needs[] = {Need::user_above()};
   using Serves = List<acting::Port, serving::Port, serving::Replies>;
   using Calls = List<acting::Replies>;
   using Provides = List<acting::ActorHost>;

@@ -103,11 +103,14 @@ struct Autoscaler {
   };
   Durable durable;
 
+  static constexpr Need needs[] = {Need::server_of(pods::Port::name)};
   using Serves = List<pods::Watch, pods::Metrics>;
   using Calls = List<pods::Port>;
   using Marks = List<Scales, FailedScheduling>;
   enum class Timer : std::uint8_t { sync, scrape };
   static constexpr std::string_view timer_names[] = {"sync", "scrape"};
+
+  static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);
 
   void on_start(Context<Autoscaler>& ctx);
   void on_configured(Context<Autoscaler>& ctx);

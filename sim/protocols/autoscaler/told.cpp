@@ -26,10 +26,29 @@ void RequestsMetric::fields(Fields<RequestsMetric>& f) {
       .at_least(1);
 }
 
+std::vector<Mismatch> Autoscaler::mismatches(const Config& config, const Surroundings& around) {
+  constexpr Text kShared{
+      "{} manages some of the same pods, and each undoes the decisions of the other",
+      "«{}» gestiona algunos de los mismos pods, y cada uno deshace las decisiones del otro"};
+  constexpr Text kOwnPods{"keep one autoscaler, or give each its own nodes in \"pods\"",
+                          "deje un solo autoscaler, o dé a cada uno sus propios nodos en \"pods\""};
+  const Deployment& deployment = *around.deployment;
+  if (around.count > 1)
+    return {{say(kShared, deployment.name(NodeId{around.first.value + 1})), say(kOwnPods)}};
+  for (const NodeId node : deployment.groups()) {
+    const Config* other = node < around.first ? deployment.config<Autoscaler>(node) : nullptr;
+    if (other != nullptr &&
+        (other->pods.empty() || config.pods.empty() || !set_intersection(other->pods, config.pods).empty()))
+      return {{say(kShared, deployment.name(node)), say(kOwnPods)}};
+  }
+  return {};
+}
+
 void Autoscaler::Config::fields(Fields<Config>& f) {
   f("pods", &Config::pods,
     {"nodes that can run one of its pods; default: all nodes with a pod in their stack",
-     "nodos que pueden ejecutar uno de sus pods; por defecto, todos los que tienen un pod en su pila"});
+     "nodos que pueden ejecutar uno de sus pods; por defecto, todos los que tienen un pod en su pila"})
+      .sends_to(pods::Port::name);
   f("replicas", &Config::replicas,
     {"pods already running at the start; 0: min-replicas",
      "pods ya en marcha al principio; 0: min-replicas"});

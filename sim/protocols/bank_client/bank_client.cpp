@@ -24,7 +24,8 @@ void BankClient::Config::fields(Fields<Config>& f) {
   f("bank", &Config::bank,
     {"the nodes that the client asks, in turn; default: all bank nodes, starting with its `near` node",
      "los nodos a los que pregunta el cliente, por turno; por defecto, todos los del banco, empezando "
-     "por su nodo `near`"});
+     "por su nodo `near`"})
+      .sends_to(Port::name);
   f("begin", &Config::begin,
     {"delay after the client starts, to give the cluster time to form",
      "espera tras arrancar el cliente, para dar tiempo a que se forme el clúster"});

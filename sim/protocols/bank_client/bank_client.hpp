@@ -37,6 +37,7 @@ struct BankClient {
   static constexpr Text about{"a customer: orders transfers, asks for balances, and records the history",
                               "un cliente: pide transferencias, consulta saldos y registra el historial"};
   static constexpr Need needs[] = {
+      Need::server_of(Port::name),
       {.protocol = "bank",
        .kind = Need::Kind::as_many,
        .parameter = "accounts",

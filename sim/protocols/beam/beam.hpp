@@ -42,6 +42,16 @@ struct Beam {
   /// The send buffer of a socket, in bytes. Fitted to the delays of real nodes at 20 Mbit/s.
   static constexpr std::int64_t kSocketBuffer = 1'048'576;
 
+  /// Counts the connections that nodes open when they start. A mesh of 300 nodes takes about 1800 bytes per
+  /// end.
+  static std::uint64_t memory_bytes(const Config& config, const Surroundings& around) {
+    constexpr std::uint64_t kConnectionEnd = 1500;
+    const bool is_mesh = !config.sync_nodes_optional.empty() && config.connect_all && !config.hidden;
+    return kConnectionEnd * around.nodes *
+           (is_mesh ? around.nodes
+                    : std::min<std::uint64_t>(config.sync_nodes_optional.size(), around.nodes));
+  }
+
   using Serves = List<DistributionPort, port_mapping::Replies>;
   using Calls = List<port_mapping::Port>;
   using Commands = List<DoPing, DoConnect, DoDisconnect, DoSetCookie, DoSend, DoSendGlobal, DoCall, DoSpawn,

@@ -30,7 +30,7 @@ struct DoPing {
   static constexpr Text help{"net_adm:ping: connects if necessary, and waits for an answer",
                              "net_adm:ping: se conecta si hace falta y espera una respuesta"};
   NodeId to = kNobody;
-  static void fields(Fields<DoPing>& f) { f("to", &DoPing::to, kPeerHelp).required(); }
+  static void fields(Fields<DoPing>& f) { f("to", &DoPing::to, kPeerHelp).required().names_peers(); }
 };
 
 struct DoConnect {
@@ -39,7 +39,7 @@ struct DoConnect {
   static constexpr Text help{"net_kernel:connect_node: opens a connection",
                              "net_kernel:connect_node: abre una conexión"};
   NodeId to = kNobody;
-  static void fields(Fields<DoConnect>& f) { f("to", &DoConnect::to, kPeerHelp).required(); }
+  static void fields(Fields<DoConnect>& f) { f("to", &DoConnect::to, kPeerHelp).required().names_peers(); }
 };
 
 struct DoDisconnect {
@@ -48,7 +48,9 @@ struct DoDisconnect {
   static constexpr Text help{"erlang:disconnect_node: closes a connection",
                              "erlang:disconnect_node: cierra una conexión"};
   NodeId to = kNobody;
-  static void fields(Fields<DoDisconnect>& f) { f("to", &DoDisconnect::to, kPeerHelp).required(); }
+  static void fields(Fields<DoDisconnect>& f) {
+    f("to", &DoDisconnect::to, kPeerHelp).required().names_peers();
+  }
 };
 
 struct DoSetCookie {
@@ -60,7 +62,7 @@ struct DoSetCookie {
   NodeId to = kNobody;
   Label cookie{};
   static void fields(Fields<DoSetCookie>& f) {
-    f("to", &DoSetCookie::to, kPeerHelp).required();
+    f("to", &DoSetCookie::to, kPeerHelp).required().names_peers();
     f("cookie", &DoSetCookie::cookie, {"the cookie", "la cookie"}).required();
   }
 };
@@ -77,7 +79,7 @@ struct DoSend {
   Bytes size{100};
   Label carries{};
   static void fields(Fields<DoSend>& f) {
-    f("to", &DoSend::to, kPeerHelp).required();
+    f("to", &DoSend::to, kPeerHelp).required().names_peers();
     f("process", &DoSend::process, kProcessHelp);
     f.word("by", &DoSend::by, kBys,
            {"addresses the process by its registered name, or by the pid that this node has",
@@ -116,7 +118,7 @@ struct DoCall {
   Label process = kMain;
   Duration timeout = std::chrono::seconds{5};
   static void fields(Fields<DoCall>& f) {
-    f("to", &DoCall::to, kPeerHelp).required();
+    f("to", &DoCall::to, kPeerHelp).required().names_peers();
     f("process", &DoCall::process, kProcessHelp);
     f("timeout", &DoCall::timeout, {"how long the caller waits", "cuánto espera quien llama"});
   }
@@ -131,7 +133,8 @@ struct DoSpawn {
   static void fields(Fields<DoSpawn>& f) {
     f("process", &DoSpawn::process, kProcessHelp).required();
     f("to", &DoSpawn::to,
-      {"the node of the process. Default: this node", "el nodo del proceso. Por defecto, este nodo"});
+      {"the node of the process. Default: this node", "el nodo del proceso. Por defecto, este nodo"})
+        .names_peers();
   }
 };
 
@@ -171,7 +174,7 @@ struct DoMonitor {
   NodeId to = kNobody;
   Label process = kMain;
   static void fields(Fields<DoMonitor>& f) {
-    f("to", &DoMonitor::to, kPeerHelp).required();
+    f("to", &DoMonitor::to, kPeerHelp).required().names_peers();
     f("process", &DoMonitor::process, kProcessHelp);
   }
 };
@@ -186,7 +189,7 @@ struct DoLink {
   Label process = kMain;
   Label from = kMain;
   static void fields(Fields<DoLink>& f) {
-    f("to", &DoLink::to, kPeerHelp).required();
+    f("to", &DoLink::to, kPeerHelp).required().names_peers();
     f("process", &DoLink::process, kProcessHelp);
     f("from", &DoLink::from, kFromHelp);
   }

@@ -34,7 +34,8 @@ void Beam::Config::fields(Fields<Config>& f) {
          {"whether a signal opens a connection: always, only until the first loss, or never",
           "si una señal abre una conexión: siempre, solo hasta la primera pérdida o nunca"});
   f("sync-nodes-optional", &Config::sync_nodes_optional,
-    {"nodes to which it connects when it starts", "nodos con los que se conecta al arrancar"});
+    {"nodes to which it connects when it starts", "nodos con los que se conecta al arrancar"})
+      .filters_peers();
   f("cookie", &Config::cookie,
     {"two nodes connect only if their cookies are equal",
      "dos nodos solo se conectan si sus cookies son iguales"});

@@ -39,7 +39,8 @@ void Bulk::Config::fields(Fields<Config>& f) {
           "distribución del tamaño: constante, o exponencial con esa media"});
   f("to", &Config::to,
     {"the recipients; each message goes to one of them at random",
-     "los destinatarios; cada mensaje va a uno de ellos al azar"});
+     "los destinatarios; cada mensaje va a uno de ellos al azar"})
+      .names_peers();
   f("lane", &Config::lane,
     {"the lane for all messages; default: datagrams",
      "el carril de todos los mensajes; por defecto, datagramas"});

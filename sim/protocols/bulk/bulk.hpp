@@ -43,7 +43,7 @@ struct BulkSend {
   NodeId to = kNobody;
   Bytes size{1000};
   static void fields(Fields<BulkSend>& f) {
-    f("to", &BulkSend::to, {"the recipient", "el destinatario"}).required();
+    f("to", &BulkSend::to, {"the recipient", "el destinatario"}).required().names_peers();
     f("size", &BulkSend::size, {"bytes on the wire", "bytes en el cable"})
         .at_least(1)
         .at_most(kLargestParcel)

@@ -18,7 +18,8 @@ constexpr std::uint64_t kItemsToChooseFrom = std::uint64_t{1} << 40;
 void Buyer::Config::fields(Fields<Config>& f) {
   f("shop", &Config::shop,
     {"the shops; each order goes to one of them at random; default: the buyer's `near` shop",
-     "las tiendas; cada pedido va a una de ellas al azar; por defecto, la tienda `near` del comprador"});
+     "las tiendas; cada pedido va a una de ellas al azar; por defecto, la tienda `near` del comprador"})
+      .sends_to(market::Port::name);
   f("rate", &Config::rate,
     {"mean rate of new orders, placed at random times",
      "tasa media de pedidos nuevos, hechos en instantes aleatorios"});

@@ -48,6 +48,7 @@ struct Buyer {
   };
   Durable durable;
 
+  static constexpr Need needs[] = {Need::server_of(market::Port::name)};
   using Serves = List<market::Replies>;
   using Calls = List<market::Port>;
   using Commands = List<Purchase>;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/law.hpp"
+#include "sim/base/say.hpp"
 
 namespace netsplit::sql {
 
@@ -20,6 +21,18 @@ void refuse_query(Ctx& ctx, NodeId client, const Query& query, Status status) {
 }
 
 }  // namespace
+
+std::vector<Mismatch> Database::mismatches(const Config&, const Surroundings& around) {
+  constexpr Text kUnreplicated{
+      "primary-replica does not copy its rows, so the replicas never get a write",
+      "primary-replica no copia sus filas, así que las réplicas nunca reciben una escritura"};
+  constexpr Text kAddRows{"put replicated-rows between primary-replica and database",
+                          "ponga replicated-rows entre primary-replica y database"};
+  const Deployment& deployment = *around.deployment;
+  if (!deployment.runs(around.first, "primary-replica") || deployment.runs(around.first, "replicated-rows"))
+    return {};
+  return {{say(kUnreplicated), say(kAddRows)}};
+}
 
 void Database::on_start(Ctx& ctx) {
   tables_ = ctx.config().tables;

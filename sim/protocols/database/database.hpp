@@ -117,6 +117,8 @@ struct Database : SharedProcessor {
        .spanish = "fallos de serialización",
        .harm = Harm::none}};
 
+  static std::vector<Mismatch> mismatches(const Config&, const Surroundings& around);
+
   void on_start(Context<Database>& ctx);
   void on_configured(Context<Database>& ctx);
   void on_message(Context<Database>& ctx, NodeId client, const Query& query);

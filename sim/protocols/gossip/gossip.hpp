@@ -51,6 +51,7 @@ struct Gossiper : Broadcasting {
     std::uint32_t hunts = 0;
     static void fields(Fields<Config>& f);
   };
+  static constexpr Need needs[] = {Need::peers()};
   using Serves = List<gossip::Port>;
   using Provides = List<Broadcasting>;
   using Commands = List<gossip::Tell>;

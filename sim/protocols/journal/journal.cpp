@@ -42,7 +42,8 @@ void Journal::Config::fields(Fields<Config>& f) {
     {"the node that stores the journal; default: this node if it has a journal-store, otherwise the "
      "first node that has one",
      "el nodo que almacena el diario; por defecto, este nodo si tiene un journal-store y, si no, el "
-     "primero que lo tenga"});
+     "primero que lo tenga"})
+      .sends_to(StorePort::name);
   f("call-timeout", &Config::call_timeout,
     {"time after which an unconfirmed event counts as failed and its entity stops",
      "tiempo tras el que un evento sin confirmar se da por fallido y su entidad se detiene"})

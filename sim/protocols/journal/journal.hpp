@@ -84,6 +84,7 @@ struct Journal : Journaling {
   static constexpr Text about{"event journal for entities: numbers, stores and replays their events",
                               "diario de eventos de las entidades: los numera, los guarda y los relee"};
   static constexpr Need needs[] = {
+      Need::user_above(),
       {.protocol = "journal-store",
        .says =
            {"no node has a journal-store, so no event is stored, and an entity that waits for its journal stops",

@@ -19,7 +19,8 @@ void Load::Config::fields(Fields<Config>& f) {
   f("targets", &Config::targets,
     {"target servers or balancers; each request goes to one of them at random",
      "servidores o balanceadores de destino; cada petición va a uno de ellos al azar"})
-      .required();
+      .required()
+      .sends_to(serving::Port::name);
   f("rate", &Config::rate, {"mean rate of new requests", "tasa media de peticiones nuevas"}).restarts("next");
   f("arrivals", &Config::arrivals,
     {"the arrival process of requests", "el proceso de llegada de las peticiones"})

@@ -87,6 +87,8 @@ struct LoadBalancer {
   static constexpr std::string_view timer_names[] = {"request",       "report",  "check",
                                                      "check-timeout", "penalty", "outliers"};
 
+  static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);
+
   void on_start(Context<LoadBalancer>& ctx);
   void on_configured(Context<LoadBalancer>& ctx);
   void on_message(Context<LoadBalancer>& ctx, NodeId from, const serving::Reply& reply);

@@ -1,5 +1,7 @@
 // The parameters of a load balancer.
 
+#include "sim/base/say.hpp"
+#include "sim/node/registry.hpp"
 #include "sim/protocols/load_balancer/load_balancer.hpp"
 
 namespace netsplit::balancing {
@@ -30,10 +32,38 @@ void Checks::fields(Fields<Checks>& f) {
      "un destino nuevo no recibe peticiones hasta que supera una comprobación; sirve para servidores que entran más tarde"});
 }
 
+std::vector<Mismatch> LoadBalancer::mismatches(const Config& config, const Surroundings& around) {
+  constexpr Text kNoServers{"no other node serves requests", "ningún otro nodo atiende peticiones"};
+  constexpr Text kAddServers{"add nodes with server, service or sessions",
+                             "añada nodos con server, service o sessions"};
+  constexpr Text kLoops{"without \"targets\", it also sends requests to {}, which sends them back",
+                        "sin \"targets\", también envía peticiones a «{}», que se las devuelve"};
+  constexpr Text kNameTargets{"name the servers in \"targets\"", "nombre los servidores en \"targets\""};
+  const Deployment& deployment = *around.deployment;
+  if (!config.targets.empty()) return {};
+  if (around.count > 1)
+    return {{say(kLoops, deployment.name(NodeId{around.first.value + 1})), say(kNameTargets)}};
+  bool has_server = false;
+  for (const NodeId node : deployment.groups()) {
+    if (node == around.first || !deployment.serves(node, serving::Port::name)) continue;
+    has_server = true;
+    const Config* other = deployment.config<LoadBalancer>(node);
+    bool leads_back = other != nullptr && other->targets.empty();
+    for (const Deployment::Layer& layer : deployment.layers(node))
+      for (const NamedNodes& named : layer.named)
+        leads_back = leads_back || (has_name(layer.protocol->serves, serving::Port::name) &&
+                                    contains(named.nodes, around.first));
+    if (leads_back) return {{say(kLoops, deployment.name(node)), say(kNameTargets)}};
+  }
+  if (has_server) return {};
+  return {{say(kNoServers), say(kAddServers)}};
+}
+
 void LoadBalancer::Config::fields(Fields<Config>& f) {
   f("targets", &Config::targets,
     {"target servers or balancers; default: all except this balancer",
-     "servidores o balanceadores de destino; por defecto, todos menos este balanceador"});
+     "servidores o balanceadores de destino; por defecto, todos menos este balanceador"})
+      .forwards_to(serving::Port::name);
   f("policy", &Config::policy, {"how a target is chosen", "cómo se elige un destino"});
   f("health", &Config::health,
     {"how the balancer detects which targets are healthy",

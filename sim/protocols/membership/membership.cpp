@@ -14,7 +14,8 @@ void ClusterMembership::Config::fields(Fields<Config>& f) {
     {"the nodes that a joining node contacts; the first one may found a cluster; default: the first "
      "three nodes",
      "los nodos a los que un nodo pide entrar; el primero puede fundar un clúster; por defecto, los "
-     "tres primeros nodos"});
+     "tres primeros nodos"})
+      .names_peers();
   f("seed-node-timeout", &Config::seed_node_timeout,
     {"time without an answer from any seed node before a node retries or founds a cluster",
      "tiempo sin respuesta de ningún nodo semilla tras el que un nodo reintenta o funda un clúster"})

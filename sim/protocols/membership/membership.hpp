@@ -99,6 +99,11 @@ struct ClusterMembership : Membership, ClusterView {
     static void fields(Fields<Config>& f);
   };
 
+  static constexpr FormedWhen formed{"status", "up"};
+  static constexpr Text model_limits[] = {
+      {"The step leave stops a member without notice, so the others see a crash. For a graceful exit, use the command membership.leave.",
+       "El paso leave detiene al miembro sin avisar, así que los demás ven una caída. Para una salida ordenada, use la orden membership.leave."}};
+
   using Serves = List<Port>;
   using Uses = List<FailureDetector>;
   using MayUse = List<LifeWatch>;
@@ -125,6 +130,9 @@ struct ClusterMembership : Membership, ClusterView {
   void on_start(Ctx& ctx);
   void on_timer(Ctx& ctx, Timer timer, About subject);
   void on_configured(Ctx& ctx);
+  void on_leave(Ctx& ctx) const {
+    if (is_in()) ctx.meet_limit(0);
+  }
   void on_message(Ctx& ctx, NodeId from, const InitJoin&);
   void on_message(Ctx& ctx, NodeId from, const InitJoinAck&);
   void on_message(Ctx& ctx, NodeId from, const InitJoinNack&);

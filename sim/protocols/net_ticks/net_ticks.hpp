@@ -100,6 +100,7 @@ struct NetTicks : FailureDetector {
     }
   };
 
+  static constexpr Need needs[] = {Need::peers()};
   using Serves = List<NetTicksPort>;
   using Provides = List<FailureDetector>;
   using Marks = List<NetTicksSuspect, NetTicksRestore>;

@@ -93,6 +93,7 @@ struct NfdS : FailureDetector {
     static void fields(Fields<Config>& f);
   };
 
+  static constexpr Need needs[] = {Need::peers()};
   using Serves = List<NfdSPort>;
   using Provides = List<FailureDetector>;
   using Marks = List<NfdSuspect, NfdTrust>;

@@ -80,6 +80,7 @@ struct Orchestrator {
   };
   Durable durable;
 
+  static constexpr Need needs[] = {Need::server_of(failover::Port::name)};
   using Serves = List<failover::Reports>;
   using Calls = List<failover::Port>;
   using Marks = List<FailsOver, HoldsBack>;

@@ -64,10 +64,12 @@ void OrderClient::Config::fields(Fields<Config>& f) {
   f("shop", &Config::shop,
     {"the shops; each order goes to one of them at random",
      "las tiendas; cada pedido va a una de ellas al azar"})
-      .required();
+      .required()
+      .sends_to(ordering::Port::name);
   f("catalogue", &Config::catalogue,
     {"the node that answers look-ups; default: the shop",
-     "el nodo que responde a las consultas; por defecto, la tienda"});
+     "el nodo que responde a las consultas; por defecto, la tienda"})
+      .sends_to(ordering::Port::name);
   f("rate", &Config::rate, {"mean rate of new orders", "tasa media de pedidos nuevos"});
   f.word("arrivals", &Config::arrivals, kOrderRhythms,
          {"when orders start: at random times or at regular intervals",

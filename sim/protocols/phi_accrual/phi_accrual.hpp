@@ -105,6 +105,7 @@ struct PhiAccrual : FailureDetector, LifeWatch {
     static void fields(Fields<Config>& f);
   };
 
+  static constexpr Need needs[] = {Need::peers()};
   using Serves = List<PhiAccrualPort>;
   using Provides = List<FailureDetector, LifeWatch>;
   using Marks = List<PhiSuspect, PhiRestore>;

@@ -104,6 +104,8 @@ struct Pod : Container {
        Better::less,
        "tiempo de pods"}};
 
+  static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);
+
   void on_start(Context<Pod>& ctx);
   void on_message(Context<Pod>& ctx, NodeId from, const pods::Create& create);
   void on_message(Context<Pod>& ctx, NodeId from, const pods::Delete&);

@@ -37,6 +37,7 @@ struct ReadBack {
   };
   Durable durable;
 
+  static constexpr Need needs[] = {Need::server_of(RegisterPort::name)};
   using Serves = List<RegisterReplies>;
   using Calls = List<RegisterPort>;
   enum class Timer : std::uint8_t { write, read, patience };

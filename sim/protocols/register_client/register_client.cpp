@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "sim/base/law.hpp"
+#include "sim/base/say.hpp"
+#include "sim/node/registry.hpp"
 #include "sim/protocols/services/arrivals.hpp"
 
 namespace netsplit {
@@ -17,6 +19,25 @@ constexpr Text kNoStore{"nothing there serves registers: name in `servers` nodes
                         "allí nada guarda registros: nombre en `servers` nodos con un almacén"};
 }  // namespace
 
+std::vector<Mismatch> RegisterClient::mismatches(const Config& config, const Surroundings& around) {
+  constexpr Text kTwoStores{"its servers run {0} and {1}, which share no data",
+                            "sus servidores ejecutan {0} y {1}, que no comparten datos"};
+  constexpr Text kOneStore{"name the nodes of one store in \"servers\"",
+                           "nombre en \"servers\" los nodos de un solo almacén"};
+  const Deployment& deployment = *around.deployment;
+  const ProtocolInfo* first = nullptr;
+  for (const NodeId node : config.servers.empty() ? deployment.groups() : config.servers) {
+    const ProtocolInfo* store = nullptr;
+    for (const Deployment::Layer& layer : deployment.layers(node))
+      for (const PortInfo& port : layer.protocol->serves)
+        if (port.name == RegisterPort::name && (store == nullptr || !port.gives_way)) store = layer.protocol;
+    if (first == nullptr) first = store;
+    if (store != nullptr && store != first)
+      return {{say(kTwoStores, first->name, store->name), say(kOneStore)}};
+  }
+  return {};
+}
+
 void RegisterClient::Config::fields(Fields<Config>& f) {
   f("rate", &Config::rate,
     {"average rate of operations; they start at random times",
@@ -29,7 +50,8 @@ void RegisterClient::Config::fields(Fields<Config>& f) {
   f("keys", &Config::keys, {"registers in use, numbered from 0", "registros en uso, numerados desde 0"})
       .at_least(1);
   f("servers", &Config::servers,
-    {"the servers that it may use; default: all", "los servidores que puede usar; por defecto, todos"});
+    {"the servers that it may use; default: all", "los servidores que puede usar; por defecto, todos"})
+      .sends_to(RegisterPort::name);
   f("first", &Config::first,
     {"the server that it tries first; default: its own node if that is a server, otherwise assigned "
      "round-robin",

@@ -71,6 +71,7 @@ struct RegisterClient {
   };
   Durable durable;
 
+  static constexpr Need needs[] = {Need::server_of(RegisterPort::name)};
   using Serves = List<RegisterReplies>;
   using Calls = List<RegisterPort>;
   using Commands = List<ClientPut, ClientGet>;
@@ -81,6 +82,8 @@ struct RegisterClient {
   static constexpr std::string_view history = kRegisterHistory;
   static constexpr std::string_view spanish_history = kSpanishRegisterHistory;
   static constexpr const auto& spanish_operations = kSpanishRegisterOperations;
+
+  static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);
 
   void on_start(Context<RegisterClient>& ctx);
   void on_configured(Context<RegisterClient>& ctx);

@@ -66,6 +66,7 @@ struct ReliableBroadcast : Broadcasting {
     Lane lane{"broadcast"};
     static void fields(Fields<Config>& f);
   };
+  static constexpr Need needs[] = {Need::peers()};
   using Serves = List<BroadcastPort>;
   using Provides = List<Broadcasting>;
   using Marks = List<BroadcastGaveUp>;

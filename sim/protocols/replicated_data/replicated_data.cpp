@@ -121,7 +121,8 @@ void ReplicatedData::Config::fields(Fields<Config>& f) {
      "si las operaciones preguntan primero a los miembros más antiguos"});
   f("role", &Config::role,
     {"only these nodes have replicas; all of them by default. It is read when a node starts",
-     "solo estos nodos tienen réplicas; por defecto, todos. Se lee al arrancar el nodo"});
+     "solo estos nodos tienen réplicas; por defecto, todos. Se lee al arrancar el nodo"})
+      .filters_peers();
   f("durable", &Config::durable,
     {"whether the values survive a crash", "si los valores sobreviven a una caída"});
 }

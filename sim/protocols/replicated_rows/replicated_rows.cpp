@@ -1,5 +1,7 @@
 #include "sim/protocols/replicated_rows/replicated_rows.hpp"
 
+#include <utility>
+
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/say.hpp"
 
@@ -29,6 +31,19 @@ Cell unpacked_cell(std::int64_t value) { return {static_cast<std::int32_t>(value
 
 }  // namespace
 
+std::vector<Mismatch> ReplicatedRows::mismatches(const NoConfig&, const Surroundings& around) {
+  constexpr Text kNoFailover{"the database does not follow the failovers of {}",
+                             "la base de datos no sigue las conmutaciones de «{}»"};
+  constexpr Text kUseClient{
+      "remove orchestrator, or study failovers with primary-replica and register-client",
+      "quite orchestrator, o estudie las conmutaciones con primary-replica y register-client"};
+  const Deployment& deployment = *around.deployment;
+  for (const NodeId node : deployment.groups())
+    if (deployment.runs(node, "orchestrator"))
+      return {{say(kNoFailover, deployment.name(node)), say(kUseClient)}};
+  return {};
+}
+
 std::vector<UserText> ReplicatedRows::refuse(const NoConfig&, const Surroundings& around) {
   if (around.deployment == nullptr || around.deployment->serves(around.first, RegisterPort::name)) return {};
   return {say(kNoReplicationBelow)};
@@ -41,6 +56,7 @@ void ReplicatedRows::on_start(Context<ReplicatedRows>& ctx) {
 void ReplicatedRows::on_request(Context<ReplicatedRows>& ctx, const ShipRows& request) {
   unacknowledged_[request.transaction] = request.writes.size();
   for (const auto& [row, cell] : request.writes) {
+    if (!std::in_range<std::int32_t>(cell.value)) ctx.meet_limit(kWideValue);
     const Pending put{request.transaction, RegisterCall::put, register_of(row), packed_cell(cell)};
     const OperationId operation = ctx.invoke(static_cast<std::size_t>(put.call), put.key, put.value);
     pending_[operation] = put;
@@ -62,6 +78,7 @@ void ReplicatedRows::on_message(Context<ReplicatedRows>& ctx, NodeId, const GetO
   end(ctx, ok.operation, Outcome::ok, ok.value);
 }
 void ReplicatedRows::on_message(Context<ReplicatedRows>& ctx, NodeId, const NotPrimary& refusal) {
+  if (!is_replica_) ctx.meet_limit(kFailover);
   end(ctx, refusal.operation, Outcome::fail, 0);
 }
 

@@ -22,6 +22,13 @@ struct ReplicatedRows : RowReplication {
        {"A commit is confirmed when primary-replica has acknowledged all of its rows. A replica may return old values.",
         "Una transacción se confirma cuando primary-replica ha confirmado todas sus filas. Una réplica puede devolver valores antiguos."}}};
 
+  static constexpr Need needs[] = {Need::user_above()};
+  enum Limit : std::uint8_t { kWideValue, kFailover };
+  static constexpr Text model_limits[] = {
+      {"Replicas store only the lower 32 bits of a value. Use smaller values.",
+       "Las réplicas solo guardan los 32 bits inferiores de un valor. Use valores menores."},
+      {"The database does not follow a failover. To study one, use primary-replica with register-client.",
+       "La base de datos no sigue una conmutación del primario. Para estudiarla, use primary-replica con register-client."}};
   using Serves = List<RegisterReplies>;
   using Calls = List<RegisterPort>;
   using Provides = List<RowReplication>;
@@ -29,6 +36,8 @@ struct ReplicatedRows : RowReplication {
   static constexpr const auto& operations = kRegisterOperations;
   static constexpr std::string_view spanish_history = kSpanishRegisterHistory;
   static constexpr const auto& spanish_operations = kSpanishRegisterOperations;
+
+  static std::vector<Mismatch> mismatches(const NoConfig&, const Surroundings& around);
 
   void on_start(Context<ReplicatedRows>& ctx);
   void on_request(Context<ReplicatedRows>& ctx, const ShipRows& request);

@@ -6,10 +6,12 @@ static_assert(Protocol<Resolver>);
 
 void Resolver::Config::fields(Fields<Config>& f) {
   f("directory", &Config::directory, {"the node that has the directory", "el nodo que tiene el directorio"})
-      .required();
+      .required()
+      .sends_to(naming::Port::name);
   f("names", &Config::names,
     {"nodes to look up; default: none, so the initial addresses stay in use",
-     "nodos cuya dirección se consulta; por defecto, ninguno: se siguen usando las direcciones iniciales"});
+     "nodos cuya dirección se consulta; por defecto, ninguno: se siguen usando las direcciones iniciales"})
+      .names_peers();
   f("ttl", &Config::ttl,
     {"how long an answer is cached before the next look-up; it stays in use until the new answer arrives",
      "cuánto tiempo se guarda una respuesta antes de repetir la consulta; sigue en uso hasta que "

@@ -41,7 +41,8 @@ void Server::Config::fields(Fields<Config>& f) {
   f("queue", &Config::queue, {"capacity of the queue", "capacidad de la cola"});
   f("depends-on", &Config::depends_on,
     {"servers that it depends on: each request calls one of them, in turn, while its worker waits",
-     "servidores de los que depende: cada petición llama a uno, por turno, mientras su trabajador espera"});
+     "servidores de los que depende: cada petición llama a uno, por turno, mientras su trabajador espera"})
+      .forwards_to(serving::Port::name);
   f("dependency-timeout", &Config::dependency_timeout,
     {"how long a worker waits for a dependency", "cuánto espera un trabajador a una dependencia"})
       .at_least(std::chrono::microseconds{1});

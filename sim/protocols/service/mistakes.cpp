@@ -59,6 +59,16 @@ constexpr Text kEndlessCircle{
 constexpr Text kCircleWithoutTimeout{
     "services call each other in a circle without a timeout ({}). When their workers are taken, they wait for each other for ever. Set \"timeout\" in one of them, for example to \"1s\"",
     "varios servicios se llaman en círculo sin ningún plazo ({}). Cuando sus trabajadores están ocupados, se esperan para siempre. Ponga \"timeout\" en uno de ellos, por ejemplo \"1s\""};
+constexpr Text kWritesToReplica{
+    "it writes to the replica {0}, which refuses writes. All nodes with primary-replica form one database, whose primary is {1}",
+    "escribe en la réplica «{0}», que rechaza las escrituras. Todos los nodos con primary-replica forman una sola base de datos, cuyo primario es «{1}»"};
+constexpr Text kWritesToReplicaFix{
+    "name only {} in \"database\" and the others in \"replicas\", or use shards without replication",
+    "nombre solo «{}» en \"database\" y los demás en \"replicas\", o use fragmentos sin replicación"};
+constexpr Text kIsNoReplica{"\"replicas\" names {0}, which never gets the writes of {1}",
+                            "\"replicas\" nombra «{0}», que nunca recibe las escrituras de «{1}»"};
+constexpr Text kIsNoReplicaFix{"put primary-replica and replicated-rows before database on both nodes",
+                               "ponga primary-replica y replicated-rows antes de database en los dos nodos"};
 
 /// A group, by its first node, and one of its operations. An empty label stands for all of them.
 using Callee = std::pair<NodeId, Label>;
@@ -250,6 +260,37 @@ class Inspection {
 };
 
 }  // namespace
+
+std::vector<Mismatch> Service::mismatches(const Config& config, const Surroundings& around) {
+  const Deployment& deployment = *around.deployment;
+  const auto is_replicated = [&](NodeId node) { return deployment.runs(node, "primary-replica"); };
+  bool writes = false;
+  for (const Operation& operation : config.operations)
+    for (const Step& step : operation.steps)
+      std::visit(
+          [&]<class Does>(const Does& does) {
+            writes = writes || (requires { does.table; } && !std::is_same_v<Does, Read>);
+          },
+          step.does);
+  std::vector<Mismatch> found;
+  const NodeSet databases =
+      config.database.empty() ? nodes_of({{around.first, around.count}}) : config.database;
+  if (writes && std::ranges::any_of(databases, is_replicated)) {
+    const std::vector<NodeId> groups = deployment.groups();
+    const NodeId primary = *std::ranges::find_if(groups, is_replicated);
+    const auto replica =
+        std::ranges::find_if(databases, [&](NodeId node) { return node != primary && is_replicated(node); });
+    if (replica != databases.end())
+      found.push_back({say(kWritesToReplica, deployment.name(*replica), deployment.name(primary)),
+                       say(kWritesToReplicaFix, deployment.name(primary))});
+  }
+  for (const NodeId node : config.replicas)
+    if (found.empty() && !contains(databases, node) && deployment.runs(node, sql::Database::name) &&
+        !(is_replicated(node) && is_replicated(databases.front())))
+      found.push_back({say(kIsNoReplica, deployment.name(node), deployment.name(databases.front())),
+                       say(kIsNoReplicaFix)});
+  return found;
+}
 
 std::vector<UserText> mistakes_of(const Settings& settings, const Surroundings& around) {
   if (around.deployment == nullptr) return {};

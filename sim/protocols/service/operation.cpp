@@ -1,4 +1,6 @@
 #include "sim/protocols/service/operation.hpp"
+#include "sim/protocols/services/serving.hpp"
+#include "sim/protocols/services/sql.hpp"
 
 namespace netsplit::microservice {
 namespace {
@@ -44,7 +46,8 @@ void Work::fields(Fields<Work>& f) {
 void Call::fields(Fields<Call>& f) {
   f("to", &Call::to,
     {"the targets; calls go to them in turn", "los destinos; las llamadas van a ellos por turno"})
-      .required();
+      .required()
+      .sends_to(serving::Port::name);
   f("operation", &Call::operation,
     {"the operation to call; default: the one of the same name",
      "la operación a la que se llama; por defecto, la del mismo nombre"});
@@ -128,10 +131,12 @@ void Settings::fields(Fields<Settings>& f) {
      "un límite de llamadas simultáneas por cada conjunto de destinos"});
   f("database", &Settings::database,
     {"the node of its database; with several, the key of the request chooses one; default: its own node",
-     "el nodo de su base de datos; si son varios, la clave de la petición elige uno; por defecto, su propio nodo"});
+     "el nodo de su base de datos; si son varios, la clave de la petición elige uno; por defecto, su propio nodo"})
+      .sends_to(sql::Port::name);
   f("replicas", &Settings::replicas,
     {"the nodes that serve reads with `from-replica`, in turn",
-     "los nodos que atienden por turno las lecturas con `from-replica`"});
+     "los nodos que atienden por turno las lecturas con `from-replica`"})
+      .sends_to(sql::Port::name);
   f("pool", &Settings::pool,
     {"connections to each database; at least 1", "conexiones con cada base de datos; al menos 1"})
       .at_most(100'000);

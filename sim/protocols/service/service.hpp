@@ -84,6 +84,7 @@ struct Service {
   static std::vector<UserText> refuse(const Config& config, const Surroundings& around) {
     return mistakes_of(config, around);
   }
+  static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);
   static void observe(Observed<Service>& o);
   static void views(Views<Service>& v);
   static void badge(const Service& self, Badge& b);

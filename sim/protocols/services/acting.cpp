@@ -1,4 +1,5 @@
 #include "sim/protocols/services/acting.hpp"
+#include "sim/protocols/services/serving.hpp"
 
 namespace netsplit::acting {
 
@@ -30,7 +31,8 @@ void Kind::fields(Fields<Kind>& f) {
      "descarta un mensaje duplicado y lo vuelve a confirmar"});
   f("calls", &Kind::calls,
     {"external servers: each message calls one of them, in turn, while the thread waits",
-     "servidores externos: cada mensaje llama a uno, por turno, mientras el hilo espera"});
+     "servidores externos: cada mensaje llama a uno, por turno, mientras el hilo espera"})
+      .sends_to(serving::Port::name);
   f("call-timeout", &Kind::call_timeout,
     {"how long an actor waits for such a call", "cuánto espera un actor la respuesta a esa llamada"})
       .at_least(std::chrono::microseconds{1});

@@ -34,7 +34,7 @@ struct MonitorList {
   static constexpr Text help{"every node watches these nodes", "todos vigilan a estos nodos"};
   NodeSet nodes;
   static void fields(Fields<MonitorList>& f) {
-    f("nodes", &MonitorList::nodes, {"the nodes watched", "los nodos vigilados"}).required();
+    f("nodes", &MonitorList::nodes, {"the nodes watched", "los nodos vigilados"}).required().names_peers();
   }
 };
 

@@ -30,7 +30,8 @@ struct Store {
   Duration timeout = std::chrono::seconds{1};
   static void fields(Fields<Store>& f) {
     f("at", &Store::at, {"a node that runs `sessions` too", "un nodo que también ejecuta `sessions`"})
-        .required();
+        .required()
+        .names_peers();
     f("timeout", &Store::timeout,
       {"how long a server waits for the store", "cuánto espera un servidor al almacén"})
         .at_least(std::chrono::microseconds{1});
@@ -44,7 +45,8 @@ struct Replicated {
   static void fields(Fields<Replicated>& f) {
     f("with", &Replicated::with,
       {"the servers; default: all that run `sessions`",
-       "los servidores; por defecto, todos los que ejecutan `sessions`"});
+       "los servidores; por defecto, todos los que ejecutan `sessions`"})
+        .names_peers();
   }
 };
 struct Token {

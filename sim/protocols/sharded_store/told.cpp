@@ -42,7 +42,8 @@ void ShardedStore::Config::fields(Fields<Config>& f) {
     {"nodes that have a shard at the start; default: all that run the store. The others only forward "
      "requests, like a proxy or a client library",
      "nodos que tienen un fragmento al principio; por defecto, todos los que ejecutan el almacén. Los "
-     "demás solo reenvían peticiones, como un proxy o una biblioteca cliente"});
+     "demás solo reenvían peticiones, como un proxy o una biblioteca cliente"})
+      .names_peers();
   f("keys", &Config::keys,
     {"keys that exist at the start, numbered from 0; others are created when they are written",
      "claves que hay al principio, numeradas desde 0; las demás aparecen al escribirlas"})

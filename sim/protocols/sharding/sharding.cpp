@@ -55,7 +55,8 @@ void Settings::fields(Fields<Settings>& f) {
       .at_least(milliseconds{1});
   f("role", &Settings::role,
     {"nodes that host entities; the others only forward messages; default: all",
-     "nodos que alojan entidades; los demás solo reenvían mensajes; por defecto, todos"});
+     "nodos que alojan entidades; los demás solo reenvían mensajes; por defecto, todos"})
+      .filters_peers();
   f("min-nr-of-members", &Settings::min_nr_of_members,
     {"regions that must exist before any shard is allocated",
      "regiones que debe haber antes de asignar el primer fragmento"})

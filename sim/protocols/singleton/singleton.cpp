@@ -37,7 +37,8 @@ void Singleton::Config::fields(Fields<Config>& f) {
     {"time that the instance takes to stop", "tiempo que tarda la instancia en detenerse"});
   f("role", &Config::role,
     {"only on these nodes; by default on those of the `role` of `sharding` above it, or on all",
-     "solo en estos nodos; por defecto, en los del `role` de `sharding` por encima, o en todos"});
+     "solo en estos nodos; por defecto, en los del `role` de `sharding` por encima, o en todos"})
+      .filters_peers();
 }
 
 void Singleton::views(Views<Singleton>& v) {

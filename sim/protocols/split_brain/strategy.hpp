@@ -34,7 +34,8 @@ struct LeaseTimes {
 /// Only these nodes are counted; members of no role go with their side.
 template <class S>
 void declare_role(Fields<S>& f, NodeSet S::* role) {
-  f("role", role, {"only these nodes count; default: all", "solo cuentan estos nodos; por defecto, todos"});
+  f("role", role, {"only these nodes count; default: all", "solo cuentan estos nodos; por defecto, todos"})
+      .filters_peers();
 }
 
 /// Nobody who counts is left: there is no side to keep.

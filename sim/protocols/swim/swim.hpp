@@ -111,6 +111,7 @@ struct Swim : FailureDetector {
   };
   Durable durable;
 
+  static constexpr Need needs[] = {Need::peers()};
   using Serves = List<SwimPort>;
   using Provides = List<FailureDetector>;
   using Marks = List<NoAck, Suspected, Faulty, Alive, Refute, CannotSend>;

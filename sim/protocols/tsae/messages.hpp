@@ -97,7 +97,7 @@ struct Meet {
   static constexpr Text help{"begins a session with another site", "empieza una sesión con otro sitio"};
   NodeId with = kNobody;
   static void fields(Fields<Meet>& f) {
-    f("with", &Meet::with, {"the other site", "el otro sitio"}).required();
+    f("with", &Meet::with, {"the other site", "el otro sitio"}).required().names_peers();
   }
 };
 

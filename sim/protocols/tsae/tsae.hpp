@@ -44,6 +44,7 @@ struct Tsae : Broadcasting {
     Lane lane;
     static void fields(Fields<Config>& f);
   };
+  static constexpr Need needs[] = {Need::peers()};
   using Serves = List<tsae::Port>;
   using Provides = List<Broadcasting>;
   using Commands = List<tsae::Write, tsae::Meet>;

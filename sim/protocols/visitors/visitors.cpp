@@ -18,7 +18,8 @@ void Visitors::Config::fields(Fields<Config>& f) {
   f("site", &Config::site,
     {"a balancer, or servers; if there are several, each visit picks one at random",
      "un balanceador, o servidores; si hay varios, uno al azar por visita"})
-      .required();
+      .required()
+      .sends_to(Port::name);
   f("people", &Config::people, {"how many", "cuántos"}).at_least(1).at_most(1'000'000);
   f("think", &Config::think, {"time from a page to the next one", "tiempo de una página a la siguiente"});
   f("patience", &Config::patience, {"how long they wait for a page", "cuánto esperan una página"})

@@ -16,7 +16,10 @@ struct KeepReferee {
   NodeId address = kNobody;
   std::uint32_t down_all_if_less_than_nodes = 1;
   static void fields(Fields<KeepReferee>& f) {
-    f("address", &KeepReferee::address, {"the referee", "el árbitro"}).required().usually(oldest);
+    f("address", &KeepReferee::address, {"the referee", "el árbitro"})
+        .required()
+        .usually(oldest)
+        .names_peers();
     f("down-all-if-less-than-nodes", &KeepReferee::down_all_if_less_than_nodes,
       {"nodes that the referee's side needs to survive",
        "nodos que el lado del árbitro necesita para sobrevivir"})

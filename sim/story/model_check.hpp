@@ -1,0 +1,14 @@
+#pragma once
+// Finds models that cannot work, before the run. It uses only what protocols declare: services, ports, the
+// use of the nodes in their parameters, needs and `mismatches`.
+
+#include "sim/run/blueprint.hpp"
+#include "sim/scenario/problem.hpp"
+
+namespace netsplit {
+
+/// Returns a warning with a remedy for each mistake in the stacks, in commands, and in the values of `set`
+/// steps.
+Problems check_model(const Blueprint& blueprint);
+
+}  // namespace netsplit

@@ -1,0 +1,53 @@
+#pragma once
+// The rules of check_model() for one configuration of all stacks.
+
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/run/blueprint.hpp"
+#include "sim/run/surroundings.hpp"
+
+namespace netsplit {
+
+class StackCheck {
+ public:
+  /// `scenario` is that of the blueprint, possibly with other parameters. Both must outlive the check.
+  StackCheck(const Blueprint& blueprint, const Scenario& scenario);
+
+  /// Requires a layer of the scenario.
+  std::vector<Mismatch> mismatches(const Group& group, const StackEntry& entry) const;
+  /// The parameters that the layer's protocol refuses.
+  std::vector<Mismatch> refusals(const Group& group, const StackEntry& entry) const;
+  /// Whether the nodes in a parameter or command of the protocol cannot play their part.
+  std::optional<Mismatch> wrong_nodes(const ProtocolInfo& protocol, const NamedNodes& named) const;
+
+ private:
+  static std::optional<Mismatch> wrong_order(const Group& group, const StackEntry& entry,
+                                             const std::string& service);
+  std::optional<Mismatch> other_provider(const Group& group, const StackEntry& entry,
+                                         const std::string& service) const;
+  std::optional<Mismatch> wrong_target(const NamedNodes& named) const;
+  std::optional<Mismatch> circle(const Group& group, const NamedNodes& named) const;
+  std::optional<Mismatch> unmet(const Group& group, const StackEntry& entry, const Need& need) const;
+  /// The groups that requests on the port reach from these nodes, each with the one that passes them on to
+  /// it.
+  std::map<const Group*, const Group*> reached_from(const NodeSet& nodes, std::string_view port) const;
+  std::vector<const Group*> groups_of(const NodeSet& nodes) const;
+  const std::vector<const Group*>& running(std::string_view protocol) const;
+  bool ever_starts(const Group& group) const;
+  UserText how_to_serve(std::string_view port, const Group& group) const;
+  Surroundings surroundings(const Group& group, const ProtocolInfo& protocol) const;
+
+  const Blueprint& blueprint_;
+  const Scenario& scenario_;
+  ScenarioDeployment deployment_;
+  /// The groups of each protocol. Looking up a protocol adds it.
+  mutable std::map<std::string_view, std::vector<const Group*>> running_;
+  /// The protocols that serve each port. Finding them builds a registry.
+  mutable std::map<std::string_view, UserText> serving_;
+};
+
+}  // namespace netsplit
