@@ -400,9 +400,8 @@ std::vector<Column> default_columns(const Prepared& prepared, const Store& store
       add(failed_column(history));
     }
   for (const MeasureEntry& entry : prepared.measures) {
-    const bool is_statistic = entry.name.back() == ')', is_operation = ends_with(entry.name, ".failed") ||
-                                                                       ends_with(entry.name, ".unknown") ||
-                                                                       ends_with(entry.name, ".not-ok");
+    const auto is = [&](std::string_view kind) { return ends_with(entry.name, kind); };
+    const bool is_statistic = is(")"), is_operation = is(".failed") || is(".unknown") || is(".not-ok");
     if (entry.better == Better::less && entry.type == ValueType::number && !is_statistic && !is_operation &&
         !is_loss(entry) && !is_harm(entry) && !stem_of_seconds(entry.name) &&
         !ends_with(entry.name, ".after"))

@@ -173,8 +173,9 @@ std::vector<MeasureSource> measure_sources(const Blueprint& blueprint, std::span
   for (std::size_t m = 0; m < metrics.size(); ++m) {
     const MetricInfo& metric = metrics[m];
     const bool asked_for = is_asked_for(metric.name, plan, wanted);
-    // Results files from before cost.hourly lack it, and their batches must still continue.
-    if ((metric.at_end_only() || metric.name == "cost.hourly") && !asked_for) continue;
+    // Older results files lack these metrics, and their batches must still continue.
+    const bool is_recent = metric.name == "cost.hourly" || metric.kind == MetricInfo::Kind::not_ok;
+    if ((metric.at_end_only() || is_recent) && !asked_for) continue;
     const Better better = direction(metric, plan);
     if (!metric.is_distribution()) {
       const bool always_known =

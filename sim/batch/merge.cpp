@@ -23,6 +23,7 @@
 #include "sim/batch/sentences.hpp"
 #include "sim/batch/store.hpp"
 #include "sim/batch/store_parts.hpp"
+#include "sim/run/changed_results.hpp"
 #include "sim/trace/output_file.hpp"
 
 namespace netsplit::batch {
@@ -93,7 +94,7 @@ void compare_with_first(const std::string& path, const storing::Found& found, SQ
   if (!hold_same_plan(survey.files.front(), survey.plan.plan_hash, path, found.plan_hash))
     storing::refuse(path, say(kMergeOtherPlan, first, found.plan_hash, survey.plan.plan_hash),
                     say(kMergeOtherPlanHint));
-  if (found.version != survey.plan.version || found.format != survey.plan.format)
+  if (!may_share_results(found.version, survey.plan.version) || found.format != survey.plan.format)
     storing::refuse(path, say(kMergeOtherVersion, found.version, survey.plan.version, first),
                     say(kMergeOtherVersionHint));
   if (measures_of(db) != survey.measures)

@@ -17,8 +17,8 @@ namespace {
 constexpr Text kMergeUsage{"batch merge PART… -o ALL.sqlite", "batch merge PARTE… -o TOTAL.sqlite"};
 constexpr Text kMergeAbsent{"this file does not exist or is still empty. The others are merged",
                             "este archivo no existe o aún está vacío. Se unen los demás"};
-constexpr Text kMergeOtherBuild{"this file comes from another build of the same version",
-                                "este archivo es de otra compilación de la misma versión"};
+constexpr Text kMergeOtherBuild{"this file comes from another build of netsplit",
+                                "este archivo es de otra compilación de netsplit"};
 constexpr Text kMergeEnded{"interrupted: {} was not written", "interrumpido: no se ha escrito {}"};
 constexpr Text kMergeDone{
     "Merged {0} {0:run|runs} from {1} {1:file|files} into {2}.\n",

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/run/version.hpp"
+
 namespace netsplit {
 namespace {
 
@@ -39,7 +41,8 @@ bool restarted_timers(const Scenario& scenario) {
           if (const auto& parameters = entry.protocol->parameters;
               entry.name == set->layer && set->field < parameters.size() &&
               parameters[set->field].restarted_timer.empty() &&
-              std::ranges::count(kUnaffected, entry.protocol->name) == 0)
+              std::ranges::count(kUnaffected, entry.protocol->name) == 0 &&
+              (entry.protocol->name != "actor-client" || has_layer(scenario, "actor-client", "delivery")))
             return true;
   return false;
 }
@@ -100,8 +103,8 @@ constexpr ChangedResult kChangedResults[] = {
       "Un nodo que ha cambiado de dirección recibe respuesta en las conexiones que abre."}},
     {Release::of_c2ec83e1,
      restarted_timers,
-     {"A set step restarts only the timers that its parameter affects.",
-      "Un paso set solo reinicia los temporizadores a los que afecta su parámetro."}},
+     {"A set step restarts only the timers that its parameter affects, and heartbeat keeps counting a silence.",
+      "Un paso set solo reinicia los temporizadores a los que afecta su parámetro, y heartbeat sigue contando el silencio."}},
 };
 
 }  // namespace
@@ -110,6 +113,11 @@ Release release_of(std::string_view version, std::string_view commit) {
   if (version != "0.1.0") return Release::current;
   if (commit.starts_with("c2ec83e1")) return Release::of_c2ec83e1;
   return commit.starts_with("527c6886") ? Release::of_527c6886 : Release::of_052c42f;
+}
+
+bool may_share_results(std::string_view one, std::string_view other) {
+  const auto is_known = [](std::string_view number) { return number == "0.1.0" || number == version(); };
+  return one == other || (is_known(one) && is_known(other));
 }
 
 std::vector<ChangedResult> changes_since(Release release, const Scenario& scenario) {

@@ -15,6 +15,10 @@ enum class Release : std::uint8_t { of_052c42f, of_527c6886, of_c2ec83e1, curren
 /// The release that wrote a file. An unknown commit of 0.1.0 counts as the oldest.
 Release release_of(std::string_view version, std::string_view commit);
 
+/// Whether runs of two versions may be in one results file. The builds of 0.1.0 continued each other's
+/// batches, so this version continues them too.
+bool may_share_results(std::string_view one, std::string_view other);
+
 struct ChangedResult {
   /// The last release with the former behaviour.
   Release until;

@@ -226,7 +226,7 @@ TEST_CASE(
   CHECK(has(refused.err, "cannot continue it"));
   CHECK(call({"batch", path, "--force"}).code == 0);
   CHECK(rows_of(path) == rows);
-  CHECK(call({"verify", path, "--set", "timeout=1s"}).code == 2);
+  CHECK(call({"verify", path, "--seed", "3"}).code == 2);
   SQLite::Database(path, SQLite::OPEN_READWRITE).exec("DELETE FROM run");
   CHECK(has(call({"verify", path}).err, "this file contains no runs"));
 }
