@@ -12,6 +12,8 @@ void CausalBroadcast::on_request(Context<CausalBroadcast>& ctx, const Broadcast&
 }
 
 void CausalBroadcast::on_indication(Context<CausalBroadcast>& ctx, const Delivery& delivery) {
+  // Other layers may use the broadcast below too.
+  if (delivery.parcel.as<WithPast>() == nullptr) return;
   waiting_.push_back({delivery.from, ctx.now(), delivery.parcel});
   const auto is_due = [this](const Waiting& w) {
     return w.parcel.open<WithPast>().past.is_within(delivered_);

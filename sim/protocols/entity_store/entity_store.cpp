@@ -73,7 +73,7 @@ void EntityStore::on_indication(Ctx& ctx, const EntityRecovered& past) {
 
 void EntityStore::on_indication(Ctx& ctx, const ForEntity& message) {
   const auto live = live_.find(message.entity);
-  if (live == live_.end()) return;
+  if (live == live_.end() || message.parcel.as<Wish>() == nullptr) return;
   live->second.waiting.push_back({message.from, message.parcel.open<Wish>()});
   go_on(ctx, live);
 }

@@ -16,6 +16,7 @@ void NoticeBoard::on_command(Context<NoticeBoard>& ctx, const AnswerNote& answer
 }
 
 void NoticeBoard::on_indication(Context<NoticeBoard>& ctx, const Delivery& delivery) {
+  if (delivery.parcel.as<Note>() == nullptr) return;
   const Note& note = delivery.parcel.open<Note>();
   if (!note.answers.empty() && !shows(note.answers)) ctx.mark(AnswerFirst{note.text, note.answers});
   shown_.push_back({delivery.from, note});

@@ -90,10 +90,8 @@ void PrimaryReplica::follow(Ctx& ctx, NodeId primary) {
 
 void PrimaryReplica::on_command(Ctx& ctx, const failover::Follow& order) {
   const Peers servers = ctx.peers();
-  INVARIANT(std::binary_search(servers.begin(), servers.end(), order.primary),
-            Text{"a server can only follow a node whose stack has primary-replica",
-                 "un servidor solo puede seguir a un nodo con primary-replica en su pila"});
-  follow(ctx, order.primary);
+  // The check of the model warns about any other node.
+  if (std::binary_search(servers.begin(), servers.end(), order.primary)) follow(ctx, order.primary);
 }
 void PrimaryReplica::on_message(Ctx& ctx, NodeId, const failover::Follow& order) {
   follow(ctx, order.primary);

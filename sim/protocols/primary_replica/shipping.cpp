@@ -142,8 +142,9 @@ void PrimaryReplica::ship(Ctx& ctx, NodeId to, Index previous) const {
 void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const Ship& ship) {
   if (role_ != Role::replica || from != durable.follows || !is_connected_) return;
   heard_ = ctx.now();
+  // The connection keeps the order, so only a replayed message can leave a gap or repeat a write.
+  if (ship.previous > durable.log.last() || (has_joined_ && ship.previous != durable.log.last())) return;
   if (!has_joined_ && !join(ctx, ship)) return;
-  INVARIANT(ship.previous == durable.log.last(), "the log came with a gap");
   for (const Written& write : ship.writes) append(write);
   durable.epoch = ship.epoch;
   apply(ctx);

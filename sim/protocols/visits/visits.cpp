@@ -75,6 +75,7 @@ void Visits::on_indication(Ctx& ctx, const EntityStarts& start) {
 }
 
 void Visits::on_indication(Ctx& ctx, const ForEntity& message) {
+  if (message.parcel.as<Visit>() == nullptr) return;
   Host& host = hosts_.at(message.entity);
   const Waiting visit{message.from, message.parcel.open<Visit>()};
   if (!ctx.use<Journaling>()) return answer(ctx, message.entity, host, visit);
