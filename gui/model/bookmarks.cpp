@@ -145,12 +145,12 @@ void ask_at_bookmark(Json& tree, SimTime t, const WrittenQuestion& question, Lan
     entry->add("within", question.within);
   if (question.kind != WrittenQuestion::Kind::options) return;
   Json options = Json::array();
-  std::set<const Json*> kept;
+  std::set<std::string> kept;
   for (const WrittenQuestion::Option& option : question.options) {
     const Json* old = earlier_option(before.find("options"), option, language);
     Json item{{"says", words(old == nullptr ? nullptr : old->find("says"), option.says)},
               {"if", Json{{"at", time_in_file(option.at)}, {"that", option.claim}}}};
-    if (old != nullptr && old->find("id") != nullptr && kept.insert(old).second)
+    if (old != nullptr && old->find("id") != nullptr && kept.insert(to_json_text(*old->find("id"))).second)
       item.add("id", *old->find("id"));
     options.push(std::move(item));
   }

@@ -57,7 +57,7 @@ Cambiar el informe
   -v, --verbose           lo mismo que --details
   --legend                explica los signos del informe
   -q, --quiet             imprime una línea: si el resultado fue el previsto
-  --strict                termina con 1 si un fallo no tuvo efecto
+  --strict                termina con 1 si hay avisos o fallos sin efecto
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   --color CUÁNDO          colores: auto (por defecto), always o never
   --ascii                 imprime solo caracteres ASCII
@@ -108,7 +108,7 @@ Opciones
                           ejecutar nada
   --junit ARCHIVO         escribe los resultados como XML de JUnit, para un
                           servidor de CI
-  --strict                una ejecución también falla si un fallo no tuvo efecto
+  --strict                también falla si hay avisos o fallos sin efecto
   --answers               muestra las preguntas de los marcadores con sus
                           respuestas, para docentes
   --lang en|es            idioma de la salida. Por defecto, el de LANG

@@ -50,8 +50,10 @@ class Deployment {
     const ProtocolInfo* protocol = nullptr;
     std::vector<NamedNodes> named;
   };
-  /// The stack of a node, from the bottom up. It has a default, so that older subclasses compile.
+  /// The stack of a node, from the bottom up. These two have defaults, so that older subclasses compile.
   virtual std::span<const Layer> layers(NodeId /*node*/) const { return {}; }
+  /// Whether the node is absent, and no step starts it.
+  virtual bool never_starts(NodeId /*node*/) const { return false; }
   bool runs(NodeId node, std::string_view protocol) const;
   /// Whether a protocol at that node uses the service of that name.
   bool uses(NodeId node, std::string_view service) const;
@@ -67,7 +69,8 @@ struct Surroundings {
   std::uint32_t nodes = 0, at_start = 0;
   /// Some nodes are further from each other than others, as far as the scenario says.
   bool has_distances = true;
-  /// Only `refuse` and `mismatches` get these: the other nodes, and the nodes of the group that is checked.
+  /// Only `advise`, `refuse` and `mismatches` get these: the other nodes, and the nodes of the group that is
+  /// checked.
   const Deployment* deployment = nullptr;
   NodeId first = kNobody;
   std::uint32_t count = 0;

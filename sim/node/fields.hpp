@@ -116,6 +116,7 @@ struct FieldInfo {
   NodeUse node_use = NodeUse::any;
   /// The port of a target or a next hop. Otherwise empty.
   std::string_view port;
+  bool awaits_answer = false;
 
   /// Whether this is a list that a file writes as an object.
   bool has_named_items() const { return item_fields.size() > 1; }
@@ -165,6 +166,8 @@ class FieldRefinement {
   FieldRefinement& names_peers() { return info_->node_use = NodeUse::peer, *this; }
   /// At least one of the nodes must run this protocol.
   FieldRefinement& filters_peers() { return info_->node_use = NodeUse::filter, *this; }
+  /// A timeout that must exceed a round trip to the protocol's targets or peers. 0 means no timeout.
+  FieldRefinement& awaits_answer() { return info_->awaits_answer = true, *this; }
   /// A `set` step of this parameter lets on_configured restart that timer. A step of a parameter that does
   /// not name the timer leaves it running.
   FieldRefinement& restarts(std::string_view timer) { return info_->restarted_timer = timer, *this; }

@@ -79,19 +79,24 @@ struct Need {
     served,   ///< some node serves `port`
     peers,    ///< another node runs this protocol too
     used,     ///< a layer above uses a service of this protocol
+    sole,     ///< no other protocol has this need of the same provider of `service`
   };
   std::string_view protocol;
   Kind kind = Kind::runs;
   std::string_view parameter{}, alternative{}, beside{};
   /// The warning and its fix. Kind::same has a fixed warning, and the later kinds also have a fixed remedy.
   Text says{}, remedy{};
-  std::string_view port{};
+  std::string_view port{}, service{};
 
   static constexpr Need server_of(std::string_view port) {
     return {.protocol = {}, .kind = Kind::served, .port = port};
   }
   static constexpr Need peers() { return {.protocol = {}, .kind = Kind::peers}; }
   static constexpr Need user_above() { return {.protocol = {}, .kind = Kind::used}; }
+  /// Only the first such protocol of a scenario gets the service's indications and can make requests.
+  static constexpr Need sole_user_of(std::string_view service) {
+    return {.protocol = {}, .kind = Kind::sole, .service = service};
+  }
 };
 
 /// A cluster has formed when this word field has had this value on each of its first nodes.

@@ -263,14 +263,11 @@ void Calls::apply_history(RunState& run, const Effect& e, NodeId node, LayerId l
   if (e.body != kNoBody) run.bodies.release(e.body);
 }
 
-/// Fails for a parcel that no protocol of this stack could take: its node runs too little.
-void Calls::expect_no_parcel(const RunState& run, const Effect& e, LayerId layer) {
+/// Notes a parcel that no protocol of this stack can take.
+void Calls::note_untaken_parcel(RunState& run, const Effect& e, NodeId node, LayerId layer) {
   const ParcelIn in = run.blueprint->protocols[layer.index()]->given_parcels[e.index];
-  if (in == nullptr) return;
-  const std::string name = in(run.bodies.body(e.body))->name();
-  throw CheckFailed(UserText{
-      "nobody above takes the parcel with \"" + name + "\": the stack lacks the protocol that it is for",
-      "nadie por encima toma el paquete con «" + name + "»: a la pila le falta el protocolo al que va"});
+  if (in != nullptr && !run.oddities.untaken)
+    run.oddities.untaken = {node, layer, in(run.bodies.body(e.body))->name()};
 }
 
 void Calls::queue_hearers(RunState& run, const Effect& e, NodeId node, LayerId layer) {
@@ -285,7 +282,7 @@ void Calls::queue_hearers(RunState& run, const Effect& e, NodeId node, LayerId l
   std::size_t hearing = 0;
   const std::vector<Route>& hearers = run.layer(layer).hearers[e.index];
   if (hearers.empty()) [[unlikely]]
-    expect_no_parcel(run, e, layer);
+    note_untaken_parcel(run, e, node, layer);
   for (const Route& route : hearers) {
     if (run.layer(route.layer).height >= stopped) continue;
     queue(run, {route.layer, Call::Kind::indication, route.index, kNobody, {}, e.body, false});

@@ -133,7 +133,7 @@ class Calls {
   /// `slowed_by`: what made work take longer that the same handler began before.
   void apply_mark(const Parts& parts, const Effect& effect, NodeId node, LayerId layer, FaultId slowed_by);
   void apply_history(RunState& run, const Effect& effect, NodeId node, LayerId layer);
-  static void expect_no_parcel(const RunState& run, const Effect& effect, LayerId layer);
+  static void note_untaken_parcel(RunState& run, const Effect& effect, NodeId node, LayerId layer);
   void queue_hearers(RunState& run, const Effect& effect, NodeId node, LayerId layer);
   void queue_request(RunState& run, const Effect& effect, NodeId node, LayerId layer);
   [[gnu::always_inline]] inline void schedule_timer(RunState& run, ArmedTimer& timer, LayerId layer,

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "sim/base/ids.hpp"
@@ -46,8 +47,15 @@ struct Oddities {
   struct Pair {
     NodeId from, to;
   };
-  /// The first message to a port that its target does not serve.
-  std::optional<Pair> first_unserved;
+  /// By Drop: the first message with that fate.
+  std::optional<Pair> first_dropped[kDropKinds];
+  struct UntakenParcel {
+    NodeId node;
+    LayerId layer;
+    std::string name;
+  };
+  /// The first parcel for which its node had no protocol.
+  std::optional<UntakenParcel> untaken;
   struct Limit {
     /// Belongs to the blueprint.
     const ProtocolInfo* protocol = nullptr;

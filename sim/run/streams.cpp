@@ -303,6 +303,10 @@ void Lanes::take_fragment(RunState& run, Above above, NodeId node, const Segment
     const Transit t = transport_.transits().take(message);
     run.current = t.message;
     if (!is_heard(index)) {
+      if (t.delayed_by != kNoFault) {
+        --run.receipts[t.delayed_by.index()].delayed;
+        ++run.receipts[t.delayed_by.index()].taken;
+      }
       transport_.drop_packet(run, transport_.packet_event(run, t), unpack(t.tag), Drop::stream_reset,
                              kNoFault);
       continue;

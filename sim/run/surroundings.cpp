@@ -53,6 +53,14 @@ std::span<const Deployment::Layer> ScenarioDeployment::layers(NodeId node) const
   return known;
 }
 
+bool ScenarioDeployment::never_starts(NodeId node) const {
+  return group_of(node).absent && std::ranges::none_of(scenario_.timeline, [&](const Step& step) {
+           const auto* join = std::get_if<verbs::Join>(&step.verb);
+           return join != nullptr &&
+                  (join->nodes.is_drawn() || contains(join->nodes.resolve(scenario_.seed), node));
+         });
+}
+
 const void* ScenarioDeployment::parameters(NodeId node, std::string_view protocol) const {
   const Group& group = group_of(node);
   for (std::size_t height = 0; height < group.stack.size(); ++height) {

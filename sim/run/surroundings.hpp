@@ -25,6 +25,7 @@ class ScenarioDeployment final : public Deployment {
   const std::vector<std::string>& hosts(NodeId node) const override { return group_of(node).hosts; }
   std::vector<NodeId> groups() const override;
   std::span<const Layer> layers(NodeId node) const override;
+  bool never_starts(NodeId node) const override;
 
  private:
   const void* parameters(NodeId node, std::string_view protocol) const override;

@@ -205,8 +205,8 @@ void Transport::deliver(RunState& run, Above above, const Event& event, const Ta
 void Transport::drop_packet(RunState& run, const Event& event, const Tag& tag, Drop why, FaultId fault) {
   ++run.counters.dropped[static_cast<std::size_t>(why)];
   if (fault != kNoFault) ++run.effect_of(fault).taken;
-  if (why == Drop::no_port && !run.oddities.first_unserved)
-    run.oddities.first_unserved = {run.sender(event, tag), event.node};
+  if (auto& first = run.oddities.first_dropped[static_cast<std::size_t>(why)]; !first)
+    first = {run.sender(event, tag), event.node};
   const std::uint64_t what =
       tag.layer == kNoLayer ? kNoPortHash : run.layer(tag.layer).message_hashes[tag.index];
   run.hash(what ^ (kDropHash + static_cast<std::uint64_t>(why)), event.node);

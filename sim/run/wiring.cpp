@@ -118,13 +118,14 @@ class Wirer {
   }
 
   /// Whether the indication is of a service that the layer above uses, and somebody nearer provides it.
-  static bool hears_another(const Group& group, std::size_t height, std::size_t above,
-                            const std::string& given) {
+  bool hears_another(const Group& group, std::size_t height, std::size_t above,
+                     const std::string& given) const {
     const auto gives = [&](const ServiceInfo& service) {
       return position(service.indications, given) < service.indications.size();
     };
     for (const ServiceInfo& service : group.stack[above].protocol->uses) {
       if (!gives(service)) continue;
+      if (rival_user(scenario_, group, group.stack[above], service.name) != nullptr) return true;
       for (std::size_t between = height + 1; between < above; ++between) {
         const ProtocolInfo& nearer = *group.stack[between].protocol;
         if (provided(nearer, service.name) < nearer.provides.size()) return true;
@@ -149,6 +150,7 @@ class Wirer {
       route = {layer_at(g, below), static_cast<std::uint8_t>(i)};
     }
     w.uses.push_back(route);
+    if (rival_user(scenario_, group, group.stack[height], service.name) != nullptr) provider = nullptr;
     for (const std::string& request : service.requests) {
       Route to;
       if (provider != nullptr) {
@@ -176,6 +178,29 @@ class Wirer {
 
 std::shared_ptr<const Wiring> wire(const Scenario& scenario) {
   return std::make_shared<const Wiring>(Wirer(scenario).wire());
+}
+
+const StackEntry* provider_below(const Group& group, const StackEntry& entry, std::string_view service) {
+  for (const StackEntry* layer = &entry; layer != group.stack.data();) {
+    const ProtocolInfo& protocol = *(--layer)->protocol;
+    if (provided(protocol, service) < protocol.provides.size()) return layer;
+  }
+  return nullptr;
+}
+
+const StackEntry* rival_user(const Scenario& scenario, const Group& group, const StackEntry& entry,
+                             std::string_view service) {
+  const auto claimed_provider = [&](const Group& in, const StackEntry& layer) -> std::string_view {
+    if (std::ranges::count(layer.protocol->needs, service, &Need::service) == 0) return {};
+    const StackEntry* provider = provider_below(in, layer, service);
+    return provider == nullptr ? std::string_view() : provider->name;
+  };
+  const std::string_view own = claimed_provider(group, entry);
+  if (own.empty()) return nullptr;
+  for (const Group& other : scenario.groups)
+    for (const StackEntry& layer : other.stack)
+      if (claimed_provider(other, layer) == own) return layer.protocol == entry.protocol ? nullptr : &layer;
+  return nullptr;
 }
 
 }  // namespace netsplit

@@ -57,6 +57,15 @@ std::optional<Absence> unanswered_question(const MessageLog& log, NodeId asker, 
       return m.sent >= since;
     });
   if (is_answered) return {};
+  // An answer that follows some work has a timer as its cause. The caller finds it by its kind.
+  bool has_dropped_answer = false;
+  for (const Exchange& exchange : exchanges)
+    log.look_back(asked, asker, exchange.answer_port, [&](const SentMessage& m) {
+      has_dropped_answer = has_dropped_answer || (m.sent >= since && m.index == exchange.answer &&
+                                                  m.fate == SentMessage::Fate::dropped);
+      return m.sent >= since;
+    });
+  if (a.count == 0 && a.since == since && has_dropped_answer) return {};
   return a;
 }
 

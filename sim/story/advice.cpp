@@ -6,7 +6,6 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/check/evaluate.hpp"
-#include "sim/run/surroundings.hpp"
 #include "sim/story/counterparts.hpp"
 #include "sim/story/fault_text.hpp"
 #include "sim/story/model_check.hpp"
@@ -243,22 +242,10 @@ void advise_expectation(const Blueprint& blueprint, const Reactions& reactions, 
        .severity = Severity::warning});
 }
 
-void advise_layer(const Blueprint& blueprint, const Group& group, const StackEntry& entry,
-                  Problems& problems) {
-  const ProtocolInfo& protocol = *entry.protocol;
-  if (!protocol.advise) return;
-  const auto one = protocol.make({blueprint.seed, entry.name, group.first, 1, entry.parameters});
-  for (const UserText& advice :
-       protocol.advise(one->config(0), surroundings_of(blueprint.scenario, protocol)))
-    problems.add(warning_of_layer(blueprint, group, entry, advice));
-}
-
 }  // namespace
 
 void advise(const Blueprint& blueprint, Problems& problems) {
-  problems.add(check_model(blueprint));
-  for (const Group& group : blueprint.scenario.groups)
-    for (const StackEntry& entry : group.stack) advise_layer(blueprint, group, entry, problems);
+  problems.add(check_model(blueprint, ModelCheckScope::with_advice));
   advise_counterparts(blueprint, problems);
   const Reactions reactions(blueprint);
   for (std::size_t e = 0; e < blueprint.expectations->expectations.size(); ++e)

@@ -11,6 +11,9 @@ namespace {
 
 constexpr Text kNarrowMetric{"{0} counts only {1}. To count all, use {2}, which is {3} here.",
                              "{0} solo cuenta {1}. El total es {2}, que aquí vale {3}."};
+constexpr Text kStillWaiting{
+    "{0} {0:operation has|operations have} waited more than {1} without an end. {2} counts only those that end.",
+    "{0} {0:operación lleva|operaciones llevan} más de {1} sin terminar. {2} solo cuenta las que terminan."};
 constexpr Text kWholeRunStatistic{
     "{0} includes the values from before the window. To leave them out, write {1}.",
     "{0} incluye los valores anteriores a la ventana. Para excluirlos, escriba {1}."};
@@ -53,6 +56,26 @@ std::vector<UserText> narrow_metric_notes(const Judgement& judgement, const Voca
   return notes;
 }
 
+/// Names the operations that a count of failures misses because they never ended. Empty if there are none.
+UserText waiting_note(const Simulation& simulation, const MetricInfo& metric, SimTime closed) {
+  if (metric.kind != MetricInfo::Kind::failed && metric.kind != MetricInfo::Kind::not_ok) return {};
+  const Operations& all = simulation.judge().measured().operations();
+  const auto counts = [&](const Operation& o) {
+    return o.history == metric.of &&
+           (metric.operation == MetricInfo::kEveryOperation || o.operation == metric.operation);
+  };
+  // Operations that are merely in progress are younger than this.
+  Duration usual = std::chrono::seconds{1};
+  all.for_each([&](const Operation& o) {
+    if (counts(o) && o.ended != kForever) usual = std::max(usual, 2 * (o.ended - o.invoked));
+  });
+  std::int64_t waiting = 0;
+  all.for_each([&](const Operation& o) {
+    waiting += counts(o) && o.ended == kForever && o.invoked + usual < closed ? 1 : 0;
+  });
+  return waiting == 0 ? UserText{} : say(kStillWaiting, count_text(waiting), both(usual), metric.name);
+}
+
 /// "p99(load.response from 50s)". Requires a window with `from` or `after`.
 std::string with_period(const Operand& statistic, const ExpectationSpec& spec, const Window& window,
                         SimTime opened) {
@@ -74,6 +97,11 @@ std::vector<UserText> claim_notes(const Simulation& simulation, std::size_t expe
   add_limited_metrics(claim, planned.mode != ExpectationSpec::Mode::never, limited);
   std::vector<UserText> notes;
   if (judgement.verdict == Verdict::held) notes = narrow_metric_notes(judgement, *plan.vocabulary, limited);
+  for (const std::size_t metric : judgement.verdict == Verdict::held ? limited : std::set<std::size_t>{})
+    if (UserText note = waiting_note(simulation, plan.vocabulary->metrics()[metric],
+                                     judgement.closed.value_or(simulation.now()));
+        !note.empty())
+      notes.push_back(std::move(note));
   const SimTime opened = judgement.opened.value_or(kStart);
   if (planned.mode == ExpectationSpec::Mode::at || opened <= plan.measure_from) return notes;
 

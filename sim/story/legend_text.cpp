@@ -27,8 +27,8 @@ What happened
   phi            how sure a failure detector is: 8 means one mistake in 10^8
 
 Faults
-  messages lost    messages that the fault stopped on a link
-  failed requests  requests that would have succeeded without the fault
+  dropped          messages that the fault stopped on a link
+  requests not ok  requests that would have succeeded without the fault
   slow requests    they took more than twice as long as without the fault
   delayed, held, duplicated   messages that arrived later, or twice
   waiting          messages and timers of a paused node
@@ -61,8 +61,8 @@ Qué pasó
   phi            cuánto sospecha un detector: con 8 falla una de cada 10^8 veces
 
 Fallos
-  mensajes perdidos    los que el fallo detuvo en un enlace
-  fallidas             peticiones que en la misma ejecución sin el fallo
+  descartados          los que el fallo detuvo en un enlace
+  sin éxito            peticiones que en la misma ejecución sin el fallo
                        salen bien
   peticiones lentas    tardaron más del doble que sin el fallo
   retrasados, retenidos, duplicados   mensajes que llegaron tarde, o dos veces

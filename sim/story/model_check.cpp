@@ -1,6 +1,7 @@
 #include "sim/story/model_check.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -25,13 +26,14 @@ constexpr std::size_t kMostRechecks = 2000;
 
 class ModelCheck {
  public:
-  explicit ModelCheck(const Blueprint& blueprint) : blueprint_(blueprint), scenario_(blueprint.scenario) {}
+  ModelCheck(const Blueprint& blueprint, ModelCheckScope scope)
+      : blueprint_(blueprint), scenario_(blueprint.scenario), scope_(scope) {}
 
   Problems problems() && {
     const StackCheck check(blueprint_, scenario_);
     for (const Group& group : scenario_.groups)
       for (const StackEntry& entry : group.stack)
-        for (const Mismatch& found : check.mismatches(group, entry))
+        for (const Mismatch& found : findings(group, entry, check))
           add(warning_of_layer(blueprint_, group, entry, found.what, found.remedy));
     for (const Step& step : scenario_.timeline)
       if (const auto* command = std::get_if<verbs::Do>(&step.verb)) check_command(step, *command, check);
@@ -44,6 +46,13 @@ class ModelCheck {
   }
 
  private:
+  std::vector<Mismatch> findings(const Group& group, const StackEntry& entry, const StackCheck& check) const {
+    std::vector<Mismatch> found = check.mismatches(group, entry);
+    if (scope_ == ModelCheckScope::with_advice)
+      for (Mismatch& advice : check.sentences(group, entry, entry.protocol->advise))
+        found.push_back(std::move(advice));
+    return found;
+  }
   void add(Problem problem) {
     if (said_.insert(problem.message.en).second) problems_.add(std::move(problem));
   }
@@ -114,6 +123,7 @@ class ModelCheck {
     const std::vector<const Step*> steps = set_steps();
     if (steps.empty()) return;
     const bool checks_all = steps.size() * scenario_.groups.size() <= kMostRechecks;
+    for (const Step* step : steps) last_set_[std::get<verbs::Set>(step->verb).layer] = step;
     Scenario changed = scenario_;
     std::vector<const Step*> in_force;
     auto next = steps.begin();
@@ -135,8 +145,11 @@ class ModelCheck {
 
   void recheck(const Step& step, const Group& group, const StackCheck& check) {
     for (const StackEntry& entry : group.stack) {
-      std::vector<Mismatch> found = check.refusals(group, entry);
-      if (found.empty()) found = check.mismatches(group, entry);
+      std::vector<Mismatch> found = check.sentences(group, entry, entry.protocol->refuse);
+      // A bad value that a later step replaces is usually the intended fault, and needs no advice.
+      if (found.empty())
+        found =
+            last_set_[entry.name] == &step ? findings(group, entry, check) : check.mismatches(group, entry);
       for (const Mismatch& one : found)
         add(step, kAfterSetStep, warning_of_layer(blueprint_, group, entry, one.what, one.remedy));
     }
@@ -144,12 +157,17 @@ class ModelCheck {
 
   const Blueprint& blueprint_;
   const Scenario& scenario_;
+  ModelCheckScope scope_;
   Problems problems_;
   std::set<std::string> said_;
+  /// By the name of the layer.
+  std::map<std::string, const Step*> last_set_;
 };
 
 }  // namespace
 
-Problems check_model(const Blueprint& blueprint) { return ModelCheck(blueprint).problems(); }
+Problems check_model(const Blueprint& blueprint, ModelCheckScope scope) {
+  return ModelCheck(blueprint, scope).problems();
+}
 
 }  // namespace netsplit

@@ -7,6 +7,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/run/field_text.hpp"
+#include "sim/story/drop_text.hpp"
 #include "sim/story/fault_text.hpp"
 #include "sim/story/words.hpp"
 
@@ -20,9 +21,24 @@ constexpr Text kIdleWithoutTopology{
     "Sin \"topology\", cada par de nodos tiene un enlace directo. Añada una topología para que los mensajes pasen por otros nodos, o nombre los nodos que se comunican."};
 constexpr Text kIdleWithTopology{"Messages take the shortest route. Check the nodes and the direction.",
                                  "Los mensajes siguen la ruta más corta. Revise los nodos y el sentido."};
-constexpr Text kUnservedMessages{
-    "{0} {0:message|messages} reached a node that does not serve {0:its|their} port. The first went from {1} to {2}. Change the target, or add the missing protocol there.",
-    "{0} {0:mensaje llegó|mensajes llegaron} a un nodo que no atiende su puerto. El primero iba de {1} a {2}. Cambie el destino o añada allí el protocolo que falta."};
+constexpr Text kUndeliverable{
+    "{0} {0:message|messages} could not be delivered. The first, from {1} to {2}, was {3}. {4}",
+    "No se {0:pudo|pudieron} entregar {0} {0:mensaje|mensajes}. El primero, de {1} a {2}, {3}. {4}"};
+constexpr Text kParcelUntaken{
+    "{0} received \"{1}\", but no protocol above {2} takes it. Unless that node only relays, add the protocol to its stack.",
+    "{0} recibió \"{1}\", pero ningún protocolo por encima de {2} lo recoge. Salvo que ese nodo solo retransmita, añada el protocolo a su pila."};
+/// The drops that come from a scenario's configuration, with their remedies.
+constexpr std::pair<Drop, Text> kDropRemedies[] = {
+    {Drop::no_port,
+     {"Change the target, or add the missing protocol there.",
+      "Cambie el destino o añada allí el protocolo que falta."}},
+    {Drop::too_big,
+     {"Raise \"mtu\" or the format's limit, send less, or use a lane.",
+      "Aumente \"mtu\" o el límite del formato, envíe menos datos o use un carril."}},
+    {Drop::unknown_format,
+     {"Let the target read that \"format\", or let a gateway translate in both directions.",
+      "Haga que el destino lea ese \"format\", o que una pasarela traduzca en los dos sentidos."}},
+    {Drop::no_route, {"Connect these nodes in \"topology\".", "Conecte estos nodos en \"topology\"."}}};
 constexpr Text kFaultBeforeCluster{
     "«{0}» began at {1}, before the cluster had formed: {2} {3:was|were} not {4} yet. To test a formed cluster, begin it at {5} or later.",
     "«{0}» empezó a los {1}, antes de formarse el clúster: {2} aún no {3:estaba|estaban} en estado {4}. Para probar un clúster ya formado, haga que empiece a los {5} o después."};
@@ -53,6 +69,37 @@ UserText idle_link_rules(const Simulation& simulation) {
   if (idle == 0) return {};
   return joined(say(kIdleLinkRules, idle, names), " ",
                 say(network.topology ? kIdleWithTopology : kIdleWithoutTopology));
+}
+
+/// Whether a step may have caused such drops, or the scenario expects a failure.
+bool may_be_intended(Drop drop, const Simulation& simulation) {
+  const Scenario& scenario = simulation.blueprint().scenario;
+  if (drop == Drop::no_port) return false;
+  if (drop == Drop::no_route) return simulation.counters().topology_changes != 0;
+  const auto causes_it = [drop](const Step& step) {
+    const auto* set = std::get_if<verbs::Set>(&step.verb);
+    return (set != nullptr && set->format) ||
+           (drop == Drop::too_big && std::holds_alternative<verbs::Degrade>(step.verb));
+  };
+  return std::ranges::any_of(scenario.timeline, causes_it) ||
+         std::ranges::any_of(scenario.expectations,
+                             [](const ExpectationSpec& spec) { return !spec.fails.empty(); });
+}
+
+/// Whether a parameter of the layer singles out this node, as it does a sequencer.
+bool has_role_in(LayerId layer, NodeId node, const Blueprint& blueprint) {
+  const LayerWiring& wiring = blueprint.wiring->layers[layer.index()];
+  const StackEntry& entry = blueprint.scenario.groups[wiring.group.index()].stack[wiring.height];
+  return std::ranges::any_of(named_nodes(entry.protocol->parameters, entry.parameters, blueprint.seed),
+                             [&](const NamedNodes& named) { return named.nodes == NodeSet{node}; });
+}
+
+UserText undeliverable(const Simulation& simulation, Drop drop, const Text& remedy) {
+  const auto& first = simulation.oddities().first_dropped[static_cast<std::size_t>(drop)];
+  if (!first || may_be_intended(drop, simulation)) return {};
+  const auto count = static_cast<std::int64_t>(simulation.counters().dropped[static_cast<std::size_t>(drop)]);
+  return say(kUndeliverable, count_text(count), name_in_sentence(first->from, simulation.blueprint()),
+             name_in_sentence(first->to, simulation.blueprint()), drop_text(drop, 1), remedy);
 }
 
 bool stops_nodes_or_links(const Verb& verb) {
@@ -190,11 +237,11 @@ std::vector<UserText> run_warnings(const Simulation& simulation) {
   const Blueprint& blueprint = simulation.blueprint();
   std::vector<UserText> warnings = {idle_link_rules(simulation), unformed_cluster(simulation)};
   const Oddities& oddities = simulation.oddities();
-  if (const auto& first = oddities.first_unserved)
-    warnings.push_back(say(kUnservedMessages,
-                           count_text(static_cast<std::int64_t>(
-                               simulation.counters().dropped[static_cast<std::size_t>(Drop::no_port)])),
-                           name_in_sentence(first->from, blueprint), name_in_sentence(first->to, blueprint)));
+  for (const auto& [drop, remedy] : kDropRemedies)
+    warnings.push_back(undeliverable(simulation, drop, remedy));
+  if (const auto& parcel = oddities.untaken; parcel && !has_role_in(parcel->layer, parcel->node, blueprint))
+    warnings.push_back(say(kParcelUntaken, name_in_sentence(parcel->node, blueprint), parcel->name,
+                           blueprint.wiring->layers[parcel->layer.index()].name));
   for (const Oddities::Limit& met : oddities.limits)
     warnings.push_back(say(kLimitReached, both(met.time - kStart), name_in_sentence(met.node, blueprint),
                            met.protocol->name, met.protocol->model_limits[met.limit]));

@@ -7,7 +7,7 @@
 
 namespace netsplit {
 
-/// Sentences on link rules that carried nothing, messages to ports that nobody serves, faults before the
+/// Sentences on link rules that carried nothing, messages that cannot be delivered, faults before the
 /// cluster had formed, and limits of the protocols' models. It repeats the start of a run that has a cluster.
 /// Empty unless the run is finished.
 std::vector<UserText> run_warnings(const Simulation& simulation);

@@ -5,6 +5,7 @@
 #include <span>
 
 #include "sim/base/say.hpp"
+#include "sim/run/wiring.hpp"
 #include "sim/story/counterparts.hpp"
 #include "sim/story/words.hpp"
 
@@ -47,11 +48,27 @@ constexpr Text kNoLayerUsesIt{"no protocol above it uses it, so it has no effect
                               "ningún protocolo superior lo usa, así que no tiene efecto"};
 constexpr Text kNoLayerUsesItFix{"put {} after it in the stack, or remove it",
                                  "ponga después {} en la pila, o quítelo"};
+constexpr Text kBelowRoundTrip{
+    "\"{0}\" is {1}, but a round trip takes {2} or more, so answers come too late",
+    "\"{0}\" es {1}, pero la ida y vuelta tarda {2} o más, así que las respuestas llegan tarde"};
+constexpr Text kBelowRoundTripFix{"raise it, or lower the network's \"delay\"",
+                                  "auméntelo o reduzca \"delay\" en la red"};
+constexpr Text kProviderTaken{
+    "{0} works for only one protocol, here {1}, so this layer gets no answers",
+    "{0} solo trabaja para un protocolo, aquí {1}, así que esta capa no recibe respuestas"};
+constexpr Text kProviderTakenFix{"keep either {0} or {1} in this scenario",
+                                 "deje en este escenario {0} o {1}, no ambos"};
+constexpr Text kReplaceLayer{"replace {0} of {1} with {2}", "sustituya {0} de «{1}» por {2}"};
+constexpr Text kItsClients{"{0}. To use its {1}, send from {2} instead",
+                           "{0}. Para usar su {1}, envíe desde {2}"};
+constexpr Text kHopBypassed{"no node sends to it, because {0} sends directly to its targets",
+                            "ningún nodo le envía nada, porque «{0}» envía directamente a sus destinos"};
+constexpr Text kHopBypassedFix{"name {0} in \"{1}\" of {2}", "nombre «{0}» en \"{1}\" de «{2}»"};
 constexpr Text kOneOrOther{"{0} or {1}", "{0} o {1}"};
 
 /// "server, service or sessions". May be empty.
 UserText protocols_that(const std::function<bool(const ProtocolInfo&)>& fits) {
-  const Registry registry = make_registry();
+  static const Registry registry = make_registry();
   UserText others, last;
   for (const auto& protocol : registry.all())
     if (fits(*protocol)) others = joined(others, ", ", std::exchange(last, both(protocol->name)));
@@ -62,15 +79,25 @@ UserText protocols_serving(std::string_view port) {
   return protocols_that([&](const ProtocolInfo& protocol) { return has_name(protocol.serves, port); });
 }
 
-std::span<const StackEntry> layers_above(const Group& group, const StackEntry& entry) {
-  return {&entry + 1, group.stack.data() + group.stack.size()};
+bool shares_port(const std::vector<PortInfo>& some, const std::vector<PortInfo>& others) {
+  return std::ranges::any_of(some, [&](const PortInfo& port) { return has_name(others, port.name); });
 }
 
-/// The nearest provider below the layer; null if there is none.
-const StackEntry* provider_below(const Group& group, const StackEntry& entry, std::string_view service) {
-  for (const StackEntry* layer = &entry; layer != group.stack.data();)
-    if (has_name((--layer)->protocol->provides, service)) return layer;
-  return nullptr;
+/// Advises to replace a layer that cannot share a stack with any server of the port. Empty if the group has
+/// none.
+UserText replacement(const Group& group, std::string_view port) {
+  for (const StackEntry& entry : group.stack) {
+    const UserText clashing = protocols_that([&](const ProtocolInfo& server) {
+      return has_name(server.serves, port) && shares_port(server.serves, entry.protocol->serves);
+    });
+    if (!clashing.empty() && clashing.en == protocols_serving(port).en)
+      return say(kReplaceLayer, entry.name, group.name, clashing);
+  }
+  return {};
+}
+
+std::span<const StackEntry> layers_above(const Group& group, const StackEntry& entry) {
+  return {&entry + 1, group.stack.data() + group.stack.size()};
 }
 
 bool can_use(const ProtocolInfo& user, const ProtocolInfo& provider) {
@@ -100,6 +127,7 @@ std::vector<Mismatch> StackCheck::mismatches(const Group& group, const StackEntr
   for (const NamedNodes& named : named_nodes(protocol.parameters, entry.parameters, blueprint_.seed)) {
     add(wrong_nodes(protocol, named));
     add(circle(group, named));
+    add(bypass(group, named));
   }
   // A wrong target already names the missing protocol.
   if (all.empty())
@@ -108,6 +136,8 @@ std::vector<Mismatch> StackCheck::mismatches(const Group& group, const StackEntr
     add(wrong_order(group, entry, service.name));
     add(other_provider(group, entry, service.name));
   }
+  for (const FieldInfo& field : protocol.parameters)
+    if (field.awaits_answer) add(short_timeout(group, entry, field));
   if (!protocol.mismatches) return all;
   const auto one = protocol.make({blueprint_.seed, entry.name, group.first, 1, entry.parameters});
   for (Mismatch& found : protocol.mismatches(one->config(0), surroundings(group, protocol)))
@@ -115,12 +145,13 @@ std::vector<Mismatch> StackCheck::mismatches(const Group& group, const StackEntr
   return all;
 }
 
-std::vector<Mismatch> StackCheck::refusals(const Group& group, const StackEntry& entry) const {
+std::vector<Mismatch> StackCheck::sentences(const Group& group, const StackEntry& entry,
+                                            const decltype(ProtocolInfo::refuse)& function) const {
   const ProtocolInfo& protocol = *entry.protocol;
   std::vector<Mismatch> all;
-  if (!protocol.refuse) return all;
+  if (!function) return all;
   const auto one = protocol.make({blueprint_.seed, entry.name, group.first, 1, entry.parameters});
-  for (const UserText& why : protocol.refuse(one->config(0), surroundings(group, protocol)))
+  for (const UserText& why : function(one->config(0), surroundings(group, protocol)))
     all.push_back({why, {}});
   return all;
 }
@@ -159,11 +190,11 @@ std::optional<Mismatch> StackCheck::wrong_nodes(const ProtocolInfo& protocol, co
   const FieldInfo& field = *named.field;
   const std::vector<const Group*> groups = groups_of(named.nodes);
   if (groups.empty()) return {};
-  if (std::ranges::none_of(groups, [this](const Group* group) { return ever_starts(*group); }))
+  if (std::ranges::all_of(named.nodes, [this](NodeId node) { return deployment_.never_starts(node); }))
     return Mismatch{say(kTargetsAbsent, field.name, groups.front()->name), say(kTargetsAbsentFix)};
   if (!field.port.empty()) return wrong_target(named);
   const auto is_peer = [&](const Group* group) { return deployment_.runs(group->first, protocol.name); };
-  const auto stranger = std::ranges::find_if_not(groups, is_peer);
+  const auto stranger = std::find_if_not(groups.begin(), groups.end(), is_peer);
   if (stranger == groups.end() || (field.node_use == NodeUse::filter && std::ranges::any_of(groups, is_peer)))
     return {};
   return Mismatch{say(kNamesNoPeer, field.name, (*stranger)->name, protocol.name),
@@ -200,6 +231,25 @@ std::optional<Mismatch> StackCheck::circle(const Group& group, const NamedNodes&
                   say(kForwardsInCircleFix)};
 }
 
+std::optional<Mismatch> StackCheck::bypass(const Group& group, const NamedNodes& named) const {
+  if (named.field->node_use != NodeUse::next_hop) return {};
+  // A step may send the clients here later.
+  const auto sets = [](const Step& step) { return std::holds_alternative<verbs::Set>(step.verb); };
+  if (std::ranges::any_of(scenario_.timeline, sets)) return {};
+  std::optional<Mismatch> found;
+  for (const Group& client : scenario_.groups)
+    for (const Deployment::Layer& layer : deployment_.layers(client.first))
+      for (const NamedNodes& targets : layer.named) {
+        if (!deployment_.serves(group.first, targets.field->port)) continue;
+        if (targets.nodes.empty() || std::ranges::count(groups_of(targets.nodes), &group) > 0) return {};
+        if (targets.field->node_use != NodeUse::next_hop &&
+            set_difference(targets.nodes, named.nodes).empty())
+          found = {say(kHopBypassed, client.name),
+                   say(kHopBypassedFix, group.name, targets.field->name, client.name)};
+      }
+  return found;
+}
+
 std::map<const Group*, const Group*> StackCheck::reached_from(const NodeSet& nodes,
                                                               std::string_view port) const {
   std::vector<const Group*> queue = groups_of(nodes);
@@ -217,6 +267,39 @@ std::map<const Group*, const Group*> StackCheck::reached_from(const NodeSet& nod
 
 // Partners.
 
+NodeSet StackCheck::partners(const Group& group, const StackEntry& entry) const {
+  const ProtocolInfo& protocol = *entry.protocol;
+  NodeSet nodes;
+  for (const NamedNodes& named : named_nodes(protocol.parameters, entry.parameters, blueprint_.seed))
+    if (!named.field->port.empty()) nodes = set_union(nodes, named.nodes);
+  for (const Need& need : protocol.needs) {
+    if (!nodes.empty()) break;
+    for (const Group& other : scenario_.groups) {
+      const bool is_peer = need.kind == Need::Kind::peers && deployment_.runs(other.first, protocol.name);
+      if (!is_peer && !deployment_.serves(other.first, need.port)) continue;
+      for (std::uint32_t i = is_peer && &other == &group ? 1 : 0; i < other.count; ++i)
+        nodes.emplace_back(other.first.value + i);
+    }
+  }
+  return nodes;
+}
+
+std::optional<Mismatch> StackCheck::short_timeout(const Group& group, const StackEntry& entry,
+                                                  const FieldInfo& field) const {
+  const LinkValues& links = *blueprint_.links;
+  const Duration timeout{layer_setting(blueprint_, group, entry, field.name).value_or(Value{}).number};
+  // A route over other links may be faster than the direct values say.
+  if (timeout == Duration{0} || (scenario_.network.topology && !links.are_alike())) return {};
+  const auto least_delay = [&](NodeId from, NodeId to) { return quantile(links.link(from, to).delay, 0.01); };
+  Duration shortest = Duration::max();
+  for (const NodeId node : partners(group, entry)) {
+    shortest = std::min(shortest, least_delay(group.first, node) + least_delay(node, group.first));
+    if (node == group.first || shortest <= timeout) return {};
+  }
+  if (shortest == Duration::max()) return {};
+  return Mismatch{say(kBelowRoundTrip, field.name, both(timeout), both(shortest)), say(kBelowRoundTripFix)};
+}
+
 std::optional<Mismatch> StackCheck::unmet(const Group& group, const StackEntry& entry,
                                           const Need& need) const {
   const ProtocolInfo& protocol = *entry.protocol;
@@ -227,8 +310,14 @@ std::optional<Mismatch> StackCheck::unmet(const Group& group, const StackEntry& 
   if (need.kind == Need::Kind::runs && running(need.protocol).empty())
     return Mismatch{say(need.says), say(need.remedy)};
   const auto serves = [&](const Group& other) { return deployment_.serves(other.first, need.port); };
-  if (need.kind == Need::Kind::served && std::ranges::none_of(scenario_.groups, serves))
-    return Mismatch{say(kNobodyServesPort, need.port), say(kAddServingNode, protocols_serving(need.port))};
+  if (need.kind == Need::Kind::served && std::ranges::none_of(scenario_.groups, serves)) {
+    UserText remedy;
+    for (const auto& [name, groups] : running_)
+      if (remedy.empty() && !groups.empty() && groups.front() != &group)
+        remedy = replacement(*groups.front(), need.port);
+    return Mismatch{say(kNobodyServesPort, need.port),
+                    remedy.empty() ? say(kAddServingNode, protocols_serving(need.port)) : remedy};
+  }
   // A cluster of one member is a valid model, and its stack needs a detector.
   const auto is_clustered_on_it = [&](const StackEntry& layer) {
     return can_use(*layer.protocol, protocol) && !layer.protocol->serves.empty();
@@ -236,6 +325,10 @@ std::optional<Mismatch> StackCheck::unmet(const Group& group, const StackEntry& 
   if (need.kind == Need::Kind::peers && group.count == 1 && running(protocol.name).size() == 1 &&
       scenario_.node_count() > 1 && std::ranges::none_of(layers_above(group, entry), is_clustered_on_it))
     return Mismatch{say(kNoOtherNodeRuns), say(kNoOtherNodeRunsFix, protocol.name)};
+  if (need.kind == Need::Kind::sole)
+    if (const StackEntry* rival = rival_user(scenario_, group, entry, need.service))
+      return Mismatch{say(kProviderTaken, provider_below(group, entry, need.service)->name, rival->name),
+                      say(kProviderTakenFix, rival->name, entry.name)};
   // A user below it has a warning about the order.
   if (need.kind == Need::Kind::used && !is_used_by(entry, group.stack))
     return Mismatch{say(kNoLayerUsesIt), say(kNoLayerUsesItFix, protocols_that([&](const ProtocolInfo& user) {
@@ -256,18 +349,19 @@ const std::vector<const Group*>& StackCheck::running(std::string_view protocol) 
   return running_[protocol];
 }
 
-bool StackCheck::ever_starts(const Group& group) const {
-  return !group.absent || std::ranges::any_of(scenario_.timeline, [&](const Step& step) {
-    return std::holds_alternative<verbs::Join>(step.verb) &&
-           (draws_anew(step) ||
-            std::ranges::count(groups_of(blueprint_.steps[step.id.index()].nodes), &group) > 0);
+UserText StackCheck::how_to_serve(std::string_view port, const Group& group) {
+  if (UserText remedy = replacement(group, port); !remedy.empty()) return remedy;
+  const UserText servers = protocols_serving(port);
+  const UserText remedy = servers.empty() ? say(kNameServingNode) : say(kNameOrGive, group.name, servers);
+  if (group.stack.empty()) return remedy;
+  const StackEntry& top = group.stack.back();
+  const UserText clients = protocols_that([&](const ProtocolInfo& client) {
+    return client.uses.empty() && !shares_port(client.serves, top.protocol->serves) &&
+           std::ranges::any_of(client.parameters, [&](const FieldInfo& field) {
+             return has_name(top.protocol->serves, field.port);
+           });
   });
-}
-
-UserText StackCheck::how_to_serve(std::string_view port, const Group& group) const {
-  const auto [known, is_new] = serving_.try_emplace(port);
-  if (is_new) known->second = protocols_serving(port);
-  return known->second.empty() ? say(kNameServingNode) : say(kNameOrGive, group.name, known->second);
+  return clients.empty() ? remedy : say(kItsClients, remedy, top.name, clients);
 }
 
 Surroundings StackCheck::surroundings(const Group& group, const ProtocolInfo& protocol) const {

@@ -19,8 +19,9 @@ class StackCheck {
 
   /// Requires a layer of the scenario.
   std::vector<Mismatch> mismatches(const Group& group, const StackEntry& entry) const;
-  /// The parameters that the layer's protocol refuses.
-  std::vector<Mismatch> refusals(const Group& group, const StackEntry& entry) const;
+  /// What `advise` or `refuse` of the layer's protocol says. The function may be empty.
+  std::vector<Mismatch> sentences(const Group& group, const StackEntry& entry,
+                                  const decltype(ProtocolInfo::refuse)& function) const;
   /// Whether the nodes in a parameter or command of the protocol cannot play their part.
   std::optional<Mismatch> wrong_nodes(const ProtocolInfo& protocol, const NamedNodes& named) const;
 
@@ -31,14 +32,18 @@ class StackCheck {
                                          const std::string& service) const;
   std::optional<Mismatch> wrong_target(const NamedNodes& named) const;
   std::optional<Mismatch> circle(const Group& group, const NamedNodes& named) const;
+  std::optional<Mismatch> bypass(const Group& group, const NamedNodes& named) const;
+  std::optional<Mismatch> short_timeout(const Group& group, const StackEntry& entry,
+                                        const FieldInfo& field) const;
+  /// The nodes that answer the layer: its targets, or else those that its needs imply.
+  NodeSet partners(const Group& group, const StackEntry& entry) const;
   std::optional<Mismatch> unmet(const Group& group, const StackEntry& entry, const Need& need) const;
   /// The groups that requests on the port reach from these nodes, each with the one that passes them on to
   /// it.
   std::map<const Group*, const Group*> reached_from(const NodeSet& nodes, std::string_view port) const;
   std::vector<const Group*> groups_of(const NodeSet& nodes) const;
   const std::vector<const Group*>& running(std::string_view protocol) const;
-  bool ever_starts(const Group& group) const;
-  UserText how_to_serve(std::string_view port, const Group& group) const;
+  static UserText how_to_serve(std::string_view port, const Group& group);
   Surroundings surroundings(const Group& group, const ProtocolInfo& protocol) const;
 
   const Blueprint& blueprint_;
@@ -46,8 +51,6 @@ class StackCheck {
   ScenarioDeployment deployment_;
   /// The groups of each protocol. Looking up a protocol adds it.
   mutable std::map<std::string_view, std::vector<const Group*>> running_;
-  /// The protocols that serve each port. Finding them builds a registry.
-  mutable std::map<std::string_view, UserText> serving_;
 };
 
 }  // namespace netsplit

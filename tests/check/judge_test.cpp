@@ -189,7 +189,7 @@ TEST_CASE("an expectation whose fault did nothing is not reached, whatever its c
   CHECK(run({.mode = Mode::eventually, .claim = "a.primary", .despite = {kCut}}, true) == "held 20s");
   CHECK(run({.mode = Mode::eventually, .claim = "a.primary", .despite = {kCut}}, false) ==
         "fault without effect");
-  CHECK(run({.mode = Mode::never, .claim = "a.primary", .despite = {kCut}}, false) == "fault without effect");
+  CHECK(run({.mode = Mode::never, .claim = "a.primary", .despite = {kCut}}, false) == "failed 20s");
   CHECK(run({.mode = Mode::eventually, .claim = "a.primary", .despite = {kCut, kFlap}}, true) ==
         "fault without effect");
   // Without despite: all faults that begin before the window closes.

@@ -30,10 +30,10 @@ TEST_CASE("lost messages have their Spanish names, and the sentence agrees with 
   CHECK(has(in_spanish({"run", reliable}), "un recibo se perdió en el enlace"));
   CHECK(has(in_spanish({"why", reliable, "1"}), "porque no llegó 1 recibo de shop a ana"));
   CHECK(has(in_spanish({"run", scenario_told("lessons/health-checks")}),
-            "21 peticiones se perdieron por «corte»"));
+            "21 peticiones se descartaron por «corte»"));
   const std::string why = in_spanish({"why", scenario_told("netsplits/two-halves"), "1"});
   CHECK(has(why, "porque no llegaron 3 latidos de «a» a «c»"));
-  CHECK(has(why, "los mensajes se perdieron por «corte», que actuó de los 30 s a los 90 s"));
+  CHECK(has(why, "los mensajes se descartaron por «corte», que actuó de los 30 s a los 90 s"));
 }
 
 TEST_CASE("files and what one types keep the declared names, and describe has both") {

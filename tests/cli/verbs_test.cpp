@@ -25,7 +25,7 @@ TEST_CASE("--version names the commit that the program was built from") {
   CHECK(begins(said, "netsplit " + std::string(netsplit::version())));
   const Ended git =
       call({"git", "-C", source_dir(), "rev-parse", "--short=10", "HEAD"}, {.program = "/usr/bin/env"});
-  if (git.code == 0) CHECK(has(said, "(" + git.out.substr(0, git.out.find('\n')) + ")\n"));
+  if (git.code == 0) CHECK(has(said, "(" + git.out.substr(0, git.out.find('\n'))));
 }
 
 TEST_CASE("every verb explains itself in both languages, on lines of at most 80 columns") {

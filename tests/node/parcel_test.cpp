@@ -134,15 +134,15 @@ TEST_CASE("what a layer carries has its name in traces and in the fingerprint") 
   CHECK(pears.fingerprint() != apples.fingerprint());
 }
 
-TEST_CASE("a parcel that no protocol of its target takes fails a CHECK that names it") {
+TEST_CASE("a parcel that no protocol of its target takes is noted, and the run goes on") {
   test::ScenarioBuilder builder(10s);
   builder.group("n", 1, {describe<Ferry>(), describe<Farmer<Apple>>()});
   builder.group("m", 1, {describe<Ferry>()}).delay(Constant{20ms});
   Simulation simulation = builder.simulation();
-  CHECK_THROWS_WITH(
-      simulation.run(),
-      "nobody above takes the parcel with \"apple\": the stack lacks the protocol that it is for");
-  CHECK(simulation.busy().node == NodeId{1});
+  simulation.run();
+  const auto untaken = simulation.oddities().untaken.value_or(Oddities::UntakenParcel{});
+  CHECK(untaken.name == "apple");
+  CHECK(untaken.node == NodeId{1});
 }
 
 }  // namespace parcel_test

@@ -185,7 +185,8 @@ TEST_CASE("after a heal the direction stays silent until its timer runs out") {
   s.run();
   // Sent at 10 s, again after 0.2, 0.6, 1.4, 3, 6.2, 12.6, 25.4 s: that is 10.4 s after the heal.
   CHECK(talker(s, 1).heard == "1@1030 2@35410");
-  CHECK(s.receipts()[2].delayed >= 7);
+  CHECK(s.receipts()[2].segments >= 7);
+  CHECK(s.receipts()[2].delayed == 1);
   CHECK(talker(s, 0).broken.empty());
 }
 

@@ -91,11 +91,10 @@ TEST_CASE("the base may be asked for by the name that tables give it") {
   CHECK(good(kFile, sets({}, "base")).variant.empty());
 }
 
-TEST_CASE("no variant may be called base, which is the scenario itself") {
-  const std::string said = wrong(R"("variants": {"base": {"set": {}}})");
-  INFO(said);
-  CHECK(said.find("/variants/base") != std::string::npos);
-  CHECK(said.find("Give this variant another name") != std::string::npos);
+TEST_CASE("a variant called base is applied when it is named") {
+  const Scenario scenario = good(R"("variants": {"base": {"set": {"/length": "77s"}}})", sets({}, "base"));
+  CHECK(scenario.variant == "base");
+  CHECK(scenario.length == std::chrono::seconds{77});
 }
 
 TEST_CASE("a value is JSON if it parses, a choice if it looks like one, else a text") {

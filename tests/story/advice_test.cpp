@@ -200,7 +200,7 @@ TEST_CASE("advice speaks Spanish") {
 }
 
 TEST_CASE("no scenario that is shipped needs advice, but for those that show what comes of not taking it") {
-  const std::set<std::string> lessons = {"all the same", "few shards", "quorum of 5, 1|2"};
+  const std::set<std::string> lessons = {"all the same", "few shards", "quorum of 5, 1|2", "on its own disk"};
   std::size_t read = 0;
   for (const auto& file :
        std::filesystem::recursive_directory_iterator(netsplit::tests::source_dir() + "/scenarios")) {

@@ -272,7 +272,7 @@ TEST_CASE("a step without a name is told by what it is and when it began") {
     "timeline": [{"at": "10s", "split": "a | b, c", "for": "10s"}],
     "expect": [{"never": "b in a.suspects"}]})");
   INFO(text);
-  CHECK(has(text, "lost to the split, which was active from 10 s to 20 s"));
+  CHECK(has(text, "dropped by the split, which was active from 10 s to 20 s"));
   CHECK(has(text, "the split began at 10 s"));
   CHECK_FALSE(has(text, "split-1"));
 }

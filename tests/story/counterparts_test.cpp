@@ -8,7 +8,7 @@
 #include "sim/run/library.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/scenario/reader.hpp"
-#include "sim/story/counterparts.hpp"
+#include "sim/story/advice.hpp"
 #include "tests/support/catch.hpp"
 
 namespace counterparts_test {
@@ -28,7 +28,7 @@ std::string said_of(const std::string& groups) {
   REQUIRE(scenario);
   const auto blueprint = make_blueprint(std::move(*scenario), 1, {}, problems);
   REQUIRE(blueprint);
-  advise_counterparts(*blueprint, problems);
+  advise(*blueprint, problems);
   return problems.to_text(Language::english);
 }
 bool tells(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }

@@ -33,7 +33,8 @@ void ActorClient::Config::fields(Fields<Config>& f) {
   f("patience", &Config::patience,
     {"timeout for the answer to a message that is sent only once",
      "plazo de respuesta para un mensaje que se envía una sola vez"})
-      .at_least(std::chrono::microseconds{1});
+      .at_least(std::chrono::microseconds{1})
+      .awaits_answer();
   f.word("holds", &Config::holds, holds_words,
          {"how the client addresses the actors: by node and path (any actor at that path), by the first "
           "reference it got, or by a new reference after each timeout",

@@ -70,6 +70,7 @@ struct Bank {
 
   using Serves = List<Port>;
   using Calls = List<Replies>;
+  static constexpr Need needs[] = {Need::sole_user_of(Entities::name)};
   using Uses = List<Entities, Journaling>;
   using Marks = List<InnerRefused>;
   enum class Timer : std::uint8_t { redeliver };

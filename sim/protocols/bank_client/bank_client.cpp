@@ -44,7 +44,8 @@ void BankClient::Config::fields(Fields<Config>& f) {
      "igual de probables"})
       .at_least(1'000'000);
   f("patience", &Config::patience, {"how long it waits for an answer", "cuánto espera una respuesta"})
-      .at_least(std::chrono::milliseconds{1});
+      .at_least(std::chrono::milliseconds{1})
+      .awaits_answer();
   f("retries", &Config::retries,
     {"the client retries a transfer, with the same number, until it gets an answer",
      "el cliente reintenta una transferencia, con el mismo número, hasta obtener respuesta"});

@@ -25,7 +25,8 @@ void Buyer::Config::fields(Fields<Config>& f) {
      "tasa media de pedidos nuevos, hechos en instantes aleatorios"});
   f("patience", &Config::patience, {"how long it waits for an answer", "cuánto espera una respuesta"})
       .at_least(std::chrono::microseconds{1})
-      .at_most(std::chrono::hours{1});
+      .at_most(std::chrono::hours{1})
+      .awaits_answer();
 }
 
 void Buyer::on_start(Ctx& ctx) { arm_next(ctx); }

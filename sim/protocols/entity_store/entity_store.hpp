@@ -76,6 +76,7 @@ struct EntityStore {
 
   using Serves = List<RegisterPort, Port>;
   using Calls = List<RegisterReplies>;
+  static constexpr Need needs[] = {Need::sole_user_of(Entities::name)};
   using Uses = List<Entities>;
   using MayUse = List<Journaling>;
   using Ctx = Context<EntityStore>;

@@ -47,7 +47,8 @@ void Journal::Config::fields(Fields<Config>& f) {
   f("call-timeout", &Config::call_timeout,
     {"time after which an unconfirmed event counts as failed and its entity stops",
      "tiempo tras el que un evento sin confirmar se da por fallido y su entidad se detiene"})
-      .at_least(milliseconds{1});
+      .at_least(milliseconds{1})
+      .awaits_answer();
   f("recovery-event-timeout", &Config::recovery_event_timeout,
     {"time without progress after which a replay counts as failed",
      "tiempo sin avances tras el que una relectura se da por fallida"})
@@ -63,6 +64,14 @@ void Journal::Config::fields(Fields<Config>& f) {
     {"time after which a request to the store is resent",
      "tiempo tras el que se reenvía una petición al almacén"})
       .at_least(milliseconds{1});
+}
+
+std::vector<UserText> Journal::advise(const Config& config, const Surroundings& around) {
+  if (!config.store.empty() || around.count < 2 || !around.deployment->serves(around.first, StorePort::name))
+    return {};
+  return {
+      {"each node uses its own journal-store, so an entity that moves does not find its events. Name one node in \"store\"",
+       "cada nodo usa su propio journal-store, así que una entidad que se traslada no encuentra sus eventos. Nombre un solo nodo en \"store\""}};
 }
 
 std::vector<UserText> Journal::refuse(const Config& config, const Surroundings&) {

@@ -152,6 +152,8 @@ struct Journal : Journaling {
        Better::less,
        "entidades detenidas por su diario"}};
 
+  static std::vector<UserText> advise(const Config& config, const Surroundings& around);
+
   void on_start(Context<Journal>& ctx);
   void on_request(Context<Journal>& ctx, const RecoverEntity& request);
   void on_request(Context<Journal>& ctx, const PersistEvent& request);

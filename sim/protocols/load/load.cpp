@@ -26,7 +26,8 @@ void Load::Config::fields(Fields<Config>& f) {
     {"the arrival process of requests", "el proceso de llegada de las peticiones"})
       .restarts("next");
   f("patience", &Config::patience,
-    {"timeout for each attempt; 0s: no limit", "plazo de cada intento; 0s: sin límite"});
+    {"timeout for each attempt; 0s: no limit", "plazo de cada intento; 0s: sin límite"})
+      .awaits_answer();
   f("history", &Config::history,
     {"records the history of operations; without it, runs of many millions of requests need less memory",
      "registra el historial de operaciones; sin él, las ejecuciones de muchos millones de peticiones "

@@ -70,7 +70,8 @@ void LoadBalancer::Config::fields(Fields<Config>& f) {
      "cómo detecta el balanceador qué destinos están sanos"});
   f("timeout", &Config::timeout,
     {"how long a target may take to answer; 0s: no limit",
-     "cuánto puede tardar un destino en responder; 0s: sin límite"});
+     "cuánto puede tardar un destino en responder; 0s: sin límite"})
+      .awaits_answer();
   f("retries", &Config::retries,
     {"how many more targets are tried when a request is refused or not answered",
      "a cuántos destinos más se envía una petición rechazada o sin respuesta"});

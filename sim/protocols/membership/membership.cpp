@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/base/say.hpp"
+
 namespace netsplit {
 
 static_assert(Protocol<ClusterMembership>);
@@ -128,6 +130,19 @@ void ClusterMembership::arm_periodic_tasks(Ctx& ctx) {
   };
   arm(Timer::gossip, gossip_interval_, config.gossip_interval);
   arm(Timer::leader_actions, leader_actions_interval_, config.leader_actions_interval);
+}
+
+std::vector<Mismatch> ClusterMembership::mismatches(const Config& config, const Surroundings& around) {
+  constexpr Text kNoFounder{
+      "only the first seed node can found the cluster, but {} is absent and never starts",
+      "solo el primer nodo semilla puede fundar el clúster, pero «{}» está ausente y nunca arranca"};
+  constexpr Text kOtherSeeds{"leave it out of \"seed-nodes\", or start it",
+                             "quítelo de \"seed-nodes\" o arránquelo"};
+  const Deployment& deployment = *around.deployment;
+  if (config.seed_nodes.size() < 2 || deployment.never_starts(around.first) ||
+      !deployment.never_starts(config.seed_nodes.front()))
+    return {};
+  return {{say(kNoFounder, deployment.name(config.seed_nodes.front())), say(kOtherSeeds)}};
 }
 
 void ClusterMembership::on_start(Ctx& ctx) {

@@ -127,6 +127,8 @@ struct ClusterMembership : Membership, ClusterView {
                                                      "exit",      "quarantine"};
   using Ctx = Context<ClusterMembership>;
 
+  static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);
+
   void on_start(Ctx& ctx);
   void on_timer(Ctx& ctx, Timer timer, About subject);
   void on_configured(Ctx& ctx);

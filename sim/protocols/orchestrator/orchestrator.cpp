@@ -56,6 +56,20 @@ void Orchestrator::Config::fields(Fields<Config>& f) {
     {"minimum time between two failovers", "tiempo mínimo entre dos relevos"});
 }
 
+std::vector<Mismatch> Orchestrator::mismatches(const Config&, const Surroundings& around) {
+  constexpr Text kOnPrimary{
+      "it runs only on the primary, so it fails with the node that it should replace",
+      "solo se ejecuta en el primario, así que cae junto con el nodo al que debería sustituir"};
+  constexpr Text kOwnNode{"give it a node of its own", "póngalo en un nodo aparte"};
+  const Deployment& deployment = *around.deployment;
+  for (const NodeId node : deployment.groups()) {
+    if (!deployment.serves(node, failover::Port::name)) continue;
+    if (around.nodes == 1 && node == around.first) return {{say(kOnPrimary), say(kOwnNode)}};
+    break;
+  }
+  return {};
+}
+
 std::vector<UserText> Orchestrator::advise(const Config& config, const Surroundings&) {
   const Duration least = 2 * config.ask_every;
   if (config.patience >= least) return {};

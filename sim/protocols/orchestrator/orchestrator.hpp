@@ -87,6 +87,8 @@ struct Orchestrator {
   enum class Timer : std::uint8_t { ask };
   static constexpr std::string_view timer_names[] = {"ask"};
 
+  static std::vector<Mismatch> mismatches(const Config&, const Surroundings& around);
+
   void on_start(Context<Orchestrator>& ctx);
   void on_configured(Context<Orchestrator>& ctx);
   void on_timer(Context<Orchestrator>& ctx, Timer);

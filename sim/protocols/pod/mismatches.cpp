@@ -30,6 +30,9 @@ constexpr Text kPodHasNoMetricFix{"use server in the pod, or make \"min-replicas
                                   "use server en el pod, o iguale \"min-replicas\" a \"max-replicas\""};
 constexpr Text kPodCalledDirectly{"{0} on {1} also sends requests to pods that are off",
                                   "{0}, en «{1}», también envía peticiones a pods apagados"};
+constexpr Text kPodsBypassed{
+    "requests go to fixed pods, so the pods that the autoscaler adds get none",
+    "las peticiones van a pods fijos, así que los que añade el autoscaler no reciben ninguna"};
 constexpr Text kPodCalledDirectlyFix{"put a load-balancer before the pods, and name it in \"{}\"",
                                      "ponga un load-balancer delante de los pods y nómbrelo en \"{}\""};
 
@@ -48,6 +51,15 @@ const Autoscaler::Config* autoscaler_of(const Surroundings& around) {
       return scaler;
   }
   return nullptr;
+}
+
+bool is_balancer_used(const Deployment& deployment) {
+  const auto watches_pods = [&](NodeId node) { return deployment.serves(node, pods::Watch::name); };
+  for (const NodeId node : deployment.groups())
+    for (const Deployment::Layer& layer : deployment.layers(node))
+      for (const NamedNodes& named : layer.named)
+        if (std::ranges::any_of(named.nodes, watches_pods)) return true;
+  return false;
 }
 
 /// Layers that do not watch pods, and send to more of them than always run.
@@ -76,6 +88,10 @@ std::vector<Mismatch> Pod::mismatches(const Config& config, const Surroundings& 
     return {{say(kPodNeverStarts), say(kPodNeverStartsFix)}};
   }
   std::vector<Mismatch> found = direct_callers(around, scaler->min_replicas);
+  if (found.empty() && scaler->min_replicas < scaler->max_replicas && !is_balancer_used(deployment)) {
+    found = direct_callers(around, 0);
+    for (Mismatch& one : found) one.what = say(kPodsBypassed);
+  }
   if (deployment.uses(around.first, Container::name)) return found;
   const std::string& top = deployment.layers(around.first).back().protocol->name;
   if (top == name) return {{say(kPodIsEmpty), say(kPodIsEmptyFix)}};

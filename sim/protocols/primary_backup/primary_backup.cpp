@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "sim/protocols/primary_backup/log_view.hpp"
+#include "sim/protocols/services/monitor_check.hpp"
 
 namespace netsplit::primary_backup {
 
@@ -104,6 +105,10 @@ void PrimaryBackup::on_message(Ctx& ctx, NodeId from, const CatchUp& catch_up) {
   if (Index* has = place_of(ctx, from)) *has = can_follow ? *agreed : Index{};
   if (can_follow) ctx.send(from, entries_after(*agreed, log, durable.epoch));
   else ctx.send(from, State{durable.epoch, log});
+}
+
+std::vector<Mismatch> PrimaryBackup::mismatches(const Config&, const Surroundings& around) {
+  return partial_monitoring(around);
 }
 
 void PrimaryBackup::refuse(Ctx& ctx, NodeId client, OperationId operation) const {

@@ -85,6 +85,8 @@ struct PrimaryBackup {
 
   PrimaryBackup(const Config& config, const Durable& saved);
 
+  static std::vector<Mismatch> mismatches(const Config&, const Surroundings& around);
+
   void on_start(Context<PrimaryBackup>& ctx);
   void on_configured(Context<PrimaryBackup>& ctx);
   void on_timer(Context<PrimaryBackup>& ctx, Timer timer);

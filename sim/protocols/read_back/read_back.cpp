@@ -24,7 +24,8 @@ void ReadBack::Config::fields(Fields<Config>& f) {
     {"time from the end of a read to the next write",
      "tiempo desde el final de una lectura hasta la escritura siguiente"});
   f("patience", &Config::patience, {"timeout of an operation", "tiempo máximo de espera de una operación"})
-      .at_least(std::chrono::microseconds{1});
+      .at_least(std::chrono::microseconds{1})
+      .awaits_answer();
 }
 
 void ReadBack::on_start(Context<ReadBack>& ctx) {

@@ -45,7 +45,8 @@ void RegisterClient::Config::fields(Fields<Config>& f) {
   f("patience", &Config::patience,
     {"how long to wait for an answer before trying the next server",
      "cuánto espera una respuesta antes de probar el siguiente servidor"})
-      .at_least(std::chrono::microseconds{1});
+      .at_least(std::chrono::microseconds{1})
+      .awaits_answer();
   f("retries", &Config::retries, {"maximum number of retries", "número máximo de reintentos"});
   f("keys", &Config::keys, {"registers in use, numbered from 0", "registros en uso, numerados desde 0"})
       .at_least(1);

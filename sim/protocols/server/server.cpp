@@ -45,7 +45,8 @@ void Server::Config::fields(Fields<Config>& f) {
       .forwards_to(serving::Port::name);
   f("dependency-timeout", &Config::dependency_timeout,
     {"how long a worker waits for a dependency", "cuánto espera un trabajador a una dependencia"})
-      .at_least(std::chrono::microseconds{1});
+      .at_least(std::chrono::microseconds{1})
+      .awaits_answer();
   f("breaker", &Config::breaker,
     {"circuit breaker: while the dependency fails, requests do not call it and fail at once, in error-time",
      "circuit breaker: mientras la dependencia falla, las peticiones no la llaman y fallan al "

@@ -33,8 +33,8 @@ constexpr Text kParallelToNothing{
     "a call with \"parallel\" does not follow a call. Remove \"parallel\" from the first call",
     "una llamada con \"parallel\" no va tras otra llamada. Quite \"parallel\" de la primera llamada"};
 constexpr Text kLacksOperation{
-    "{0} asks for the operation \"{1}\", but this service has only {2}. Add the operation, or set \"operation\" at {0}",
-    "{0} solicita la operación \"{1}\", pero este servicio solo tiene {2}. Añada la operación, o ajuste \"operation\" en {0}"};
+    "{0} asks for the operation \"{1}\", but this service has only {2}. Add the operation, set \"operation\" at {0}, or leave this service out of the \"targets\" that lead here",
+    "{0} solicita la operación \"{1}\", pero este servicio solo tiene {2}. Añada la operación, ajuste \"operation\" en {0}, o quite este servicio de los \"targets\" que llevan hasta aquí"};
 constexpr Text kNoDatabase{
     "a step queries {}, which has no database. Name the database's node in \"database\", or put the protocol database below service",
     "un paso consulta a {}, que no tiene base de datos. Indique el nodo de la base de datos en \"database\", o ponga el protocolo database debajo de service"};

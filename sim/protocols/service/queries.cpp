@@ -196,7 +196,8 @@ void Service::on_message(Ctx& ctx, NodeId from, const leasing::Answer& answer) {
     if (answer.granted) ctx.send(from, leasing::Release{answer.fence});
     return;
   }
-  if (answer.number < first_question_) return;
+  // A grant without a fencing number is forged.
+  if (answer.number < first_question_ || (answer.granted && answer.fence == 0)) return;
   if (granted_ != 0) {
     // A repeated question has renewed the lease. The job keeps its number, as the lease may have lapsed
     // between.

@@ -41,7 +41,9 @@ struct Follow {
                              "el nodo sigue a ese primario desde ahora, y deja de ser primario si lo era"};
   NodeId primary;
   static void fields(Fields<Follow>& f) {
-    f("primary", &Follow::primary, {"the primary to follow", "el primario al que seguir"}).required();
+    f("primary", &Follow::primary, {"the primary to follow", "el primario al que seguir"})
+        .required()
+        .names_peers();
   }
 };
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/protocols/services/monitor_check.hpp"
+
 namespace netsplit::marketplace {
 
 static_assert(Protocol<Shop>);
@@ -33,6 +35,10 @@ void Shop::Config::fields(Fields<Config>& f) {
     {"time between two ledger comparisons; each one resends lost messages",
      "tiempo entre dos comparaciones de los libros; en cada una se reenvían los mensajes perdidos"})
       .at_least(std::chrono::milliseconds{1});
+}
+
+std::vector<Mismatch> Shop::mismatches(const Config&, const Surroundings& around) {
+  return partial_monitoring(around);
 }
 
 /// Whoever starts asks the others first: they may have sold what is at home here.

@@ -136,6 +136,8 @@ struct Shop {
   enum class Timer : std::uint8_t { compare, order, sale };
   static constexpr std::string_view timer_names[] = {"compare", "order", "sale"};
 
+  static std::vector<Mismatch> mismatches(const Config&, const Surroundings& around);
+
   void on_start(Context<Shop>& ctx);
   void on_configured(Context<Shop>& ctx);
   void on_timer(Context<Shop>& ctx, Timer timer, About subject);

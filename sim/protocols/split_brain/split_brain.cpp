@@ -173,8 +173,10 @@ SplitBrain::SplitBrain(const Config& config)
     : decide_(config.strategy.decide()), removal_margin_(margin_of(config)) {}
 
 void SplitBrain::on_start(Ctx& ctx) {
-  if (const auto* timed = ctx.config().strategy.as<AutoDown>())
-    auto_down_.emplace(timed->auto_down_unreachable_after);
+  if (const auto* timed = ctx.config().strategy.as<AutoDown>()) {
+    auto_down_after_ = timed->auto_down_unreachable_after;
+    auto_down_.emplace(auto_down_after_);
+  }
   if (!decide_) return;
   resolver_.emplace(ctx.use<ClusterView>()->state().self, settings_of(ctx.config()), ctx.now());
   ctx.arm_every(Timer::tick, kTick);
@@ -225,7 +227,7 @@ void SplitBrain::wait_for_auto_down(Ctx& ctx) {
 void SplitBrain::auto_down(Ctx& ctx, const AddressSet& nodes) {
   if (nodes.empty()) return;
   has_decided_ = true;
-  AutoDowned decision{.after = ctx.config().strategy.as<AutoDown>()->auto_down_unreachable_after};
+  AutoDowned decision{.after = auto_down_after_};
   std::vector<EventId> causes;
   const Reachability reachability = reachability_for(ctx.use<ClusterView>()->state());
   for (const UniqueAddress& id : nodes) {

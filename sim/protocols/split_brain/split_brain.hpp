@@ -205,6 +205,8 @@ struct SplitBrain : Downing {
   /// Nothing where nobody decides.
   Decide decide_;
   Duration removal_margin_{0};
+  /// As it was when the node started.
+  Duration auto_down_after_{0};
   bool holds_lease_ = false;
   bool has_decided_ = false;
   /// Others have told it that they removed it: once is enough.

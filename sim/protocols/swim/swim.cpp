@@ -21,7 +21,8 @@ void Swim::Config::fields(Fields<Config>& f) {
   f("period", &Config::period,
     {"the protocol period: one round of pinging, from the ping to the verdict",
      "el periodo del protocolo: una ronda, del ping al veredicto"})
-      .at_least(microseconds{1});
+      .at_least(microseconds{1})
+      .awaits_answer();
   f("timeout", &Config::timeout,
     {"after this long without an ack others are asked to ping; less than the period",
      "pasado este tiempo sin respuesta se pide a otros que pregunten; menor que el periodo"})

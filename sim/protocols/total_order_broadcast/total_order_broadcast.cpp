@@ -5,7 +5,8 @@ namespace netsplit {
 void TotalOrderBroadcast::Config::fields(Fields<Config>& f) {
   f("sequencer", &Config::sequencer,
     {"the node that numbers all messages", "el nodo que numera todos los mensajes"})
-      .required();
+      .required()
+      .names_peers();
 }
 
 void TotalOrderBroadcast::on_request(Context<TotalOrderBroadcast>& ctx, const Broadcast& broadcast) {
@@ -15,11 +16,10 @@ void TotalOrderBroadcast::on_request(Context<TotalOrderBroadcast>& ctx, const Br
 void TotalOrderBroadcast::on_indication(Context<TotalOrderBroadcast>& ctx, const Delivery& delivery) {
   if (const auto* placed = delivery.parcel.as<Placed>()) {
     places_.emplace(placed->place, placed->id);
-  } else {
-    const auto& message = delivery.parcel.open<Unordered>();
-    waiting_.emplace(message.id, Waiting{ctx.now(), message.parcel});
+  } else if (const auto* message = delivery.parcel.as<Unordered>()) {
+    waiting_.emplace(message->id, Waiting{ctx.now(), message->parcel});
     if (ctx.self() == ctx.config().sequencer)
-      ctx.request(Broadcast{Parcel::of(Placed{message.id, ++given_})});
+      ctx.request(Broadcast{Parcel::of(Placed{message->id, ++given_})});
   }
   hand_over(ctx);
 }

@@ -40,7 +40,8 @@ void Tsae::Config::fields(Fields<Config>& f) {
   f("timeout", &Config::timeout,
     {"time after which an unfinished session is abandoned",
      "tiempo tras el que se abandona una sesión sin acabar"})
-      .at_least(std::chrono::microseconds{1});
+      .at_least(std::chrono::microseconds{1})
+      .awaits_answer();
   f("purge", &Config::purge,
     {"whether entries that every site has are purged from the log",
      "si se purgan del registro las entradas que ya tienen todos los sitios"});
@@ -211,9 +212,8 @@ void Tsae::enter(Context<Tsae>& ctx, NodeId partner, tsae::SessionId id) {
 }
 
 void Tsae::on_command(Context<Tsae>& ctx, const tsae::Meet& meet) {
-  INVARIANT(meet.with != ctx.self() && contains(sites_, meet.with),
-            Text{"a session needs another node whose stack has tsae",
-                 "una sesión necesita otro nodo con tsae en su pila"});
+  // The check of the model warns about a node without tsae.
+  if (meet.with == ctx.self() || !contains(sites_, meet.with)) return;
   if (session_.with == kNobody) begin_with(ctx, meet.with);
   else ctx.mark(tsae::Busy{meet.with});
 }

@@ -23,7 +23,8 @@ void Visitors::Config::fields(Fields<Config>& f) {
   f("people", &Config::people, {"how many", "cuántos"}).at_least(1).at_most(1'000'000);
   f("think", &Config::think, {"time from a page to the next one", "tiempo de una página a la siguiente"});
   f("patience", &Config::patience, {"how long they wait for a page", "cuánto esperan una página"})
-      .at_least(std::chrono::microseconds{1});
+      .at_least(std::chrono::microseconds{1})
+      .awaits_answer();
 }
 
 void Visitors::on_start(Ctx& ctx) {

@@ -107,6 +107,7 @@ struct Visits {
   };
 
   using Serves = List<Port>;
+  static constexpr Need needs[] = {Need::sole_user_of(Entities::name)};
   using Uses = List<Entities>;
   using MayUse = List<Journaling>;
   using Marks = List<Answered>;

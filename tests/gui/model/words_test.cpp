@@ -81,7 +81,7 @@ TEST_CASE("what happened reads as a sentence in both languages") {
   CHECK(in(sent, Language::spanish).find("«" + who(r.run(), sent) + "» envía ") == 0);
   CHECK(in(came, Language::english).find(who(r.run(), came) + " receives ") == 0);
   CHECK(in(came, Language::spanish).find(" de ") != std::string::npos);
-  CHECK(in(lost, Language::english).find(": lost to ") != std::string::npos);
+  CHECK(in(lost, Language::english).find(": dropped by ") != std::string::npos);
   CHECK(in(r.first(RecordKind::fault_begins), Language::spanish) == "empieza corte");
   CHECK(in(r.first(RecordKind::timer), Language::english).find("'s timer fires: ") != std::string::npos);
 }
