@@ -50,16 +50,17 @@ std::string_view word_of_mode(ExpectationSpec::Mode mode) {
   return "";
 }
 
+/// A variant's name does not affect the runs, so a warning about it speaks against no row.
+bool is_about_name(const Problem& problem) { return problem.pointer == "/variants/base"; }
+
 /// Advice on a blueprint's settings. Groups whose stacks are alike have one and the same, which names none of
 /// them.
-std::vector<UserText> advice_on(const Blueprint& blueprint) {
-  Problems problems;
-  advise(blueprint, problems);
+std::vector<UserText> advice_on(const Problems& problems) {
   std::vector<UserText> advice;
   std::map<std::string, std::size_t> known;
   for (const Problem& problem : problems.sorted()) {
     // A deadline that is too short is a fault of the expectation, not of the setting.
-    if (problem.pointer.starts_with("/expect/")) continue;
+    if (problem.pointer.starts_with("/expect/") || is_about_name(problem)) continue;
     const UserText& of_all = problem.for_any_group.empty() ? problem.message : problem.for_any_group;
     const auto [first, is_new] = known.emplace(of_all.en, advice.size());
     if (is_new) advice.push_back(problem.message);
@@ -228,7 +229,11 @@ class Preparation {
     for (const ExpectationSpec& e : read.expectations)
       c.expectations.push_back(
           {e.name, std::string(word_of_mode(e.mode)), e.claim.text, e.points, !e.fails.empty()});
-    c.advice = advice_on(*blueprint);
+    Problems warnings;
+    advise(*blueprint, warnings);
+    c.advice = advice_on(warnings);
+    for (const Problem& warning : warnings.sorted())
+      if (is_first && is_about_name(warning)) problems_.add(warning);
     c.is_left_to_operator = has_layer_left_to_operator(*blueprint);
     if (read.sample)
       for (const auto& source : read.sample->of) c.sampled.push_back(source.text);

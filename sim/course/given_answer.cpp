@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <functional>
-#include <set>
 #include <utility>
 
 #include "sim/base/display.hpp"
@@ -99,21 +98,21 @@ void add_answer(Answers& answers, GivenAnswer answer) {
 std::vector<std::optional<std::size_t>> find_questions(std::span<const GivenAnswer> answers,
                                                        const Quiz& quiz) {
   std::vector<std::optional<std::size_t>> found;
-  std::set<const Bookmark*> unchanged;
+  std::vector<const Bookmark*> unchanged;
   for (const GivenAnswer& given : answers) {
     const auto question = found.emplace_back(certain_question(given, quiz));
-    if (question && given.question_id.empty()) unchanged.insert(&quiz.items[*question].bookmark);
+    if (question && given.question_id.empty()) unchanged.push_back(&quiz.items[*question].bookmark);
   }
   // Without an id, the wording or the time alone must do.
   for (std::size_t i = 0; i < answers.size(); ++i) {
     const GivenAnswer& given = answers[i];
     if (found[i] || !given.question_id.empty()) continue;
     found[i] = only_question(quiz, [&](const Bookmark& asked) {
-      return !unchanged.contains(&asked) && has_wording(asked, given, quiz);
+      return std::ranges::count(unchanged, &asked) == 0 && has_wording(asked, given, quiz);
     });
     if (found[i]) continue;
     found[i] = only_question(quiz, [&](const Bookmark& asked) {
-      return !unchanged.contains(&asked) && is_asked_at(asked, given.at);
+      return std::ranges::count(unchanged, &asked) == 0 && is_asked_at(asked, given.at);
     });
     if (const auto question = found[i]; question && changes_verdict(given, quiz, quiz.items[*question]))
       found[i].reset();

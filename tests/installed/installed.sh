@@ -59,10 +59,12 @@ grep -qF -- "-DCMAKE_PREFIX_PATH=$there/usr" said || fail 'CMake is not told whe
 netsplit new strategy my-rule
 netsplit run scenarios/my-raft.json 2>said && fail 'the installed program knows a protocol that it was not built with'
 grep -q 'build/mine' said || fail "nothing says which program knows the protocol: $(cat said)"
-mkdir old && sed 's/netsplit [0-9.]* REQUIRED/netsplit 0.0 REQUIRED/; s/CXX/NONE/' CMakeLists.txt >old/CMakeLists.txt
+mkdir old && sed 's/netsplit [0-9.]* REQUIRED/netsplit 99.0 REQUIRED/; s/CXX/NONE/' CMakeLists.txt >old/CMakeLists.txt
 cmake -S old -B old/build -G Ninja >said 2>&1 && fail 'a project for another version is built'
 grep -q 'write find_package(netsplit [0-9.]* REQUIRED)' said || fail "the remedy is missing: $(cat said)"
 rm -r old
+# A project that was written for the first version still builds.
+sed -i 's/netsplit [0-9.]* REQUIRED/netsplit 0.1 REQUIRED/' CMakeLists.txt
 cmake -S . -B build -G Ninja >"$there/log" 2>&1 || { cat "$there/log"; exit 1; }
 cmake --build build >"$there/log" || { cat "$there/log"; exit 1; }
 build/mine check scenarios/my-raft.json

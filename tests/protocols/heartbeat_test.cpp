@@ -133,13 +133,13 @@ TEST_CASE("a node alone watches nobody") {
   REQUIRE(bench.node().monitored().empty());
 }
 
-TEST_CASE("a timeout set during the run counts from that moment") {
+TEST_CASE("a timeout set during the run counts from the last beat") {
   Bench bench = bench_of(a);
   bench.start();
   bench.pass(2s);
   bench.configure({"timeout", 5s});
   REQUIRE(bench.armed().size() == 3);
-  for (const auto& armed : bench.armed()) REQUIRE(armed.delay == 5s);
+  for (const auto& armed : bench.armed()) REQUIRE(armed.delay == 3s);
   REQUIRE(bench.messages_sent() == 0);
 }
 

@@ -208,7 +208,8 @@ TEST_CASE("a replica refuses writes and names the primary, and reads too if it i
 
 TEST_CASE("a server follows no node that is none") {
   Bench bench = replica();
-  CHECK_THROWS_AS(bench.command(failover::Follow{client}), CheckFailed);
+  bench.command(failover::Follow{client});
+  CHECK(bench.observed("follows") == replica().observed("follows"));
   bench.command(failover::Follow{c});
   CHECK(bench.observed("follows") == Value::set({c}));
 }

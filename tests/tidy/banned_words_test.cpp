@@ -60,7 +60,7 @@ const std::vector<Banned>& in_the_model() {
       {{"long double"}, "double", {}},
       {{"getenv", "this_thread::get_id"},
        "an option",
-       {"sim/cli/", "gui/", "sim/scenario/shipped.cpp", "sim/course/progress.cpp"}},
+       {"sim/cli/", "gui/", "sim/scenario/shipped.cpp", "sim/course/progress_file.cpp"}},
   };
   return table;
 }

@@ -229,7 +229,7 @@ TEST_CASE("a page gives each answer of the table of typed answers its verdict") 
   browser().open("about:blank");
   for (const TypedAnswer& row : typed_answers()) {
     Json question{{"least", row.truth.value}, {"most", row.truth.value}};
-    for (const auto& [word, factor] : answer_units(row.truth.unit)) question["units"].add(word, factor);
+    for (const auto& [word, factor] : answer_units(row.truth.unit)) question["units"][word] = factor;
     INFO(row.typed);
     CHECK(browser().script(script + "const is = isRight({question: " + to_json_text(question) + "}, " +
                            json_quoted(row.typed) +
