@@ -1,6 +1,7 @@
 #include "sim/protocols/tsae/tsae.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <tuple>
 
 #include "sim/base/invariant.hpp"
@@ -227,7 +228,9 @@ void Tsae::on_message(Context<Tsae>& ctx, NodeId from, const tsae::Begin& begin)
 }
 
 void Tsae::on_message(Context<Tsae>& ctx, NodeId from, const tsae::Accept& accept) {
-  if (is_of_session(from, accept.session)) prepare(ctx, accept.summary, accept.acknowledged);
+  if (!is_of_session(from, accept.session) || !session_.summary.empty()) return;
+  prepare(ctx, accept.summary, accept.acknowledged);
+  take_if_complete(ctx);
 }
 
 void Tsae::on_message(Context<Tsae>& ctx, NodeId from, const tsae::Refuse& refuse) {
@@ -274,8 +277,11 @@ void Tsae::on_message(Context<Tsae>& ctx, NodeId from, const tsae::Done& done) {
 /// Nothing counts before all has come: a summary says that there are no gaps.
 void Tsae::take_if_complete(Context<Tsae>& ctx) {
   if (session_.is_over || !session_.is_all_there || session_.received.size() < session_.expected) return;
-  std::vector<tsae::Entry> entries = std::move(session_.received);
+  // Without a lane, entries can arrive twice, or before the other site's summary.
+  std::vector<tsae::Entry>& entries = session_.received;
   std::sort(entries.begin(), entries.end(), was_written_before);
+  entries.erase(std::unique(entries.begin(), entries.end(), std::not_fn(was_written_before)), entries.end());
+  if (session_.summary.empty() || entries.size() < session_.expected) return;
   std::vector<std::size_t> origins;
   origins.reserve(entries.size());
   for (const tsae::Entry& entry : entries) origins.push_back(place_of(entry.origin));
