@@ -92,13 +92,11 @@ struct Heartbeat : FailureDetector {
     SilenceClock clock = SilenceClock::monotonic;
     static void fields(Fields<Config>& f) {
       f("interval", &Config::interval, {"time between two heartbeats", "tiempo entre dos latidos"})
-          .at_least(std::chrono::microseconds{1})
-          .restarts("deadline");
+          .at_least(std::chrono::microseconds{1});
       f("timeout", &Config::timeout,
         {"silence after which a node is suspected, measured on the watcher's clock",
          "silencio tras el que se sospecha de un nodo, medido con el reloj del nodo que vigila"})
-          .at_least(std::chrono::microseconds{1})
-          .restarts("deadline");
+          .at_least(std::chrono::microseconds{1});
       f("monitor", &Config::monitor, {"which nodes each node watches", "qué nodos vigila cada nodo"});
       f("lane", &Config::lane,
         {"the lane for heartbeats; default: datagrams", "el carril de los latidos; por defecto, datagramas"});

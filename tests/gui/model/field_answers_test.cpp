@@ -27,7 +27,7 @@ struct Answer {
 };
 
 constexpr Answer kAnswers[] = {
-    {"another-half-each-time", 1, "dropped by «nemesis»", "se perdieron por «némesis»",
+    {"another-half-each-time", 1, "dropped by «nemesis»", "se descartaron por «némesis»",
      "It held because of «nemesis».", "Se cumplió debido a «némesis»."},
     {"broken-replication", 1, "cannot confirm writes: 0 of 1 replica connected",
      "no puede confirmar escrituras: 0 de 1 réplica conectada",
@@ -59,7 +59,7 @@ constexpr Answer kAnswers[] = {
      "It takes «power cut at b» and «power cut at c» together.", "«apagón en c»"},
     {"one-hangs", 1, "s1 was paused because of «s1 hangs»", "debido al fallo «s1 colgado»",
      "The cause is «s1 hangs»:", "La causa es «s1 colgado»:"},
-    {"one-line-of-three", 1, "dropped by «line dc1–dc2»", "se perdieron por «línea dc1–dc2»",
+    {"one-line-of-three", 1, "dropped by «line dc1–dc2»", "se descartaron por «línea dc1–dc2»",
      "The cause is «line dc1–dc2»:", "La causa es «línea dc1–dc2»:"},
     {"one-mistake-before-a-cut", 1, "had reported others as unreachable themselves: a",
      "habían dado a su vez a otros por inalcanzables: «a»",
