@@ -47,7 +47,8 @@ struct Judgement {
   std::optional<SimTime> decided;
   /// The state that decided it, or in which it was judged. Null if it held or lapsed without one.
   std::shared_ptr<const Witness> witness;
-  /// The metrics whose inclusive metric (MetricInfo::part_of) was larger when the window closed, with its value.
+  /// The metrics whose inclusive metric (MetricInfo::part_of) was larger when the window closed, with its
+  /// value.
   std::vector<std::pair<std::size_t, std::int64_t>> undercounts{};
 
   /// From the opening of the window to the decision.
