@@ -352,7 +352,7 @@ const std::vector<const Group*>& StackCheck::running(std::string_view protocol) 
 UserText StackCheck::how_to_serve(std::string_view port, const Group& group) {
   if (UserText remedy = replacement(group, port); !remedy.empty()) return remedy;
   const UserText servers = protocols_serving(port);
-  const UserText remedy = servers.empty() ? say(kNameServingNode) : say(kNameOrGive, group.name, servers);
+  UserText remedy = servers.empty() ? say(kNameServingNode) : say(kNameOrGive, group.name, servers);
   if (group.stack.empty()) return remedy;
   const StackEntry& top = group.stack.back();
   const UserText clients = protocols_that([&](const ProtocolInfo& client) {
