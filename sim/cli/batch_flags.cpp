@@ -20,6 +20,7 @@
 #include "sim/run/usable_cores.hpp"
 #include "sim/run/version.hpp"
 #include "sim/scenario/reader.hpp"
+#include "sim/scenario/system_keys.hpp"
 
 namespace netsplit::cli {
 namespace {
@@ -123,7 +124,8 @@ void read_plan_file(const std::string& path, batch::Plan& plan, std::vector<std:
 }
 
 void read_flags(const Arguments& arguments, batch::Plan& plan, Problems& problems) {
-  for (const std::string& over : arguments.values("--over")) read_over(over, plan, problems);
+  for (const std::string& over : arguments.values("--over"))
+    read_over(with_parameter_name(over), plan, problems);
   if (const auto strategies = arguments.value("--strategies"))
     read_over("split-brain.strategy=" + *strategies, plan, problems);
   if (const auto seeds = arguments.value("--seeds"))
@@ -133,7 +135,7 @@ void read_flags(const Arguments& arguments, batch::Plan& plan, Problems& problem
       if (range->count() == 1 && range->first > 1 && seeds->find('.') == std::string::npos)
         problems.add({"--seeds", {}, "", say(kBatchOneSeed, range->first), {}, Severity::warning});
     }
-  for (std::string& set : arguments.values("--set")) plan.sets.push_back(std::move(set));
+  for (const std::string& set : arguments.values("--set")) plan.sets.push_back(with_parameter_name(set));
   if (arguments.has("--variant")) plan.variants = arguments.values("--variant");
   for (std::string& variant : plan.variants)
     if (variant == "base") variant.clear();

@@ -20,6 +20,7 @@ namespace {
 
 constexpr Text kTypeFlag{"true or false", "true o false"};
 constexpr Text kTypeInteger{"a whole number", "un número entero"};
+constexpr Text kTypeDecimal{"a number", "un número"};
 constexpr Text kTypeNode{"a node", "un nodo"};
 constexpr Text kTypeNodes{"a node set", "un conjunto de nodos"};
 constexpr Text kTypeLaw{"a time or a delay law", "un tiempo o una ley de retardo"};
@@ -32,9 +33,10 @@ constexpr Text kRangeMost{"at most {}", "como mucho {}"};
 constexpr Text kRangeLeast{"{} or more", "{} o más"};
 constexpr Text kFieldRequired{"(required)", "(obligatorio)"};
 
-std::string number_words(FieldType type, std::int64_t value) {
-  if (type == FieldType::integer) return fmt::to_string(value);
-  return to_text(Quantity{unit_of(type), value});
+std::string number_words(const FieldInfo& field, std::int64_t value) {
+  if (field.type == FieldType::integer) return fmt::to_string(value);
+  if (field.is_decimal) return fmt::to_string(static_cast<double>(value) / 1e12);
+  return to_text(Quantity{unit_of(field.type), value});
 }
 
 std::string law_words(const Law& law) {
@@ -115,6 +117,7 @@ std::string table(const Rows& rows, std::size_t indent, std::size_t width) {
 }
 
 std::string type_words(const FieldInfo& field, Language language) {
+  if (field.is_decimal) return std::string(kTypeDecimal.in(language));
   switch (field.type) {
     case FieldType::flag: return std::string(kTypeFlag.in(language));
     case FieldType::integer: return std::string(kTypeInteger.in(language));
@@ -133,7 +136,7 @@ std::string type_words(const FieldInfo& field, Language language) {
 
 std::string value_words(const FieldInfo& field, const FieldValue& value) {
   if (const auto* flag = std::get_if<bool>(&value)) return *flag ? "true" : "false";
-  if (const auto* number = std::get_if<std::int64_t>(&value)) return number_words(field.type, *number);
+  if (const auto* number = std::get_if<std::int64_t>(&value)) return number_words(field, *number);
   if (const auto* word = std::get_if<std::size_t>(&value))
     return *word < field.words.size() ? field.words[*word] : "";
   if (const auto* nodes = std::get_if<NodeSelection>(&value)) return nodes->text;
@@ -145,8 +148,8 @@ std::string value_words(const FieldInfo& field, const FieldValue& value) {
 }
 
 std::string range_words(const FieldInfo& field, Language language) {
-  if (field.type == FieldType::proportion) return {};
-  const auto bound = [&](std::int64_t v) { return number_words(field.type, v); };
+  if (field.type == FieldType::proportion && !field.is_decimal) return {};
+  const auto bound = [&](std::int64_t v) { return number_words(field, v); };
   if (field.least && field.most) return format(language, kRangeBoth, bound(*field.least), bound(*field.most));
   if (field.most) return format(language, kRangeMost, bound(*field.most));
   if (field.least && *field.least != 0) return format(language, kRangeLeast, bound(*field.least));

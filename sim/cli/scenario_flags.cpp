@@ -11,6 +11,7 @@
 #include "sim/run/last_words.hpp"
 #include "sim/run/run_briefly.hpp"
 #include "sim/scenario/shipped.hpp"
+#include "sim/scenario/system_keys.hpp"
 
 namespace netsplit::cli {
 namespace {
@@ -144,7 +145,7 @@ Overrides overrides_of(const Arguments& arguments) {
   Overrides overrides;
   if (const auto seed = arguments.value("--seed"))
     overrides.seed = whole_number("--seed", *seed, std::numeric_limits<std::int64_t>::max());
-  overrides.sets = arguments.values("--set");
+  for (const std::string& set : arguments.values("--set")) overrides.sets.push_back(with_parameter_name(set));
   overrides.variant = arguments.value("--variant").value_or("");
   return overrides;
 }

@@ -122,6 +122,15 @@ FieldRefinement FieldList::add(FieldType type, std::string_view name, std::size_
   return FieldRefinement(info);
 }
 
+FieldRefinement FieldList::add_decimal(std::string_view name, std::size_t offset, const Text& help) {
+  FieldInfo& info = begin(FieldType::proportion, name, help);
+  info.is_decimal = true;
+  bind_member<std::int64_t, double>(
+      info, offset, [](std::int64_t v) { return static_cast<double>(v) / kWholeProportion; },
+      [](double v) { return std::int64_t{std::llround(v * kWholeProportion)}; });
+  return FieldRefinement(info).between(0, 1e6);
+}
+
 FieldRefinement FieldList::add_integer(IntegerShape shape, std::string_view name, std::size_t offset,
                                        const Text& help) {
   FieldInfo& info = begin(FieldType::integer, name, help);

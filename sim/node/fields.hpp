@@ -117,6 +117,12 @@ struct FieldInfo {
   /// The port of a target or a next hop. Otherwise empty.
   std::string_view port;
   bool awaits_answer = false;
+  /// A `double`. It is stored like a proportion, but written as a plain number.
+  bool is_decimal = false;
+  /// The times that "on" and "off" stand for.
+  std::optional<Duration> if_on, if_off;
+  /// The alternative of a choice that a bare time selects. Empty if there is none.
+  std::string_view timed_alternative;
 
   /// Whether this is a list that a file writes as an object.
   bool has_named_items() const { return item_fields.size() > 1; }
@@ -171,6 +177,16 @@ class FieldRefinement {
   /// A `set` step of this parameter lets on_configured restart that timer. A step of a parameter that does
   /// not name the timer leaves it running.
   FieldRefinement& restarts(std::string_view timer) { return info_->restarted_timer = timer, *this; }
+  FieldRefinement& on_means(Duration time) { return info_->if_on = time, *this; }
+  FieldRefinement& off_means(Duration time) { return info_->if_off = time, *this; }
+  /// A time in place of the choice is the first field of this alternative.
+  FieldRefinement& time_means(std::string_view alternative) {
+    return info_->timed_alternative = alternative, *this;
+  }
+  /// The range of a `double`. Default: 0 to 1 000 000, which is the widest one.
+  FieldRefinement& between(double least, double most) {
+    return at_least(static_cast<std::int64_t>(least * 1e12)).at_most(static_cast<std::int64_t>(most * 1e12));
+  }
   /// What sentences say in place of each word.
   template <std::size_t N>
   FieldRefinement& said(const Text (&phrases)[N]) {
@@ -244,6 +260,7 @@ class FieldList {
 
   /// For the types that have a FieldType of their own.
   FieldRefinement add(FieldType type, std::string_view name, std::size_t offset, const Text& help);
+  FieldRefinement add_decimal(std::string_view name, std::size_t offset, const Text& help);
   FieldRefinement add_integer(IntegerShape shape, std::string_view name, std::size_t offset,
                               const Text& help);
   FieldRefinement add_word(IntegerShape shape, std::string_view name, std::size_t offset,
@@ -273,6 +290,7 @@ class Fields : public FieldList {
     else if constexpr (std::is_same_v<T, Money>) return add(FieldType::money, name, offset, help);
     else if constexpr (std::is_same_v<T, Rate>) return add(FieldType::rate, name, offset, help);
     else if constexpr (std::is_same_v<T, Probability>) return add(FieldType::proportion, name, offset, help);
+    else if constexpr (std::is_same_v<T, double>) return add_decimal(name, offset, help);
     else if constexpr (std::is_same_v<T, NodeSet>) return add(FieldType::nodes, name, offset, help);
     else if constexpr (std::is_same_v<T, NodeId>) return add(FieldType::node, name, offset, help);
     else if constexpr (std::is_same_v<T, Law>) return add(FieldType::law, name, offset, help);

@@ -42,7 +42,43 @@ std::optional<std::int64_t> read_exponent(Reading& reading, const Spot& spot, co
   return {};
 }
 
+bool is_word(const Spot& spot, std::string_view word) { return spot->is_string() && spot->text() == word; }
+
+std::optional<FieldValue> read_decimal(Reading& reading, const Spot& spot, const FieldInfo& field) {
+  constexpr Text kKindOfDecimal{"a number", "un número"};
+  constexpr double kParts = 1e12;
+  if (!spot->is_number()) return reading.wrong_kind(spot, kKindOfDecimal), std::nullopt;
+  const double number = spot->number(), least = static_cast<double>(field.least.value_or(0)) / kParts,
+               most = static_cast<double>(field.most.value_or(0)) / kParts;
+  if (number >= least && number <= most) return FieldValue{static_cast<std::int64_t>(number * kParts + 0.5)};
+  reading.error(spot, say(number < least ? sentence::read_at_least : sentence::read_at_most,
+                          cut_short(spot->number_text(), 40), number < least ? least : most));
+  return {};
+}
+
+/// Reads a time as an application.conf can have it: "12 seconds", "off". Nothing for any other value.
+std::optional<Duration> configured_time(const Spot& spot, const FieldInfo& field) {
+  constexpr std::pair<std::string_view, std::string_view> kLongUnits[] = {
+      {"millisecond", "ms"}, {"milli", "ms"}, {"second", "s"},
+      {"minute", "min"},     {"hour", "h"},   {"day", "d"}};
+  if (is_word(spot, "on")) return field.if_on;
+  if (is_word(spot, "off")) return field.if_off;
+  if (!spot->is_string()) return {};
+  std::string_view text = spot->text();
+  if (text.ends_with('s')) text.remove_suffix(1);
+  for (const auto& [word, unit] : kLongUnits) {
+    if (!text.ends_with(word)) continue;
+    const auto read = parse_quantity(std::string(text.substr(0, text.size() - word.size())).append(unit),
+                                     {Unit::duration, false});
+    if (const auto* time = std::get_if<Quantity>(&read);
+        time != nullptr && duration_of(*time) <= kLongestDraw)
+      return duration_of(*time);
+  }
+  return {};
+}
+
 std::optional<FieldValue> read_number(Reading& reading, const Spot& spot, const FieldInfo& field) {
+  if (field.is_decimal) return read_decimal(reading, spot, field);
   using Limits = std::numeric_limits<std::int64_t>;
   const std::int64_t least = field.least.value_or(Limits::min()), most = field.most.value_or(Limits::max());
   if (field.type == FieldType::integer) {
@@ -53,7 +89,8 @@ std::optional<FieldValue> read_number(Reading& reading, const Spot& spot, const 
   const Unit unit = unit_of(field.type);
   std::optional<std::int64_t> value;
   if (unit == Unit::duration) {
-    const auto time = reading.read_time(spot, TimeRules{least < 0, true});
+    auto time = configured_time(spot, field);
+    if (!time) time = reading.read_time(spot, TimeRules{least < 0, true});
     if (time) value = time->count();
   } else if (exceeds_whole(field) && spot->is_number() && spot->number() > 1) {
     value = read_exponent(reading, spot, field);
@@ -102,7 +139,13 @@ std::optional<FieldValue> read_choice(Reading& reading, const Spot& spot, const 
     return static_cast<std::size_t>(std::find(known.begin(), known.end(), name) - known.begin());
   };
   ChosenValue chosen;
-  if (spot->is_string()) {
+  if (!field.timed_alternative.empty() && spot->is_string() &&
+      spot->text().find_first_of("0123456789") == 0) {
+    chosen.alternative = position(field.timed_alternative);
+    auto time = reading.read_field(spot, field.choices.at(chosen.alternative).fields.at(0));
+    if (!time) return {};
+    chosen.fields.emplace_back(0, std::move(*time));
+  } else if (spot->is_string()) {
     chosen.alternative = position(spot->text());
     if (chosen.alternative == known.size()) {
       return reading.unknown(spot, sentence::read_unknown_word, spot->text(), known), std::nullopt;
@@ -168,6 +211,7 @@ std::optional<FieldValue> read_list(Reading& reading, const Spot& spot, const Fi
 std::optional<FieldValue> Reading::read_field(const Spot& spot, const FieldInfo& field) {
   switch (field.type) {
     case FieldType::flag: {
+      if (is_word(spot, "on") || is_word(spot, "off")) return FieldValue{is_word(spot, "on")};
       const auto value = read_flag(spot);
       if (!value) return {};
       return FieldValue{*value};

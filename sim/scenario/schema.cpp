@@ -153,7 +153,7 @@ Json of_fields(const std::vector<FieldInfo>& fields);
 
 Json of_field(const FieldInfo& field) {
   switch (field.type) {
-    case FieldType::flag: return or_param({{"type", "boolean"}});
+    case FieldType::flag: return or_param({{"enum", Json::array({true, false, "on", "off"})}});
     case FieldType::integer: {
       Json schema = {{"type", "integer"}};
       if (field.least) schema["minimum"] = *field.least;
@@ -180,6 +180,7 @@ Json of_field(const FieldInfo& field) {
                   {"required", Json::array({choice.name})},
                   {"additionalProperties", false}});
       }
+      if (!field.timed_alternative.empty()) any.push({{"type", "string"}, {"pattern", "^[0-9]"}});
       any.push(ref("param"));
       return {{"anyOf", any}};
     }

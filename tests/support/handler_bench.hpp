@@ -17,7 +17,7 @@ namespace netsplit::tests {
 /// or for a bare choice.
 struct Parameter {
   Parameter(std::string_view n, Duration v) : name(n), value(v.count()) {}
-  Parameter(std::string_view n, int v) : name(n), value(std::int64_t{v}) {}
+  Parameter(std::string_view n, int v) : name(n), value(std::int64_t{v}), is_whole(true) {}
   Parameter(std::string_view n, bool v) : name(n), value(v) {}
   Parameter(std::string_view n, Rate v) : name(n), value(v.mean_interval.count()) {}
   Parameter(std::string_view n, Money v) : name(n), value(v.micro_usd) {}
@@ -31,6 +31,7 @@ struct Parameter {
   FieldValue value;
   std::string_view word;
   std::vector<Parameter> fields;
+  bool is_whole = false;
 };
 
 /// The parameters by position, as a reader of scenarios hands them over.
@@ -42,6 +43,7 @@ inline FieldValues values_of(const std::vector<Parameter>& parameters, const std
     INVARIANT(field < fields.size(), p.name);
     const FieldInfo& info = fields[field];
     FieldValue value = p.value;
+    if (info.is_decimal && p.is_whole) std::get<std::int64_t>(value) *= 1'000'000'000'000;
     for (std::size_t w = 0; w < info.words.size(); ++w)
       if (info.words[w] == p.word) value = w;
     for (std::size_t c = 0; c < info.choices.size(); ++c)

@@ -37,7 +37,9 @@ void ClusterMembership::Config::fields(Fields<Config>& f) {
       .at_least(milliseconds{1});
   f("allow-weakly-up-members", &Config::allow_weakly_up_members,
     {"time without convergence after which the leader marks joining nodes as WeaklyUp; 0: never",
-     "tiempo sin convergencia tras el que el líder da un alta provisional a los nodos que entran; 0: nunca"});
+     "tiempo sin convergencia tras el que el líder da un alta provisional a los nodos que entran; 0: nunca"})
+      .on_means(std::chrono::seconds{7})
+      .off_means(Duration{0});
   f("min-nr-of-members", &Config::min_nr_of_members,
     {"minimum cluster size before any member is marked as Up",
      "tamaño mínimo del clúster para dar de alta a algún miembro"})

@@ -21,7 +21,7 @@ std::int64_t milliseconds(Duration d) { return d / std::chrono::milliseconds{1};
 std::int64_t milliseconds(LocalTime t) { return milliseconds(t.time_since_epoch()); }
 
 PhiSettings settings_of(const PhiAccrual::Config& config) {
-  return {.threshold = static_cast<double>(config.threshold),
+  return {.threshold = config.threshold,
           .max_sample_size = config.max_sample_size,
           .min_std_deviation_ms = static_cast<double>(milliseconds(config.min_std_deviation)),
           .acceptable_heartbeat_pause_ms = milliseconds(config.acceptable_heartbeat_pause),
@@ -40,8 +40,7 @@ void PhiAccrual::Config::fields(Fields<Config>& f) {
   f("threshold", &Config::threshold,
     {"value of phi at or above which a node counts as unreachable",
      "valor de phi a partir del cual un nodo se considera inalcanzable"})
-      .at_least(1)
-      .at_most(300);
+      .between(1, 300);
   f("max-sample-size", &Config::max_sample_size,
     {"number of stored intervals between replies", "número de intervalos entre respuestas que se guardan"})
       .at_least(2)

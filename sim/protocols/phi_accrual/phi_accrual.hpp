@@ -93,7 +93,7 @@ struct PhiAccrual : FailureDetector, LifeWatch {
   /// Named as under pekko.cluster.failure-detector; reference.conf has the same defaults.
   struct Config {
     Duration heartbeat_interval = std::chrono::seconds{1};
-    std::uint32_t threshold = 8;
+    double threshold = 8;
     std::uint32_t max_sample_size = 1000;
     Duration min_std_deviation = std::chrono::milliseconds{100};
     Duration acceptable_heartbeat_pause = std::chrono::seconds{3};

@@ -142,11 +142,13 @@ void SplitBrain::Config::fields(Fields<Config>& f) {
      "tiempo sin cambios necesario antes de decidir"});
   f("down-all-when-unstable", &Config::down_all_when_unstable,
     {"downs all nodes if reachability keeps changing",
-     "da de baja a todos los nodos si la alcanzabilidad no se estabiliza"});
+     "da de baja a todos los nodos si la alcanzabilidad no se estabiliza"})
+      .time_means(UnstableAfter::name);
   f("down-removal-margin", &Config::down_removal_margin,
     {"time from a removal until other nodes take over; 0: same as stable-after, or no wait with auto-down",
      "tiempo desde una eliminación hasta que otros nodos toman el relevo; 0: igual que stable-after, "
-     "o sin espera con auto-down"});
+     "o sin espera con auto-down"})
+      .off_means(Duration{0});
   f("lease-operation-timeout", &Config::lease_operation_timeout,
     {"time without an answer from the lease service that counts as a refusal",
      "tiempo sin respuesta del servicio de concesiones que cuenta como rechazo"})
