@@ -105,6 +105,14 @@ constexpr ChangedResult kChangedResults[] = {
      restarted_timers,
      {"A set step restarts only the timers that its parameter affects, and heartbeat keeps counting a silence.",
       "Un paso set solo reinicia los temporizadores a los que afecta su parámetro, y heartbeat sigue contando el silencio."}},
+    {Release::of_c2ec83e1,
+     [](const Scenario& s) { return has_layer(s, "membership"); },
+     {"A member that removes a downed node tells it of its quarantine, as in Pekko.",
+      "Un miembro que elimina a un nodo dado de baja le comunica su cuarentena, como en Pekko."}},
+    {Release::of_c2ec83e1,
+     [](const Scenario& s) { return has_layer(s, "register") && has_layer(s, "split-brain"); },
+     {"A new primary of register waits for down-removal-margin.",
+      "El nuevo primario de register espera a que pase down-removal-margin."}},
 };
 
 }  // namespace

@@ -23,6 +23,15 @@ void Register::Config::fields(Fields<Config>& f) {
 
 // Who leads.
 
+namespace {
+
+Duration removal_margin_of(Context<Register>& ctx) {
+  const auto downing = ctx.use<Downing>();
+  return downing ? downing->removal_margin() : Duration{0};
+}
+
+}  // namespace
+
 void Register::on_start(Ctx& ctx) {
   ctx.arm_every(Timer::announce, ctx.config().announce_every);
   settle(ctx);
@@ -33,7 +42,11 @@ void Register::on_configured(Ctx& ctx) {
   if (leading_) advance(ctx);
 }
 
-void Register::on_timer(Ctx& ctx, Timer) {
+void Register::on_timer(Ctx& ctx, Timer timer) {
+  if (timer == Timer::margin) {
+    up_numbers_.erase(static_cast<std::int64_t>(ctx.about().value));
+    return settle(ctx);
+  }
   settle(ctx);
   if (leading_) announce(ctx);
   if (!asking_) return;
@@ -43,7 +56,29 @@ void Register::on_timer(Ctx& ctx, Timer) {
 void Register::on_indication(Ctx& ctx, const MemberEvent& event) {
   const bool is_out = event.change == MemberChange::downed || event.change == MemberChange::removed;
   if (event.member == ctx.self() && is_out) return go_down(ctx);
+  note_age(ctx, event);
   settle(ctx);
+}
+
+void Register::note_age(Ctx& ctx, const MemberEvent& event) {
+  if (event.change == MemberChange::up && event.uid == ctx.uid()) {
+    own_up_number_ = event.up_number;
+  } else if (event.change == MemberChange::up || event.change == MemberChange::downed) {
+    up_numbers_[event.uid] = event.up_number;
+  } else if (event.change == MemberChange::left || event.change == MemberChange::exited) {
+    up_numbers_.erase(event.uid);
+  } else if (event.change == MemberChange::removed && up_numbers_.contains(event.uid)) {
+    if (removal_margin_of(ctx) == Duration{0}) up_numbers_.erase(event.uid);
+    else ctx.arm(Timer::margin, removal_margin_of(ctx), About{static_cast<std::uint64_t>(event.uid)});
+  }
+}
+
+bool Register::awaits_elder(Ctx& ctx) const {
+  // Until the event of its own coming up arrives, a node is younger than all others.
+  const auto is_older = [&](const auto& other) {
+    return own_up_number_ == 0 || other.second < own_up_number_;
+  };
+  return removal_margin_of(ctx) > Duration{0} && std::ranges::any_of(up_numbers_, is_older);
 }
 
 NodeSet Register::reached(Ctx& ctx) {
@@ -65,6 +100,7 @@ void Register::settle(Ctx& ctx) {
     return;
   }
   if (!leading_ && !asking_) {
+    if (awaits_elder(ctx)) return;
     former_ = epoch_.owner;
     epoch_ = {epoch_.number + 1, ctx.self()};
     joined_ = false;

@@ -12,6 +12,7 @@
 #include "sim/protocols/primary_backup/messages.hpp"
 #include "sim/protocols/primary_backup/register_logic.hpp"
 #include "sim/protocols/primary_backup/replicated_log.hpp"
+#include "sim/protocols/services/downing.hpp"
 #include "sim/protocols/services/membership.hpp"
 #include "sim/protocols/services/register.hpp"
 
@@ -143,9 +144,10 @@ struct Register {
   using Serves = List<Port, RegisterPort>;
   using Calls = List<RegisterReplies>;
   using Uses = List<Membership>;
+  using MayUse = List<Downing>;
   using Marks = List<Promote, Depose, Discard, Lose>;
-  enum class Timer : std::uint8_t { announce };
-  static constexpr std::string_view timer_names[] = {"announce"};
+  enum class Timer : std::uint8_t { announce, margin };
+  static constexpr std::string_view timer_names[] = {"announce", "removal-margin"};
   static constexpr const auto& operations = kRegisterOperations;
   static constexpr std::string_view history = kRegisterHistory;
   static constexpr std::string_view spanish_history = kSpanishRegisterHistory;
@@ -174,6 +176,9 @@ struct Register {
 
   /// Other members that can be reached, ascending.
   NodeSet reached(Ctx& ctx);
+  void note_age(Ctx& ctx, const MemberEvent& event);
+  /// Whether an older member may still be primary, although it has been downed.
+  bool awaits_elder(Ctx& ctx) const;
   /// Leads or stops leading, as the membership has it.
   void settle(Ctx& ctx);
   /// Leads once all that it reaches have said what they have.
@@ -192,6 +197,9 @@ struct Register {
   /// This node is out of the cluster: what nobody who stays has is lost.
   void go_down(Ctx& ctx);
 
+  /// The up numbers of the other members by their uids. A downed member stays until its margin has passed.
+  std::map<std::int64_t, std::int64_t> up_numbers_;
+  std::int64_t own_up_number_ = 0;
   Epoch epoch_;
   ReplicatedLog log_;
   bool leading_ = false;
