@@ -71,12 +71,11 @@ std::vector<UserText> advice_on(const Problems& problems) {
 
 bool has_layer_left_to_operator(const Blueprint& blueprint) {
   for (const Group& group : blueprint.scenario.groups)
-    for (const StackEntry& entry : group.stack) {
-      const ProtocolInfo& protocol = *entry.protocol;
-      if (!protocol.reaction) continue;
-      const auto one = protocol.make({blueprint.seed, entry.name, group.first, 1, entry.parameters});
-      if (protocol.reaction(one->config(0)).shown.empty()) return true;
-    }
+    for (const StackEntry& entry : group.stack)
+      if (const auto reaction = reaction_of(entry, group, blueprint.seed);
+          reaction && reaction->shown.empty() && reaction->within == Duration{0} &&
+          reaction->afterwards == Duration{0})
+        return true;
   return false;
 }
 

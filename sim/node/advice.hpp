@@ -91,6 +91,8 @@ struct Reaction {
   Duration within{0};
   /// Where the reaction can be seen.
   std::vector<Shown> shown;
+  /// The longest time from the reaction until the protocol's last timeout has acted.
+  Duration afterwards{0};
 };
 
 }  // namespace netsplit

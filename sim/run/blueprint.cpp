@@ -154,6 +154,20 @@ bool draws_links(const NetworkSpec& spec) {
                                   [](const LinkRule& rule) { return is_any_drawn(rule.pairs.sides); });
 }
 
+/// The time that the slowest stack needs to react twice, because a decision can cause a second one.
+Duration time_to_settle(const Scenario& scenario, std::uint64_t seed) {
+  const auto limited = [](Duration time) { return std::min(time, kLongestDraw / 4); };
+  Duration longest{0};
+  for (const Group& group : scenario.groups) {
+    Duration sum{0};
+    for (const StackEntry& entry : group.stack)
+      if (const auto reaction = reaction_of(entry, group, seed))
+        sum = limited(sum + 2 * limited(reaction->within) + limited(reaction->afterwards));
+    longest = std::max(longest, sum);
+  }
+  return std::chrono::ceil<std::chrono::seconds>(longest);
+}
+
 /// Zones, links and the ways over them.
 void lay_network(Blueprint& b, Problems& problems) {
   const NetworkSpec& spec = b.scenario.network;
@@ -192,6 +206,12 @@ ResolvedStep resolved_at(FaultId fault, std::uint32_t occurrence, const Blueprin
   return again;
 }
 
+std::optional<Reaction> reaction_of(const StackEntry& entry, const Group& group, std::uint64_t seed) {
+  const ProtocolInfo& protocol = *entry.protocol;
+  if (!protocol.reaction) return {};
+  return protocol.reaction(protocol.make({seed, entry.name, group.first, 1, entry.parameters})->config(0));
+}
+
 Network make_network(const Blueprint& b) { return Network(b.seed, b.links); }
 
 bool is_ruled_out(FaultId fault, const Blueprint& b) {
@@ -210,6 +230,7 @@ std::shared_ptr<const Blueprint> make_blueprint(Scenario scenario, std::uint64_t
   const std::size_t errors = problems.errors();
   if (before == nullptr) refuse_layers(scenario, problems);
   if (problems.errors() != errors) return nullptr;
+  if (std::exchange(scenario.settles, false)) scenario.length += time_to_settle(scenario, seed);
   auto b = std::make_shared<Blueprint>();
   b->scenario = std::move(scenario);
   b->seed = seed;

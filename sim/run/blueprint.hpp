@@ -100,6 +100,9 @@ bool is_ruled_out(FaultId fault, const Blueprint& blueprint);
 /// in the scenario looks at zones.
 std::shared_ptr<const Zones> make_zones(const Scenario& scenario);
 
+/// Returns how a layer reacts to faults with its parameters, or nothing if it declares no reaction.
+std::optional<Reaction> reaction_of(const StackEntry& entry, const Group& group, std::uint64_t seed);
+
 /// The network of a blueprint, before any fault. It shares the blueprint's links. O(1).
 Network make_network(const Blueprint& blueprint);
 

@@ -71,6 +71,7 @@ void read_head(Reading& reading, const ObjectReader& file, const std::string& pa
   if (const auto params = file.find("params"); params && !(*params)->is_object()) {
     reading.wrong_kind(*params, sentence::kind_of_object);
   }
+  if (const auto settle = file.find("settle")) scenario.settles = reading.read_flag(*settle).value_or(false);
   if (const auto from = file.find("measure-from")) {
     scenario.measure_from = reading.read_time(*from).value_or(Duration{0});
     if (scenario.length > Duration{0} && scenario.measure_from >= scenario.length) {

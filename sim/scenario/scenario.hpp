@@ -480,6 +480,8 @@ struct Scenario {
   /// The path of the GraphML or GML file that the topology was read from; empty if there is none.
   std::string topology_file;
   ComparisonSpec comparison;
+  /// `length` does not yet include the time that the timeouts need. A blueprint adds that time.
+  bool settles = false;
 
   std::uint32_t node_count() const { return static_cast<std::uint32_t>(node_names.size()); }
   /// Its title, and its name in a language that has none.

@@ -32,15 +32,8 @@ class Reactions {
  public:
   explicit Reactions(const Blueprint& blueprint) : blueprint_(blueprint) {
     for (const Group& group : blueprint.scenario.groups)
-      for (const StackEntry& entry : group.stack) {
-        const ProtocolInfo& protocol = *entry.protocol;
-        if (!protocol.reaction) {
-          of_layers_.emplace_back();
-          continue;
-        }
-        const auto one = protocol.make({blueprint.seed, entry.name, group.first, 1, entry.parameters});
-        of_layers_.push_back(protocol.reaction(one->config(0)));
-      }
+      for (const StackEntry& entry : group.stack)
+        of_layers_.push_back(reaction_of(entry, group, blueprint.seed).value_or(Reaction{}));
   }
 
   /// Where a field of a node shows a reaction: its own layer's, else the highest one that names it.

@@ -33,19 +33,19 @@ constexpr Text kTooShort{
     "stable-after {0} es poco para {1} miembros: la referencia recomienda al menos {2}, para que "
     "todos conozcan un cambio antes de que uno decida"};
 
-Duration least_stable(std::uint32_t members) {
+}  // namespace
+
+Duration least_stable_after(std::uint32_t members) {
   const auto row = std::find_if(std::begin(kLeastStable), std::end(kLeastStable),
                                 [&](const LeastStable& r) { return members <= r.members; });
   return row == std::end(kLeastStable) ? std::prev(row)->stable_after : row->stable_after;
 }
 
-}  // namespace
-
 std::vector<UserText> SplitBrain::advise(const Config& config, const Surroundings& around) {
   std::vector<UserText> advice = config.strategy.advise(around);
   if (!config.strategy.decide()) return advice;
   // Those who join later count as well: it has to be right for all of them.
-  const Duration least = least_stable(around.nodes);
+  const Duration least = least_stable_after(around.nodes);
   if (around.nodes > 1 && config.stable_after < least)
     advice.push_back(say(kTooShort, duration_text(config.stable_after), around.nodes, duration_text(least)));
   return advice;
@@ -62,6 +62,10 @@ Reaction SplitBrain::reaction(const Config& config) {
     if (const auto lease = config.strategy.lease_times()) reaction.within += lease->longest_wait;
   }
   reaction.within += kTickOfResolver;
+  const auto* unstable = std::get_if<UnstableAfter>(&config.down_all_when_unstable);
+  reaction.afterwards = (unstable != nullptr ? unstable->margin : unstable_margin(config.stable_after)) +
+                        config.lease_operation_timeout +
+                        std::max(config.down_removal_margin, config.stable_after);
   reaction.shown = {{"up", Reaction::Calm::yes, kUntilExit},
                     {"serves", Reaction::Calm::yes, kUntilHeard},
                     {"members", Reaction::Calm::everybody, kUntilRemoved},

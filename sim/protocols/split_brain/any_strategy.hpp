@@ -85,6 +85,9 @@ class AnyStrategy {
   std::shared_ptr<Held> held_;
 };
 
+/// The shortest stable-after that Pekko's manual recommends for a cluster of this size.
+Duration least_stable_after(std::uint32_t members);
+
 /// The rules of this program, in the order of their names. The build makes it from the headers in
 /// strategies/, and those of a program's own.
 std::vector<AnyStrategy> make_strategies();
