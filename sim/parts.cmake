@@ -65,7 +65,7 @@ list(TRANSFORM bounds PREPEND protocols/)
 add_unit(protocols protocols protocols/ SPLIT_AT ${bounds})
 
 # Code that runs for each recorded event, or once for each node.
-add_unit(recorders recorders trace/ "batch/measures\\."
+add_unit(recorders recorders trace/ "batch/(event_)?measures\\."
          "story/(absence|lane_log|message_log|reasons|silences|story|subjects)\\."
          "net/topology_(facts|make|random)\\."
          "run/(blueprint|field_text|trace_names|wiring)\\.")
@@ -83,6 +83,7 @@ add_unit(texts setup
 add_unit(tools batch batch/)
 add_unit(tools validate validate/)
 add_unit(tools layout "net/layout\\.")
+add_unit(commands advice advice/)
 add_unit(commands clusters clusters/)
 add_unit(commands course course/)
 add_unit(commands hunt hunt/)

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "sim/base/shown_name.hpp"
+#include "sim/batch/event_measures.hpp"
 #include "sim/check/vocabulary.hpp"
 
 namespace netsplit::batch {
@@ -114,6 +115,7 @@ Distribution counts_of(const MeasureSource& source, const Simulation& simulation
 }  // namespace
 
 UserText heading_of(const MeasureEntry& entry) {
+  if (entry.name == kFalseSuspicions) return {"false suspicions", entry.spanish};
   std::string name = entry.name == kLostWrites ? "confirmed writes lost" : entry.name;
   const auto open = name.find('(');
   if (open != std::string::npos && name.back() == ')')
@@ -208,7 +210,28 @@ std::vector<MeasureSource> measure_sources(const Blueprint& blueprint, std::span
                                    groups_with(role, scenario), kUpWithRole));
   for (std::size_t g = 0; g < scenario.groups.size(); ++g)
     sources.push_back(source_of_up(scenario.groups[g].name, scenario.groups[g].name, {g}, kUpInTheEnd));
+  for (const std::string& name : wanted) {
+    const auto is_it = [&](const MeasureSource& source) { return source.entry.name == name; };
+    if (auto source = event_source(name, blueprint); source && std::ranges::none_of(sources, is_it))
+      sources.push_back(std::move(*source));
+  }
   return sources;
+}
+
+MeasureSource false_suspicions_source() {
+  constexpr Text kHelp{
+      "how often a failure detector suspected a node that was up and not cut off from it",
+      "cuántas veces un detector de fallos sospechó de un nodo en marcha del que no lo separaba ningún corte"};
+  MeasureSource source;
+  source.kind = MeasureSource::Kind::false_suspicions;
+  source.entry = {std::string(kFalseSuspicions),
+                  ValueType::number,
+                  Unit::none,
+                  false,
+                  Better::less,
+                  owned(kHelp),
+                  "sospechas falsas"};
+  return source;
 }
 
 std::optional<std::int64_t> measure(const MeasureSource& source, const Simulation& simulation) {
@@ -227,6 +250,9 @@ std::optional<std::int64_t> measure(const MeasureSource& source, const Simulatio
       return std::llround(mean * static_cast<double>(parts));
     }
     case MeasureSource::Kind::up: break;
+    case MeasureSource::Kind::false_suspicions:
+      return static_cast<std::int64_t>(simulation.counters().false_suspicions);
+    default: return measure_event(source, simulation);
   }
   NodeRanges nodes;
   for (const std::size_t group : source.groups)

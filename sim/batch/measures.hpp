@@ -20,6 +20,8 @@ namespace netsplit::batch {
 /// The register's count of lost writes. Sentences have words of their own for it.
 inline constexpr std::string_view kLostWrites = "writes.acknowledged-lost";
 
+inline constexpr std::string_view kFalseSuspicions = "suspicions.false";
+
 struct MeasureEntry {
   /// As a claim names it: "writes.acknowledged-lost", "p99(register.latency)"; or "up(GROUP)",
   /// "up(role NAME)".
@@ -62,15 +64,29 @@ bool is_doubling(const MeasureEntry& entry);
 
 /// Where a measure comes from in one configuration.
 struct MeasureSource {
-  enum class Kind : std::uint8_t { metric, statistic, up };
+  enum class Kind : std::uint8_t {
+    metric,
+    statistic,
+    up,
+    false_suspicions,
+    marks,
+    first_mark,
+    last_mark,
+    began,
+    ended
+  };
   Kind kind = Kind::metric;
-  /// Position of the metric in the vocabulary.
+  /// Position of the metric in the vocabulary, or of the step in the timeline.
   std::size_t of = 0;
   /// With `up`: positions in the scenario.
   std::vector<std::size_t> groups;
   Statistic statistic = Statistic::mean;
   MeasureEntry entry;
+  std::vector<MarkRef> marks{};
 };
+
+/// Counts the suspicions of living nodes. A batch stores it if its failure detectors differ, or on request.
+MeasureSource false_suspicions_source();
 
 /// In the order of the vocabulary. What takes time to find out (linearizability, stale reads, percentiles of
 /// the network's own measures) is there if an expectation reads it, or `wanted` names it.

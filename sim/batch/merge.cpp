@@ -71,7 +71,9 @@ struct Survey {
 
 std::string measures_of(SQLite::Database& db) {
   std::string all;
-  SQLite::Statement rows(db, "SELECT id, name FROM measure ORDER BY id");
+  // Parts of 0.1.0 lack the last measure. Its value is unknown for their runs.
+  SQLite::Statement rows(db, "SELECT id, name FROM measure WHERE name <> ? ORDER BY id");
+  rows.bind(1, std::string(kFalseSuspicions));
   while (rows.executeStep())
     all += rows.getColumn(0).getString() + " " + rows.getColumn(1).getString() + "\n";
   return all;

@@ -65,11 +65,14 @@ void RowMaker::turn_to(std::uint64_t configuration) {
 }
 
 void RowMaker::measure_run(const Simulation& simulation, Row& row) {
-  if (sources_.empty())
-    for (MeasureSource& source : measure_sources(simulation.blueprint(), prepared_.plan.measures)) {
+  if (sources_.empty()) {
+    std::vector<MeasureSource> offered = measure_sources(simulation.blueprint(), prepared_.plan.measures);
+    offered.push_back(false_suspicions_source());
+    for (MeasureSource& source : offered) {
       const auto known = prepared_.measure_by_name.find(source.entry.name);
       if (known != prepared_.measure_by_name.end()) sources_.emplace_back(known->second, std::move(source));
     }
+  }
   for (const auto& [id, source] : sources_) {
     const auto value = measure(source, simulation);
     const bool is_usual = source.entry.is_zero_if_absent ? value == std::int64_t{0} : !value;

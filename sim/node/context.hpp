@@ -187,7 +187,9 @@ class Context {
   void indicate(const I& i) {
     static_assert(is_in<I, traits::Given<P>>,
                   "netsplit: an indication of a provided service, or of Indications");
-    add_body(Effect::Kind::indicate, index_in<I, traits::Given<P>>, 0, i);
+    NodeId accused = kNobody;
+    if constexpr (requires { accused = i.accused(); }) accused = i.accused();
+    add_body(Effect::Kind::indicate, index_in<I, traits::Given<P>>, 0, i, accused);
   }
   /// Asks the provider below, after this handler has returned.
   template <class R>
@@ -357,11 +359,13 @@ class Context {
                           .about = about});
   }
   template <class T>
-  void add_body(Effect::Kind kind, std::size_t index, std::uint16_t slot, const T& body) {
+  void add_body(Effect::Kind kind, std::size_t index, std::uint16_t slot, const T& body,
+                NodeId node = kNobody) {
     frame_->effects->add({.kind = kind,
                           .index = static_cast<std::uint8_t>(index),
                           .slot = slot,
-                          .body = frame_->effects->store(body)});
+                          .body = frame_->effects->store(body),
+                          .node = node});
   }
 
   PopulationOf<P>* population_;

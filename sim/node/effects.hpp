@@ -47,7 +47,7 @@ struct Effect {
     arm,       // index timer, a delay, b period or 0, about
     disarm,    // index timer, about
     mark,      // index mark, body, about its number; with a reason: slot 1, a its Because among the bodies
-    indicate,  // index indication, body
+    indicate,  // index indication, body, node that it declares dead
     request,   // slot used service, index request, body
     measure,   // index measure, a value in the base unit of its unit
     total,     // index total, what is added in the base unit of its unit

@@ -78,6 +78,8 @@ struct ChoiceInfo {
   std::string name;
   Text help;
   std::vector<FieldInfo> fields;
+  /// The modelled system no longer has it, so no comparison recommends it.
+  bool is_historical = false;
 };
 
 struct FieldInfo {

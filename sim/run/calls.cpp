@@ -19,6 +19,13 @@ BodyId reason_of(const Effect& e) {
   return e.kind == Effect::Kind::mark && e.slot != 0 ? BodyId{static_cast<std::uint32_t>(e.a)} : kNoBody;
 }
 
+[[gnu::noinline]] void count_if_false(RunState& run, const Network& network, NodeId watcher, NodeId suspect) {
+  const Scenario& scenario = run.blueprint->scenario;
+  if (suspect.value >= scenario.node_count() || run.scheduler.now() < SimTime{scenario.measure_from}) return;
+  if (run.nodes.is_up(suspect) && network.reaches(watcher, suspect) && network.reaches(suspect, watcher))
+    ++run.counters.false_suspicions;
+}
+
 }  // namespace
 
 void Calls::make_calls(const Parts& parts, NodeId node, const PendingCall& first) {
@@ -125,7 +132,10 @@ void Calls::apply(const Parts& parts, const std::vector<Effect>& effects, NodeId
       case Effect::Kind::arm: apply_arm(run, e, node, layer); break;
       case Effect::Kind::disarm: apply_disarm(run, e, node, layer); break;
       case Effect::Kind::mark: apply_mark(parts, e, node, layer, slowed_by); break;
-      case Effect::Kind::indicate: queue_hearers(run, e, node, layer); break;
+      case Effect::Kind::indicate:
+        if (e.node != kNobody) count_if_false(run, parts.transport.network(), node, e.node);
+        queue_hearers(run, e, node, layer);
+        break;
       case Effect::Kind::request: queue_request(run, e, node, layer); break;
       case Effect::Kind::measure: run.judge.on_measure(layer, e.index, e.a); break;
       case Effect::Kind::total: run.judge.on_total(layer, e.index, e.a); break;
@@ -216,6 +226,9 @@ void Calls::apply_disarm(RunState& run, const Effect& e, NodeId node, LayerId la
 void Calls::apply_mark(const Parts& parts, const Effect& e, NodeId node, LayerId layer, FaultId slowed_by) {
   RunState& run = parts.run;
   ++run.counters.marks;
+  MarkTally& tally = run.tallies[{layer, e.index}];
+  tally.last = run.scheduler.now();
+  if (tally.count++ == 0) tally.first = tally.last;
   if (const std::uint64_t hash = run.layer(layer).mark_hashes[e.index]; hash != 0) run.hash(hash, node);
   const BodyId reason = reason_of(e);
   if (run.is_watched())

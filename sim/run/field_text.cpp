@@ -27,6 +27,12 @@ constexpr std::array<std::string_view, 7> kLawNames = {"constant",    "uniform",
 }  // namespace
 
 Value to_value(const FieldInfo& field, const FieldValue& value, const Blueprint& blueprint) {
+  if (field.is_decimal) {
+    constexpr std::int64_t kParts = 1'000'000'000'000;
+    const std::int64_t parts = std::get<std::int64_t>(value);
+    return parts % kParts == 0 ? Value::quantity(Unit::none, parts / kParts)
+                               : Value::text(fmt::to_string(static_cast<double>(parts) / kParts));
+  }
   switch (field.type) {
     case FieldType::flag: return Value::flag(std::get<bool>(value));
     case FieldType::word: {

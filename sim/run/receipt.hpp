@@ -73,6 +73,12 @@ struct Oddities {
   }
 };
 
+/// How often a layer has set a mark, and when.
+struct MarkTally {
+  std::int64_t count = 0;
+  SimTime first = kForever, last{};
+};
+
 /// Totals of a run. Every message sent or doubled is delivered, dropped for one cause, or in flight.
 struct Counters {
   std::uint64_t events = 0;
@@ -88,6 +94,8 @@ struct Counters {
   std::uint64_t timers = 0, marks = 0, operations = 0;
   /// How often links were cut or healed, and nodes went down or came up.
   std::uint64_t topology_changes = 0;
+  /// How often a failure detector suspected a node that was up, and that no cut separated from it.
+  std::uint64_t false_suspicions = 0;
 
   std::uint64_t dropped_total() const {
     std::uint64_t sum = 0;

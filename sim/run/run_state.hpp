@@ -65,6 +65,7 @@ struct RunState {
   /// By FaultId.
   std::vector<Receipt> receipts;
   Oddities oddities;
+  std::map<MarkRef, MarkTally> tallies;
   Transient<Observer*> observer;
 
   /// Steps that were added by hand, numbered after the blueprint's.

@@ -62,6 +62,8 @@ class Simulation final : public World {
   std::uint64_t fingerprint() const { return run_.fingerprint.value(); }
   const Counters& counters() const { return run_.counters; }
   const Oddities& oddities() const { return run_.oddities; }
+  /// Has only the marks that were set.
+  const std::map<MarkRef, MarkTally>& tallies() const { return run_.tallies; }
   const Busy& busy() const { return run_.busy; }
   /// By FaultId.
   const std::vector<Receipt>& receipts() const { return run_.receipts; }

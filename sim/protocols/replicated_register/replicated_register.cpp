@@ -42,9 +42,9 @@ void Register::on_configured(Ctx& ctx) {
   if (leading_) advance(ctx);
 }
 
-void Register::on_timer(Ctx& ctx, Timer timer) {
+void Register::on_timer(Ctx& ctx, Timer timer, About member) {
   if (timer == Timer::margin) {
-    up_numbers_.erase(static_cast<std::int64_t>(ctx.about().value));
+    up_numbers_.erase(static_cast<std::int64_t>(member.value));
     return settle(ctx);
   }
   settle(ctx);

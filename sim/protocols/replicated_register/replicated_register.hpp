@@ -155,7 +155,7 @@ struct Register {
 
   void on_start(Context<Register>& ctx);
   void on_configured(Context<Register>& ctx);
-  void on_timer(Context<Register>& ctx, Timer timer);
+  void on_timer(Context<Register>& ctx, Timer timer, About member);
   void on_indication(Context<Register>& ctx, const MemberEvent& event);
   void on_message(Context<Register>& ctx, NodeId client, const Put& put);
   void on_message(Context<Register>& ctx, NodeId client, const Get& get);

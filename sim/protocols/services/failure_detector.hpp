@@ -22,6 +22,8 @@ struct Suspect {
   NodeId peer;
   /// Signs of life that were due and did not come.
   std::uint32_t missed = 0;
+  /// The run counts the suspicions of living nodes.
+  NodeId accused() const { return peer; }
   static void fields(Fields<Suspect>& f) {
     f("peer", &Suspect::peer, {"the suspected node", "el nodo sospechoso"});
     f("missed", &Suspect::missed, {"heartbeats missed", "latidos que no llegaron"});

@@ -105,6 +105,10 @@ struct Singleton : Single {
   static constexpr std::string_view timer_names[] = {"retry", "margin", "stopped"};
   using Ctx = Context<Singleton>;
 
+  static Reaction reaction(const Config& config) {
+    return {.shown = {}, .afterwards = config.removal_margin + config.hand_over_retry_interval};
+  }
+
   void on_start(Ctx& ctx) { role_ = ctx.config().role; }
   void on_configured(Ctx& ctx) { role_ = ctx.config().role; }
   void on_timer(Ctx& ctx, Timer timer, About subject);

@@ -61,29 +61,35 @@ class AnyStrategy {
   struct HeldAs final : Held {
     explicit HeldAs(S value) : strategy(std::move(value)) {}
     std::shared_ptr<Held> copy() const override { return std::make_shared<HeldAs>(strategy); }
-    ChoiceInfo about() const override { return {std::string(S::name), S::help, fields_of<S>()}; }
-    std::string_view name() const override { return S::name; }
-    void* settings() override { return &strategy; }
-    const void* settings() const override { return &strategy; }
-    Decide decide() const override {
-      if constexpr (requires(const ResolverView& v) { strategy.decide(v); })
-        return [s = strategy](const ResolverView& v) { return s.decide(v); };
-      else return {};
+    ChoiceInfo about() const override {
+      return {std::string(S::name), S::help, fields_of<S>(), requires {requires S::historical;
     }
-    std::vector<UserText> advise([[maybe_unused]] const Surroundings& around) const override {
-      if constexpr (requires { strategy.advise(around); }) return strategy.advise(around);
-      else return {};
-    }
-    std::optional<LeaseTimes> lease_times() const override {
-      if constexpr (requires { strategy.lease_times(); }) return strategy.lease_times();
-      else return {};
-    }
-    S strategy;
   };
+} std::string_view name() const override {
+  return S::name;
+}
+void* settings() override { return &strategy; }
+const void* settings() const override { return &strategy; }
+Decide decide() const override {
+  if constexpr (requires(const ResolverView& v) { strategy.decide(v); })
+    return [s = strategy](const ResolverView& v) { return s.decide(v); };
+  else return {};
+}
+std::vector<UserText> advise([[maybe_unused]] const Surroundings& around) const override {
+  if constexpr (requires { strategy.advise(around); }) return strategy.advise(around);
+  else return {};
+}
+std::optional<LeaseTimes> lease_times() const override {
+  if constexpr (requires { strategy.lease_times(); }) return strategy.lease_times();
+  else return {};
+}
+S strategy;
+};  // namespace netsplit
 
-  /// Never written once it is shared: settings() copies first.
-  std::shared_ptr<Held> held_;
-};
+/// Never written once it is shared: settings() copies first.
+std::shared_ptr<Held> held_;
+}
+;
 
 /// The shortest stable-after that Pekko's manual recommends for a cluster of this size.
 Duration least_stable_after(std::uint32_t members);

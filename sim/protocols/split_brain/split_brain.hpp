@@ -24,6 +24,7 @@ struct AutoDown {
   static constexpr std::string_view name = "auto-down";
   static constexpr Text help{"each side downs the other after a while: two clusters",
                              "cada lado da de baja al otro al cabo de un rato: dos clústeres"};
+  static constexpr bool historical = true;
   Duration auto_down_unreachable_after = std::chrono::seconds{10};
   static void fields(Fields<AutoDown>& f) {
     f("auto-down-unreachable-after", &AutoDown::auto_down_unreachable_after,

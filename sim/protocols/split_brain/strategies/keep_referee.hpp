@@ -13,6 +13,7 @@ namespace netsplit {
 struct KeepReferee {
   static constexpr std::string_view name = "keep-referee";
   static constexpr Text help{"the side of one chosen node survives", "sobrevive el lado de un nodo elegido"};
+  static constexpr bool historical = true;
   NodeId address = kNobody;
   std::uint32_t down_all_if_less_than_nodes = 1;
   static void fields(Fields<KeepReferee>& f) {
