@@ -23,6 +23,19 @@ void count(const std::vector<Row>& rows, std::size_t from, Progress& progress) {
   }
 }
 
+/// Returns the first seed of all configurations, then the second one, then the next two, and so on. An
+/// interrupted batch thus has runs of every row, and a configuration is still read only a few times.
+std::vector<std::uint64_t> missing_rows(const Prepared& prepared, const Part& part,
+                                        const std::vector<bool>& done) {
+  std::vector<std::uint64_t> missing;
+  const std::uint64_t seeds = prepared.plan.seeds.count();
+  for (std::uint64_t from = 0, to = 1; from < seeds; from = to, to = std::min(2 * to, seeds))
+    for (std::uint64_t first = 0; first < prepared.rows(); first += seeds)
+      for (std::uint64_t id = first + from; id < first + to; ++id)
+        if (part.has(id) && !done[id]) missing.push_back(id);
+  return missing;
+}
+
 }  // namespace
 
 Progress run_batch(const Prepared& prepared, const Registry& registry, Store& store,
@@ -30,10 +43,7 @@ Progress run_batch(const Prepared& prepared, const Registry& registry, Store& st
   Progress progress;
   const Part part = store.part().value_or(Part{});
   progress.total = part.rows(prepared.rows());
-  std::vector<std::uint64_t> missing;
-  const std::vector<bool> done = store.done();
-  for (std::uint64_t id = part.number; id < prepared.rows(); id += part.of)
-    if (!done[id]) missing.push_back(id);
+  const std::vector<std::uint64_t> missing = missing_rows(prepared, part, store.done());
   progress.before = progress.total - missing.size();
   if (missing.empty()) return progress;
 
