@@ -31,6 +31,8 @@ struct NamedParameter {
   const FieldInfo* field = nullptr;
   /// Whose stack holds the layer, in the order of the file.
   std::vector<std::string> nodes;
+  /// The value that the scenario gives it, as --set takes it. May be empty.
+  std::string own{};
 };
 
 /// Nothing for a param, a pointer, and for names that are not there: those are reported where they are set.
@@ -39,7 +41,8 @@ std::optional<NamedParameter> find_parameter(const Scenario& scenario, std::stri
 /// The names of a parameter's alternatives: of a choice, of words, of a flag; empty for others.
 std::vector<std::string> alternatives_of(const FieldInfo& field);
 
-/// The value of an axis as it is set in that scenario: a bare alternative with what it needs filled in.
+/// The value of an axis as it is set in that scenario: a bare alternative gets the parameters that the
+/// scenario gives it, or else what it needs is filled in.
 std::string completed(const std::string& value, const NamedParameter& parameter, std::size_t scenario,
                       std::vector<Filled>& filled);
 
