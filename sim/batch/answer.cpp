@@ -14,7 +14,6 @@ constexpr Text kAStrategy{"strategy", "estrategia"};
 constexpr Text kASetting{"setting", "opción"};
 
 constexpr Text kUse{"Use {0} {1}.", "Use {0} {1}."};
-constexpr Text kForPartition{"for this partition", "para esta partición"};
 constexpr Text kForScenarios{"for {0:this scenario|these {0} scenarios}",
                              "para {0:este escenario|estos {0} escenarios}"};
 constexpr Text kForEach{"at every value of {} that was run", "con todos los valores de {} probados"};
@@ -30,11 +29,26 @@ constexpr Text kDidNoHarm{" It did no harm, and {0} of {1} runs ended well.",
 constexpr Text kDidLeastHarm{" It did the least harm: in {} of them.",
                              " Es la que menos daño causó: en {} de ellos."};
 constexpr Text kDidAsWell{" {} did equally well.", " Con {} el resultado es igual de bueno."};
-constexpr Text kNoPartition{
-    " But this scenario has no partition, so it cannot show whether {} causes a split brain.",
-    " Pero este escenario no tiene ninguna partición, así que no muestra si {} causa un cerebro dividido."};
-constexpr Text kAxisIsFree{" Changing {} made no clear difference.",
-                           " Cambiar {} no influyó de forma clara."};
+constexpr Text kDidBest{"{0} did best {1}.", "{0} dio el mejor resultado {1}."};
+constexpr Text kOfCurrent{"Without the historical strategies, {}",
+                          "Sin contar las estrategias históricas, {}"};
+constexpr Text kMetExpectations{"met more expectations", "se cumplieron más expectativas"};
+constexpr Text kSurvivedCrash{" Unlike {}, it survived the crash of a minority.",
+                              " A diferencia de {}, sobrevivió a la caída de una minoría."};
+constexpr Text kNoAdvice{" This is not a recommendation: {}.", " No es una recomendación: {}."};
+constexpr Text kNoPartition{"no partition of the members was run",
+                            "no se probó ninguna partición entre los miembros"};
+constexpr Text kNoCrash{"no crash was run", "no se probó ninguna caída"};
+constexpr Text kNeitherFault{"neither a crash nor a partition was run",
+                             "no se probó ninguna caída ni ninguna partición"};
+constexpr Text kOneFault{"another fault can have another winner",
+                         "con otro fallo puede ganar otra estrategia"};
+constexpr Text kIsHistorical{"Akka and Pekko no longer have that strategy",
+                             "Akka y Pekko ya no tienen esa estrategia"};
+constexpr Text kShortUntested{" The cost of a short {} in runs without these faults was not tested.",
+                              " No se ha probado qué coste tiene un {} corto cuando no hay estos fallos."};
+constexpr Text kAxisIsFree{" With {1}, changing {0} made no clear difference.",
+                           " Con {1}, cambiar {0} no influyó de forma clara."};
 
 constexpr Text kNone{"No recommendation. {}", "No hay recomendación. {}"};
 constexpr Text kNoRuns{"Some rows have no runs with a result.",
@@ -53,13 +67,19 @@ constexpr Text kTradeOff{"{0} is better in “{1}”, but {2} is better in “{3
 constexpr Text kOnlyChance{
     "Only rare failures separate the rows. Run more seeds to rule out chance.",
     "Las filas solo se distinguen por fallos poco frecuentes. Use más semillas para descartar el azar."};
-constexpr Text kFewSeeds{"These are too few runs to judge the failed expectations. Use more seeds.",
-                         "Son pocas ejecuciones para juzgar las expectativas incumplidas. Use más semillas."};
+constexpr Text kFewSeeds{
+    "A row with better values failed in some runs, which may be chance. Use more seeds.",
+    "Una fila con mejores valores falló en algunas ejecuciones, quizá por azar. Use más semillas."};
+constexpr Text kUnmet{"Even the best row fails “{0}” in {1} of {2} runs.",
+                      "Incluso la mejor fila incumple «{0}» en {1} de {2} ejecuciones."};
+constexpr Text kNoDirection{"The rows differ in “{}”, where neither more nor less counts as better.",
+                            "Las filas difieren en «{}», donde ni más ni menos cuenta como mejor."};
 constexpr Text kOnlyConditions{
     "The rows ran under different conditions ({}). The table shows the effect.",
     "Cada fila se ejecutó en condiciones distintas ({}). La tabla muestra el efecto."};
 constexpr Text kDepends{"The answer depends on {}.", "La respuesta depende de {}."};
 constexpr Text kUnderUse{" With {0}, use {1}.", " Con {0}, use {1}."};
+constexpr Text kUnderBest{" With {0}, {1} did best.", " Con {0}, {1} dio el mejor resultado."};
 constexpr Text kUnderNone{" With {0}, there is no recommendation. {1}", " Con {0} no hay recomendación. {1}"};
 
 class Recommending : AnswerParts {
@@ -74,7 +94,27 @@ class Recommending : AnswerParts {
     return s.result == Result::recommended ? recommendation(s) : words(kNone, why_none(s));
   }
 
+  std::optional<Winner> winner() const {
+    const auto row = choices_.empty() ? std::nullopt : common_leader();
+    if (!row) return {};
+    std::string label;
+    for (const std::size_t l : choices_) label += (label.empty() ? "" : " ") + first_.rows[*row].labels[l];
+    return Winner{*row, label, may_recommend(*row)};
+  }
+
  private:
+  /// Returns a row whose choices lead under all conditions.
+  std::optional<std::size_t> common_leader() const {
+    for (const std::size_t row : standings_.front().leaders) {
+      const auto leads = [&](const Standings& s) {
+        return s.result == Result::recommended &&
+               std::ranges::any_of(s.leaders, [&](std::size_t r) { return name(r) == name(row); });
+      };
+      if (std::ranges::all_of(standings_, leads)) return row;
+    }
+    return {};
+  }
+
   const Text& noun() const { return choices_.size() == 1 && varies("strategy") ? kAStrategy : kASetting; }
 
   std::string condition_names() const {
@@ -100,19 +140,42 @@ class Recommending : AnswerParts {
       unimportant.clear();
     }
     const std::string chosen = name(s.order.front(), named);
-    const bool is_partition =
-        tables_.size() == 1 && prepared_.measure_by_name.contains(kDecides) && has_split();
-    std::string text =
-        words(kUse, chosen, is_partition ? words(kForPartition) : words(kForScenarios, tables_.size()));
+    std::string text = headline(s.order.front(), chosen, words(kForScenarios, tables_.size()));
     text += reasons(s);
     std::vector<std::string> others = distinct_names(s.leaders, named);
     std::erase(others, chosen);
     if (!others.empty()) text += words(kDidAsWell, listed(others));
-    for (const std::size_t l : unimportant) text += words(kAxisIsFree, label_name(l));
-    if (tables_.size() == 1 && !is_partition && varies("strategy") &&
-        prepared_.measure_by_name.contains(kDecides))
-      text += words(kNoPartition, chosen);
-    return text;
+    for (const std::size_t l : unimportant) text += words(kAxisIsFree, label_name(l), chosen);
+    return text + limits(s.order.front(), named);
+  }
+
+  std::string headline(std::size_t row, const std::string& chosen, const std::string& scope) const {
+    if (may_recommend(row)) return words(kUse, chosen, scope);
+    const bool leaves_out =
+        !failures_of(tables_, row).is_historical && !rows_with(&Failures::is_historical).empty();
+    return leaves_out ? words(kOfCurrent, words(kDidBest, chosen, scope)) : words(kDidBest, chosen, scope);
+  }
+
+  /// Says what the runs cannot show about these labels of the winner.
+  std::string limits(std::size_t row, const Rows& labels) const {
+    if (!may_recommend(row)) {
+      const bool crash = has_run(&Contestant::has_crash), partition = has_run(&Contestant::has_partition);
+      if (failures_of(tables_, row).is_historical) return words(kNoAdvice, kIsHistorical);
+      return words(kNoAdvice,
+                   crash ? (partition ? kOneFault : kNoPartition) : (partition ? kNoCrash : kNeitherFault));
+    }
+    const auto is_calm = [](const ScenarioEntry& scenario) {
+      return scenario.tree.at("/timeline/0") == nullptr;
+    };
+    if (std::ranges::any_of(prepared_.scenarios, is_calm)) return "";
+    for (const std::size_t l : labels)
+      for (const TableRow& other : first_.rows) {
+        const auto own = time_of_label(first_.rows[row].labels[l]), rival = time_of_label(other.labels[l]);
+        // A timeout of 0 is usually switched off.
+        if (own > Duration{0} && rival && (rival > own || rival == Duration{0}))
+          return words(kShortUntested, label_name(l));
+      }
+    return "";
   }
 
   /// Says what the leader avoided that other rows did not, and the first column that decided.
@@ -121,20 +184,30 @@ class Recommending : AnswerParts {
     const Failures own = failures_of(tables_, leader);
     const std::vector<std::uint32_t> harms = main_harms(tables_, s.order, prepared_);
     if (tables_.size() > 1 && own.harms > 0) return words(kDidLeastHarm, own.harmed_scenarios);
-    if (tables_.size() > 1 && s.finalists.size() < s.candidates.size())
-      return words(kDidNoHarm, count_of(own.went_well), count_of(own.runs));
+    if (tables_.size() > 1 && s.finalists.size() < s.candidates.size()) {
+      const Rows stopped = own.stops_after_crash ? Rows{} : rows_with(&Failures::stops_after_crash);
+      Rows rivals = s.candidates;
+      std::erase_if(rivals, [&](std::size_t r) { return !contains_row(stopped, r); });
+      return words(kDidNoHarm, count_of(own.went_well), count_of(own.runs)) +
+             (rivals.empty() ? "" : words(kSurvivedCrash, listed(distinct_names(rivals, choices_))));
+    }
     std::vector<std::string> clauses;
     for (std::size_t h = 0; h < std::min<std::size_t>(harms.size(), 2); ++h)
       clauses.push_back(harm_clause(harms[h], false));
     const auto lost_by_bad_ends = [&](std::size_t r) {
-      return !contains_row(s.finalists, r) && failures_of(tables_, r).harms == 0;
+      const Failures other = failures_of(tables_, r);
+      return !contains_row(s.finalists, r) && other.harms == 0 && other.bad_ends > own.bad_ends;
     };
     if (std::any_of(s.candidates.begin(), s.candidates.end(), lost_by_bad_ends))
       clauses.push_back(words(own.bad_ends == 0 ? kNeverEndedBadly : kEndedBadlyLess));
     if (!own.is_left_to_operator && !rows_with(&Failures::is_left_to_operator).empty())
       clauses.push_back(words(kNeededNobody));
+    const auto breaks = [&](std::size_t r) { return failures_of(tables_, r).breaks_constraint; };
+    const bool won_by_constraint =
+        clauses.empty() && !breaks(leader) && std::ranges::any_of(s.candidates, breaks);
     const bool has_score = s.leaders.size() < s.finalists.size();
-    const bool is_only_warning = clauses.empty() && !has_score && !rows_with(&Failures::is_warned).empty();
+    const bool is_only_warning =
+        clauses.empty() && !has_score && !won_by_constraint && !rows_with(&Failures::is_warned).empty();
     if (is_only_warning) clauses.push_back(words(kHasNoWarning));
     std::string text = clauses.empty() ? "" : words(kReasons, listed(clauses));
     Rows rivals{leader};
@@ -142,9 +215,11 @@ class Recommending : AnswerParts {
       if (!contains_row(s.leaders, r)) rivals.push_back(r);
     // Without other rivals, a column may show why the warnings matter.
     if (is_only_warning) rivals = s.order;
+    if (won_by_constraint) rivals = s.candidates;
     if (const auto lead = first_lead(leader, rivals, true))
       text += words(kIsBetter, heading(*lead), value(*lead, leader), value(*lead, lead->worse),
                     rival_name(lead->worse, leader));
+    else if (won_by_constraint) text += words(kReasons, kMetExpectations);
     return text;
   }
 
@@ -169,15 +244,24 @@ class Recommending : AnswerParts {
                                : kHarmOrBadEnd));
       case Result::chance: return words(kOnlyChance);
       case Result::few_seeds: return words(kFewSeeds);
+      case Result::unmet: {
+        const TableRow& row = first_.rows[s.leaders.front()];
+        const BadEnd worst = std::ranges::max(row.caution.unmet, {}, &BadEnd::runs);
+        return words(kUnmet, expectation_name(row, worst), count_of(worst.runs), count_of(row.caution.runs));
+      }
       case Result::equal:
+      case Result::trade_off:
       case Result::recommended: break;
     }
     for (const std::size_t r : s.leaders) {
-      const auto ahead = first_lead(r, s.leaders, true), behind = first_lead(r, s.leaders, false);
-      if (ahead && behind)
+      const auto behind = first_lead(r, s.leaders, false);
+      if (!behind) break;
+      if (const auto ahead = first_lead(r, {r, behind->better}, true))
         return words(kTradeOff, name(r), heading(*ahead), name(behind->better), heading(*behind));
-      if (!ahead && !behind) break;
     }
+    for (const RankedColumn& in : first_.ranked)
+      if (in.column.better == Better::neutral && standings_.size() == 1 && rows_differ(in))
+        return words(kNoDirection, short_heading(in.column, first_, prepared_));
     return words(kAllEqual);
   }
 
@@ -194,15 +278,10 @@ class Recommending : AnswerParts {
   }
 
   std::string by_conditions() const {
-    const auto recommends = [&](const Standings& s, const std::string& choice) {
-      return s.result == Result::recommended && std::any_of(s.leaders.begin(), s.leaders.end(),
-                                                            [&](std::size_t r) { return name(r) == choice; });
-    };
     const auto all = [&](auto is) { return std::all_of(standings_.begin(), standings_.end(), is); };
     const Standings& front = standings_.front();
-    for (const std::size_t r : front.leaders)
-      if (all([&](const Standings& s) { return recommends(s, name(r)); }))
-        return words(kUse, name(r), words(kForEach, condition_names()));
+    if (const auto row = common_leader())
+      return headline(*row, name(*row), words(kForEach, condition_names())) + limits(*row, choices_);
     const std::string why = why_none(front);
     if (all([&](const Standings& s) { return s.result != Result::recommended && why_none(s) == why; }))
       return words(kNone, why);
@@ -211,9 +290,14 @@ class Recommending : AnswerParts {
          g < standings_.size() && (standings_.size() <= kMostNamed + 1 || tables_.size() > 1); ++g) {
       const Standings& s = standings_[g];
       const std::string under = name(s.order.front(), conditions_);
-      text += s.result == Result::recommended ? words(kUnderUse, under, name(s.order.front()))
+      text += s.result == Result::recommended ? words(may_recommend(s.order.front()) ? kUnderUse : kUnderBest,
+                                                      under, name(s.order.front()))
                                               : words(kUnderNone, under, why_none(s));
     }
+    for (const Standings& s : standings_)
+      if (const std::string limit = limits(s.order.front(), choices_);
+          s.result == Result::recommended && !limit.empty())
+        return text + limit;
     return text;
   }
 };
@@ -223,6 +307,11 @@ class Recommending : AnswerParts {
 std::string answer_of(const std::vector<Table>& tables, const Prepared& prepared, Language language) {
   if (tables.empty() || tables.front().rows.size() < 2) return "";
   return Recommending(tables, prepared, language).answer();
+}
+
+std::optional<Winner> winner_of(const std::vector<Table>& tables, const Prepared& prepared) {
+  if (tables.empty() || tables.front().rows.size() < 2) return {};
+  return Recommending(tables, prepared, Language::english).winner();
 }
 
 }  // namespace netsplit::batch

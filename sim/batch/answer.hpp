@@ -14,6 +14,17 @@ namespace netsplit::batch {
 /// the plan has only one configuration.
 std::string answer_of(const std::vector<Table>& tables, const Prepared& prepared, Language language);
 
+struct Winner {
+  /// Position in Table::rows.
+  std::size_t row = 0;
+  /// The choices that tell it from the other rows: "30s", "7s keep-majority".
+  std::string label;
+  /// False for a strategy that has won without a fair test.
+  bool is_recommended = false;
+};
+/// Returns the row that the answer names, if it names exactly one for all conditions.
+std::optional<Winner> winner_of(const std::vector<Table>& tables, const Prepared& prepared);
+
 struct AnswerNote {
   std::string text;
   /// A command that follows the text. May be empty.

@@ -45,13 +45,17 @@ constexpr Text kNoteOneSeed{"One seed is only an example. Add more: --seeds 1..2
                             "Una semilla es solo un ejemplo. Añada más: --seeds 1..20"};
 constexpr Text kNoteStrategies{"Another strategy may do better: --strategies all",
                                "Otra estrategia podría ser mejor: --strategies all"};
-constexpr Text kNoteNoPartition{"To compare the strategies in partitions:",
-                                "Para comparar las estrategias en particiones:"};
 constexpr Text kNoteWorstIn{"{0} is the worst in: {1}.", "{0} es la peor opción en: {1}."};
-constexpr Text kNotePartitions{"Another partition can have another winner. To compare many:",
-                               "Con otra partición puede ganar otra estrategia. Para comparar muchas:"};
-constexpr Text kNoteWait{"To decide earlier or later: --over split-brain.stable-after=10s,20s,40s",
-                         "Para decidir antes o después: --over split-brain.stable-after=10s,20s,40s"};
+constexpr Text kNoteCluster{
+    "For advice that weighs all faults by their rates, describe your cluster:",
+    "Para un consejo que pondere todos los fallos por su frecuencia, describa su clúster:"};
+constexpr Text kNoteHistorical{"Historical, and no longer in Akka or Pekko: {}.",
+                               "Estrategias históricas, que Akka y Pekko ya no tienen: {}."};
+constexpr Text kNoteUnmet{"With {0}, “{1}” failed in {2} of {3} runs.",
+                          "Con {0}, «{1}» se incumplió en {2} de {3} ejecuciones."};
+constexpr Text kNoteWrites{
+    "Lost writes do not count as harm here, because no expectation reads them.",
+    "Aquí las escrituras perdidas no cuentan como daño, porque ninguna expectativa las lee."};
 
 class Noting : AnswerParts {
  public:
@@ -75,6 +79,10 @@ class Noting : AnswerParts {
               ? words(kNoteAllWarned)
               : words(kNoteWarned, rows_text(warned, labels_of(first_), language_)));
     if (choices_.empty()) return notes;
+    if (const Rows old = rows_with(&Failures::is_historical); !old.empty() && compares_strategies(prepared_))
+      add(words(kNoteHistorical, strategies(old)));
+    if (prepared_.measure_by_name.contains(kLostWrites) && !counts_lost_writes(prepared_))
+      add(words(kNoteWrites));
     if (standings_.size() == 1)
       for (std::string& text : about_leader(standings_.front())) add(std::move(text));
     if (!left_out_.empty()) add(words(kNoteLeftOut, listed(distinct_names(left_out_, {0}))));
@@ -83,14 +91,11 @@ class Noting : AnswerParts {
         !waiting.empty() && waiting.size() < first_.rows.size())
       add(words(kNoteOperator, strategies(waiting)));
     if (prepared_.plan.seeds.count() == 1) add(words(kNoteOneSeed));
-    if (prepared_.measure_by_name.contains(kDecides)) {
-      if (!varies("strategy")) add(words(kNoteStrategies));
-      else if (tables_.size() == 1 && standings_.front().result == Result::recommended)
-        notes.push_back({words(has_split() ? kNotePartitions : kNoteNoPartition),
-                         fmt::format("{} compare scenarios/arena --strategies all --seeds 1..3", program)});
-      else if (!varies("stable-after")) add(words(kNoteWait));
-    }
-    if (notes.size() > kMostAnswerNotes) notes.resize(kMostAnswerNotes);
+    const bool has_strategies = compares_strategies(prepared_);
+    if (prepared_.measure_by_name.contains(kDecides) && !has_strategies) add(words(kNoteStrategies));
+    notes.resize(std::min(notes.size(), kMostAnswerNotes - (has_strategies ? 1 : 0)));
+    if (has_strategies)
+      notes.push_back({words(kNoteCluster), fmt::format("{} compare --nodes 5 --zones 3", program)});
     return notes;
   }
 
@@ -108,14 +113,16 @@ class Noting : AnswerParts {
     std::vector<std::string> notes;
     if (s.leaders.empty()) return notes;
     const std::size_t leader = s.result == Result::recommended ? s.order.front() : s.leaders.front();
-    if (s.result == Result::harm && s.leaders.size() < s.candidates.size() &&
-        failures_of(tables_, leader).bad_ends == 0)
+    if (s.result != Result::unmet) notes.push_back(unmet_note(leader));
+    if ((s.result == Result::harm || s.result == Result::unmet) && may_recommend(leader) &&
+        s.leaders.size() < s.candidates.size() && failures_of(tables_, leader).bad_ends == 0)
       notes.push_back(words(kNoteLeastBad, name(leader)));
     if (s.result == Result::recommended || s.result == Result::bad_end) add_failures(leader, notes);
     if (!s.unlucky.empty() && s.result != Result::harm) {
       const Failures of = failures_of(tables_, s.unlucky.front());
       // With two seeds, a row can be unlucky in all its runs.
-      if (of.went_well > 0)
+      if (of.went_well == of.runs) notes.push_back(unmet_note(s.unlucky.front()));
+      else if (of.went_well > 0)
         notes.push_back(words(kNoteUnlucky, name(s.unlucky.front()), count_of(of.runs - of.went_well),
                               count_of(of.runs)));
     }
@@ -126,6 +133,15 @@ class Noting : AnswerParts {
       notes.push_back(words(kNotePrice, heading(price), value(price, leader), value(price, price.better),
                             rival_name(price.better, leader)));
     return notes;
+  }
+
+  /// Names the first constraint that the row failed. Empty if there is none.
+  std::string unmet_note(std::size_t r) const {
+    for (const Table& table : tables_)
+      if (const TableRow& row = table.rows[r]; !row.caution.unmet.empty())
+        return words(kNoteUnmet, name(r), expectation_name(row, row.caution.unmet.front()),
+                     count_of(row.caution.unmet.front().runs), count_of(row.caution.runs));
+    return "";
   }
 
   /// Returns the columns for expectations and failed requests if the leader is the worst there. Otherwise

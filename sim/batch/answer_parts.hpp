@@ -113,12 +113,22 @@ class AnswerParts {
     return name(row, labels);
   }
 
-  bool has_split() const {
-    const Json* const timeline = prepared_.scenarios.front().tree.find("timeline");
-    return timeline != nullptr && timeline->is_array() &&
-           std::any_of(timeline->items().begin(), timeline->items().end(), [](const Json& step) {
-             return step.find("split") != nullptr || step.find("cut") != nullptr;
-           });
+  bool has_run(bool Contestant::* fault) const {
+    return std::ranges::any_of(prepared_.configurations,
+                               [&](const Configuration& c) { return c.contestant.*fault; });
+  }
+  /// A strategy needs several faults, with a crash and a partition among them, and must exist in the real
+  /// system.
+  bool may_recommend(std::size_t row) const {
+    if (!compares_strategies(prepared_) &&
+        !(varies("strategy") && prepared_.measure_by_name.contains(kDecides)))
+      return true;
+    return tables_.size() > 1 && has_run(&Contestant::has_crash) && has_run(&Contestant::has_partition) &&
+           !failures_of(tables_, row).is_historical;
+  }
+  std::string expectation_name(const TableRow& row, const BadEnd& unmet) const {
+    const ExpectationEntry& entry = prepared_.configurations[row.configuration].expectations[unmet.measure];
+    return entry.name.empty() ? entry.mode + " " + entry.claim : entry.name;
   }
 
   Rows rows_with(bool Failures::* flag) const {
@@ -138,24 +148,27 @@ class AnswerParts {
                  plain_name(entry));
   }
 
-  /// A column in which one row is among the best of some rows, and another row is not.
+  /// A column in which one row is better than another.
   struct Lead {
     const Table* table = nullptr;
     const RankedColumn* in = nullptr;
     std::size_t better = 0, worse = 0;
   };
-  /// Finds the first column in which `row` is ahead of another one of `rows`, or behind it.
+  /// Finds the first column in which `row` is ahead of another one of `rows`, or behind it. "As expected"
+  /// comes last, because a single expectation says more.
   std::optional<Lead> first_lead(std::size_t row, const Rows& rows, bool is_ahead) const {
-    const auto own = static_cast<std::size_t>(std::find(rows.begin(), rows.end(), row) - rows.begin());
-    for (const Table& table : tables_)
-      for (std::size_t c = 0; c < table.ranked.size(); ++c) {
-        const std::vector<int> places = places_in(table, c, rows);
-        if ((places[own] > 0) != is_ahead) continue;
-        for (std::size_t i = 0; i < rows.size(); ++i)
-          if (is_ahead ? places[i] < 0 : places[i] > 0)
-            return Lead{&table, &table.ranked[c], is_ahead ? row : rows[i], is_ahead ? rows[i] : row};
-      }
-    return {};
+    std::optional<Lead> lead;
+    for (const Table& table : tables_) {
+      const Differences differences(table, rows);
+      for (std::size_t c = 0; c < table.ranked.size(); ++c)
+        for (const std::size_t other : rows) {
+          const auto [better, worse] = is_ahead ? std::pair(row, other) : std::pair(other, row);
+          if (!differences.beats(better, worse, c)) continue;
+          lead = Lead{&table, &table.ranked[c], better, worse};
+          if (table.ranked[c].column.kind != Column::Kind::as_stated) return lead;
+        }
+    }
+    return lead;
   }
   /// Sentences put this in quotation marks, so an expectation has only its name.
   UserText heading(const Lead& lead) const {

@@ -29,7 +29,44 @@ void wherever(const Prepared& prepared, const Store& store, std::size_t scenario
   }
 }
 
+/// Requires cautions whose runs have been counted.
+void add_constraints(const Prepared& prepared, const Store& store, std::size_t scenario,
+                     std::vector<Caution>& cautions) {
+  const std::uint64_t seeds = prepared.plan.seeds.count();
+  const std::size_t each = cautions.size();
+  const std::span<const Configuration> rows(&prepared.configurations[scenario * each], each);
+  std::size_t most = 0;
+  for (const Configuration& c : rows) most = std::max(most, c.expectations.size());
+  for (std::uint32_t e = 0; e < most; ++e) {
+    std::vector<StoredVerdict> verdicts = store.verdicts(e + 1);
+    std::erase_if(verdicts, [&](const StoredVerdict& v) { return v.run / seeds / each != scenario; });
+    const bool can_hold =
+        std::ranges::any_of(verdicts, [](const auto& v) { return v.entry.verdict == Verdict::held; });
+    for (const StoredVerdict& verdict : verdicts) {
+      const std::size_t row = verdict.run / seeds % each, seed = verdict.run % seeds;
+      Caution& caution = cautions[row];
+      if (verdict.entry.verdict != Verdict::failed || seed >= caution.met_constraints.size() ||
+          e >= rows[row].expectations.size() ||
+          !is_constraint(rows[row].expectations[e], prepared.scenarios[scenario]))
+        continue;
+      if (can_hold) caution.met_constraints[seed] = 0;
+      if (rows[row].expectations[e].meant_to_fail) continue;
+      if (caution.unmet.empty() || caution.unmet.back().measure != e) caution.unmet.push_back({e, 0});
+      ++caution.unmet.back().runs;
+    }
+  }
+}
+
 }  // namespace
+
+bool counts_lost_writes(const Prepared& prepared) {
+  if (prepared.scenarios.size() < 2 || !compares_strategies(prepared)) return true;
+  for (const Configuration& c : prepared.configurations)
+    for (const ExpectationEntry& e : c.expectations)
+      if (e.claim.find(kLostWrites) != std::string::npos && is_constraint(e, prepared.scenarios[c.scenario]))
+        return true;
+  return false;
+}
 
 std::size_t Caution::bad_ends() const {
   return static_cast<std::size_t>(std::count(ended_well.begin(), ended_well.end(), std::optional<double>(0)));
@@ -51,6 +88,7 @@ std::vector<Caution> cautions_of(const Prepared& prepared, const Store& store, s
     const Configuration& c = prepared.configurations[scenario * each + i];
     cautions[i].is_warned = !c.advice.empty();
     cautions[i].is_left_to_operator = c.is_left_to_operator;
+    cautions[i].contestant = c.contestant;
     cautions[i].went_well.resize(static_cast<std::size_t>(seeds_so_far));
   }
   for (const RunFacts& run : runs) {
@@ -59,9 +97,11 @@ std::vector<Caution> cautions_of(const Prepared& prepared, const Store& store, s
     cautions[configuration % each].went_well[run.id % seeds] = 1;
     ++cautions[configuration % each].runs;
   }
-  for (Caution& caution : cautions) caution.ended_well = caution.went_well;
+  for (Caution& caution : cautions) caution.met_constraints = caution.ended_well = caution.went_well;
+  add_constraints(prepared, store, scenario, cautions);
   for (std::uint32_t m = 0; m < prepared.measures.size(); ++m) {
     const MeasureEntry& entry = prepared.measures[m];
+    if (entry.name == kLostWrites && !counts_lost_writes(prepared)) continue;
     const Failing failing = failing_of(entry, prepared.measure_by_name.contains(entry.name + ".seconds"));
     const bool harm = failing == Failing::harm || failing == Failing::lost_writes;
     const bool needless = entry.name == kKilled && says_nobody_goes(prepared.configurations[scenario * each]);

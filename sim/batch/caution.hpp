@@ -35,10 +35,19 @@ struct Caution {
   /// By seed, up to the last stored one: 1 or 0, or nothing for a run without a result. A run ended well if
   /// it had no bad end. It went well if it also did no harm.
   std::vector<std::optional<double>> ended_well, went_well;
+  /// By seed: 1 if the run met all constraints that some run of the scenario met, otherwise 0.
+  std::vector<std::optional<double>> met_constraints{};
+  /// The constraints that failed against the author's intention. `measure` is the expectation's position.
+  std::vector<BadEnd> unmet{};
+  Contestant contestant{};
 
   std::size_t bad_ends() const;
   bool has_harm(std::uint32_t measure) const;
 };
+
+/// Whether the lost writes of a register are harm. They are not if strategies compete over several faults and
+/// no expectation reads them, because every strategy that ever downs the primary would do harm.
+bool counts_lost_writes(const Prepared& prepared);
 
 /// Of the configurations of one scenario.
 std::vector<Caution> cautions_of(const Prepared& prepared, const Store& store, std::size_t scenario);

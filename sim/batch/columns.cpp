@@ -71,6 +71,14 @@ Column measure_column(const MeasureEntry& entry) {
   return column;
 }
 
+/// A resolver should keep as many members as it can. Other protocols may stop nodes to save money.
+Column directed_column(const MeasureEntry& entry, const Prepared& prepared) {
+  Column column = measure_column(entry);
+  if (entry.name.starts_with("up(") && prepared.measure_by_name.contains("members.killed"))
+    column.better = Better::more;
+  return column;
+}
+
 Column column_of_expectation(const ExpectationEntry& entry, Column::Kind kind, std::size_t number) {
   Column column;
   column.kind = kind;
@@ -122,7 +130,8 @@ std::optional<Column> column_of(const std::string& key, const Prepared& prepared
   if (key == "points") return simple_column(Column::Kind::points, key, kColumnPoints, Better::more, false);
   if (key == "events") return simple_column(Column::Kind::events, key, kColumnEvents, Better::neutral, false);
   const auto known = prepared.measure_by_name.find(key);
-  if (known != prepared.measure_by_name.end()) return measure_column(prepared.measures[known->second]);
+  if (known != prepared.measure_by_name.end())
+    return directed_column(prepared.measures[known->second], prepared);
   const auto open = key.find('(');
   if (open == std::string::npos || key.back() != ')') return {};
   const std::string function = key.substr(0, open), argument = key.substr(open + 1, key.size() - open - 2);
@@ -232,40 +241,37 @@ bool failures_differ(const std::string& history, const Prepared& prepared, const
   return most - least > kMostApart;
 }
 
-/// Returns the column "as expected". If an expectation is meant to fail, that column would reward the
-/// failure. Then it does not count, and the expectations whose results differ get columns of their own.
-std::vector<Column> columns_of_expectations(const Prepared& prepared, const Store& store,
-                                            std::size_t scenario) {
-  constexpr std::size_t kMostHeld = 12;
-  const std::size_t each = prepared.configurations_each();
-  const std::span<const Configuration> compared(&prepared.configurations[scenario * each], each);
-  const auto any = [&](auto is) { return std::any_of(compared.begin(), compared.end(), is); };
-  std::vector<Column> columns{as_stated_column()};
-  if (!any([](const Configuration& c) {
-        return std::any_of(c.expectations.begin(), c.expectations.end(),
-                           [](const auto& e) { return e.meant_to_fail; });
-      }))
-    return columns;
-  columns.front().better = Better::neutral;
-  const auto& expectations = compared.front().expectations;
-  // Expectations that are meant to fail come first: they are the subject of a lesson.
-  for (const bool is_subject : {true, false})
-    for (std::size_t e = 0; e < expectations.size() && columns.size() <= kMostHeld; ++e) {
-      if (any([&](const Configuration& c) {
-            return e >= c.expectations.size() || c.expectations[e].name != expectations[e].name;
-          }) ||
-          is_subject != any([&](const Configuration& c) { return c.expectations[e].meant_to_fail; }))
-        continue;
-      Column column = column_of_expectation(expectations[e], Column::Kind::held, e + 1);
-      std::set<std::optional<double>> results;
-      for (const Reading& reading : read_verdicts(column, store))
-        if (reading.run / prepared.plan.seeds.count() / each == scenario) results.insert(reading.value);
-      if (results.size() > 1) columns.push_back(std::move(column));
-    }
-  return columns;
+/// The column "as expected" has no direction if an expectation is meant to fail: it would reward the failure.
+Column as_expected_in(std::span<const Configuration> compared) {
+  Column column = as_stated_column();
+  for (const Configuration& c : compared)
+    if (std::ranges::any_of(c.expectations, &ExpectationEntry::meant_to_fail))
+      column.better = Better::neutral;
+  return column;
 }
 
 }  // namespace
+
+std::vector<Column> constraint_columns(const Prepared& prepared, const Store& store, std::size_t scenario) {
+  const std::size_t each = prepared.configurations_each();
+  const std::span<const Configuration> compared(&prepared.configurations[scenario * each], each);
+  const auto& expectations = compared.front().expectations;
+  std::vector<Column> columns;
+  for (std::size_t e = 0; e < expectations.size(); ++e) {
+    const auto has_it = [&](const Configuration& c) {
+      return e < c.expectations.size() && c.expectations[e].name == expectations[e].name;
+    };
+    if (!std::ranges::all_of(compared, has_it) ||
+        !is_constraint(expectations[e], prepared.scenarios[scenario]))
+      continue;
+    Column column = column_of_expectation(expectations[e], Column::Kind::held, e + 1);
+    std::set<std::optional<double>> results;
+    for (const Reading& reading : read_verdicts(column, store))
+      if (reading.run / prepared.plan.seeds.count() / each == scenario) results.insert(reading.value);
+    if (results.size() > 1) columns.push_back(std::move(column));
+  }
+  return columns;
+}
 
 std::string name_or_number(const ExpectationEntry& entry, std::size_t number) {
   return entry.name.empty() ? fmt::format("#{}", number) : entry.name;
@@ -367,13 +373,13 @@ std::vector<Column> default_columns(const Prepared& prepared, const Store& store
     const Column column = measure_column(prepared.measures[after->second]);
     wished.push_back(is_there(column) ? column : measure_column(entry));
   }
-  // In a cluster, expectations describe one strategy. They judge only variants, which state their own
-  // results.
-  if (!base.expectations.empty() && (wished.empty() || prepared.plan.variants.size() > 1)) {
-    const std::vector<Column> of_expectations = columns_of_expectations(prepared, store, scenario);
-    most += of_expectations.size() - 1;
-    for (const Column& column : of_expectations) add(column, true);
+  if (!base.expectations.empty() && (wished.empty() || prepared.plan.variants.size() > 1))
+    add(as_expected_in({&base, each}), true);
+  for (Column& column : constraint_columns(prepared, store, scenario)) {
+    ++most;
+    add(std::move(column), true);
   }
+  if (auto column = column_of(std::string(kFalseSuspicions), prepared)) add(std::move(*column), true);
   // Where groups share roles they are parts of something: the roles say more.
   const bool has_roles =
       std::any_of(prepared.measures.begin(), prepared.measures.end(),
@@ -381,7 +387,7 @@ std::vector<Column> default_columns(const Prepared& prepared, const Store& store
   for (const MeasureEntry& entry : prepared.measures)
     if (entry.name.rfind(has_roles ? "up(role " : "up(", 0) == 0 &&
         varies(entry, store, scenario * each * seeds, each * seeds))
-      add(measure_column(entry));
+      add(directed_column(entry, prepared));
   for (Column& column : wished) add(std::move(column), true);
   // That there never were two of something is worth a column: of the first such thing, the lowest in the
   // stacks.
@@ -404,7 +410,7 @@ std::vector<Column> default_columns(const Prepared& prepared, const Store& store
     const bool is_statistic = is(")"), is_operation = is(".failed") || is(".unknown") || is(".not-ok");
     if (entry.better == Better::less && entry.type == ValueType::number && !is_statistic && !is_operation &&
         !is_loss(entry) && !is_harm(entry) && !stem_of_seconds(entry.name) &&
-        !ends_with(entry.name, ".after"))
+        !ends_with(entry.name, ".after") && entry.name != kFalseSuspicions)
       add(measure_column(entry));
   }
   for (const MeasureEntry& entry : prepared.measures)
@@ -427,7 +433,9 @@ std::vector<Column> default_columns(const Prepared& prepared, const Store& store
   std::size_t taken = 0;
   for (std::size_t e = 0; e < base.expectations.size() && taken < kMostTimes; ++e) {
     if (base.expectations[e].mode != "eventually") continue;
-    add(column_of_expectation(base.expectations[e], Column::Kind::took, e + 1), true);
+    Column column = column_of_expectation(base.expectations[e], Column::Kind::took, e + 1);
+    if (!is_constraint(base.expectations[e], prepared.scenarios[scenario])) column.better = Better::neutral;
+    add(std::move(column), true);
     ++taken;
   }
   if (columns.size() < 2)

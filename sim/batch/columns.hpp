@@ -75,6 +75,9 @@ bool is_column_of_verdicts(std::string_view key);
 /// Columns by their keys, separated by commas. Unknown ones are problems, with the nearest name.
 std::vector<Column> columns_of(std::string_view keys, const Prepared& prepared, Problems& problems);
 
+/// Returns a column for each constraint of the scenario whose result is not the same in all runs.
+std::vector<Column> constraint_columns(const Prepared& prepared, const Store& store, std::size_t scenario);
+
 /// Chooses columns that tell the configurations of a scenario apart: the verdicts, how long properties held,
 /// how long expectations took, what was lost, refused and late; at most `most` of them. Left out is what is 0
 /// in every run, unless it is bad.

@@ -15,14 +15,16 @@
 namespace netsplit::batch {
 namespace {
 
-constexpr Text kReportCaption{"means and 95 % intervals", "medias e intervalos del 95 %"};
+constexpr Text kReportCaption{"means and 95 % intervals; green: best, red: worst",
+                              "medias e intervalos del 95 %; verde: mejor, rojo: peor"};
 constexpr Text kReportAgain{"Again", "Otra vez"};
 constexpr Text kReportPlan{"Plan", "Plan"};
 constexpr Text kReportScenarios{"Scenarios", "Escenarios"};
 
 // Lengths in pixels.
-constexpr double kPanel = 250, kGap = 52, kLine = 22, kHead = 40, kAxis = 30, kMargin = 16, kCharacter = 6.6;
-constexpr std::size_t kPanelsInARow = 3, kLongestLabel = 60;
+constexpr double kPanel = 250, kGap = 52, kLine = 22, kHead = 40, kAxis = 30, kMargin = 16, kCharacter = 6.6,
+                 kTitleCharacter = 9;
+constexpr std::size_t kPanelsInARow = 3, kLongestLabel = 60, kTitleWidth = 100;
 
 std::string dot(double x, double y, const TableCell& cell) {
   if (cell.is_best)
@@ -65,6 +67,17 @@ std::string panel(const Table& table, std::size_t c, double left, double top, do
   return svg;
 }
 
+/// Escapes a text and keeps its lines.
+std::string escaped_lines(std::string_view text) {
+  std::string all;
+  for (std::size_t at = 0; at < text.size();) {
+    const std::size_t end = std::min(text.find('\n', at), text.size());
+    all += xml_escaped(text.substr(at, end - at)) + "\n";
+    at = end + 1;
+  }
+  return all;
+}
+
 constexpr std::string_view kStyle =
     ".grid{stroke:#ddd}.bar{stroke:#555;stroke-width:2}.dot{fill:#555}.best{fill:#15803d}.worst{"
     "fill:#b91c1c}";
@@ -84,8 +97,13 @@ std::string figure(const std::vector<Table>& tables, const Prepared& prepared, L
       longest = std::max(longest, std::min(length, kLongestLabel));
     }
     const double labels = static_cast<double>(longest) * kCharacter + 20;
-    body += words(kMargin, y + 16, "start", "title", title_of(prepared, table.scenario, language, " · "));
-    y += 28;
+    for (const std::string& line :
+         lines_within(title_of(prepared, table.scenario, language, " · "), kTitleWidth)) {
+      body += words(kMargin, y + 16, "start", "title", line);
+      width = std::max(width, 2 * kMargin + kTitleCharacter * static_cast<double>(display_width(line)));
+      y += 20;
+    }
+    y += 8;
     std::size_t drawn = 0;
     const double height = kHead + kLine * static_cast<double>(table.rows.size()) + kAxis;
     for (std::size_t c = 0; c < table.columns.size(); ++c) {
@@ -108,7 +126,7 @@ std::string figure(const std::vector<Table>& tables, const Prepared& prepared, L
 
 std::string page(const std::vector<Table>& tables, const Prepared& prepared, const Page& page,
                  Language language) {
-  std::string body;
+  std::string body = page.picture;
   const auto table_of = [&](const Grid& grid) {
     body += "<table><thead><tr>";
     for (std::size_t c = 0; c < grid.headings.size(); ++c)
@@ -127,7 +145,7 @@ std::string page(const std::vector<Table>& tables, const Prepared& prepared, con
     body += "</tbody></table>\n";
   };
   if (!page.answer.empty()) body += "<p><strong>" + xml_escaped(printable(page.answer)) + "</strong></p>\n";
-  if (!page.matrix.empty()) body += "<pre>" + xml_escaped(page.matrix) + "</pre>\n";
+  if (!page.matrix.empty()) body += "<pre>" + escaped_lines(page.matrix) + "</pre>\n";
   if (page.overview) table_of(*page.overview);
   for (const std::string& remark : page.remarks) body += "<p>" + xml_escaped(printable(remark)) + "</p>\n";
   for (std::size_t t = 0; t < tables.size(); ++t) {
@@ -140,12 +158,12 @@ std::string page(const std::vector<Table>& tables, const Prepared& prepared, con
   }
   body += fmt::format("<p>{}</p>\n<h2>{}</h2>\n<pre>{}</pre>\n", xml_escaped(page.closing),
                       kReportAgain.in(language), xml_escaped(page.command));
-  body += fmt::format("<h2>{}</h2>\n<pre>{}</pre>\n", kReportPlan.in(language),
-                      xml_escaped(to_json(prepared.plan)));
+  body += fmt::format("<details><summary>{}</summary><pre>{}</pre></details>\n", kReportPlan.in(language),
+                      escaped_lines(to_json(prepared.plan)));
   body += fmt::format("<h2>{}</h2>\n", kReportScenarios.in(language));
   for (const PlannedScenario& scenario : prepared.plan.scenarios)
     body += fmt::format("<details><summary>{}</summary><pre>{}</pre></details>\n",
-                        xml_escaped(printable(scenario.path)), xml_escaped(scenario.text));
+                        xml_escaped(printable(scenario.path)), escaped_lines(scenario.text));
   return fmt::format(
       "<!doctype html>\n<html lang=\"{}\"><head><meta charset=\"utf-8\"><meta name=\"viewport\" "
       "content=\"width=device-width\">\n"

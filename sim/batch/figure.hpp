@@ -32,6 +32,8 @@ struct Page {
   /// matrix.
   std::optional<Grid> overview{};
   std::vector<std::string> remarks{};
+  /// An SVG picture for the top of the page. May be empty.
+  std::string picture{};
 };
 
 /// A page that opens without a network: tables, pictures, notes, the plan and the scenarios' texts.

@@ -14,6 +14,7 @@ namespace {
 
 constexpr Text kShortFailed{"requests not ok", "peticiones sin éxito"};
 constexpr Text kShortLeft{"nodes left", "nodos vivos"};
+constexpr Text kShortLeftOf{"nodes left of {}", "nodos vivos de {}"};
 constexpr Text kShortAsStated{"runs as expected", "ejecuciones según lo previsto"};
 constexpr Text kShortTook{"time until {}", "tiempo hasta cumplir la expectativa {}"};
 constexpr Text kShortLost{"confirmed writes lost", "escrituras perdidas"};
@@ -37,20 +38,6 @@ const MeasureEntry* entry_of(const Column& column, const Prepared& prepared) {
   const auto known = prepared.measure_by_name.find(column.of);
   const bool is_measure = column.kind == Column::Kind::measure && known != prepared.measure_by_name.end();
   return is_measure ? &prepared.measures[known->second] : nullptr;
-}
-
-/// Whether the extreme cells are further apart than chance explains.
-bool rows_differ(const RankedColumn& in) {
-  const TableCell *least = nullptr, *most = nullptr;
-  bool any_never = false;
-  for (const TableCell& cell : in.cells) {
-    if (cell.is_best) return true;
-    any_never = any_never || (cell.runs > 0 && cell.never == cell.runs);
-    if (!cell.estimate) continue;
-    if (least == nullptr || cell.estimate->mean < least->estimate->mean) least = &cell;
-    if (most == nullptr || cell.estimate->mean > most->estimate->mean) most = &cell;
-  }
-  return least != nullptr && (any_never || are_apart(*least->estimate, *most->estimate, in.cells.size()));
 }
 
 /// Returns the value halfway between the least and the greatest share of runs in a column of flags.
@@ -87,6 +74,8 @@ struct ShortColumn {
   std::string heading;
   std::vector<std::string> cells;
   std::string signs;
+  /// It shows an expectation, so it stays even if the table gets too wide.
+  bool is_required = false;
 };
 
 /// A difference can be certain and still vanish in the rounding. Equal cells then get no opposite signs.
@@ -143,10 +132,11 @@ class Shortening {
   Grid of_chosen_columns() const {
     std::vector<ShortColumn> columns = chosen();
     const std::size_t labels = std::min(table_.label_names.size(), kMostColumns - kLeastValueColumns);
-    if (columns.size() + labels > kMostColumns) columns.resize(kMostColumns - labels);
+    while (columns.size() + labels > kMostColumns && !columns.back().is_required) columns.pop_back();
     for (;; columns.pop_back()) {
       Grid grid = grid_with(columns);
-      if (fit_headings(grid) || columns.size() <= kLeastValueColumns) return grid;
+      if (fit_headings(grid) || columns.size() <= kLeastValueColumns || columns.back().is_required)
+        return grid;
     }
   }
 
@@ -164,7 +154,7 @@ class Shortening {
     return fits_width(grid, language_, kPageWidth);
   }
 
-  /// Returns the numbers of the three rules: harm, bad ends, and the columns of the score.
+  /// Returns the numbers that the rules read: harm, bad ends, expectations and the other columns.
   std::vector<ShortColumn> chosen() const {
     std::vector<ShortColumn> columns;
     for (const std::uint32_t measure : main_harms({&table_, 1}, order_, prepared_)) {
@@ -182,22 +172,41 @@ class Shortening {
       return row.caution.is_left_to_operator || !row.caution.ends.empty();
     });
     if (has_bad_ends) columns.push_back(bad_ends());
+    bool has_expectations = false;
+    for (const RankedColumn& in : table_.ranked)
+      if (in.column.kind == Column::Kind::held && !is_about_harm(in.column)) {
+        columns.push_back(column_of(in.column, in.cells));
+        columns.back().is_required = has_expectations = true;
+      }
     std::vector<const RankedColumn*> rest, alike;
     for (const RankedColumn& in : table_.ranked) {
       const MeasureEntry* const entry = entry_of(in.column, prepared_);
       const bool is_told =
-          entry != nullptr && (harm_of(*entry) != Harm::none || (has_bad_ends && in.column.is_flag));
+          in.column.kind == Column::Kind::held ||
+          (entry != nullptr && (harm_of(*entry) != Harm::none || (has_bad_ends && in.column.is_flag)));
       const bool is_of_one_operation = in.column.key.ends_with(".latency)") &&
                                        std::count(in.column.key.begin(), in.column.key.end(), '.') > 1;
-      const bool is_for_details = is_of_one_operation || (in.column.kind == Column::Kind::as_stated &&
-                                                          in.column.better == Better::neutral);
-      if (!is_told && !is_for_details) (rows_differ(in) ? rest : alike).push_back(&in);
+      const bool is_for_details =
+          is_of_one_operation || (in.column.kind == Column::Kind::as_stated &&
+                                  (has_expectations || in.column.better == Better::neutral));
+      if (!is_told && !is_for_details)
+        (rows_differ(in) || in.column.key == kFalseSuspicions ? rest : alike).push_back(&in);
     }
     std::stable_partition(rest.begin(), rest.end(),
                           [](const RankedColumn* in) { return in->column.counts_failures(); });
     for (const RankedColumn* in : rest.empty() ? alike : rest)
       columns.push_back(column_of(in->column, in->cells));
     return columns;
+  }
+
+  /// Whether an expectation only forbids a violation. The columns of harm then show its result.
+  bool is_about_harm(const Column& held) const {
+    const auto& expectations = prepared_.configurations[table_.rows.front().configuration].expectations;
+    if (held.number > expectations.size()) return false;
+    const ExpectationEntry& expectation = expectations[held.number - 1];
+    const auto state = prepared_.measure_by_name.find(expectation.claim + ".seconds");
+    return expectation.mode == "never" && state != prepared_.measure_by_name.end() &&
+           is_doubling(prepared_.measures[state->second]);
   }
 
   ShortColumn column_of(const Column& column, const std::vector<TableCell>& cells) const {
@@ -307,6 +316,19 @@ const MeasureEntry* lasting_violation(const TableRow& row, const Prepared& prepa
   return nullptr;
 }
 
+bool rows_differ(const RankedColumn& in) {
+  const TableCell *least = nullptr, *most = nullptr;
+  bool any_never = false;
+  for (const TableCell& cell : in.cells) {
+    if (cell.is_best) return true;
+    any_never = any_never || (cell.runs > 0 && cell.never == cell.runs);
+    if (!cell.estimate) continue;
+    if (least == nullptr || cell.estimate->mean < least->estimate->mean) least = &cell;
+    if (most == nullptr || cell.estimate->mean > most->estimate->mean) most = &cell;
+  }
+  return least != nullptr && (any_never || are_apart(*least->estimate, *most->estimate, in.cells.size()));
+}
+
 const RankedColumn* nodes_left(const Table& table) {
   const auto is_of_nodes = [](const RankedColumn& in) { return in.column.key.starts_with("up("); };
   if (std::count_if(table.ranked.begin(), table.ranked.end(), is_of_nodes) != 1) return nullptr;
@@ -320,7 +342,9 @@ UserText short_heading(const Column& column, const Table& table, const Prepared&
       std::count_if(table.ranked.begin(), table.ranked.end(), is_failed) == 1)
     return say(kShortFailed);
   if (const RankedColumn* left = nodes_left(table); left != nullptr && left->column.key == column.key)
-    return say(kShortLeft);
+    return column.key == "up(member)" || column.key == "up(role member)"
+               ? say(kShortLeft)
+               : say(kShortLeftOf, column.key.substr(3, column.key.size() - 4));
   if (column.key == kLostWrites) return say(kShortLost);
   const auto& expectations = prepared.configurations[table.rows.front().configuration].expectations;
   if (column.kind == Column::Kind::took && column.number <= expectations.size())

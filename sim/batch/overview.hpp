@@ -17,6 +17,8 @@ std::vector<std::uint32_t> main_harms(std::span<const Table> tables, const Rows&
                                       const Prepared& prepared);
 /// Returns a violation that was still true at the end of a run of this row, or null.
 const MeasureEntry* lasting_violation(const TableRow& row, const Prepared& prepared);
+/// Whether the extreme cells are further apart than chance explains.
+bool rows_differ(const RankedColumn& in);
 /// Returns the column that counts the nodes that are left, or null if there is not exactly one.
 const RankedColumn* nodes_left(const Table& table);
 

@@ -229,6 +229,8 @@ bool read_plan(const Json& tree, const std::string& file, Plan& plan,
       else reader.expected(member, kPlanWholeNumber);
     } else if (member.key == "measures") {
       plan.measures = reader.texts(member);
+    } else if (member.key == "study") {
+      plan.study = member.value;
     } else if (member.key != "$schema") {
       const auto near = nearest(member.key, known);
       reader.error(member.value, pointer_to("", member.key), say(kPlanUnknown, shown(member.key)),
@@ -249,6 +251,7 @@ std::string to_json(const Plan& plan) {
   tree.add("scenario-hashes", std::move(hashes));
   Json settings = settings_tree(plan);
   for (JsonMember& member : settings.members()) tree.add(member.key, std::move(member.value));
+  if (!plan.study.is_null()) tree.add("study", plan.study);
   return to_pretty_json(tree) + "\n";
 }
 

@@ -79,6 +79,13 @@ bool has_layer_left_to_operator(const Blueprint& blueprint) {
   return false;
 }
 
+bool differs_in(const Prepared& prepared, std::string Contestant::* fact) {
+  const auto differ = [&](const Configuration& a, const Configuration& b) {
+    return a.scenario == b.scenario && a.contestant.*fact != b.contestant.*fact;
+  };
+  return std::ranges::adjacent_find(prepared.configurations, differ) != prepared.configurations.end();
+}
+
 class Preparation {
  public:
   Preparation(Plan plan, const Registry& registry, Problems& problems)
@@ -98,6 +105,7 @@ class Preparation {
     prepared_.hash = hash_with_topologies(prepared_.plan);
     for (std::size_t s = 0; s < prepared_.scenarios.size(); ++s) configure(s);
     tell_scenarios_apart(prepared_);
+    add_false_suspicions();
     check_measures();
     if (problems_.errors() != errors) return {};
     return std::move(prepared_);
@@ -234,6 +242,7 @@ class Preparation {
     for (const Problem& warning : warnings.sorted())
       if (is_first && is_about_name(warning)) problems_.add(warning);
     c.is_left_to_operator = has_layer_left_to_operator(*blueprint);
+    c.contestant = contestant_of(read, blueprint->seed);
     if (read.sample)
       for (const auto& source : read.sample->of) c.sampled.push_back(source.text);
     for (const MeasureSource& source : measure_sources(*blueprint, plan().measures)) {
@@ -241,6 +250,16 @@ class Preparation {
       if (prepared_.measure_by_name.emplace(source.entry.name, id).second)
         prepared_.measures.push_back(source.entry);
     }
+  }
+
+  /// It is the last measure, so that the others keep their numbers.
+  void add_false_suspicions() {
+    if (!differs_in(prepared_, &Contestant::detectors) &&
+        std::ranges::count(plan().measures, kFalseSuspicions) == 0)
+      return;
+    prepared_.measure_by_name.emplace(kFalseSuspicions,
+                                      static_cast<std::uint32_t>(prepared_.measures.size()));
+    prepared_.measures.push_back(false_suspicions_source().entry);
   }
 
   void check_measures() {
@@ -271,6 +290,14 @@ Overrides Prepared::overrides_of(std::uint64_t row) const {
   Overrides overrides = configuration_of(row).overrides;
   overrides.seed = seed_of(row);
   return overrides;
+}
+
+bool compares_strategies(const Prepared& prepared) { return differs_in(prepared, &Contestant::strategy); }
+
+bool is_constraint(const ExpectationEntry& expectation, const ScenarioEntry& scenario) {
+  const Json* const names = scenario.tree.at("/compare/constraints");
+  return names == nullptr || !names->is_array() ||
+         std::ranges::count(names->items(), Json(expectation.name)) > 0;
 }
 
 std::optional<Prepared> prepare(Plan plan, const Registry& registry, Problems& problems) {

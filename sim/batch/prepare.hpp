@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/batch/choices.hpp"
+#include "sim/batch/contest.hpp"
 #include "sim/batch/measures.hpp"
 #include "sim/batch/plan.hpp"
 #include "sim/node/registry.hpp"
@@ -38,6 +39,7 @@ struct Configuration {
   std::vector<UserText> advice;
   /// A layer that could react to faults is set to leave them to an operator.
   bool is_left_to_operator = false;
+  Contestant contestant{};
 };
 
 struct ScenarioEntry {
@@ -69,6 +71,13 @@ struct Prepared {
   /// The words that repeat a row from a command line: file, seed, variant, settings.
   Overrides overrides_of(std::uint64_t row) const;
 };
+
+/// Whether the rows of a scenario differ in their strategy against split brains.
+bool compares_strategies(const Prepared& prepared);
+
+/// Whether every row of the scenario should meet this expectation. The scenario's "constraints" can exclude
+/// it.
+bool is_constraint(const ExpectationEntry& expectation, const ScenarioEntry& scenario);
 
 /// Reads and checks every configuration, under the first seed. Nothing, and all problems, if one is wrong.
 std::optional<Prepared> prepare(Plan plan, const Registry& registry, Problems& problems);

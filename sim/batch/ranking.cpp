@@ -1,7 +1,6 @@
 #include "sim/batch/ranking.hpp"
 
 #include <algorithm>
-#include <cmath>
 #include <iterator>
 #include <map>
 #include <tuple>
@@ -9,68 +8,17 @@
 namespace netsplit::batch {
 namespace {
 
-/// What two cells are compared by.
-enum class By : std::uint8_t {
-  never,  ///< in how many runs it never came: that is later than any time
-  value,
-};
-
-/// Nothing for a run that does not tell. A claim that was true already may have come at any time.
-std::optional<double> read(const Reading& reading, By by) {
-  if (by == By::value || reading.already) return reading.value;
-  if (!reading.never && !reading.value) return {};
-  return reading.never ? 1 : 0;
-}
-
-/// Two configurations seed by seed, where both have a run.
-Paired paired_by_seed(const Readings& first, const Readings& second, std::uint64_t seeds, By by) {
-  std::vector<std::optional<double>> of_first, of_second;
-  auto other = second.begin();
-  for (const Reading& reading : first) {
-    while (other != second.end() && other->run % seeds < reading.run % seeds) ++other;
-    if (other == second.end()) break;
-    if (other->run % seeds != reading.run % seeds) continue;
-    of_first.push_back(read(reading, by));
-    of_second.push_back(read(*other, by));
-  }
-  return paired(of_first, of_second);
-}
-
-/// Whether the seeds tell apart two cells that were picked from so many rows.
-bool cells_differ(const Table& table, const RankedColumn& in, std::pair<std::size_t, std::size_t> pair, By by,
-                  double level) {
-  const Paired p = paired_by_seed(in.readings[pair.first], in.readings[pair.second], table.seeds, by);
-  // A difference of less than 1 % can be certain, but it decides nothing.
-  constexpr double kLeastRelevant = 0.01;
-  const auto& own = in.cells[pair.first].estimate;
-  if (by == By::value && !in.column.is_flag && own &&
-      std::fabs(p.difference.mean) < kLeastRelevant * std::fabs(own->mean))
-    return false;
-  // If nothing is drawn, every difference is real. With one seed, every difference counts too.
-  if (!table.is_drawn) return p.difference.mean != 0;
-  return (by == By::never || in.column.is_flag ? p.chance_of_counts() : p.chance()) <= level;
-}
-
-/// Orders the cells of a column. Returns nothing if the cell has nothing to compare.
-std::optional<double> badness(const RankedColumn& in, std::size_t row, By by) {
-  const TableCell& cell = in.cells[row];
-  const std::size_t timed = cell.runs - cell.already;
-  // The few runs that are left are no fair sample.
-  if (cell.already > timed) return {};
-  if (by == By::never && timed > 0) return static_cast<double>(cell.never) / static_cast<double>(timed);
-  if (by == By::never || !cell.estimate) return {};
-  return in.column.better == Better::more ? -cell.estimate->mean : cell.estimate->mean;
-}
-
-/// Returns the scores of these rows among themselves, by row of the table.
+/// Returns the scores of these rows among themselves, by row of the table. Scores only sort the losers.
 std::map<std::size_t, int> scores_of(std::span<const Table> tables, const Rows& rows) {
   std::map<std::size_t, int> scores;
   for (const std::size_t r : rows) scores[r] = 0;
-  for (const Table& table : tables)
+  for (const Table& table : tables) {
+    const Differences differences(table, rows);
     for (std::size_t c = 0; c < table.ranked.size(); ++c) {
-      const std::vector<int> places = places_in(table, c, rows);
+      const std::vector<int> places = differences.places(c);
       for (std::size_t i = 0; i < rows.size(); ++i) scores[rows[i]] += places[i];
     }
+  }
   return scores;
 }
 
@@ -90,27 +38,79 @@ Rows least_by(const Rows& rows, Key key) {
   return rows_where(rows, [&](std::size_t r) { return key(r) == least; });
 }
 
+/// A column of an earlier kind decides before any column of a later kind.
+enum class Priority : std::uint8_t { expectation, loss, speed_or_cost };
+
+Priority priority_of(const Column& column) {
+  if (column.kind == Column::Kind::held || column.kind == Column::Kind::as_stated)
+    return Priority::expectation;
+  return column.kind == Column::Kind::failed || column.unit == Unit::none ? Priority::loss
+                                                                          : Priority::speed_or_cost;
+}
+
+/// Compares some rows in the columns of all tables.
+class Rivalry {
+ public:
+  Rivalry(std::span<const Table> tables, const Rows& rows) : tables_(tables) {
+    for (const Table& table : tables) differences_.emplace_back(table, rows);
+  }
+
+  bool is_beaten(std::size_t row, Priority priority) const {
+    return any([&](const Differences& in, std::size_t c, Priority own) {
+      return own == priority && !in.betters_of(row, c).empty();
+    });
+  }
+  bool is_better_somewhere(std::size_t a, std::size_t b) const {
+    return any([&](const Differences& in, std::size_t c, Priority) { return in.beats(a, b, c); });
+  }
+  /// Whether another row is better in some column, and worse in none.
+  bool is_dominated(std::size_t row) const {
+    return any([&](const Differences& in, std::size_t c, Priority) {
+      return std::ranges::any_of(in.betters_of(row, c),
+                                 [&](std::size_t r) { return !is_better_somewhere(row, r); });
+    });
+  }
+
+ private:
+  template <class Is>
+  bool any(Is is) const {
+    for (std::size_t t = 0; t < tables_.size(); ++t)
+      for (std::size_t c = 0; c < tables_[t].ranked.size(); ++c)
+        if (is(differences_[t], c, priority_of(tables_[t].ranked[c].column))) return true;
+    return false;
+  }
+
+  std::span<const Table> tables_;
+  std::vector<Differences> differences_;
+};
+
 class Judging {
  public:
   Judging(std::span<const Table> tables, const Rows& group) : tables_(tables), group_(group) {
     for (const std::size_t r : group) failures_[r] = failures_of(tables, r);
     measured_ = rows_where(group, [&](std::size_t r) { return of(r).runs > 0; });
+    std::ranges::sort(measured_, {}, [&](std::size_t r) { return preference(r); });
     scores_ = scores_of(tables, group);
   }
 
   Standings standings() const {
     Standings s;
-    const Rows deciding = least_by(measured_, [&](std::size_t r) { return of(r).is_left_to_operator; });
+    const Rows deciding = least_by(
+        measured_, [&](std::size_t r) { return std::pair(of(r).is_left_to_operator, of(r).is_historical); });
     s.candidates = rows_where(deciding, [&](std::size_t r) { return !of(r).is_warned; });
-    s.finalists = fewest_bad_ends(least_by(s.candidates, [&](std::size_t r) { return harm(r); }));
-    const auto merits = scores_of(tables_, s.finalists);
-    s.leaders = least_by(s.finalists, [&](std::size_t r) { return -merits.at(r); });
+    s.finalists = fewest_bad_ends(least_by(s.candidates, [&](std::size_t r) {
+      return std::tuple(harm(r), of(r).breaks_constraint, of(r).stops_after_crash);
+    }));
+    const bool is_decided = choose_leaders(s);
     s.unlucky = rows_where(s.candidates, [&](std::size_t r) {
       const std::size_t leader = s.leaders.front();
-      return !merits.contains(r) && of(r).went_well < of(leader).went_well &&
-             !fails_more(r, leader, &Caution::went_well);
+      return !is_among(s.finalists, r) && of(r).stops_after_crash == of(leader).stops_after_crash &&
+             (of(r).went_well < of(leader).went_well ||
+              (of(r).breaks_constraint && harm(r) == harm(leader))) &&
+             !fails_more(r, leader, &Caution::went_well) && !fails_more(r, leader, &Caution::met_constraints);
     });
-    s.result = result_of(s, deciding);
+    s.result = failure_of(s, deciding).value_or(is_decided ? Result::recommended : Result::trade_off);
+    if (s.result == Result::recommended) s.result = confirm_leaders(s);
     s.order = order_of(s);
     s.worst = worst_of(s);
     return s;
@@ -131,13 +131,12 @@ class Judging {
   /// Whether row `a` fails more often than row `b`, beyond chance. A scenario counts as proof if `a` fails in
   /// all of at least three runs, and `b` in none.
   bool fails_more(std::size_t a, std::size_t b, BySeed Caution::* well) const {
-    constexpr std::size_t kLeastRuns = 3;
     BySeed of_a, of_b;
     bool is_drawn = false;
     for (const Table& table : tables_) {
       const BySeed &first = table.rows[a].caution.*well, &second = table.rows[b].caution.*well;
       const Paired here = paired(first, second);
-      if (here.less >= kLeastRuns && here.less == here.difference.count) return true;
+      if (here.less >= kLeastProof && here.less == here.difference.count) return true;
       of_a.insert(of_a.end(), first.begin(), first.end());
       of_b.insert(of_b.end(), second.begin(), second.end());
       is_drawn = is_drawn || table.is_drawn;
@@ -156,50 +155,72 @@ class Judging {
     });
   }
 
-  /// Times differ significantly after few seeds, but counts of runs do not. The score would then prefer a
-  /// fast row that often fails an expectation.
-  bool needs_more_seeds(std::size_t leader, const Rows& finalists) const {
-    constexpr double kOftenFailed = 0.1;  // share of the runs
-    for (const Table& table : tables_)
-      for (std::size_t c = 0; c < table.ranked.size(); ++c) {
-        const RankedColumn& in = table.ranked[c];
-        if (!in.column.is_flag || in.column.better == Better::neutral) continue;
-        const auto own = badness(in, leader, By::value);
-        const double perfect = in.column.better == Better::more ? -1 : 0;
-        const auto never_fails = [&](std::size_t r) { return badness(in, r, By::value) == perfect; };
-        if (!own || *own < perfect + kOftenFailed) continue;
-        const std::vector<int> places = places_in(table, c, finalists);
-        if (std::count(places.begin(), places.end(), 1) == 0 &&
-            std::any_of(finalists.begin(), finalists.end(), never_fails))
-          return true;
-      }
-    return false;
+  static bool is_among(const Rows& rows, std::size_t r) { return std::ranges::find(rows, r) != rows.end(); }
+
+  /// Orders equally good rows, whatever their order in the plan: defaults first, then the longer times.
+  std::tuple<std::size_t, std::vector<Duration>, std::vector<std::string>> preference(std::size_t r) const {
+    const TableRow& row = tables_.front().rows[r];
+    std::vector<Duration> times;
+    times.reserve(row.labels.size());
+    for (const std::string& label : row.labels) times.push_back(-time_of_label(label).value_or(Duration{0}));
+    return {row.caution.contestant.changes, times, row.labels};
   }
 
-  Result result_of(const Standings& s, const Rows& deciding) const {
-    if (measured_.size() < group_.size()) return Result::no_runs;
+  /// Keeps the finalists that no other one beats, priority by priority. Returns false if each is beaten in
+  /// some column of one priority.
+  bool choose_leaders(Standings& s) const {
+    s.leaders = s.finalists;
+    for (const Priority priority : {Priority::expectation, Priority::loss, Priority::speed_or_cost}) {
+      const Rivalry rivalry(tables_, s.leaders);
+      Rows unbeaten = rows_where(s.leaders, [&](std::size_t r) { return !rivalry.is_beaten(r, priority); });
+      if (unbeaten.empty()) {
+        s.leaders = least_by(s.leaders, [&](std::size_t r) { return rivalry.is_dominated(r); });
+        return false;
+      }
+      s.leaders = std::move(unbeaten);
+    }
+    return true;
+  }
+
+  /// Returns the reason why even the leaders are not good enough, if there is one.
+  std::optional<Result> failure_of(const Standings& s, const Rows& deciding) const {
+    if (std::ranges::any_of(group_, [&](std::size_t r) { return of(r).lacks_runs; })) return Result::no_runs;
     if (s.leaders.empty()) return Result::warned;
     const std::size_t leader = s.leaders.front();
     if (of(leader).harmed_scenarios == tables_.size()) return Result::harm;
     const auto failure = [&](std::size_t r) { return std::pair(harm(r), of(r).bad_ends > 0); };
-    const auto any = [](const Rows& rows, auto is) { return std::any_of(rows.begin(), rows.end(), is); };
-    if (any(deciding, [&](std::size_t r) { return failure(r) < failure(leader); }) && tables_.size() == 1 &&
-        of(leader).bad_ends > 0)
+    if (tables_.size() == 1 && of(leader).bad_ends > 0 &&
+        std::ranges::any_of(deciding, [&](std::size_t r) { return failure(r) < failure(leader); }))
       return Result::bad_end;
-    if (bad_share(leader) == 1 && any(measured_, [&](std::size_t r) { return bad_share(r) < 1; }))
+    if (bad_share(leader) == 1 &&
+        std::ranges::any_of(measured_, [&](std::size_t r) { return bad_share(r) < 1; }))
       return Result::bad_end;
-    if (needs_more_seeds(leader, s.finalists)) return Result::few_seeds;
+    return {};
+  }
+
+  /// Drops the leaders that a row dominates which may have lost by chance, and says whether the rest stand
+  /// out.
+  Result confirm_leaders(Standings& s) const {
+    Rows rivals = s.finalists;
+    rivals.insert(rivals.end(), s.unlucky.begin(), s.unlucky.end());
+    const Rivalry rivalry(tables_, rivals);
+    Rows sound = rows_where(s.leaders, [&](std::size_t r) { return !rivalry.is_dominated(r); });
+    if (sound.empty()) return Result::few_seeds;
+    s.leaders = std::move(sound);
+    const std::size_t leader = s.leaders.front();
     if (s.leaders.size() == measured_.size()) return Result::equal;
-    const bool is_ahead = any(s.unlucky, [&](std::size_t r) { return scores_.at(r) < scores_.at(leader); });
+    const bool is_ahead =
+        std::ranges::any_of(s.unlucky, [&](std::size_t r) { return rivalry.is_better_somewhere(leader, r); });
     if (s.leaders.size() + s.unlucky.size() == measured_.size() && !is_ahead) return Result::chance;
-    return Result::recommended;
+    return of(leader).unmet_scenarios == tables_.size() ? Result::unmet : Result::recommended;
   }
 
   /// Waiting for an operator sorts like a bad end in every run.
   Rows order_of(const Standings& s) const {
     const auto key = [&](std::size_t r) {
-      const bool leads = std::binary_search(s.leaders.begin(), s.leaders.end(), r);
-      return std::tuple(!(leads && s.result == Result::recommended), of(r).runs == 0, harm(r),
+      const bool leads = is_among(s.leaders, r);
+      const bool wins = leads && s.result == Result::recommended;
+      return std::tuple(!(wins && r == s.leaders.front()), !wins, of(r).runs == 0, harm(r),
                         of(r).is_left_to_operator ? 1.0 : bad_share(r), of(r).is_warned, !leads,
                         -scores_.at(r), r);
     };
@@ -223,8 +244,7 @@ class Judging {
     }
     Rows worst = least_by(measured_, [&](std::size_t r) { return goodness.at(r); });
     if (worst.size() == measured_.size()) return {};
-    std::erase_if(worst,
-                  [&](std::size_t r) { return std::binary_search(s.leaders.begin(), s.leaders.end(), r); });
+    std::erase_if(worst, [&](std::size_t r) { return is_among(s.leaders, r); });
     // The sort also uses differences that may be chance. A mark above other rows would contradict it.
     const auto last = s.order.end() - static_cast<std::ptrdiff_t>(worst.size());
     return std::is_permutation(worst.begin(), worst.end(), last) ? worst : Rows{};
@@ -238,16 +258,13 @@ class Judging {
   std::map<std::size_t, int> scores_;
 };
 
-void find_contrast(const Rows& order, Table& table) {
+void find_contrast(const Rows& order, const Differences& differences, Table& table) {
   for (std::size_t i = 1; i < order.size(); ++i)
-    for (const RankedColumn& in : table.ranked) {
-      if (in.column.better == Better::neutral || in.column.is_flag) continue;
-      const Paired p = paired_by_seed(in.readings[order[0]], in.readings[order[i]], table.seeds, By::value);
-      const bool first_is_better =
-          in.column.better == Better::less ? p.difference.mean < 0 : p.difference.mean > 0;
-      if (!first_is_better ||
-          !cells_differ(table, in, {order[0], order[i]}, By::value, level_for(order.size())))
-        continue;
+    for (std::size_t c = 0; c < table.ranked.size(); ++c) {
+      const RankedColumn& in = table.ranked[c];
+      if (in.column.is_flag || !differences.beats(order[0], order[i], c)) continue;
+      const Paired p = paired_values(table, in, order[0], order[i]);
+      if (in.column.better == Better::less ? p.difference.mean >= 0 : p.difference.mean <= 0) continue;
       table.contrast = Contrast{order[0], order[i], in.column, p};
       return;
     }
@@ -278,11 +295,15 @@ void find_worst_seed(Table& table) {
 }
 
 void mark_group(const Rows& group, Table& table) {
+  const Differences differences(table, group);
   for (std::size_t c = 0; c < table.ranked.size(); ++c) {
-    const std::vector<int> places = places_in(table, c, group);
+    const std::vector<int> places = differences.places(c);
     for (std::size_t i = 0; i < group.size(); ++i) {
       TableRow& row = table.rows[group[i]];
-      row.cells[c].is_best = table.ranked[c].cells[group[i]].is_best = places[i] > 0;
+      // Two clusters lose their writes only when somebody joins them.
+      const bool is_pending =
+          table.columns[c].key == kLostWrites && !row.caution.harms.empty() && !row.caution.ends.empty();
+      row.cells[c].is_best = table.ranked[c].cells[group[i]].is_best = places[i] > 0 && !is_pending;
       row.cells[c].is_worst = table.ranked[c].cells[group[i]].is_worst = places[i] < 0;
       row.score += places[i];
     }
@@ -291,7 +312,7 @@ void mark_group(const Rows& group, Table& table) {
   for (const std::size_t r : standings.worst) table.rows[r].mark = Mark::worst;
   if (standings.result == Standings::Result::recommended)
     for (const std::size_t r : standings.leaders) table.rows[r].mark = Mark::best;
-  if (!table.contrast) find_contrast(standings.order, table);
+  if (!table.contrast) find_contrast(standings.order, differences, table);
 }
 
 }  // namespace
@@ -306,6 +327,14 @@ Failures failures_of(std::span<const Table> tables, std::size_t row) {
     all.bad_ends += c.bad_ends();
     all.went_well += static_cast<std::size_t>(
         std::count(c.went_well.begin(), c.went_well.end(), std::optional<double>(1)));
+    all.lacks_runs = all.lacks_runs || c.runs == 0;
+    all.is_historical = all.is_historical || c.contestant.is_historical;
+    all.breaks_constraint =
+        all.breaks_constraint || std::ranges::count(c.met_constraints, std::optional<double>(0)) > 0;
+    all.stops_after_crash =
+        all.stops_after_crash || (c.contestant.is_minority_crash && c.runs > 0 && c.bad_ends() == c.runs);
+    all.unmet_scenarios +=
+        std::ranges::any_of(c.unmet, [&](const BadEnd& e) { return 2 * e.runs > c.runs; }) ? 1U : 0U;
     all.is_warned = all.is_warned || c.is_warned;
     all.is_left_to_operator = all.is_left_to_operator || c.is_left_to_operator;
   }
@@ -331,32 +360,13 @@ Standings standings_of(std::span<const Table> tables, const Rows& group) {
 }
 
 std::vector<int> places_in(const Table& table, std::size_t column, const Rows& rows) {
-  const RankedColumn& in = table.ranked[column];
-  std::vector<int> places(rows.size(), 0);
-  if (in.column.better == Better::neutral) return places;
-  // A column with "never" is tested twice: by its counts, and by its times.
-  const double looks =
-      std::any_of(rows.begin(), rows.end(), [&](std::size_t r) { return in.cells[r].never > 0; }) ? 2 : 1;
-  for (const By by : {By::never, By::value}) {
-    const Rows known = rows_where(rows, [&](std::size_t r) { return badness(in, r, by).has_value(); });
-    if (known.size() < 2) continue;
-    // Of rows with equal counts, the times decide which is best.
-    const auto key = [&](std::size_t r) { return std::pair(badness(in, r, by), badness(in, r, By::value)); };
-    const auto [least, most] = std::minmax_element(
-        known.begin(), known.end(), [&](std::size_t a, std::size_t b) { return key(a) < key(b); });
-    if (!cells_differ(table, in, {*least, *most}, by, level_for(known.size()) / looks)) continue;
-    // If two rows differ, at most all but one are equal (Shaffer, 1986).
-    const double level = level_for(known.size() - 1) / looks;
-    const auto are_alike = [&](std::size_t a, std::size_t b) {
-      return !cells_differ(table, in, {a, b}, By::never, level) &&
-             !cells_differ(table, in, {a, b}, By::value, level);
-    };
-    for (std::size_t i = 0; i < rows.size(); ++i)
-      if (badness(in, rows[i], by))
-        places[i] = are_alike(rows[i], *least) ? 1 : are_alike(rows[i], *most) ? -1 : 0;
-    break;
-  }
-  return places;
+  return Differences(table, rows).places(column);
+}
+
+std::optional<Duration> time_of_label(std::string_view label) {
+  const auto read = parse_quantity(label, {Unit::duration, false});
+  const auto* time = std::get_if<Quantity>(&read);
+  return time != nullptr ? std::optional(duration_of(*time)) : std::nullopt;
 }
 
 void rank(std::vector<std::vector<Readings>> readings, std::uint64_t seeds, Table& table) {

@@ -1,25 +1,31 @@
 #pragma once
-// Ranks the rows of a comparison by three rules: the least harm, then the fewest bad ends, then the highest
-// score. docs/batch-reference.md defines them.
+// Ranks the rows of a comparison: by harm, by the user's expectations, by bad ends, and then by the columns.
+// docs/batch-reference.md defines the rules.
 
 #include <cstdint>
 #include <span>
 #include <vector>
 
 #include "sim/batch/columns.hpp"
+#include "sim/batch/differences.hpp"
 #include "sim/batch/table.hpp"
 
 namespace netsplit::batch {
-
-/// Positions in Table::rows.
-using Rows = std::vector<std::size_t>;
 
 /// The failures of one row in all scenarios.
 struct Failures {
   /// Scenarios with harm, and the sum of their kinds of harm.
   std::size_t harmed_scenarios = 0, harms = 0;
   std::size_t runs = 0, bad_ends = 0, went_well = 0;
-  bool is_warned = false, is_left_to_operator = false;
+  bool is_warned = false, is_left_to_operator = false, is_historical = false;
+  /// Some scenario has no run with a result.
+  bool lacks_runs = false;
+  /// A run failed a constraint that can be met.
+  bool breaks_constraint = false;
+  /// The crash of a minority always ended badly.
+  bool stops_after_crash = false;
+  /// Scenarios in which a constraint failed in most runs.
+  std::size_t unmet_scenarios = 0;
 };
 Failures failures_of(std::span<const Table> tables, std::size_t row);
 
@@ -32,13 +38,16 @@ struct Standings {
     bad_end,    ///< the leaders failed where a row that cannot be recommended did better
     equal,      ///< all rows are leaders
     chance,     ///< only failures that may be chance separate the rows
-    few_seeds,  ///< the leaders often fail where a finalist never does, but a test needs more seeds
+    few_seeds,  ///< a row is better in some column, and its failures may be chance
+    trade_off,  ///< each leader is worse than another one in some column
+    unmet,      ///< the leaders fail a constraint in every scenario
   };
   Result result = Result::no_runs;
   /// All rows, the best first.
   Rows order;
-  /// Each is a subset of the previous, in ascending order. Candidates have no warning and need no operator.
-  /// Finalists pass the rules for harm and bad ends. Leaders have the highest score.
+  /// Each is a subset of the previous, with the preferred row first. Candidates have no warning, need no
+  /// operator and are not historical. Finalists pass the rules for harm, expectations and bad ends. Leaders
+  /// win the columns.
   Rows candidates, finalists, leaders;
   /// Candidates that are not finalists only because of failures that may be chance.
   Rows unlucky;
@@ -52,6 +61,9 @@ Standings standings_of(std::span<const Table> tables, const Rows& group);
 /// Returns by position in `rows`: 1 for the best of these rows in Table::ranked[column], -1 for the worst,
 /// otherwise 0. All are 0 if the seeds show no difference.
 std::vector<int> places_in(const Table& table, std::size_t column, const Rows& rows);
+
+/// Returns the time that a label such as "20s" names, if it is one.
+std::optional<Duration> time_of_label(std::string_view label);
 
 /// Marks the cells and rows of a table that has all its cells, and finds its contrast and its worst seed.
 /// `readings` are by column and row.

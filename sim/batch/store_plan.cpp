@@ -12,6 +12,7 @@
 #include "sim/batch/sentences.hpp"
 #include "sim/batch/store_parts.hpp"
 #include "sim/run/library.hpp"
+#include "sim/scenario/reader.hpp"
 #include "sim/scenario/title.hpp"
 
 namespace netsplit::batch {
@@ -192,6 +193,20 @@ void add_spanish(const Registry& registry, Prepared& prepared) {
   }
 }
 
+/// A scenario that this program cannot read has an empty contestant.
+void add_contestants(const Registry& registry, Prepared& prepared) {
+  for (Configuration& c : prepared.configurations) {
+    Problems ignored;
+    const auto scenario =
+        read_scenario(with_one_variant(prepared.scenarios[c.scenario].tree, c.variant),
+                      prepared.plan.scenarios[c.scenario].path, registry, c.overrides, ignored);
+    if (!scenario) continue;
+    c.contestant = contestant_of(*scenario, prepared.plan.seeds.first);
+    // Version 0.1.0 stored this for every scenario with Erlang nodes.
+    if (prepared.version == "0.1.0" && c.contestant.strategy.empty()) c.is_left_to_operator = false;
+  }
+}
+
 }  // namespace
 
 Plan storing::read_plan_of(SQLite::Database& db, const std::string& path, const Found& found) {
@@ -233,6 +248,7 @@ Prepared stored_batch(const std::string& path, const Registry& registry) {
     read_filled(db, found.format, prepared);
     if (!is_whole(prepared)) refuse(path, say(sentence::store_damaged, say(kStoredNotWhole)));
     if (found.format == 1) add_spanish(registry, prepared);
+    add_contestants(registry, prepared);
     return prepared;
   });
 }

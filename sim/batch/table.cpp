@@ -86,24 +86,6 @@ std::vector<Label> labels_in(const Prepared& prepared, const Configuration& c, L
   return labels;
 }
 
-/// The labels of a scenario's configurations. Those that would be the same for different settings are whole.
-std::vector<std::vector<std::string>> row_labels(const Prepared& prepared, std::size_t scenario,
-                                                 Language language) {
-  const std::size_t each = prepared.configurations_each();
-  std::vector<std::vector<Label>> all;
-  std::map<std::pair<std::size_t, std::string>, std::set<std::string>> meanings;
-  for (std::size_t i = 0; i < each; ++i) {
-    all.push_back(labels_in(prepared, prepared.configurations[scenario * each + i], language));
-    for (std::size_t l = 0; l < all.back().size(); ++l)
-      meanings[{l, all.back()[l].text}].insert(all.back()[l].whole);
-  }
-  std::vector<std::vector<std::string>> rows(each);
-  for (std::size_t i = 0; i < each; ++i)
-    for (std::size_t l = 0; l < all[i].size(); ++l)
-      rows[i].push_back(meanings[{l, all[i][l].text}].size() > 1 ? all[i][l].whole : all[i][l].text);
-  return rows;
-}
-
 /// Calls `at(scenario, configuration)` for each run in which the measure is not 0.
 template <class At>
 void wherever(const Prepared& prepared, const Store& store, const std::string& measure, At at) {
@@ -118,6 +100,7 @@ void wherever(const Prepared& prepared, const Store& store, const std::string& m
 void mark_cells(const Prepared& prepared, const Store& store, Matrix& matrix) {
   for (const MeasureEntry& entry : prepared.measures) {
     if (!is_harm(entry) && harm_of(entry) != Harm::lost_data) continue;
+    if (entry.name == kLostWrites && !counts_lost_writes(prepared)) continue;
     Doubled doubled{plain_name(entry), std::vector<bool>(matrix.labels.size())};
     wherever(prepared, store, entry.name,
              [&](std::size_t s, std::size_t c) { matrix.rows[s][c].is_bad = doubled.under[c] = true; });
@@ -217,6 +200,7 @@ Table table_of_columns(const Prepared& prepared, const Store& store, std::size_t
                        std::vector<Column> columns, Language language) {
   Table table;
   table.scenario = scenario;
+  table.tables = prepared.scenarios.size();
   table.columns = std::move(columns);
   table.conditions = conditions_of(prepared);
   if (prepared.plan.variants.size() > 1) table.label_names.push_back(say(kTableVariant));
@@ -267,6 +251,24 @@ Table table_of_columns(const Prepared& prepared, const Store& store, std::size_t
 }
 
 }  // namespace
+
+/// Labels that would be the same for different settings are whole.
+std::vector<std::vector<std::string>> row_labels(const Prepared& prepared, std::size_t scenario,
+                                                 Language language) {
+  const std::size_t each = prepared.configurations_each();
+  std::vector<std::vector<Label>> all;
+  std::map<std::pair<std::size_t, std::string>, std::set<std::string>> meanings;
+  for (std::size_t i = 0; i < each; ++i) {
+    all.push_back(labels_in(prepared, prepared.configurations[scenario * each + i], language));
+    for (std::size_t l = 0; l < all.back().size(); ++l)
+      meanings[{l, all.back()[l].text}].insert(all.back()[l].whole);
+  }
+  std::vector<std::vector<std::string>> rows(each);
+  for (std::size_t i = 0; i < each; ++i)
+    for (std::size_t l = 0; l < all[i].size(); ++l)
+      rows[i].push_back(meanings[{l, all[i][l].text}].size() > 1 ? all[i][l].whole : all[i][l].text);
+  return rows;
+}
 
 std::string label_of_setting(const std::string& setting) {
   std::string label;

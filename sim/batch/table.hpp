@@ -99,10 +99,12 @@ struct Table {
   std::vector<bool> conditions{};
   std::vector<RankedColumn> ranked{};
   std::uint64_t seeds = 1;
+  /// The tables of the plan. They share the chance of error.
+  std::size_t tables = 1;
 };
 
 /// Rows in the order of the plan. A column tells rows apart by the differences paired by seed; times that
-/// never came count as later than all others. Of equal rows at most 5 % of the columns have a best one.
+/// never came count as later than all others. At most 5 % of the tables with equal rows have a best cell.
 Table make_table(const Prepared& prepared, const Store& store, std::size_t scenario,
                  std::vector<Column> columns, Language language = Language::english);
 /// The same with as many of the columns as fit: the last ones go beside them until `fits` says so or two are
@@ -149,6 +151,11 @@ struct Matrix {
 
 Matrix make_matrix(const Prepared& prepared, const Store& store, Column column,
                    Language language = Language::english);
+
+/// Returns the labels of a scenario's configurations: the variant, if there are several, and a value of each
+/// axis.
+std::vector<std::vector<std::string>> row_labels(const Prepared& prepared, std::size_t scenario,
+                                                 Language language);
 
 /// "static-quorum(quorum-size=3)" as a label: "static-quorum 3".
 std::string label_of_setting(const std::string& setting);

@@ -44,6 +44,10 @@ constexpr std::array kComparison = {
             K::headings,
             {"the columns of the table, each with its heading",
              "las columnas de la tabla, cada una con su encabezado"}},
+    KeyInfo{"constraints",
+            K::texts,
+            {"the names of the expectations that every row should meet; default: all",
+             "los nombres de las expectativas que debe cumplir cada fila; por defecto: todas"}},
 };
 
 constexpr std::array kScenario = {

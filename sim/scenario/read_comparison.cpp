@@ -1,14 +1,37 @@
 // Reads the defaults that a scenario gives to `batch` and `compare`.
 
+#include "sim/base/say.hpp"
 #include "sim/scenario/parts.hpp"
 #include "sim/scenario/sentences.hpp"
 
 namespace netsplit {
+namespace {
+
+void check_constraints(Reading& reading, const Spot& spot) {
+  constexpr Text kKindOfNames{"a list of names", "una lista de nombres"};
+  constexpr Text kNoSuchExpectation{"there is no expectation {}", "no existe la expectativa {}"};
+  if (!spot->is_array()) return reading.wrong_kind(spot, kKindOfNames);
+  std::vector<std::string> known;
+  known.reserve(reading.scenario.expectations.size());
+  for (const ExpectationSpec& expectation : reading.scenario.expectations) known.push_back(expectation.name);
+  for (std::size_t i = 0; i < spot->items().size(); ++i) {
+    const Spot item(spot, i);
+    // A setting may have replaced the expectations, so this is no error.
+    if (const auto name = reading.read_text(item); name && std::ranges::count(known, *name) == 0)
+      reading.warning(item, say(kNoSuchExpectation, shown(*name)));
+  }
+}
+
+}  // namespace
 
 void read_comparison(Reading& reading, const Spot& spot) {
   constexpr std::int64_t kMostSeeds = 1'000'000;
   const ObjectReader object(reading, spot, keys_of("compare"));
   ComparisonSpec& spec = reading.scenario.comparison;
+  if (const auto constraints = object.find("constraints")) {
+    check_constraints(reading, *constraints);
+    if (spot->members().size() == 1) return;
+  }
   spec.variants.emplace_back();
   for (const VariantSpec& variant : reading.scenario.variants) spec.variants.push_back(variant.name);
   if (const auto base = object.find("base")) spec.base = reading.read_user_text(*base);
