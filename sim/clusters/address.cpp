@@ -34,4 +34,10 @@ void NodeNumbers::number() {
   }
 }
 
+std::optional<std::string> subnet_of(const std::string& host) {
+  const bool is_numeric = host.find_first_not_of("0123456789.") == std::string::npos &&
+                          std::count(host.begin(), host.end(), '.') == 3;
+  return is_numeric ? std::optional(host.substr(0, host.rfind('.'))) : std::nullopt;
+}
+
 }  // namespace netsplit::clusters

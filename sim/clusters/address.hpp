@@ -43,4 +43,7 @@ class NodeNumbers {
   std::map<NodeId, std::string> names_;
 };
 
+/// "10.0.1" of "10.0.1.17"; nothing if that is no IPv4 address.
+std::optional<std::string> subnet_of(const std::string& host);
+
 }  // namespace netsplit::clusters

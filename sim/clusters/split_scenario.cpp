@@ -66,7 +66,7 @@ Json client(const ModelledCluster& cluster, const char* name, std::size_t near) 
   return group;
 }
 
-Json nodes_of(const ModelledCluster& cluster, const std::vector<Run>& runs, const SplitFault& fault) {
+Json nodes_of(const ModelledCluster& cluster, const std::vector<Run>& runs, const Json& stack) {
   Json nodes = Json::object();
   for (const Run& run : runs) {
     const ModelledMember& first = cluster.members[run.nodes.front().index()];
@@ -79,19 +79,16 @@ Json nodes_of(const ModelledCluster& cluster, const std::vector<Run>& runs, cons
       if (role != "member") roles.push(role);
     if (!roles.items().empty()) group.add("roles", std::move(roles));
     if (first.age_rank > 1) group.add("absent", true);
-    group.add("stack", stack_of(cluster));
+    group.add("stack", stack);
     nodes.add(run.group, std::move(group));
   }
-  nodes.add("west", client(cluster, "w1", fault.west)).add("east", client(cluster, "e1", fault.east));
-  nodes.add("lease", Json::object().add("names", "lease1").add("stack", list({"lease"})));
   return nodes;
 }
 
 /// Seconds until those of that rank join.
 std::int64_t joins_at(std::uint32_t rank) { return rank <= 1 ? 0 : (rank - 1) * kJoinStep; }
 
-Json timeline_of(const ModelledCluster& cluster, const std::vector<Run>& runs, const SplitFault& fault,
-                 std::int64_t begins) {
+Json joins_of(const ModelledCluster& cluster, const std::vector<Run>& runs) {
   Json timeline = Json::array();
   std::vector<std::pair<std::uint32_t, const Run*>> late;
   for (const Run& run : runs)
@@ -100,6 +97,10 @@ Json timeline_of(const ModelledCluster& cluster, const std::vector<Run>& runs, c
   std::stable_sort(late.begin(), late.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
   for (const auto& [rank, run] : late)
     timeline.push(Json::object().add("at", seconds(joins_at(rank))).add("join", run->group));
+  return timeline;
+}
+
+Json step_of(const SplitFault& fault, std::int64_t begins) {
   Json step = Json::object();
   step.add("name", fault.name)
       .add("title", object("es", fault.spanish))
@@ -107,8 +108,7 @@ Json timeline_of(const ModelledCluster& cluster, const std::vector<Run>& runs, c
       .add(fault.verb, fault.what);
   if (!fault.duration.empty()) step.add("for", fault.duration);
   if (!fault.every.empty()) step.add("every", fault.every).add("times", fault.times);
-  timeline.push(std::move(step));
-  return timeline;
+  return step;
 }
 
 Json expectations(const SplitFault& fault) {
@@ -123,11 +123,20 @@ Json expectations(const SplitFault& fault) {
 
 }  // namespace
 
-Json split_scenario(const ModelledCluster& cluster, const SplitFault& fault) {
+FormingCluster forming_cluster(const ModelledCluster& cluster, const Json& stack) {
   const std::vector<Run> runs = runs_of(cluster);
   std::uint32_t last = 1;
   for (const ModelledMember& m : cluster.members) last = std::max(last, m.age_rank);
-  const std::int64_t later = joins_at(last);
+  return {nodes_of(cluster, runs, stack), joins_of(cluster, runs),
+          std::chrono::seconds{kEarliest + joins_at(last)}};
+}
+
+Json split_scenario(const ModelledCluster& cluster, const SplitFault& fault) {
+  auto [nodes, timeline, formed] = forming_cluster(cluster, stack_of(cluster));
+  const std::int64_t later = formed / std::chrono::seconds{1} - kEarliest;
+  nodes.add("west", client(cluster, "w1", fault.west)).add("east", client(cluster, "e1", fault.east));
+  nodes.add("lease", Json::object().add("names", "lease1").add("stack", list({"lease"})));
+  timeline.push(step_of(fault, kEarliest + later));
   Json scenario = Json::object();
   scenario.add("name", fault.name)
       .add("title", object("es", fault.spanish))
@@ -135,10 +144,10 @@ Json split_scenario(const ModelledCluster& cluster, const SplitFault& fault) {
       .add("seed", 1)
       .add("length", seconds(kLength + later))
       .add("params", Json::object().add("strategy", "keep-majority").add("stable-after", "20s"))
-      .add("nodes", nodes_of(cluster, runs, fault))
+      .add("nodes", std::move(nodes))
       .add("network",
            object("delay", object("lognormal", Json::object().add("median", "20ms").add("p99", "60ms"))))
-      .add("timeline", timeline_of(cluster, runs, fault, kEarliest + later))
+      .add("timeline", std::move(timeline))
       .add("expect", expectations(fault));
   return scenario;
 }

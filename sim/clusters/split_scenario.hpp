@@ -5,6 +5,7 @@
 #include <string>
 
 #include "sim/base/text.hpp"
+#include "sim/base/time.hpp"
 #include "sim/clusters/modelled_cluster.hpp"
 #include "sim/scenario/json.hpp"
 
@@ -26,6 +27,15 @@ struct SplitFault {
   /// Whom the clients stand near: in a split that does not name them they go with these.
   std::size_t west = 0, east = 0;
 };
+
+/// The parts of a scenario in which the members form their cluster.
+struct FormingCluster {
+  /// The groups are called "member", or "members-1", "members-2" and so on.
+  Json nodes, timeline;
+  /// All members are up by then.
+  Duration formed{0};
+};
+FormingCluster forming_cluster(const ModelledCluster& cluster, const Json& stack);
 
 /// The scenario. Members are nodes in the order of their addresses, and come up in that of their ages as far
 /// as it is known.

@@ -95,13 +95,6 @@ NodeSet without(const NodeSet& all, const NodeSet& some) {
   return rest;
 }
 
-/// "10.0.1" of "10.0.1.17"; nothing if that is no IPv4 address.
-std::optional<std::string> subnet_of(const std::string& host) {
-  const bool is_numeric = host.find_first_not_of("0123456789.") == std::string::npos &&
-                          std::count(host.begin(), host.end(), '.') == 3;
-  return is_numeric ? std::optional(host.substr(0, host.rfind('.'))) : std::nullopt;
-}
-
 class Splitter {
  public:
   explicit Splitter(const ModelledCluster& cluster)
@@ -224,7 +217,7 @@ class Splitter {
     const auto largest = std::max_element(subnets.begin(), subnets.end(), [&](const auto& a, const auto& b) {
       return cost(a.second) < cost(b.second);
     });
-    if (subnets.size() < 2 || largest->second.size() < 2) return;
+    if (subnets.size() < 2) return;
     zone_ = largest->second;
     about_zone_ = say(kSubnetDies, largest->first);
   }
