@@ -40,21 +40,22 @@ const MeasureEntry* entry_of(const Column& column, const Prepared& prepared) {
   return is_measure ? &prepared.measures[known->second] : nullptr;
 }
 
-/// Returns the value halfway between the least and the greatest share of runs in a column of flags.
-double middle_share(const std::vector<TableCell>& cells) {
+/// Returns the share of runs that is a quarter of the way from the best to the worst cell of a column of
+/// flags.
+double good_share(const std::vector<TableCell>& cells, Better better) {
   double least = 1, most = 0;
   for (const TableCell& cell : cells)
     if (cell.estimate) {
       least = std::min(least, cell.estimate->mean);
       most = std::max(most, cell.estimate->mean);
     }
-  return (least + most) / 2;
+  return better == Better::more ? (least + 3 * most) / 4 : (3 * least + most) / 4;
 }
 
-/// With few seeds, a cell can be alike to the best one and still be much nearer to the worst one.
-bool is_near_best(const TableCell& cell, const Column& column, double middle) {
+/// With few seeds, a cell can be alike to the best one and still be far from it.
+bool is_near_best(const TableCell& cell, const Column& column, double good) {
   if (!column.is_flag || !cell.estimate) return true;
-  return (cell.estimate->mean >= middle) == (column.better == Better::more);
+  return (cell.estimate->mean >= good) == (column.better == Better::more);
 }
 
 /// Names the most frequent bad state of each row. Empty if no run ended badly.
@@ -213,11 +214,11 @@ class Shortening {
     ShortColumn made{short_heading(column, table_, prepared_).in(language_), {}, {}};
     const MeasureEntry* const entry = entry_of(column, prepared_);
     const Harm harm = entry == nullptr || column.is_flag ? Harm::none : harm_of(*entry);
-    const double middle = middle_share(cells);
+    const double good = good_share(cells, column.better);
     for (std::size_t r = 0; r < cells.size(); ++r) {
       const TableCell& cell = cells[r];
       std::string text = short_cell(cell, column, language_);
-      char sign = cell.is_best && is_near_best(cell, column, middle) ? '*' : cell.is_worst ? '!' : ' ';
+      char sign = cell.is_best && is_near_best(cell, column, good) ? '*' : cell.is_worst ? '!' : ' ';
       if (harm != Harm::none) sign = cell.estimate && cell.estimate->most != 0 ? '!' : ' ';
       if (harm != Harm::none && is_doubling(*entry) && cell.estimate && sign == ' ')
         text = kShortNever.in(language_);

@@ -164,6 +164,23 @@ struct Store::Open {
     db->exec(fmt::format("PRAGMA max_page_count = {}", options.most_bytes / page));
   }
 
+  /// The tables of many scenarios read the same measures again and again.
+  std::vector<StoredValue> cached_values(std::uint32_t measure, const Prepared& prepared) {
+    constexpr std::uint64_t kMostCachedRows = 100'000;
+    const auto read = [&] {
+      return storing::read_values(*db, measures[measure], prepared.measures[measure].is_zero_if_absent,
+                                  prepared.rows());
+    };
+    if (prepared.scenarios.size() == 1 || prepared.rows() > kMostCachedRows) return read();
+    // The first number changes when another process writes, and the second one when this process does.
+    const std::pair now(db->execAndGet("PRAGMA data_version").getInt(), db->getTotalChanges());
+    if (std::exchange(cached_at, now) != now) cache.clear();
+    if (!cache.contains(measure)) cache.emplace(measure, read());
+    return cache.at(measure);
+  }
+
+  std::map<std::uint32_t, std::vector<StoredValue>> cache;
+  std::pair<int, int> cached_at;
   std::string path;
   StoreOptions options;
   bool is_fresh = false, is_alone = false, is_unmade = false;
@@ -285,10 +302,7 @@ std::vector<RunFacts> Store::runs() const {
 std::vector<StoredValue> Store::measured(const std::string& measure) const {
   const auto known = prepared_.measure_by_name.find(measure);
   if (known == prepared_.measure_by_name.end()) return {};
-  return reading([&](SQLite::Database& db) {
-    return storing::read_values(db, open_->measures[known->second],
-                                prepared_.measures[known->second].is_zero_if_absent, prepared_.rows());
-  });
+  return reading([&](SQLite::Database&) { return open_->cached_values(known->second, prepared_); });
 }
 
 std::vector<std::optional<std::int64_t>> Store::values(const std::string& measure) const {

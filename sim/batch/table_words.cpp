@@ -54,10 +54,8 @@ constexpr Text kTableAlreadyMethod{
     "already (n): in n runs it was true when its time began to count, so these have no time.",
     "ya antes (n): en n ejecuciones ya se cumplía cuando empezó a contar el tiempo, así que no tienen tiempo."};
 constexpr Text kTableMarks{
-    "Rows are ranked by the least harm, then by the fewest bad ends, then by the highest score. The score is the "
-    "number of columns that a row wins, minus those that it loses (tests paired by seed).",
-    "Las filas se ordenan por menor daño, luego por menos finales malos y luego por mayor puntuación. La puntuación "
-    "es el número de columnas que gana una fila menos las que pierde (pruebas emparejadas por semilla)."};
+    "Rows are ranked by the least harm, then by the expectations, the bad ends and the other columns (tests paired by seed).",
+    "Las filas se ordenan por menor daño, y luego por las expectativas, los finales malos y las demás columnas (pruebas emparejadas por semilla)."};
 constexpr Text kTableAgainst{
     "“{2}” is {3} lower with {0} than with {1}. It is better with {4} of {5} {5:seed|seeds}.",
     "«{2}» es {3} menor con {0} que con {1}. Es mejor con {4} de {5} {5:semilla|semillas}."};
@@ -247,7 +245,7 @@ Grid grid_of(const Matrix& matrix, const Prepared& prepared, Language language) 
       if (matrix.column.is_flag || !m.cell.estimate) text = cell_text(m.cell, matrix.column, language);
       else text = value_text(m.cell.estimate->mean, matrix.column, language);
       if (m.cell.estimate) sums[i] += m.cell.estimate->mean;
-      grid.cells.back().push_back((m.differs ? "~" : "") + text + (m.is_bad ? "x" : m.is_stuck ? "!" : ""));
+      grid.cells.back().push_back((m.differs ? "~" : "") + text + (m.is_bad ? " x" : m.is_stuck ? " !" : ""));
     }
   }
   // More nodes that are up are not always better: what counts is how the runs ended.
