@@ -144,7 +144,7 @@ void read_flags(const Arguments& arguments, batch::Plan& plan, Problems& problem
 
 std::optional<batch::PlannedScenario> read_scenario_text(const std::string& path, Problems& problems) {
   std::optional<Json> split;
-  collect(problems, [&] { split = named_split(path); });
+  collect(problems, [&] { split = advice::named_scenario(path); });
   if (split) return batch::PlannedScenario{path, to_pretty_json(*split) + "\n"};
   return batch::read_planned(path, problems);
 }
@@ -291,6 +291,7 @@ batch::Prepared prepared_of(const Arguments& arguments, const Registry& registry
   }
   if (const auto output = arguments.value("--output"))
     collect(problems, [&] { check_output_path("--output", *output, kResultsFile); });
+  if (!problems.has_errors()) revise_study(arguments, plan);
   collect(problems, [&] { jobs_of(arguments); });
   if (arguments.has("--part")) collect(problems, [&] { part_of(arguments); });
   if (plan.scenarios.empty() && problems.has_errors()) throw BadInput(std::move(problems));

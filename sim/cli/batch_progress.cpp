@@ -58,8 +58,9 @@ BatchEnd run_with_progress(const batch::Prepared& prepared, const Registry& regi
   BatchEnd end;
   end.jobs = jobs_of(arguments);
   const bool quiet = arguments.has("--quiet");
-  if (const std::uint64_t runs = prepared.rows();
-      !quiet && runs >= kManyRuns && !arguments.has("--seeds") && !arguments.has("--plan"))
+  if (const std::uint64_t runs = prepared.rows(); !quiet && runs >= kManyRuns &&
+                                                  prepared.plan.study.is_null() &&
+                                                  !arguments.has("--seeds") && !arguments.has("--plan"))
     complain(terminal, format(terminal.language, kBatchMany, count_text(static_cast<std::int64_t>(runs)),
                               count_text(static_cast<std::int64_t>(prepared.configurations.size())),
                               count_text(static_cast<std::int64_t>(prepared.plan.seeds.count()))));

@@ -58,6 +58,7 @@ batch::Prepared prepare(const Arguments& arguments, const Registry& registry, co
   if (results) check_stands_alone(arguments);
   batch::Prepared prepared = results ? batch::stored_batch(*results, registry)
                                      : prepared_of(arguments, registry, terminal, {}, members, folder);
+  if (results) revise_study(arguments, prepared.plan);
   keys = arguments.value("--columns").value_or("");
   const std::string cell = arguments.value("--cell").value_or("");
   const std::string wanted = keys + (keys.empty() || cell.empty() ? "" : ",") + cell;
@@ -117,13 +118,14 @@ void check_is_comparison(const std::string& folder) {
 bool keeps_plan(const Arguments& arguments, const batch::Prepared& prepared, const std::string& folder) {
   for (const char* name : kOutNames) {
     for (const std::string& word : arguments.words()) check_not_input("--out", folder + "/" + name, word);
-    if (!arguments.has("--members"))
+    if (!arguments.has("--members") && !arguments.has("--nodes"))
       for (const batch::PlannedScenario& scenario : prepared.plan.scenarios)
         check_not_input("--out", folder + "/" + name, scenario.path);
   }
-  if (const auto members = arguments.value("--members"))
-    for (const batch::PlannedScenario& scenario : prepared.plan.scenarios)
-      check_not_input("--out", scenario.path, *members, Input::other);
+  for (const std::string_view flag : {"--members", "--faults", "--rates"})
+    if (const auto input = arguments.value(flag))
+      for (const batch::PlannedScenario& scenario : prepared.plan.scenarios)
+        check_not_input("--out", scenario.path, *input, Input::other);
   check_is_comparison(folder);
   const auto plan = arguments.value("--plan");
   if (!plan || !replaces_input(folder + "/plan.json", *plan)) return false;
@@ -150,12 +152,14 @@ std::string again(const Arguments& arguments, const Terminal& terminal, const st
   };
   if (path.empty()) {
     for (const std::string& word : arguments.words()) line += " " + shell_file(word);
-    add({"--members", "--splits", "--over", "--strategies", "--seeds", "--set", "--variant", "--plan",
+    add({"--members", "--nodes", "--zones", "--zone", "--surge", "--lease-zone", "--longest-pause",
+         "--faults", "--splits", "--over", "--strategies", "--seeds", "--set", "--variant", "--plan",
          "--max-events"});
   } else {
     line += " " + shell_file(path);
   }
-  add({"--columns", "--cell", "--lang"});
+  add({"--rates", "--columns", "--cell", "--lang"});
+  if (arguments.has("--lease")) line += " --lease";
   // --x needs the folder of its picture.
   if (arguments.has("--x")) add({"--x", "--out"});
   return line;
@@ -181,20 +185,27 @@ std::string members_left(const batch::Prepared& prepared) {
 }
 
 int compare(const Arguments& arguments, const Terminal& terminal) {
+  if (arguments.has("--print-faults")) {
+    print_bytes(advice::shipped_faults());
+    return exit_code::as_stated;
+  }
   const Registry registry = make_registry();
   const auto results = results_word(arguments);
   const std::string path = results ? *results : arguments.value("--output").value_or("");
   std::string keys;
   const auto out = arguments.value("--out");
-  const auto members = members_plan(arguments);
+  auto members = members_plan(arguments);
   const std::string folder = out ? *out + "/splits" : "";
-  const batch::Prepared prepared = prepare(arguments, registry, terminal, members, folder, keys);
+  const batch::Prepared prepared = prepare_with_members(members, arguments, terminal, [&] {
+    return prepare(arguments, registry, terminal, members, folder, keys);
+  });
   const auto x = abscissa(arguments, prepared);
   const bool has_plan = out && keeps_plan(arguments, prepared, *out);
   if (out) check_folder(*out);
-  if (out && members) write_scenarios(*members, folder);
+  if (out && members) write_scenarios(prepared.plan, folder);
   const std::string head = members ? preface(*members, prepared.plan, terminal.language) : "";
-  print(terminal, head);
+  const bool is_json = arguments.has("--json");
+  if (!is_json && (prepared.plan.study.is_null() || arguments.has("--details"))) print(terminal, head);
 
   const auto store = open_store(path, prepared, arguments, terminal, results.has_value());
   BatchEnd end;
@@ -203,7 +214,7 @@ int compare(const Arguments& arguments, const Terminal& terminal) {
 
   Comparison comparison(prepared, *store, terminal, head);
   comparison.make_tables(keys, own_comparison(prepared.plan, registry));
-  if (prepared.scenarios.size() > 1 || arguments.has("--cell"))
+  if ((prepared.scenarios.size() > 1 && !comparison.has_advice()) || arguments.has("--cell"))
     comparison.make_matrix(arguments.value("--cell").value_or(members ? members_left(prepared) : ""));
   const auto runs = store->runs();
   const auto as_stated =
@@ -211,15 +222,16 @@ int compare(const Arguments& arguments, const Terminal& terminal) {
   std::string closing = filled_line(prepared, terminal);
   if (!results) closing += closing_lines(end, static_cast<std::uint64_t>(as_stated), terminal);
   const std::string command = again(arguments, terminal, path);
-  comparison.show();
-  if (arguments.has("--details")) {
+  if (is_json) print_bytes(to_report_json(comparison.json()));
+  else comparison.show();
+  if (arguments.has("--details") && !is_json) {
     comparison.show_details();
     print(terminal, closing + format(terminal.language, kComparePlan, hex_groups(prepared.hash),
                                      program_of(prepared), command));
-  } else {
+  } else if (!is_json && !comparison.has_advice()) {
     print(terminal, format(terminal.language, kCompareMore));
   }
-  tell_failures(*store, prepared.rows(), terminal);
+  if (!is_json) tell_failures(*store, prepared.rows(), terminal);
   if (out) make_folder(*out);
   if (out) comparison.write(*out, command, closing, x, !has_plan);
   return code_of(end, *store);
@@ -232,16 +244,15 @@ Command compare_command() {
   command.word = "compare";
   command.about = {"Find the best setting: run each one with the same random seeds, and compare.",
                    "Busca el mejor ajuste: ejecuta cada uno con las mismas semillas y los compara."};
-  command.usage = "SCENARIO… | RESULTS | --members FILE [flags]";
+  command.usage = "SCENARIO… | RESULTS | --members FILE | --nodes N [flags]";
   command.more = {
-      "Prints a recommendation, and a table with the best setting first. Three rules rank the settings: the least harm, "
-      "the fewest bad ends, and the most columns won. Several scenarios give a matrix with one value in each cell "
-      "(--cell). RESULTS is a file of `batch`: it is compared without new runs. Without -o no results are kept. "
-      "docs/batch-reference.md describes the rules, the columns and the statistics.",
-      "Imprime una recomendación y una tabla que empieza por el mejor ajuste. Tres reglas ordenan los ajustes: el menor "
-      "daño, menos finales malos y más columnas ganadas. Varios escenarios dan una "
-      "matriz con un valor por celda (--cell). RESULTS es un archivo de `batch`: se compara sin volver a ejecutar nada. "
-      "Sin -o no se guardan los resultados. docs/batch-reference.md describe las reglas, las columnas y la estadística."};
+      "Prints a recommendation, and a table with the best setting first. Harm decides first, then your expectations, bad ends "
+      "and the other columns (docs/batch.md). With --members or --nodes, it chooses a split-brain strategy for your cluster "
+      "(docs/cluster-advice.md). RESULTS is a file of `batch`: it is compared without new runs. Without -o no results are kept.",
+      "Imprime una recomendación y una tabla que empieza por el mejor ajuste. Decide primero el daño, y luego sus expectativas, "
+      "los finales malos y las demás columnas (docs/batch.md). Con --members o --nodes elige una estrategia contra el cerebro "
+      "dividido para su clúster (docs/cluster-advice.md). RESULTS es un archivo de `batch`: se compara sin volver a ejecutar "
+      "nada. Sin -o no se guardan los resultados."};
   command.exit = {"0 compared, 2 wrong input, 4 protocol crashed",
                   "0 comparado, 2 entrada incorrecta, 4 falló un protocolo"};
   command.flags = plan_flags();
@@ -251,6 +262,15 @@ Command compare_command() {
        "",
        {"also print all measures, their intervals, the warnings and the method",
         "imprime también todas las medidas, sus intervalos, los avisos y el método"}},
+      {"--json",
+       "",
+       "",
+       {"print the answer and the table as JSON", "imprime la respuesta y la tabla como JSON"}},
+      {"--print-faults",
+       "",
+       "",
+       {"print the catalogue of faults, and run nothing",
+        "imprime el catálogo de fallos, sin ejecutar nada"}},
       {"--columns",
        "",
        "LIST",
@@ -272,13 +292,13 @@ Command compare_command() {
        {"write table.csv, table.md, table.tex, figure.svg, report.html and plan.json into this folder",
         "escribe en esta carpeta table.csv, table.md, table.tex, figure.svg, report.html y plan.json"}}};
   command.flags.insert(command.flags.end(), own.begin(), own.end());
-  command.examples = {{"compare two-halves --over 'timeout=2s..4s step 1s' --seeds 1..20",
-                       {"three timeouts, twenty seeds each", "tres plazos, veinte semillas cada uno"}},
-                      {"compare scenarios/netsplits --seeds 1..5 --cell points",
-                       {"a matrix of scenarios", "una matriz de escenarios"}},
-                      {"compare --members tests/data/members/a.json --splits bridge",
-                       {"a partition of a live cluster, under all strategies",
-                        "una partición de un clúster en marcha, con todas las estrategias"}}};
+  command.examples = {
+      {"compare two-halves --over 'timeout=2s..4s step 1s' --seeds 1..20",
+       {"three timeouts, twenty seeds each", "tres plazos, veinte semillas cada uno"}},
+      {"compare scenarios/netsplits --seeds 1..5 --cell points",
+       {"a matrix of scenarios", "una matriz de escenarios"}},
+      {"compare --nodes 3 --zones 3",
+       {"the strategy for three members in three zones", "la estrategia para tres miembros en tres zonas"}}};
   command.most_words = kAnyNumber;
   command.act = compare;
   return command;

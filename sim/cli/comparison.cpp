@@ -5,6 +5,9 @@
 
 #include <algorithm>
 
+#include "sim/advice/matrix_picture.hpp"
+#include "sim/advice/report.hpp"
+#include "sim/advice/wording.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/escape.hpp"
 #include "sim/base/say.hpp"
@@ -79,7 +82,71 @@ std::string means_line(const batch::Table& table, Language language) {
   return format(language, kCompareMeans, runs, has_harm ? kCompareHarmFirst.in(language) : "");
 }
 
+Json row_json(const batch::Table& table, std::size_t r, const batch::Prepared& prepared) {
+  const batch::TableRow& row = table.rows[r];
+  Json columns = Json::object(), harms = Json::array();
+  for (const batch::RankedColumn& in : table.ranked) {
+    const auto& estimate = in.cells[r].estimate;
+    columns.add(in.column.key, {{"mean", estimate ? Json(estimate->mean) : Json()},
+                                {"half-width", estimate ? Json(estimate->half_width) : Json()},
+                                {"never", in.cells[r].never}});
+  }
+  for (const std::uint32_t measure : row.caution.harms) harms.push(prepared.measures[measure].name);
+  return {{"scenario", prepared.scenarios[table.scenario].name},
+          {"label", fmt::format("{}", fmt::join(row.labels, " "))},
+          {"runs", row.caution.runs},
+          {"harm", harms},
+          {"bad-ends", row.caution.bad_ends()},
+          {"historical", row.caution.contestant.is_historical},
+          {"columns", columns}};
+}
+
 }  // namespace
+
+Comparison::Comparison(const batch::Prepared& prepared, const batch::Store& store, const Terminal& terminal,
+                       std::string head)
+    : prepared_(prepared), store_(store), terminal_(terminal), head_(std::move(head)) {
+  if (auto study = advice::study_of(prepared.plan))
+    advice_ = advice::advice_for(std::move(*study), prepared, store);
+}
+
+std::vector<batch::Table> Comparison::tables_with(const std::vector<batch::Column>& chosen,
+                                                  bool with_constraints) const {
+  std::vector<batch::Table> tables;
+  for (std::size_t s = 0; s < prepared_.scenarios.size(); ++s) {
+    std::vector<batch::Column> columns = chosen;
+    if (with_constraints && !chosen.empty())
+      for (batch::Column& column : batch::constraint_columns(prepared_, store_, s))
+        if (std::ranges::count(chosen, column.key, &batch::Column::key) == 0)
+          columns.push_back(std::move(column));
+    tables.push_back(chosen.empty()
+                         ? batch::make_default_table(prepared_, store_, s, terminal_.language, kTableWidth)
+                         : batch::make_table(prepared_, store_, s, columns, terminal_.language));
+  }
+  return tables;
+}
+
+Json Comparison::json() const {
+  Json all{{"format", 1},
+           {"netsplit", prepared_.version},
+           {"runs", store_.runs().size()},
+           {"planned-runs", prepared_.rows()}};
+  if (advice_) {
+    const Json own = advice::advice_json(*advice_, prepared_, terminal_.program, terminal_.language);
+    for (const JsonMember& member : own.members()) all.add(member.key, member.value);
+    return all;
+  }
+  Json notes = Json::array(), rows = Json::array();
+  for (const batch::AnswerNote& note : answer_notes_) notes.push(note.line());
+  for (const batch::Table& table : tables_)
+    for (std::size_t r = 0; r < table.rows.size(); ++r) rows.push(row_json(table, r, prepared_));
+  all.add("recommended", winner_ && winner_->is_recommended ? Json(winner_->label) : Json());
+  all.add("best", winner_ ? Json(winner_->label) : Json())
+      .add("answer", answer_)
+      .add("notes", notes)
+      .add("rows", rows);
+  return all;
+}
 
 void Comparison::make_tables(const std::string& keys, const ComparisonSpec& own) {
   const Language language = terminal_.language;
@@ -90,18 +157,24 @@ void Comparison::make_tables(const std::string& keys, const ComparisonSpec& own)
       if (!own.columns[c].second.empty()) column.heading = own.columns[c].second;
       chosen.push_back(std::move(column));
     }
-  for (std::size_t s = 0; s < prepared_.scenarios.size(); ++s)
-    tables_.push_back(chosen.empty() ? batch::make_default_table(prepared_, store_, s, language, kTableWidth)
-                                     : batch::make_table(prepared_, store_, s, chosen, language));
+  if (advice_ && keys.empty()) return;
+  // The author's table shows what each variant gives and costs. Such variants are not rivals.
+  const bool is_unranked = keys.empty() && !own.columns.empty() && prepared_.plan.axes.empty();
+  tables_ = tables_with(chosen, !is_unranked);
+  if (advice_) return;
   if (!own.base.empty() && prepared_.plan.variants.size() > 1)
     for (batch::TableRow& row : tables_.front().rows)
       if (!row.labels.empty() && row.labels.front() == kBaseVariant)
         row.labels.front() = own.base.in(language);
-  // The author's table shows what each variant gives and costs. Such variants are not rivals.
-  if (keys.empty() && !own.columns.empty() && prepared_.plan.axes.empty()) {
+  if (is_unranked) {
     overview_ = batch::unranked_overview(tables_.front(), prepared_, language);
     return;
   }
+  if (const auto former = advice::answer_to_former_splits(prepared_)) {
+    answer_ = former->in(language);
+    return;
+  }
+  winner_ = batch::winner_of(tables_, prepared_);
   answer_ = batch::answer_of(tables_, prepared_, language);
   answer_notes_ = batch::answer_notes(tables_, prepared_, language, terminal_.program);
   if (tables_.size() == 1)
@@ -124,6 +197,9 @@ void Comparison::make_matrix(const std::string& key) {
 
 void Comparison::show() const {
   const Language language = terminal_.language;
+  if (advice_)
+    return print(terminal_, advice::advice_text(*advice_, prepared_, terminal_.program, language) +
+                                (matrix_.empty() ? "" : "\n") + matrix_);
   if (!answer_.empty()) print(terminal_, page_lines(answer_, "") + "\n");
   if (overview_) {
     const batch::ScenarioEntry& scenario = prepared_.scenarios.front();
@@ -143,6 +219,7 @@ void Comparison::show() const {
 
 void Comparison::show_details() const {
   const Language language = terminal_.language;
+  if (advice_) print(terminal_, advice::details_text(*advice_, prepared_, terminal_.program, language));
   if (!matrix_notes_.empty()) print(terminal_, "\n");
   for (const std::string& note : matrix_notes_) print(terminal_, wrapped_note(printable(note)));
   for (const batch::Table& table : tables_) {
@@ -167,9 +244,21 @@ void Comparison::write(const std::string& folder, const std::string& command, co
   if (overview_) page.overview = overview_->grid;
   std::string markdown = answer_.empty() ? "" : in_markdown(answer_) + "\n\n", latex;
   if (!head_.empty()) markdown += "```\n" + head_ + "```\n\n";
-  markdown += batch::to_markdown(overview_ ? overview_->grid : matrix_grid_) + "\n";
+  if (advice_) {
+    const std::string text = advice::advice_text(*advice_, prepared_, terminal_.program, language);
+    page.picture = advice::matrix_picture(*advice_, prepared_, language).svg;
+    page.matrix = text + "\n" + page.matrix;
+    // No line of the user's can end an indented block of code.
+    markdown += "    ";
+    for (const char c : text) markdown.append(1, c).append(c == '\n' ? 4 : 0, ' ');
+    markdown += "\n";
+  }
+  const batch::Grid top = overview_                    ? overview_->grid
+                          : advice_ && matrix_.empty() ? advice::matrix_grid(*advice_, language)
+                                                       : matrix_grid_;
+  markdown += batch::to_markdown(top) + "\n";
   for (const std::string& remark : page.remarks) markdown += in_markdown(remark) + "\n\n";
-  if (!overview_) latex += batch::to_latex(matrix_grid_) + "\n";
+  if (!overview_) latex += batch::to_latex(top) + "\n";
   for (const batch::Table& table : tables_) {
     batch::Grid grid = batch::grid_of(table, language);
     markdown += "## " + in_markdown(batch::title_of(prepared_, table.scenario, language, " · ")) + "\n\n" +
@@ -183,10 +272,12 @@ void Comparison::write(const std::string& folder, const std::string& command, co
     grid.marks.assign(grid.marks.size(), "");
     latex += "% " + printable(prepared_.scenarios[table.scenario].name) + "\n" + batch::to_latex(grid);
   }
-  write_file(folder + "/table.csv", batch::to_csv(tables_, prepared_));
+  const std::vector<batch::Table> all = tables_.empty() ? tables_with({}, true) : tables_;
+  write_file(folder + "/table.csv", batch::to_csv(all, prepared_));
   write_file(folder + "/table.md", markdown);
   write_file(folder + "/table.tex", latex);
-  write_file(folder + "/figure.svg", batch::figure(tables_, prepared_, language, x));
+  write_file(folder + "/figure.svg",
+             advice_ && !x ? page.picture : batch::figure(all, prepared_, language, x));
   write_file(folder + "/report.html", batch::page(tables_, prepared_, page, language));
   if (with_plan) write_file(folder + "/plan.json", batch::to_json(prepared_.plan));
 }

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/advice/rule.hpp"
 #include "sim/batch/answer.hpp"
 #include "sim/batch/figure.hpp"
 #include "sim/batch/overview.hpp"
@@ -17,8 +18,10 @@ class Comparison {
  public:
   /// `head` goes before the tables in what is written.
   Comparison(const batch::Prepared& prepared, const batch::Store& store, const Terminal& terminal,
-             std::string head)
-      : prepared_(prepared), store_(store), terminal_(terminal), head_(std::move(head)) {}
+             std::string head);
+
+  /// Whether the plan describes a cluster. The advice for it then replaces the usual answer.
+  bool has_advice() const { return advice_.has_value(); }
 
   /// An empty list of keys chooses the scenario's `own` columns, or the default ones if it has none.
   void make_tables(const std::string& keys, const ComparisonSpec& own);
@@ -26,6 +29,8 @@ class Comparison {
   void make_matrix(const std::string& key);
   /// Prints the answer, the short table or the matrix, and the notes.
   void show() const;
+  /// Returns the answer and the rows.
+  Json json() const;
   /// Prints all measures with their intervals, and the method.
   void show_details() const;
   /// Writes the files of --out. `command` repeats the comparison, and `closing` describes the batch.
@@ -33,6 +38,8 @@ class Comparison {
              const std::optional<batch::Abscissa>& x, bool with_plan) const;
 
  private:
+  std::vector<batch::Table> tables_with(const std::vector<batch::Column>& chosen,
+                                        bool with_constraints) const;
   /// Returns the lines that files have below the short table or the matrix.
   std::vector<std::string> remarks() const;
   std::string replay_of(std::uint64_t row) const;
@@ -42,6 +49,8 @@ class Comparison {
   const batch::Store& store_;
   const Terminal& terminal_;
   std::string head_;
+  std::optional<advice::Advice> advice_;
+  std::optional<batch::Winner> winner_;
   std::vector<batch::Table> tables_;
   std::string matrix_;
   batch::Grid matrix_grid_;

@@ -10,8 +10,8 @@
 #include "sim/base/comma_list.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
-#include "sim/base/suggest.hpp"
 #include "sim/base/text.hpp"
+#include "sim/batch/store.hpp"
 #include "sim/cli/field_words.hpp"
 #include "sim/cli/output_paths.hpp"
 #include "sim/cli/scenario_files.hpp"
@@ -22,12 +22,19 @@
 namespace netsplit::cli {
 namespace {
 
-constexpr Text kMembersNoSplit{"these members have no split {0}. Choose from {1}",
-                               "estos miembros no tienen el corte {0}. Elija entre {1}"};
 constexpr Text kMembersHead{"{0} {0:member|members}: {1}. Oldest: {2}. Lowest address: {3}.\n",
                             "{0} {0:miembro|miembros}: {1}. El más antiguo: {2}. Dirección más baja: {3}.\n"};
-constexpr Text kMembersNeeded{"--splits chooses among the splits of --members, which is missing",
-                              "--splits elige entre los cortes de --members, que falta"};
+constexpr Text kMembersNeeded{
+    "this flag describes a cluster, so it needs --members FILE or --nodes N",
+    "esta opción describe un clúster, así que necesita --members ARCHIVO o --nodes N"};
+constexpr Text kMembersAndNodes{"--members already gives the number of nodes. Leave out one of the two",
+                                "--members ya da el número de nodos. Quite una de las dos opciones"};
+constexpr Text kNodesWithFiles{"--nodes makes the scenarios, so no files are allowed here",
+                               "--nodes crea los escenarios, así que aquí no se admiten archivos"};
+constexpr Text kMembersFixed{
+    "only the fixed splits have these settings or columns, so they run instead of the catalogue",
+    "solo los cortes fijos tienen estos ajustes o columnas, así que se ejecutan en vez del catálogo"};
+constexpr Text kMembersZones{"zones", "zonas"};
 constexpr Text kMembersNames{"names", "nombres"};
 constexpr Text kMembersRoles{"roles", "roles"};
 constexpr Text kMembersStableAfter{"stable-after 20 s", "stable-after 20 s"};
@@ -47,61 +54,16 @@ constexpr Text kMembersNoRole{
     "'keep-majority(role=role {0})')"};
 constexpr Text kMembersAssumed{"assumed", "supuesto"};
 
-constexpr std::string_view kStrategy = "split-brain.strategy";
-
-clusters::ModelledCluster read(const std::string& path) {
-  Problems problems;
-  std::optional<clusters::ModelledCluster> cluster;
-  if (const auto answer = clusters::read_members_file(example_path(path), problems))
-    cluster = clusters::model_cluster(*answer, problems);
-  if (!cluster || problems.has_errors()) throw BadInput(std::move(problems));
-  return std::move(*cluster);
-}
-
-/// The one of that name. Throws BadInput, with the nearest one.
-const clusters::UsualSplit& choose(const std::vector<clusters::UsualSplit>& splits, const std::string& name,
-                                   const std::string& place) {
-  if (const auto* split = clusters::find_split(splits, name)) return *split;
+std::vector<std::string> fixed_split_names(const advice::Cluster& cluster) {
   std::vector<std::string> names;
-  for (const clusters::UsualSplit& split : splits) {
-    names.push_back(split.name);
-    names.insert(names.end(), split.other_names.begin(), split.other_names.end());
-  }
-  const auto near = nearest(name, std::span<const std::string>(names));
-  throw BadInput(place, say(kMembersNoSplit, shown(name), fmt::format("{}", fmt::join(names, ", "))),
-                 near ? say(sentence::did_you_mean, *near) : UserText{});
+  for (const clusters::UsualSplit& split : clusters::usual_splits(cluster.model)) names.push_back(split.name);
+  return names;
 }
 
-std::string referee(const MembersPlan& members) {
-  return members.cluster.members[members.cluster.oldest].name;
-}
-
-/// The alternatives that can be had without being told more. What needs more and is not known here stays, so
-/// that the reader says what is missing.
-std::vector<std::string> strategies(const MembersPlan& members, const std::vector<std::string>& asked) {
-  std::vector<std::string> values;
-  for (const std::string& value : asked) {
-    if (value != "all" && value != "*") {
-      values.push_back(value);
-      continue;
-    }
-    const auto known = clusters::strategy_names();
-    for (const std::string& name : clusters::strategy_choices()) {
-      Problems needs;
-      const bool is_strategy = std::find(known.begin(), known.end(), name) != known.end();
-      if (is_strategy) clusters::choose_strategy(name, {}, members.cluster.live, needs);
-      if (!needs.has_errors()) values.push_back(name);
-    }
-  }
-  for (std::string& value : values)
-    if (value == "keep-referee") value = fmt::format("keep-referee(address={})", referee(members));
-  return values;
-}
-
-bool sets_strategy(const std::string& text) {
-  const auto name = text.substr(0, text.find('='));
-  return name == "strategy" || name == kStrategy ||
-         (name.size() > kStrategy.size() && name.substr(name.size() - kStrategy.size()) == kStrategy);
+bool continues_former_batch(const Arguments& arguments) {
+  const auto output = arguments.value("--output");
+  return output && !arguments.has("--force") && !arguments.has("--renew") &&
+         batch::is_results_file(*output) && batch::stored_plan(*output).version == "0.1.0";
 }
 
 bool says_stable_after(const batch::Plan& plan) {
@@ -111,12 +73,6 @@ bool says_stable_after(const batch::Plan& plan) {
   };
   return std::any_of(plan.sets.begin(), plan.sets.end(), is) ||
          std::any_of(plan.axes.begin(), plan.axes.end(), [&](const batch::Axis& a) { return is(a.name); });
-}
-
-/// As many as a matrix of all strategies ends with in some 20 s on two cores.
-std::uint64_t seeds_for(std::size_t members) {
-  constexpr std::size_t kMost = 20, kLeast = 2, kWork = 60;
-  return std::clamp(kWork / members, kLeast, kMost);
 }
 
 std::string members_line(const clusters::ModelledCluster& cluster, Language language) {
@@ -145,85 +101,155 @@ std::string what_of(const clusters::UsualSplit& split) {
 }  // namespace
 
 std::vector<Flag> members_flags() {
-  return {{"--members",
-           "",
-           "FILE",
-           {"instead of scenario files, use the common partitions of a live Akka or Pekko cluster. FILE is a "
-            "node's answer to GET /cluster/members (- is standard input). Default: all strategies, and 2 to "
-            "20 seeds, fewer for large clusters",
-            "en vez de archivos de escenarios, usa los cortes habituales de un clúster de Akka o Pekko en "
-            "marcha. FILE es la respuesta de un nodo a GET /cluster/members (- es la entrada estándar). Por "
-            "defecto, todas las estrategias y de 2 a 20 semillas, menos cuanto mayor es el clúster"}},
-          {"--splits",
-           "",
-           "LIST",
-           {"with --members: use only these partitions, as in halves,oldest-alone",
-            "con --members: usa solo estos cortes, como en halves,oldest-alone"}}};
+  return {
+      {"--members",
+       "",
+       "FILE",
+       {"instead of scenarios, run a catalogue of faults on an Akka or Pekko cluster. FILE is a node's answer to GET /cluster/members (- is standard input)",
+        "en vez de escenarios, prueba un catálogo de fallos en un clúster de Akka o Pekko. FILE es la respuesta de un nodo a GET /cluster/members (- es la entrada estándar)"}},
+      {"--nodes",
+       "",
+       "N",
+       {"the same for a cluster of N members, without a file",
+        "lo mismo para un clúster de N miembros, sin archivo"}},
+      {"--zones",
+       "",
+       "LIST",
+       {"its zones: 3, or east,west, or east=3,west=2", "sus zonas: 3, o este,oeste, o este=3,oeste=2"}},
+      {"--zone",
+       "",
+       "NAME=LIST",
+       {"with --members: a zone and its hosts (repeatable)",
+        "con --members: una zona y sus máquinas (se puede repetir)"},
+       true},
+      {"--surge",
+       "",
+       "N",
+       {"a rollout adds N members. Default: a quarter",
+        "un despliegue añade N miembros. Por defecto, la cuarta parte"}},
+      {"--lease",
+       "",
+       "",
+       {"there is a lease service outside of the zones",
+        "hay un servicio de concesiones fuera de las zonas"}},
+      {"--lease-zone",
+       "",
+       "NAME",
+       {"there is a lease service in this zone", "hay un servicio de concesiones en esta zona"}},
+      {"--longest-pause",
+       "",
+       "TIME",
+       {"the longest pause that you expect. Default: 25s",
+        "la pausa más larga que espera. Por defecto, 25s"}},
+      {"--rates",
+       "",
+       "FILE",
+       {"faults a year, as in {\"crash\": 24}", "fallos al año, como en {\"crash\": 24}"}},
+      {"--faults",
+       "",
+       "FILE",
+       {"your own catalogue; see compare --print-faults",
+        "su propio catálogo; véase compare --print-faults"}},
+      {"--splits",
+       "",
+       "LIST",
+       {"run only these faults, as in crash,zone-cut,halves",
+        "prueba solo estos fallos, como en crash,zone-cut,halves"}}};
 }
 
 std::optional<MembersPlan> members_plan(const Arguments& arguments) {
-  const auto path = arguments.value("--members");
-  const auto chosen = arguments.value("--splits");
-  if (!path) {
-    if (chosen) throw BadInput("--splits", say(kMembersNeeded));
+  advice::ClusterRequest request{arguments.value("--members").value_or(""), {}};
+  for (const std::string_view flag : advice::kClusterFlags)
+    for (const std::string& value : arguments.values(fmt::format("--{}", flag)))
+      request.flags.emplace_back(flag, value);
+  const bool has_file = arguments.has("--members"), has_nodes = arguments.has("--nodes");
+  if (!has_file && !has_nodes) {
+    if (arguments.has("--splits")) throw BadInput("--splits", say(kMembersNeeded));
+    if (!request.flags.empty()) throw BadInput("--" + request.flags.front().first, say(kMembersNeeded));
     return {};
   }
-  if (!arguments.words().empty()) throw BadInput("--members", say(sentence::members_with_files));
-  MembersPlan plan{*path, read(*path), {}};
-  auto splits = clusters::usual_splits(plan.cluster);
-  if (!chosen) {
-    plan.splits = std::move(splits);
-  } else {
-    for (const std::string_view name : split_at_commas(*chosen)) {
-      if (name.empty()) continue;
-      if (const auto split = choose(splits, std::string(name), "--splits");
-          clusters::find_split(plan.splits, split.name) == nullptr)
-        plan.splits.push_back(split);
-    }
-    if (plan.splits.empty()) choose(splits, *chosen, "--splits");
+  if (has_file && has_nodes) throw BadInput("--nodes", say(kMembersAndNodes));
+  if (!arguments.words().empty())
+    throw BadInput(has_file ? "--members" : "--nodes",
+                   say(has_file ? sentence::members_with_files : kNodesWithFiles));
+  const advice::Cluster cluster = advice::read_cluster(request);
+  const bool is_former = continues_former_batch(arguments);
+  std::vector<std::string> names;
+  if (const auto chosen = arguments.value("--splits")) {
+    for (const std::string_view name : split_at_commas(*chosen))
+      if (!name.empty()) names.emplace_back(name);
+    if (names.empty()) names.push_back(*chosen);
+  } else if (is_former) {
+    names = fixed_split_names(cluster);
   }
-  return plan;
+  return MembersPlan{advice::campaign_for(request, cluster, names), is_former};
+}
+
+batch::Prepared prepare_with_members(std::optional<MembersPlan>& members, const Arguments& arguments,
+                                     const Terminal& terminal,
+                                     const std::function<batch::Prepared()>& prepare) {
+  try {
+    return prepare();
+  } catch (const BadInput& error) {
+    if (!members || arguments.has("--splits") || !members->campaign.request.flags.empty()) throw;
+    advice::Campaign& campaign = members->campaign;
+    campaign = advice::campaign_for(campaign.request, campaign.cluster, fixed_split_names(campaign.cluster));
+    try {
+      batch::Prepared prepared = prepare();
+      complain(terminal, kMembersFixed.in(terminal.language));
+      return prepared;
+    } catch (const BadInput&) {
+      throw BadInput(error.problems());
+    }
+  }
 }
 
 void add_members(const MembersPlan& members, const Arguments& arguments, const std::string& folder,
                  batch::Plan& plan) {
-  for (const clusters::UsualSplit& split : members.splits)
-    plan.scenarios.push_back({folder.empty() ? fmt::format("{}#{}", members.path, split.name)
-                                             : fmt::format("{}/{}.json", folder, split.name),
-                              to_pretty_json(split.scenario) + "\n"});
-  if (!arguments.has("--seeds") && !arguments.has("--plan"))
-    plan.seeds = {1, seeds_for(members.cluster.members.size())};
-  bool is_said = std::any_of(plan.sets.begin(), plan.sets.end(), sets_strategy);
-  for (batch::Axis& axis : plan.axes) {
-    is_said = is_said || sets_strategy(axis.name);
-    if (axis.name == kStrategy) axis.values = strategies(members, axis.values);
-  }
-  if (!is_said) plan.axes.push_back({std::string(kStrategy), strategies(members, {"all"})});
+  const advice::StudyOptions options{folder, arguments.has("--seeds") || arguments.has("--plan")};
+  (members.is_former ? advice::add_former_plan : advice::add_study)(members.campaign, options, plan);
+}
+
+void revise_study(const Arguments& arguments, batch::Plan& plan) {
+  auto study = advice::study_of(plan);
+  if (!arguments.has("--rates") && !arguments.has("--lease")) return;
+  // A single fixed split has no study.
+  if (!study && arguments.has("--splits")) return;
+  if (!study) throw BadInput(arguments.has("--rates") ? "--rates" : "--lease", say(kMembersNeeded));
+  if (const auto rates = arguments.value("--rates")) advice::apply_rates(*rates, *study);
+  study->has_lease = study->has_lease || arguments.has("--lease");
+  plan.study = to_json(*study);
 }
 
 std::string preface(const MembersPlan& members, const batch::Plan& plan, Language language) {
-  const clusters::ModelledCluster& cluster = members.cluster;
+  const clusters::ModelledCluster& cluster = members.campaign.cluster.model;
   Rows head;
   const auto row = [&](const Text& label, std::string text) {
     head.push_back({std::string(label.in(language)), std::move(text)});
   };
-  if (cluster.needs_legend) row(kMembersNames, legend(cluster));
+  if (cluster.needs_legend && !members.campaign.request.members.empty()) row(kMembersNames, legend(cluster));
   const auto roles = cluster.telling_roles();
   std::string of_roles;
   for (const std::string& role : roles)
     of_roles += fmt::format("{}{} {}", of_roles.empty() ? "" : " · ", role,
                             cluster.set_text(cluster.with_role(role)));
   if (!roles.empty()) row(kMembersRoles, of_roles);
+  std::string zones;
+  for (const advice::Zone& zone : members.campaign.cluster.zones)
+    zones += fmt::format("{}{}: {}", zones.empty() ? "" : " · ", printable(zone.name),
+                         cluster.set_text(zone.members));
+  if (members.campaign.cluster.zones.size() > 1) row(kMembersZones, zones);
+  if (members.campaign.splits.empty()) return members_line(cluster, language) + table(head, 0) + "\n";
   std::vector<std::string> assumed;
   for (const UserText& text : cluster.assumed) assumed.push_back(text.in(language));
   if (!says_stable_after(plan)) assumed.emplace_back(kMembersStableAfter.in(language));
   for (const Text& text : {kMembersSettings, kMembersLease, kMembersApplications})
     assumed.emplace_back(text.in(language));
-  assumed.push_back(format(language, kMembersReferee, referee(members)));
+  assumed.push_back(format(language, kMembersReferee, cluster.members[cluster.oldest].name));
   if (!roles.empty()) assumed.push_back(format(language, kMembersNoRole, roles.front()));
   row(kMembersAssumed, fmt::format("{}", fmt::join(assumed, "; ")));
   Rows splits;
-  for (const clusters::UsualSplit& split : members.splits) {
+  for (const clusters::UsualSplit& split : members.campaign.splits) {
     const std::string& about = split.about.in(language);
     // Rows of the matrix have the Spanish name.
     splits.push_back(
@@ -232,29 +258,17 @@ std::string preface(const MembersPlan& members, const batch::Plan& plan, Languag
   return members_line(cluster, language) + table(head, 0) + "\n" + table(splits, 0) + "\n";
 }
 
-void write_scenarios(const MembersPlan& members, const std::string& folder) {
+void write_scenarios(const batch::Plan& plan, const std::string& folder) {
   std::error_code error;
   std::filesystem::create_directories(folder, error);
   if (error) throw BadInput(printable(folder), say(sentence::file_not_writable, error.message()));
-  const auto path_of = [&](const clusters::UsualSplit& split) {
-    return fmt::format("{}/{}.json", folder, split.name);
-  };
-  for (const clusters::UsualSplit& split : members.splits)
-    check_output_kind("--out", path_of(split), kScenarioFile);
-  for (const clusters::UsualSplit& split : members.splits)
-    write_file(path_of(split), to_pretty_json(split.scenario) + "\n");
-}
-
-std::optional<Json> named_split(const std::string& path) {
-  const auto hash = path.rfind('#');
-  std::error_code none;
-  if (hash == std::string::npos || hash == 0 || std::filesystem::exists(path, none)) return {};
-  const auto splits = clusters::usual_splits(read(path.substr(0, hash)));
-  return choose(splits, path.substr(hash + 1), path).scenario;
+  for (const batch::PlannedScenario& scenario : plan.scenarios)
+    check_output_kind("--out", scenario.path, kScenarioFile);
+  for (const batch::PlannedScenario& scenario : plan.scenarios) write_file(scenario.path, scenario.text);
 }
 
 ScenarioFile scenario_file(const std::string& path) {
-  auto split = named_split(path);
+  auto split = advice::named_scenario(path);
   return split ? ScenarioFile(path, std::move(*split)) : ScenarioFile(scenario_path(path));
 }
 

@@ -1,47 +1,48 @@
 #pragma once
-// Scenarios made from what a node of a live cluster answers (GET /cluster/members): all of them as a plan for
-// `batch` and `compare`, and one of them by its name, "members.json#halves", wherever a scenario is wanted.
+// Turns the flags that describe a cluster into a plan for `batch` and `compare`.
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "sim/batch/plan.hpp"
+#include "sim/advice/study_plan.hpp"
+#include "sim/batch/prepare.hpp"
 #include "sim/cli/command.hpp"
-#include "sim/clusters/usual_splits.hpp"
 #include "sim/run/library.hpp"
 
 namespace netsplit::cli {
 
-/// --members and --splits.
+/// --members, --nodes, and the flags that need one of them.
 std::vector<Flag> members_flags();
 
 struct MembersPlan {
-  /// As --members has it.
-  std::string path;
-  clusters::ModelledCluster cluster;
-  /// Those that --splits chose; all without it.
-  std::vector<clusters::UsualSplit> splits;
+  advice::Campaign campaign;
+  /// The output is a results file of version 0.1.0, which keeps its plan.
+  bool is_former = false;
 };
 
-/// Makes a plan of what --members names. Nothing without that flag. Throws BadInput: a file that is no
-/// answer, fewer than two members, an unknown split, scenario files beside it.
+/// Nothing without --members and --nodes. Throws BadInput.
 std::optional<MembersPlan> members_plan(const Arguments& arguments);
 
-/// The scenarios as they stand in `folder`, or by the names "FILE#SPLIT" where that is empty; all strategies
-/// and as many seeds as take some seconds, unless the arguments have said it.
+/// Calls `prepare`. If the flags name a part that only the fixed splits have, such as their register, changes
+/// `members` to these splits and calls it again.
+batch::Prepared prepare_with_members(std::optional<MembersPlan>& members, const Arguments& arguments,
+                                     const Terminal& terminal,
+                                     const std::function<batch::Prepared()>& prepare);
+
+/// Adds the scenarios, as files in `folder` unless that is empty. Also adds the strategies, timeouts and
+/// seeds that the arguments leave open.
 void add_members(const MembersPlan& members, const Arguments& arguments, const std::string& folder,
                  batch::Plan& plan);
 
-/// Who the members are, what is done to them, what was assumed and the plan does not say: for the head of a
-/// page.
+/// Applies --rates and --lease, which need no new runs. Throws BadInput.
+void revise_study(const Arguments& arguments, batch::Plan& plan);
+
+/// Lists the members, and the fixed splits with their assumptions.
 std::string preface(const MembersPlan& members, const batch::Plan& plan, Language language);
 
-/// One file for each scenario, in a folder that is made. Throws OutputError.
-void write_scenarios(const MembersPlan& members, const std::string& folder);
-
-/// The scenario that "FILE#SPLIT" names; any other path is nothing, and so is one of which there is a file.
-/// Throws BadInput.
-std::optional<Json> named_split(const std::string& path);
+/// Writes the plan's scenarios to their paths in this folder, and creates it. Throws OutputError.
+void write_scenarios(const batch::Plan& plan, const std::string& folder);
 
 }  // namespace netsplit::cli

@@ -122,7 +122,8 @@ std::string scenario_path(const std::string& word) {
     }
   }
   if (const fs::path file = file_here(word); !file.empty()) return file.string();
-  if (!home || (name.has_extension() && name.extension() != ".json")) return word;
+  if (!home || word.find('#') != std::string::npos || (name.has_extension() && name.extension() != ".json"))
+    return word;
 
   fs::path plain = names_folder ? name.lexically_relative(kFolder) : name;
   const std::string typed = plain.replace_extension().generic_string();

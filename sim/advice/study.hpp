@@ -1,0 +1,89 @@
+#pragma once
+// A study describes what the scenarios of a plan stand for: a cluster, its faults and their rates. Plans and
+// results files contain it, so they give the same advice without any other file.
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/base/text.hpp"
+#include "sim/base/time.hpp"
+#include "sim/batch/plan.hpp"
+#include "sim/scenario/json.hpp"
+
+namespace netsplit::advice {
+
+enum class FaultKind : std::uint8_t { crash, pause, network, rollout };
+inline constexpr std::string_view kFaultKinds[] = {"crash", "pause", "network", "rollout"};
+
+/// The members that cannot serve clients while a fault lasts.
+enum class CutOff : std::uint8_t { nobody, hit, all };
+inline constexpr std::string_view kCutOffs[] = {"nobody", "hit", "all"};
+
+struct Fault {
+  std::string name;
+  UserText title;
+  FaultKind kind = FaultKind::crash;
+  /// Occurrences in the whole cluster.
+  double per_year = 0;
+  /// A setting that stops all members here has a single point of failure.
+  bool must_survive = false;
+  CutOff cuts_off = CutOff::nobody;
+  /// The rate comes from a rates file.
+  bool has_own_rate = false;
+};
+
+/// One scenario: a fault at one place, with a part of its range of durations.
+struct Trial {
+  /// Position in Study::faults.
+  std::size_t fault = 0;
+  /// The name of the fault's first step.
+  std::string step;
+  /// The share of the fault's occurrences that the trial stands for.
+  double share = 1;
+  /// All members, and those that the fault hits.
+  std::size_t members = 0, hit = 0;
+  bool hits_oldest = false;
+};
+
+/// Outages that no run measures.
+struct RepairTimes {
+  /// From the stop of all members until the singleton runs again.
+  Duration full_restart = std::chrono::minutes{5};
+  /// The duration of a partition that does not heal within its run.
+  Duration repair = std::chrono::minutes{10};
+};
+
+/// A setting must be safe in pauses of up to 1.5 times the longest expected one.
+constexpr Duration safe_pause(Duration longest) { return longest * 3 / 2; }
+
+struct Study {
+  /// "shop: 9 members in 3 zones (3+3+3), 12 during a rollout"
+  UserText title;
+  /// "pekko" or "akka": the root of its configuration.
+  std::string system = "pekko";
+  /// The members of each zone.
+  std::vector<std::size_t> zones;
+  bool has_lease = false, is_lease_in_zone = false;
+  /// netsplit chose the values of stable-after.
+  bool has_own_timeouts = false;
+  Duration longest_pause{0};
+  RepairTimes times;
+  std::vector<UserText> assumed;
+  /// The names of shipped faults that the plan lacks.
+  std::vector<std::string> not_run;
+  std::vector<Fault> faults;
+  /// By scenario of the plan.
+  std::vector<Trial> trials;
+};
+
+Json to_json(const Study& study);
+
+/// Nothing if the plan has no study, or other scenarios than its study. Throws BadInput if the study is
+/// damaged or has a later format.
+std::optional<Study> study_of(const batch::Plan& plan);
+
+}  // namespace netsplit::advice
