@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "gui/model/read_draft.hpp"
 #include "gui/model/words.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/shell_word.hpp"
@@ -85,7 +86,7 @@ QString Desk::time_text(SimTime t) const {
 
 Problems Desk::open(const std::string& path, const Overrides& overrides) {
   Problems problems;
-  Draft draft(path, overrides, problems);
+  Draft draft = read_draft(path, overrides, problems);
   if (draft.has_tree()) problems.add(open(std::move(draft)));
   return problems;
 }

@@ -13,6 +13,7 @@
 
 #include "gui/main_window.hpp"
 #include "gui/model/draft.hpp"
+#include "gui/model/read_draft.hpp"
 #include "gui/model/replay.hpp"
 #include "gui/model/time_text.hpp"
 #include "gui/options.hpp"
@@ -76,7 +77,7 @@ int write_picture(const Options& options, QWidget* shown) {
 void write_page(const Options& options) {
   watch_runs_of_this_thread();
   Problems problems;
-  const auto blueprint = Draft(options.scenario, options.overrides, problems).blueprint(problems);
+  const auto blueprint = read_draft(options.scenario, options.overrides, problems).blueprint(problems);
   if (!blueprint) throw BadInput(problems);
   if (options.at) check_at(*options.at, blueprint->end());
   ReplayOptions replay;

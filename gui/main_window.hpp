@@ -66,8 +66,8 @@ class MainWindow final : public QMainWindow {
   ResultsWindow* results_window();
   /// Shown until a scenario is open.
   StartPage& start_page() const { return *start_; }
-  /// Opens a run, with the playhead where it first failed.
-  void open_run(const Draft& run);
+  /// Opens a run, with the playhead where it first failed, or plays it from its start.
+  void open_run(const Draft& run, bool plays = false);
   /// Throws BadInput if the open scenario has no such node.
   NodeId node_called(const std::string& name) const;
   /// Writes what a pane shows; by the file's name an SVG or PNG. False, and why on the status bar, if it

@@ -15,6 +15,8 @@ ResultsWindow* MainWindow::results_window() {
   auto* results = new ResultsWindow(desk_);
   results->setAttribute(Qt::WA_DeleteOnClose);
   connect(&results->view(), &ResultsView::run_chosen, this, [this](const Draft& run) { open_run(run); });
+  connect(&results->view(), &ResultsView::run_to_play, this,
+          [this](const Draft& run) { open_run(run, true); });
   // It has no parent, so that it does not stay in front of this window; it looks at the same desk.
   connect(this, &QObject::destroyed, results, [results] { delete results; });
   return results;
@@ -32,7 +34,7 @@ void MainWindow::open_results(const std::string& path) {
   results->view().read(path);
 }
 
-void MainWindow::open_run(const Draft& run) {
+void MainWindow::open_run(const Draft& run, bool plays) {
   if (!may_drop_edits()) return;
   const Problems problems = desk_.open(run);
   show();
@@ -40,6 +42,7 @@ void MainWindow::open_run(const Draft& run) {
   activateWindow();
   if (problems.has_errors()) return show_problems(problems);
   if (view_ == View::course) show_view(View::lesson);
+  if (plays) return desk_.play(true);
   // Where it failed is known when the run is on record. Who has moved the playhead by then wants to be there.
   auto link = std::make_shared<QMetaObject::Connection>();
   *link = connect(&desk_, &Desk::changed, this, [this, link, opened = desk_.blueprint()](Change) {

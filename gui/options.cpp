@@ -15,6 +15,7 @@
 #include "sim/run/version.hpp"
 #include "sim/scenario/problem.hpp"
 #include "sim/scenario/shipped.hpp"
+#include "sim/scenario/system_keys.hpp"
 #include "sim/trace/file_kind.hpp"
 #include "sim/trace/output_file.hpp"
 
@@ -190,7 +191,7 @@ Options read_options(const QStringList& arguments) {
   if (is_set("pane")) options.pane = pane_of(value("pane"));
   if (is_set("seed")) options.overrides.seed = number("--seed", value("seed"));
   for (const QString& set : parser.values(QStringLiteral("set")))
-    options.overrides.sets.push_back(set.toStdString());
+    options.overrides.sets.push_back(with_parameter_name(set.toStdString()));
   options.overrides.variant = value("variant").toStdString();
   for (const QString& other : parser.values(QStringLiteral("beside")))
     options.beside.push_back(other.toStdString());

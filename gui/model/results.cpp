@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/advice/report.hpp"
+#include "sim/advice/wording.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
@@ -33,8 +35,8 @@ constexpr Text kIsWorst{"▲ with these seeds, nothing in this column is clearly
 constexpr Text kBest{"★ best", "★ mejor"};
 constexpr Text kWorst{"▲ worst", "▲ peor"};
 constexpr Text kMarkHelp{
-    "Rows are ranked by the least harm, then by the fewest bad ends, then by the most columns won.",
-    "Las filas se ordenan por menor daño, luego por menos finales malos y luego por más columnas ganadas."};
+    "Rows are ranked by the least harm, then by the expectations, the bad ends and the other columns.",
+    "Las filas se ordenan por menor daño, y luego por las expectativas, los finales malos y las demás columnas."};
 constexpr Text kLabelHelp{"settings: {}", "ajustes: {}"};
 constexpr Text kMark{"mark", "marca"};
 constexpr Text kSymbols{"★ among the best of its column, ▲ among the worst, with these seeds.",
@@ -234,19 +236,34 @@ void Results::read_tables(const batch::Store& store) {
     tables_.push_back(shown(table, *prepared_, language_));
     figures_.push_back(batch::figure({table}, *prepared_, language_));
   }
-  const std::string answer = printable(batch::answer_of(tables, *prepared_, language_));
+  const std::vector<std::string> answer = read_answer(tables, store);
   const auto put_first = [&](std::vector<std::string>& notes) {
-    std::vector<std::string> first;
-    if (!answer.empty()) first.push_back(answer);
-    for (const batch::AnswerNote& note : batch::answer_notes(tables, *prepared_, language_, "./netsplit"))
-      first.push_back(printable(note.line()));
-    notes.insert(notes.begin(), first.begin(), first.end());
+    notes.insert(notes.begin(), answer.begin(), answer.end());
   };
   if (prepared_->scenarios.size() < 2) return put_first(tables_.front().notes);
   const batch::Matrix matrix =
       batch::make_matrix(*prepared_, store, batch::default_cell(*prepared_, store), language_);
   matrix_ = shown(matrix, *prepared_, language_);
   put_first(matrix_->notes);
+}
+
+std::vector<std::string> Results::read_answer(const std::vector<batch::Table>& tables,
+                                              const batch::Store& store) {
+  if (auto study = advice::study_of(prepared_->plan)) {
+    const advice::Advice made = advice::advice_for(std::move(*study), *prepared_, store);
+    advice_ = {matrix_picture(made, *prepared_, language_),
+               advice_text(made, *prepared_, "./netsplit", language_)};
+    best_ = made.rows[made.focus].candidate.configurations.front();
+    return {printable(advice::Wording(made, language_).headline())};
+  }
+  if (const auto former = advice::answer_to_former_splits(*prepared_)) return {former->in(language_)};
+  if (const auto winner = batch::winner_of(tables, *prepared_)) best_ = winner->row;
+  std::vector<std::string> lines;
+  if (const std::string answer = batch::answer_of(tables, *prepared_, language_); !answer.empty())
+    lines.push_back(printable(answer));
+  for (const batch::AnswerNote& note : batch::answer_notes(tables, *prepared_, language_, "./netsplit"))
+    lines.push_back(printable(note.line()));
+  return lines;
 }
 
 void Results::read_runs(const batch::Store& store) {

@@ -12,6 +12,7 @@
 
 #include "gui/model/draft.hpp"
 #include "gui/model/recording.hpp"
+#include "sim/advice/matrix_picture.hpp"
 #include "sim/batch/prepare.hpp"
 #include "sim/batch/store.hpp"
 #include "sim/batch/table.hpp"
@@ -74,6 +75,13 @@ struct ResultRun {
   double odd_value = 0;
 };
 
+/// The advice for a cluster.
+struct ResultAdvice {
+  advice::MatrixPicture picture;
+  /// For a font of fixed width.
+  std::string text;
+};
+
 class Results {
  public:
   /// Reads what is there now, of every version; also while a batch writes. Throws BadInput: it is no results
@@ -89,6 +97,10 @@ class Results {
   const std::string& figure(std::size_t scenario) const { return figures_[scenario]; }
   /// The matrix of several scenarios.
   const std::optional<ResultTable>& matrix() const { return matrix_; }
+  /// Nothing unless the plan describes a cluster.
+  const std::optional<ResultAdvice>& advice() const { return advice_; }
+  /// The position of the best configuration among those of a scenario, or 0 if there is none.
+  std::size_t best() const { return best_; }
   /// Runs that are there, and that there will be.
   std::uint64_t done() const { return runs_.size(); }
   std::uint64_t planned() const { return prepared_->rows(); }
@@ -117,6 +129,8 @@ class Results {
  private:
   Results() = default;
   void read_tables(const batch::Store& store);
+  /// Returns the answer and its notes.
+  std::vector<std::string> read_answer(const std::vector<batch::Table>& tables, const batch::Store& store);
   void read_runs(const batch::Store& store);
   void read_oddities(const batch::Store& store);
   /// Of one measure, in the runs of one configuration.
@@ -131,6 +145,8 @@ class Results {
   /// By scenario.
   std::vector<std::vector<batch::Column>> columns_;
   std::optional<ResultTable> matrix_;
+  std::optional<ResultAdvice> advice_;
+  std::size_t best_ = 0;
   std::vector<ResultRun> runs_;
   /// In the order of their runs.
   std::vector<batch::StoredFailure> failures_;

@@ -4,6 +4,7 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QComboBox>
+#include <QFontDatabase>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
@@ -23,6 +24,7 @@
 
 #include <algorithm>
 
+#include "gui/results/advice_matrix.hpp"
 #include "gui/results/result_grid.hpp"
 #include "gui/results/run_rows.hpp"
 #include "sim/base/text.hpp"
@@ -31,6 +33,9 @@ namespace netsplit::gui {
 namespace {
 
 constexpr Text kResultsMatrix{"&Matrix", "&Matriz"};
+constexpr Text kResultsAdvice{"&Advice", "&Consejo"};
+constexpr Text kAdvicePlays{"Click a cell to play its worst run.",
+                            "Haga clic en una celda para reproducir su peor ejecución."};
 constexpr Text kResultsTable{"&Table", "&Tabla"};
 constexpr Text kResultsFigure{"&Figure", "&Figura"};
 constexpr Text kResultsScenario{"&Scenario", "E&scenario"};
@@ -52,6 +57,7 @@ ResultsView::ResultsView(Desk& desk)
     : Pane(desk),
       halves_(new QSplitter(Qt::Vertical)),
       tabs_(new QTabWidget),
+      advice_(new AdviceMatrix),
       matrix_(new ResultGrid(desk, true)),
       table_(new ResultGrid(desk, false)),
       paper_(new QScrollArea),
@@ -83,6 +89,7 @@ ResultsView::ResultsView(Desk& desk)
   tabs_->addTab(matrix_, QString());
   tabs_->addTab(table_, QString());
   tabs_->addTab(paper_, QString());
+  tabs_->addTab(advice_, QString());
 
   runs_->setModel(run_rows_);
   runs_->setSelectionBehavior(QAbstractItemView::SelectRows);
@@ -98,7 +105,6 @@ ResultsView::ResultsView(Desk& desk)
   runs_->setContextMenuPolicy(Qt::ActionsContextMenu);
   runs_word_->setWordWrap(true);
   notes_->setReadOnly(true);
-  notes_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
   notes_->setTabChangesFocus(true);
 
   auto* right = new QWidget;
@@ -123,7 +129,8 @@ ResultsView::ResultsView(Desk& desk)
   });
   connect(tabs_, &QTabWidget::currentChanged, this, [this] { follow_tab(); });
   connect(runs_, &QTableView::activated, this, [this] { open_chosen_run(); });
-  table_->chosen = matrix_->chosen = [this] { fill_runs(); };
+  table_->chosen = matrix_->chosen = advice_->chosen = [this] { fill_runs(); };
+  advice_->opened = [this](std::uint64_t run) { Q_EMIT run_to_play(results_->draft_of(run)); };
   // From a table to its runs; from a cell of the matrix to the table of its scenario.
   table_->opened = [this] { runs_->setFocus(); };
   matrix_->opened = [this] {
@@ -178,9 +185,10 @@ void ResultsView::show_results(std::shared_ptr<const Results> results) {
   if (fresh) scenario_ = 0;
   fill();
   if (fresh) {
-    matrix_->choose(0);
-    table_->choose(0);
+    matrix_->choose(results_->best());
+    table_->choose(results_->best());
     tabs_->setCurrentWidget(results_->matrix() ? matrix_ : table_);
+    if (results_->advice()) tabs_->setCurrentWidget(advice_);
   }
   Q_EMIT shown();
   // It was read before the language was changed.
@@ -200,7 +208,12 @@ void ResultsView::fill() {
   scenario_word_->setText(desk().text(kResultsScenario));
   paper_->setToolTip(desk().text(kFigureZooms));
   const bool several = results_ && results_->matrix();
-  tabs_->setTabVisible(0, several);
+  const bool has_advice = results_ && results_->advice();
+  tabs_->setTabVisible(0, several && !has_advice);
+  tabs_->setTabVisible(3, has_advice);
+  tabs_->setTabText(3, desk().text(kResultsAdvice));
+  advice_->setToolTip(desk().text(kAdvicePlays));
+  if (has_advice) advice_->show_picture(results_->advice()->picture);
   {
     const QSignalBlocker quiet(scenarios_);
     scenarios_->clear();
@@ -256,12 +269,21 @@ bool ResultsView::eventFilter(QObject* watched, QEvent* event) {
 
 bool ResultsView::shows_matrix() const { return tabs_->currentWidget() == matrix_; }
 
+bool ResultsView::shows_advice() const {
+  return tabs_->currentWidget() == advice_ && results_ && results_->advice();
+}
+
 void ResultsView::follow_tab() {
-  const bool several = results_ && results_->matrix();
+  const bool several = results_ && results_->matrix() && !shows_advice();
   scenario_word_->setVisible(several && !shows_matrix());
   scenarios_->setVisible(several && !shows_matrix());
   QString text;
-  if (results_) {
+  notes_->setFont(shows_advice() ? QFontDatabase::systemFont(QFontDatabase::FixedFont) : font());
+  notes_->setLineWrapMode(shows_advice() ? QPlainTextEdit::NoWrap : QPlainTextEdit::WidgetWidth);
+  notes_->setHorizontalScrollBarPolicy(shows_advice() ? Qt::ScrollBarAsNeeded : Qt::ScrollBarAlwaysOff);
+  if (shows_advice()) {
+    text = QString::fromStdString(results_->advice()->text);
+  } else if (results_) {
     const ResultTable& table = shows_matrix() ? *results_->matrix() : results_->table(scenario_);
     for (const std::string& note : table.notes)
       text += (text.isEmpty() ? QStringLiteral("• ") : QStringLiteral("\n• ")) + QString::fromStdString(note);
@@ -277,7 +299,7 @@ void ResultsView::divide() {
   if (is_divided_) return;
   const int all = halves_->height();
   const ResultGrid* grid = shows_matrix() ? matrix_ : table_;
-  const bool is_figure = tabs_->currentWidget() == paper_;
+  const bool is_figure = tabs_->currentWidget() == paper_ || shows_advice();
   const int wanted = tabs_->tabBar()->sizeHint().height() + grid->wanted_height();
   const int upper = is_figure ? all * 4 / 6 : std::clamp(wanted, all * 2 / 6, all * 4 / 6);
   halves_->setSizes({upper, all - upper});
@@ -291,6 +313,9 @@ void ResultsView::resizeEvent(QResizeEvent* event) {
 
 void ResultsView::fill_runs() {
   auto configuration = shows_matrix() ? matrix_->configuration() : table_->configuration();
+  if (shows_advice())
+    configuration = advice_->run() ? std::optional(*advice_->run() / results_->prepared().plan.seeds.count())
+                                   : std::nullopt;
   // A table may still be that of the file before.
   if (!results_ || (configuration && *configuration >= results_->prepared().configurations.size()))
     configuration.reset();

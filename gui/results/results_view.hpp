@@ -22,6 +22,7 @@ class QTabWidget;
 
 namespace netsplit::gui {
 
+class AdviceMatrix;
 class ResultGrid;
 class RunRows;
 
@@ -45,6 +46,7 @@ class ResultsView final : public Pane {
   /// The run that is chosen in the list.
   std::optional<std::uint64_t> chosen_run() const;
   void open_chosen_run();
+  AdviceMatrix& advice() { return *advice_; }
   ResultGrid& table() { return *table_; }
   ResultGrid& matrix() { return *matrix_; }
   QTabWidget& tabs() { return *tabs_; }
@@ -55,6 +57,8 @@ class ResultsView final : public Pane {
   void shown();
   void failed(const netsplit::Problems& problems);
   void run_chosen(const netsplit::gui::Draft& run);
+  /// The run should play at once.
+  void run_to_play(const netsplit::gui::Draft& run);
 
  protected:
   void refresh(Change change) override;
@@ -71,6 +75,7 @@ class ResultsView final : public Pane {
   void fill_runs();
   void follow_tab();
   bool shows_matrix() const;
+  bool shows_advice() const;
   void divide();
 
   std::shared_ptr<const Results> results_;
@@ -83,6 +88,7 @@ class ResultsView final : public Pane {
   /// By hand: it stays where it is.
   bool is_divided_ = false;
   QTabWidget* tabs_;
+  AdviceMatrix* advice_;
   ResultGrid *matrix_, *table_;
   QScrollArea* paper_;
   QSvgWidget* figure_;

@@ -1,0 +1,24 @@
+#pragma once
+// Opens the scenario that a word of the command line names.
+
+#include <string>
+#include <utility>
+
+#include "gui/model/draft.hpp"
+#include "sim/advice/study_plan.hpp"
+
+namespace netsplit::gui {
+
+/// The path is a file, or a fault of a cluster: "members.json#crash.oldest". The draft is empty after an
+/// error.
+inline Draft read_draft(const std::string& path, const Overrides& overrides, Problems& problems) {
+  try {
+    if (auto tree = advice::named_scenario(path)) return {path, std::move(*tree), overrides, {}};
+  } catch (const BadInput& error) {
+    problems.add(error.problems());
+    return {};
+  }
+  return {path, overrides, problems};
+}
+
+}  // namespace netsplit::gui
