@@ -203,7 +203,8 @@ std::optional<Mismatch> StackCheck::wrong_nodes(const ProtocolInfo& protocol, co
 
 std::optional<Mismatch> StackCheck::wrong_target(const NamedNodes& named) const {
   const std::string_view port = named.field->port;
-  for (const auto& [group, via] : reached_from(named.nodes, port)) {
+  for (const auto& [first, hop] : reached_from(named.nodes, port)) {
+    const auto [group, via] = hop;
     if (deployment_.serves(group->first, port)) continue;
     if (via == nullptr)
       return Mismatch{say(kTargetDoesNotServe, named.field->name, group->name, port),
@@ -220,11 +221,11 @@ std::optional<Mismatch> StackCheck::wrong_target(const NamedNodes& named) const 
 std::optional<Mismatch> StackCheck::circle(const Group& group, const NamedNodes& named) const {
   if (named.field->node_use != NodeUse::next_hop) return {};
   const auto reached = reached_from(named.nodes, named.field->port);
-  if (!reached.contains(&group)) return {};
+  if (!reached.contains(group.first)) return {};
   std::string path = group.name;
-  for (const Group* via = reached.at(&group); via != nullptr; via = reached.at(via)) {
+  for (const Group* via = reached.at(group.first).via; via != nullptr; via = reached.at(via->first).via) {
     // The first group of a circle reports it.
-    if (via < &group) return {};
+    if (via->first < group.first) return {};
     path.insert(0, via->name + " → ");
   }
   return Mismatch{say(kForwardsInCircle, named.field->name, group.name + " → " + path),
@@ -250,17 +251,17 @@ std::optional<Mismatch> StackCheck::bypass(const Group& group, const NamedNodes&
   return found;
 }
 
-std::map<const Group*, const Group*> StackCheck::reached_from(const NodeSet& nodes,
-                                                              std::string_view port) const {
+std::map<NodeId, StackCheck::Hop> StackCheck::reached_from(const NodeSet& nodes,
+                                                           std::string_view port) const {
   std::vector<const Group*> queue = groups_of(nodes);
-  std::map<const Group*, const Group*> reached;
-  for (const Group* group : queue) reached[group] = nullptr;
+  std::map<NodeId, Hop> reached;
+  for (const Group* group : queue) reached[group->first] = {group, nullptr};
   for (std::size_t i = 0; i < queue.size(); ++i)
     for (const Deployment::Layer& layer : deployment_.layers(queue[i]->first))
       for (const NamedNodes& next : layer.named) {
         if (next.field->node_use != NodeUse::next_hop || !has_name(layer.protocol->serves, port)) continue;
         for (const Group* group : groups_of(next.nodes))
-          if (reached.emplace(group, queue[i]).second) queue.push_back(group);
+          if (reached.emplace(group->first, Hop{group, queue[i]}).second) queue.push_back(group);
       }
   return reached;
 }

@@ -38,9 +38,12 @@ class StackCheck {
   /// The nodes that answer the layer: its targets, or else those that its needs imply.
   NodeSet partners(const Group& group, const StackEntry& entry) const;
   std::optional<Mismatch> unmet(const Group& group, const StackEntry& entry, const Need& need) const;
-  /// The groups that requests on the port reach from these nodes, each with the one that passes them on to
-  /// it.
-  std::map<const Group*, const Group*> reached_from(const NodeSet& nodes, std::string_view port) const;
+  struct Hop {
+    const Group* group = nullptr;
+    const Group* via = nullptr;  ///< The group that forwards to `group`, if any.
+  };
+  /// The groups that requests on the port reach from these nodes, by their first node.
+  std::map<NodeId, Hop> reached_from(const NodeSet& nodes, std::string_view port) const;
   std::vector<const Group*> groups_of(const NodeSet& nodes) const;
   const std::vector<const Group*>& running(std::string_view protocol) const;
   static UserText how_to_serve(std::string_view port, const Group& group);
