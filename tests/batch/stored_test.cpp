@@ -257,10 +257,9 @@ TEST_CASE("a stored plan opens whose scenario has a variant called base, and run
       "SELECT group_concat(fingerprint) FROM (SELECT fingerprint FROM run ORDER BY id)";
   CHECK(answer(path + ".again", prints) == answer(path, prints));
 
-  batch::Plan plan = plan_over({{"x.json", text}});
-  CHECK(problems_of(plan).empty());
-  plan.written_for["x.json"] = batch::hash_of(plan.scenarios[0]);
-  CHECK(problems_of(plan).empty());
+  const batch::Plan plan = plan_over({{"x.json", text}});
+  CHECK(says(problems_of(plan), "Give this variant another name"));
+  CHECK(prepared(plan).rows() > 0);
 }
 
 TEST_CASE("a damaged file is said to be damaged, and --force replaces it") {
