@@ -108,11 +108,13 @@ constexpr ChangedResult kChangedResults[] = {
     {Release::of_c2ec83e1,
      [](const Scenario& s) { return has_layer(s, "membership"); },
      {"A member that removes a downed node tells it of its quarantine, as in Pekko.",
-      "Un miembro que elimina a un nodo dado de baja le comunica su cuarentena, como en Pekko."}},
+      "Un miembro que elimina a un nodo dado de baja le comunica su cuarentena, como en Pekko."},
+     "membership.quarantine-notice=false"},
     {Release::of_c2ec83e1,
      [](const Scenario& s) { return has_layer(s, "register") && has_layer(s, "split-brain"); },
      {"A new primary of register waits for down-removal-margin.",
-      "El nuevo primario de register espera a que pase down-removal-margin."}},
+      "El nuevo primario de register espera a que pase down-removal-margin."},
+     "register.wait-for-margin=false"},
 };
 
 }  // namespace

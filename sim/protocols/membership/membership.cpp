@@ -48,6 +48,9 @@ void ClusterMembership::Config::fields(Fields<Config>& f) {
     {"time after its removal until a member that left gracefully is quarantined (ignored)",
      "tiempo desde que se elimina a un miembro que salió ordenadamente hasta que se le pone en "
      "cuarentena (se le ignora)"});
+  f("quarantine-notice", &Config::quarantine_notice,
+    {"whether a member that removes a downed node tells it so, as Pekko always does",
+     "si el miembro que elimina a un nodo dado de baja se lo comunica, como hace siempre Pekko"});
   f("monitored-by-nr-of-members", &Config::monitored_by_nr_of_members,
     {"how many members watch each member", "cuántos miembros vigilan a cada miembro"})
       .at_least(1);

@@ -96,6 +96,7 @@ struct ClusterMembership : Membership, ClusterView {
     Duration prune_gossip_tombstones_after = std::chrono::hours{24};
     Duration cluster_exiting_timeout = std::chrono::seconds{10};
     Lane lane;
+    bool quarantine_notice = true;
     static void fields(Fields<Config>& f);
   };
 

@@ -119,7 +119,7 @@ void ClusterMembership::tell_member_events(Ctx& ctx, const Members& before) {
     if (m.status == MemberStatus::down) {
       insert(quarantined_, m.id);
       // Pekko's ClusterRemoteWatcher quarantines a downed member, and Association.quarantine() tells it so.
-      if (m.id.node != ctx.self()) turn_away(ctx, m.id);
+      if (ctx.config().quarantine_notice && m.id.node != ctx.self()) turn_away(ctx, m.id);
     } else {
       insert(to_quarantine_, m.id);
       ctx.arm(Timer::quarantine, ctx.config().quarantine_removed_node_after,

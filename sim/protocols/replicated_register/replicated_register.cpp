@@ -19,6 +19,9 @@ void Register::Config::fields(Fields<Config>& f) {
     {"how often the primary announces its role to the members",
      "cada cuánto anuncia el primario su papel a los miembros"})
       .at_least(std::chrono::milliseconds{1});
+  f("wait-for-margin", &Config::wait_for_margin,
+    {"whether a new primary waits for the down-removal-margin of split-brain",
+     "si el nuevo primario espera a que pase el down-removal-margin de split-brain"});
 }
 
 // Who leads.
@@ -27,7 +30,7 @@ namespace {
 
 Duration removal_margin_of(Context<Register>& ctx) {
   const auto downing = ctx.use<Downing>();
-  return downing ? downing->removal_margin() : Duration{0};
+  return downing && ctx.config().wait_for_margin ? downing->removal_margin() : Duration{0};
 }
 
 }  // namespace

@@ -132,6 +132,7 @@ struct Register {
   struct Config {
     Acknowledge acknowledge = Acknowledge::reached;
     Duration announce_every = std::chrono::seconds{1};
+    bool wait_for_margin = true;
     static void fields(Fields<Config>& f);
   };
   static constexpr Total totals[] = {
