@@ -294,14 +294,24 @@ ejecución abortó; si no, 0, sean cuales sean los resultados.
 docs/batch-reference.md describe planes, tablas y vistas.
 
 Opciones
-  --members ARCHIVO       en vez de archivos de escenarios, usa los cortes
-                          habituales de un clúster de Akka o Pekko en marcha.
-                          ARCHIVO es la respuesta de un nodo a GET
-                          /cluster/members (- es la entrada estándar). Por
-                          defecto, todas las estrategias y de 2 a 20 semillas,
-                          menos cuanto mayor es el clúster
-  --splits LISTA          con --members: usa solo estos cortes, como en
-                          halves,oldest-alone
+  --members ARCHIVO       en vez de escenarios, prueba un catálogo de fallos en
+                          un clúster de Akka o Pekko. ARCHIVO es la respuesta de
+                          un nodo a GET /cluster/members (- es la entrada
+                          estándar)
+  --nodes N               lo mismo para un clúster de N miembros, sin archivo
+  --zones LISTA           sus zonas: 3, o este,oeste, o este=3,oeste=2
+  --zone NOMBRE=LISTA     con --members: una zona y sus máquinas (se puede
+                          repetir)
+  --surge N               un despliegue añade N miembros. Por defecto, la cuarta
+                          parte
+  --lease                 hay un servicio de concesiones fuera de las zonas
+  --lease-zone NOMBRE     hay un servicio de concesiones en esta zona
+  --longest-pause MOMENTO
+                          la pausa más larga que espera. Por defecto, 25s
+  --rates ARCHIVO         fallos al año, como en {"crash": 24}
+  --faults ARCHIVO        su propio catálogo; véase compare --print-faults
+  --splits LISTA          prueba solo estos fallos, como en
+                          crash,zone-cut,halves
   --over NOMBRE=VALORES   varía un ajuste (se puede repetir). NOMBRE es como en
                           --set. VALORES es una lista (5s,10s), un rango (1s..5s
                           step 1s) o all para todas las alternativas
@@ -340,25 +350,35 @@ Ejemplos
       comparar tres plazos
 === compare
 Busca el mejor ajuste: ejecuta cada uno con las mismas semillas y los compara.
-Uso: ./netsplit compare ESCENARIO… | RESULTADOS | --members ARCHIVO
-       [opciones]
+Uso: ./netsplit compare ESCENARIO… | RESULTADOS | --members ARCHIVO |
+       --nodes N [opciones]
 
-Imprime una recomendación y una tabla que empieza por el mejor ajuste. Tres
-reglas ordenan los ajustes: el menor daño, menos finales malos y más columnas
-ganadas. Varios escenarios dan una matriz con un valor por celda (--cell).
-RESULTADOS es un archivo de `batch`: se compara sin volver a ejecutar nada. Sin
--o no se guardan los resultados. docs/batch-reference.md describe las reglas,
-las columnas y la estadística.
+Imprime una recomendación y una tabla que empieza por el mejor ajuste. Decide
+primero el daño, y luego sus expectativas, los finales malos y las demás
+columnas (docs/batch.md). Con --members o --nodes elige una estrategia contra el
+cerebro dividido para su clúster (docs/cluster-advice.md). RESULTADOS es un
+archivo de `batch`: se compara sin volver a ejecutar nada. Sin -o no se guardan
+los resultados.
 
 Opciones
-  --members ARCHIVO       en vez de archivos de escenarios, usa los cortes
-                          habituales de un clúster de Akka o Pekko en marcha.
-                          ARCHIVO es la respuesta de un nodo a GET
-                          /cluster/members (- es la entrada estándar). Por
-                          defecto, todas las estrategias y de 2 a 20 semillas,
-                          menos cuanto mayor es el clúster
-  --splits LISTA          con --members: usa solo estos cortes, como en
-                          halves,oldest-alone
+  --members ARCHIVO       en vez de escenarios, prueba un catálogo de fallos en
+                          un clúster de Akka o Pekko. ARCHIVO es la respuesta de
+                          un nodo a GET /cluster/members (- es la entrada
+                          estándar)
+  --nodes N               lo mismo para un clúster de N miembros, sin archivo
+  --zones LISTA           sus zonas: 3, o este,oeste, o este=3,oeste=2
+  --zone NOMBRE=LISTA     con --members: una zona y sus máquinas (se puede
+                          repetir)
+  --surge N               un despliegue añade N miembros. Por defecto, la cuarta
+                          parte
+  --lease                 hay un servicio de concesiones fuera de las zonas
+  --lease-zone NOMBRE     hay un servicio de concesiones en esta zona
+  --longest-pause MOMENTO
+                          la pausa más larga que espera. Por defecto, 25s
+  --rates ARCHIVO         fallos al año, como en {"crash": 24}
+  --faults ARCHIVO        su propio catálogo; véase compare --print-faults
+  --splits LISTA          prueba solo estos fallos, como en
+                          crash,zone-cut,halves
   --over NOMBRE=VALORES   varía un ajuste (se puede repetir). NOMBRE es como en
                           --set. VALORES es una lista (5s,10s), un rango (1s..5s
                           step 1s) o all para todas las alternativas
@@ -381,6 +401,8 @@ Opciones
   -q, --quiet             no muestra el progreso
   --details               imprime también todas las medidas, sus intervalos, los
                           avisos y el método
+  --json                  imprime la respuesta y la tabla como JSON
+  --print-faults          imprime el catálogo de fallos, sin ejecutar nada
   --columns LISTA         las columnas, separadas por comas: métricas,
                           as-stated, points, took(N), held(N), failed(HISTORIAL)
   --cell MÉTRICA          imprime una matriz de escenarios y ajustes con esta
@@ -399,8 +421,8 @@ Ejemplos
       tres plazos, veinte semillas cada uno
   ./netsplit compare scenarios/netsplits --seeds 1..5 --cell points
       una matriz de escenarios
-  ./netsplit compare --members tests/data/members/a.json --splits bridge
-      una partición de un clúster en marcha, con todas las estrategias
+  ./netsplit compare --nodes 3 --zones 3
+      la estrategia para tres miembros en tres zonas
 
 Código de salida: 0 comparado, 2 entrada incorrecta, 4 falló un protocolo
 === hunt
