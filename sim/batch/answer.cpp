@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/base/math.hpp"
 #include "sim/base/say.hpp"
 #include "sim/batch/answer_parts.hpp"
 
@@ -47,6 +48,9 @@ constexpr Text kIsHistorical{"Akka and Pekko no longer have that strategy",
                              "Akka y Pekko ya no tienen esa estrategia"};
 constexpr Text kShortUntested{" The cost of a short {} in runs without these faults was not tested.",
                               " No se ha probado qué coste tiene un {} corto cuando no hay estos fallos."};
+constexpr Text kMayHideFailures{
+    " Other rows fail only with some seeds. {0} runs cannot rule out that this one fails in up to {1} of all runs.",
+    " Otras filas solo fallan con algunas semillas. Con {0} ejecuciones no se puede descartar que esta falle hasta en el {1} de los casos."};
 constexpr Text kAxisIsFree{" With {1}, changing {0} made no clear difference.",
                            " Con {1}, cambiar {0} no influyó de forma clara."};
 
@@ -70,8 +74,8 @@ constexpr Text kOnlyChance{
 constexpr Text kFewSeeds{
     "A row with better values failed in some runs, which may be chance. Use more seeds.",
     "Una fila con mejores valores falló en algunas ejecuciones, quizá por azar. Use más semillas."};
-constexpr Text kUnmet{"Even the best row fails “{0}” in {1} of {2} runs.",
-                      "Incluso la mejor fila incumple «{0}» en {1} de {2} ejecuciones."};
+constexpr Text kUnmet{"Even the best row fails {}.", "Incluso la mejor fila incumple {}."};
+constexpr Text kNoneMeets{" No row meets all expectations.", " Ninguna fila cumple todas las expectativas."};
 constexpr Text kNoDirection{"The rows differ in “{}”, where neither more nor less counts as better.",
                             "Las filas difieren en «{}», donde ni más ni menos cuenta como mejor."};
 constexpr Text kOnlyConditions{
@@ -146,7 +150,20 @@ class Recommending : AnswerParts {
     std::erase(others, chosen);
     if (!others.empty()) text += words(kDidAsWell, listed(others));
     for (const std::size_t l : unimportant) text += words(kAxisIsFree, label_name(l), chosen);
-    return text + limits(s.order.front(), named);
+    return text + limits(s.order.front(), named) + hidden_failures(s);
+  }
+
+  /// If failures depend on the seed, states the 95 % upper bound for a leader that had none.
+  std::string hidden_failures(const Standings& s) const {
+    const Failures own = failures_of(tables_, s.order.front());
+    const auto fails_by_seed = [&](std::size_t r) {
+      const Caution& c = first_.rows[r].caution;
+      return std::ranges::any_of(c.unmet, [&](const BadEnd& unmet) { return unmet.runs < c.runs; });
+    };
+    if (tables_.size() > 1 || own.breaks_constraint || std::ranges::none_of(s.candidates, fails_by_seed))
+      return "";
+    const double bound = 1 - math::exp(math::log(0.05) / static_cast<double>(own.runs));
+    return words(kMayHideFailures, count_of(own.runs), percent_text(bound, language_));
   }
 
   std::string headline(std::size_t row, const std::string& chosen, const std::string& scope) const {
@@ -182,45 +199,47 @@ class Recommending : AnswerParts {
   std::string reasons(const Standings& s) const {
     const std::size_t leader = s.order.front();
     const Failures own = failures_of(tables_, leader);
-    const std::vector<std::uint32_t> harms = main_harms(tables_, s.order, prepared_);
-    if (tables_.size() > 1 && own.harms > 0) return words(kDidLeastHarm, own.harmed_scenarios);
-    if (tables_.size() > 1 && s.finalists.size() < s.candidates.size()) {
-      const Rows stopped = own.stops_after_crash ? Rows{} : rows_with(&Failures::stops_after_crash);
-      Rows rivals = s.candidates;
-      std::erase_if(rivals, [&](std::size_t r) { return !contains_row(stopped, r); });
-      return words(kDidNoHarm, count_of(own.went_well), count_of(own.runs)) +
-             (rivals.empty() ? "" : words(kSurvivedCrash, listed(distinct_names(rivals, choices_))));
-    }
-    std::vector<std::string> clauses;
-    for (std::size_t h = 0; h < std::min<std::size_t>(harms.size(), 2); ++h)
-      clauses.push_back(harm_clause(harms[h], false));
-    const auto lost_by_bad_ends = [&](std::size_t r) {
-      const Failures other = failures_of(tables_, r);
-      return !contains_row(s.finalists, r) && other.harms == 0 && other.bad_ends > own.bad_ends;
+    const auto rivals_that = [&](auto is) {
+      Rows rows = s.candidates;
+      std::erase_if(
+          rows, [&](std::size_t r) { return contains_row(s.finalists, r) || !is(failures_of(tables_, r)); });
+      return rows;
     };
-    if (std::any_of(s.candidates.begin(), s.candidates.end(), lost_by_bad_ends))
+    const Rows stopped =
+        rivals_that([&](const Failures& f) { return f.stops_after_crash && !own.stops_after_crash; });
+    if (tables_.size() > 1 && own.harms > 0) return words(kDidLeastHarm, own.harmed_scenarios);
+    if (tables_.size() > 1 && !stopped.empty())
+      return words(kDidNoHarm, count_of(own.went_well), count_of(own.runs)) +
+             words(kSurvivedCrash, listed(distinct_names(stopped, choices_)));
+    std::vector<std::string> clauses;
+    for (const std::uint32_t harm : main_harms(tables_, s.order, prepared_))
+      if (clauses.size() < 2) clauses.push_back(harm_clause(harm, false));
+    if (!rivals_that([&](const Failures& f) { return f.harms == 0 && f.bad_ends > own.bad_ends; }).empty())
       clauses.push_back(words(own.bad_ends == 0 ? kNeverEndedBadly : kEndedBadlyLess));
     if (!own.is_left_to_operator && !rows_with(&Failures::is_left_to_operator).empty())
       clauses.push_back(words(kNeededNobody));
-    const auto breaks = [&](std::size_t r) { return failures_of(tables_, r).breaks_constraint; };
-    const bool won_by_constraint =
-        clauses.empty() && !breaks(leader) && std::ranges::any_of(s.candidates, breaks);
-    const bool has_score = s.leaders.size() < s.finalists.size();
+    const Rows breaking = rivals_that(
+        [&](const Failures& f) { return f.breaks_constraint && !own.breaks_constraint && clauses.empty(); });
+    Rows rivals = s.finalists;
+    std::erase_if(rivals, [&](std::size_t r) { return contains_row(s.leaders, r); });
     const bool is_only_warning =
-        clauses.empty() && !has_score && !won_by_constraint && !rows_with(&Failures::is_warned).empty();
+        clauses.empty() && rivals.empty() && breaking.empty() && !rows_with(&Failures::is_warned).empty();
     if (is_only_warning) clauses.push_back(words(kHasNoWarning));
-    std::string text = clauses.empty() ? "" : words(kReasons, listed(clauses));
-    Rows rivals{leader};
-    for (const std::size_t r : s.finalists)
-      if (!contains_row(s.leaders, r)) rivals.push_back(r);
     // Without other rivals, a column may show why the warnings matter.
-    if (is_only_warning) rivals = s.order;
-    if (won_by_constraint) rivals = s.candidates;
-    if (const auto lead = first_lead(leader, rivals, true))
-      text += words(kIsBetter, heading(*lead), value(*lead, leader), value(*lead, lead->worse),
-                    rival_name(lead->worse, leader));
-    else if (won_by_constraint) text += words(kReasons, kMetExpectations);
-    return text;
+    if (is_only_warning) rivals = rows_with(&Failures::is_warned);
+    const std::string of_constraint = advantage(leader, breaking);
+    if (!breaking.empty() && of_constraint.empty()) clauses.push_back(words(kMetExpectations));
+    return (clauses.empty() ? "" : words(kReasons, listed(clauses))) + of_constraint +
+           advantage(leader, rivals);
+  }
+
+  /// Names the first column in which the leader is better than one of the rivals. May be empty.
+  std::string advantage(std::size_t leader, Rows rivals) const {
+    rivals.push_back(leader);
+    const auto lead = first_lead(leader, rivals, true);
+    if (!lead) return "";
+    return words(kIsBetter, heading(*lead), value(*lead, leader), value(*lead, lead->worse),
+                 name(lead->worse) + where(*lead->table));
   }
 
   std::string why_none(const Standings& s) const {
@@ -233,6 +252,7 @@ class Recommending : AnswerParts {
                    (any_warned ? words(kWithoutWarning) : "") + (any_waits ? words(kThatDecides) : ""),
                    clause);
     };
+    const auto meets_all = [&](std::size_t r) { return worst_unmet(r).empty(); };
     const auto is_harmless = [&](std::size_t r) { return failures_of(tables_, r).harms == 0; };
     switch (s.result) {
       case Result::no_runs: return words(kNoRuns);
@@ -244,11 +264,7 @@ class Recommending : AnswerParts {
                                : kHarmOrBadEnd));
       case Result::chance: return words(kOnlyChance);
       case Result::few_seeds: return words(kFewSeeds);
-      case Result::unmet: {
-        const TableRow& row = first_.rows[s.leaders.front()];
-        const BadEnd worst = std::ranges::max(row.caution.unmet, {}, &BadEnd::runs);
-        return words(kUnmet, expectation_name(row, worst), count_of(worst.runs), count_of(row.caution.runs));
-      }
+      case Result::unmet: return words(kUnmet, worst_unmet(s.leaders.front()));
       case Result::equal:
       case Result::trade_off:
       case Result::recommended: break;
@@ -257,7 +273,8 @@ class Recommending : AnswerParts {
       const auto behind = first_lead(r, s.leaders, false);
       if (!behind) break;
       if (const auto ahead = first_lead(r, {r, behind->better}, true))
-        return words(kTradeOff, name(r), heading(*ahead), name(behind->better), heading(*behind));
+        return words(kTradeOff, name(r), heading(*ahead), name(behind->better), heading(*behind)) +
+               (std::ranges::none_of(s.order, meets_all) ? words(kNoneMeets) : "");
     }
     for (const RankedColumn& in : first_.ranked)
       if (in.column.better == Better::neutral && standings_.size() == 1 && rows_differ(in))

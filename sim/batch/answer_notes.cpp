@@ -46,13 +46,11 @@ constexpr Text kNoteOneSeed{"One seed is only an example. Add more: --seeds 1..2
 constexpr Text kNoteStrategies{"Another strategy may do better: --strategies all",
                                "Otra estrategia podría ser mejor: --strategies all"};
 constexpr Text kNoteWorstIn{"{0} is the worst in: {1}.", "{0} es la peor opción en: {1}."};
-constexpr Text kNoteCluster{
-    "For advice that weighs all faults by their rates, describe your cluster:",
-    "Para un consejo que pondere todos los fallos por su frecuencia, describa su clúster:"};
+constexpr Text kNoteCluster{"For advice that weighs all faults by their rates, describe your cluster:",
+                            "Para ponderar todos los fallos por su frecuencia, describa su clúster:"};
 constexpr Text kNoteHistorical{"Historical, and no longer in Akka or Pekko: {}.",
                                "Estrategias históricas, que Akka y Pekko ya no tienen: {}."};
-constexpr Text kNoteUnmet{"With {0}, “{1}” failed in {2} of {3} runs.",
-                          "Con {0}, «{1}» se incumplió en {2} de {3} ejecuciones."};
+constexpr Text kNoteUnmet{"{0} fails {1}.", "Con {0} se incumple {1}."};
 constexpr Text kNoteWrites{
     "Lost writes do not count as harm here, because no expectation reads them.",
     "Aquí las escrituras perdidas no cuentan como daño, porque ninguna expectativa las lee."};
@@ -113,7 +111,7 @@ class Noting : AnswerParts {
     std::vector<std::string> notes;
     if (s.leaders.empty()) return notes;
     const std::size_t leader = s.result == Result::recommended ? s.order.front() : s.leaders.front();
-    if (s.result != Result::unmet) notes.push_back(unmet_note(leader));
+    if (s.result == Result::recommended) notes.push_back(unmet_note(leader));
     if ((s.result == Result::harm || s.result == Result::unmet) && may_recommend(leader) &&
         s.leaders.size() < s.candidates.size() && failures_of(tables_, leader).bad_ends == 0)
       notes.push_back(words(kNoteLeastBad, name(leader)));
@@ -135,13 +133,9 @@ class Noting : AnswerParts {
     return notes;
   }
 
-  /// Names the first constraint that the row failed. Empty if there is none.
-  std::string unmet_note(std::size_t r) const {
-    for (const Table& table : tables_)
-      if (const TableRow& row = table.rows[r]; !row.caution.unmet.empty())
-        return words(kNoteUnmet, name(r), expectation_name(row, row.caution.unmet.front()),
-                     count_of(row.caution.unmet.front().runs), count_of(row.caution.runs));
-    return "";
+  std::string unmet_note(std::size_t row) const {
+    const std::string unmet = worst_unmet(row);
+    return unmet.empty() ? "" : words(kNoteUnmet, name(row), unmet);
   }
 
   /// Returns the columns for expectations and failed requests if the leader is the worst there. Otherwise

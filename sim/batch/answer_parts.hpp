@@ -126,9 +126,25 @@ class AnswerParts {
     return tables_.size() > 1 && has_run(&Contestant::has_crash) && has_run(&Contestant::has_partition) &&
            !failures_of(tables_, row).is_historical;
   }
-  std::string expectation_name(const TableRow& row, const BadEnd& unmet) const {
-    const ExpectationEntry& entry = prepared_.configurations[row.configuration].expectations[unmet.measure];
-    return entry.name.empty() ? entry.mode + " " + entry.claim : entry.name;
+  /// Names the scenario if there are several.
+  std::string where(const Table& table) const {
+    return tables_.size() == 1 ? "" : " (" + prepared_.scenarios[table.scenario].title.in(language_) + ")";
+  }
+  /// "“calm” in 15 of 20 runs": the constraint that the row failed most often. Empty if there is none.
+  std::string worst_unmet(std::size_t row) const {
+    constexpr Text kUnmetIn{"“{0}” in {1} of {2} runs{3}", "«{0}» en {1} de {2} ejecuciones{3}"};
+    std::string text;
+    std::size_t most = 0;
+    for (const Table& table : tables_)
+      for (const BadEnd& unmet : table.rows[row].caution.unmet) {
+        if (unmet.runs <= most) continue;
+        most = unmet.runs;
+        const ExpectationEntry& entry =
+            prepared_.configurations[table.rows[row].configuration].expectations[unmet.measure];
+        text = words(kUnmetIn, entry.name.empty() ? entry.mode + " " + entry.claim : entry.name,
+                     count_of(most), count_of(table.rows[row].caution.runs), where(table));
+      }
+    return text;
   }
 
   Rows rows_with(bool Failures::* flag) const {
@@ -155,7 +171,7 @@ class AnswerParts {
     std::size_t better = 0, worse = 0;
   };
   /// Finds the first column in which `row` is ahead of another one of `rows`, or behind it. "As expected"
-  /// comes last, because a single expectation says more.
+  /// comes last, because a single expectation says more. So does a column whose marks show no difference.
   std::optional<Lead> first_lead(std::size_t row, const Rows& rows, bool is_ahead) const {
     std::optional<Lead> lead;
     for (const Table& table : tables_) {
@@ -165,7 +181,8 @@ class AnswerParts {
           const auto [better, worse] = is_ahead ? std::pair(row, other) : std::pair(other, row);
           if (!differences.beats(better, worse, c)) continue;
           lead = Lead{&table, &table.ranked[c], better, worse};
-          if (table.ranked[c].column.kind != Column::Kind::as_stated) return lead;
+          if (table.ranked[c].column.kind != Column::Kind::as_stated && !table.ranked[c].cells[worse].is_best)
+            return lead;
         }
     }
     return lead;

@@ -111,17 +111,19 @@ Rows Differences::betters_of(std::size_t row, std::size_t column) const {
 }
 
 std::vector<int> Differences::places(std::size_t column) const {
-  std::vector<int> places(rows_.size(), 0);
-  std::vector<bool> is_beaten(table_->rows.size());
-  std::optional<std::size_t> worst;
-  for (const std::size_t r : sorted_[column])
-    if (!betters_of(r, column).empty()) {
-      is_beaten[r] = true;
-      worst = r;
-    }
-  for (std::size_t i = 0; worst && i < rows_.size(); ++i)
-    if (badness(table_->ranked[column], rows_[i], By::never))
-      places[i] = !is_beaten[rows_[i]] ? 1 : beats(rows_[i], *worst, column) ? 0 : -1;
+  // A row with a wide spread may lose to no other. It still gets no better place than rows with better means.
+  const Rows& sorted = sorted_[column];
+  const auto first_beaten =
+      std::ranges::find_if(sorted, [&](std::size_t r) { return !betters_of(r, column).empty(); });
+  std::vector<int> by_row(table_->rows.size());
+  if (first_beaten != sorted.end()) {
+    for (auto r = sorted.begin(); r != first_beaten; ++r) by_row[*r] = 1;
+    for (auto r = sorted.end(); r != first_beaten && !beats(*(r - 1), sorted.back(), column); --r)
+      by_row[*(r - 1)] = -1;
+  }
+  std::vector<int> places;
+  places.reserve(rows_.size());
+  for (const std::size_t r : rows_) places.push_back(by_row[r]);
   return places;
 }
 

@@ -157,13 +157,19 @@ class Judging {
 
   static bool is_among(const Rows& rows, std::size_t r) { return std::ranges::find(rows, r) != rows.end(); }
 
-  /// Orders equally good rows, whatever their order in the plan: defaults first, then the longer times.
-  std::tuple<std::size_t, std::vector<Duration>, std::vector<std::string>> preference(std::size_t r) const {
+  /// Orders equally good rows, whatever their order in the plan: defaults first, then longer times and
+  /// smaller numbers.
+  std::tuple<std::size_t, std::vector<double>, std::vector<std::string>> preference(std::size_t r) const {
     const TableRow& row = tables_.front().rows[r];
-    std::vector<Duration> times;
-    times.reserve(row.labels.size());
-    for (const std::string& label : row.labels) times.push_back(-time_of_label(label).value_or(Duration{0}));
-    return {row.caution.contestant.changes, times, row.labels};
+    std::vector<double> sizes;
+    sizes.reserve(row.labels.size());
+    for (const std::string& label : row.labels) {
+      const Json value = json_or_text(label);
+      sizes.push_back(value.is_number()
+                          ? value.number()
+                          : -static_cast<double>(time_of_label(label).value_or(Duration{0}).count()));
+    }
+    return {row.caution.contestant.changes, sizes, row.labels};
   }
 
   /// Keeps the finalists that no other one beats, priority by priority. Returns false if each is beaten in
@@ -208,11 +214,12 @@ class Judging {
     if (sound.empty()) return Result::few_seeds;
     s.leaders = std::move(sound);
     const std::size_t leader = s.leaders.front();
+    if (of(leader).unmet_scenarios > 0) return Result::unmet;
     if (s.leaders.size() == measured_.size()) return Result::equal;
     const bool is_ahead =
         std::ranges::any_of(s.unlucky, [&](std::size_t r) { return rivalry.is_better_somewhere(leader, r); });
     if (s.leaders.size() + s.unlucky.size() == measured_.size() && !is_ahead) return Result::chance;
-    return of(leader).unmet_scenarios == tables_.size() ? Result::unmet : Result::recommended;
+    return Result::recommended;
   }
 
   /// Waiting for an operator sorts like a bad end in every run.
@@ -221,8 +228,8 @@ class Judging {
       const bool leads = is_among(s.leaders, r);
       const bool wins = leads && s.result == Result::recommended;
       return std::tuple(!(wins && r == s.leaders.front()), !wins, of(r).runs == 0, harm(r),
-                        of(r).is_left_to_operator ? 1.0 : bad_share(r), of(r).is_warned, !leads,
-                        -scores_.at(r), r);
+                        of(r).breaks_constraint, of(r).is_left_to_operator ? 1.0 : bad_share(r),
+                        of(r).is_warned, !leads, -scores_.at(r), r);
     };
     Rows order = group_;
     std::sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return key(a) < key(b); });

@@ -40,7 +40,7 @@ struct Standings {
     chance,     ///< only failures that may be chance separate the rows
     few_seeds,  ///< a row is better in some column, and its failures may be chance
     trade_off,  ///< each leader is worse than another one in some column
-    unmet,      ///< the leaders fail a constraint in every scenario
+    unmet,      ///< the leaders fail a constraint in most runs of some scenario
   };
   Result result = Result::no_runs;
   /// All rows, the best first.

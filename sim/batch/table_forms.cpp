@@ -156,13 +156,14 @@ std::string to_csv(const std::vector<Table>& tables, const Prepared& prepared) {
   for (const Axis& axis : prepared.plan.axes) text += "," + field(axis.name);
   text += ",column,unit,runs,never,mean,half_width,least,most,best,worst,already\n";
   for (const Table& table : tables)
-    for (const TableRow& row : table.rows) {
-      const Configuration& configuration = prepared.configurations[row.configuration];
+    for (std::size_t r = 0; r < table.rows.size(); ++r) {
+      const Configuration& configuration = prepared.configurations[table.rows[r].configuration];
       std::string begin = field(prepared.scenarios[table.scenario].name) + "," + field(configuration.variant);
       for (const std::string& setting : configuration.settings) begin += "," + field(setting);
-      for (std::size_t c = 0; c < row.cells.size(); ++c) {
-        const TableCell& cell = row.cells[c];
-        const Column& column = table.columns[c];
+      // These include the columns for which a terminal has no room.
+      for (const RankedColumn& in : table.ranked) {
+        const TableCell& cell = in.cells[r];
+        const Column& column = in.column;
         const std::string_view unit = column.unit == Unit::duration ? "s"
                                       : column.unit == Unit::money  ? "USD"
                                       : column.unit == Unit::bytes  ? "B"

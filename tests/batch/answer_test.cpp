@@ -128,68 +128,71 @@ TEST_CASE("a killed member is a bad end only where the scenario expects all memb
     return measure == "members.killed" && at.stable_after == "10s" ? 1 : 0;
   };
   const std::string stays = R"({"name": "nobody has to go", "finally": "members.killed == 0"})";
-  CHECK(
-      Compared({cluster("brief", stays), cluster("other")}, killed_early).answer() ==
-      "Use stable-after=20s for these 2 scenarios. It did no harm, and 16 of 16 runs ended well. Changing strategy made no clear difference.");
+  CHECK(Compared({cluster("brief", stays), cluster("other")}, killed_early, {.strategies = {"keep-majority"}})
+            .answer() == "Use stable-after=20s for these 2 scenarios. It never ended badly.");
   CHECK(Compared({cluster("long"), cluster("other")}, killed_early).answer("two-clusters.seconds") ==
         "No recommendation. These runs show no clear difference.");
 }
 
 TEST_CASE("harm decides before the score, whatever columns are shown") {
-  const Compared compared({cluster("one")}, [](const std::string& measure, const RunOf& at) -> std::int64_t {
-    const bool is_majority = at.strategy == "keep-majority";
-    if (measure == "members.killed") return is_majority ? 2 : 3;
-    return measure == "writes.acknowledged-lost" && is_majority ? 29 : 0;
-  });
-  CHECK(begins(compared.answer(), "Use keep-oldest for this scenario. It lost no confirmed write."));
+  const Compared compared({cluster("one")},
+                          [](const std::string& measure, const RunOf& at) -> std::int64_t {
+                            const bool is_majority = at.strategy == "keep-majority";
+                            if (measure == "members.killed") return is_majority ? 2 : 3;
+                            return measure == "writes.acknowledged-lost" && is_majority ? 29 : 0;
+                          },
+                          {.durations = {"20s"}});
+  CHECK(begins(compared.answer(), "keep-oldest did best for this scenario. It lost no confirmed write."));
   CHECK(has(compared.notes(), "The price: “members killed” is 3, against 2 with keep-majority."));
 }
 
 TEST_CASE("if every setting did harm, none is recommended, and a note names the least bad one") {
-  const Compared compared(
-      {cluster("one")},
-      [](const std::string& measure, const RunOf& at) -> std::int64_t {
-        return measure == "writes.acknowledged-lost" ? (at.strategy == "keep-majority" ? 29 : 3) : 0;
-      },
-      {.durations = {"20s"}});
+  const Compared compared({cluster("one")},
+                          [](const std::string& measure, const RunOf& at) -> std::int64_t {
+                            return measure == "writes.acknowledged-lost" ? (at.stable_after == "20s" ? 29 : 3)
+                                                                         : 0;
+                          },
+                          {.strategies = {"keep-majority"}});
   CHECK(compared.answer("writes.acknowledged-lost") ==
-        "No recommendation. Every strategy lost confirmed writes.");
-  CHECK(has(compared.notes("writes.acknowledged-lost"), "take keep-oldest."));
+        "No recommendation. Every setting lost confirmed writes.");
+  CHECK(has(compared.notes("writes.acknowledged-lost"), "take stable-after=10s."));
 }
 
-TEST_CASE("of several scenarios, the setting with harm in the fewest is recommended, with its limit") {
+TEST_CASE("of several scenarios, the setting with harm in the fewest leads, and a note names them") {
   const Compared compared({cluster("one"), cluster("other"), cluster("third")},
                           [](const std::string& measure, const RunOf& at) {
                             const bool is_harmed = at.scenario == 1 || at.strategy == "keep-majority";
                             return measure == "two-clusters.seconds" && is_harmed ? kSecond : 0;
                           },
                           {.durations = {"20s"}});
-  CHECK(compared.answer() == "Use keep-oldest for these 3 scenarios. It did the least harm: in 1 of them.");
+  CHECK(begins(compared.answer(),
+               "keep-oldest did best for these 3 scenarios. It did the least harm: in 1 of them."));
   CHECK(has(compared.notes(), "keep-oldest did harm in: other.\n"));
 }
 
 TEST_CASE("a harmless leader with bad ends: the notes name the state, and a rival with more good runs") {
-  const Compared compared(
-      {cluster("one"), cluster("other"), cluster("hopeless")},
-      [](const std::string& measure, const RunOf& at) {
-        if (at.scenario == 2) return measure == "nobody-serves" ? 1 : 0;
-        if (at.strategy == "keep-oldest") return measure == "nobody-serves" && at.scenario == 1 ? 1 : 0;
-        return measure == "writes.acknowledged-lost" && at.scenario == 0 && at.seed < 5 ? 1 : 0;
-      },
-      {.durations = {"20s"}});
-  CHECK(begins(compared.answer(), "Use keep-oldest for these 3 scenarios."));
+  const Compared compared({cluster("one"), cluster("other"), cluster("hopeless")},
+                          [](const std::string& measure, const RunOf& at) {
+                            if (at.scenario == 2) return measure == "nobody-serves" ? 1 : 0;
+                            if (at.strategy == "keep-oldest")
+                              return measure == "nobody-serves" && at.scenario == 1 ? 1 : 0;
+                            return measure == "two-clusters.seconds" && at.scenario == 0 && at.seed < 5 ? 1
+                                                                                                        : 0;
+                          },
+                          {.durations = {"20s"}});
+  CHECK(begins(compared.answer(), "keep-oldest did best for these 3 scenarios."));
   CHECK(has(compared.notes(), "keep-oldest ended in the state “nobody serves” in: other.\n"));
   CHECK(has(compared.notes(), "All rows ended badly in: hopeless.\n"));
   CHECK(has(compared.notes(), "keep-majority had more good runs (11 of 24), but did harm in others.\n"));
 }
 
-TEST_CASE("a strategy that wins without a partition is recommended with that limit") {
+TEST_CASE("a strategy that wins without a partition is not recommended") {
   const Compared compared({cluster("one")},
                           [](const std::string& measure, const RunOf& at) {
                             return measure == "nobody-serves" && at.strategy == "keep-oldest" ? 1 : 0;
                           },
                           {.durations = {"20s"}});
-  CHECK(has(compared.answer(), "cannot show whether keep-majority causes a split brain."));
+  CHECK(has(compared.answer(), "This is not a recommendation: neither a crash nor a partition was run."));
 }
 
 TEST_CASE("a setting with bad ends is not recommended while one with a warning has none") {
@@ -206,16 +209,15 @@ TEST_CASE("a setting with bad ends is not recommended while one with a warning h
   for (const batch::TableRow& row : tables.front().rows) CHECK(row.mark == batch::Mark::none);
 }
 
-TEST_CASE("settings that trade one column for another are not called equal") {
+TEST_CASE("a loss counts before a time, and a note gives the time as the price") {
   const auto trade = [](const std::string& measure, const RunOf& at) -> std::int64_t {
     const std::int64_t seconds = std::stoi(at.stable_after);
     if (measure == "members.killed") return 4 - seconds / 10;
     return measure == "blocked.seconds" ? seconds * kSecond : 0;
   };
-  CHECK(
-      Compared({cluster("one")}, trade, {{"10s", "20s", "30s"}, {"keep-majority"}})
-          .answer("members.killed,blocked.seconds") ==
-      "No recommendation. stable-after=10s is better in “blocked”, but stable-after=30s is better in “members killed”.");
+  const Compared compared({cluster("one")}, trade, {{"10s", "20s", "30s"}, {"keep-majority"}});
+  CHECK(begins(compared.answer("members.killed,blocked.seconds"), "Use stable-after=30s for this scenario."));
+  CHECK(has(compared.notes("members.killed,blocked.seconds"), "The price: “blocked” is 30 s, against 10 s"));
 }
 
 TEST_CASE("if all settings ended badly equally often, the score decides, and a note gives the bad ends") {
@@ -318,7 +320,7 @@ TEST_CASE("of a live cluster's short pause the answer is the duration that kills
       call({"compare", "--members", members, "--splits", "short-pause,zone-dies", "--strategies",
             "keep-majority,keep-oldest", "--over", "stable-after=7s,20s", "--seeds", "1..3", "--lang", "en"});
   INFO(ended.out << ended.err);
-  CHECK(has(ended.out, "Use stable-after=20s for these 2 scenarios."));
+  CHECK(has(ended.out, "keep-majority with stable-after = 20s"));
   // What is said of the split has to be true of each duration.
   CHECK_FALSE(has(ended.out, "shorter than stable-after"));
 }

@@ -3,6 +3,7 @@
 
 #include "sim/batch/ranking.hpp"
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -15,7 +16,7 @@ using namespace netsplit;
 
 namespace {
 
-constexpr std::size_t kColumns = 1'000;
+constexpr std::size_t kTables = 200;
 
 /// Runs that drew something else under each seed, and ended well.
 batch::Table table_of(std::size_t rows, std::size_t seeds) {
@@ -29,41 +30,55 @@ batch::Table table_of(std::size_t rows, std::size_t seeds) {
   return table;
 }
 
-/// The share of the columns that have a best and a worst row: each column is an experiment of its own. `draw`
-/// makes the reading of a row, whose run is filled in.
-double told_apart(std::size_t rows, std::size_t seeds,
-                  const std::function<batch::Reading(Stream&, std::size_t row)>& draw, bool is_flag = false) {
+using Draw = std::function<batch::Reading(Stream&, std::size_t row)>;
+
+/// Less is better in each column. `draw` makes a reading, whose run is filled in.
+batch::Table ranked_table(
+    std::size_t rows, std::size_t seeds, const std::vector<batch::Column>& columns,
+    const std::function<batch::Reading(std::size_t row, std::size_t column, std::size_t seed)>& draw,
+    const std::function<void(batch::Table&)>& prepare = {}) {
   batch::Table table = table_of(rows, seeds);
-  std::vector<std::vector<batch::Readings>> readings(kColumns, std::vector<batch::Readings>(rows));
-  Stream stream(rows * 1'000 + seeds);
-  for (std::size_t c = 0; c < kColumns; ++c) {
-    batch::Column column;
-    column.better = Better::less;
-    column.is_flag = is_flag;
-    table.columns.push_back(column);
+  table.columns = columns;
+  std::vector<std::vector<batch::Readings>> readings(columns.size(), std::vector<batch::Readings>(rows));
+  for (std::size_t c = 0; c < columns.size(); ++c)
     for (std::size_t r = 0; r < rows; ++r) {
-      batch::TableCell cell;
+      table.columns[c].better = Better::less;
+      batch::TableCell& cell = table.rows[r].cells.emplace_back();
       std::vector<double> values;
       for (std::size_t seed = 0; seed < seeds; ++seed) {
-        batch::Reading reading = draw(stream, r);
+        batch::Reading& reading = readings[c][r].emplace_back(draw(r, c, seed));
         reading.run = r * seeds + seed;
         if (reading.value) values.push_back(*reading.value);
         cell.never += reading.never ? 1 : 0;
-        readings[c][r].push_back(reading);
       }
       cell.runs = seeds;
       cell.estimate = batch::estimate(values);
-      table.rows[r].cells.push_back(cell);
     }
-  }
+  if (prepare) prepare(table);
   batch::rank(readings, seeds, table);
+  return table;
+}
+
+/// The share of the tables in which any row or cell is marked.
+double told_apart(std::size_t rows, std::size_t seeds, const Draw& draw, bool is_flag = false,
+                  std::size_t columns = 1) {
+  Stream stream(rows * 1'000 + seeds);
+  batch::Column column;
+  column.is_flag = is_flag;
   std::size_t told = 0;
-  for (std::size_t c = 0; c < kColumns; ++c) {
-    bool any = false;
-    for (const batch::TableRow& row : table.rows) any = any || row.cells[c].is_best || row.cells[c].is_worst;
-    told += any ? 1 : 0;
+  for (std::size_t t = 0; t < kTables; ++t) {
+    const batch::Table table =
+        ranked_table(rows, seeds, std::vector(columns, column),
+                     [&](std::size_t r, std::size_t, std::size_t) { return draw(stream, r); });
+    told += std::ranges::any_of(table.rows,
+                                [](const batch::TableRow& row) {
+                                  return row.mark != batch::Mark::none ||
+                                         std::ranges::any_of(row.cells, &batch::TableCell::is_best);
+                                })
+                ? 1
+                : 0;
   }
-  return static_cast<double>(told) / kColumns;
+  return static_cast<double>(told) / kTables;
 }
 
 /// Nearly normal, with a standard deviation of 1.
@@ -75,8 +90,44 @@ double bell(Stream& stream) {
 
 batch::Reading value_of(double value) { return {0, value}; }
 
-/// 5 %, and three standard errors of a share of so many columns.
-constexpr double kMost = 0.07;
+/// The level is 5 %. Two standard errors more are 16 of 200 tables.
+constexpr double kMost = 16.5 / kTables;
+
+/// A table of four rows and three columns. True means are 100, 200 or 300, far more apart than the noise.
+struct Contest {
+  explicit Contest(std::uint64_t seed) {
+    Stream stream(seed);
+    for (batch::Column& column : columns) column.unit = stream.below(2) == 0 ? Unit::none : Unit::duration;
+    for (std::size_t r = 0; r < 4; ++r) {
+      for (double& mean : means[r]) mean = 100 * static_cast<double>(1 + stream.below(3));
+      changes[r] = stream.below(2);
+      fails[r] = stream.below(4) == 0;
+    }
+  }
+
+  /// Returns the winner among the rows in this order, by its position in `means`.
+  std::optional<std::size_t> winner(const batch::Rows& order = {0, 1, 2, 3}) const {
+    constexpr std::size_t kSeeds = 10;
+    const auto draw = [&](std::size_t r, std::size_t c, std::size_t seed) {
+      return value_of(means[order[r]][c] + Stream(order[r] * 100 + c * 10 + seed).unit());
+    };
+    const batch::Table table = ranked_table(4, kSeeds, columns, draw, [&](batch::Table& made) {
+      for (std::size_t r = 0; r < 4; ++r) {
+        made.rows[r].labels = {std::to_string(order[r])};
+        made.rows[r].caution.contestant.changes = changes[order[r]];
+        made.rows[r].caution.met_constraints.assign(kSeeds, fails[order[r]] ? 0.0 : 1.0);
+      }
+    });
+    const batch::Standings standings = batch::standings_of({&table, 1}, {0, 1, 2, 3});
+    if (standings.result != batch::Standings::Result::recommended) return {};
+    return order[standings.order.front()];
+  }
+
+  std::vector<batch::Column> columns{3};
+  double means[4][3] = {};
+  std::size_t changes[4] = {};
+  bool fails[4] = {};
+};
 
 }  // namespace
 
@@ -169,4 +220,46 @@ TEST_CASE("of rows that are always in time the fastest is best, unless its claim
   };
   CHECK(ranked(0) == std::vector<int>{0, 1, -1});
   CHECK(ranked(17) == std::vector<int>{1, 0, -1});
+}
+
+TEST_CASE("equal rows are called different in at most 16 of 200 tables with five columns") {
+  for (const std::size_t rows : {2U, 4U, 7U})
+    CHECK(told_apart(rows, 10, [](Stream& s, std::size_t) { return value_of(bell(s)); }, false, 5) < kMost);
+}
+
+TEST_CASE("a row that fails an expectation never wins while another one meets it") {
+  for (std::uint64_t seed = 0; seed < kTables; ++seed) {
+    const Contest contest(seed);
+    const auto failing = std::ranges::count(contest.fails, true);
+    const auto winner = contest.winner();
+    INFO(seed);
+    if (failing == 3) CHECK(winner);
+    if (winner && failing < 4) CHECK_FALSE(contest.fails[*winner]);
+  }
+}
+
+TEST_CASE("a row never wins if another one is better in one column and worse in none") {
+  std::size_t won = 0;
+  for (std::uint64_t seed = 0; seed < kTables; ++seed) {
+    const Contest contest(seed);
+    const auto winner = contest.winner();
+    if (!winner) continue;
+    ++won;
+    INFO(seed);
+    for (std::size_t r = 0; r < 4; ++r)
+      if (!contest.fails[r] &&
+          std::ranges::equal(contest.means[r], contest.means[*winner], std::less_equal{}))
+        CHECK(std::ranges::equal(contest.means[r], contest.means[*winner]));
+  }
+  CHECK(won > kTables / 2);
+}
+
+TEST_CASE("the order of the rows never changes the winner") {
+  for (std::uint64_t seed = 0; seed < 50; ++seed) {
+    const Contest contest(seed);
+    const auto first = contest.winner();
+    INFO(seed);
+    for (batch::Rows order{0, 1, 2, 3}; std::next_permutation(order.begin(), order.end());)
+      CHECK(contest.winner(order) == first);
+  }
 }

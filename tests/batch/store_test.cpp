@@ -289,6 +289,19 @@ TEST_CASE("when no room is left, whole lots stay, and the batch goes on once the
   CHECK(contents(path) == contents(folder / "whole.sqlite"));
 }
 
+TEST_CASE("an interrupted batch has the first seed of every row") {
+  batch::Plan plan = small_plan();
+  plan.seeds = {1, 1'000'000};
+  const batch::Prepared made = prepared(plan);
+  batch::Store store("", made);
+  batch::RunnerOptions options;
+  options.go_on = [&](const batch::Progress& progress) { return progress.made < made.configurations.size(); };
+  batch::run_batch(made, make_registry(), store, options);
+  const std::vector<bool> done = store.done();
+  REQUIRE(made.configurations.size() > 1);
+  for (std::uint64_t first = 0; first < made.rows(); first += plan.seeds.count()) CHECK(done[first]);
+}
+
 TEST_CASE("a batch that is asked to end keeps the rows that it has, and the next one makes the others") {
   const batch::Prepared made = prepared(small_plan());
   const Registry registry = make_registry();

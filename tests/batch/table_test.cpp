@@ -77,7 +77,7 @@ TEST_CASE("a table has the means of each configuration, and marks the best and t
   CHECK(table.rows[1].mark == batch::Mark::worst);
   CHECK(table.rows[2].mark == batch::Mark::best);
   REQUIRE(table.contrast);
-  CHECK(table.contrast->first == 0);
+  CHECK(table.rows[table.contrast->first].mark == batch::Mark::best);
   CHECK(table.contrast->second == 1);
   CHECK(table.contrast->paired.difference.mean == 4);
   CHECK(table.contrast->paired.greater == 4);
