@@ -20,6 +20,7 @@ target_link_libraries(netsplit_failing PRIVATE netsplit_lib)
 compile_quickly(netsplit_failing)
 
 # The programs that the tests of a folder start. Other folders cannot link program_path().
+set(advice_programs netsplit)
 set(batch_programs netsplit)
 set(cli_programs netsplit netsplit_first netsplit_page netsplit_failing)
 set(systems_programs netsplit)

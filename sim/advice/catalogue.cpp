@@ -6,7 +6,9 @@
 
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
+#include "sim/scenario/language.hpp"
 #include "sim/scenario/reading.hpp"
+#include "sim/scenario/verbs.hpp"
 
 namespace netsplit::advice {
 namespace {
@@ -20,6 +22,7 @@ constexpr Text kFaultsWanted{"an object with 1 to 200 faults by their names",
                              "un objeto con 1 a 200 fallos por su nombre"};
 constexpr Text kStepsWanted{"a list of 1 to 20 steps, as in [{\"crash\": \"{hit}\"}]",
                             "una lista de 1 a 20 pasos, como [{\"crash\": \"{hit}\"}]"};
+constexpr Text kNoStepKey{"this step cannot have the key {}", "este paso no admite la clave {}"};
 constexpr Text kStepWanted{"a step, as in {\"crash\": \"{hit}\"}", "un paso, como {\"crash\": \"{hit}\"}"};
 constexpr Text kRatesWanted{"faults with their number a year, as in {\"crash\": 24}",
                             "fallos con su número al año, como {\"crash\": 24}"};
@@ -39,6 +42,7 @@ constexpr Text kNoPlaceholder{"there is no placeholder {}", "no existe el marcad
 constexpr Text kNoSuchFault{"there is no fault {}", "no existe el fallo {}"};
 
 constexpr KeyInfo kCatalogueKeys[] = {
+    {"about", {}, {}},
     {"format", {}, {}},
     {"full-restart", {}, {}},
     {"repair", {}, {}},
@@ -84,15 +88,32 @@ void check_placeholders(Reading& reading, const Spot& spot) {
       return reading.unknown(spot, kNoPlaceholder, word, known);
 }
 
-/// The reader of scenarios checks the verb and its details later.
+/// The keys that this step can have. Without a verb, those are the keys of all verbs.
+std::vector<std::string> keys_for(const Json& step) {
+  const auto is_used = [&](const VerbInfo& verb) { return step.find(verb.word) != nullptr; };
+  const bool has_verb = std::ranges::any_of(verb_infos(), is_used);
+  std::vector<std::string> keys;
+  for (const KeyInfo& key : keys_of("step")) keys.emplace_back(key.word);
+  for (const VerbInfo& verb : verb_infos()) {
+    if (has_verb && !is_used(verb)) continue;
+    keys.emplace_back(verb.word);
+    for (const KeyInfo& detail : verb.details) keys.emplace_back(detail.word);
+  }
+  return keys;
+}
+
+/// The reader of scenarios checks the other values later.
 void check_step(Reading& reading, const Spot& step, bool is_first) {
   if (!step->is_object()) return reading.wrong_kind(step, kStepWanted);
+  const std::vector<std::string> keys = keys_for(step.json());
   for (const JsonMember& member : step->members()) {
     const Spot spot(step, member);
     const bool is_wait = member.key == "delay" && step->find("degrade") == nullptr;
     if (member.key == "at" || member.key == "after" || member.key == "name" || (is_wait && is_first))
       reading.error_at_key(spot, say(kOwnStart, shown(member.key)), say(kOwnStartHint));
     else if (std::ranges::count(kRangeKeys, member.key) > 0) check_times(reading, spot);
+    else if (std::ranges::count(keys, member.key) == 0)
+      reading.unknown(spot, kNoStepKey, member.key, keys, true);
     else if (member.key == "times") reading.read_whole(spot, 1, 100);
     else if (spot->is_string() && member.key != "title") check_placeholders(reading, spot);
   }

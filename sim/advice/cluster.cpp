@@ -35,14 +35,14 @@ constexpr Text kZoneName{"each zone needs a name of its own", "cada zona necesit
 constexpr Text kZoneHint{
     "write --zone NAME=HOST,HOST for each zone. A host can end in *: --zone 'east=10.1.*'",
     "escriba --zone NOMBRE=MÁQUINA,MÁQUINA para cada zona. Una máquina puede acabar en *: --zone 'este=10.1.*'"};
-constexpr Text kZoneNeedsFile{"this flag needs --members, and excludes --zones",
-                              "esta opción necesita --members, y excluye --zones"};
+constexpr Text kZoneNeedsFile{
+    "this flag needs --members, and excludes --zones. With --nodes, write --zones 3",
+    "esta opción necesita --members, y excluye --zones. Con --nodes, escriba --zones 3"};
 constexpr Text kNoSuchHost{"no member has the host {}", "ningún miembro está en la máquina {}"};
 constexpr Text kInZones{"the member on {0} is in {1} zones, but must be in exactly one",
                         "el miembro de {0} está en {1} zonas, pero debe estar exactamente en una"};
-constexpr Text kUnknownPlaces{
-    "neither the roles nor the addresses show which member is in which of these zones",
-    "ni los roles ni las direcciones indican qué miembro está en cuál de estas zonas"};
+constexpr Text kSomeRoles{"only some of these names are roles. The roles are {}",
+                          "solo algunos de estos nombres son roles. Los roles son {}"};
 constexpr Text kNoSuchZone{"there is no zone {0}. Choose from {1}", "no existe la zona {0}. Elija entre {1}"};
 constexpr Text kPauseRange{"write a time from 1s to 10min", "escriba un tiempo de 1s a 10min"};
 constexpr Text kZonesBySubnet{"Each /24 network is a zone (--zone).", "Cada red /24 es una zona (--zone)."};
@@ -152,7 +152,8 @@ void place_members(bool has_sizes, Cluster& cluster) {
   if (roles == std::ssize(zones)) {
     for (Zone& zone : zones) zone.members = cluster.model.with_role(zone.name);
   } else if (roles > 0) {
-    throw BadInput("--zones", say(kUnknownPlaces), say(kZoneHint));
+    throw BadInput("--zones",
+                   say(kSomeRoles, fmt::format("{}", fmt::join(cluster.model.telling_roles(), ", "))));
   } else if (subnets.size() == zones.size() && !has_sizes) {
     for (std::size_t z = 0; z < zones.size(); ++z) zones[z].members = subnets[z].members;
     cluster.assumed.push_back(say(kZonesBySubnet));

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/base/time.hpp"
+#include "sim/advice/study.hpp"
 #include "sim/clusters/modelled_cluster.hpp"
 
 namespace netsplit::advice {
@@ -41,7 +41,7 @@ struct Cluster {
   std::size_t surge = 0;
   /// Position in `zones`. Nothing if the lease service is outside of all zones.
   std::optional<std::size_t> lease_zone{};
-  Duration longest_pause = std::chrono::seconds{25};
+  Duration longest_pause = kUsualLongestPause;
   std::vector<UserText> assumed{};
 
   std::size_t size() const { return model.members.size(); }

@@ -24,9 +24,10 @@ constexpr Text kRiskHeadings{"What still goes wrong|once in|what helps", "Qué s
 constexpr Text kDetailHeadings{"fault|a year|outage|worst run", "fallo|al año|sin servicio|peor ejecución"};
 constexpr Text kGridHeadings{"fault|a year (assumed)", "fallo|al año (supuesto)"};
 constexpr Text kTimeoutsOf{"{0} with {1}:\n", "{0} con {1}:\n"};
-constexpr Text kYears{"{} y", "{} a"};
+constexpr Text kYears{"{0} {0:year|years}", "{0} {0:año|años}"};
+constexpr Text kDays{"{0} {0:day|days}", "{0} {0:día|días}"};
 constexpr Text kOrMore{"{} or more", "{} o más"};
-constexpr Text kNothingHelps{"none of these", "ninguno de estos"};
+constexpr Text kNothingHelps{"no viable setting", "ningún ajuste viable"};
 constexpr Text kAssumedTitle{"Assumed:\n", "Supuestos:\n"};
 constexpr Text kUntestedTitle{"Not tested:\n", "Sin probar:\n"};
 constexpr Text kMoreDetails{"{} Every fault under every setting: --details, --out DIR",
@@ -110,6 +111,12 @@ std::string timeout_table(const Advice& advice, const Wording& words) {
          aligned(rows);
 }
 
+std::string interval_text(double per_year, Language language) {
+  if (per_year == 0) return "-";
+  return format(language, per_year > 1 ? kDays : kYears,
+                number_text((per_year > 1 ? 365 : 1) / per_year, 2, language));
+}
+
 /// Groups the risks by their endings.
 std::string risk_table(const Advice& advice, const Wording& words, Language language) {
   std::vector<TextRow> rows{cells_of(words(kRiskHeadings))};
@@ -117,8 +124,7 @@ std::string risk_table(const Advice& advice, const Wording& words, Language lang
   for (const Risk& risk : risks_of(advice)) {
     const std::string ending = words.ending(*advice.rows[advice.focus].cells[risk.fault].worst);
     if (std::exchange(last, ending) != ending) rows.push_back({"  " + ending + ":", "", ""});
-    rows.push_back({"    " + shorten(words.title(risk.fault), 44),
-                    risk.per_year > 0 ? words(kYears, number_text(1 / risk.per_year, 2, language)) : "-",
+    rows.push_back({"    " + shorten(words.title(risk.fault), 44), interval_text(risk.per_year, language),
                     risk.remedy ? words.difference(*risk.remedy) : words(kNothingHelps)});
   }
   return rows.size() > 1 ? aligned(rows) : "";

@@ -71,7 +71,8 @@ void find_pause_limits(std::vector<Outcome> pauses, Assessment& row) {
 
 /// The step of the rule at which a row fails. Less is better.
 auto failed_step(const Assessment& row) {
-  return std::tuple(!row.is_available(), !row.is_safe(), row.single_point.has_value());
+  return std::tuple(!row.is_available(), !row.is_safe(),
+                    row.unsafe ? row.unsafe->outcome.ending : Ending::all_stay, row.single_point.has_value());
 }
 
 /// Returns the row that is nearest to the defaults, among those that no other row is clearly cheaper than.

@@ -90,6 +90,7 @@ Json to_json(const Study& study) {
           {"zones", zones},
           {"lease", study.has_lease},
           {"lease-in-zone", study.is_lease_in_zone},
+          {"partial", study.is_partial},
           {"own-timeouts", study.has_own_timeouts},
           {"longest-pause-ms", ms(study.longest_pause)},
           {"full-restart-ms", ms(study.times.full_restart)},
@@ -113,6 +114,7 @@ std::optional<Study> study_of(const batch::Plan& plan) {
   study.has_lease = stored.flag("lease");
   study.is_lease_in_zone = stored.flag("lease-in-zone");
   study.has_own_timeouts = stored.flag("own-timeouts");
+  study.is_partial = stored.flag("partial");
   study.longest_pause = stored.time("longest-pause-ms");
   study.times = {stored.time("full-restart-ms"), stored.time("repair-ms")};
   for (const Json& text : stored.list("assumed")) study.assumed.push_back(text_in(&text));

@@ -57,6 +57,10 @@ struct RepairTimes {
   Duration repair = std::chrono::minutes{10};
 };
 
+inline constexpr Duration kUsualLongestPause = std::chrono::seconds{25};
+/// The shipped fault that lasts for safe_pause().
+inline constexpr std::string_view kSafetyPause = "safety-pause";
+
 /// A setting must be safe in pauses of up to 1.5 times the longest expected one.
 constexpr Duration safe_pause(Duration longest) { return longest * 3 / 2; }
 
@@ -70,6 +74,8 @@ struct Study {
   bool has_lease = false, is_lease_in_zone = false;
   /// netsplit chose the values of stable-after.
   bool has_own_timeouts = false;
+  /// A shipped fault that can happen in this cluster is not run.
+  bool is_partial = false;
   Duration longest_pause{0};
   RepairTimes times;
   std::vector<UserText> assumed;

@@ -9,6 +9,7 @@
 
 #include "sim/advice/candidates.hpp"
 #include "sim/advice/outcomes.hpp"
+#include "sim/advice/placements.hpp"
 #include "sim/base/say.hpp"
 #include "sim/protocols/split_brain/any_strategy.hpp"
 
@@ -27,8 +28,8 @@ constexpr Text kLeaseOutside{
     "A lease service, if any, is outside of all zones (--lease-zone).",
     "El servicio de concesiones, si lo hay, está fuera de las zonas (--lease-zone)."};
 constexpr Text kAllRolesCount{
-    "Unless a strategy names a role, it counts all members: --strategies 'keep-majority(role=role {})'",
-    "Una estrategia cuenta a todos los miembros, salvo que nombre un rol: --strategies 'keep-majority(role=role {})'"};
+    "Unless a strategy names a role, it counts all members: --strategies 'keep-majority(role=NAME)'",
+    "Una estrategia cuenta a todos los miembros, salvo que nombre un rol: --strategies 'keep-majority(role=NAME)'"};
 constexpr Text kOfFile{"Members: {}.", "Miembros: {}."};
 
 /// "cluster#crash.oldest&nodes=9" has this in place of a file.
@@ -41,12 +42,22 @@ bool mentions(const batch::Plan& plan, std::string_view parameter) {
                              [&](const batch::Axis& axis) { return parameter_of(axis.name) == parameter; });
 }
 
+/// application.conf has "role=core" where a scenario has the node set "role core".
+std::string with_role_set(std::string strategy, const Cluster& cluster) {
+  constexpr std::string_view kRole = "role=";
+  if (strategy.find(kRole) == std::string::npos) return strategy;
+  const std::size_t at = strategy.find(kRole) + kRole.size();
+  if (!cluster.model.with_role(strategy.substr(at, strategy.find_first_of(",)", at) - at)).empty())
+    strategy.insert(at, "role ");
+  return strategy;
+}
+
 /// Expands "all" to the strategies that need no further settings, and makes the oldest member the referee.
 std::vector<std::string> strategy_values(const Cluster& cluster, const std::vector<std::string>& asked) {
   std::vector<std::string> values;
   for (const std::string& value : asked) {
     if (value != batch::kAllAlternativesWord && value != batch::kAllAlternatives) {
-      values.push_back(value);
+      values.push_back(with_role_set(value, cluster));
       continue;
     }
     for (const std::string& name : clusters::strategy_choices()) {
@@ -62,7 +73,14 @@ std::vector<std::string> strategy_values(const Cluster& cluster, const std::vect
   return values;
 }
 
-/// The strategies of Pekko, and the program's own ones.
+/// Whether every zone has fewer than half of these members.
+bool is_spread(const NodeSet& members, const Cluster& cluster) {
+  return std::ranges::all_of(cluster.zones, [&](const Zone& zone) {
+    return 2 * set_difference(members, zone.members).size() > members.size();
+  });
+}
+
+/// The strategies of Pekko, and the program's own ones. If a zone is too large, a role may be spread better.
 std::vector<std::string> current_strategies(const Cluster& cluster) {
   std::vector<std::string> values = strategy_values(cluster, {"all"});
   for (const AnyStrategy& strategy : AnyStrategy::alternatives())
@@ -70,6 +88,11 @@ std::vector<std::string> current_strategies(const Cluster& cluster) {
       std::erase_if(values, [&](const std::string& value) {
         return value.substr(0, value.find('(')) == strategy.name();
       });
+  const std::vector<std::string> roles = cluster.model.telling_roles();
+  const auto spread = std::ranges::find_if(
+      roles, [&](const std::string& role) { return is_spread(cluster.model.with_role(role), cluster); });
+  if (spread != roles.end() && !is_spread(cluster.model.everybody(), cluster))
+    values.push_back(fmt::format("keep-majority(role=role {})", *spread));
   return values;
 }
 
@@ -80,7 +103,9 @@ std::vector<std::string> stable_after_values(const Cluster& cluster) {
       least_stable_after(static_cast<std::uint32_t>(cluster.size() + cluster.surge)) / seconds{1};
   // A second singleton starts after detection, stable-after and an equal margin. Detection takes 3 s or more.
   const std::int64_t for_pause = (safe_pause(cluster.longest_pause) / seconds{1} - 3 + 9) / 10 * 5;
-  const std::set<std::int64_t> times{for_pause > 20 ? std::max(for_pause, least) : least, 20, 45};
+  std::set<std::int64_t> times{for_pause > 20 ? std::max(for_pause, least) : least, 20, 45};
+  // One value is long enough to keep the paused member.
+  if (cluster.longest_pause > seconds{45}) times.insert((cluster.longest_pause / seconds{1} + 4) / 5 * 5);
   std::vector<std::string> values;
   values.reserve(times.size());
   for (const std::int64_t time : times) values.push_back(fmt::format("{}s", time));
@@ -105,11 +130,13 @@ Study describe_study(const Campaign& campaign) {
       study.trials.emplace_back(one.trial).fault = study.faults.size();
     study.faults.push_back(placed.fault);
   }
-  for (const CatalogueEntry& entry : read_catalogue("").entries)
-    if (std::ranges::count(study.faults, entry.fault.name, &Fault::name) == 0 &&
-        (entry.hits == Hits::zone || entry.fault.kind == FaultKind::rollout ||
-         !place_fault(entry, cluster).trials.empty()))
+  for (const CatalogueEntry& entry : read_catalogue("").entries) {
+    if (std::ranges::count(study.faults, entry.fault.name, &Fault::name) > 0) continue;
+    const bool can_happen = !placements_of(entry, cluster).empty();
+    study.is_partial = study.is_partial || can_happen;
+    if (can_happen || entry.hits == Hits::zone || entry.fault.kind == FaultKind::rollout)
       study.not_run.push_back(entry.fault.name);
+  }
   for (const Zone& zone : cluster.zones) study.zones.push_back(zone.members.size());
   study.title = cluster_title(cluster, study);
   study.system = cluster.system;
@@ -121,8 +148,7 @@ Study describe_study(const Campaign& campaign) {
   study.longest_pause = has_long_pause ? std::chrono::seconds{30} : cluster.longest_pause;
   study.assumed = cluster.assumed;
   if (!cluster.lease_zone && cluster.zones.size() > 1) study.assumed.push_back(say(kLeaseOutside));
-  if (const auto roles = cluster.model.telling_roles(); !roles.empty())
-    study.assumed.push_back(say(kAllRolesCount, roles.front()));
+  if (!cluster.model.telling_roles().empty()) study.assumed.push_back(say(kAllRolesCount));
   for (const UserText& text : cluster.model.assumed) study.assumed.push_back(say(kOfFile, text));
   return study;
 }
@@ -170,14 +196,20 @@ ClusterRequest take_flags(std::string& name) {
 
 Campaign campaign_for(const ClusterRequest& request, const Cluster& cluster,
                       const std::vector<std::string>& names) {
-  const Catalogue catalogue = read_catalogue(request.value("faults").value_or(""));
+  Catalogue catalogue = read_catalogue(request.value("faults").value_or(""));
+  // A user who names the longest pause gets it tested, whatever the other faults are.
+  const auto tests_pause = [&](const CatalogueEntry& entry) {
+    return entry.fault.name == kSafetyPause && request.value("longest-pause");
+  };
+  if (std::ranges::none_of(catalogue.entries, tests_pause))
+    std::ranges::copy_if(read_catalogue("").entries, std::back_inserter(catalogue.entries), tests_pause);
   Campaign campaign{request, cluster, catalogue.times};
   std::vector<std::string> known;
   for (const CatalogueEntry& entry : catalogue.entries) {
     PlacedFault placed = place_fault(entry, cluster);
     if (placed.trials.empty()) continue;
     known.push_back(entry.fault.name);
-    if (names.empty() || std::ranges::count(names, entry.fault.name) > 0)
+    if (names.empty() || std::ranges::count(names, entry.fault.name) > 0 || tests_pause(entry))
       campaign.faults.push_back(std::move(placed));
   }
   const std::vector<clusters::UsualSplit> splits = clusters::usual_splits(cluster.model);
@@ -208,7 +240,9 @@ void add_former_plan(const Campaign& campaign, const StudyOptions& options, batc
 void add_study(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan) {
   const Cluster& cluster = campaign.cluster;
   Study study = describe_study(campaign);
-  study.has_own_timeouts = campaign.splits.empty() && !mentions(plan, kStableAfterParameter);
+  // Without the pause, the shortest timeout would win untested.
+  study.has_own_timeouts = std::ranges::count(study.faults, kSafetyPause, &Fault::name) > 0 &&
+                           !mentions(plan, kStableAfterParameter);
   // The length of a fixed split suits only the default timeouts.
   if (!campaign.splits.empty() &&
       plan.sets.size() + plan.axes.size() > (mentions(plan, kStrategyParameter) ? 1U : 0U))
@@ -234,7 +268,10 @@ std::optional<Json> named_scenario(const std::string& path) {
   if (hash == std::string::npos || hash == 0 || std::filesystem::exists(path, none)) return {};
   if (!request.value("nodes")) request.members = name.substr(0, hash);
   name.erase(0, hash + 1);
-  const Campaign campaign = campaign_for(request, read_cluster(request), {name.substr(0, name.find('.'))});
+  Campaign campaign = campaign_for(request, read_cluster(request), {name.substr(0, name.find('.'))});
+  if (campaign.faults.size() > 1)
+    std::erase_if(campaign.faults,
+                  [](const PlacedFault& placed) { return placed.fault.name == kSafetyPause; });
   std::vector<std::string> known;
   for (const TrialScenario& one : campaign.faults.front().trials) {
     // "pause" and "pause.other" name the first scenario that begins so.

@@ -12,7 +12,7 @@ namespace netsplit::advice {
 namespace {
 
 constexpr Text kUseSetting{"Use {}.", "Use {}."};
-constexpr Text kUseTimeouts{"Use {} for these faults.", "Use {} para estos fallos."};
+constexpr Text kUseHere{"Use {} for these faults.", "Use {} para estos fallos."};
 constexpr Text kStrategyWith{"{0} with {1}", "{0} con {1}"};
 constexpr Text kNoWinner{"No recommendation: {}.", "No hay recomendación: {}."};
 constexpr Text kLacksRuns{"some faults have no finished run yet",
@@ -26,7 +26,8 @@ constexpr Text kNoneSafe{"each setting is unsafe or has a warning",
 constexpr Text kNoneSurvives{"one failure can stop the whole cluster",
                              "un solo fallo puede detener todo el clúster"};
 
-constexpr Text kAreDefaults{"These are {}'s defaults. ", "Son los valores por defecto de {}. "};
+constexpr Text kAreDefaults{"These are {}'s defaults, once the resolver is enabled. ",
+                            "Son los valores por defecto de {}, una vez activado su Split Brain Resolver. "};
 constexpr Text kSurvivesZone{"The cluster survives the loss of any one member or zone. ",
                              "El clúster sobrevive a la pérdida de cualquier miembro o zona. "};
 constexpr Text kSurvivesMember{"The cluster survives the loss of any one member. ",
@@ -36,10 +37,21 @@ constexpr Text kFailsOver{
     "Tras una caída o un corte, la instancia única vuelve a funcionar en {} como mucho. "};
 constexpr Text kSurvivesPause{"A member survives a pause of {}. ",
                               "Un miembro sobrevive a una pausa de {}. "};
+constexpr Text kDoublesAt{"A pause of {} can give two singletons. ",
+                          "Una pausa de {} puede duplicar la instancia única. "};
 constexpr Text kCostsMinutes{"At the assumed rates, the singleton is missing for {} minutes a year.",
-                             "Con las frecuencias supuestas, la instancia única falta {} minutos al año."};
-constexpr Text kClosest{"The best of these settings is {0} ({1}). ",
-                        "El mejor de estos ajustes es {0} ({1}). "};
+                             "Con las frecuencias supuestas, son {} minutos al año sin la instancia única."};
+constexpr Text kOnlySome{
+    "Only a part of the catalogue was run, and the other faults may defeat this setting. ",
+    "Solo se ha probado una parte del catálogo, y los demás fallos podrían descartar este ajuste. "};
+constexpr Text kWithoutZones{" If members can fail together, name their zones: --zones.",
+                             " Si varios miembros pueden fallar a la vez, indique sus zonas: --zones."};
+constexpr Text kPauseUnmet{
+    " Your longest pause of {} can cost the paused member. To keep it, stable-after must be at least as long.",
+    " Su pausa más larga, de {}, puede expulsar al miembro detenido. Para conservarlo, stable-after debe durar al menos lo mismo."};
+constexpr Text kItsWarning{"It has a warning: {}. ", "Tiene un aviso: {}. "};
+constexpr Text kClosest{"The setting that comes closest is {0} ({1}). ",
+                        "El ajuste que más se acerca es {0} ({1}). "};
 constexpr Text kBestHere{
     "{} did best in these faults. For advice, run the whole catalogue.",
     "{} dio el mejor resultado en estos fallos. Para obtener un consejo, pruebe todo el catálogo."};
@@ -68,7 +80,7 @@ constexpr Text kMoveLease{
 constexpr Text kWhyHistorical{"historical: not in Akka or Pekko", "histórica: no está en Akka ni en Pekko"};
 constexpr Text kWhyOwn{"not in Akka or Pekko", "no está en Akka ni en Pekko"};
 constexpr Text kWhyOperator{"needs an operator", "necesita un operador"};
-constexpr Text kWhyLease{"needs a lease service (--lease)", "necesita concesiones (--lease)"};
+constexpr Text kWhyLease{"needs a lease service (--lease)", "falta el servicio (--lease)"};
 constexpr Text kWhyCost{"more outage", "más tiempo sin servicio"};
 constexpr Text kWhyTie{"no clear gain", "sin ventaja clara"};
 constexpr Text kAPauseOf{"a pause of {}", "pausa de {}"};
@@ -91,10 +103,12 @@ constexpr Text kAssumedRates{"{0} {0:rate|rates}, such as {1} a year for “{2}�
                              "{0} {0:frecuencia|frecuencias}, como {1} al año para «{2}» (--rates)."};
 constexpr Text kOwnRates{"{0} {0:rate is|rates are} yours.",
                          "{0} {0:frecuencia es suya|frecuencias son suyas}."};
-constexpr Text kAssumedTimes{"A full stop lasts {0}, and a partition {1} (--rates).",
-                             "Una parada total dura {0}, y una partición, {1} (--rates)."};
-constexpr Text kAssumedPause{"Pauses of up to {0} must be safe: 1.5 times {1} (--longest-pause).",
-                             "Las pausas de hasta {0} deben ser seguras: 1,5 veces {1} (--longest-pause)."};
+constexpr Text kAssumedTimes{
+    "Stopped members are restarted. A full stop lasts {0}, and a partition {1} (--rates).",
+    "Los miembros parados se reinician. Una parada total dura {0}, y una partición, {1} (--rates)."};
+constexpr Text kAssumedPause{
+    "Pauses last up to {1}, and one of {0} must not cause a split brain (--longest-pause).",
+    "Las pausas duran hasta {1}, y una de {0} no debe causar un cerebro dividido (--longest-pause)."};
 constexpr Text kAssumedDefaults{"Settings that you did not give have their defaults (--set).",
                                 "Los ajustes que no ha indicado tienen su valor por defecto (--set)."};
 constexpr Text kAssumedConditions{"Each value of a varied condition is equally likely.",
@@ -107,6 +121,8 @@ constexpr Text kUntestedRest{"Whole rollouts, other sizes, sharding, and your ap
 constexpr Text kUntestedFaults{"These faults of the catalogue: {}.", "Estos fallos del catálogo: {}."};
 constexpr Text kUntestedDefault{"keep-majority, which is the default strategy.",
                                 "keep-majority, que es la estrategia por defecto."};
+constexpr Text kUntestedTimes{"Other timeouts: --over stable-after=10s,20s,45s",
+                              "Otros plazos: --over stable-after=10s,20s,45s"};
 constexpr Text kEffort{"{0} {0:fault|faults}, {1} runs.", "{0} {0:fallo|fallos}, {1} ejecuciones."};
 constexpr Text kPartEffort{"{0} {0:fault|faults}, only {1} of {2} runs.",
                            "{0} {0:fallo|fallos}, solo {1} de {2} ejecuciones."};
@@ -142,12 +158,14 @@ std::vector<Risk> risks_of(const Advice& advice) {
       const Assessment& row = advice.rows[r];
       return row.is_safe() && (!row.single_point || focus.single_point) &&
              row.candidate.availability <= Availability::needs_lease && row.cells[f].worst &&
-             row.cells[f].worst->ending < Ending::few_left;
+             row.cells[f].worst->ending < std::min(focus.cells[f].worst->ending, Ending::cut_off);
     });
     if (remedy != rivals.end()) risks.back().remedy = *remedy;
   }
   std::ranges::sort(risks, std::greater{}, [&](const Risk& risk) {
-    return std::tuple(focus.cells[risk.fault].worst->ending, risk.per_year, risk.fault);
+    const Outcome& worst = *focus.cells[risk.fault].worst;
+    return std::tuple(worst.ending, worst.ending > Ending::cut_off ? 0 : worst.left, risk.per_year,
+                      risk.fault);
   });
   return risks;
 }
@@ -181,8 +199,8 @@ std::string Wording::headline() const {
     case Finding::single_point: return format(language_, kNoWinner, kNoneSurvives);
   }
   if (!advice_.has_crash || !advice_.has_partition)
-    return format(language_, kUseTimeouts, timeouts_text(focus_.candidate));
-  return format(language_, kUseSetting, setting(focus_.candidate));
+    return format(language_, kUseHere, timeouts_text(focus_.candidate));
+  return format(language_, advice_.study.is_partial ? kUseHere : kUseSetting, setting(focus_.candidate));
 }
 
 std::string Wording::achievements() const {
@@ -191,13 +209,18 @@ std::string Wording::achievements() const {
     return std::ranges::any_of(study.faults,
                                [&](const Fault& fault) { return fault.name == name && fault.must_survive; });
   };
-  std::string text;
+  std::string text(study.is_partial ? kOnlySome.in(language_) : "");
   if (focus_.candidate.strategy == "keep-majority" && timeouts_text(focus_.candidate) == "stable-after = 20s")
     text += format(language_, kAreDefaults, study.system == "akka" ? "Akka" : "Pekko");
   if (survives("crash")) text += (survives("zone-crash") ? kSurvivesZone : kSurvivesMember).in(language_);
   if (focus_.failover) text += format(language_, kFailsOver, at_most(focus_.failover));
   if (focus_.pause_survived) text += format(language_, kSurvivesPause, at_least(focus_.pause_survived));
+  if (focus_.pause_doubling) text += format(language_, kDoublesAt, at_least(focus_.pause_doubling));
   text += format(language_, kCostsMinutes, amount(focus_.minutes_a_year));
+  if (study.longest_pause != kUsualLongestPause && focus_.pause_fatal &&
+      *focus_.pause_fatal <= in_seconds(study.longest_pause))
+    text += format(language_, kPauseUnmet, duration_text(study.longest_pause));
+  if (study.zones.size() == 1) text += kWithoutZones.in(language_);
   return text;
 }
 
@@ -225,7 +248,9 @@ std::string Wording::explanation() const {
   if (advice_.finding == Finding::incomplete) return format(language_, kRunsSoFar);
   if (advice_.finding == Finding::untested) return format(language_, kBestHere, setting(focus_.candidate));
   if (advice_.finding == Finding::unavailable) return needs();
-  return format(language_, kClosest, setting(focus_.candidate), objection(advice_.focus)) + needs();
+  const bool hides_warning = (focus_.unsafe || focus_.single_point) && !focus_.candidate.warning.empty();
+  return format(language_, kClosest, setting(focus_.candidate), objection(advice_.focus)) +
+         (hides_warning ? format(language_, kItsWarning, focus_.candidate.warning) : "") + needs();
 }
 
 std::string Wording::shown_by(const Evidence& evidence) const {
@@ -293,8 +318,9 @@ std::vector<std::string> Wording::assumed() const {
   if (own > 0) lines.push_back(format(language_, kOwnRates, own));
   lines.push_back(format(language_, kAssumedTimes, duration_text(study.times.full_restart),
                          duration_text(study.times.repair)));
-  lines.push_back(format(language_, kAssumedPause, duration_text(safe_pause(study.longest_pause)),
-                         duration_text(study.longest_pause)));
+  if (std::ranges::count(study.faults, kSafetyPause, &Fault::name) > 0)
+    lines.push_back(format(language_, kAssumedPause, duration_text(safe_pause(study.longest_pause)),
+                           duration_text(study.longest_pause)));
   lines.push_back(format(language_, kAssumedDefaults));
   if (focus_.candidate.configurations.size() > 1) lines.push_back(format(language_, kAssumedConditions));
   for (const UserText& text : study.assumed) lines.push_back(text.in(language_));
@@ -304,6 +330,7 @@ std::vector<std::string> Wording::assumed() const {
 std::vector<std::string> Wording::not_tested() const {
   std::vector<std::string> lines{format(language_, kUntestedRestarts), format(language_, kUntestedRest)};
   if (!has_default_strategy(advice_)) lines.push_back(format(language_, kUntestedDefault));
+  if (same_strategy(advice_).size() == 1) lines.push_back(format(language_, kUntestedTimes));
   if (!advice_.study.not_run.empty())
     lines.push_back(
         format(language_, kUntestedFaults, fmt::format("{}", fmt::join(advice_.study.not_run, ", "))));

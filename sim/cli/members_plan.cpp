@@ -29,11 +29,14 @@ constexpr Text kMembersNeeded{
     "esta opción describe un clúster, así que necesita --members ARCHIVO o --nodes N"};
 constexpr Text kMembersAndNodes{"--members already gives the number of nodes. Leave out one of the two",
                                 "--members ya da el número de nodos. Quite una de las dos opciones"};
-constexpr Text kNodesWithFiles{"--nodes makes the scenarios, so no files are allowed here",
-                               "--nodes crea los escenarios, así que aquí no se admiten archivos"};
+constexpr Text kNodesWithFiles{"--nodes makes the scenarios, so {} is not allowed here",
+                               "--nodes crea los escenarios, así que aquí no se admite {}"};
 constexpr Text kMembersFixed{
     "only the fixed splits have these settings or columns, so they run instead of the catalogue",
     "solo los cortes fijos tienen estos ajustes o columnas, así que se ejecutan en vez del catálogo"};
+constexpr Text kLeaseWasInZone{
+    "these runs have the lease service in a zone. To move it, repeat the batch without --lease-zone",
+    "en estas ejecuciones el servicio de concesiones está en una zona. Para trasladarlo, repita el lote sin --lease-zone"};
 constexpr Text kMembersZones{"zones", "zonas"};
 constexpr Text kMembersNames{"names", "nombres"};
 constexpr Text kMembersRoles{"roles", "roles"};
@@ -170,8 +173,9 @@ std::optional<MembersPlan> members_plan(const Arguments& arguments) {
   }
   if (has_file && has_nodes) throw BadInput("--nodes", say(kMembersAndNodes));
   if (!arguments.words().empty())
-    throw BadInput(has_file ? "--members" : "--nodes",
-                   say(has_file ? sentence::members_with_files : kNodesWithFiles));
+    throw BadInput(
+        has_file ? "--members" : "--nodes",
+        say(has_file ? sentence::members_with_files : kNodesWithFiles, shown(arguments.words().front())));
   const advice::Cluster cluster = advice::read_cluster(request);
   const bool is_former = continues_former_batch(arguments);
   std::vector<std::string> names;
@@ -217,6 +221,8 @@ void revise_study(const Arguments& arguments, batch::Plan& plan) {
   if (!study && arguments.has("--splits")) return;
   if (!study) throw BadInput(arguments.has("--rates") ? "--rates" : "--lease", say(kMembersNeeded));
   if (const auto rates = arguments.value("--rates")) advice::apply_rates(*rates, *study);
+  if (study->is_lease_in_zone && arguments.has("--lease") && !arguments.has("--lease-zone"))
+    throw BadInput("--lease", say(kLeaseWasInZone));
   study->has_lease = study->has_lease || arguments.has("--lease");
   plan.study = to_json(*study);
 }

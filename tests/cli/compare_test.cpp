@@ -109,8 +109,8 @@ TEST_CASE("the answer about all strategies fits a page in both languages") {
     const Ended ended = call({"compare", source_dir() + "/scenarios/arena/3-2.json", "--strategies", "all",
                               "--seeds", "1..3", "--lang", language});
     INFO(ended.out << ended.err);
-    CHECK(begins(ended.out, "Use keep-oldest "));
-    CHECK(std::count(ended.out.begin(), ended.out.end(), '\n') <= 32);
+    CHECK(has(ended.out.substr(0, ended.out.find('\n')), "keep-oldest "));
+    CHECK(std::count(ended.out.begin(), ended.out.end(), '\n') <= 36);
     for (std::size_t at = 0; at < ended.out.size(); at = ended.out.find('\n', at) + 1)
       CHECK(netsplit::display_width(ended.out.substr(at, ended.out.find('\n', at) - at)) <= 80);
   }
@@ -171,8 +171,7 @@ TEST_CASE("compare judges by the statistics that the scenario's expectations lim
   // Payments and reports share a history, and its latency knows only what was answered.
   CHECK_FALSE(has(ended.out, "latency"));
   CHECK(has(ended.out, "outcome"));
-  const std::string base = ended.out.substr(ended.out.find("\nbase ") + 1);
-  CHECK(has(base.substr(0, base.find('\n')), "best"));
+  CHECK(has(ended.out, "“base” is better in “payments are quick”"));
 }
 
 TEST_CASE("compare shows a results file as it is, whole or not") {
@@ -264,7 +263,7 @@ TEST_CASE("the matrix marks where a bad property held, and shows how many nodes 
   INFO(bad.out << bad.err);
   CHECK(has(bad.out, "x: harm with some seed"));
   CHECK(has(bad.out, "points: mean over 2 seeds."));
-  CHECK(has(bad.out, "7x\n"));
+  CHECK(has(bad.out, "7 x\n"));
   CHECK(has(bad.out, " 9\n"));
   const Folder folder;
   // It comes back, or the run ends before: the seed draws when it crashed.
@@ -333,7 +332,7 @@ TEST_CASE("the terminal and the files of compare give the same answer, which is 
   CHECK_FALSE(has(row("none "), " best"));
   for (const std::string& text :
        {ended.out, text_of(folder / "o/report.html"), text_of(folder / "o/table.md")}) {
-    CHECK(has(text, "Use keep-oldest for this partition. It never had two "));
+    CHECK(has(text, "keep-oldest did best for this scenario."));
     CHECK(has(text, "With none, an operator must decide"));
   }
   const Ended matrix =
@@ -341,7 +340,7 @@ TEST_CASE("the terminal and the files of compare give the same answer, which is 
             "keep-majority,keep-oldest,none", "--seeds", "1..3", "--lang", "es"});
   INFO(matrix.out << matrix.err);
   CHECK(has(matrix.out, "\nejecuciones buenas "));
-  CHECK(begins(matrix.out, "Use keep-oldest para estos 2 escenarios."));
+  CHECK(begins(matrix.out, "keep-oldest dio el mejor resultado para estos 2 escenarios."));
   CHECK(has(matrix.out, "- Con none debe decidir un operador"));
 }
 

@@ -49,19 +49,18 @@ TEST_CASE("compare --members speaks Spanish, reads a pipe, and takes some of the
                            piped);
   INFO(ended.err);
   CHECK(ended.code == 0);
-  CHECK(has(ended.out, "5 miembros: a b c d e. El más antiguo: a."));
-  CHECK(has(ended.out, "\nsupuesto  "));
-  CHECK(has(ended.out, "\nbridge "));
+  CHECK(has(ended.out, "shop: 5 miembros"));
+  CHECK(has(ended.out, "\nSupuestos:\n"));
+  CHECK(has(ended.out, "\n2 fallos, 8 ejecuciones."));
   CHECK_FALSE(has(ended.out, "half-crash"));
   CHECK_FALSE(has(ended.out, "down-all"));
-  CHECK(has(ended.out, "stable-after 20 s"));
+  CHECK(has(ended.out, "stable-after = 20s"));
   const Ended varied = call({"compare", "--members", kAnswer, "--splits", "zone-dies", "--strategies",
                              "keep-majority", "--over", "stable-after=7s,10s", "--seeds", "1..1", "-q"});
-  CHECK_FALSE(has(varied.out, "stable-after 20 s"));
-  // How many are left, though that differs in neither split.
+  CHECK_FALSE(has(varied.out, "stable-after = 20s"));
   const Ended alone = call({"compare", "--members", kAnswer, "--splits", "oldest-alone,thirds",
                             "--strategies", "none", "--seeds", "1..1", "-q"});
-  CHECK(has(alone.out, "role member up: one seed"));
+  CHECK(has(alone.out, "needs an operator"));
 }
 
 TEST_CASE("a split that divides as a role does has both names, and is run once") {
@@ -108,7 +107,7 @@ TEST_CASE("compare --members --out writes scenarios that run to the fingerprints
   const Ended planned = call({"compare", "--plan", out + "/plan.json", "-q"});
   CHECK(planned.code == 0);
   const auto matrix = [](const std::string& text) {
-    const auto at = text.find("oldest-alone  ", text.find("scenario"));
+    const auto at = text.find("\nstrategy ");
     return text.substr(at, text.find("\n\n", at) - at);
   };
   CHECK(matrix(planned.out) == matrix(again.out));

@@ -12,9 +12,11 @@
 #include <memory>
 
 #include "gui/model/verdicts.hpp"
+#include "gui/results/advice_matrix.hpp"
 #include "gui/results/result_grid.hpp"
 #include "gui/results/results_window.hpp"
 #include "gui/results/run_rows.hpp"
+#include "sim/advice/study_plan.hpp"
 #include "tests/gui/small_batch.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
@@ -207,4 +209,29 @@ TEST_CASE("the program draws a results file, and refuses half of one with code 2
   std::filesystem::resize_file(path, std::filesystem::file_size(path) / 2);
   const int code = std::system((program + " --screenshot " + picture + " " + path + " 2>/dev/null").c_str());
   CHECK(WEXITSTATUS(code) == 2);
+}
+
+TEST_CASE("the advice for a cluster opens with its matrix, and a click on a cell plays its worst run") {
+  const Folder folder;
+  const advice::ClusterRequest request{"", {{"nodes", "3"}}};
+  batch::Plan plan;
+  plan.seeds = {1, 1};
+  add_study(campaign_for(request, read_cluster(request), {"crash", "member-cut"}), {"", true}, plan);
+  write_results(folder / "r.sqlite", plan);
+  OpenResults w(folder / "r.sqlite");
+  AdviceMatrix& matrix = w.shown->view().advice();
+  REQUIRE(w.shown->view().tabs().currentWidget() == &matrix);
+  QTest::mouseClick(matrix.widget(), Qt::LeftButton, {}, matrix.place_of(0).center());
+  REQUIRE(w.desk.blueprint());
+  CHECK(w.desk.blueprint()->scenario.name == "crash.oldest");
+  CHECK(w.desk.is_playing());
+  QTest::keyClick(&matrix, Qt::Key_Down);
+  QTest::keyClick(&matrix, Qt::Key_Return);
+  CHECK(w.desk.blueprint()->scenario.name == "member-cut.oldest");
+  w.desk.play(false);
+  REQUIRE(QTest::qWaitFor([&] { return w.desk.is_settled(); }, netsplit::tests::kHangMs));
+  CHECK(w.desk.recording()->fingerprint ==
+        w.shown->view().results()->runs()[*matrix.run()].facts.fingerprint);
+  // The command at the end of the answer names its scenario so.
+  CHECK_FALSE(w.desk.open(plan.scenarios.front().path, {}).has_errors());
 }
