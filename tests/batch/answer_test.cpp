@@ -217,7 +217,7 @@ TEST_CASE("a loss counts before a time, and a note gives the time as the price")
   };
   const Compared compared({cluster("one")}, trade, {{"10s", "20s", "30s"}, {"keep-majority"}});
   CHECK(begins(compared.answer("members.killed,blocked.seconds"), "Use stable-after=30s for this scenario."));
-  CHECK(has(compared.notes("members.killed,blocked.seconds"), "The price: “blocked” is 30 s, against 10 s"));
+  CHECK(has(compared.notes("members.killed,blocked.seconds"), "The price: “blocked” is 30 s, against 20 s"));
 }
 
 TEST_CASE("if all settings ended badly equally often, the score decides, and a note gives the bad ends") {

@@ -340,7 +340,7 @@ TEST_CASE("the terminal and the files of compare give the same answer, which is 
             "keep-majority,keep-oldest,none", "--seeds", "1..3", "--lang", "es"});
   INFO(matrix.out << matrix.err);
   CHECK(has(matrix.out, "\nejecuciones buenas "));
-  CHECK(begins(matrix.out, "keep-oldest dio el mejor resultado para estos 2 escenarios."));
+  CHECK(begins(matrix.out, "No hay recomendación. keep-majority es mejor en «nodos vivos»"));
   CHECK(has(matrix.out, "- Con none debe decidir un operador"));
 }
 

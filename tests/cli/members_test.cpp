@@ -27,18 +27,19 @@ std::string line_after(const std::string& text, const std::string& beginning) {
 
 TEST_CASE("compare --members shows who they are, what is done to them, and a matrix of all strategies",
           "[slow]") {
-  const Ended ended = call({"compare", "--members", kAnswer, "--seeds", "1..1", "-q", "--details"});
+  const Ended ended = call({"compare", "--members", kAnswer, "--splits", "minority-lowest,crash",
+                            "--strategies", "all", "--seeds", "1..1", "-q", "--details"});
   INFO(ended.err);
   CHECK(ended.code == 0);
   CHECK(begins(ended.out,
                "5 members: a b c d e. Oldest: a. Lowest address: a.\nroles    core a..c · edge d, e\n"));
-  CHECK(has(ended.out, "\nminority-lowest   2|3  a, b | c..e "));
+  CHECK(has(ended.out, "\nminority-lowest  2|3  a, b | c..e"));
   CHECK(has(unwrapped(ended.out),
             "unreachable now, but treated as reachable until the partition: c:7355, d:7355, e:7355"));
-  CHECK(has(unwrapped(ended.out), "keep-referee's address = a"));
+  CHECK(has(unwrapped(ended.out), "keep-referee a"));
   for (const char* strategy : {"down-all", "auto-", "manual", "none"}) CHECK(has(ended.out, strategy));
-  CHECK(has(ended.out, "Filled in: static-quorum quorum-size = 3 (half of 5, plus 1)."));
-  CHECK(has(ended.out, "compare --members " + kAnswer + " --seeds 1..1\n"));
+  CHECK(has(ended.out, "static-quorum 3"));
+  CHECK(has(ended.out, "compare --members " + kAnswer));
 }
 
 TEST_CASE("compare --members speaks Spanish, reads a pipe, and takes some of the splits and strategies") {

@@ -107,7 +107,7 @@ std::vector<Command> commands_of(std::string_view markdown) {
       continued = false;
       continue;
     }
-    if (!in_sh || (!continued && line.substr(0, 10) != "./netsplit")) continue;
+    if (!in_sh || (!continued && !line.starts_with("./netsplit") && !line.starts_with("echo "))) continue;
     if (!continued) commands.push_back(Command{i, "", 0, true});
     continued = !line.empty() && line.back() == '\\';
     if (continued) line.remove_suffix(1);

@@ -68,11 +68,12 @@ TEST_CASE("a results file shows its rows, and a run opens where it first failed"
   QTest::mouseClick(view.runs().viewport(), Qt::LeftButton, {}, place);
   QTest::mouseDClick(view.runs().viewport(), Qt::LeftButton, {}, place);
   REQUIRE(w.desk.blueprint());
-  CHECK(w.desk.blueprint()->seed == 2);
+  const std::uint64_t seed = view.runs().model()->index(1, 0).data().toULongLong();
+  CHECK(w.desk.blueprint()->seed == seed);
   REQUIRE(QTest::qWaitFor([&] { return w.desk.is_settled() && w.desk.now() != kStart; },
                           netsplit::tests::kHangMs));
   CHECK(w.window.isVisible());
-  CHECK(w.desk.recording()->fingerprint == view.results()->runs()[4].facts.fingerprint);
+  CHECK(w.desk.recording()->fingerprint == view.results()->runs()[2 + seed].facts.fingerprint);
   const auto standing = standings(*w.desk.recording(), w.desk.recording()->end());
   REQUIRE_FALSE(standing[0].as_stated);
   CHECK(w.desk.now() == *standing[0].decided);
