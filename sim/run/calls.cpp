@@ -19,13 +19,6 @@ BodyId reason_of(const Effect& e) {
   return e.kind == Effect::Kind::mark && e.slot != 0 ? BodyId{static_cast<std::uint32_t>(e.a)} : kNoBody;
 }
 
-[[gnu::noinline]] void count_if_false(RunState& run, const Network& network, NodeId watcher, NodeId suspect) {
-  const Scenario& scenario = run.blueprint->scenario;
-  if (suspect.value >= scenario.node_count() || run.scheduler.now() < SimTime{scenario.measure_from}) return;
-  if (run.nodes.is_up(suspect) && network.reaches(watcher, suspect) && network.reaches(suspect, watcher))
-    ++run.counters.false_suspicions;
-}
-
 }  // namespace
 
 void Calls::make_calls(const Parts& parts, NodeId node, const PendingCall& first) {

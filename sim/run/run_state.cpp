@@ -1,6 +1,7 @@
 #include "sim/run/run_state.hpp"
 
 #include <utility>
+#include "sim/net/network.hpp"
 
 namespace netsplit {
 namespace {
@@ -83,6 +84,13 @@ void RunState::park(const Event& event, NodeId node) {
   waiting.events.push_back(event);
   if (is_watched())
     tell({.kind = RecordKind::parked, .event = event.id(), .node = node, .fault = waiting.by});
+}
+
+void count_if_false(RunState& run, const Network& network, NodeId watcher, NodeId suspect) {
+  const Scenario& scenario = run.blueprint->scenario;
+  if (suspect.value >= scenario.node_count() || run.scheduler.now() < SimTime{scenario.measure_from}) return;
+  if (run.nodes.is_up(suspect) && network.reaches(watcher, suspect) && network.reaches(suspect, watcher))
+    ++run.counters.false_suspicions;
 }
 
 }  // namespace netsplit

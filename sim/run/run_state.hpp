@@ -134,4 +134,9 @@ struct RunState {
   void park(const Event& event, NodeId node);
 };
 
+class Network;
+
+/// Counts a suspicion as false if the suspect runs, and both nodes reach each other.
+void count_if_false(RunState& run, const Network& network, NodeId watcher, NodeId suspect);
+
 }  // namespace netsplit
