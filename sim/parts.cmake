@@ -2,7 +2,7 @@
 #
 # A part is an object library with one optimisation level. A unit is a group of sources that are compiled together if
 # NETSPLIT_UNITY is on. A compiler spends much of its time on headers and templates, so few large units are the fastest.
-# docs/working-on-netsplit.md has the times.
+# docs/developing/build.md has the times.
 
 # The largest number of sources in a unit of tests, and in any unit if NETSPLIT_SMALL_UNITS is on.
 set(netsplit_small_unit 17 CACHE INTERNAL "")

@@ -9,7 +9,7 @@ enum class Better : std::uint8_t { neutral, more, less };
 
 /// `compare` does not recommend a setting that does harm, and the report of a run lists harm first.
 enum class Harm : std::uint8_t {
-  by_name,    ///< not declared: the name decides (docs/writing-a-protocol.md)
+  by_name,    ///< not declared: the name decides (docs/extending/protocol.md)
   none,       ///< an ordinary cost, whatever its name is
   lost_data,  ///< counts confirmed data that was lost
   violation,  ///< must never happen: two primaries, money that vanishes

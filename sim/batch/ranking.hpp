@@ -1,6 +1,6 @@
 #pragma once
 // Ranks the rows of a comparison: by harm, by the user's expectations, by bad ends, and then by the columns.
-// docs/batch-reference.md defines the rules.
+// docs/reference/compare.md defines the rules.
 
 #include <cstdint>
 #include <span>

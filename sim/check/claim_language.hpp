@@ -1,6 +1,6 @@
 #pragma once
 // Describes the syntax of claims and expectations as tables. `list claims`, `describe` and
-// docs/claims-reference.md show the same tables.
+// docs/reference/conditions.md show the same tables.
 
 #include <span>
 #include <string_view>

@@ -247,11 +247,11 @@ Command compare_command() {
   command.usage = "SCENARIO… | RESULTS | --members FILE | --nodes N [flags]";
   command.more = {
       "Prints a recommendation, and a table with the best setting first. Harm decides first, then your expectations, bad ends "
-      "and the other columns (docs/batch.md). With --members or --nodes, it chooses a split-brain strategy for your cluster "
-      "(docs/cluster-advice.md). RESULTS is a file of `batch`: it is compared without new runs. Without -o no results are kept.",
+      "and the other columns (docs/guides/compare.md). With --members or --nodes, it chooses a split-brain strategy for your cluster "
+      "(docs/guides/clusters.md). RESULTS is a file of `batch`: it is compared without new runs. Without -o no results are kept.",
       "Imprime una recomendación y una tabla que empieza por el mejor ajuste. Decide primero el daño, y luego sus expectativas, "
-      "los finales malos y las demás columnas (docs/batch.md). Con --members o --nodes elige una estrategia contra el cerebro "
-      "dividido para su clúster (docs/cluster-advice.md). RESULTS es un archivo de `batch`: se compara sin volver a ejecutar "
+      "los finales malos y las demás columnas (docs/guides/compare.md). Con --members o --nodes elige una estrategia contra el cerebro "
+      "dividido para su clúster (docs/guides/clusters.md). RESULTS es un archivo de `batch`: se compara sin volver a ejecutar "
       "nada. Sin -o no se guardan los resultados."};
   command.exit = {"0 compared, 2 wrong input, 4 protocol crashed",
                   "0 comparado, 2 entrada incorrecta, 4 falló un protocolo"};

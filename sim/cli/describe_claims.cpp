@@ -13,16 +13,17 @@ constexpr Text kDescribeClaims{
     "claims: what an expectation says of the nodes, the messages and the clients of a run",
     "claims: lo que una expectativa afirma de los nodos, los mensajes y los clientes de una ejecución"};
 constexpr Text kDescribeModes{"How an expectation judges it", "Cómo la juzga una expectativa"};
-constexpr Text kDescribeClaimsMore{"docs/claims.md has examples, and docs/claims-reference.md the rules.",
-                                   "Hay más, con ejemplos, en docs/claims.md (en inglés)."};
+constexpr Text kDescribeClaimsMore{
+    "docs/guides/scenarios.md has examples, and docs/reference/conditions.md the rules.",
+    "Hay más, con ejemplos, en docs/guides/scenarios.md (en inglés)."};
 constexpr Text kDescribeDecided{"When it is decided", "Cuándo se decide"};
 constexpr Text kDescribeHeld{"held", "se cumple"};
 constexpr Text kDescribeFailed{"failed", "no se cumple"};
 constexpr Text kDescribeWindow{"Its window; default: the whole run",
                                "Su ventana: toda la ejecución, si no se dice"};
 constexpr Text kDescribeModeMore{
-    "How claims are written: netsplit describe claims, and docs/claims.md with examples.",
-    "Cómo se escriben las afirmaciones: netsplit describe claims, y docs/claims.md con ejemplos (en inglés)."};
+    "How claims are written: netsplit describe claims, and docs/guides/scenarios.md with examples.",
+    "Cómo se escriben las afirmaciones: netsplit describe claims, y docs/guides/scenarios.md con ejemplos (en inglés)."};
 
 std::string form_rows(const ClaimForms& forms, Language language) {
   return rows_of(forms.forms, [&](const ClaimForm& form) {

@@ -51,7 +51,7 @@ class Interrupts {
   static int signal();
 };
 
-/// The exit codes of docs/exit-codes.md.
+/// The exit codes of docs/reference/exit-codes.md.
 namespace exit_code {
 inline constexpr int as_stated = 0, not_as_stated = 1, bad_input = 2, nondeterminism = 3, check_failed = 4;
 /// The same may work later: EX_TEMPFAIL of sysexits.h, which schedulers take as a reason to try again.

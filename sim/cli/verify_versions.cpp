@@ -23,8 +23,8 @@ constexpr Text kChangesOfSources{"  One of the two programs was built from chang
                                  "  Uno de los dos programas se compiló con el código modificado."};
 constexpr Text kChangesUndo{"  To get the stored run, add: --set {}",
                             "  Para obtener la ejecución guardada, añada: --set {}"};
-constexpr Text kChangesTable{"  All changes: docs/stability.md, \"Changed results\"",
-                             "  Todos los cambios: docs/stability.md, «Changed results»"};
+constexpr Text kChangesTable{"  All changes: docs/trust/compatibility.md, \"Changed results\"",
+                             "  Todos los cambios: docs/trust/compatibility.md, «Changed results»"};
 
 std::vector<std::string> undoing_settings(const std::vector<ChangedResult>& changes) {
   std::vector<std::string> sets;

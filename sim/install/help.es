@@ -289,9 +289,9 @@ que basta para repetir el lote: batch VIEJO.sqlite -o NUEVO.sqlite. Un lote
 interrumpido, incluso tras kill -9 o un corte de luz, continúa al repetir la
 orden. Con varias máquinas, cada una ejecuta una parte (--part 0/4). `batch
 status PARTES…` muestra su progreso, y `batch merge PARTES… -o TOTAL.sqlite`
-reúne sus resultados: docs/many-machines.md. Código de salida: 4 si una
+reúne sus resultados: docs/guides/many-machines.md. Código de salida: 4 si una
 ejecución abortó; si no, 0, sean cuales sean los resultados.
-docs/batch-reference.md describe planes, tablas y vistas.
+docs/reference/compare.md describe planes, tablas y vistas.
 
 Opciones
   --members ARCHIVO       en vez de escenarios, prueba un catálogo de fallos en
@@ -355,8 +355,8 @@ Uso: ./netsplit compare ESCENARIO… | RESULTADOS | --members ARCHIVO |
 
 Imprime una recomendación y una tabla que empieza por el mejor ajuste. Decide
 primero el daño, y luego sus expectativas, los finales malos y las demás
-columnas (docs/batch.md). Con --members o --nodes elige una estrategia contra el
-cerebro dividido para su clúster (docs/cluster-advice.md). RESULTADOS es un
+columnas (docs/guides/compare.md). Con --members o --nodes elige una estrategia contra el
+cerebro dividido para su clúster (docs/guides/clusters.md). RESULTADOS es un
 archivo de `batch`: se compara sin volver a ejecutar nada. Sin -o no se guardan
 los resultados.
 
@@ -434,7 +434,7 @@ La ejecución N usa la semilla N y, con --vary, sus propios fallos aleatorios. E
 resultado es siempre la ejecución fallida de menor número, sea cual sea el
 número de procesos. Después netsplit quita fallos, nodos y tiempo mientras la
 expectativa siga incumpliéndose, y escribe el escenario reducido. Código de
-salida: 0 si halló una ejecución, 1 si no. docs/hunt.md explica el método.
+salida: 0 si halló una ejecución, 1 si no. docs/guides/hunt.md explica el método.
 
 Opciones
   --break N|AFIRMACIÓN    la expectativa que se ha de incumplir: su número o

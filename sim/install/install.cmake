@@ -1,5 +1,5 @@
 # What `cmake --install` and the Debian packages bring: the program with its scenarios, the window, and what programs with
-# protocols of their own are built from. docs/your-own.md tells of their use.
+# protocols of their own are built from. docs/extending/own-project.md tells of their use.
 include(GNUInstallDirs)
 include(CMakePackageConfigHelpers)
 set(config_dir "${CMAKE_INSTALL_LIBDIR}/cmake/netsplit")

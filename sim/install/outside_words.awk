@@ -1,5 +1,5 @@
 # Warns of words that let the outside world into a protocol, so that two runs of one seed differ. The build runs it over
-# sim/protocols when a file there has changed. docs/determinism.md says which hole each of them is.
+# sim/protocols when a file there has changed. docs/trust/determinism.md says which hole each of them is.
 
 function warn(found, instead) {
   sub(/\($/, "", found)

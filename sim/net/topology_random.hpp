@@ -1,7 +1,7 @@
 #pragma once
 // The edges of the random families. Algorithms of our own, although Boost.Graph has generators: those draw
 // through Boost.Random's distributions, which promise no sequence from one version to the next, and the
-// same seed must give the same graph on every machine (docs/determinism.md).
+// same seed must give the same graph on every machine (docs/trust/determinism.md).
 
 #include <cstdint>
 #include <vector>

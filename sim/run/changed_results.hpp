@@ -1,5 +1,6 @@
 #pragma once
-// The corrections that have changed fingerprints between releases. docs/stability.md has the same list.
+// The corrections that have changed fingerprints between releases. docs/trust/compatibility.md has the same
+// list.
 
 #include <cstdint>
 #include <string_view>

@@ -26,7 +26,7 @@ constexpr Text kBrokeOffOutside{
     "the program crashed outside a run, perhaps because a protocol damaged its memory: {0}",
     "el programa abortó fuera de una ejecución, quizá porque un protocolo dañó su memoria: {0}"};
 
-/// As docs/exit-codes.md has them.
+/// As docs/reference/exit-codes.md has them.
 constexpr int kCheckFailed = 4, kInterrupted = 128;
 
 /// All that can be put into words before anything has happened.

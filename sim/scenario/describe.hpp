@@ -1,5 +1,6 @@
 #pragma once
-// The scenario language as tables, from the declarations that the reader uses: for docs/scenario-format.md.
+// The scenario language as tables, from the declarations that the reader uses: for
+// docs/reference/scenario-format.md.
 
 #include <string>
 #include <vector>

@@ -40,9 +40,9 @@ constexpr Text kCompose{"this is a Docker Compose file", "esto es un archivo de 
 constexpr Text kKubernetes{"this is a Kubernetes file", "esto es un archivo de Kubernetes"};
 constexpr Text kNewScenarioHint{
     "it cannot be converted. To write a scenario, begin with `./netsplit new scenario NAME`; "
-    "docs/scenario-format.md describes the format",
+    "docs/reference/scenario-format.md describes the format",
     "no se puede convertir. Para escribir un escenario, empiece con `./netsplit new scenario NOMBRE`; "
-    "docs/scenario-format.md describe el formato"};
+    "docs/reference/scenario-format.md describe el formato"};
 constexpr Text kReport{"this is a report of `run --json`, not a scenario",
                        "esto es un informe de `run --json`, no un escenario"};
 constexpr Text kReportHint{"`verify` repeats its run. So does the command under \"replay\"",

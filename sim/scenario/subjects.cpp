@@ -18,7 +18,7 @@ struct Subject {
   Text words;
 };
 
-/// The field's words are those of docs/glossary.md, and others that teachers type.
+/// The field's words are those of docs/reference/glossary.md, and others that teachers type.
 constexpr Subject kSubjects[] = {
     {"split", {"partition, netsplit, network split", "partición, división de la red"}},
     {"cut", {"partial partition, link failure", "partición parcial, fallo de enlace"}},

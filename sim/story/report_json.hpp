@@ -1,5 +1,6 @@
 #pragma once
-// A report for programs: the same content as the text, with a stable order of names. docs/report-json.md.
+// A report for programs: the same content as the text, with a stable order of names.
+// docs/reference/outputs.md.
 
 #include <string>
 

@@ -1,6 +1,6 @@
 #pragma once
 // Writes every record of a run as one line of JSON, with its cause, names instead of numbers, and times in
-// whole nanoseconds. The format is docs/trace-format.md.
+// whole nanoseconds. The format is docs/reference/outputs.md.
 
 #include <optional>
 #include <string>

@@ -39,7 +39,7 @@ std::string generated(const std::string& name, const std::string& table) {
 }  // namespace
 
 TEST_CASE("the tables of the claims' page are those that list and describe print") {
-  const std::string page = text_of("docs/claims-reference.md");
+  const std::string page = text_of("docs/reference/conditions.md");
   const char* names[] = {"facts", "counts", "values"};
   REQUIRE(claim_forms().size() == std::size(names));
   for (std::size_t i = 0; i < std::size(names); ++i) {
@@ -57,7 +57,7 @@ TEST_CASE("the tables of the claims' page are those that list and describe print
 }
 
 TEST_CASE("the ten examples of the claims' page are the expectations of their scenario") {
-  const std::string page = text_of("docs/claims.md");
+  const std::string page = text_of("docs/guides/scenarios.md");
   const Json scenario = json_of(text_of("scenarios/lessons/claims.json"));
   const Json& expectations = *scenario.at("/expect");
   CHECK(expectations.items().size() == 10);

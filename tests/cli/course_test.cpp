@@ -110,9 +110,10 @@ TEST_CASE("describe lists the params that a lesson can set") {
   CHECK(has(Classroom().ask({"describe", "small/small.json"}).out, "with their defaults\n  timeout  3s\n"));
 }
 
-TEST_CASE("the exercises that docs/courses.md shows pass the check") {
+TEST_CASE("the exercises that docs/teaching/make-a-course.md shows pass the check") {
   const Classroom room;
-  const std::string page = text_of(source_dir() + "/docs/courses.md"), begin = "\n\"exercise\": {";
+  const std::string page = text_of(source_dir() + "/docs/teaching/make-a-course.md"),
+                    begin = "\n\"exercise\": {";
   std::size_t found = 0;
   for (auto at = page.find(begin); at != std::string::npos; at = page.find(begin, at + 1), ++found) {
     room.folder.file("own/course.json", R"({"lessons": [{"scenario": "lessons/scale-out",)" +
@@ -166,16 +167,18 @@ TEST_CASE("a new course passes its check, and a copy of the shipped one has its 
   CHECK(has(room.ask({"course"}).out, "\n0 of "));
 }
 
-TEST_CASE("every question, exercise and figure of the shipped course holds, and docs/course.md has them",
-          "[slow]") {
+TEST_CASE(
+    "every question, exercise and figure of the shipped course holds, and docs/teaching/statements.md has them",
+    "[slow]") {
   const Classroom room;
   const Ended checked = room.ask({"course", "distributed-systems", "--check"});
   CHECK(checked.err.empty());
   CHECK(checked.code == 0);
-  INFO("write it again: ./netsplit course distributed-systems --claims --lang en > docs/course.md");
+  INFO(
+      "write it again: ./netsplit course distributed-systems --claims --lang en > docs/teaching/statements.md");
   const Ended claims =
       call({"course", "distributed-systems", "--claims"}, {.environment = {"NETSPLIT_HOME=" + source_dir()}});
-  CHECK((claims.out == text_of(source_dir() + "/docs/course.md")));
+  CHECK((claims.out == text_of(source_dir() + "/docs/teaching/statements.md")));
   INFO("and with --lang es > docs/es/afirmaciones.md");
   const Ended spanish = call({"course", "distributed-systems", "--claims", "--lang", "es"},
                              {.environment = {"NETSPLIT_HOME=" + source_dir()}});

@@ -1,4 +1,4 @@
-// Tests the messages for mistakes in a protocol. docs/protocol-reference.md lists them.
+// Tests the messages for mistakes in a protocol. docs/extending/api.md lists them.
 
 #include <SQLiteCpp/SQLiteCpp.h>
 #include <unistd.h>

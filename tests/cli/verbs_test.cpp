@@ -237,7 +237,7 @@ TEST_CASE("a scenario of one's own protocol leads to the program that has it") {
 
 TEST_CASE("how claims are written is listed and described, and a wrong claim leads there") {
   CHECK(has(call({"list", "claims"}).out, "all of NODES: CLAIM"));
-  CHECK(has(call({"describe", "claims"}).out, "docs/claims.md"));
+  CHECK(has(call({"describe", "claims"}).out, "docs/guides/scenarios.md"));
   CHECK(has(call({"describe", "claims", "--lang", "es"}).out, "all of NODOS: AFIRMACIÓN"));
   for (const char* mode : {"always", "never", "eventually", "finally", "at"}) {
     INFO(mode);

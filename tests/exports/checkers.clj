@@ -1,4 +1,4 @@
-; Runs the Clojure of docs/exports.md on register.edn and bank.edn in this folder: clojure checkers.clj PAGE
+; Runs the Clojure of docs/reference/outputs.md on register.edn and bank.edn in this folder: clojure checkers.clj PAGE
 ; Debian has no package of Knossos, Elle or Jepsen. The functions below take their places. They refuse what the originals
 ; refuse, by their sources (knossos/history.clj and model.clj, elle/rw_register.clj, jepsen/history.clj, jepsen/tests/bank.clj).
 

@@ -78,10 +78,10 @@ END
         (assert (every? #{:read :write} (map :f all)))
         (println (count all)))' >"read" 2>errors || fail "$(cat errors)"
     [[ $(cat read) == "$(wc -l <run.edn)" ]] || fail "not every line is a value"
-    # The Clojure of docs/exports.md, on two histories that netsplit finds correct.
+    # The Clojure of docs/reference/outputs.md, on two histories that netsplit finds correct.
     run protocols/register.json --variant majority --history register.edn
     run bank/aggregates.json --variant "one aggregate" --history bank.edn
-    clojure "$scenarios/../tests/exports/checkers.clj" "$scenarios/../docs/exports.md" >checked 2>errors || fail "$(cat errors)"
+    clojure "$scenarios/../tests/exports/checkers.clj" "$scenarios/../docs/reference/outputs.md" >checked 2>errors || fail "$(cat errors)"
     grep -q '^register 0 true' checked && grep -q '^Elle true' checked && grep -q '^bank true' checked || fail "$(cat checked)"
     ! grep false checked || fail "a checker refuses a correct history" ;;
   *) fail "which reader is that?" ;;

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # What a user does who has the packages and no checkout: runs a scenario by its name, writes a protocol and a strategy, builds
-# the program with them, and a program on the library, as docs/library.md has it. Usage: installed.sh BUILD SOURCES
+# the program with them, and a program on the library, as docs/extending/library.md has it. Usage: installed.sh BUILD SOURCES
 set -euo pipefail
 build=$1 sources=$2
 there=$(mktemp -d)
@@ -82,16 +82,16 @@ build/mine batch merge part-*.sqlite -o raft.sqlite
 build/mine compare raft.sqlite >said
 netsplit compare raft.sqlite >>said  # also shown by a program that does not know the protocol
 
-echo '— the program of docs/library.md'
+echo '— the program of docs/extending/library.md'
 mkdir story && cd story
 awk '/^```/ { file = $0 == "```cmake" ? "CMakeLists.txt" : $0 == "```cpp" ? "story.cpp" : ""; next } file { print > file }' \
-  "$sources/docs/library.md"
+  "$sources/docs/extending/library.md"
 cmake -S . -B build -G Ninja >"$there/log" 2>&1 || { cat "$there/log"; exit 1; }
 cmake --build build >"$there/log" || { cat "$there/log"; exit 1; }
 build/story | tee said
 [[ $(grep -c '^seed' said) == 10 ]] || fail 'ten seeds have ten lines'
 # Each header that the page names compiles alone, and so does the one that earlier pages named for Observer.
-for header in $(grep -o 'sim/[a-z_/]*\.hpp' "$sources/docs/library.md" | sort -u) sim/trace/observer.hpp; do
+for header in $(grep -o 'sim/[a-z_/]*\.hpp' "$sources/docs/extending/library.md" | sort -u) sim/trace/observer.hpp; do
   printf '#include "%s"\n' "$header" >header.cpp
   ${CXX:-c++} -std=c++20 -fsyntax-only -I"$there/usr/include/netsplit" -I"$there/usr/include" header.cpp || fail "$header does not compile"
 done

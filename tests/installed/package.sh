@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Checks the Debian packages with lintian, where it is installed. Then installs them in a system of its own that has nothing
-# else, and does there what docs/your-own.md says, from an empty folder to a page that is handed on, with a real Slurm.
+# else, and does there what docs/extending/own-project.md says, from an empty folder to a page that is handed on, with a real Slurm.
 # Usage: package.sh BUILD ROOT
 # It ends with 77 where no such system can be made, which ctest counts as skipped.
 set -euo pipefail

@@ -1,4 +1,4 @@
-// The protocol of docs/writing-a-protocol.md: it stands there letter by letter, and it works.
+// The protocol of docs/extending/protocol.md: it stands there letter by letter, and it works.
 
 // Whoever follows the page has structs of these names in the checkout, and changes them.
 #define Hearsay HearsayOfThePage
@@ -30,7 +30,7 @@ std::string read(const std::string& path) {
 TEST_CASE("the guide shows the protocol as it is compiled here") {
   const std::string code = read("tests/protocols/rumour.hpp");
   REQUIRE(code.find("struct Hearsay") != std::string::npos);
-  CHECK(read("docs/writing-a-protocol.md").find(code) != std::string::npos);
+  CHECK(read("docs/extending/protocol.md").find(code) != std::string::npos);
 }
 
 TEST_CASE("in the end every node knows the rumour, and only once") {

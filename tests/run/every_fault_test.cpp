@@ -20,7 +20,8 @@ namespace every_fault_test {
 
 using namespace netsplit;
 
-/// {a} and {b} are two nodes. `alter` and `forge` are missing, because they change a field (docs/limits.md).
+/// {a} and {b} are two nodes. `alter` and `forge` are missing, because they change a field
+/// (docs/reference/limits.md).
 constexpr const char* kSteps[] = {
     R"("split": "{a} | rest", "for": "{time}")",
     R"("split": "{a} | rest", "in-flight": "hold", "for": "{time}")",

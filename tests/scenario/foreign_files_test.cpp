@@ -19,7 +19,7 @@ std::string complaint(std::string_view text, Language language = Language::engli
 }
 
 constexpr std::string_view kNewScenario =
-    ". It cannot be converted. To write a scenario, begin with `./netsplit new scenario NAME`; docs/scenario-format.md describes the format.\n";
+    ". It cannot be converted. To write a scenario, begin with `./netsplit new scenario NAME`; docs/reference/scenario-format.md describes the format.\n";
 
 }  // namespace
 

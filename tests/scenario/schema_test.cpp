@@ -69,7 +69,7 @@ TEST_CASE("the schema knows every key, verb, law, protocol and parameter that th
 }
 
 TEST_CASE("the tables of the scenario format's page are those of the declarations") {
-  std::ifstream in(source_dir() + "/docs/scenario-format.md");
+  std::ifstream in(source_dir() + "/docs/reference/scenario-format.md");
   const std::string page{std::istreambuf_iterator<char>(in), {}};
   for (const DocsTable& table : docs_tables(Language::english)) {
     INFO(table.name);

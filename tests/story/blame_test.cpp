@@ -80,8 +80,8 @@ TEST_CASE("reasons of failed expectations name exactly the faults that they need
     UNSCOPED_INFO(wrong);
     incomplete.insert(wrong.substr(0, wrong.find(" at ")));
   }
-  // The events of these reasons do not reach a fault that they need; docs/cli.md lists the kinds. The runs
-  // without each fault, which `why` prints first, do name it.
+  // The events of these reasons do not reach a fault that they need; docs/reference/command-details.md lists
+  // the kinds. The runs without each fault, which `why` prints first, do name it.
   const std::set<std::string> known = {
       "4-secure 3",      "6-administrator 2", "6-administrator 3", "8-homogeneous 1",
       "8-homogeneous 2", "busy-processor 2",

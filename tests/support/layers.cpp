@@ -26,7 +26,7 @@ std::vector<std::string> codes_in(std::string_view cell) {
 }
 
 std::vector<Layer> read_layers() {
-  const auto pages = files_in({"docs/architecture.md"}, {".md"});
+  const auto pages = files_in({"docs/developing/architecture.md"}, {".md"});
   std::vector<Layer> rows;
   bool in_table = false;
   for (const std::string_view line : lines_of(pages.at(0).text)) {

@@ -1,5 +1,5 @@
 #pragma once
-// The table of layers in docs/architecture.md, as the tests read it.
+// The table of layers in docs/developing/architecture.md, as the tests read it.
 
 #include <string>
 #include <string_view>

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Runs the commands of a transcript and compares their output: transcript.py PROGRAM FILE
 
-With NETSPLIT_WRITE=1, it stores the present output in FILE instead. docs/testing.md describes the format.
+With NETSPLIT_WRITE=1, it stores the present output in FILE instead. docs/developing/test.md describes the format.
 """
 
 import difflib

@@ -1,5 +1,5 @@
 // Words that would let the outside world, the C++ library or the processor into a run
-// (docs/determinism.md says which hole each of them is), and words that admit unfinished work.
+// (docs/trust/determinism.md says which hole each of them is), and words that admit unfinished work.
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -71,7 +71,7 @@ TEST_CASE("every header that the docs name is there") {
   std::vector<std::string> missing;
   for (const SourceFile& page : files_in({"docs/"}, {".md"})) {
     // These pages name headers that the reader creates.
-    if (page.path.starts_with("docs/writing-a-")) continue;
+    if (page.path == "docs/extending/protocol.md" || page.path == "docs/extending/strategy.md") continue;
     for (std::string& header : missing_headers(page)) missing.push_back(std::move(header));
   }
   INFO(fmt::format("{}", fmt::join(missing, "\n")));

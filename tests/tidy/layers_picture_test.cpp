@@ -1,4 +1,4 @@
-// docs/architecture.svg is drawn from the table of layers beside it.
+// docs/images/architecture.svg is drawn from the table of layers beside it.
 
 #include <fmt/format.h>
 
@@ -80,10 +80,10 @@ std::string draw(const std::vector<Layer>& table) {
 
 TEST_CASE("the picture of the layers is that of their table") {
   const std::string drawn = draw(layers());
-  const auto pictures = files_in({"docs/architecture.svg"}, {".svg"});
+  const auto pictures = files_in({"docs/images/architecture.svg"}, {".svg"});
   REQUIRE(pictures.size() == 1);
   const auto path = std::filesystem::temp_directory_path() / "netsplit-architecture.svg";
   if (pictures[0].text != drawn) std::ofstream(path) << drawn;
-  INFO("drawn anew in " << path << "; copy it to docs/architecture.svg");
+  INFO("drawn anew in " << path << "; copy it to docs/images/architecture.svg");
   CHECK(pictures[0].text == drawn);
 }

@@ -1,4 +1,4 @@
-// The layer table of docs/architecture.md, held against every #include of sim/ and gui/.
+// The layer table of docs/developing/architecture.md, held against every #include of sim/ and gui/.
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -1,7 +1,7 @@
 #pragma once
 // Files for other programs: a run as packets for Wireshark, as a timeline for Perfetto, as a history for a
 // checker. Each is written while the run goes on, and keeps what is under way, not what was. What the files
-// say is docs/exports.md.
+// say is docs/reference/outputs.md.
 
 #include <memory>
 #include <optional>

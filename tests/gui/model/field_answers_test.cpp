@@ -1,5 +1,5 @@
-// "Why?" in the window, of the situations that operators have reported in public (docs/field.md): what each
-// of them would have to read, in both languages.
+// "Why?" in the window, of the situations that operators have reported in public
+// (docs/reference/incidents.md): what each of them would have to read, in both languages.
 
 #include <algorithm>
 #include <string>
