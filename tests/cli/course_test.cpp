@@ -110,9 +110,9 @@ TEST_CASE("describe lists the params that a lesson can set") {
   CHECK(has(Classroom().ask({"describe", "small/small.json"}).out, "with their defaults\n  timeout  3s\n"));
 }
 
-TEST_CASE("the exercises that docs/teaching/make-a-course.md shows pass the check") {
+TEST_CASE("the exercises that docs/reference/course-format.md shows pass the check") {
   const Classroom room;
-  const std::string page = text_of(source_dir() + "/docs/teaching/make-a-course.md"),
+  const std::string page = text_of(source_dir() + "/docs/reference/course-format.md"),
                     begin = "\n\"exercise\": {";
   std::size_t found = 0;
   for (auto at = page.find(begin); at != std::string::npos; at = page.find(begin, at + 1), ++found) {
