@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# What docs/extending/own-project.md says, command by command as it stands there, in a system whose /srv has the packages. The lines for a
-# checkout and for the window are left out.
+# Runs the commands of docs/extending/own-project.md in a system that has the packages in /srv.
+# It leaves out the command that opens the window.
 set -euo pipefail
 page=/usr/share/doc/netsplit/docs/extending/own-project.md
 fail() { printf 'your_own.sh: %s\n' "$*" >&2; exit 1; }
-commands() { awk '/^```/ { shell = $0 == "```sh"; next } shell && !/in a checkout|needs WINDOW/ { sub(/ +#.*/, ""); print }' "$1"; }
+commands() { awk '/^```/ { shell = $0 == "```shell"; next } shell && !/needs WINDOW/ { sub(/ +#.*/, ""); print }' "$1"; }
 # Nobody is here to answer, and to wait for the array.
 sudo() { DEBIAN_FRONTEND=noninteractive "$@" <<<y; }
 sbatch() { command sbatch --wait "$@"; }
