@@ -1,5 +1,5 @@
 # A batch as an indexed job of Kubernetes: each pod runs one of 16 parts of plan.sqlite. The volume is shared by all pods;
-# put the plan there first, and merge there at the end. The image is yours: it has netsplit in it.
+# put the plan there first, and merge there at the end. docs/docker.md builds the image from the Dockerfile.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -25,6 +25,7 @@ spec:
       terminationGracePeriodSeconds: 300
       containers:
         - name: part
+          # Replace this with the name that the image has in your registry.
           image: netsplit
           workingDir: /results
           command:

@@ -1,0 +1,20 @@
+# The command line of netsplit, with its scenarios and web lessons. docs/docker.md explains the use.
+FROM debian:13 AS build
+# With git, the program records its commit in every result. ./netsplit installs the other packages.
+RUN apt-get update && apt-get install -y --no-install-recommends git
+WORKDIR /netsplit
+COPY . .
+# The largest number of compilers that run at once. ./netsplit asks nproc, which obeys OMP_THREAD_LIMIT.
+ARG JOBS=4
+RUN OMP_THREAD_LIMIT=$JOBS ./netsplit build release
+RUN OMP_THREAD_LIMIT=$JOBS ./netsplit build web netsplit_engine
+RUN cmake --install build/release --component program --prefix /installed --strip
+
+FROM debian:13
+RUN apt-get update && apt-get install -y --no-install-recommends libfmt10 libpugixml1v5 libsqlite3-0 \
+    && rm -rf /var/lib/apt/lists/*
+COPY --from=build /installed /usr/local
+ENV LANG=C.UTF-8
+WORKDIR /data
+ENTRYPOINT ["netsplit"]
+CMD ["--help"]
