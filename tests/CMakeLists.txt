@@ -113,6 +113,8 @@ declare_test(wrapper quick FOLDER scripts COMMAND "${tests}/wrapper.sh")
 declare_test(stored_help quick FOLDER scripts BUILDS netsplit netsplit_page COMMAND "${tests}/stored_help.sh" ${program} --no-window)
 declare_test(stored_help.window slow FOLDER scripts BUILDS netsplit netsplit_page netsplit_gui NEEDS window
              COMMAND "${tests}/stored_help.sh" ${program})
+declare_test(reference_pages quick FOLDER scripts BUILDS netsplit
+             COMMAND Python3::Interpreter "${tests}/reference_pages.py" ${program})
 # The scripts that select and run tests, and those that must fail CI.
 declare_test(scripts.runner quick FOLDER scripts COMMAND Python3::Interpreter "${tests}/scripts/runner_test.py")
 declare_test(scripts.transcript quick FOLDER scripts COMMAND Python3::Interpreter "${tests}/scripts/transcript_test.py")
