@@ -1,5 +1,6 @@
 """What the notebooks of this folder share: results, means with their intervals, and lines that a paper can print."""
 
+import math
 import os
 import re
 import sqlite3
@@ -13,8 +14,16 @@ from IPython.display import Markdown, display
 from matplotlib import pyplot as plt
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
+from scipy.special import stdtrit
 
 FOLDER = Path(os.environ.get("NETSPLIT_RESULTS", Path(__file__).parent.parent / "build" / "notebooks")).resolve()
+
+# The language of all figures: "en" or "es".
+LANGUAGE = os.environ.get("NETSPLIT_FIGURE_LANG", "en")
+# Widths of figures in inches. They fit the two-column formats of IEEE and ACM without scaling.
+COLUMN, PAGE = 3.3, 7.0
+# Student's t assumes a normally distributed mean. A mean of fewer values than this gets no confidence interval.
+ENOUGH_VALUES = 10
 
 # Told apart by colour (Okabe and Ito's, for all eyes), and in grey by marker and dashes.
 STYLES: list[dict[str, Any]] = [
@@ -30,11 +39,10 @@ STYLES: list[dict[str, Any]] = [
 ]
 plt.rcParams.update(
     {
-        "figure.dpi": 110,
+        "figure.dpi": 130,
         "figure.constrained_layout.use": True,
-        "savefig.bbox": "tight",
         "pdf.fonttype": 42,
-        "font.size": 9,
+        "font.size": 8,
         "axes.spines.top": False,
         "axes.spines.right": False,
         "axes.grid": True,
@@ -103,38 +111,66 @@ def number(value: str) -> float | str:
 
 
 def half_width(values: pd.Series) -> float:
-    """Of the 95 % interval of the mean, by Student's t (Abramowitz and Stegun 26.7.5, good from 4 values on)."""
-    n, z = values.count(), 1.959964
-    if n < 2:
-        return float("nan")
-    f = n - 1
-    t = (
-        z
-        + (z**3 + z) / (4 * f)
-        + (5 * z**5 + 16 * z**3 + 3 * z) / (96 * f**2)
-        + (3 * z**7 + 19 * z**5 + 17 * z**3 - 15 * z) / (384 * f**3)
-    )
-    return float(t * values.std() / n**0.5)
+    """Returns half the width of the 95 % interval of the mean, by Student's t.
+    It is NaN for too few values, or if they are so skewed that the interval would leave their range."""
+    if values.count() < ENOUGH_VALUES:
+        return math.nan
+    if math.isclose(values.min(), values.max()):
+        return 0.0
+    half = float(stdtrit(values.count() - 1, 0.975) * values.sem())
+    return half if values.min() + half <= values.mean() <= values.max() - half else math.nan
+
+
+def rounded(value: float) -> str:
+    return f"{value:.0f}" if abs(value) >= 100 else f"{value:.3g}"
+
+
+def estimate(values: pd.Series) -> str:
+    """Formats a mean with its 95 % interval, "12.3 ± 1.4", or with the range of too few values, "12.3 [9; 15]".
+    Equal values have neither. If some runs have no value, the number of values follows."""
+    count, mean, half = values.count(), values.mean(), half_width(values)
+    if count == 0:
+        return "?"
+    if math.isclose(values.min(), values.max()):
+        text = rounded(mean)
+    elif math.isnan(half):
+        text = f"{rounded(mean)} [{rounded(values.min())}; {rounded(values.max())}]"
+    else:
+        decimals = max(0, 1 - math.floor(math.log10(half)))  # two significant digits
+        text = f"{mean:.{decimals}f} ± {half:.{decimals}f}"
+    return text if count == len(values) else f"{text} (n = {count})"
+
+
+def choose(english: str, spanish: str) -> str:
+    """Returns the text in the language of the figures."""
+    return spanish if LANGUAGE == "es" else english
 
 
 def draw_lines(axes: Axes, runs: pd.DataFrame, x: str, y: str, by: str, names: Mapping[str, str] | None = None) -> None:
     """Means of `y` against `x` with their intervals, a line for each value of `by`, which `names` may rename.
-    A mark is hollow where some runs have no value: the mean is that of the others. Where `x` is no number there is
-    no way between its values, and marks stand alone."""
+    A mark is hollow where some runs have no value: the mean is that of the others. If `x` is not a number, no line joins
+    the marks. Small dots show the runs of a mean that has too few values for an interval."""
     is_way = pd.api.types.is_numeric_dtype(runs[x])
     axes.margins(x=0.05 if is_way else 0.15)
     for style, (value, line) in zip(cycle(STYLES), runs.groupby(by, sort=False)):
         way = style if is_way else {**style, "linestyle": "none"}
         points = line.groupby(x, sort=is_way)[y].agg(["mean", half_width, "count", "size"]).dropna(subset=["mean"])
-        axes.errorbar(
-            points.index, points["mean"], yerr=points["half_width"], capsize=2.5, label=names[value] if names else value, **way
-        )
+        errors = points["half_width"].to_numpy() if points["half_width"].count() else None
+        axes.errorbar(points.index, points["mean"], yerr=errors, capsize=2.5, label=names[value] if names else value, **way)
+        few = line[line[x].isin(points.index[points["half_width"].isna()])]
+        axes.plot(few[x].to_numpy(), few[y].to_numpy(), ".", color=style["color"], markersize=3, alpha=0.5)
         hollow = points[points["count"] < points["size"]]
         axes.plot(hollow.index, hollow["mean"], **{**style, "linestyle": "none"}, markerfacecolor="white", zorder=3)
 
 
 def tell(english: str, spanish: str) -> None:
-    """A sentence in both languages, side by side."""
+    """A sentence in both languages, side by side. It explains the notation of estimate()."""
+    if "±" in english:
+        english += " *(Mean ± 95 % confidence interval.)*"
+        spanish += " *(Media ± intervalo de confianza del 95 %.)*"
+    if re.search(r"\[\S+; \S+\]", english):
+        english += " *(Mean [minimum; maximum]: too few runs for a confidence interval.)*"
+        spanish += " *(Media [mínimo; máximo]: faltan ejecuciones para un intervalo de confianza.)*"
     english, spanish = " ".join(english.split()), re.sub(r"(\d)\.(\d)", r"\1,\2", " ".join(spanish.split()))
     display(Markdown(f"| In English | En español |\n|:---|:---|\n| {english} | {spanish} |"))
 
