@@ -5,6 +5,7 @@
 #include <cstddef>
 
 #include "sim/base/ascii.hpp"
+#include "sim/base/comma_list.hpp"
 
 namespace netsplit {
 namespace {
@@ -68,7 +69,26 @@ std::optional<std::string> nearest_of(std::string_view typed, std::span<const Na
   return std::string(*best);
 }
 
+std::string without_separators(std::string_view word) {
+  std::string letters;
+  for (const char c : word)
+    if (c != ' ' && c != '-' && c != '_') letters += lower_case(c);
+  return letters;
+}
+
 }  // namespace
+
+std::optional<std::size_t> synonym_rank(std::string_view typed, std::string_view name,
+                                        std::string_view synonyms) {
+  if (typed.size() > kLongest) return {};
+  const std::string wanted = without_separators(typed);
+  if (wanted.empty()) return {};
+  if (wanted == without_separators(name)) return 0;
+  const std::vector<std::string_view> words = split_at_commas(synonyms);
+  const auto found = std::ranges::find(words, wanted, without_separators);
+  if (found == words.end()) return {};
+  return static_cast<std::size_t>(found - words.begin()) + 1;
+}
 
 std::optional<std::string> nearest(std::string_view typed, std::span<const std::string_view> known) {
   return nearest_of(typed, known);

@@ -15,4 +15,9 @@ namespace netsplit {
 std::optional<std::string> nearest(std::string_view typed, std::span<const std::string_view> known);
 std::optional<std::string> nearest(std::string_view typed, std::span<const std::string> known);
 
+/// Returns 0 if `typed` is `name`, or its position from 1 among the comma-separated `synonyms`. Case, blanks,
+/// hyphens and underscores do not count.
+std::optional<std::size_t> synonym_rank(std::string_view typed, std::string_view name,
+                                        std::string_view synonyms);
+
 }  // namespace netsplit

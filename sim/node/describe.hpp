@@ -234,6 +234,8 @@ template <class P>
   if constexpr (requires { P::operations; })
     for (const std::string_view name : P::operations) detail::add(info.operations, name);
   if constexpr (requires { P::history; }) info.history = P::history;
+  if constexpr (requires { P::usual_provider; }) info.usual_provider = P::usual_provider;
+  if constexpr (requires { P::synonyms; }) info.synonyms = P::synonyms;
   if constexpr (requires { P::spanish_history; }) info.spanish_history = P::spanish_history;
   if constexpr (requires { P::spanish_operations; })
     for (const std::string_view name : P::spanish_operations) detail::add(info.spanish_operations, name);

@@ -125,6 +125,8 @@ struct FieldInfo {
   std::optional<Duration> if_on, if_off;
   /// The alternative of a choice that a bare time selects. Empty if there is none.
   std::string_view timed_alternative;
+  /// See FieldRefinement::synonyms().
+  std::string_view synonyms;
 
   /// Whether this is a list that a file writes as an object.
   bool has_named_items() const { return item_fields.size() > 1; }
@@ -179,6 +181,8 @@ class FieldRefinement {
   /// A `set` step of this parameter lets on_configured restart that timer. A step of a parameter that does
   /// not name the timer leaves it running.
   FieldRefinement& restarts(std::string_view timer) { return info_->restarted_timer = timer, *this; }
+  /// Other words that people try, separated by commas. An error then names this field.
+  FieldRefinement& synonyms(std::string_view words) { return info_->synonyms = words, *this; }
   FieldRefinement& on_means(Duration time) { return info_->if_on = time, *this; }
   FieldRefinement& off_means(Duration time) { return info_->if_off = time, *this; }
   /// A time in place of the choice is the first field of this alternative.

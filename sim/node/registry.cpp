@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <utility>
+#include "sim/base/suggest.hpp"
 
 namespace netsplit {
 
@@ -35,6 +36,16 @@ std::shared_ptr<const ProtocolInfo> Registry::find(std::string_view name) const 
 const std::vector<std::shared_ptr<const ProtocolInfo>>& Registry::all() const {
   if (!left_out_.empty()) throw ProtocolLeftOut{};
   return protocols_;
+}
+
+Registry::Protocols Registry::called(std::string_view word) const {
+  const auto rank = [&](const auto& protocol) {
+    return synonym_rank(word, protocol->name, protocol->synonyms);
+  };
+  Protocols found = all();
+  std::erase_if(found, [&](const auto& protocol) { return !rank(protocol); });
+  std::ranges::stable_sort(found, {}, rank);
+  return found;
 }
 
 std::vector<std::string> Registry::names() const {

@@ -155,6 +155,10 @@ struct ProtocolInfo {
   FormedWhen formed;
   /// See Context::meet_limit().
   std::span<const Text> model_limits;
+  /// Other words for it, for errors and search. Separated by commas, the most fitting first.
+  std::string_view synonyms;
+  /// The protocol that errors propose below it, if several provide a service that it needs. May be empty.
+  std::string_view usual_provider;
 };
 
 /// Whether a list of ports or services has one of this name.
@@ -171,6 +175,8 @@ struct ProtocolLeftOut {};
 
 class Registry {
  public:
+  using Protocols = std::vector<std::shared_ptr<const ProtocolInfo>>;
+
   void add(ProtocolInfo info);
   /// There is a protocol of this name, and this program does not have it.
   void leave_out(std::string name);
@@ -180,6 +186,9 @@ class Registry {
   const std::vector<std::shared_ptr<const ProtocolInfo>>& all() const;
   /// In alphabetical order, those that are left out too.
   std::vector<std::string> names() const;
+  /// The protocols that have this word as a synonym, the most fitting first. Throws ProtocolLeftOut.
+  Protocols called(std::string_view word) const;
+  bool is_complete() const { return left_out_.empty(); }
 
  private:
   std::vector<std::shared_ptr<const ProtocolInfo>> protocols_;

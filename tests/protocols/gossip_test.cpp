@@ -30,6 +30,20 @@ constexpr const char* kAllKnow =
 
 }  // namespace
 
+TEST_CASE("a round reaches as many different nodes as the fanout, or all that it can") {
+  const auto first_round = [](const char* settings, int informed, const char* network = "{}") {
+    return spread(
+        fmt::format(R"("phase": "lock-step", "interest": {{"counter": {{"k": 1}}}}, "period": "50s", {})",
+                    settings),
+        fmt::format(R"({{"at": "60s", "that": "exactly {} of all: knows"}})", informed), network);
+  };
+  CHECK(first_round(R"("fanout": 1)", 2) == "+");
+  CHECK(first_round(R"("fanout": 30)", 31) == "+");
+  CHECK(first_round(R"("fanout": 30, "connections": 1, "hunts": 2)", 31) == "+");
+  CHECK(first_round(R"("fanout": 100)", 60) == "+");
+  CHECK(first_round(R"("fanout": 5, "partner": "neighbours")", 3, R"({"topology": "ring"})") == "+");
+}
+
 TEST_CASE("a rumor reaches nearly all and ends; anti-entropy reaches all and goes on") {
   CHECK(spread(R"("interest": {"counter": {"k": 8}})", kAllKnow) == "++");
   CHECK(spread(R"("interest": {"counter": {"k": 1, "resets": false}})",

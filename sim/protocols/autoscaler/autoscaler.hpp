@@ -62,6 +62,8 @@ struct RequestsMetric {
 
 struct Autoscaler {
   static constexpr std::string_view name = "autoscaler";
+  static constexpr std::string_view synonyms =
+      "HPA, autoscaling, elasticity, Kubernetes, escalado automático, elasticidad";
   static constexpr Text about{
       "starts and stops pods to match the load, like the Horizontal Pod Autoscaler of Kubernetes",
       "arranca y detiene pods según la carga, como el Horizontal Pod Autoscaler de Kubernetes"};

@@ -12,6 +12,7 @@ void Beam::Config::fields(Fields<Config>& f) {
   static constexpr std::string_view kAutoConnects[] = {"always", "once", "never"};
   f("net-ticktime", &Config::net_ticktime,
     {"silence after which a connection is lost", "silencio tras el que se da por perdida una conexión"})
+      .synonyms("tick-time")
       .at_least(std::chrono::milliseconds{1});
   f("net-tickintensity", &Config::net_tickintensity,
     {"number of ticks per `net-ticktime`", "número de tics por cada `net-ticktime`"})
@@ -35,6 +36,7 @@ void Beam::Config::fields(Fields<Config>& f) {
           "si una señal abre una conexión: siempre, solo hasta la primera pérdida o nunca"});
   f("sync-nodes-optional", &Config::sync_nodes_optional,
     {"nodes to which it connects when it starts", "nodos con los que se conecta al arrancar"})
+      .synonyms("peers, nodes, connect, connect-to")
       .filters_peers();
   f("cookie", &Config::cookie,
     {"two nodes connect only if their cookies are equal",

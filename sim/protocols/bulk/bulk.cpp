@@ -40,6 +40,7 @@ void Bulk::Config::fields(Fields<Config>& f) {
   f("to", &Config::to,
     {"the recipients; each message goes to one of them at random",
      "los destinatarios; cada mensaje va a uno de ellos al azar"})
+      .synonyms("target, targets, destination")
       .names_peers();
   f("lane", &Config::lane,
     {"the lane for all messages; default: datagrams",

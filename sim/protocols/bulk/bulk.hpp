@@ -72,6 +72,8 @@ struct BulkDelivered {
 
 struct Bulk {
   static constexpr std::string_view name = "bulk";
+  static constexpr std::string_view synonyms =
+      "traffic, sender, source, sink, receiver, file transfer, tráfico";
   static constexpr Text about{
       "sends messages of any size, on command and in the background",
       "envía mensajes de cualquier tamaño, al recibir una orden o como tráfico de fondo"};

@@ -29,6 +29,8 @@ struct WithPast {
 
 struct CausalBroadcast : Broadcasting {
   static constexpr std::string_view name = "causal-broadcast";
+  static constexpr std::string_view usual_provider = "reliable-broadcast";
+  static constexpr std::string_view synonyms = "vector clock, reloj vectorial";
   static constexpr Text about{"a broadcast in causal order: no answer before its question",
                               "difusión en orden causal: ninguna respuesta antes que su pregunta"};
   static constexpr Guarantee guarantees[] = {

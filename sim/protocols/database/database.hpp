@@ -40,6 +40,7 @@ struct WithLocks {
 
 struct Database : SharedProcessor {
   static constexpr std::string_view name = "database";
+  static constexpr std::string_view synonyms = "DB, SQL, Postgres, PostgreSQL, MySQL, base de datos";
   static constexpr Text about{
       "a database: connections, transactions with isolation levels, a disk, and recovery",
       "una base de datos: conexiones, transacciones con niveles de aislamiento, un disco y recuperación"};

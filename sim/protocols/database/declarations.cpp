@@ -27,7 +27,8 @@ void WithLocks::fields(Fields<WithLocks>& f) {
 
 void Database::Config::fields(Fields<Config>& f) {
   f.list("tables", &Config::tables,
-         {"the tables; a row holds one whole number", "las tablas; cada fila guarda un número entero"})
+         {R"(the tables, as in {"stock": {"rows": 100}}; a row holds one whole number)",
+          R"(las tablas, como en {"stock": {"rows": 100}}; cada fila guarda un número entero)"})
       .required();
   f("concurrency", &Config::concurrency,
     {"how concurrent transactions are kept apart", "cómo se aíslan las transacciones concurrentes"});
@@ -38,7 +39,8 @@ void Database::Config::fields(Fields<Config>& f) {
       .at_least(1)
       .at_most(100'000);
   f("query", &Config::query,
-    {"processor time for a statement, on one core", "tiempo de procesador por sentencia, en un núcleo"});
+    {"processor time for a statement, on one core", "tiempo de procesador por sentencia, en un núcleo"})
+      .synonyms("service-time, query-time");
   f("flush", &Config::flush,
     {"time that the disk needs to store a commit", "tiempo que tarda el disco en guardar una transacción"});
   f("group-commit", &Config::group_commit,

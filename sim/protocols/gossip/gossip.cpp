@@ -31,7 +31,13 @@ void Gossiper::Config::fields(Fields<Config>& f) {
          {"the calling node sends news (push), fetches news (pull), or does both",
           "el nodo que llama envía noticias (push), las pide (pull) o hace las dos cosas"});
   f("period", &Config::period, {"time between two rounds of a node", "tiempo entre dos rondas de un nodo"})
+      .synonyms("interval, every")
       .at_least(std::chrono::microseconds{1});
+  f("fanout", &Config::fanout,
+    {"how many different partners a node calls in each round",
+     "a cuántos interlocutores distintos llama un nodo en cada ronda"})
+      .at_least(1)
+      .at_most(100);
   f.word("phase", &Config::phase, phases,
          {"when rounds begin: on all nodes together, or at a different phase on each node",
           "cuándo empiezan las rondas: a la vez en todos los nodos, o con una fase distinta en cada uno"});
@@ -135,6 +141,18 @@ NodeId Gossiper::draw_partner(Context<Gossiper>& ctx) const {
   return aside == nullptr || aside->partners.empty() ? kNobody : aside->partners.draw(ctx.random());
 }
 
+/// Adds different partners to the first one, up to the fanout. The draws are bounded, because a node may have
+/// fewer partners, or very unlikely ones.
+std::vector<NodeId> Gossiper::draw_partners(Context<Gossiper>& ctx, NodeId first) const {
+  constexpr std::size_t kDrawsEach = 32;
+  const std::size_t wanted = std::min<std::size_t>(ctx.config().fanout, ctx.peers().size() - 1);
+  std::vector<NodeId> partners{first};
+  for (std::size_t draw = 0; partners.size() < wanted && draw < kDrawsEach * wanted; ++draw)
+    if (const NodeId other = draw_partner(ctx); std::ranges::count(partners, other) == 0)
+      partners.push_back(other);
+  return partners;
+}
+
 // Rounds.
 
 void Gossiper::on_timer(Context<Gossiper>& ctx, Timer) {
@@ -148,11 +166,13 @@ void Gossiper::on_timer(Context<Gossiper>& ctx, Timer) {
   }
   const NodeId partner = draw_partner(ctx);
   if (partner == kNobody) return;
+  if (config.fanout == 1 && config.connections == 0) return talk_to(ctx, partner);
+  const std::vector<NodeId> partners = draw_partners(ctx, partner);
   if (config.connections != 0) {
-    news_.make_aside().partner = partner;
+    news_.make_aside().called = partners;
     news_.make_aside().hunted = 0;
   }
-  talk_to(ctx, partner);
+  for (const NodeId one : partners) talk_to(ctx, one);
 }
 
 /// Looks back at the round that is over: what was told for nothing is told less, or no more.
@@ -214,10 +234,11 @@ bool Gossiper::admits(Context<Gossiper>& ctx, NodeId from) {
 void Gossiper::on_message(Context<Gossiper>& ctx, NodeId from, const gossip::Busy&) {
   gossip::Aside& aside = news_.make_aside();
   // Each rumor that was for it may be answered so.
-  if (aside.partner != from || aside.hunted >= ctx.config().hunts) return;
+  const auto busy = std::ranges::find(aside.called, from);
+  if (busy == aside.called.end() || aside.hunted >= ctx.config().hunts) return;
   ++aside.hunted;
-  aside.partner = draw_partner(ctx);
-  talk_to(ctx, aside.partner);
+  *busy = draw_partner(ctx);
+  talk_to(ctx, *busy);
 }
 
 // News.

@@ -16,6 +16,7 @@ namespace netsplit {
 
 struct Gossiper : Broadcasting {
   static constexpr std::string_view name = "gossip";
+  static constexpr std::string_view synonyms = "epidemic, rumor, rumour";
   static constexpr Text about{"spreads news like an epidemic, by rumors or by anti-entropy",
                               "propaga noticias como una epidemia, por rumores o por antientropía"};
   static constexpr Guarantee guarantees[] = {
@@ -49,6 +50,7 @@ struct Gossiper : Broadcasting {
     Judged known = Judged::now;
     std::uint32_t connections = 0;
     std::uint32_t hunts = 0;
+    std::uint32_t fanout = 1;
     static void fields(Fields<Config>& f);
   };
   static constexpr Need needs[] = {Need::peers()};
@@ -92,6 +94,7 @@ struct Gossiper : Broadcasting {
   void beat(Context<Gossiper>& ctx);
   void choose_partners(Context<Gossiper>& ctx);
   NodeId draw_partner(Context<Gossiper>& ctx) const;
+  std::vector<NodeId> draw_partners(Context<Gossiper>& ctx, NodeId first) const;
   void talk_to(Context<Gossiper>& ctx, NodeId partner);
   void lose_interest(Context<Gossiper>& ctx);
   bool admits(Context<Gossiper>& ctx, NodeId from);

@@ -33,8 +33,8 @@ struct Aside {
   std::vector<News> more;
   /// Whom it may talk to, unless that is everybody.
   Partners partners;
-  /// Its partner of the round, and how many others it has tried.
-  NodeId partner = kNobody;
+  /// Its partners of the round, and how many others it has tried.
+  std::vector<NodeId> called;
   std::uint32_t hunted = 0;
   /// Who has talked to it in the round.
   std::uint32_t round = 0;

@@ -60,6 +60,7 @@ struct HeartbeatRestore {
 
 struct Heartbeat : FailureDetector {
   static constexpr std::string_view name = "heartbeat";
+  static constexpr std::string_view synonyms = "failure detector, ping, keepalive";
   static constexpr Text about{"failure detector: one heartbeat per interval, suspicion after a fixed timeout",
                               "detector de fallos: un latido por intervalo, sospecha tras un plazo fijo"};
   static constexpr Guarantee guarantees[] = {
@@ -92,12 +93,14 @@ struct Heartbeat : FailureDetector {
     SilenceClock clock = SilenceClock::monotonic;
     static void fields(Fields<Config>& f) {
       f("interval", &Config::interval, {"time between two heartbeats", "tiempo entre dos latidos"})
+          .synonyms("period, every")
           .at_least(std::chrono::microseconds{1});
       f("timeout", &Config::timeout,
-        {"silence after which a node is suspected, measured on the watcher's clock",
-         "silencio tras el que se sospecha de un nodo, medido con el reloj del nodo que vigila"})
+        {"silence after which a node is suspected, measured on the watcher's clock. On lossy links, avoid a multiple of interval: a beat then races the timeout",
+         "silencio tras el que se sospecha de un nodo, medido con el reloj del nodo que vigila. Si hay pérdidas, evite un múltiplo de interval: un latido llegaría justo al vencer el plazo"})
           .at_least(std::chrono::microseconds{1});
-      f("monitor", &Config::monitor, {"which nodes each node watches", "qué nodos vigila cada nodo"});
+      f("monitor", &Config::monitor, {"which nodes each node watches", "qué nodos vigila cada nodo"})
+          .synonyms("targets, peers, watch");
       f("lane", &Config::lane,
         {"the lane for heartbeats; default: datagrams", "el carril de los latidos; por defecto, datagramas"});
       f("connection", &Config::connection,

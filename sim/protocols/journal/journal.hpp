@@ -81,6 +81,8 @@ struct StoreBack {
 
 struct Journal : Journaling {
   static constexpr std::string_view name = "journal";
+  static constexpr std::string_view synonyms =
+      "event sourcing, event store, persistence, registro de eventos, diario";
   static constexpr Text about{"event journal for entities: numbers, stores and replays their events",
                               "diario de eventos de las entidades: los numera, los guarda y los relee"};
   static constexpr Need needs[] = {

@@ -19,14 +19,18 @@ void Load::Config::fields(Fields<Config>& f) {
   f("targets", &Config::targets,
     {"target servers or balancers; each request goes to one of them at random",
      "servidores o balanceadores de destino; cada petición va a uno de ellos al azar"})
+      .synonyms("target, to, server, servers")
       .required()
       .sends_to(serving::Port::name);
-  f("rate", &Config::rate, {"mean rate of new requests", "tasa media de peticiones nuevas"}).restarts("next");
+  f("rate", &Config::rate, {"mean rate of new requests", "tasa media de peticiones nuevas"})
+      .synonyms("rps, qps")
+      .restarts("next");
   f("arrivals", &Config::arrivals,
     {"the arrival process of requests", "el proceso de llegada de las peticiones"})
       .restarts("next");
   f("patience", &Config::patience,
     {"timeout for each attempt; 0s: no limit", "plazo de cada intento; 0s: sin límite"})
+      .synonyms("timeout, deadline")
       .awaits_answer();
   f("history", &Config::history,
     {"records the history of operations; without it, runs of many millions of requests need less memory",
@@ -34,7 +38,8 @@ void Load::Config::fields(Fields<Config>& f) {
      "necesitan menos memoria"});
   f("retry", &Config::retry,
     {"whether refused, failed and timed-out requests are retried",
-     "si se reintentan las peticiones rechazadas, fallidas o sin respuesta a tiempo"});
+     "si se reintentan las peticiones rechazadas, fallidas o sin respuesta a tiempo"})
+      .synonyms("retries");
   f("retry-budget", &Config::retry_budget,
     {"limit on retries across all requests", "límite de reintentos para el conjunto de las peticiones"});
   constexpr std::int64_t kMostKeys = 1'000'000'000;

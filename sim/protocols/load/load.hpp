@@ -22,6 +22,8 @@ namespace netsplit {
 
 struct Load {
   static constexpr std::string_view name = "load";
+  static constexpr std::string_view synonyms =
+      "client, users, HTTP client, load generator, workload, cliente";
   static constexpr Text about{
       "sends requests, at random times or from users who wait for each answer, and records the history",
       "envía peticiones, en instantes aleatorios o desde usuarios que esperan cada respuesta, y "

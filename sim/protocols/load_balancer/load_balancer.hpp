@@ -46,6 +46,8 @@ struct Checks {
 
 struct LoadBalancer {
   static constexpr std::string_view name = "load-balancer";
+  static constexpr std::string_view synonyms =
+      "balancer, LB, proxy, HAProxy, nginx, Envoy, load balancing, balanceo de carga, balanceador";
   static constexpr Text about{
       "distributes requests among servers or other balancers, based on a policy and their health",
       "reparte peticiones entre servidores u otros balanceadores, según una política y su salud"};

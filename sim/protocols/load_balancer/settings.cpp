@@ -63,11 +63,14 @@ void LoadBalancer::Config::fields(Fields<Config>& f) {
   f("targets", &Config::targets,
     {"target servers or balancers; default: all except this balancer",
      "servidores o balanceadores de destino; por defecto, todos menos este balanceador"})
+      .synonyms("backends, servers, upstreams")
       .forwards_to(serving::Port::name);
-  f("policy", &Config::policy, {"how a target is chosen", "cómo se elige un destino"});
+  f("policy", &Config::policy, {"how a target is chosen", "cómo se elige un destino"})
+      .synonyms("algorithm, strategy");
   f("health", &Config::health,
     {"how the balancer detects which targets are healthy",
-     "cómo detecta el balanceador qué destinos están sanos"});
+     "cómo detecta el balanceador qué destinos están sanos"})
+      .synonyms("health-check, health-checks");
   f("timeout", &Config::timeout,
     {"how long a target may take to answer; 0s: no limit",
      "cuánto puede tardar un destino en responder; 0s: sin límite"})

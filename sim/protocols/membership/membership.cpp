@@ -17,6 +17,7 @@ void ClusterMembership::Config::fields(Fields<Config>& f) {
      "three nodes",
      "los nodos a los que un nodo pide entrar; el primero puede fundar un clúster; por defecto, los "
      "tres primeros nodos"})
+      .synonyms("seeds")
       .names_peers();
   f("seed-node-timeout", &Config::seed_node_timeout,
     {"time without an answer from any seed node before a node retries or founds a cluster",

@@ -41,6 +41,9 @@ struct LeaveCommand {
 
 struct ClusterMembership : Membership, ClusterView {
   static constexpr std::string_view name = "membership";
+  static constexpr std::string_view usual_provider = "phi-accrual";
+  static constexpr std::string_view synonyms =
+      "Akka cluster, Pekko cluster, Akka, Pekko, cluster, clúster, pertenencia";
   static constexpr Text about{
       "cluster membership as in Akka and Pekko: gossip, convergence, a leader chosen by address",
       "pertenencia a un clúster como en Akka y Pekko: rumores, convergencia, líder elegido por su dirección"};

@@ -49,6 +49,7 @@ struct HoldsBack {
 
 struct Orchestrator {
   static constexpr std::string_view name = "orchestrator";
+  static constexpr std::string_view synonyms = "Sentinel, watcher, promotion, vigilante, promoción";
   static constexpr Text about{
       "decides the failover of a database: promotes the replica that is furthest ahead",
       "decide el relevo en una base de datos: promueve la réplica más adelantada"};

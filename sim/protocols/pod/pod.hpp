@@ -67,6 +67,7 @@ struct PodRestarts {
 
 struct Pod : Container {
   static constexpr std::string_view name = "pod";
+  static constexpr std::string_view synonyms = "Kubernetes, k8s, container";
   static constexpr Text about{
       "Kubernetes pod: runs the protocols above it when an autoscaler requests it",
       "pod de Kubernetes: ejecuta los protocolos que tiene encima cuando lo pide un autoscaler"};

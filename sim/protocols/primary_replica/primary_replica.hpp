@@ -25,6 +25,8 @@ enum class Reads : std::uint8_t {
 
 struct PrimaryReplica {
   static constexpr std::string_view name = "primary-replica";
+  static constexpr std::string_view synonyms =
+      "leader-follower, master-slave, read replica, Redis, MySQL, Postgres, PostgreSQL";
   static constexpr Text about{
       "database with a primary and replicas: synchronous or asynchronous log shipping",
       "base de datos con un primario y réplicas: el registro se envía de forma síncrona o asíncrona"};

@@ -42,12 +42,15 @@ void QuorumStore::Periodic::fields(Fields<Periodic>& f) {
 void QuorumStore::Config::fields(Fields<Config>& f) {
   f("replicas", &Config::replicas,
     {"N: number of nodes that store a key (its home node and the next ones in the file); 0: all nodes",
-     "N: número de nodos que guardan una clave (el que le corresponde y los siguientes del archivo); 0: todos"});
+     "N: número de nodos que guardan una clave (el que le corresponde y los siguientes del archivo); 0: todos"})
+      .synonyms("n, replication-factor, rf");
   f("write-quorum", &Config::write_quorum,
     {"W: how many replicas must have a write", "W: cuántas réplicas deben tener una escritura"})
+      .synonyms("w")
       .at_least(1);
   f("read-quorum", &Config::read_quorum,
     {"R: how many replicas must answer a read", "R: cuántas réplicas deben responder a una lectura"})
+      .synonyms("r")
       .at_least(1);
   f.word("asks", &Config::asks, asks_words,
          {"which replicas get a request: all, or only a quorum chosen at random",
@@ -73,7 +76,8 @@ void QuorumStore::Config::fields(Fields<Config>& f) {
      "si una lectura solo responde cuando todas las réplicas a las que esperó tienen el valor más nuevo"});
   f("hints", &Config::hints,
     {"whether a coordinator keeps a write for replicas that do not answer, and hands it over later",
-     "si un coordinador guarda una escritura para las réplicas que no responden, y se la entrega después"});
+     "si un coordinador guarda una escritura para las réplicas que no responden, y se la entrega después"})
+      .synonyms("hinted-handoff");
   f("max-hint-window", &Config::max_hint_window,
     {"time without an answer from a replica after which a coordinator stores no more hints for it; "
      "0s: no limit",

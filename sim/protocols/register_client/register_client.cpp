@@ -45,6 +45,7 @@ void RegisterClient::Config::fields(Fields<Config>& f) {
   f("patience", &Config::patience,
     {"how long to wait for an answer before trying the next server",
      "cuánto espera una respuesta antes de probar el siguiente servidor"})
+      .synonyms("timeout")
       .at_least(std::chrono::microseconds{1})
       .awaits_answer();
   f("retries", &Config::retries, {"maximum number of retries", "número máximo de reintentos"});
@@ -52,6 +53,7 @@ void RegisterClient::Config::fields(Fields<Config>& f) {
       .at_least(1);
   f("servers", &Config::servers,
     {"the servers that it may use; default: all", "los servidores que puede usar; por defecto, todos"})
+      .synonyms("target, targets, to")
       .sends_to(RegisterPort::name);
   f("first", &Config::first,
     {"the server that it tries first; default: its own node if that is a server, otherwise assigned "
@@ -64,7 +66,8 @@ void RegisterClient::Config::fields(Fields<Config>& f) {
      "menos que la primera"})
       .at_most(kMostSkew);
   f("write-share", &Config::write_share,
-    {"share of operations that write", "proporción de operaciones que escriben"});
+    {"share of operations that write", "proporción de operaciones que escriben"})
+      .synonyms("writes, write-ratio");
 }
 
 Peers RegisterClient::servers_of(Ctx& ctx) {

@@ -42,6 +42,8 @@ struct ClientGet {
 
 struct RegisterClient {
   static constexpr std::string_view name = "register-client";
+  static constexpr std::string_view synonyms =
+      "KV client, client, workload, linearizability, stale read, linealizabilidad, lectura antigua";
   static constexpr Text about{
       "client of a replicated register: reads and writes, retries, keeps the history",
       "cliente de un registro replicado: lee y escribe, reintenta, lleva el historial"};

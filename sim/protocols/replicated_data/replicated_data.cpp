@@ -92,6 +92,7 @@ void ReplicatedData::Config::fields(Fields<Config>& f) {
      "at least 200ms",
      "tiempo entre comparaciones con otra réplica; entre rondas de deltas pasa la quinta parte, con "
      "un mínimo de 200ms"})
+      .synonyms("sync, sync-interval, interval")
       .at_least(milliseconds{1});
   f("max-delta-elements", &Config::max_delta_elements,
     {"maximum number of keys in one gossip message", "número máximo de claves en un mensaje de rumores"})

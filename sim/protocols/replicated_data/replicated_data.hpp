@@ -22,6 +22,7 @@ namespace netsplit::replicated_data {
 
 struct ReplicatedData : DistributedData {
   static constexpr std::string_view name = "replicated-data";
+  static constexpr std::string_view synonyms = "CRDT, distributed data, ddata, ORSet, GCounter, PNCounter";
   static constexpr Text about{
       "replicated data types of Akka and Pekko: every member stores all values and merges their copies",
       "tipos de datos replicados de Akka y Pekko: cada miembro guarda todos los valores y fusiona sus copias"};

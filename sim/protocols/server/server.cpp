@@ -27,7 +27,8 @@ Duration draw_service(Stream& stream, const Law& law, std::uint32_t stages) {
 
 void Server::Config::fields(Fields<Config>& f) {
   f("service", &Config::service,
-    {"time that a worker needs for a request", "tiempo que necesita un trabajador por petición"});
+    {"time that a worker needs for a request", "tiempo que necesita un trabajador por petición"})
+      .synonyms("service-time, processing-time, latency, delay");
   f("stages", &Config::stages,
     {"random draws that add up to a service time, each with an equal share of the mean: 2 exponential "
      "stages give Erlang-2",
@@ -36,12 +37,15 @@ void Server::Config::fields(Fields<Config>& f) {
       .at_least(1)
       .at_most(1000);
   f("workers", &Config::workers, {"requests served at a time", "peticiones que atiende a la vez"})
+      .synonyms("threads, concurrency")
       .at_least(1)
       .at_most(1'000'000);
-  f("queue", &Config::queue, {"capacity of the queue", "capacidad de la cola"});
+  f("queue", &Config::queue, {"capacity of the queue", "capacidad de la cola"})
+      .synonyms("queue-size, backlog");
   f("depends-on", &Config::depends_on,
     {"servers that it depends on: each request calls one of them, in turn, while its worker waits",
      "servidores de los que depende: cada petición llama a uno, por turno, mientras su trabajador espera"})
+      .synonyms("calls, downstream, dependency, backend")
       .forwards_to(serving::Port::name);
   f("dependency-timeout", &Config::dependency_timeout,
     {"how long a worker waits for a dependency", "cuánto espera un trabajador a una dependencia"})
@@ -50,10 +54,12 @@ void Server::Config::fields(Fields<Config>& f) {
   f("breaker", &Config::breaker,
     {"circuit breaker: while the dependency fails, requests do not call it and fail at once, in error-time",
      "circuit breaker: mientras la dependencia falla, las peticiones no la llaman y fallan al "
-     "momento, en error-time"});
+     "momento, en error-time"})
+      .synonyms("circuit-breaker");
   f("errors", &Config::errors,
     {"requests that it answers with an error; they take error-time instead of the service time",
-     "peticiones que responde con un error; tardan error-time en vez del tiempo de servicio"});
+     "peticiones que responde con un error; tardan error-time en vez del tiempo de servicio"})
+      .synonyms("error-rate");
   f("error-time", &Config::error_time,
     {"time that a worker needs for such an error", "tiempo que necesita un trabajador para un error así"});
 }

@@ -20,6 +20,8 @@ namespace netsplit {
 
 struct Server {
   static constexpr std::string_view name = "server";
+  static constexpr std::string_view synonyms =
+      "web server, app server, HTTP server, backend, worker, servidor";
   static constexpr Text about{
       "serves requests: a queue, workers, and a distribution of service times",
       "atiende peticiones: una cola, trabajadores y una distribución de tiempos de servicio"};

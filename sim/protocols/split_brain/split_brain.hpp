@@ -113,6 +113,7 @@ struct LeaseFailed {
 
 struct SplitBrain : Downing {
   static constexpr std::string_view name = "split-brain";
+  static constexpr std::string_view synonyms = "SBR, split brain resolver, downing, dar de baja";
   static constexpr Text about{
       "split brain resolver of Akka and Pekko: decides which side of a netsplit survives",
       "resolución de cerebro dividido de Akka y Pekko: decide qué lado de un netsplit sobrevive"};

@@ -21,6 +21,7 @@ void Swim::Config::fields(Fields<Config>& f) {
   f("period", &Config::period,
     {"the protocol period: one round of pinging, from the ping to the verdict",
      "el periodo del protocolo: una ronda, del ping al veredicto"})
+      .synonyms("interval, probe-interval")
       .at_least(microseconds{1})
       .awaits_answer();
   f("timeout", &Config::timeout,

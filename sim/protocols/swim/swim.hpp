@@ -68,6 +68,7 @@ enum class SendError : std::uint8_t {
 
 struct Swim : FailureDetector {
   static constexpr std::string_view name = "swim";
+  static constexpr std::string_view synonyms = "memberlist, Serf";
   static constexpr Text about{
       "membership and failure detector: one ping per period, indirect pings, updates by gossip",
       "pertenencia y detector de fallos: un ping por periodo, pings indirectos, noticias por rumores"};

@@ -43,6 +43,8 @@ struct Placed {
 
 struct TotalOrderBroadcast : Broadcasting {
   static constexpr std::string_view name = "total-order-broadcast";
+  static constexpr std::string_view usual_provider = "reliable-broadcast";
+  static constexpr std::string_view synonyms = "atomic broadcast";
   static constexpr Text about{"a broadcast with the same order on all nodes; one node decides the order",
                               "difusión con el mismo orden en todos los nodos; un nodo decide el orden"};
   static constexpr Guarantee guarantees[] = {
