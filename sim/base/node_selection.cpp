@@ -52,6 +52,7 @@ constexpr Text kNodesNoSuchName{"there is no node or group {}", "no hay ningún 
 constexpr Text kNodesRangeOrLink{
     "write \"{0} - {1}\" for a link, or \"{0}..{1}\" for a range of nodes",
     "escriba \"{0} - {1}\" para un enlace, o \"{0}..{1}\" para un intervalo de nodos"};
+constexpr Text kNodesAre{"the nodes are {}", "los nodos son {}"};
 constexpr Text kNodesWrite{"write {}", "escriba {}"};
 constexpr Text kNodesTooDeep{"braces are nested too deeply", "hay demasiadas llaves anidadas"};
 constexpr Text kNodesButInBraces{"\"any\" after \"but\" cannot be in braces",
@@ -303,7 +304,12 @@ class Parser {
     for (const NodeLabel& label : kNodeLabels)
       if ((names_.*label.nodes)(typed) != nullptr)
         return say(kNodesWrite, fmt::format("\"{} {}\"", label.word, typed));
-    return meant(names_.nearest_node_or_group(typed));
+    constexpr std::uint32_t kMostNamed = 20;
+    const auto near = names_.nearest_node_or_group(typed);
+    if (near || names_.size() == 0 || names_.size() > kMostNamed) return meant(near);
+    std::string all;
+    for (std::uint32_t n = 0; n < names_.size(); ++n) all += (n == 0 ? "" : ", ") + names_.name_of(NodeId{n});
+    return say(kNodesAre, all);
   }
 
   void braces(Terms& terms, In in) {

@@ -11,7 +11,9 @@ namespace {
 
 constexpr Text kClaimOnlyAtEnd{"{} is only known at the end of the run",
                                "{} solo se conoce al final de la ejecución"};
-constexpr Text kClaimOnlyAtEndHint{"use \"finally\" without a window", "use \"finally\" sin ventana"};
+constexpr Text kClaimOnlyAtEndHint{
+    "use \"finally\" without a window. In place of \"never\", also negate the condition",
+    "use \"finally\" sin ventana. Si sustituye a \"never\", niegue además la condición"};
 constexpr Text kWindowAtHasWindow{"\"at\" checks a single moment and has no window",
                                   "\"at\" comprueba un solo momento y no admite ventana"};
 constexpr Text kWindowBeginsTwice{"\"from\" and \"after\" both set the beginning of the window",

@@ -44,19 +44,55 @@ constexpr Text kClaimNoStatisticsOf{"there is no metric {} with statistics",
                                     "no existe una métrica {} con estadísticas"};
 constexpr Text kClaimNoMark{"there is no mark {} in this scenario",
                             "no existe la marca {} en este escenario"};
+constexpr Text kOwnMarks{R"(the marks are {}. To count nodes, write "at least 2 of NODES: FIELD")",
+                         R"(las marcas son {}. Para contar nodos, escriba "at least 2 of NODOS: CAMPO")"};
+constexpr Text kFieldOfGroup{R"(for a field, write "all of {0}: FIELD"; {1})",
+                             R"(para un campo, escriba "all of {0}: CAMPO"; {1})"};
+constexpr Text kOwnMetrics{"this scenario has the metrics {}. `netsplit list metrics` prints all",
+                           "este escenario tiene las métricas {}. `netsplit list metrics` las muestra todas"};
+constexpr Text kFieldsAndMetrics{"these nodes have the fields {0}, and {1}",
+                                 "estos nodos tienen los campos {0}, y {1}"};
 
 using namespace operands;
+
+/// Lists the metrics that the scenario's protocols add, and the counts of messages. It leaves out those of
+/// single operations, and the times of properties.
+UserText metrics_hint(const Vocabulary& vocabulary, bool only_distributions) {
+  using Kind = MetricInfo::Kind;
+  const Vocabulary general;
+  std::vector<std::string> names;
+  for (const MetricInfo& metric : vocabulary.metrics()) {
+    const bool is_detail = metric.kind == Kind::property_seconds || metric.kind == Kind::property_after ||
+                           std::ranges::count(metric.name, '.') > 1;
+    if (is_detail || general.metric(metric.name) != general.metrics().size()) continue;
+    if (metric.is_distribution()) names.push_back("p99(" + metric.name + ")");
+    else if (!only_distributions) names.push_back(metric.name);
+  }
+  names.emplace_back(only_distributions ? "p99(network.wait)" : "messages.sent, messages.dropped");
+  return say(kOwnMetrics, fmt::format("{}", fmt::join(names, ", ")));
+}
 
 /// "did you mean …?" for the only one of these names that ends so, "register.latency" for "latency", or for
 /// the nearest, if one is near.
 UserText mean_which(std::string_view typed, const std::vector<std::string>& known) {
-  const auto is_full_name = [end = "." + std::string(typed)](const std::string& name) {
-    return name.size() > end.size() && name.compare(name.size() - end.size(), end.size(), end) == 0;
-  };
-  const auto full = std::find_if(known.begin(), known.end(), is_full_name);
-  if (full != known.end() && std::none_of(full + 1, known.end(), is_full_name))
-    return say(sentence::claim_did_you_mean, *full);
-  const auto near = nearest(typed, std::span<const std::string>(known));
+  // "network.dropped" has the right end, too.
+  for (const std::string_view part : {typed, typed.substr(typed.rfind('.') + 1)}) {
+    const auto is_full_name = [end = "." + std::string(part)](const std::string& name) {
+      return name.ends_with(end);
+    };
+    if (std::ranges::count_if(known, is_full_name) == 1)
+      return say(sentence::claim_did_you_mean, *std::ranges::find_if(known, is_full_name));
+  }
+  auto near = nearest(typed, std::span<const std::string>(known));
+  // "lost_writes" has two words of "writes.acknowledged-lost".
+  if (const std::size_t gap = typed.find_first_of("_-.");
+      !near && gap != std::string_view::npos && gap > 2 && gap + 3 < typed.size()) {
+    const auto has_both = [&](const std::string& name) {
+      return name.find(typed.substr(0, gap)) != std::string::npos &&
+             name.find(typed.substr(gap + 1)) != std::string::npos;
+    };
+    if (std::ranges::count_if(known, has_both) == 1) near = *std::ranges::find_if(known, has_both);
+  }
   return near ? say(sentence::claim_did_you_mean, *near) : UserText{};
 }
 
@@ -273,7 +309,12 @@ ClaimError NameLookup::unknown(NameUse name, const NodeRanges* its) const {
   if (dot != std::string_view::npos) {
     const std::string_view owner = name.text.substr(0, dot), field = name.text.substr(dot + 1);
     if (const auto node = vocabulary_.names().find(owner)) return unknown_field(name, *node, field);
-    if (vocabulary_.names().group(owner)) {
+    if (const NodeRanges* nodes = vocabulary_.names().group(owner)) {
+      const bool is_field = std::ranges::any_of(
+          groups_of(*nodes), [&](const GroupEntry* group) { return !fields(*group, field).empty(); });
+      if (!is_field)
+        return {name.offset, say(kClaimNoName, in_quotes(name.text)),
+                say(kFieldOfGroup, owner, names_hint(nodes))};
       return {name.offset, say(kClaimGroupHasFields, owner),
               say(sentence::claim_write, fmt::format("\"all of {}: {}\"", owner, field))};
     }
@@ -304,14 +345,26 @@ ClaimError NameLookup::unknown(NameUse name, const NodeRanges* its) const {
   UserText hint = mean_which(name.text, known);
   if (dot != std::string_view::npos && hint.empty()) {
     const auto near = vocabulary_.names().nearest_node_or_group(name.text.substr(0, dot));
-    return {
-        name.offset, say(kClaimNoNode, in_quotes(name.text.substr(0, dot))),
-        near ? say(sentence::claim_did_you_mean, *near + std::string(name.text.substr(dot))) : UserText{}};
+    const bool is_field = std::ranges::any_of(vocabulary_.groups(), [&](const GroupEntry& group) {
+      return !fields(group, name.text.substr(dot + 1)).empty();
+    });
+    if (is_field)
+      return {
+          name.offset, say(kClaimNoNode, in_quotes(name.text.substr(0, dot))),
+          near ? say(sentence::claim_did_you_mean, *near + std::string(name.text.substr(dot))) : UserText{}};
   }
   if (const auto near = vocabulary_.names().nearest_node_or_group(name.text); near && hint.empty()) {
     hint = say(sentence::claim_did_you_mean, *near);
   }
-  return {name.offset, say(kClaimNoName, in_quotes(name.text)), std::move(hint)};
+  return {name.offset, say(kClaimNoName, in_quotes(name.text)), hint.empty() ? names_hint(its) : hint};
+}
+
+UserText NameLookup::names_hint(const NodeRanges* its) const {
+  if (its == nullptr) return metrics_hint(vocabulary_, false);
+  std::vector<std::string> names;
+  for (const GroupEntry* group : groups_of(*its))
+    for (std::string& field : field_names(*group)) add_once(names, std::move(field));
+  return say(kFieldsAndMetrics, fmt::format("{}", fmt::join(names, ", ")), metrics_hint(vocabulary_, false));
 }
 
 std::variant<std::size_t, ClaimError> NameLookup::distribution(NameUse name) const {
@@ -321,11 +374,10 @@ std::variant<std::size_t, ClaimError> NameLookup::distribution(NameUse name) con
   std::vector<std::string> known;
   for (const MetricInfo& metric : metrics)
     if (metric.is_distribution()) known.push_back(metric.name);
-  if (found != metrics.size()) {
-    return ClaimError{name.offset, say(kClaimNoStatistics, name.text), mean_which(name.text, known)};
-  }
-  return ClaimError{name.offset, say(kClaimNoStatisticsOf, in_quotes(name.text)),
-                    mean_which(name.text, known)};
+  UserText hint = mean_which(name.text, known);
+  if (hint.empty()) hint = metrics_hint(vocabulary_, true);
+  if (found != metrics.size()) return ClaimError{name.offset, say(kClaimNoStatistics, name.text), hint};
+  return ClaimError{name.offset, say(kClaimNoStatisticsOf, in_quotes(name.text)), hint};
 }
 
 bool NameLookup::is_mark(std::string_view name) const {
@@ -356,8 +408,10 @@ std::variant<std::vector<MarkRef>, ClaimError> NameLookup::marks(NameUse name) c
   }
   if (found.empty()) {
     UserText hint = had_by(name.text);
-    return ClaimError{name.offset, say(kClaimNoMark, in_quotes(name.text)),
-                      hint.empty() ? mean_which(name.text, known) : std::move(hint)};
+    if (hint.empty()) hint = mean_which(name.text, known);
+    std::erase_if(known, [](const std::string& mark) { return mark.find('.') != std::string::npos; });
+    if (hint.empty() && !known.empty()) hint = say(kOwnMarks, fmt::format("{}", fmt::join(known, ", ")));
+    return ClaimError{name.offset, say(kClaimNoMark, in_quotes(name.text)), std::move(hint)};
   }
   std::vector<MarkRef> marks;
   for (const MarkEntry* m : found) marks.push_back(m->mark);

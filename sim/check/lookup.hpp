@@ -49,6 +49,8 @@ class NameLookup {
   std::size_t metric(std::string_view name) const;
   ClaimError ambiguous(NameUse name, const std::vector<Hit>& hits, std::string_view prefix) const;
   ClaimError unknown(NameUse name, const NodeRanges* its) const;
+  /// Lists the fields of these nodes, if any, and the metrics.
+  UserText names_hint(const NodeRanges* its) const;
   ClaimError unknown_field(NameUse name, NodeId node, std::string_view field) const;
   std::vector<std::string> field_names(const GroupEntry& group) const;
 

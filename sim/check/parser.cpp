@@ -24,8 +24,8 @@ constexpr Text kClaimExpectedOf{"expected \"of\" after \"{0}\", found {1}",
                                 "se esperaba \"of\" tras \"{0}\", se encontró {1}"};
 constexpr Text kClaimExpectedColon{"a ':' is missing after the nodes", "falta ':' tras los nodos"};
 constexpr Text kClaimExpectedColonHint{"write \"all of NODES: up\"", "escriba \"all of NODOS: up\""};
-constexpr Text kClaimNoNodeHasAll{"no node of {} has all the fields of this claim",
-                                  "ningún nodo de {} tiene todos los campos de esta afirmación"};
+constexpr Text kClaimNoNodeHasAll{"no node of {} has all the fields of this condition",
+                                  "ningún nodo de {} tiene todos los campos de esta condición"};
 constexpr Text kClaimExpectedCount{"a whole number of nodes is missing after \"{}\"",
                                    "falta un número entero de nodos tras \"{}\""};
 constexpr Text kClaimExactShare{"\"exactly {}\" of the nodes may not be a whole number of nodes",
@@ -39,14 +39,15 @@ constexpr Text kClaimUnknownCounterHint{
     "escriba all, none, some, at least N, at most N, exactly N, at least N% o at most N% delante de \"of\""};
 constexpr Text kClaimBareCount{"\"at least\", \"at most\" or \"exactly\" is missing before {}",
                                "falta \"at least\", \"at most\" o \"exactly\" delante de {}"};
-constexpr Text kClaimExpectedFact{"expected a claim, found {}", "se esperaba una afirmación, se encontró {}"};
+constexpr Text kClaimExpectedFact{"expected a condition, found {}",
+                                  "se esperaba una condición, se encontró {}"};
 constexpr Text kClaimAlone{"{0} is {1}, which alone is neither true nor false",
                            "{0} es {1}, que por sí solo no es ni verdadero ni falso"};
 constexpr Text kClaimAloneHint{"compare it with == != < <= > >= or in", "compárelo con == != < <= > >= o in"};
 constexpr Text kClaimNotAFlag{"{0} is {1}, not a flag", "{0} es {1}, no un indicador"};
 constexpr Text kClaimFlagConstantHint{"write \"{0}\" or \"not {0}\"", "escriba \"{0}\" o \"not {0}\""};
-constexpr Text kClaimSeeHint{"`netsplit describe claims` explains how to write claims",
-                             "`netsplit describe claims` explica cómo se escriben las afirmaciones"};
+constexpr Text kClaimSeeHint{"`netsplit describe conditions` explains how to write conditions",
+                             "`netsplit describe conditions` explica cómo se escriben las condiciones"};
 
 using namespace facts;
 
@@ -150,7 +151,8 @@ class ClaimParser : private ValueParser {
     if (!is_word("of")) {
       const std::string after = since(begin);
       if (is(Kind::end)) stop_at(token_.offset, say(kClaimExpectedOf, after, sentence::claim_end));
-      stop_at(token_.offset, say(kClaimExpectedOf, after, in_quotes(token_.text)));
+      stop_at(token_.offset, say(kClaimExpectedOf, after, in_quotes(token_.text)),
+              say(kClaimExpectedColonHint));
     }
     take();
     const std::size_t offset = token_.offset;

@@ -15,7 +15,7 @@
 namespace netsplit {
 namespace {
 
-constexpr Text kClaimTooLong{"the claim has more than {} bytes", "la afirmación tiene más de {} bytes"};
+constexpr Text kClaimTooLong{"the condition has more than {} bytes", "la condición tiene más de {} bytes"};
 constexpr Text kClaimUnclosedBrace{"the '{{' is not closed", "el '{{' no se cierra"};
 constexpr Text kClaimExpectedClose{"a ')' is missing", "falta un ')'"};
 constexpr Text kClaimNumberTooLarge{"the number {} is too large", "el número {} es demasiado grande"};

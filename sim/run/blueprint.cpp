@@ -229,7 +229,7 @@ std::shared_ptr<const Blueprint> make_blueprint(Scenario scenario, std::uint64_t
                                                 const Blueprint* before) {
   const std::size_t errors = problems.errors();
   if (before == nullptr) refuse_layers(scenario, problems);
-  if (problems.errors() != errors) return nullptr;
+  if (problems.errors() != errors) return check_conditions(scenario, problems), nullptr;
   if (std::exchange(scenario.settles, false)) scenario.length += time_to_settle(scenario, seed);
   auto b = std::make_shared<Blueprint>();
   b->scenario = std::move(scenario);
@@ -260,7 +260,7 @@ std::shared_ptr<const Blueprint> make_blueprint(Scenario scenario, std::uint64_t
   } else {
     lay_network(*b, problems);
   }
-  if (problems.errors() != errors) return nullptr;
+  if (problems.errors() != errors) return check_conditions(b->scenario, problems), nullptr;
   b->expectations = compile_expectations(*b, problems);
   const std::vector<std::string>& names = b->scenario.node_names;
   b->has_names_like_words = have_word_among(names, Language::spanish);

@@ -123,4 +123,7 @@ std::shared_ptr<const Blueprint> with_plain_names(std::shared_ptr<const Blueprin
 /// The expectations of a blueprint whose scenario and wiring are there; null, and problems, if one is wrong.
 std::shared_ptr<const Expectations> compile_expectations(const Blueprint& blueprint, Problems& problems);
 
+/// Reports the errors in the conditions of a scenario that cannot run because of other errors.
+void check_conditions(const Scenario& scenario, Problems& problems);
+
 }  // namespace netsplit

@@ -420,7 +420,7 @@ void Calls::start_node(const Parts& parts, NodeId node) {
                 {},
                 kNoBody,
                 false});
-  make_calls(parts, node, {g.bottom, Call::Kind::start, 0, kNobody, {}, kNoBody, false});
+  if (g.height > 0) make_calls(parts, node, {g.bottom, Call::Kind::start, 0, kNobody, {}, kNoBody, false});
   after_event(parts, run.current, node);
 }
 

@@ -13,17 +13,17 @@ constexpr Text kNeverThatMany{"this is never true: it asks for {0} nodes, and th
                               "esto nunca se cumple: pide {0} nodos, y hay {1}"};
 constexpr Text kShareOfNodesHint{"write a share as {}%", "escriba una proporción como {}%"};
 
-std::shared_ptr<const Vocabulary> vocabulary_of(const Blueprint& blueprint) {
-  auto vocabulary = std::make_shared<Vocabulary>(node_names(blueprint.scenario), blueprint.seed);
-  for (std::size_t g = 0; g < blueprint.scenario.groups.size(); ++g) {
-    const Group& group = blueprint.scenario.groups[g];
+/// Numbers the layers as wire() does: group by group, from the bottom up.
+std::shared_ptr<const Vocabulary> vocabulary_of(const Scenario& scenario, std::uint64_t seed) {
+  auto vocabulary = std::make_shared<Vocabulary>(node_names(scenario), seed);
+  std::uint16_t layer = 0;
+  for (const Group& group : scenario.groups) {
     std::vector<LayerEntry> layers;
-    for (std::uint16_t h = 0; h < group.stack.size(); ++h)
-      layers.push_back({LayerId{static_cast<std::uint16_t>(blueprint.wiring->groups[g].bottom.value + h)},
-                        group.stack[h].name, group.stack[h].protocol});
+    for (const StackEntry& entry : group.stack)
+      layers.push_back({LayerId{layer++}, entry.name, entry.protocol});
     vocabulary->add_group(group.name, {group.first, group.count}, std::move(layers));
   }
-  for (const Step& step : blueprint.scenario.timeline) vocabulary->add_fault(step.name);
+  for (const Step& step : scenario.timeline) vocabulary->add_fault(step.name);
   return vocabulary;
 }
 
@@ -86,7 +86,7 @@ void warn_of_too_many(const Scenario& scenario, const Expectations& expectations
 std::shared_ptr<const Expectations> compile_expectations(const Blueprint& blueprint, Problems& problems) {
   const Scenario& scenario = blueprint.scenario;
   ExpectationsSetup setup;
-  setup.vocabulary = vocabulary_of(blueprint);
+  setup.vocabulary = vocabulary_of(scenario, blueprint.seed);
   setup.expectations = scenario.expectations;
   if (scenario.sample) {
     setup.sample_every = scenario.sample->every;
@@ -102,6 +102,25 @@ std::shared_ptr<const Expectations> compile_expectations(const Blueprint& bluepr
   for (const ExpectationError& error : std::get<std::vector<ExpectationError>>(made))
     report(scenario, error, problems);
   return nullptr;
+}
+
+void check_conditions(const Scenario& scenario, Problems& problems) {
+  if (problems.full()) return;
+  ExpectationsSetup setup;
+  setup.vocabulary = vocabulary_of(scenario, scenario.seed);
+  setup.expectations = scenario.expectations;
+  // The length may be among the errors.
+  setup.end =
+      SimTime{scenario.length > Duration{0} && !scenario.settles ? scenario.length : Duration::max() / 2};
+  const auto made = make_expectations(std::move(setup));
+  if (const auto* errors = std::get_if<std::vector<ExpectationError>>(&made))
+    for (const ExpectationError& error : *errors) {
+      if (error.part == ExpectationError::Part::property || error.index >= scenario.expectations.size())
+        continue;
+      // The reader has reported a missing text and an unknown param.
+      const ExpectationSpec::Source& source = *source_of(scenario.expectations[error.index], error.part);
+      if (!source.text.empty() && source.place != kUnresolved) report(scenario, error, problems);
+    }
 }
 
 }  // namespace netsplit

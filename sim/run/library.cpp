@@ -29,8 +29,9 @@ std::shared_ptr<const Blueprint> blueprint_of(const Json& tree, const std::strin
                                               const RunLimits& limits, Problems& problems,
                                               std::optional<std::uint64_t> seed) {
   const std::size_t errors = problems.errors();
-  auto scenario = read_scenario(tree, path, registry, overrides, problems);
-  if (!scenario || problems.errors() != errors) return nullptr;
+  auto scenario = read_despite_errors(tree, path, registry, overrides, problems);
+  if (!scenario) return nullptr;
+  if (problems.errors() != errors) return check_conditions(*scenario, problems), nullptr;
   if (seed) scenario->seed = *seed;
   const std::uint64_t drawn_by = scenario->seed;
   return make_blueprint(std::move(*scenario), drawn_by, limits, problems);
@@ -51,7 +52,9 @@ std::shared_ptr<const Blueprint> ScenarioFile::blueprint(const Registry& registr
   problems.add(problems_);
   if (!tree_) return nullptr;
   if (!problems.has_errors()) return blueprint_of(*tree_, path_, registry, overrides, limits, problems);
-  read_scenario(*tree_, path_, registry, overrides, problems);  // what else is wrong is told at once
+  // One attempt reports all errors.
+  if (const auto scenario = read_despite_errors(*tree_, path_, registry, overrides, problems))
+    check_conditions(*scenario, problems);
   return nullptr;
 }
 

@@ -9,6 +9,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <tuple>
 
 namespace netsplit {
 namespace {
@@ -20,7 +21,9 @@ constexpr Text kStackProviderAboveHint{"a stack is listed from the bottom up: pu
 constexpr Text kStackNoProvider{"{0} needs the service {1} below it, but no protocol there provides it",
                                 "{0} necesita debajo el servicio {1}, pero ningún protocolo lo ofrece ahí"};
 constexpr Text kStackNobodyProvides{"no protocol provides {}", "ningún protocolo ofrece {}"};
-constexpr Text kStackProviders{"put one of these below it: {}", "ponga debajo uno de estos: {}"};
+constexpr Text kWholeStack{"a complete stack is [{}]", "una pila completa es [{}]"};
+constexpr Text kStackProviders{"{0}. Each of these provides the service: {1}",
+                               "{0}. Cualquiera de estos ofrece el servicio: {1}"};
 constexpr Text kStackNameTwice{"{} is in this stack twice", "{} está dos veces en esta pila"};
 constexpr Text kStackNameTwiceHint{"give one of them another name: {{\"{0}\": {{\"as\": \"{1}-2\"}}}}",
                                    "dele otro nombre a uno: {{\"{0}\": {{\"as\": \"{1}-2\"}}}}"};
@@ -31,6 +34,42 @@ constexpr Text kStackPortTwiceHint{"only one protocol of a stack can receive the
 bool provides(const ProtocolInfo& protocol, std::string_view service) {
   return std::any_of(protocol.provides.begin(), protocol.provides.end(),
                      [&](const ServiceInfo& s) { return s.name == service; });
+}
+
+using Stack = std::vector<const ProtocolInfo*>;
+
+/// Returns a provider that the file has, or else the user's usual one, or the one with the service's name, or
+/// the first.
+const ProtocolInfo* provider_for(const ProtocolInfo& user, std::string_view service, const Stack& written,
+                                 const Registry& registry) {
+  Stack providers;
+  for (const auto& other : registry.all())
+    if (other.get() != &user && provides(*other, service)) providers.push_back(other.get());
+  if (providers.empty()) return nullptr;
+  return std::ranges::min(providers, {}, [&](const ProtocolInfo* other) {
+    return std::tuple(std::ranges::count(written, other) == 0, other->name != user.usual_provider,
+                      other->name != service, other->required_uses);
+  });
+}
+
+/// Returns the group's protocols in a valid order, with all that they need below them.
+std::string whole_stack(const Group& group, const Registry& registry) {
+  Stack written, begun, placed;
+  for (const StackEntry& entry : group.stack) written.push_back(entry.protocol.get());
+  std::vector<std::string> names;
+  const auto place = [&](const auto& self, const ProtocolInfo* protocol) -> void {
+    if (protocol == nullptr || std::ranges::count(begun, protocol) > 0) return;
+    begun.push_back(protocol);
+    for (std::size_t use = 0; use < protocol->required_uses; ++use) {
+      const std::string& service = protocol->uses[use].name;
+      if (std::ranges::none_of(placed, [&](const ProtocolInfo* below) { return provides(*below, service); }))
+        self(self, provider_for(*protocol, service, written, registry));
+    }
+    placed.push_back(protocol);
+    names.push_back(shown(protocol->name));
+  };
+  for (const ProtocolInfo* protocol : written) place(place, protocol);
+  return fmt::format("{}", fmt::join(names, ", "));
 }
 
 void report_no_provider(Reading& reading, const Spot& entry, const StackEntry& layer,
@@ -46,9 +85,11 @@ void report_no_provider(Reading& reading, const Spot& entry, const StackEntry& l
     if (protocol != layer.protocol && provides(*protocol, service))
       candidates.push_back(shown(protocol->name));
   }
-  reading.error(entry, say(kStackNoProvider, layer.name, service),
-                candidates.empty() ? say(kStackNobodyProvides, service)
-                                   : say(kStackProviders, fmt::format("{}", fmt::join(candidates, ", "))));
+  UserText hint = candidates.empty() ? say(kStackNobodyProvides, service)
+                                     : say(kWholeStack, whole_stack(group, reading.registry));
+  if (candidates.size() > 1)
+    hint = say(kStackProviders, hint, fmt::format("{}", fmt::join(candidates, ", ")));
+  reading.error(entry, say(kStackNoProvider, layer.name, service), hint);
 }
 
 void check_services(Reading& reading, const Spot& stack, const Group& group) {

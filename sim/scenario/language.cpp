@@ -60,10 +60,12 @@ constexpr std::array kScenario = {
             {"name of the scenario; default: the file's name",
              "nombre del escenario; por defecto: el del archivo"}},
     kTitle,
-    KeyInfo{"about", K::user_text, {"description of the scenario", "descripción del escenario"}},
+    KeyInfo{"about", K::user_text, {"description of the scenario", "descripción del escenario"}}.also(
+        "description"),
     KeyInfo{"sources", K::texts, {"sources of the facts", "fuentes de los datos"}},
     KeyInfo{"seed", K::count, {"random seed; default: 1", "semilla aleatoria; por defecto: 1"}},
-    KeyInfo{"length", K::time, {"how long a run lasts", "cuánto dura una ejecución"}, true},
+    KeyInfo{"length", K::time, {"how long a run lasts", "cuánto dura una ejecución"}, true}.also(
+        "duration, time, run-for, duración"),
     KeyInfo{"settle",
             K::flag,
             {"the run continues after length until the protocols' timeouts have acted",
@@ -76,14 +78,18 @@ constexpr std::array kScenario = {
     KeyInfo{"params",
             K::params,
             {"parameters of the file; \"$name\" refers to one",
-             "parámetros del archivo; se usan con \"$nombre\""}},
-    KeyInfo{"nodes", K::groups, {"groups of identical nodes", "grupos de nodos iguales"}, true},
+             "parámetros del archivo; se usan con \"$nombre\""}}
+        .also("parameters, variables"),
+    KeyInfo{"nodes", K::groups, {"groups of identical nodes", "grupos de nodos iguales"}, true}.also(
+        "groups, hosts, nodos"),
     KeyInfo{"network", K::network, {"the network between the nodes", "la red que une los nodos"}},
     KeyInfo{"cost",
             K::cost,
             {"what traffic, nodes and links cost", "lo que cuestan el tráfico, los nodos y los enlaces"}},
-    KeyInfo{"timeline", K::timeline, {"what happens, step by step", "lo que ocurre, paso a paso"}},
-    KeyInfo{"expect", K::expectations, {"the expectations to check", "las expectativas que se comprueban"}},
+    KeyInfo{"timeline", K::timeline, {"what happens, step by step", "lo que ocurre, paso a paso"}}.also(
+        "faults, events, steps, failures, fallos"),
+    KeyInfo{"expect", K::expectations, {"the expectations to check", "las expectativas que se comprueban"}}
+        .also("expectations, assert, assertions, checks, invariants, expectativas"),
     KeyInfo{"sample", K::sample, {"values recorded periodically", "valores registrados periódicamente"}},
     KeyInfo{"bookmarks",
             K::bookmarks,
@@ -105,19 +111,24 @@ constexpr std::array kGroup = {
     KeyInfo{"names",
             K::names,
             {"names of the nodes; default without count: the group's name",
-             "nombres de los nodos; por defecto, si no hay count: el del grupo"}},
-    KeyInfo{"count", K::count, {"how many nodes: member1, member2 …", "cuántos nodos: member1, member2 …"}},
+             "nombres de los nodos; por defecto, si no hay count: el del grupo"}}
+        .also("nodes, members"),
+    KeyInfo{"count", K::count, {"how many nodes: member1, member2 …", "cuántos nodos: member1, member2 …"}}
+        .also("replicas, instances, number"),
     KeyInfo{"stack",
             K::stack,
-            {"the protocols of each node, bottom first", "los protocolos de cada nodo, de abajo arriba"},
-            true},
+            {"the protocols of each node, bottom first; [] for a plain router",
+             "los protocolos de cada nodo, de abajo arriba; [] para un simple enrutador"},
+            true}
+        .also("protocols, protocol, layers, runs, protocolos"),
     KeyInfo{"near",
             K::node,
             {"a split that does not name these nodes puts them on that node's side",
              "una partición que no nombra estos nodos los deja en el lado de ese nodo"}},
     KeyInfo{"zone",
             K::name,
-            {"their zone: \"zone east\" is a node set", "su zona: \"zone east\" es un conjunto de nodos"}},
+            {"their zone: \"zone east\" is a node set", "su zona: \"zone east\" es un conjunto de nodos"}}
+        .also("region, datacenter, data-centre, dc, az, site, rack, zona"),
     KeyInfo{
         "roles",
         K::roles,
@@ -125,7 +136,8 @@ constexpr std::array kGroup = {
     KeyInfo{"host",
             K::names,
             {"their machine, or several assigned round-robin: \"host h1\" is a node set",
-             "su máquina, o varias asignadas por turnos: \"host h1\" es un conjunto de nodos"}},
+             "su máquina, o varias asignadas por turnos: \"host h1\" es un conjunto de nodos"}}
+        .also("machine"),
     KeyInfo{"clock", K::clock, {"drift and offset of their clocks", "deriva y desfase de sus relojes"}},
     KeyInfo{
         "format",
@@ -165,7 +177,8 @@ constexpr std::array kLinkValues = {
     KeyInfo{"bandwidth",
             K::bandwidth,
             {"transmission speed in each direction; default: unlimited",
-             "velocidad de transmisión en cada sentido; por defecto: sin límite"}},
+             "velocidad de transmisión en cada sentido; por defecto: sin límite"}}
+        .also("capacity, speed, rate, throughput"),
     KeyInfo{
         "buffer",
         K::bytes,
@@ -174,7 +187,8 @@ constexpr std::array kLinkValues = {
     KeyInfo{"buffer-packets",
             K::count,
             {"queue limit in packets, including the packet being sent",
-             "límite de la cola en paquetes, incluido el que se envía"}},
+             "límite de la cola en paquetes, incluido el que se envía"}}
+        .also("queue, queue-size, queue-length"),
     KeyInfo{
         "bursts", K::bursts, {"burst losses, in addition to loss", "pérdidas en ráfagas, además de loss"}},
     KeyInfo{"jitter", K::delay, {"added to each delay", "se suma a cada retardo"}},
@@ -209,10 +223,12 @@ constexpr auto kNetwork = with_link_values(
         KeyInfo{"delay",
                 K::delay,
                 {"time in transit, drawn for each message; default: 1ms",
-                 "tiempo en tránsito, sorteado para cada mensaje; por defecto: 1ms"}},
+                 "tiempo en tránsito, sorteado para cada mensaje; por defecto: 1ms"}}
+            .also(kDelaySynonyms),
         KeyInfo{"loss",
                 K::proportion,
-                {"chance that a message is lost", "probabilidad de que un mensaje se pierda"}},
+                {"chance that a message is lost", "probabilidad de que un mensaje se pierda"}}
+            .also(kLossSynonyms),
         KeyInfo{"duplicate",
                 K::proportion,
                 {"chance that a message arrives twice", "probabilidad de que un mensaje llegue dos veces"}},
@@ -324,12 +340,13 @@ constexpr std::array kBarabasiAlbert = {
 
 constexpr auto kLinkRule = with_link_values(
     std::array{
-        KeyInfo{
-            "delay", K::delay, {"time in transit on these links", "tiempo en tránsito por estos enlaces"}},
+        KeyInfo{"delay", K::delay, {"time in transit on these links", "tiempo en tránsito por estos enlaces"}}
+            .also(kDelaySynonyms),
         KeyInfo{"loss",
                 K::proportion,
                 {"chance that these links lose a message",
-                 "probabilidad de que estos enlaces pierdan un mensaje"}},
+                 "probabilidad de que estos enlaces pierdan un mensaje"}}
+            .also(kLossSynonyms),
         KeyInfo{"duplicate",
                 K::proportion,
                 {"chance that these links duplicate a message",
@@ -369,11 +386,13 @@ constexpr std::array kReorder = {
 constexpr std::array kStep = {
     KeyInfo{"name",
             K::name,
-            {"its name, for heal, after and expectations", "su nombre, para heal, after y las expectativas"}},
+            {"its name, for heal, after and expectations", "su nombre, para heal, after y las expectativas"}}
+        .also("id, label"),
     kTitle,
     KeyInfo{"at",
             K::delay,
-            {"start of the step: a time or a distribution", "inicio del paso: un tiempo o una distribución"}},
+            {"start of the step: a time or a distribution", "inicio del paso: un tiempo o una distribución"}}
+        .also("time, start, when"),
     KeyInfo{
         "after",
         K::moment,
@@ -383,9 +402,11 @@ constexpr std::array kStep = {
             K::delay,
             {"wait after the trigger: a time or a distribution",
              "espera desde el momento de after: un tiempo o una distribución"}},
-    KeyInfo{"for", K::time, {"the step is undone after this time", "el paso se deshace tras este tiempo"}},
-    KeyInfo{"every", K::time, {"the step repeats at this interval", "el paso se repite con este intervalo"}},
-    KeyInfo{"times", K::count, {"how many times in all", "cuántas veces en total"}},
+    KeyInfo{"for", K::time, {"the step is undone after this time", "el paso se deshace tras este tiempo"}}
+        .also("duration, length, lasts, duración"),
+    KeyInfo{"every", K::time, {"the step repeats at this interval", "el paso se repite con este intervalo"}}
+        .also("interval, period"),
+    KeyInfo{"times", K::count, {"how many times in all", "cuántas veces en total"}}.also("repeat, count"),
     KeyInfo{
         "draw",
         K::draws,
@@ -394,7 +415,8 @@ constexpr std::array kStep = {
     KeyInfo{"chance",
             K::proportion,
             {"chance that the step happens; drawn once per run",
-             "probabilidad de que el paso ocurra; se sortea una vez por ejecución"}},
+             "probabilidad de que el paso ocurra; se sortea una vez por ejecución"}}
+        .also("probability"),
     KeyInfo{"unless",
             K::faults,
             {"skips the step if one of these earlier steps happens",
@@ -403,9 +425,10 @@ constexpr std::array kStep = {
 
 constexpr std::array kExpectation = {
     KeyInfo{"name", K::text, {"its name, for variants", "su nombre, para las variantes"}},
-    KeyInfo{"says", K::user_text, {"the expectation in plain words", "la expectativa en lenguaje natural"}},
-    KeyInfo{
-        "always", K::claim, {"true at each moment of the window", "cierto en cada momento de la ventana"}},
+    KeyInfo{"says", K::user_text, {"the expectation in plain words", "la expectativa en lenguaje natural"}}
+        .also("description, about"),
+    KeyInfo{"always", K::claim, {"true at each moment of the window", "cierto en cada momento de la ventana"}}
+        .also("invariant"),
     KeyInfo{"never", K::claim, {"true at no moment of the window", "cierto en ningún momento de la ventana"}},
     KeyInfo{"eventually",
             K::claim,
@@ -413,10 +436,12 @@ constexpr std::array kExpectation = {
     KeyInfo{"finally", K::claim, {"true at the end", "cierto al final"}},
     KeyInfo{
         "at", K::time, {"true at that time; requires \"that\"", "cierto en ese instante; necesita \"that\""}},
-    KeyInfo{"that", K::claim, {"the claim to check then", "la afirmación que se comprueba entonces"}},
+    KeyInfo{"that", K::claim, {"the condition to check then", "la condición que se comprueba entonces"}}.also(
+        "condition"),
     KeyInfo{"from", K::moment, {"where the window begins", "dónde empieza la ventana"}},
     KeyInfo{"until", K::moment, {"where the window ends", "dónde acaba la ventana"}},
-    KeyInfo{"by", K::time, {"the window ends at that time", "la ventana acaba en ese instante"}},
+    KeyInfo{"by", K::time, {"the window ends at that time", "la ventana acaba en ese instante"}}.also(
+        "deadline, before"),
     KeyInfo{
         "within",
         K::time,

@@ -97,7 +97,15 @@ struct KeyInfo {
   KeyKind kind = KeyKind::any;
   Text help;
   bool required = false;
+  /// Other words that people try, separated by commas. An error then names this key.
+  std::string_view synonyms{};
+
+  constexpr KeyInfo also(std::string_view words) const { return {word, kind, help, required, words}; }
 };
+
+/// The network, its links and the step `degrade` share these synonyms.
+inline constexpr std::string_view kDelaySynonyms = "latency, lag, one-way-delay, latencia, retardo";
+inline constexpr std::string_view kLossSynonyms = "packet-loss, loss-rate, drop, drop-rate, pérdida";
 
 /// One kind of object in a file: the file itself, a group, a link rule …
 struct ObjectInfo {

@@ -39,8 +39,8 @@ inline constexpr std::array kBookmark = {
     KeyInfo{
         "id",
         KeyKind::text,
-        {"identifies the question in stored answers; default: derived from its claims",
-         "identifica la pregunta en las respuestas guardadas; por defecto, se deriva de sus afirmaciones"}},
+        {"identifies the question in stored answers; default: derived from its conditions",
+         "identifica la pregunta en las respuestas guardadas; por defecto, se deriva de sus condiciones"}},
 };
 
 inline constexpr std::array kTable = {
@@ -59,20 +59,23 @@ inline constexpr std::array kTable = {
 
 inline constexpr std::array kOption = {
     KeyInfo{"says", KeyKind::user_text, {"text of the answer", "texto de la respuesta"}, true},
-    KeyInfo{"if",
-            KeyKind::option_claim,
-            {"the option is right if this claim holds", "la opción es correcta si se cumple esta afirmación"},
-            true},
+    KeyInfo{
+        "if",
+        KeyKind::option_claim,
+        {"the option is right if this condition holds", "la opción es correcta si se cumple esta condición"},
+        true},
     KeyInfo{"id",
             KeyKind::text,
-            {"identifies the option in stored answers; default: derived from its claim",
-             "identifica la opción en las respuestas guardadas; por defecto, se deriva de su afirmación"}},
+            {"identifies the option in stored answers; default: derived from its condition",
+             "identifica la opción en las respuestas guardadas; por defecto, se deriva de su condición"}},
 };
 
 inline constexpr std::array kOptionClaim = {
-    KeyInfo{"at", KeyKind::time, {"when the claim is checked", "cuándo se comprueba la afirmación"}, true},
-    KeyInfo{
-        "that", KeyKind::claim, {"the claim to check then", "la afirmación que se comprueba entonces"}, true},
+    KeyInfo{"at", KeyKind::time, {"when the condition is checked", "cuándo se comprueba la condición"}, true},
+    KeyInfo{"that",
+            KeyKind::claim,
+            {"the condition to check then", "la condición que se comprueba entonces"},
+            true},
 };
 
 }  // namespace netsplit::language_tables

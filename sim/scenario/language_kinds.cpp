@@ -65,7 +65,7 @@ Text kind_help(KeyKind kind) {
     case K::bandwidth: return {"a speed: `\"10Mbit/s\"`", "una velocidad: `\"10Mbit/s\"`"};
     case K::bursts: return {"an object: bursts", "un objeto: bursts"};
     case K::bytes: return {"a size: `\"64KiB\"`", "un tamaño: `\"64KiB\"`"};
-    case K::claim: return {"a claim: `\"c.primary\"`", "una afirmación: `\"c.primary\"`"};
+    case K::claim: return {"a condition: `\"c.primary\"`", "una condición: `\"c.primary\"`"};
     case K::claims:
       return {"a list of values: `[\"messages.sent\"]`", "una lista de valores: `[\"messages.sent\"]`"};
     case K::clock: return {"an object: clock", "un objeto: clock"};
@@ -124,8 +124,8 @@ Text kind_help(KeyKind kind) {
     case K::offset:
       return {"a positive or negative time: `\"-50ms\"`", "un tiempo positivo o negativo: `\"-50ms\"`"};
     case K::option_claim:
-      return {"a time and a claim: `{\"at\": \"100s\", \"that\": \"c.primary\"}`",
-              "un tiempo y una afirmación: `{\"at\": \"100s\", \"that\": \"c.primary\"}`"};
+      return {"a time and a condition: `{\"at\": \"100s\", \"that\": \"c.primary\"}`",
+              "un tiempo y una condición: `{\"at\": \"100s\", \"that\": \"c.primary\"}`"};
     case K::options: return {"a list of options", "una lista de opciones"};
     case K::parameter:
       return {"a protocol's parameter: `\"heartbeat.timeout\"`",

@@ -3,6 +3,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
 #include "sim/base/text.hpp"
+#include "sim/node/registry.hpp"
 #include "sim/scenario/params.hpp"
 #include "sim/scenario/sentences.hpp"
 #include "sim/scenario/title.hpp"
@@ -12,6 +13,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <set>
 #include <utility>
 
 namespace netsplit {
@@ -151,13 +153,16 @@ class Setter {
 
   /// How a name is written if it is a parameter of one of the scenario's protocols.
   UserText parameter_hint(std::string_view name) {
-    constexpr std::size_t kMostExamples = 3;
-    std::vector<std::string> examples;
+    const Registry registry = make_registry();
+    std::set<std::string> examples;
     if (Json* nodes = tree_.find("nodes"); nodes != nullptr && nodes->is_object())
       each_entry(*nodes, {}, false, [&](const Json& entry) {
-        const std::string example = layer_name(entry) + "." + std::string(name);
-        if (examples.size() < kMostExamples && std::count(examples.begin(), examples.end(), example) == 0)
-          examples.push_back(example);
+        if (layer_name(entry).empty()) return;
+        if (const auto protocol =
+                registry.find(entry.is_string() ? entry.text() : entry.members().front().key))
+          for (const FieldInfo& field : protocol->parameters)
+            if (synonym_rank(name, field.name, field.synonyms))
+              examples.insert(layer_name(entry) + "." + field.name);
       });
     if (examples.empty()) return say(kSetHint);
     return say(kSetParameterHint, fmt::format("{}", fmt::join(examples, ", ")));

@@ -8,6 +8,8 @@ namespace netsplit {
 
 /// Groups, names, stacks. Fills scenario.groups, scenario.node_names and reading.names.
 void read_groups(Reading& reading, const Spot& nodes);
+/// `layers` counts the entries of all stacks.
+void read_stack(Reading& reading, Group& group, const Spot& stack, std::size_t& layers);
 /// Providers of services, ports served twice, protocols twice. `stack` is where the group's stack stands.
 void check_stack(Reading& reading, const Spot& stack, const Group& group);
 /// Reads what an object says of links, by the keys that it has.

@@ -19,9 +19,9 @@ constexpr Text kExpectTwoModes{"an expectation has one mode, not both {} and {}"
                                "una expectativa tiene un solo modo, no {} y {} a la vez"};
 constexpr Text kExpectNoMode{"this expectation has no mode", "esta expectativa no tiene modo"};
 constexpr Text kExpectNoModeHint{
-    "write always, never, eventually, finally, or at with that. `netsplit describe claims` explains "
+    "write always, never, eventually, finally, or at with that. `netsplit describe conditions` explains "
     "them",
-    "escriba always, never, eventually, finally, o at con that. `netsplit describe claims` los explica"};
+    "escriba always, never, eventually, finally, o at con that. `netsplit describe conditions` los explica"};
 constexpr Text kExpectThatWithoutAt{"\"that\" needs \"at\"", "\"that\" necesita \"at\""};
 constexpr Text kExpectAtWithoutThat{"\"at\" needs \"that\"", "\"at\" necesita \"that\""};
 constexpr Text kExpectAtHint{"write \"at\": \"20s\", \"that\": \"…\"",
@@ -214,7 +214,14 @@ void read_expectations(Reading& reading, const Spot& expectations) {
   std::set<std::string> names;
   for (std::size_t i = 0; i < expectations->items().size(); ++i) {
     const Spot spot(expectations, i);
+    const std::size_t errors = reading.errors();
     ExpectationSpec expectation = read_expectation(reading, spot);
+    // Its condition is still checked, but a wrong window must not be reported twice.
+    if (reading.errors() != errors) {
+      expectation.mode = Mode::finally;
+      expectation.from = expectation.until = expectation.after = std::nullopt;
+      expectation.by = expectation.within = std::nullopt;
+    }
     if (!expectation.name.empty() && !names.insert(expectation.name).second) {
       reading.error(spot, say(kExpectNameTwice, shown(expectation.name)));
     }

@@ -3,6 +3,7 @@
 #include "sim/scenario/reading.hpp"
 
 #include "sim/base/say.hpp"
+#include "sim/base/suggest.hpp"
 #include "sim/base/text.hpp"
 #include "sim/scenario/field_units.hpp"
 #include "sim/scenario/sentences.hpp"
@@ -206,6 +207,24 @@ std::optional<FieldValue> read_list(Reading& reading, const Spot& spot, const Fi
   return FieldValue{std::make_shared<const ListedValue>(std::move(listed))};
 }
 
+constexpr Text kOfLayerAbove{R"(it belongs to another layer: put {{"{0}": {{"{1}": …}}}} after {2})",
+                             R"(corresponde a otra capa: ponga {{"{0}": {{"{1}": …}}}} después de {2})"};
+
+/// Names the protocol that has this parameter, if only one has it, and if it builds on the one being read.
+UserText hint_of_other_layer(const Reading& reading, std::string_view typed) {
+  if (reading.is_full() || !reading.registry.is_complete()) return {};
+  std::vector<std::pair<const ProtocolInfo*, const FieldInfo*>> owners;
+  for (const auto& other : reading.registry.all())
+    for (const FieldInfo& field : other->parameters)
+      if (synonym_rank(typed, field.name, field.synonyms)) owners.emplace_back(other.get(), &field);
+  if (owners.size() != 1) return {};
+  const auto [owner, field] = owners.front();
+  for (const ServiceInfo& service : reading.protocol->provides)
+    if (std::ranges::count(owner->uses, service.name, &ServiceInfo::name) > 0)
+      return say(kOfLayerAbove, owner->name, field->name, reading.protocol->name);
+  return {};
+}
+
 }  // namespace
 
 std::optional<FieldValue> Reading::read_field(const Spot& spot, const FieldInfo& field) {
@@ -267,24 +286,36 @@ FieldValues Reading::read_fields(const Spot& object, const std::vector<FieldInfo
   }
   std::vector<std::string> known;
   for (const FieldInfo& field : fields) known.push_back(field.name);
+  const std::string command = protocol == nullptr ? "" : "describe " + protocol->name;
   std::vector<bool> given(fields.size(), false);
   for (const JsonMember& member : object->members()) {
     if (std::find(skip.begin(), skip.end(), member.key) != skip.end()) continue;
     const Spot spot(object, member);
-    const auto found = std::find(known.begin(), known.end(), member.key);
-    if (found == known.end()) {
+    auto found = std::ranges::find(fields, member.key, &FieldInfo::name);
+    if (found == fields.end() && !is_full()) {
+      found = std::ranges::find_if(fields, [&](const FieldInfo& field) {
+        return synonym_rank(member.key, field.name, field.synonyms) && object->find(field.name) == nullptr;
+      });
+      if (found != fields.end()) misnamed(spot, unknown_message, found->name, found->help);
+    }
+    if (found == fields.end()) {
       std::vector<std::string> all = known;
       all.insert(all.end(), skip.begin(), skip.end());
-      unknown(spot, unknown_message, member.key, all, true);
+      const bool is_parameter = protocol != nullptr && &fields == &protocol->parameters;
+      const UserText hint =
+          is_parameter && !nearest(member.key, all) ? hint_of_other_layer(*this, member.key) : UserText{};
+      if (hint.empty()) unknown(spot, unknown_message, member.key, all, true, command);
+      else error_at_key(spot, say(unknown_message, shown(member.key)), hint);
       continue;
     }
-    const auto position = static_cast<std::size_t>(found - known.begin());
+    const auto position = static_cast<std::size_t>(found - fields.begin());
     given[position] = true;
     if (auto value = read_field(spot, fields[position])) values.emplace_back(position, std::move(*value));
   }
   for (std::size_t i = 0; i < fields.size(); ++i) {
     if (fields[i].required && !given[i]) {
-      error(object, say(sentence::read_field_missing, shown(fields[i].name), fields[i].help));
+      error(object, say(sentence::read_field_missing, shown(fields[i].name), fields[i].help),
+            command.empty() ? UserText{} : say(sentence::read_see, command));
     }
   }
   return values;

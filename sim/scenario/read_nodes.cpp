@@ -1,4 +1,4 @@
-// Groups of nodes: their names, stacks and clocks.
+// Groups of nodes: their names and clocks.
 
 #include "sim/scenario/parts.hpp"
 
@@ -7,8 +7,6 @@
 #include "sim/scenario/sentences.hpp"
 
 #include <algorithm>
-#include <filesystem>
-#include <system_error>
 #include <utility>
 
 namespace netsplit {
@@ -23,17 +21,9 @@ constexpr Text kNodesTooMany{"there would be more than {} nodes, which is the li
 constexpr Text kNodesNameTaken{"another node has the name {}", "otro nodo tiene el nombre {}"};
 constexpr Text kNodesOneName{"{} is the name of one node", "{} es el nombre de un solo nodo"};
 constexpr Text kNodesOneNameHint{"write \"{0}..{1}\" for {2} nodes", "escriba \"{0}..{1}\" para {2} nodos"};
-constexpr Text kStackEntryHint{"write \"heartbeat\", or {{\"heartbeat\": {{\"timeout\": \"3s\"}}}}",
-                               "escriba \"heartbeat\", o {{\"heartbeat\": {{\"timeout\": \"3s\"}}}}"};
-constexpr Text kKindOfProtocol{"a protocol", "un protocolo"};
-constexpr Text kStackOwnProtocol{
-    "{} has a protocol of that name: use the program that is built there, such as build/mine",
-    "en {} hay un protocolo con ese nombre: use el programa que se compila ahí, por ejemplo build/mine"};
-constexpr Text kStackUnknownProtocol{"there is no protocol {}", "no existe el protocolo {}"};
-constexpr Text kKindOfStack{"a list of protocols", "una lista de protocolos"};
-constexpr Text kStackEmpty{"a stack needs at least one protocol", "una pila necesita al menos un protocolo"};
-constexpr Text kStackTooManyLayers{"the stacks have more than {} protocols in total",
-                                   "las pilas tienen más de {} protocolos en total"};
+constexpr Text kNamesAsList{"the names are one text, not a list",
+                            "los nombres van en un solo texto, no en una lista"};
+constexpr Text kNamesAsListHint{"write {}", "escriba {}"};
 constexpr Text kKindOfRoles{"a list of roles", "una lista de roles"};
 constexpr Text kNodesMoreHosts{"there are {0} machines for {1} {1:node|nodes}, so some would have no node",
                                "hay {0} máquinas para {1} {1:nodo|nodos}, así que alguna no tendría ninguno"};
@@ -61,6 +51,23 @@ void warn_of_hyphen(Reading& reading, const Spot& spot, const std::vector<std::s
     }
 }
 
+/// Reports a list of names with the text that replaces it. Returns the names if that text is valid.
+std::optional<std::vector<std::string>> names_in_list(Reading& reading, const Spot& list,
+                                                      std::uint64_t most) {
+  std::string text;
+  for (const Json& item : list->items())
+    text += (text.empty() ? "" : ", ") + (item.is_string() ? item.text() : "?");
+  auto parsed = parse_names(text, most);
+  if (const auto* wrong = std::get_if<TextError>(&parsed)) {
+    reading.wrong_kind(list, kKindOfNames);
+    if (!text.empty() && text.find('?') == std::string::npos)
+      reading.error(list, wrong->message, wrong->hint);
+    return {};
+  }
+  reading.error(list, say(kNamesAsList), say(kNamesAsListHint, shown(text)));
+  return std::get<0>(std::move(parsed));
+}
+
 /// The names a group gives its nodes; nothing if that cannot be known.
 std::optional<std::vector<std::string>> names_of_group(Reading& reading, const ObjectReader& object) {
   const auto names = object.find("names");
@@ -69,6 +76,7 @@ std::optional<std::vector<std::string>> names_of_group(Reading& reading, const O
   if (names && count) return reading.error(*count, say(kNodesNamesAndCount)), std::nullopt;
   const std::string group(object.spot().key());
   if (names) {
+    if ((*names)->is_array()) return names_in_list(reading, *names, left);
     if (!(*names)->is_string()) return reading.wrong_kind(*names, kKindOfNames), std::nullopt;
     auto parsed = parse_names((*names)->text(), left);
     if (const auto* wrong = std::get_if<TextError>(&parsed))
@@ -110,90 +118,6 @@ void read_names(Reading& reading, Group& group, const ObjectReader& object) {
     if (!reading.names.add(name) && !std::exchange(reported, true)) report_taken(reading, object, name);
     reading.scenario.node_names.push_back(name);
   }
-}
-
-/// The folder of a protocol that a project of one's own has, here or around the scenario; empty if none has
-/// it.
-std::string own_protocol(const std::string& name, const std::string& scenario) {
-  namespace fs = std::filesystem;
-  std::string folder = name;
-  std::replace(folder.begin(), folder.end(), '-', '_');
-  for (const fs::path& project : {fs::path(), fs::path(scenario).parent_path().parent_path()}) {
-    const fs::path protocol = project / "protocols" / folder;
-    std::error_code none;
-    if (fs::exists(protocol / (folder + ".hpp"), none)) return protocol.string();
-  }
-  return {};
-}
-
-StackEntry read_entry(Reading& reading, const Spot& spot) {
-  StackEntry entry;
-  entry.place = spot.place();
-  const bool bare = spot->is_string();
-  if (!bare && !(spot->is_object() && spot->members().size() == 1)) {
-    if (spot->is_object()) {
-      reading.error(spot, say(sentence::read_one_key, spot->members().size()), say(kStackEntryHint));
-    } else {
-      reading.wrong_kind(spot, kKindOfProtocol);
-    }
-    return entry;
-  }
-  const std::string name = bare ? spot->text() : spot->members().front().key;
-  entry.name = name;
-  entry.protocol = reading.registry.find(name);
-  if (entry.protocol == nullptr) {
-    const Spot named = bare ? spot : Spot(spot, spot->members().front());
-    if (const std::string folder = own_protocol(name, reading.scenario.file); !folder.empty()) {
-      const UserText message = say(kStackUnknownProtocol, shown(name)), hint = say(kStackOwnProtocol, folder);
-      if (bare) reading.error(named, message, hint);
-      else reading.error_at_key(named, message, hint);
-      return entry;
-    }
-    reading.unknown(named, kStackUnknownProtocol, name, reading.registry.names(), !bare);
-    return entry;
-  }
-  if (bare) {
-    for (const FieldInfo& field : entry.protocol->parameters) {
-      if (field.required)
-        reading.error(spot, say(sentence::read_field_missing, shown(field.name), field.help));
-    }
-    return entry;
-  }
-  const Spot parameters(spot, spot->members().front());
-  constexpr std::string_view kAs[] = {"as"};
-  entry.parameters =
-      reading.read_fields(parameters, entry.protocol->parameters, sentence::read_unknown_parameter, kAs);
-  if (!parameters->is_object()) return entry;
-  for (const JsonMember& member : parameters->members()) {
-    if (member.key != "as") continue;
-    const Spot as(parameters, member);
-    const auto text = reading.read_text(as);
-    if (text && reading.check_name(as, *text, false)) entry.name = *text;
-  }
-  return entry;
-}
-
-void read_stack(Reading& reading, Group& group, const Spot& stack, std::size_t& layers) {
-  if (!stack->is_array()) {
-    reading.stacks_known = false;
-    return reading.wrong_kind(stack, kKindOfStack);
-  }
-  if (stack->items().empty()) return reading.error(stack, say(kStackEmpty));
-  const bool fitted = layers <= kMostLayers;
-  layers += stack->items().size();
-  if (layers > kMostLayers) {
-    reading.stacks_known = false;
-    if (fitted) reading.error(stack, say(kStackTooManyLayers, kMostLayers));
-    return;
-  }
-  bool known = true;
-  for (std::size_t i = 0; i < stack->items().size(); ++i) {
-    const Spot entry(stack, i);
-    group.stack.push_back(read_entry(reading, entry));
-    known = known && group.stack.back().protocol != nullptr;
-  }
-  if (known) return check_stack(reading, stack, group);
-  reading.stacks_known = false;
 }
 
 void read_clock(Reading& reading, Group& group, const Spot& spot) {
@@ -315,11 +239,7 @@ void read_groups(Reading& reading, const Spot& nodes) {
     check_collision(reading, groups[i], spots[i]);
     if (const auto near = objects[i].find("near"))
       groups[i].near = reading.read_node(*near).value_or(kNobody);
-    if (const auto stack = objects[i].find("stack")) {
-      read_stack(reading, groups[i], *stack, layers);
-    } else {
-      reading.stacks_known = false;
-    }
+    if (const auto stack = objects[i].find("stack")) read_stack(reading, groups[i], *stack, layers);
     warn_of_order(reading, groups[i], spots[i]);
   }
 }

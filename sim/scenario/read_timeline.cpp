@@ -4,7 +4,9 @@
 
 #include "sim/base/comma_list.hpp"
 #include "sim/base/say.hpp"
+#include "sim/base/suggest.hpp"
 #include "sim/base/text.hpp"
+#include "sim/scenario/sentences.hpp"
 #include "sim/scenario/title.hpp"
 #include "sim/scenario/verbs.hpp"
 
@@ -25,6 +27,10 @@ constexpr Text kStepTwoVerbs{"a step has one verb, not both {} and {}",
 constexpr Text kStepTwoVerbsHint{"write two steps", "escriba dos pasos"};
 constexpr Text kStepUnknownVerb{"{} is neither a verb nor a detail of a step",
                                 "{} no es ni un verbo ni un detalle de un paso"};
+constexpr Text kStepVerbMeant{"write {0}, as in {1}", "escriba {0}, como en {1}"};
+constexpr Text kStepCommandMeant{"for the command, write {}", "para dar la orden, escriba {}"};
+constexpr Text kStepVerbsAndCommands{"the verbs are {0}. \"do\" gives one of these commands: {1}",
+                                     "los verbos son {0}. Con \"do\" se da una de estas órdenes: {1}"};
 constexpr Text kStepNoVerb{"this step has no verb", "este paso no tiene verbo"};
 constexpr Text kStepNoVerbHint{"the verbs are {}", "los verbos son {}"};
 constexpr Text kStepNameTwice{"another step has the name {}", "otro paso tiene el nombre {}"};
@@ -58,38 +64,70 @@ constexpr Text kKindOfStep{"a step of the timeline, an object", "un paso de la l
 constexpr Text kFaultsEmpty{"there is no name of a fault", "falta el nombre de un fallo"};
 constexpr Text kKindOfTimeline{"a list of steps", "una lista de pasos"};
 
-/// The member of a step that is its verb; null if there is none or more than one, which is reported.
-const JsonMember* verb_of(Reading& reading, const Spot& spot) {
-  const JsonMember* found = nullptr;
+/// A step's verb, and the member that has its argument.
+struct WrittenVerb {
+  const VerbInfo* verb = nullptr;
+  const JsonMember* member = nullptr;
+};
+
+/// The members of a step that no verb has as a key.
+std::vector<const JsonMember*> foreign_members(const Spot& step) {
+  std::vector<std::string_view> known;
+  for (const KeyInfo& key : keys_of("step")) known.push_back(key.word);
+  for (const VerbInfo& verb : verb_infos())
+    for (const KeyInfo& detail : verb.details) known.push_back(detail.word);
+  std::vector<const JsonMember*> foreign;
+  for (const JsonMember& member : step->members())
+    if (std::ranges::count(known, member.key) == 0) foreign.push_back(&member);
+  return foreign;
+}
+
+/// Reports a step without a verb. Returns the verb of which it has a synonym, if any.
+WrittenVerb report_missing_verb(Reading& reading, const Spot& step) {
+  if (reading.is_full()) return reading.error(step, {}), WrittenVerb{};
+  const auto report = [&](const JsonMember& member, UserText hint) {
+    reading.error_at_key(Spot(step, member), say(kStepUnknownVerb, shown(member.key)), std::move(hint));
+  };
+  const std::vector<const JsonMember*> foreign = foreign_members(step);
+  const std::map<std::string, std::string> commands = command_examples(reading.scenario);
+  std::vector<std::string> words, names;
+  for (const JsonMember* member : foreign) {
+    for (const VerbInfo& verb : verb_infos())
+      if (synonym_rank(member->key, verb.word, verb.synonyms))
+        return report(*member, say(kStepVerbMeant, shown(verb.word), verb.example)),
+               WrittenVerb{&verb, member};
+    for (const auto& [name, example] : commands)
+      if (("." + name).ends_with("." + member->key))
+        return report(*member, say(kStepCommandMeant, example)), WrittenVerb{};
+  }
+  for (const VerbInfo& verb : verb_infos()) words.emplace_back(verb.word);
+  for (const auto& command : commands) names.push_back(command.first);
+  const std::string verbs = fmt::format("{}", fmt::join(words, ", "));
+  const UserText all = names.empty()
+                           ? say(kStepNoVerbHint, verbs)
+                           : say(kStepVerbsAndCommands, verbs, fmt::format("{}", fmt::join(names, ", ")));
+  if (foreign.empty()) reading.error(step, say(kStepNoVerb), all);
+  for (const JsonMember* member : foreign) {
+    const auto near = nearest(member->key, words);
+    report(*member, near ? say(sentence::read_did_you_mean, shown(*near)) : all);
+  }
+  return {};
+}
+
+/// Has no verb if the step has none or more than one, which is reported.
+WrittenVerb verb_of(Reading& reading, const Spot& spot) {
+  WrittenVerb found;
   for (const JsonMember& member : spot->members()) {
     if (find_verb(member.key) == nullptr || member.repeated) continue;
-    if (found != nullptr) {
-      reading.error_at_key(Spot(spot, member), say(kStepTwoVerbs, shown(found->key), shown(member.key)),
+    if (found.member != nullptr) {
+      reading.error_at_key(Spot(spot, member),
+                           say(kStepTwoVerbs, shown(found.member->key), shown(member.key)),
                            say(kStepTwoVerbsHint));
-      return nullptr;
+      return {};
     }
-    found = &member;
+    found = {find_verb(member.key), &member};
   }
-  if (found != nullptr) return found;
-  // Without a verb any key of a step may be meant; what is near to one says which verb it was.
-  std::vector<std::string> known;
-  for (const KeyInfo& key : keys_of("step")) known.emplace_back(key.word);
-  std::vector<std::string> words;
-  for (const VerbInfo& verb : verb_infos()) {
-    words.emplace_back(verb.word);
-    known.emplace_back(verb.word);
-    for (const KeyInfo& detail : verb.details) known.emplace_back(detail.word);
-  }
-  bool unknown_key = false;
-  for (const JsonMember& member : spot->members()) {
-    if (std::find(known.begin(), known.end(), member.key) != known.end()) continue;
-    const Spot value(spot, member);
-    reading.unknown(value, kStepUnknownVerb, member.key, words, true);
-    unknown_key = true;
-  }
-  if (!unknown_key)
-    reading.error(spot, say(kStepNoVerb), say(kStepNoVerbHint, fmt::format("{}", fmt::join(words, ", "))));
-  return nullptr;
+  return found.verb != nullptr ? found : report_missing_verb(reading, spot);
 }
 
 /// Names and verbs of all steps come first: heal and after may look ahead.
@@ -153,7 +191,7 @@ void read_after(Reading& reading, const Spot& spot, Moment& moment) {
   if (std::binary_search(reading.marks.begin(), reading.marks.end(), name) || !reading.stacks_known) return;
   std::vector<std::string> known = reading.marks;
   reading.add_fault_names(known);
-  reading.unknown(spot, kStepUnknownMoment, name, known);
+  reading.unknown(spot, kStepUnknownMoment, name, known, false, "list marks");
 }
 
 void read_moment(Reading& reading, const ObjectReader& object, bool has_delay, Moment& moment) {
@@ -217,10 +255,11 @@ std::vector<KeyInfo> keys_to_check(const VerbInfo& verb, const Spot& spot) {
 
 bool read_step(Reading& reading, const Spot& spot, Step& step) {
   if (!spot->is_object()) return reading.wrong_kind(spot, kKindOfStep), false;
-  const JsonMember* member = verb_of(reading, spot);
-  if (member == nullptr) return false;
-  const VerbInfo& verb = *find_verb(member->key);
-  const auto keys = keys_to_check(verb, spot);
+  const auto [info, member] = verb_of(reading, spot);
+  if (info == nullptr) return false;
+  const VerbInfo& verb = *info;
+  auto keys = keys_to_check(verb, spot);
+  std::ranges::find(keys, verb.word, &KeyInfo::word)->word = member->key;
   const ObjectReader object(reading, spot, keys);
   if (const auto name = object.find("name")) reading.read_text(*name);
   const auto is_its_own = [&](std::string_view word) {

@@ -23,6 +23,8 @@ constexpr Text kTopologyDrawn{"the links of a topology cannot be drawn at random
 constexpr Text kTopologyTooManyLinks{"there are more than {} links", "hay más de {} enlaces"};
 constexpr Text kTopologyNotBare{"\"{0}\" needs parameters: {{\"{0}\": …}}",
                                 "\"{0}\" necesita parámetros: {{\"{0}\": …}}"};
+constexpr Text kKeyOfNetwork{R"({} belongs beside "topology", not inside it)",
+                             R"({} va junto a "topology", no dentro)"};
 constexpr Text kKindOfTopology{"a topology: \"ring\", {\"grid\": {…}}",
                                "una topología: \"ring\", {\"grid\": {…}}"};
 
@@ -155,6 +157,10 @@ std::optional<TopologyKind> read_kind(Reading& reading, const Spot& spot) {
     return reading.error(spot, say(kTopologyNotBare, family->word)), std::nullopt;
   }
   if (!spot->is_object()) return reading.wrong_kind(spot, kKindOfTopology), std::nullopt;
+  for (const JsonMember& member : spot->members())
+    if (find(member.key) == families().end() &&
+        std::ranges::count(keys_of("network"), member.key, &KeyInfo::word) > 0)
+      return reading.error_at_key(Spot(spot, member), say(kKeyOfNetwork, shown(member.key))), std::nullopt;
   if (spot->members().size() != 1)
     return reading.error(spot, say(sentence::read_one_key, spot->members().size())), std::nullopt;
   const Spot value(spot, spot->members().front());

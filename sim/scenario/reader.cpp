@@ -8,6 +8,7 @@
 #include "sim/scenario/sentences.hpp"
 #include "sim/scenario/title.hpp"
 
+#include <algorithm>
 #include <limits>
 #include <utility>
 
@@ -16,6 +17,12 @@ namespace {
 
 constexpr Text kMeasureFromTooLate{"there is nothing to measure after {}, because the run ends before",
                                    "no hay nada que medir tras {}, porque la ejecución acaba antes"};
+
+constexpr Text kIdleRouter{
+    "{} has no protocol and routes nothing, because all nodes are linked directly",
+    "{} no tiene protocolos ni encamina nada, porque todos los nodos tienen enlace directo"};
+constexpr Text kIdleRouterHint{R"(add to "network": "topology": {{"links": ["a - {0}", "{0} - b"]}})",
+                               R"(añada a "network": "topology": {{"links": ["a - {0}", "{0} - b"]}})"};
 
 constexpr Text kNotOneWord{"{} is not one word", "{} no es una sola palabra"};
 constexpr Text kNotOneWordHint{"use only letters, digits, - and _", "use solo letras, cifras, - y _"};
@@ -80,10 +87,32 @@ void read_head(Reading& reading, const ObjectReader& file, const std::string& pa
   }
 }
 
+/// A gateway and an intruder need no protocol either.
+void warn_of_idle_routers(Reading& reading, const Spot& file, const Spot& nodes) {
+  const auto intrudes = [](const Reading::StepName& step) { return step.verb == "intrude"; };
+  if (!nodes->is_object() || file->at("/network/topology") != nullptr ||
+      file->at("/network/gateway") != nullptr || std::ranges::any_of(reading.steps, intrudes))
+    return;
+  for (const JsonMember& group : nodes->members())
+    if (const Json* stack = group.value.find("stack");
+        stack != nullptr && stack->is_array() && stack->items().empty())
+      reading.warning(Spot(nodes, group), say(kIdleRouter, shown(group.key)),
+                      say(kIdleRouterHint, printable(group.key)));
+}
+
 }  // namespace
 
 std::optional<Scenario> read_scenario(const Json& root, const std::string& file, const Registry& registry,
                                       const Overrides& overrides, Problems& problems) {
+  const auto before = problems.errors();
+  auto scenario = read_despite_errors(root, file, registry, overrides, problems);
+  if (problems.errors() != before) return {};
+  return scenario;
+}
+
+std::optional<Scenario> read_despite_errors(const Json& root, const std::string& file,
+                                            const Registry& registry, const Overrides& overrides,
+                                            Problems& problems) {
   if (auto foreign = explain_foreign_scenario(root)) {
     problems.add({file, {}, "", std::move(foreign->message), std::move(foreign->hint)});
     return {};
@@ -104,13 +133,16 @@ std::optional<Scenario> read_scenario(const Json& root, const std::string& file,
   if (const auto cost = object.find("cost")) read_cost(reading, *cost);
   if (const auto nodes = object.find("nodes")) read_group_sizes(reading, *nodes);
   if (const auto timeline = object.find("timeline")) read_timeline(reading, *timeline);
+  if (const auto nodes = object.find("nodes")) warn_of_idle_routers(reading, spot, *nodes);
   if (const auto expectations = object.find("expect")) read_expectations(reading, *expectations);
   if (const auto sample = object.find("sample")) read_sample(reading, *sample);
   if (const auto bookmarks = object.find("bookmarks"))
     read_bookmarks(reading, *bookmarks, overrides.sets.empty());
   if (const auto variants = object.find("variants")) read_variants(reading, *variants);
   if (const auto comparison = object.find("compare")) read_comparison(reading, *comparison);
-  if (problems.errors() != before) return {};
+  if (problems.errors() != before)
+    return reading.names_known && reading.stacks_known ? std::optional(std::move(reading.scenario))
+                                                       : std::nullopt;
   const std::uint64_t own_seed = reading.scenario.seed;
   if (overrides.seed) reading.scenario.seed = *overrides.seed;
   reading.scenario.variant = overrides.variant;

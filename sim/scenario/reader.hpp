@@ -18,6 +18,12 @@ namespace netsplit {
 std::optional<Scenario> read_scenario(const Json& root, const std::string& file, const Registry& registry,
                                       const Overrides& overrides, Problems& problems);
 
+/// The same, but it also returns a scenario that has errors, if its nodes and protocols are known. Such a
+/// scenario cannot run. Its conditions can still be checked.
+std::optional<Scenario> read_despite_errors(const Json& root, const std::string& file,
+                                            const Registry& registry, const Overrides& overrides,
+                                            Problems& problems);
+
 /// Reads a file; "-" is standard input.
 std::optional<Scenario> load_scenario(const std::string& path, const Registry& registry,
                                       const Overrides& overrides, Problems& problems);

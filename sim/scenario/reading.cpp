@@ -39,15 +39,20 @@ constexpr Text kReadNotANameHint{
 constexpr Text kReadTooManyRanges{
     "the node sets of this file have more than {} separate ranges",
     "los conjuntos de nodos de este archivo tienen más de {} intervalos sueltos"};
-constexpr Text kKindOfNodes{"a node set", "un conjunto de nodos"};
+constexpr Text kKindOfNodes{"a node set in one text, as in \"a, b\"",
+                            "un conjunto de nodos en un solo texto, como en \"a, b\""};
 constexpr Text kReadNoNodes{"no node is in this set", "en este conjunto no hay ningún nodo"};
 constexpr Text kKindOfPairs{"sides or links, as in \"a..b | c..e\" or \"a -> b\"",
                             "lados o enlaces, como en \"a..b | c..e\" o \"a -> b\""};
 constexpr Text kReadUnknownKey{"there is no {} here", "aquí no existe {}"};
 constexpr Text kReadKeyMissing{"{0} is missing: {1}", "falta {0}: {1}"};
 
-/// Names listed in a hint when none is near.
-constexpr std::size_t kMostListed = 12;
+constexpr Text kReadItsName{"write {0} ({1})", "escriba {0} ({1})"};
+constexpr Text kReadMoreNames{"{0} and {1} more", "{0} y {1} más"};
+constexpr Text kReadSeeCommand{"{0}. See `netsplit {1}`", "{0}. Véase `netsplit {1}`"};
+
+/// A longer list of names is cut to kListedIfCut. No declared object has that many keys.
+constexpr std::size_t kMostListed = 40, kListedIfCut = 12;
 constexpr std::size_t kMostSuggestedFaults = 2000;
 
 std::string quantity_text(Unit unit, std::int64_t value) { return to_text(Quantity{unit, value}); }
@@ -104,7 +109,7 @@ void Reading::wrong_kind(const Spot& spot, const Text& wanted) {
 }
 
 void Reading::unknown(const Spot& spot, const Text& message, std::string_view typed,
-                      std::span<const std::string> known, bool at_key) {
+                      std::span<const std::string> known, bool at_key, std::string_view command) {
   UserText hint;
   if (problems_.full()) {
     add(spot, {}, {}, {}, Severity::error, false);
@@ -113,12 +118,19 @@ void Reading::unknown(const Spot& spot, const Text& message, std::string_view ty
   if (const auto near = nearest(typed, known)) {
     hint = say(sentence::read_did_you_mean, shown(*near));
   } else if (!known.empty()) {
-    const auto listed = known.first(std::min(known.size(), kMostListed));
-    hint = say(sentence::read_known_are,
-               fmt::format("{}{}", fmt::join(listed, ", "), known.size() > kMostListed ? " …" : ""));
+    const auto listed = known.size() > kMostListed ? known.first(kListedIfCut) : known;
+    hint = say(sentence::read_known_are, fmt::format("{}", fmt::join(listed, ", ")));
+    if (listed.size() < known.size()) hint = say(kReadMoreNames, hint, known.size() - listed.size());
+    if (!command.empty()) hint = say(kReadSeeCommand, hint, command);
   }
   add(spot, at_key ? spot.key_place() : spot.place(), say(message, shown(typed)), std::move(hint),
       Severity::error, false);
+}
+
+void Reading::misnamed(const Spot& spot, const Text& message, std::string_view name, const Text& help) {
+  error_at_key(
+      spot, say(message, shown(spot.key())),
+      help.empty() ? say(sentence::read_did_you_mean, shown(name)) : say(kReadItsName, shown(name), help));
 }
 
 std::optional<FaultId> Reading::find_fault(const Spot& spot, std::string_view name) {
@@ -315,8 +327,15 @@ ObjectReader::ObjectReader(Reading& reading, const Spot& spot, std::span<const K
   std::vector<std::string> known;
   for (const KeyInfo& key : keys) known.emplace_back(key.word);
   for (const JsonMember& member : spot->members()) {
-    if (std::find(known.begin(), known.end(), member.key) == known.end()) {
+    if (std::find(known.begin(), known.end(), member.key) != known.end()) continue;
+    const auto meant = std::ranges::find_if(keys, [&](const KeyInfo& key) {
+      return !reading.is_full() && synonym_rank(member.key, key.word, key.synonyms) && !find(key.word);
+    });
+    if (meant == keys.end()) {
       reading.unknown(Spot(spot, member), kReadUnknownKey, member.key, known, true);
+    } else {
+      reading.misnamed(Spot(spot, member), kReadUnknownKey, meant->word, meant->help);
+      misnamed_[meant->word] = &member;
     }
   }
   for (const KeyInfo& key : keys) {
@@ -329,6 +348,7 @@ std::optional<Spot> ObjectReader::find(std::string_view key) const {
   for (const JsonMember& member : spot_->members()) {
     if (member.key == key) return Spot(spot_, member);
   }
+  if (const auto other = misnamed_.find(key); other != misnamed_.end()) return Spot(spot_, *other->second);
   return {};
 }
 

@@ -48,6 +48,8 @@ class Reading {
   bool names_known = true;
   /// The same for stacks, and what refers to layers.
   bool stacks_known = true;
+  /// The protocol whose parameters are being read, or null.
+  const ProtocolInfo* protocol = nullptr;
 
   /// A step as others may refer to it.
   struct StepName {
@@ -70,6 +72,8 @@ class Reading {
 
   /// How many errors there were so far.
   std::size_t errors() const { return problems_.errors() + unresolved_; }
+  /// Whether further problems are only counted.
+  bool is_full() const { return problems_.full(); }
   // Problems.
   void error(const Spot& spot, UserText message, UserText hint = {});
   /// About the name that the value stands under.
@@ -79,9 +83,13 @@ class Reading {
   void warning(const Spot& spot, UserText message, UserText hint = {});
   /// "expected a time, found a list".
   void wrong_kind(const Spot& spot, const Text& wanted);
-  /// `there is no protocol "x"; did you mean "y"?`; the hint lists a few known names if none is near.
+  /// `there is no protocol "x"; did you mean "y"?`; the hint lists the known names if none is near.
+  /// `command` prints more about them, and lets a long list be cut: "list protocols".
   void unknown(const Spot& spot, const Text& message, std::string_view typed,
-               std::span<const std::string> known, bool at_key = false);
+               std::span<const std::string> known, bool at_key = false, std::string_view command = {});
+  /// Reports a key that is a synonym of `name`. The caller reads on as if the file had that name, so that one
+  /// attempt shows the errors behind it too.
+  void misnamed(const Spot& spot, const Text& message, std::string_view name, const Text& help);
 
   // Single values.
   std::optional<std::string> read_text(const Spot& spot);
@@ -140,6 +148,8 @@ class ObjectReader {
  private:
   const Spot& spot_;
   bool is_object_;
+  /// The members that stand under a synonym, by the key that they mean.
+  std::map<std::string_view, const JsonMember*> misnamed_;
 };
 
 }  // namespace netsplit

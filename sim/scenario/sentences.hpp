@@ -25,6 +25,7 @@ inline constexpr Text read_did_you_mean{"did you mean {}?", "¿quiso decir {}?"}
 inline constexpr Text read_expected{"expected {0}, found {1}", "se esperaba {0}, se encontró {1}"};
 inline constexpr Text read_field_missing{"{0} is missing: {1}", "falta {0}: {1}"};
 inline constexpr Text read_known_are{"choose from {}", "elija entre {}"};
+inline constexpr Text read_see{"see `netsplit {}`", "véase `netsplit {}`"};
 inline constexpr Text read_one_key{"expected an object with one key, found {}",
                                    "se esperaba un objeto con una sola clave, se encontraron {}"};
 inline constexpr Text read_one_node{"{} must be exactly one node", "{} debe ser exactamente un nodo"};

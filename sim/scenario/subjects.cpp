@@ -2,7 +2,9 @@
 
 #include "sim/base/comma_list.hpp"
 #include "sim/base/text.hpp"
+#include "sim/node/registry.hpp"
 #include "sim/scenario/title.hpp"
+#include "sim/scenario/verbs.hpp"
 
 #include <algorithm>
 #include <set>
@@ -18,31 +20,23 @@ struct Subject {
   Text words;
 };
 
-/// The field's words are those of docs/reference/glossary.md, and others that teachers type.
+/// Topics that teachers search for. A synonym of one protocol or verb is declared there.
 constexpr Subject kSubjects[] = {
-    {"split", {"partition, netsplit, network split", "partición, división de la red"}},
-    {"cut", {"partial partition, link failure", "partición parcial, fallo de enlace"}},
     {"split+split-brain, cut+split-brain, split+primary-backup, cut+primary-backup",
      {"split brain", "cerebro dividido"}},
-    {"crash", {"crash, node failure", "caída, fallo de nodo"}},
-    {"pause", {"garbage collection, GC", "recolección de basura"}},
-    {"slow", {"grey failure, gray failure", "fallo gris, lentitud"}},
-    {"degrade", {"packet loss, latency", "pérdida de paquetes, latencia"}},
     {"skew, clock", {"clock skew, drift", "desfase de reloj, deriva"}},
     {"intrude, protection", {"security, attack, intruder", "seguridad, ataque, intruso"}},
-    {"journal", {"event sourcing, event store, journal", "registro de eventos, diario"}},
     {"bank", {"saga, aggregate, CQRS, read side, DDD", "saga, agregado, lado de lectura"}},
     {"buyer",
      {"CRDT, eventual consistency, merge, optimistic, pessimistic, online shop such as eBay",
       "consistencia eventual, fusión, optimista, pesimista, tienda en línea como Mercado Libre"}},
-    {"split-brain", {"downing, SBR", "dar de baja"}},
     {"crdt/",
      {"CRDT, GCounter, PNCounter, ORSet, LWW register, eventual consistency, merge",
       "tipos de datos replicados, consistencia eventual, fusión"}},
     {"fallacies/", {"fallacy, myth", "falacia, mito"}},
     {"fallacies/head-of-line/", {"head-of-line blocking, Erlang, Elixir", "bloqueo de cabeza de línea"}},
     {"net-ticks, cookie", {"Erlang, Elixir", ""}},
-    {"causal-broadcast", {"vector clock, logical clock", "reloj vectorial, reloj lógico"}},
+    {"causal-broadcast", {"logical clock", "reloj lógico"}},
     {"tsae", {"summary vector, logical clock", "sumario, vector de resumen, reloj lógico"}},
     {"async", {"asynchronous replication", "replicación asíncrona, réplica asincrónica"}},
     {"sync, semi-sync", {"synchronous replication", "replicación síncrona, réplica sincrónica"}},
@@ -58,23 +52,16 @@ constexpr Subject kSubjects[] = {
      {"microservice", "microservicio"}},
     {"heartbeat, swim, nfd-s, net-ticks",
      {"failure detector, heartbeat, timeout", "detector de fallos, latidos, plazo"}},
-    {"membership, swim", {"cluster, membership, Akka, Pekko", "clúster, pertenencia"}},
-    {"singleton", {"cluster singleton", "instancia única"}},
+    {"swim", {"cluster, membership", "clúster, pertenencia"}},
     {"sharding, sharded-store",
      {"sharding, shards, partitioning", "fragmentación, fragmentos, particionado"}},
-    {"sharded-store", {"consistent hashing", "hash consistente"}},
     {"gossip, swim, tsae, status-news", {"gossip, epidemic, rumor", "rumores, epidemia"}},
     {"gossip, tsae, quorum-store", {"anti-entropy", "antientropía"}},
     {"quorum-store, static-quorum", {"quorum, consistency level", "quórum, nivel de consistencia"}},
-    {"register-client", {"linearizability, stale read", "linealizabilidad, lectura antigua"}},
     {"primary-replica, primary-backup",
      {"replication, failover, primary, leader", "replicación, relevo, primario, líder"}},
-    {"orchestrator", {"Sentinel, watcher, promotion", "vigilante, promoción"}},
-    {"lease", {"lease, lock, fencing", "concesión, bloqueo"}},
-    {"load-balancer", {"load balancing, scaling", "balanceo de carga, balanceador, escalar"}},
+    {"load-balancer, autoscaler", {"scaling", "escalar"}},
     {"server, load", {"queueing, overload", "colas, sobrecarga"}},
-    {"autoscaler",
-     {"autoscaling, scaling, elasticity, Kubernetes, HPA", "escalado automático, escalar, elasticidad"}},
     {"retry, retries, tries", {"retry, idempotence", "reintentos, idempotencia"}},
     {"actor, actors", {"actor model, mailbox, supervision, PID", "modelo de actores, buzón, supervisión"}},
     {"causal-broadcast, total-order-broadcast, reliable-broadcast",
@@ -157,6 +144,11 @@ std::string subjects_of(const std::string& name, const Json& scenario) {
       if (const Json* const set = variant.value.is_object() ? variant.value.find("set") : nullptr)
         gather(*set, true, signs);
   std::string words;
+  static const Registry kRegistry = make_registry();
+  for (const auto& protocol : kRegistry.all())
+    if (signs.contains(protocol->name)) words.append(protocol->synonyms).append("; ");
+  for (const VerbInfo& verb : verb_infos())
+    if (signs.contains(verb.word)) words.append(verb.word).append(", ").append(verb.synonyms).append("; ");
   for (const Subject& subject : kSubjects) {
     const auto wanted = split_at_commas(subject.signs);
     if (std::any_of(wanted.begin(), wanted.end(),

@@ -12,6 +12,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace netsplit {
@@ -35,15 +36,50 @@ constexpr Text kStepUnknownField{"this command has no field {}", "esta orden no 
 
 }  // namespace
 
+std::map<std::string, std::string> command_examples(const Scenario& scenario) {
+  std::map<std::string, std::string> examples;
+  for (const Group& group : scenario.groups)
+    for (const StackEntry& entry : group.stack) {
+      if (entry.protocol == nullptr) continue;
+      for (const CommandInfo& command : entry.protocol->commands) {
+        const std::string name = entry.name + "." + command.name;
+        std::string keys = fmt::format(R"("do": "{}", "on": …)", name);
+        for (const FieldInfo& field : command.fields)
+          keys += fmt::format(field.required ? fmt::runtime(R"(, "{}": …)") : fmt::runtime(R"( [, "{}": …])"),
+                              field.name);
+        examples.emplace(name, std::move(keys));
+      }
+    }
+  return examples;
+}
+
 namespace verb_reading {
 
 /// "heartbeat.timeout": a layer's name and a name within it.
-std::optional<std::pair<std::string, std::string>> layer_and_name(const StepReading& at) {
+template <class Item>
+std::optional<std::pair<std::string, std::string>> layer_and_name(const StepReading& at,
+                                                                  std::vector<Item> ProtocolInfo::* items) {
   const auto text = at.reading.read_text(at.value);
   if (!text || !at.reading.stacks_known) return {};
   const auto dot = text->find('.');
   if (dot != std::string::npos) return std::pair{text->substr(0, dot), text->substr(dot + 1)};
-  return at.reading.error(at.value, say(kStepNoLayer, shown(*text)), say(kStepNoLayerHint)), std::nullopt;
+  std::set<std::string> all, fitting;
+  std::string layer;
+  for (const Group& group : at.reading.scenario.groups)
+    for (const StackEntry& entry : group.stack)
+      for (const Item& item : (*entry.protocol).*items) {
+        all.insert(entry.name + "." + item.name);
+        if (item.name != *text) continue;
+        fitting.insert(entry.name + "." + item.name);
+        layer = entry.name;
+      }
+  const std::string names = fmt::format("{}", fmt::join(fitting.empty() ? all : fitting, ", "));
+  at.reading.error(at.value, say(kStepNoLayer, shown(*text)),
+                   all.empty()
+                       ? say(kStepNoLayerHint)
+                       : say(fitting.size() == 1 ? kStepLayerNames : sentence::read_known_are, names));
+  if (fitting.size() != 1) return {};
+  return std::pair{layer, *text};
 }
 
 /// Requires ranges in normal form.
@@ -126,7 +162,7 @@ std::optional<Verb> read_set_format(const StepReading& at) {
 
 std::optional<Verb> read_set(const StepReading& at) {
   if (at.value->is_string() && at.value->text() == kFormat) return read_set_format(at);
-  const auto name = layer_and_name(at);
+  const auto name = layer_and_name(at, &ProtocolInfo::parameters);
   const auto on = at.step.find("on"), to = at.step.find("to");
   auto nodes = on ? at.reading.read_nodes(*on) : std::nullopt;
   verbs::Set set = read_rollout(at);
@@ -153,7 +189,7 @@ std::optional<Verb> read_set(const StepReading& at) {
 }
 
 std::optional<Verb> read_do(const StepReading& at) {
-  const auto name = layer_and_name(at);
+  const auto name = layer_and_name(at, &ProtocolInfo::commands);
   const auto on = at.step.find("on");
   auto nodes = on ? at.reading.read_nodes(*on) : std::nullopt;
   if (!name || !nodes) return {};
@@ -167,11 +203,11 @@ std::optional<Verb> read_do(const StepReading& at) {
     for (const CommandInfo& c : commands) known.push_back(name->first + "." + c.name);
     return at.reading.unknown(at.value, kStepUnknownCommand, at.value->text(), known), std::nullopt;
   }
-  std::vector<std::string_view> own;
+  std::vector<std::string_view> own{at.value.key()};
   const bool takes_title = std::any_of(command->fields.begin(), command->fields.end(),
                                        [](const FieldInfo& field) { return field.name == "title"; });
   for (const KeyInfo& key : keys_of_step(*find_verb("do")))
-    if (key.word != "title" || !takes_title) own.push_back(key.word);
+    if (key.word != "do" && (key.word != "title" || !takes_title)) own.push_back(key.word);
   auto values = at.reading.read_fields(at.step.spot(), command->fields, kStepUnknownField, own);
   std::string text = at.value->text();
   for (const FieldInfo& field : command->fields)

@@ -2,6 +2,7 @@
 // The verbs of the timeline, one row each: word, help, details, and how a step of it is read. A new
 // verb is a row here and an alternative of `Verb`, with its VerbTraits.
 
+#include <map>
 #include <optional>
 #include <span>
 #include <string_view>
@@ -41,6 +42,8 @@ struct VerbInfo {
   /// A step, for tables.
   std::string_view example;
   std::optional<Verb> (*read)(const StepReading&) = nullptr;
+  /// Other words for it, for errors and search. Separated by commas.
+  std::string_view synonyms{};
 };
 
 /// In a file of its own.
@@ -50,6 +53,9 @@ std::optional<Verb> read_intrude(const StepReading& at);
 std::span<const VerbInfo> verb_infos();
 /// Null if there is none of that word.
 const VerbInfo* find_verb(std::string_view word);
+
+/// The commands of the scenario's layers ("gossip.tell"), each with the keys of a step that gives it.
+std::map<std::string, std::string> command_examples(const Scenario& scenario);
 
 /// All keys that a step of that verb may have; commands add their own fields to those of `do`.
 std::vector<KeyInfo> keys_of_step(const VerbInfo& verb);

@@ -93,7 +93,8 @@ class Page {
   /// Who runs what, over which network.
   void groups() {
     for (const auto& group : report_.groups)
-      out_.wrapped(fmt::format("  {} {}: {}", count(group.nodes), group.name, fmt::join(group.stack, " > ")),
+      out_.wrapped(fmt::format("  {} {}{}{}", count(group.nodes), group.name, group.stack.empty() ? "" : ": ",
+                               fmt::join(group.stack, " > ")),
                    4);
     out_.wrapped("  " + in(sentence::head_network, report_.network, duration_text(report_.length)), 4);
   }
