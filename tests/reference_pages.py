@@ -91,13 +91,6 @@ def metrics(program: Path) -> Blocks:
     if missing := set(KINDS.values()) - set(kinds.values()):
         sys.exit(f"`describe` has no section for {sorted(missing)}; update KINDS in {__file__}")
 
-    # `describe` omits some properties, such as two-clusters. In the list, they follow the other properties of their protocol.
-    for before, name in itertools.pairwise(name for name in abouts if f"{name}.seconds" in abouts):
-        if name not in kinds:
-            kinds[name] = "property"
-            rows = next(rows for rows in declared.values() if any(row[0] == before for row in rows))
-            rows.append((name, "property", abouts[name]))
-
     # The list begins with the general metrics. The page explains the endings of histories and properties only once.
     general = list(itertools.takewhile(lambda name: name not in kinds and not name.endswith(".invoked"), abouts))
     endings = (".invoked", ".ok", ".failed", ".unknown", ".not-ok", ".latency", ".seconds", ".after")

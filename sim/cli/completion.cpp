@@ -13,6 +13,7 @@
 #include "sim/cli/pages.hpp"
 #include "sim/cli/scenario_flags.hpp"
 #include "sim/cli/sentences.hpp"
+#include "sim/cli/templates.hpp"
 #include "sim/run/called.hpp"
 #include "sim/scenario/problem.hpp"
 
@@ -20,6 +21,10 @@ namespace netsplit::cli {
 namespace {
 
 constexpr Text kNoCompletion{"there is none for {}", "no hay ninguna para {}"};
+
+/// A filter that adds "two-halves" to "netsplits/two-halves", unless another scenario ends in that name too.
+constexpr std::string_view kWithShortNames =
+    "awk -F/ '{ print } NF > 1 { n[$NF]++ } END { for (w in n) if (n[w] == 1) print w }'";
 
 /// The words that can follow a verb: its choices, or those of its usage line that are typed as they stand:
 /// "protocol", "strategy" and "scenario" of "protocol NAME | strategy NAME | scenario NAME".
@@ -68,6 +73,11 @@ std::vector<Flag> completed_flags(const Command& command) {
 /// The values that a flag lists itself: "en|es".
 std::string values_of(const Flag& flag) {
   if (flag.name == "--color") return "auto always never";
+  if (flag.name == "--template") {
+    std::vector<std::string_view> names;
+    for (const ScenarioTemplate& one : scenario_templates()) names.push_back(one.name);
+    return fmt::format("{}", fmt::join(names, " "));
+  }
   std::string values(flag.value);
   const bool is_list = values.find('|') != std::string::npos;
   const bool is_typed =
@@ -141,13 +151,13 @@ std::string bash_completion() {
     COMPREPLY=($(compgen -W "$flags" -- "$word"))
     return
   fi
-  for list in $lists; do words+=" $("${{program/#\~/$HOME}}" list "$list" --names 2>/dev/null)"; done
+  for list in $lists; do words+=" $("${{program/#\~/$HOME}}" list "$list" --names 2>/dev/null | {5})"; done
   compopt -o filenames 2>/dev/null
   mapfile -t COMPREPLY < <(compgen -W "$words" -- "$file"; compgen -f -- "$file")
 }}
 complete -F {1} {0}
 )sh",
-                     program, function, verbs, values, cases);
+                     program, function, verbs, values, cases, kWithShortNames);
 }
 
 std::string zsh_completion(Language language) {
@@ -174,7 +184,7 @@ std::string zsh_completion(Language language) {
 {1}_names() {{
   local list
   local -a names
-  for list in "$@"; do names+=(${{(f)"$({0} list $list --names 2>/dev/null)"}}); done
+  for list in "$@"; do names+=(${{(f)"$({0} list $list --names 2>/dev/null | {4})"}}); done
   _alternative 'files:file:_files' "names:name:(${{names}})"
 }}
 {1}() {{
@@ -192,7 +202,7 @@ std::string zsh_completion(Language language) {
 }}
 {1} "$@"
 )sh",
-                     program, function, verbs, cases);
+                     program, function, verbs, cases, kWithShortNames);
 }
 
 Command completion_command() {

@@ -353,7 +353,7 @@ Command course_command() {
       {"--claims",
        "",
        "",
-       {"print the claims of the course with their verdicts and figures, as Markdown",
+       {"print the statements of the course with their verdicts and figures, as Markdown",
         "imprime en Markdown las afirmaciones del curso, con sus veredictos y cifras"}},
       {"--notes",
        "",

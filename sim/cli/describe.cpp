@@ -36,7 +36,8 @@ namespace {
 
 constexpr Text kDescribeGuarantees{"Guarantees", "Garantías"};
 constexpr Text kDescribeProperties{"Properties", "Propiedades"};
-constexpr Text kDescribeFields{"Fields that claims may name", "Campos que las afirmaciones pueden nombrar"};
+constexpr Text kDescribeFields{"Fields that conditions may name",
+                               "Campos que las condiciones pueden nombrar"};
 constexpr Text kDescribeViews{"Tables and logs that it shows", "Tablas y registros que muestra"};
 constexpr Text kDescribeMarks{"Marks", "Marcas"};
 constexpr Text kDescribeCommand{"Command", "Orden"};
@@ -45,10 +46,10 @@ constexpr Text kDescribeProvides{"Services that it provides", "Servicios que ofr
 constexpr Text kDescribeUses{"Services that it needs below it", "Servicios que necesita debajo"};
 constexpr Text kDescribeServes{"Messages that it receives, by port", "Mensajes que recibe, por puerto"};
 constexpr Text kDescribeCalls{"Messages that it sends to other ports", "Mensajes que envía a otros puertos"};
-constexpr Text kDescribeMeasures{"Measures, of which claims ask min max mean p50 p95 p99",
+constexpr Text kDescribeMeasures{"Measures, of which conditions ask min max mean p50 p95 p99",
                                  "Medidas, de las que se pide min max mean p50 p95 p99"};
-constexpr Text kDescribeTotals{"Totals over all nodes, for claims and samples",
-                               "Totales de todos los nodos, para afirmaciones y muestras"};
+constexpr Text kDescribeTotals{"Totals over all nodes, for conditions and samples",
+                               "Totales de todos los nodos, para condiciones y muestras"};
 constexpr Text kDescribeOperations{"Operations in its history", "Operaciones de su historial"};
 constexpr Text kDescribeUndone{"With \"for\", {} undoes it at the end.",
                                "Con \"for\", {} lo deshace al final."};
@@ -117,13 +118,12 @@ std::string protocol_page(const ProtocolInfo& p, Language language) {
       rows_of(p.guarantees,
               [&](const Guarantee& g) { return std::vector<std::string>{std::string(g.name), in(g.says)}; }),
       language);
-  page += section(kDescribeProperties,
-                  rows_of(p.properties,
-                          [&](const Property& q) {
-                            return std::vector<std::string>{called(q.name, q.spanish, language),
-                                                            std::string(q.claim), in(q.says)};
-                          }),
-                  language);
+  Rows properties;
+  for (const Property& q : p.properties)
+    properties.push_back({called(q.name, q.spanish, language), std::string(q.claim), in(q.says)});
+  for (const PairPropertyInfo& q : p.pair_properties)
+    properties.push_back({called(q.name, q.spanish, language), "", in(q.says)});
+  page += section(kDescribeProperties, table(properties), language);
   page += section(kDescribeFields,
                   rows_of(p.observations,
                           [&](const ObservationInfo& o) {
@@ -388,7 +388,7 @@ int describe_name(const Arguments& arguments, const Terminal& terminal) {
     if (law.word == name) return done(law_page(law, language));
     known.push_back(law.word);
   }
-  for (const std::string_view word : {"claims", "expect"}) {
+  for (const std::string_view word : {"conditions", "claims", "expect"}) {
     if (word == name) return done(claims_page(language));
     known.push_back(word);
   }
@@ -402,7 +402,10 @@ int describe_name(const Arguments& arguments, const Terminal& terminal) {
   const auto presets = zone_preset_names();
   for (const auto& preset : presets) known.push_back(preset.first);
   if (names_scenario(name)) return done(file_page(*load(name, overrides, {}, terminal), language));
-  const auto near = nearest(name, std::span<const std::string_view>(known));
+  auto near = nearest(name, std::span<const std::string_view>(known));
+  for (const VerbInfo& verb : verb_infos())
+    if (synonym_rank(name, verb.word, verb.synonyms)) near = verb.word;
+  if (const auto meant = registry.called(name); !meant.empty()) near = meant.front()->name;
   throw BadInput("describe", say(kDescribeUnknown, shown(name)),
                  near ? say(sentence::did_you_mean, *near) : say(kDescribeUnknownHint, program_as_called()));
 }
@@ -417,10 +420,10 @@ Command describe_command() {
   command.usage = "NAME | SCENARIO";
   command.more = {
       "NAME is a protocol, a strategy, a verb of the timeline, a kind of weather, a law of delays, a set of zones, "
-      "a kind of expectation, or `claims`. For a protocol, the page has its parameters with defaults and ranges, its "
+      "a kind of expectation, or `conditions`. For a protocol, the page has its parameters with defaults and ranges, its "
       "guarantees, fields, marks, commands, services and messages.",
       "NAME es un protocolo, una estrategia, un verbo de la línea de tiempo, un tipo de percances, una ley de retardo, "
-      "un conjunto de zonas, un tipo de expectativa o `claims`. De un protocolo se imprimen sus parámetros con valores "
+      "un conjunto de zonas, un tipo de expectativa o `conditions`. De un protocolo se imprimen sus parámetros con valores "
       "por defecto y límites, sus garantías, campos, marcas, órdenes, servicios y mensajes."};
   command.flags = {{"--variant",
                     "",
@@ -428,13 +431,14 @@ Command describe_command() {
                     {"describe this variant of the scenario", "describe esta variante del escenario"}}};
   command.exit = {"0 found, 2 unknown name or wrong file",
                   "0 encontrado, 2 nombre desconocido o archivo incorrecto"};
-  command.examples = {{"describe heartbeat", {"a protocol", "un protocolo"}},
-                      {"describe keep-majority",
-                       {"a strategy against split brain", "una estrategia contra el cerebro dividido"}},
-                      {"describe split", {"a fault", "un fallo"}},
-                      {"describe claims", {"how to write claims", "cómo se escriben las afirmaciones"}},
-                      {"describe eventually", {"a kind of expectation", "un tipo de expectativa"}},
-                      {"describe arena/3-2", {"a scenario", "un escenario"}}};
+  command.examples = {
+      {"describe heartbeat", {"a protocol", "un protocolo"}},
+      {"describe keep-majority",
+       {"a strategy against split brain", "una estrategia contra el cerebro dividido"}},
+      {"describe split", {"a fault", "un fallo"}},
+      {"describe conditions", {"how to write conditions", "cómo se escriben las condiciones"}},
+      {"describe eventually", {"a kind of expectation", "un tipo de expectativa"}},
+      {"describe arena/3-2", {"a scenario", "un escenario"}}};
   command.names = "protocols strategies verbs weather zones scenarios";
   command.least_words = command.most_words = 1;
   command.act = describe_name;

@@ -10,8 +10,8 @@ namespace netsplit::cli {
 namespace {
 
 constexpr Text kDescribeClaims{
-    "claims: what an expectation says of the nodes, the messages and the clients of a run",
-    "claims: lo que una expectativa afirma de los nodos, los mensajes y los clientes de una ejecución"};
+    "conditions: what an expectation says of the nodes, the messages and the clients of a run",
+    "conditions: lo que una expectativa afirma de los nodos, los mensajes y los clientes de una ejecución"};
 constexpr Text kDescribeModes{"How an expectation judges it", "Cómo la juzga una expectativa"};
 constexpr Text kDescribeClaimsMore{
     "docs/guides/scenarios.md has examples, and docs/reference/conditions.md the rules.",
@@ -22,8 +22,8 @@ constexpr Text kDescribeFailed{"failed", "no se cumple"};
 constexpr Text kDescribeWindow{"Its window; default: the whole run",
                                "Su ventana: toda la ejecución, si no se dice"};
 constexpr Text kDescribeModeMore{
-    "How claims are written: netsplit describe claims, and docs/guides/scenarios.md with examples.",
-    "Cómo se escriben las afirmaciones: netsplit describe claims, y docs/guides/scenarios.md con ejemplos (en inglés)."};
+    "How conditions are written: netsplit describe conditions, and docs/guides/scenarios.md with examples.",
+    "Cómo se escriben las condiciones: netsplit describe conditions, y docs/guides/scenarios.md con ejemplos (en inglés)."};
 
 std::string form_rows(const ClaimForms& forms, Language language) {
   return rows_of(forms.forms, [&](const ClaimForm& form) {

@@ -364,7 +364,7 @@ std::vector<Flag> flags() {
   std::vector<Flag> flags = {
       {"--break",
        "",
-       "N|CLAIM",
+       "N|CONDITION",
        {"the expectation to break: its number or name in the file, or a new one (\"never two-clusters\")",
         "la expectativa que se ha de incumplir: su número o nombre en el archivo, o una nueva (\"never "
         "two-clusters\")"}},
@@ -402,7 +402,7 @@ Command hunt_command() {
   command.word = "hunt";
   command.about = {"Find a run that breaks an expectation, and reduce it to a small scenario.",
                    "Halla una ejecución que incumple una expectativa y la reduce a un escenario pequeño."};
-  command.usage = "FILE --break N|CLAIM [flags]";
+  command.usage = "FILE --break N|CONDITION [flags]";
   command.more = {
       "Run N uses seed N and, with --vary, its own random faults. The result is always the failing run "
       "with the lowest number, however many processes search. netsplit then removes faults, nodes and "

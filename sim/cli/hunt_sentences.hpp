@@ -10,8 +10,8 @@ inline constexpr Text hunt_output_hint{"name another file, or overwrite this one
 inline constexpr Text hunt_runs_range{"write 1 to {}", "escriba de 1 a {}"};
 inline constexpr Text hunt_needs_break{"the expectation to break is missing",
                                        "falta la expectativa que se ha de incumplir"};
-inline constexpr Text hunt_needs_break_hint{"write --break N, or --break \"never CLAIM\"",
-                                            "escriba --break N, o --break \"never AFIRMACIÓN\""};
+inline constexpr Text hunt_needs_break_hint{"write --break N, or --break \"never CONDITION\"",
+                                            "escriba --break N, o --break \"never CONDICIÓN\""};
 inline constexpr Text hunt_graphml{
     "the scenario reads its topology from a file in its folder, so the reduced scenario must be "
     "written there too",

@@ -17,6 +17,7 @@
 #include "sim/cli/field_words.hpp"
 #include "sim/cli/listed_scenarios.hpp"
 #include "sim/cli/sentences.hpp"
+#include "sim/cli/templates.hpp"
 #include "sim/run/called.hpp"
 #include "sim/scenario/shipped.hpp"
 #include "sim/scenario/verbs.hpp"
@@ -139,6 +140,13 @@ Rows zone_rows(const Registry&, Language language) {
   return rows;
 }
 
+Rows recipe_rows(const Registry&, Language language) {
+  Rows rows;
+  for (const ScenarioTemplate& recipe : scenario_templates())
+    rows.push_back({std::string(recipe.name), std::string(recipe.about.in(language))});
+  return rows;
+}
+
 Rows all_scenario_rows(const Registry&, Language language) { return scenario_rows(language); }
 
 constexpr Text kListNoneHas{"the list of {0} has nothing that matches {1}",
@@ -174,6 +182,12 @@ constexpr Listing kListings[] = {
      all_scenario_rows,
      {"netsplits/two-halves"},
      {"files to run", "archivos para ejecutar"}},
+    {"templates",
+     {"Recipes, for new scenario --template", "Recetas, para new scenario --template"},
+     recipe_rows,
+     {"web"},
+     {"starting points for new scenario", "puntos de partida de new scenario"},
+     "recipes"},
     {"protocols",
      {"Protocols, for stacks", "Protocolos, para las pilas"},
      protocol_rows,
@@ -216,38 +230,44 @@ constexpr Listing kListings[] = {
      {"delays between cloud regions", "retardos entre regiones"},
      "delay-tables"},
     {"claims",
-     {"Claims, for expectations", "Afirmaciones, para las expectativas"},
+     {"Conditions, for expectations", "Condiciones, para las expectativas"},
      claim_rows,
      {"a in c.suspects"},
      {"what an expectation can check", "lo que comprueba una expectativa"},
      "conditions"},
     {"fields",
-     {"Fields of nodes, for claims", "Campos de los nodos, para afirmaciones"},
+     {"Fields of nodes, for conditions", "Campos de los nodos, para condiciones"},
      observation_rows,
      {"heartbeat.suspects"},
      {"values that a node has", "valores que tiene un nodo"}},
     {"marks",
-     {"Marks, for claims and the timeline", "Marcas, para afirmaciones y la línea de tiempo"},
+     {"Marks, for conditions and the timeline", "Marcas, para condiciones y la línea de tiempo"},
      mark_rows,
      {"primary-backup.promote"},
      {"what protocols report", "lo que notifican los protocolos"},
      "events"},
     {"metrics",
-     {"Metrics, for claims", "Métricas, para afirmaciones"},
+     {"Metrics, for conditions", "Métricas, para condiciones"},
      metric_rows,
      {"messages.dropped"},
      {"numbers measured in a run", "números medidos al ejecutar"}},
 };
 
-/// Those that have the text in their name or description. An example has no name. It belongs to the row
-/// before it.
-Rows with_text(const Rows& rows, const std::string& text) {
+std::string_view synonyms_of(const Listing& listing, const std::string& name, const Registry& registry) {
+  if (listing.word == "protocols") return registry.find(name)->synonyms;
+  return listing.word == "verbs" ? find_verb(name)->synonyms : "";
+}
+
+/// Those that have the text in their name, description or synonyms. An example has no name. It belongs to the
+/// row before it.
+Rows with_text(const Listing& listing, const Registry& registry, Language language, const std::string& text) {
   const std::string wanted = plain_letters(text);
   Rows found;
   bool is_in = false;
-  for (const auto& row : rows) {
+  for (const auto& row : listing.rows(registry, language)) {
     if (!row[0].empty())
-      is_in = has_words(fmt::format("{}", fmt::join(row, " ")), text) ||
+      is_in = has_words(fmt::format("{} {}", fmt::join(row, " "), synonyms_of(listing, row[0], registry)),
+                        text) ||
               std::any_of(row.begin(), row.end(), [&](const std::string& cell) {
                 return plain_letters(cell).find(wanted) != std::string::npos;
               });
@@ -293,7 +313,7 @@ bool has_scenarios(const Listing& listing) { return listing.word == "scenarios";
 Rows rows_of(const Listing& listing, const Registry& registry, Language language, const std::string& text) {
   if (text.empty()) return listing.rows(registry, language);
   if (has_scenarios(listing)) return scenarios_with(text, language);
-  return with_text(listing.rows(registry, language), text);
+  return with_text(listing, registry, language, text);
 }
 
 /// The number of names in each list, one of them, and what they are.

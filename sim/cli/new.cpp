@@ -380,9 +380,9 @@ Command new_command() {
       {"--template",
        "",
        "NAME",
-       {"what happens in the scenario: netsplit, crash or one-way. Default: netsplit. For a course: the course to copy, "
+       {"a recipe (web, gossip, akka, bottleneck, carts, erlang), or heartbeats with a fault (netsplit, crash, one-way). Default: netsplit. For a course: the course to copy, "
         "such as distributed-systems",
-        "lo que pasa en el escenario: netsplit, crash u one-way. Por defecto, netsplit. Para un curso, el curso que "
+        "una receta (web, gossip, akka, bottleneck, carts, erlang), o latidos con un fallo (netsplit, crash, one-way). Por defecto, netsplit. Para un curso, el curso que "
         "se copia, como distributed-systems"}},
       {"--dir",
        "",
@@ -393,7 +393,7 @@ Command new_command() {
                   "0 creado, 2 nombre incorrecto o un archivo ya existe"};
   command.examples = {
       {"new scenario my-split", {"a partition to change", "una partición para modificar"}},
-      {"new scenario my-crash --template crash", {"a crash to change", "una caída para modificar"}},
+      {"new scenario my-shop --template web", {"a web application", "una aplicación web"}},
       {"new course my-course", {"two lessons to change", "dos lecciones para modificar"}},
       {"new protocol my-gossip", {"40 lines, a test, a scenario", "40 líneas, prueba y escenario"}},
       {"new strategy my-rule", {"one function, a test", "una función y una prueba"}}};

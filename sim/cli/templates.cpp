@@ -2,6 +2,8 @@
 
 #include <cctype>
 
+#include "sim/scenario/shipped.hpp"
+
 namespace netsplit::cli {
 namespace {
 
@@ -330,12 +332,6 @@ constexpr std::string_view kOneWay = R"json({
 }
 )json";
 
-constexpr ScenarioTemplate kScenarios[] = {
-    {"netsplit", {"two halves cut apart, and a variant", "dos mitades separadas, y una variante"}, kNetsplit},
-    {"crash", {"a node crashes and restarts", "un nodo cae y se reinicia"}, kCrash},
-    {"one-way", {"a link fails in one direction", "un enlace falla en un solo sentido"}, kOneWay},
-};
-
 }  // namespace
 
 void replace_all(std::string& text, std::string_view what, std::string_view by) {
@@ -344,7 +340,31 @@ void replace_all(std::string& text, std::string_view what, std::string_view by) 
 }
 
 std::span<const FileTemplate> protocol_files() { return kProtocolFiles; }
-std::span<const ScenarioTemplate> scenario_templates() { return kScenarios; }
+std::span<const ScenarioTemplate> scenario_templates() {
+  static const ScenarioTemplate kScenarios[] = {
+      {"netsplit",
+       {"two halves cut apart, and a variant", "dos mitades separadas, y una variante"},
+       kNetsplit},
+      {"crash", {"a node crashes and restarts", "un nodo cae y se reinicia"}, kCrash},
+      {"one-way", {"a link fails in one direction", "un enlace falla en un solo sentido"}, kOneWay},
+      {"web",
+       {"users, a load balancer, servers and a database",
+        "usuarios, un balanceador, servidores y una base de datos"},
+       recipe_text("web")},
+      {"gossip", {"gossip over three regions", "rumores entre tres regiones"}, recipe_text("gossip")},
+      {"akka",
+       {"an Akka or Pekko cluster with a singleton", "un clúster de Akka o Pekko con una instancia única"},
+       recipe_text("akka")},
+      {"bottleneck",
+       {"senders that share a slow link", "emisores que comparten un enlace lento"},
+       recipe_text("bottleneck")},
+      {"carts",
+       {"a cart that is replicated as a CRDT", "un carrito replicado como CRDT"},
+       recipe_text("carts")},
+      {"erlang", {"Erlang or Elixir nodes", "nodos de Erlang o Elixir"}, recipe_text("erlang")},
+  };
+  return kScenarios;
+}
 
 std::string snake_case(std::string_view name) {
   std::string snake(name);

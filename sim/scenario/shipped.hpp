@@ -38,6 +38,9 @@ std::vector<std::string> shipped_scenario_names();
 /// if `home` is empty.
 std::optional<std::string> name_below(const std::string& home, const std::string& path);
 
+/// The text of sim/scenario/recipes/NAME.json, or nothing. Made by the build.
+std::string_view recipe_text(std::string_view name);
+
 /// Where the build found them; empty in netsplit's own library. Made by the build.
 std::string_view scenarios_of_the_build();
 
