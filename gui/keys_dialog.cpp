@@ -28,7 +28,7 @@ constexpr Row kRows[] = {
       "fallo, marca, veredicto siguiente; con Mayús, el anterior"}},
     {{"Home, End", "Inicio, Fin"}, {"start, end", "principio, final"}},
     {{"Ctrl G", "Ctrl G"}, {"go to a time", "ir a un instante"}},
-    {{"Ctrl F", "Ctrl F"}, {"go to where a claim holds", "ir adonde se cumple una afirmación"}},
+    {{"Ctrl F", "Ctrl F"}, {"go to where a condition holds", "ir adonde se cumple una condición"}},
     {{"W", "W"}, {"why?", "¿por qué?"}},
     {{"Esc", "Esc"}, {"close the explanation, then deselect", "cerrar la explicación, luego deseleccionar"}},
     {{"Ctrl R", "Ctrl R"}, {"another seed, variant or setting", "otra semilla, variante o ajuste"}},

@@ -43,8 +43,8 @@ constexpr Text kAskTime{"Time, such as 45s, 1500ms, 2 min 30 s or 1:30 (default 
                         "Tiempo, como 45s, 1500ms, 2 min 30 s o 1:30 (por defecto, segundos):"};
 constexpr Text kTimeBeyond{"The run ends at {}, so the playhead is there.",
                            "La ejecución acaba a los {}: ese es el instante actual."};
-constexpr Text kAskClaim{"A claim, such as \"not a.up\". The search starts at the playhead:",
-                         "Una afirmación, como \"not a.up\". La búsqueda empieza en el instante actual:"};
+constexpr Text kAskClaim{"A condition, such as \"not a.up\". The search starts at the playhead:",
+                         "Una condición, como \"not a.up\". La búsqueda empieza en el instante actual:"};
 constexpr Text kLosesComments{"{} has comments, and saving will remove them. Replace it?",
                               "{} tiene comentarios que se perderán al guardar. ¿Reemplazarlo?"};
 constexpr Text kScenariosFilter{"Scenarios (*.json)", "Escenarios (*.json)"};

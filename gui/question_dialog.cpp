@@ -28,9 +28,9 @@ constexpr std::array kQuestionKinds = {Text{"one of several options", "una de va
                                        Text{"a number", "un número"}, Text{"a node", "un nodo"}};
 constexpr std::array kQuestionHelps = {
     Text{
-        "The run finds the right option: the only one whose claim holds at its time. A claim is written like \"a.up\" or "
+        "The run finds the right option: the only one whose condition holds at its time. A condition is written like \"a.up\" or "
         "\"request.not-ok > 10\". Default time: the end of the run.",
-        "La ejecución determina la opción correcta: la única cuya afirmación se cumple en su instante. Una afirmación se escribe "
+        "La ejecución determina la opción correcta: la única cuya condición se cumple en su instante. Una condición se escribe "
         "como «a.up» o «request.not-ok > 10». Instante por defecto: el final de la ejecución."},
     Text{
         "The right answer is the value of a measure at the end of the run, such as \"request.not-ok\". The tolerance is a share, such as 20%.",
@@ -41,8 +41,8 @@ constexpr std::array kQuestionHelps = {
 constexpr std::array kOptionColumns = {Text{"Option", "Opción"}, Text{"Right if", "Correcta si"},
                                        Text{"At", "Instante"}};
 
-constexpr Text kQuestionNodes{"In claims, the nodes are called: {}",
-                              "En las afirmaciones, los nodos se llaman: {}"};
+constexpr Text kQuestionNodes{"In conditions, the nodes are called: {}",
+                              "En las condiciones, los nodos se llaman: {}"};
 
 constexpr int kOptionRows = 6;
 constexpr std::size_t kNamedNodes = 16;

@@ -28,7 +28,7 @@ inline constexpr Text menu_help{"&Help", "A&yuda"};
 inline constexpr Text export_html{"Replay as a web page…", "Repetición como página web…"};
 inline constexpr Text copy_command{"Copy the command for this view", "Copiar la orden de esta vista"};
 inline constexpr Text go_time{"To a time…", "Ir a un instante…"};
-inline constexpr Text go_claim{"To where a claim holds…", "Ir adonde se cumple una afirmación…"};
+inline constexpr Text go_claim{"To where a condition holds…", "Ir adonde se cumple una condición…"};
 inline constexpr Text never_holds{"It does not hold from here to the end of the run.",
                                   "No se cumple de aquí al final de la ejecución."};
 inline constexpr Text projector{"Projector mode", "Modo proyector"};

@@ -37,7 +37,7 @@ constexpr Text kReaches{"reaches", "alcanza"}, kYes{"yes", "sí"}, kNo{"no: cut"
 /// Rows of a table that the tree shows.
 constexpr std::size_t kMostRows = 60;
 
-constexpr Text kName{"name", "nombre"}, kExpects{"expects", "espera"}, kStates{"claim", "afirmación"},
+constexpr Text kName{"name", "nombre"}, kExpects{"expects", "espera"}, kStates{"condition", "condición"},
     kWhen{"when", "cuándo"}, kMeantToFail{"meant to fail", "debía fallar"}, kVerdict{"verdict", "veredicto"},
     kDecided{"decided at", "decidida a los"}, kCameTo{"measured", "valor medido"},
     kFirst{"witness", "testigo"};

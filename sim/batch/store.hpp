@@ -1,7 +1,7 @@
 #pragma once
 // The results of a batch: one SQLite file with the plan, the scenarios and the version inside, so that it
 // alone can be shown and run again by every later version, and a row for each run that is done.
-// docs/guides/compare.md describes its tables.
+// docs/reference/compare.md describes its tables.
 //
 // Rows are written many at a time, each lot in one transaction; write-ahead logging with `synchronous = FULL`
 // makes a lot that was committed survive a kill and a lost power cord. What was not committed is run again.

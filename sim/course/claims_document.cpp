@@ -15,15 +15,15 @@ namespace netsplit::course {
 namespace {
 
 constexpr Text kClaimsHead{
-    "# {0}: claims and figures\n\n"
-    "{1} generates this page. The course makes {2} {2:claim|claims}, and a run gives a figure for {3} of them.\n"
+    "# {0}: statements and figures\n\n"
+    "{1} generates this page. The course makes {2} {2:statement|statements}, and a run gives a figure for {3} of them.\n"
     "To repeat a run, put `netsplit run` before it. {4} measures every figure again.\n",
     "# {0}: afirmaciones y cifras\n\n"
     "Esta página se genera con {1}. El curso hace {2} {2:afirmación|afirmaciones}, y {3} tienen una cifra medida en una ejecución.\n"
     "Para repetir una ejecución, escriba antes `netsplit run`. {4} vuelve a medir todas las cifras.\n"};
-constexpr Text kClaimsColumns{"| # | claim | verdict | run | figure |",
+constexpr Text kClaimsColumns{"| # | statement | verdict | run | figure |",
                               "| n.º | afirmación | veredicto | ejecución | cifra |"};
-constexpr Text kOtherClaims{"Claims of no lesson", "Afirmaciones que no están en ninguna lección"};
+constexpr Text kOtherClaims{"Statements of no lesson", "Afirmaciones que no están en ninguna lección"};
 
 /// A command that names the course from the current folder, as Markdown.
 std::string course_line(const Course& course, std::string_view flag) {

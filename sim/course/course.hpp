@@ -1,6 +1,6 @@
 #pragma once
 // A course as a value: lessons in order, with their runs, texts, claims and exercises.
-// docs/teaching/make-a-course.md describes the files.
+// docs/reference/course-format.md describes the files.
 
 #include <cstddef>
 #include <cstdint>

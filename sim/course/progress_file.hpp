@@ -1,6 +1,6 @@
 #pragma once
-// The file in which the terminal and the window keep a student's progress. docs/teaching/make-a-course.md has
-// its format.
+// The file in which the terminal and the window keep a student's progress. docs/reference/course-format.md
+// has its format.
 
 #include <functional>
 #include <string>

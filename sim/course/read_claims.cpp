@@ -12,8 +12,8 @@
 namespace netsplit::course {
 namespace {
 
-constexpr Text kClaimOwner{"claim {}", "afirmación {}"};
-constexpr Text kClaimNumberTwice{"another claim has the number {}", "otra afirmación tiene el número {}"};
+constexpr Text kClaimOwner{"statement {}", "afirmación {}"};
+constexpr Text kClaimNumberTwice{"another statement has the number {}", "otra afirmación tiene el número {}"};
 constexpr Text kGapWithoutValue{
     "the figure has a gap for value {}, but \"values\" has no such item",
     "la cifra tiene un hueco para el valor {}, pero \"values\" no tiene ese elemento"};
@@ -21,11 +21,12 @@ constexpr Text kGapsCountFromZero{"the first value is {{0}}", "el primer valor e
 constexpr Text kValueOfWhat{"a value needs either \"of\" or \"until\"",
                             "un valor necesita \"of\" o \"until\", solo uno"};
 constexpr Text kValueWithoutRun{"a value needs a scenario", "un valor necesita un escenario"};
-constexpr Text kValueWithoutRunHint{"add \"scenario\" to the claim", "añada \"scenario\" a la afirmación"};
-constexpr Text kClaimsHelp{"the list of claims", "la lista de afirmaciones"};
-constexpr Text kNumberHelp{"the number by which lessons name the claim",
+constexpr Text kValueWithoutRunHint{"add \"scenario\" to the statement",
+                                    "añada \"scenario\" a la afirmación"};
+constexpr Text kClaimsHelp{"the list of statements", "la lista de afirmaciones"};
+constexpr Text kNumberHelp{"the number by which lessons name the statement",
                            "el número con que las lecciones la citan"};
-constexpr Text kClaimSaysHelp{"the claim in one sentence", "la afirmación en una frase"};
+constexpr Text kClaimSaysHelp{"the statement in one sentence", "la afirmación en una frase"};
 constexpr Text kVerdictHelp{"true, with-conditions, outdated or false",
                             "true, with-conditions, outdated o false"};
 constexpr Text kIsHelp{"the value that the run gives", "el valor que da la ejecución"};

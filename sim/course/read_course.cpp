@@ -39,8 +39,8 @@ constexpr Text kBuildsOnNothing{"{0} builds on {1}, but no earlier lesson has th
                                 "{0} se apoya en {1}, pero ninguna lección anterior se llama así"};
 constexpr Text kBuildsOnNothingHint{"remove the name from \"builds-on\", or put that lesson first",
                                     "quite el nombre de \"builds-on\" o ponga antes esa lección"};
-constexpr Text kNoSuchClaim{"{0}: there is no claim {1}", "{0}: no existe la afirmación {1}"};
-constexpr Text kNoSuchClaimHint{"remove the number, or add the claim to the file that \"claims\" names",
+constexpr Text kNoSuchClaim{"{0}: there is no statement {1}", "{0}: no existe la afirmación {1}"};
+constexpr Text kNoSuchClaimHint{"remove the number, or add the statement to the file that \"claims\" names",
                                 "quite el número o añada la afirmación al archivo que indica \"claims\""};
 constexpr Text kLessonsHelp{"the lessons of the chapter", "las lecciones del capítulo"};
 constexpr Text kScenarioHelp{"the scenario that the lesson runs", "el escenario que ejecuta la lección"};

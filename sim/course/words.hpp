@@ -27,7 +27,7 @@ inline constexpr Text takeaway{"To remember", "Para recordar"};
 inline constexpr Text try_this{"Change one thing", "Cambie una cosa"};
 inline constexpr Text first_run{"The results of the first run", "Resultados de la primera ejecución"};
 inline constexpr Text seen{"✔ Seen", "✔ Vista"};
-inline constexpr Text claims{"What the course claims", "Lo que afirma el curso"};
+inline constexpr Text claims{"Statements of the course", "Lo que afirma el curso"};
 inline constexpr Text exercise{"Exercise", "Ejercicio"};
 inline constexpr Text summary{"Summary", "Resumen"};
 inline constexpr Text check{"Check", "Comprobar"};

@@ -15,23 +15,23 @@ namespace netsplit::hunt {
 namespace {
 
 constexpr Text kBreakNoNumber{"there is no expectation {}", "no existe la expectativa {}"};
-constexpr Text kBreakNone{"the file has no expectation. Write one: --break \"never CLAIM\"",
-                          "el archivo no tiene expectativas. Escriba una: --break \"never AFIRMACIÓN\""};
+constexpr Text kBreakNone{"the file has no expectation. Write one: --break \"never CONDITION\"",
+                          "el archivo no tiene expectativas. Escriba una: --break \"never CONDICIÓN\""};
 constexpr Text kBreakThereAre{"The file has {}", "El archivo tiene {}"};
 constexpr Text kBreakNoModeHint{
     "begin with always, never, eventually, finally or at TIME that: \"never {}\"",
     "empiece por always, never, eventually, finally o at TIEMPO that: «never {}»"};
 constexpr Text kBreakDidYouMean{"did you mean {}?", "¿quiso decir {}?"};
-constexpr Text kBreakNoMode{"{} is not an expectation of the file, and as a claim it needs a mode",
-                            "{} no es una expectativa del archivo, y como afirmación necesita un modo"};
+constexpr Text kBreakNoMode{"{} is not an expectation of the file, and as a condition it needs a mode",
+                            "{} no es una expectativa del archivo, y como condición necesita un modo"};
 constexpr Text kBreakAtWithoutThat{"\"at\" needs a time and \"that\": \"at 39s that a.primary\"",
                                    "\"at\" necesita un tiempo y \"that\": \"at 39s that a.primary\""};
-constexpr Text kBreakNoClaim{"there is no claim after {}", "falta la afirmación tras {}"};
+constexpr Text kBreakNoClaim{"there is no condition after {}", "falta la condición tras {}"};
 constexpr Text kBreakIsMeantToFail{
     "expectation {} already fails in the unmodified scenario, as its \"fails\" states",
     "la expectativa {} ya se incumple en el escenario sin cambios, como indica su \"fails\""};
-constexpr Text kBreakIsMeantHint{"to hunt for its claim anyway, use --break {}",
-                                 "para buscar su afirmación de todos modos, use --break {}"};
+constexpr Text kBreakIsMeantHint{"to hunt for its condition anyway, use --break {}",
+                                 "para buscar su condición de todos modos, use --break {}"};
 
 constexpr std::string_view kModes[] = {"always", "never", "eventually", "finally", "at"};
 constexpr std::string_view kWindow[] = {"from", "until", "by", "within", "after", "despite"};
