@@ -39,7 +39,6 @@ void read_comment(Command& command) {
   const auto comment = command.text.rfind(" # ");
   if (comment == std::string::npos) return;
   const std::string_view words = std::string_view(command.text).substr(comment + 3);
-  if (words.substr(0, 7) == "not run") command.run = false;
   if (words.substr(0, 5) == "exit ") {
     std::from_chars(words.data() + 5, words.data() + words.size(), command.expected_exit);
   }
@@ -108,7 +107,7 @@ std::vector<Command> commands_of(std::string_view markdown) {
       continue;
     }
     if (!in_sh || (!continued && !line.starts_with("./netsplit") && !line.starts_with("echo "))) continue;
-    if (!continued) commands.push_back(Command{i, "", 0, true});
+    if (!continued) commands.push_back(Command{i, "", 0});
     continued = !line.empty() && line.back() == '\\';
     if (continued) line.remove_suffix(1);
     commands.back().text += line;

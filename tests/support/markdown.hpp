@@ -25,11 +25,10 @@ struct Command {
   std::size_t line;
   std::string text;
   int expected_exit = 0;
-  bool run = true;
 };
 
 /// The lines of ```sh blocks that begin with "./netsplit", continued lines joined. A comment at the end
-/// may say `# exit 1` (that code is expected) or `# not run`.
+/// may say `# exit 1` (that code is expected).
 std::vector<Command> commands_of(std::string_view markdown);
 
 /// The output of a command according to a page: an ```output block.

@@ -96,7 +96,7 @@ TEST_CASE("every command of the docs does what its page says", "[slow]") {
     if (commands.empty() && samples.empty()) continue;
     const Copy copy(program_path());
     for (const Command& command : commands) {
-      if (!command.run || is_for_developers(command.text) || needs_a_screen(command.text)) continue;
+      if (is_for_developers(command.text) || needs_a_screen(command.text)) continue;
       const int code = copy.run(command.text);
       INFO(at(page.path, command.line, command.text) << "\n" << copy.output());
       CHECK(code == command.expected_exit);
@@ -122,12 +122,11 @@ TEST_CASE("a command of the docs runs beside a copy of the scenarios, and its ex
 TEST_CASE("commands are read from sh blocks, joined, and with what is expected of them") {
   const auto commands = commands_of(
       "./netsplit outside\n```sh\n./netsplit run a.json   # exit 1: one expectation fails\nls\n"
-      "./netsplit run b.json \\\n  --seed 2\n./netsplit test # not run\n```\n```\n./netsplit other\n```\n");
+      "./netsplit run b.json \\\n  --seed 2\n./netsplit test\n```\n```shell\n./netsplit other\n```\n");
   REQUIRE(commands.size() == 3);
   CHECK(commands[0].expected_exit == 1);
   CHECK(commands[1].text == "./netsplit run b.json   --seed 2");
   CHECK(commands[1].expected_exit == 0);
-  CHECK_FALSE(commands[2].run);
   CHECK(is_for_developers(commands[2].text));
   CHECK_FALSE(is_for_developers(commands[0].text));
 }

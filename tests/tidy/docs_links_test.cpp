@@ -87,6 +87,31 @@ TEST_CASE("every link of the docs leads somewhere") {
   CHECK(found.empty());
 }
 
+TEST_CASE("the index links every page of the manual") {
+  const auto index = files_in({"docs/README.md"}, {".md"});
+  REQUIRE(index.size() == 1);
+  for (const SourceFile& page : files_in({"docs/"}, {".md"})) {
+    // A folder with a README.md has an index of its own.
+    const fs::path path = fs::path(page.path).lexically_relative("docs"),
+                   own_index = path.parent_path() / "README.md";
+    const bool has_own = path.has_parent_path() && fs::exists(fs::path(source_dir()) / "docs" / own_index);
+    INFO(page.path);
+    if (path != "README.md")
+      CHECK(index[0].text.find("(" + (has_own ? own_index : path).string() + ")") != std::string::npos);
+  }
+}
+
+TEST_CASE("the guide shows every recipe as its file has it") {
+  const auto guide = files_in({"docs/guides/recipes.md"}, {".md"}),
+             recipes = files_in({"sim/scenario/recipes/"}, {".json"});
+  REQUIRE(guide.size() == 1);
+  REQUIRE_FALSE(recipes.empty());
+  for (const SourceFile& recipe : recipes) {
+    INFO(recipe.path);
+    CHECK(guide[0].text.find(recipe.text) != std::string::npos);
+  }
+}
+
 TEST_CASE("every protocol page has the same sections in the same order") {
   const std::vector<std::string> expected = {"When to use it",        "Parameters", "What it shows",
                                              "Guarantees and limits", "Left out",   "Source"};
