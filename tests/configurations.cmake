@@ -55,6 +55,9 @@ endforeach()
 set_tests_properties(debian13.root PROPERTIES FIXTURES_SETUP debian13)
 # Each of them puts the sources there.
 set_tests_properties(debian13.check debian13.golden debian13.web PROPERTIES FIXTURES_REQUIRED debian13 RESOURCE_LOCK debian13)
+# The Dockerfile starts from a minimal system, so that a missing package fails the test.
+declare_test(debian13.dockerfile debian13 FOLDER systems NEEDS mmdebstrap debian-archive-keyring
+             COMMAND "${tests}/systems/dockerfile.sh" "${build_root}/dockerfile")
 
 # The simulator of live pages: the same runs, and a page in Chromium that is changed by hand.
 declare_build(web web emscripten netsplit_engine)

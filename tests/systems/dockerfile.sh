@@ -1,0 +1,52 @@
+#!/usr/bin/env bash
+# Runs the commands of docs/docker.md and the pods of docs/jobs/kubernetes.yaml, with fake_docker.py as `docker`.
+# Usage: dockerfile.sh FOLDER. It keeps the build stage in FOLDER until the Dockerfile changes, so ninja compiles only changes.
+# Without root's rights, mount namespaces or a Debian mirror, it exits with 77, which ctest counts as skipped.
+set -euo pipefail
+sources=$(readlink -f -- "$(dirname -- "$0")/../..")
+roots=$(readlink -m -- "$1")
+manifest=$sources/docs/jobs/kubernetes.yaml
+skip() { echo "skipped: $*"; exit 77; }
+docker() { FAKE_DOCKER_ROOTS=$roots "$sources/tests/systems/fake_docker.py" "$@"; }
+block() { awk -v wanted="$1" '/^```/ { inside = /shell/ && ++count == wanted; next } inside' "$sources/docs/docker.md"; }
+manifest_value() { sed -n "s/^ *$1: //p" "$manifest"; }
+
+[[ $(id -u) == 0 ]] || skip "only root can create a second system"
+unshare --mount-proc true || skip "mount namespaces are not available"
+mkdir -p -- "$roots"
+if ! cmp -s -- "$sources/Dockerfile" "$roots/Dockerfile"; then
+  rm -rf --one-file-system -- "$roots"/{Dockerfile,base,build}
+  mmdebstrap --mode=root --variant=minbase --dpkgopt=force-unsafe-io trixie "$roots/base" >"$roots/base.log" 2>&1 ||
+    skip "Debian 13 could not be created; the log is in $roots/base.log"
+  cp -- "$sources/Dockerfile" "$roots"
+fi
+# Deleted sources must not survive in the build stage.
+[[ ! -d $roots/build/netsplit ]] || find "$roots/build/netsplit" -mindepth 1 -maxdepth 1 ! -name build -exec rm -rf -- {} +
+
+trap 'echo "failed: $BASH_COMMAND"' ERR
+[[ $(block 4) && ! $(block 5) ]]
+cd -- "$sources"
+eval "$(block 1)"
+
+# The reader is an ordinary user, who has no account in the image.
+id() { echo 1234; }
+rm -rf -- "$roots/my work"
+install -d -o "$(id)" -- "$roots/my work"
+cd -- "$roots/my work"
+eval "$(block 2)"
+[[ $(stat -c %u lesson.html) == "$(id)" ]]
+netsplit page netsplits/two-halves --recorded -o recorded.html
+engine_bytes=$(stat -c %s "$roots/image/usr/local/share/netsplit/netsplit-engine.js")
+(($(stat -c %s lesson.html) - $(stat -c %s recorded.html) > engine_bytes / 2))
+
+eval "$(block 3)"
+script=$(sed -n '/^ *- |$/,/^ *resources:/s/^ \{14\}//p' "$manifest")
+volume=$(sed -n 's/.*mountPath: \([^}]*\).*/\1/p' "$manifest")
+for ((index = 0; index < $(manifest_value completions); ++index)); do
+  docker run -e "JOB_COMPLETION_INDEX=$index" -v "$PWD:$volume" -w "$(manifest_value workingDir)" --entrypoint sh \
+    "$(manifest_value image)" -c "$script"
+done
+eval "$(block 4)"  # Fails if a run is missing.
+
+docker run -e NETSPLIT_GOLDEN_SAMPLE=60000 -v "$roots/build/netsplit:/data" --entrypoint tests/golden/replay.sh netsplit \
+  /usr/local/bin/netsplit tests/golden/scenarios.tsv
