@@ -46,10 +46,11 @@ const ProtocolInfo* provider_for(const ProtocolInfo& user, std::string_view serv
   for (const auto& other : registry.all())
     if (other.get() != &user && provides(*other, service)) providers.push_back(other.get());
   if (providers.empty()) return nullptr;
-  return std::ranges::min(providers, {}, [&](const ProtocolInfo* other) {
+  std::ranges::stable_sort(providers, {}, [&](const ProtocolInfo* other) {
     return std::tuple(std::ranges::count(written, other) == 0, other->name != user.usual_provider,
                       other->name != service, other->required_uses);
   });
+  return providers.front();
 }
 
 /// Returns the group's protocols in a valid order, with all that they need below them.
