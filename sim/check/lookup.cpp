@@ -44,10 +44,11 @@ constexpr Text kClaimNoStatisticsOf{"there is no metric {} with statistics",
                                     "no existe una métrica {} con estadísticas"};
 constexpr Text kClaimNoMark{"there is no mark {} in this scenario",
                             "no existe la marca {} en este escenario"};
-constexpr Text kOwnMarks{R"(the marks are {}. To count nodes, write "at least 2 of NODES: FIELD")",
-                         R"(las marcas son {}. Para contar nodos, escriba "at least 2 of NODOS: CAMPO")"};
-constexpr Text kFieldOfGroup{R"(for a field, write "all of {0}: FIELD"; {1})",
-                             R"(para un campo, escriba "all of {0}: CAMPO"; {1})"};
+constexpr Text kOwnMarks{"the marks are {}. To count nodes, write \"at least 2 of NODES: FIELD\"",
+                         "las marcas son {}. Para contar nodos, escriba \"at least 2 of NODOS: CAMPO\""};
+constexpr Text kFieldOfGroup{"for a field, write \"all of {0}: FIELD\"; {1}",
+                             "para un campo, escriba \"all of {0}: CAMPO\"; {1}"};
+constexpr Text kMeantAtEnd{"{} Only \"finally\" can check it", "{} Solo se puede comprobar con \"finally\""};
 constexpr Text kOwnMetrics{"this scenario has the metrics {}. `netsplit list metrics` prints all",
                            "este escenario tiene las métricas {}. `netsplit list metrics` las muestra todas"};
 constexpr Text kFieldsAndMetrics{"these nodes have the fields {0}, and {1}",
@@ -72,28 +73,36 @@ UserText metrics_hint(const Vocabulary& vocabulary, bool only_distributions) {
   return say(kOwnMetrics, fmt::format("{}", fmt::join(names, ", ")));
 }
 
-/// "did you mean …?" for the only one of these names that ends so, "register.latency" for "latency", or for
-/// the nearest, if one is near.
-UserText mean_which(std::string_view typed, const std::vector<std::string>& known) {
-  // "network.dropped" has the right end, too.
-  for (const std::string_view part : {typed, typed.substr(typed.rfind('.') + 1)}) {
-    const auto is_full_name = [end = "." + std::string(part)](const std::string& name) {
-      return name.ends_with(end);
-    };
-    if (std::ranges::count_if(known, is_full_name) == 1)
-      return say(sentence::claim_did_you_mean, *std::ranges::find_if(known, is_full_name));
-  }
-  auto near = nearest(typed, std::span<const std::string>(known));
+/// Returns the only name that ends in the typed one, has both of its words, or ends in its last word. Failing
+/// that, returns the nearest name.
+std::optional<std::string> meant_name(std::string_view typed, const std::vector<std::string>& known) {
+  const auto only = [&](auto fits) -> std::optional<std::string> {
+    if (std::ranges::count_if(known, fits) != 1) return {};
+    return *std::ranges::find_if(known, fits);
+  };
+  const auto ending_in = [&](std::string_view word) {
+    return only([end = "." + std::string(word)](const std::string& name) { return name.ends_with(end); });
+  };
+  if (auto name = ending_in(typed)) return name;
   // "lost_writes" has two words of "writes.acknowledged-lost".
-  if (const std::size_t gap = typed.find_first_of("_-.");
-      !near && gap != std::string_view::npos && gap > 2 && gap + 3 < typed.size()) {
-    const auto has_both = [&](const std::string& name) {
-      return name.find(typed.substr(0, gap)) != std::string::npos &&
-             name.find(typed.substr(gap + 1)) != std::string::npos;
-    };
-    if (std::ranges::count_if(known, has_both) == 1) near = *std::ranges::find_if(known, has_both);
-  }
-  return near ? say(sentence::claim_did_you_mean, *near) : UserText{};
+  const std::size_t gap = typed.find_first_of("_-.");
+  const auto has_both = [&](const std::string& name) {
+    return gap != std::string_view::npos && gap > 2 && gap + 3 < typed.size() &&
+           name.find(typed.substr(0, gap)) != std::string::npos &&
+           name.find(typed.substr(gap + 1)) != std::string::npos;
+  };
+  if (auto name = only(has_both)) return name;
+  // Only a word for the network may be replaced by "messages": lost writes are no lost messages.
+  if (auto name = ending_in(typed.substr(typed.rfind('.') + 1));
+      name && (!name->starts_with("messages.") ||
+               synonym_rank(typed.substr(0, gap), "messages", "network, net, link, packets")))
+    return name;
+  return nearest(typed, std::span<const std::string>(known));
+}
+
+UserText mean_which(std::string_view typed, const std::vector<std::string>& known) {
+  const auto name = meant_name(typed, known);
+  return name ? say(sentence::claim_did_you_mean, *name) : UserText{};
 }
 
 /// "heartbeat.suspects or phi-accrual.suspects?"
@@ -343,6 +352,9 @@ ClaimError NameLookup::unknown(NameUse name, const NodeRanges* its) const {
     return {name.offset, say(kClaimNoName, in_quotes(name.text)), std::move(hint)};
   for (const MetricInfo& metric : vocabulary_.metrics()) known.push_back(metric.name);
   UserText hint = mean_which(name.text, known);
+  if (const std::size_t meant = vocabulary_.metric(meant_name(name.text, known).value_or(""));
+      meant < vocabulary_.metrics().size() && vocabulary_.metrics()[meant].at_end_only())
+    hint = say(kMeantAtEnd, hint);
   if (dot != std::string_view::npos && hint.empty()) {
     const auto near = vocabulary_.names().nearest_node_or_group(name.text.substr(0, dot));
     const bool is_field = std::ranges::any_of(vocabulary_.groups(), [&](const GroupEntry& group) {

@@ -250,6 +250,18 @@ class ClaimParser : private ValueParser {
     }
     if (take_word("in")) return among(std::move(left), value(sentence::claim_expected_value), begin);
     if (is_word("not") && after_next().text == "in") {
+      // Of several nodes, "not in" could mean "not all" or "none".
+      if (vocabulary_.names().find(left.text)) {
+        take();
+        take();
+        const std::string_view node = left.text;
+        Side set = value(sentence::claim_expected_value);
+        std::string affirmed = fmt::format("{} in {}", node, set.text);
+        Negation negation;
+        negation.of.push_back(among(std::move(left), std::move(set), begin));
+        negation.of.back().text = std::move(affirmed);
+        return {std::move(negation), since(begin)};
+      }
       const ClaimToken in = after_next(), set = next_token(text_, in.offset + in.text.size());
       const std::string turned = fmt::format("not {} in {}", left.text, set.text);
       stop_at(token_.offset, say(sentence::claim_expected_end, in_quotes(token_.text)),

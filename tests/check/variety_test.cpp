@@ -76,8 +76,8 @@ TEST_CASE("what is no field of the nodes cannot be counted") {
         "expected \"of\" and nodes after the field, found \"member\" | write \"distinct(term of NODES)\"");
   CHECK(
       wrong_with("distinct(two-primaries of member) == 1") ==
-      "not every one of these nodes has the field \"two-primaries\" | `netsplit describe claims` explains how to "
-      "write claims");
+      "not every one of these nodes has the field \"two-primaries\" | `netsplit describe conditions` explains how to "
+      "write conditions");
   CHECK_FALSE(wrong_with("distinct(trem of member) == 1").empty());
   CHECK_FALSE(wrong_with("distinct(term of member) == yes").empty());
 }
