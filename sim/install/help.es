@@ -104,7 +104,7 @@ un archivo no se puede leer, 4 si una ejecución abortó. Si se dan varios: 4
 antes que 2 y 2 antes que 1.
 
 Opciones
-  --static                lee los archivos y comprueba cada afirmación, sin
+  --static                lee los archivos y comprueba cada condición, sin
                           ejecutar nada
   --junit ARCHIVO         escribe los resultados como XML de JUnit, para un
                           servidor de CI
@@ -355,10 +355,10 @@ Uso: ./netsplit compare ESCENARIO… | RESULTADOS | --members ARCHIVO |
 
 Imprime una recomendación y una tabla que empieza por el mejor ajuste. Decide
 primero el daño, y luego sus expectativas, los finales malos y las demás
-columnas (docs/guides/compare.md). Con --members o --nodes elige una estrategia contra el
-cerebro dividido para su clúster (docs/guides/clusters.md). RESULTADOS es un
-archivo de `batch`: se compara sin volver a ejecutar nada. Sin -o no se guardan
-los resultados.
+columnas (docs/guides/compare.md). Con --members o --nodes elige una estrategia
+contra el cerebro dividido para su clúster (docs/guides/clusters.md). RESULTADOS
+es un archivo de `batch`: se compara sin volver a ejecutar nada. Sin -o no se
+guardan los resultados.
 
 Opciones
   --members ARCHIVO       en vez de escenarios, prueba un catálogo de fallos en
@@ -428,16 +428,17 @@ Código de salida: 0 comparado, 2 entrada incorrecta, 4 falló un protocolo
 === hunt
 Halla una ejecución que incumple una expectativa y la reduce a un escenario
 pequeño.
-Uso: ./netsplit hunt ARCHIVO --break N|AFIRMACIÓN [opciones]
+Uso: ./netsplit hunt ARCHIVO --break N|CONDICIÓN [opciones]
 
 La ejecución N usa la semilla N y, con --vary, sus propios fallos aleatorios. El
 resultado es siempre la ejecución fallida de menor número, sea cual sea el
 número de procesos. Después netsplit quita fallos, nodos y tiempo mientras la
 expectativa siga incumpliéndose, y escribe el escenario reducido. Código de
-salida: 0 si halló una ejecución, 1 si no. docs/guides/hunt.md explica el método.
+salida: 0 si halló una ejecución, 1 si no. docs/guides/hunt.md explica el
+método.
 
 Opciones
-  --break N|AFIRMACIÓN    la expectativa que se ha de incumplir: su número o
+  --break N|CONDICIÓN     la expectativa que se ha de incumplir: su número o
                           nombre en el archivo, o una nueva ("never
                           two-clusters")
   --vary TIPOS            sortea otros lados, nodos y tiempos para los fallos, y
@@ -505,8 +506,8 @@ Uso: ./netsplit describe NOMBRE | ESCENARIO
 
 NOMBRE es un protocolo, una estrategia, un verbo de la línea de tiempo, un tipo
 de percances, una ley de retardo, un conjunto de zonas, un tipo de expectativa o
-`claims`. De un protocolo se imprimen sus parámetros con valores por defecto y
-límites, sus garantías, campos, marcas, órdenes, servicios y mensajes.
+`conditions`. De un protocolo se imprimen sus parámetros con valores por defecto
+y límites, sus garantías, campos, marcas, órdenes, servicios y mensajes.
 
 Opciones
   --variant NOMBRE        describe esta variante del escenario
@@ -519,7 +520,7 @@ Ejemplos
   ./netsplit describe heartbeat      un protocolo
   ./netsplit describe keep-majority  una estrategia contra el cerebro dividido
   ./netsplit describe split          un fallo
-  ./netsplit describe claims         cómo se escriben las afirmaciones
+  ./netsplit describe conditions     cómo se escriben las condiciones
   ./netsplit describe eventually     un tipo de expectativa
   ./netsplit describe arena/3-2      un escenario
 
@@ -557,8 +558,9 @@ CMakeLists.txt que compila netsplit con ellos. NOMBRE va en kebab-case. Nunca se
 sobrescribe un archivo.
 
 Opciones
-  --template NOMBRE       lo que pasa en el escenario: netsplit, crash u
-                          one-way. Por defecto, netsplit. Para un curso, el
+  --template NOMBRE       una receta (web, gossip, akka, bottleneck, carts,
+                          erlang), o latidos con un fallo (netsplit, crash,
+                          one-way). Por defecto, netsplit. Para un curso, el
                           curso que se copia, como distributed-systems
   --dir CARPETA           las fuentes de netsplit o un proyecto propio. Por
                           defecto, la carpeta actual
@@ -568,16 +570,11 @@ Opciones
   -h, --help              imprime esta página
 
 Ejemplos
-  ./netsplit new scenario my-split
-      una partición para modificar
-  ./netsplit new scenario my-crash --template crash
-      una caída para modificar
-  ./netsplit new course my-course
-      dos lecciones para modificar
-  ./netsplit new protocol my-gossip
-      40 líneas, prueba y escenario
-  ./netsplit new strategy my-rule
-      una función y una prueba
+  ./netsplit new scenario my-split                una partición para modificar
+  ./netsplit new scenario my-shop --template web  una aplicación web
+  ./netsplit new course my-course                 dos lecciones para modificar
+  ./netsplit new protocol my-gossip               40 líneas, prueba y escenario
+  ./netsplit new strategy my-rule                 una función y una prueba
 
 Código de salida: 0 creado, 2 nombre incorrecto o un archivo ya existe
 === validate

@@ -154,15 +154,17 @@ class Setter {
   /// How a name is written if it is a parameter of one of the scenario's protocols.
   UserText parameter_hint(std::string_view name) {
     const Registry registry = make_registry();
-    std::set<std::string> examples;
+    std::set<std::string> seen;
+    std::vector<std::string> examples;
     if (Json* nodes = tree_.find("nodes"); nodes != nullptr && nodes->is_object())
       each_entry(*nodes, {}, false, [&](const Json& entry) {
-        if (layer_name(entry).empty()) return;
-        if (const auto protocol =
-                registry.find(entry.is_string() ? entry.text() : entry.members().front().key))
-          for (const FieldInfo& field : protocol->parameters)
-            if (synonym_rank(name, field.name, field.synonyms))
-              examples.insert(layer_name(entry) + "." + field.name);
+        if (layer_name(entry).empty() || !seen.insert(layer_name(entry)).second) return;
+        const auto protocol = registry.find(entry.is_string() ? entry.text() : entry.members().front().key);
+        // A library's caller may have a registry with further protocols.
+        if (protocol == nullptr) return examples.push_back(layer_name(entry) + "." + std::string(name));
+        for (const FieldInfo& field : protocol->parameters)
+          if (synonym_rank(name, field.name, field.synonyms))
+            examples.push_back(layer_name(entry) + "." + field.name);
       });
     if (examples.empty()) return say(kSetHint);
     return say(kSetParameterHint, fmt::format("{}", fmt::join(examples, ", ")));

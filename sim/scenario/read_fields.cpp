@@ -207,8 +207,8 @@ std::optional<FieldValue> read_list(Reading& reading, const Spot& spot, const Fi
   return FieldValue{std::make_shared<const ListedValue>(std::move(listed))};
 }
 
-constexpr Text kOfLayerAbove{R"(it belongs to another layer: put {{"{0}": {{"{1}": …}}}} after {2})",
-                             R"(corresponde a otra capa: ponga {{"{0}": {{"{1}": …}}}} después de {2})"};
+constexpr Text kOfLayerAbove{"it belongs to another layer: put {{\"{0}\": {{\"{1}\": …}}}} after {2}",
+                             "corresponde a otra capa: ponga {{\"{0}\": {{\"{1}\": …}}}} después de {2}"};
 
 /// Names the protocol that has this parameter, if only one has it, and if it builds on the one being read.
 UserText hint_of_other_layer(const Reading& reading, std::string_view typed) {

@@ -18,8 +18,8 @@ constexpr Text kLinkMtuBelowHeader{
 constexpr Text kReadFragment{"a fragment must fit into one packet, which has at most {}",
                              "un fragmento debe caber en un paquete, que tiene como mucho {}"};
 constexpr Text kLinkSaysNothing{"these links have no setting", "estos enlaces no tienen ningún ajuste"};
-constexpr Text kKindOfLinks{R"(an object of links, as in {"a - b": {"delay": "40ms"}})",
-                            R"(un objeto de enlaces, como en {"a - b": {"delay": "40ms"}})"};
+constexpr Text kKindOfLinks{"an object of links, as in {\"a - b\": {\"delay\": \"40ms\"}}",
+                            "un objeto de enlaces, como en {\"a - b\": {\"delay\": \"40ms\"}}"};
 
 /// Packets that a buffer may be said to hold.
 constexpr std::int64_t kMostBufferedPackets = 1'000'000'000;

@@ -21,8 +21,8 @@ constexpr Text kStackOwnProtocol{
     "{} has a protocol of that name: use the program that is built there, such as build/mine",
     "en {} hay un protocolo con ese nombre: use el programa que se compila ahí, por ejemplo build/mine"};
 constexpr Text kStackUnknownProtocol{"there is no protocol {}", "no existe el protocolo {}"};
-constexpr Text kKindOfStack{R"(a list of protocols, as in [{"heartbeat": {"timeout": "3s"}}])",
-                            R"(una lista de protocolos, como en [{"heartbeat": {"timeout": "3s"}}])"};
+constexpr Text kKindOfStack{"a list of protocols, as in [{\"heartbeat\": {\"timeout\": \"3s\"}}]",
+                            "una lista de protocolos, como en [{\"heartbeat\": {\"timeout\": \"3s\"}}]"};
 constexpr Text kStackClosest{"the closest is {0} ({1})", "el más parecido es {0} ({1})"};
 constexpr Text kStackOrOther{"{0}, or {1} ({2})", "{0}, o {1} ({2})"};
 constexpr Text kStackTooManyLayers{"the stacks have more than {} protocols in total",

@@ -23,8 +23,8 @@ constexpr Text kTopologyDrawn{"the links of a topology cannot be drawn at random
 constexpr Text kTopologyTooManyLinks{"there are more than {} links", "hay más de {} enlaces"};
 constexpr Text kTopologyNotBare{"\"{0}\" needs parameters: {{\"{0}\": …}}",
                                 "\"{0}\" necesita parámetros: {{\"{0}\": …}}"};
-constexpr Text kKeyOfNetwork{R"({} belongs beside "topology", not inside it)",
-                             R"({} va junto a "topology", no dentro)"};
+constexpr Text kKeyOfNetwork{"{} belongs beside \"topology\", not inside it",
+                             "{} va junto a \"topology\", no dentro"};
 constexpr Text kKindOfTopology{"a topology: \"ring\", {\"grid\": {…}}",
                                "una topología: \"ring\", {\"grid\": {…}}"};
 

@@ -21,8 +21,9 @@ constexpr Text kMeasureFromTooLate{"there is nothing to measure after {}, becaus
 constexpr Text kIdleRouter{
     "{} has no protocol and routes nothing, because all nodes are linked directly",
     "{} no tiene protocolos ni encamina nada, porque todos los nodos tienen enlace directo"};
-constexpr Text kIdleRouterHint{R"(add to "network": "topology": {{"links": ["a - {0}", "{0} - b"]}})",
-                               R"(añada a "network": "topology": {{"links": ["a - {0}", "{0} - b"]}})"};
+constexpr Text kIdleRouterHint{
+    "add to \"network\": \"topology\": {{\"links\": [\"a - {0}\", \"{0} - b\"]}}",
+    "añada a \"network\": \"topology\": {{\"links\": [\"a - {0}\", \"{0} - b\"]}}"};
 
 constexpr Text kNotOneWord{"{} is not one word", "{} no es una sola palabra"};
 constexpr Text kNotOneWordHint{"use only letters, digits, - and _", "use solo letras, cifras, - y _"};

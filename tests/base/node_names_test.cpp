@@ -92,7 +92,7 @@ TEST_CASE("spaces do not change what a text draws") {
 }
 
 TEST_CASE("an error points at the character and names what is near") {
-  CHECK(read("a, x") == "!4 there is no node or group \"x\"");
+  CHECK(read("a, x") == "!4 there is no node or group \"x\"; the nodes are a, b, c, d, e, w1, w2, w3, north");
   CHECK(read("nort") == "!1 there is no node or group \"nort\"; did you mean \"north\"?");
   CHECK(read("a, membr") == "!4 there is no node or group \"membr\"; did you mean \"member\"?");
   CHECK(read("ww2") == "!1 there is no node or group \"ww2\"; did you mean \"w2\"?");

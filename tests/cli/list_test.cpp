@@ -29,7 +29,7 @@ TEST_CASE("list without a word shows each list with its size and a name that it 
     const auto count = std::count(names.begin(), names.end(), '\n');
     CHECK(has(line, " " + std::to_string(count) + " "));
   }
-  CHECK(lists == 12);
+  CHECK(lists == 13);
 }
 
 TEST_CASE("list leaves what has a text in its name or sentence") {

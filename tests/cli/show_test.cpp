@@ -66,7 +66,7 @@ TEST_CASE("show prints settings that differ, fields in words and timers, layer b
   CHECK(has(ended.out, "field  monitors    a and c "));
   CHECK(has(ended.out, "every 1 s\n"));
   CHECK(has(ended.out, "timer  deadline c  in "));
-  CHECK_FALSE(has(ended.out, "interval"));
+  CHECK_FALSE(has(ended.out, "  interval "));
   const Ended spanish = call({"show", file, "--at", "15s", "--node", "b", "--lang", "es", "-v"});
   CHECK(has(spanish.out, "campo         suspects    a "));
 }

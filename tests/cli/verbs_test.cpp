@@ -50,8 +50,8 @@ TEST_CASE("every verb explains itself in both languages, on lines of at most 80 
 TEST_CASE("shells complete each word that a verb takes as it stands") {
   for (const char* shell : {"bash", "zsh"}) {
     const std::string script = call({"completion", shell}).out;
-    for (const char* words :
-         {"merge status", "scenario course protocol strategy", "all scenarios protocols", "bash zsh man"}) {
+    for (const char* words : {"merge status", "scenario course protocol strategy",
+                              "all scenarios templates protocols", "bash zsh man"}) {
       INFO(shell << ": " << words);
       CHECK(has(script, words));
     }
@@ -236,17 +236,17 @@ TEST_CASE("a scenario of one's own protocol leads to the program that has it") {
 }
 
 TEST_CASE("how claims are written is listed and described, and a wrong claim leads there") {
-  CHECK(has(call({"list", "claims"}).out, "all of NODES: CLAIM"));
+  CHECK(has(call({"list", "claims"}).out, "all of NODES: CONDITION"));
   CHECK(has(call({"describe", "claims"}).out, "docs/guides/scenarios.md"));
-  CHECK(has(call({"describe", "claims", "--lang", "es"}).out, "all of NODOS: AFIRMACIÓN"));
+  CHECK(has(call({"describe", "claims", "--lang", "es"}).out, "all of NODOS: CONDICIÓN"));
   for (const char* mode : {"always", "never", "eventually", "finally", "at"}) {
     INFO(mode);
-    CHECK(has(call({"describe", mode}).out, "describe claims"));
+    CHECK(has(call({"describe", mode}).out, "describe conditions"));
   }
   CHECK(has(call({"describe", "eventualy"}).err, "eventually"));
   const Folder folder;
   const std::string wrong = replaced(small_scenario(), "never\": \"c in b.suspects", "never\": \"c in");
-  CHECK(has(call({"check", folder.file("wrong.json", wrong)}).err, "describe claims"));
+  CHECK(has(call({"check", folder.file("wrong.json", wrong)}).err, "describe conditions"));
 }
 
 TEST_CASE("schema prints one JSON object") {

@@ -72,7 +72,7 @@ TEST_CASE("mistakes in a course are refused with their fix") {
       {R"({"lessons": []})", "has no lesson"},
       {R"({"lessons": [{"scenario": "small"}, {"scenario": "small"}]})", "has the name \"small\" too"},
       {one_lesson(R"("befor": "x")"), R"(lesson 1 "cut": there is no "befor")"},
-      {one_lesson(R"("claims": [7])"), "there is no claim 7"},
+      {one_lesson(R"("claims": [7])"), "there is no statement 7"},
       {one_lesson(R"("exercise": {"settings": []})"), "needs one of"},
       {one_lesson(R"("exercise": {"tune": "x", "settings": [{"name": "timeout", "values": []}]})"),
        "list is empty"},
@@ -112,7 +112,7 @@ TEST_CASE("a figure has the stored values in its gaps, and the check measures th
   CHECK(has(course::claims_document(written.read(), Language::english),
             "| 1 | A \\| B | **true** | `small` | 4 suspicions |"));
   write_claim(written, R"json({"of": "count(suspect)", "is": 5})json");
-  CHECK(has(checked(written), "claim 1: \"count(suspect)\" is 4, not 5"));
+  CHECK(has(checked(written), "statement 1: \"count(suspect)\" is 4, not 5"));
   write_claim(written, R"({"until": "a in b.suspects", "after": "cut", "is": "20s"})");
   CHECK(has(checked(written), " s, not 20 s"));
   write_claim(written, "");

@@ -59,7 +59,7 @@ TEST_CASE("a wrong order names what there is, and what is near") {
   CHECK(says("one clutser", "Did you mean \"one cluster\"?"));
   CHECK(says("two-clusters", "never two-clusters"));
   CHECK(says("never two-clusers", "two-clusters"));
-  CHECK(says("never", "there is no claim after never"));
+  CHECK(says("never", "there is no condition after never"));
   CHECK(says("at 5s a.up", "that"));
   CHECK(says("finally all of a..x: up", "\"e\""));
   CHECK(says("eventually a.up within 5s after cutt", "cut"));

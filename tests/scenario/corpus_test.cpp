@@ -39,7 +39,7 @@ std::vector<std::string> said_about(const std::string& file, Language language =
   for (std::size_t begin = 0; begin < all.size();) {
     const std::size_t end = std::min(all.find('\n', begin), all.size());
     std::string line = all.substr(begin, end - begin);
-    if (line.find(folder) == 0) line.erase(0, folder.size());
+    if (const std::size_t at = line.find(folder); at != std::string::npos) line.erase(0, at + folder.size());
     lines.push_back(std::move(line));
     begin = end + 1;
   }

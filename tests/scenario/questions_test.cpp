@@ -107,8 +107,8 @@ TEST_CASE("a setting from outside may leave the questions behind") {
 }
 
 TEST_CASE("an unknown protocol is one mistake, not one more for each question") {
-  const std::string problems = wrong(R"("nodes": {"a": {"stack": ["pulze"]}},
+  const std::string problems = wrong(R"("nodes": {"a": {"stack": ["paxos"]}},
     "bookmarks": [{"at": "50s", "ask": "Who?", "node": "loud"}])");
-  CHECK(tells(problems, "pulze"));
+  CHECK(tells(problems, "paxos"));
   CHECK_FALSE(tells(problems, "/bookmarks"));
 }
