@@ -52,7 +52,7 @@ struct WrittenLayer {
   std::string name;
   Spot named;
   bool is_key = false;
-  std::optional<Spot> parameters{};
+  std::optional<Spot> parameters = std::nullopt;
   /// The keys among the parameters that mean something else.
   std::vector<std::string_view> others{"as"};
 };

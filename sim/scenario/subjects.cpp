@@ -144,8 +144,8 @@ std::string subjects_of(const std::string& name, const Json& scenario) {
       if (const Json* const set = variant.value.is_object() ? variant.value.find("set") : nullptr)
         gather(*set, true, signs);
   std::string words;
-  static const Registry kRegistry = make_registry();
-  for (const auto& protocol : kRegistry.all())
+  static const Registry registry = make_registry();
+  for (const auto& protocol : registry.all())
     if (signs.contains(protocol->name)) words.append(protocol->synonyms).append("; ");
   for (const VerbInfo& verb : verb_infos())
     if (signs.contains(verb.word)) words.append(verb.word).append(", ").append(verb.synonyms).append("; ");
