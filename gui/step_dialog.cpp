@@ -10,7 +10,7 @@
 
 #include "gui/model/setup.hpp"
 #include "sim/base/text.hpp"
-#include "sim/story/fault_text.hpp"
+#include "sim/words/fault_text.hpp"
 
 namespace netsplit::gui {
 namespace {

@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "sim/scenario/problem.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::gui {
 

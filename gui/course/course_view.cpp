@@ -16,7 +16,7 @@
 #include "sim/course/display_names.hpp"
 #include "sim/course/puzzle.hpp"
 #include "sim/course/words.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::gui {
 namespace {

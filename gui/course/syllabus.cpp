@@ -9,7 +9,7 @@
 #include <algorithm>
 
 #include "sim/course/words.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::gui {
 namespace {

@@ -5,7 +5,7 @@
 #include <QScrollBar>
 #include <QVBoxLayout>
 
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::gui {
 

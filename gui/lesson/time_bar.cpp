@@ -11,7 +11,7 @@
 #include "gui/elided.hpp"
 #include "gui/lesson/sides.hpp"
 #include "gui/model/axis.hpp"
-#include "sim/story/fault_text.hpp"
+#include "sim/words/fault_text.hpp"
 
 namespace netsplit::gui {
 namespace {

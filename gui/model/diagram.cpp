@@ -5,7 +5,7 @@
 #include <limits>
 
 #include "sim/run/trace_names.hpp"
-#include "sim/story/fault_text.hpp"
+#include "sim/words/fault_text.hpp"
 
 namespace netsplit::gui {
 namespace {

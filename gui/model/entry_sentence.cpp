@@ -4,7 +4,7 @@
 #include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
 #include "sim/run/field_text.hpp"
-#include "sim/story/fault_text.hpp"
+#include "sim/words/fault_text.hpp"
 
 namespace netsplit::gui {
 namespace {

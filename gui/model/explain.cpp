@@ -10,9 +10,9 @@
 #include "sim/base/say.hpp"
 #include "sim/run/field_text.hpp"
 #include "sim/run/run_briefly.hpp"
-#include "sim/story/sentences.hpp"
 #include "sim/story/without_text.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/sentences.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::gui {
 namespace {

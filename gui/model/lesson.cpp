@@ -13,8 +13,8 @@
 #include "sim/batch/harm.hpp"
 #include "sim/run/field_text.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/story/fault_text.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::gui {
 namespace {

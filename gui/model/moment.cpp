@@ -7,7 +7,7 @@
 #include "gui/model/placed.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/shown_name.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::gui {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "gui/model/badge_layout.hpp"
 #include "gui/model/layout.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::gui {
 namespace {

@@ -10,7 +10,7 @@
 #include "gui/model/replay_page.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/story/typed_answer.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::gui {
 namespace {

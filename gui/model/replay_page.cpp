@@ -21,9 +21,9 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/run/replay_line.hpp"
-#include "sim/story/drop_text.hpp"
-#include "sim/story/fault_text.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/drop_text.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::gui {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/run/field_text.hpp"
-#include "sim/story/fault_text.hpp"
+#include "sim/words/fault_text.hpp"
 
 namespace netsplit::gui {
 

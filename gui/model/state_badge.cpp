@@ -13,7 +13,7 @@
 #include "sim/base/size_text.hpp"
 #include "sim/node/badge.hpp"
 #include "sim/run/field_text.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::gui {
 namespace {

@@ -9,7 +9,7 @@
 #include "gui/model/state_badge.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::gui {
 namespace {

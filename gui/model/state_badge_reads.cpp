@@ -7,7 +7,7 @@
 
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::gui {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/say.hpp"
-#include "sim/story/sentences.hpp"
+#include "sim/words/sentences.hpp"
 
 namespace netsplit::gui {
 

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "gui/model/words.hpp"
-#include "sim/story/view_text.hpp"
+#include "sim/words/view_text.hpp"
 
 namespace netsplit::gui {
 namespace {

@@ -8,8 +8,8 @@
 #include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
 #include "sim/run/trace_names.hpp"
-#include "sim/story/drop_text.hpp"
-#include "sim/story/fault_text.hpp"
+#include "sim/words/drop_text.hpp"
+#include "sim/words/fault_text.hpp"
 
 namespace netsplit::gui {
 namespace {

@@ -7,7 +7,7 @@
 #include <set>
 
 #include "gui/panes/map_painter.hpp"
-#include "sim/story/fault_text.hpp"
+#include "sim/words/fault_text.hpp"
 
 namespace netsplit::gui {
 namespace {

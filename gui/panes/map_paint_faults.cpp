@@ -10,7 +10,7 @@
 #include <variant>
 
 #include "gui/panes/map_painter.hpp"
-#include "sim/story/fault_text.hpp"
+#include "sim/words/fault_text.hpp"
 
 namespace netsplit::gui {
 

@@ -10,7 +10,7 @@
 #include "sim/base/name_marks.hpp"
 #include "sim/base/text.hpp"
 #include "sim/run/trace_names.hpp"
-#include "sim/story/fault_text.hpp"
+#include "sim/words/fault_text.hpp"
 
 namespace netsplit::gui {
 namespace {

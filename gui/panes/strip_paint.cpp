@@ -8,7 +8,7 @@
 
 #include "gui/model/axis.hpp"
 #include "gui/panes/strip_pane.hpp"
-#include "sim/story/fault_text.hpp"
+#include "sim/words/fault_text.hpp"
 
 namespace netsplit::gui {
 

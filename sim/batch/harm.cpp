@@ -6,7 +6,7 @@
 #include "sim/base/say.hpp"
 #include "sim/run/field_text.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::batch {
 namespace {

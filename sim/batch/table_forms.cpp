@@ -7,7 +7,7 @@
 #include "sim/base/say.hpp"
 #include "sim/batch/sentences.hpp"
 #include "sim/batch/table_words.hpp"
-#include "sim/story/text_table.hpp"
+#include "sim/words/text_table.hpp"
 
 namespace netsplit::batch {
 namespace {

@@ -25,10 +25,10 @@
 #include "sim/cli/command.hpp"
 #include "sim/cli/sentences.hpp"
 #include "sim/scenario/title.hpp"
-#include "sim/story/fault_text.hpp"
 #include "sim/story/report_text.hpp"
-#include "sim/story/sentences.hpp"
 #include "sim/story/why.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/sentences.hpp"
 
 namespace netsplit::cli {
 namespace {

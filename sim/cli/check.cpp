@@ -26,12 +26,12 @@
 #include "sim/scenario/shipped.hpp"
 #include "sim/story/advice.hpp"
 #include "sim/story/claim_notes.hpp"
-#include "sim/story/fault_text.hpp"
 #include "sim/story/model_check.hpp"
 #include "sim/story/report.hpp"
 #include "sim/story/run_warnings.hpp"
-#include "sim/story/sentences.hpp"
 #include "sim/trace/output_file.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/sentences.hpp"
 
 namespace netsplit::cli {
 namespace {

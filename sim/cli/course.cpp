@@ -20,8 +20,8 @@
 #include "sim/course/progress_file.hpp"
 #include "sim/course/words.hpp"
 #include "sim/scenario/shipped.hpp"
-#include "sim/story/words.hpp"
 #include "sim/trace/output_file.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::cli {
 namespace {

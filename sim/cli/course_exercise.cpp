@@ -9,7 +9,7 @@
 #include "sim/course/puzzle.hpp"
 #include "sim/course/quiz.hpp"
 #include "sim/course/words.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::cli {
 namespace {

@@ -9,7 +9,7 @@
 #include "sim/cli/course_parts.hpp"
 #include "sim/course/tally.hpp"
 #include "sim/course/words.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::cli {
 namespace {

@@ -25,11 +25,11 @@
 #include "sim/scenario/shipped.hpp"
 #include "sim/scenario/verbs.hpp"
 #include "sim/scenario/weather.hpp"
-#include "sim/story/fault_text.hpp"
 #include "sim/story/report_text.hpp"
-#include "sim/story/topology_text.hpp"
-#include "sim/story/view_text.hpp"
-#include "sim/story/zones_text.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/topology_text.hpp"
+#include "sim/words/view_text.hpp"
+#include "sim/words/zones_text.hpp"
 
 namespace netsplit::cli {
 namespace {

@@ -10,7 +10,7 @@
 #include "sim/base/escape.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/words.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::cli {
 namespace {

@@ -10,7 +10,7 @@
 
 #include "sim/cli/terminal.hpp"
 #include "sim/scenario/title.hpp"
-#include "sim/story/text_page.hpp"
+#include "sim/words/text_page.hpp"
 
 namespace netsplit::cli {
 

@@ -13,7 +13,7 @@
 #include "sim/base/text.hpp"
 #include "sim/cli/sentences.hpp"
 #include "sim/scenario/field_units.hpp"
-#include "sim/story/text_table.hpp"
+#include "sim/words/text_table.hpp"
 
 namespace netsplit::cli {
 namespace {

@@ -25,8 +25,8 @@
 #include "sim/hunt/search.hpp"
 #include "sim/hunt/vary.hpp"
 #include "sim/scenario/shipped.hpp"
-#include "sim/story/text_page.hpp"
 #include "sim/trace/output_file.hpp"
+#include "sim/words/text_page.hpp"
 
 namespace netsplit::cli {
 namespace {

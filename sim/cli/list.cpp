@@ -22,7 +22,7 @@
 #include "sim/scenario/shipped.hpp"
 #include "sim/scenario/verbs.hpp"
 #include "sim/scenario/weather.hpp"
-#include "sim/story/zones_text.hpp"
+#include "sim/words/zones_text.hpp"
 
 namespace netsplit::cli {
 namespace {

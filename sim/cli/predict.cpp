@@ -13,8 +13,8 @@
 #include "sim/course/display_names.hpp"
 #include "sim/course/words.hpp"
 #include "sim/story/report.hpp"
-#include "sim/story/words.hpp"
 #include "sim/trace/output_file.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::cli {
 namespace {

@@ -10,11 +10,11 @@
 #include "sim/cli/command.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/run/trace_names.hpp"
-#include "sim/story/fault_text.hpp"
 #include "sim/story/run_export.hpp"
 #include "sim/trace/json_lines.hpp"
 #include "sim/trace/observers.hpp"
 #include "sim/trace/svg.hpp"
+#include "sim/words/fault_text.hpp"
 
 namespace netsplit::cli {
 

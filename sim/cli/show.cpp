@@ -19,7 +19,7 @@
 #include "sim/scenario/reader.hpp"
 #include "sim/story/inspect.hpp"
 #include "sim/story/model_check.hpp"
-#include "sim/story/view_text.hpp"
+#include "sim/words/view_text.hpp"
 
 namespace netsplit::cli {
 namespace {

@@ -6,7 +6,7 @@
 #include "sim/base/say.hpp"
 #include "sim/run/changed_results.hpp"
 #include "sim/run/version.hpp"
-#include "sim/story/text_page.hpp"
+#include "sim/words/text_page.hpp"
 
 namespace netsplit::cli {
 namespace {

@@ -16,13 +16,13 @@
 #include "sim/run/field_text.hpp"
 #include "sim/run/without.hpp"
 #include "sim/story/deeds.hpp"
-#include "sim/story/fault_text.hpp"
 #include "sim/story/overdue.hpp"
 #include "sim/story/report.hpp"
-#include "sim/story/text_page.hpp"
 #include "sim/story/why.hpp"
 #include "sim/story/without_text.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/text_page.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::cli {
 namespace {

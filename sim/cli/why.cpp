@@ -15,16 +15,16 @@
 #include "sim/cli/sentences.hpp"
 #include "sim/cli/what_if.hpp"
 #include "sim/run/without.hpp"
-#include "sim/story/fault_text.hpp"
 #include "sim/story/model_check.hpp"
 #include "sim/story/overdue.hpp"
 #include "sim/story/report_text.hpp"
-#include "sim/story/sentences.hpp"
 #include "sim/story/story.hpp"
 #include "sim/story/why.hpp"
 #include "sim/story/why_record.hpp"
 #include "sim/story/without_text.hpp"
 #include "sim/trace/observers.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/sentences.hpp"
 
 namespace netsplit::cli {
 namespace {

@@ -15,7 +15,7 @@
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/words.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::course {
 namespace {

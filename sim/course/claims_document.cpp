@@ -9,7 +9,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/shell_word.hpp"
 #include "sim/course/documents.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::course {
 namespace {

@@ -17,7 +17,7 @@
 #include "sim/run/simulation.hpp"
 #include "sim/scenario/sentences.hpp"
 #include "sim/scenario/shipped.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::course {
 namespace {

@@ -8,7 +8,7 @@
 #include "sim/base/say.hpp"
 #include "sim/course/words.hpp"
 #include "sim/run/changed_results.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::course {
 namespace {

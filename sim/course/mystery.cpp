@@ -9,7 +9,7 @@
 #include "sim/base/say.hpp"
 #include "sim/course/display_names.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::course {
 namespace {

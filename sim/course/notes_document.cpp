@@ -15,7 +15,7 @@
 #include "sim/course/quiz.hpp"
 #include "sim/course/reader.hpp"
 #include "sim/course/words.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::course {
 namespace {

@@ -17,8 +17,8 @@
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/typed_time.hpp"
-#include "sim/story/words.hpp"
 #include "sim/trace/output_file.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::course {
 namespace {

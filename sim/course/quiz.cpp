@@ -9,7 +9,7 @@
 #include "sim/course/reader.hpp"
 #include "sim/scenario/title.hpp"
 #include "sim/story/typed_answer.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::course {
 namespace {

@@ -10,7 +10,7 @@
 #include "sim/base/say.hpp"
 #include "sim/course/reader.hpp"
 #include "sim/run/version.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::course {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/course/reader.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::course {
 namespace {

@@ -11,7 +11,7 @@
 #include "sim/base/say.hpp"
 #include "sim/course/answer_file.hpp"
 #include "sim/course/display_names.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::course {
 namespace {

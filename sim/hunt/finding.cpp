@@ -11,8 +11,8 @@
 #include "sim/run/field_text.hpp"
 #include "sim/run/library.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/story/fault_text.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::hunt {
 namespace {

@@ -7,9 +7,9 @@
 #include "sim/base/text.hpp"
 #include "sim/check/evaluate.hpp"
 #include "sim/story/counterparts.hpp"
-#include "sim/story/fault_text.hpp"
 #include "sim/story/model_check.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit {
 namespace {

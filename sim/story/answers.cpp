@@ -7,7 +7,7 @@
 #include "sim/base/invariant.hpp"
 #include "sim/base/say.hpp"
 #include "sim/run/field_text.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit {
 namespace {

@@ -4,7 +4,7 @@
 #include <set>
 
 #include "sim/base/say.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit {
 namespace {

@@ -6,7 +6,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/story/sentences.hpp"
+#include "sim/words/sentences.hpp"
 
 namespace netsplit {
 namespace {

@@ -6,7 +6,7 @@
 #include "sim/base/display.hpp"
 #include "sim/base/text.hpp"
 #include "sim/story/report.hpp"
-#include "sim/story/text_page.hpp"
+#include "sim/words/text_page.hpp"
 
 namespace netsplit {
 

@@ -9,7 +9,7 @@
 #include "sim/base/display.hpp"
 #include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
-#include "sim/story/sentences.hpp"
+#include "sim/words/sentences.hpp"
 
 namespace netsplit {
 namespace {

@@ -11,10 +11,10 @@
 #include "sim/base/display.hpp"
 #include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
-#include "sim/story/fault_text.hpp"
 #include "sim/story/report_text_sentences.hpp"
-#include "sim/story/sentences.hpp"
-#include "sim/story/text_table.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/sentences.hpp"
+#include "sim/words/text_table.hpp"
 
 namespace netsplit {
 namespace {

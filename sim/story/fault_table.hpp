@@ -3,7 +3,7 @@
 
 #include "sim/story/report.hpp"
 #include "sim/story/report_text.hpp"
-#include "sim/story/text_page.hpp"
+#include "sim/words/text_page.hpp"
 
 namespace netsplit {
 

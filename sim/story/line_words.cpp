@@ -12,9 +12,9 @@
 #include "sim/run/blueprint.hpp"
 #include "sim/run/field_text.hpp"
 #include "sim/story/mark_reason.hpp"
-#include "sim/story/plural.hpp"
 #include "sim/story/why.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/plural.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit {
 namespace {

@@ -6,7 +6,7 @@
 #include "sim/run/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/mark_reason.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit {
 namespace {

@@ -8,8 +8,8 @@
 #include "sim/base/say.hpp"
 #include "sim/scenario/overrides.hpp"
 #include "sim/story/counterparts.hpp"
-#include "sim/story/fault_text.hpp"
 #include "sim/story/stack_check.hpp"
+#include "sim/words/fault_text.hpp"
 
 namespace netsplit {
 namespace {

@@ -5,7 +5,7 @@
 #include "sim/run/blueprint.hpp"
 #include "sim/scenario/problem.hpp"
 #include "sim/story/why.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit {
 namespace {

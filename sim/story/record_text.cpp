@@ -6,10 +6,10 @@
 #include "sim/base/say.hpp"
 #include "sim/node/effects.hpp"
 #include "sim/run/field_text.hpp"
-#include "sim/story/fault_text.hpp"
-#include "sim/story/message_text.hpp"
 #include "sim/story/why_record.hpp"
 #include "sim/trace/json_lines.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/message_text.hpp"
 
 namespace netsplit {
 namespace {

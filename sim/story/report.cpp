@@ -13,10 +13,10 @@
 #include "sim/run/trace_names.hpp"
 #include "sim/run/version.hpp"
 #include "sim/scenario/shipped.hpp"
-#include "sim/story/fault_text.hpp"
 #include "sim/story/run_warnings.hpp"
-#include "sim/story/sentences.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/sentences.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit {
 namespace {

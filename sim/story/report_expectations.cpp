@@ -9,12 +9,12 @@
 #include "sim/run/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/claim_notes.hpp"
-#include "sim/story/fault_text.hpp"
 #include "sim/story/holders.hpp"
 #include "sim/story/offence.hpp"
 #include "sim/story/report.hpp"
 #include "sim/story/run_warnings.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit {
 namespace {

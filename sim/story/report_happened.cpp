@@ -12,10 +12,10 @@
 #include "sim/run/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/run/trace_names.hpp"
-#include "sim/story/fault_text.hpp"
 #include "sim/story/line_words.hpp"
 #include "sim/story/report.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit {
 namespace {

@@ -7,7 +7,7 @@
 #include "sim/base/text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/report.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit {
 

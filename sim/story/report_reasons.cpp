@@ -4,9 +4,9 @@
 #include <optional>
 
 #include "sim/run/simulation.hpp"
-#include "sim/story/message_text.hpp"
 #include "sim/story/report.hpp"
 #include "sim/story/story.hpp"
+#include "sim/words/message_text.hpp"
 
 namespace netsplit {
 namespace {

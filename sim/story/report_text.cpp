@@ -19,8 +19,8 @@
 #include "sim/story/fault_table.hpp"
 #include "sim/story/mark_reason.hpp"
 #include "sim/story/report_text_sentences.hpp"
-#include "sim/story/sentences.hpp"
-#include "sim/story/text_page.hpp"
+#include "sim/words/sentences.hpp"
+#include "sim/words/text_page.hpp"
 
 namespace netsplit {
 namespace {

@@ -7,9 +7,9 @@
 
 #include "sim/base/say.hpp"
 #include "sim/run/field_text.hpp"
-#include "sim/story/drop_text.hpp"
-#include "sim/story/fault_text.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/drop_text.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit {
 namespace {

@@ -6,8 +6,8 @@
 
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
-#include "sim/story/text_table.hpp"
-#include "sim/story/view_text.hpp"
+#include "sim/words/text_table.hpp"
+#include "sim/words/view_text.hpp"
 
 namespace netsplit {
 namespace {

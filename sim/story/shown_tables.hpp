@@ -8,7 +8,7 @@
 #include "sim/base/text.hpp"
 #include "sim/base/time.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/story/text_page.hpp"
+#include "sim/words/text_page.hpp"
 
 namespace netsplit {
 

@@ -6,13 +6,13 @@
 #include "sim/base/say.hpp"
 #include "sim/run/blueprint.hpp"
 #include "sim/run/field_text.hpp"
-#include "sim/story/drop_text.hpp"
-#include "sim/story/fault_text.hpp"
-#include "sim/story/message_text.hpp"
-#include "sim/story/sentences.hpp"
 #include "sim/story/story.hpp"
 #include "sim/story/why.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/drop_text.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/message_text.hpp"
+#include "sim/words/sentences.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit {
 namespace {

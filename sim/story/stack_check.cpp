@@ -7,7 +7,7 @@
 #include "sim/base/say.hpp"
 #include "sim/run/wiring.hpp"
 #include "sim/story/counterparts.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit {
 namespace {

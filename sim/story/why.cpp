@@ -7,14 +7,14 @@
 #include "sim/base/text.hpp"
 #include "sim/run/field_text.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/story/fault_text.hpp"
 #include "sim/story/filled.hpp"
 #include "sim/story/mark_reason.hpp"
-#include "sim/story/message_text.hpp"
-#include "sim/story/sentences.hpp"
 #include "sim/story/silence_text.hpp"
 #include "sim/story/subjects.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/message_text.hpp"
+#include "sim/words/sentences.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit {
 namespace {

@@ -10,8 +10,8 @@
 #include "sim/base/text.hpp"
 #include "sim/base/time.hpp"
 #include "sim/check/evaluate.hpp"
-#include "sim/story/message_text.hpp"
 #include "sim/story/story.hpp"
+#include "sim/words/message_text.hpp"
 
 namespace netsplit {
 

@@ -6,13 +6,13 @@
 #include <string>
 
 #include "sim/run/simulation.hpp"
-#include "sim/story/fault_text.hpp"
 #include "sim/story/holders.hpp"
 #include "sim/story/meanwhile.hpp"
 #include "sim/story/offence.hpp"
 #include "sim/story/silence_text.hpp"
 #include "sim/story/subjects.hpp"
 #include "sim/story/why.hpp"
+#include "sim/words/fault_text.hpp"
 
 namespace netsplit {
 namespace {

@@ -9,12 +9,12 @@
 #include "sim/node/effects.hpp"
 #include "sim/run/field_text.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/story/fault_text.hpp"
-#include "sim/story/message_text.hpp"
 #include "sim/story/silence_text.hpp"
 #include "sim/story/subjects.hpp"
-#include "sim/story/words.hpp"
 #include "sim/trace/json_lines.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/message_text.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit {
 namespace {

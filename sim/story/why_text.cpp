@@ -14,15 +14,15 @@
 #include "sim/run/simulation.hpp"
 #include "sim/scenario/problem.hpp"
 #include "sim/story/deeds.hpp"
-#include "sim/story/fault_text.hpp"
 #include "sim/story/mark_reason.hpp"
 #include "sim/story/offence.hpp"
 #include "sim/story/overdue.hpp"
 #include "sim/story/report_text.hpp"
-#include "sim/story/sentences.hpp"
-#include "sim/story/text_page.hpp"
 #include "sim/story/why.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/sentences.hpp"
+#include "sim/words/text_page.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit {
 namespace {

@@ -6,8 +6,8 @@
 #include "sim/base/say.hpp"
 #include "sim/check/expectations.hpp"
 #include "sim/run/field_text.hpp"
-#include "sim/story/fault_text.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit {
 namespace {

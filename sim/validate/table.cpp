@@ -10,7 +10,7 @@
 #include "sim/base/escape.hpp"
 #include "sim/base/text.hpp"
 #include "sim/scenario/problem.hpp"
-#include "sim/story/text_table.hpp"
+#include "sim/words/text_table.hpp"
 
 namespace netsplit::validation {
 namespace {

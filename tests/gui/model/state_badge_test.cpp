@@ -9,7 +9,7 @@
 #include "gui/model/badge_layout.hpp"
 #include "gui/model/player.hpp"
 #include "sim/node/badge.hpp"
-#include "sim/story/fault_text.hpp"
+#include "sim/words/fault_text.hpp"
 #include "tests/story/told_file.hpp"
 #include "tests/support/catch.hpp"
 

@@ -9,7 +9,7 @@
 #include <QScrollBar>
 
 #include "gui/run_dialog.hpp"
-#include "sim/story/fault_text.hpp"
+#include "sim/words/fault_text.hpp"
 #include "tests/gui/window/open_lesson.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/waiting.hpp"

@@ -1,4 +1,4 @@
-#include "sim/story/fault_text.hpp"
+#include "sim/words/fault_text.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -15,7 +15,7 @@
 #include "sim/run/trace_names.hpp"
 #include "sim/scenario/verbs.hpp"
 #include "sim/scenario/weather.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit {
 namespace {

@@ -1,4 +1,4 @@
-#include "sim/story/drop_text.hpp"
+#include "sim/words/drop_text.hpp"
 
 #include "tests/support/catch.hpp"
 

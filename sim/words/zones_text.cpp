@@ -1,4 +1,4 @@
-#include "sim/story/zones_text.hpp"
+#include "sim/words/zones_text.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "sim/story/plural.hpp"
+#include "sim/words/plural.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-#include "sim/story/topology_text.hpp"
+#include "sim/words/topology_text.hpp"
 
 #include <fmt/format.h>
 
@@ -7,8 +7,8 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/net/topology_facts.hpp"
-#include "sim/story/sentences.hpp"
-#include "sim/story/words.hpp"
+#include "sim/words/sentences.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit {
 namespace {

@@ -1,4 +1,4 @@
-#include "sim/story/message_text.hpp"
+#include "sim/words/message_text.hpp"
 
 #include <fmt/format.h>
 

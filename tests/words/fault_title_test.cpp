@@ -3,10 +3,10 @@
 #include <string>
 
 #include "sim/scenario/json.hpp"
-#include "sim/story/fault_text.hpp"
 #include "sim/story/report.hpp"
 #include "sim/story/report_json.hpp"
 #include "sim/story/report_text.hpp"
+#include "sim/words/fault_text.hpp"
 #include "tests/run/watchers.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run_text.hpp"

@@ -1,10 +1,10 @@
-#include "sim/story/text_page.hpp"
+#include "sim/words/text_page.hpp"
 
 #include <algorithm>
 
 #include "sim/base/display.hpp"
 #include "sim/base/name_marks.hpp"
-#include "sim/story/text_table.hpp"
+#include "sim/words/text_table.hpp"
 
 namespace netsplit {
 namespace {

@@ -1,4 +1,4 @@
-#include "sim/story/view_text.hpp"
+#include "sim/words/view_text.hpp"
 
 #include "sim/base/say.hpp"
 #include "sim/run/field_text.hpp"
