@@ -72,7 +72,7 @@ add_unit(recorders recorders trace/ "batch/(event_)?measures\\."
 
 # Code that runs before or after a simulation. The three units define some of the same names, so they cannot be one.
 add_unit(texts scenario scenario/)
-add_unit(texts story story/ words/ "batch/harm\\.")
+add_unit(texts story story/ words/ causes/ "batch/harm\\.")
 add_unit(texts setup
          "net/(gml|graph_builder|graphml|graphml_values|topology_kind|xml_text)\\."
          "run/(audit|called|expectations|last_words|library|mishap|replay_line|run_briefly|same_state|session)\\."

@@ -70,7 +70,7 @@ target_link_libraries(netsplit_tests PRIVATE netsplit_test_support netsplit_prog
 set(all_scenarios PROPERTIES ENVIRONMENT NETSPLIT_SWEEP=all)
 declare_cases(sweep.layers sweeps netsplit_tests "[sweep]" ${all_scenarios})
 # Whether reasons name the right faults, in 1000 drawn scenarios.
-declare_cases(reasons.search sweeps story_tests "[blame-search]" FOLDER story)
+declare_cases(reasons.search sweeps causes_tests "[blame-search]" FOLDER causes)
 
 # The window itself, on Qt's offscreen platform.
 if(NETSPLIT_GUI)

@@ -74,7 +74,7 @@ column_of() {  # column_of NUMBER TESTS: prints the distinct words of that colum
     tr ' ' '\n' | sed '/^$/d' | sort -u
 }
 
-# folder_of PATH: prints the folder of tests for `story`, `tests/story/`, `sim/story/why.cpp` or `window`.
+# folder_of PATH: prints the folder of tests for `story`, `tests/story/`, `sim/causes/why.cpp` or `window`.
 folder_of() {
   local path=${1#"$here/"} known candidate
   known=$(cut -f 3 "$test_dir/tests.tsv" | sed '/^$/d' | sort -u)

@@ -11,9 +11,9 @@
 #include "gui/model/field_change.hpp"
 #include "gui/model/recording.hpp"
 #include "sim/base/text.hpp"
+#include "sim/causes/why.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/other_runs.hpp"
-#include "sim/story/why.hpp"
 
 namespace netsplit::gui {
 

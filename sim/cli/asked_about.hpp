@@ -11,10 +11,10 @@
 #include <variant>
 #include <vector>
 
+#include "sim/causes/why_record.hpp"
 #include "sim/run/blueprint.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/story.hpp"
-#include "sim/story/why_record.hpp"
 
 namespace netsplit::cli {
 

@@ -8,10 +8,10 @@
 #include <string_view>
 
 #include "sim/base/say.hpp"
+#include "sim/causes/why_record.hpp"
 #include "sim/cli/asked_about.hpp"
 #include "sim/run/trace_names.hpp"
 #include "sim/scenario/json.hpp"
-#include "sim/story/why_record.hpp"
 #include "sim/trace/json_lines.hpp"
 
 namespace netsplit::cli {

@@ -9,6 +9,8 @@
 
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
+#include "sim/causes/why.hpp"
+#include "sim/causes/why_record.hpp"
 #include "sim/cli/asked_about.hpp"
 #include "sim/cli/command.hpp"
 #include "sim/cli/scenario_flags.hpp"
@@ -19,8 +21,6 @@
 #include "sim/story/overdue.hpp"
 #include "sim/story/report_text.hpp"
 #include "sim/story/story.hpp"
-#include "sim/story/why.hpp"
-#include "sim/story/why_record.hpp"
 #include "sim/story/without_text.hpp"
 #include "sim/trace/observers.hpp"
 #include "sim/words/fault_text.hpp"

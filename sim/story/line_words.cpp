@@ -9,10 +9,10 @@
 
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
+#include "sim/causes/mark_reason.hpp"
+#include "sim/causes/why.hpp"
 #include "sim/run/blueprint.hpp"
 #include "sim/run/field_text.hpp"
-#include "sim/story/mark_reason.hpp"
-#include "sim/story/why.hpp"
 #include "sim/words/plural.hpp"
 #include "sim/words/words.hpp"
 

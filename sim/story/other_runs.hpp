@@ -9,11 +9,11 @@
 #include <optional>
 #include <vector>
 
+#include "sim/causes/fault_cost.hpp"
+#include "sim/causes/why.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/report.hpp"
 #include "sim/story/story.hpp"
-#include "sim/story/toll.hpp"
-#include "sim/story/why.hpp"
 
 namespace netsplit {
 

@@ -2,9 +2,9 @@
 
 #include "sim/base/invariant.hpp"
 #include "sim/base/say.hpp"
+#include "sim/causes/why.hpp"
 #include "sim/run/blueprint.hpp"
 #include "sim/scenario/problem.hpp"
-#include "sim/story/why.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit {

@@ -8,15 +8,15 @@
 
 #include "sim/base/text.hpp"
 #include "sim/base/time.hpp"
+#include "sim/causes/fault_cost.hpp"
+#include "sim/causes/violating_operation.hpp"
+#include "sim/causes/why.hpp"
 #include "sim/check/judge.hpp"
 #include "sim/run/bill.hpp"
 #include "sim/run/receipt.hpp"
 #include "sim/scenario/scenario.hpp"
-#include "sim/story/offence.hpp"
 #include "sim/story/shown_tables.hpp"
 #include "sim/story/story.hpp"
-#include "sim/story/toll.hpp"
-#include "sim/story/why.hpp"
 
 namespace netsplit {
 

@@ -6,11 +6,11 @@
 
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
+#include "sim/causes/violating_operation.hpp"
+#include "sim/causes/why_two_holders.hpp"
 #include "sim/run/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/claim_notes.hpp"
-#include "sim/story/holders.hpp"
-#include "sim/story/offence.hpp"
 #include "sim/story/report.hpp"
 #include "sim/story/run_warnings.hpp"
 #include "sim/words/fault_text.hpp"

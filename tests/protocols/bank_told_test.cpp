@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "sim/causes/why.hpp"
 #include "sim/run/blueprint.hpp"
 #include "sim/run/library.hpp"
 #include "sim/run/simulation.hpp"
@@ -12,7 +13,6 @@
 #include "sim/story/advice.hpp"
 #include "sim/story/report.hpp"
 #include "sim/story/story.hpp"
-#include "sim/story/why.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"
 

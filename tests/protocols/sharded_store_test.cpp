@@ -6,8 +6,8 @@
 
 #include <string>
 
+#include "sim/causes/why.hpp"
 #include "sim/story/story.hpp"
-#include "sim/story/why.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cluster_run.hpp"
 #include "tests/support/handler_bench.hpp"

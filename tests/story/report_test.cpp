@@ -10,8 +10,8 @@
 #include "sim/scenario/json.hpp"
 #include "sim/story/report_json.hpp"
 #include "sim/story/report_text.hpp"
+#include "tests/causes/told_file.hpp"
 #include "tests/run/watchers.hpp"
-#include "tests/story/told_file.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run_text.hpp"
 

@@ -5,7 +5,7 @@
 #include "sim/base/display.hpp"
 #include "sim/story/report.hpp"
 #include "sim/story/report_text.hpp"
-#include "tests/story/told_file.hpp"
+#include "tests/causes/told_file.hpp"
 
 namespace netsplit::test {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/story/why.hpp"
+#include "sim/causes/why.hpp"
 #include "tests/run/watchers.hpp"
 #include "tests/support/catch.hpp"
 

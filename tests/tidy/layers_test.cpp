@@ -142,7 +142,7 @@ TEST_CASE("the layer rule finds each kind of bad include") {
   CHECK(wrong("sim/cli/batch.cpp", "#include <SQLiteCpp/SQLiteCpp.h>"));
   CHECK(wrong("sim/run/session.cpp", "#include \"sim/batch/plan.hpp\""));
   CHECK(wrong("sim/run/session.cpp", "#include \"sim/story/story.hpp\""));
-  CHECK(wrong("sim/story/why.cpp", "#include \"sim/hunt/target.hpp\""));
+  CHECK(wrong("sim/causes/why.cpp", "#include \"sim/hunt/target.hpp\""));
   CHECK(wrong("sim/hunt/search.cpp", "#include \"sim/cli/progress_bar.hpp\""));
 }
 

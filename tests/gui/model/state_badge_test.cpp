@@ -10,7 +10,7 @@
 #include "gui/model/player.hpp"
 #include "sim/node/badge.hpp"
 #include "sim/words/fault_text.hpp"
-#include "tests/story/told_file.hpp"
+#include "tests/causes/told_file.hpp"
 #include "tests/support/catch.hpp"
 
 namespace state_badge_test {

@@ -1,11 +1,11 @@
-#include "sim/story/offence.hpp"
+#include "sim/causes/violating_operation.hpp"
 
 #include <algorithm>
 
 #include "sim/base/display.hpp"
+#include "sim/causes/why.hpp"
 #include "sim/run/field_text.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/story/why.hpp"
 
 namespace netsplit {
 namespace {

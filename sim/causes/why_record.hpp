@@ -7,9 +7,9 @@
 #include <optional>
 
 #include "sim/base/text.hpp"
+#include "sim/causes/why.hpp"
 #include "sim/run/trace_names.hpp"
 #include "sim/story/story.hpp"
-#include "sim/story/why.hpp"
 #include "sim/trace/record.hpp"
 
 namespace netsplit {

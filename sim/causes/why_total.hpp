@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "sim/story/why.hpp"
+#include "sim/causes/why.hpp"
 
 namespace netsplit {
 

@@ -3,8 +3,8 @@
 
 #include <string>
 
+#include "sim/causes/why.hpp"
 #include "sim/story/story.hpp"
-#include "sim/story/why.hpp"
 #include "tests/support/run_text.hpp"
 
 namespace netsplit::test {

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "sim/run/without.hpp"
-#include "tests/story/told_why.hpp"
+#include "tests/causes/told_why.hpp"
 #include "tests/support/catch.hpp"
 
 namespace causes_test {

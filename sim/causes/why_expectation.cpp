@@ -5,13 +5,13 @@
 #include <algorithm>
 #include <string>
 
+#include "sim/causes/silence_text.hpp"
+#include "sim/causes/violating_operation.hpp"
+#include "sim/causes/why.hpp"
+#include "sim/causes/why_total.hpp"
+#include "sim/causes/why_two_holders.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/story/holders.hpp"
-#include "sim/story/meanwhile.hpp"
-#include "sim/story/offence.hpp"
-#include "sim/story/silence_text.hpp"
 #include "sim/story/subjects.hpp"
-#include "sim/story/why.hpp"
 #include "sim/words/fault_text.hpp"
 
 namespace netsplit {

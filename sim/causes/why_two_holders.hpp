@@ -2,8 +2,8 @@
 // Who held a thing that only one node may hold.
 
 #include "sim/base/value.hpp"
+#include "sim/causes/why.hpp"
 #include "sim/check/evaluate.hpp"
-#include "sim/story/why.hpp"
 
 namespace netsplit {
 

@@ -12,7 +12,7 @@
 #include "sim/base/random.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/story.hpp"
-#include "tests/story/counterfactuals.hpp"
+#include "tests/causes/counterfactuals.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run_text.hpp"
 

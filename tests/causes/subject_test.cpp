@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "tests/story/told_why.hpp"
+#include "tests/causes/told_why.hpp"
 #include "tests/support/catch.hpp"
 
 namespace subject_test {

@@ -1,6 +1,6 @@
 // A failed claim about a history is drawn: the operations that show why.
 
-#include "sim/story/offence.hpp"
+#include "sim/causes/violating_operation.hpp"
 
 #include <string>
 

@@ -8,14 +8,14 @@
 #include <string>
 #include <vector>
 
+#include "sim/causes/why.hpp"
 #include "sim/node/registry.hpp"
 #include "sim/run/library.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/run/trace_names.hpp"
 #include "sim/story/report.hpp"
 #include "sim/story/story.hpp"
-#include "sim/story/why.hpp"
-#include "tests/story/counterfactuals.hpp"
+#include "tests/causes/counterfactuals.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/sweep.hpp"
 

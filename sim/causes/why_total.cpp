@@ -1,11 +1,11 @@
-#include "sim/story/meanwhile.hpp"
+#include "sim/causes/why_total.hpp"
 
 #include <algorithm>
 #include <optional>
 
+#include "sim/causes/mark_reason.hpp"
 #include "sim/run/field_text.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/story/mark_reason.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit {

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/causes/why.hpp"
 #include "sim/story/story.hpp"
-#include "sim/story/why.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cluster_run.hpp"
 

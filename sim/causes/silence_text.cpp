@@ -1,13 +1,13 @@
-#include "sim/story/silence_text.hpp"
+#include "sim/causes/silence_text.hpp"
 
 #include <algorithm>
 
 #include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
+#include "sim/causes/why.hpp"
 #include "sim/run/blueprint.hpp"
 #include "sim/run/field_text.hpp"
 #include "sim/story/story.hpp"
-#include "sim/story/why.hpp"
 #include "sim/words/drop_text.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/message_text.hpp"

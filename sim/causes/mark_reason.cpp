@@ -1,4 +1,4 @@
-#include "sim/story/mark_reason.hpp"
+#include "sim/causes/mark_reason.hpp"
 
 #include <chrono>
 #include <optional>
@@ -6,11 +6,11 @@
 #include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
+#include "sim/causes/silence_text.hpp"
+#include "sim/causes/why.hpp"
 #include "sim/run/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/filled.hpp"
-#include "sim/story/silence_text.hpp"
-#include "sim/story/why.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/message_text.hpp"
 #include "sim/words/sentences.hpp"

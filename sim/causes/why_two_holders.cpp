@@ -1,4 +1,4 @@
-#include "sim/story/holders.hpp"
+#include "sim/causes/why_two_holders.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,4 +1,4 @@
-#include "sim/story/toll.hpp"
+#include "sim/causes/fault_cost.hpp"
 
 #include <algorithm>
 #include <cstddef>

@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
+#include "sim/causes/why.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/run/trace_names.hpp"
 #include "sim/story/story.hpp"
-#include "sim/story/why.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run_text.hpp"
 

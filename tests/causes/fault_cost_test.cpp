@@ -2,8 +2,8 @@
 
 #include <string>
 
+#include "sim/causes/fault_cost.hpp"
 #include "sim/run/without.hpp"
-#include "sim/story/toll.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run_text.hpp"
 

@@ -1,4 +1,4 @@
-#include "sim/story/why_record.hpp"
+#include "sim/causes/why_record.hpp"
 
 #include <algorithm>
 #include <map>
@@ -6,10 +6,10 @@
 #include <utility>
 
 #include "sim/base/say.hpp"
+#include "sim/causes/silence_text.hpp"
 #include "sim/node/effects.hpp"
 #include "sim/run/field_text.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/story/silence_text.hpp"
 #include "sim/story/subjects.hpp"
 #include "sim/trace/json_lines.hpp"
 #include "sim/words/fault_text.hpp"

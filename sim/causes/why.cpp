@@ -1,15 +1,15 @@
-#include "sim/story/why.hpp"
+#include "sim/causes/why.hpp"
 
 #include <algorithm>
 #include <set>
 #include <tuple>
 
 #include "sim/base/text.hpp"
+#include "sim/causes/mark_reason.hpp"
+#include "sim/causes/silence_text.hpp"
 #include "sim/run/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/filled.hpp"
-#include "sim/story/mark_reason.hpp"
-#include "sim/story/silence_text.hpp"
 #include "sim/story/subjects.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/message_text.hpp"

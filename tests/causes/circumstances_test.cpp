@@ -7,13 +7,13 @@
 #include <utility>
 #include <vector>
 
+#include "sim/causes/why.hpp"
+#include "sim/causes/why_two_holders.hpp"
 #include "sim/run/trace_names.hpp"
-#include "sim/story/holders.hpp"
 #include "sim/story/report.hpp"
 #include "sim/story/story.hpp"
-#include "sim/story/why.hpp"
+#include "tests/causes/told_file.hpp"
 #include "tests/run/watchers.hpp"
-#include "tests/story/told_file.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run_text.hpp"
 
