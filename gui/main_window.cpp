@@ -31,7 +31,7 @@
 #include "sim/base/display.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/text.hpp"
-#include "sim/story/model_check.hpp"
+#include "sim/report/warnings/model_check.hpp"
 
 namespace netsplit::gui::sentence {
 

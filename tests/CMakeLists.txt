@@ -84,8 +84,8 @@ foreach(transcript IN LISTS transcripts)
 endforeach()
 
 declare_test(run.modified_build slow FOLDER run NEEDS git COMMAND "${tests}/run/modified_build.sh" "${PROJECT_SOURCE_DIR}/sim/commit.cmake")
-# No run of a shipped scenario ends with a warning. story/advice_test.cpp checks the warnings before a run.
-declare_test(story.warnings sweeps FOLDER story BUILDS netsplit COMMAND netsplit check "${PROJECT_SOURCE_DIR}/scenarios"
+# No run of a shipped scenario ends with a warning. report/warnings/advice_test.cpp checks the warnings before a run.
+declare_test(report.warnings sweeps FOLDER report BUILDS netsplit COMMAND netsplit check "${PROJECT_SOURCE_DIR}/scenarios"
              PROPERTIES FAIL_REGULAR_EXPRESSION "Warning:")
 
 set(golden "${tests}/golden/scenarios.tsv")

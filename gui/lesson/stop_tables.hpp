@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "gui/pane.hpp"
-#include "sim/story/shown_tables.hpp"
+#include "sim/report/bookmark_tables.hpp"
 
 class QLabel;
 class QScrollArea;

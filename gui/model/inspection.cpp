@@ -8,8 +8,8 @@
 #include "gui/model/view_rows.hpp"
 #include "gui/model/words.hpp"
 #include "sim/base/say.hpp"
+#include "sim/report/cost_text.hpp"
 #include "sim/run/field_text.hpp"
-#include "sim/story/cost_text.hpp"
 #include "sim/words/fault_text.hpp"
 
 namespace netsplit::gui {

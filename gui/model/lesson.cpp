@@ -10,7 +10,7 @@
 #include "gui/model/step_nature.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/shown_name.hpp"
-#include "sim/batch/harm.hpp"
+#include "sim/report/measures/harm.hpp"
 #include "sim/run/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/words/fault_text.hpp"

@@ -12,7 +12,7 @@
 #include "gui/model/quiz.hpp"
 #include "gui/model/recording.hpp"
 #include "sim/base/text.hpp"
-#include "sim/story/report.hpp"
+#include "sim/report/report.hpp"
 
 namespace netsplit::gui {
 

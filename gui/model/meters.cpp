@@ -5,7 +5,7 @@
 
 #include "gui/model/words.hpp"
 #include "sim/base/say.hpp"
-#include "sim/story/cost_text.hpp"
+#include "sim/report/cost_text.hpp"
 
 namespace netsplit::gui {
 namespace {

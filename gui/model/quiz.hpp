@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "gui/model/bookmarks.hpp"
+#include "sim/report/quiz_answers.hpp"
 #include "sim/run/blueprint.hpp"
 #include "sim/scenario/question.hpp"
-#include "sim/story/answers.hpp"
 
 namespace netsplit::gui {
 

@@ -16,10 +16,10 @@
 #include "sim/base/text.hpp"
 #include "sim/base/time.hpp"
 #include "sim/check/judge.hpp"
+#include "sim/report/report.hpp"
 #include "sim/run/blueprint.hpp"
 #include "sim/run/library.hpp"
 #include "sim/story/lane_log.hpp"
-#include "sim/story/report.hpp"
 #include "sim/trace/record.hpp"
 
 namespace netsplit::gui {

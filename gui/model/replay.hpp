@@ -19,9 +19,9 @@
 #include "gui/model/replay_sides.hpp"
 #include "gui/model/verdicts.hpp"
 #include "sim/base/text.hpp"
+#include "sim/report/bookmark_tables.hpp"
 #include "sim/scenario/overrides.hpp"
 #include "sim/story/lane_log.hpp"
-#include "sim/story/shown_tables.hpp"
 
 namespace netsplit::gui {
 

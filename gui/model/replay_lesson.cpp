@@ -9,7 +9,7 @@
 #include "gui/model/quiz_words.hpp"
 #include "gui/model/replay_page.hpp"
 #include "sim/base/quantity.hpp"
-#include "sim/story/typed_answer.hpp"
+#include "sim/report/typed_answer.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::gui {

@@ -9,7 +9,7 @@
 #include "gui/model/entry_sentence.hpp"
 #include "gui/model/verdicts.hpp"
 #include "sim/base/display.hpp"
-#include "sim/batch/measures.hpp"
+#include "sim/report/measures/measures.hpp"
 #include "sim/run/field_text.hpp"
 
 namespace netsplit::gui {

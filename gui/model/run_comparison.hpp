@@ -12,7 +12,7 @@
 #include "sim/base/better.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/base/text.hpp"
-#include "sim/batch/harm.hpp"
+#include "sim/report/measures/harm.hpp"
 
 namespace netsplit::gui {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "gui/model/recording.hpp"
-#include "sim/story/report.hpp"
+#include "sim/report/report.hpp"
 
 namespace netsplit::gui {
 

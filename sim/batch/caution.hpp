@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "sim/batch/harm.hpp"
 #include "sim/batch/prepare.hpp"
 #include "sim/batch/store.hpp"
+#include "sim/report/measures/harm.hpp"
 
 namespace netsplit::batch {
 

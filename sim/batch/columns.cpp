@@ -11,7 +11,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
 #include "sim/base/text.hpp"
-#include "sim/batch/harm.hpp"
+#include "sim/report/measures/harm.hpp"
 
 namespace netsplit::batch {
 

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "sim/base/text.hpp"
-#include "sim/batch/measures.hpp"
 #include "sim/batch/prepare.hpp"
 #include "sim/batch/store.hpp"
+#include "sim/report/measures/measures.hpp"
 #include "sim/scenario/problem.hpp"
 
 namespace netsplit::batch {

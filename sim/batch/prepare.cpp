@@ -13,9 +13,9 @@
 #include "sim/batch/alternatives.hpp"
 #include "sim/batch/scenario_names.hpp"
 #include "sim/batch/sentences.hpp"
+#include "sim/report/warnings/advice.hpp"
 #include "sim/run/library.hpp"
 #include "sim/run/version.hpp"
-#include "sim/story/advice.hpp"
 
 namespace netsplit::batch {
 namespace {

@@ -9,9 +9,9 @@
 
 #include "sim/batch/choices.hpp"
 #include "sim/batch/contest.hpp"
-#include "sim/batch/measures.hpp"
 #include "sim/batch/plan.hpp"
 #include "sim/node/registry.hpp"
+#include "sim/report/measures/measures.hpp"
 #include "sim/scenario/overrides.hpp"
 #include "sim/scenario/scenario.hpp"
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "sim/cli/command.hpp"
-#include "sim/story/report.hpp"
+#include "sim/report/report.hpp"
 
 namespace netsplit::cli {
 

@@ -12,7 +12,7 @@
 #include "sim/course/answer_file.hpp"
 #include "sim/course/display_names.hpp"
 #include "sim/course/words.hpp"
-#include "sim/story/report.hpp"
+#include "sim/report/report.hpp"
 #include "sim/trace/output_file.hpp"
 #include "sim/words/words.hpp"
 

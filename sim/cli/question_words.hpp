@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "sim/cli/field_words.hpp"
-#include "sim/story/answers.hpp"
+#include "sim/report/quiz_answers.hpp"
 
 namespace netsplit::cli {
 

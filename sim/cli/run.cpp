@@ -10,7 +10,6 @@
 #include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
-#include "sim/batch/harm.hpp"
 #include "sim/cli/command.hpp"
 #include "sim/cli/output_paths.hpp"
 #include "sim/cli/predict.hpp"
@@ -18,12 +17,13 @@
 #include "sim/cli/scenario_flags.hpp"
 #include "sim/cli/sentences.hpp"
 #include "sim/cli/what_if.hpp"
+#include "sim/report/measures/harm.hpp"
+#include "sim/report/report.hpp"
+#include "sim/report/report_json.hpp"
+#include "sim/report/report_text.hpp"
+#include "sim/report/warnings/advice.hpp"
+#include "sim/report/warnings/model_check.hpp"
 #include "sim/run/called.hpp"
-#include "sim/story/advice.hpp"
-#include "sim/story/model_check.hpp"
-#include "sim/story/report.hpp"
-#include "sim/story/report_json.hpp"
-#include "sim/story/report_text.hpp"
 
 namespace netsplit::cli {
 namespace {

@@ -14,11 +14,11 @@
 #include "sim/cli/field_words.hpp"
 #include "sim/cli/scenario_flags.hpp"
 #include "sim/cli/sentences.hpp"
+#include "sim/report/warnings/model_check.hpp"
 #include "sim/run/field_text.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/scenario/reader.hpp"
 #include "sim/story/inspect.hpp"
-#include "sim/story/model_check.hpp"
 #include "sim/words/view_text.hpp"
 
 namespace netsplit::cli {

@@ -7,8 +7,8 @@
 
 #include "sim/base/say.hpp"
 #include "sim/course/display_names.hpp"
+#include "sim/report/report.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/story/report.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::course {

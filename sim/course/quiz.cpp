@@ -7,8 +7,8 @@
 #include "sim/base/ascii.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/reader.hpp"
+#include "sim/report/typed_answer.hpp"
 #include "sim/scenario/title.hpp"
-#include "sim/story/typed_answer.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::course {

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "sim/course/course.hpp"
-#include "sim/story/answers.hpp"
+#include "sim/report/quiz_answers.hpp"
 
 namespace netsplit::course {
 

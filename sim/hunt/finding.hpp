@@ -9,8 +9,8 @@
 
 #include "sim/base/text.hpp"
 #include "sim/hunt/shrink.hpp"
+#include "sim/report/report.hpp"
 #include "sim/story/other_runs.hpp"
-#include "sim/story/report.hpp"
 
 namespace netsplit::hunt {
 

@@ -11,8 +11,8 @@
 
 #include "sim/causes/fault_cost.hpp"
 #include "sim/causes/why.hpp"
+#include "sim/report/report.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/story/report.hpp"
 #include "sim/story/story.hpp"
 
 namespace netsplit {

@@ -10,10 +10,10 @@
 
 #include "sim/causes/why.hpp"
 #include "sim/node/registry.hpp"
+#include "sim/report/report.hpp"
 #include "sim/run/library.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/run/trace_names.hpp"
-#include "sim/story/report.hpp"
 #include "sim/story/story.hpp"
 #include "tests/causes/counterfactuals.hpp"
 #include "tests/support/catch.hpp"

@@ -9,8 +9,8 @@
 
 #include "sim/causes/why.hpp"
 #include "sim/causes/why_two_holders.hpp"
+#include "sim/report/report.hpp"
 #include "sim/run/trace_names.hpp"
-#include "sim/story/report.hpp"
 #include "sim/story/story.hpp"
 #include "tests/causes/told_file.hpp"
 #include "tests/run/watchers.hpp"

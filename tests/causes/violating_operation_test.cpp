@@ -4,10 +4,10 @@
 
 #include <string>
 
+#include "sim/report/report.hpp"
+#include "sim/report/report_json.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/scenario/problem.hpp"
-#include "sim/story/report.hpp"
-#include "sim/story/report_json.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run_text.hpp"
 

@@ -5,13 +5,13 @@
 #include <string>
 
 #include "sim/causes/why.hpp"
+#include "sim/report/report.hpp"
+#include "sim/report/warnings/advice.hpp"
 #include "sim/run/blueprint.hpp"
 #include "sim/run/library.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/scenario/reader.hpp"
-#include "sim/story/advice.hpp"
-#include "sim/story/report.hpp"
 #include "sim/story/story.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"

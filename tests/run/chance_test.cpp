@@ -3,8 +3,8 @@
 
 #include <set>
 
+#include "sim/report/report.hpp"
 #include "sim/run/session.hpp"
-#include "sim/story/report.hpp"
 #include "tests/support/run_text.hpp"
 
 #include "tests/support/catch.hpp"

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <utility>
 
-#include "sim/story/report.hpp"
+#include "sim/report/report.hpp"
 #include "tests/run/pantry.hpp"
 
 #include "tests/support/catch.hpp"

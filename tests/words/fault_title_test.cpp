@@ -2,10 +2,10 @@
 
 #include <string>
 
+#include "sim/report/report.hpp"
+#include "sim/report/report_json.hpp"
+#include "sim/report/report_text.hpp"
 #include "sim/scenario/json.hpp"
-#include "sim/story/report.hpp"
-#include "sim/story/report_json.hpp"
-#include "sim/story/report_text.hpp"
 #include "sim/words/fault_text.hpp"
 #include "tests/run/watchers.hpp"
 #include "tests/support/catch.hpp"

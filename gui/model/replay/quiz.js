@@ -10,7 +10,7 @@ const given = new Map();
 const seenUntil = new Map();
 
 /**
- * Reads "1 200", "3,5 %", "2 min 30 s" or "1:30", with the grammar of sim/story/typed_answer.cpp.
+ * Reads "1 200", "3,5 %", "2 min 30 s" or "1:30", with the grammar of sim/report/typed_answer.cpp.
  * @param {string} typed without a sign
  * @param {string} mark the decimal mark
  * @param {Map<string, number>} units

@@ -3,7 +3,7 @@
 #include <string>
 
 #include "gui/model/syllabus.hpp"
-#include "sim/story/typed_answer.hpp"
+#include "sim/report/typed_answer.hpp"
 #include "sim/trace/output_file.hpp"
 #include "tests/cli/small_course.hpp"
 #include "tests/course/typed_answers.hpp"

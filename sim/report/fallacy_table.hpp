@@ -1,0 +1,12 @@
+#pragma once
+// What a run has shown of the eight fallacies of distributed computing.
+
+#include "sim/report/report.hpp"
+#include "sim/report/report_text.hpp"
+#include "sim/words/text_page.hpp"
+
+namespace netsplit {
+
+void write_fallacies(TextPage& page, const RunReport& report, const TextOptions& options);
+
+}  // namespace netsplit

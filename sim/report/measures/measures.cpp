@@ -1,0 +1,265 @@
+#include "sim/report/measures/measures.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+#include <string_view>
+
+#include "sim/base/shown_name.hpp"
+#include "sim/check/vocabulary.hpp"
+#include "sim/report/measures/event_measures.hpp"
+
+namespace netsplit::batch {
+namespace {
+
+constexpr Text kUpWithRole{"nodes with the role that are up in the end",
+                           "nodos con el rol en marcha al final"};
+constexpr Text kUpInTheEnd{"nodes of the group that are up in the end", "nodos del grupo en marcha al final"};
+
+struct StatisticName {
+  Statistic statistic;
+  std::string_view name, spanish;
+};
+constexpr StatisticName kStatistics[] = {
+    {Statistic::mean, "mean", "media"}, {Statistic::p50, "p50", "p50"},    {Statistic::p95, "p95", "p95"},
+    {Statistic::p99, "p99", "p99"},     {Statistic::min, "min", "mínimo"}, {Statistic::max, "max", "máximo"}};
+
+bool begins_with(std::string_view text, std::string_view prefix) {
+  return text.substr(0, prefix.size()) == prefix;
+}
+
+/// An expectation says of the property whether it should be.
+Better stated(const Expectations& plan, std::string_view property) {
+  for (const Expectation& expectation : plan.expectations) {
+    if (expectation.meant_to_fail || plan.watches[expectation.watch].claim.text != property) continue;
+    return expectation.mode == ExpectationSpec::Mode::never ? Better::less : Better::more;
+  }
+  return Better::neutral;
+}
+
+Better direction(const MetricInfo& metric, const Expectations& plan) {
+  using Kind = MetricInfo::Kind;
+  switch (metric.kind) {
+    case Kind::ok: return Better::more;
+    case Kind::failed:
+    case Kind::unknown:
+    case Kind::not_ok:
+    case Kind::latency: return Better::less;
+    case Kind::property:
+    case Kind::property_seconds: {
+      const Better says = stated(plan, plan.vocabulary->properties()[metric.of].name);
+      return says == Better::neutral ? metric.better : says;
+    }
+    default: return metric.better;
+  }
+}
+
+/// A claim of the scenario reads it, or somebody asks for it.
+bool is_asked_for(const std::string& name, const Expectations& plan, std::span<const std::string> wanted) {
+  for (std::size_t e = 0; e < plan.expectations.size(); ++e)
+    if (plan.reads(e, name)) return true;
+  return std::any_of(wanted.begin(), wanted.end(), [&](const std::string& w) {
+    return w == name || (!w.empty() && w.back() == ')' && w.find("(" + name + ")") != std::string::npos);
+  });
+}
+
+/// The roles of a scenario's groups, in the order of the file; none if no two groups share one: then groups
+/// say all that roles could.
+std::vector<std::string> roles_over_groups(const Scenario& scenario) {
+  std::vector<std::string> roles;
+  bool is_shared = false;
+  for (const Group& group : scenario.groups)
+    for (const std::string& role : group.roles) {
+      const bool known = std::find(roles.begin(), roles.end(), role) != roles.end();
+      is_shared = is_shared || known;
+      if (!known) roles.push_back(role);
+    }
+  return is_shared ? roles : std::vector<std::string>{};
+}
+
+std::vector<std::size_t> groups_with(const std::string& role, const Scenario& scenario) {
+  std::vector<std::size_t> groups;
+  for (std::size_t g = 0; g < scenario.groups.size(); ++g) {
+    const auto& roles = scenario.groups[g].roles;
+    if (std::find(roles.begin(), roles.end(), role) != roles.end()) groups.push_back(g);
+  }
+  return groups;
+}
+
+UserText owned(const Text& text) { return {std::string(text.en), std::string(text.es)}; }
+
+MeasureSource source_of_up(std::string_view whose, std::string_view spanish, std::vector<std::size_t> groups,
+                           const Text& help) {
+  MeasureSource source;
+  source.kind = MeasureSource::Kind::up;
+  source.groups = std::move(groups);
+  source.entry = {
+      fmt::format("up({})", whose),        ValueType::number, Unit::none, true, Better::neutral, owned(help),
+      fmt::format("{} en marcha", spanish)};
+  return source;
+}
+
+/// The values of a distribution that has some: what protocols measured, or what operations tell.
+Distribution counts_of(const MeasureSource& source, const Simulation& simulation) {
+  const Measured& measured = simulation.judge().measured();
+  const Expectations& plan = *simulation.blueprint().expectations;
+  const MetricInfo& metric = plan.vocabulary->metrics()[source.of];
+  if (metric.kind == MetricInfo::Kind::measure) return measured.measure(metric.of);
+  Distribution values;
+  const HistoryView view(measured.operations(), metric.of, plan.measure_from);
+  for (const std::int64_t value : plan.vocabulary->declared(metric).measure(view)) values.add(value);
+  return values;
+}
+
+}  // namespace
+
+UserText heading_of(const MeasureEntry& entry) {
+  if (entry.name == kFalseSuspicions) return {"false suspicions", entry.spanish};
+  std::string name = entry.name == kLostWrites ? "confirmed writes lost" : entry.name;
+  const auto open = name.find('(');
+  if (open != std::string::npos && name.back() == ')')
+    name = name.substr(open + 1, name.size() - open - 2) + " " + name.substr(0, open);
+  for (char& c : name)
+    if (c == '.' || c == '-') c = ' ';
+  return {name, entry.spanish.empty() ? name : entry.spanish};
+}
+
+std::optional<std::string> stem_of_seconds(std::string_view name) {
+  constexpr std::string_view kSeconds = ".seconds";
+  const std::size_t stem = name.rfind(kSeconds);
+  if (stem == std::string_view::npos || stem + kSeconds.size() != name.size()) return {};
+  return std::string(name.substr(0, stem));
+}
+
+std::string without_seconds(const std::string& name) { return stem_of_seconds(name).value_or(name); }
+
+UserText state_name(const MeasureEntry& entry) {
+  const std::string_view spanish = entry.spanish;
+  const bool is_of_seconds = stem_of_seconds(entry.name).has_value() && spanish.ends_with(kSpanishSeconds);
+  return shown_name(without_seconds(entry.name),
+                    spanish.substr(0, spanish.size() - (is_of_seconds ? kSpanishSeconds.size() : 0)));
+}
+
+UserText plain_name(const MeasureEntry& entry) {
+  const std::string english = heading_of({.name = without_seconds(entry.name)}).en;
+  return {english, entry.spanish.empty() ? english : state_name(entry).es};
+}
+
+Harm harm_of(const MeasureEntry& entry) {
+  if (entry.better != Better::less) return Harm::none;
+  if (entry.harm != Harm::by_name) return entry.harm;
+  const std::string name = without_seconds(entry.name);
+  const bool is_state = entry.type == ValueType::flag || name != entry.name;
+  const bool is_duplicate =
+      name.ends_with("-twice") || (is_state && (name.starts_with("two-") || name.starts_with("double-")));
+  if (is_duplicate || (entry.unit == Unit::money && !name.starts_with("cost."))) return Harm::violation;
+  return name == kLostWrites ? Harm::lost_data : Harm::none;
+}
+
+bool is_doubling(const MeasureEntry& entry) {
+  return harm_of(entry) == Harm::violation && stem_of_seconds(entry.name);
+}
+
+std::int64_t parts_of(const MeasureEntry& entry) {
+  constexpr std::int64_t kMillionths = 1'000'000;
+  const bool is_mean_of_counts =
+      entry.type == ValueType::number && entry.unit == Unit::none && begins_with(entry.name, "mean(");
+  return is_mean_of_counts ? kMillionths : 1;
+}
+
+std::vector<MeasureSource> measure_sources(const Blueprint& blueprint, std::span<const std::string> wanted) {
+  std::vector<MeasureSource> sources;
+  const Expectations& plan = *blueprint.expectations;
+  const auto& metrics = plan.vocabulary->metrics();
+  for (std::size_t m = 0; m < metrics.size(); ++m) {
+    const MetricInfo& metric = metrics[m];
+    const bool asked_for = is_asked_for(metric.name, plan, wanted);
+    // Older results files lack these metrics, and their batches must still continue.
+    const bool is_recent = metric.name == "cost.hourly" || metric.kind == MetricInfo::Kind::not_ok;
+    if ((metric.at_end_only() || is_recent) && !asked_for) continue;
+    const Better better = direction(metric, plan);
+    if (!metric.is_distribution()) {
+      const bool always_known =
+          metric.kind != MetricInfo::Kind::property && metric.kind != MetricInfo::Kind::property_after &&
+          !(metric.kind == MetricInfo::Kind::finding && plan.vocabulary->declared(metric).may_be_undecided);
+      sources.push_back({MeasureSource::Kind::metric,
+                         m,
+                         {},
+                         Statistic::mean,
+                         {metric.name, metric.type, metric.unit, always_known, better, owned(metric.help),
+                          metric.spanish, metric.harm}});
+      continue;
+    }
+    const bool is_of_network = begins_with(metric.name, "network.") || begins_with(metric.name, "cpu.");
+    for (const auto& [statistic, name, spanish] : kStatistics) {
+      if (is_of_network && !asked_for && statistic != Statistic::mean) continue;
+      sources.push_back(
+          {MeasureSource::Kind::statistic,
+           m,
+           {},
+           statistic,
+           {fmt::format("{}({})", name, metric.name), metric.type, metric.unit, false, better,
+            owned(metric.help),
+            metric.spanish.empty() ? std::string() : fmt::format("{}, {}", metric.spanish, spanish)}});
+    }
+  }
+  const Scenario& scenario = blueprint.scenario;
+  for (const std::string& role : roles_over_groups(scenario))
+    sources.push_back(source_of_up(fmt::format("role {}", role), fmt::format("rol {}", role),
+                                   groups_with(role, scenario), kUpWithRole));
+  for (std::size_t g = 0; g < scenario.groups.size(); ++g)
+    sources.push_back(source_of_up(scenario.groups[g].name, scenario.groups[g].name, {g}, kUpInTheEnd));
+  for (const std::string& name : wanted) {
+    const auto is_it = [&](const MeasureSource& source) { return source.entry.name == name; };
+    if (auto source = event_source(name, blueprint); source && std::ranges::none_of(sources, is_it))
+      sources.push_back(std::move(*source));
+  }
+  return sources;
+}
+
+MeasureSource false_suspicions_source() {
+  constexpr Text kHelp{
+      "how often a failure detector suspected a node that was up and not cut off from it",
+      "cuántas veces un detector de fallos sospechó de un nodo en marcha del que no lo separaba ningún corte"};
+  MeasureSource source;
+  source.kind = MeasureSource::Kind::false_suspicions;
+  source.entry = {std::string(kFalseSuspicions),
+                  ValueType::number,
+                  Unit::none,
+                  false,
+                  Better::less,
+                  owned(kHelp),
+                  "sospechas falsas"};
+  return source;
+}
+
+std::optional<std::int64_t> measure(const MeasureSource& source, const Simulation& simulation) {
+  const Measured& measured = simulation.judge().measured();
+  switch (source.kind) {
+    case MeasureSource::Kind::metric: {
+      const auto value = measured.metric(source.of, simulation, simulation.now());
+      if (!value) return {};
+      return value->number;
+    }
+    case MeasureSource::Kind::statistic: {
+      const auto whole = measured.statistic(source.of, source.statistic);
+      const std::int64_t parts = parts_of(source.entry);
+      if (!whole || parts == 1) return whole;
+      const double mean = counts_of(source, simulation).exact_mean();
+      return std::llround(mean * static_cast<double>(parts));
+    }
+    case MeasureSource::Kind::up: break;
+    case MeasureSource::Kind::false_suspicions:
+      return static_cast<std::int64_t>(simulation.counters().false_suspicions);
+    default: return measure_event(source, simulation);
+  }
+  NodeRanges nodes;
+  for (const std::size_t group : source.groups)
+    nodes.push_back(simulation.blueprint().scenario.groups[group].nodes());
+  std::int64_t up = 0;
+  for (const NodeId node : nodes_of(nodes)) up += simulation.is_up(node) ? 1 : 0;
+  return up;
+}
+
+}  // namespace netsplit::batch

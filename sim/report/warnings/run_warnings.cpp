@@ -1,0 +1,267 @@
+#include "sim/report/warnings/run_warnings.hpp"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+
+#include "sim/base/say.hpp"
+#include "sim/run/field_text.hpp"
+#include "sim/words/drop_text.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/words.hpp"
+
+namespace netsplit {
+namespace {
+
+constexpr Text kIdleLinkRules{"The link {0:rule|rules} {1} carried no message.",
+                              "Por {0:la regla|las reglas} de enlaces {1} no pasó ningún mensaje."};
+constexpr Text kIdleWithoutTopology{
+    "Without \"topology\", every two nodes have a direct link. Add a topology to send messages through other nodes, or name the nodes that talk to each other.",
+    "Sin \"topology\", cada par de nodos tiene un enlace directo. Añada una topología para que los mensajes pasen por otros nodos, o nombre los nodos que se comunican."};
+constexpr Text kIdleWithTopology{"Messages take the shortest route. Check the nodes and the direction.",
+                                 "Los mensajes siguen la ruta más corta. Revise los nodos y el sentido."};
+constexpr Text kUndeliverable{
+    "{0} {0:message|messages} could not be delivered. The first, from {1} to {2}, was {3}. {4}",
+    "No se {0:pudo|pudieron} entregar {0} {0:mensaje|mensajes}. El primero, de {1} a {2}, {3}. {4}"};
+constexpr Text kParcelUntaken{
+    "{0} received \"{1}\", but no protocol above {2} takes it. Unless that node only relays, add the protocol to its stack.",
+    "{0} recibió \"{1}\", pero ningún protocolo por encima de {2} lo recoge. Salvo que ese nodo solo retransmita, añada el protocolo a su pila."};
+/// The drops that come from a scenario's configuration, with their remedies.
+constexpr std::pair<Drop, Text> kDropRemedies[] = {
+    {Drop::no_port,
+     {"Change the target, or add the missing protocol there.",
+      "Cambie el destino o añada allí el protocolo que falta."}},
+    {Drop::too_big,
+     {"Raise \"mtu\" or the format's limit, send less, or use a lane.",
+      "Aumente \"mtu\" o el límite del formato, envíe menos datos o use un carril."}},
+    {Drop::unknown_format,
+     {"Let the target read that \"format\", or let a gateway translate in both directions.",
+      "Haga que el destino lea ese \"format\", o que una pasarela traduzca en los dos sentidos."}},
+    {Drop::no_route, {"Connect these nodes in \"topology\".", "Conecte estos nodos en \"topology\"."}}};
+constexpr Text kFaultBeforeCluster{
+    "«{0}» began at {1}, before the cluster had formed: {2} {3:was|were} not {4} yet. To test a formed cluster, begin it at {5} or later.",
+    "«{0}» empezó a los {1}, antes de formarse el clúster: {2} aún no {3:estaba|estaban} en estado {4}. Para probar un clúster ya formado, haga que empiece a los {5} o después."};
+constexpr Text kClusterNeverForms{
+    "The cluster does not form in this run, even without splits and crashes: {0} never {1:becomes|become} {2}. Check the parameters of {3}, the network and \"length\".",
+    "El clúster no llega a formarse en esta ejecución, ni siquiera sin cortes ni caídas: {0} nunca {1:pasa|pasan} al estado {2}. Revise los parámetros de {3}, la red y \"length\"."};
+constexpr Text kFailedBeforeCluster{
+    "The cluster had not formed yet. To leave its start out, write \"from\": \"{}\".",
+    "El clúster aún no se había formado. Para excluir el arranque, escriba \"from\": \"{}\"."};
+constexpr Text kLimitReached{"At {0}, {1} met a limit of the model of {2}. {3}",
+                             "A los {0}, {1} llegó a un límite del modelo de {2}. {3}"};
+
+constexpr std::size_t kMostNamedRules = 4;
+
+UserText idle_link_rules(const Simulation& simulation) {
+  const NetworkSpec& network = simulation.blueprint().scenario.network;
+  const std::vector<bool> is_used = simulation.network().used_rules();
+  std::set<std::size_t> used;
+  for (std::size_t rule = 0; rule < is_used.size(); ++rule)
+    if (is_used[rule]) used.insert(simulation.blueprint().links->rules()[rule].origin);
+  std::size_t idle = 0;
+  UserText names;
+  for (std::size_t rule = 0; rule < network.links.size(); ++rule) {
+    // A topology file describes a whole network, of which a scenario may use a part.
+    if (used.contains(rule) || network.links[rule].is_from_topology || ++idle > kMostNamedRules + 1) continue;
+    names = joined(names, ", ", both(idle > kMostNamedRules ? "…" : shown(network.links[rule].pairs.text)));
+  }
+  if (idle == 0) return {};
+  return joined(say(kIdleLinkRules, idle, names), " ",
+                say(network.topology ? kIdleWithTopology : kIdleWithoutTopology));
+}
+
+/// Whether a step may have caused such drops, or the scenario expects a failure.
+bool may_be_intended(Drop drop, const Simulation& simulation) {
+  const Scenario& scenario = simulation.blueprint().scenario;
+  if (drop == Drop::no_port) return false;
+  if (drop == Drop::no_route) return simulation.counters().topology_changes != 0;
+  const auto causes_it = [drop](const Step& step) {
+    const auto* set = std::get_if<verbs::Set>(&step.verb);
+    return (set != nullptr && set->format) ||
+           (drop == Drop::too_big && std::holds_alternative<verbs::Degrade>(step.verb));
+  };
+  return std::ranges::any_of(scenario.timeline, causes_it) ||
+         std::ranges::any_of(scenario.expectations,
+                             [](const ExpectationSpec& spec) { return !spec.fails.empty(); });
+}
+
+/// Whether a parameter of the layer singles out this node, as it does a sequencer.
+bool has_role_in(LayerId layer, NodeId node, const Blueprint& blueprint) {
+  const LayerWiring& wiring = blueprint.wiring->layers[layer.index()];
+  const StackEntry& entry = blueprint.scenario.groups[wiring.group.index()].stack[wiring.height];
+  return std::ranges::any_of(named_nodes(entry.protocol->parameters, entry.parameters, blueprint.seed),
+                             [&](const NamedNodes& named) { return named.nodes == NodeSet{node}; });
+}
+
+UserText undeliverable(const Simulation& simulation, Drop drop, const Text& remedy) {
+  const auto& first = simulation.oddities().first_dropped[static_cast<std::size_t>(drop)];
+  if (!first || may_be_intended(drop, simulation)) return {};
+  const auto count = static_cast<std::int64_t>(simulation.counters().dropped[static_cast<std::size_t>(drop)]);
+  return say(kUndeliverable, count_text(count), name_in_sentence(first->from, simulation.blueprint()),
+             name_in_sentence(first->to, simulation.blueprint()), drop_text(drop, 1), remedy);
+}
+
+bool stops_nodes_or_links(const Verb& verb) {
+  const VerbTraits& traits = traits_of(verb);
+  return std::holds_alternative<verbs::Split>(verb) || std::holds_alternative<verbs::Cut>(verb) ||
+         std::holds_alternative<verbs::Hold>(verb) || traits.undo == Undo::restart ||
+         traits.undo == Undo::resume || traits.undo == Undo::join || traits.undo == Undo::by_itself ||
+         traits.undo == Undo::churn;
+}
+
+/// Repeats the start of a run without the steps that stop nodes or links, until the cluster has formed.
+class Formation {
+ public:
+  explicit Formation(const Blueprint& blueprint) : blueprint_(blueprint) {
+    for (std::size_t layer = 0; layer < blueprint.protocols.size(); ++layer) {
+      const ProtocolInfo& protocol = *blueprint.protocols[layer];
+      const Group& group = blueprint.scenario.groups[blueprint.wiring->layers[layer].group.index()];
+      const auto field =
+          std::ranges::find(protocol.observations, protocol.formed.field, &ObservationInfo::name);
+      if (group.absent || field == protocol.observations.end()) continue;
+      for (std::uint32_t i = 0; i < group.count; ++i)
+        starting_[NodeId{group.first.value + i}] = {
+            LayerId{static_cast<std::uint16_t>(layer)},
+            static_cast<std::uint16_t>(field - protocol.observations.begin())};
+    }
+  }
+
+  /// The members that have not reached their state yet.
+  NodeSet starting() const {
+    NodeSet nodes;
+    for (const auto& [node, field] : starting_) nodes.push_back(node);
+    return nodes;
+  }
+  /// Requires a starting node.
+  const ProtocolInfo& protocol() const {
+    return *blueprint_.protocols[starting_.begin()->second.layer.index()];
+  }
+
+  /// Returns whether the cluster has formed by then. A protocol that crashes counts as formed, because the
+  /// repeated run then shows nothing.
+  bool run_until(SimTime end) {
+    try {
+      while (!starting_.empty() && now_ < end)
+        advance(std::min(end, now_ + std::max(kLookEvery, (now_ - kStart) / 100)));
+    } catch (const CheckFailed&) {
+      starting_.clear();
+    }
+    return starting_.empty();
+  }
+  /// A round time after the last look, with a margin for other seeds.
+  Duration safe_time() const {
+    constexpr Duration kRound = std::chrono::seconds{5};
+    return ((now_ - kStart) * 6 / 5 / kRound + 1) * kRound;
+  }
+
+ private:
+  static constexpr Duration kLookEvery = std::chrono::milliseconds{100};
+
+  void advance(SimTime until) {
+    if (!calm_) {
+      auto blueprint = std::make_shared<Blueprint>(blueprint_);
+      for (const Step& step : blueprint->scenario.timeline)
+        if (stops_nodes_or_links(step.verb)) blueprint->steps[step.id.index()].acts = false;
+      calm_ = std::make_unique<Simulation>(blueprint);
+    }
+    now_ = until;
+    calm_->run(~std::uint64_t{0}, until);
+    // A layer that does not run, as in a pod that is off, takes no part.
+    std::erase_if(starting_, [this](const auto& member) {
+      const auto& [node, field] = member;
+      return calm_->object(node, field.layer) == nullptr ||
+             calm_->read(node, field).word == blueprint_.protocols[field.layer.index()]->formed.word;
+    });
+  }
+
+  const Blueprint& blueprint_;
+  std::map<NodeId, FieldRef> starting_;
+  std::unique_ptr<Simulation> calm_;
+  SimTime now_ = kStart;
+};
+
+/// The first step that stopped a member, or a link between members. Null if there is none.
+const Receipt* first_fault_of(const NodeSet& members, const Simulation& simulation) {
+  const auto has_member = [&](const NodeSet& nodes) { return !set_intersection(nodes, members).empty(); };
+  const auto joins_members = [&](const PairRule& pairs) {
+    return has_member(pairs.from) && has_member(pairs.to);
+  };
+  const Receipt* first = nullptr;
+  for (const Receipt& receipt : simulation.receipts()) {
+    if (!receipt.touched() || !stops_nodes_or_links(simulation.step_of(receipt.fault).verb)) continue;
+    if (first != nullptr && first->first_begin <= receipt.first_begin) continue;
+    if (has_member(receipt.nodes) ||
+        std::ranges::any_of(simulation.resolved(receipt.fault).pairs, joins_members))
+      first = &receipt;
+  }
+  return first;
+}
+
+UserText unformed_cluster(const Simulation& simulation) {
+  const Blueprint& blueprint = simulation.blueprint();
+  const auto listed = [&](const NodeSet& nodes) {
+    return UserText{list_in_sentence(nodes, blueprint, Language::english),
+                    list_in_sentence(nodes, blueprint, Language::spanish)};
+  };
+  Formation formation(blueprint);
+  const Receipt* fault = first_fault_of(formation.starting(), simulation);
+  if (formation.run_until(fault == nullptr ? blueprint.end() : fault->first_begin)) return {};
+  const NodeSet late = formation.starting();
+  const ProtocolInfo& protocol = formation.protocol();
+  if (fault == nullptr || !formation.run_until(blueprint.end()))
+    return say(kClusterNeverForms, listed(formation.starting()), formation.starting().size(),
+               protocol.formed.word, protocol.name);
+  return say(kFaultBeforeCluster, fault_title(fault->fault, blueprint), both(fault->first_begin - kStart),
+             listed(late), late.size(), protocol.formed.word, both(formation.safe_time()));
+}
+
+/// Whether the claim reads a property, or a field of one of these nodes.
+bool reads_state_of(const NodeSet& members, const Watch& watch) {
+  bool reads = !watch.properties.empty();
+  const auto look = [&](const Operand& operand, const facts::Quantified*) {
+    if (const auto* one = std::get_if<operands::NodeField>(&operand.source))
+      reads = reads || (one->field.layer != kNoLayer && contains(members, one->node));
+    if (const auto* its = std::get_if<operands::ItsField>(&operand.source))
+      for (const auto& place : its->places)
+        reads = reads || (place.field.layer != kNoLayer && contains(members, place.nodes.first));
+  };
+  walk(watch.claim, look, [](const facts::Quantified&) {});
+  return reads;
+}
+
+}  // namespace
+
+std::vector<UserText> run_warnings(const Simulation& simulation) {
+  if (simulation.state() != Simulation::State::finished) return {};
+  const Blueprint& blueprint = simulation.blueprint();
+  std::vector<UserText> warnings = {idle_link_rules(simulation), unformed_cluster(simulation)};
+  const Oddities& oddities = simulation.oddities();
+  for (const auto& [drop, remedy] : kDropRemedies)
+    warnings.push_back(undeliverable(simulation, drop, remedy));
+  if (const auto& parcel = oddities.untaken; parcel && !has_role_in(parcel->layer, parcel->node, blueprint))
+    warnings.push_back(say(kParcelUntaken, name_in_sentence(parcel->node, blueprint), parcel->name,
+                           blueprint.wiring->layers[parcel->layer.index()].name));
+  for (const Oddities::Limit& met : oddities.limits)
+    warnings.push_back(say(kLimitReached, both(met.time - kStart), name_in_sentence(met.node, blueprint),
+                           met.protocol->name, met.protocol->model_limits[met.limit]));
+  std::erase_if(warnings, [](const UserText& warning) { return warning.empty(); });
+  return warnings;
+}
+
+UserText early_failure_note(const Simulation& simulation, std::size_t expectation) {
+  const Expectations& plan = simulation.judge().plan();
+  const Expectation& planned = plan.expectations[expectation];
+  const Judgement& judgement = simulation.judge().judgements()[expectation];
+  if (planned.is_judged_once() || judgement.verdict != Verdict::failed || judgement.as_stated ||
+      judgement.took() != Duration{0})
+    return {};
+  Formation formation(simulation.blueprint());
+  if (!reads_state_of(formation.starting(), plan.watches[planned.watch]) ||
+      formation.run_until(judgement.decided.value_or(kStart)) ||
+      !formation.run_until(simulation.blueprint().end()))
+    return {};
+  return say(kFailedBeforeCluster, to_text(to_quantity(formation.safe_time())));
+}
+
+}  // namespace netsplit
