@@ -65,14 +65,13 @@ list(TRANSFORM bounds PREPEND protocols/)
 add_unit(protocols protocols protocols/ SPLIT_AT ${bounds})
 
 # Code that runs for each recorded event, or once for each node.
-add_unit(recorders recorders trace/ report/measures/
-         "story/(absence|lane_log|message_log|reasons|silences|story|subjects)\\."
+add_unit(recorders recorders trace/ report/measures/ story/
          "net/topology_(facts|make|random)\\."
          "run/(blueprint|field_text|trace_names|wiring)\\.")
 
 # Code that runs before or after a simulation. The three units define some of the same names, so they cannot be one.
 add_unit(texts scenario scenario/)
-add_unit(texts story story/ words/ causes/ report/)
+add_unit(texts report words/ causes/ report/ explain/)
 add_unit(texts setup
          "net/(gml|graph_builder|graphml|graphml_values|topology_kind|xml_text)\\."
          "run/(audit|called|expectations|last_words|library|mishap|replay_line|run_briefly|same_state|session)\\."

@@ -12,8 +12,8 @@
 #include "gui/model/recording.hpp"
 #include "sim/base/text.hpp"
 #include "sim/causes/why.hpp"
+#include "sim/explain/reruns.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/story/other_runs.hpp"
 
 namespace netsplit::gui {
 

@@ -10,7 +10,7 @@
 #include "sim/causes/why.hpp"
 #include "sim/run/field_text.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/story/filled.hpp"
+#include "sim/story/mark_sentence.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/message_text.hpp"
 #include "sim/words/sentences.hpp"

@@ -9,7 +9,7 @@
 #include "sim/causes/silence_text.hpp"
 #include "sim/run/field_text.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/story/filled.hpp"
+#include "sim/story/mark_sentence.hpp"
 #include "sim/story/subjects.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/message_text.hpp"

@@ -8,10 +8,10 @@
 
 #include "sim/base/shell_word.hpp"
 #include "sim/cli/command.hpp"
+#include "sim/explain/reruns.hpp"
 #include "sim/run/library.hpp"
 #include "sim/run/replay_line.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/story/other_runs.hpp"
 
 namespace netsplit::cli {
 

@@ -7,9 +7,9 @@
 
 #include "sim/cli/asked_about.hpp"
 #include "sim/cli/terminal.hpp"
+#include "sim/explain/reruns.hpp"
 #include "sim/report/report.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/story/other_runs.hpp"
 
 namespace netsplit::cli {
 

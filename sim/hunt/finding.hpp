@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "sim/base/text.hpp"
+#include "sim/explain/reruns.hpp"
 #include "sim/hunt/shrink.hpp"
 #include "sim/report/report.hpp"
-#include "sim/story/other_runs.hpp"
 
 namespace netsplit::hunt {
 

@@ -6,7 +6,7 @@
 #include "sim/base/because.hpp"
 #include "sim/node/effects.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/story/filled.hpp"
+#include "sim/story/mark_sentence.hpp"
 
 namespace netsplit {
 namespace {

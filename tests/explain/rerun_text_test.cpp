@@ -2,8 +2,8 @@
 
 #include <string>
 
-#include "sim/story/other_runs.hpp"
-#include "sim/story/without_text.hpp"
+#include "sim/explain/rerun_text.hpp"
+#include "sim/explain/reruns.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run_text.hpp"
 

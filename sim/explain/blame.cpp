@@ -1,4 +1,4 @@
-#include "sim/story/culprits.hpp"
+#include "sim/explain/blame.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "sim/story/deeds.hpp"
+#include "sim/explain/mark_index.hpp"
 
 #include <fmt/format.h>
 

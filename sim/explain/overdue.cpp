@@ -1,4 +1,4 @@
-#include "sim/story/overdue.hpp"
+#include "sim/explain/overdue.hpp"
 
 #include "sim/base/invariant.hpp"
 #include "sim/base/say.hpp"

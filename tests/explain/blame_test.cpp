@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "sim/story/culprits.hpp"
+#include "sim/explain/blame.hpp"
 #include "tests/support/catch.hpp"
 
 namespace culprits_test {

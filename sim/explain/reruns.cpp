@@ -1,12 +1,12 @@
-#include "sim/story/other_runs.hpp"
+#include "sim/explain/reruns.hpp"
 
 #include <algorithm>
 #include <exception>
 #include <utility>
 
+#include "sim/explain/blame.hpp"
 #include "sim/run/run_briefly.hpp"
 #include "sim/run/without.hpp"
-#include "sim/story/culprits.hpp"
 
 namespace netsplit {
 namespace {

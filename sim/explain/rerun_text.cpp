@@ -1,4 +1,4 @@
-#include "sim/story/without_text.hpp"
+#include "sim/explain/rerun_text.hpp"
 
 #include <algorithm>
 #include <optional>

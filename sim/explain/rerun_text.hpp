@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "sim/base/text.hpp"
-#include "sim/story/other_runs.hpp"
+#include "sim/explain/reruns.hpp"
 
 namespace netsplit {
 
