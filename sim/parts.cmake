@@ -83,7 +83,7 @@ add_unit(tools batch batch/)
 add_unit(tools validate validate/)
 add_unit(tools layout "net/layout\\.")
 add_unit(commands advice advice/)
-add_unit(commands clusters clusters/)
+add_unit(commands clusters clusters/ conformance/)
 add_unit(commands course course/)
 add_unit(commands hunt hunt/)
 

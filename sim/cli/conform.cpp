@@ -9,7 +9,7 @@
 #include "sim/base/text.hpp"
 #include "sim/cli/command.hpp"
 #include "sim/cli/sentences.hpp"
-#include "sim/clusters/cases.hpp"
+#include "sim/conformance/cases.hpp"
 #include "sim/scenario/shipped.hpp"
 
 namespace netsplit::cli {

@@ -7,9 +7,9 @@
 
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
-#include "sim/clusters/case_members.hpp"
-#include "sim/clusters/cases.hpp"
 #include "sim/clusters/sentences.hpp"
+#include "sim/conformance/case_members.hpp"
+#include "sim/conformance/cases.hpp"
 #include "sim/protocols/membership/heartbeat_ring.hpp"
 #include "sim/protocols/membership/reachability.hpp"
 #include "sim/protocols/membership/vector_clock.hpp"

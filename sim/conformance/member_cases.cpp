@@ -5,8 +5,8 @@
 #include <initializer_list>
 #include <optional>
 
-#include "sim/clusters/case_members.hpp"
-#include "sim/clusters/cases.hpp"
+#include "sim/conformance/case_members.hpp"
+#include "sim/conformance/cases.hpp"
 #include "sim/protocols/split_brain/view.hpp"
 
 namespace netsplit::clusters {

@@ -3,7 +3,7 @@
 #include <map>
 
 #include "sim/base/math.hpp"
-#include "sim/clusters/cases.hpp"
+#include "sim/conformance/cases.hpp"
 #include "sim/protocols/phi_accrual/phi_detector.hpp"
 
 namespace netsplit::clusters {

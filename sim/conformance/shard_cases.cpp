@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/clusters/case_members.hpp"
-#include "sim/clusters/cases.hpp"
+#include "sim/conformance/case_members.hpp"
+#include "sim/conformance/cases.hpp"
 #include "sim/protocols/sharding/allocation.hpp"
 
 namespace netsplit::clusters {

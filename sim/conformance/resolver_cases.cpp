@@ -6,8 +6,8 @@
 
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
-#include "sim/clusters/case_members.hpp"
-#include "sim/clusters/cases.hpp"
+#include "sim/conformance/case_members.hpp"
+#include "sim/conformance/cases.hpp"
 #include "sim/protocols/split_brain/auto_down.hpp"
 #include "sim/protocols/split_brain/split_brain_resolver.hpp"
 #include "sim/protocols/split_brain/strategies/down_all.hpp"

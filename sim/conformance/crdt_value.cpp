@@ -1,4 +1,4 @@
-#include "sim/clusters/crdt_value.hpp"
+#include "sim/conformance/crdt_value.hpp"
 
 #include <fmt/format.h>
 

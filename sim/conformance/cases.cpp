@@ -1,4 +1,4 @@
-#include "sim/clusters/cases.hpp"
+#include "sim/conformance/cases.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

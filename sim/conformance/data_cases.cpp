@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/clusters/cases.hpp"
-#include "sim/clusters/crdt_value.hpp"
+#include "sim/conformance/cases.hpp"
+#include "sim/conformance/crdt_value.hpp"
 #include "sim/protocols/replicated_data/data.hpp"
 #include "sim/protocols/replicated_data/level.hpp"
 #include "sim/protocols/replicated_data/pruning.hpp"

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "sim/clusters/cases.hpp"
+#include "sim/conformance/cases.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"
 

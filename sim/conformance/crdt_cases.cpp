@@ -12,9 +12,9 @@
 #include "sim/base/display.hpp"
 #include "sim/base/invariant.hpp"
 #include "sim/base/say.hpp"
-#include "sim/clusters/cases.hpp"
-#include "sim/clusters/crdt_value.hpp"
 #include "sim/clusters/sentences.hpp"
+#include "sim/conformance/cases.hpp"
+#include "sim/conformance/crdt_value.hpp"
 
 namespace netsplit::clusters {
 namespace crdt_cases {

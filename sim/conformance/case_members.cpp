@@ -1,4 +1,4 @@
-#include "sim/clusters/case_members.hpp"
+#include "sim/conformance/case_members.hpp"
 
 #include <algorithm>
 
