@@ -13,6 +13,8 @@ set(moved_headers
   "clusters/case_members.hpp conformance/case_members.hpp"
   "clusters/cases.hpp conformance/cases.hpp"
   "clusters/crdt_value.hpp conformance/crdt_value.hpp"
+  "hunt/node_text.hpp hunt/edit/node_text.hpp"
+  "hunt/tree.hpp hunt/edit/tree.hpp"
   "net/xml_outline.hpp net/xml_text.hpp"
   "node/because.hpp base/because.hpp"
   "protocols/autoscaler/marks.hpp protocols/autoscaler/autoscaler.hpp"

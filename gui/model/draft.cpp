@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "sim/base/encoding.hpp"
-#include "sim/hunt/tree.hpp"
+#include "sim/hunt/edit/tree.hpp"
 #include "sim/scenario/title.hpp"
 #include "sim/trace/output_file.hpp"
 

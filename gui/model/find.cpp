@@ -4,7 +4,7 @@
 #include <exception>
 
 #include "gui/model/explain.hpp"
-#include "sim/hunt/tree.hpp"
+#include "sim/hunt/edit/tree.hpp"
 #include "sim/run/simulation.hpp"
 
 namespace netsplit::gui {

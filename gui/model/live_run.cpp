@@ -20,7 +20,7 @@
 #include "gui/model/setup.hpp"
 #include "sim/base/pace.hpp"
 #include "sim/base/say.hpp"
-#include "sim/hunt/node_text.hpp"
+#include "sim/hunt/edit/node_text.hpp"
 #include "sim/run/replay_line.hpp"
 
 namespace netsplit::gui {

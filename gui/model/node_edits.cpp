@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "gui/model/draft.hpp"
-#include "sim/hunt/node_text.hpp"
+#include "sim/hunt/edit/node_text.hpp"
 
 namespace netsplit::gui {
 namespace {

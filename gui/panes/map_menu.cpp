@@ -8,7 +8,7 @@
 #include "gui/model/draft.hpp"
 #include "gui/panes/map_pane.hpp"
 #include "sim/base/text.hpp"
-#include "sim/hunt/node_text.hpp"
+#include "sim/hunt/edit/node_text.hpp"
 
 namespace netsplit::gui {
 namespace {

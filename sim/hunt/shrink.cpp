@@ -9,7 +9,7 @@
 #include "sim/base/invariant.hpp"
 #include "sim/base/random.hpp"
 #include "sim/hunt/counted.hpp"
-#include "sim/hunt/node_text.hpp"
+#include "sim/hunt/edit/node_text.hpp"
 #include "sim/hunt/times.hpp"
 
 namespace netsplit::hunt {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sim/base/time.hpp"
-#include "sim/hunt/tree.hpp"
+#include "sim/hunt/edit/tree.hpp"
 #include "sim/node/registry.hpp"
 #include "sim/run/blueprint.hpp"
 #include "sim/scenario/overrides.hpp"

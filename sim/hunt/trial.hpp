@@ -10,7 +10,7 @@
 
 #include "sim/base/text.hpp"
 #include "sim/base/time.hpp"
-#include "sim/hunt/tree.hpp"
+#include "sim/hunt/edit/tree.hpp"
 #include "sim/node/registry.hpp"
 #include "sim/run/blueprint.hpp"
 #include "sim/run/workers.hpp"

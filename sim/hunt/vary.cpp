@@ -6,7 +6,7 @@
 #include "sim/base/comma_list.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
-#include "sim/hunt/node_text.hpp"
+#include "sim/hunt/edit/node_text.hpp"
 
 namespace netsplit::hunt {
 namespace {

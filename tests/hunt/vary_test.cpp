@@ -2,7 +2,7 @@
 
 #include <set>
 
-#include "sim/hunt/node_text.hpp"
+#include "sim/hunt/edit/node_text.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/hunt/hunts.hpp"
 #include "tests/support/catch.hpp"

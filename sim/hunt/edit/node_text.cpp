@@ -1,11 +1,11 @@
-#include "sim/hunt/node_text.hpp"
+#include "sim/hunt/edit/node_text.hpp"
 
 #include <algorithm>
 #include <variant>
 #include <vector>
 
 #include "sim/base/node_names.hpp"
-#include "sim/hunt/tree.hpp"
+#include "sim/hunt/edit/tree.hpp"
 
 namespace netsplit::hunt {
 namespace {

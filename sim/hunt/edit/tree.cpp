@@ -1,4 +1,4 @@
-#include "sim/hunt/tree.hpp"
+#include "sim/hunt/edit/tree.hpp"
 
 #include <algorithm>
 #include <variant>
