@@ -4,7 +4,7 @@
 #include "sim/run/above.hpp"
 #include "sim/run/processors.hpp"
 #include "sim/run/run_state.hpp"
-#include "sim/run/transport.hpp"
+#include "sim/run/transport/transport.hpp"
 
 namespace netsplit {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/run/transport.hpp"
+#include "sim/run/transport/transport.hpp"
 
 namespace netsplit {
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "sim/base/invariant.hpp"
-#include "sim/run/transport.hpp"
+#include "sim/run/transport/transport.hpp"
 
 namespace netsplit {
 namespace {

@@ -1,12 +1,12 @@
 // Intruders: they hear what crosses the links that they listen on, and send what others did not.
 
-#include "sim/run/intruders.hpp"
+#include "sim/run/transport/intruders.hpp"
 
 #include <algorithm>
 
-#include "sim/run/tamper.hpp"
 #include "sim/run/trace_names.hpp"
-#include "sim/run/transport.hpp"
+#include "sim/run/transport/tamper.hpp"
+#include "sim/run/transport/transport.hpp"
 
 namespace netsplit {
 namespace {

@@ -1,4 +1,4 @@
-#include "sim/run/transport.hpp"
+#include "sim/run/transport/transport.hpp"
 
 #include <algorithm>
 #include <utility>

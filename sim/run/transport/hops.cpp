@@ -4,7 +4,7 @@
 #include <limits>
 
 #include "sim/base/invariant.hpp"
-#include "sim/run/transport.hpp"
+#include "sim/run/transport/transport.hpp"
 
 namespace netsplit {
 namespace {

@@ -6,7 +6,7 @@
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
 #include "sim/node/bodies.hpp"
-#include "sim/run/slab.hpp"
+#include "sim/run/transport/slab.hpp"
 
 namespace netsplit {
 

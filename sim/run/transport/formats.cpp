@@ -1,13 +1,13 @@
 // Formats: what a message is written in, who understands it, and the node that translates.
 
-#include "sim/run/formats.hpp"
+#include "sim/run/transport/formats.hpp"
 
 #include <algorithm>
 
 #include "sim/base/invariant.hpp"
-#include "sim/run/tamper.hpp"
 #include "sim/run/trace_names.hpp"
-#include "sim/run/transport.hpp"
+#include "sim/run/transport/tamper.hpp"
+#include "sim/run/transport/transport.hpp"
 
 namespace netsplit {
 namespace {

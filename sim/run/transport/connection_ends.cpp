@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/run/transport.hpp"
+#include "sim/run/transport/transport.hpp"
 
 namespace netsplit {
 namespace {

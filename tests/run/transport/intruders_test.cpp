@@ -1,8 +1,8 @@
 // Intruders, and what each level of protection stops.
 
-#include "sim/run/intruders.hpp"
+#include "sim/run/transport/intruders.hpp"
 
-#include "sim/run/tamper.hpp"
+#include "sim/run/transport/tamper.hpp"
 #include "tests/run/payer.hpp"
 #include "tests/support/catch.hpp"
 

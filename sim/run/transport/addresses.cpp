@@ -1,6 +1,6 @@
 // Nodes that move: they have other addresses, and packets for the old ones find nobody.
 
-#include "sim/run/transport.hpp"
+#include "sim/run/transport/transport.hpp"
 
 namespace netsplit {
 

@@ -16,7 +16,7 @@
 #include "sim/net/stream.hpp"
 #include "sim/node/addresses.hpp"
 #include "sim/node/connection.hpp"
-#include "sim/run/slab.hpp"
+#include "sim/run/transport/slab.hpp"
 
 namespace netsplit {
 

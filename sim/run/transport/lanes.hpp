@@ -7,7 +7,7 @@
 #include "sim/node/effects.hpp"
 #include "sim/run/above.hpp"
 #include "sim/run/run_state.hpp"
-#include "sim/run/streams.hpp"
+#include "sim/run/transport/streams.hpp"
 
 namespace netsplit {
 

@@ -14,11 +14,11 @@
 #include "sim/node/traffic.hpp"
 #include "sim/node/vicinity.hpp"
 #include "sim/run/above.hpp"
-#include "sim/run/formats.hpp"
-#include "sim/run/intruders.hpp"
-#include "sim/run/lanes.hpp"
 #include "sim/run/run_state.hpp"
-#include "sim/run/transit.hpp"
+#include "sim/run/transport/formats.hpp"
+#include "sim/run/transport/intruders.hpp"
+#include "sim/run/transport/lanes.hpp"
+#include "sim/run/transport/transit.hpp"
 
 namespace netsplit {
 

@@ -1,4 +1,4 @@
-#include "sim/run/tamper.hpp"
+#include "sim/run/transport/tamper.hpp"
 
 #include <algorithm>
 #include <cstdint>
