@@ -14,7 +14,7 @@
 #include "sim/check/judge.hpp"
 #include "sim/report/bookmark_tables.hpp"
 #include "sim/run/bill.hpp"
-#include "sim/run/receipt.hpp"
+#include "sim/run/faults/receipt.hpp"
 #include "sim/scenario/scenario.hpp"
 #include "sim/story/story.hpp"
 

@@ -14,7 +14,7 @@
 #include "sim/run/bill.hpp"
 #include "sim/run/blueprint.hpp"
 #include "sim/run/calls.hpp"
-#include "sim/run/faults.hpp"
+#include "sim/run/faults/faults.hpp"
 #include "sim/run/parts.hpp"
 
 namespace netsplit {

@@ -1,7 +1,7 @@
 // Nodes that come and go: what goes with a node that is down, and those that join and leave.
 
 #include "sim/run/calls.hpp"
-#include "sim/run/faults.hpp"
+#include "sim/run/faults/faults.hpp"
 
 namespace netsplit {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/run/faults.hpp"
+#include "sim/run/faults/faults.hpp"
 #include "sim/scenario/weather.hpp"
 
 namespace netsplit {

@@ -9,10 +9,10 @@
 
 #include "sim/run/agreement.hpp"
 #include "sim/run/bill.hpp"
-#include "sim/run/churn_state.hpp"
-#include "sim/run/holds.hpp"
+#include "sim/run/faults/churn_state.hpp"
+#include "sim/run/faults/overlaps.hpp"
+#include "sim/run/faults/timeline.hpp"
 #include "sim/run/parts.hpp"
-#include "sim/run/timeline.hpp"
 
 namespace netsplit {
 

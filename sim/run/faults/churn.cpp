@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "sim/base/law.hpp"
-#include "sim/run/faults.hpp"
+#include "sim/run/faults/faults.hpp"
 
 namespace netsplit {
 namespace {

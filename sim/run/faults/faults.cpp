@@ -7,7 +7,7 @@
 
 #include "sim/base/invariant.hpp"
 #include "sim/run/calls.hpp"
-#include "sim/run/faults.hpp"
+#include "sim/run/faults/faults.hpp"
 
 namespace netsplit {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/run/faults.hpp"
+#include "sim/run/faults/faults.hpp"
 
 namespace netsplit {
 

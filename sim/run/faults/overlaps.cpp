@@ -1,4 +1,4 @@
-#include "sim/run/holds.hpp"
+#include "sim/run/faults/overlaps.hpp"
 
 #include <algorithm>
 
