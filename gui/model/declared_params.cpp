@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "sim/node/registry.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 
 namespace netsplit::gui {
 namespace {

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <limits>
 
-#include "sim/run/trace_names.hpp"
+#include "sim/run/setup/trace_names.hpp"
 #include "sim/words/fault_text.hpp"
 
 namespace netsplit::gui {

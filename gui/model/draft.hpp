@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/run/blueprint.hpp"
 #include "sim/run/library.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/scenario/overrides.hpp"
 #include "sim/scenario/problem.hpp"

@@ -3,7 +3,7 @@
 #include "gui/model/words.hpp"
 #include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/words/fault_text.hpp"
 
 namespace netsplit::gui {

@@ -9,8 +9,8 @@
 #include "gui/model/words.hpp"
 #include "sim/base/say.hpp"
 #include "sim/explain/rerun_text.hpp"
-#include "sim/run/field_text.hpp"
 #include "sim/run/run_briefly.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/words/sentences.hpp"
 #include "sim/words/words.hpp"
 

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "gui/model/words.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 
 namespace netsplit::gui {
 namespace {

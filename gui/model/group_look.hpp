@@ -4,7 +4,7 @@
 #include <cstdint>
 
 #include "sim/base/node_set.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 
 namespace netsplit::gui {
 

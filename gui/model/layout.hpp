@@ -8,7 +8,7 @@
 
 #include "sim/base/node_set.hpp"
 #include "sim/net/layout.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 
 namespace netsplit::gui {
 

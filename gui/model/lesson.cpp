@@ -11,7 +11,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/shown_name.hpp"
 #include "sim/report/measures/harm.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/words.hpp"

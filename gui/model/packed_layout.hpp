@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "sim/net/layout.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 
 namespace netsplit::gui {
 

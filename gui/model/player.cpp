@@ -10,7 +10,7 @@
 #include "sim/base/invariant.hpp"
 #include "sim/base/text.hpp"
 #include "sim/run/library.hpp"
-#include "sim/run/trace_names.hpp"
+#include "sim/run/setup/trace_names.hpp"
 
 namespace netsplit::gui {
 namespace {

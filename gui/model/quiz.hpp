@@ -9,7 +9,7 @@
 
 #include "gui/model/bookmarks.hpp"
 #include "sim/report/quiz_answers.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "sim/scenario/question.hpp"
 
 namespace netsplit::gui {

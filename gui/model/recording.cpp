@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "sim/base/operation_value.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
+#include "sim/run/setup/trace_names.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/run/trace_names.hpp"
 
 namespace netsplit::gui {
 namespace {

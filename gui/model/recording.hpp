@@ -17,8 +17,8 @@
 #include "sim/base/time.hpp"
 #include "sim/check/judge.hpp"
 #include "sim/report/report.hpp"
-#include "sim/run/blueprint.hpp"
 #include "sim/run/library.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "sim/story/lane_log.hpp"
 #include "sim/trace/record.hpp"
 

@@ -10,7 +10,7 @@
 #include "gui/model/verdicts.hpp"
 #include "sim/base/display.hpp"
 #include "sim/report/measures/measures.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 
 namespace netsplit::gui {
 namespace {

@@ -10,7 +10,7 @@
 #include "sim/base/has_words.hpp"
 #include "sim/base/text.hpp"
 #include "sim/node/registry.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "sim/scenario/json.hpp"
 
 namespace netsplit::gui {

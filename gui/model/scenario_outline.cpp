@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/words/fault_text.hpp"
 
 namespace netsplit::gui {

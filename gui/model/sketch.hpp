@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "gui/model/contour.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 
 namespace netsplit::gui {
 

@@ -12,7 +12,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/size_text.hpp"
 #include "sim/node/badge.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::gui {

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 
 namespace netsplit::gui {
 

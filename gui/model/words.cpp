@@ -7,7 +7,7 @@
 #include "sim/base/display.hpp"
 #include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
-#include "sim/run/trace_names.hpp"
+#include "sim/run/setup/trace_names.hpp"
 #include "sim/words/drop_text.hpp"
 #include "sim/words/fault_text.hpp"
 

@@ -11,7 +11,7 @@
 
 #include "sim/base/text.hpp"
 #include "sim/batch/values.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/scenario/problem.hpp"
 

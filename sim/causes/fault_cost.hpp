@@ -15,7 +15,7 @@ struct Toll {
   bool any() const { return failed + late != 0; }
 };
 
-/// Both runs are over; `without` is that of without(blueprint, fault), in sim/run/without.hpp.
+/// Both runs are over; `without` is that of without(blueprint, fault), in sim/run/setup/without_step.hpp.
 Toll toll_of(const Simulation& simulation, const Simulation& without);
 
 /// Whether a step may be to blame for what befell the clients. Not one that repairs, without which clearly

@@ -8,7 +8,7 @@
 #include "sim/base/text.hpp"
 #include "sim/causes/silence_text.hpp"
 #include "sim/causes/why.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/mark_sentence.hpp"
 #include "sim/words/fault_text.hpp"

@@ -6,7 +6,7 @@
 #include "sim/base/say.hpp"
 #include "sim/causes/why_record.hpp"
 #include "sim/node/effects.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/trace/json_lines.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/message_text.hpp"

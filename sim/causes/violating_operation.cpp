@@ -4,7 +4,7 @@
 
 #include "sim/base/display.hpp"
 #include "sim/causes/why.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
 
 namespace netsplit {

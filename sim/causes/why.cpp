@@ -7,7 +7,7 @@
 #include "sim/base/text.hpp"
 #include "sim/causes/mark_reason.hpp"
 #include "sim/causes/silence_text.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/mark_sentence.hpp"
 #include "sim/story/subjects.hpp"

@@ -8,7 +8,7 @@
 #include "sim/base/say.hpp"
 #include "sim/causes/silence_text.hpp"
 #include "sim/node/effects.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/subjects.hpp"
 #include "sim/trace/json_lines.hpp"

@@ -8,7 +8,7 @@
 
 #include "sim/base/text.hpp"
 #include "sim/causes/why.hpp"
-#include "sim/run/trace_names.hpp"
+#include "sim/run/setup/trace_names.hpp"
 #include "sim/story/story.hpp"
 #include "sim/trace/record.hpp"
 

@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "sim/causes/mark_reason.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/words/words.hpp"
 

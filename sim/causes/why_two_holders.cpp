@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/words.hpp"

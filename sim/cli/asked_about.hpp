@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "sim/causes/why_record.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/story.hpp"
 

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "sim/cli/command.hpp"
+#include "sim/run/setup/trace_names.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/run/trace_names.hpp"
 #include "sim/story/run_export.hpp"
 #include "sim/trace/json_lines.hpp"
 #include "sim/trace/observers.hpp"

@@ -15,7 +15,7 @@
 #include "sim/cli/scenario_flags.hpp"
 #include "sim/cli/sentences.hpp"
 #include "sim/report/warnings/model_check.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/scenario/reader.hpp"
 #include "sim/story/inspect.hpp"

@@ -20,7 +20,7 @@
 #include "sim/explain/rerun_text.hpp"
 #include "sim/report/report_text.hpp"
 #include "sim/report/warnings/model_check.hpp"
-#include "sim/run/without.hpp"
+#include "sim/run/setup/without_step.hpp"
 #include "sim/story/story.hpp"
 #include "sim/trace/observers.hpp"
 #include "sim/words/fault_text.hpp"

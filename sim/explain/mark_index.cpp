@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <chrono>
 
-#include "sim/run/blueprint.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/blueprint.hpp"
+#include "sim/run/setup/field_text.hpp"
 
 namespace netsplit {
 namespace {

@@ -3,7 +3,7 @@
 #include "sim/base/invariant.hpp"
 #include "sim/base/say.hpp"
 #include "sim/causes/why.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "sim/scenario/problem.hpp"
 #include "sim/words/words.hpp"
 

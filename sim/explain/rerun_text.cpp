@@ -5,7 +5,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/check/expectations.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/words.hpp"
 

@@ -6,7 +6,7 @@
 
 #include "sim/explain/blame.hpp"
 #include "sim/run/run_briefly.hpp"
-#include "sim/run/without.hpp"
+#include "sim/run/setup/without_step.hpp"
 
 namespace netsplit {
 namespace {

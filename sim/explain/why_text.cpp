@@ -16,7 +16,7 @@
 #include "sim/explain/mark_index.hpp"
 #include "sim/explain/overdue.hpp"
 #include "sim/report/report_text.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/scenario/problem.hpp"
 #include "sim/words/fault_text.hpp"

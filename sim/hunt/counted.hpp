@@ -3,7 +3,7 @@
 // members.
 
 #include "sim/base/node_set.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 
 namespace netsplit::hunt {
 

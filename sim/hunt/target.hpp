@@ -9,7 +9,7 @@
 #include "sim/base/time.hpp"
 #include "sim/hunt/edit/tree.hpp"
 #include "sim/node/registry.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "sim/scenario/overrides.hpp"
 #include "sim/scenario/problem.hpp"
 

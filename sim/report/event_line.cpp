@@ -11,8 +11,8 @@
 #include "sim/base/say.hpp"
 #include "sim/causes/mark_reason.hpp"
 #include "sim/causes/why.hpp"
-#include "sim/run/blueprint.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/blueprint.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/words/plural.hpp"
 #include "sim/words/words.hpp"
 

@@ -6,7 +6,7 @@
 
 #include "sim/base/invariant.hpp"
 #include "sim/base/say.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit {

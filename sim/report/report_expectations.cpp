@@ -11,7 +11,7 @@
 #include "sim/report/expectation_notes.hpp"
 #include "sim/report/report.hpp"
 #include "sim/report/warnings/run_warnings.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/words.hpp"

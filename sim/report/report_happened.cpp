@@ -11,9 +11,9 @@
 #include "sim/base/text.hpp"
 #include "sim/report/event_line.hpp"
 #include "sim/report/report.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
+#include "sim/run/setup/trace_names.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/run/trace_names.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/words.hpp"
 

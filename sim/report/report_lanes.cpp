@@ -12,8 +12,8 @@
 #include "sim/base/shown_name.hpp"
 #include "sim/base/text.hpp"
 #include "sim/report/report.hpp"
+#include "sim/run/setup/trace_names.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/run/trace_names.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/words.hpp"
 

@@ -4,8 +4,8 @@
 
 #include "sim/run/library.hpp"
 #include "sim/run/same_state.hpp"
+#include "sim/run/setup/trace_names.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/run/trace_names.hpp"
 
 namespace netsplit {
 namespace {

@@ -9,7 +9,7 @@
 #include <string>
 
 #include "sim/base/time.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 
 namespace netsplit {
 

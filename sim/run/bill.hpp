@@ -7,7 +7,7 @@
 
 #include "sim/base/time.hpp"
 #include "sim/base/units.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 
 namespace netsplit {
 

@@ -10,7 +10,7 @@
 
 #include "sim/base/invariant.hpp"
 #include "sim/node/registry.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/scenario/overrides.hpp"
 #include "sim/scenario/problem.hpp"

@@ -15,10 +15,10 @@
 #include "sim/engine/scheduler.hpp"
 #include "sim/node/bodies.hpp"
 #include "sim/node/stack.hpp"
-#include "sim/run/blueprint.hpp"
 #include "sim/run/event_tag.hpp"
 #include "sim/run/faults/receipt.hpp"
 #include "sim/run/node_table.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "sim/run/whereabouts.hpp"
 #include "sim/trace/record.hpp"
 

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "sim/base/time.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "sim/run/simulation.hpp"
 
 namespace netsplit {

@@ -12,10 +12,10 @@
 
 #include "sim/check/world.hpp"
 #include "sim/run/bill.hpp"
-#include "sim/run/blueprint.hpp"
 #include "sim/run/calls.hpp"
 #include "sim/run/faults/faults.hpp"
 #include "sim/run/parts.hpp"
+#include "sim/run/setup/blueprint.hpp"
 
 namespace netsplit {
 

@@ -11,8 +11,8 @@
 #include <typeinfo>
 
 #include "sim/base/invariant.hpp"
+#include "sim/run/setup/trace_names.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/run/trace_names.hpp"
 
 namespace netsplit {
 namespace {

@@ -2,7 +2,7 @@
 // Sentences about a mark.
 
 #include "sim/base/text.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/story/story.hpp"
 
 namespace netsplit {

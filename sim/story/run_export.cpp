@@ -4,8 +4,8 @@
 
 #include <utility>
 
+#include "sim/run/setup/wiring.hpp"
 #include "sim/run/version.hpp"
-#include "sim/run/wiring.hpp"
 
 namespace netsplit {
 namespace {

@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
+#include "sim/run/setup/trace_names.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/run/trace_names.hpp"
 #include "sim/story/lane_log.hpp"
 #include "sim/trace/exports/export.hpp"
 

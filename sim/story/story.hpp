@@ -14,7 +14,7 @@
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
 #include "sim/node/registry.hpp"
-#include "sim/run/trace_names.hpp"
+#include "sim/run/setup/trace_names.hpp"
 #include "sim/story/absence.hpp"
 #include "sim/story/delay_histogram.hpp"
 #include "sim/story/lane_log.hpp"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 
 namespace netsplit {
 

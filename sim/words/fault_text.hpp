@@ -7,7 +7,7 @@
 
 #include "sim/base/text.hpp"
 #include "sim/base/time.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 
 namespace netsplit {
 

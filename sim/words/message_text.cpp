@@ -4,7 +4,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/base/shown_name.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 
 namespace netsplit {
 namespace {

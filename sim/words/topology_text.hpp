@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "sim/base/text.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 
 namespace netsplit {
 

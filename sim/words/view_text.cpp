@@ -1,7 +1,7 @@
 #include "sim/words/view_text.hpp"
 
 #include "sim/base/say.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 
 namespace netsplit {
 namespace {

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "sim/node/views.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 
 namespace netsplit {
 

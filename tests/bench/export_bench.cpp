@@ -4,7 +4,7 @@
 #include <string>
 
 #include "sim/run/library.hpp"
-#include "sim/run/trace_names.hpp"
+#include "sim/run/setup/trace_names.hpp"
 #include "sim/story/run_export.hpp"
 #include "sim/trace/json_lines.hpp"
 #include "tests/bench/bench.hpp"

@@ -10,7 +10,7 @@
 #include "sim/causes/why.hpp"
 #include "sim/causes/why_two_holders.hpp"
 #include "sim/report/report.hpp"
-#include "sim/run/trace_names.hpp"
+#include "sim/run/setup/trace_names.hpp"
 #include "sim/story/story.hpp"
 #include "tests/causes/told_file.hpp"
 #include "tests/run/watchers.hpp"

@@ -12,9 +12,9 @@
 #include <utility>
 #include <vector>
 
+#include "sim/run/setup/trace_names.hpp"
+#include "sim/run/setup/without_step.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/run/trace_names.hpp"
-#include "sim/run/without.hpp"
 #include "sim/story/story.hpp"
 
 namespace netsplit::test {

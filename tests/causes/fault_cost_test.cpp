@@ -3,7 +3,7 @@
 #include <string>
 
 #include "sim/causes/fault_cost.hpp"
-#include "sim/run/without.hpp"
+#include "sim/run/setup/without_step.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run_text.hpp"
 

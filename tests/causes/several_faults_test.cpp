@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "sim/causes/why.hpp"
+#include "sim/run/setup/trace_names.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/run/trace_names.hpp"
 #include "sim/story/story.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run_text.hpp"

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "sim/clusters/usual_splits.hpp"
-#include "sim/run/blueprint.hpp"
 #include "sim/run/library.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "sim/run/simulation.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/cluster_run.hpp"

@@ -6,7 +6,7 @@
 
 #include "sim/base/label.hpp"
 #include "sim/node/protocol.hpp"
-#include "sim/run/trace_names.hpp"
+#include "sim/run/setup/trace_names.hpp"
 #include "tests/support/scenario_builder.hpp"
 
 #include "tests/support/catch.hpp"

@@ -9,7 +9,7 @@
 
 #include "sim/node/registry.hpp"
 #include "sim/protocols/bank_books/bank_books.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/scenario/reader.hpp"

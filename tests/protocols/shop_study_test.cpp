@@ -3,7 +3,7 @@
 #include <string>
 
 #include "sim/node/registry.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/scenario/reader.hpp"
 #include "tests/support/catch.hpp"

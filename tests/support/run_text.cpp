@@ -1,7 +1,7 @@
 #include "tests/support/run_text.hpp"
 
 #include "sim/node/registry.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/scenario/reader.hpp"
 #include "tests/support/catch.hpp"

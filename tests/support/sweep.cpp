@@ -10,8 +10,8 @@
 #include <string>
 
 #include "sim/node/registry.hpp"
-#include "sim/run/blueprint.hpp"
 #include "sim/run/library.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "tests/support/paths.hpp"
 
 namespace netsplit::tests {

@@ -7,7 +7,7 @@
 #include <optional>
 
 #include "sim/base/operation_value.hpp"
-#include "sim/run/trace_names.hpp"
+#include "sim/run/setup/trace_names.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/trace/observers.hpp"
 #include "tests/run/watchers.hpp"

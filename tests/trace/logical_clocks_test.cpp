@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "sim/base/random.hpp"
-#include "sim/run/trace_names.hpp"
+#include "sim/run/setup/trace_names.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/trace/json_lines.hpp"
 #include "tests/run/watchers.hpp"

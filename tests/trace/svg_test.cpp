@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/run/trace_names.hpp"
+#include "sim/run/setup/trace_names.hpp"
 #include "tests/run/watchers.hpp"
 #include "tests/support/catch.hpp"
 

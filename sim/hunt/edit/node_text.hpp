@@ -5,7 +5,7 @@
 #include <string>
 
 #include "sim/base/node_set.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "sim/scenario/json.hpp"
 
 namespace netsplit::hunt {

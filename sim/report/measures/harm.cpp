@@ -4,7 +4,7 @@
 #include <string>
 
 #include "sim/base/say.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/words/words.hpp"
 

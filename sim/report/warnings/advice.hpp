@@ -2,7 +2,7 @@
 // Finds fault with a scenario's timing before it runs: parameters that its protocols call unfit for so many
 // nodes, and expectations that wait for a reaction for less than it can take.
 
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "sim/scenario/problem.hpp"
 
 namespace netsplit {

@@ -10,7 +10,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 
 namespace netsplit {
 namespace {

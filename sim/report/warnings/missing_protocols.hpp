@@ -1,7 +1,7 @@
 #pragma once
 // Advice on protocols whose other half runs on other nodes: neither half sees the whole scenario.
 
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "sim/scenario/problem.hpp"
 
 namespace netsplit {

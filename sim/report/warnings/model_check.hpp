@@ -2,7 +2,7 @@
 // Finds models that cannot work, before the run. It uses only what protocols declare: services, ports, the
 // use of the nodes in their parameters, needs and `mismatches`.
 
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "sim/scenario/problem.hpp"
 
 namespace netsplit {

@@ -6,7 +6,7 @@
 #include <set>
 
 #include "sim/base/say.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/words/drop_text.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/words.hpp"

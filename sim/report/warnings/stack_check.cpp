@@ -6,7 +6,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/report/warnings/missing_protocols.hpp"
-#include "sim/run/wiring.hpp"
+#include "sim/run/setup/wiring.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit {

@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/run/blueprint.hpp"
-#include "sim/run/surroundings.hpp"
+#include "sim/run/setup/blueprint.hpp"
+#include "sim/run/setup/memory_limits.hpp"
 
 namespace netsplit {
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "sim/base/invariant.hpp"
-#include "sim/run/trace_names.hpp"
+#include "sim/run/setup/trace_names.hpp"
 #include "sim/run/transport/tamper.hpp"
 #include "sim/run/transport/transport.hpp"
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "sim/run/trace_names.hpp"
+#include "sim/run/setup/trace_names.hpp"
 #include "sim/run/transport/tamper.hpp"
 #include "sim/run/transport/transport.hpp"
 

@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/run_text.hpp"
 

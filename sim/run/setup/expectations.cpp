@@ -3,7 +3,7 @@
 #include <variant>
 
 #include "sim/base/say.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "sim/scenario/reader.hpp"
 
 namespace netsplit {

@@ -1,4 +1,4 @@
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "sim/run/without.hpp"
+#include "sim/run/setup/without_step.hpp"
 
 #include "sim/base/invariant.hpp"
 

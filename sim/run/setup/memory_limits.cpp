@@ -1,4 +1,4 @@
-#include "sim/run/surroundings.hpp"
+#include "sim/run/setup/memory_limits.hpp"
 
 #include <algorithm>
 #include <map>

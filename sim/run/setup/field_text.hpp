@@ -7,7 +7,7 @@
 
 #include "sim/base/text.hpp"
 #include "sim/node/fields.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "sim/trace/names.hpp"
 
 namespace netsplit {

@@ -1,11 +1,11 @@
-#include "sim/run/trace_names.hpp"
+#include "sim/run/setup/trace_names.hpp"
 
 #include <fmt/format.h>
 
 #include <array>
 
 #include "sim/base/shown_name.hpp"
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 
 namespace netsplit {
 namespace {

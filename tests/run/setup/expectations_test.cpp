@@ -1,5 +1,5 @@
 #include "sim/node/registry.hpp"
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/scenario/reader.hpp"
 #include "tests/support/catch.hpp"

@@ -4,7 +4,7 @@
 #include <memory>
 #include <utility>
 
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "sim/trace/names.hpp"
 
 namespace netsplit {

@@ -1,4 +1,4 @@
-#include "sim/run/wiring.hpp"
+#include "sim/run/setup/wiring.hpp"
 
 #include <algorithm>
 #include <string_view>

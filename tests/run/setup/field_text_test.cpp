@@ -1,6 +1,6 @@
-#include "sim/run/field_text.hpp"
+#include "sim/run/setup/field_text.hpp"
 
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 #include "tests/run/watchers.hpp"
 #include "tests/support/catch.hpp"
 

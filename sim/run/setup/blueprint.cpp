@@ -1,4 +1,4 @@
-#include "sim/run/blueprint.hpp"
+#include "sim/run/setup/blueprint.hpp"
 
 #include <algorithm>
 
@@ -7,8 +7,8 @@
 #include "sim/base/say.hpp"
 #include "sim/base/word_names.hpp"
 #include "sim/net/topology.hpp"
-#include "sim/run/surroundings.hpp"
-#include "sim/run/wiring.hpp"
+#include "sim/run/setup/memory_limits.hpp"
+#include "sim/run/setup/wiring.hpp"
 #include "sim/scenario/json.hpp"
 
 namespace netsplit {
