@@ -8,7 +8,7 @@
 
 #include "gui/model/replay.hpp"
 #include "sim/base/pace.hpp"
-#include "sim/run/mishap.hpp"
+#include "sim/run/process/crash_handler.hpp"
 
 namespace netsplit::gui {
 namespace {

@@ -23,8 +23,8 @@
 #include "gui/start/start_page.hpp"
 #include "sim/base/text.hpp"
 #include "sim/batch/store.hpp"
-#include "sim/run/last_words.hpp"
-#include "sim/run/mishap.hpp"
+#include "sim/run/process/crash_handler.hpp"
+#include "sim/run/process/crash_message.hpp"
 #include "sim/trace/output_file.hpp"
 
 namespace netsplit::gui {

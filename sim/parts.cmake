@@ -70,10 +70,8 @@ add_unit(recorders recorders trace/ report/measures/ story/ run/setup/ "net/topo
 # Code that runs before or after a simulation. The three units define some of the same names, so they cannot be one.
 add_unit(texts scenario scenario/)
 add_unit(texts report words/ causes/ report/ explain/)
-add_unit(texts setup
+add_unit(texts setup run/process/
          "net/(gml|graph_builder|graphml|graphml_values|topology_kind|xml_text)\\."
-         "run/(audit|called|expectations|last_words|library|mishap|replay_line|run_briefly|same_state|session)\\."
-         "run/(surroundings|usable_cores|version|without|workers)\\."
          "check/(advice|claim_language|expectations|history_kind|lexer|lookup|moment|parser|typing|value_parser|vocabulary)\\.")
 
 # Code that a first run does not need.

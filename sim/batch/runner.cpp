@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "sim/batch/row_bytes.hpp"
-#include "sim/run/workers.hpp"
+#include "sim/run/process/workers.hpp"
 
 namespace netsplit::batch {
 namespace {

@@ -17,7 +17,7 @@
 #include "sim/cli/scenario_files.hpp"
 #include "sim/cli/scenario_flags.hpp"
 #include "sim/cli/sentences.hpp"
-#include "sim/run/usable_cores.hpp"
+#include "sim/run/process/usable_cores.hpp"
 #include "sim/run/version.hpp"
 #include "sim/scenario/reader.hpp"
 #include "sim/scenario/system_keys.hpp"

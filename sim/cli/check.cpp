@@ -27,7 +27,7 @@
 #include "sim/report/warnings/advice.hpp"
 #include "sim/report/warnings/model_check.hpp"
 #include "sim/report/warnings/run_warnings.hpp"
-#include "sim/run/workers.hpp"
+#include "sim/run/process/workers.hpp"
 #include "sim/scenario/shipped.hpp"
 #include "sim/trace/output_file.hpp"
 #include "sim/words/fault_text.hpp"

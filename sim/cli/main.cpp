@@ -12,8 +12,8 @@
 #include "sim/cli/command.hpp"
 #include "sim/cli/scenario_flags.hpp"
 #include "sim/cli/sentences.hpp"
-#include "sim/run/last_words.hpp"
-#include "sim/run/mishap.hpp"
+#include "sim/run/process/crash_handler.hpp"
+#include "sim/run/process/crash_message.hpp"
 #include "sim/run/version.hpp"
 #include "sim/trace/output_file.hpp"
 

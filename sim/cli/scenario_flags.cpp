@@ -8,7 +8,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/cli/scenario_files.hpp"
-#include "sim/run/last_words.hpp"
+#include "sim/run/process/crash_message.hpp"
 #include "sim/run/run_briefly.hpp"
 #include "sim/scenario/shipped.hpp"
 #include "sim/scenario/system_keys.hpp"

@@ -16,7 +16,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/cli/sentences.hpp"
-#include "sim/run/mishap.hpp"
+#include "sim/run/process/crash_handler.hpp"
 #include "sim/scenario/problem_text.hpp"
 #include "sim/trace/output_file.hpp"
 

@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "sim/run/workers.hpp"
+#include "sim/run/process/workers.hpp"
 
 namespace netsplit::hunt {
 namespace {

@@ -12,8 +12,8 @@
 #include "sim/base/time.hpp"
 #include "sim/hunt/edit/tree.hpp"
 #include "sim/node/registry.hpp"
+#include "sim/run/process/workers.hpp"
 #include "sim/run/setup/blueprint.hpp"
-#include "sim/run/workers.hpp"
 
 namespace netsplit::hunt {
 

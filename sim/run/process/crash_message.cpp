@@ -1,4 +1,4 @@
-#include "sim/run/last_words.hpp"
+#include "sim/run/process/crash_message.hpp"
 
 #include <unistd.h>
 
@@ -11,7 +11,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/run/called.hpp"
-#include "sim/run/mishap.hpp"
+#include "sim/run/process/crash_handler.hpp"
 
 namespace netsplit {
 namespace {

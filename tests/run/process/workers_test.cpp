@@ -1,6 +1,6 @@
 // Work in child processes: all of it comes back, whatever becomes of some of them.
 
-#include "sim/run/workers.hpp"
+#include "sim/run/process/workers.hpp"
 
 #include <sys/mman.h>
 #include <sys/wait.h>

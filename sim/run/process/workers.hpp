@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/run/mishap.hpp"
+#include "sim/run/process/crash_handler.hpp"
 
 namespace netsplit {
 

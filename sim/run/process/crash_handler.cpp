@@ -1,4 +1,4 @@
-#include "sim/run/mishap.hpp"
+#include "sim/run/process/crash_handler.hpp"
 
 #include <fcntl.h>
 #include <pthread.h>

@@ -1,4 +1,4 @@
-#include "sim/run/workers.hpp"
+#include "sim/run/process/workers.hpp"
 
 #include <fcntl.h>
 #include <poll.h>

@@ -1,4 +1,4 @@
-#include "sim/run/usable_cores.hpp"
+#include "sim/run/process/usable_cores.hpp"
 
 #include "tests/cli/program.hpp"
 #include "tests/support/catch.hpp"
