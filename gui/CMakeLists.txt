@@ -91,9 +91,8 @@ if(EMSCRIPTEN)
 endif()
 
 # Writes pages. A program of its own, as the window is: the others need nothing of what it draws.
-set(page_cli arguments hand_on help main output_paths page scenario_files scenario_flags terminal)
-list(TRANSFORM page_cli PREPEND "${PROJECT_SOURCE_DIR}/sim/cli/")
-list(TRANSFORM page_cli APPEND .cpp)
+set(cli "${PROJECT_SOURCE_DIR}/sim/cli")
+file(GLOB page_cli CONFIGURE_DEPENDS "${cli}/shell/*.cpp" "${cli}/page.cpp" "${cli}/scenario_files.cpp")
 add_library(netsplit_page_cli OBJECT web/page_program.cpp ${page_cli})
 target_link_libraries(netsplit_page_cli PUBLIC netsplit_gui_model PRIVATE CLI11::CLI11)
 target_compile_options(netsplit_page_cli PRIVATE ${least_optimised})

@@ -7,9 +7,9 @@
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
-#include "sim/cli/command.hpp"
 #include "sim/cli/scenario_files.hpp"
-#include "sim/cli/scenario_flags.hpp"
+#include "sim/cli/shell/command.hpp"
+#include "sim/cli/shell/scenario_flags.hpp"
 
 namespace netsplit::cli {
 namespace {

@@ -7,7 +7,7 @@
 #include "sim/base/text.hpp"
 #include "sim/cli/batch_flags.hpp"
 #include "sim/cli/batch_part.hpp"
-#include "sim/cli/scenario_flags.hpp"
+#include "sim/cli/shell/scenario_flags.hpp"
 
 namespace netsplit::cli {
 namespace {

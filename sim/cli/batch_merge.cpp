@@ -7,9 +7,9 @@
 #include "sim/batch/merge.hpp"
 #include "sim/cli/batch_flags.hpp"
 #include "sim/cli/batch_part.hpp"
-#include "sim/cli/output_paths.hpp"
-#include "sim/cli/progress_bar.hpp"
-#include "sim/cli/sentences.hpp"
+#include "sim/cli/shell/output_paths.hpp"
+#include "sim/cli/shell/progress_bar.hpp"
+#include "sim/cli/shell/sentences.hpp"
 
 namespace netsplit::cli {
 namespace {

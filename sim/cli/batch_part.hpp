@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "sim/batch/part.hpp"
-#include "sim/cli/command.hpp"
+#include "sim/cli/shell/command.hpp"
 
 namespace netsplit::cli {
 

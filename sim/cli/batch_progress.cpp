@@ -7,8 +7,8 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/cli/batch_flags.hpp"
-#include "sim/cli/progress_bar.hpp"
-#include "sim/cli/sentences.hpp"
+#include "sim/cli/shell/progress_bar.hpp"
+#include "sim/cli/shell/sentences.hpp"
 
 namespace netsplit::cli {
 namespace {

@@ -15,7 +15,7 @@
 #include "sim/batch/part.hpp"
 #include "sim/cli/batch_flags.hpp"
 #include "sim/cli/batch_part.hpp"
-#include "sim/cli/sentences.hpp"
+#include "sim/cli/shell/sentences.hpp"
 
 namespace netsplit::cli {
 namespace {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/cli/command.hpp"
+#include "sim/cli/shell/command.hpp"
 #include "sim/report/report.hpp"
 
 namespace netsplit::cli {

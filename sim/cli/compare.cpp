@@ -13,9 +13,9 @@
 #include "sim/batch/figure.hpp"
 #include "sim/cli/batch_flags.hpp"
 #include "sim/cli/comparison.hpp"
-#include "sim/cli/output_paths.hpp"
-#include "sim/cli/scenario_flags.hpp"
-#include "sim/cli/sentences.hpp"
+#include "sim/cli/shell/output_paths.hpp"
+#include "sim/cli/shell/scenario_flags.hpp"
+#include "sim/cli/shell/sentences.hpp"
 #include "sim/run/version.hpp"
 #include "sim/trace/output_file.hpp"
 

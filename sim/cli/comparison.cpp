@@ -12,7 +12,7 @@
 #include "sim/base/escape.hpp"
 #include "sim/base/say.hpp"
 #include "sim/batch/replay.hpp"
-#include "sim/cli/scenario_flags.hpp"
+#include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/scenario/overrides.hpp"
 #include "sim/trace/output_file.hpp"
 

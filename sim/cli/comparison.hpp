@@ -10,7 +10,7 @@
 #include "sim/batch/answer.hpp"
 #include "sim/batch/figure.hpp"
 #include "sim/batch/overview.hpp"
-#include "sim/cli/terminal.hpp"
+#include "sim/cli/shell/terminal.hpp"
 
 namespace netsplit::cli {
 

@@ -7,8 +7,8 @@
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
-#include "sim/cli/command.hpp"
-#include "sim/cli/sentences.hpp"
+#include "sim/cli/shell/command.hpp"
+#include "sim/cli/shell/sentences.hpp"
 #include "sim/conformance/cases.hpp"
 #include "sim/scenario/shipped.hpp"
 

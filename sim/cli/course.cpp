@@ -13,7 +13,7 @@
 #include "sim/cli/course_parts.hpp"
 #include "sim/cli/predict.hpp"
 #include "sim/cli/run_files.hpp"
-#include "sim/cli/sentences.hpp"
+#include "sim/cli/shell/sentences.hpp"
 #include "sim/course/answer_file.hpp"
 #include "sim/course/check.hpp"
 #include "sim/course/documents.hpp"

@@ -7,8 +7,8 @@
 
 #include "sim/base/text.hpp"
 #include "sim/check/claim_language.hpp"
-#include "sim/cli/command.hpp"
 #include "sim/cli/field_words.hpp"
+#include "sim/cli/shell/command.hpp"
 #include "sim/scenario/language.hpp"
 
 namespace netsplit::cli {

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/cli/terminal.hpp"
+#include "sim/cli/shell/terminal.hpp"
 #include "sim/scenario/title.hpp"
 #include "sim/words/text_page.hpp"
 

@@ -11,7 +11,7 @@
 #include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
-#include "sim/cli/sentences.hpp"
+#include "sim/cli/shell/sentences.hpp"
 #include "sim/scenario/field_units.hpp"
 #include "sim/words/text_table.hpp"
 

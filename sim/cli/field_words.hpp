@@ -8,7 +8,7 @@
 
 #include "sim/base/display.hpp"
 #include "sim/base/text.hpp"
-#include "sim/cli/terminal.hpp"
+#include "sim/cli/shell/terminal.hpp"
 #include "sim/node/registry.hpp"
 
 namespace netsplit::cli {

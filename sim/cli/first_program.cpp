@@ -11,9 +11,9 @@
 
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
-#include "sim/cli/command.hpp"
 #include "sim/cli/predict.hpp"
 #include "sim/cli/scenario_files.hpp"
+#include "sim/cli/shell/command.hpp"
 #include "sim/node/registry.hpp"
 #include "sim/scenario/problem.hpp"
 #include "sim/scenario/shipped.hpp"

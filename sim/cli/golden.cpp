@@ -12,10 +12,10 @@
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
-#include "sim/cli/output_paths.hpp"
 #include "sim/cli/scenario_files.hpp"
-#include "sim/cli/scenario_flags.hpp"
-#include "sim/cli/sentences.hpp"
+#include "sim/cli/shell/output_paths.hpp"
+#include "sim/cli/shell/scenario_flags.hpp"
+#include "sim/cli/shell/sentences.hpp"
 #include "sim/run/same_state.hpp"
 #include "sim/trace/output_file.hpp"
 

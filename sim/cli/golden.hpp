@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/cli/terminal.hpp"
+#include "sim/cli/shell/terminal.hpp"
 
 namespace netsplit::cli {
 

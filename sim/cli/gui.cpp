@@ -1,8 +1,8 @@
 // netsplit gui: hands on to the window, a program of its own beside this one, which needs Qt.
 
 #include "sim/base/say.hpp"
-#include "sim/cli/command.hpp"
-#include "sim/cli/hand_on.hpp"
+#include "sim/cli/shell/command.hpp"
+#include "sim/cli/shell/exec_program.hpp"
 
 namespace netsplit::cli {
 namespace {

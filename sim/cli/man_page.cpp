@@ -2,10 +2,10 @@
 
 #include <fmt/format.h>
 
-#include "sim/cli/command.hpp"
 #include "sim/cli/pages.hpp"
-#include "sim/cli/scenario_flags.hpp"
-#include "sim/cli/sentences.hpp"
+#include "sim/cli/shell/command.hpp"
+#include "sim/cli/shell/scenario_flags.hpp"
+#include "sim/cli/shell/sentences.hpp"
 #include "sim/run/called.hpp"
 #include "sim/run/version.hpp"
 

@@ -13,9 +13,9 @@
 #include "sim/base/text.hpp"
 #include "sim/batch/store.hpp"
 #include "sim/cli/field_words.hpp"
-#include "sim/cli/output_paths.hpp"
 #include "sim/cli/scenario_files.hpp"
-#include "sim/cli/sentences.hpp"
+#include "sim/cli/shell/output_paths.hpp"
+#include "sim/cli/shell/sentences.hpp"
 #include "sim/scenario/shipped.hpp"
 #include "sim/trace/output_file.hpp"
 

@@ -8,7 +8,7 @@
 
 #include "sim/advice/study_plan.hpp"
 #include "sim/batch/prepare.hpp"
-#include "sim/cli/command.hpp"
+#include "sim/cli/shell/command.hpp"
 #include "sim/run/library.hpp"
 
 namespace netsplit::cli {

@@ -1,9 +1,9 @@
 // netsplit page: hands on to the program that writes pages, beside this one.
 
 #include "sim/base/say.hpp"
-#include "sim/cli/command.hpp"
-#include "sim/cli/hand_on.hpp"
-#include "sim/cli/scenario_flags.hpp"
+#include "sim/cli/shell/command.hpp"
+#include "sim/cli/shell/exec_program.hpp"
+#include "sim/cli/shell/scenario_flags.hpp"
 
 namespace netsplit::cli {
 namespace {

@@ -4,7 +4,7 @@
 #include <functional>
 #include <memory>
 
-#include "sim/cli/command.hpp"
+#include "sim/cli/shell/command.hpp"
 #include "sim/course/given_answer.hpp"
 
 namespace netsplit::cli {

@@ -7,7 +7,7 @@
 #include "sim/base/display.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
-#include "sim/cli/sentences.hpp"
+#include "sim/cli/shell/sentences.hpp"
 
 namespace netsplit::cli {
 namespace {

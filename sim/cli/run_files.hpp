@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/cli/command.hpp"
+#include "sim/cli/shell/command.hpp"
 #include "sim/run/setup/trace_names.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/run_export.hpp"

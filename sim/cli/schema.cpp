@@ -1,7 +1,7 @@
 // netsplit schema: the JSON Schema of scenarios, for editors.
 
 #include "sim/scenario/schema.hpp"
-#include "sim/cli/command.hpp"
+#include "sim/cli/shell/command.hpp"
 #include "sim/node/registry.hpp"
 
 namespace netsplit::cli {

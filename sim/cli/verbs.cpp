@@ -1,4 +1,4 @@
-#include "sim/cli/command.hpp"
+#include "sim/cli/shell/command.hpp"
 
 namespace netsplit::cli {
 

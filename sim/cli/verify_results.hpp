@@ -1,7 +1,7 @@
 #pragma once
 // Runs the runs of a results file again, and compares their fingerprints.
 
-#include "sim/cli/command.hpp"
+#include "sim/cli/shell/command.hpp"
 
 namespace netsplit::cli {
 

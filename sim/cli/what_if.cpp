@@ -11,7 +11,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/shown_name.hpp"
 #include "sim/causes/why.hpp"
-#include "sim/cli/scenario_flags.hpp"
+#include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/explain/mark_index.hpp"
 #include "sim/explain/overdue.hpp"
 #include "sim/explain/rerun_text.hpp"

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "sim/cli/asked_about.hpp"
-#include "sim/cli/terminal.hpp"
+#include "sim/cli/shell/terminal.hpp"
 #include "sim/explain/reruns.hpp"
 #include "sim/report/report.hpp"
 #include "sim/run/simulation.hpp"

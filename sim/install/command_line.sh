@@ -1,4 +1,4 @@
-# Reads the command line for ./netsplit, and prints text as the command line asks. It follows sim/cli/main.cpp and terminal.cpp.
+# Reads the command line for ./netsplit, and prints text as the command line asks. It follows sim/cli/shell/main.cpp and terminal.cpp.
 
 # read_command_line WORD…: sets command, language, ascii and wants_help. The command of the general help is "main".
 # Also sets four arrays: words, its parts before_command and after_command, and arguments. The last one is after_command without

@@ -143,7 +143,7 @@ TEST_CASE("the layer rule finds each kind of bad include") {
   CHECK(wrong("sim/run/session.cpp", "#include \"sim/batch/plan.hpp\""));
   CHECK(wrong("sim/run/session.cpp", "#include \"sim/story/story.hpp\""));
   CHECK(wrong("sim/causes/why.cpp", "#include \"sim/hunt/target.hpp\""));
-  CHECK(wrong("sim/hunt/search.cpp", "#include \"sim/cli/progress_bar.hpp\""));
+  CHECK(wrong("sim/hunt/search.cpp", "#include \"sim/cli/shell/progress_bar.hpp\""));
 }
 
 TEST_CASE("the layer rule lets good includes pass") {

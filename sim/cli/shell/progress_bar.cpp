@@ -1,4 +1,4 @@
-#include "sim/cli/progress_bar.hpp"
+#include "sim/cli/shell/progress_bar.hpp"
 
 #include <fmt/format.h>
 

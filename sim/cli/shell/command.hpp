@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "sim/base/text.hpp"
-#include "sim/cli/terminal.hpp"
+#include "sim/cli/shell/terminal.hpp"
 
 namespace netsplit::cli {
 

@@ -10,9 +10,9 @@
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
 #include "sim/base/text.hpp"
-#include "sim/cli/command.hpp"
-#include "sim/cli/scenario_flags.hpp"
-#include "sim/cli/sentences.hpp"
+#include "sim/cli/shell/command.hpp"
+#include "sim/cli/shell/scenario_flags.hpp"
+#include "sim/cli/shell/sentences.hpp"
 #include "sim/scenario/json_source.hpp"
 #include "sim/scenario/problem.hpp"
 

@@ -1,4 +1,4 @@
-#include "sim/cli/scenario_flags.hpp"
+#include "sim/cli/shell/scenario_flags.hpp"
 
 #include <chrono>
 #include <limits>

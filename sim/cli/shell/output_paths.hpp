@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "sim/cli/command.hpp"
+#include "sim/cli/shell/command.hpp"
 #include "sim/trace/file_kind.hpp"
 
 namespace netsplit::cli {

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string>
 
-#include "sim/cli/terminal.hpp"
+#include "sim/cli/shell/terminal.hpp"
 
 namespace netsplit::cli {
 

@@ -13,9 +13,9 @@
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
-#include "sim/cli/command.hpp"
-#include "sim/cli/scenario_flags.hpp"
-#include "sim/cli/sentences.hpp"
+#include "sim/cli/shell/command.hpp"
+#include "sim/cli/shell/scenario_flags.hpp"
+#include "sim/cli/shell/sentences.hpp"
 #include "sim/run/called.hpp"
 #include "sim/run/version.hpp"
 

@@ -1,4 +1,4 @@
-#include "sim/cli/terminal.hpp"
+#include "sim/cli/shell/terminal.hpp"
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -15,7 +15,7 @@
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
-#include "sim/cli/sentences.hpp"
+#include "sim/cli/shell/sentences.hpp"
 #include "sim/run/process/crash_handler.hpp"
 #include "sim/scenario/problem_text.hpp"
 #include "sim/trace/output_file.hpp"

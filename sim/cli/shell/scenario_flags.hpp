@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sim/base/shell_word.hpp"
-#include "sim/cli/command.hpp"
+#include "sim/cli/shell/command.hpp"
 #include "sim/explain/reruns.hpp"
 #include "sim/run/library.hpp"
 #include "sim/run/replay_line.hpp"

@@ -1,4 +1,4 @@
-#include "sim/cli/hand_on.hpp"
+#include "sim/cli/shell/exec_program.hpp"
 
 #include <unistd.h>
 

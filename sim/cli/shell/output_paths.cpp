@@ -1,4 +1,4 @@
-#include "sim/cli/output_paths.hpp"
+#include "sim/cli/shell/output_paths.hpp"
 
 #include <unistd.h>
 
@@ -12,7 +12,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
-#include "sim/cli/sentences.hpp"
+#include "sim/cli/shell/sentences.hpp"
 #include "sim/trace/exports/export.hpp"
 #include "sim/trace/output_file.hpp"
 
