@@ -40,7 +40,7 @@ function(sources_of_protocols result)
 endfunction()
 
 # ninja starts targets in the order of their definition. The verbs are one large unit, so they must not come last.
-file(GLOB first_verbs CONFIGURE_DEPENDS cli/first_program.cpp cli/shell/*.cpp cli/asked_*.cpp cli/run*.cpp cli/wh*.cpp)
+file(GLOB first_verbs CONFIGURE_DEPENDS cli/first_program.cpp cli/shell/*.cpp cli/run/*.cpp)
 add_library(netsplit_first_verbs OBJECT EXCLUDE_FROM_ALL ${first_verbs})
 target_link_libraries(netsplit_first_verbs PRIVATE netsplit_flags fmt::fmt CLI11::CLI11)
 target_compile_options(netsplit_first_verbs PRIVATE ${least_optimised})

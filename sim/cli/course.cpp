@@ -12,7 +12,7 @@
 #include "sim/base/suggest.hpp"
 #include "sim/cli/course_parts.hpp"
 #include "sim/cli/predict.hpp"
-#include "sim/cli/run_files.hpp"
+#include "sim/cli/run/run_files.hpp"
 #include "sim/cli/shell/sentences.hpp"
 #include "sim/course/answer_file.hpp"
 #include "sim/course/check.hpp"

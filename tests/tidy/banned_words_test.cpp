@@ -136,7 +136,7 @@ TEST_CASE("the banned words are found in code and nowhere else") {
   CHECK(count("sim/net/a.cpp", "say(\"strtod\");") == 0);
   CHECK(count("sim/net/a.cpp", "say(R\"(std::format)\"); double y = std::pow(2, 3);") == 1);
   CHECK(count("sim/net/a.cpp", "long n = 1'000'000; double z = std::log(2.0);") == 1);
-  CHECK(count("sim/cli/run.cpp", "auto t = std::chrono::steady_clock::now();") == 0);
+  CHECK(count("sim/cli/run/run.cpp", "auto t = std::chrono::steady_clock::now();") == 0);
   CHECK(count("sim/run/run.cpp", "auto t = std::chrono::steady_clock::now();") == 1);
   CHECK(count("sim/run/run.cpp", "std::unordered_map<int, int> m;") == 1);
   CHECK(count("sim/run/run.cpp", "std::map<const Node*, int> m;") == 1);

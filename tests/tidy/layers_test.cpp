@@ -131,8 +131,8 @@ TEST_CASE("the layer rule finds each kind of bad include") {
   CHECK(wrong("sim/protocols/heartbeat/heartbeat.cpp", "#include \"sim/net/network.hpp\""));
   CHECK(wrong("sim/run/simulation.cpp", "#include \"sim/protocols/heartbeat/heartbeat.hpp\""));
   CHECK(wrong("sim/run/simulation.cpp", "#include \"sim/cli/run.hpp\""));
-  CHECK(wrong("sim/cli/run.cpp", "#include \"sim/engine/scheduler.hpp\""));
-  CHECK(wrong("sim/cli/run.cpp", "#include \"tests/support/catch.hpp\""));
+  CHECK(wrong("sim/cli/run/run.cpp", "#include \"sim/engine/scheduler.hpp\""));
+  CHECK(wrong("sim/cli/run/run.cpp", "#include \"tests/support/catch.hpp\""));
   CHECK(wrong("sim/newcomer/thing.hpp", "#include \"sim/base/time.hpp\""));
   CHECK(wrong("sim/scenario/json.hpp", "#include <nlohmann/json.hpp>"));
   CHECK(wrong("sim/scenario/schema.cpp", "#include <nlohmann/json.hpp>"));

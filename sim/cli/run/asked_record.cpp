@@ -9,7 +9,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/causes/why_record.hpp"
-#include "sim/cli/asked_about.hpp"
+#include "sim/cli/run/asked_about.hpp"
 #include "sim/run/setup/trace_names.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/trace/json_lines.hpp"

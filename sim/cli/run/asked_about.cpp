@@ -1,6 +1,6 @@
 // Finds what `why` was asked about.
 
-#include "sim/cli/asked_about.hpp"
+#include "sim/cli/run/asked_about.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -1,4 +1,4 @@
-#include "sim/cli/run_files.hpp"
+#include "sim/cli/run/run_files.hpp"
 
 #include <string_view>
 #include <utility>

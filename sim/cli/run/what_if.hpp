@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <string>
 
-#include "sim/cli/asked_about.hpp"
+#include "sim/cli/run/asked_about.hpp"
 #include "sim/cli/shell/terminal.hpp"
 #include "sim/explain/reruns.hpp"
 #include "sim/report/report.hpp"

@@ -1,4 +1,4 @@
-#include "sim/cli/what_if.hpp"
+#include "sim/cli/run/what_if.hpp"
 
 #include <algorithm>
 #include <optional>
