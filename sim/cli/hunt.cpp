@@ -14,7 +14,7 @@
 #include "sim/base/display.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/say.hpp"
-#include "sim/cli/batch_flags.hpp"
+#include "sim/cli/batch/batch_flags.hpp"
 #include "sim/cli/field_words.hpp"
 #include "sim/cli/hunt_sentences.hpp"
 #include "sim/cli/shell/output_paths.hpp"

@@ -8,7 +8,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/batch/replay.hpp"
-#include "sim/cli/batch_flags.hpp"
+#include "sim/cli/batch/batch_flags.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/cli/verify_versions.hpp"
 #include "sim/scenario/reader.hpp"

@@ -139,7 +139,7 @@ TEST_CASE("the layer rule finds each kind of bad include") {
   CHECK(wrong("sim/base/value.cpp", "#include <nlohmann/json.hpp>"));
   CHECK(wrong("sim/run/audit.cpp", "#include <CLI/CLI.hpp>"));
   CHECK(wrong("sim/batch/store.hpp", "#include <SQLiteCpp/SQLiteCpp.h>"));
-  CHECK(wrong("sim/cli/batch.cpp", "#include <SQLiteCpp/SQLiteCpp.h>"));
+  CHECK(wrong("sim/cli/batch/batch.cpp", "#include <SQLiteCpp/SQLiteCpp.h>"));
   CHECK(wrong("sim/run/session.cpp", "#include \"sim/batch/plan.hpp\""));
   CHECK(wrong("sim/run/session.cpp", "#include \"sim/story/story.hpp\""));
   CHECK(wrong("sim/causes/why.cpp", "#include \"sim/hunt/target.hpp\""));

@@ -5,8 +5,8 @@
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
-#include "sim/cli/batch_flags.hpp"
-#include "sim/cli/batch_part.hpp"
+#include "sim/cli/batch/batch_flags.hpp"
+#include "sim/cli/batch/batch_part.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 
 namespace netsplit::cli {

@@ -13,8 +13,8 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/batch/part.hpp"
-#include "sim/cli/batch_flags.hpp"
-#include "sim/cli/batch_part.hpp"
+#include "sim/cli/batch/batch_flags.hpp"
+#include "sim/cli/batch/batch_part.hpp"
 #include "sim/cli/shell/sentences.hpp"
 
 namespace netsplit::cli {

@@ -1,4 +1,4 @@
-#include "sim/cli/batch_flags.hpp"
+#include "sim/cli/batch/batch_flags.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -11,7 +11,7 @@
 #include "sim/batch/columns.hpp"
 #include "sim/batch/replay.hpp"
 #include "sim/batch/table_words.hpp"
-#include "sim/cli/batch_part.hpp"
+#include "sim/cli/batch/batch_part.hpp"
 #include "sim/cli/scenario_files.hpp"
 #include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/progress_bar.hpp"

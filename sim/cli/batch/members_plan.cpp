@@ -1,4 +1,4 @@
-#include "sim/cli/members_plan.hpp"
+#include "sim/cli/batch/members_plan.hpp"
 
 #include <algorithm>
 #include <filesystem>

@@ -6,7 +6,7 @@
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
-#include "sim/cli/batch_flags.hpp"
+#include "sim/cli/batch/batch_flags.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/cli/shell/sentences.hpp"
 

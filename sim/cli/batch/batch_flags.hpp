@@ -9,7 +9,7 @@
 #include "sim/batch/prepare.hpp"
 #include "sim/batch/runner.hpp"
 #include "sim/batch/store.hpp"
-#include "sim/cli/members_plan.hpp"
+#include "sim/cli/batch/members_plan.hpp"
 #include "sim/cli/shell/command.hpp"
 
 namespace netsplit::cli {

@@ -1,4 +1,4 @@
-#include "sim/cli/comparison.hpp"
+#include "sim/cli/batch/comparison.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -1,4 +1,4 @@
-#include "sim/cli/batch_part.hpp"
+#include "sim/cli/batch/batch_part.hpp"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
-#include "sim/cli/batch_flags.hpp"
+#include "sim/cli/batch/batch_flags.hpp"
 
 namespace netsplit::cli {
 namespace {
