@@ -1,4 +1,4 @@
-#include "sim/cli/check_result.hpp"
+#include "sim/cli/check/check_result.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -1,4 +1,4 @@
-#include "sim/cli/junit.hpp"
+#include "sim/cli/check/junit.hpp"
 
 #include <fmt/format.h>
 

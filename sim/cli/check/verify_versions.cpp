@@ -1,4 +1,4 @@
-#include "sim/cli/verify_versions.hpp"
+#include "sim/cli/check/verify_versions.hpp"
 
 #include <fmt/ranges.h>
 

@@ -15,14 +15,14 @@
 #include "sim/base/shell_word.hpp"
 #include "sim/base/text.hpp"
 #include "sim/batch/store.hpp"
-#include "sim/cli/golden.hpp"
+#include "sim/cli/check/golden.hpp"
+#include "sim/cli/check/verify_results.hpp"
+#include "sim/cli/check/verify_versions.hpp"
 #include "sim/cli/scenario_files.hpp"
 #include "sim/cli/shell/command.hpp"
 #include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/cli/shell/sentences.hpp"
-#include "sim/cli/verify_results.hpp"
-#include "sim/cli/verify_versions.hpp"
 #include "sim/scenario/json.hpp"
 
 namespace netsplit::cli {

@@ -1,4 +1,4 @@
-#include "sim/cli/golden.hpp"
+#include "sim/cli/check/golden.hpp"
 
 #include <fmt/format.h>
 

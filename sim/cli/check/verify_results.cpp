@@ -1,4 +1,4 @@
-#include "sim/cli/verify_results.hpp"
+#include "sim/cli/check/verify_results.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -9,8 +9,8 @@
 #include "sim/base/text.hpp"
 #include "sim/batch/replay.hpp"
 #include "sim/cli/batch/batch_flags.hpp"
+#include "sim/cli/check/verify_versions.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
-#include "sim/cli/verify_versions.hpp"
 #include "sim/scenario/reader.hpp"
 
 namespace netsplit::cli {
