@@ -11,7 +11,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
-#include "sim/cli/predict.hpp"
+#include "sim/cli/course/predict.hpp"
 #include "sim/cli/scenario_files.hpp"
 #include "sim/cli/shell/command.hpp"
 #include "sim/node/registry.hpp"

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "sim/course/course.hpp"
-#include "tests/cli/small_course.hpp"
+#include "tests/cli/course/small_course.hpp"
 #include "tests/support/catch.hpp"
 
 namespace netsplit::tests {

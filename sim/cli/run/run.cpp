@@ -10,7 +10,7 @@
 #include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
-#include "sim/cli/predict.hpp"
+#include "sim/cli/course/predict.hpp"
 #include "sim/cli/run/run_files.hpp"
 #include "sim/cli/run/what_if.hpp"
 #include "sim/cli/shell/command.hpp"

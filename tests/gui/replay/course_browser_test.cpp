@@ -5,7 +5,7 @@
 #include "gui/model/syllabus.hpp"
 #include "sim/report/typed_answer.hpp"
 #include "sim/trace/output_file.hpp"
-#include "tests/cli/small_course.hpp"
+#include "tests/cli/course/small_course.hpp"
 #include "tests/course/typed_answers.hpp"
 #include "tests/gui/replay/page.hpp"
 #include "tests/support/catch.hpp"

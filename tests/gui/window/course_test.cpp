@@ -14,7 +14,7 @@
 #include "gui/ask_dialog.hpp"
 #include "gui/course/course_view.hpp"
 #include "gui/question_dialog.hpp"
-#include "tests/cli/small_course.hpp"
+#include "tests/cli/course/small_course.hpp"
 #include "tests/gui/window/open_lesson.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/waiting.hpp"

@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "sim/base/say.hpp"
-#include "sim/cli/course_parts.hpp"
+#include "sim/cli/course/course_parts.hpp"
 #include "sim/course/mystery.hpp"
 #include "sim/course/puzzle.hpp"
 #include "sim/course/quiz.hpp"

@@ -4,8 +4,8 @@
 #include <set>
 #include <string>
 
+#include "tests/cli/course/small_course.hpp"
 #include "tests/cli/program.hpp"
-#include "tests/cli/small_course.hpp"
 #include "tests/support/catch.hpp"
 
 namespace course_pages_test {

@@ -6,7 +6,7 @@
 #include <filesystem>
 
 #include "sim/base/say.hpp"
-#include "sim/cli/course_parts.hpp"
+#include "sim/cli/course/course_parts.hpp"
 #include "sim/course/tally.hpp"
 #include "sim/course/words.hpp"
 #include "sim/words/words.hpp"

@@ -1,6 +1,6 @@
 // Tests the commands `course`, `run --predict` and `new course`.
 
-#include "tests/cli/small_course.hpp"
+#include "tests/cli/course/small_course.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"
 

@@ -1,4 +1,4 @@
-#include "sim/cli/dialogue.hpp"
+#include "sim/cli/course/dialogue.hpp"
 
 #include <fmt/format.h>
 #include <unistd.h>

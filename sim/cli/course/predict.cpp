@@ -1,4 +1,4 @@
-#include "sim/cli/predict.hpp"
+#include "sim/cli/course/predict.hpp"
 
 #include <fmt/ranges.h>
 
@@ -6,7 +6,7 @@
 
 #include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
-#include "sim/cli/dialogue.hpp"
+#include "sim/cli/course/dialogue.hpp"
 #include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/course/answer_file.hpp"

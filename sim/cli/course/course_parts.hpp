@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/cli/dialogue.hpp"
+#include "sim/cli/course/dialogue.hpp"
 #include "sim/course/course.hpp"
 
 namespace netsplit::cli {
