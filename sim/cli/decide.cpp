@@ -12,7 +12,7 @@
 #include "sim/base/sorted_set.hpp"
 #include "sim/base/text.hpp"
 #include "sim/base/word_names.hpp"
-#include "sim/cli/field_words.hpp"
+#include "sim/cli/describe/field_words.hpp"
 #include "sim/cli/shell/command.hpp"
 #include "sim/clusters/decide.hpp"
 #include "sim/scenario/shipped.hpp"

@@ -157,7 +157,7 @@ TEST_CASE("the layer rule lets good includes pass") {
   CHECK(right("sim/protocols/phi_accrual/phi_accrual.hpp",
               "#include \"sim/protocols/services/failure_detector.hpp\""));
   CHECK(right("sim/run/simulation.cpp", "#include \"sim/node/registry.hpp\""));
-  CHECK(right("sim/cli/list.cpp", "#include \"sim/node/registry.hpp\""));
+  CHECK(right("sim/cli/describe/list.cpp", "#include \"sim/node/registry.hpp\""));
 }
 
 }  // namespace layers_test

@@ -12,7 +12,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/batch/store.hpp"
-#include "sim/cli/field_words.hpp"
+#include "sim/cli/describe/field_words.hpp"
 #include "sim/cli/scenario_files.hpp"
 #include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/sentences.hpp"

@@ -16,7 +16,7 @@
 #include "sim/base/text.hpp"
 #include "sim/cli/check/check_result.hpp"
 #include "sim/cli/check/junit.hpp"
-#include "sim/cli/question_words.hpp"
+#include "sim/cli/describe/question_words.hpp"
 #include "sim/cli/scenario_files.hpp"
 #include "sim/cli/shell/command.hpp"
 #include "sim/cli/shell/output_paths.hpp"

@@ -16,7 +16,7 @@
 #include "sim/base/say.hpp"
 #include "sim/cli/batch/batch_flags.hpp"
 #include "sim/cli/check/hunt_sentences.hpp"
-#include "sim/cli/field_words.hpp"
+#include "sim/cli/describe/field_words.hpp"
 #include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"

@@ -1,4 +1,4 @@
-#include "sim/cli/listed_scenarios.hpp"
+#include "sim/cli/describe/listed_scenarios.hpp"
 
 #include <fmt/format.h>
 

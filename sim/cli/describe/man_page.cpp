@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/cli/pages.hpp"
+#include "sim/cli/describe/generated_help.hpp"
 #include "sim/cli/shell/command.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/cli/shell/sentences.hpp"

@@ -1,4 +1,4 @@
-#include "sim/cli/question_words.hpp"
+#include "sim/cli/describe/question_words.hpp"
 
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"

@@ -4,7 +4,7 @@
 #include <initializer_list>
 #include <string_view>
 
-#include "sim/cli/describe_parts.hpp"
+#include "sim/cli/describe/describe_parts.hpp"
 
 namespace netsplit::cli {
 namespace {

@@ -9,7 +9,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/shell_word.hpp"
 #include "sim/base/suggest.hpp"
-#include "sim/cli/pages.hpp"
+#include "sim/cli/describe/generated_help.hpp"
 #include "sim/cli/shell/command.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/cli/shell/sentences.hpp"

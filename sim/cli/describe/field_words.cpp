@@ -1,4 +1,4 @@
-#include "sim/cli/field_words.hpp"
+#include "sim/cli/describe/field_words.hpp"
 
 #include <fmt/format.h>
 

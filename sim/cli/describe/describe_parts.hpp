@@ -7,7 +7,7 @@
 
 #include "sim/base/text.hpp"
 #include "sim/check/claim_language.hpp"
-#include "sim/cli/field_words.hpp"
+#include "sim/cli/describe/field_words.hpp"
 #include "sim/cli/shell/command.hpp"
 #include "sim/scenario/language.hpp"
 

@@ -1,11 +1,11 @@
-#include "sim/cli/alternatives.hpp"
+#include "sim/cli/describe/alternatives.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <memory>
 
-#include "sim/cli/field_words.hpp"
+#include "sim/cli/describe/field_words.hpp"
 
 namespace netsplit::cli {
 namespace {

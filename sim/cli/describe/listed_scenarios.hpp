@@ -4,7 +4,7 @@
 #include <string>
 
 #include "sim/base/text.hpp"
-#include "sim/cli/field_words.hpp"
+#include "sim/cli/describe/field_words.hpp"
 
 namespace netsplit::cli {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/cli/field_words.hpp"
+#include "sim/cli/describe/field_words.hpp"
 #include "sim/report/quiz_answers.hpp"
 
 namespace netsplit::cli {
