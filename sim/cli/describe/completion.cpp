@@ -10,10 +10,10 @@
 #include "sim/base/shell_word.hpp"
 #include "sim/base/suggest.hpp"
 #include "sim/cli/describe/generated_help.hpp"
+#include "sim/cli/new/templates.hpp"
 #include "sim/cli/shell/command.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/cli/shell/sentences.hpp"
-#include "sim/cli/templates.hpp"
 #include "sim/run/called.hpp"
 #include "sim/scenario/problem.hpp"
 

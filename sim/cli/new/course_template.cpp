@@ -1,6 +1,6 @@
 // The files of a new course.
 
-#include "sim/cli/templates.hpp"
+#include "sim/cli/new/templates.hpp"
 
 namespace netsplit::cli {
 namespace {

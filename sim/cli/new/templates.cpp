@@ -1,4 +1,4 @@
-#include "sim/cli/templates.hpp"
+#include "sim/cli/new/templates.hpp"
 
 #include <cctype>
 

@@ -1,4 +1,4 @@
-#include "sim/cli/own_project.hpp"
+#include "sim/cli/new/own_project.hpp"
 
 #include <fmt/format.h>
 

@@ -1,6 +1,6 @@
 // Templates of `netsplit new strategy`: one decision function, and its test.
 
-#include "sim/cli/templates.hpp"
+#include "sim/cli/new/templates.hpp"
 
 namespace netsplit::cli {
 namespace {
