@@ -1,6 +1,6 @@
 # What panes show (gui/model, without Qt) is a library that the ordinary tests link; the window is a program over it.
 
-file(GLOB model_sources CONFIGURE_DEPENDS "model/*.cpp")
+file(GLOB_RECURSE model_sources CONFIGURE_DEPENDS "model/*.cpp" "page/*.cpp")
 set(page_model_sources ${model_sources})
 list(FILTER page_model_sources EXCLUDE REGEX "/(alternatives|course_page|results|rescue|start_list|syllabus|syllabus_data)\\.cpp$")
 if(EMSCRIPTEN)

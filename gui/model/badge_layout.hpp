@@ -5,8 +5,8 @@
 #include <optional>
 #include <vector>
 
+#include "gui/model/badges/state_badge.hpp"
 #include "gui/model/recording.hpp"
-#include "gui/model/state_badge.hpp"
 #include "sim/base/node_set.hpp"
 #include "sim/net/layout.hpp"
 

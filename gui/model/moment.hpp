@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "gui/model/badges/state_badge.hpp"
 #include "gui/model/connections.hpp"
-#include "gui/model/state_badge.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/node_set.hpp"
 #include "sim/base/time.hpp"

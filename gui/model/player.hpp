@@ -7,11 +7,11 @@
 #include <optional>
 #include <vector>
 
+#include "gui/model/badges/state_badge_reads.hpp"
 #include "gui/model/field_change.hpp"
 #include "gui/model/inspection.hpp"
 #include "gui/model/moment.hpp"
 #include "gui/model/recording.hpp"
-#include "gui/model/state_badge_reads.hpp"
 #include "sim/run/session.hpp"
 
 namespace netsplit::gui {

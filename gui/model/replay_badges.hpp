@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
+#include "gui/model/badges/state_badge.hpp"
 #include "gui/model/moment.hpp"
 #include "gui/model/replay_json.hpp"
-#include "gui/model/state_badge.hpp"
 
 namespace netsplit::gui {
 

@@ -1,10 +1,10 @@
 // What the page of a replay says by itself.
 
+#include "gui/model/badges/state_badge.hpp"
 #include "gui/model/connections.hpp"
 #include "gui/model/pace_words.hpp"
 #include "gui/model/quiz_words.hpp"
 #include "gui/model/replay_page.hpp"
-#include "gui/model/state_badge.hpp"
 #include "sim/course/words.hpp"
 
 namespace netsplit::gui {

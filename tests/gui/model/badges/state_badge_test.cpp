@@ -1,6 +1,6 @@
 // What badges show, and where they stand.
 
-#include "gui/model/state_badge.hpp"
+#include "gui/model/badges/state_badge.hpp"
 
 #include <chrono>
 #include <string>

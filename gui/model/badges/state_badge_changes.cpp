@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "gui/model/state_badge.hpp"
+#include "gui/model/badges/state_badge.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/words/words.hpp"

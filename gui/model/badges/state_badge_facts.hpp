@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "gui/model/state_badge.hpp"
+#include "gui/model/badges/state_badge.hpp"
 #include "sim/run/simulation.hpp"
 
 namespace netsplit::gui {

@@ -1,4 +1,4 @@
-#include "gui/model/state_badge.hpp"
+#include "gui/model/badges/state_badge.hpp"
 
 #include <algorithm>
 #include <bit>
@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-#include "gui/model/state_badge_facts.hpp"
+#include "gui/model/badges/state_badge_facts.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/size_text.hpp"

@@ -1,4 +1,4 @@
-#include "gui/model/state_badge_facts.hpp"
+#include "gui/model/badges/state_badge_facts.hpp"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "gui/model/state_badge_reads.hpp"
+#include "gui/model/badges/state_badge_reads.hpp"
 
 #include <algorithm>
 #include <cstddef>
