@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "gui/model/read_draft.hpp"
-#include "gui/model/words.hpp"
+#include "gui/model/recording/words.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/shell_word.hpp"
 #include "sim/base/text.hpp"

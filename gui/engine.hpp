@@ -14,9 +14,9 @@
 
 #include "gui/model/explain.hpp"
 #include "gui/model/lesson.hpp"
-#include "gui/model/moment.hpp"
 #include "gui/model/player.hpp"
-#include "gui/model/recording.hpp"
+#include "gui/model/recording/moment.hpp"
+#include "gui/model/recording/recording.hpp"
 
 namespace netsplit::gui {
 

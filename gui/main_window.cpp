@@ -25,7 +25,7 @@
 #include <utility>
 
 #include "gui/keys_dialog.hpp"
-#include "gui/model/words.hpp"
+#include "gui/model/recording/words.hpp"
 #include "gui/sentences.hpp"
 #include "gui/start/remembered.hpp"
 #include "sim/base/display.hpp"

@@ -7,7 +7,7 @@
 #include <algorithm>
 
 #include "gui/model/pace_words.hpp"
-#include "gui/model/words.hpp"
+#include "gui/model/recording/words.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/pace.hpp"
 #include "sim/base/text.hpp"

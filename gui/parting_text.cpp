@@ -1,7 +1,7 @@
 #include "gui/parting_text.hpp"
 
-#include "gui/model/entry_sentence.hpp"
-#include "gui/model/words.hpp"
+#include "gui/model/recording/entry_sentence.hpp"
+#include "gui/model/recording/words.hpp"
 #include "gui/sentences.hpp"
 #include "sim/base/text.hpp"
 

@@ -12,8 +12,8 @@
 #include <variant>
 
 #include "gui/model/quiz_words.hpp"
+#include "gui/model/recording/words.hpp"
 #include "gui/model/setup.hpp"
-#include "gui/model/words.hpp"
 
 namespace netsplit::gui {
 namespace {

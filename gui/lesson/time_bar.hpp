@@ -6,7 +6,7 @@
 #include <memory>
 #include <vector>
 
-#include "gui/model/step_nature.hpp"
+#include "gui/model/recording/step_kind.hpp"
 #include "gui/model/strip.hpp"
 #include "gui/pane.hpp"
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "gui/model/badges/state_badge.hpp"
-#include "gui/model/recording.hpp"
+#include "gui/model/recording/recording.hpp"
 #include "sim/base/node_set.hpp"
 #include "sim/net/layout.hpp"
 

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "gui/model/moment.hpp"
+#include "gui/model/recording/moment.hpp"
 
 namespace netsplit::gui {
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "gui/model/moment.hpp"
+#include "gui/model/recording/moment.hpp"
 
 namespace netsplit::gui {
 

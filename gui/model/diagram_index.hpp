@@ -6,7 +6,7 @@
 #include <memory>
 #include <vector>
 
-#include "gui/model/recording.hpp"
+#include "gui/model/recording/recording.hpp"
 
 namespace netsplit::gui {
 

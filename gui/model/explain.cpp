@@ -5,8 +5,8 @@
 #include <set>
 #include <utility>
 
-#include "gui/model/entry_sentence.hpp"
-#include "gui/model/words.hpp"
+#include "gui/model/recording/entry_sentence.hpp"
+#include "gui/model/recording/words.hpp"
 #include "sim/base/say.hpp"
 #include "sim/explain/rerun_text.hpp"
 #include "sim/run/run_briefly.hpp"

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "gui/model/field_change.hpp"
-#include "gui/model/recording.hpp"
+#include "gui/model/recording/recording.hpp"
 #include "sim/base/text.hpp"
 #include "sim/causes/why.hpp"
 #include "sim/explain/reruns.hpp"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "gui/model/words.hpp"
+#include "gui/model/recording/words.hpp"
 #include "sim/run/setup/field_text.hpp"
 
 namespace netsplit::gui {

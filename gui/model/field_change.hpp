@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "gui/model/recording.hpp"
+#include "gui/model/recording/recording.hpp"
 #include "sim/base/text.hpp"
 #include "sim/base/value.hpp"
 #include "sim/check/world.hpp"

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "gui/model/draft.hpp"
-#include "gui/model/recording.hpp"
+#include "gui/model/recording/recording.hpp"
 
 namespace netsplit::gui {
 

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "gui/model/verdicts.hpp"
+#include "gui/model/recording/verdicts.hpp"
+#include "gui/model/recording/words.hpp"
 #include "gui/model/view_rows.hpp"
-#include "gui/model/words.hpp"
 #include "sim/base/say.hpp"
 #include "sim/report/cost_text.hpp"
 #include "sim/run/setup/field_text.hpp"

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/moment.hpp"
-#include "gui/model/recording.hpp"
+#include "gui/model/recording/moment.hpp"
+#include "gui/model/recording/recording.hpp"
 #include "sim/check/world.hpp"
 #include "sim/trace/names.hpp"
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "gui/model/node_beliefs.hpp"
-#include "gui/model/step_nature.hpp"
+#include "gui/model/recording/step_kind.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/shown_name.hpp"
 #include "sim/report/measures/harm.hpp"

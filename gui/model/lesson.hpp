@@ -10,7 +10,7 @@
 #include "gui/model/bookmarks.hpp"
 #include "gui/model/explain.hpp"
 #include "gui/model/quiz.hpp"
-#include "gui/model/recording.hpp"
+#include "gui/model/recording/recording.hpp"
 #include "sim/base/text.hpp"
 #include "sim/report/report.hpp"
 

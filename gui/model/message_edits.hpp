@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "gui/model/recording.hpp"
+#include "gui/model/recording/recording.hpp"
 #include "sim/scenario/json.hpp"
 
 namespace netsplit::gui {

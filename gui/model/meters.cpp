@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "gui/model/words.hpp"
+#include "gui/model/recording/words.hpp"
 #include "sim/base/say.hpp"
 #include "sim/report/cost_text.hpp"
 

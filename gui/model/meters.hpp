@@ -6,8 +6,8 @@
 #include <cstdint>
 #include <string>
 
-#include "gui/model/moment.hpp"
-#include "gui/model/traffic.hpp"
+#include "gui/model/recording/moment.hpp"
+#include "gui/model/recording/traffic.hpp"
 #include "sim/base/text.hpp"
 
 namespace netsplit::gui {

@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "gui/model/step_nature.hpp"
+#include "gui/model/recording/step_kind.hpp"
 #include "sim/base/invariant.hpp"
 #include "sim/base/text.hpp"
 #include "sim/run/library.hpp"

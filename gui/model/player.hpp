@@ -10,8 +10,8 @@
 #include "gui/model/badges/state_badge_reads.hpp"
 #include "gui/model/field_change.hpp"
 #include "gui/model/inspection.hpp"
-#include "gui/model/moment.hpp"
-#include "gui/model/recording.hpp"
+#include "gui/model/recording/moment.hpp"
+#include "gui/model/recording/recording.hpp"
 #include "sim/run/session.hpp"
 
 namespace netsplit::gui {

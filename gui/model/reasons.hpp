@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "gui/model/recording.hpp"
+#include "gui/model/recording/recording.hpp"
 
 namespace netsplit::gui {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "gui/model/badges/state_badge.hpp"
-#include "gui/model/moment.hpp"
+#include "gui/model/recording/moment.hpp"
 #include "gui/model/replay_json.hpp"
 
 namespace netsplit::gui {

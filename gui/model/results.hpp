@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "gui/model/draft.hpp"
-#include "gui/model/recording.hpp"
+#include "gui/model/recording/recording.hpp"
 #include "sim/advice/matrix_picture.hpp"
 #include "sim/batch/prepare.hpp"
 #include "sim/batch/store.hpp"

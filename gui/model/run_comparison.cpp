@@ -6,8 +6,8 @@
 #include <map>
 #include <utility>
 
-#include "gui/model/entry_sentence.hpp"
-#include "gui/model/verdicts.hpp"
+#include "gui/model/recording/entry_sentence.hpp"
+#include "gui/model/recording/verdicts.hpp"
 #include "sim/base/display.hpp"
 #include "sim/report/measures/measures.hpp"
 #include "sim/run/setup/field_text.hpp"

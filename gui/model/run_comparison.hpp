@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "gui/model/player.hpp"
-#include "gui/model/recording.hpp"
+#include "gui/model/recording/recording.hpp"
 #include "sim/base/better.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/base/text.hpp"

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/moment.hpp"
-#include "gui/model/recording.hpp"
+#include "gui/model/recording/moment.hpp"
+#include "gui/model/recording/recording.hpp"
 
 namespace netsplit::gui {
 

@@ -6,8 +6,8 @@
 #include <type_traits>
 #include <variant>
 
-#include "gui/model/group_look.hpp"
 #include "gui/model/layout.hpp"
+#include "gui/model/recording/group_look.hpp"
 
 namespace netsplit::gui {
 namespace {

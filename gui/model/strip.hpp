@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/recording.hpp"
+#include "gui/model/recording/recording.hpp"
 #include "sim/check/judge.hpp"
 
 namespace netsplit::gui {

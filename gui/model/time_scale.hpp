@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/recording.hpp"
+#include "gui/model/recording/recording.hpp"
 #include "sim/base/time.hpp"
 
 namespace netsplit::gui {

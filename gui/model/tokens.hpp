@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "gui/model/moment.hpp"
-#include "gui/model/recording.hpp"
+#include "gui/model/recording/moment.hpp"
+#include "gui/model/recording/recording.hpp"
 
 namespace netsplit::gui {
 

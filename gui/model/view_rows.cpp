@@ -6,7 +6,7 @@
 #include <map>
 #include <utility>
 
-#include "gui/model/words.hpp"
+#include "gui/model/recording/words.hpp"
 #include "sim/words/view_text.hpp"
 
 namespace netsplit::gui {

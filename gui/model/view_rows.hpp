@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/moment.hpp"
+#include "gui/model/recording/moment.hpp"
 #include "sim/base/text.hpp"
 
 namespace netsplit::gui {

@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "gui/model/words.hpp"
+#include "gui/model/recording/words.hpp"
 #include "gui/panes/space_time_words.hpp"
 #include "gui/sentences.hpp"
 

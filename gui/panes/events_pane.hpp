@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "gui/model/words.hpp"
+#include "gui/model/recording/words.hpp"
 #include "gui/pane.hpp"
 
 class QLineEdit;

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-#include "gui/model/verdicts.hpp"
+#include "gui/model/recording/verdicts.hpp"
 #include "gui/sentences.hpp"
 #include "sim/base/text.hpp"
 

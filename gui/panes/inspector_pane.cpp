@@ -12,7 +12,7 @@
 #include <utility>
 
 #include "gui/markup.hpp"
-#include "gui/model/words.hpp"
+#include "gui/model/recording/words.hpp"
 #include "gui/sentences.hpp"
 #include "sim/base/text.hpp"
 

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "gui/model/group_look.hpp"
 #include "gui/model/node_beliefs.hpp"
-#include "gui/model/placed.hpp"
+#include "gui/model/recording/group_look.hpp"
+#include "gui/model/recording/placements.hpp"
 #include "sim/base/text.hpp"
 
 namespace netsplit::gui {

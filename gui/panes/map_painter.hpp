@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "gui/model/node_beliefs.hpp"
-#include "gui/model/placed.hpp"
 #include "gui/model/reasons.hpp"
+#include "gui/model/recording/placements.hpp"
 #include "gui/panes/map_scene.hpp"
 
 namespace netsplit::gui {

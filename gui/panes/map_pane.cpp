@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "gui/model/words.hpp"
+#include "gui/model/recording/words.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/text.hpp"
 

@@ -7,7 +7,7 @@
 
 #include <optional>
 
-#include "gui/model/traffic.hpp"
+#include "gui/model/recording/traffic.hpp"
 #include "gui/pane.hpp"
 
 namespace netsplit::gui {

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "gui/elided.hpp"
-#include "gui/model/words.hpp"
+#include "gui/model/recording/words.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/name_marks.hpp"
 #include "sim/base/text.hpp"

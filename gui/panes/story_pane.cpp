@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "gui/markup.hpp"
-#include "gui/model/words.hpp"
+#include "gui/model/recording/words.hpp"
 #include "gui/sentences.hpp"
 
 namespace netsplit::gui {

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "gui/model/draft.hpp"
-#include "gui/model/recording.hpp"
+#include "gui/model/recording/recording.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"
 

@@ -11,7 +11,7 @@
 
 #include <memory>
 
-#include "gui/model/verdicts.hpp"
+#include "gui/model/recording/verdicts.hpp"
 #include "gui/results/advice_matrix.hpp"
 #include "gui/results/result_grid.hpp"
 #include "gui/results/results_window.hpp"

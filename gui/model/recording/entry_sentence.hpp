@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "gui/model/recording.hpp"
+#include "gui/model/recording/recording.hpp"
 #include "sim/base/text.hpp"
 
 namespace netsplit::gui {

@@ -1,6 +1,6 @@
 // Colours and shapes of those who believe to be one group.
 
-#include "gui/model/group_look.hpp"
+#include "gui/model/recording/group_look.hpp"
 
 #include <set>
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/moment.hpp"
+#include "gui/model/recording/moment.hpp"
 
 namespace netsplit::gui {
 

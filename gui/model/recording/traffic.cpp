@@ -1,4 +1,4 @@
-#include "gui/model/traffic.hpp"
+#include "gui/model/recording/traffic.hpp"
 
 #include <algorithm>
 #include <utility>

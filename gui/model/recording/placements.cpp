@@ -1,4 +1,4 @@
-#include "gui/model/placed.hpp"
+#include "gui/model/recording/placements.hpp"
 
 #include <map>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "gui/model/recording.hpp"
+#include "gui/model/recording/recording.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

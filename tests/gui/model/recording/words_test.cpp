@@ -1,11 +1,11 @@
 // Entries of a recording as lines: numbers of messages, operations of histories, sentences of their own.
 
-#include "gui/model/words.hpp"
+#include "gui/model/recording/words.hpp"
 
 #include <algorithm>
 
-#include "gui/model/entry_sentence.hpp"
 #include "gui/model/player.hpp"
+#include "gui/model/recording/entry_sentence.hpp"
 #include "sim/base/name_marks.hpp"
 #include "tests/gui/model/hand_made.hpp"
 #include "tests/run/pantry.hpp"

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/recording.hpp"
+#include "gui/model/recording/recording.hpp"
 #include "sim/report/report.hpp"
 
 namespace netsplit::gui {

@@ -1,4 +1,4 @@
-#include "gui/model/group_look.hpp"
+#include "gui/model/recording/group_look.hpp"
 
 #include <algorithm>
 

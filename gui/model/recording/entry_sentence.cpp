@@ -1,6 +1,6 @@
-#include "gui/model/entry_sentence.hpp"
+#include "gui/model/recording/entry_sentence.hpp"
 
-#include "gui/model/words.hpp"
+#include "gui/model/recording/words.hpp"
 #include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
 #include "sim/run/setup/field_text.hpp"

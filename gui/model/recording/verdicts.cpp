@@ -1,4 +1,4 @@
-#include "gui/model/verdicts.hpp"
+#include "gui/model/recording/verdicts.hpp"
 
 #include <algorithm>
 

@@ -6,7 +6,7 @@
 #include <memory>
 #include <vector>
 
-#include "gui/model/recording.hpp"
+#include "gui/model/recording/recording.hpp"
 #include "sim/story/delay_histogram.hpp"
 
 namespace netsplit::gui {

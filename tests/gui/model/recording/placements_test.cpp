@@ -1,6 +1,6 @@
 // What nodes hold, for a map.
 
-#include "gui/model/placed.hpp"
+#include "gui/model/recording/placements.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // Counts of how long messages took and what they weighed so far, and the fallacy meters that say so: at the
 // end they are the report's.
 
-#include "gui/model/traffic.hpp"
+#include "gui/model/recording/traffic.hpp"
 
 #include <random>
 

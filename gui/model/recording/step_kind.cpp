@@ -1,4 +1,4 @@
-#include "gui/model/step_nature.hpp"
+#include "gui/model/recording/step_kind.hpp"
 
 namespace netsplit::gui {
 

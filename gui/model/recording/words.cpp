@@ -1,4 +1,4 @@
-#include "gui/model/words.hpp"
+#include "gui/model/recording/words.hpp"
 
 #include <fmt/format.h>
 

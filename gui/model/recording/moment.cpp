@@ -1,10 +1,10 @@
-#include "gui/model/moment.hpp"
+#include "gui/model/recording/moment.hpp"
 
 #include <algorithm>
 #include <map>
 
-#include "gui/model/group_look.hpp"
-#include "gui/model/placed.hpp"
+#include "gui/model/recording/group_look.hpp"
+#include "gui/model/recording/placements.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/shown_name.hpp"
 #include "sim/words/words.hpp"

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "gui/model/badges/state_badge.hpp"
-#include "gui/model/connections.hpp"
+#include "gui/model/recording/connections.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/node_set.hpp"
 #include "sim/base/time.hpp"
