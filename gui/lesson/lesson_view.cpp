@@ -19,7 +19,7 @@
 #include "gui/lesson/stop_tables.hpp"
 #include "gui/lesson/time_bar.hpp"
 #include "gui/lesson/versus_card.hpp"
-#include "gui/model/badge_layout.hpp"
+#include "gui/model/map/badge_layout.hpp"
 #include "gui/model/recording/words.hpp"
 #include "gui/model/setup.hpp"
 #include "gui/panes/map_pane.hpp"

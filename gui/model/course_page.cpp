@@ -8,7 +8,7 @@
 #include <set>
 #include <utility>
 
-#include "gui/model/contour.hpp"
+#include "gui/model/map/contour.hpp"
 #include "gui/model/page_parts.hpp"
 #include "gui/model/replay_json.hpp"
 #include "gui/model/taught_shelves.hpp"

@@ -6,7 +6,7 @@
 #include <variant>
 #include <vector>
 
-#include "gui/model/node_beliefs.hpp"
+#include "gui/model/map/node_beliefs.hpp"
 #include "gui/model/recording/step_kind.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/shown_name.hpp"

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "gui/model/badge_layout.hpp"
-#include "gui/model/node_beliefs.hpp"
+#include "gui/model/map/badge_layout.hpp"
+#include "gui/model/map/node_beliefs.hpp"
 #include "sim/trace/output_file.hpp"
 
 namespace netsplit::gui {

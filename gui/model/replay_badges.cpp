@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "gui/model/badge_layout.hpp"
-#include "gui/model/layout.hpp"
+#include "gui/model/map/badge_layout.hpp"
+#include "gui/model/map/layout.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::gui {

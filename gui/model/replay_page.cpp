@@ -9,7 +9,7 @@
 #include <utility>
 #include <variant>
 
-#include "gui/model/layout.hpp"
+#include "gui/model/map/layout.hpp"
 #include "gui/model/page_parts.hpp"
 #include "gui/model/recording/step_kind.hpp"
 #include "gui/model/replay.hpp"

@@ -6,7 +6,7 @@
 #include <type_traits>
 #include <variant>
 
-#include "gui/model/layout.hpp"
+#include "gui/model/map/layout.hpp"
 #include "gui/model/recording/group_look.hpp"
 
 namespace netsplit::gui {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/contour.hpp"
+#include "gui/model/map/contour.hpp"
 #include "sim/run/setup/blueprint.hpp"
 
 namespace netsplit::gui {

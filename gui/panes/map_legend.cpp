@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "gui/model/node_beliefs.hpp"
+#include "gui/model/map/node_beliefs.hpp"
 #include "gui/model/recording/group_look.hpp"
 #include "gui/model/recording/placements.hpp"
 #include "sim/base/text.hpp"

@@ -7,7 +7,7 @@
 #include <numeric>
 #include <vector>
 
-#include "gui/model/badge_layout.hpp"
+#include "gui/model/map/badge_layout.hpp"
 #include "gui/panes/map_painter.hpp"
 
 namespace netsplit::gui {

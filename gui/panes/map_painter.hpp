@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "gui/model/node_beliefs.hpp"
-#include "gui/model/reasons.hpp"
+#include "gui/model/map/node_beliefs.hpp"
+#include "gui/model/map/reasons.hpp"
 #include "gui/model/recording/placements.hpp"
 #include "gui/panes/map_scene.hpp"
 

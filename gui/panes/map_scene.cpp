@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "gui/model/packed_layout.hpp"
+#include "gui/model/map/packed_layout.hpp"
 #include "sim/scenario/title.hpp"
 
 namespace netsplit::gui {

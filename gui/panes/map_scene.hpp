@@ -14,11 +14,11 @@
 #include <vector>
 
 #include "gui/desk.hpp"
-#include "gui/model/badge_layout.hpp"
-#include "gui/model/contour.hpp"
-#include "gui/model/cuts.hpp"
-#include "gui/model/layout.hpp"
-#include "gui/model/tokens.hpp"
+#include "gui/model/map/badge_layout.hpp"
+#include "gui/model/map/contour.hpp"
+#include "gui/model/map/cuts.hpp"
+#include "gui/model/map/layout.hpp"
+#include "gui/model/map/tokens.hpp"
 #include "gui/panes/map_legend.hpp"
 
 namespace netsplit::gui {

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "gui/model/layout.hpp"
+#include "gui/model/map/layout.hpp"
 #include "gui/panes/map_painter.hpp"
 
 namespace netsplit::gui {

@@ -1,4 +1,4 @@
-// Places nodes and their badges in a grid, as gui/model/badge_layout.cpp does. On a small picture, the nodes of a side share a badge,
+// Places nodes and their badges in a grid, as gui/model/map/badge_layout.cpp does. On a small picture, the nodes of a side share a badge,
 // or each node has only its main values.
 // Sizes are in units of a value's letters.
 const BADGE = { line: 1.5, thinBar: 0.7, margin: 0.4, radius: 1.3, tie: 0.6, label: 0.75, entryGap: 0.25, leastEntry: 1.9, cellGap: 0.7, bandGap: 0.4, cutGap: 3.4 };

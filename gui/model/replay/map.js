@@ -93,7 +93,7 @@ function nodeAt(point) {
 }
 
 /**
- * The messages that take less than `least` and are drawn for that long, as slow_down() in gui/model/tokens.hpp chooses them.
+ * The messages that take less than `least` and are drawn for that long, as slow_down() in gui/model/map/tokens.hpp chooses them.
  * @param {number} t
  * @param {number} least
  * @returns {Set<object>}

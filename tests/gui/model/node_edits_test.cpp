@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <string>
 
-#include "gui/model/cuts.hpp"
 #include "gui/model/draft.hpp"
-#include "gui/model/node_beliefs.hpp"
+#include "gui/model/map/cuts.hpp"
+#include "gui/model/map/node_beliefs.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"
 

@@ -6,7 +6,7 @@
 #include <memory>
 
 #include "gui/markup.hpp"
-#include "gui/model/reasons.hpp"
+#include "gui/model/map/reasons.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/badge_layout.hpp"
+#include "gui/model/map/badge_layout.hpp"
 #include "gui/model/player.hpp"
 #include "sim/node/badge.hpp"
 #include "sim/words/fault_text.hpp"

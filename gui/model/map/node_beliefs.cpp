@@ -1,4 +1,4 @@
-#include "gui/model/node_beliefs.hpp"
+#include "gui/model/map/node_beliefs.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "gui/model/layout.hpp"
+#include "gui/model/map/layout.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -1,4 +1,4 @@
-#include "gui/model/cuts.hpp"
+#include "gui/model/map/cuts.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,4 +1,4 @@
-#include "gui/model/reasons.hpp"
+#include "gui/model/map/reasons.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "gui/model/contour.hpp"
+#include "gui/model/map/contour.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -1,4 +1,4 @@
-#include "gui/model/tokens.hpp"
+#include "gui/model/map/tokens.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,6 +1,6 @@
 // Messages on the map: where they are, and how long lost ones can be seen.
 
-#include "gui/model/tokens.hpp"
+#include "gui/model/map/tokens.hpp"
 
 #include "tests/support/catch.hpp"
 

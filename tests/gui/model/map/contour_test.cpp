@@ -1,6 +1,6 @@
 // Outlines around sides, and the line between them.
 
-#include "gui/model/contour.hpp"
+#include "gui/model/map/contour.hpp"
 
 #include <algorithm>
 

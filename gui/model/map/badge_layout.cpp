@@ -1,11 +1,11 @@
-#include "gui/model/badge_layout.hpp"
+#include "gui/model/map/badge_layout.hpp"
 
 #include <algorithm>
 #include <cmath>
 #include <numbers>
 #include <utility>
 
-#include "gui/model/layout.hpp"
+#include "gui/model/map/layout.hpp"
 
 namespace netsplit::gui {
 namespace {

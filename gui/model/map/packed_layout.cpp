@@ -1,9 +1,9 @@
-#include "gui/model/packed_layout.hpp"
+#include "gui/model/map/packed_layout.hpp"
 
 #include <algorithm>
 #include <tuple>
 
-#include "gui/model/layout.hpp"
+#include "gui/model/map/layout.hpp"
 
 namespace netsplit::gui {
 namespace {

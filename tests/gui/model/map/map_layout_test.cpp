@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "gui/model/layout.hpp"
-#include "gui/model/packed_layout.hpp"
+#include "gui/model/map/layout.hpp"
+#include "gui/model/map/packed_layout.hpp"
 #include "tests/support/catch.hpp"
 
 using namespace netsplit;
