@@ -10,7 +10,7 @@
 
 #include "gui/elided.hpp"
 #include "gui/lesson/sides.hpp"
-#include "gui/model/axis.hpp"
+#include "gui/model/diagram/axis.hpp"
 #include "sim/words/fault_text.hpp"
 
 namespace netsplit::gui {

@@ -6,8 +6,8 @@
 #include <memory>
 #include <vector>
 
+#include "gui/model/diagram/strip.hpp"
 #include "gui/model/recording/step_kind.hpp"
-#include "gui/model/strip.hpp"
 #include "gui/pane.hpp"
 
 namespace netsplit::gui {

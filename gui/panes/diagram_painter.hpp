@@ -4,7 +4,7 @@
 
 #include <QPainter>
 
-#include "gui/model/diagram.hpp"
+#include "gui/model/diagram/diagram.hpp"
 #include "gui/theme.hpp"
 
 namespace netsplit::gui {

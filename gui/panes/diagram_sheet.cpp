@@ -6,7 +6,7 @@
 #include <cmath>
 
 #include "gui/elided.hpp"
-#include "gui/model/axis.hpp"
+#include "gui/model/diagram/axis.hpp"
 #include "gui/panes/diagram_painter.hpp"
 
 namespace netsplit::gui {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "gui/desk.hpp"
-#include "gui/model/diagram.hpp"
+#include "gui/model/diagram/diagram.hpp"
 
 namespace netsplit::gui {
 

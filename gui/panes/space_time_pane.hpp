@@ -8,10 +8,10 @@
 #include <memory>
 #include <optional>
 
-#include "gui/model/diagram.hpp"
-#include "gui/model/diagram_index.hpp"
-#include "gui/model/node_rows.hpp"
-#include "gui/model/time_view.hpp"
+#include "gui/model/diagram/diagram.hpp"
+#include "gui/model/diagram/diagram_index.hpp"
+#include "gui/model/diagram/node_rows.hpp"
+#include "gui/model/diagram/time_view.hpp"
 #include "gui/pane.hpp"
 #include "gui/panes/diagram_sheet.hpp"
 

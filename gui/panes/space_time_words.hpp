@@ -4,7 +4,7 @@
 #include <QPainter>
 
 #include "gui/desk.hpp"
-#include "gui/model/diagram.hpp"
+#include "gui/model/diagram/diagram.hpp"
 
 namespace netsplit::gui {
 

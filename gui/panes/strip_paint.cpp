@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "gui/model/axis.hpp"
+#include "gui/model/diagram/axis.hpp"
 #include "gui/panes/strip_pane.hpp"
 #include "sim/words/fault_text.hpp"
 

@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "gui/model/strip.hpp"
+#include "gui/model/diagram/strip.hpp"
 #include "gui/pane.hpp"
 
 namespace netsplit::gui {

@@ -2,7 +2,7 @@
 // The part of a run that a diagram shows: which time stands in which column, zoom and pan. Lengths are
 // pixels, from the diagram's left edge.
 
-#include "gui/model/time_scale.hpp"
+#include "gui/model/diagram/time_scale.hpp"
 
 namespace netsplit::gui {
 

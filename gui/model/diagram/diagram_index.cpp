@@ -1,4 +1,4 @@
-#include "gui/model/diagram_index.hpp"
+#include "gui/model/diagram/diagram_index.hpp"
 
 #include <algorithm>
 #include <utility>

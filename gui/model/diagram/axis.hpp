@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/time_view.hpp"
+#include "gui/model/diagram/time_view.hpp"
 #include "sim/base/text.hpp"
 
 namespace netsplit::gui {

@@ -1,6 +1,6 @@
 // The overview strip of a run.
 
-#include "gui/model/strip.hpp"
+#include "gui/model/diagram/strip.hpp"
 #include "tests/gui/model/hand_made.hpp"
 #include "tests/support/catch.hpp"
 

@@ -1,4 +1,4 @@
-#include "gui/model/axis.hpp"
+#include "gui/model/diagram/axis.hpp"
 
 #include <fmt/format.h>
 

@@ -1,7 +1,7 @@
 // Scales of time and the part of a run that is shown.
 
-#include "gui/model/axis.hpp"
-#include "gui/model/time_view.hpp"
+#include "gui/model/diagram/axis.hpp"
+#include "gui/model/diagram/time_view.hpp"
 #include "tests/gui/model/hand_made.hpp"
 #include "tests/support/catch.hpp"
 

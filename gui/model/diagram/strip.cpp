@@ -1,4 +1,4 @@
-#include "gui/model/strip.hpp"
+#include "gui/model/diagram/strip.hpp"
 
 #include <algorithm>
 #include <cmath>

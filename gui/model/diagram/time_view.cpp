@@ -1,4 +1,4 @@
-#include "gui/model/time_view.hpp"
+#include "gui/model/diagram/time_view.hpp"
 
 #include <algorithm>
 #include <utility>

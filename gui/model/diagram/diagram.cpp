@@ -1,4 +1,4 @@
-#include "gui/model/diagram.hpp"
+#include "gui/model/diagram/diagram.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
-#include "gui/model/diagram_index.hpp"
-#include "gui/model/node_rows.hpp"
-#include "gui/model/time_view.hpp"
+#include "gui/model/diagram/diagram_index.hpp"
+#include "gui/model/diagram/node_rows.hpp"
+#include "gui/model/diagram/time_view.hpp"
 #include "sim/story/lane_log.hpp"
 
 namespace netsplit::gui {

@@ -1,4 +1,4 @@
-#include "gui/model/node_rows.hpp"
+#include "gui/model/diagram/node_rows.hpp"
 
 #include <utility>
 

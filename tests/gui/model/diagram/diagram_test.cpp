@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "gui/model/diagram.hpp"
+#include "gui/model/diagram/diagram.hpp"
 #include "tests/gui/model/hand_made.hpp"
 #include "tests/support/catch.hpp"
 

@@ -1,4 +1,4 @@
-#include "gui/model/time_scale.hpp"
+#include "gui/model/diagram/time_scale.hpp"
 
 #include <algorithm>
 #include <cmath>
