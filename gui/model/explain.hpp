@@ -8,7 +8,7 @@
 #include <optional>
 #include <vector>
 
-#include "gui/model/field_change.hpp"
+#include "gui/model/inspector/field_change.hpp"
 #include "gui/model/recording/recording.hpp"
 #include "sim/base/text.hpp"
 #include "sim/causes/why.hpp"

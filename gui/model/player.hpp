@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "gui/model/badges/state_badge_reads.hpp"
-#include "gui/model/field_change.hpp"
-#include "gui/model/inspection.hpp"
+#include "gui/model/inspector/field_change.hpp"
+#include "gui/model/inspector/inspection.hpp"
 #include "gui/model/recording/moment.hpp"
 #include "gui/model/recording/recording.hpp"
 #include "sim/run/session.hpp"

@@ -3,7 +3,7 @@
 
 #include <QRectF>
 
-#include "gui/model/beliefs.hpp"
+#include "gui/model/inspector/beliefs.hpp"
 #include "gui/pane.hpp"
 
 namespace netsplit::gui {

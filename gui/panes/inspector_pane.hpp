@@ -8,8 +8,8 @@
 #include <optional>
 #include <string>
 
-#include "gui/model/field_change.hpp"
-#include "gui/model/inspection.hpp"
+#include "gui/model/inspector/field_change.hpp"
+#include "gui/model/inspector/inspection.hpp"
 #include "gui/pane.hpp"
 
 class QLabel;

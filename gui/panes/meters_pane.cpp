@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "gui/elided.hpp"
-#include "gui/model/meters.hpp"
+#include "gui/model/inspector/meters.hpp"
 
 namespace netsplit::gui {
 namespace {

@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "gui/model/scenario_outline.hpp"
+#include "gui/model/inspector/scenario_outline.hpp"
 #include "gui/model/setup.hpp"
 #include "gui/sentences.hpp"
 #include "gui/step_dialog.hpp"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/view_rows.hpp"
+#include "gui/model/inspector/view_rows.hpp"
 #include "gui/pane.hpp"
 
 class QComboBox;

@@ -5,11 +5,11 @@
 #include <random>
 #include <stdexcept>
 
-#include "gui/model/beliefs.hpp"
 #include "gui/model/draft.hpp"
 #include "gui/model/explain.hpp"
 #include "gui/model/find.hpp"
-#include "gui/model/meters.hpp"
+#include "gui/model/inspector/beliefs.hpp"
+#include "gui/model/inspector/meters.hpp"
 #include "gui/model/recording/verdicts.hpp"
 #include "gui/model/recording/words.hpp"
 #include "sim/node/protocol.hpp"

@@ -7,7 +7,7 @@
 #include <filesystem>
 
 #include "gui/model/draft.hpp"
-#include "gui/model/inspection.hpp"
+#include "gui/model/inspector/inspection.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "sim/run/simulation.hpp"
 #include "tests/cli/program.hpp"

@@ -5,7 +5,7 @@
 
 #include <random>
 
-#include "gui/model/meters.hpp"
+#include "gui/model/inspector/meters.hpp"
 #include "gui/model/player.hpp"
 #include "sim/base/display.hpp"
 #include "sim/report/cost_text.hpp"

@@ -1,4 +1,4 @@
-#include "gui/model/field_change.hpp"
+#include "gui/model/inspector/field_change.hpp"
 
 #include <algorithm>
 #include <vector>

@@ -1,4 +1,4 @@
-#include "gui/model/view_rows.hpp"
+#include "gui/model/inspector/view_rows.hpp"
 
 #include <fmt/format.h>
 

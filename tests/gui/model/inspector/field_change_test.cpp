@@ -1,6 +1,6 @@
 // Since when a field is as it is, against every event played one by one; and why.
 
-#include "gui/model/field_change.hpp"
+#include "gui/model/inspector/field_change.hpp"
 
 #include <algorithm>
 #include <map>

@@ -1,10 +1,10 @@
 // Tables, logs and placements as rows of words, and what the last event changed in them.
 
-#include "gui/model/view_rows.hpp"
+#include "gui/model/inspector/view_rows.hpp"
 
 #include <algorithm>
 
-#include "gui/model/inspection.hpp"
+#include "gui/model/inspector/inspection.hpp"
 #include "gui/model/player.hpp"
 #include "tests/gui/model/hand_made.hpp"
 #include "tests/support/catch.hpp"

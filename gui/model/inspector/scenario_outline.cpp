@@ -1,4 +1,4 @@
-#include "gui/model/scenario_outline.hpp"
+#include "gui/model/inspector/scenario_outline.hpp"
 
 #include <algorithm>
 

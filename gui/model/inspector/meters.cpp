@@ -1,4 +1,4 @@
-#include "gui/model/meters.hpp"
+#include "gui/model/inspector/meters.hpp"
 
 #include <algorithm>
 #include <utility>

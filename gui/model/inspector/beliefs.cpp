@@ -1,4 +1,4 @@
-#include "gui/model/beliefs.hpp"
+#include "gui/model/inspector/beliefs.hpp"
 
 #include <set>
 

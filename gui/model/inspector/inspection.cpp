@@ -1,12 +1,12 @@
-#include "gui/model/inspection.hpp"
+#include "gui/model/inspector/inspection.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
+#include "gui/model/inspector/view_rows.hpp"
 #include "gui/model/recording/verdicts.hpp"
 #include "gui/model/recording/words.hpp"
-#include "gui/model/view_rows.hpp"
 #include "sim/base/say.hpp"
 #include "sim/report/cost_text.hpp"
 #include "sim/run/setup/field_text.hpp"
