@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "gui/model/read_draft.hpp"
+#include "gui/model/edit/read_draft.hpp"
 #include "gui/model/recording/words.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/shell_word.hpp"

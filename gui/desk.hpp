@@ -16,7 +16,7 @@
 
 #include "gui/engine.hpp"
 #include "gui/model/bookmarks.hpp"
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "gui/model/explain.hpp"
 #include "gui/model/lesson.hpp"
 #include "gui/model/recording/moment.hpp"

@@ -12,8 +12,8 @@
 #include <cstdio>
 
 #include "gui/main_window.hpp"
-#include "gui/model/draft.hpp"
-#include "gui/model/read_draft.hpp"
+#include "gui/model/edit/draft.hpp"
+#include "gui/model/edit/read_draft.hpp"
 #include "gui/model/replay.hpp"
 #include "gui/model/time_text.hpp"
 #include "gui/options.hpp"

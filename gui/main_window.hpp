@@ -15,8 +15,8 @@
 #include <vector>
 
 #include "gui/desk.hpp"
+#include "gui/model/edit/message_edits.hpp"
 #include "gui/model/find.hpp"
-#include "gui/model/message_edits.hpp"
 #include "gui/pane.hpp"
 #include "sim/course/course.hpp"
 

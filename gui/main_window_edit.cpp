@@ -10,7 +10,7 @@
 #include "gui/course/course_view.hpp"
 #include "gui/lesson/lesson_view.hpp"
 #include "gui/main_window.hpp"
-#include "gui/model/message_edits.hpp"
+#include "gui/model/edit/message_edits.hpp"
 #include "gui/model/time_text.hpp"
 #include "gui/question_dialog.hpp"
 #include "gui/sentences.hpp"

@@ -7,7 +7,7 @@
 #include <QSplitter>
 
 #include "gui/main_window.hpp"
-#include "gui/model/setup.hpp"
+#include "gui/model/edit/setup.hpp"
 #include "gui/panes/compare_pane.hpp"
 #include "gui/run_dialog.hpp"
 #include "gui/sentences.hpp"

@@ -11,7 +11,7 @@
 #include <algorithm>
 #include <array>
 
-#include "gui/model/setup.hpp"
+#include "gui/model/edit/setup.hpp"
 #include "sim/base/typed_time.hpp"
 #include "sim/scenario/title.hpp"
 

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-#include "gui/model/setup.hpp"
+#include "gui/model/edit/setup.hpp"
 #include "gui/sentences.hpp"
 #include "sim/base/text.hpp"
 

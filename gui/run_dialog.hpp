@@ -7,7 +7,7 @@
 #include <functional>
 
 #include "gui/desk.hpp"
-#include "gui/model/declared_params.hpp"
+#include "gui/model/edit/declared_params.hpp"
 
 class QComboBox;
 class QLabel;

@@ -8,7 +8,7 @@
 
 #include <utility>
 
-#include "gui/model/setup.hpp"
+#include "gui/model/edit/setup.hpp"
 #include "sim/base/text.hpp"
 #include "sim/words/fault_text.hpp"
 

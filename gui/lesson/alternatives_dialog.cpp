@@ -6,7 +6,7 @@
 #include <exception>
 #include <string>
 
-#include "gui/model/setup.hpp"
+#include "gui/model/edit/setup.hpp"
 
 namespace netsplit::gui {
 namespace {

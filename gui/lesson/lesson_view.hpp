@@ -6,7 +6,7 @@
 #include <memory>
 #include <string>
 
-#include "gui/model/declared_params.hpp"
+#include "gui/model/edit/declared_params.hpp"
 #include "gui/pane.hpp"
 
 class QBoxLayout;

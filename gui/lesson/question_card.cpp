@@ -11,9 +11,9 @@
 #include <utility>
 #include <variant>
 
+#include "gui/model/edit/setup.hpp"
 #include "gui/model/quiz_words.hpp"
 #include "gui/model/recording/words.hpp"
-#include "gui/model/setup.hpp"
 
 namespace netsplit::gui {
 namespace {

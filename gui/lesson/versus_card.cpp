@@ -9,7 +9,7 @@
 
 #include "gui/lesson/sides.hpp"
 #include "gui/markup.hpp"
-#include "gui/model/declared_params.hpp"
+#include "gui/model/edit/declared_params.hpp"
 #include "gui/parting_text.hpp"
 #include "gui/sentences.hpp"
 

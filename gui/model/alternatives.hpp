@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/declared_params.hpp"
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/declared_params.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "sim/base/text.hpp"
 #include "sim/batch/overview.hpp"
 

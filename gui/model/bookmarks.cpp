@@ -4,7 +4,7 @@
 #include <set>
 #include <utility>
 
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/scenario/title.hpp"
 

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "gui/model/recording/recording.hpp"
 
 namespace netsplit::gui {

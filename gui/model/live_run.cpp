@@ -12,12 +12,12 @@
 #include <utility>
 #include <vector>
 
-#include "gui/model/declared_params.hpp"
-#include "gui/model/deed_words.hpp"
-#include "gui/model/node_edits.hpp"
+#include "gui/model/edit/action_words.hpp"
+#include "gui/model/edit/declared_params.hpp"
+#include "gui/model/edit/node_edits.hpp"
+#include "gui/model/edit/setup.hpp"
 #include "gui/model/replay_json.hpp"
 #include "gui/model/replay_page.hpp"
-#include "gui/model/setup.hpp"
 #include "sim/base/pace.hpp"
 #include "sim/base/say.hpp"
 #include "sim/hunt/edit/node_text.hpp"

@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "gui/model/explain.hpp"
 #include "gui/model/player.hpp"
 #include "gui/model/replay.hpp"

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "gui/model/bookmarks.hpp"
-#include "gui/model/declared_params.hpp"
+#include "gui/model/edit/declared_params.hpp"
 #include "gui/model/lesson.hpp"
 #include "gui/model/player.hpp"
 #include "gui/model/recording/verdicts.hpp"

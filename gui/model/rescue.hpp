@@ -4,7 +4,7 @@
 #include <string>
 #include <utility>
 
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 
 namespace netsplit::gui {
 

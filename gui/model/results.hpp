@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "gui/model/recording/recording.hpp"
 #include "sim/advice/matrix_picture.hpp"
 #include "sim/batch/prepare.hpp"

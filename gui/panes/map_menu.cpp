@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "gui/model/deed_words.hpp"
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/action_words.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "gui/panes/map_pane.hpp"
 #include "sim/base/text.hpp"
 #include "sim/hunt/edit/node_text.hpp"

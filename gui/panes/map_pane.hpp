@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "gui/model/node_edits.hpp"
+#include "gui/model/edit/node_edits.hpp"
 #include "gui/pane.hpp"
 #include "gui/panes/map_painter.hpp"
 

@@ -10,8 +10,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "gui/model/edit/setup.hpp"
 #include "gui/model/inspector/scenario_outline.hpp"
-#include "gui/model/setup.hpp"
 #include "gui/sentences.hpp"
 #include "gui/step_dialog.hpp"
 #include "sim/base/text.hpp"

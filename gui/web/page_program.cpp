@@ -11,7 +11,7 @@
 #include <set>
 
 #include "gui/model/course_page.hpp"
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "gui/model/page_parts.hpp"
 #include "gui/model/replay.hpp"
 #include "gui/model/scenario_card.hpp"

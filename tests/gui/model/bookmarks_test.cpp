@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "sim/run/simulation.hpp"
 #include "tests/gui/model/hand_made.hpp"
 #include "tests/support/catch.hpp"

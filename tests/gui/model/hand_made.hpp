@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "gui/model/recording/recording.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"

@@ -5,7 +5,7 @@
 #include <random>
 #include <stdexcept>
 
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "gui/model/explain.hpp"
 #include "gui/model/find.hpp"
 #include "gui/model/inspector/beliefs.hpp"

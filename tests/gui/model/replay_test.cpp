@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <string>
 
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "gui/model/replay.hpp"
 #include "gui/model/replay_json.hpp"
 #include "sim/trace/output_file.hpp"

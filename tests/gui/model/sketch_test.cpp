@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string>
 
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "gui/model/sketch.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"

@@ -6,7 +6,7 @@
 #include <iterator>
 #include <string>
 
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "sim/run/simulation.hpp"
 #include "tests/gui/replay/page.hpp"

@@ -9,7 +9,7 @@
 #include <memory>
 #include <thread>
 
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/waiting.hpp"

@@ -10,7 +10,7 @@
 #include <QTreeWidget>
 
 #include "gui/ask_dialog.hpp"
-#include "gui/model/deed_words.hpp"
+#include "gui/model/edit/action_words.hpp"
 #include "gui/panes/space_time_pane.hpp"
 #include "gui/run_dialog.hpp"
 #include "gui/sentences.hpp"

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "gui/model/inspector/inspection.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "sim/run/simulation.hpp"

@@ -4,7 +4,7 @@
 
 #include <set>
 
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "gui/model/player.hpp"
 #include "gui/model/sketch.hpp"
 #include "tests/support/catch.hpp"

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "gui/model/player.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"

@@ -1,4 +1,4 @@
-#include "gui/model/setup.hpp"
+#include "gui/model/edit/setup.hpp"
 
 #include "sim/base/say.hpp"
 #include "sim/run/replay_line.hpp"

@@ -1,4 +1,4 @@
-#include "gui/model/node_edits.hpp"
+#include "gui/model/edit/node_edits.hpp"
 
 #include <fmt/format.h>
 
@@ -6,7 +6,7 @@
 #include <functional>
 #include <utility>
 
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "sim/hunt/edit/node_text.hpp"
 
 namespace netsplit::gui {

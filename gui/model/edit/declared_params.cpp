@@ -1,4 +1,4 @@
-#include "gui/model/declared_params.hpp"
+#include "gui/model/edit/declared_params.hpp"
 
 #include <algorithm>
 #include <optional>

@@ -1,4 +1,4 @@
-#include "gui/model/deed_words.hpp"
+#include "gui/model/edit/action_words.hpp"
 
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"

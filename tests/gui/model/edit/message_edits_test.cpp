@@ -1,8 +1,8 @@
 // One message lost, delayed or doubled by hand: that one, and none before it.
 
-#include "gui/model/message_edits.hpp"
+#include "gui/model/edit/message_edits.hpp"
 
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "gui/model/player.hpp"
 #include "tests/gui/model/hand_made.hpp"
 #include "tests/support/catch.hpp"

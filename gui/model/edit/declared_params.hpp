@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "sim/base/text.hpp"
 
 namespace netsplit::gui {

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "sim/base/text.hpp"
 
 namespace netsplit::gui {

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "gui/model/node_edits.hpp"
+#include "gui/model/edit/node_edits.hpp"
 #include "sim/base/text.hpp"
 
 namespace netsplit::gui {

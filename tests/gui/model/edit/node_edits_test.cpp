@@ -1,11 +1,11 @@
 // Steps made by hand: they read, they act right after the playhead, and the run then has the fault.
 
-#include "gui/model/node_edits.hpp"
+#include "gui/model/edit/node_edits.hpp"
 
 #include <algorithm>
 #include <string>
 
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "gui/model/map/cuts.hpp"
 #include "gui/model/map/node_beliefs.hpp"
 #include "tests/support/catch.hpp"

@@ -1,6 +1,6 @@
 // Drafts: what is done by hand is a scenario, and the scenario that is saved is the run that was seen.
 
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 
 #include <filesystem>
 

@@ -1,6 +1,6 @@
 // The setup of a run, in words; times and settings as people type them.
 
-#include "gui/model/setup.hpp"
+#include "gui/model/edit/setup.hpp"
 
 #include <variant>
 

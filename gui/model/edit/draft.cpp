@@ -1,4 +1,4 @@
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 
 #include <fmt/format.h>
 

@@ -1,8 +1,8 @@
-#include "gui/model/message_edits.hpp"
+#include "gui/model/edit/message_edits.hpp"
 
 #include <fmt/format.h>
 
-#include "gui/model/draft.hpp"
+#include "gui/model/edit/draft.hpp"
 
 namespace netsplit::gui {
 
