@@ -15,14 +15,14 @@
 #include <vector>
 
 #include "gui/engine.hpp"
-#include "gui/model/bookmarks.hpp"
 #include "gui/model/edit/draft.hpp"
-#include "gui/model/explain.hpp"
-#include "gui/model/lesson.hpp"
+#include "gui/model/playback/bookmarks.hpp"
+#include "gui/model/playback/explain.hpp"
+#include "gui/model/playback/lesson.hpp"
+#include "gui/model/playback/run_comparison.hpp"
 #include "gui/model/recording/moment.hpp"
 #include "gui/model/recording/recording.hpp"
 #include "gui/model/rescue.hpp"
-#include "gui/model/run_comparison.hpp"
 #include "gui/theme.hpp"
 #include "sim/base/say.hpp"
 

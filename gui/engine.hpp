@@ -12,9 +12,9 @@
 #include <string>
 #include <thread>
 
-#include "gui/model/explain.hpp"
-#include "gui/model/lesson.hpp"
-#include "gui/model/player.hpp"
+#include "gui/model/playback/explain.hpp"
+#include "gui/model/playback/lesson.hpp"
+#include "gui/model/playback/player.hpp"
 #include "gui/model/recording/moment.hpp"
 #include "gui/model/recording/recording.hpp"
 

@@ -16,7 +16,7 @@
 
 #include "gui/desk.hpp"
 #include "gui/model/edit/message_edits.hpp"
-#include "gui/model/find.hpp"
+#include "gui/model/playback/find.hpp"
 #include "gui/pane.hpp"
 #include "sim/course/course.hpp"
 

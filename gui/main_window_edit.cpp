@@ -11,7 +11,7 @@
 #include "gui/lesson/lesson_view.hpp"
 #include "gui/main_window.hpp"
 #include "gui/model/edit/message_edits.hpp"
-#include "gui/model/time_text.hpp"
+#include "gui/model/playback/time_text.hpp"
 #include "gui/question_dialog.hpp"
 #include "gui/sentences.hpp"
 #include "gui/step_dialog.hpp"

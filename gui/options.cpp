@@ -6,7 +6,7 @@
 #include <utility>
 #include <variant>
 
-#include "gui/model/time_text.hpp"
+#include "gui/model/playback/time_text.hpp"
 #include "gui/pane.hpp"
 #include "gui/sentences.hpp"
 #include "sim/base/say.hpp"

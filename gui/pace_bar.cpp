@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-#include "gui/model/pace_words.hpp"
+#include "gui/model/playback/long_run_words.hpp"
 #include "gui/model/recording/words.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/pace.hpp"

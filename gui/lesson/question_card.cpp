@@ -12,7 +12,7 @@
 #include <variant>
 
 #include "gui/model/edit/setup.hpp"
-#include "gui/model/quiz_words.hpp"
+#include "gui/model/playback/quiz_words.hpp"
 #include "gui/model/recording/words.hpp"
 
 namespace netsplit::gui {

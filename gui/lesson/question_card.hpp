@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/quiz.hpp"
+#include "gui/model/playback/quiz.hpp"
 #include "gui/pane.hpp"
 #include "sim/course/given_answer.hpp"
 

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "gui/model/run_comparison.hpp"
+#include "gui/model/playback/run_comparison.hpp"
 #include "gui/pane.hpp"
 
 class QLabel;

@@ -11,10 +11,10 @@
 #include <string_view>
 
 #include "gui/model/edit/draft.hpp"
-#include "gui/model/explain.hpp"
-#include "gui/model/player.hpp"
+#include "gui/model/playback/explain.hpp"
+#include "gui/model/playback/player.hpp"
+#include "gui/model/playback/run_comparison.hpp"
 #include "gui/model/replay.hpp"
-#include "gui/model/run_comparison.hpp"
 
 namespace netsplit::gui {
 

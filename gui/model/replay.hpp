@@ -11,10 +11,10 @@
 #include <utility>
 #include <vector>
 
-#include "gui/model/bookmarks.hpp"
 #include "gui/model/edit/declared_params.hpp"
-#include "gui/model/lesson.hpp"
-#include "gui/model/player.hpp"
+#include "gui/model/playback/bookmarks.hpp"
+#include "gui/model/playback/lesson.hpp"
+#include "gui/model/playback/player.hpp"
 #include "gui/model/recording/verdicts.hpp"
 #include "gui/model/replay_badges.hpp"
 #include "gui/model/replay_sides.hpp"

@@ -5,8 +5,8 @@
 #include <cmath>
 #include <variant>
 
-#include "gui/model/quiz.hpp"
-#include "gui/model/quiz_words.hpp"
+#include "gui/model/playback/quiz.hpp"
+#include "gui/model/playback/quiz_words.hpp"
 #include "gui/model/replay_page.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/report/typed_answer.hpp"

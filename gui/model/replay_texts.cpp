@@ -1,8 +1,8 @@
 // What the page of a replay says by itself.
 
 #include "gui/model/badges/state_badge.hpp"
-#include "gui/model/pace_words.hpp"
-#include "gui/model/quiz_words.hpp"
+#include "gui/model/playback/long_run_words.hpp"
+#include "gui/model/playback/quiz_words.hpp"
 #include "gui/model/recording/connections.hpp"
 #include "gui/model/replay_page.hpp"
 #include "sim/course/words.hpp"

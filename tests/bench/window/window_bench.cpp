@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "gui/main_window.hpp"
-#include "gui/model/player.hpp"
+#include "gui/model/playback/player.hpp"
 #include "gui/start/shelf_view.hpp"
 #include "gui/start/start_page.hpp"
 #include "sim/story/story.hpp"

@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "gui/model/player.hpp"
+#include "gui/model/playback/player.hpp"
 #include "sim/batch/table_words.hpp"
 #include "sim/run/simulation.hpp"
 #include "tests/gui/small_batch.hpp"

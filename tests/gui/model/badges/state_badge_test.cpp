@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "gui/model/map/badge_layout.hpp"
-#include "gui/model/player.hpp"
+#include "gui/model/playback/player.hpp"
 #include "sim/node/badge.hpp"
 #include "sim/words/fault_text.hpp"
 #include "tests/causes/told_file.hpp"

@@ -3,7 +3,7 @@
 #include "gui/model/edit/message_edits.hpp"
 
 #include "gui/model/edit/draft.hpp"
-#include "gui/model/player.hpp"
+#include "gui/model/playback/player.hpp"
 #include "tests/gui/model/hand_made.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"

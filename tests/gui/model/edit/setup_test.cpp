@@ -4,7 +4,7 @@
 
 #include <variant>
 
-#include "gui/model/time_text.hpp"
+#include "gui/model/playback/time_text.hpp"
 #include "sim/scenario/problem.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"

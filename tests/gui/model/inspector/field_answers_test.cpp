@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/lesson.hpp"
-#include "gui/model/player.hpp"
+#include "gui/model/playback/lesson.hpp"
+#include "gui/model/playback/player.hpp"
 #include "sim/base/name_marks.hpp"
 #include "sim/run/library.hpp"
 #include "tests/support/catch.hpp"

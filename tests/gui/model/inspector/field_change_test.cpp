@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <map>
 
-#include "gui/model/explain.hpp"
-#include "gui/model/player.hpp"
+#include "gui/model/playback/explain.hpp"
+#include "gui/model/playback/player.hpp"
 #include "sim/story/inspect.hpp"
 #include "tests/gui/model/hand_made.hpp"
 #include "tests/support/catch.hpp"

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "gui/model/inspector/inspection.hpp"
-#include "gui/model/player.hpp"
+#include "gui/model/playback/player.hpp"
 #include "tests/gui/model/hand_made.hpp"
 #include "tests/support/catch.hpp"
 

@@ -5,7 +5,7 @@
 #include <set>
 
 #include "gui/model/edit/draft.hpp"
-#include "gui/model/player.hpp"
+#include "gui/model/playback/player.hpp"
 #include "gui/model/sketch.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"

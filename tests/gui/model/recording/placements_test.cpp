@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "gui/model/edit/draft.hpp"
-#include "gui/model/player.hpp"
+#include "gui/model/playback/player.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"
 

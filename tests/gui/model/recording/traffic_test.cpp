@@ -6,7 +6,7 @@
 #include <random>
 
 #include "gui/model/inspector/meters.hpp"
-#include "gui/model/player.hpp"
+#include "gui/model/playback/player.hpp"
 #include "sim/base/display.hpp"
 #include "sim/report/cost_text.hpp"
 #include "sim/report/report.hpp"

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "gui/model/player.hpp"
+#include "gui/model/playback/player.hpp"
 #include "gui/model/recording/entry_sentence.hpp"
 #include "sim/base/name_marks.hpp"
 #include "tests/gui/model/hand_made.hpp"

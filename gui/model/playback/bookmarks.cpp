@@ -1,4 +1,4 @@
-#include "gui/model/bookmarks.hpp"
+#include "gui/model/playback/bookmarks.hpp"
 
 #include <algorithm>
 #include <set>

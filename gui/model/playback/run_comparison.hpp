@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/player.hpp"
+#include "gui/model/playback/player.hpp"
 #include "gui/model/recording/recording.hpp"
 #include "sim/base/better.hpp"
 #include "sim/base/quantity.hpp"

@@ -1,9 +1,9 @@
-#include "gui/model/find.hpp"
+#include "gui/model/playback/find.hpp"
 
 #include <algorithm>
 #include <exception>
 
-#include "gui/model/explain.hpp"
+#include "gui/model/playback/explain.hpp"
 #include "sim/hunt/edit/tree.hpp"
 #include "sim/run/simulation.hpp"
 

@@ -1,6 +1,6 @@
 // Bookmarks in a scenario's file: set, noted in each language, taken away, and without any effect on the run.
 
-#include "gui/model/bookmarks.hpp"
+#include "gui/model/playback/bookmarks.hpp"
 
 #include <algorithm>
 #include <filesystem>

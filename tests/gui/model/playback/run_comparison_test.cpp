@@ -1,6 +1,6 @@
 // The outcomes of two runs, named as tables of batches name them.
 
-#include "gui/model/run_comparison.hpp"
+#include "gui/model/playback/run_comparison.hpp"
 
 #include <algorithm>
 

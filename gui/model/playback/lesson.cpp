@@ -1,4 +1,4 @@
-#include "gui/model/lesson.hpp"
+#include "gui/model/playback/lesson.hpp"
 
 #include <algorithm>
 #include <cstddef>

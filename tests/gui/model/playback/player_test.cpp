@@ -1,15 +1,15 @@
 // Players: a run on record, looked at anywhere, also one whose CHECK fails.
 
-#include "gui/model/player.hpp"
+#include "gui/model/playback/player.hpp"
 
 #include <random>
 #include <stdexcept>
 
 #include "gui/model/edit/draft.hpp"
-#include "gui/model/explain.hpp"
-#include "gui/model/find.hpp"
 #include "gui/model/inspector/beliefs.hpp"
 #include "gui/model/inspector/meters.hpp"
+#include "gui/model/playback/explain.hpp"
+#include "gui/model/playback/find.hpp"
 #include "gui/model/recording/verdicts.hpp"
 #include "gui/model/recording/words.hpp"
 #include "sim/node/protocol.hpp"

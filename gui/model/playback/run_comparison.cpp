@@ -1,4 +1,4 @@
-#include "gui/model/run_comparison.hpp"
+#include "gui/model/playback/run_comparison.hpp"
 
 #include <algorithm>
 #include <cmath>

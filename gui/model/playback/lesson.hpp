@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
-#include "gui/model/bookmarks.hpp"
-#include "gui/model/explain.hpp"
-#include "gui/model/quiz.hpp"
+#include "gui/model/playback/bookmarks.hpp"
+#include "gui/model/playback/explain.hpp"
+#include "gui/model/playback/quiz.hpp"
 #include "gui/model/recording/recording.hpp"
 #include "sim/base/text.hpp"
 #include "sim/report/report.hpp"

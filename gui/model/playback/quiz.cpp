@@ -1,4 +1,4 @@
-#include "gui/model/quiz.hpp"
+#include "gui/model/playback/quiz.hpp"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "gui/model/player.hpp"
+#include "gui/model/playback/player.hpp"
 
 #include <algorithm>
 #include <exception>

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/bookmarks.hpp"
+#include "gui/model/playback/bookmarks.hpp"
 #include "sim/report/quiz_answers.hpp"
 #include "sim/run/setup/blueprint.hpp"
 #include "sim/scenario/question.hpp"

@@ -1,6 +1,6 @@
 // The answers that a run gives to the questions of its scenario.
 
-#include "gui/model/quiz.hpp"
+#include "gui/model/playback/quiz.hpp"
 
 #include "gui/model/replay.hpp"
 #include "tests/gui/model/hand_made.hpp"

@@ -1,4 +1,4 @@
-#include "gui/model/explain.hpp"
+#include "gui/model/playback/explain.hpp"
 
 #include <algorithm>
 #include <exception>

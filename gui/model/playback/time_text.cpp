@@ -1,4 +1,4 @@
-#include "gui/model/time_text.hpp"
+#include "gui/model/playback/time_text.hpp"
 
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
