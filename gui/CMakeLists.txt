@@ -2,7 +2,7 @@
 
 file(GLOB_RECURSE model_sources CONFIGURE_DEPENDS "model/*.cpp" "page/*.cpp")
 set(page_model_sources ${model_sources})
-list(FILTER page_model_sources EXCLUDE REGEX "/(alternatives|course_page|results|rescue|start_list|syllabus|syllabus_data)\\.cpp$")
+list(FILTER page_model_sources EXCLUDE REGEX "/gui/model/catalogue/|/(course_page|syllabus|syllabus_data)\\.cpp$")
 if(EMSCRIPTEN)
   set(model_sources ${page_model_sources})
 endif()

@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "gui/engine.hpp"
+#include "gui/model/catalogue/autosave.hpp"
 #include "gui/model/edit/draft.hpp"
 #include "gui/model/playback/bookmarks.hpp"
 #include "gui/model/playback/explain.hpp"
@@ -22,7 +23,6 @@
 #include "gui/model/playback/run_comparison.hpp"
 #include "gui/model/recording/moment.hpp"
 #include "gui/model/recording/recording.hpp"
-#include "gui/model/rescue.hpp"
 #include "gui/theme.hpp"
 #include "sim/base/say.hpp"
 

@@ -5,7 +5,7 @@
 #include <memory>
 
 #include "gui/main_window.hpp"
-#include "gui/model/results.hpp"
+#include "gui/model/catalogue/results.hpp"
 #include "gui/results/results_window.hpp"
 #include "gui/sentences.hpp"
 

@@ -7,7 +7,7 @@
 #include <thread>
 
 #include "gui/desk.hpp"
-#include "gui/model/alternatives.hpp"
+#include "gui/model/catalogue/alternatives.hpp"
 #include "sim/scenario/title.hpp"
 
 class QTextBrowser;

@@ -8,10 +8,10 @@
 #include <set>
 #include <utility>
 
+#include "gui/model/catalogue/shelves.hpp"
 #include "gui/model/map/contour.hpp"
 #include "gui/model/page_parts.hpp"
 #include "gui/model/replay_json.hpp"
-#include "gui/model/taught_shelves.hpp"
 #include "sim/scenario/json.hpp"
 
 namespace netsplit::gui {

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "gui/model/start_list.hpp"
+#include "gui/model/catalogue/start_list.hpp"
 #include "sim/base/text.hpp"
 
 namespace netsplit::gui {

@@ -8,7 +8,7 @@
 #include <optional>
 
 #include "gui/desk.hpp"
-#include "gui/model/results.hpp"
+#include "gui/model/catalogue/results.hpp"
 
 class QLabel;
 class QTableWidget;

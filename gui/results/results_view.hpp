@@ -8,7 +8,7 @@
 #include <string>
 #include <thread>
 
-#include "gui/model/results.hpp"
+#include "gui/model/catalogue/results.hpp"
 #include "gui/pane.hpp"
 
 class QComboBox;

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "gui/desk.hpp"
-#include "gui/model/results.hpp"
+#include "gui/model/catalogue/results.hpp"
 
 namespace netsplit::gui {
 

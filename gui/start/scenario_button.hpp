@@ -4,7 +4,7 @@
 #include <QAbstractButton>
 
 #include "gui/desk.hpp"
-#include "gui/model/scenario_card.hpp"
+#include "gui/model/catalogue/scenario_card.hpp"
 
 namespace netsplit::gui {
 

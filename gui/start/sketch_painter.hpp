@@ -4,7 +4,7 @@
 #include <QPainter>
 #include <QRectF>
 
-#include "gui/model/sketch.hpp"
+#include "gui/model/catalogue/thumbnail.hpp"
 #include "gui/theme.hpp"
 
 namespace netsplit::gui {

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "gui/desk.hpp"
-#include "gui/model/start_list.hpp"
+#include "gui/model/catalogue/start_list.hpp"
 
 class QLabel;
 class QLineEdit;

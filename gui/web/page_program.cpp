@@ -10,13 +10,13 @@
 #include <optional>
 #include <set>
 
+#include "gui/model/catalogue/scenario_card.hpp"
+#include "gui/model/catalogue/start_list.hpp"
 #include "gui/model/course_page.hpp"
 #include "gui/model/edit/draft.hpp"
 #include "gui/model/page_parts.hpp"
 #include "gui/model/playback/time_text.hpp"
 #include "gui/model/replay.hpp"
-#include "gui/model/scenario_card.hpp"
-#include "gui/model/start_list.hpp"
 #include "gui/model/syllabus.hpp"
 #include "sim/base/characters.hpp"
 #include "sim/base/say.hpp"

@@ -5,7 +5,7 @@
 #include <QRegularExpression>
 
 #include "gui/lesson/time_bar.hpp"
-#include "gui/model/taught_shelves.hpp"
+#include "gui/model/catalogue/shelves.hpp"
 #include "gui/panes/story_pane.hpp"
 #include "gui/whole_sentences.hpp"
 #include "tests/gui/window/window.hpp"

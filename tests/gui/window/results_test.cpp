@@ -1,6 +1,6 @@
 // The results of a batch in the window, and the way from a row to its run.
 
-#include "gui/model/results.hpp"
+#include "gui/model/catalogue/results.hpp"
 
 #include <QAction>
 #include <QHeaderView>

@@ -4,9 +4,9 @@
 
 #include <set>
 
+#include "gui/model/catalogue/thumbnail.hpp"
 #include "gui/model/edit/draft.hpp"
 #include "gui/model/playback/player.hpp"
-#include "gui/model/sketch.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"
 

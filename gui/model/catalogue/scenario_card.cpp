@@ -1,4 +1,4 @@
-#include "gui/model/scenario_card.hpp"
+#include "gui/model/catalogue/scenario_card.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-#include "gui/model/taught_shelves.hpp"
+#include "gui/model/catalogue/shelves.hpp"
 
 #include <algorithm>
 #include <utility>

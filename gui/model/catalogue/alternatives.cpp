@@ -1,4 +1,4 @@
-#include "gui/model/alternatives.hpp"
+#include "gui/model/catalogue/alternatives.hpp"
 
 #include <algorithm>
 #include <span>

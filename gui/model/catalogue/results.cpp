@@ -1,4 +1,4 @@
-#include "gui/model/results.hpp"
+#include "gui/model/catalogue/results.hpp"
 
 #include <algorithm>
 #include <utility>

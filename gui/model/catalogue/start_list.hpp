@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/scenario_card.hpp"
+#include "gui/model/catalogue/scenario_card.hpp"
 #include "sim/base/text.hpp"
 
 namespace netsplit::gui {

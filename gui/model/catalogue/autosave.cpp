@@ -1,4 +1,4 @@
-#include "gui/model/rescue.hpp"
+#include "gui/model/catalogue/autosave.hpp"
 
 #include <fmt/format.h>
 

@@ -1,6 +1,6 @@
 // What a window leaves behind that breaks off with unsaved edits.
 
-#include "gui/model/rescue.hpp"
+#include "gui/model/catalogue/autosave.hpp"
 
 #include <filesystem>
 

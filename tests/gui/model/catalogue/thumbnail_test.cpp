@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <string>
 
+#include "gui/model/catalogue/thumbnail.hpp"
 #include "gui/model/edit/draft.hpp"
-#include "gui/model/sketch.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"
 

@@ -5,8 +5,8 @@
 #include <filesystem>
 #include <set>
 
-#include "gui/model/start_list.hpp"
-#include "gui/model/taught_shelves.hpp"
+#include "gui/model/catalogue/shelves.hpp"
+#include "gui/model/catalogue/start_list.hpp"
 #include "sim/base/has_words.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/scenario/shipped.hpp"

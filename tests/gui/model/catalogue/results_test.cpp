@@ -1,6 +1,6 @@
 // The results of a batch in a window: what `compare` says of them, and runs that can be opened.
 
-#include "gui/model/results.hpp"
+#include "gui/model/catalogue/results.hpp"
 
 #include <algorithm>
 #include <filesystem>

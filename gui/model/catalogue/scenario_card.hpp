@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "gui/model/sketch.hpp"
+#include "gui/model/catalogue/thumbnail.hpp"
 #include "sim/base/has_words.hpp"
 #include "sim/base/text.hpp"
 #include "sim/node/registry.hpp"

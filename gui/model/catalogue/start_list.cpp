@@ -1,4 +1,4 @@
-#include "gui/model/start_list.hpp"
+#include "gui/model/catalogue/start_list.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -6,7 +6,7 @@
 #include <set>
 #include <utility>
 
-#include "gui/model/taught_shelves.hpp"
+#include "gui/model/catalogue/shelves.hpp"
 #include "sim/scenario/shipped.hpp"
 
 namespace netsplit::gui {

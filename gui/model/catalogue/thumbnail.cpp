@@ -1,4 +1,4 @@
-#include "gui/model/sketch.hpp"
+#include "gui/model/catalogue/thumbnail.hpp"
 
 #include <algorithm>
 #include <cmath>
