@@ -2,7 +2,7 @@
 
 file(GLOB_RECURSE model_sources CONFIGURE_DEPENDS "model/*.cpp" "page/*.cpp")
 set(page_model_sources ${model_sources})
-list(FILTER page_model_sources EXCLUDE REGEX "/gui/model/catalogue/|/(course_page|syllabus|syllabus_data)\\.cpp$")
+list(FILTER page_model_sources EXCLUDE REGEX "/gui/(model/catalogue|page/course)/")
 if(EMSCRIPTEN)
   set(model_sources ${page_model_sources})
 endif()
@@ -12,7 +12,7 @@ list(JOIN page_sources "\n" page_sources)
 list(JOIN page_model_sources "\n" page_model_sources)
 file(WRITE "${PROJECT_BINARY_DIR}/generated/pages/sources.txt" "${page_sources}\n${page_model_sources}\n")
 # Pages are compiled in, so that an installed program has them.
-set(page_folder "${CMAKE_CURRENT_SOURCE_DIR}/model/replay")
+set(page_folder "${CMAKE_CURRENT_SOURCE_DIR}/page/assets")
 # What a part is put together from, as pieces that every compiler takes.
 function(add_piece variable text)
   set(${variable} "${${variable}}      R\"replay(${text})replay\",\n" PARENT_SCOPE)
@@ -32,9 +32,10 @@ function(join_scripts variable)
   # For tests/tidy/pages.sh.
   file(WRITE "${PROJECT_BINARY_DIR}/generated/pages/${variable}.js" "(() => {\n${whole}})();\n")
 endfunction()
-join_scripts(replay_script data elements files pen signs kinds map badge_grid badges walls lanes bar quiz answers kept_answers question story lists legends voice engine
-             live hands setup why progress lesson_page results replay)
-join_scripts(course_script pen course)
+join_scripts(replay_script data elements files canvas symbols message_kinds map badge_grid badges partitions lanes time_bar quiz answers
+             kept_answers question story lists legends screen_reader simulator live manual_faults setup why progress lesson_page
+             results replay)
+join_scripts(course_script canvas course)
 join_scripts(syllabus_script progress syllabus_parts files exercise syllabus)
 # What runs beside a page is checked with them; gui/web/pack.py puts it together.
 set(worker_script "const packed = '', size = 0;\n/** @type {(module: object) => Promise<any>} */\nconst Netsplit = async () => null;\n")
@@ -64,7 +65,7 @@ file(CONFIGURE OUTPUT "${page_parts}" @ONLY CONTENT [[
 #include <initializer_list>
 #include <string>
 
-#include "gui/model/page_parts.hpp"
+#include "gui/page/embedded_assets.hpp"
 
 namespace netsplit::gui {
 namespace {

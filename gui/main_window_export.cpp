@@ -14,8 +14,8 @@
 
 #include "gui/main_window.hpp"
 #include "gui/model/edit/setup.hpp"
-#include "gui/model/page_parts.hpp"
-#include "gui/model/replay.hpp"
+#include "gui/page/embedded_assets.hpp"
+#include "gui/page/replay.hpp"
 #include "gui/page_dialog.hpp"
 #include "gui/panes/space_time_pane.hpp"
 #include "gui/sentences.hpp"

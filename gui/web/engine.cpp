@@ -4,14 +4,14 @@
 
 #include <string>
 
-#include "gui/model/live_run.hpp"
+#include "gui/page/live_run.hpp"
 
 // How much of a run is done, for whoever waits.
 EM_JS(void, tell_progress, (double done), { Module["progress"](done); });
 
 extern "C" {
 
-/// Takes and gives JSON (gui/model/live_run.hpp). The answer stays until the next question.
+/// Takes and gives JSON (gui/page/live_run.hpp). The answer stays until the next question.
 EMSCRIPTEN_KEEPALIVE const char* netsplit_answer(const char* question) {
   static netsplit::gui::LiveRun run(tell_progress);
   static std::string answer;

@@ -46,7 +46,7 @@ TEST_CASE("what a page is built of includes nothing that is left out of it") {
   const std::set<std::string> sources = sources_of_pages();
   REQUIRE(sources.size() > 100);
   std::vector<std::string> found;
-  for (const SourceFile& file : files_in({"sim/", "gui/model/"}, {".hpp", ".cpp"})) {
+  for (const SourceFile& file : files_in({"sim/", "gui/model/", "gui/page/"}, {".hpp", ".cpp"})) {
     const std::string source = file.path.substr(0, file.path.size() - 4) + ".cpp";
     if (sources.count(source) == 0) continue;
     const auto lines = lines_of(file.text);
@@ -67,7 +67,7 @@ TEST_CASE("pages use only those algorithms of std::ranges that Debian 12's emscr
   const std::string given = files_in({"gui/web/older_libcxx"}, {".hpp"}).at(0).text;
   constexpr std::string_view kRanges = "std::ranges::";
   std::vector<std::string> found;
-  for (const SourceFile& file : files_in({"sim/", "gui/model/"}, {".hpp", ".cpp"})) {
+  for (const SourceFile& file : files_in({"sim/", "gui/model/", "gui/page/"}, {".hpp", ".cpp"})) {
     const std::string source = file.path.substr(0, file.path.size() - 4) + ".cpp";
     if (!sources.contains(source) && !file.path.starts_with("sim/protocols/")) continue;
     for (auto use = file.text.find(kRanges); use != std::string::npos;

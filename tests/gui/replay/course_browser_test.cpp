@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "gui/model/syllabus.hpp"
+#include "gui/page/course/course_site.hpp"
 #include "sim/report/typed_answer.hpp"
 #include "sim/trace/output_file.hpp"
 #include "tests/cli/course/small_course.hpp"
@@ -225,7 +225,7 @@ TEST_CASE("a lesson's page shows its picture in the introduction, and its summar
 }
 
 TEST_CASE("a page gives each answer of the table of typed answers its verdict") {
-  const std::string script = text_of(source_dir() + "/gui/model/replay/quiz.js");
+  const std::string script = text_of(source_dir() + "/gui/page/assets/quiz.js");
   browser().open("about:blank");
   for (const TypedAnswer& row : typed_answers()) {
     Json question{{"least", row.truth.value}, {"most", row.truth.value}};

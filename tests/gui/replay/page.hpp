@@ -5,7 +5,7 @@
 #include <functional>
 #include <string>
 
-#include "gui/model/replay.hpp"
+#include "gui/page/replay.hpp"
 #include "sim/scenario/json.hpp"
 #include "tests/gui/replay/browser.hpp"
 

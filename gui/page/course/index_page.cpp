@@ -1,4 +1,4 @@
-#include "gui/model/course_page.hpp"
+#include "gui/page/course/index_page.hpp"
 
 #include <fmt/format.h>
 
@@ -10,8 +10,8 @@
 
 #include "gui/model/catalogue/shelves.hpp"
 #include "gui/model/map/contour.hpp"
-#include "gui/model/page_parts.hpp"
-#include "gui/model/replay_json.hpp"
+#include "gui/page/embedded_assets.hpp"
+#include "gui/page/replay_json.hpp"
 #include "sim/scenario/json.hpp"
 
 namespace netsplit::gui {

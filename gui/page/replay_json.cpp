@@ -1,4 +1,4 @@
-#include "gui/model/replay_json.hpp"
+#include "gui/page/replay_json.hpp"
 
 #include <fmt/format.h>
 

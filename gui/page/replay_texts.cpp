@@ -4,7 +4,7 @@
 #include "gui/model/playback/long_run_words.hpp"
 #include "gui/model/playback/quiz_words.hpp"
 #include "gui/model/recording/connections.hpp"
-#include "gui/model/replay_page.hpp"
+#include "gui/page/replay_page.hpp"
 #include "sim/course/words.hpp"
 
 namespace netsplit::gui {

@@ -1,4 +1,4 @@
-#include "gui/model/syllabus.hpp"
+#include "gui/page/course/course_site.hpp"
 
 #include <fmt/format.h>
 
@@ -10,8 +10,8 @@
 #include <tuple>
 #include <utility>
 
-#include "gui/model/page_parts.hpp"
-#include "gui/model/syllabus_data.hpp"
+#include "gui/page/course/course_data.hpp"
+#include "gui/page/embedded_assets.hpp"
 #include "sim/base/ascii.hpp"
 #include "sim/course/quiz.hpp"
 

@@ -7,7 +7,7 @@
 
 #include "gui/model/playback/quiz.hpp"
 #include "gui/model/playback/quiz_words.hpp"
-#include "gui/model/replay_page.hpp"
+#include "gui/page/replay_page.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/report/typed_answer.hpp"
 #include "sim/words/words.hpp"

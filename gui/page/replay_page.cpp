@@ -10,11 +10,11 @@
 #include <variant>
 
 #include "gui/model/map/layout.hpp"
-#include "gui/model/page_parts.hpp"
 #include "gui/model/recording/step_kind.hpp"
-#include "gui/model/replay.hpp"
-#include "gui/model/replay_json.hpp"
-#include "gui/model/replay_page.hpp"
+#include "gui/page/embedded_assets.hpp"
+#include "gui/page/replay.hpp"
+#include "gui/page/replay_json.hpp"
+#include "gui/page/replay_page.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/name_marks.hpp"

@@ -1,6 +1,6 @@
 // A scenario that a page runs by itself: what it answers is the run that the program has.
 
-#include "gui/model/live_run.hpp"
+#include "gui/page/live_run.hpp"
 
 #include <algorithm>
 #include <fstream>

@@ -6,8 +6,8 @@
 #include <string>
 
 #include "gui/model/edit/draft.hpp"
-#include "gui/model/replay.hpp"
-#include "gui/model/replay_json.hpp"
+#include "gui/page/replay.hpp"
+#include "gui/page/replay_json.hpp"
 #include "sim/trace/output_file.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <utility>
 
-#include "gui/model/replay.hpp"
-#include "gui/model/replay_json.hpp"
+#include "gui/page/replay.hpp"
+#include "gui/page/replay_json.hpp"
 
 namespace netsplit::gui {
 

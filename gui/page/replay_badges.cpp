@@ -1,4 +1,4 @@
-#include "gui/model/replay_badges.hpp"
+#include "gui/page/replay_badges.hpp"
 
 #include <algorithm>
 

@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/live_run.hpp"
 #include "gui/model/playback/lesson.hpp"
 #include "gui/model/playback/player.hpp"
+#include "gui/page/live_run.hpp"
 #include "sim/base/name_marks.hpp"
 #include "sim/explain/reruns.hpp"
 #include "sim/run/library.hpp"

@@ -9,7 +9,7 @@
 
 #include "gui/model/badges/state_badge.hpp"
 #include "gui/model/recording/moment.hpp"
-#include "gui/model/replay_json.hpp"
+#include "gui/page/replay_json.hpp"
 
 namespace netsplit::gui {
 

@@ -1,4 +1,4 @@
-#include "gui/model/replay_sides.hpp"
+#include "gui/page/replay_sides.hpp"
 
 #include <algorithm>
 #include <cstddef>

@@ -1,4 +1,4 @@
-#include "gui/model/replay.hpp"
+#include "gui/page/replay.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "gui/model/page_parts.hpp"
+#include "gui/page/embedded_assets.hpp"
 
 #include <cstdlib>
 #include <fstream>

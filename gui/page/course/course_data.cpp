@@ -1,4 +1,4 @@
-#include "gui/model/syllabus_data.hpp"
+#include "gui/page/course/course_data.hpp"
 
 #include <fmt/format.h>
 
@@ -8,7 +8,7 @@
 #include <utility>
 #include <variant>
 
-#include "gui/model/replay_json.hpp"
+#include "gui/page/replay_json.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/mystery.hpp"
 #include "sim/course/puzzle.hpp"

@@ -14,7 +14,7 @@
 #include "gui/model/playback/explain.hpp"
 #include "gui/model/playback/player.hpp"
 #include "gui/model/playback/run_comparison.hpp"
-#include "gui/model/replay.hpp"
+#include "gui/page/replay.hpp"
 
 namespace netsplit::gui {
 

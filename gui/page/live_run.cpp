@@ -1,4 +1,4 @@
-#include "gui/model/live_run.hpp"
+#include "gui/page/live_run.hpp"
 
 #include <fmt/format.h>
 
@@ -16,8 +16,8 @@
 #include "gui/model/edit/declared_params.hpp"
 #include "gui/model/edit/node_edits.hpp"
 #include "gui/model/edit/setup.hpp"
-#include "gui/model/replay_json.hpp"
-#include "gui/model/replay_page.hpp"
+#include "gui/page/replay_json.hpp"
+#include "gui/page/replay_page.hpp"
 #include "sim/base/pace.hpp"
 #include "sim/base/say.hpp"
 #include "sim/hunt/edit/node_text.hpp"
