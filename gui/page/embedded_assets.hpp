@@ -1,5 +1,5 @@
 #pragma once
-// What pages are put together from: the files of gui/model/replay/, as the build compiles them in.
+// What pages are put together from: the files of gui/page/assets/, as the build compiles them in.
 
 #include <map>
 #include <string>

@@ -1,6 +1,6 @@
 #pragma once
 // A run as one HTML file that plays in any browser without a network: what is in it, gathered from a player,
-// and the page. The page's own files are in gui/model/replay/.
+// and the page. The page's own files are in gui/page/assets/.
 
 #include <cstddef>
 #include <cstdint>

@@ -17,7 +17,7 @@ class ReplayBadges {
  public:
   /// Notes the badges from `t` on. Requires ascending times.
   void take(SimTime t, const Moment& moment);
-  /// Writes the members that replay/badges.js reads.
+  /// Writes the members that gui/page/assets/badges.js reads.
   void write(const Blueprint& blueprint, const NodeSet& idle, ReplayJson& out) const;
 
  private:

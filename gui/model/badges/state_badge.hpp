@@ -18,7 +18,7 @@ struct BadgeItem {
   /// Empty for a gap: another node has that entry.
   std::string text;
   std::int64_t version = 0;
-  /// Pages have the same numbers (replay/badges.js).
+  /// Pages have the same numbers (gui/page/assets/badges.js).
   enum class Change : std::uint8_t { none, added, removed } change = Change::none;
   friend bool operator==(const BadgeItem&, const BadgeItem&) = default;
 };

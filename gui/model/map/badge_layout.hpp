@@ -1,6 +1,6 @@
 #pragma once
 // Places nodes and their badges in a grid, with letters as large as the picture allows. Pages have the same
-// grid in replay/badge_grid.js.
+// grid in gui/page/assets/badge_grid.js.
 
 #include <optional>
 #include <vector>

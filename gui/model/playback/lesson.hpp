@@ -56,7 +56,7 @@ struct Lesson {
   std::size_t growth_by(SimTime t) const;
 };
 
-/// What a line tells of. Pages have the same numbers (replay/story.js).
+/// What a line tells of. Pages have the same numbers (gui/page/assets/story.js).
 enum class Tone : std::uint8_t { mark, trouble, relief, deed };
 Tone tone_of(const Lesson::Line& line, const Blueprint& blueprint);
 
