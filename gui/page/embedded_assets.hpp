@@ -1,5 +1,5 @@
 #pragma once
-// What pages are put together from: the files of gui/page/assets/, as the build compiles them in.
+// Gives access to the files of gui/page/assets/, which the build embeds in the program to assemble pages.
 
 #include <map>
 #include <string>
@@ -7,7 +7,7 @@
 
 namespace netsplit::gui {
 
-// With gaps: {{title}}.
+// The markup contains placeholders such as {{title}}.
 std::string_view replay_markup();
 std::string_view course_markup();
 std::string_view syllabus_markup();
@@ -18,7 +18,7 @@ std::string_view replay_script();
 std::string_view course_script();
 std::string_view syllabus_script();
 
-// Pages of a folder share these files beside them.
+// The pages of a folder share these files, which are in the same folder.
 inline constexpr std::string_view kStyleFile = "netsplit-page.css", kScriptFile = "netsplit-page.js",
                                   kCourseStyleFile = "netsplit-course.css",
                                   kCourseScriptFile = "netsplit-course.js",
@@ -26,15 +26,15 @@ inline constexpr std::string_view kStyleFile = "netsplit-page.css", kScriptFile 
                                   kSyllabusScriptFile = "netsplit-syllabus.js",
                                   kEngineFile = "netsplit-engine.js";
 
-/// The simulator's script: that of $NETSPLIT_ENGINE, or what was installed with the program. Empty if there
-/// is none.
+/// Returns the simulator's script from the file $NETSPLIT_ENGINE, or else from the installation. Empty if
+/// there is none.
 std::string shipped_engine();
 
-/// Fills the gaps of a markup in one walk over it: what is put in is never looked at. Requires a text for
-/// each.
+/// Fills the placeholders in one pass, so inserted text is never expanded. Requires a text for each
+/// placeholder.
 std::string fill_page(std::string_view markup, const std::map<std::string_view, std::string>& gaps);
 
-/// A text that is no markup, wherever it is put.
+/// Escapes a text for HTML elements and attributes.
 std::string html_text(std::string_view text);
 
 }  // namespace netsplit::gui

@@ -15,7 +15,7 @@ namespace netsplit::gui {
 
 class ReplayBadges {
  public:
-  /// Notes the badges from `t` on. Requires ascending times.
+  /// Records the badges that apply from `t` on. Requires ascending times.
   void take(SimTime t, const Moment& moment);
   /// Writes the members that gui/page/assets/badges.js reads.
   void write(const Blueprint& blueprint, const NodeSet& idle, ReplayJson& out) const;
@@ -32,9 +32,9 @@ class ReplayBadges {
   std::vector<BadgeShape> shapes_;
   /// By node: each time at which its badge changes, with the new content.
   std::vector<std::vector<std::pair<SimTime, std::uint32_t>>> changes_;
-  /// Each time at which the line of the scene changes.
+  /// Each time at which scene_line() changes, with the new text.
   std::vector<std::pair<SimTime, UserText>> scene_lines_;
-  /// From when on marks stay while the run does not play.
+  /// From this time on, changes stay marked while playback is paused.
   SimTime lasting_from_ = kForever;
 };
 

@@ -1,6 +1,6 @@
 #pragma once
-// The reason of a mark in words: what its author gives, what its declaration says, or what the story knows.
-// because_of(), in story/why.hpp, is the short form that stands beside a mark.
+// Describes the reason for a mark. The reason comes from the protocol's code, the mark's declaration or the
+// story. because_of(), in sim/causes/why.hpp, returns the short form that is shown beside a mark.
 
 #include "sim/base/text.hpp"
 #include "sim/story/story.hpp"
@@ -10,25 +10,25 @@ namespace netsplit {
 struct ReasonWords {
   /// Empty if no reason is known.
   UserText text;
-  /// It goes behind "because"; else behind a colon.
+  /// True if the text follows "because", false if it follows a colon.
   bool is_clause = false;
 };
 
 enum class Length : std::uint8_t {
   whole,    ///< in a sentence of `why`: with the time at which a message was sent
   brief,    ///< beside a mark: without that time
-  of_many,  ///< the same beside marks of several nodes: it names no pair of them
+  of_many,  ///< like `brief`, for marks of several nodes: names no pair of nodes
 };
 
-/// What the story knows of a mark's reason.
+/// Describes the reason that the story recorded for a mark.
 ReasonWords reason_words(const ToldMark& mark, const Story& story, const Blueprint& blueprint,
                          Length length = Length::whole);
 
-/// "a steps down, because a received a later epoch". What happened "meanwhile" or "before" caused nothing: it
-/// stands behind a semicolon.
+/// Joins a sentence and its reason: "a steps down, because a received a later epoch". A reason that starts
+/// with "meanwhile" or "before" is not a cause, so it follows a semicolon.
 UserText with_reason(const UserText& says, const UserText& because);
 
-/// The reason with "it" for its subject, if that is the subject of the mark's sentence too.
+/// Replaces the reason's subject with "it" if the mark's sentence has the same subject.
 UserText with_pronoun(const UserText& reason, const ToldMark& mark, const Blueprint& blueprint);
 
 /// "a received the message “state” from c, sent at 90.04 s".

@@ -1,5 +1,5 @@
 #pragma once
-// Steps and values of the cases of replicated types, as the file writes them.
+// Reads the operations and values in conformance cases for replicated data types.
 
 #include <cstddef>
 #include <cstdint>
@@ -21,7 +21,7 @@
 
 namespace netsplit::clusters::crdt_cases {
 
-/// All nodes of a case live in one process: one counter, and one clock that goes on with each write.
+/// All nodes of a case share one process: one version counter, and one clock that advances with each write.
 struct Process {
   crdt::VersionCounter versions;
   std::int64_t now = 0;
@@ -32,16 +32,16 @@ class Operation {
  public:
   /// Reads the list from its `first` word on.
   explicit Operation(const CaseJson& json, std::size_t first = 0);
-  /// For a list without the operation's name: ["n1", "a"]. Its words count from 1 all the same.
+  /// For a list without the operation's name: ["n1", "a"]. The arguments are still numbered from 1.
   Operation(std::string_view name, const CaseJson& json);
 
   std::string name() const { return name_.empty() ? at(0).text() : name_; }
-  /// Fails the case if there are not so many words.
+  /// Returns word `i`. Fails the case if the list is too short.
   const CaseJson& at(std::size_t i) const;
   UniqueAddress node(std::size_t i) const;
   Label label(std::size_t i) const;
   std::int64_t number(std::size_t i) const { return at(i).integer(); }
-  /// What follows, as an operation of its own.
+  /// Returns the words from `first` on as a separate operation.
   Operation from(std::size_t first) const { return Operation(json_, first_ + first); }
 
  private:
@@ -51,11 +51,11 @@ class Operation {
   std::string name_;
 };
 
-/// Names of at most four letters, whose addresses are ordered as the names.
+/// Converts a name of at most four bytes to an address. Addresses sort in the same order as their names.
 UniqueAddress node_of(const CaseJson& name);
 UniqueAddress node_named(const std::string& name, const CaseJson& place);
 std::string name_of(const UniqueAddress& node);
-/// A text or a whole number.
+/// Reads a string or an integer.
 Label label_of(const CaseJson& value);
 
 /// Thrown for an operation that a type refuses.
@@ -74,7 +74,7 @@ struct AnyValue {
                RegisterMap, CounterMap, MultiMap<crdt::MapDeltas::of_values>, Shared<Map>>
       what;
 
-  /// Throws NotCovered for two types.
+  /// Throws NotCovered if the two values have different types.
   void merge(const AnyValue& other);
   void reset_delta();
   bool has_history() const { return std::holds_alternative<crdt::ORSet<Label>>(what); }
@@ -82,10 +82,11 @@ struct AnyValue {
   friend bool operator==(const AnyValue&, const AnyValue&) = default;
 };
 
-/// An ORMap, also as a value of another one.
+/// An ORMap that can be nested in another ORMap.
 class Map : public crdt::ORMap<Label, AnyValue> {};
 
-// One operation. These throw NotCovered if the type has none of that name, and Refused.
+// Each function applies one operation. It throws NotCovered if the type has no operation of that name, and
+// Refused if the type rejects it.
 void change(crdt::Flag& flag, const Operation& op, Process& process);
 void change(crdt::GCounter& counter, const Operation& op, Process& process);
 void change(crdt::PNCounter& counter, const Operation& op, Process& process);
@@ -99,7 +100,7 @@ void change(MultiMap<crdt::MapDeltas::of_changes>& map, const Operation& op, Pro
 void change(Map& map, const Operation& op, Process& process);
 void change(AnyValue& value, const Operation& op, Process& process);
 
-/// The empty value of "orset" and others.
+/// Returns the empty value of a type such as "orset".
 AnyValue empty_value(std::string_view type);
 /// Reads an object with a type and the operations that make the value, without their names:
 /// {"orset": [["n1", "A"]]}, {"gcounter": [["n1", 3]]}, {"ormap": [["n1", "key", {"gset": ["A"]}]]}.

@@ -1,5 +1,5 @@
 #pragma once
-// Which faults are to blame for an expectation that failed, where the same run was tried without each.
+// Finds the faults that caused an expectation to fail, from reruns that each omit one fault.
 
 #include <cstdint>
 #include <functional>
@@ -10,7 +10,7 @@
 
 namespace netsplit {
 
-/// What came out in the same run without that fault.
+/// The result of the same run without this fault.
 struct TriedWithout {
   FaultId fault = kNoFault;
   bool fails_as_well = false;
@@ -18,8 +18,9 @@ struct TriedWithout {
   std::uint64_t cost = 0;
 };
 
-/// A fault without which it fails as well is no cause, unless several would each do: `fails_without_all` is
-/// asked only then. Of several causes those that cost the clients most. Empty: no fault is to blame.
+/// Returns the causes with the highest cost to clients. Empty if no fault is a cause. A fault is a cause if
+/// the expectation does not fail without it. If none of several faults passes this test, each may be
+/// sufficient alone. Only then is `fails_without_all` called: if it returns false, all are causes.
 std::vector<FaultId> culprits(std::span<const TriedWithout> tried,
                               const std::function<bool()>& fails_without_all);
 

@@ -1,5 +1,5 @@
 #pragma once
-// What the nodes of a run marked of whom, to compare it with another run of the same scenario.
+// Indexes the marks of a run, to compare them with another run of the same scenario.
 
 #include <map>
 #include <optional>
@@ -20,18 +20,18 @@ class Deeds {
   /// mark of the asking run: a second outage is not the first one, delayed. Nor does it count if a fault
   /// caused it that began after the mark.
   std::optional<SimTime> nearest(const ToldMark& mark) const;
-  /// Whether it did so at most 5 s earlier or later, and at most a tenth of the run.
+  /// Whether nearest() finds a time within 5 s of the mark, and within a tenth of the run's length.
   bool has_near(const ToldMark& mark) const;
 
  private:
   struct Repetitions {
     std::vector<SimTime> times;
-    /// For each of them: when the latest of the faults that led to it first began.
+    /// For each time: the latest first start among the faults that led to the mark.
     std::vector<SimTime> caused;
   };
 
   const Blueprint& blueprint_;
-  /// By node, mark and nodes that it names, in the order of time.
+  /// The key consists of the node, the mark and the nodes that the mark names. Times are ascending.
   std::map<std::string, Repetitions> found_;
   std::map<std::string, std::vector<SimTime>> asking_times_;
 };

@@ -1,5 +1,5 @@
 #pragma once
-// What would have become of an expectation without each fault, in sentences.
+// Describes how an expectation's result changes when each fault is left out.
 
 #include <cstddef>
 #include <vector>

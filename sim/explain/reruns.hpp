@@ -1,6 +1,6 @@
 #pragma once
-// The same run without each of its faults. Where no single event decided an expectation, only these runs tell
-// whom to blame: everybody who gives a reason asks here, so that all give the same.
+// Repeats a run without each of its faults. If no single event decided an expectation, only these reruns
+// identify the cause. All explanations use them, so that they name the same cause.
 
 #include <cstddef>
 #include <cstdint>
@@ -17,8 +17,8 @@
 
 namespace netsplit {
 
-/// All that is tried together handles at most so many events where somebody has asked why; and so many where
-/// nobody has: about two seconds.
+/// Limits on the total events of all reruns. The first applies when the user asks why. The second applies
+/// otherwise, and takes about two seconds.
 constexpr std::uint64_t kMostEventsAsked = 100'000'000, kMostEventsBesides = 2'000'000;
 
 /// Positions of the expectations that failed without a single event that decided it.
@@ -29,26 +29,26 @@ class OtherRuns {
   struct One {
     FaultId fault = kNoFault;
     std::vector<Judgement> judgements;
-    /// What the fault cost the clients; nothing for a step that is not to blame.
+    /// The fault's cost to clients. Empty for a step that is not to blame.
     std::optional<Toll> toll;
   };
 
-  /// Of a run that is over, and outlives this. `open`: expectations for which somebody is to be blamed.
+  /// `simulation` must be finished and must outlive this object. `open` lists the expectations to explain.
   OtherRuns(const Simulation& simulation, std::vector<std::size_t> open, std::uint64_t most_events);
 
-  /// Plays on to the end of the last one. `keep_going` is asked now and then, and pauses it by false.
+  /// Continues until the last rerun ends. Calls `keep_going` periodically, and pauses if it returns false.
   void play(const std::function<bool()>& keep_going = {});
   bool is_over() const { return next_ > faults_.size(); }
-  /// How much of them is done, in [0, 1].
+  /// The progress of the reruns, in [0, 1].
   double share() const;
 
-  /// Those that came to their end, in the order of the file.
+  /// The reruns that finished, in the file order of their faults.
   const std::vector<One>& runs() const { return runs_; }
-  /// They would take long, and are not played: so many.
+  /// The number of reruns skipped because they would exceed `most_events`.
   std::size_t too_long() const { return too_long_; }
-  /// All are over, and none broke off.
+  /// Whether all reruns are over, and none was skipped or aborted.
   bool is_complete() const { return is_over() && too_long_ == 0 && !has_failed_; }
-  /// The faults to blame for an expectation that failed, one of `open`; nothing where the runs do not tell.
+  /// The faults that caused a failed expectation from `open`. Returns nothing if the reruns are inconclusive.
   std::optional<std::vector<FaultId>> to_blame(std::size_t expectation) const;
   /// Whether a run without any fault was played, and the expectation failed in it.
   bool fails_without_faults(std::size_t expectation) const;
@@ -62,22 +62,22 @@ class OtherRuns {
   const Simulation& simulation_;
   std::vector<std::size_t> open_;
   std::vector<FaultId> faults_;
-  /// The position of the fault without which it is played now; behind the last one that without all of them.
+  /// The position of the fault that the current rerun omits. faults_.size() means that it omits all faults.
   std::size_t next_ = 0;
   std::unique_ptr<Simulation> playing_;
   std::vector<One> runs_;
-  /// Without all of them at once; empty where nobody needs it, or if it came to no end.
+  /// The results of the rerun without any fault. Empty if it was not needed or did not finish.
   std::vector<Judgement> without_all_;
   std::size_t too_long_ = 0;
   bool has_clients_ = false, has_failed_ = false;
 };
 
-/// The reason of an expectation, one of those that `others` were asked about, once these are over.
+/// Explains one of the open expectations of `others`. Requires others.is_over().
 WhyChain why_expectation(const Simulation& simulation, const Story& story, std::size_t expectation,
                          const OtherRuns& others);
 
-/// Puts into the report what each fault cost the clients, and whom that leaves to blame where no single event
-/// decided an expectation; nobody where the runs would take long. `others`: of open_expectations().
+/// Adds each fault's cost to clients to the report, and the causes of expectations that no single event
+/// decided. Names no cause if the reruns were skipped. `others` must be built from open_expectations().
 void add_other_runs(const Simulation& simulation, const Story& story, const OtherRuns& others,
                     RunReport& report);
 

@@ -18,27 +18,27 @@ struct ShownTable {
   std::string title;
   struct Column {
     std::string name;
-    /// Numbers stand right.
+    /// Numbers are right-aligned.
     bool is_number = false;
   };
   std::vector<Column> columns;
   std::vector<std::vector<UserText>> rows;
-  /// How far a log has come, or that its node does not run.
+  /// Notes below the table, such as a log's progress or that the node is not running.
   std::vector<UserText> notes;
 };
 
-/// What one bookmark shows.
+/// The text and tables of one bookmark.
 struct ShownMoment {
   SimTime time{};
   UserText says;
-  /// Of several nodes the same table, to stand side by side; as many of these as the bookmark names.
+  /// One list for each table that the bookmark names. A list has one table per node, shown side by side.
   std::vector<std::vector<ShownTable>> tables;
 };
 
-/// The bookmark's tables as they are now: of at most 12 nodes each, 20 rows each.
+/// Reads the current contents of the bookmark's tables. Each is limited to 12 nodes and 20 rows per node.
 ShownMoment show_tables(const Bookmark& bookmark, const Simulation& simulation);
 
-/// Side by side where they fit, `indent` columns in.
+/// Writes the tables side by side where they fit, indented by `indent` columns.
 void write_tables(TextPage& page, const ShownMoment& moment, Language language, std::size_t indent);
 
 }  // namespace netsplit

@@ -1,5 +1,5 @@
 #pragma once
-// The expectations of a report: what came of each, and why.
+// Writes the expectations of a report, each with its verdict and reason.
 
 #include "sim/report/report.hpp"
 #include "sim/report/report_text.hpp"
@@ -7,7 +7,7 @@
 
 namespace netsplit {
 
-/// With `verbose` also the claim of each expectation and its points.
+/// With `verbose`, also writes the claim and the points of each expectation.
 void write_expectations(TextPage& page, const RunReport& report, const TextOptions& options);
 
 }  // namespace netsplit

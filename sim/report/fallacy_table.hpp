@@ -1,5 +1,5 @@
 #pragma once
-// What a run has shown of the eight fallacies of distributed computing.
+// Writes a run's measurements for each of the eight fallacies of distributed computing.
 
 #include "sim/report/report.hpp"
 #include "sim/report/report_text.hpp"

@@ -1,5 +1,5 @@
 #pragma once
-// The table of a run's faults: when each was there, what it touched, and what came of it.
+// Writes the table of a run's faults: when each was active, what it affected, and its consequences.
 
 #include "sim/report/report.hpp"
 #include "sim/report/report_text.hpp"
@@ -7,8 +7,8 @@
 
 namespace netsplit {
 
-/// Nothing without faults. Some rows are left out, and counted, unless the options say `verbose`; a fault
-/// that touched nothing never is.
+/// Writes nothing if there are no faults. Without `verbose`, omits some rows and prints their number. Never
+/// omits a fault that had no effect.
 void write_faults(TextPage& page, const RunReport& report, const TextOptions& options);
 
 }  // namespace netsplit

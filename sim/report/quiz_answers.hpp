@@ -14,20 +14,20 @@ namespace netsplit {
 struct Answer {
   /// Position of its question among the scenario's bookmarks.
   std::size_t bookmark = 0;
-  /// For people; empty if the question has no answer, or more than one.
+  /// The answer as text. Empty if the question has no answer, or more than one.
   UserText right;
-  // The same for a program: whichever the question asks for.
+  // The answer as data. The kind of question decides which of these three is set.
   /// Position among its options.
   std::optional<std::size_t> option;
   NodeId node = kNobody;
   std::optional<Value> value;
-  /// Then, why.
+  /// Explains why `right` is empty.
   UserText trouble;
 };
 
-/// The same run, event by event, whose judge also looks for the answers: their claims come after the
-/// scenario's expectations. The blueprint itself if nothing is asked, or if an edit or a setting from outside
-/// has left the scenario without what a question asks about.
+/// Returns a blueprint with the same events that also finds the answers. The questions' claims follow the
+/// scenario's expectations. Returns `blueprint` itself if it has no questions, or if an edit or an override
+/// has removed something that a question refers to.
 std::shared_ptr<const Blueprint> with_answers(std::shared_ptr<const Blueprint> blueprint);
 
 /// The answers to all questions of `blueprint`, in the order of the file; none if with_answers() left them

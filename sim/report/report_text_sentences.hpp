@@ -1,5 +1,5 @@
 #pragma once
-// What report_text.cpp and fault_table.cpp say, in English and Spanish.
+// The texts of report_text.cpp and fault_table.cpp, in English and Spanish.
 
 #include "sim/base/text.hpp"
 

@@ -7,7 +7,7 @@
 
 namespace netsplit {
 
-/// The sentence, a Text or a UserText, with the mark's node and fields in its gaps.
+/// Fills the placeholders of a sentence (a Text or a UserText) with the mark's node and fields.
 template <class Sentence>
 UserText filled(const Sentence& says, const ToldMark& mark, const Blueprint& blueprint) {
   const auto in = [&](Language language) {

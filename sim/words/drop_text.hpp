@@ -1,5 +1,5 @@
 #pragma once
-// Why messages were lost: the one list of words for it.
+// The single source of the texts that explain why messages were lost.
 
 #include <cstddef>
 
@@ -8,9 +8,9 @@
 
 namespace netsplit {
 
-/// Follows "3 heartbeats" or "all": "lost on the link", "dropped by «cut»", "lost because b was down". In
-/// Spanish it begins with the verb, which agrees with `count`. `fault`: what cut or degraded the link;
-/// `target`: where the messages were going, "the target" if empty.
+/// Returns a phrase to follow "3 heartbeats" or "all": "lost on the link", "dropped by «cut»", "dropped
+/// because b was down". The Spanish phrase begins with the verb, which agrees with `count`. `fault` names the
+/// fault that cut or degraded the link. `target` names the destination; default: "the target".
 UserText drop_text(Drop drop, std::uint64_t count, const UserText& fault = {}, const UserText& target = {});
 
 }  // namespace netsplit

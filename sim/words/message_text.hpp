@@ -1,5 +1,5 @@
 #pragma once
-// Messages as sentences name and count them.
+// Phrases that name and count messages in sentences.
 
 #include <cstddef>
 #include <cstdint>
@@ -17,13 +17,14 @@ struct MessageInfo;
 std::string name_of_message(PortId port, std::uint8_t index, const Blueprint& blueprint);
 /// Whether its protocol declares it as the answer to another message.
 bool is_answer(PortId port, std::uint8_t index, const Blueprint& blueprint);
-/// One of them: "the message “heartbeat”", "un latido".
+/// Names one message: "the message “heartbeat”", "un latido".
 UserText one_message(PortId port, std::uint8_t index, const Blueprint& blueprint);
 /// The same for a declaration. Null: "a message".
 UserText one_message(const MessageInfo* message);
 /// "4 “heartbeat” messages", "4 latidos".
 UserText so_many_messages(std::uint64_t count, PortId port, std::uint8_t index, const Blueprint& blueprint);
-/// Chooses in a sentence what agrees with them: `{0:todas|todos}`.
+/// Returns 1 if the message's Spanish noun is feminine, otherwise 2. This selects a form in
+/// `{0:todas|todos}`.
 int gender_of_messages(PortId port, std::uint8_t index, const Blueprint& blueprint);
 
 }  // namespace netsplit

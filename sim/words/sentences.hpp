@@ -1,5 +1,6 @@
 #pragma once
-// What several files say, in English and Spanish; what only one says stands there. The gaps are fmt's.
+// English and Spanish texts that several files share. A text that only one file uses is defined in that file.
+// Placeholders use fmt's syntax.
 
 #include "sim/base/text.hpp"
 

@@ -1,5 +1,5 @@
 #pragma once
-// The badges of a run's nodes as lines of text, which the window and pages draw alike.
+// Describes the badges of a run's nodes as lines of text. The window and the pages draw the same lines.
 
 #include <cstddef>
 #include <cstdint>
@@ -18,22 +18,22 @@ struct BadgeItem {
   /// Empty for a gap: another node has that entry.
   std::string text;
   std::int64_t version = 0;
-  /// Pages have the same numbers (gui/page/assets/badges.js).
+  /// Pages use the same numeric values (gui/page/assets/badges.js).
   enum class Change : std::uint8_t { none, added, removed } change = Change::none;
   friend bool operator==(const BadgeItem&, const BadgeItem&) = default;
 };
 
 struct BadgeLine {
-  /// Pages have the same numbers. A count is a value whose changes are not marked. A lost bar is what a
-  /// failed node held.
+  /// Pages use the same numeric values. A `count` is a value whose changes are not marked. A `lost_bar` shows
+  /// the stock that a failed node held.
   enum class Kind : std::uint8_t { value, harm, heading, bar, log, set, count, lost_bar };
   Kind kind = Kind::value;
   UserText label{}, value{};
-  /// Of a log or a set.
+  /// Only for a log or a set.
   std::vector<BadgeItem> entries{};
   /// The number of entries before these.
   std::size_t earlier = 0;
-  /// Of a bar: `count` of `places` are taken.
+  /// Only for a bar: `count` of `places` are taken.
   std::uint64_t count = 0, places = 0;
   /// The value has changed. `was` is the earlier one, if there was one.
   bool is_new = false;
@@ -44,7 +44,7 @@ struct BadgeLine {
   friend bool operator==(const BadgeLine&, const BadgeLine&) = default;
 };
 
-/// The room that a badge needs whatever it shows, so that nodes do not move while a run plays.
+/// The space reserved for a badge. It fits all contents, so nodes do not move while a run plays.
 struct BadgeShape {
   /// 0: the node has no badge.
   std::size_t lines = 0;
@@ -59,13 +59,13 @@ struct StateBadge {
   /// Empty if the node is down or has nothing to show.
   std::vector<BadgeLine> lines;
   BadgeShape shape;
-  /// As the protocol declares them (sim/node/badge.hpp).
+  /// The protocol declares these two (sim/node/badge.hpp).
   std::optional<std::uint64_t> digest{};
   bool is_stock = false;
-  /// Of a stock: its size at the moment that changes are marked against.
+  /// Only for a stock: its size at the earlier moment that mark_changes() compares with.
   std::uint64_t stock_before = 0;
 
-  /// Null if it has none.
+  /// Null if the badge has no bar.
   const BadgeLine* bar() const;
 };
 
@@ -88,14 +88,14 @@ std::vector<StateBadge> state_badges(const Simulation& simulation);
 void mark_changes(std::vector<StateBadge>& badges, const std::vector<StateBadge>& before);
 BadgeLine without_marks(BadgeLine line);
 
-/// At most `count` values of a badge, for a picture without room for all of it: the first value, then harms,
-/// then the others. They keep their order.
+/// Selects at most `count` values for a picture that is too small for the whole badge. Prefers the first
+/// value, then harms, then the others. The values keep their order.
 std::vector<BadgeLine> main_lines(const std::vector<BadgeLine>& lines, std::size_t count);
 
-/// All of a badge for a screen reader: "money: 70, was 100; dinner: 8".
+/// The whole badge as text for a screen reader: "money: 70, was 100; dinner: 8".
 UserText badge_sentence(const StateBadge& badge, bool with_changes);
 
-/// What the badges say together: "a = b ≠ c", "entities: 18 of 40". Empty if there is nothing to say.
+/// Summarises all badges: "a = b ≠ c", "entities: 18 of 40". Empty if there is nothing to summarise.
 UserText scene_line(const std::vector<StateBadge>& badges, const Blueprint& blueprint);
 
 /// Grows `shapes` so that the nodes of each group have room for the group's largest badge.

@@ -9,7 +9,7 @@
 
 namespace netsplit::gui {
 
-/// By NodeId, and only for what the scenario is about:
+/// Returns these lines by NodeId, each only if the scenario uses the feature:
 /// - the version of the node's format, if the scenario names formats;
 /// - whether the node has its new setting, if nodes get one setting at different times;
 /// - the address that the node uses for the first node that moves;

@@ -16,7 +16,7 @@ namespace netsplit::gui {
 
 struct AlternativeRun {
   DeclaredParam::Choice choice;
-  /// Those of the draft, with this alternative.
+  /// The draft's overrides, plus this alternative.
   Overrides overrides;
 };
 
@@ -32,8 +32,8 @@ struct AlternativesTable {
 
 inline constexpr std::uint64_t kAlternativeSeeds = 5;
 
-/// Runs each alternative with seeds 1 to kAlternativeSeeds. `go_on` gets the share that is done, in [0, 1],
-/// and cancels by returning false. Nothing if it was cancelled. Throws BadInput.
+/// Runs each alternative with seeds 1 to kAlternativeSeeds. `go_on` receives the progress, in [0, 1], and
+/// cancels by returning false. Returns nothing if cancelled. Throws BadInput.
 std::optional<AlternativesTable> compare_alternatives(const Draft& draft, const DeclaredParam& param,
                                                       Language language,
                                                       const std::function<bool(double)>& go_on);

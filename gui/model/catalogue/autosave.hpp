@@ -1,5 +1,5 @@
 #pragma once
-// Unsaved edits of a scenario, on the disk while they run: a protocol may take the whole window with it.
+// Keeps a copy of a scenario's unsaved edits on disk, because a faulty protocol can crash the window.
 
 #include <string>
 #include <utility>
@@ -10,28 +10,27 @@ namespace netsplit::gui {
 
 class Rescue {
  public:
-  /// `folder`: where copies go, made when it is needed.
+  /// `folder` holds the copies. It is created when needed.
   explicit Rescue(std::string folder) : folder_(std::move(folder)) {}
-  /// An orderly end leaves nothing behind.
+  /// Deletes the copy, so a normal exit leaves no file.
   ~Rescue() { drop(); }
   Rescue(const Rescue&) = delete;
   Rescue& operator=(const Rescue&) = delete;
 
-  /// Keeps a copy of the draft if it has unsaved edits, else none. Where nothing can be written, nothing is
-  /// kept.
+  /// Deletes the previous copy, and saves a new one if the draft has unsaved edits. Ignores write errors.
   void keep(const Draft& draft);
-  /// The copy that a window has left which broke off with unsaved edits of this file; empty if there is none.
+  /// Returns the path of a copy of this file that a crashed window left behind. Empty if there is none.
   std::string left_of(const std::string& path) const;
 
  private:
   void drop();
 
   std::string folder_;
-  /// The present copy.
+  /// The path of the current copy.
   std::string copy_;
 };
 
-/// Where desktops keep what outlives a program: $XDG_STATE_HOME/netsplit, ~/.local/state/netsplit.
+/// The folder for the copies: $XDG_STATE_HOME/netsplit, or else ~/.local/state/netsplit.
 std::string rescue_folder();
 
 }  // namespace netsplit::gui

@@ -1,5 +1,5 @@
 #pragma once
-// What the start page knows of a scenario: its sentence, a small picture, and the words by which it is found.
+// A scenario's card on the start page: its description, a small picture and its search terms.
 
 #include <optional>
 #include <string>
@@ -17,27 +17,27 @@ namespace netsplit::gui {
 
 struct ScenarioCard {
   std::string path;
-  /// As people call it: "arena/3-2", or a file's path.
+  /// The name that users type: "arena/3-2", or a file's path.
   std::string name;
-  /// What people read as its name. This and the next may be empty.
+  /// The displayed name. `title` and `about` may be empty.
   UserText title;
   UserText about;
-  /// Empty if it is no sound scenario: opening it tells why.
+  /// Empty if the scenario is too large to draw, or invalid. Opening an invalid one shows its errors.
   Sketch sketch;
-  /// What runs on its nodes, each once.
+  /// The protocols on its nodes, without duplicates.
   std::vector<std::string> protocols;
-  /// Words of the field that it need not say itself (sim/scenario/subjects.hpp).
+  /// Technical search terms, which need not appear in the scenario (sim/scenario/subjects.hpp).
   std::string subjects;
 };
 
-/// Of a scenario that was read.
+/// Makes the card of a scenario that is already loaded.
 ScenarioCard card_of(std::string path, std::string name, const Json& tree, const Blueprint& blueprint);
 
-/// Reads a scenario without running it. Nothing if that file is none, or is not there.
+/// Reads a scenario without running it. Returns nothing if the file is missing or is not a scenario.
 std::optional<ScenarioCard> read_card(const std::string& path, std::string name, const Registry& registry);
 
-/// How well a card fits the typed words, with the heading above it: by its name, title or sentence in either
-/// language, or by its variants, protocols and other words.
+/// Rates how well a card matches the typed words. Searches its name, title, description and `heading` in both
+/// languages, and its variants, protocols and search terms.
 Found search_in(const ScenarioCard& card, const UserText& heading, std::string_view typed);
 
 }  // namespace netsplit::gui

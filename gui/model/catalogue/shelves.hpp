@@ -1,5 +1,5 @@
 #pragma once
-// The shipped scenarios in the order in which a course comes to them, on shelves with a sentence each.
+// Groups the shipped scenarios by topic into shelves, in teaching order.
 
 #include <string>
 #include <string_view>
@@ -11,16 +11,16 @@ namespace netsplit::gui {
 
 struct Shelf {
   Text title;
-  /// What one learns there. May be empty.
+  /// Describes what the shelf teaches. May be empty.
   Text says;
-  /// Names as `netsplit list scenarios` has them: "arena/3-2".
+  /// Names as `netsplit list scenarios` prints them: "arena/3-2".
   std::vector<std::string> scenarios;
 };
 
-/// What is taught, first things first; each scenario stands on one shelf at most.
+/// The shelves in teaching order. Each scenario is on at most one shelf.
 const std::vector<Shelf>& taught_shelves();
 
-/// The title of a folder of shipped scenarios, for those that are on no shelf; empty for one of others.
+/// The heading for a folder's shipped scenarios that are on no shelf. Empty for an unknown folder.
 Text title_of_folder(std::string_view folder);
 
 }  // namespace netsplit::gui

@@ -1,6 +1,6 @@
 #pragma once
-// What is on the start page, in its order: scenarios opened of late, those of one's own folder, those of the
-// course, and the rest by folder.
+// Lists the scenarios of the start page in this order: recent files, the current folder, the course, and the
+// rest by folder.
 
 #include <atomic>
 #include <functional>
@@ -24,16 +24,16 @@ struct StartPlaces {
   /// The folder of shipped scenarios, and their names; may be empty.
   std::string home;
   std::vector<std::string> shipped;
-  /// Paths, the last one that was opened first.
+  /// Paths, the most recently opened first.
   std::vector<std::string> recent;
-  /// Paths of files in the folder that the program was started in; some may be no scenarios.
+  /// Paths of files in the folder where the program was started. Some may not be scenarios.
   std::vector<std::string> here;
 };
 
-/// Without shelves that would be empty. Recent files that are gone are left out.
+/// Omits empty shelves, and recent files that no longer exist.
 std::vector<StartShelf> start_shelves(const StartPlaces& places);
 
-/// Those of this machine. `folder`: where the program was started.
+/// Finds the scenario files on this machine. `folder` is where the program was started.
 StartPlaces start_places(const std::string& folder, std::vector<std::string> recent);
 
 /// A shelf with its cards.
@@ -42,8 +42,8 @@ struct FilledShelf {
   std::vector<ScenarioCard> cards;
 };
 
-/// Reads what is on the page and hands it over shelf by shelf, until another thread says `stops`. About a
-/// millisecond for each scenario.
+/// Reads the cards and passes each shelf to `heard`. Returns early when another thread sets `stops`. Takes
+/// about a millisecond per scenario.
 void read_shelves(const std::vector<StartShelf>& shelves, const std::atomic<bool>& stops,
                   const std::function<void(FilledShelf)>& heard);
 

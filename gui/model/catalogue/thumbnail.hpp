@@ -1,6 +1,6 @@
 #pragma once
-// A small picture of a scenario, made without running it: its nodes as the map lays them out, and what its
-// first split or else its first fault does to them. So one tells scenarios apart at a glance.
+// Makes a small picture that identifies a scenario, without running it. The picture shows the nodes in the
+// map's layout, and the effect of the first split, or else of the first fault.
 
 #include <cstdint>
 #include <string>
@@ -19,19 +19,19 @@ struct Sketch {
     slow,
     clock,   ///< its clock is wrong
     moves,   ///< to another address
-    told,    ///< it is set otherwise, or told to do something
-    absent,  ///< not there yet, or on its way out
+    told,    ///< it gets a new setting or a command
+    absent,  ///< it has not joined yet, or it leaves
     intrudes,
   };
   struct Node {
     std::string name;
     /// In [0, 1] x [0, 1].
     Point at;
-    /// Of the split, from 0; kNoFrontier: it stands on none.
+    /// The node's side of the split, from 0. kNoFrontier if it is on no side.
     std::uint32_t side = kNoFrontier;
-    /// The colour that its side has in the run, once it believes to be a group; kNoFrontier without a side.
+    /// The colour that its side gets in the run as a separate group. kNoFrontier without a side.
     std::uint32_t view = kNoFrontier;
-    /// The same for nodes that run the same protocols, in the order of the file.
+    /// Nodes that run the same protocols share a kind. Kinds are numbered in file order.
     std::uint32_t kind = 0;
     Mark mark = Mark::none;
   };
@@ -39,7 +39,7 @@ struct Sketch {
     enum class Kind : std::uint8_t { link, cut, troubled, overheard };
     Kind kind = Kind::link;
     Point from, to;
-    /// Nothing gets back either.
+    /// The opposite direction is affected too.
     bool both_ways = true;
   };
 
@@ -49,7 +49,7 @@ struct Sketch {
   std::uint32_t sides = 0;
 };
 
-/// O(nodes) beside the layout.
+/// O(nodes), plus the cost of the layout.
 Sketch sketch_of(const Blueprint& blueprint);
 
 }  // namespace netsplit::gui

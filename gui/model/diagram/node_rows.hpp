@@ -1,5 +1,5 @@
 #pragma once
-// Where the rows of a diagram lie: an order of the nodes, and a height for each.
+// Positions the rows of a diagram: the order of the nodes and the y coordinate of each.
 
 #include <cstdint>
 #include <vector>
@@ -9,10 +9,10 @@
 
 namespace netsplit::gui {
 
-/// Nodes side by side that reach each other both ways; sides in the order of their first node, nodes within
-/// in the order of the file.
+/// Groups the nodes into sides whose members reach each other in both directions. Sides are ordered by their
+/// first node. Nodes within a side are in file order.
 std::vector<NodeId> order_by_side(const Moment& moment);
-/// The order of the file.
+/// Returns the nodes in file order.
 std::vector<NodeId> order_of_file(std::uint32_t nodes);
 
 struct NodeRows {
@@ -20,15 +20,15 @@ struct NodeRows {
   std::vector<NodeId> order;
   /// By node: its place in `order`.
   std::vector<std::uint32_t> place;
-  /// Upper edge of the first row and the height of each, in pixels; the top is above the picture when it is
-  /// scrolled.
+  /// The upper edge of the first row and the height of each row, in pixels. In a scrolled picture, `top` is
+  /// above the visible area.
   double top = 0, height = 1;
 
   NodeRows() = default;
   NodeRows(std::vector<NodeId> order, double top, double height);
   /// The middle of the node's row.
   double y(NodeId node) const { return top + (place[node.index()] + 0.5) * height; }
-  /// kNobody above the first and below the last.
+  /// The node whose row contains `y`. kNobody above the first row and below the last.
   NodeId at(double y) const;
   double bottom() const { return top + height * static_cast<double>(order.size()); }
 };

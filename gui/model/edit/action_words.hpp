@@ -1,5 +1,5 @@
 #pragma once
-// What can be done to nodes by hand, in words: for the window's menu and the page's buttons.
+// Labels for the user's actions on nodes, used in the window's menu and on the page's buttons.
 
 #include <string>
 

@@ -1,5 +1,5 @@
 #pragma once
-// The params that a scenario declares, with what each may be: to choose from instead of typing.
+// Lists the params that a scenario declares and their allowed values, so users can choose instead of typing.
 
 #include <string>
 #include <vector>
@@ -13,30 +13,30 @@ struct DeclaredParam {
   struct Choice {
     std::string value;
     Text help;
-    /// It has parameters of its own that must be given.
+    /// This choice has required parameters of its own.
     bool needs_more = false;
   };
   std::string name;
-  /// As it is in the file, and as a setting of the draft has it; as settings are written.
+  /// The value in the file, and the value after the draft's settings. Both use the syntax of --set.
   std::string usual, value;
-  /// What it is for; empty if nothing of a stack takes it as a whole.
+  /// Describes the param. Empty unless the param is the whole value of a protocol's parameter.
   Text help;
-  /// Empty where any text of its kind will do.
+  /// Empty if any value of the right type is allowed.
   std::vector<Choice> choices;
-  /// Only of a choice between alternatives that have a sentence each, such as strategies: the parameter that
-  /// it sets ("split-brain.strategy"), the first node that has it, and the alternative that the run uses.
+  /// These three are set only for a choice between documented alternatives, such as strategies. They are the
+  /// protocol's parameter ("split-brain.strategy"), the first node that has it, and the alternative in use.
   std::string setting{};
   NodeId node = kNobody;
   Choice chosen{};
 };
 
-/// In the order of the file; none once the scenario was changed by hand.
+/// Returns the params in file order. Empty once the user has edited the scenario.
 std::vector<DeclaredParam> declared_params(const Draft& draft, const Blueprint& blueprint);
 
 /// The params that choose between alternatives.
 std::vector<DeclaredParam> alternative_params(const Draft& draft, const Blueprint& blueprint);
 
-/// "strategy: keep-majority", for each of them but those of `idle` nodes.
+/// Lists the chosen alternatives: "strategy: keep-majority". Omits the params of `idle` nodes.
 UserText chosen_text(const std::vector<DeclaredParam>& params, const NodeSet& idle);
 
 }  // namespace netsplit::gui

@@ -1,5 +1,5 @@
 #pragma once
-// Edits to one message by hand: its link misbehaves for the instant in which it is sent.
+// Lets the user lose, delay or duplicate one message, by degrading its link at the instant it is sent.
 
 #include <cstdint>
 #include <optional>
@@ -11,10 +11,10 @@ namespace netsplit::gui {
 
 enum class MessageDeed : std::uint8_t { lose, delay, duplicate };
 
-/// {"at": …, "degrade": "a -> b", "loss": "100%", "for": "1ns"} for the message of that flight; `by` is how
-/// much longer a delayed one takes. What else goes that way in the same instant fares alike. Nothing for a
-/// message of a node to itself, and where a topology has nodes forward packets: these leave by links to
-/// others.
+/// Returns the step for the flight's message: {"at": …, "degrade": "a -> b", "loss": "100%", "for": "1ns"}.
+/// `by` is the extra delay. The step also affects other messages sent on that link at the same instant.
+/// Returns nothing for a node's message to itself, and in a topology, where a packet may leave on a link to a
+/// third node.
 std::optional<Json> message_step(const Recording& recording, std::uint32_t flight, MessageDeed deed,
                                  Duration by = {});
 

@@ -1,6 +1,6 @@
 #pragma once
-// Edits to nodes by hand, as steps of a scenario's timeline. All of them act right after the playhead, so
-// that what was seen stays as it was.
+// Turns the user's actions on nodes into timeline steps. Each step acts just after the playhead, so the part
+// of the run already shown does not change.
 
 #include <cstdint>
 #include <optional>
@@ -12,7 +12,7 @@
 
 namespace netsplit::gui {
 
-/// When a step that is added with the playhead at `now` acts: a nanosecond later, within the run.
+/// The time of a step added with the playhead at `now`: one nanosecond later, at most the end of the run.
 SimTime hand_time(SimTime now, const Blueprint& blueprint);
 
 /// {"at": …, "split": "a, b | c..e"}: the group against all others. Nothing when one of the sides is empty.
@@ -22,11 +22,11 @@ Json one_way_cut_step(NodeId from, NodeId to, SimTime now, const Blueprint& blue
 /// {"at": …, "heal": "all"}
 Json heal_step(SimTime now, const Blueprint& blueprint);
 
-/// Something that can be done to some of the nodes.
+/// An action that the user can apply to some of the nodes.
 struct Deed {
   enum class Kind : std::uint8_t { crash, restart, pause, resume, slow, skew, join, leave, command };
   Kind kind = Kind::crash;
-  /// Kind::command: "register-client.put", and what it does.
+  /// Only for Kind::command: its name, such as "register-client.put", and its description.
   std::string command{};
   Text help{};
   Json step{};
@@ -35,8 +35,8 @@ struct Deed {
 inline constexpr int kSlowFactor = 4;
 inline constexpr Duration kSkewStep = std::chrono::seconds{2};
 
-/// Lists deeds that make sense for some of these nodes as they are at the moment, each for just those; then
-/// the commands that their protocols declare and that need no fields.
+/// Lists the actions that fit the current state of these nodes. Each action targets only the nodes that it
+/// fits. The list ends with the commands of their protocols that have no required fields.
 std::vector<Deed> deeds_for(const NodeSet& nodes, const Moment& moment, SimTime now);
 
 }  // namespace netsplit::gui

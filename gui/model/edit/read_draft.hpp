@@ -1,5 +1,5 @@
 #pragma once
-// Opens the scenario that a word of the command line names.
+// Opens the scenario named by a command-line argument.
 
 #include <string>
 #include <utility>

@@ -51,13 +51,13 @@ struct BadgeLayout {
 /// The width and the height of a badge, in units of BadgeLayout::letters. 0 if it is not drawn.
 Point badge_extent(const BadgeShape& shape, BadgeForm form);
 
-/// The groups that neither send nor get a message in the whole run. Empty until the run is recorded, and if
-/// all do so. O(messages).
+/// The nodes of groups that neither send nor receive a message in the whole run. Empty until the run is
+/// recorded, and if all groups are idle. O(messages).
 NodeSet idle_nodes(const Recording& recording);
 
-/// The nodes that stand together: the sides of the first cut, or else the groups. Within a side, nodes with
-/// badges stand nearest to the cut. An empty band is the room for the cut. Without a cut, idle nodes come
-/// last.
+/// Divides the nodes into bands that are drawn together: the sides of the first cut, or else the groups.
+/// Within a side, nodes with badges are nearest to the cut. An empty band leaves space for the cut. Without a
+/// cut, idle nodes come last.
 std::vector<NodeSet> badge_bands(const Blueprint& blueprint, const std::vector<BadgeShape>& shapes,
                                  const NodeSet& idle);
 
@@ -66,15 +66,15 @@ struct BadgeLimits {
   Point picture;
   double least_letters = 0, most_letters = 0;
   double least_radius = 0;
-  /// The height of a node's name, and its width by NodeId. Empty if names stand inside their nodes.
+  /// The height of a node's name, and its width by NodeId. Empty if names are drawn inside their nodes.
   double name_height = 0;
   std::vector<double> name_widths{};
   /// Puts the nodes on an ellipse instead of a grid, so that no line between two of them meets a third.
   bool is_ring = false;
 };
 
-/// Nothing if the form does not fit. If more than 12 nodes have a badge, only bars do. `shapes` are by
-/// NodeId. O(n²).
+/// Returns nothing if the form does not fit. If more than 12 nodes have a badge, only BadgeForm::bar can fit.
+/// `shapes` is indexed by NodeId. O(n²).
 std::optional<BadgeLayout> lay_out_badges(BadgeForm form, const std::vector<NodeSet>& bands,
                                           const std::vector<BadgeShape>& shapes, const BadgeLimits& limits);
 

@@ -1,5 +1,5 @@
 #pragma once
-// How a node stands with the others: whom they follow, and whom they have given up.
+// Summarises the beliefs of the nodes: which nodes they follow, and which they consider failed.
 
 #include <cstdint>
 #include <vector>
@@ -8,20 +8,20 @@
 
 namespace netsplit::gui {
 
-/// By node: the selected node holds it for failed; without a selected one that believes anything, more than
-/// half of the nodes that are up and believe something do.
+/// By node: whether the selected node considers it failed. If no node with beliefs is selected, it takes more
+/// than half of the other nodes that are up and have beliefs.
 std::vector<bool> held_for_failed(const Moment& moment, NodeId selected);
 
 enum class Lead : std::uint8_t {
   none,
-  followed,  ///< somebody follows it, and it does not
-  itself,    ///< it believes so itself
+  followed,  ///< another node considers it the leader, but it does not
+  itself,    ///< it considers itself the leader
 };
-/// By node: who acts alone, where a protocol has such a thing; else whom nodes follow.
+/// By node: whether it leads. Uses `acts_alone` if a protocol declares it, otherwise each node's leader.
 std::vector<Lead> leads(const Moment& moment);
 
-/// Whether the nodes are replicas of which none must lead. A lesson then draws no crown for the leader of a
-/// lower layer.
+/// Whether the nodes are replicas that need no leader. A lesson then draws no crown for the leader of a lower
+/// layer.
 bool are_equals(const Moment& moment);
 
 }  // namespace netsplit::gui

@@ -1,6 +1,5 @@
 #pragma once
-// Places for many nodes in a picture whose size is known: in rows, those that belong together beside each
-// other.
+// Packs many nodes into rows in a picture of known size, and keeps related nodes together.
 
 #include <cstddef>
 #include <vector>
@@ -10,12 +9,12 @@
 
 namespace netsplit::gui {
 
-/// Clusters of these sizes beside each other, in one row of them or in several: as far apart as width x
-/// height allows. Points cluster by cluster, in the unit square that is stretched to that size.
+/// Places clusters of these sizes in one or more rows, with nodes as far apart as width x height allows.
+/// Returns the points cluster by cluster, in the unit square. The caller scales them to that size.
 std::vector<Point> packed_layout(const std::vector<std::size_t>& sizes, double width, double height);
 
-/// The same for the nodes of a run, by NodeId: clusters are the sides of its first cut that parts the
-/// network, and in them its zones or groups.
+/// Applies packed_layout() to the nodes of a run and returns points by NodeId. The clusters are the sides of
+/// the first cut that partitions the network, subdivided by zone or group.
 std::vector<Point> packed_places(const Blueprint& blueprint, double width, double height);
 
 }  // namespace netsplit::gui

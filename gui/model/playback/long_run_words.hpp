@@ -1,5 +1,5 @@
 #pragma once
-// What is said before a run that takes minutes, in the window and in a page.
+// Texts that the window and the pages show before a run that takes minutes.
 
 #include "sim/base/text.hpp"
 

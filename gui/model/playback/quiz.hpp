@@ -14,14 +14,15 @@
 
 namespace netsplit::gui {
 
-/// An answer of a run that is over.
+/// An answer from a finished run.
 struct KnownAnswer : Answer {
-  /// Of a number: since when it is what it is at the end. The end itself if nothing changed it after the
-  /// question: until then nobody knows that nothing will.
+  /// Only for a number: the time when it reached its final value. If it did not change after the question,
+  /// this is the end of the run, because only the end rules out a change.
   SimTime settled{};
 };
 
-/// The same run as that of with_answers(), which also notes how the numbers come about that are asked for.
+/// Extends a blueprint from with_answers() to sample the numbers that the questions ask for. The events of
+/// the run stay the same.
 std::shared_ptr<const Blueprint> with_numbers(std::shared_ptr<const Blueprint> blueprint);
 
 /// The answers to all questions of `blueprint`. Requires that `run` is a run of
@@ -31,8 +32,8 @@ std::vector<KnownAnswer> known_answers(const Simulation& run, const Blueprint& b
 /// When the run has shown the answer of a question asked at `asked`.
 SimTime shown_at(const Question& question, const KnownAnswer& answer, SimTime asked);
 
-/// What is asked, when, and with which options: it tells a question from all others of its scenario, also
-/// while notes and other bookmarks come and go. Requires a question.
+/// Returns a key made of the question's text, time and options. The key identifies the question in its
+/// scenario, even when notes and other bookmarks are added or removed. Requires a bookmark with a question.
 std::string wording(const Bookmark& bookmark);
 
 /// The answer to the question of a bookmark; null if the run has none.

@@ -1,5 +1,5 @@
 #pragma once
-// Two runs side by side: where they part, and what they came to.
+// Compares two runs: where they diverge, and how their results differ.
 
 #include <cstdint>
 #include <memory>
@@ -16,33 +16,33 @@
 
 namespace netsplit::gui {
 
-/// A measure of a run that is over, as batches have it.
+/// A measure of a finished run, the same as in a batch.
 struct Measured {
   std::string name;
   Unit unit = Unit::none;
   bool is_flag = false;
   Better better = Better::neutral;
-  /// Nothing while it is not known: a statistic of no values.
+  /// Empty if the value is unknown, such as a statistic without samples.
   std::optional<std::int64_t> value;
-  /// As tables of batches head it.
+  /// The column heading used in batch tables.
   UserText title{};
-  /// What speaks against the run if it is not 0, as `compare` has it.
+  /// The kind of failure that a non-zero value means, as in `compare`.
   batch::Failing failing = batch::Failing::none;
 };
 
-/// A run on record to its end, and its measures.
+/// A completely recorded run and its measures.
 struct Outcome {
   std::shared_ptr<const Recording> recording;
   std::vector<Measured> measures;
 };
 
-/// The outcome of a recorded run. The player stands at its end then.
+/// Returns the outcome of a recorded run. Leaves the player at the end of the run.
 Outcome outcome_of(Player& player, const std::vector<std::string>& names = {});
 /// Plays a run and measures it.
 Outcome outcome_of(std::shared_ptr<const Blueprint> blueprint, const std::vector<std::string>& names = {});
 
-/// The first entries in which two runs are not the same; an entry past the end of a recording: that run did
-/// nothing more.
+/// The positions of the first entries in which two runs differ. A position past the end of a recording means
+/// that the run has no more entries.
 struct Divergence {
   std::uint32_t first = 0, second = 0;
   SimTime time{};
@@ -50,32 +50,35 @@ struct Divergence {
 /// Nothing if the runs are the same.
 std::optional<Divergence> divergence(const Recording& first, const Recording& second);
 
-/// The first thing that happened in one of two runs and not, or at quite another time, in the other one: a
-/// mark, a fault, a crash. Small shifts of time, and messages that went otherwise, are none.
+/// The first mark, fault or crash that happened in only one of two runs, or at clearly different times. Small
+/// time shifts and differences in messages do not count.
 struct Difference {
   SimTime time{};
-  /// The entry in the run in which it came first; in the other one kNone, or the entry where it came later.
+  /// The event's entry in each run. kNone for a run in which it never happened.
   std::uint32_t first = kNone, second = kNone;
 };
-/// Nothing if the same happened in both.
+/// Returns nothing if the runs have no such difference.
 std::optional<Difference> first_difference(const Recording& first, const Recording& second);
 
-/// One measure of both, or a verdict.
+/// One measure or verdict, compared between the two runs.
 struct Delta {
-  /// In words, and both values.
+  /// The displayed name and both values.
   std::string name, first, second;
-  /// Whether the first is the better one: 1 it is, -1 the second is, 0 neither.
+  /// 1 if the first run is better, -1 if the second is, 0 if neither is.
   int better = 0;
   bool is_verdict = false;
 };
-/// First what speaks against one of the two however good it is else, as for `compare`: the expectations that
-/// say the same, or where none does the measure. Then the other verdicts, and the measures in which they
-/// differ: those of which one is better before the rest. Measures that only one has are left out.
+/// Lists the differences between two runs, in this order:
+/// - the gravest failure that disqualifies one run, as in `compare`: the verdicts against that run, or the
+///   measure itself if there are none;
+/// - the other verdicts and measures in which one run is better;
+/// - the remaining verdicts and measures that differ.
+/// Omits measures that only one run has.
 std::vector<Delta> deltas(const Outcome& first, const Outcome& second, Language language);
 
-/// Those that judge the two at a glance: what speaks against one of them, and every expectation that came out
-/// differently. Where there are more than `most`, each of the two still has something against it that had.
-/// `all`: of deltas(). Requires most >= 2.
+/// Selects at most `most` deltas for a summary: the first one, and the verdicts that differ. If it must drop
+/// some, each run that had a delta against it keeps at least one. `all` comes from deltas(). Requires most >=
+/// 2.
 std::vector<Delta> judging(const std::vector<Delta>& all, std::size_t most);
 
 }  // namespace netsplit::gui

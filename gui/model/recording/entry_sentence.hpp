@@ -1,5 +1,5 @@
 #pragma once
-// Tells an entry of a recording in a sentence of its own.
+// Describes an entry of a recording in one sentence.
 
 #include <string>
 
@@ -8,8 +8,8 @@
 
 namespace netsplit::gui {
 
-/// "a sends beat #4 to b", "b receives beat #4 from a", "a's timer heartbeat: beat goes off"; of a mark what
-/// it says. Names of nodes stand between marks (base/name_marks.hpp).
+/// Examples: "a sends beat #4 to b", "b receives beat #4 from a", "a's timer fires: …". For a mark, returns
+/// the mark's own sentence. Node names are enclosed in markers (base/name_marks.hpp).
 std::string happening(const Recording& recording, const Entry& entry, Language language);
 
 }  // namespace netsplit::gui

@@ -1,5 +1,6 @@
 #pragma once
-// The colour and shape of those who believe to be one group: the same at any moment, whoever else there is.
+// Chooses the colour and shape of nodes that consider themselves one group. The choice depends neither on the
+// time nor on other groups.
 
 #include <cstdint>
 
@@ -8,14 +9,14 @@
 
 namespace netsplit::gui {
 
-/// Nodes that tell whom they hold for their group, or for failed, and are there from the start.
+/// The nodes that are present from the start and report which nodes they consider group members or failed.
 NodeSet believers_of(const Blueprint& blueprint);
 
-/// Requires a group that is not empty. 0 for a group of all believers, never for any other. The two sides of
-/// a cut never have the same one, nor do groups that lack one node each while there are fewer than 48 of
-/// them; below kGroupLooks.
+/// Returns a look below kGroupLooks. The look is 0 only for the group of all believers. The two sides of a
+/// cut get different looks. So do groups that each lack one node, if there are fewer than 48 of them.
+/// Requires a non-empty group.
 std::uint32_t look_of_group(const NodeSet& group, const NodeSet& believers);
-/// Colours and shapes together.
+/// The number of combinations of colour and shape.
 inline constexpr std::uint32_t kGroupLooks = 64;
 
 }  // namespace netsplit::gui

@@ -1,5 +1,5 @@
 #pragma once
-// What nodes hold by their own word, for a map: shards with their entities, keys of a store.
+// Lists the items that each node claims to hold, for the map: shards with their entities, or keys of a store.
 
 #include <string>
 #include <vector>
@@ -10,14 +10,14 @@ namespace netsplit::gui {
 
 struct PlacedItem {
   std::string name;
-  /// Something lives in it, where its protocol counts that.
+  /// False if the protocol counts the item's contents and the count is 0.
   bool is_inhabited = true;
-  /// Another node says that it has it too.
+  /// Another node claims the item too.
   bool is_twice = false;
 };
 
-/// By node, of the topmost protocol that places more than one thing; none of what there is only one of: a
-/// crown shows that.
+/// By node: the items of the topmost protocol that places more than one item. Omits singletons, which the map
+/// shows as a crown.
 std::vector<std::vector<PlacedItem>> placed_items(const Moment& moment);
 
 }  // namespace netsplit::gui

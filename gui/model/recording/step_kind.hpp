@@ -1,5 +1,5 @@
 #pragma once
-// What a step of the timeline is to whoever watches: not every one is trouble.
+// Classifies timeline steps for display, because not every step is a fault.
 
 #include <cstdint>
 
@@ -9,13 +9,13 @@ namespace netsplit::gui {
 
 enum class StepNature : std::uint8_t {
   fault,
-  /// Ends trouble: heal, restart.
+  /// Ends a fault: heal, restart.
   repair,
-  /// What people do to a sound system: a command, another setting, nodes that come or say goodbye.
+  /// A normal operation on a healthy system: a command, a new setting, or nodes that join or leave.
   deed,
 };
 
-/// One that the timeline does not have counts as a fault.
+/// A step that is not in the timeline counts as a fault.
 StepNature nature_of(FaultId fault, const Blueprint& blueprint);
 
 }  // namespace netsplit::gui

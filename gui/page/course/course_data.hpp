@@ -10,7 +10,7 @@
 
 namespace netsplit::gui {
 
-/// A lesson's share of the pages.
+/// The data that one lesson adds to the pages.
 struct LessonParts {
   /// The addresses of its run and of its tries.
   std::string address;

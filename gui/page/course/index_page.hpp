@@ -1,5 +1,5 @@
 #pragma once
-// The first page of a folder of lessons: each by its sentence and its picture, on the shelves of the course.
+// The index page of a folder of lessons. It shows each lesson's description and picture, grouped by shelf.
 
 #include <functional>
 #include <string>
@@ -11,10 +11,9 @@
 
 namespace netsplit::gui {
 
-/// `address`: where the page of a scenario is, by its path. `are_live`: those pages run what their reader
-/// changes. The page has a switch to the other language.
-/// `earlier` is the start page that was there, or empty: what it leads to stays, if `is_there` says that of
-/// its address.
+/// Returns the page, which has a language switch. `address` returns the URL of a scenario's page. `are_live`
+/// means that those pages can run the reader's changes. `earlier` is the previous index page, or empty. Its
+/// cards are kept if `is_there` returns true for their addresses.
 std::string to_html(const std::vector<FilledShelf>& shelves,
                     const std::function<std::string(const ScenarioCard&)>& address, bool are_live,
                     Language language, std::string_view earlier = {},

@@ -1,6 +1,6 @@
 #pragma once
-// A batch on several machines: each runs a part of the plan; `batch status` tells how far they are, and
-// `batch merge` makes one results file of theirs.
+// Splits a batch across machines. Each runs a part of the plan. `batch status` shows their progress, and
+// `batch merge` combines their results files.
 
 #include <cstdint>
 #include <optional>
@@ -13,16 +13,16 @@
 
 namespace netsplit::cli {
 
-/// --part K/N; else, where a results file goes on, the part that it holds. Throws BadInput.
+/// Returns the part given by --part K/N, or else the part stored in a resumed results file. Throws BadInput.
 std::optional<batch::Part> part_of(const Arguments& arguments);
 
-/// Whether the first word is `word`, "merge" or "status", and means that. A folder of scenarios may have that
-/// name.
+/// Whether the first argument is the subcommand `word` ("merge" or "status"), and not a scenario folder of
+/// that name.
 bool is_about_parts(const Arguments& arguments, std::string_view word);
 /// Throws BadInput if a flag of `batch` is given that is not among these.
 void check_only_flags(const Arguments& arguments, const std::vector<std::string_view>& flags);
 
-/// "3,17,20-29", as job arrays are written.
+/// Formats numbers in the syntax of job arrays: "3,17,20-29".
 std::string ranges_text(const std::vector<std::uint64_t>& numbers);
 
 /// `batch merge PART… -o ALL.sqlite`. Returns 1 if runs are missing, and says which parts to run again.

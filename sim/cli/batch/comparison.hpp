@@ -16,7 +16,7 @@ namespace netsplit::cli {
 
 class Comparison {
  public:
-  /// `head` goes before the tables in what is written.
+  /// `head` precedes the tables in the written files.
   Comparison(const batch::Prepared& prepared, const batch::Store& store, const Terminal& terminal,
              std::string head);
 

@@ -15,21 +15,21 @@ namespace netsplit::cli {
 /// The result of one variant of one file.
 struct Checked {
   bool passed = false;
-  /// The exit code that it asks for.
+  /// The exit code for this result.
   int code = exit_code::as_stated;
   /// For JUnit.
   std::string words;
-  /// Why it failed, for the terminal: a line for each trouble.
+  /// Why the run failed, for the terminal: one line per problem.
   std::string reason{};
   /// The sentence of the first expectation that is not as expected, in quotation marks.
   std::string sentence{};
   /// The first expectation that is not as expected, from 1; 0: none.
   std::uint64_t expectation = 0;
-  /// Questions and their answers, if they are to be shown: lines.
+  /// Lines with the questions and their answers, if requested.
   std::string answers{};
-  /// The only trouble is that this expectation failed although it should have held.
+  /// The only problem is that this expectation failed although it should have held.
   bool is_violated = false;
-  /// Warnings and notes that do not fail the run: lines.
+  /// Lines with warnings and notes that do not fail the run.
   std::string notes{};
 };
 
@@ -49,8 +49,8 @@ std::string wrong_lines(std::span<const std::size_t> wrong, std::span<const Judg
 /// Empty if there are none.
 std::string expected_difference(const Scenario& base, const Scenario& variant, Language language);
 
-/// Indented lines that name the variants that passed. `difference` is theirs. `has_settings`: --set was
-/// given.
+/// Indented lines that name the variants that passed. `difference` is their expected_difference().
+/// `has_settings` means that --set was given.
 std::string passed_variants_text(const std::vector<std::string>& names, const std::string& difference,
                                  bool has_settings, Language language);
 

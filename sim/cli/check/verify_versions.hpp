@@ -1,5 +1,5 @@
 #pragma once
-// What `verify` prints about a file that another build of netsplit wrote.
+// Texts that `verify` prints about a file written by another build of netsplit.
 
 #include <functional>
 #include <string>

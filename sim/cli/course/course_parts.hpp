@@ -15,7 +15,7 @@ std::string run_line(const course::Run& run, const Terminal& terminal, std::stri
 /// Asks until the student has solved a puzzle, or has given one diagnosis of a mystery. Throws EndOfInput.
 void do_exercise(const course::Exercise& exercise, const Dialogue& dialogue);
 
-/// Prints what a class predicted beside the truth. `places`: answer files, or folders of them.
+/// Prints a class's predictions beside the right answers. `places` are answer files, or folders of them.
 void print_tally(const course::Course& course, const std::vector<std::string>& places,
                  const Dialogue& dialogue);
 

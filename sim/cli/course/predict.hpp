@@ -12,10 +12,10 @@ namespace netsplit::cli {
 /// Throws BadInput for --name without --answers, and if the file of --answers cannot be written.
 void check_answer_flags(const Arguments& arguments);
 
-/// The same, and also if that file has the answers to another run.
+/// Like check_answer_flags(), but also throws if that file has the answers to another run.
 void check_answer_file(const course::Quiz& quiz, const Arguments& arguments);
 
-/// Hears of each stop that the student reaches, and of each answer.
+/// Callbacks for each stop that the student reaches, and for each answer.
 struct PredictionListener {
   std::function<void(Duration)> on_stop;
   std::function<void(const course::GivenAnswer&)> on_answer;
@@ -25,8 +25,8 @@ struct PredictionListener {
 void ask_predictions(const course::Quiz& quiz, const course::Answers& given, const Terminal& terminal,
                      const PredictionListener& listener);
 
-/// Prints the answers beside the truth, and writes the file of --answers. A skipped question keeps the answer
-/// that the same student has in that file.
+/// Prints the student's answers beside the right ones, and writes the file of --answers. A skipped question
+/// keeps the answer that the same student has in that file.
 void conclude_predictions(const course::Quiz& quiz, const course::Answers& answers,
                           const Arguments& arguments, const Terminal& terminal);
 

@@ -1,6 +1,6 @@
 #pragma once
-// What a parameter of a protocol may be, for `describe`: the strategies of `split-brain`, the monitors of a
-// detector.
+// Pages of `describe` for the alternatives of a protocol's parameter, such as the strategies of `split-brain`
+// or the monitors of a detector.
 
 #include <cstddef>
 #include <string>
@@ -16,11 +16,11 @@ namespace sentence {
 inline constexpr Text describe_parameters{"Parameters", "Parámetros"};
 }  // namespace sentence
 
-/// An alternative of a parameter, by their positions, as it is where nothing more is said of it.
+/// Returns an alternative of a parameter with its default settings. `field` and `alternative` are positions.
 FieldValue with_defaults(const ProtocolInfo& p, std::size_t field, std::size_t alternative);
 
-/// The page of the alternatives of that name, of each protocol that has one. Empty if there is none; `known`
-/// gets the names that there are, which live as long as the registry.
+/// Returns the page for the alternatives of that name in all protocols. Empty if there are none. Appends the
+/// names of all alternatives to `known`. These names live as long as the registry.
 std::string alternatives_page(const Registry& registry, const std::string& name, Language language,
                               std::vector<std::string_view>& known);
 

@@ -1,5 +1,5 @@
 #pragma once
-// What the pages of `describe` are put together from.
+// Building blocks for the pages of `describe`.
 
 #include <fmt/format.h>
 
@@ -13,7 +13,7 @@
 
 namespace netsplit::cli {
 
-/// Nothing where there is no body.
+/// Returns the body under its title. Empty if the body is empty.
 inline std::string section(const Text& title, const std::string& body, Language language) {
   return body.empty() ? "" : fmt::format("\n{}\n{}", title.in(language), body);
 }
@@ -25,12 +25,12 @@ std::string rows_of(const Items& items, Row row) {
   return table(rows);
 }
 
-/// Tells what can be written for a kind of value, without the marks that tables in Markdown need.
+/// Describes the syntax of a kind of value, without the markup that Markdown tables need.
 std::string kind_words(KeyKind kind, Language language);
 
-/// How claims are written.
+/// The page on the syntax of claims.
 std::string claims_page(Language language);
-/// How an expectation judges one.
+/// The page on how an expectation of this mode judges its claim.
 std::string mode_page(const ExpectationMode& mode, Language language);
 
 }  // namespace netsplit::cli

@@ -1,5 +1,5 @@
 #pragma once
-// What other programs read of the verbs' declarations: the man page, and the shells' completion.
+// Generates the man page and the shell completion scripts from the declarations of the verbs.
 
 #include <string>
 
@@ -9,7 +9,7 @@ namespace netsplit::cli {
 
 /// netsplit.1, in troff's man macros.
 std::string man_page(Language language);
-/// Scripts for the completion of bash and zsh: verbs, their flags and words, files, and the names of shipped
+/// Completion scripts for bash and zsh. They complete verbs, flags, arguments, files and the names of shipped
 /// scenarios.
 std::string bash_completion();
 std::string zsh_completion(Language language);

@@ -8,11 +8,11 @@
 
 namespace netsplit::cli {
 
-/// The name and the sentence of each shipped scenario.
+/// The name and the description of each shipped scenario.
 Rows scenario_rows(Language language);
 
-/// Those that fit the typed words, the best first: by name, by title, by sentence, by their variants and
-/// protocols, by words of the field. Searches both languages.
+/// Returns the scenarios that match the typed words, best first. Searches names, titles, descriptions,
+/// variants, protocols and technical terms, in that order and in both languages.
 Rows scenarios_with(const std::string& typed, Language language);
 
 /// A line for each row, of at most 80 columns. `is_cut` becomes true if a sentence does not fit.

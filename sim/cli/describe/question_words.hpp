@@ -1,5 +1,5 @@
 #pragma once
-// The questions of a scenario in words.
+// Formats the questions of a scenario as text.
 
 #include <string>
 #include <vector>
@@ -9,13 +9,14 @@
 
 namespace netsplit::cli {
 
-/// What is asked, when, and what there is to choose from; without the answers.
+/// Lists each question with its time and options, without the answer.
 Rows question_rows(const Scenario& scenario, Language language);
 
-/// What is asked and when, each with its answer, or why there is none.
+/// Lists each question with its time and its answer, or the reason why it has none.
 Rows answer_rows(const std::vector<Answer>& answers, const Scenario& scenario, Language language);
 
-/// " · question at 50 s «Who goes on?»: none of its options comes true", for each without an answer.
+/// Lists the questions without an answer: " · question at 50 s «Who goes on?»: none of its options comes
+/// true".
 std::string unanswered(const std::vector<Answer>& answers, const Scenario& scenario, Language language);
 
 }  // namespace netsplit::cli

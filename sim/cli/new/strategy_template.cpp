@@ -9,9 +9,9 @@ constexpr std::string_view kStrategyHeader = R"code(#pragma once
 // @name@: the side of the member with the lowest address stays.
 // Replace this rule with your own.
 //
-// After a split each side asks the strategy by itself, once nothing has changed for stable-after. It answers
-// from what that one node knows, and cannot ask the other side. So the rule is good when the two answers fit
-// together whatever the split: never do both sides stay.
+// After a split, each side calls the strategy independently, once nothing has changed for stable-after. The
+// strategy sees only one node's view and cannot contact the other side. A correct rule never lets both sides
+// stay, whatever the split.
 
 @include@ <string_view>
 
@@ -24,28 +24,27 @@ struct @Type@ {
   static constexpr Text help{"the side of the member with the lowest address stays",
                              "se queda el lado del miembro con la dirección más baja"};
 
-  /// The settings, each with its default, its unit by its type, and a line of help.
+  /// The strategy's parameters. Each has a default, a type that gives its unit, and a line of help.
   NodeSet role;
   static void fields(Fields<@Type@>& f) { declare_role(f, &@Type@::role); }
 
-  /// Asked when somebody is unreachable. What the view offers:
-  ///   view.members(role)            members that count, up or leaving, in the order of their addresses
+  /// Called when a member is unreachable. The view provides:
+  ///   view.members(role)            members with the role that are up or leaving, sorted by address
   ///   view.reachable_count(role)    how many of them are on this side
-  ///   view.unreachable_count(role)  how many are not
-  ///   view.is_unreachable(member)   on which side one of them is
-  ///   is_older(one, other)          who came up first
-  ///   view.all()                    members of any status, joining and exiting ones among them
+  ///   view.unreachable_count(role)  how many of them are unreachable
+  ///   view.is_unreachable(member)   whether the member is on the other side
+  ///   is_older(one, other)          whether `one` came up before `other`
+  ///   view.all()                    members of any status, including joining and exiting
   Ruling decide(const ResolverView& view) const {
-    // Somebody is reached by some and not by others, as with one broken cable: there are no two sides to
-    // choose from.
+    // If only some nodes can reach a member, as with one broken cable, there are no two sides to choose from.
     if (view.has_indirectly_connected()) return indirectly_connected(Decision::down_indirectly_connected);
     const Members members = view.members(role);
     if (members.empty()) return nobody_counts();
     if (view.is_unreachable(members.front()))
       return {Decision::down_reachable, say(Text{"the lowest address is on the other side",
                                                  "la dirección más baja está en el otro lado"})};
-    // Whoever leaves may be gone already on the other side, which then goes by somebody else. A side that
-    // wants to stay asks itself again without them, and gives up when the answer is another one.
+    // The other side may have removed a leaving member already, and then sees a different lowest address. So
+    // repeat the test without the leaving members, and stay only if the result is the same.
     const Members certain = view.members(role, {.without_leaving = true});
     if (certain.empty() || view.is_unreachable(certain.front())) return members_on_the_move();
     return {Decision::down_unreachable,

@@ -18,13 +18,13 @@
 
 namespace netsplit::cli {
 
-/// The flags that name such files, and those that say what is in them.
+/// The flags that name these files or select their contents.
 std::vector<Flag> run_file_flags();
 
 /// --answers and --name: the file with a student's predictions.
 std::vector<Flag> answer_file_flags();
 
-/// The names of a picture, which people read: faults have their titles.
+/// Display names for a picture: faults appear with their titles.
 class PictureNames final : public BlueprintNames {
  public:
   PictureNames(std::shared_ptr<const Blueprint> blueprint, Language language)
@@ -35,7 +35,7 @@ class PictureNames final : public BlueprintNames {
   Language language_;
 };
 
-/// Opens them all before the run, so that none is missing after it.
+/// Opens all files before the run, so that a bad path is reported early.
 class RunFiles {
  public:
   /// The simulation must outlive it. Throws BadInput and OutputError.
@@ -43,11 +43,11 @@ class RunFiles {
   RunFiles(const RunFiles&) = delete;
   RunFiles& operator=(const RunFiles&) = delete;
 
-  /// For the simulation; others may be added.
+  /// The observers to attach to the simulation. The caller may add more.
   Observers& observers() { return observers_; }
-  /// Puts them in their places. Throws OutputError.
+  /// Finishes the files and moves them to their final paths. Throws OutputError.
   void close();
-  /// Whether a window was asked for in which nothing happened.
+  /// Whether --window was given and nothing happened in that period.
   bool is_window_empty() const { return watch_ && !watch_->has_seen; }
 
  private:

@@ -1,5 +1,5 @@
 #pragma once
-// Verbs that a program of their own does, which lies beside this one: NAME-gui, NAME-page.
+// Runs the verbs that are separate programs in this program's folder: NAME-gui, NAME-page.
 
 #include <string>
 #include <vector>
@@ -8,7 +8,7 @@
 
 namespace netsplit::cli {
 
-/// Becomes that program. Throws BadInput, with what is wrong and what to do, where there is none.
+/// Replaces this process with the verb's program. Throws BadInput with `missing` and `hint` if that fails.
 [[noreturn]] void hand_on(const std::string& verb, const std::vector<std::string>& words,
                           const UserText& missing, const UserText& hint);
 

@@ -13,7 +13,7 @@ namespace netsplit::batch {
 /// Nothing if the name has another form, or if the blueprint lacks that mark, group or step.
 std::optional<MeasureSource> event_source(std::string_view name, const Blueprint& blueprint);
 
-/// Nothing for a moment that never came. Requires a source from event_source().
+/// Returns nothing for the time of an event that never happened. Requires a source from event_source().
 std::optional<std::int64_t> measure_event(const MeasureSource& source, const Simulation& simulation);
 
 }  // namespace netsplit::batch

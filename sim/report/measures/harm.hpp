@@ -1,5 +1,5 @@
 #pragma once
-// What speaks against a run, by one of its measures.
+// Identifies the measures that show harm in a run.
 
 #include <cstdint>
 #include <vector>
@@ -13,13 +13,13 @@ namespace netsplit::batch {
 /// at the end.
 bool is_harm(const MeasureEntry& entry);
 
-/// What should never happen and did in this run, in the order of time: "two clusters for 58 s", "249
-/// acknowledged writes lost".
+/// Lists the violations and data losses of this run in time order: "two clusters for 58 s", "249 confirmed
+/// writes lost".
 std::vector<RunReport::Harm> harm_in(const Simulation& simulation, const Story& story);
 
-/// What speaks against a run in which a measure is not 0, however good the others are; the gravest first.
+/// The kind of failure that a non-zero measure means, regardless of other measures. The gravest comes first.
 enum class Failing : std::uint8_t { harm, bad_end, lost_writes, none };
-/// `is_timed`: it is also measured how long it was so, by the measure that has ".seconds" behind this name.
+/// `is_timed` means that the measure NAME.seconds also exists, which gives the duration of this state.
 Failing failing_of(const MeasureEntry& entry, bool is_timed);
 
 }  // namespace netsplit::batch

@@ -1,12 +1,12 @@
 #pragma once
-// Advice on protocols whose other half runs on other nodes: neither half sees the whole scenario.
+// Checks protocols against their counterparts on other nodes, because neither sees the whole scenario.
 
 #include "sim/run/setup/blueprint.hpp"
 #include "sim/scenario/problem.hpp"
 
 namespace netsplit {
 
-/// "journal of member: …", at the layer's place in the file.
+/// Makes a warning at the layer's place in the file: "journal of member: …".
 Problem warning_of_layer(const Blueprint& blueprint, const Group& group, const StackEntry& entry,
                          const UserText& what, UserText remedy = {});
 
@@ -14,7 +14,7 @@ Problem warning_of_layer(const Blueprint& blueprint, const Group& group, const S
 std::optional<Value> layer_setting(const Blueprint& blueprint, const Group& group, const StackEntry& entry,
                                    std::string_view parameter);
 
-/// Adds a warning for each layer whose counterpart has other settings than it counts on.
+/// Adds a warning for each layer whose counterpart does not have the settings that the layer needs.
 void advise_counterparts(const Blueprint& blueprint, Problems& problems);
 
 }  // namespace netsplit

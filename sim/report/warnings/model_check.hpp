@@ -7,7 +7,7 @@
 
 namespace netsplit {
 
-/// Advice is what a protocol's `advise` says of its parameters. A scenario may ignore it on purpose.
+/// Advice comes from a protocol's `advise`, which checks its parameters. A scenario may ignore it on purpose.
 enum class ModelCheckScope : std::uint8_t { mistakes, with_advice };
 
 /// Returns a warning with a remedy for each mistake in the stacks, in commands, and in the values of `set`

@@ -19,10 +19,10 @@ class StackCheck {
 
   /// Requires a layer of the scenario.
   std::vector<Mismatch> mismatches(const Group& group, const StackEntry& entry) const;
-  /// What `advise` or `refuse` of the layer's protocol says. The function may be empty.
+  /// Returns the messages of `function`, which is the protocol's `advise` or `refuse` and may be empty.
   std::vector<Mismatch> sentences(const Group& group, const StackEntry& entry,
                                   const decltype(ProtocolInfo::refuse)& function) const;
-  /// Whether the nodes in a parameter or command of the protocol cannot play their part.
+  /// Returns a mismatch if the nodes named in a parameter or command cannot fill their role.
   std::optional<Mismatch> wrong_nodes(const ProtocolInfo& protocol, const NamedNodes& named) const;
 
  private:

@@ -1,5 +1,5 @@
 #pragma once
-// The state of faults that go on by chance while they last: churn and weather.
+// The state of faults that cause random events while they are active: churn and weather.
 
 #include <cstdint>
 #include <vector>
@@ -13,15 +13,15 @@ namespace netsplit {
 /// One node of a churn, by its position among the fault's nodes.
 struct ChurnedNode {
   Stream draws;
-  /// The event of its next turn; kNoEvent when the churn is over.
+  /// The event that next takes the node down or brings it up. kNoEvent when the churn is over.
   EventId next = kNoEvent;
-  /// The node's next turn is to come up.
+  /// If true, the next event brings the node up.
   bool is_down = false;
 };
 
-/// One weather while it lasts.
+/// The state of one active weather fault.
 struct WeatherState {
-  /// One kind of trouble: its draws, and the event of its next strike.
+  /// One kind of trouble: its random stream, and the event of its next strike.
   struct Source {
     Stream draws;
     EventId next = kNoEvent;

@@ -1,5 +1,5 @@
 #pragma once
-// Faults: what the steps of a timeline do to a running simulation, how long it lasts, and how it is undone.
+// Applies the steps of a timeline to a running simulation, and undoes them when they end.
 
 #include <cstddef>
 #include <cstdint>
@@ -16,41 +16,42 @@
 
 namespace netsplit {
 
-/// A value.
+/// Has value semantics: a copy is independent of the original.
 class Faults {
  public:
-  /// Plans the steps that have a time of their own. To be called once, before the first event.
+  /// Schedules the steps that have a fixed time. Call it once, before the first event.
   void begin(const RunState& run);
 
   /// When the next step is due; kForever if none is.
   SimTime next_time() const { return timeline_.next_time(); }
-  /// Takes the next step from the timeline and does what it says. Requires next_time() < kForever.
+  /// Removes the next step from the timeline and executes it. Requires next_time() < kForever.
   void run_step(const Parts& parts);
-  /// Adds a step, to act now. Returns its number.
+  /// Adds a step that is due now. Returns its id.
   FaultId act(const Parts& parts, Step step, ResolvedStep where);
   /// Plans the steps that wait for this mark.
   void plan_after_mark(const RunState& run, LayerId layer, std::uint8_t mark, EventId cause);
-  /// Lets a churn or a weather go on: their events.
+  /// These two handle the events of an active churn or weather fault.
   void turn_churn(const Parts& parts, const Event& event);
   void turn_weather(const Parts& parts, const Event& event);
 
-  /// Takes a node down; kNoFault: it stops by itself. One that is down already is held down by this fault
-  /// too.
+  /// Takes a node down. kNoFault means that the node stops by itself. If the node is already down, this fault
+  /// also holds it down.
   void crash(const Parts& parts, NodeId node, FaultId fault, bool loses_disk = false);
-  /// Brings a node back that is down, whatever holds it down. kNoFault: no fault does it.
+  /// Restarts a node that is down, even if faults hold it down. kNoFault means that no step caused the
+  /// restart.
   void restart(const Parts& parts, NodeId node, FaultId fault, bool loses_disk = false);
-  /// The end of a node's own absence, after a move or a restart that it planned itself.
+  /// Brings a node back after a move, or after a restart that the node scheduled itself.
   void come_back(const Parts& parts, NodeId node);
 
-  /// For how long until `now` nodes that were configured alike differed because of `set`.
+  /// The total time until `now` in which `set` made initially equal nodes have different settings.
   Duration disagreement(SimTime now) const { return agreement_.disagreement(now); }
-  /// For how long nodes without a size were up.
+  /// The uptime of nodes without a size.
   const UpTime& up_time() const { return up_time_; }
-  /// The same for nodes with a size. Each counts once for each millionth of a dollar that it costs an hour.
+  /// The uptime of nodes with a size, weighted by each node's price in millionths of a dollar per hour.
   const UpTime& priced_time() const { return priced_time_; }
 
  private:
-  // faults.cpp: what steps do
+  // faults.cpp: executing steps
 
   void begin_step(const Parts& parts, const DueStep& due);
   void draw_anew(const Parts& parts, const DueStep& due);
@@ -64,7 +65,7 @@ class Faults {
   void end_slow(const Parts& parts, FaultId fault);
   void ended(RunState& run, FaultId fault);
 
-  // node_life.cpp: nodes that come and go, crashed or not; pause.cpp: those that stand still
+  // node_lifecycle.cpp: starting and stopping nodes; pause.cpp: pausing them
 
   void construct_node(const Parts& parts, NodeId node, bool keep_durable);
   void take_down(const Parts& parts, NodeId node, NodeStatus status, FaultId fault);
@@ -83,13 +84,13 @@ class Faults {
   void ended_if_over(RunState& run, FaultId fault);
   void topology_changes(const Parts& parts);
 
-  // rollout.cpp: configuration that changes
+  // rollout.cpp: configuration changes
 
   Agreement::Parameter& agreement_on(const Parts& parts, const verbs::Set& set);
   void note_configured(const Parts& parts, NodeId node, const verbs::Set& set);
   void roll_on(const Parts& parts, FaultId fault, std::uint32_t position, std::uint32_t occurrence);
 
-  // churn.cpp and weather.cpp: faults that go on by chance while they last
+  // churn.cpp and weather.cpp: faults that cause random events
 
   void begin_churn(const Parts& parts, FaultId fault);
   void end_churn(const Parts& parts, FaultId fault);
@@ -98,7 +99,7 @@ class Faults {
   void end_weather(const Parts& parts, FaultId fault);
 
   Timeline timeline_;
-  /// How often each mark that a step waits for has been seen: by step.
+  /// By step: how often the mark that the step waits for has occurred.
   std::vector<std::uint32_t> marks_seen_;
   Holds holds_;
   std::map<FaultId, std::vector<ChurnedNode>> churns_;

@@ -1,6 +1,6 @@
 #pragma once
-// Which faults keep nodes down, paused, absent or joined. Faults overlap: a node leaves such a state when the
-// last of them has ended.
+// Tracks which faults keep nodes down, paused, absent or joined. Faults can overlap: a node leaves such a
+// state when the last of them has ended.
 
 #include <cstdint>
 #include <map>
@@ -13,26 +13,27 @@
 
 namespace netsplit {
 
-/// A value. Each operation takes O(log n) of what is held.
+/// Has value semantics. Each operation takes O(log n) for n holds.
 class Holds {
  public:
   enum class State : std::uint8_t { down, paused, absent, joined };
 
-  /// `fault` holds the node in the state from now on. kNoFault: no fault put it there, so none takes it out.
+  /// `fault` holds the node in the state from now on. With kNoFault, the end of a fault never releases the
+  /// node.
   void add(State state, NodeId node, FaultId fault);
-  /// The same for a node that is in the state already. If no fault put it there, nothing but a step of the
-  /// timeline (`restart`, `resume`, `join`, `leave`) takes it out.
+  /// Like add(), for a node that is already in the state. If no fault put it there, only a timeline step
+  /// (`restart`, `resume`, `join`, `leave`) releases it.
   void join(State state, NodeId node, FaultId fault);
 
   bool holds(State state, NodeId node, FaultId fault) const;
-  /// All that hold it, the one that put it there first.
+  /// The faults that hold the node in the state, the earliest first.
   const std::vector<FaultId>& holders(State state, NodeId node) const;
   /// The nodes that the fault holds in some state.
   NodeSet nodes_of(FaultId fault) const;
 
-  /// Returns whether the fault holds no node any more. Requires holds(state, node, fault).
+  /// Removes one hold. Returns whether the fault now holds no node. Requires holds(state, node, fault).
   bool release(State state, NodeId node, FaultId fault);
-  /// The node has left the state. Returns the faults that hold no node any more.
+  /// Removes all holds of a node that has left the state. Returns the faults that now hold no node.
   std::vector<FaultId> release_all(State state, NodeId node);
 
  private:

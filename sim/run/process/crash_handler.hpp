@@ -1,6 +1,6 @@
 #pragma once
-// What ends a run without an exception: a null pointer, a division by zero, a function that calls itself for
-// ever, an endless loop. It cannot be mended, but it can be told of, with the place where it happened.
+// Detects failures that end a run without an exception: a null pointer, a division by zero, endless recursion
+// or an endless loop. The run cannot recover, but the failure and its location can be reported.
 
 #include <cstdint>
 #include <string_view>
@@ -11,55 +11,55 @@
 
 namespace netsplit {
 
-/// Plain data, found without allocating.
+/// Describes such a failure. It is plain data, collected without allocating.
 struct Mishap {
   enum class Kind : std::uint8_t {
     null_pointer,
     foreign_memory,
-    stack,     ///< there is none left
-    division,  ///< of a whole number by 0
+    stack,     ///< stack overflow
+    division,  ///< integer division by 0
     instruction,
     abort,
     endless,  ///< one handler call has taken kMostSeconds of processor time
-    memory,   ///< one handler call has taken very much of it
+    memory,   ///< one handler call has used too much memory
     exit,
-    ended,      ///< by a signal that somebody sent, before the event at hand was over
-    no_memory,  ///< there was none left
-    killed,     ///< without a word: by the system, for want of memory, or by somebody
+    ended,      ///< an external signal ended the process during an event
+    no_memory,  ///< an allocation failed
+    killed,     ///< killed without notice, by the out-of-memory killer or by a user
   };
-  /// Longer than any handler takes that comes back: they take microseconds, and a thousandfold of it when
-  /// they are compiled for a debugger.
+  /// Longer than any handler that returns. Handlers take microseconds, or a thousand times as long in a debug
+  /// build.
   static constexpr int kMostSeconds = 10;
 
   Kind kind = Kind::killed;
-  /// The one that was sent, with `ended`.
+  /// Only for Kind::ended: the signal received.
   int signal = 0;
-  /// Whether a run was going on; else `at` says nothing.
+  /// Whether a run was in progress. `at` is valid only if so.
   bool in_run = false;
   Whereabouts at;
 };
 
 /// "it dereferenced a null pointer".
 Text says(Mishap::Kind kind);
-/// Whether the machine ended the run, and not the code that ran: the same run may come to its end elsewhere.
+/// Whether the machine ended the run, and not the run's code. The same run may finish on another machine.
 bool is_of_machine(Mishap::Kind kind);
 
-/// The same as of a failed CHECK.
+/// Converts a mishap to the form in which a failed CHECK is reported.
 RunFailure failure_of(const Mishap& mishap);
 
-/// From now on `tell` is called with whatever mishap ends this process, and has to end it. It runs in a
-/// signal handler: it may not allocate, nor wait for anybody. For a process whose runs are the main thread's.
-/// `share`: the part of the machine's memory that a single handler call may leave taken.
+/// Installs `tell` as the handler of any mishap in this process. `tell` must end the process. It runs in a
+/// signal handler, so it must not allocate or block. Assumes that runs execute on the main thread. `share` is
+/// the fraction of the machine's memory that the process may occupy during one long handler call.
 void watch_for_mishaps(void (*tell)(const Mishap&), double share = 0.5);
 
-/// Where runs are another thread's than the main one: the main thread leaves them after watch_for_mishaps(),
-/// and that thread watches them.
+/// To watch runs on another thread, call the first function on the main thread after watch_for_mishaps().
+/// Call the second on the thread that executes the runs.
 void leave_runs_to_another_thread();
 void watch_runs_of_this_thread();
 
-/// This signal has asked the process to come to an end: run_briefly() returns after the event at hand, and
-/// until no_end() is called it is a mishap if that event takes another second of processor time, or waits for
-/// some seconds. May be called in a signal handler.
+/// Records that `signal` asked the process to end. run_briefly() then returns after the current event. Until
+/// no_end() is called, it is a mishap if that event takes another second of processor time or blocks for a
+/// few seconds. Safe to call in a signal handler.
 void end_soon(int signal);
 void no_end();
 

@@ -1,5 +1,5 @@
 #pragma once
-// What is said when a run breaks off: by a failed CHECK, by an exception, or by what ends the whole program.
+// Messages for a run that aborts because of a failed CHECK, an exception or a crash of the whole program.
 
 #include <string>
 
@@ -13,12 +13,12 @@ std::string failure_text(const RunFailure& failure, Language language);
 struct LastWords {
   Language language = Language::english;
   bool ascii = false;
-  /// Stands below: how to get there again.
+  /// Printed below the message: how to reproduce the failure.
   std::string closing;
 };
 
-/// From now on the same is said, on standard error, of what ends the program in the midst of a run. It ends
-/// with 4 then, or with 128 and the number of the signal that was to end it.
+/// Installs a handler that prints the same explanation on standard error if the program dies during a run.
+/// The exit code is then 4, or 128 plus the number of the signal that interrupted the program.
 void prepare_last_words(const LastWords& words);
 
 }  // namespace netsplit

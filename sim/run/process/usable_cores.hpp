@@ -1,18 +1,18 @@
 #pragma once
-// How many cores this process may use: on a machine that it shares, fewer than there are.
+// Counts the cores that this process may use. On a shared machine, these may be fewer than the machine has.
 
 #include <string>
 
 namespace netsplit {
 
-/// Where it is looked up; other places are for tests.
+/// The paths to read. Tests override them.
 struct CoresOf {
-  /// The folder of Linux's control groups, and the file that says in which ones this process is.
+  /// The folder of Linux's control groups, and the file that lists the groups of this process.
   std::string groups = "/sys/fs/cgroup", own = "/proc/self/cgroup";
 };
 
-/// The least of what the process is bound to (taskset, cpusets) and what its control groups grant it
-/// (containers). At least 1.
+/// Returns the smaller of the CPU affinity (taskset, cpusets) and the control groups' quota (containers). At
+/// least 1.
 unsigned usable_cores(const CoresOf& of = {});
 
 }  // namespace netsplit

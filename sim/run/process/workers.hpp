@@ -1,7 +1,6 @@
 #pragma once
-// Numbered pieces of work, done by child processes, one a core: a run that takes its process with it ends
-// nothing else. The children are copies of this process, so that nothing has to be handed to them; what they
-// make comes back through pipes.
+// Runs numbered tasks in child processes, one per core, so that a crashing run affects no other. The children
+// are forked, so they need no input. They return their results through pipes.
 
 #include <cstdint>
 #include <functional>
@@ -15,7 +14,7 @@
 
 namespace netsplit {
 
-/// Which numbers are through: all up to one, and some beyond.
+/// Tracks the finished numbers: all below next(), and some above it.
 class Through {
  public:
   explicit Through(std::uint64_t first) : next_(first) {}
@@ -26,7 +25,7 @@ class Through {
       ++next_;
     }
   }
-  /// The lowest that is not.
+  /// The lowest unfinished number.
   std::uint64_t next() const { return next_; }
 
  private:
@@ -34,34 +33,33 @@ class Through {
   std::set<std::uint64_t> beyond_;
 };
 
-/// For a process without other threads: a copy of it has only the one that made the copy.
+/// Requires a single-threaded process, because fork() copies only the calling thread.
 class Workers {
  public:
-  /// Makes the result of a number, in a child process.
+  /// Computes the result for a number, in a child process.
   using Work = std::function<std::string(std::uint64_t number, const Workers& workers)>;
   struct Done {
     std::uint64_t number = 0;
     std::string result;
-    /// Instead of the result.
+    /// Set instead of `result` if the child died.
     std::optional<Mishap> mishap;
   };
 
-  /// Does the numbers from `first` to before `end`, in this order, on at most `jobs` processes. What is lost
-  /// because a process is killed, or has no memory, is tried once more at the end: alone.
+  /// Starts the tasks [first, end) in order, on at most `jobs` processes. If a task's process is killed or
+  /// runs out of memory, the task is retried once at the end, alone.
   Workers(std::uint64_t first, std::uint64_t end, unsigned jobs, Work work);
-  /// Ends them at once, whatever they do.
+  /// Kills all children immediately.
   ~Workers();
   Workers(const Workers&) = delete;
   Workers& operator=(const Workers&) = delete;
 
-  /// Adds what has been done since, after waiting up to a tenth of a second for something. False when nothing
-  /// more will come.
+  /// Waits up to 0.1 s for results and appends the new ones to `done`. Returns false when no more will come.
   bool collect(std::vector<Done>& done);
-  /// No number from this one on is begun any more. What is at hand is finished, unless it asks is_wanted().
+  /// Starts no more tasks from this number on. Running tasks finish, unless they check is_wanted().
   void stop_at(std::uint64_t number);
-  /// May be asked by the work.
+  /// Whether the task's result is still needed. A running task may call this.
   bool is_wanted(std::uint64_t number) const;
-  /// Numbers below have been begun.
+  /// All tasks below this number have been started.
   std::uint64_t next() const;
 
  private:
@@ -81,14 +79,15 @@ class Workers {
   /// Shared with the children.
   Board* board_ = nullptr;
   std::vector<Child> children_;
-  /// What has been handed over. A number that was begun and is not here when no child is left was lost.
+  /// The tasks that collect() has returned. A started task is lost if it is missing here when no child is
+  /// left.
   Through through_;
   /// The lost number that is tried again.
   std::optional<std::uint64_t> alone_;
 };
 
-/// Does one piece of work in a child process. `go_on` is asked now and then; false ends the work, without a
-/// result.
+/// Runs one task in a child process. Calls `go_on` periodically. If it returns false, kills the child and
+/// returns nothing.
 std::optional<Workers::Done> apart(const std::function<std::string()>& work,
                                    const std::function<bool()>& go_on = {});
 

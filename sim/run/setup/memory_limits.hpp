@@ -1,5 +1,5 @@
 #pragma once
-// Among how many nodes a protocol runs, and whether what they keep of each other fits into a machine.
+// Counts the nodes that run a protocol, and checks that their tables about each other fit in memory.
 
 #include <cstdint>
 #include <map>
@@ -12,7 +12,7 @@
 
 namespace netsplit {
 
-/// More than this and a scenario is refused: bytes that its protocols say they keep.
+/// The limit on the memory that a protocol declares, in bytes. A scenario that exceeds it is rejected.
 inline constexpr std::uint64_t kMostProtocolMemory = 16'000'000'000;
 
 /// Makes the parameters of a layer when they are first asked for. The scenario must outlive it.
@@ -36,11 +36,11 @@ class ScenarioDeployment final : public Deployment {
   mutable std::map<NodeId, std::vector<Layer>> layers_;
 };
 
-/// Nodes on whose stacks the protocol is.
+/// Counts the nodes that have the protocol in their stack.
 Surroundings surroundings_of(const Scenario& scenario, const ProtocolInfo& protocol);
 
-/// Adds an error for each layer with whose parameters nothing can work, and for each whose tables would need
-/// more than kMostProtocolMemory, with the number of nodes that would do.
+/// Adds an error for each layer whose parameters cannot work, and for each whose tables need more than
+/// kMostProtocolMemory. The second error gives the number of nodes that would fit.
 void refuse_layers(const Scenario& scenario, Problems& problems);
 
 }  // namespace netsplit

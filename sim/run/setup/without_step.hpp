@@ -1,5 +1,5 @@
 #pragma once
-// What would have been: the same run but for one step of its timeline.
+// Builds the same run with one timeline step disabled.
 
 #include <memory>
 
@@ -7,9 +7,9 @@
 
 namespace netsplit {
 
-/// The blueprint of a run in which that step begins and ends at its times and does nothing, so that all that
-/// is said of those times can still be judged. `ended`: when it ended in the run itself, kForever if it never
-/// did. Requires a step of the blueprint.
+/// Returns a blueprint in which the step begins and ends as usual but has no effect. Expectations that refer
+/// to its times can therefore still be judged. `ended` is when the step ended in the original run, or
+/// kForever if it never did. Requires a step of the blueprint.
 std::shared_ptr<const Blueprint> without(const Blueprint& blueprint, FaultId step, SimTime ended = kForever);
 
 }  // namespace netsplit

@@ -24,7 +24,7 @@ namespace netsplit {
 
 struct Departure;
 
-/// A value.
+/// Has value semantics: a copy is independent of the original.
 class Transport final : public Vicinity {
  public:
   explicit Transport(const Blueprint& blueprint);
@@ -34,28 +34,28 @@ class Transport final : public Vicinity {
   bool is_cut_off(NodeId node) const override;
   ConnectionState connection(NodeId node, LayerId layer, NodeId peer, Lane lane) const override;
 
-  // Messages leave and arrive.
+  // Sending and delivery.
 
-  /// Sends what a handler of `layer` wants to send, now.
+  /// Sends a message now for a handler of `layer`.
   void send(RunState& run, Above above, const Effect& effect, NodeId node, LayerId layer);
   /// Sends a message that its node's processor has serialised.
   void depart(RunState& run, Above above, Departure& departure);
-  /// Whether nothing can stop this datagram or look at it: its layer may take it in at once.
+  /// Whether nothing can stop or inspect this datagram, so that its layer may receive it at once.
   bool lets_pass(const RunState& run, const Event& event, const Tag& tag) const {
     return !wraps_ && !network_.has_conditions() && tag.layer != kNoLayer && run.nodes.is_plain(event.node);
   }
-  /// Lets the network decide, now that a datagram has crossed its link, whether it is delivered.
+  /// Delivers, drops or holds a datagram that has crossed its link, as the network decides.
   void arrive(RunState& run, Above above, const Event& event, const Tag& tag);
-  /// Hands a message to its node, whose door it has reached `took` after it was sent. `in_turn`: it has
+  /// Delivers a message that reached its node `took` after it was sent. `in_turn` means that it has already
   /// waited for the node's processor.
   void deliver(RunState& run, Above above, const Event& event, const Tag& tag, Duration took = Duration{0},
                bool in_turn = false);
-  /// Ends a message that is at hand.
+  /// Drops the event's message, records the reason and frees the body.
   void drop_packet(RunState& run, const Event& event, const Tag& tag, Drop why, FaultId fault);
-  /// Ends what came with an event that waited for its node and will not be handled.
+  /// Drops the message or segment of an event that waited for its node and will not be handled.
   void discard(RunState& run, const Event& event, Drop why, FaultId fault);
 
-  // Events of its own: the loop hands them in.
+  // The transport's own events, dispatched by the event loop.
 
   void arrive_hop(RunState& run, Above above, const Event& event, const Tag& tag);
   void enter_gateway(RunState& run, std::uint32_t packet);
@@ -86,24 +86,24 @@ class Transport final : public Vicinity {
 
   Network& network() { return network_; }
   const Network& network() const { return network_; }
-  /// Sends out again what the fault held; another cut or hold may stop it on the way.
+  /// Releases the packets that the fault held. Another cut or hold may stop them again.
   void let_go(RunState& run, FaultId fault);
-  /// Has routes follow a change of links or nodes, as soon as the routers have noticed.
+  /// Updates the routes after a change of links or nodes, as soon as the routers have noticed it.
   void follow_changes(RunState& run);
   /// Keeps routes away from nodes that are not there yet.
   void avoid_absent(const NodeTable& nodes);
-  /// Gives the node another address: packets for the old one find nobody.
+  /// Gives the node a new address. Packets for the old address are dropped.
   void move(NodeId node, FaultId fault);
-  /// Has the node speak and read other formats from now on.
+  /// Changes the formats that the node writes and reads.
   void speak(RunState& run, NodeId node, FaultId fault, const Format& format);
   /// Lets the intruder of this step listen from now on.
   void intrude(FaultId fault) { intruders_.active.push_back(fault); }
-  /// Whether the fault was an intruder's, who now goes away.
+  /// Deactivates the fault's intruder. Returns false if the fault has no active intruder.
   bool stops_intruding(FaultId fault);
-  /// Gives each message a packet from now on, as something looks at more of it than where it goes.
+  /// Gives each message a packet from now on, because a step needs more than the message's destination.
   void look_at_messages() { wraps_ = aside_ = true; }
 
-  // Knowledge that nodes have, and that is forgotten with them.
+  // Per-node knowledge, which is lost when the node stops.
 
   const Addresses& addresses() const { return addresses_; }
   const Traffic& traffic() const { return traffic_; }
@@ -113,8 +113,8 @@ class Transport final : public Vicinity {
   }
   /// Whether packets from one node get to the other as links and routes are now.
   bool reaches(const RunState& run, NodeId from, NodeId to) const;
-  /// Until it changes, reaches() answers as before. Along routes that depends on too much to be followed:
-  /// there each event has its own.
+  /// Returns a stamp for caching: reaches() gives the same results until the stamp changes. In a routed
+  /// network it changes with every event, because reachability has too many inputs to track.
   std::uint64_t reach_stamp(const RunState& run) const {
     return is_routed() ? run.counters.events : network_.changes();
   }
@@ -131,7 +131,7 @@ class Transport final : public Vicinity {
     Event event;
     NodeId from;
   };
-  /// A message on a link, and how its sender knows it.
+  /// A message on a link, with the layer, index and port slot that identify it at its sender.
   struct Crossing {
     EventId message;
     LayerId layer;
@@ -139,7 +139,7 @@ class Transport final : public Vicinity {
     std::uint16_t slot;
   };
 
-  /// What is told of a message that leaves: a record is made only where somebody watches.
+  /// The data for the record of a sent message. The record is built only if the run has an observer.
   struct Leaving {
     std::int64_t bytes;
     LayerId layer;
@@ -163,7 +163,7 @@ class Transport final : public Vicinity {
                         const Leaving& leaving);
   void send_aside(RunState& run, const PacketKey& key, std::uint32_t tag, BodyId body,
                   const Leaving& leaving);
-  /// `slowed_by`: the fault that made it take longer, if one did.
+  /// `slowed_by` is the fault that delayed the message, if any.
   void tell_leaving(RunState& run, const PacketKey& key, BodyId body, const Leaving& leaving, EventId message,
                     Duration delay, FaultId slowed_by = kNoFault);
 
@@ -173,7 +173,7 @@ class Transport final : public Vicinity {
   void hand_over(RunState& run, Above above, std::uint32_t packet);
   void lose(RunState& run, std::uint32_t packet, Drop why, FaultId fault);
 
-  // formats.cpp: what messages are written in
+  // formats.cpp: message formats
 
   void seal(RunState& run, BodyId body, NodeId from);
   bool needs_gateway(const RunState& run, BodyId body, NodeId to) const;
@@ -181,7 +181,7 @@ class Transport final : public Vicinity {
   void tell_altered(RunState& run, const Tag& tag, BodyId body, EventId id, FaultId fault);
   bool opens(RunState& run, const Event& event, const Tag& tag);
 
-  // intruders.cpp: those who listen and lie
+  // intruders.cpp: eavesdropping and forgery
 
   bool believes(RunState& run, const Event& event, const Tag& tag);
   void tap(RunState& run, const PacketKey& key, std::uint32_t tag, BodyId body, const Crossing& crossing);
@@ -191,27 +191,27 @@ class Transport final : public Vicinity {
   void prepare(RunState& run, FaultId fault, std::uint32_t tag, BodyId body, const Crossing& crossing,
                std::uint64_t key, const MessageInfo& message);
 
-  // addresses.cpp: where packets go
+  // addresses.cpp: packet addresses
 
   void write_addresses(Packet& packet) const;
   bool arrives_at_address(const RunState& run, const Event& event, const Tag& tag);
 
-  /// Each message has a packet, an empty one too: the world looks at more of it than where it goes.
+  /// Every message has a packet, even an empty message, because the scenario needs more than its destination.
   bool wraps_ = false;
-  /// Messages take another way than straight to their target, or are looked at as they leave.
+  /// Messages may take an indirect route, or are inspected when they are sent.
   bool aside_ = false;
-  /// Routes will follow a change that they have not seen.
+  /// A route update is pending.
   bool converging_ = false;
   Network network_;
   Addresses addresses_;
   Traffic traffic_;
-  /// Over no topology when every two nodes are linked.
+  /// Has no topology if every two nodes have a direct link.
   Routes routes_;
   Transits transits_;
   Formats formats_;
   Intruders intruders_;
   Streams streams_;
-  /// By the cut or hold that stopped them.
+  /// Held packets, by the cut or hold that stopped them.
   std::map<FaultId, std::vector<Held>> held_;
 };
 
