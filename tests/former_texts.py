@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes sim/scenario/former_texts.cpp: texts of shipped scenarios that were edited since commit 527c6886.
+"""Writes sim/scenario/former_texts.tsv: texts of shipped scenarios that were edited since commit 527c6886.
 
 Run it after you edit `about`, `sources`, `hint`, `fails` or another text of a shipped scenario. Results and reports of that
 commit name a hash that covers these texts. Needs the git history.
@@ -14,23 +14,6 @@ from typing import Any
 SOURCES = Path(__file__).resolve().parents[1]
 RELEASE = "527c6886"
 TEXTS = {"title", "about", "sources", "says", "hint", "fails", "bookmarks", "words"}
-HEAD = """// Written by tests/former_texts.py.
-
-#include "sim/scenario/former_texts.hpp"
-
-// clang-format off
-
-namespace netsplit {
-
-std::span<const FormerTexts> former_texts() {
-  static constexpr FormerTexts kTexts[] = {
-"""
-TAIL = """  };
-  return kTexts;
-}
-
-}  // namespace netsplit
-"""
 
 
 def edited(then: Any, now: Any, pointer: str, is_text: bool) -> dict[str, Any] | None:
@@ -67,8 +50,8 @@ def main() -> None:
             texts = edited(then, json.loads(path.read_text()), "", False)
             if texts:
                 by_pointer = json.dumps(texts, ensure_ascii=False, separators=(",", ":"))
-                rows.append(f'      {{{json.dumps(then["name"])}, R"json({by_pointer})json"}},\n')
-    (SOURCES / "sim" / "scenario" / "former_texts.cpp").write_text(HEAD + "".join(rows) + TAIL)
+                rows.append(f"{then['name']}\t{by_pointer}\n")
+    (SOURCES / "sim" / "scenario" / "former_texts.tsv").write_text("".join(rows))
 
 
 if __name__ == "__main__":
