@@ -18,7 +18,13 @@ add_executable(compat_protocol_tests ${protocol_tests} $<TARGET_OBJECTS:compat_c
 target_include_directories(compat_protocol_tests PRIVATE "${then}/checkout")
 target_link_libraries(compat_protocol_tests PRIVATE netsplit_test_main netsplit_lib)
 
-add_executable(compat_program "${then}/program/story.cpp" "${then}/program/every_header.cpp")
+file(STRINGS c2ec83e1/headers.list includes)
+list(TRANSFORM includes REPLACE ".+" "#include \"\\0\"\n")
+list(JOIN includes "" includes)
+file(CONFIGURE OUTPUT c2ec83e1_headers.cpp CONTENT "${includes}")
+
+add_executable(compat_program "${then}/program/story.cpp" "${then}/program/every_header.cpp"
+               "${CMAKE_CURRENT_BINARY_DIR}/c2ec83e1_headers.cpp")
 target_link_libraries(compat_program PRIVATE netsplit_lib)
 
 # They run for seconds: what counts is how long they take to compile.
