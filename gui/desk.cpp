@@ -367,49 +367,52 @@ void Desk::leave_explanation() {
   highlight({});
 }
 
-void Desk::explain_by(std::function<Explanation(const Explainer&, Player&)> ask_for) {
+void Desk::explain_by(std::function<ShownExplanation(const Explainer&, Player&)> ask_for) {
+  question_ = ask_for;
   ask([this, ask_for = std::move(ask_for)](Player& player) { return ask_for(engine_.explainer(), player); },
-      [this](Explanation explanation) { show(std::move(explanation)); });
+      [this](ShownExplanation explanation) { show(std::move(explanation)); });
 }
 
-void Desk::show(Explanation explanation) {
+void Desk::show(ShownExplanation explanation) {
   explanation_ = std::move(explanation);
-  engine_.try_without_faults(explanation_.tried.has_value());
+  engine_.work_on(explanation_.progress ? std::make_shared<const WhySubject>(explanation_.subject) : nullptr);
   highlight(explanation_.entries);
 }
 
 void Desk::forget_explanation() {
-  if (explanation_.tried) engine_.try_without_faults(false);
+  if (explanation_.progress) engine_.work_on(nullptr);
   explanation_ = {};
 }
 
 void Desk::heard_trial() {
-  if (!explanation_.tried) return;
-  ask([this, expectation = explained_](
-          Player& player) { return engine_.explainer().why_expectation(player.recording(), expectation); },
-      [this](Explanation explanation) {
+  if (!explanation_.progress) return;
+  ask([this, question = question_](Player& player) { return question(engine_.explainer(), player); },
+      [this](ShownExplanation explanation) {
         // Somebody may have left it meanwhile.
-        if (explanation_.tried) show(std::move(explanation));
+        if (explanation_.progress) show(std::move(explanation));
       });
 }
 
 void Desk::explain(std::uint32_t entry) {
-  explain_by([entry](const Explainer& explainer, Player& player) {
-    return explainer.why(player.recording(), entry);
+  std::optional<WhySubject> subject;
+  if (lesson_)
+    for (const Lesson::Line& line : lesson_->lines)
+      if (line.entry == entry) subject = line.subject;
+  explain_by([entry, subject](const Explainer& explainer, Player& player) {
+    return explain_entry(explainer, player.recording(), entry, subject);
   });
 }
 
 void Desk::explain_expectation(std::size_t expectation) {
-  explained_ = expectation;
   explain_by([expectation](const Explainer& explainer, Player& player) {
-    return explainer.why_expectation(player.recording(), expectation);
+    return explain_verdict(explainer, player.recording(), expectation);
   });
 }
 
 void Desk::explain_field(const NodeField& field) {
   if (!moment_) return;
   explain_by([field, event = moment_->event](const Explainer& explainer, Player& player) {
-    return explainer.why_field(player.recording(), field, player.last_change(field, event));
+    return explain_change(explainer, player.recording(), field, player.last_change(field, event));
   });
 }
 
@@ -432,7 +435,7 @@ void Desk::set_hides_future(bool on) {
 bool Desk::is_settled() const {
   if (!trouble_.empty()) return true;
   return recording_ != nullptr && (recording_->is_over || recording_->failure) && moment_ != nullptr &&
-         !waits_ && unanswered_ == 0 && !explanation_.tried && (!wants_lessons_ || lesson_ != nullptr);
+         !waits_ && unanswered_ == 0 && !explanation_.progress && (!wants_lessons_ || lesson_ != nullptr);
 }
 
 }  // namespace netsplit::gui

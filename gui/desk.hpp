@@ -193,7 +193,7 @@ class Desk : public QObject {
   void explain_field(const NodeField& field);
   /// The last answer; empty if nothing was asked, or nothing tells. One that is not certain yet is followed
   /// by a better one, with Change::selection too.
-  const Explanation& explanation() const { return explanation_; }
+  const ShownExplanation& explanation() const { return explanation_; }
   /// What is selected stays so.
   void leave_explanation();
   void set_language(Language language);
@@ -259,8 +259,8 @@ class Desk : public QObject {
   /// Shows it at the time of this run's moment, and both together.
   void look_at_rival(std::shared_ptr<const Moment> own);
   void take_moment(std::shared_ptr<const Moment> moment);
-  void explain_by(std::function<Explanation(const Explainer&, Player&)> ask_for);
-  void show(Explanation explanation);
+  void explain_by(std::function<ShownExplanation(const Explainer&, Player&)> ask_for);
+  void show(ShownExplanation explanation);
   void heard_trial();
   void forget_explanation();
   void tick();
@@ -282,9 +282,9 @@ class Desk : public QObject {
   std::optional<Rival> rival_;
   /// As it was before the last edit by hand.
   std::shared_ptr<const Blueprint> before_;
-  Explanation explanation_;
-  /// The expectation that was explained last.
-  std::size_t explained_ = 0;
+  ShownExplanation explanation_;
+  /// The last question. It is asked again while its answer improves.
+  std::function<ShownExplanation(const Explainer&, Player&)> question_;
   Language language_;
   QPalette system_palette_;
   Theme theme_;

@@ -61,9 +61,9 @@ void Desk::compare_with(std::shared_ptr<const Blueprint> blueprint, std::string 
       [blueprint = std::move(blueprint)](Player& own) {
         Made made{std::make_shared<Player>(blueprint), {}, {}};
         made.outcome = outcome_of(*made.player, own.recording().message_names);
-        Explainer explainer(for_lesson(blueprint));
-        explainer.play();
-        made.lesson = std::make_shared<const Lesson>(make_lesson(made.player->recording(), explainer));
+        const auto explainer = lesson_explainer(blueprint);
+        play_despite_failure(*explainer);
+        made.lesson = std::make_shared<const Lesson>(make_lesson(made.player->recording(), *explainer));
         return made;
       },
       [this](Made made) {

@@ -40,7 +40,7 @@ void Engine::open(std::shared_ptr<const Blueprint> blueprint, bool asks) {
     halts_ = false;
     wanted_.reset();
     tasks_.clear();
-    tries_ = false;
+    subject_.reset();
   }
   asked_.notify_one();
 }
@@ -77,17 +77,17 @@ void Engine::tell_lessons() {
   asked_.notify_one();
 }
 
-void Engine::try_without_faults(bool on) {
+void Engine::work_on(std::shared_ptr<const WhySubject> subject) {
   {
     const std::lock_guard lock(mutex_);
-    tries_ = on;
+    subject_ = std::move(subject);
   }
   asked_.notify_one();
 }
 
 const Explainer& Engine::explainer() {
-  if (!explainer_) explainer_ = std::make_unique<Explainer>(for_lesson(player_->recording().blueprint));
-  explainer_->play();
+  if (!explainer_) explainer_ = lesson_explainer(player_->recording().blueprint);
+  play_despite_failure(*explainer_);
   return *explainer_;
 }
 
@@ -98,7 +98,7 @@ void Engine::work() {
     const bool ready = player_ != nullptr && player_->is_recorded();
     asked_.wait(lock, [&] {
       return quits_ || blueprint_ != nullptr || (player_ != nullptr && !ready && !halts_) ||
-             (ready && (wanted_ || !tasks_.empty() || tries_ || (tells_ && !is_told_)));
+             (ready && (wanted_ || !tasks_.empty() || subject_ || (tells_ && !is_told_)));
     });
     if (quits_) return;
     if (blueprint_) {
@@ -122,7 +122,7 @@ void Engine::work() {
       lock.unlock();
       answer(wanted);
       lock.lock();
-    } else if (tries_) {
+    } else if (subject_) {
       try_on(lock);
     } else if (tells_ && !is_told_) {
       tell(lock);
@@ -159,8 +159,8 @@ void Engine::record(std::unique_lock<std::mutex>& lock) {
 void Engine::tell(std::unique_lock<std::mutex>& lock) {
   lock.unlock();
   try {
-    if (!explainer_) explainer_ = std::make_unique<Explainer>(for_lesson(player_->recording().blueprint));
-    explainer_->play([this] {
+    if (!explainer_) explainer_ = lesson_explainer(player_->recording().blueprint);
+    play_despite_failure(*explainer_, [this](const WorkProgress&) {
       const std::lock_guard guard(mutex_);
       return is_idle();
     });
@@ -176,17 +176,25 @@ void Engine::tell(std::unique_lock<std::mutex>& lock) {
 }
 
 void Engine::try_on(std::unique_lock<std::mutex>& lock) {
+  const auto subject = subject_;
   lock.unlock();
-  explainer();
   QElapsedTimer timer;
   timer.start();
-  explainer_->try_without_faults([&] {
-    const std::lock_guard guard(mutex_);
-    return tries_ && is_idle() && timer.elapsed() < kTrialPeriod;
-  });
-  const bool is_done = explainer_->is_tried();
+  bool is_done = true;
+  try {
+    explainer();
+    is_done = explainer_->work(*subject, [&](const WorkProgress&) {
+      const std::lock_guard guard(mutex_);
+      return subject_ == subject && is_idle() && timer.elapsed() < kTrialPeriod;
+    });
+  } catch (const std::exception& error) {
+    answers_.failed(player_->recording().blueprint, error.what());
+    lock.lock();
+    subject_.reset();
+    return;
+  }
   lock.lock();
-  if (is_done) tries_ = false;
+  if (is_done && subject_ == subject) subject_.reset();
   if (is_done || timer.elapsed() >= kTrialPeriod) answers_.tried();
 }
 

@@ -62,9 +62,9 @@ class Engine {
   void ask(std::function<void(Player&)> task);
   /// `told` will be called once for each run from now on, when nothing else is asked for.
   void tell_lessons();
-  /// `tried` will be called now and then, and once the explainer has tried the run without each fault. That
-  /// goes on while nothing else is asked for, and rests when it is turned off.
-  void try_without_faults(bool on);
+  /// Has the explainer work on a subject while nothing else is asked for; null pauses that. `tried` will be
+  /// called now and then, and at the end.
+  void work_on(std::shared_ptr<const WhySubject> subject);
   /// Of the recorded run, played to its end. For tasks: they are on the engine's thread.
   const Explainer& explainer();
 
@@ -89,7 +89,8 @@ class Engine {
   std::shared_ptr<const Blueprint> blueprint_;
   std::optional<Wanted> wanted_;
   std::deque<std::function<void(Player&)>> tasks_;
-  bool quits_ = false, tells_ = false, tries_ = false, asks_ = false, halts_ = false;
+  std::shared_ptr<const WhySubject> subject_;
+  bool quits_ = false, tells_ = false, asks_ = false, halts_ = false;
   // The thread's own.
   std::unique_ptr<Player> player_;
   std::unique_ptr<Explainer> explainer_;

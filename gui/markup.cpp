@@ -12,17 +12,45 @@ QString markup_of(const UserText& sentence, const Desk& desk) {
       set_names_off(desk.text(sentence).toHtmlEscaped().toStdString(), before, "&nbsp;</b></span>"));
 }
 
+namespace {
+
+/// A line as a row of the table of events or of differences. Empty for other lines.
+QString row_markup(const ExplanationLine& line, const Desk& desk) {
+  const QString text = markup_of(line.text, desk);
+  if (line.time || line.kind == ExplanationLine::Kind::remark)
+    return QStringLiteral(
+               "<tr><td align=\"right\" style=\"white-space:nowrap; color:%1\">%2&nbsp;</td><td>%3</td></tr>")
+        .arg(desk.theme().dim_text().name(), markup_of(line.when, desk), text);
+  if (line.cells.empty()) return {};
+  return QStringLiteral("<tr><td>%1</td><td align=\"right\">%2</td><td align=\"right\">%3</td></tr>")
+      .arg(text, markup_of(line.cells[0], desk), markup_of(line.cells[1], desk));
+}
+
+}  // namespace
+
 QString markup_of(const Explanation& explanation, const Desk& desk) {
-  QString html = QStringLiteral("<b>%1</b><ol>").arg(markup_of(explanation.what, desk));
-  for (const UserText& sentence : explanation.sentences)
-    html += QStringLiteral("<li>%1</li>").arg(markup_of(sentence, desk));
-  html += QStringLiteral("</ol>");
-  for (const UserText& sentence : explanation.otherwise)
-    html += QStringLiteral("<p>%1</p>").arg(markup_of(sentence, desk));
-  if (explanation.tried)
+  using Kind = ExplanationLine::Kind;
+  const QString plain = QStringLiteral("<p style=\"margin:3px 0\">%1</p>"),
+                bold = plain.arg(QStringLiteral("<b>%1</b>"));
+  const bool has_heading = !explanation.lines.empty() && explanation.lines.front().kind == Kind::heading;
+  QString html = has_heading ? QString() : bold.arg(markup_of(explanation.what, desk)), rows;
+  const auto end_table = [&] {
+    if (!rows.isEmpty()) html += QStringLiteral("<table cellspacing=\"3\">%1</table>").arg(rows);
+    rows.clear();
+  };
+  for (const ExplanationLine& line : explanation.lines) {
+    const QString row = row_markup(line, desk);
+    rows += row;
+    if (!row.isEmpty()) continue;
+    end_table();
+    const bool is_bold = line.kind == Kind::heading || line.kind == Kind::finding || line.kind == Kind::title;
+    html += (is_bold ? bold : plain).arg(markup_of(line.text, desk));
+  }
+  end_table();
+  if (explanation.progress)
     html += QStringLiteral("<p style=\"color:%1\">%2</p>")
                 .arg(desk.theme().dim_text().name(),
-                     desk.text(kBeingTried, static_cast<int>(*explanation.tried * 100)).toHtmlEscaped());
+                     desk.text(kBeingTried, static_cast<int>(*explanation.progress * 100)).toHtmlEscaped());
   return html;
 }
 

@@ -11,7 +11,7 @@ set(moved_headers
   "check/pages.hpp base/pages.hpp"
   "check/register_history.hpp check/histories/register.hpp"
   "cli/alternatives.hpp cli/describe/alternatives.hpp"
-  "cli/asked_about.hpp cli/run/asked_about.hpp"
+  "cli/asked_about.hpp explain/parse_question.hpp"
   "cli/batch_flags.hpp cli/batch/batch_flags.hpp"
   "cli/batch_part.hpp cli/batch/batch_part.hpp"
   "cli/check_result.hpp cli/check/check_result.hpp"
@@ -39,7 +39,7 @@ set(moved_headers
   "cli/templates.hpp cli/new/templates.hpp"
   "cli/terminal.hpp cli/shell/terminal.hpp"
   "cli/verify_results.hpp cli/check/verify_results.hpp"
-  "cli/what_if.hpp cli/run/what_if.hpp"
+  "cli/what_if.hpp explain/run_difference.hpp"
   "clusters/case_members.hpp conformance/case_members.hpp"
   "clusters/cases.hpp conformance/cases.hpp"
   "clusters/crdt_value.hpp conformance/crdt_value.hpp"
@@ -142,6 +142,10 @@ function(write_moved_headers folder)
     list(GET paths 1 new)
     list(REMOVE_AT paths 0 1)
     set(names "")
+    # These headers also declared why_text() and its relatives, directly or through story/why.hpp.
+    if(new MATCHES "^(causes|report|explain)/")
+      set(names "#include \"sim/explain/why_text.hpp\"\n")
+    endif()
     foreach(name IN LISTS paths)
       string(REGEX REPLACE "(.*)=(.*)" "namespace netsplit { using \\1 = \\2; }\n" name "${name}")
       string(APPEND names "${name}")

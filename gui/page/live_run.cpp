@@ -22,6 +22,7 @@
 #include "sim/base/say.hpp"
 #include "sim/hunt/edit/node_text.hpp"
 #include "sim/run/replay_line.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -270,30 +271,30 @@ std::string LiveRun::why(const Json& question) {
   const bool is_line = question.find("line") != nullptr;
   const auto place = static_cast<std::size_t>(needed(question, is_line ? "line" : "expected").integer());
   if (replay_ && player_) {
-    const Recording& recording = player_->recording();
-    if (!explainer_) {
-      explainer_ = std::make_unique<Explainer>(for_lesson(recording.blueprint));
-      explainer_->play();
-    }
+    if (!explainer_) explainer_ = lesson_explainer(player_->recording().blueprint);
+    play_despite_failure(*explainer_);
+    const WhySubject subject = is_line ? replay_->lesson.lines.at(place).subject : ExpectationIndex{place};
     if (const Json* tries = question.find("tries");
         tries != nullptr && tries->is_boolean() && tries->boolean()) {
-      // What else is asked need not wait long.
+      // Other questions of the page wait for this one.
       const auto until = std::chrono::steady_clock::now() + std::chrono::milliseconds{300};
-      explainer_->try_without_faults([&] { return std::chrono::steady_clock::now() < until; });
+      explainer_->work(subject,
+                       [&](const WorkProgress&) { return std::chrono::steady_clock::now() < until; });
     }
-    if (!is_line) explanation = explainer_->why_expectation(recording, place);
-    else if (place < replay_->lesson.lines.size() && replay_->lesson.lines[place].entry != kNone)
-      explanation = explainer_->why(recording, replay_->lesson.lines[place].entry);
+    explanation = explainer_->explain(subject);
   }
-  const auto list = [&](std::string_view name, const std::vector<UserText>& sentences) {
-    out.key(name).open('[');
-    for (const UserText& sentence : sentences) out.text(sentence);
+  out.open('{').key("lines").open('[');
+  for (const ExplanationLine& line : explanation.lines) {
+    out.open('[').text(std::string(name_of(line.kind))).text(line.when).text(line.text);
+    for (const UserText& cell : line.cells) out.text(cell);
     out.close(']');
-  };
-  out.open('{').key("what").text(explanation.what);
-  list("because", explanation.sentences);
-  list("otherwise", explanation.otherwise);
-  if (explanation.tried) out.key("tried").number(static_cast<std::int64_t>(*explanation.tried * 100));
+  }
+  // Pages of earlier versions may load this engine. They read two lists of sentences.
+  out.close(']').key("otherwise").open('[').close(']').key("because").open('[');
+  for (const ExplanationLine& line : explanation.lines)
+    if (line.cells.empty()) out.text(joined(line.when, ": ", line.text));
+  out.close(']');
+  if (explanation.progress) out.key("tried").number(static_cast<std::int64_t>(*explanation.progress * 100));
   return out.close('}').take();
 }
 

@@ -1,7 +1,6 @@
 #pragma once
-// A scenario that a page runs by itself, changed by hand there: asked and answered in JSON, so that
-// JavaScript has one door to it. It remembers its last runs and nothing else: each question says the whole
-// scenario.
+// Runs a scenario for a live page. The page's script sends questions as JSON, and gets JSON back.
+// Each question contains the whole scenario. Only the last runs are kept.
 
 #include <cstdint>
 #include <functional>
@@ -34,9 +33,9 @@ class LiveRun {
   /// - deeds: {"nodes": [0, 2], "at", "after"}: what can be done to them there, as [{"says", "step"}];
   /// `after` is
   ///   how many steps were done by hand before.
-  /// - why: {"line"} or {"expected"}, a position in the run's lists: {"what", "because", "otherwise"}. While
-  ///   there is {"tried"}, in percent, a better answer follows: each question with {"tries": true} plays a
-  ///   moment more for it.
+  /// - why: {"line"} or {"expected"}, a position in the run's lists. Answers with {"lines"}, each as
+  ///   [kind, time, text, cell…]. While the answer has {"tried"}, in percent, it is not final: ask again with
+  ///   {"tries": true} to continue the work.
   /// - save: a scenario as for run: {"name", "text"}, a file that anybody can run.
   /// - fingerprint: a scenario as for run: {"fingerprint", "events", "hash"}.
   ///

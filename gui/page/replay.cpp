@@ -80,12 +80,12 @@ void take_marks(const Recording& recording, SimTime fault, Replay& replay) {
 }
 
 void take_lesson(const Recording& recording, SimTime fault, Replay& replay, const Progress& progress) {
-  Explainer explainer(for_lesson(recording.blueprint));
-  explainer.play([&] {
-    progress(share_of(explainer.simulation()) / 2);
+  const auto explainer = lesson_explainer(recording.blueprint);
+  play_despite_failure(*explainer, [&](const WorkProgress& done) {
+    progress(done.share / 2);
     return true;
   });
-  replay.lesson = make_lesson(recording, explainer);
+  replay.lesson = make_lesson(recording, *explainer);
   auto& lines = replay.lesson.lines;
   lines.erase(std::remove_if(lines.begin(), lines.end(),
                              [&](const Lesson::Line& line) {

@@ -197,7 +197,7 @@ void InspectorPane::fill() {
 
 void InspectorPane::show_reasons() {
   const Explanation& explanation = desk().explanation();
-  const bool is_told = !explanation.what.empty() || !explanation.sentences.empty();
+  const bool is_told = !explanation.what.empty() || !explanation.lines.empty();
   reasons_->setVisible(is_told);
   // While there are reasons they are what is read.
   auto* all = static_cast<QVBoxLayout*>(layout());

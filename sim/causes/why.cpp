@@ -48,9 +48,9 @@ WhyStep event_step(const UserText& sentence, const UserText& brief, SimTime time
   return {.sentence = sentence, .brief = brief, .time = time, .fault = fault, .event = sentence};
 }
 
-class Explainer {
+class ReasonWalker {
  public:
-  Explainer(const Simulation& simulation, const Story& story)
+  ReasonWalker(const Simulation& simulation, const Story& story)
       : blueprint_(simulation.blueprint()), story_(story) {}
 
   WhyChain walk(std::uint32_t mark) const {
@@ -277,16 +277,16 @@ UserText span_text(SimTime begin, SimTime end) {
 }
 
 WhyChain why_mark(const Simulation& simulation, const Story& story, std::uint32_t mark) {
-  return mark < story.marks().size() ? Explainer(simulation, story).walk(mark) : WhyChain{};
+  return mark < story.marks().size() ? ReasonWalker(simulation, story).walk(mark) : WhyChain{};
 }
 
 WhyChain why_turn(const Simulation& simulation, const Story& story, const Turn& turn, const ClaimedOf& of) {
-  return turn.event == kNoEvent ? WhyChain{} : Explainer(simulation, story).walk(turn, of);
+  return turn.event == kNoEvent ? WhyChain{} : ReasonWalker(simulation, story).walk(turn, of);
 }
 
 WhyChain why_fault(const Simulation& simulation, const Story& story, FaultId fault) {
   const WhyStep step =
-      Explainer(simulation, story).acted(fault, simulation.receipts()[fault.index()].first_begin);
+      ReasonWalker(simulation, story).acted(fault, simulation.receipts()[fault.index()].first_begin);
   return {step.sentence, {step}, {}};
 }
 
@@ -298,7 +298,7 @@ WhyChain why_trouble(const Simulation& simulation, const Story& story, const Tro
     held.by = later.back();
     held.begin = story.span_of(held.by, *at).first;
   }
-  const WhyStep step = Explainer(simulation, story).stopped(held, at.value_or(kForever));
+  const WhyStep step = ReasonWalker(simulation, story).stopped(held, at.value_or(kForever));
   return {step.sentence, {step}, {}};
 }
 

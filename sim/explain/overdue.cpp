@@ -40,13 +40,21 @@ std::shared_ptr<const Blueprint> without_deadlines(const Blueprint& blueprint) {
   return changed;
 }
 
-UserText overdue_text(const Simulation& simulation, const Simulation& patient, std::size_t expectation) {
+std::optional<Duration> lateness(const Simulation& simulation, const Simulation& patient,
+                                 std::size_t expectation) {
   const Judgement& later = patient.judge().judgements()[expectation];
   if (later.verdict != Verdict::held || !later.decided) return {};
   const SimTime deadline = simulation.judge().judgements()[expectation].witness->time;
   if (*later.decided <= deadline) return {};
-  return say(kCameTooLate, time_text(*later.decided, simulation.blueprint()),
-             both(to_three_digits(*later.decided - deadline)));
+  return *later.decided - deadline;
+}
+
+UserText overdue_text(const Simulation& simulation, const Simulation& patient, std::size_t expectation) {
+  const auto late_by = lateness(simulation, patient, expectation);
+  if (!late_by) return {};
+  return say(kCameTooLate,
+             time_text(*patient.judge().judgements()[expectation].decided, simulation.blueprint()),
+             both(to_three_digits(*late_by)));
 }
 
 }  // namespace netsplit

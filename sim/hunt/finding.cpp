@@ -8,6 +8,7 @@
 #include "sim/base/invariant.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
+#include "sim/explain/explainer.hpp"
 #include "sim/run/library.hpp"
 #include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
@@ -73,21 +74,11 @@ UserText faults_of(const Simulation& simulation) {
   return all;
 }
 
-/// A run that is watched.
-struct Watched {
-  std::unique_ptr<Simulation> simulation;
-  std::unique_ptr<Story> story;
-};
-
-Watched watch(std::shared_ptr<const Blueprint> blueprint) {
-  Watched run;
-  run.simulation = std::make_unique<Simulation>(std::move(blueprint));
-  run.story = std::make_unique<Story>(*run.simulation);
-  run.simulation->observe(run.story.get());
-  run.simulation->run();
-  run.simulation->observe(nullptr);
-  run.story->settle();
-  return run;
+/// The events that broke the run's only expectation. Empty if they merely happened at the same time.
+WhyChain cause_of_violation(Explainer& explainer) {
+  explainer.work(ExpectationIndex{0});
+  const Explanation answer = explainer.explain(ExpectationIndex{0});
+  return answer.chain.is_only_meanwhile && !answer.blamed ? WhyChain{} : answer.chain;
 }
 
 bool is_broken(const Simulation& simulation) {
@@ -153,10 +144,9 @@ Json dressed(const Shrunk& shrunk, const Quarry& quarry, const UserText& sentenc
   return dressed;
 }
 
-}  // namespace
-
-UserText sentence_of(const Simulation& simulation, const Story& story, const OtherRuns& others,
-                     const Quarry& quarry, bool by_itself) {
+/// Why the only expectation of a run failed, in one sentence.
+UserText sentence_of(const Simulation& simulation, const WhyChain& chain, const Quarry& quarry,
+                     bool by_itself) {
   const Blueprint& blueprint = simulation.blueprint();
   const auto rows = judged_expectations(simulation);
   const RunReport::Expected& row = rows.front();
@@ -168,10 +158,7 @@ UserText sentence_of(const Simulation& simulation, const Story& story, const Oth
   const UserText seen = seen_of(row);
   if (!seen.empty()) what = say(kBrokenSeen, what, seen);
   if (by_itself) return say(kBrokenByItself, what);
-  const WhyChain chain = why_expectation(simulation, story, 0, others);
-  // Of what only happened in the meantime nothing is told unless a fault is known to be to blame.
-  const bool is_guess = chain.is_only_meanwhile && !others.to_blame(0);
-  const UserText story_text = is_guess ? UserText{} : story_of(chain);
+  const UserText story_text = story_of(chain);
   if (story_text.empty()) return say(kBrokenUnexplained, what, faults_of(simulation));
   const bool leads_to_fault = std::any_of(chain.steps.begin(), chain.steps.end(),
                                           [](const WhyStep& step) { return step.fault != kNoFault; });
@@ -179,15 +166,16 @@ UserText sentence_of(const Simulation& simulation, const Story& story, const Oth
   return say(kBrokenAfter, what, faults_of(simulation), story_text);
 }
 
+}  // namespace
+
 Finding make_finding(const Quarry& quarry, const Shrunk& shrunk, const Registry& registry,
                      const RunLimits& limits) {
   const Trials trials(quarry.file, registry, limits);
-  const Watched first = watch(trials.blueprint(shrunk.candidate));
-  INVARIANT(is_broken(*first.simulation), "what a hunt has found does not break the expectation any more");
+  Explainer first(trials.blueprint(shrunk.candidate), {.is_brief = true});
+  first.play();
+  INVARIANT(is_broken(first.simulation()), "what a hunt has found does not break the expectation any more");
   Finding finding;
-  OtherRuns others(*first.simulation, open_expectations(*first.simulation, *first.story), kMostEventsBesides);
-  others.play();
-  finding.sentence = sentence_of(*first.simulation, *first.story, others, quarry, shrunk.by_itself);
+  finding.sentence = sentence_of(first.simulation(), cause_of_violation(first), quarry, shrunk.by_itself);
   finding.text = to_pretty_json(dressed(shrunk, quarry, finding.sentence)) + "\n";
 
   Problems problems;
@@ -195,19 +183,19 @@ Finding make_finding(const Quarry& quarry, const Shrunk& shrunk, const Registry&
   INVARIANT(again, "what a hunt would write is no JSON");
   auto blueprint = blueprint_of(*again, quarry.file, registry, {}, limits, problems);
   INVARIANT(blueprint, problems.to_text(Language::english));
-  const Watched second = watch(with_quoted_names(*blueprint));
+  Explainer second(with_quoted_names(*blueprint), {.is_brief = true});
+  second.play();
   INVARIANT(
-      second.simulation->fingerprint() == first.simulation->fingerprint() && is_broken(*second.simulation),
+      second.simulation().fingerprint() == first.simulation().fingerprint() && is_broken(second.simulation()),
       "the small scenario runs another way when it is read again");
-  finding.report = make_report(*second.simulation, *second.story);
-  add_other_runs(*first.simulation, *first.story, others, finding.report);
-  const WhyChain chain = why_expectation(*second.simulation, *second.story, 0, others);
-  if (!chain.is_only_meanwhile || others.to_blame(0)) finding.events = events_of(chain);
+  finding.report = second.report();
+  const WhyChain chain = cause_of_violation(second);
+  finding.events = events_of(chain);
   // Two nodes have one role: the other one has its own events.
   for (const WhyChain& other : chain.also)
     for (const WhyStep& step : events_of(other))
       finding.events.insert(std::ranges::upper_bound(finding.events, step.time, {}, &WhyStep::time), step);
-  finding.state = state_of(*second.simulation);
+  finding.state = state_of(second.simulation());
   return finding;
 }
 

@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "sim/base/text.hpp"
-#include "sim/explain/reruns.hpp"
 #include "sim/hunt/shrink.hpp"
 #include "sim/report/report.hpp"
 
@@ -25,11 +24,6 @@ struct Finding {
   /// If the claim is about a property of the cluster: its meaning, and the nodes. Otherwise empty.
   UserText state{};
 };
-
-/// Why the only expectation of a run failed, in one sentence. Requires a finished run in which it did, and
-/// `others` of its open_expectations(), which are over.
-UserText sentence_of(const Simulation& simulation, const Story& story, const OtherRuns& others,
-                     const Quarry& quarry, bool by_itself);
 
 /// Requires what shrink() returned. Throws CheckFailed if the text that is read again runs another way.
 Finding make_finding(const Quarry& quarry, const Shrunk& shrunk, const Registry& registry,

@@ -141,9 +141,9 @@ Uso: ./netsplit why ESCENARIO N|NOMBRE [opciones]
 
 N es el número de una expectativa en el informe. NOMBRE es el nombre de un fallo
 o de una expectativa, una línea del informe como "c sospecha de a", una línea de
-una traza entre comillas simples, o una marca: promote#2 es la segunda
-promoción. Use las mismas opciones que con `run`, para que la ejecución sea la
-misma.
+una traza entre comillas simples, un `subject` del informe JSON o una marca:
+promote#2 es la segunda promoción. Use las mismas opciones que con `run`, para
+que la ejecución sea la misma.
 
 Cambiar la ejecución
   --seed N                otros números aleatorios. Por defecto, los del archivo
@@ -156,6 +156,7 @@ Cambiar la ejecución
   --max-events N          se detiene tras N eventos. Por defecto, 500 000 000
 
 Otras opciones
+  --json                  imprime la explicación como JSON
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   --color CUÁNDO          colores: auto (por defecto), always o never
   --ascii                 imprime solo caracteres ASCII

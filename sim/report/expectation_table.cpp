@@ -130,7 +130,8 @@ class ExpectationTable {
     };
     if (options_.verbose && (!e.says.empty() || has_own_name(e))) line(claim_text(e, language_), Ink::dim);
     if (options_.verbose && j.of != 0) line(fmt::format("{}/{}", j.points, j.of), Ink::dim);
-    if (!e.first.empty() && (options_.verbose || !e.is_explained)) line(in(e.first));
+    if (!e.first.empty() && (options_.verbose || !e.is_explained))
+      line(in(e.late.empty() ? e.first : e.late));
     for (const std::string& told : drawn(e.operations, language_))
       page_.line(std::string(column, ' ') + told, Ink::dim);
     if (e.is_explained) line(in(e.meant_to_fail));

@@ -8,6 +8,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/shell_word.hpp"
 #include "sim/base/text.hpp"
+#include "sim/report/measures/harm.hpp"
 #include "sim/report/warnings/run_warnings.hpp"
 #include "sim/run/setup/field_text.hpp"
 #include "sim/run/setup/trace_names.hpp"
@@ -88,8 +89,11 @@ RunReport make_report(const Simulation& simulation, const Story& story, const Re
   report.title = scenario.called();
   report.variant_title = scenario.variant_called();
   report.about = scenario.about;
+  // The description of a variant may be false under other settings.
+  const bool has_sets =
+      std::find(options.overrides.begin(), options.overrides.end(), "--set") != options.overrides.end();
   for (const VariantSpec& variant : scenario.variants)
-    if (variant.name == scenario.variant) report.variant_about = variant.about;
+    if (variant.name == scenario.variant && !has_sets) report.variant_about = variant.about;
   report.version = std::string(version());
   report.commit = std::string(commit());
   for (const Group& group : scenario.groups) {
@@ -118,6 +122,8 @@ RunReport make_report(const Simulation& simulation, const Story& story, const Re
   report.picture = make_picture(simulation, story, options.columns);
   report.happened = make_happenings(simulation, story);
   add_reasons(report.happened, simulation, story);
+  if (options.with_details) report.details = make_happenings(simulation, story, false, true);
+  if (simulation.judge().is_finished()) report.harm = batch::harm_in(simulation, story);
   report.marks_unkept = story.marks_told() - story.marks().size();
   report.faults = fault_rows(simulation, story);
   report.expected = make_expected(

@@ -13,6 +13,7 @@
 #include "sim/causes/why.hpp"
 #include "sim/check/judge.hpp"
 #include "sim/report/bookmark_tables.hpp"
+#include "sim/report/subject.hpp"
 #include "sim/run/bill.hpp"
 #include "sim/run/faults/receipt.hpp"
 #include "sim/scenario/scenario.hpp"
@@ -31,6 +32,8 @@ struct ReportOptions {
   std::size_t columns = 40;
   /// Fills RunReport::warnings, which may repeat the start of the run.
   bool with_warnings = true;
+  /// Fills RunReport::details.
+  bool with_details = false;
 };
 
 struct RunReport {
@@ -83,13 +86,18 @@ struct RunReport {
   };
   Picture picture;
 
-  /// What should never happen and did: "two-primaries for 58 s". Only where the caller has looked for it.
+  /// What should never happen and did: "two-primaries for 58 s".
   struct Harm {
     UserText words;
     /// With what it is, and when it began.
     UserText says{};
     SimTime first{};
     EventId event = kNoEvent;
+    /// The measure's name, and its value as a count or in nanoseconds.
+    std::string measure{};
+    std::int64_t value = 0;
+    /// The event with which a harmful state began. Nothing for a count.
+    std::optional<MarkLine> subject{};
   };
   std::vector<Harm> harm;
   /// From run_warnings().
@@ -137,8 +145,11 @@ struct RunReport {
     /// From its first mark to its last.
     Duration lasts{0};
     bool is_fault() const { return kind != Kind::mark; }
+    WhySubject subject() const { return is_fault() ? WhySubject(fault) : MarkLine{marks}; }
   };
   std::vector<Happening> happened;
+  /// The same with one line for each mark. Empty without ReportOptions::with_details.
+  std::vector<Happening> details;
   /// Marks that were told but not kept.
   std::uint64_t marks_unkept = 0;
   /// Bookmarks that show tables, as far as the run was stopped there to look.
@@ -158,6 +169,7 @@ struct RunReport {
     UserText changed_text;
     /// What it cost the clients; nothing if that was not tried.
     std::optional<Toll> toll;
+    WhySubject subject() const { return receipt.fault; }
   };
   std::vector<Fault> faults;
 
@@ -194,6 +206,10 @@ struct RunReport {
     UserText further_causes{};
     /// Sentences about what the verdict does not cover.
     std::vector<UserText> notes{};
+    /// If it came true after its deadline: how much later, and that in words. Explainer::report() fills them.
+    std::optional<Duration> late_by{};
+    UserText late{};
+    WhySubject subject() const { return ExpectationIndex{number - 1}; }
   };
   std::vector<Expected> expected;
 
@@ -236,6 +252,7 @@ struct RunReport {
 };
 
 /// Requires a run that is over: finished, out of events, or interrupted and Simulation::finish() called.
+/// It repeats no run. Explainer::report() adds the parts that need repeated runs.
 RunReport make_report(const Simulation& simulation, const Story& story, const ReportOptions& options = {});
 
 // The parts, each in a file of its own.

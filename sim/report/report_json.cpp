@@ -86,7 +86,8 @@ Json json_of(const RunReport::Fault& f, const std::vector<std::string>& node_nam
             {"tampered", r.tampered},
             {"ended-faults", r.ended},
             {"acted-on", acted},
-            {"state-changed", changed}};
+            {"state-changed", changed},
+            {"subject", subject_key(f.subject())}};
   if (f.toll) {
     json["operations-failed"] = f.toll->failed;
     json["operations-late"] = f.toll->late;
@@ -132,6 +133,13 @@ Json json_of(const RunReport::Expected& e) {
     for (const ClientOperation& o : e.operations) json["operations"].push(json_of(o));
   }
   if (!e.why.empty()) json["why"] = json_of(e.why);
+  if (!e.meanwhile.empty()) json["meanwhile"] = json_of(e.meanwhile);
+  if (!e.further_causes.empty()) json["further-causes"] = json_of(e.further_causes);
+  if (e.late_by) {
+    json["late-by"] = e.late_by->count();
+    json["late"] = json_of(e.late);
+  }
+  json["subject"] = subject_key(e.subject());
   if (!e.hint.empty()) json["hint"] = json_of(e.hint);
   for (const UserText& note : e.notes) json["notes"].push(json_of(note));
   if (!e.see.empty()) json["see"] = e.see;
@@ -159,6 +167,59 @@ Json json_of(const Counters& c) {
           {"operations", c.operations}};
 }
 
+Json json_of(const RunReport::Lane& lane) {
+  return {{"kind", json_word(lane.kind)},
+          {"name", lane.key.empty() ? lane.name.en : lane.key},
+          {"cells", lane.cells},
+          {"words", json_of(lane.words)}};
+}
+
+Json json_of(const RunReport::Happening& h) {
+  Json json{{"t", ns(h.time)},
+            {"kind", json_word(h.kind)},
+            {"name", h.key},
+            {"nodes", h.nodes},
+            {"marks", h.marks.size()},
+            {"until", ns(h.time + h.lasts)},
+            {"says", json_of(h.says)},
+            {"because", json_of(h.because)},
+            {"reason", json_of(h.reason)},
+            {"subject", subject_key(h.subject())}};
+  if (!h.whole.empty()) json["sentence"] = json_of(h.whole);
+  return json;
+}
+
+Json json_of(const RunReport::Harm& harm) {
+  return {{"measure", harm.measure},
+          {"value", harm.value},
+          {"words", json_of(harm.words)},
+          {"t", json_of(harm.first)},
+          {"says", harm.says.empty() ? Json() : json_of(harm.says)},
+          {"subject", harm.subject ? Json(subject_key(*harm.subject)) : Json()}};
+}
+
+Json json_of(const ShownMoment& moment);
+
+template <class Item>
+Json json_list(const std::vector<Item>& items) {
+  Json list = Json::array();
+  for (const Item& item : items) list.push(json_of(item));
+  return list;
+}
+
+Json json_of(const ShownMoment& moment) {
+  Json tables = Json::array();
+  for (const std::vector<ShownTable>& side_by_side : moment.tables)
+    for (const ShownTable& table : side_by_side) {
+      Json columns = Json::array(), rows = Json::array();
+      for (const ShownTable::Column& column : table.columns) columns.push(column.name);
+      for (const std::vector<UserText>& row : table.rows) rows.push(json_list(row));
+      tables.push(
+          {{"title", table.title}, {"columns", columns}, {"rows", rows}, {"notes", json_list(table.notes)}});
+    }
+  return {{"t", ns(moment.time)}, {"says", json_of(moment.says)}, {"tables", tables}};
+}
+
 }  // namespace
 
 std::string to_json(const RunReport& report) {
@@ -172,10 +233,12 @@ std::string to_json(const RunReport& report) {
   json["title"] = json_of(report.title);
   if (!report.variant.empty()) json["variant-title"] = json_of(report.variant_title);
   json["about"] = json_of(report.about);
+  if (!report.variant_about.empty()) json["variant-about"] = json_of(report.variant_about);
   json["seed"] = report.seed;
   json["scenario-hash"] = hex(report.scenario_hash);
   json["fingerprint"] = hex(report.fingerprint);
   json["replay"] = report.replay;
+  json["watch"] = report.watch;
   json["ending"] = json_word(report.ending);
   json["length"] = report.length.count();
   json["ended"] = ns(report.ended);
@@ -186,23 +249,13 @@ std::string to_json(const RunReport& report) {
   for (const auto& g : report.groups)
     json["groups"].push({{"name", g.name}, {"nodes", g.nodes}, {"stack", g.stack}});
   json["network"] = json_of(report.network);
-  json["lanes"] = Json::array();
-  for (const auto& lane : report.lanes)
-    json["lanes"].push({{"kind", json_word(lane.kind)},
-                        {"name", lane.key.empty() ? lane.name.en : lane.key},
-                        {"cells", lane.cells},
-                        {"words", json_of(lane.words)}});
-  json["happened"] = Json::array();
-  for (const auto& h : report.happened)
-    json["happened"].push({{"t", ns(h.time)},
-                           {"kind", json_word(h.kind)},
-                           {"name", h.key},
-                           {"nodes", h.nodes},
-                           {"marks", h.marks.size()},
-                           {"until", ns(h.time + h.lasts)},
-                           {"says", json_of(h.says)},
-                           {"because", json_of(h.because)},
-                           {"reason", json_of(h.reason)}});
+  json["lanes"] = json_list(report.lanes);
+  json["picture"] =
+      Json{{"column", report.picture.column.count()}, {"lanes", json_list(report.picture.lanes)}};
+  json["harm"] = json_list(report.harm);
+  json["happened"] = json_list(report.happened);
+  if (!report.details.empty()) json["details"] = json_list(report.details);
+  json["tables"] = json_list(report.shown);
   json["warnings"] = Json::array();
   for (const UserText& warning : report.warnings) json["warnings"].push(json_of(warning));
   json["marks-not-kept"] = report.marks_unkept;

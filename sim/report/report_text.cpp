@@ -206,7 +206,7 @@ class Page {
     std::vector<bool> told;
     std::size_t shown = 0, late_faults = 0, late_kinds = 0, late_decisive = 0;
     std::set<std::string> kinds;
-    for (const auto& h : report_.happened) {
+    for (const auto& h : events()) {
       const bool is_first = !h.is_fault() && kinds.insert(h.title.en).second;
       const bool is_told = options_.verbose || shown < kMostHappenings ||
                            (h.is_fault() && late_faults++ < kMostHappenings) ||
@@ -221,6 +221,10 @@ class Page {
     return told;
   }
 
+  const std::vector<RunReport::Happening>& events() const {
+    return options_.verbose && !report_.details.empty() ? report_.details : report_.happened;
+  }
+
   void happened() {
     out_.title(in(sentence::happened_title), "");
     const std::vector<bool> told = told_happenings();
@@ -232,14 +236,14 @@ class Page {
           moment(report_.harm[harm].first, says, true);
     };
     for (std::size_t i = 0; i < told.size(); ++i)
-      if (told[i]) time_width_ = std::max(time_width_, display_width(time(report_.happened[i].time)));
+      if (told[i]) time_width_ = std::max(time_width_, display_width(time(events()[i].time)));
     for (std::size_t i = 0; i < told.size(); ++i) {
       if (!told[i]) continue;
-      harm_until(report_.happened[i].time);
-      happening(report_.happened[i]);
+      harm_until(events()[i].time);
+      happening(events()[i]);
     }
     harm_until(kForever);
-    if (report_.happened.empty()) out_.line("  " + in(sentence::happened_nothing), Ink::dim);
+    if (events().empty()) out_.line("  " + in(sentence::happened_nothing), Ink::dim);
     if (left != 0) out_.line("  " + in(sentence::happened_more, left), Ink::dim);
     if (report_.marks_unkept != 0)
       out_.line("  " + in(sentence::happened_unkept, count(report_.marks_unkept)), Ink::dim);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 
+#include "sim/explain/why_text.hpp"
 #include "sim/run/setup/without_step.hpp"
 #include "tests/causes/told_why.hpp"
 #include "tests/support/catch.hpp"

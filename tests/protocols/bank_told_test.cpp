@@ -5,6 +5,7 @@
 #include <string>
 
 #include "sim/causes/why.hpp"
+#include "sim/explain/why_text.hpp"
 #include "sim/report/report.hpp"
 #include "sim/report/warnings/advice.hpp"
 #include "sim/run/library.hpp"

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "sim/base/display.hpp"
+#include "sim/explain/why_text.hpp"
 #include "sim/node/registry.hpp"
 #include "sim/report/report_json.hpp"
 #include "sim/report/report_text.hpp"

@@ -1,24 +1,18 @@
 #include "gui/model/playback/explain.hpp"
 
 #include <algorithm>
-#include <exception>
 #include <set>
 #include <utility>
 
 #include "gui/model/recording/entry_sentence.hpp"
 #include "gui/model/recording/words.hpp"
 #include "sim/base/say.hpp"
-#include "sim/explain/rerun_text.hpp"
-#include "sim/run/run_briefly.hpp"
+#include "sim/explain/parse_question.hpp"
 #include "sim/run/setup/field_text.hpp"
-#include "sim/words/sentences.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::gui {
 namespace {
-
-constexpr Text kHeldUncontradicted{"held: nothing in the run contradicted it",
-                                   "se cumplió: nada en la ejecución la contradijo"};
 
 /// Whether the record says that an event began: what else came about in it has that event's identity for its
 /// cause.
@@ -105,24 +99,11 @@ std::uint32_t mark_of_silence(const Story& story, const Record& missing) {
   return SentMessage::kNoMark;
 }
 
-/// The chain itself in sentences, newest first, where no protocol gives a reason.
-void tell_chain(const Recording& recording, const std::vector<std::uint32_t>& chain,
-                Explanation& explanation) {
-  constexpr std::size_t kMost = 20;
-  constexpr Text kLine{"{} · {}", "{} · {}"};
-  const auto sentence = [&](std::uint32_t place) {
-    const Entry& e = recording.entries[place];
-    UserText text;
-    for (const auto& [language, into] :
-         {std::pair{Language::english, &text.en}, std::pair{Language::spanish, &text.es}})
-      *into = format(language, kLine, place_text(e.record.time, *recording.blueprint, language),
-                     happening(recording, e, language));
-    return text;
-  };
-  explanation.what = sentence(chain.back());
-  for (auto place = chain.rbegin() + 1; place != chain.rend() && explanation.sentences.size() < kMost;
-       ++place)
-    explanation.sentences.push_back(sentence(*place));
+WhySubject subject_of_entry(const Record& record, const Story& story) {
+  if (record.kind == RecordKind::missing)
+    if (const std::uint32_t mark = mark_of_silence(story, record); mark != SentMessage::kNoMark)
+      return MarkLine{{mark}};
+  return subject_of_record(record, story);
 }
 
 /// The entry of an event that tells most of what it did to a node: a mark, else that something is missing,
@@ -174,10 +155,19 @@ std::vector<std::uint32_t> deeds_of(const Recording& recording, const WhyStep& s
   return entries;
 }
 
-void add_sentences(const WhyChain& chain, Explanation& explanation) {
-  for (const WhyStep& step : chain.steps) explanation.sentences.push_back(step.sentence);
-  for (const UserText* remark : {&chain.meanwhile, &chain.besides})
-    if (!remark->empty()) explanation.sentences.push_back(*remark);
+/// The entries of a mark, of the marks that led to it, and of their messages.
+std::set<std::uint32_t> entries_behind(std::uint32_t mark, const Recording& recording, const Story& story) {
+  constexpr int kMostSteps = 12;
+  std::set<std::uint32_t> entries;
+  for (int i = 0; i < kMostSteps && mark != SentMessage::kNoMark; ++i) {
+    const ToldMark& told = story.marks()[mark];
+    if (const std::uint32_t entry = entry_of_mark(recording, story.marks(), mark); entry != kNone)
+      entries.insert(entry);
+    if (told.reason.absence) add_absence(recording, *told.reason.absence, entries);
+    if (told.reason.message) add_flight(recording, told.reason.message->id, entries);
+    mark = told.reason.mark;
+  }
+  return entries;
 }
 
 }  // namespace
@@ -224,121 +214,41 @@ std::vector<std::uint32_t> consequences_of(const Recording& recording, std::uint
   return {found.begin(), found.end()};
 }
 
-Explainer::Explainer(std::shared_ptr<const Blueprint> blueprint)
-    : simulation_(std::move(blueprint)), story_(simulation_) {
-  simulation_.observe(&story_);
-}
-
-void Explainer::play(const std::function<bool()>& keep_going) {
-  constexpr std::uint64_t kSlice = 4096;
-  if (is_over_) return;
-  try {
-    while (!is_over_ && (!keep_going || keep_going()))
-      is_over_ =
-          run_briefly(simulation_, kSlice, simulation_.blueprint().end()) != Simulation::State::running;
-  } catch (const std::exception&) {
-    // The story so far is what there is to tell.
-    is_over_ = broke_off_ = true;
-  }
-  if (!is_over_) return;
-  simulation_.observe(nullptr);
-  simulation_.finish();
-  story_.settle();
-}
-
-void Explainer::try_without_faults(const std::function<bool()>& keep_going) {
-  if (broke_off_) return;
-  if (others_ == nullptr)
-    others_ =
-        std::make_unique<OtherRuns>(simulation_, open_expectations(simulation_, story_), kMostEventsAsked);
-  others_->play(keep_going);
-}
-
-Explanation Explainer::of_mark(const Recording& recording, std::uint32_t mark) const {
-  constexpr int kMostSteps = 12;
-  const WhyChain chain = why_mark(simulation_, story_, mark);
-  Explanation explanation;
-  explanation.what = chain.what;
-  add_sentences(chain, explanation);
+ShownExplanation explain_entry(const Explainer& explainer, const Recording& recording, std::uint32_t entry,
+                               const std::optional<WhySubject>& subject) {
+  const Entry& asked = recording.entries[entry];
+  ShownExplanation shown{
+      explainer.explain(subject ? *subject : subject_of_entry(asked.record, explainer.story()))};
+  // The title must not change when the explainer finds the record.
+  if (std::holds_alternative<Record>(shown.subject))
+    shown.what = {happening(recording, asked, Language::english),
+                  happening(recording, asked, Language::spanish)};
   std::set<std::uint32_t> entries;
-  for (int i = 0; i < kMostSteps && mark != SentMessage::kNoMark; ++i) {
-    const ToldMark& told = story_.marks()[mark];
-    if (const std::uint32_t entry = entry_of_mark(recording, story_.marks(), mark); entry != kNone)
-      entries.insert(entry);
-    if (told.reason.absence) add_absence(recording, *told.reason.absence, entries);
-    if (told.reason.message) add_flight(recording, told.reason.message->id, entries);
-    mark = told.reason.mark;
-  }
-  explanation.entries.assign(entries.begin(), entries.end());
-  return explanation;
+  if (const auto* const line = std::get_if<MarkLine>(&shown.subject))
+    entries = entries_behind(line->marks.front(), recording, explainer.story());
+  for (const std::uint32_t cause : causes_of(recording, entry)) entries.insert(cause);
+  shown.entries.assign(entries.begin(), entries.end());
+  return shown;
 }
 
-Explanation Explainer::why(const Recording& recording, std::uint32_t entry) const {
-  const Entry& e = recording.entries[entry];
-  std::uint32_t mark = SentMessage::kNoMark;
-  if (e.record.kind == RecordKind::missing) mark = mark_of_silence(story_, e.record);
-  if (e.record.kind == RecordKind::mark) mark = story_.position_of(MarkId{e.record.about});
-  Explanation explanation;
-  if (mark != SentMessage::kNoMark) explanation = of_mark(recording, mark);
-  const std::vector<std::uint32_t> chain = causes_of(recording, entry);
-  if (explanation.sentences.empty()) tell_chain(recording, chain, explanation);
-  std::vector<std::uint32_t> both;
-  std::set_union(chain.begin(), chain.end(), explanation.entries.begin(), explanation.entries.end(),
-                 std::back_inserter(both));
-  explanation.entries = std::move(both);
-  return explanation;
+ShownExplanation explain_verdict(const Explainer& explainer, const Recording& recording,
+                                 std::size_t expectation) {
+  ShownExplanation shown{explainer.explain(ExpectationIndex{expectation})};
+  const WhyChain& chain = shown.chain;
+  const std::set<std::uint32_t> entries = entries_behind(chain.mark, recording, explainer.story());
+  shown.entries.assign(entries.begin(), entries.end());
+  if (chain.mark == SentMessage::kNoMark && !chain.steps.empty() && chain.steps.front().fault != kNoFault)
+    shown.entries = deeds_of(recording, chain.steps.front());
+  return shown;
 }
 
-Explanation Explainer::why_field(const Recording& recording, const NodeField& field,
-                                 const FieldChange& change) const {
-  Explanation explanation;
-  std::uint32_t entry = kNone;
-  if (change.event) entry = telling_entry(recording, *change.event, field.node);
-  const SimTime since = entry == kNone ? kStart : recording.entries[entry].record.time;
-  if (entry != kNone) {
-    explanation = why(recording, entry);
-    explanation.sentences.insert(explanation.sentences.begin(), explanation.what);
-  }
-  explanation.what = change_sentence(recording, field, change, since);
-  return explanation;
-}
-
-Explanation Explainer::why_expectation(const Recording& recording, std::size_t expectation) const {
-  WhyChain chain = netsplit::why_expectation(simulation_, story_, expectation);
-  const bool is_tried = others_ != nullptr && others_->is_over();
-  if (chain.is_only_meanwhile && is_tried)
-    chain = netsplit::why_expectation(simulation_, story_, expectation, *others_);
-  // Its own simulation has the same rows, with its names as sentences have them here.
-  const std::vector<RunReport::Expected> judged = judged_expectations(simulation_);
-  const RunReport::Expected& row = judged.empty() ? recording.expected[expectation] : judged[expectation];
-  Explanation explanation;
-  explanation.what = row.says.empty() ? joined(row.mode, ": ", UserText{row.claim, row.claim}) : row.says;
-  // When it was first not so, and what was read then.
-  if (!row.first.empty()) explanation.sentences.push_back(row.first);
-  else if (row.judgement.verdict == Verdict::held)
-    explanation.sentences.push_back(
-        say(chain.what.empty() && chain.steps.empty() ? kHeldUncontradicted : sentence::expect_verdict_held));
-  // What its author says comes first.
-  if (row.is_explained) explanation.sentences.push_back(row.meant_to_fail);
-  for (const ClientOperation& o : row.operations)
-    explanation.sentences.push_back(joined(o.says, ": ", o.span));
-  if (!chain.what.empty() && chain.steps.empty()) explanation.sentences.push_back(chain.what);
-  if (chain.is_only_meanwhile) explanation.sentences.push_back(say(sentence::why_meanwhile));
-  add_sentences(chain, explanation);
-  for (const WhyChain& other : chain.also)
-    for (const WhyStep& step : other.steps) explanation.sentences.push_back(step.sentence);
-  if (chain.mark != SentMessage::kNoMark) explanation.entries = of_mark(recording, chain.mark).entries;
-  else if (!chain.steps.empty() && chain.steps.front().fault != kNoFault)
-    explanation.entries = deeds_of(recording, chain.steps.front());
-  if (broke_off_ || row.judgement.verdict == Verdict::not_reached) return explanation;
-  if (!is_tried) {
-    explanation.tried = others_ == nullptr ? 0 : others_->share();
-    return explanation;
-  }
-  explanation.otherwise = without_each_fault(simulation_, expectation, *others_);
-  if (UserText gap = gap_in_chain(simulation_, story_, expectation, *others_); !gap.empty())
-    explanation.otherwise.push_back(std::move(gap));
-  return explanation;
+ShownExplanation explain_change(const Explainer& explainer, const Recording& recording,
+                                const NodeField& field, const FieldChange& change) {
+  const std::uint32_t entry = change.event ? telling_entry(recording, *change.event, field.node) : kNone;
+  ShownExplanation shown = entry == kNone ? ShownExplanation() : explain_entry(explainer, recording, entry);
+  shown.what = change_sentence(recording, field, change,
+                               entry == kNone ? kStart : recording.entries[entry].record.time);
+  return shown;
 }
 
 }  // namespace netsplit::gui

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <exception>
 #include <string>
 #include <variant>
 #include <vector>
@@ -69,6 +70,7 @@ Line line_of(const Happening& happening, const Recording& recording, const Story
              const Blueprint& blueprint) {
   Line line{happening.time,    Line::Kind::mark, happening.says,
             happening.because, happening.so_far, entry_of(happening, recording, story)};
+  line.subject = happening.subject();
   if (!happening.is_fault()) return line;
   line.fault = happening.fault;
   line.kind =
@@ -186,8 +188,19 @@ SimTime opening_of(const Recording& recording, const std::vector<Bookmark>& book
   return bookmarks.empty() ? before : std::min(before, kStart + bookmarks.front().at);
 }
 
-std::shared_ptr<const Blueprint> for_lesson(const std::shared_ptr<const Blueprint>& blueprint) {
-  return with_marked_names(*with_numbers(with_answers(blueprint)));
+std::unique_ptr<Explainer> lesson_explainer(const std::shared_ptr<const Blueprint>& blueprint) {
+  return std::make_unique<Explainer>(
+      with_marked_names(*with_numbers(with_answers(blueprint))),
+      ExplainerOptions{.expectations = blueprint->scenario.expectations.size()});
+}
+
+bool play_despite_failure(Explainer& explainer, const KeepGoing& keep_going) {
+  try {
+    return explainer.play(keep_going);
+  } catch (const std::exception&) {
+    explainer.stop();
+    return true;
+  }
 }
 
 Lesson make_lesson(const Recording& recording, const Explainer& explainer) {

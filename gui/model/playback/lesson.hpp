@@ -1,6 +1,6 @@
 #pragma once
-// What a class is told of a run beside its picture: what happened, in sentences; when something was as it
-// should not be; and the answers to the questions that the scenario asks.
+// The texts beside the picture of a run: its events, its harmful states, and the answers to the scenario's
+// questions.
 
 #include <cstdint>
 #include <memory>
@@ -22,13 +22,14 @@ struct Lesson {
     SimTime time{};
     enum class Kind : std::uint8_t { mark, fault_begins, fault_ends } kind = Kind::mark;
     UserText says, because;
-    /// While it still happens; see RunReport::Happening.
+    /// Its earlier texts; see RunReport::Happening.
     std::vector<RunReport::Happening::SoFar> so_far;
-    /// With which it came about; kNone if that is not on record.
+    /// Its position in the recording, or kNone.
     std::uint32_t entry = kNone;
-    /// Unless it is a mark.
+    /// kNoFault for a mark.
     FaultId fault = kNoFault;
-    /// As it reads at a time from its own on: nothing in it lies ahead.
+    WhySubject subject{};
+    /// The line as it reads at `t`, without the marks that come later.
     Line at(SimTime t) const;
   };
   /// A property that was true for some of the run and should not have been.
@@ -46,17 +47,17 @@ struct Lesson {
   /// Lines for which there was no room.
   std::size_t left_out = 0;
   std::vector<Condition> conditions;
-  /// Of the scenario's questions; none if they do not fit the run any more.
+  /// The answers to the scenario's questions. Empty if they do not fit the run any more.
   std::vector<KnownAnswer> answers;
   std::uint64_t fingerprint = 0;
 
-  /// How many lines had come about at a time.
+  /// The number of lines up to `t`.
   std::size_t lines_by(SimTime t) const;
-  /// How often those lines had been told anew, with more in them.
+  /// The number of times that these lines have changed their text up to `t`.
   std::size_t growth_by(SimTime t) const;
 };
 
-/// What a line tells of. Pages have the same numbers (gui/page/assets/story.js).
+/// The kind of event in a line. Pages have the same numbers (gui/page/assets/story.js).
 enum class Tone : std::uint8_t { mark, trouble, relief, deed };
 Tone tone_of(const Lesson::Line& line, const Blueprint& blueprint);
 
@@ -66,10 +67,13 @@ const UserText& about_run(const Scenario& scenario);
 /// Where a run is shown first: where its author begins to tell of it, or shortly before the first fault.
 SimTime opening_of(const Recording& recording, const std::vector<Bookmark>& bookmarks);
 
-/// The blueprint of which an Explainer has to be made for this.
-std::shared_ptr<const Blueprint> for_lesson(const std::shared_ptr<const Blueprint>& blueprint);
+/// An explainer whose run also answers the scenario's questions. Its sentences mark the names of nodes.
+std::unique_ptr<Explainer> lesson_explainer(const std::shared_ptr<const Blueprint>& blueprint);
 
-/// Requires an explainer of for_lesson(recording.blueprint) that is over.
+/// As Explainer::play(), but a protocol's failure only ends the run. The recording reports that failure.
+bool play_despite_failure(Explainer& explainer, const KeepGoing& keep_going = {});
+
+/// Requires the lesson_explainer() of the recording's blueprint, and that its run is over.
 Lesson make_lesson(const Recording& recording, const Explainer& explainer);
 
 }  // namespace netsplit::gui

@@ -1,56 +1,72 @@
-// Why something happened: the whole chain of reasons, from the newest to the oldest.
+// Shows the simulator's explanation of an event, a fault or an expectation.
 
 /**
- * @param {Both[]} reasons
- * @param {string} otherwise the name of the text for an answer without reasons
+ * Lays out the lines of an explanation. Events and differences become rows of tables.
+ * @param {[string, ...Both[]][]} lines kind, time, text and cells of each
+ * @returns {HTMLElement[]}
  */
-const reasonItems = (reasons, otherwise) => (reasons.length ? reasons.map(pick) : [text(otherwise)]).map((reason) => {
-  const item = document.createElement("li");
-  item.append(sentence("", reason));
-  return item;
-});
+function explanationBlocks(lines) {
+  /** @type {HTMLElement[]} */
+  const blocks = [];
+  for (const [kind, time, says, ...cells] of lines) {
+    if (!["event", "remark", "occurrence", "difference"].includes(kind)) {
+      blocks.push(made("p", `why-${kind}`));
+      blocks[blocks.length - 1].append(sentence("", pick(says)));
+      continue;
+    }
+    const last = blocks[blocks.length - 1];
+    const table = last instanceof HTMLTableElement ? last : document.createElement("table");
+    if (table !== last) blocks.push(table);
+    table.className = cells.length ? "why-differences" : "why-events";
+    const row = table.insertRow();
+    for (const cell of cells.length ? [says, ...cells] : [time, says]) row.insertCell().append(sentence("", pick(cell)));
+  }
+  return blocks;
+}
+
+/**
+ * Shows the first answer at once, and then improves it. Removing `box` from the page cancels the work.
+ * @param {{line: number} | {expected: number}} subject
+ * @param {HTMLElement} box
+ */
+async function explainIn(subject, box) {
+  for (let tries = false; box.isConnected; tries = true) {
+    const { lines, tried } = await ask({ ask: "why", ...subject, tries });
+    if (!lines) return box.remove();
+    box.replaceChildren(...explanationBlocks(lines));
+    if (tried === undefined) return;
+    box.append(made("p", "tried", text("tried", tried)));
+  }
+}
 
 async function askWhy() {
   const line = lineAt(state.t);
   if (line < 0) return;
   play(false);
-  if (!(await prepare())) return;
-  const { because } = await ask({ ask: "why", line });
-  if (!because || line !== lineAt(state.t)) return;
-  // They have the room that a table of both runs takes.
+  if (!(await prepare()) || line !== lineAt(state.t)) return;
+  // The explanation takes the room of the table that compares two runs.
   element("difference").open = false;
+  const box = made("div", "reasons");
+  element("reasons").replaceChildren(box);
   element("reasons").hidden = false;
-  const isByHand = steps.some((step) => step.isByHand && step.begin === happenedTimes[line]);
-  element("reasons").replaceChildren(...reasonItems(because, isByHand ? "byHand" : "asStated"));
+  await explainIn({ line }, box);
 }
 
 function forgetReasons() {
   element("reasons").hidden = true;
+  element("reasons").replaceChildren();
 }
 
 /**
- * Why an expectation came out as it did. The first answer is there at once; which fault is to blame is tried for as long as
- * the reader leaves it open.
+ * Opens or closes the explanation below an expectation.
  * @param {number} expected its position
  * @param {HTMLElement} home
  */
 async function askWhyExpected(expected, home) {
   const open = home.querySelector(".reasons");
   if (open) return open.remove();
-  const reasons = made("div", "reasons");
-  home.append(reasons);
-  if (!(await prepare())) return reasons.remove();
-  for (let tries = false; reasons.isConnected; tries = true) {
-    const { because, otherwise, tried } = await ask({ ask: "why", expected, tries });
-    if (!because) return reasons.remove();
-    const list = document.createElement("ol");
-    list.append(...reasonItems(because, "asStated"));
-    const others = otherwise.map((says) => {
-      const line = document.createElement("p");
-      line.append(sentence("", pick(says)));
-      return line;
-    });
-    reasons.replaceChildren(list, ...others, ...(tried === undefined ? [] : [made("p", "tried", text("tried", tried))]));
-    if (tried === undefined) return;
-  }
+  const box = made("div", "reasons");
+  home.append(box);
+  if (await prepare()) await explainIn({ expected }, box);
+  else box.remove();
 }

@@ -67,21 +67,14 @@ class Walk {
       if (!bookmark.words().empty() || !bookmark.tables.empty()) stops_.push_back(&bookmark);
     std::stable_sort(stops_.begin(), stops_.end(),
                      [](const Bookmark* a, const Bookmark* b) { return a->at < b->at; });
-    Simulation simulation(with_quoted_names(blueprint));
-    Story story(simulation);
-    simulation.observe(&story);
-    std::vector<Stop> looks;
+    Explainer explainer(with_quoted_names(blueprint));
+    run_to_end(explainer, dialogue.terminal());
     tables_.resize(stops_.size());
-    for (std::size_t i = 0; i < stops_.size(); ++i)
+    auto shown = explainer.tables().begin();
+    for (std::size_t i = 0; i < stops_.size() && shown != explainer.tables().end(); ++i)
       if (!stops_[i]->tables.empty())
-        looks.push_back({kStart + stops_[i]->at, [&, i] {
-                           tables_[i] = with_names(show_tables(*stops_[i], simulation),
-                                                   blueprint.scenario.words, dialogue.terminal().language);
-                         }});
-    run_to_end(simulation, dialogue.terminal(), true, looks);
-    simulation.observe(nullptr);
-    story.settle();
-    happened_ = make_happenings(simulation, story, true);
+        tables_[i] = with_names(*shown++, blueprint.scenario.words, dialogue.terminal().language);
+    happened_ = make_happenings(explainer.simulation(), explainer.story(), true);
   }
 
   const std::vector<const Bookmark*>& stops() const { return stops_; }

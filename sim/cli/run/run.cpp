@@ -12,12 +12,11 @@
 #include "sim/base/text.hpp"
 #include "sim/cli/course/predict.hpp"
 #include "sim/cli/run/run_files.hpp"
-#include "sim/cli/run/what_if.hpp"
 #include "sim/cli/shell/command.hpp"
 #include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/cli/shell/sentences.hpp"
-#include "sim/report/measures/harm.hpp"
+#include "sim/explain/explainer.hpp"
 #include "sim/report/report.hpp"
 #include "sim/report/report_json.hpp"
 #include "sim/report/report_text.hpp"
@@ -62,16 +61,6 @@ TextOptions text_options(const Arguments& arguments, const Terminal& terminal) {
   return options;
 }
 
-/// Returns a stop for each bookmark that shows tables, sorted by time.
-std::vector<Stop> stops_at_tables(const Simulation& simulation, std::vector<ShownMoment>& shown) {
-  std::vector<Stop> stops;
-  for (const Bookmark& bookmark : simulation.blueprint().scenario.bookmarks)
-    if (!bookmark.tables.empty())
-      stops.push_back({kStart + bookmark.at, [&] { shown.push_back(show_tables(bookmark, simulation)); }});
-  std::stable_sort(stops.begin(), stops.end(), [](const Stop& a, const Stop& b) { return a.at < b.at; });
-  return stops;
-}
-
 /// Prints each reason why it does not.
 bool passes_strict(const Blueprint& blueprint, const RunReport& report, const Terminal& terminal) {
   for (const RunReport::Fault& fault : report.faults)
@@ -102,20 +91,15 @@ int run(const Arguments& arguments, const Terminal& terminal) {
   if (!advice.empty()) complain(terminal, advice);
   if (arguments.has("--predict")) predict_run(blueprint, arguments, terminal);
 
-  const bool quiet = arguments.has("--quiet"), verbose = is_verbose(arguments);
+  const bool quiet = arguments.has("--quiet");
   const bool has_text = !quiet && !arguments.has("--json") && !takes_stdout(arguments);
-  Simulation simulation(!has_text         ? blueprint
-                        : terminal.colour ? with_marked_names(*blueprint)
-                                          : with_quoted_names(*blueprint));
-  Story story(simulation);
-  RunFiles files(arguments, simulation, terminal.language);
-  if (!quiet) files.observers().add(story);
-  simulation.observe(&files.observers());
-  std::vector<ShownMoment> shown;
-  int signal = run_to_end(simulation, terminal, true,
-                          has_text ? stops_at_tables(simulation, shown) : std::vector<Stop>());
-  simulation.observe(nullptr);
-  story.settle();
+  Explainer explainer(!has_text         ? blueprint
+                      : terminal.colour ? with_marked_names(*blueprint)
+                                        : with_quoted_names(*blueprint),
+                      {.finds_reasons = !quiet});
+  RunFiles files(arguments, explainer.simulation(), terminal.language);
+  explainer.observe(files.observers());
+  int signal = run_to_end(explainer, terminal);
   files.close();
   if (files.is_window_empty())
     complain(terminal, format(terminal.language, kNothingInWindow, *arguments.value("--window")));
@@ -123,16 +107,13 @@ int run(const Arguments& arguments, const Terminal& terminal) {
   ReportOptions options;
   options.program = arguments.has("--json") ? program_in_reports() : terminal.program;
   options.overrides = given_overrides(overrides);
-  options.interrupted = signal != 0;
+  options.with_details = is_verbose(arguments);
   options.with_warnings = !quiet || arguments.has("--strict") || arguments.has("--json");
-  RunReport report = make_report(simulation, story, options);
-  report.shown = std::move(shown);
-  // The description of a variant may be false under other settings.
-  if (has_text && !overrides.sets.empty()) report.variant_about = {};
-  if (has_text) report.harm = batch::harm_in(simulation, story);
-  if (has_text && verbose) report.happened = make_happenings(simulation, story, false, true);
-  if (signal == 0 && !quiet) signal = add_what_faults_cost(simulation, story, report, terminal);
-  if (signal == 0 && has_text) signal = add_overdue(simulation, report, terminal);
+  RunReport report;
+  if (signal != 0) report = explainer.report(options);
+  else
+    signal = repeat_runs(
+        terminal, [&](const KeepGoing& keep_going) { report = explainer.report(options, keep_going); });
   if (arguments.has("--json")) print_bytes(to_json(report));
   else if (!takes_stdout(arguments)) print(terminal, to_text(report, text_options(arguments, terminal)));
   if (has_text && arguments.has("--legend")) print(terminal, "\n" + legend_text(terminal.language));

@@ -28,8 +28,7 @@ using Clock = std::chrono::steady_clock;
 /// will take long, and goes at the end.
 class Progress {
  public:
-  Progress(const Terminal& terminal, bool wanted)
-      : terminal_(terminal), wanted_(wanted && terminal.progress) {}
+  explicit Progress(const Terminal& terminal) : terminal_(terminal), wanted_(terminal.progress) {}
   ~Progress() {
     if (shown_) fmt::print(stderr, "\r\x1b[K");
   }
@@ -47,8 +46,7 @@ class Progress {
                       percent_text(share, language), number_text(rate, 2, language), to_go(share)));
   }
 
-  void show(const OtherRuns& others) {
-    const double share = others.share();
+  void show_reruns(double share) {
     if (!is_due(share)) return;
     print_line(
         format(terminal_.language, kTryingProgress, percent_text(share, terminal_.language), to_go(share)));
@@ -83,20 +81,6 @@ class Progress {
   bool wanted_, shown_ = false;
   Clock::time_point begin_ = Clock::now(), last_ = begin_;
 };
-
-/// False if the run goes no further: it is over, or somebody has interrupted it.
-bool play_until(Simulation& simulation, SimTime until, Progress& progress) {
-  constexpr std::uint64_t kSlice = 50'000;  // events between two looks at the clock and at Ctrl-C, at most
-  for (;;) {
-    const std::uint64_t events = simulation.counters().events;
-    const std::size_t pending = simulation.pending();
-    if (run_briefly(simulation, kSlice, until) != Simulation::State::running) return false;
-    if (Interrupts::signal() != 0) return false;
-    progress.show(simulation);
-    const bool is_idle = simulation.counters().events == events && simulation.pending() == pending;
-    if (is_idle && simulation.now() == until) return true;
-  }
-}
 
 }  // namespace
 
@@ -191,18 +175,14 @@ std::string run_failure_text(const RunFailure& failure, const Terminal& terminal
   return failure_text(failure, terminal.language) + "\n" + again_line(terminal, replay);
 }
 
-int run_to_end(Simulation& simulation, const Terminal& terminal, bool with_progress,
-               const std::vector<Stop>& stops) {
+int run_to_end(Simulation& simulation, const Terminal& terminal) {
   const Interrupts interrupts;
-  Progress progress(terminal, with_progress);
+  Progress progress(terminal);
   try {
-    for (const Stop& stop : stops) {
-      const bool goes_on = play_until(simulation, stop.at, progress);
-      const bool ends_here = simulation.state() == Simulation::State::finished && simulation.now() == stop.at;
-      if (!goes_on && !ends_here) break;
-      stop.look();
-    }
-    if (Interrupts::signal() == 0) play_until(simulation, simulation.blueprint().end(), progress);
+    constexpr std::uint64_t kSlice = 50'000;  // events between two looks at the clock and at Ctrl-C, at most
+    while (Interrupts::signal() == 0 &&
+           run_briefly(simulation, kSlice, simulation.blueprint().end()) == Simulation::State::running)
+      progress.show(simulation);
     if (simulation.state() != Simulation::State::finished) simulation.finish();
   } catch (const RunFailed&) {
     throw;
@@ -212,14 +192,33 @@ int run_to_end(Simulation& simulation, const Terminal& terminal, bool with_progr
   return simulation.state() == Simulation::State::running ? Interrupts::signal() : 0;
 }
 
-int run_to_end(OtherRuns& others, const Terminal& terminal, bool with_progress) {
+int run_to_end(Explainer& explainer, const Terminal& terminal) {
   const Interrupts interrupts;
-  Progress progress(terminal, with_progress);
-  others.play([&] {
-    progress.show(others);
+  Progress progress(terminal);
+  try {
+    const bool is_over = explainer.play([&](const WorkProgress&) {
+      progress.show(explainer.simulation());
+      return Interrupts::signal() == 0;
+    });
+    explainer.stop();
+    return is_over ? 0 : Interrupts::signal();
+  } catch (const RunFailed&) {
+    throw;
+  } catch (const CheckFailed& error) {
+    throw RunFailed(locate_failure(explainer.simulation(), error));
+  }
+}
+
+int repeat_runs(const Terminal& terminal, const std::function<void(const KeepGoing&)>& work) {
+  std::optional<Interrupts> interrupts;
+  Progress progress(terminal);
+  work([&](const WorkProgress& done) {
+    // Until the work can pause, a signal must end the program.
+    if (!interrupts) interrupts.emplace();
+    progress.show_reruns(done.share);
     return Interrupts::signal() == 0;
   });
-  return others.is_over() ? 0 : Interrupts::signal();
+  return interrupts ? Interrupts::signal() : 0;
 }
 
 }  // namespace netsplit::cli

@@ -8,7 +8,7 @@
 
 #include "sim/base/shell_word.hpp"
 #include "sim/cli/shell/command.hpp"
-#include "sim/explain/reruns.hpp"
+#include "sim/explain/explainer.hpp"
 #include "sim/run/library.hpp"
 #include "sim/run/replay_line.hpp"
 #include "sim/run/simulation.hpp"
@@ -41,18 +41,14 @@ std::string again_line(const Terminal& terminal, const std::string& replay);
 /// Explains a failure, with the command that leads there again.
 std::string run_failure_text(const RunFailure& failure, const Terminal& terminal, const std::string& replay);
 
-/// A moment at which somebody looks at a run, when all at or before it has happened.
-struct Stop {
-  SimTime at{};
-  std::function<void()> look;
-};
-
-/// Runs to the end, with progress on a terminal, and stops on the way; `stops` are in the order of time.
+/// Runs to the end, with progress on a terminal.
 /// Returns the signal that interrupted it, or 0; then the simulation is finished in its judge too. Throws
 /// RunFailed.
-int run_to_end(Simulation& simulation, const Terminal& terminal, bool with_progress = true,
-               const std::vector<Stop>& stops = {});
-/// The same of the runs without each fault, as far as a signal lets them go.
-int run_to_end(OtherRuns& others, const Terminal& terminal, bool with_progress = true);
+int run_to_end(Simulation& simulation, const Terminal& terminal);
+/// The same for an explainer's run. A signal stops the run.
+int run_to_end(Explainer& explainer, const Terminal& terminal);
+/// Calls `work` with a callback that shows the progress of repeated runs, and pauses them after a signal.
+/// Returns that signal, or 0.
+int repeat_runs(const Terminal& terminal, const std::function<void(const KeepGoing&)>& work);
 
 }  // namespace netsplit::cli

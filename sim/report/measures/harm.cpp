@@ -16,6 +16,17 @@ constexpr Text kWritesLost{"{} confirmed {0:write|writes} lost",
                            "{} {0:escritura confirmada perdida|escrituras confirmadas perdidas}"};
 constexpr Text kHarmMeasured{"{0}: {1}", "{0}: {1}"};
 
+/// The last mark of the event, or else of the instant, in which a harmful state began; kNoMark if there is
+/// none.
+std::uint32_t mark_of_harm(const RunReport::Harm& harm, const Story& story) {
+  if (harm.says.empty()) return SentMessage::kNoMark;
+  if (const std::vector<std::uint32_t> marks = story.marks_of(harm.event); !marks.empty())
+    return marks.back();
+  const auto after = std::ranges::upper_bound(story.marks(), harm.first, {}, &ToldMark::time);
+  if (after == story.marks().begin() || (after - 1)->time != harm.first) return SentMessage::kNoMark;
+  return static_cast<std::uint32_t>(after - story.marks().begin() - 1);
+}
+
 }  // namespace
 
 bool is_harm(const MeasureEntry& entry) {
@@ -56,6 +67,10 @@ std::vector<RunReport::Harm> harm_in(const Simulation& simulation, const Story& 
           }
       harm.says = say(vocabulary.properties()[property].says);
     }
+    harm.measure = entry.name;
+    harm.value = *value;
+    if (const std::uint32_t mark = mark_of_harm(harm, story); mark != SentMessage::kNoMark)
+      harm.subject = MarkLine{{mark}};
     found.push_back(std::move(harm));
   }
   std::stable_sort(found.begin(), found.end(),

@@ -69,7 +69,7 @@ TEST_CASE("a selected expectation is inspected and explained") {
   REQUIRE(inspector != nullptr);
   inspector->ask_why();
   REQUIRE(w.settle());
-  CHECK_FALSE(w.desk.explanation().sentences.empty());
+  CHECK_FALSE(w.desk.explanation().lines.empty());
   CHECK_FALSE(w.desk.highlighted().empty());
 }
 

@@ -134,11 +134,11 @@ TEST_CASE("of an expectation its author's reason comes first, and what no event 
   REQUIRE(w.settle());
   w.desk.explain_expectation(0);
   REQUIRE(w.settle());
-  const std::vector<UserText>& sentences = w.desk.explanation().sentences;
-  REQUIRE(sentences.size() == 5);
-  CHECK(sentences[1].en.find("A server that fails at once") == 0);
-  CHECK(sentences[2].en == "No single event decided it. This happened meanwhile:");
-  CHECK(sentences[4].en.find("misconfigured") != std::string::npos);
+  const std::vector<ExplanationLine>& lines = w.desk.explanation().lines;
+  REQUIRE(lines.size() == 7);
+  CHECK(lines[2].text.en.find("The scenario's note: A server that fails at once") == 0);
+  CHECK(lines[4].text.en == "No single event decided it. This happened meanwhile:");
+  CHECK(lines[5].text.en.find("misconfigured") != std::string::npos);
 }
 
 TEST_CASE(
@@ -166,9 +166,9 @@ TEST_CASE(
   desk.explain_expectation(0);
   REQUIRE(settles());
   REQUIRE(answers.size() > 1);
-  CHECK(answers.front().contains(QStringLiteral("Repeating the run without each fault")));
+  CHECK(answers.front().contains(QStringLiteral("Repeating the run")));
   CHECK_FALSE(answers.front().contains(QStringLiteral("The cause is «line»:")));
-  CHECK_FALSE(answers.back().contains(QStringLiteral("Repeating the run without each fault")));
+  CHECK_FALSE(answers.back().contains(QStringLiteral("Repeating the run")));
   CHECK_FALSE(answers.back().contains(QStringLiteral("gc")));
   CHECK(answers.back().contains(QStringLiteral("The cause is «line»:")));
 

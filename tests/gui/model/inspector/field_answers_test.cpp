@@ -80,9 +80,9 @@ constexpr Answer kAnswers[] = {
      "«muere c»"},
 };
 
-std::string all_of(const std::vector<UserText>& sentences, Language language) {
+std::string all_of(const Explanation& why, Language language) {
   std::string text;
-  for (const UserText& sentence : sentences) text += plain_names(sentence.in(language)) + "\n";
+  for (const ExplanationLine& line : why.lines) text += plain_names(line.text.in(language)) + "\n";
   return text;
 }
 
@@ -98,25 +98,20 @@ TEST_CASE("the window tells each operator why, in both languages", "[slow]") {
     REQUIRE(blueprint);
     Player player(blueprint);
     player.record();
-    Explainer explainer(for_lesson(blueprint));
-    explainer.play();
-    explainer.try_without_faults();
-    const Explanation why = explainer.why_expectation(player.recording(), wanted.expectation - 1);
-    INFO(wanted.scenario << "\n"
-                         << all_of(why.sentences, Language::english)
-                         << all_of(why.otherwise, Language::english)
-                         << all_of(why.sentences, Language::spanish)
-                         << all_of(why.otherwise, Language::spanish));
-    CHECK(has(all_of(why.sentences, Language::english), wanted.en));
-    CHECK(has(all_of(why.sentences, Language::spanish), wanted.es));
-    CHECK(has(all_of(why.otherwise, Language::english), wanted.otherwise_en));
-    CHECK(has(all_of(why.otherwise, Language::spanish), wanted.otherwise_es));
+    const auto explainer = lesson_explainer(blueprint);
+    explainer->work(ExpectationIndex{wanted.expectation - 1});
+    const ShownExplanation why = explain_verdict(*explainer, player.recording(), wanted.expectation - 1);
+    const std::string en = all_of(why, Language::english), es = all_of(why, Language::spanish);
+    INFO(wanted.scenario << "\n" << en << es);
+    CHECK(has(en, wanted.en));
+    CHECK(has(es, wanted.es));
+    CHECK(has(en, wanted.otherwise_en));
+    CHECK(has(es, wanted.otherwise_es));
     // Who goes because it was told that it had been removed does not go because of whom it suspects itself.
-    if (has(all_of(why.sentences, Language::english), "another node has removed it"))
-      CHECK_FALSE(has(all_of(why.sentences, Language::english), "h suspects"));
-    for (const UserText& sentence : why.sentences) {
-      CHECK_FALSE(sentence.en.empty());
-      CHECK_FALSE(sentence.es.empty());
+    if (has(en, "another node has removed it")) CHECK_FALSE(has(en, "h suspects"));
+    for (const ExplanationLine& line : why.lines) {
+      CHECK_FALSE(line.text.en.empty());
+      CHECK_FALSE(line.text.es.empty());
     }
   }
 }

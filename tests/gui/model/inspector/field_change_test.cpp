@@ -114,11 +114,11 @@ TEST_CASE("why a field is so: since when, what it was before, and the missing me
   const NodeField unreachable{c, field_called(*moment.selected, "unreachable")};
   const FieldChange change = player.last_change(unreachable, event);
   REQUIRE(change.event);
-  const Explanation why = explainer.why_field(run, unreachable, change);
+  const ShownExplanation why = explain_change(explainer, run, unreachable, change);
   CAPTURE(why.what.en);
   CHECK(why.what.en.find("unreachable of c since 4") == 0);
   CHECK(why.what.es.find("unreachable de «c» desde los 4") == 0);
-  REQUIRE_FALSE(why.sentences.empty());
+  REQUIRE_FALSE(why.lines.empty());
   // Heartbeats that were cut are among the reasons.
   const auto lost = std::count_if(why.entries.begin(), why.entries.end(), [&](std::uint32_t e) {
     return run.entries[e].record.kind == RecordKind::dropped;
@@ -139,7 +139,7 @@ TEST_CASE("asked about the silence of one node, the answer is about that one") {
     if (r.kind != RecordKind::missing) continue;
     ++asked;
     const std::string expected = blueprint->node_name(r.node) + " suspects " + blueprint->node_name(r.other);
-    CHECK(explainer.why(run, i).what.en.find(expected) == 0);
+    CHECK(explain_entry(explainer, run, i).what.en.find(expected) == 0);
   }
   CHECK(asked > 3);
 }
@@ -157,12 +157,13 @@ TEST_CASE("a field that never changed has been so since the start, and a crash i
   REQUIRE(crashed != kNobody);
   const FieldChange up = player.last_change({crashed, FieldRef{}}, 10);
   CHECK_FALSE(up.event);
-  CHECK(explainer.why_field(run, {crashed, FieldRef{}}, up).what.en ==
+  CHECK(explain_change(explainer, run, {crashed, FieldRef{}}, up).what.en ==
         fmt::format("condition of {} since the start: up", blueprint->node_name(crashed)));
   const FieldChange down = player.last_change({crashed, FieldRef{}}, run.events);
   REQUIRE(down.event);
-  const Explanation why = explainer.why_field(run, {crashed, FieldRef{}}, down);
+  explainer.work(explain_change(explainer, run, {crashed, FieldRef{}}, down).subject);
+  const ShownExplanation why = explain_change(explainer, run, {crashed, FieldRef{}}, down);
   CAPTURE(why.what.en);
   CHECK(why.what.en.find(": down; before that up") != std::string::npos);
-  CHECK_FALSE(why.sentences.empty());
+  CHECK_FALSE(why.lines.empty());
 }

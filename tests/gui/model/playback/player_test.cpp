@@ -10,6 +10,7 @@
 #include "gui/model/inspector/meters.hpp"
 #include "gui/model/playback/explain.hpp"
 #include "gui/model/playback/find.hpp"
+#include "gui/model/playback/lesson.hpp"
 #include "gui/model/recording/verdicts.hpp"
 #include "gui/model/recording/words.hpp"
 #include "sim/node/protocol.hpp"
@@ -124,8 +125,8 @@ TEST_CASE("the reasons of a mark have the messages that did not come among them"
   bool found = false;
   for (std::uint32_t i = 0; i < run.entries.size() && !found; ++i) {
     if (run.entries[i].record.kind != RecordKind::mark || run.entries[i].record.time < at(30s)) continue;
-    const Explanation why = explainer.why(run, i);
-    if (why.sentences.empty()) continue;
+    const ShownExplanation why = explain_entry(explainer, run, i);
+    if (why.lines.empty()) continue;
     for (const std::uint32_t e : why.entries)
       found = found || run.entries[e].record.kind == RecordKind::dropped;
   }
@@ -230,8 +231,9 @@ TEST_CASE("a protocol that throws ends the run too, and not the player") {
   CHECK(player.at(at(1s)).time == at(1s));
   CHECK(player.at(at(9s)).event + 1 == player.recording().failure->events);
   Explainer explainer(blueprint);
-  explainer.play();
-  CHECK(explainer.why(player.recording(), 0).entries.size() == 1);
+  play_despite_failure(explainer);
+  CHECK(explainer.work(player.recording().entries[0].record));
+  CHECK(explain_entry(explainer, player.recording(), 0).entries.size() == 1);
 }
 
 TEST_CASE("a recording that is full says so, and the run goes on to the same end") {
@@ -304,13 +306,13 @@ TEST_CASE("what failed as it was meant to is told as such, with what was read") 
   CHECK(meant > 0);
   Explainer explainer(run.blueprint);
   explainer.play();
-  const Explanation why = explainer.why_expectation(run, 0);
-  REQUIRE_FALSE(why.sentences.empty());
-  CHECK(why.sentences[0].en.find("ana.lost is 33") != std::string::npos);
+  const ShownExplanation why = explain_verdict(explainer, run, 0);
+  REQUIRE_FALSE(why.lines.empty());
+  CHECK(why.lines.at(1).text.en.find("ana.lost is 33") != std::string::npos);
   // No question that was asked in the very instant is missed yet.
-  const auto missed = std::find_if(why.sentences.begin(), why.sentences.end(), [](const UserText& sentence) {
-    return sentence.en.find("because 1 “receipt” message from shop to ana did not arrive") !=
+  const auto missed = std::find_if(why.lines.begin(), why.lines.end(), [](const ExplanationLine& line) {
+    return line.text.en.find("because 1 “receipt” message from shop to ana did not arrive") !=
            std::string::npos;
   });
-  CHECK(missed != why.sentences.end());
+  CHECK(missed != why.lines.end());
 }

@@ -1,20 +1,22 @@
-// Recognises the record that `why` was asked about: by a line of a trace, or by the sentence that `why`
-// prints for it.
+#include "sim/explain/parse_trace_line.hpp"
 
 #include <algorithm>
+#include <array>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 
+#include "sim/base/ascii.hpp"
+#include "sim/base/display.hpp"
+#include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
 #include "sim/causes/why_record.hpp"
-#include "sim/cli/run/asked_about.hpp"
 #include "sim/run/setup/trace_names.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/trace/json_lines.hpp"
 
-namespace netsplit::cli {
+namespace netsplit::pasted {
 namespace {
 
 constexpr Text kNoTraceLine{"{} is not one complete line of a trace",
@@ -26,6 +28,9 @@ constexpr Text kNotInThisRun{"this run has no such line in its trace",
 constexpr Text kUseSameFlags{
     "give the same scenario, --seed, --variant and --set as for the run that wrote the trace",
     "indique el mismo escenario y las mismas opciones --seed, --variant y --set que al escribir la traza"};
+
+constexpr std::array<std::string_view, 11> kAddedByScreens{"node ", "“", "”", " ", "\n", "\t",
+                                                           "\r",    "«", "»", "✂", "·"};
 
 constexpr std::int64_t kMostExactInJq = std::int64_t{1} << 53;
 
@@ -72,6 +77,34 @@ RecordTest trace_line_test(Json line, std::shared_ptr<const Blueprint> blueprint
 
 }  // namespace
 
+std::string bare(std::string_view shown) {
+  const std::string plain = set_names_off(shown, "", "");
+  std::string_view text = plain;
+  std::string rest;
+  while (!text.empty()) {
+    const auto is_next = [&](std::string_view piece) { return text.starts_with(piece); };
+    const auto added = std::find_if(kAddedByScreens.begin(), kAddedByScreens.end(), is_next);
+    if (added == kAddedByScreens.end()) rest += text.front();
+    text.remove_prefix(added == kAddedByScreens.end() ? 1 : added->size());
+  }
+  return rest;
+}
+
+std::string_view behind_time(std::string_view text) {
+  const std::size_t unit = text.find_first_not_of("0123456789.,min");
+  const bool has_time =
+      unit != 0 && unit != std::string_view::npos && text[unit] == 's' && is_digit(text.front());
+  return has_time ? text.substr(unit + 1) : std::string_view{};
+}
+
+bool begins_with_time(const std::string& bare_text, SimTime time, Duration length) {
+  const int decimals = moment_decimals(length);
+  return std::ranges::any_of(std::array{Language::english, Language::spanish}, [&](Language language) {
+    return bare_text.starts_with(bare(seconds_text(time - kStart, language, decimals))) ||
+           bare_text.starts_with(bare(moment_text(time - kStart, language, decimals)));
+  });
+}
+
 bool is_trace_line(std::string_view shown) {
   const std::string text = without_colours(std::string(shown));
   const std::size_t brace = text.find('{');
@@ -113,4 +146,4 @@ RecordTest record_in_sentence(const std::string& text, std::shared_ptr<const Blu
   };
 }
 
-}  // namespace netsplit::cli
+}  // namespace netsplit::pasted

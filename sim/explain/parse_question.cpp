@@ -1,36 +1,31 @@
-// Finds what `why` was asked about.
-
-#include "sim/cli/run/asked_about.hpp"
+#include "sim/explain/parse_question.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <array>
-#include <limits>
+#include <charconv>
 #include <optional>
 #include <span>
 #include <string_view>
 #include <vector>
 
-#include "sim/base/ascii.hpp"
 #include "sim/base/display.hpp"
-#include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
 #include "sim/base/text.hpp"
 #include "sim/causes/why.hpp"
 #include "sim/check/expectations.hpp"
 #include "sim/check/parser.hpp"
-#include "sim/cli/shell/command.hpp"
-#include "sim/cli/shell/sentences.hpp"
+#include "sim/explain/parse_trace_line.hpp"
 #include "sim/report/measures/harm.hpp"
 #include "sim/report/report_text.hpp"
+#include "sim/scenario/sentences.hpp"
 #include "sim/scenario/title.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/sentences.hpp"
 
-namespace netsplit::cli {
+namespace netsplit::pasted {
 namespace {
 
 constexpr Text kWhyNobody{"{} is neither a fault of the timeline nor an expectation",
@@ -48,8 +43,6 @@ constexpr Text kWhyTooFew{"{0} happened {1} {1:time|times} in this run",
                           "{0} ocurrió {1} {1:vez|veces} en esta ejecución"};
 
 constexpr std::string_view kScissors = "✂";
-constexpr std::array<std::string_view, 11> kAddedByScreens{"node ", "“", "”", " ",       "\n", "\t",
-                                                           "\r",    "«", "»", kScissors, "·"};
 
 /// The number behind a verdict, as in a report's "ok  4  a and b shut down"; empty if there is none.
 std::string number_behind_sign(std::string_view line) {
@@ -155,13 +148,23 @@ std::vector<std::string> expectation_names(const RunReport::Expected& row) {
   return names;
 }
 
+/// Throws BadInput if the scenario has no expectation with that number.
+std::size_t expectation_number(const std::string& digits, const Blueprint& blueprint) {
+  std::size_t number = 0;
+  std::from_chars(digits.data(), digits.data() + digits.size(), number);
+  const std::size_t stated = blueprint.scenario.expectations.size();
+  if (number == 0 || number > stated)
+    throw BadInput(
+        "why", say(kRunNoExpectation, digits.empty() || digits.size() > 9 ? shown(digits) : digits, stated));
+  return number;
+}
+
 /// By its number, its name, or what a report says of it.
 std::optional<std::size_t> expectation_called(const std::string& text, const Blueprint& blueprint) {
-  if (text.find_first_not_of("0123456789") == std::string::npos)
-    return static_cast<std::size_t>(whole_number("N", text, std::numeric_limits<std::uint32_t>::max()));
+  if (text.find_first_not_of("0123456789") == std::string::npos) return expectation_number(text, blueprint);
   const std::string wanted = on_one_line(text);
   if (const std::string number = number_behind_sign(wanted); !number.empty())
-    return static_cast<std::size_t>(whole_number("N", number, std::numeric_limits<std::uint32_t>::max()));
+    return expectation_number(number, blueprint);
   std::vector<std::size_t> found;
   for (const RunReport::Expected& row : stated_expectations(blueprint)) {
     const std::vector<std::string> names = expectation_names(row);
@@ -229,11 +232,11 @@ class LineSearch {
   }
   bool is_empty() const { return found_.empty(); }
   /// Requires that it is not empty.
-  AskedLine result(const Story& story) const {
-    if (!at_that_time_.empty()) return {at_that_time_.front()};
-    AskedLine asked{found_.front()};
+  MarkLine result(const Story& story) const {
+    if (!at_that_time_.empty()) return {{at_that_time_.front()}};
+    MarkLine asked{{found_.front()}};
     for (const std::uint32_t mark : found_)
-      if (mark != asked.mark) asked.also_at.push_back(story.marks()[mark].time);
+      if (mark != found_.front()) asked.also_at.push_back(story.marks()[mark].time);
     return asked;
   }
 
@@ -257,17 +260,6 @@ class LineSearch {
   std::vector<std::uint32_t> found_, at_that_time_;
 };
 
-/// The last mark of the event, or else of the instant, in which a harmful state began; kNoMark if there is
-/// none.
-std::uint32_t mark_of_harm(const RunReport::Harm& harm, const Story& story) {
-  if (harm.says.empty()) return SentMessage::kNoMark;
-  if (const std::vector<std::uint32_t> marks = story.marks_of(harm.event); !marks.empty())
-    return marks.back();
-  const auto after = std::ranges::upper_bound(story.marks(), harm.first, {}, &ToldMark::time);
-  if (after == story.marks().begin() || (after - 1)->time != harm.first) return SentMessage::kNoMark;
-  return static_cast<std::uint32_t>(after - story.marks().begin() - 1);
-}
-
 /// The lines of a report, and the sentences of single marks.
 class MarkLines {
  public:
@@ -277,23 +269,21 @@ class MarkLines {
         happened_(make_happenings(simulation, story)),
         harms_(batch::harm_in(simulation, story)) {}
 
-  std::optional<AskedLine> in_report(const std::string& text, Match match) const {
+  std::optional<MarkLine> in_report(const std::string& text, Match match) const {
     LineSearch lines(text, blueprint_.scenario.length, match);
     for (const RunReport::Happening& line : happened_)
       if (!line.is_fault()) lines.look_at(line.says, line.time, line.marks.front());
     for (const RunReport::Harm& harm : harms_)
-      if (const std::uint32_t mark = mark_of_harm(harm, story_); mark != SentMessage::kNoMark)
-        lines.look_at(harm.says, harm.first, mark);
+      if (harm.subject) lines.look_at(harm.says, harm.first, harm.subject->marks.front());
     if (lines.is_empty()) return {};
-    AskedLine asked = lines.result(story_);
+    MarkLine asked = lines.result(story_);
     for (const RunReport::Happening& line : happened_)
-      if (!line.is_fault() && line.marks.front() == asked.mark)
-        asked.others.assign(line.marks.begin() + 1, line.marks.end());
+      if (!line.is_fault() && line.marks.front() == asked.marks.front()) asked.marks = line.marks;
     return asked;
   }
 
   /// A line of the report may join several marks: "d suspects a" is a part of "c and d suspect a".
-  std::optional<AskedLine> of_one_mark(const std::string& text, Match match) const {
+  std::optional<MarkLine> of_one_mark(const std::string& text, Match match) const {
     LineSearch lines(text, blueprint_.scenario.length, match);
     for (std::uint32_t i = 0; i < story_.marks().size(); ++i)
       lines.look_at(says_of(story_.marks()[i], blueprint_), story_.marks()[i].time, i);
@@ -355,55 +345,28 @@ std::optional<WhyChain> step_called(const std::string& text, const Simulation& s
   const auto near = nearest(wanted, std::span<const std::string>(known));
   throw BadInput(
       "why", say(wanted.find(' ') == std::string::npos ? kWhyNobody : kWhyNothing, shown(text)),
-      near ? say(sentence::did_you_mean, shown(*near, near->size())) : names_to_choose(wanted, faults));
+      near ? say(sentence::read_did_you_mean, shown(*near, near->size())) : names_to_choose(wanted, faults));
 }
 
-}  // namespace
-
-std::string bare(std::string_view shown) {
-  const std::string plain = set_names_off(shown, "", "");
-  std::string_view text = plain;
-  std::string rest;
-  while (!text.empty()) {
-    const auto is_next = [&](std::string_view piece) { return text.starts_with(piece); };
-    const auto added = std::find_if(kAddedByScreens.begin(), kAddedByScreens.end(), is_next);
-    if (added == kAddedByScreens.end()) rest += text.front();
-    text.remove_prefix(added == kAddedByScreens.end() ? 1 : added->size());
-  }
-  return rest;
-}
-
-std::string_view behind_time(std::string_view text) {
-  const std::size_t unit = text.find_first_not_of("0123456789.,min");
-  const bool has_time =
-      unit != 0 && unit != std::string_view::npos && text[unit] == 's' && is_digit(text.front());
-  return has_time ? text.substr(unit + 1) : std::string_view{};
-}
-
-bool begins_with_time(const std::string& bare_text, SimTime time, Duration length) {
-  const int decimals = moment_decimals(length);
-  return std::ranges::any_of(std::array{Language::english, Language::spanish}, [&](Language language) {
-    return bare_text.starts_with(bare(seconds_text(time - kStart, language, decimals))) ||
-           bare_text.starts_with(bare(moment_text(time - kStart, language, decimals)));
-  });
-}
-
-AskedAbout asked_about(const std::string& text, const Blueprint& blueprint) {
-  if (const FaultId fault = fault_named(text, blueprint); fault != kNoFault) return {fault};
+/// A subject that needs no run: a fault, an expectation or a key. Throws BadInput for an unknown word.
+std::optional<WhySubject> stated_subject(const std::string& text, const Blueprint& blueprint) {
+  auto keyed = read_subject_key(text);
+  const auto has_that_name = [&](const Step& step) { return step.name == text; };
+  if (keyed && std::ranges::none_of(blueprint.scenario.timeline, has_that_name)) return keyed;
+  if (const FaultId fault = fault_named(text, blueprint); fault != kNoFault) return fault;
   const auto number = expectation_called(text, blueprint);
-  const std::size_t stated = blueprint.scenario.expectations.size();
-  if (number && (*number == 0 || *number > stated))
-    throw BadInput("why", say(kRunNoExpectation, *number, stated));
   // What happened is told in sentences: a word that was mistyped need not wait for the run.
   if (!number && on_one_line(text).find(' ') == std::string::npos && !mark_called(text, blueprint))
     refuse(text, blueprint);
-  return {kNoFault, number};
+  if (number) return ExpectationIndex{*number - 1};
+  return {};
 }
 
-std::variant<AskedLine, WhyChain> line_asked_about(const std::string& text, const Simulation& simulation,
-                                                   const Story& story, const RecordTrail* trail) {
+/// Finds a mark by its name or its line. For another line that `why` prints, returns the events up to it.
+WhySubject subject_in_run(const std::string& text, const Simulation& simulation, const Story& story,
+                          const RecordTrail* trail) {
   if (const auto mark = mark_called(text, simulation.blueprint()))
-    return AskedLine{position_of(*mark, text, story)};
+    return MarkLine{{position_of(*mark, text, story)}};
   const MarkLines lines(simulation, story);
   // A reason may contain the sentence of another mark, so the beginning of the text comes first.
   if (auto line = lines.in_report(text, Match::begins)) return *line;
@@ -418,4 +381,44 @@ std::variant<AskedLine, WhyChain> line_asked_about(const std::string& text, cons
   refuse(text, simulation.blueprint());
 }
 
-}  // namespace netsplit::cli
+}  // namespace
+}  // namespace netsplit::pasted
+
+namespace netsplit {
+
+SubjectSearch::SubjectSearch(std::string text, Explainer& explainer)
+    : text_(std::move(text)), explainer_(explainer) {
+  const auto blueprint = explainer.simulation().shared_blueprint(), plain = with_plain_names(blueprint);
+  const bool is_of_trace = pasted::is_trace_line(text_);
+  if (!is_of_trace) known_ = pasted::stated_subject(text_, *plain);
+  if (known_) return;
+  RecordTest matches =
+      is_of_trace ? pasted::record_in_trace(text_, plain) : pasted::record_in_sentence(text_, blueprint);
+  if (matches)
+    explainer.observe(trail_.emplace(explainer.simulation(), explainer.story(), std::move(matches)));
+}
+
+bool SubjectSearch::awaits_record() const {
+  return pasted::is_trace_line(text_) && trail_->found() == nullptr;
+}
+
+WhySubject SubjectSearch::result() const {
+  if (known_) return *known_;
+  if (!pasted::is_trace_line(text_))
+    return pasted::subject_in_run(text_, explainer_.simulation(), explainer_.story(),
+                                  trail_ ? &*trail_ : nullptr);
+  if (awaits_record()) pasted::refuse_trace_line();
+  const WhySubject subject = subject_of_record(*trail_->found(), explainer_.story());
+  // The trail already has the record's causes, so no second run is needed.
+  return std::holds_alternative<Record>(subject) ? trail_->chain() : subject;
+}
+
+WhySubject subject_of_record(const Record& record, const Story& story) {
+  if (record.kind == RecordKind::fault_begins || record.kind == RecordKind::fault_ends) return record.fault;
+  if (record.kind != RecordKind::mark) return record;
+  const std::uint32_t mark = story.position_of(MarkId{record.about});
+  if (mark == SentMessage::kNoMark) return record;
+  return MarkLine{{mark}};
+}
+
+}  // namespace netsplit

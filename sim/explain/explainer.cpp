@@ -1,0 +1,370 @@
+#include "sim/explain/explainer.hpp"
+
+#include <algorithm>
+#include <exception>
+#include <map>
+#include <optional>
+#include <tuple>
+#include <utility>
+
+#include "sim/base/invariant.hpp"
+#include "sim/base/say.hpp"
+#include "sim/causes/why_record.hpp"
+#include "sim/explain/explanation_lines.hpp"
+#include "sim/explain/overdue.hpp"
+#include "sim/explain/rerun_text.hpp"
+#include "sim/explain/reruns.hpp"
+#include "sim/explain/run_difference.hpp"
+#include "sim/explain/watched_run.hpp"
+#include "sim/run/setup/without_step.hpp"
+#include "sim/scenario/problem.hpp"
+
+namespace netsplit {
+namespace {
+
+constexpr Text kNoSuchSubject{"this run has no subject {}", "en esta ejecución no existe {}"};
+constexpr Text kSubjectOfOtherRun{
+    "give the same scenario, --seed, --variant and --set as for the report",
+    "indique el mismo escenario y las mismas opciones --seed, --variant y --set que en el informe"};
+
+/// Adapts a caller's callback to one repeated run.
+std::function<bool()> with_share(const KeepGoing& keep_going, std::function<double()> share) {
+  if (!keep_going) return {};
+  return [&keep_going, share = std::move(share)] { return keep_going({true, share()}); };
+}
+
+bool is_same_record(const Record& a, const Record& b) {
+  const auto identity = [](const Record& r) {
+    return std::tie(r.time, r.kind, r.event, r.cause, r.node, r.other, r.layer, r.index, r.about, r.a, r.b);
+  };
+  return identity(a) == identity(b);
+}
+
+RerunResult::Outcome rerun_outcome(Verdict verdict) {
+  if (verdict == Verdict::not_reached) return RerunResult::Outcome::not_reached;
+  return verdict == Verdict::held ? RerunResult::Outcome::held : RerunResult::Outcome::failed;
+}
+
+}  // namespace
+
+/// The run and its repetitions. Each kind of subject has one work() and one explain().
+class Explainer::Runs {
+ public:
+  Runs(std::shared_ptr<const Blueprint> blueprint, const ExplainerOptions& options)
+      : options_(options), run_(std::move(blueprint), options.finds_reasons) {
+    for (const Bookmark& bookmark : simulation().blueprint().scenario.bookmarks)
+      if (options.finds_reasons && !bookmark.tables.empty()) stops_.push_back(&bookmark);
+    std::stable_sort(stops_.begin(), stops_.end(),
+                     [](const Bookmark* a, const Bookmark* b) { return a->at < b->at; });
+  }
+
+  WatchedRun& run() { return run_; }
+  bool is_cut_short() const { return is_cut_short_; }
+  const std::vector<ShownMoment>& tables() const { return tables_; }
+
+  bool play(const KeepGoing& keep_going) {
+    if (run_.is_over()) return true;
+    const auto goes_on = [&] { return !keep_going || keep_going({false, run_.share()}); };
+    while (tables_.size() < stops_.size()) {
+      const Bookmark& stop = *stops_[tables_.size()];
+      if (!run_.play(goes_on, kStart + stop.at)) return false;
+      if (simulation().state() == Simulation::State::out_of_events || simulation().now() != kStart + stop.at)
+        break;
+      tables_.push_back(show_tables(stop, simulation()));
+    }
+    return run_.play(goes_on);
+  }
+
+  void stop() {
+    is_cut_short_ = is_cut_short_ || !run_.is_over();
+    run_.stop();
+  }
+
+  void require(const WhySubject& subject) const {
+    bool exists = true;
+    if (const auto* const index = std::get_if<ExpectationIndex>(&subject))
+      exists = index->value < simulation().blueprint().scenario.expectations.size();
+    if (const auto* const fault = std::get_if<FaultId>(&subject))
+      exists = fault->index() < simulation().receipts().size();
+    if (const auto* const line = std::get_if<MarkLine>(&subject))
+      exists = !line->marks.empty() &&
+               *std::max_element(line->marks.begin(), line->marks.end()) < story().marks().size();
+    if (!exists) throw BadInput("why", say(kNoSuchSubject, subject_key(subject)), say(kSubjectOfOtherRun));
+  }
+
+  bool work(ExpectationIndex index, const KeepGoing& keep_going) {
+    if (!needs_reruns(index)) return true;
+    return play_verdicts(key_of(index), keep_going).is_over() &&
+           (!missed_deadline(simulation(), index.value) || play_without_deadlines(keep_going));
+  }
+
+  Explanation explain(ExpectationIndex index) const {
+    const std::size_t e = index.value;
+    if (!needs_reruns(index)) return describe_expectation(simulation(), story(), e);
+    const VerdictsKey key = key_of(index);
+    const auto found = verdicts_.find(key);
+    const bool is_missed = missed_deadline(simulation(), e);
+    if (found == verdicts_.end() || !found->second.is_over() ||
+        (is_missed && !(patient_ && patient_->is_over()))) {
+      Explanation so_far = describe_expectation(simulation(), story(), e);
+      so_far.progress = found == verdicts_.end() ? 0 : found->second.share();
+      return so_far;
+    }
+    const OtherRuns& others = found->second;
+    const auto blamed = key.first.empty() ? std::nullopt : others.to_blame(e);
+    const auto late_by = is_missed ? lateness(simulation(), patient_->simulation(), e) : std::nullopt;
+    std::vector<UserText> findings = without_each_fault(simulation(), e, others);
+    if (late_by)
+      findings.insert(findings.begin(),
+                      say(kOverdueSentence, overdue_text(simulation(), patient_->simulation(), e)));
+    if (UserText gap = gap_in_chain(simulation(), story(), e, others); !gap.empty())
+      findings.push_back(std::move(gap));
+
+    Explanation answer =
+        describe_expectation(simulation(), story(), e, blamed ? &*blamed : nullptr, findings);
+    if (late_by && answer.chain.steps.empty())
+      answer = describe_overdue(simulation(), patient_->simulation(), patient_->story(), e);
+    answer.blamed = blamed;
+    answer.late_by = late_by;
+    for (const OtherRuns::One& one : others.runs())
+      answer.reruns.push_back(
+          {simulation().step_of(one.fault).name, rerun_outcome(one.judgements[e].verdict)});
+    return answer;
+  }
+
+  bool work(const MarkLine& line, const KeepGoing& keep_going) {
+    return compare(faults_before(line), keep_going);
+  }
+
+  Explanation explain(const MarkLine& line) const {
+    const std::vector<FaultId> faults = faults_before(line);
+    Explanation answer{.subject = line, .progress = share_compared(faults)};
+    std::vector<const RunDifference*> differences;
+    if (!answer.progress)
+      for (const FaultId fault : faults) differences.push_back(&differences_.at(fault));
+    add_mark_findings(answer, line, differences, simulation(), story());
+    add_mark_events(answer, line, simulation(), story());
+    return answer;
+  }
+
+  bool work(FaultId fault, const KeepGoing& keep_going) {
+    return !can_remove(fault) || compare({fault}, keep_going);
+  }
+
+  Explanation explain(FaultId fault) const {
+    Explanation answer = describe_fault(simulation(), story(), fault);
+    const Deeds* marks_without = nullptr;
+    if (const auto found = differences_.find(fault); found != differences_.end()) {
+      add_difference(answer, found->second, simulation());
+      if (found->second.marks) marks_without = &*found->second.marks;
+    } else if (can_remove(fault)) {
+      answer.progress = share_compared({fault});
+    }
+    add_consequences(answer, fault, marks_without, simulation(), story());
+    return answer;
+  }
+
+  /// The run keeps no records, so a repetition collects those before the wanted one.
+  bool work(const Record& record, const KeepGoing& keep_going) {
+    if (!search_ || !is_same_record(search_->wanted, record))
+      search_.emplace(simulation().shared_blueprint(), record);
+    try {
+      if (!search_->run.play(with_share(keep_going, [&] { return search_->run.share(); }),
+                             simulation().now()))
+        return false;
+    } catch (const CheckFailed&) {
+      if (!is_cut_short_) throw;
+    }
+    search_->run.stop();
+    return true;
+  }
+
+  Explanation explain(const Record& record) const {
+    const bool has_begun = search_ && is_same_record(search_->wanted, record);
+    if (!has_begun || !search_->run.is_over())
+      return {.subject = record, .progress = has_begun ? search_->run.share() : 0};
+    Explanation answer = explain(search_->trail.found() != nullptr ? search_->trail.chain() : WhyChain{});
+    answer.subject = record;
+    return answer;
+  }
+
+  static bool work(const WhyChain&, const KeepGoing&) { return true; }
+  Explanation explain(const WhyChain& chain) const {
+    return describe_chain(chain, story(), simulation().blueprint());
+  }
+
+  RunReport report(ReportOptions options, const KeepGoing& keep_going) {
+    options.interrupted = options.interrupted || is_cut_short_;
+    RunReport report = make_report(simulation(), story(), options);
+    report.shown = tables_;
+    if (may_repeat() && add_fault_costs(report, keep_going)) add_lateness(report, keep_going);
+    return report;
+  }
+
+ private:
+  /// The expectations whose causes the runs must find, and the limit of events.
+  using VerdictsKey = std::pair<std::vector<std::size_t>, std::uint64_t>;
+
+  struct RecordSearch {
+    RecordSearch(std::shared_ptr<const Blueprint> blueprint, const Record& record)
+        : wanted(record),
+          run(std::move(blueprint)),
+          trail(run.simulation(), run.story(),
+                [record](const Record& seen) { return is_same_record(seen, record); }) {
+      run.observe(trail);
+    }
+    Record wanted;
+    WatchedRun run;
+    RecordTrail trail;
+  };
+
+  const Simulation& simulation() const { return run_.simulation(); }
+  const Story& story() const { return run_.story(); }
+  bool may_repeat() const { return options_.finds_reasons && !is_cut_short_; }
+  std::uint64_t most_events() const { return options_.is_brief ? kMostEventsBesides : kMostEventsAsked; }
+
+  bool needs_reruns(ExpectationIndex index) const {
+    return may_repeat() && simulation().judge().judgements()[index.value].verdict != Verdict::not_reached;
+  }
+
+  VerdictsKey key_of(ExpectationIndex index) const {
+    const bool is_open = why_expectation(simulation(), story(), index.value).is_only_meanwhile;
+    return {is_open ? std::vector{index.value} : std::vector<std::size_t>(), most_events()};
+  }
+
+  const OtherRuns& play_verdicts(const VerdictsKey& key, const KeepGoing& keep_going) {
+    OtherRuns& others = verdicts_.try_emplace(key, simulation(), key.first, key.second).first->second;
+    others.play(with_share(keep_going, [&] { return others.share(); }));
+    return others;
+  }
+
+  bool play_without_deadlines(const KeepGoing& keep_going) {
+    if (!patient_) patient_.emplace(without_deadlines(simulation().blueprint()));
+    return patient_->play(with_share(keep_going, [&] { return patient_->share(); }));
+  }
+
+  bool can_remove(FaultId fault) const {
+    const Receipt& receipt = simulation().receipts()[fault.index()];
+    return may_repeat() && receipt.begun != 0 && receipt.touched() &&
+           fault.index() < simulation().blueprint().steps.size();
+  }
+
+  /// The faults that may have caused a line. None if their runs would exceed the limit of events.
+  std::vector<FaultId> faults_before(const MarkLine& line) const {
+    std::vector<FaultId> faults;
+    for (const Receipt& receipt : simulation().receipts())
+      if (can_remove(receipt.fault) && receipt.first_begin <= story().marks()[line.marks.front()].time)
+        faults.push_back(receipt.fault);
+    if (simulation().counters().events * faults.size() > most_events()) faults.clear();
+    return faults;
+  }
+
+  /// The share of these faults' runs that is done. Nothing if all are.
+  std::optional<double> share_compared(const std::vector<FaultId>& faults) const {
+    const auto done = std::count_if(faults.begin(), faults.end(),
+                                    [&](FaultId fault) { return differences_.contains(fault); });
+    if (done == std::ssize(faults)) return {};
+    const bool is_playing = other_ && std::find(faults.begin(), faults.end(), removed_) != faults.end();
+    return (static_cast<double>(done) + (is_playing ? other_->share() : 0)) /
+           static_cast<double>(faults.size());
+  }
+
+  /// Repeats the run without each of these faults, and keeps the differences.
+  bool compare(const std::vector<FaultId>& faults, const KeepGoing& keep_going) {
+    for (const FaultId fault : faults) {
+      if (differences_.contains(fault)) continue;
+      try {
+        if (std::exchange(removed_, fault) != fault || !other_)
+          other_.emplace(
+              without(simulation().blueprint(), fault, simulation().receipts()[fault.index()].last_end));
+        if (!other_->play(with_share(keep_going, [&] { return share_compared(faults).value_or(1); })))
+          return false;
+        differences_.emplace(fault, difference_between(run_, *other_, fault, options_.expectations));
+      } catch (const CheckFailed&) {
+        differences_.emplace(fault, RunDifference{fault});
+      }
+      other_.reset();
+    }
+    return true;
+  }
+
+  /// Adds the cost of each fault, and the faults that a failure needs. Returns false if it was paused.
+  bool add_fault_costs(RunReport& report, const KeepGoing& keep_going) {
+    const std::vector<std::size_t> open = open_expectations(simulation(), story());
+    // With several faults, the recorded events may lead to one that the failure does not need.
+    const auto is_in_doubt = [&](const RunReport::Expected& e) {
+      return simulation().receipts().size() > 1 && !e.why.empty() && !e.is_explained;
+    };
+    if (open.empty() && simulation().judge().measured().operations().size() == 0 &&
+        std::none_of(report.expected.begin(), report.expected.end(), is_in_doubt))
+      return true;
+    const OtherRuns& others = play_verdicts({open, kMostEventsBesides}, keep_going);
+    add_other_runs(simulation(), story(), others, report);
+    for (RunReport::Expected& e : report.expected)
+      if (is_in_doubt(e)) e.further_causes = further_causes(simulation(), story(), e.number - 1, others);
+    return others.is_over();
+  }
+
+  void add_lateness(RunReport& report, const KeepGoing& keep_going) {
+    if (simulation().counters().events > kMostEventsBesides) return;
+    for (RunReport::Expected& e : report.expected) {
+      if (e.is_explained || !missed_deadline(simulation(), e.number - 1)) continue;
+      if (!play_without_deadlines(keep_going)) return;
+      e.late_by = lateness(simulation(), patient_->simulation(), e.number - 1);
+      e.late = overdue_text(simulation(), patient_->simulation(), e.number - 1);
+    }
+  }
+
+  ExplainerOptions options_;
+  WatchedRun run_;
+  bool is_cut_short_ = false;
+  /// The bookmarks with tables in the order of time, and the tables of those that the run has reached.
+  std::vector<const Bookmark*> stops_;
+  std::vector<ShownMoment> tables_;
+  /// Runs without each fault that keep only verdicts. They need no story, and are faster than `other_`.
+  std::map<VerdictsKey, OtherRuns> verdicts_;
+  /// The run without deadlines.
+  std::optional<WatchedRun> patient_;
+  /// The unfinished run without `removed_`.
+  std::optional<WatchedRun> other_;
+  FaultId removed_ = kNoFault;
+  std::map<FaultId, RunDifference> differences_;
+  std::optional<RecordSearch> search_;
+};
+
+Explainer::Explainer(std::shared_ptr<const Blueprint> blueprint, const ExplainerOptions& options)
+    : runs_(std::make_unique<Runs>(std::move(blueprint), options)) {}
+Explainer::~Explainer() = default;
+
+void Explainer::observe(Observer& observer) { runs_->run().observe(observer); }
+bool Explainer::play(const KeepGoing& keep_going) { return runs_->play(keep_going); }
+void Explainer::stop() { runs_->stop(); }
+bool Explainer::is_over() const { return runs_->run().is_over(); }
+const Simulation& Explainer::simulation() const { return runs_->run().simulation(); }
+const Story& Explainer::story() const { return runs_->run().story(); }
+const std::vector<ShownMoment>& Explainer::tables() const { return runs_->tables(); }
+
+bool Explainer::work(const WhySubject& subject, const KeepGoing& keep_going) {
+  if (!play(keep_going)) return false;
+  runs_->require(subject);
+  return std::visit([&](const auto& one) { return runs_->work(one, keep_going); }, subject);
+}
+
+Explanation Explainer::explain(const WhySubject& subject) const {
+  INVARIANT(is_over(), "call play(), work() or stop() before explain()");
+  runs_->require(subject);
+  Explanation answer = std::visit([&](const auto& one) { return runs_->explain(one); }, subject);
+  answer.is_cut_short = runs_->is_cut_short();
+  return answer;
+}
+
+RunReport Explainer::report(const ReportOptions& options, const KeepGoing& keep_going) {
+  if (!play(keep_going)) stop();
+  return runs_->report(options, keep_going);
+}
+
+RunReport run_and_report(std::shared_ptr<const Blueprint> blueprint, const ReportOptions& options) {
+  return Explainer(std::move(blueprint)).report(options);
+}
+
+}  // namespace netsplit

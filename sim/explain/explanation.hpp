@@ -1,0 +1,89 @@
+#pragma once
+// The answer to one "why?", as a value. The terminal, the window and pages lay out the same lines.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/base/text.hpp"
+#include "sim/causes/violating_operation.hpp"
+#include "sim/causes/why.hpp"
+#include "sim/report/subject.hpp"
+
+namespace netsplit {
+
+struct ExplanationLine {
+  enum class Kind : std::uint8_t {
+    heading,     ///< an expectation with its verdict
+    detail,      ///< belongs to the heading: a value that was read, or a note
+    operation,   ///< one of Explanation::operations
+    finding,     ///< a result of the repeated runs
+    text,        ///< any other sentence
+    status,      ///< a short statement that a terminal does not wrap
+    title,       ///< begins the events of another node
+    event,       ///< has a time
+    remark,      ///< belongs to the event before it
+    occurrence,  ///< the nodes that a repeating fault chose at one time
+    omitted,     ///< counts the events that are not listed
+    difference,  ///< a row of a table with two cells. The first row has the titles of the columns
+  };
+  Kind kind = Kind::text;
+  UserText text;
+  bool begins_paragraph = false;
+  std::optional<SimTime> time{};
+  /// `time` with as many decimals as the run's length needs.
+  UserText when{};
+  /// For a difference: the values with and without the fault.
+  std::vector<UserText> cells{};
+};
+
+/// The word for a kind in JSON.
+std::string_view name_of(ExplanationLine::Kind kind);
+
+/// The result of the same run without one fault.
+struct RerunResult {
+  enum class Outcome : std::uint8_t {
+    held,         ///< the expectation's verdict
+    failed,       ///< the same
+    not_reached,  ///< the same
+    happens,      ///< the event happens at about the same time
+    moves,        ///< the event happens at another time
+    partly,       ///< only some events of the line happen
+    absent,       ///< the event does not happen
+  };
+  /// The fault's name in the scenario.
+  std::string without;
+  Outcome outcome = Outcome::held;
+};
+
+struct Explanation {
+  WhySubject subject;
+  /// The subject in a few words.
+  UserText what{};
+  /// The whole answer, in reading order.
+  std::vector<ExplanationLine> lines{};
+  /// The recorded events that led to the subject. Empty for a fault.
+  WhyChain chain{};
+  /// The client operations that violate an expectation about a history.
+  std::vector<ClientOperation> operations{};
+  std::vector<RerunResult> reruns{};
+  /// If no single event decided an expectation: the faults that the repeated runs blame. Nothing if they
+  /// cannot decide.
+  std::optional<std::vector<FaultId>> blamed{};
+  /// The time by which an expectation missed its deadline. Nothing if it never came true.
+  std::optional<Duration> late_by{};
+  /// While runs are still missing: the share of them that is done, in [0, 1]. The answer may then change.
+  std::optional<double> progress{};
+  /// The run was stopped before its end, so the answer has no repeated runs.
+  bool is_cut_short = false;
+};
+
+/// The text that `why` prints.
+std::string to_text(const Explanation& explanation, Language language, bool colour = false);
+
+/// The document that `why --json` prints.
+std::string to_json(const Explanation& explanation);
+
+}  // namespace netsplit

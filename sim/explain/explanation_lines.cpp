@@ -1,0 +1,312 @@
+#include "sim/explain/explanation_lines.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/base/say.hpp"
+#include "sim/base/text.hpp"
+#include "sim/causes/mark_reason.hpp"
+#include "sim/causes/violating_operation.hpp"
+#include "sim/causes/why.hpp"
+#include "sim/explain/mark_index.hpp"
+#include "sim/explain/overdue.hpp"
+#include "sim/report/report_text.hpp"
+#include "sim/run/setup/field_text.hpp"
+#include "sim/run/simulation.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/sentences.hpp"
+#include "sim/words/words.hpp"
+
+namespace netsplit {
+namespace {
+
+constexpr Text kExpectVerdictIntended{"fails on purpose", "no se cumple, como prevé el escenario"};
+constexpr Text kWhyNoReason{"No recorded event explains it.", "Ningún evento registrado lo explica."};
+constexpr Text kNothingRecorded{"No node recorded an event {}.", "Ningún nodo registró un evento {}."};
+constexpr Text kScenarioNote{"The scenario's note: {}", "Nota del escenario: {}"};
+constexpr Text kScenarioHint{"Hint: {}", "Pista: {}"};
+constexpr Text kCameTrue{"It came true at {}.", "Se cumplió a los {}."};
+constexpr Text kWasTrue{"It was already true at {}, when its time began.",
+                        "Ya se cumplía a los {}, cuando empezó su plazo."};
+constexpr Text kWhyNoDetail{"This run has too many nodes, so no reasons were recorded.",
+                            "Esta ejecución tiene demasiados nodos, y no se registraron los motivos."};
+constexpr Text kWhyFaultNothing{"{0} was active {1}, and had no effect.", "{0} actuó {1}, y no tuvo efecto."};
+constexpr Text kWhyFaultIntruded{
+    "{0} was active {1}. Messages overheard: {2}. Messages altered, forged or replayed: {3}.",
+    "{0} actuó {1}. Mensajes escuchados: {2}. Mensajes alterados, falsificados o repetidos: {3}."};
+constexpr Text kWhyFaultTook{"{0} was active {1}, and stopped {2} {2:message|messages}.",
+                             "{0} actuó {1}, y detuvo {2} {2:mensaje|mensajes}."};
+constexpr Text kWhyFaultDelayed{"{0} was active {1}, and delayed {2} {2:message|messages}.",
+                                "{0} actuó {1}, y retrasó {2} {2:mensaje|mensajes}."};
+constexpr Text kWhyFaultActed{"{0} acted on {2} {1}.", "{0} actuó sobre {2} {1}."};
+constexpr Text kWhyFaultCaused{"What it caused on {}:", "Lo que provocó en {}:"};
+constexpr Text kWhyFaultName{"«{}»", "«{}»"};
+constexpr Text kWhyRemark{"({})", "({})"};
+
+constexpr Text kAgainAt{
+    "This happened again at {}. To ask about one of these, write its time before the sentence.",
+    "Esto volvió a pasar a los {}. Para preguntar por una de esas veces, escriba su tiempo delante "
+    "de la frase."};
+
+constexpr Text kTheOther{"The other node:", "El otro nodo:"};
+constexpr Text kMoreOfIt{"… and {} more", "… y {} más"};
+
+constexpr std::size_t kMostConsequences = 12;
+constexpr std::size_t kMostDraws = 20;
+constexpr std::size_t kMostTimes = 8;
+
+/// A line of a list in the order of time.
+struct TimedLine {
+  SimTime time;
+  UserText event;
+  /// A sentence below it; may be empty.
+  UserText remark{};
+};
+
+using PartKind = ExplanationLine::Kind;
+
+/// Calls `text` for each language.
+template <class Function>
+UserText in_each_language(const Function& text) {
+  return {text(Language::english), text(Language::spanish)};
+}
+
+void add_events(Explanation& answer, const std::vector<TimedLine>& lines, const Blueprint& blueprint) {
+  const int decimals = moment_decimals(blueprint.scenario.length);
+  for (const TimedLine& line : lines) {
+    const auto when = [&](Language language) { return seconds_text(line.time - kStart, language, decimals); };
+    answer.lines.push_back({PartKind::event, line.event, false, line.time, in_each_language(when)});
+    if (!line.remark.empty()) answer.lines.push_back({PartKind::remark, say(kWhyRemark, line.remark)});
+  }
+}
+
+/// Begins a paragraph at that position, if there are lines before and at it.
+void begin_paragraph(Explanation& answer, std::size_t position) {
+  if (position != 0 && position < answer.lines.size()) answer.lines[position].begins_paragraph = true;
+}
+
+/// The steps of a chain from the cause to the effect. A fault that stopped messages gets a line of its own.
+std::vector<TimedLine> lines_of_chain(const WhyChain& chain, const Story& story, const Blueprint& blueprint) {
+  std::vector<TimedLine> lines;
+  for (const WhyStep& step : chain.steps) {
+    if (!step.event.empty() || lines.empty()) {
+      lines.push_back({step.time, step.event.empty() ? step.sentence : step.event});
+      continue;
+    }
+    lines.back().remark = step.sentence;
+    if (step.fault != kNoFault)
+      lines.push_back(
+          {step.time, fault_begins(step.fault, blueprint, story.occurrence_of(step.fault, step.time))});
+  }
+  std::reverse(lines.begin(), lines.end());
+  return lines;
+}
+
+void add_chain(Explanation& answer, const WhyChain& chain, const Story& story, const Blueprint& blueprint) {
+  add_events(answer, lines_of_chain(chain, story, blueprint), blueprint);
+  if (!chain.meanwhile.empty()) answer.lines.push_back({PartKind::text, chain.meanwhile, true});
+  for (const WhyChain& other : chain.also) {
+    answer.lines.push_back({PartKind::title, say(kTheOther)});
+    add_chain(answer, other, story, blueprint);
+  }
+  if (!chain.besides.empty()) answer.lines.push_back({PartKind::text, chain.besides, true});
+}
+
+Text verdict_word(const Judgement& judgement, const ExpectationSpec& spec) {
+  if (judgement.verdict == Verdict::held) return sentence::expect_verdict_held;
+  if (judgement.verdict == Verdict::not_reached) return sentence::expect_verdict_not_reached;
+  return spec.fails.empty() ? sentence::expect_verdict_failed : kExpectVerdictIntended;
+}
+
+/// Begins an explanation with the expectation and its verdict.
+Explanation with_heading(const RunReport::Expected& row, const ExpectationSpec& spec) {
+  const UserText claim = in_each_language([&](Language language) { return claim_text(row, language); });
+  // A negative sentence before its verdict reads as a statement in Spanish.
+  constexpr Text kOfSentence{"{}  {}: {}", "{}  «{}»: {}"}, kOfCondition{"{}  {}: {}", "{}  {}: {}"};
+  const UserText& what = row.says.empty() ? claim : row.says;
+  const UserText heading = say(row.says.empty() ? kOfCondition : kOfSentence, row.number, what,
+                               say(verdict_word(row.judgement, spec)));
+  return {row.subject(), what, {{PartKind::heading, heading}}};
+}
+
+/// The sentence for an expectation that has no chain of events.
+UserText no_reason(const Story& story, const Judgement& judgement, const ExpectationSpec& spec) {
+  if (!story.has_detail()) return say(kWhyNoDetail);
+  if (spec.mode != ExpectationSpec::Mode::eventually || !judgement.opened || !judgement.witness ||
+      story.marks_told() != story.marks().size())
+    return say(kWhyNoReason);
+  const SimTime begin = *judgement.opened, end = judgement.witness->time;
+  const auto is_within = [&](const ToldMark& mark) { return mark.time >= begin && mark.time <= end; };
+  return std::ranges::any_of(story.marks(), is_within) ? say(kWhyNoReason)
+                                                       : say(kNothingRecorded, span_text(begin, end));
+}
+
+/// Lists the nodes of each occurrence, if the fault chooses them again each time.
+void add_draws(Explanation& answer, FaultId fault, const Story& story, const Blueprint& blueprint) {
+  if (fault.index() >= blueprint.steps.size() || !draws_anew(blueprint.step(fault))) return;
+  std::size_t shown = 0;
+  for (const FaultMoment& moment : story.moments()) {
+    if (moment.fault != fault || !moment.begins || ++shown > kMostDraws) continue;
+    answer.lines.push_back({PartKind::occurrence, fault_scope(fault, blueprint, moment.occurrence), false,
+                            moment.time, time_text(moment.time, blueprint)});
+  }
+  if (shown > kMostDraws) answer.lines.push_back({PartKind::occurrence, {"…", "…"}});
+}
+
+UserText listed_nodes(const NodeSet& nodes, const Blueprint& blueprint) {
+  return in_each_language([&](Language language) { return list_in_sentence(nodes, blueprint, language); });
+}
+
+/// One sentence about the direct effect of a fault that began.
+UserText direct_effect(const UserText& title, const Receipt& receipt, const Blueprint& blueprint) {
+  const UserText span = span_text(receipt.first_begin, receipt.last_end);
+  const auto count = [](std::uint64_t n) { return count_text(static_cast<std::int64_t>(n)); };
+  const std::uint64_t delayed = receipt.held + receipt.delayed;
+  if (!receipt.touched()) return say(kWhyFaultNothing, title, span);
+  if (receipt.overheard + receipt.tampered != 0)
+    return say(kWhyFaultIntruded, title, span, count(receipt.overheard), count(receipt.tampered));
+  if (!receipt.nodes.empty()) return say(kWhyFaultActed, title, span, listed_nodes(receipt.nodes, blueprint));
+  if (receipt.taken == 0 && delayed != 0) return say(kWhyFaultDelayed, title, span, count(delayed));
+  return say(kWhyFaultTook, title, span, count(receipt.taken));
+}
+
+}  // namespace
+
+Explanation describe_expectation(const Simulation& simulation, const Story& story, std::size_t index,
+                                 const std::vector<FaultId>* to_blame,
+                                 const std::vector<UserText>& findings) {
+  const RunReport::Expected row = make_expected(simulation, story, "").at(index);
+  const Judgement& judgement = row.judgement;
+  const ExpectationSpec& spec = simulation.blueprint().scenario.expectations[index];
+  Explanation answer = with_heading(row, spec);
+  std::vector<ExplanationLine>& lines = answer.lines;
+  if (!row.first.empty()) lines.push_back({PartKind::detail, row.first});
+  if (row.is_explained) lines.push_back({PartKind::detail, say(kScenarioNote, spec.fails)});
+  for (const UserText& note : row.notes) lines.push_back({PartKind::detail, say(sentence::note, note)});
+  answer.operations = row.operations;
+  for (const ClientOperation& one : row.operations)
+    lines.push_back({PartKind::operation, joined(one.says, ": ", one.span)});
+  for (const UserText& finding : findings)
+    lines.push_back({PartKind::finding, finding, &finding == findings.data()});
+  answer.chain = why_expectation(simulation, story, index, to_blame);
+  // The first failure says why a write lost to an earlier one.
+  const Operation* const offender = offence_in(simulation, index).operation;
+  const bool is_outranked = offender != nullptr && offender->outranked;
+  if (!answer.chain.steps.empty()) {
+    const std::size_t first = lines.size();
+    if (answer.chain.is_only_meanwhile) lines.push_back({PartKind::status, say(sentence::why_meanwhile)});
+    add_chain(answer, answer.chain, story, simulation.blueprint());
+    begin_paragraph(answer, first);
+  } else if (judgement.verdict != Verdict::held && row.operations.empty() && !row.is_explained &&
+             !is_outranked && row.notes.empty()) {
+    lines.push_back({PartKind::text, no_reason(story, judgement, spec), true});
+    if (!row.hint.empty()) lines.push_back({PartKind::text, say(kScenarioHint, row.hint)});
+  } else if (judgement.verdict == Verdict::held && spec.mode == ExpectationSpec::Mode::eventually) {
+    lines.push_back({PartKind::detail, say(*judgement.decided == *judgement.opened ? kWasTrue : kCameTrue,
+                                           time_text(*judgement.decided, simulation.blueprint()))});
+  }
+  return answer;
+}
+
+Explanation describe_overdue(const Simulation& simulation, const Simulation& patient, const Story& story,
+                             std::size_t index) {
+  const RunReport::Expected row = judged_expectations(simulation)[index];
+  const ExpectationSpec& spec = simulation.blueprint().scenario.expectations[index];
+  Explanation answer = with_heading(row, spec);
+  if (row.is_explained) answer.lines.push_back({PartKind::detail, say(kScenarioNote, spec.fails)});
+  answer.lines.push_back(
+      {PartKind::finding, say(kOverdueSentence, overdue_text(simulation, patient, index)), true});
+  const std::size_t first = answer.lines.size();
+  if (const WhyChain chain = why_expectation(patient, story, index); !chain.steps.empty())
+    add_chain(answer, chain, story, patient.blueprint());
+  begin_paragraph(answer, first);
+  return answer;
+}
+
+Explanation describe_chain(const WhyChain& chain, const Story& story, const Blueprint& blueprint) {
+  Explanation answer{.subject = chain, .what = chain.what, .chain = chain};
+  if (answer.what.empty() && !chain.steps.empty()) answer.what = chain.steps.front().sentence;
+  add_chain(answer, chain, story, blueprint);
+  return answer;
+}
+
+void add_mark_events(Explanation& answer, const MarkLine& line, const Simulation& simulation,
+                     const Story& story) {
+  const Blueprint& blueprint = simulation.blueprint();
+  answer.chain = why_mark(simulation, story, line.marks.front());
+  answer.what = answer.chain.what;
+  const std::size_t first = answer.lines.size();
+  add_chain(answer, answer.chain, story, blueprint);
+  begin_paragraph(answer, first);
+  // A user cannot ask for one of two times that look the same.
+  UserText last = time_text(story.marks()[line.marks.front()].time, blueprint), times;
+  std::size_t count = 0;
+  for (std::size_t i = 0; i < line.also_at.size() && count <= kMostTimes; ++i) {
+    const UserText time = time_text(line.also_at[i], blueprint);
+    if (time.en != last.en) times = joined(times, ", ", ++count > kMostTimes ? UserText{"…", "…"} : time);
+    last = time;
+  }
+  if (count != 0) answer.lines.push_back({PartKind::text, say(kAgainAt, times), true});
+}
+
+Explanation describe_fault(const Simulation& simulation, const Story& story, FaultId fault) {
+  const Blueprint& blueprint = simulation.blueprint();
+  const Receipt& receipt = simulation.receipts()[fault.index()];
+  const UserText name = fault_title(fault, blueprint);
+  const UserText title =
+      with_remark(say(kWhyFaultName, name), scope_beside(name, fault_scope(fault, blueprint)));
+  Explanation answer{fault, name};
+  if (receipt.begun == 0) {
+    const Text& why =
+        is_ruled_out(fault, blueprint) ? sentence::fault_ruled_out : sentence::fault_never_began;
+    answer.lines.push_back({PartKind::status, joined(title, ": ", say(why))});
+    return answer;
+  }
+  answer.lines.push_back({PartKind::text, direct_effect(title, receipt, blueprint)});
+  if (receipt.touched()) add_draws(answer, fault, story, blueprint);
+  return answer;
+}
+
+void add_consequences(Explanation& answer, FaultId fault, const Deeds* anyway, const Simulation& simulation,
+                      const Story& story) {
+  if (!simulation.receipts()[fault.index()].touched()) return;
+  const Blueprint& blueprint = simulation.blueprint();
+  // What also happens without the fault, but at another time, is a consequence if its reasons name the fault.
+  const auto is_its = [&](std::uint32_t position) {
+    const ToldMark& mark = story.marks()[position];
+    if (anyway != nullptr && !anyway->nearest(mark)) return true;
+    return std::binary_search(mark.faults.begin(), mark.faults.end(), fault) &&
+           (anyway == nullptr || !anyway->has_near(mark));
+  };
+  NodeSet reached_nodes;
+  for (std::uint32_t i = 0; i < story.marks().size(); ++i)
+    if (is_its(i)) insert(reached_nodes, story.marks()[i].node);
+  std::vector<TimedLine> lines;
+  std::size_t caused = 0;
+  for (const RunReport::Happening& h : make_happenings(simulation, story)) {
+    if (!h.marks.empty() && std::all_of(h.marks.begin(), h.marks.end(), is_its)) {
+      if (++caused <= kMostConsequences) lines.push_back({h.time, with_reason(h.says, h.because)});
+      continue;
+    }
+    // The line may also name nodes that do the same without the fault.
+    for (const std::uint32_t position : h.marks) {
+      if (!is_its(position) || ++caused > kMostConsequences) continue;
+      const ToldMark& mark = story.marks()[position];
+      lines.push_back({mark.time, with_reason(says_of(mark, blueprint), because_of(mark, story, blueprint))});
+    }
+  }
+  std::stable_sort(lines.begin(), lines.end(),
+                   [](const TimedLine& a, const TimedLine& b) { return a.time < b.time; });
+  if (lines.empty()) return;
+  answer.lines.push_back(
+      {PartKind::finding, say(kWhyFaultCaused, listed_nodes(reached_nodes, blueprint)), true});
+  add_events(answer, lines, blueprint);
+  if (caused > lines.size())
+    answer.lines.push_back({PartKind::omitted, say(kMoreOfIt, caused - lines.size())});
+}
+
+}  // namespace netsplit

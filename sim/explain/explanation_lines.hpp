@@ -1,0 +1,38 @@
+#pragma once
+// Writes the lines of an explanation from one run. run_difference.hpp adds those that compare two runs.
+
+#include <cstddef>
+#include <vector>
+
+#include "sim/explain/explanation.hpp"
+#include "sim/explain/mark_index.hpp"
+
+namespace netsplit {
+
+/// An expectation's verdict, then the `findings` of repeated runs, then the events that decided it.
+/// `to_blame`: see why_expectation().
+Explanation describe_expectation(const Simulation& simulation, const Story& story, std::size_t index,
+                                 const std::vector<FaultId>* to_blame = nullptr,
+                                 const std::vector<UserText>& findings = {});
+
+/// How late an expectation came true, and the events that made it true. `patient` is the run without
+/// deadlines, and `story` belongs to it. Requires that lateness() has a value.
+Explanation describe_overdue(const Simulation& simulation, const Simulation& patient, const Story& story,
+                             std::size_t index);
+
+/// The events of a chain, from the cause to the effect.
+Explanation describe_chain(const WhyChain& chain, const Story& story, const Blueprint& blueprint);
+
+/// Adds the events that led to the line's first mark, and the other times of the same sentence.
+void add_mark_events(Explanation& answer, const MarkLine& line, const Simulation& simulation,
+                     const Story& story);
+
+/// When a fault was active, and what it acted on.
+Explanation describe_fault(const Simulation& simulation, const Story& story, FaultId fault);
+
+/// Adds the events that a fault caused. `anyway` has the marks of the run without the fault. If it is null,
+/// all events whose reasons lead to the fault count.
+void add_consequences(Explanation& answer, FaultId fault, const Deeds* anyway, const Simulation& simulation,
+                      const Story& story);
+
+}  // namespace netsplit
