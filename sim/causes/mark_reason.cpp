@@ -119,6 +119,11 @@ UserText with_pronoun(const UserText& reason, const ToldMark& mark, const Bluepr
     const std::size_t begin = text.starts_with(word) ? word.size() : 0;
     if (!says.in(language).starts_with(subject) || text.compare(begin, subject.size(), subject) != 0)
       return text;
+    // The author's own first word is no name: "a heartbeat arrived", at a node called a.
+    const Text& declared = blueprint.protocols[mark.layer.index()]->marks[mark.index].because;
+    if (mark.because.empty() ? declared.in(language).starts_with(subject)
+                             : mark.because.in(language).starts_with(subject))
+      return text;
     // The node may be the first one of a list.
     const std::string_view rest = std::string_view(text).substr(begin + subject.size());
     if (rest.starts_with("and ") || rest.starts_with("y ") || rest.starts_with("e ")) return text;

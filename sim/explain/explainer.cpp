@@ -22,6 +22,8 @@
 namespace netsplit {
 namespace {
 
+constexpr Text kCutShort{"The run was stopped at {}, so this answer is incomplete.",
+                         "La ejecución se detuvo a los {}, así que esta respuesta está incompleta."};
 constexpr Text kNoSuchSubject{"this run has no subject {}", "en esta ejecución no existe {}"};
 constexpr Text kSubjectOfOtherRun{
     "give the same scenario, --seed, --variant and --set as for the report",
@@ -351,10 +353,13 @@ bool Explainer::work(const WhySubject& subject, const KeepGoing& keep_going) {
 }
 
 Explanation Explainer::explain(const WhySubject& subject) const {
-  INVARIANT(is_over(), "call play(), work() or stop() before explain()");
+  if (!is_over()) return {.subject = subject, .progress = 0};
   runs_->require(subject);
   Explanation answer = std::visit([&](const auto& one) { return runs_->explain(one); }, subject);
   answer.is_cut_short = runs_->is_cut_short();
+  if (answer.is_cut_short)
+    answer.lines.push_back({.text = say(kCutShort, time_text(simulation().now(), simulation().blueprint())),
+                            .begins_paragraph = true});
   return answer;
 }
 

@@ -57,7 +57,8 @@ class Explainer {
   /// Finishes the run, and the repetitions that the subject needs. Returns false if it was paused.
   /// Throws BadInput if the run has no such subject.
   bool work(const WhySubject& subject, const KeepGoing& keep_going = {});
-  /// The best answer so far. It is final once work() has returned true. Requires is_over(). Throws as work().
+  /// The best answer so far. It has no lines until the run is over, and is final once work() has returned
+  /// true. Throws as work().
   Explanation explain(const WhySubject& subject) const;
   /// Finishes the run, and reports it with the cost of each fault and with missed deadlines. If `keep_going`
   /// returns false, it stops the run and reports what it has.
@@ -68,7 +69,7 @@ class Explainer {
   std::unique_ptr<Runs> runs_;
 };
 
-/// Runs a scenario, and returns the report that `netsplit run` prints.
+/// Runs a scenario, and returns the report that `netsplit run --json` prints.
 RunReport run_and_report(std::shared_ptr<const Blueprint> blueprint, const ReportOptions& options = {});
 
 }  // namespace netsplit

@@ -48,6 +48,8 @@ TEST_CASE("paused work continues to the same answer, whatever was asked in betwe
 
 TEST_CASE("a cancelled report covers the run so far, and repeats nothing") {
   Explainer explainer(blueprint_from(tests::kOutage));
+  CHECK_FALSE(explainer.work(ExpectationIndex{0}, [](const WorkProgress&) { return false; }));
+  CHECK(explainer.explain(ExpectationIndex{0}).progress == 0.0);
   const RunReport report = explainer.report({}, [](const WorkProgress& done) { return done.share < 0.3; });
   CHECK(report.ending == RunReport::Ending::interrupted);
   CHECK(report.ended < kStart + report.length);
@@ -59,9 +61,11 @@ TEST_CASE("one call reports how late an expectation came true") {
   const RunReport report = run_and_report(blueprint_from(R"({"length": "20s",
     "nodes": {"n": {"names": "a, b", "stack": ["heartbeat"]}},
     "timeline": [{"name": "down", "at": "2s", "crash": "a", "for": "10s"}],
-    "expect": [{"after": "down", "within": "4s", "eventually": "a is up"}]})"));
+    "expect": [{"after": "down", "within": "4s", "eventually": "a.up"}]})"));
   CHECK(report.expected[0].late_by == Duration{6s});
   CHECK(to_json(report).find("\"late-by\": 6000000000") != std::string::npos);
+  // The article is not the node called a.
+  CHECK(to_json(report).find("it heartbeat") == std::string::npos);
 }
 
 TEST_CASE("the key of a subject reads back, and the run must have the subject") {

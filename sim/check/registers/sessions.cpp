@@ -21,7 +21,7 @@ struct Past {
 };
 
 /// What one client has read and written of one key.
-class Session {
+class ClientSession {
  public:
   void begin(const RegisterOperation& operation, const Origin& origin) {
     running_.push_back({&operation, origin});
@@ -96,9 +96,9 @@ std::vector<BrokenGuarantee> broken(std::span<const RegisterOperation> history, 
   std::vector<BrokenGuarantee> all;
   for (const auto& [key, operations] : by_key(history)) {
     const Versions versions(operations);
-    std::map<NodeId, Session> sessions;
+    std::map<NodeId, ClientSession> sessions;
     for (const RegisterOperation& o : operations) {
-      Session& session = sessions[o.client];
+      ClientSession& session = sessions[o.client];
       session.pass_to(begin_place(o));
       const Origin origin = is_put(o) ? Origin{} : versions.origin_of(o);
       if (!is_put(o) && origin.puts == 0) continue;
@@ -118,11 +118,13 @@ std::vector<BrokenGuarantee> broken(std::span<const RegisterOperation> history, 
 }  // namespace
 
 std::vector<BrokenGuarantee> non_monotonic_reads(std::span<const RegisterOperation> history) {
-  return broken(history, [](const Session& session, const Past& now) { return session.newer_read(now); });
+  return broken(history,
+                [](const ClientSession& session, const Past& now) { return session.newer_read(now); });
 }
 
 std::vector<BrokenGuarantee> reads_without_own_writes(std::span<const RegisterOperation> history) {
-  return broken(history, [](const Session& session, const Past& now) { return session.newer_put(now); });
+  return broken(history,
+                [](const ClientSession& session, const Past& now) { return session.newer_put(now); });
 }
 
 }  // namespace netsplit

@@ -14,7 +14,9 @@ int why(const Arguments& arguments, const Terminal& terminal) {
   const auto plain = load(arguments.words()[0], overrides_of(arguments), limits_of(arguments), terminal);
   if (const Problems mistakes = check_model(*plain); !mistakes.empty()) complain(terminal, mistakes);
   const bool is_json = arguments.has("--json");
-  Explainer explainer(terminal.colour && !is_json ? with_marked_names(*plain) : with_quoted_names(*plain));
+  Explainer explainer(is_json           ? plain
+                      : terminal.colour ? with_marked_names(*plain)
+                                        : with_quoted_names(*plain));
   SubjectSearch search(arguments.words()[1], explainer);
   int signal = run_to_end(explainer, terminal);
   if (signal != 0 && search.awaits_record()) return exit_code::interrupted(signal);

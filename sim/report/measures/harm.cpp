@@ -22,7 +22,8 @@ std::uint32_t mark_of_harm(const RunReport::Harm& harm, const Story& story) {
   if (harm.says.empty()) return SentMessage::kNoMark;
   if (const std::vector<std::uint32_t> marks = story.marks_of(harm.event); !marks.empty())
     return marks.back();
-  const auto after = std::ranges::upper_bound(story.marks(), harm.first, {}, &ToldMark::time);
+  const auto after = std::partition_point(story.marks().begin(), story.marks().end(),
+                                          [&](const ToldMark& mark) { return mark.time <= harm.first; });
   if (after == story.marks().begin() || (after - 1)->time != harm.first) return SentMessage::kNoMark;
   return static_cast<std::uint32_t>(after - story.marks().begin() - 1);
 }

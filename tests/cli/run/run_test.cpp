@@ -128,7 +128,7 @@ TEST_CASE("run draws the tables of bookmarks side by side, and nothing of them w
             "            C     c1        c1      C     c1 c2 c3  c3\n"));
   CHECK(has(call({"run", file, "--lang", "es"}).out, "En los momentos señalados"));
   CHECK_FALSE(has(call({"run", file, "--quiet"}).out, "a1 a2 a3"));
-  CHECK_FALSE(has(call({"run", file, "--json"}).out, "a1 a2 a3"));
+  CHECK(has(call({"run", file, "--json"}).out, "a1 a2 a3"));
 }
 
 TEST_CASE("run of a variant is judged as the variant says") {
