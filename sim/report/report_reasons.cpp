@@ -11,7 +11,7 @@
 namespace netsplit {
 namespace {
 
-const char* word_of(Reason::Kind kind) {
+const char* reason_word(Reason::Kind kind) {
   switch (kind) {
     case Reason::Kind::unknown: return "";
     case Reason::Kind::mark: return "mark";
@@ -36,7 +36,7 @@ void add_reasons(std::vector<RunReport::Happening>& happened, const Simulation& 
     if (h.marks.empty()) continue;
     const ToldMark& mark = story.marks()[h.marks.front()];
     const Reason& reason = mark.reason;
-    h.reason.kind = word_of(reason.kind);
+    h.reason.kind = reason_word(reason.kind);
     for (const FaultId fault : mark.faults) h.reason.faults.push_back(fault_name(fault, blueprint));
     if (reason.absence) {
       h.reason.from = blueprint.node_name(reason.absence->silent);

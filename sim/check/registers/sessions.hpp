@@ -1,7 +1,7 @@
 #pragma once
-// What each client may expect of its own reads: two session guarantees of Terry et al., "ClientSession
-// guarantees for weakly consistent replicated data", PDIS 1994. The other two, about the order of writes,
-// cannot be judged from what clients see: a read in the wrong order may as well have come from an old copy.
+// What each client may expect of its own reads: two session guarantees of Terry et al., "Session guarantees
+// for weakly consistent replicated data", PDIS 1994. The other two, about the order of writes, cannot be
+// judged from what clients see: a read in the wrong order may as well have come from an old copy.
 
 #include <span>
 #include <vector>
