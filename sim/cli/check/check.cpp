@@ -22,6 +22,7 @@
 #include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
+#include "sim/cli/shell/sentences.hpp"
 #include "sim/report/expectation_notes.hpp"
 #include "sim/report/report.hpp"
 #include "sim/report/warnings/advice.hpp"
