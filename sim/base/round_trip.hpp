@@ -21,6 +21,8 @@ class RoundTrip {
   void sample(Duration took);
   /// Doubles the time-out after one of that length brought no answer, until the next sample (5.5).
   void back_off(Duration waited);
+  /// SRTT. 0 until there is a sample.
+  Duration smoothed() const { return smoothed_; }
   bool is_backed_off() const { return backed_off_ > Duration{0}; }
   /// There was an answer after all, if not one that gives a sample.
   void end_back_off() { backed_off_ = Duration{0}; }

@@ -104,6 +104,7 @@ Text record_sentence(const Record& r) {
     case RecordKind::exited: return {"{0} ends its own process", "{0} termina su propio proceso"};
     case RecordKind::stopped_above:
       return {"{0} stops its upper protocols", "{0} detiene sus protocolos superiores"};
+    case RecordKind::sigterm: return {"{0} gets SIGTERM", "{0} recibe SIGTERM"};
     case RecordKind::started_above:
       return {"{0} starts its upper protocols again", "{0} vuelve a arrancar sus protocolos superiores"};
     case RecordKind::stream_broken:

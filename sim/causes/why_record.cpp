@@ -60,6 +60,7 @@ bool is_trigger(RecordKind kind) {
     case RecordKind::joined:
     case RecordKind::left:
     case RecordKind::exited:
+    case RecordKind::sigterm:
     case RecordKind::started_above:
     case RecordKind::send_resumed:
     case RecordKind::stream_broken:

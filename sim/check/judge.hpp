@@ -101,6 +101,10 @@ class Judge {
   void on_rank(const OperationRecord& write, const WriteRank& rank) {
     if (plan_) measured_.rank(write, rank);
   }
+  /// Returns the write if it has just lost its last copy, otherwise null.
+  const Operation* on_copies(OperationId write, std::int32_t change) {
+    return plan_ ? measured_.count_copies(write, change) : nullptr;
+  }
   void on_measure(LayerId layer, std::uint8_t measure, std::int64_t value) {
     if (plan_) add_measure(plan_->vocabulary->measure_of(layer, measure), value);
   }

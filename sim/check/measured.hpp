@@ -39,6 +39,9 @@ class Measured {
   /// Whether anything changed that a metric tells.
   bool add(const OperationRecord& record);
   void rank(const OperationRecord& write, const WriteRank& rank) { operations_.rank(write, rank); }
+  const Operation* count_copies(OperationId write, std::int32_t change) {
+    return operations_.count_copies(write, change);
+  }
   /// A value of measure number `slot` of the vocabulary.
   void add_measure(std::size_t slot, std::int64_t value) { measures_[slot].add(value); }
   /// The same for the statistics whose period includes `now`.

@@ -82,6 +82,13 @@ void Operations::rank(const OperationRecord& write, const WriteRank& rank) {
   entry.outranked = is_outranked;
 }
 
+const Operation* Operations::count_copies(OperationId write, std::int32_t change) {
+  if (find(write) == nullptr) return nullptr;
+  Operation& entry = table_.edit(write.index());
+  entry.copies += change;
+  return change < 0 && entry.copies == 0 ? &entry : nullptr;
+}
+
 Operations::Carried& Operations::carried_by(Operation& operation) {
   if (operation.carried == 0) {
     operation.carried = static_cast<std::uint32_t>(std::max<std::size_t>(carried_.size(), 1));

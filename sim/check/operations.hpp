@@ -29,6 +29,8 @@ struct Operation {
   bool discarded = false;
   /// It is discarded because a write that had been acknowledged before it began ranks higher.
   bool outranked = false;
+  /// The copies that replicas have reported with Context::count_copies().
+  std::int32_t copies = 0;
   bool known = false;
   /// Which operation of its kind of history it is: a position in HistoryKind::operations, or kNotInKind.
   std::uint8_t in_kind = kNotInKind;
@@ -73,6 +75,8 @@ class Operations {
 
   /// A store ranks an open write; with a new rank where its client has sent it again.
   void rank(const OperationRecord& write, const WriteRank& rank);
+  /// Returns the write if it has just lost its last copy, otherwise null.
+  const Operation* count_copies(OperationId write, std::int32_t change);
 
   /// What it began with, and what it ended with, where that is more than a whole number; else null.
   const OperationValue* argument(const Operation& operation) const {

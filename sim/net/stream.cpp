@@ -10,6 +10,10 @@ namespace {
 /// A fragment counts as lost when one that was sent so many transmissions later has arrived. Source: RFC
 /// 9002, kPacketThreshold; the three duplicate acknowledgements of RFC 5681.
 constexpr std::uint32_t kOvertaken = 3;
+/// TCP_RTO_MIN and two ticks of the kernel's clock. Measured retransmissions come at 0.208 s times 2^n.
+constexpr Duration kLinuxLeastTimeout = std::chrono::milliseconds{208};
+/// A measured link of 256 kbit/s queued at most so long.
+constexpr Duration kLinuxLongestQueue = std::chrono::milliseconds{300};
 
 }  // namespace
 
@@ -59,7 +63,9 @@ std::optional<Fragment> StreamSender::next(SimTime now, const StreamSettings& se
     payload = std::min(message.left, settings.fragment.count);
     bytes = payload + (is_cut ? kHeaderBytes : 0);
   }
-  if (!may_hand(bytes, settings)) {
+  const bool is_queue_long =
+      follows_linux_ && !leaving_.empty() && leaving_[leaving_.size() - 1].at - now > kLinuxLongestQueue;
+  if (is_queue_long || !may_hand(bytes, settings)) {
     waits_for_window_ = true;
     return {};
   }
@@ -123,8 +129,16 @@ void StreamSender::acknowledged(SimTime now, std::uint32_t sequence, std::uint32
   timer_from_ = progress_ = now;
 }
 
+Duration StreamSender::timeout() const {
+  RoundTrip::Bounds bounds = kTimeoutBounds;
+  if (follows_linux_) bounds.least = round_trip_.smoothed() + kLinuxLeastTimeout;
+  return round_trip_.timeout(kFirstTimeout, bounds);
+}
+
 void StreamSender::timed_out(SimTime now) {
-  round_trip_.back_off(round_trip_.timeout(kFirstTimeout, kTimeoutBounds));
+  // Linux first sends a loss probe, which does not double the timeout.
+  const bool is_probe = follows_linux_ && !round_trip_.is_backed_off();
+  round_trip_.back_off(is_probe ? timeout() / 2 : timeout());
   timer_from_ = now;
   Outstanding& oldest = outstanding_.front();
   if (oldest.lost) return;
@@ -139,8 +153,7 @@ std::optional<SimTime> StreamSender::wakes_at() const {
 
 std::optional<SimTime> StreamSender::deadline() const {
   if (outstanding_.empty()) return {};
-  return std::max(timer_from_, outstanding_.front().left) +
-         round_trip_.timeout(kFirstTimeout, kTimeoutBounds);
+  return std::max(timer_from_, outstanding_.front().left) + timeout();
 }
 
 void StreamReceiver::receive(const Fragment& fragment, std::vector<std::uint32_t>& completed) {

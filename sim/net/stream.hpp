@@ -71,6 +71,13 @@ class StreamSender {
   /// The deadline has passed: the oldest fragment goes again, and the next deadline is twice as far.
   void timed_out(SimTime now);
 
+  /// From now on it retransmits as Linux does: after the round trip plus 208 ms, and then at 2, 4, 8 … times
+  /// that time. `handshake` is the first round trip, if it is known.
+  void follow_linux(std::optional<Duration> handshake) {
+    follows_linux_ = true;
+    if (handshake) round_trip_.sample(*handshake);
+  }
+
   /// When the window lets the next fragment go; nothing if none waits for it.
   std::optional<SimTime> wakes_at() const;
   /// When the oldest fragment counts as lost; nothing if all is acknowledged.
@@ -109,6 +116,7 @@ class StreamSender {
     std::int64_t bytes = 0;
   };
 
+  Duration timeout() const;
   void cut(std::int64_t payload);
   void settle(Outstanding& o);
   void find_lost(std::uint32_t margin);
@@ -131,7 +139,7 @@ class StreamSender {
 
   ShortList<Leaving> leaving_;
   std::int64_t in_link_ = 0;
-  bool waits_for_window_ = false;
+  bool waits_for_window_ = false, follows_linux_ = false;
 
   /// By owner.
   ShortList<std::int64_t> buffered_;

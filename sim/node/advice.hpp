@@ -54,6 +54,8 @@ class Deployment {
   virtual std::span<const Layer> layers(NodeId /*node*/) const { return {}; }
   /// Whether the node is absent, and no step starts it.
   virtual bool never_starts(NodeId /*node*/) const { return false; }
+  /// The number of nodes that serve the port of that name. 0 if it is not known.
+  virtual std::size_t nodes_serving(std::string_view /*port*/) const { return 0; }
   bool runs(NodeId node, std::string_view protocol) const;
   /// Whether a protocol at that node uses the service of that name.
   bool uses(NodeId node, std::string_view service) const;

@@ -26,7 +26,13 @@ struct ConnectionSettings {
   /// After a retransmission timeout, nothing new is sent until an acknowledgement arrives, as in TCP (RFC
   /// 5681, 3.1). After a cut, the connection then stays silent until its next retransmission.
   bool waits_after_timeout = false;
+  /// Retransmits when Linux does, and keeps the queue of a slow link short. See StreamSender::follow_linux().
+  bool follows_linux = false;
 };
+
+/// A TCP connection of a Linux host. Its connect() gives up after 131 s (tcp_syn_retries).
+inline constexpr ConnectionSettings kLinuxTcp{
+    .set_up = std::chrono::seconds{131}, .waits_after_timeout = true, .follows_linux = true};
 
 /// What a node knows of its end of a connection.
 struct ConnectionState {

@@ -244,6 +244,12 @@ class Context {
     frame_->effects->add({.kind = Effect::Kind::rank, .a = rank.time, .b = rank.tie, .about = About{write}});
   }
 
+  /// A replica has stored (+1) or lost (-1) a copy of a client's write. The write is discarded with its last
+  /// copy.
+  void count_copies(OperationId write, std::int32_t change) {
+    frame_->effects->add({.kind = Effect::Kind::copies, .a = change, .about = About{write}});
+  }
+
   /// A value of the measure at that position in P::measures, in the base unit of its unit.
   void measure(std::size_t measure, std::int64_t value) {
     INVARIANT(measure < traits::measure_count<P>(), Text{"this measure is not in the list `measures`",
@@ -305,6 +311,24 @@ class Context {
   void stop_above() { frame_->effects->add({.kind = Effect::Kind::stop_above}); }
   /// Starts it again, as after a restart, if it was this protocol that stopped it.
   void start_above() { frame_->effects->add({.kind = Effect::Kind::start_above}); }
+  /// The same, but the layers also lose their durable state.
+  void start_above_with_empty_disk() { frame_->effects->add({.kind = Effect::Kind::start_above, .a = 1}); }
+
+  /// In on_leave: the shutdown waits at this layer until allow_exit(). Requires P::may_delay_exit.
+  void delay_exit() {
+    static_assert(
+        requires { P::may_delay_exit; }, "netsplit: declare static constexpr bool may_delay_exit = true");
+    frame_->effects->add({.kind = Effect::Kind::delay_exit});
+  }
+  /// The shutdown continues with the layer below. Does nothing unless it waits at this layer.
+  void allow_exit() { frame_->effects->add({.kind = Effect::Kind::allow_exit}); }
+  /// For a supervisor: sends SIGTERM to the layers above. `on_process_ended(ctx)` follows when they have
+  /// ended.
+  void terminate_above() { frame_->effects->add({.kind = Effect::Kind::terminate_above}); }
+  /// For a supervisor: sends SIGKILL to the layers above. `on_process_ended(ctx)` follows at once.
+  void kill_above() { frame_->effects->add({.kind = Effect::Kind::kill_above}); }
+  /// True after a restart of the process alone. The operating system then still has all unsynced writes.
+  bool has_host_survived() const { return frame_->vicinity->has_host_survived(self(), frame_->incarnation); }
 
   /// The nodes of peers() that are linked to this one, ascending, without itself. O(peers): keep them, as
   /// links that are cut stay among them.

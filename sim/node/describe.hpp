@@ -240,6 +240,8 @@ template <class P>
   if constexpr (requires { P::spanish_operations; })
     for (const std::string_view name : P::spanish_operations) detail::add(info.spanish_operations, name);
   info.has_last_word = requires(P p, Context<P>& ctx) { p.on_stop(ctx); };
+  info.supervises = requires(P p, Context<P>& ctx) { p.on_process_ended(ctx); };
+  if constexpr (requires { P::may_delay_exit; }) info.may_delay_exit = P::may_delay_exit;
   if constexpr (requires { P::may_exit; }) info.may_exit = P::may_exit;
   if constexpr (requires { P::answers; }) {
     for (const std::string_view format : P::answers) detail::add(info.answers, format);

@@ -56,14 +56,19 @@ struct Effect {
     missing,   // node from whom nothing came, slot own port, a local time since when
     exit,      // a restart after, or -1
     stop_above,
-    start_above,
-    work,        // work took longer or shorter here than usual
-    learn,       // node whose address is a
-    hold,        // index holding, a key
-    let_go,      // index holding, a key
-    connection,  // slot own port, node peer, body ConnectionWish
-    follow,      // about the mark that what comes next follows from
-    limit,       // index the limit of the model that was met
+    start_above,  // a 1: with an empty disk
+    work,         // work took longer or shorter here than usual
+    learn,        // node whose address is a
+    hold,         // index holding, a key
+    let_go,       // index holding, a key
+    connection,   // slot own port, node peer, body ConnectionWish
+    follow,       // about the mark that what comes next follows from
+    limit,        // index the limit of the model that was met
+    delay_exit,
+    allow_exit,
+    terminate_above,
+    kill_above,
+    copies,  // a how many more copies of the write exist, about operation
   };
   Kind kind = Kind::send;
   std::uint8_t index = 0;

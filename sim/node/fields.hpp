@@ -119,6 +119,8 @@ struct FieldInfo {
   /// The port of a target or a next hop. Otherwise empty.
   std::string_view port;
   bool awaits_answer = false;
+  /// A label that is a whole number or a percentage: "2" or "25%".
+  bool is_count_or_share = false;
   /// A `double`. It is stored like a proportion, but written as a plain number.
   bool is_decimal = false;
   /// The times that "on" and "off" stand for.
@@ -178,6 +180,8 @@ class FieldRefinement {
   FieldRefinement& filters_peers() { return info_->node_use = NodeUse::filter, *this; }
   /// A timeout that must exceed a round trip to the protocol's targets or peers. 0 means no timeout.
   FieldRefinement& awaits_answer() { return info_->awaits_answer = true, *this; }
+  /// For a Label: accepts only a whole number or a whole percentage, as IntOrString of Kubernetes does.
+  FieldRefinement& count_or_share() { return info_->is_count_or_share = true, *this; }
   /// A `set` step of this parameter lets on_configured restart that timer. A step of a parameter that does
   /// not name the timer leaves it running.
   FieldRefinement& restarts(std::string_view timer) { return info_->restarted_timer = timer, *this; }

@@ -36,6 +36,7 @@ struct Call {
     leave,
     stop,
     connection,
+    process_ended,
   };
   Kind kind = Kind::start;
   /// Message: position among the served ports' messages. Timer, indication, request, command: position

@@ -67,6 +67,9 @@ class PopulationOf final : public Population {
       case Call::Kind::stop:
         if constexpr (requires { node.on_stop(ctx); }) node.on_stop(ctx);
         break;
+      case Call::Kind::process_ended:
+        if constexpr (requires { node.on_process_ended(ctx); }) node.on_process_ended(ctx);
+        break;
       case Call::Kind::connection:
         with_body<ConnectionNews>(c.body, [&](const ConnectionNews& n) { hear(node, ctx, c.from, n); });
         break;

@@ -30,6 +30,7 @@
 //   observe                what can be seen of it (sim/node/observe.hpp)
 //   views                  tables, logs and placements that it shows (sim/node/views.hpp)
 //   may_exit               it may end its node by itself, so that a timeline may restart it
+//   may_delay_exit         it handles SIGTERM: its on_leave may call ctx.delay_exit()
 //   guarantees, properties what it promises; claims with a name
 //   answers, answer        formats of the real world in which it answers about itself (sim/node/answer.hpp)
 //   advise, reaction       what cannot be right about its parameters; how long it takes to react to a fault
@@ -38,7 +39,9 @@
 //   memory_bytes           what all nodes keep of each other together: more than a machine has is refused
 // Handlers: on_start, on_message, on_timer, on_indication, on_request, on_command, on_configured,
 // on_leave, in which a node that leaves says goodbye, and on_stop, the last word before a layer below stops
-// this one; on_broken of a lane, on_connected, on_ended and on_room of a connection.
+// this one; on_broken of a lane, on_connected, on_ended and on_room of a connection. A lowest layer with
+// on_process_ended is a supervisor: it keeps running while the layers above it, the process, hang or are
+// dead.
 
 #include "sim/base/check.hpp"
 #include "sim/node/context.hpp"

@@ -134,6 +134,10 @@ struct ProtocolInfo {
   bool may_exit = false;
   /// It has an on_stop.
   bool has_last_word = false;
+  /// It has an on_process_ended.
+  bool supervises = false;
+  /// Its on_leave may call Context::delay_exit().
+  bool may_delay_exit = false;
   /// Formats of the real world in which a node can answer about itself; and the answer, from the object that
   /// `observations` read. Empty if there are none.
   std::vector<std::string> answers;

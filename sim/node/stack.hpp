@@ -55,6 +55,8 @@ struct LayerWiring {
   std::uint8_t timers = 0;
   /// Its protocol has an on_stop.
   bool has_last_word = false;
+  /// As in ProtocolInfo. Only the lowest layer of a stack can supervise.
+  bool supervises = false, may_delay_exit = false;
 };
 
 struct GroupWiring {

@@ -20,6 +20,8 @@ class Vicinity {
   virtual Duration distance(NodeId from, NodeId to) const = 0;
   /// Whether cuts leave no way out of the node: its own system refuses what it sends.
   virtual bool is_cut_off(NodeId /*node*/) const { return false; }
+  /// Whether the host kept running when the process before that incarnation ended.
+  virtual bool has_host_survived(NodeId /*node*/, std::uint32_t /*incarnation*/) const { return false; }
   /// What the node knows of its end of a connection.
   virtual ConnectionState connection(NodeId node, LayerId layer, NodeId peer, Lane lane) const = 0;
 

@@ -51,6 +51,10 @@ void Above::crash(NodeId node) const {
   simulation_.faults_.crash(simulation_.parts(), node, kNoFault);
 }
 
+void Above::end_process(NodeId node, bool has_failed) const {
+  simulation_.faults_.end_process(simulation_.parts(), node, kNoFault, has_failed);
+}
+
 void Above::mark_made(LayerId layer, std::uint8_t mark) const {
   simulation_.faults_.plan_after_mark(simulation_.run_, layer, mark, simulation_.run_.current);
 }

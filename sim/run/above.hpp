@@ -52,6 +52,8 @@ class Above {
   void after_event(EventId event, NodeId node) const;
   /// Takes the node down, as one of its handlers wants it: its process ends, its system closes its lanes.
   void crash(NodeId node) const;
+  /// The same, but a supervisor keeps running. `has_failed`: the process was not told to end.
+  void end_process(NodeId node, bool has_failed) const;
   /// Plans the steps that wait for this mark.
   void mark_made(LayerId layer, std::uint8_t mark) const;
 

@@ -25,28 +25,41 @@ void Calls::make_calls(const Parts& parts, NodeId node, const PendingCall& first
   call_at_once(parts, node, first);
 }
 
-void Calls::call_at_once(const Parts& parts, NodeId node, const PendingCall& first) {
+Frame Calls::frame_for(const Parts& parts, NodeId node, LayerId layer) {
   RunState& run = parts.run;
   Effects& effects = effects_.value;
   effects.bind(run.bodies, next_operation_);
   const SimTime now = run.scheduler.now();
   // All is given here: what is left out would be cleared first.
-  Frame frame{.self = node,
-              .local = run.local(first.layer, node),
-              .layer = first.layer,
-              .now = run.nodes.local(node, now),
-              .wall = run.nodes.wall(node, now),
-              .effects = &effects,
-              .stacks = &run.stacks,
-              .traffic = &parts.transport.traffic(),
-              .slowness = &parts.processors.slowness(),
-              .addresses = &parts.transport.addresses(),
-              .vicinity = &parts.transport,
-              .event = run.current,
-              .incarnation = run.nodes.incarnation(node),
-              .machines = &run.machines,
-              .names = &run.blueprint->scenario.node_names,
-              .hosts = &run.blueprint->host_of};
+  return {.self = node,
+          .local = run.local(layer, node),
+          .layer = layer,
+          .now = run.nodes.local(node, now),
+          .wall = run.nodes.wall(node, now),
+          .effects = &effects,
+          .stacks = &run.stacks,
+          .traffic = &parts.transport.traffic(),
+          .slowness = &parts.processors.slowness(),
+          .addresses = &parts.transport.addresses(),
+          .vicinity = &parts.transport,
+          .event = run.current,
+          .incarnation = run.nodes.incarnation(node),
+          .machines = &run.machines,
+          .names = &run.blueprint->scenario.node_names,
+          .hosts = &run.blueprint->host_of};
+}
+
+void Calls::make_queued(const Parts& parts, NodeId node) {
+  Frame frame = frame_for(parts, node, parts.run.group(node).bottom);
+  node_ended_ = false;
+  make_queued(parts, frame);
+  parts.run.last_mark = {};
+  after_event(parts, parts.run.current, node);
+}
+
+void Calls::call_at_once(const Parts& parts, NodeId node, const PendingCall& first) {
+  RunState& run = parts.run;
+  Frame frame = frame_for(parts, node, first.layer);
   node_ended_ = false;
   make_call(parts, first, frame);
   if (!calls_.empty()) [[unlikely]]
@@ -63,14 +76,20 @@ void Calls::make_queued(const Parts& parts, Frame& frame) {
     depth_ = call.depth;
     INVARIANT(depth_ < kDeepestCall, Text{"a chain of more than 10 000 handler calls in one event",
                                           "una cadena de más de 10 000 llamadas a manejadores en un evento"});
-    if (call.kind == Call::Kind::stop && call.index != 0) {
+    if (call.kind == Call::Kind::stop && call.index == kNextLeave) {
+      run.last_mark = call.behind;
+      continue_shutdown(parts, node);
+    } else if (call.kind == Call::Kind::stop && call.index != 0) {
       stopping_ = kNoLayer;
       if (!node_ended_)
         call.index == kStopNow ? stop_above(parts, node, call.layer) : start_above(run, node, call.layer);
-    } else if (!node_ended_ && waits(run, node, call.layer)) {
+    } else if (run.nodes.is_paused(node) && run.is_supervised(node) && !run.layer(call.layer).supervises) {
+      postponed_[node].push_back(call);
+    } else if (!node_ended_ && call.kind != Call::Kind::leave && waits(run, node, call.layer)) {
       keep_waiting(run, node, call);
     } else if (!node_ended_) {
       frame.layer = call.layer;
+      frame.incarnation = run.nodes.incarnation(node);
       frame.local = run.local(call.layer, node);
       make_call(parts, call, frame);
     } else if (call.last_use && call.body != kNoBody) {
@@ -153,7 +172,15 @@ void Calls::apply(const Parts& parts, const std::vector<Effect>& effects, NodeId
         break;
       case Effect::Kind::exit: apply_exit(parts, e, node, layer); break;
       case Effect::Kind::stop_above: apply_stop(parts, node, layer); break;
-      case Effect::Kind::start_above: start_above(run, node, layer); break;
+      case Effect::Kind::start_above:
+        if (e.a != 0) run.nodes.set_disk_lost(node, true);
+        start_above(run, node, layer);
+        break;
+      case Effect::Kind::delay_exit:
+      case Effect::Kind::allow_exit:
+      case Effect::Kind::terminate_above:
+      case Effect::Kind::kill_above: apply_signal(parts, e, node, layer); break;
+      case Effect::Kind::copies: apply_copies(run, e, node, layer); break;
       case Effect::Kind::work: slowed_by = parts.processors.touch_slow(run, node); break;
       case Effect::Kind::hold: holdings_.hold(run, node, layer, e.index, e.a); break;
       case Effect::Kind::let_go: holdings_.let_go(run, node, layer, e.index, e.a); break;
@@ -164,6 +191,9 @@ void Calls::apply(const Parts& parts, const std::vector<Effect>& effects, NodeId
       case Effect::Kind::learn: parts.transport.learn(node, e.node, static_cast<Address>(e.a)); break;
     }
   }
+  // A supervisor outlives the exit of its process.
+  if (node_ended_) [[unlikely]]
+    node_ended_ = !run.nodes.is_up(node);
 }
 
 /// The node goes down, as its handler wants, and comes back by itself if the handler says when.
@@ -172,9 +202,9 @@ void Calls::apply_exit(const Parts& parts, const Effect& e, NodeId node, LayerId
   if (run.is_watched())
     run.tell({.kind = RecordKind::exited, .layer = layer, .event = run.current, .node = node, .a = e.a});
   const LocalTime back = run.nodes.local(node, run.scheduler.now()) + Duration{e.a};
-  parts.above.crash(node);
+  run.layer(layer).supervises ? parts.above.crash(node) : parts.above.end_process(node, true);
   node_ended_ = true;
-  if (e.a < 0) return;
+  if (e.a < 0 || run.nodes.is_up(node)) return;
   const SimTime at = run.nodes.has_clocks() ? run.nodes.clock(node).when(back, run.scheduler.now())
                                             : run.scheduler.now() + Duration{e.a};
   run.scheduler.schedule(at, pack(EventKind::restart, 0, kNoLayer), node, run.nodes.incarnation(node));
@@ -269,6 +299,19 @@ void Calls::apply_history(RunState& run, const Effect& e, NodeId node, LayerId l
   if (e.body != kNoBody) run.bodies.release(e.body);
 }
 
+void Calls::apply_copies(RunState& run, const Effect& e, NodeId node, LayerId layer) {
+  const Operation* const lost = run.judge.on_copies(e.about.operation(), static_cast<std::int32_t>(e.a));
+  if (lost == nullptr) return;
+  apply_history(run,
+                {.kind = Effect::Kind::history,
+                 .index = static_cast<std::uint8_t>(Outcome::discard),
+                 .slot = lost->operation,
+                 .a = lost->key,
+                 .b = lost->argument,
+                 .about = e.about},
+                node, layer);
+}
+
 /// Notes a parcel that no protocol of this stack can take.
 void Calls::note_untaken_parcel(RunState& run, const Effect& e, NodeId node, LayerId layer) {
   const ParcelIn in = run.blueprint->protocols[layer.index()]->given_parcels[e.index];
@@ -345,7 +388,7 @@ void Calls::let_in(const Parts& parts, const Event& event, const Tag& tag, Durat
 void Calls::fire(const Parts& parts, const Event& event, const Tag& tag, bool in_turn) {
   RunState& run = parts.run;
   const NodeId node = event.node;
-  if (!run.nodes.is_plain(node)) [[unlikely]] {
+  if (!run.nodes.is_plain(node) && !run.layer(tag.layer).supervises) [[unlikely]] {
     if (run.nodes.is_paused(node)) return run.park(event, node);
     if (run.nodes.has_processor(node) && !in_turn)
       return parts.processors.line_up(run, parts.transport, parts.above, event, Duration{0});

@@ -68,6 +68,20 @@ class Calls {
   void tell_connection(const Parts& parts, NodeId node, const std::vector<LayerId>& layers, NodeId peer,
                        const ConnectionNews& news, bool in_handler);
 
+  // shutdown.cpp: SIGTERM, and processes under a supervisor
+
+  /// Sends SIGTERM to the node's process. A supervisor gets its on_leave first. Requires a layer.
+  void terminate(const Parts& parts, NodeId node);
+  /// Stops the layers above the node's supervisor, and queues its on_process_ended. `has_failed`: the trace
+  /// shows a crash, and later a restart.
+  void stop_process(const Parts& parts, NodeId node, bool has_failed);
+  /// Forgets the shutdown and the postponed calls of a process that has ended.
+  void forget_process(RunState& run, NodeId node);
+  /// Makes the calls that a supervisor caused while its process was paused.
+  void make_postponed(const Parts& parts, NodeId node);
+  /// Makes the calls that were queued outside of a handler.
+  void make_queued(const Parts& parts, NodeId node);
+
   const Timers& timers() const { return timers_; }
   const Holdings& holdings() const { return holdings_; }
   /// The node holds nothing any more.
@@ -117,6 +131,7 @@ class Calls {
   [[gnu::always_inline]] inline void call_at_once(const Parts& parts, NodeId node, const PendingCall& first);
   [[gnu::always_inline]] inline void make_call(const Parts& parts, const PendingCall& call,
                                                const Frame& frame);
+  [[gnu::always_inline]] inline Frame frame_for(const Parts& parts, NodeId node, LayerId layer);
   void make_queued(const Parts& parts, Frame& frame);
   void after_event(const Parts& parts, EventId event, NodeId node) const {
     if (parts.run.judge.is_watching()) parts.above.after_event(event, node);
@@ -133,6 +148,7 @@ class Calls {
   /// `slowed_by`: what made work take longer that the same handler began before.
   void apply_mark(const Parts& parts, const Effect& effect, NodeId node, LayerId layer, FaultId slowed_by);
   void apply_history(RunState& run, const Effect& effect, NodeId node, LayerId layer);
+  void apply_copies(RunState& run, const Effect& effect, NodeId node, LayerId layer);
   static void note_untaken_parcel(RunState& run, const Effect& effect, NodeId node, LayerId layer);
   void queue_hearers(RunState& run, const Effect& effect, NodeId node, LayerId layer);
   void queue_request(RunState& run, const Effect& effect, NodeId node, LayerId layer);
@@ -142,10 +158,22 @@ class Calls {
   // stops.cpp: layers that stop what is above them
 
   /// What `index` says of a Call::Kind::stop that is no handler call: the last words are spoken.
-  static constexpr std::uint8_t kStopNow = 1, kStartAgain = 2;
+  static constexpr std::uint8_t kStopNow = 1, kStartAgain = 2, kNextLeave = 3;
   void apply_stop(const Parts& parts, NodeId node, LayerId layer);
   void stop_above(const Parts& parts, NodeId node, LayerId layer);
   void start_above(RunState& run, NodeId node, LayerId layer);
+
+  // shutdown.cpp
+
+  struct Shutdown {
+    /// The layers from this height on have had their on_leave.
+    std::uint16_t height = 0;
+    bool is_delayed = false;
+  };
+  void begin_shutdown(RunState& run, NodeId node, LayerId by);
+  void queue_next_leave(const RunState& run, NodeId node);
+  void continue_shutdown(const Parts& parts, NodeId node);
+  [[gnu::cold]] void apply_signal(const Parts& parts, const Effect& effect, NodeId node, LayerId layer);
 
   // waiting.cpp: layers that wait for room in a send buffer
 
@@ -171,6 +199,10 @@ class Calls {
   /// The layer whose stop_above() waits for the last words of those above; its start_above() waits too.
   LayerId stopping_ = kNoLayer;
   Holdings holdings_;
+  std::map<NodeId, Shutdown> shutdowns_;
+  std::map<NodeId, std::vector<PendingCall>> postponed_;
+  /// Nodes whose supervisor has not yet restarted a crashed process.
+  NodeSet failed_processes_;
   /// The node at hand has ended within the event: what its handlers still wanted is void.
   bool node_ended_ = false;
 };

@@ -115,6 +115,53 @@ constexpr ChangedResult kChangedResults[] = {
      {"A new primary of register waits for down-removal-margin.",
       "El nuevo primario de register espera a que pase down-removal-margin."},
      "register.wait-for-margin=false"},
+    {Release::of_c2ec83e1,
+     [](const Scenario& s) { return has_layer(s, "load-balancer"); },
+     {"A balancer reaches its targets over TCP connections.",
+      "Un balanceador llega a sus destinos por conexiones TCP."},
+     "load-balancer.transport=datagrams"},
+    {Release::of_c2ec83e1,
+     [](const Scenario& s) { return has_layer(s, "load-balancer", "outlier-detection"); },
+     {"Outlier detection never exceeds max-ejection-percent, as in Envoy 1.28.",
+      "La detección de destinos anómalos nunca supera max-ejection-percent, como en Envoy 1.28."}},
+    {Release::of_c2ec83e1,
+     [](const Scenario& s) { return has_layer(s, "service"); },
+     {"Calls and queries use TCP connections. The pool follows HikariCP, the queue follows Tomcat, and a breaker counts refusals.",
+      "Las llamadas y las consultas usan conexiones TCP. El pool sigue a HikariCP, la cola sigue a Tomcat y el circuit breaker cuenta los rechazos."}},
+    {Release::of_c2ec83e1,
+     [](const Scenario& s) { return has_layer(s, "pod"); },
+     {"A pod probes its container from the start, also while it hangs, and restarts it with a back-off.",
+      "Un pod comprueba su contenedor desde que arranca, también si se cuelga, y lo reinicia con esperas crecientes."}},
+    {Release::of_c2ec83e1,
+     [](const Scenario& s) { return has_layer(s, "beam"); },
+     {"Connections of beam retransmit at the times of Linux.",
+      "Las conexiones de beam retransmiten con los tiempos de Linux."}},
+    {Release::of_c2ec83e1,
+     [](const Scenario& s) { return steps_with<verbs::Leave>(s) > 0; },
+     {"The step leave is a graceful shutdown.", "El paso leave es un apagado ordenado."}},
+    {Release::of_c2ec83e1,
+     [](const Scenario& s) {
+       return has_layer(s, "sharding") &&
+              (steps_with<verbs::Do>(s) > 0 || has_layer(s, "membership", "min-nr-of-members"));
+     },
+     {"A leaving coordinator waits for its own region, and sharding uses the min-nr-of-members of membership.",
+      "Un coordinador que se va espera a su propia región, y sharding usa el min-nr-of-members de membership."}},
+    {Release::of_c2ec83e1,
+     [](const Scenario& s) { return has_layer(s, "orchestrator"); },
+     {"An orchestrator that fences acts as soon as its patience ends, and renews the lease at each answer.",
+      "Un orquestador con fences actúa en cuanto se agota su paciencia, y renueva la concesión con cada respuesta."}},
+    {Release::of_c2ec83e1,
+     [](const Scenario& s) {
+       return has_layer(s, "quorum-store", "asks") || has_layer(s, "quorum-store", "reads-ask");
+     },
+     {"Reads of quorum-store avoid silent replicas.",
+      "Las lecturas de quorum-store evitan las réplicas que no responden."}},
+    {Release::of_c2ec83e1,
+     [](const Scenario& s) {
+       return has_layer(s, "quorum-store", "sync") || has_layer(s, "journal-store", "sync");
+     },
+     {"Unsynced writes survive the crash of a process.",
+      "Las escrituras sin sincronizar sobreviven a la caída de un proceso."}},
 };
 
 }  // namespace

@@ -87,6 +87,18 @@ struct RunState {
   const Wiring& wiring() const { return *wired; }
   const LayerWiring& layer(LayerId layer) const { return wiring().layers[layer.index()]; }
   GroupId group_of(NodeId node) const { return one_group ? GroupId{0} : blueprint->group_of[node.index()]; }
+  /// Whether a running layer of the node may delay its exit. Any other process dies of SIGTERM, even if it
+  /// hangs.
+  bool handles_sigterm(NodeId node) const {
+    const GroupWiring& g = group(node);
+    for (std::uint16_t h = 0; h < g.height && h < nodes.stopped_from(node); ++h)
+      if (layer(LayerId{static_cast<std::uint16_t>(g.bottom.value + h)}).may_delay_exit) return true;
+    return false;
+  }
+  /// Whether the lowest layer of the node is a supervisor.
+  bool is_supervised(NodeId node) const {
+    return group(node).height != 0 && layer(group(node).bottom).supervises;
+  }
   const GroupWiring& group(NodeId node) const { return wiring().groups[group_of(node).index()]; }
   /// The node's place in the layer's group.
   std::uint32_t local(LayerId layer, NodeId node) const {

@@ -248,11 +248,7 @@ void Simulation::handle(const Parts& parts, const Event& event) {
       if (!run_.nodes.is_up(event.node) || run_.nodes.incarnation(event.node) != 0) break;
       run_.nodes.is_paused(event.node) ? run_.park(event, event.node) : calls_.start_node(parts, event.node);
       break;
-    case EventKind::restart:
-      if (run_.nodes.status(event.node) == NodeStatus::down &&
-          run_.nodes.incarnation(event.node) == event.data)
-        faults_.come_back(parts, event.node);
-      break;
+    case EventKind::restart: faults_.on_lifecycle_event(parts, event); break;
     case EventKind::hop: transport_.arrive_hop(run_, parts.above, event, tag); break;
     case EventKind::converge: transport_.converge(run_); break;
     case EventKind::segment: transport_.lanes().arrive_segment(run_, parts.above, event); break;

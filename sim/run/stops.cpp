@@ -60,11 +60,19 @@ void Calls::start_above(RunState& run, NodeId node, LayerId layer) {
   // Only who stopped it: another layer may have its own reasons.
   if (from != run.layer(layer).height + 1) return;
   run.nodes.start(node);
+  const bool keeps_disk = !run.nodes.has_lost_disk(node);
+  run.nodes.set_disk_lost(node, false);
+  if (std::erase(failed_processes_, node) != 0 && run.is_watched())
+    run.tell({.kind = RecordKind::restarted,
+              .event = run.current,
+              .node = node,
+              .a = run.nodes.incarnation(node),
+              .b = kOfProcessOnly});
   if (run.is_watched())
     run.tell({.kind = RecordKind::started_above, .layer = layer, .event = run.current, .node = node});
   for (std::uint16_t h = from; h < g.height; ++h) {
     const LayerId above{static_cast<std::uint16_t>(g.bottom.value + h)};
-    run.stacks.population(above).construct(run.local(above, node), true);
+    run.stacks.population(above).construct(run.local(above, node), keeps_disk);
     queue(run, {above, Call::Kind::start, 0, kNobody, {}, kNoBody, false});
   }
 }

@@ -32,6 +32,7 @@ std::string_view handler_of(Call::Kind kind) {
     case Call::Kind::broken: return "on_broken";
     case Call::Kind::leave: return "on_leave";
     case Call::Kind::stop: return "on_stop";
+    case Call::Kind::process_ended: return "on_process_ended";
     case Call::Kind::connection: return "on_connected, on_ended or on_room";
   }
   return "";
@@ -60,6 +61,7 @@ std::string_view subject_of(const Busy& busy, const Blueprint& blueprint) {
     case Call::Kind::broken:
     case Call::Kind::connection:
     case Call::Kind::leave:
+    case Call::Kind::process_ended:
     case Call::Kind::stop: return {};
   }
   return {};

@@ -225,6 +225,18 @@ UserText hint_of_other_layer(const Reading& reading, std::string_view typed) {
   return {};
 }
 
+std::optional<FieldValue> read_count_or_share(Reading& reading, const Spot& spot) {
+  constexpr Text kWanted{"{} is neither a whole number nor a percentage; write 1 or \"25%\"",
+                         "{} no es un número entero ni un porcentaje; escriba 1 o \"25%\""};
+  std::string text = spot->is_string() ? spot->text() : to_json_text(spot.json());
+  std::erase(text, ' ');
+  const std::size_t digits = std::min(text.find_first_not_of("0123456789"), text.size());
+  if (digits > 0 && digits <= 6 && (digits == text.size() || text.substr(digits) == "%"))
+    return FieldValue{Lane(text)};
+  reading.error(spot, say(kWanted, shown(text)));
+  return {};
+}
+
 }  // namespace
 
 std::optional<FieldValue> Reading::read_field(const Spot& spot, const FieldInfo& field) {
@@ -263,6 +275,7 @@ std::optional<FieldValue> Reading::read_field(const Spot& spot, const FieldInfo&
     }
     case FieldType::lane:
     case FieldType::label: {
+      if (field.is_count_or_share) return read_count_or_share(*this, spot);
       const bool is_lane = field.type == FieldType::lane;
       if (!spot->is_string()) return wrong_kind(spot, is_lane ? kKindOfLane : kKindOfLabel), std::nullopt;
       const std::string& name = spot->text();

@@ -315,7 +315,11 @@ struct Join {
 struct Leave {
   static constexpr VerbTraits traits{
       "leave", VerbRole::operation, Undo::join, {"{1} {0:leaves|leave}", "{0:se va|se van} {1}"}};
+  /// terminationGracePeriodSeconds of Kubernetes.
+  static constexpr Duration kUsualGrace = std::chrono::seconds{30};
   NodeSelection nodes;
+  /// The time from SIGTERM to SIGKILL.
+  Duration grace = kUsualGrace;
 };
 /// Nodes go down and come back after `away` under another address.
 struct Move {

@@ -102,6 +102,14 @@ std::optional<Verb> read_weather(const StepReading& at) {
   return verbs::Weather{std::move(*pairs), *preset, *times};
 }
 
+std::optional<Verb> read_leave(const StepReading& at) {
+  auto nodes = at.reading.read_nodes(at.value);
+  const auto grace = at.step.find("grace");
+  const auto time = grace ? at.reading.read_time(*grace) : verbs::Leave::kUsualGrace;
+  if (!nodes || !time) return {};
+  return verbs::Leave{std::move(*nodes), *time};
+}
+
 std::optional<Verb> read_move(const StepReading& at) {
   auto nodes = at.reading.read_nodes(at.value);
   const auto away = at.step.find("away");

@@ -7,6 +7,7 @@ namespace netsplit::verb_reading {
 
 std::optional<Verb> read_crash(const StepReading& at);
 std::optional<Verb> read_restart(const StepReading& at);
+std::optional<Verb> read_leave(const StepReading& at);
 std::optional<Verb> read_move(const StepReading& at);
 std::optional<Verb> read_resize(const StepReading& at);
 std::optional<Verb> read_skew(const StepReading& at);

@@ -111,7 +111,16 @@ void Story::on(const Record& r) {
     case RecordKind::queued:
       if (detail_) messages_.ended(r);
       break;
-    case RecordKind::timer: trigger_ = {reason_of_timer(r), r.node}; break;
+    case RecordKind::timer:
+      trigger_ = {reason_of_timer(r), r.node};
+      // Only a supervisor's timers fire during a pause. It then reacts to the pause.
+      if (simulation_.nodes().is_paused(r.node))
+        if (const Trouble* pause = trouble_of(r.node, r.time, r.time, Trouble::Kind::paused))
+          trigger_.reason = {.kind = Reason::Kind::fault, .fault = pause->by};
+      break;
+    case RecordKind::sigterm:
+      if (r.fault != kNoFault) trigger(r, Reason::Kind::fault);
+      break;
     case RecordKind::start:
       // A node that a fault restarts, or had stopped, starts because of the fault.
       if (trigger_.node != r.node || trigger_.reason.fault == kNoFault) trigger(r, Reason::Kind::start);
@@ -124,6 +133,7 @@ void Story::on(const Record& r) {
     case RecordKind::resumed:
     case RecordKind::joined:
       end_trouble(r);
+      if (r.b == kOfProcessOnly) break;
       trigger(r, r.fault == kNoFault ? Reason::Kind::start : Reason::Kind::fault);
       // The end of a crash has no fault of its own; what the node finds then is the crash's doing.
       if (const Trouble* over = trouble_of(r.node, r.time, r.time); r.fault == kNoFault && over != nullptr) {
@@ -132,7 +142,10 @@ void Story::on(const Record& r) {
         if (detail_ && last != kNoFault) fault_of_event_.emplace(event_, last);
       }
       break;
-    case RecordKind::crashed: add_trouble(r, Trouble::Kind::crashed); break;
+    case RecordKind::crashed:
+      add_trouble(r, Trouble::Kind::crashed);
+      if (r.b == kOfProcessOnly && r.fault != kNoFault) trigger(r, Reason::Kind::fault);
+      break;
     case RecordKind::left:
       add_trouble(r, Trouble::Kind::absent);
       trigger(r, r.fault == kNoFault ? Reason::Kind::unknown : Reason::Kind::fault);

@@ -8,15 +8,21 @@
 namespace netsplit {
 namespace {
 
-constexpr const char* kKinds[] = {
-    "start",         "sent",          "duplicated",      "delivered",  "dropped",       "held",
-    "released",      "timer",         "command",         "mark",       "indication",    "request",
-    "operation",     "missing",       "parked",          "queued",     "crashed",       "restarted",
-    "paused",        "resumed",       "clock",           "slowed",     "configured",    "exited",
-    "stopped-above", "started-above", "fault-begins",    "fault-ends", "stream-broken", "send-blocked",
-    "send-resumed",  "altered",       "joined",          "left",       "moved",         "struck",
-    "repaired",      "connected",     "connection-ended"};
-static_assert(std::size(kKinds) == static_cast<std::size_t>(RecordKind::connection_ended) + 1);
+constexpr const char* kKinds[] = {"start",         "sent",          "duplicated",
+                                  "delivered",     "dropped",       "held",
+                                  "released",      "timer",         "command",
+                                  "mark",          "indication",    "request",
+                                  "operation",     "missing",       "parked",
+                                  "queued",        "crashed",       "restarted",
+                                  "paused",        "resumed",       "clock",
+                                  "slowed",        "configured",    "exited",
+                                  "stopped-above", "started-above", "fault-begins",
+                                  "fault-ends",    "stream-broken", "send-blocked",
+                                  "send-resumed",  "altered",       "joined",
+                                  "left",          "moved",         "struck",
+                                  "repaired",      "connected",     "connection-ended",
+                                  "sigterm"};
+static_assert(std::size(kKinds) == static_cast<std::size_t>(RecordKind::sigterm) + 1);
 
 constexpr const char* kDrops[] = {
     "none",    "cut",     "loss",           "degraded",   "node-down",   "node-absent", "no-port",

@@ -55,7 +55,11 @@ enum class RecordKind : std::uint8_t {
   connected,  // node hears that it has a connection with other; about, b: the words of its lane
   connection_ended,  // node hears that it has ended; the same, index: ConnectionEnd, a: messages of node's
                      // that it does not know to have arrived
+  sigterm,           // node, fault: its process begins a graceful shutdown
 };
+
+/// In Record::b of crashed, restarted and resumed: the node's supervisor keeps running.
+inline constexpr std::int64_t kOfProcessOnly = 1;
 
 /// Why a message was dropped.
 enum class Drop : std::uint8_t {

@@ -21,6 +21,7 @@ constexpr Saying kOfNode[] = {
     {RecordKind::paused, {"{0} is paused", "{0} queda en pausa"}},
     {RecordKind::resumed, {"{0} resumes", "{0} se reanuda"}},
     {RecordKind::joined, {"{0} joins", "{0} entra"}},
+    {RecordKind::sigterm, {"{0} gets SIGTERM", "{0} recibe SIGTERM"}},
     {RecordKind::left, {"{0} leaves", "{0} se va"}},
     {RecordKind::exited, {"{0} shuts down", "{0} se apaga"}},
     {RecordKind::timer, {"{0}'s timer fires: {1}", "en {0} vence el temporizador {1}"}},

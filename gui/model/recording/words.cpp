@@ -14,7 +14,7 @@
 namespace netsplit::gui {
 namespace {
 
-constexpr std::array<Text, 39> kKinds = {{{"start", "inicio"},
+constexpr std::array<Text, 40> kKinds = {{{"start", "inicio"},
                                           {"sent", "envío"},
                                           {"duplicated", "duplicado"},
                                           {"delivered", "entrega"},
@@ -52,10 +52,11 @@ constexpr std::array<Text, 39> kKinds = {{{"start", "inicio"},
                                           {"link trouble", "avería"},
                                           {"repaired", "reparación"},
                                           {"connected", "conexión abierta"},
-                                          {"connection ended", "conexión terminada"}}};
+                                          {"connection ended", "conexión terminada"},
+                                          {"SIGTERM", "SIGTERM"}}};
 constexpr Text kCondition{"condition", "estado"}, kUp{"up", "en marcha"}, kDown{"down", "caído"},
     kPaused{"paused", "en pausa"}, kAbsent{"absent", "ausente"};
-static_assert(kKinds.size() == static_cast<std::size_t>(RecordKind::connection_ended) + 1);
+static_assert(kKinds.size() == static_cast<std::size_t>(RecordKind::sigterm) + 1);
 
 constexpr std::array<Text, kEntryClasses> kClasses = {{{"messages", "mensajes"},
                                                        {"lost and missing", "pérdidas y ausencias"},

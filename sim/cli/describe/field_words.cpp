@@ -18,6 +18,7 @@
 namespace netsplit::cli {
 namespace {
 
+constexpr Text kTypeCountOrShare{"a number or a percentage", "un número o un porcentaje"};
 constexpr Text kTypeFlag{"true or false", "true o false"};
 constexpr Text kTypeInteger{"a whole number", "un número entero"};
 constexpr Text kTypeDecimal{"a number", "un número"};
@@ -125,7 +126,8 @@ std::string type_words(const FieldInfo& field, Language language) {
     case FieldType::nodes: return std::string(kTypeNodes.in(language));
     case FieldType::law: return std::string(kTypeLaw.in(language));
     case FieldType::lane: return std::string(kTypeLane.in(language));
-    case FieldType::label: return std::string(kTypeLabel.in(language));
+    case FieldType::label:
+      return std::string((field.is_count_or_share ? kTypeCountOrShare : kTypeLabel).in(language));
     case FieldType::list:
       return std::string((field.has_named_items() ? kTypeNamedItems : kTypeList).in(language));
     case FieldType::word:

@@ -48,6 +48,12 @@ constexpr Text kClusterNeverForms{
 constexpr Text kFailedBeforeCluster{
     "The cluster had not formed yet. To leave its start out, write \"from\": \"{}\".",
     "El clúster aún no se había formado. Para excluir el arranque, escriba \"from\": \"{}\"."};
+constexpr Text kKilledAfterGrace{
+    "The shutdown of {} took longer than the \"grace\" of its leave step, so the process was killed.",
+    "El apagado de {} duró más que el \"grace\" de su paso leave, así que se mató el proceso."};
+constexpr Text kSupervisorRestarts{
+    "The supervisor of {} restarts a crashed process by itself, so \"for\" has no effect. Crash the host to keep the node down.",
+    "El supervisor de {} reinicia por su cuenta un proceso caído, así que \"for\" no tiene efecto. Para que el nodo siga caído, haga caer la máquina."};
 constexpr Text kLimitReached{"At {0}, {1} met a limit of the model of {2}. {3}",
                              "A los {0}, {1} llegó a un límite del modelo de {2}. {3}"};
 
@@ -242,6 +248,10 @@ std::vector<UserText> run_warnings(const Simulation& simulation) {
   if (const auto& parcel = oddities.untaken; parcel && !has_role_in(parcel->layer, parcel->node, blueprint))
     warnings.push_back(say(kParcelUntaken, name_in_sentence(parcel->node, blueprint), parcel->name,
                            blueprint.wiring->layers[parcel->layer.index()].name));
+  if (oddities.killed != kNobody)
+    warnings.push_back(say(kKilledAfterGrace, name_in_sentence(oddities.killed, blueprint)));
+  if (oddities.supervised_downtime != kNobody)
+    warnings.push_back(say(kSupervisorRestarts, name_in_sentence(oddities.supervised_downtime, blueprint)));
   for (const Oddities::Limit& met : oddities.limits)
     warnings.push_back(say(kLimitReached, both(met.time - kStart), name_in_sentence(met.node, blueprint),
                            met.protocol->name, met.protocol->model_limits[met.limit]));

@@ -229,10 +229,15 @@ void Faults::act_on(const Parts& parts, FaultId fault) {
           },
           [&](const verbs::Crash& v) {
             each([&](NodeId n) {
-              v.closes_connections ? parts.transport.lanes().hang_up(run, n)
-                                   : parts.transport.lanes().power_off(run, n);
+              if (v.closes_connections) return crash_process(parts, n, fault, v.loses_disk);
+              parts.transport.lanes().power_off(run, n);
               crash(parts, n, fault, v.loses_disk);
             });
+            // A supervisor decides when its process starts again.
+            const auto is_up = [&](NodeId n) { return run.nodes.is_up(n); };
+            if (!by.lasts && !where.nodes.empty() &&
+                std::all_of(where.nodes.begin(), where.nodes.end(), is_up))
+              ended_if_over(run, fault);
           },
           [&](const verbs::Restart& v) { each([&](NodeId n) { restart(parts, n, fault, v.loses_disk); }); },
           [&](const verbs::Pause&) { each([&](NodeId n) { pause(parts, n, fault); }); },
@@ -247,7 +252,7 @@ void Faults::act_on(const Parts& parts, FaultId fault) {
           [&](const verbs::Slow& v) { parts.processors.begin_slow(run, fault, where.nodes, v.factor); },
           [&](const verbs::Do& v) { each([&](NodeId n) { command(parts, n, fault, v); }); },
           [&](const verbs::Join&) { each([&](NodeId n) { join(parts, n, fault); }); },
-          [&](const verbs::Leave&) { each([&](NodeId n) { leave(parts, n, fault); }); },
+          [&](const verbs::Leave& v) { each([&](NodeId n) { leave(parts, n, fault, v.grace); }); },
           [&](const verbs::Churn&) { begin_churn(parts, fault); },
           [&](const verbs::Weather&) { begin_weather(parts, fault); },
           [&](const verbs::Resize& v) {
@@ -289,6 +294,10 @@ void Faults::crash(const Parts& parts, NodeId node, FaultId fault, bool loses_di
     if (!loses_disk) return;
     run.nodes.set_disk_lost(node, true);
     return run.touch(fault, node);
+  }
+  if (leaving_.contains(node)) {
+    run.touch(fault, node);
+    finish_leave(parts, node);
   }
   if (!run.nodes.is_up(node)) return keep_absent(run, node, fault);
   run.touch(fault, node);

@@ -42,6 +42,11 @@ class Faults {
   void restart(const Parts& parts, NodeId node, FaultId fault, bool loses_disk = false);
   /// Brings a node back after a move, or after a restart that the node scheduled itself.
   void come_back(const Parts& parts, NodeId node);
+  /// Ends the process of a running node, and closes its connections. A supervisor keeps running; otherwise
+  /// the node goes down. `has_failed`: the process was not told to end.
+  void end_process(const Parts& parts, NodeId node, FaultId fault, bool has_failed);
+  /// Handles an event of the kind `restart`: a restart, the end of a grace period, or a postponed join.
+  void on_lifecycle_event(const Parts& parts, const Event& event);
 
   /// The total time until `now` in which `set` made initially equal nodes have different settings.
   Duration disagreement(SimTime now) const { return agreement_.disagreement(now); }
@@ -70,7 +75,11 @@ class Faults {
   void construct_node(const Parts& parts, NodeId node, bool keep_durable);
   void take_down(const Parts& parts, NodeId node, NodeStatus status, FaultId fault);
   void join(const Parts& parts, NodeId node, FaultId fault);
-  void leave(const Parts& parts, NodeId node, FaultId fault);
+  void leave(const Parts& parts, NodeId node, FaultId fault, Duration grace = verbs::Leave::kUsualGrace);
+  void finish_leave(const Parts& parts, NodeId node);
+  void hold_absent(RunState& run, NodeId node, FaultId fault);
+  void crash_process(const Parts& parts, NodeId node, FaultId fault, bool loses_disk);
+  void drop_process_state(const Parts& parts, NodeId node, Drop why, FaultId fault);
   void move(const Parts& parts, NodeId node, FaultId fault, Duration away);
   void resize(const Parts& parts, NodeId node, FaultId fault, const verbs::Resize& verb);
   void bring_back(const Parts& parts, NodeId node, FaultId fault, Duration after);
@@ -102,6 +111,14 @@ class Faults {
   /// By step: how often the mark that the step waits for has occurred.
   std::vector<std::uint32_t> marks_seen_;
   Holds holds_;
+  struct Leaving {
+    FaultId fault = kNoFault;
+    bool is_graceful = false;
+  };
+  /// The nodes that have got SIGTERM from a step, and still run.
+  std::map<NodeId, Leaving> leaving_;
+  /// The steps that start a node again as soon as it has left.
+  std::map<NodeId, FaultId> rejoining_;
   std::map<FaultId, std::vector<ChurnedNode>> churns_;
   std::map<FaultId, WeatherState> weathers_;
   UpTime up_time_, priced_time_;

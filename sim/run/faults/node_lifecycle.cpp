@@ -7,6 +7,8 @@ namespace netsplit {
 namespace {
 
 constexpr std::uint64_t kMoveHash = hash_name("moves");
+/// The indexes of an event of the kind `restart`. 0 is the restart itself.
+constexpr std::uint8_t kGraceEnds = 1, kRejoins = 2;
 
 /// Whether the fault brings its crashed nodes back at a time of its own.
 bool has_downtime(const RunState& run, FaultId fault) {
@@ -81,15 +83,21 @@ void Faults::construct_node(const Parts& parts, NodeId node, bool keep_durable) 
 /// The end of an incarnation: timers, a pause, and what had waited for the pause's end.
 void Faults::take_down(const Parts& parts, NodeId node, NodeStatus status, FaultId fault) {
   RunState& run = parts.run;
-  const bool was_paused = run.nodes.is_paused(node);
   run.set_status(node, status);
-  run.nodes.set_paused(node, false);
   run.nodes.start(node);
   run.nodes.next_incarnation(node);
   topology_changes(parts);
   parts.calls.clear_timers(run, node);
   parts.calls.let_go_all(run, node);
-  const Drop why = status == NodeStatus::absent ? Drop::node_absent : Drop::crashed;
+  drop_process_state(parts, node, status == NodeStatus::absent ? Drop::node_absent : Drop::crashed, fault);
+}
+
+/// Drops the work, the connections and the pause of a process that has ended.
+void Faults::drop_process_state(const Parts& parts, NodeId node, Drop why, FaultId fault) {
+  RunState& run = parts.run;
+  const bool was_paused = run.nodes.is_paused(node);
+  run.nodes.set_paused(node, false);
+  parts.calls.forget_process(run, node);
   if (run.nodes.has_processor(node))
     parts.processors.abandon_work(run, parts.transport, node, was_paused, fault);
   parts.calls.end_waiting(parts, node, 0, why, fault);
@@ -103,8 +111,58 @@ void Faults::take_down(const Parts& parts, NodeId node, NodeStatus status, Fault
   no_longer_held(run, Holds::State::paused, node);
 }
 
+void Faults::end_process(const Parts& parts, NodeId node, FaultId fault, bool has_failed) {
+  RunState& run = parts.run;
+  parts.transport.lanes().hang_up(run, node);
+  if (!run.is_supervised(node) || leaving_.contains(node)) return crash(parts, node, fault);
+  if (run.is_watched() && (has_failed || run.nodes.is_paused(node)))
+    run.tell({.kind = has_failed ? RecordKind::crashed : RecordKind::resumed,
+              .event = run.current,
+              .node = node,
+              .fault = fault,
+              .a = run.nodes.incarnation(node),
+              .b = kOfProcessOnly});
+  run.nodes.next_incarnation(node);
+  drop_process_state(parts, node, Drop::stopped, fault);
+  parts.calls.stop_process(parts, node, has_failed);
+}
+
+void Faults::crash_process(const Parts& parts, NodeId node, FaultId fault, bool loses_disk) {
+  RunState& run = parts.run;
+  if (!run.is_supervised(node) || !run.nodes.is_up(node) || leaving_.contains(node)) {
+    parts.transport.lanes().hang_up(run, node);
+    return crash(parts, node, fault, loses_disk);
+  }
+  if (run.nodes.stopped_from(node) == 1) return;
+  run.touch(fault, node);
+  if (fault != kNoFault && run.step_of(fault).lasts) run.oddities.supervised_downtime = node;
+  if (loses_disk) run.nodes.set_disk_lost(node, true);
+  end_process(parts, node, fault, true);
+  parts.calls.make_queued(parts, node);
+}
+
+void Faults::on_lifecycle_event(const Parts& parts, const Event& event) {
+  RunState& run = parts.run;
+  const NodeId node = event.node;
+  if (run.nodes.incarnation(node) != event.data) return;
+  const std::uint8_t index = unpack(event.tag()).index;
+  if (index == kGraceEnds) {
+    if (run.oddities.killed == kNobody) run.oddities.killed = node;
+    end_process(parts, node, kNoFault, false);
+    parts.above.after_event(run.current, node);
+  } else if (index == kRejoins) {
+    if (const auto by = rejoining_.extract(node)) join(parts, node, by.mapped());
+  } else if (run.nodes.status(node) == NodeStatus::down) {
+    come_back(parts, node);
+  }
+}
+
 void Faults::join(const Parts& parts, NodeId node, FaultId fault) {
   RunState& run = parts.run;
+  if (leaving_.contains(node)) {
+    rejoining_[node] = fault;
+    return no_longer_held(run, Holds::State::absent, node);
+  }
   if (run.nodes.status(node) != NodeStatus::absent) return hold_too(run, Holds::State::joined, node, fault);
   run.touch(fault, node);
   run.set_status(node, NodeStatus::up);
@@ -121,33 +179,47 @@ void Faults::join(const Parts& parts, NodeId node, FaultId fault) {
   parts.calls.start_node(parts, node);
 }
 
-/// Each protocol says goodbye, top first, with all that follows from it on this node, before the next one
-/// below does; a node that is down or paused goes without a word. What was sent goes out.
-void Faults::leave(const Parts& parts, NodeId node, FaultId fault) {
+/// Sends SIGTERM. The node is absent when its process has ended, and at the latest after `grace`.
+void Faults::leave(const Parts& parts, NodeId node, FaultId fault, Duration grace) {
   RunState& run = parts.run;
-  if (run.nodes.status(node) == NodeStatus::absent) return hold_too(run, Holds::State::absent, node, fault);
+  if (rejoining_.erase(node) != 0) return hold_absent(run, node, fault);
+  if (run.nodes.status(node) == NodeStatus::absent || leaving_.contains(node))
+    return hold_too(run, Holds::State::absent, node, fault);
   run.touch(fault, node);
+  const bool is_graceful = run.nodes.is_up(node) && run.handles_sigterm(node);
+  leaving_[node] = {fault, is_graceful};
   if (run.is_watched())
-    run.tell({.kind = RecordKind::left,
+    run.tell({.kind = is_graceful ? RecordKind::sigterm : RecordKind::left,
               .event = run.current,
               .node = node,
               .fault = fault,
               .a = run.nodes.incarnation(node)});
-  const GroupWiring& g = run.group(node);
-  for (std::uint16_t h = g.height; h-- > 0 && run.nodes.is_up(node) && !run.nodes.is_paused(node);) {
-    if (h >= run.nodes.stopped_from(node)) continue;
-    parts.calls.make_calls(parts, node,
-                           {LayerId{static_cast<std::uint16_t>(g.bottom.value + h)},
-                            Call::Kind::leave,
-                            0,
-                            kNobody,
-                            {},
-                            kNoBody,
-                            false});
-  }
-  parts.transport.lanes().hang_up(run, node);
-  take_down(parts, node, NodeStatus::absent, fault);
+  if (run.nodes.is_up(node) && run.group(node).height != 0) parts.calls.terminate(parts, node);
+  else finish_leave(parts, node);
+  if (leaving_.contains(node))
+    run.scheduler.schedule(run.scheduler.now() + grace, pack(EventKind::restart, kGraceEnds, kNoLayer), node,
+                           run.nodes.incarnation(node));
+  hold_absent(run, node, fault);
+  parts.above.after_event(run.current, node);
+}
+
+void Faults::finish_leave(const Parts& parts, NodeId node) {
+  RunState& run = parts.run;
+  const Leaving leaving = leaving_.extract(node).mapped();
+  if (leaving.is_graceful && run.is_watched())
+    run.tell({.kind = RecordKind::left,
+              .event = run.current,
+              .node = node,
+              .fault = leaving.fault,
+              .a = run.nodes.incarnation(node)});
+  take_down(parts, node, NodeStatus::absent, leaving.fault);
   run.nodes.set_disk_lost(node, false);
+  if (rejoining_.contains(node))
+    run.scheduler.schedule(run.scheduler.now(), pack(EventKind::restart, kRejoins, kNoLayer), node,
+                           run.nodes.incarnation(node));
+}
+
+void Faults::hold_absent(RunState& run, NodeId node, FaultId fault) {
   std::vector<FaultId> lasting = holds_.holders(Holds::State::down, node);
   std::erase_if(lasting, [&](FaultId holder) { return !has_downtime(run, holder); });
   for (const FaultId holder : lasting) holds_.release(Holds::State::down, node, holder);
@@ -155,7 +227,6 @@ void Faults::leave(const Parts& parts, NodeId node, FaultId fault) {
   no_longer_held(run, Holds::State::joined, node);
   holds_.add(Holds::State::absent, node, fault);
   for (const FaultId holder : lasting) keep_absent(run, node, holder);
-  parts.above.after_event(run.current, node);
 }
 
 /// Notes that a link was cut or healed, or that a node went down or came up.

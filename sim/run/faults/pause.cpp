@@ -28,6 +28,7 @@ void Faults::resume(const Parts& parts, NodeId node, FaultId fault) {
   const EventId step = run.current;
   const std::vector<Event> events = std::move(run.paused[node].events);
   run.paused.erase(node);
+  parts.calls.make_postponed(parts, node);
   if (run.nodes.has_processor(node)) parts.processors.go_on_working(run, parts.transport, parts.above, node);
   // They come before everything else of this instant, in the order in which they came in. What they send is
   // numbered through: all of it leaves at one instant, and each packet has draws of its own.

@@ -56,6 +56,10 @@ struct Oddities {
   };
   /// The first parcel for which its node had no protocol.
   std::optional<UntakenParcel> untaken;
+  /// The first node that `leave` killed at the end of its grace period.
+  NodeId killed = kNobody;
+  /// A node whose supervisor restarted its process regardless of a crash's `for`.
+  NodeId supervised_downtime = kNobody;
   struct Limit {
     /// Belongs to the blueprint.
     const ProtocolInfo* protocol = nullptr;

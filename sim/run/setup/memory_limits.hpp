@@ -26,6 +26,12 @@ class ScenarioDeployment final : public Deployment {
   std::vector<NodeId> groups() const override;
   std::span<const Layer> layers(NodeId node) const override;
   bool never_starts(NodeId node) const override;
+  std::size_t nodes_serving(std::string_view port) const override {
+    std::size_t nodes = 0;
+    for (const Group& group : scenario_.groups)
+      if (group.count != 0 && serves(group.first, port)) nodes += group.count;
+    return nodes;
+  }
 
  private:
   const void* parameters(NodeId node, std::string_view protocol) const override;

@@ -65,6 +65,8 @@ class Wirer {
     w.name_hash = hash_name(entry.name);
     w.timers = static_cast<std::uint8_t>(protocol.timers.size());
     w.has_last_word = protocol.has_last_word;
+    w.supervises = protocol.supervises && w.height == 0;
+    w.may_delay_exit = protocol.may_delay_exit;
     add_ports(group, protocol, g, w);
     for (const ServiceInfo& service : protocol.uses) add_used(group, g, height, service, w);
     for (const std::string& given : protocol.given) {

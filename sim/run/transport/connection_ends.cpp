@@ -169,8 +169,7 @@ void Lanes::power_off(RunState& run, NodeId node) {
 
 /// Whether the node's process is gone, and its system still does what is left to do.
 bool Lanes::has_system(const RunState& run, NodeId node) const {
-  const auto system = streams_.systems.find(node);
-  return system != streams_.systems.end() && system->second == run.nodes.incarnation(node);
+  return transport_.has_host_survived(node, run.nodes.incarnation(node));
 }
 
 /// A packet comes to a node that is down. Where only its process is gone, the system says goodbye on its
@@ -186,7 +185,6 @@ void Lanes::answer_for_process(RunState& run, NodeId node, const Segment& segmen
     if (segment.kind == Kind::reset || segment.kind == Kind::refuse) let_go_of(run, way);
     return;
   }
-  if (run.nodes.status(node) != NodeStatus::down) return;  // a node that has left answers nobody
   if (segment.kind == Kind::open) transmit(run, way, {.kind = Kind::refuse, .from = node}, kHeaderBytes);
   if (segment.kind == Kind::fragment) transmit(run, way, {.kind = Kind::reset, .from = node}, kHeaderBytes);
 }

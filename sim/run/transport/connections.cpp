@@ -221,6 +221,10 @@ void Lanes::connected(RunState& run, Above above, ConnectionIndex way) {
   const std::vector<LayerId> users = c.users.to_vector();
   const ConnectionNews news{.kind = ConnectionNews::Kind::connected, .lane = c.lane};
   c.state = Connection::State::open;
+  // Karn's rule: a handshake that was repeated gives no round trip.
+  if (c.two_way->settings.follows_linux)
+    c.sender.follow_linux(c.asked == c.opened_at ? std::optional(run.scheduler.now() - c.asked)
+                                                 : std::nullopt);
   ++c.in_flight;  // it stays until all is done
   run.hash(kConnectedHash + peer.value, node);
   if (run.is_watched())

@@ -177,7 +177,10 @@ void Lanes::stream_timer(RunState& run, Above above, const Event& event) {
     if (asks_again_at(c) > now) return look_again(run, event.data);
     if (now - c.opened_at >= (c.two_way ? c.two_way->settings.set_up : give_up))
       return break_stream(run, above, event.data, ConnectionEnd::timed_out);
-    c.handshake.back_off(c.handshake.timeout(kFirstTimeout, kTimeoutBounds));
+    // tcp_syn_linear_timeouts: Linux repeats a SYN four times before it doubles the wait.
+    const bool is_linear = c.two_way && c.two_way->settings.follows_linux &&
+                           c.state == Connection::State::opening && now - c.opened_at <= 4 * kFirstTimeout;
+    if (!is_linear) c.handshake.back_off(c.handshake.timeout(kFirstTimeout, kTimeoutBounds));
     c.asked = now;
     if (c.state == Connection::State::accepting) say_accepted(run, c.two_way->back);
     else ask(run, event.data);

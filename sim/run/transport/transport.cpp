@@ -77,7 +77,7 @@ void Transport::send(RunState& run, Above above, const Effect& e, NodeId node, L
   }
   key.ordinal = run.ordinal++;
   const Lane lane = e.about.none() ? Lane{} : Lane::of_words(e.about.value, static_cast<std::uint64_t>(e.b));
-  if (run.nodes.has_processor(node)) [[unlikely]]
+  if (run.nodes.has_processor(node) && !run.layer(layer).supervises) [[unlikely]]
     return above.post(node, {key, lane, tag, body, leaving.record(node, e.node)});
   if (!lane.none()) [[unlikely]]
     return lanes().send(run, above, key, lane, tag, body, leaving.record(node, e.node));
@@ -193,10 +193,10 @@ void Transport::deliver(RunState& run, Above above, const Event& event, const Ta
       return drop_packet(run, event, tag, Drop::node_absent, kNoFault);
     if (layer.height >= run.nodes.stopped_from(node))
       return drop_packet(run, event, tag, Drop::stopped, kNoFault);
-    if (run.nodes.is_paused(node)) return run.park(event, node);
+    if (run.nodes.is_paused(node) && !layer.supervises) return run.park(event, node);
     if (run.nodes.listens(node) && !in_turn)
       traffic_.note(node, run.sender(event, tag), run.nodes.local(node, run.scheduler.now()));
-    if (run.nodes.has_processor(node) && !in_turn) return above.line_up(event, took);
+    if (run.nodes.has_processor(node) && !in_turn && !layer.supervises) return above.line_up(event, took);
   }
   if (wraps_ && !opens(run, event, tag)) return;
   above.take_in(event, tag, took);

@@ -32,6 +32,10 @@ class Transport final : public Vicinity {
   std::optional<std::span<const NodeId>> neighbours(NodeId node) const override;
   Duration distance(NodeId from, NodeId to) const override;
   bool is_cut_off(NodeId node) const override;
+  bool has_host_survived(NodeId node, std::uint32_t incarnation) const override {
+    const auto system = streams_.systems.find(node);
+    return system != streams_.systems.end() && system->second == incarnation;
+  }
   ConnectionState connection(NodeId node, LayerId layer, NodeId peer, Lane lane) const override;
 
   // Sending and delivery.
