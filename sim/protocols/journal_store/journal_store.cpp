@@ -43,13 +43,14 @@ void JournalStore::Config::fields(Fields<Config>& f) {
 
 /// Finds all journals in the log again.
 void JournalStore::on_start(Ctx& ctx) {
+  if (ctx.has_host_survived()) sync_upto(entries());
+  const std::deque<Entry> unsynced = std::exchange(durable.unsynced, {});
   for (std::size_t i = 0; i < durable.log.size(); ++i) enter(i);
   const std::uint64_t lost = durable.acknowledged - std::min(durable.acknowledged, std::uint64_t{entries()});
   durable.acknowledged = entries();
-  const std::deque<Label> unsynced = std::exchange(durable.unsynced, {});
   if (lost == 0) return;
   for (std::size_t i = 0; i < std::min<std::uint64_t>(lost, unsynced.size()); ++i)
-    ++durable.lost[unsynced[i]];
+    ++durable.lost[unsynced[i].entity];
   durable.lost_at = ctx.cause();
   ctx.add(1, static_cast<std::int64_t>(lost));
   ctx.mark(Unsynced{lost}, {.says = {std::string(Unsynced::because.en), std::string(Unsynced::because.es)}});
@@ -93,12 +94,13 @@ void JournalStore::on_message(Ctx& ctx, NodeId from, const Append& append) {
     ctx.add(0, 1);
     return ctx.send(from, NumberTaken{append.request, other->writer.node});
   }
-  unsynced_.push_back({append.entity, append.sequence, append.writer, append.is_snapshot, append.parcel});
-  durable.unsynced.push_back(append.entity);
+  durable.unsynced.push_back(
+      {append.entity, append.sequence, append.writer, append.is_snapshot, append.parcel});
   enter(entries() - 1);
   writing_[entries()] = {from, append.request};
   ctx.arm(Timer::written, ctx.work(ctx.config().write_time), About{entries()});
-  if (const auto* periodic = std::get_if<Periodic>(&ctx.config().sync); periodic && unsynced_.size() == 1)
+  if (const auto* periodic = std::get_if<Periodic>(&ctx.config().sync);
+      periodic && durable.unsynced.size() == 1)
     ctx.arm(Timer::sync, periodic->interval);
   ctx.indicate(LogGrew{});
 }
@@ -151,8 +153,7 @@ void JournalStore::on_timer(Ctx& ctx, Timer timer, About subject) {
 
 void JournalStore::sync_upto(std::size_t end) {
   while (durable.log.size() < end) {
-    durable.log.push_back(unsynced_.front());
-    unsynced_.pop_front();
+    durable.log.push_back(durable.unsynced.front());
     durable.unsynced.pop_front();
   }
 }
@@ -160,8 +161,8 @@ void JournalStore::sync_upto(std::size_t end) {
 void JournalStore::observe(Observed<JournalStore>& o) {
   o.number("events", [](const JournalStore& s) { return s.entries(); },
            {"stored events and snapshots", "eventos e instantáneas almacenados"});
-  o.number("unsynced", [](const JournalStore& s) { return s.unsynced_.size(); },
-           {"unsynced events and snapshots, which a crash would lose",
+  o.number("unsynced", [](const JournalStore& s) { return s.durable.unsynced.size(); },
+           {"unsynced events and snapshots, which a crash of the host would lose",
             "eventos e instantáneas sin sincronizar, que se perderían en una caída"});
 }
 

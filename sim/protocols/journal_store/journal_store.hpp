@@ -84,9 +84,9 @@ struct JournalStore : EventLog {
     Pages<Entry> log;
     /// Entries that had been acknowledged, synced or not: only by this can a run tell what a crash has cost.
     std::uint64_t acknowledged = 0;
-    /// Whose the entries are that have not been synced, and by entity how many a crash took. For the same
-    /// end.
-    std::deque<Label> unsynced;
+    /// The page cache. It survives the process, but not the host.
+    std::deque<Entry> unsynced;
+    /// By entity: how many entries a crash took.
     std::map<Label, std::uint64_t> lost;
     /// The last start that found something lost.
     EventId lost_at = kNoEvent;
@@ -118,9 +118,9 @@ struct JournalStore : EventLog {
   void on_message(Context<JournalStore>& ctx, NodeId from, const Append& append);
   void on_message(Context<JournalStore>& ctx, NodeId from, const Replay& replay);
 
-  std::size_t entries() const override { return durable.log.size() + unsynced_.size(); }
+  std::size_t entries() const override { return durable.log.size() + durable.unsynced.size(); }
   const Entry& entry(std::size_t i) const override {
-    return i < durable.log.size() ? durable.log[i] : unsynced_[i - durable.log.size()];
+    return i < durable.log.size() ? durable.log[i] : durable.unsynced[i - durable.log.size()];
   }
 
   static void observe(Observed<JournalStore>& o);
@@ -152,7 +152,6 @@ struct JournalStore : EventLog {
   void sync_upto(std::size_t end);
 
   std::map<Label, Index> index_;
-  std::deque<Entry> unsynced_;
   /// By how long the log was with it: who waits for a write, and by number: who for a read.
   std::map<std::uint64_t, Written> writing_;
   std::map<std::uint64_t, Answer> reading_;

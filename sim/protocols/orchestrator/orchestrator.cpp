@@ -89,8 +89,15 @@ void Orchestrator::on_configured(Ctx& ctx) {
     ctx.arm_every(Timer::ask, ctx.config().ask_every);
 }
 
-void Orchestrator::on_timer(Ctx& ctx, Timer) {
-  if (durable.primary != kNobody && ctx.now() - heard_primary() >= ctx.config().patience) fail_over(ctx);
+void Orchestrator::on_timer(Ctx& ctx, Timer timer) {
+  const NodeId primary = durable.primary;
+  const bool is_silent = primary != kNobody && ctx.now() - heard_primary() >= ctx.config().patience;
+  if (timer == Timer::patience) {
+    if (is_silent) fail_over(ctx, true);
+    if (durable.primary != primary) ask_all(ctx);
+    return;
+  }
+  if (is_silent) fail_over(ctx);
   else holds_back_.clear();
   ask_all(ctx);
 }
@@ -101,7 +108,7 @@ LocalTime Orchestrator::heard_primary() const {
 }
 
 void Orchestrator::ask_all(Ctx& ctx) {
-  for (auto& [node, server] : servers_) server.answers = false;
+  for (auto& [node, server] : servers_) server.answered_before = std::exchange(server.answers, false);
   for (const NodeId server : ctx.peers<failover::Port>()) ask(ctx, server);
 }
 
@@ -118,6 +125,15 @@ void Orchestrator::ask(Ctx& ctx, NodeId server) const {
 void Orchestrator::on_message(Ctx& ctx, NodeId from, const failover::Status& status) {
   servers_[from] = {status, ctx.now(), true};
   if (durable.primary == kNobody && status.is_primary) durable.primary = from;
+  // Patroni's leader key expires one ttl after its last renewal. Orchestrator acts only at a poll.
+  if (from == durable.primary && ctx.config().fences) {
+    ctx.arm(Timer::patience, ctx.config().patience);
+    failover::Ask renewal{true};
+    renewal.since = status.now;
+    renewal.lease = ctx.config().patience;
+    renewal.only_renews = true;
+    ctx.send(from, renewal);
+  }
   if (from != durable.primary || !status.is_primary) return put_in_place(ctx, from);
   for (const auto& [server, known] : servers_)
     if (known.answers) put_in_place(ctx, server);
@@ -134,7 +150,7 @@ void Orchestrator::put_in_place(Ctx& ctx, NodeId server) const {
   }
 }
 
-void Orchestrator::fail_over(Ctx& ctx) {
+void Orchestrator::fail_over(Ctx& ctx, bool is_poll_open) {
   const Config& config = ctx.config();
   // Source: Orchestrator's RecoveryPeriodBlockSeconds, against flapping.
   if (durable.failed_over && ctx.wall() - *durable.failed_over < config.recovery_period_block)
@@ -143,7 +159,7 @@ void Orchestrator::fail_over(Ctx& ctx) {
   const Server* best = nullptr;
   NodeId candidate = kNobody;
   for (const auto& [node, server] : servers_) {
-    if (node == old || !server.answers) continue;
+    if (node == old || !(server.answers || (is_poll_open && server.answered_before))) continue;
     // Source: Orchestrator's UnreachableMaster. A primary that its replicas hear lives.
     if (!config.fences && server.status.hears && server.status.follows == old)
       return hold_back(ctx, say(kIsHeard));

@@ -85,14 +85,14 @@ struct Orchestrator {
   using Serves = List<failover::Reports>;
   using Calls = List<failover::Port>;
   using Marks = List<FailsOver, HoldsBack>;
-  enum class Timer : std::uint8_t { ask };
-  static constexpr std::string_view timer_names[] = {"ask"};
+  enum class Timer : std::uint8_t { ask, patience };
+  static constexpr std::string_view timer_names[] = {"ask", "patience"};
 
   static std::vector<Mismatch> mismatches(const Config&, const Surroundings& around);
 
   void on_start(Context<Orchestrator>& ctx);
   void on_configured(Context<Orchestrator>& ctx);
-  void on_timer(Context<Orchestrator>& ctx, Timer);
+  void on_timer(Context<Orchestrator>& ctx, Timer timer);
   void on_message(Context<Orchestrator>& ctx, NodeId from, const failover::Status& status);
 
   static std::vector<UserText> advise(const Config& config, const Surroundings& around);
@@ -107,12 +107,15 @@ struct Orchestrator {
     LocalTime heard;
     /// It has answered the last question.
     bool answers = false;
+    /// It answered the poll before the last one.
+    bool answered_before = false;
   };
   void ask(Ctx& ctx, NodeId server) const;
   void ask_all(Ctx& ctx);
   /// When the primary answered last, or else when this node started.
   LocalTime heard_primary() const;
-  void fail_over(Ctx& ctx);
+  /// `is_poll_open`: answers to the last poll may still be in transit.
+  void fail_over(Ctx& ctx, bool is_poll_open = false);
   /// Marks why it does not replace the primary, once for each reason.
   void hold_back(Ctx& ctx, const UserText& why);
   /// Gives a server the order that it needs, if it is not where it should be.

@@ -110,6 +110,7 @@ void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const failover::Ask& ask)
       ctx.arm(Timer::lease, leased_until_ - ctx.now());
     }
   }
+  if (ask.only_renews) return;
   const bool hears = has_joined_ && ctx.now() - heard_ < ctx.config().silence;
   ctx.send(from, failover::Status{role_ == Role::primary, durable.follows, hears, durable.epoch.number,
                                   durable.epoch.owner, durable.log.last().value, ctx.now()});

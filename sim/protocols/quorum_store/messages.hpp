@@ -23,6 +23,8 @@ struct Version {
 struct Entry {
   std::int64_t value = kUnwritten;
   Version version;
+  /// Only serves to count lost writes, and has no size on the wire.
+  OperationId write = kNoOperation;
   /// The later write wins. Two of one time by clients' clocks: the larger value. Source: apache/cassandra,
   /// db/rows/Cells.java, resolveRegular.
   bool is_older_than(const Entry& other) const {
@@ -43,6 +45,7 @@ struct Store {
     f("key", &Store::key, {"the key", "la clave"});
     f("instead-of", &Store::instead_of, {"the replica that does not answer", "la réplica que no responde"});
   }
+  static std::size_t wire_bytes() { return sizeof(Store) - sizeof(OperationId); }
 };
 struct Stored {
   static constexpr std::string_view name = "stored";
@@ -63,6 +66,7 @@ struct Fetched {
   static constexpr std::string_view answers = "fetch";
   std::uint64_t request = 0;
   Entry entry;
+  static std::size_t wire_bytes() { return sizeof(Fetched) - sizeof(OperationId); }
 };
 
 /// "You have an older one."
@@ -72,6 +76,7 @@ struct Repair {
   std::int64_t key = 0;
   Entry entry;
   static void fields(Fields<Repair>& f) { f("key", &Repair::key, {"the key", "la clave"}); }
+  static std::size_t wire_bytes() { return sizeof(Repair) - sizeof(OperationId); }
 };
 
 struct KeyedEntry {
@@ -83,7 +88,7 @@ struct HandOver {
   static constexpr std::string_view name = "hand-over";
   static constexpr std::string_view spanish = "una entrega de escrituras|entregas de escrituras";
   std::vector<KeyedEntry> writes;
-  std::size_t wire_bytes() const { return writes.size() * sizeof(KeyedEntry); }
+  std::size_t wire_bytes() const { return writes.size() * (sizeof(KeyedEntry) - sizeof(OperationId)); }
 };
 /// The same back: they are there now.
 struct HandedOver {
@@ -91,7 +96,7 @@ struct HandedOver {
   static constexpr std::string_view spanish = "un acuse de entrega|acuses de entrega";
   static constexpr std::string_view answers = "hand-over";
   std::vector<KeyedEntry> writes;
-  std::size_t wire_bytes() const { return writes.size() * sizeof(KeyedEntry); }
+  std::size_t wire_bytes() const { return writes.size() * (sizeof(KeyedEntry) - sizeof(OperationId)); }
 };
 
 struct Port {

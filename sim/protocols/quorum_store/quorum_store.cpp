@@ -10,6 +10,7 @@ namespace netsplit {
 static_assert(Protocol<QuorumStore>);
 
 void QuorumStore::on_start(Ctx& ctx) {
+  if (ctx.has_host_survived()) sync();
   forget_unsynced(ctx);
   if (!durable.hints.empty()) ctx.arm(Timer::hand_over, ctx.config().hand_over_every);
 }
@@ -18,7 +19,7 @@ void QuorumStore::on_timer(Ctx& ctx, Timer timer, About subject) {
   if (timer == Timer::late) return pass_over(ctx, subject.value);
   if (timer == Timer::hand_over) return hand_over(ctx);
   if (timer == Timer::speculate) return speculate(ctx, subject.value);
-  if (timer == Timer::sync) return durable.unsynced.clear();
+  if (timer == Timer::sync) return sync();
   const auto [to, letter] = letters_.at(subject.value);
   letters_.erase(subject.value);
   std::visit([&, receiver = to](const auto& message) { ctx.send(receiver, message); }, letter);
@@ -54,7 +55,7 @@ void QuorumStore::on_message(Ctx& ctx, NodeId client, const Put& put) {
               .client = client,
               .id = put.operation,
               .key = put.key,
-              .entry = {put.value, version},
+              .entry = {put.value, version, put.operation},
               .needed = ctx.config().write_quorum});
 }
 
@@ -74,6 +75,10 @@ void QuorumStore::begin(Ctx& ctx, Operation operation) {
       reads_as_writes ? config.asks == Asks::quorum : config.reads_ask == ReadsAsk::quorum;
   if (asks_quorum && operation.needed < replicas.size()) {
     shuffle(ctx.random(), std::span(replicas));
+    // Cassandra reads only from replicas that it takes as alive: ReplicaLayout.forTokenReadLiveSorted.
+    if (operation.kind == RegisterCall::get)
+      std::stable_partition(replicas.begin(), replicas.end(),
+                            [&](NodeId node) { return !contains(silent_, node); });
     operation.spare.assign(replicas.begin() + operation.needed, replicas.end());
     replicas.resize(operation.needed);
   }
@@ -234,15 +239,24 @@ void QuorumStore::finish(Ctx& ctx, std::uint64_t request) {
 
 void QuorumStore::keep(Ctx& ctx, std::int64_t key, const quorum_store::Entry& entry) {
   quorum_store::Entry& held = durable.entries[key];
-  if (!held.is_older_than(entry)) return;
-  if (const auto* const periodic = std::get_if<Periodic>(&ctx.config().sync)) {
+  const bool is_newer = held.is_older_than(entry);
+  if (const auto* const periodic = std::get_if<Periodic>(&ctx.config().sync);
+      periodic != nullptr && is_newer) {
     if (durable.unsynced.empty()) ctx.arm(Timer::sync, periodic->interval);
     durable.unsynced.try_emplace(key, held);
   }
-  held = entry;
+  if (is_newer) held = entry;
+  ctx.count_copies(entry.write, 1);
+  if (durable.unsynced.contains(key)) durable.unsynced_writes.push_back(entry.write);
+}
+
+void QuorumStore::sync() {
+  durable.unsynced.clear();
+  durable.unsynced_writes.clear();
 }
 
 void QuorumStore::forget_unsynced(Ctx& ctx) {
+  for (const OperationId write : std::exchange(durable.unsynced_writes, {})) ctx.count_copies(write, -1);
   const auto unsynced = std::exchange(durable.unsynced, {});
   for (const auto& [key, on_disk] : unsynced) {
     if (on_disk.version == quorum_store::Version{}) durable.entries.erase(key);
@@ -283,6 +297,7 @@ bool QuorumStore::is_hint_window_over(Ctx& ctx, NodeId replica) const {
 
 void QuorumStore::keep_hint(Ctx& ctx, NodeId replica, std::int64_t key, const quorum_store::Entry& entry) {
   if (durable.hints.empty()) ctx.arm(Timer::hand_over, ctx.config().hand_over_every);
+  ctx.count_copies(entry.write, 1);
   durable.hinted_since.try_emplace(replica, ctx.wall());
   keep_newer(durable.hints[{replica, key}], entry);
 }

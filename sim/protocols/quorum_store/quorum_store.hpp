@@ -124,6 +124,8 @@ struct QuorumStore {
     std::map<NodeId, WallTime> hinted_since;
     /// Of each key written since the last sync, what the disk has.
     std::map<std::int64_t, quorum_store::Entry> unsynced;
+    /// The writes that have arrived since the last sync.
+    std::vector<OperationId> unsynced_writes;
     /// Operations that it has coordinated: an answer to an earlier life is none to this one.
     std::uint64_t requests = 0;
   };
@@ -199,6 +201,7 @@ struct QuorumStore {
   void finish(Ctx& ctx, std::uint64_t request);
   /// As a replica: takes a write in, if it is newer than what it has.
   void keep(Ctx& ctx, std::int64_t key, const quorum_store::Entry& entry);
+  void sync();
   void forget_unsynced(Ctx& ctx);
   bool is_hint_window_over(Ctx& ctx, NodeId replica) const;
   void keep_hint(Ctx& ctx, NodeId replica, std::int64_t key, const quorum_store::Entry& entry);

@@ -23,6 +23,8 @@ struct Ask {
   /// from when this comes there if it has not answered yet.
   Duration lease{0};
   std::optional<LocalTime> since{};
+  /// It confirms an answer, and needs none itself.
+  bool only_renews = false;
 };
 
 /// Become the primary.
