@@ -6,6 +6,7 @@
 
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
+#include "sim/protocols/services/request_connections.hpp"
 
 namespace netsplit::actor_system {
 
@@ -148,13 +149,13 @@ void ActorSystem::on_message(Ctx& ctx, NodeId from, const serving::Request& requ
       Parcel::of(acting::Task{.number = request.number, .key = request.number, .asker = Asker::load});
   const std::size_t place = front();
   if (place < kinds_.size()) put(ctx, place, {{from}, task, ctx.now()});
-  else ctx.send(from, serving::Reply{request.number, serving::Result::refused});
+  else serving::reply(ctx, from, serving::Reply{request.number, serving::Result::refused});
 }
 
 void ActorSystem::on_message(Ctx& ctx, NodeId from, const serving::Check& check) {
   const std::size_t place = front();
   if (!check.deep || place == kinds_.size())
-    return ctx.send(from, serving::Checked{check.number, place < kinds_.size()});
+    return serving::reply(ctx, from, serving::Checked{check.number, place < kinds_.size()});
   const acting::Task task{.number = check.number, .key = check.number, .asker = Asker::balancer};
   put(ctx, place, {{from}, Parcel::of(task), ctx.now()});
 }
@@ -221,8 +222,9 @@ void ActorSystem::answer(Ctx& ctx, const Envelope& envelope, serving::Result res
   const NodeId to = envelope.sender.node;
   switch (task.asker) {
     case Asker::client: return ctx.send(to, acting::Answer{task.number, result});
-    case Asker::load: return ctx.send(to, serving::Reply{task.number, result});
-    case Asker::balancer: return ctx.send(to, serving::Checked{task.number, result == serving::Result::ok});
+    case Asker::load: return serving::reply(ctx, to, serving::Reply{task.number, result});
+    case Asker::balancer:
+      return serving::reply(ctx, to, serving::Checked{task.number, result == serving::Result::ok});
   }
 }
 

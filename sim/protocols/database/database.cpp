@@ -4,6 +4,7 @@
 
 #include "sim/base/law.hpp"
 #include "sim/base/say.hpp"
+#include "sim/protocols/services/numbered_lane.hpp"
 
 namespace netsplit::sql {
 
@@ -16,8 +17,12 @@ constexpr std::size_t kStatementTime = 0, kLockWait = 1;
 constexpr std::size_t kLostUpdates = 0, kDeadlocks = 1, kSerializationFailures = 2;
 
 template <class Ctx>
-void refuse_query(Ctx& ctx, NodeId client, const Query& query, Status status) {
-  ctx.send(client, Result{query.session.transaction, query.session.connection, query.position, status});
+void refuse_query(Ctx& ctx, NodeId client, const Query& query, Status status, Lane lane = {}) {
+  ctx.send(client, Result{query.session.transaction, query.session.connection, query.position, status}, lane);
+}
+
+About keepalive_subject(NodeId client, std::uint32_t connection) {
+  return About{std::uint64_t{client.value} << 32 | connection};
 }
 
 }  // namespace
@@ -52,10 +57,11 @@ void Database::on_configured(Ctx& ctx) {
 
 Database::Connection* Database::connect(Ctx& ctx, NodeId client, const Session& session) {
   Client& known = clients_[client];
-  if (known.life != session.life) {
-    for (auto& [position, connection] : known.connections) abandon(ctx, connection);
-    connections_ -= static_cast<std::uint32_t>(known.connections.size());
-    known = {session.life, {}};
+  if (std::exchange(known.life, session.life) != session.life) {
+    for (auto& [number, connection] : known.connections)
+      if (connection.lane.none()) abandon(ctx, connection);
+    connections_ -= static_cast<std::uint32_t>(
+        std::erase_if(known.connections, [](const auto& entry) { return entry.second.lane.none(); }));
   }
   if (const auto found = known.connections.find(session.connection); found != known.connections.end())
     return &found->second;
@@ -71,7 +77,49 @@ void Database::abandon(Ctx& ctx, Connection& connection) {
   forget(ctx, open->first);
 }
 
+void Database::on_message(Ctx& ctx, NodeId client, const Login& login) {
+  const std::uint32_t number = login.session.connection;
+  const Lane lane = client == ctx.self() ? Lane{} : numbered_lane(kLanePrefix, number);
+  // The message may have waited for the processor while its connection ended.
+  if (!lane.none() && !ctx.connection(client, lane).is_open()) return;
+  if (is_recovering_) return ctx.send(client, LoginResult{number, Status::recovering}, lane);
+  Connection* const connection = connect(ctx, client, login.session);
+  ctx.send(client, LoginResult{number, connection == nullptr ? Status::too_many_connections : Status::ok},
+           lane);
+  if (connection == nullptr) {
+    ++refused_;
+  } else {
+    connection->heard = ctx.now();
+    if (std::exchange(connection->lane, lane) != lane)
+      ctx.arm(Timer::keepalive, ctx.config().tcp_keepalives_idle, keepalive_subject(client, number));
+  }
+  wake(ctx);
+}
+
+void Database::on_ended(Ctx& ctx, NodeId client, Lane lane, ConnectionEnd) {
+  const auto number = lane_number(kLanePrefix, lane);
+  if (!number) return;
+  const auto ended = clients_[client].connections.extract(*number);
+  if (!ended) return;
+  --connections_;
+  ctx.disarm(Timer::keepalive, keepalive_subject(client, *number));
+  abandon(ctx, ended.mapped());
+  wake(ctx);
+}
+
+void Database::probe_idle_connection(Ctx& ctx, About subject) {
+  const NodeId client{static_cast<std::uint32_t>(subject.value >> 32)};
+  Connection& connection = clients_.at(client).connections.at(static_cast<std::uint32_t>(subject.value));
+  const Duration idle = ctx.config().tcp_keepalives_idle;
+  if (ctx.now() - connection.heard >= idle) {
+    ctx.send(client, Keepalive{}, connection.lane);
+    connection.heard = ctx.now();
+  }
+  ctx.arm(Timer::keepalive, connection.heard + idle - ctx.now(), subject);
+}
+
 void Database::on_message(Ctx& ctx, NodeId client, const Query& query) {
+  if (query.has_logged_in && !clients_[client].connections.contains(query.session.connection)) return;
   if (is_recovering_) return refuse_query(ctx, client, query, Status::recovering);
   Connection* const connection = connect(ctx, client, query.session);
   if (connection == nullptr) {
@@ -81,7 +129,7 @@ void Database::on_message(Ctx& ctx, NodeId client, const Query& query) {
   }
   if (query.session.transaction > connection->number) {
     abandon(ctx, *connection);
-    *connection = {.number = query.session.transaction};
+    *connection = {.number = query.session.transaction, .lane = connection->lane};
     const bool has_versions = std::holds_alternative<WithVersions>(ctx.config().concurrency);
     if (query.position == 0)
       connection->transaction =
@@ -93,12 +141,18 @@ void Database::on_message(Ctx& ctx, NodeId client, const Query& query) {
   const bool is_duplicate =
       query.session.transaction < connection->number || query.position < connection->next_position;
   if (is_duplicate) return;
+  connection->heard = ctx.now();
   connection->next_position = query.position + 1;
   const auto found = open_.find(connection->transaction);
-  if (found == open_.end()) return refuse_query(ctx, client, query, Status::connection_lost);
+  if (found == open_.end())
+    return refuse_query(ctx, client, query, Status::connection_lost, connection->lane);
   if (query.position > 0 && found->second.phase != Open::Phase::idle) return;
 
-  found->second = {.client = client, .query = query, .arrived = ctx.now(), .arrived_in = ctx.cause()};
+  found->second = {.client = client,
+                   .query = query,
+                   .arrived = ctx.now(),
+                   .arrived_in = ctx.cause(),
+                   .lane = connection->lane};
   ctx.disarm(Timer::idle, About{found->first});
   const bool is_commit = query.statement.verb == Verb::commit;
   const Duration work = is_commit ? Duration{0} : ctx.work(draw(ctx.config().query, ctx.random().unit()));
@@ -132,6 +186,7 @@ void Database::on_timer(Ctx& ctx, Timer timer, About subject) {
       durable.logged = 0;
       ctx.mark(Recovered{});
       break;
+    case Timer::keepalive: probe_idle_connection(ctx, subject); break;
     case Timer::load: load_.sample(processor_, ctx.now()); break;
   }
   wake(ctx);
@@ -273,8 +328,10 @@ void Database::forget(Ctx& ctx, TransactionId id) {
 void Database::answer(Ctx& ctx, const Open& open, const Transactions::Executed& executed) {
   const Query& query = open.query;
   ctx.measure(kStatementTime, ctx.now() - open.arrived);
-  ctx.send(open.client, Result{query.session.transaction, query.session.connection, query.position,
-                               executed.status, executed.cell});
+  ctx.send(open.client,
+           Result{query.session.transaction, query.session.connection, query.position, executed.status,
+                  executed.cell},
+           open.lane);
 }
 
 }  // namespace netsplit::sql

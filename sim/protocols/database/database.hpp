@@ -65,6 +65,8 @@ struct Database : SharedProcessor {
     /// PostgreSQL's checkpoint_timeout.
     Duration checkpoint_interval = std::chrono::minutes{5};
     Duration replay = std::chrono::microseconds{100};
+    /// The default of Linux.
+    Duration tcp_keepalives_idle = std::chrono::hours{2};
     static void fields(Fields<Config>& f);
   };
 
@@ -78,14 +80,24 @@ struct Database : SharedProcessor {
   };
   Durable durable;
 
-  using Serves = List<Port>;
-  using Calls = List<Replies>;
+  using Serves = List<Port, Logins>;
+  using Calls = List<Replies, LoginReplies>;
   using Provides = List<SharedProcessor>;
   using MayUse = List<RowReplication>;
   using Marks = List<LostUpdate, Deadlock, Fenced, Recovering, Recovered>;
-  enum class Timer : std::uint8_t { query, deadlock, lock_timeout, idle, flush, checkpoint, recovery, load };
-  static constexpr std::string_view timer_names[] = {"query", "deadlock",   "lock-timeout", "idle",
-                                                     "flush", "checkpoint", "recovery",     "load"};
+  enum class Timer : std::uint8_t {
+    query,
+    deadlock,
+    lock_timeout,
+    idle,
+    flush,
+    checkpoint,
+    recovery,
+    load,
+    keepalive
+  };
+  static constexpr std::string_view timer_names[] = {
+      "query", "deadlock", "lock-timeout", "idle", "flush", "checkpoint", "recovery", "load", "keepalive"};
   static constexpr Measure measures[] = {{"statement",
                                           Unit::duration,
                                           {"time from the arrival of a statement to its result",
@@ -124,6 +136,8 @@ struct Database : SharedProcessor {
   void on_configured(Context<Database>& ctx);
   void on_message(Context<Database>& ctx, NodeId client, const Query& query);
   void on_message(Context<Database>& ctx, NodeId client, const Rollback& rollback);
+  void on_message(Context<Database>& ctx, NodeId client, const Login& login);
+  void on_ended(Context<Database>& ctx, NodeId client, Lane lane, ConnectionEnd);
   void on_indication(Context<Database>& ctx, const RowsShipped& shipped);
   void on_indication(Context<Database>& ctx, const RowFetched& fetched);
   void on_timer(Context<Database>& ctx, Timer timer, About subject);
@@ -140,6 +154,9 @@ struct Database : SharedProcessor {
     std::uint64_t number = 0;
     TransactionId transaction = 0;
     std::uint32_t next_position = 0;
+    /// None for a client on this node, and for one that sends datagrams.
+    Lane lane{};
+    LocalTime heard{};
   };
   struct Client {
     std::int64_t life = 0;
@@ -155,12 +172,14 @@ struct Database : SharedProcessor {
     EventId arrived_in = kNoEvent;
     /// What an autocommit statement returns after its commit.
     Transactions::Executed executed{};
+    Lane lane{};
   };
 
   /// Null if the limit allows no further connection.
   Connection* connect(Ctx& ctx, NodeId client, const Session& session);
   /// Rolls back the connection's transaction, unless its commit has begun.
   void abandon(Ctx& ctx, Connection& connection);
+  void probe_idle_connection(Ctx& ctx, About subject);
   void execute(Ctx& ctx, TransactionId id);
   bool passes_fence(Ctx& ctx, const Open& open);
   void block(Ctx& ctx, TransactionId id);

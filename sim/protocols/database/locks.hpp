@@ -21,6 +21,7 @@ class Locks {
 
   /// Returns false if the transaction must wait. take_granted() names it when it has the lock.
   bool acquire(TransactionId id, const Row& row, Mode mode);
+  bool is_locked(const Row& row) const { return locks_.contains(row); }
   /// Frees its locks and ends its wait.
   void release(TransactionId id);
   /// The transactions whose wait has ended since the last call, in order.

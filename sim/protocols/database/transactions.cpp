@@ -142,6 +142,8 @@ std::optional<Executed> Transactions::change(TransactionId id, const Statement& 
   if (const Status status = precondition(statement, visible(writer, row));
       has_versions && status != Status::ok)
     return Executed{status};
+  // InnoDB's sum locks rows. So a writer that waits for a row must not block the sum of that row's holder.
+  if (locks_.is_locked(row) && !locks_.acquire(id, row, Locks::exclusive)) return {};
   if (locks_tables(writer.rules) && !locks_.acquire(id, {row.table, Locks::kWholeTable}, Locks::intent))
     return {};
   if (!locks_.acquire(id, row, Locks::exclusive)) return {};

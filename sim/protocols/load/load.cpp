@@ -52,6 +52,7 @@ void Load::Config::fields(Fields<Config>& f) {
       .at_least(1)
       .at_most(kMostKeys);
   f("first-key", &Config::first_key, {"the lowest key", "la clave más baja"}).at_most(kMostKeys);
+  f.word("transport", &Config::transport, serving::kCarriers, serving::kCarrierHelp);
 }
 
 void Load::on_start(Ctx& ctx) {
@@ -108,7 +109,18 @@ void Load::on_timer(Ctx& ctx, Timer timer, About subject) {
   ctx.missing(given_up.target, given_up.sent);
   const Heard& heard = heard_[given_up.target];
   last_failure_ = {given_up.target, given_up.sent, heard.at >= given_up.sent ? heard.event : kNoEvent};
+  const serving::RequestConnections::Ticket ticket = given_up.ticket;
   fail(ctx, request, serving::Result::unanswered);
+  connections_.give_up(ctx, ticket);
+}
+
+void Load::on_ended(Ctx& ctx, NodeId peer, Lane lane, ConnectionEnd why) {
+  const auto lost = connections_.ended(ctx, peer, lane, why);
+  const auto request = lost ? pending_.find(lost->number) : pending_.end();
+  if (request == pending_.end() || request->second.waits) return;
+  ctx.disarm(Timer::patience, About{request->first});
+  last_failure_ = {peer, request->second.sent, kNoEvent};
+  fail(ctx, request, lost->result);
 }
 
 void Load::ask(Ctx& ctx, std::uint32_t user) {
@@ -133,17 +145,19 @@ void Load::send(Ctx& ctx, Pending request) {
     if (config.history) request.operation = ctx.invoke(0, request.target.value, 0);
   }
   request.timed = config.patience > Duration{0};
+  request.ticket =
+      connections_.send(ctx, config.transport, request.target,
+                        serving::Request{number, config.patience, again, operation_, request.key});
   pending_[number] = request;
-  ctx.send(request.target, serving::Request{number, config.patience, again, operation_, request.key});
   if (request.timed) ctx.arm(Timer::patience, config.patience, About{number});
   retries_.send(ctx, again, last_failure_);
 }
 
 void Load::on_message(Ctx& ctx, NodeId from, const serving::Reply& reply) {
   heard_[from] = {ctx.now(), ctx.cause()};
-  const auto request = pending_.find(reply.number);
+  const auto request = pending_.find(connections_.answered(reply.number, ctx.now()));
   if (request == pending_.end() || request->second.waits) return;
-  if (request->second.timed) ctx.disarm(Timer::patience, About{reply.number});
+  if (request->second.timed) ctx.disarm(Timer::patience, About{request->first});
   if (reply.result == serving::Result::ok) {
     const Duration took = ctx.now() - request->second.begun;
     ctx.measure(0, took);

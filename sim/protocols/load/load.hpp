@@ -15,6 +15,7 @@
 #include "sim/protocols/resilience/lately.hpp"
 #include "sim/protocols/resilience/retry.hpp"
 #include "sim/protocols/resilience/retry_budget.hpp"
+#include "sim/protocols/services/request_connections.hpp"
 #include "sim/protocols/services/retrying.hpp"
 #include "sim/protocols/services/serving.hpp"
 
@@ -83,6 +84,7 @@ struct Load {
     Label operation{};
     std::uint32_t keys = 1;
     std::uint32_t first_key = 0;
+    serving::Carrier transport = serving::Carrier::datagrams;
     static void fields(Fields<Config>& f);
   };
 
@@ -116,6 +118,7 @@ struct Load {
   void on_message(Context<Load>& ctx, NodeId from, const serving::Reply& reply);
   void on_message(Context<Load>&, NodeId, const serving::Checked&) {}
   void on_message(Context<Load>&, NodeId, const serving::LoadIs&) {}
+  void on_ended(Context<Load>& ctx, NodeId peer, Lane lane, ConnectionEnd why);
 
   static void observe(Observed<Load>& o);
   static void badge(const Load& self, Badge& b);
@@ -137,6 +140,7 @@ struct Load {
     /// For its next attempt.
     bool waits = false;
     std::uint32_t key = 0;
+    serving::RequestConnections::Ticket ticket = 0;
   };
   struct Heard {
     LocalTime at{};
@@ -161,6 +165,7 @@ struct Load {
   void tell_of_outage(Ctx& ctx, bool served);
 
   Requests pending_;
+  serving::RequestConnections connections_;
   std::uint64_t next_ = 0;
   std::uint32_t operation_ = 0;
   /// By user: thinks or waits for an answer.

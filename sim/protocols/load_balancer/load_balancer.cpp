@@ -13,14 +13,6 @@ namespace {
 constexpr Text kLooksIdle{
     "that target returns errors faster than the others answer, so it looks idle",
     "ese destino devuelve errores antes de que los demás respondan, y por eso parece libre"};
-constexpr Text kSlowChecks{
-    "{checks} {checks:health check|health checks in a row} timed out, although the server still sends replies",
-    "{checks} {checks:comprobación no tuvo|comprobaciones seguidas no tuvieron} respuesta a tiempo, "
-    "aunque el servidor sigue enviando respuestas"};
-constexpr Text kBadChecks{"{checks} health checks in a row failed or timed out",
-                          "{checks} comprobaciones seguidas fallaron o no tuvieron respuesta a tiempo"};
-constexpr Text kExtraLoad{"it also gets the requests of the targets that are out",
-                          "además recibe las peticiones de los destinos retirados"};
 constexpr Text kTwoLayers{"two layers retry, so their attempts multiply",
                           "reintentan dos capas, y sus intentos se multiplican"};
 }  // namespace
@@ -72,7 +64,14 @@ void LoadBalancer::on_configured(Ctx& ctx) {
 
 void LoadBalancer::on_timer(Ctx& ctx, Timer timer, About subject) {
   switch (timer) {
-    case Timer::request: return end(ctx, subject.value, serving::Result::unanswered);
+    case Timer::request: {
+      const serving::RequestConnections::Ticket ticket = pending_.at(subject.value).ticket;
+      end(ctx, subject.value, serving::Result::unanswered);
+      return connections_.give_up(ctx, ticket);
+    }
+    case Timer::pod_silent:
+      if (!contains(durable.published, subject.node())) set_ready(ctx, subject.node(), false);
+      return;
     case Timer::report: return ask_loads(ctx);
     case Timer::check: return check_all(ctx);
     case Timer::outliers: return end_ejections(ctx);
@@ -81,37 +80,8 @@ void LoadBalancer::on_timer(Ctx& ctx, Timer timer, About subject) {
       if (fined < targets_.size()) --targets_[fined].connections;
       return;
     }
-    case Timer::check_timeout: break;
+    case Timer::check_timeout: return on_check_timeout(ctx, subject.node());
   }
-  const std::size_t place = place_of(subject.node());
-  if (place == targets_.size()) return;
-  const Health& health = health_[place];
-  if (health.heard < health.asked_at) {
-    ctx.missing(subject.node(), health.asked_at);
-    return judge(ctx, place, false);
-  }
-  judge(ctx, place, false, why_slow(place));
-}
-
-/// A target that still answers requests is only slow. It also does the work of the targets that are out.
-Because LoadBalancer::why_slow(std::size_t place) const {
-  const Health& health = health_[place];
-  const Text& words = health.has_denied ? kBadChecks : kSlowChecks;
-  Because because{.says = {std::string(words.en), std::string(words.es)}, .causes = {health.heard_in}};
-  // Errors show that it has a trouble of its own.
-  if (health.has_denied || health.has_erred) return because;
-  // Checks that began before a target went out say nothing about the extra load.
-  const Health* last = nullptr;
-  for (const Health& other : health_)
-    if (!other.up && other.out_since < health.asked_at &&
-        (last == nullptr || other.out_since > last->out_since))
-      last = &other;
-  const bool is_in_panic = in_.size() > up_.size();
-  if (last == nullptr || is_in_panic) return because;
-  because.says.en.append("; ").append(kExtraLoad.en);
-  because.says.es.append("; ").append(kExtraLoad.es);
-  because.causes.push_back(last->taken_out_in);
-  return because;
 }
 
 void LoadBalancer::on_message(Ctx& ctx, NodeId from, const serving::Request& request) {
@@ -159,10 +129,13 @@ void LoadBalancer::forward(Ctx& ctx, Forwarded request) {
   request.timed = timeout > Duration{0};
   request.sent = ctx.now();
   const bool again = request.again || request.retries > 0;
-  if (request.visit) ctx.send(target.node, visits::Visit{id, request.visit->wish, request.visit->cookies});
-  else
-    ctx.send(target.node,
-             serving::Request{id, patience(ctx, request), again, request.operation, request.key});
+  const auto send = [&](const auto& message) {
+    return connections_.send(ctx, ctx.config().transport, target.node, message);
+  };
+  request.ticket =
+      request.visit
+          ? send(visits::Visit{id, request.visit->wish, request.visit->cookies})
+          : send(serving::Request{id, patience(ctx, request), again, request.operation, request.key});
   if (request.timed) ctx.arm(Timer::request, timeout, About{id});
   pending_[id] = request;
   retries_.send(ctx, request.retries > 0, last_failure_);
@@ -196,26 +169,37 @@ void LoadBalancer::hear(Ctx& ctx, NodeId from) {
 
 void LoadBalancer::on_message(Ctx& ctx, NodeId from, const serving::Reply& reply) {
   hear(ctx, from);
-  end(ctx, reply.number, reply.result);
+  end(ctx, connections_.answered(reply.number, ctx.now()), reply.result);
+}
+
+void LoadBalancer::on_ended(Ctx& ctx, NodeId peer, Lane lane, ConnectionEnd why) {
+  const auto lost = connections_.ended(ctx, peer, lane, why);
+  if (!lost) return;
+  const std::size_t place = place_of(peer);
+  if (place == targets_.size() || health_[place].asked != lost->number)
+    return end(ctx, lost->number, lost->result);
+  ctx.disarm(Timer::check_timeout, peer);
+  ctx.missing(peer, health_[place].asked_at);
+  judge(ctx, place, false);
 }
 
 /// Who is to log in was served well, as far as the balancer is concerned.
 void LoadBalancer::on_message(Ctx& ctx, NodeId from, const visits::Visited& visited) {
   hear(ctx, from);
-  end(ctx, visited.number,
+  end(ctx, connections_.answered(visited.number, ctx.now()),
       visited.verdict == visits::Verdict::failed ? serving::Result::failed : serving::Result::ok, visited);
 }
 
 void LoadBalancer::answer(Ctx& ctx, const Forwarded& request, serving::Result result,
                           const visits::Visited& visited) {
-  if (!request.visit) return ctx.send(request.client, serving::Reply{request.number, result});
+  if (!request.visit) return serving::reply(ctx, request.client, serving::Reply{request.number, result});
   visits::Visited reply = visited;
   reply.number = request.number;
   reply.cookies.server = request.target;
   if (result == serving::Result::refused) reply.verdict = visits::Verdict::refused;
   if (result == serving::Result::failed || result == serving::Result::unanswered)
     reply.verdict = visits::Verdict::failed;
-  ctx.send(request.client, reply);
+  serving::reply(ctx, request.client, reply);
 }
 
 void LoadBalancer::end(Ctx& ctx, std::uint64_t id, serving::Result result, const visits::Visited& visited) {
@@ -286,99 +270,6 @@ void LoadBalancer::on_message(Ctx& ctx, NodeId from, const serving::LoadIs& load
 
 void LoadBalancer::ask_loads(Ctx& ctx) {
   for (const Target& target : targets_) ctx.send(target.node, serving::AskLoad{});
-}
-
-/// Asked for the whole way, a balancer is as well as the best of its targets.
-void LoadBalancer::on_message(Ctx& ctx, NodeId from, const serving::Check& check) {
-  ctx.send(from, serving::Checked{check.number, !check.deep || !up_.empty()});
-}
-
-/// Who has not answered the last check is not asked again until that is over.
-void LoadBalancer::check_all(Ctx& ctx) {
-  const Checks& checks = std::get<Checks>(ctx.config().health);
-  for (std::size_t place = 0; place < targets_.size(); ++place) {
-    if (health_[place].asked != 0 || contains(durable.unready, targets_[place].node)) continue;
-    const NodeId target = targets_[place].node;
-    health_[place].asked = ++next_;
-    health_[place].asked_at = ctx.now();
-    ctx.send(target, serving::Check{next_, checks.kind == CheckKind::deep});
-    ctx.arm(Timer::check_timeout, checks.timeout, target);
-  }
-}
-
-void LoadBalancer::on_message(Ctx& ctx, NodeId from, const serving::Checked& checked) {
-  hear(ctx, from);
-  const std::size_t place = place_of(from);
-  if (place == targets_.size() || health_[place].asked != checked.number) return;
-  ctx.disarm(Timer::check_timeout, from);
-  health_[place].has_denied = !checked.well;
-  judge(ctx, place, checked.well);
-}
-
-void LoadBalancer::judge(Ctx& ctx, std::size_t place, bool well, const Because& because) {
-  const auto* checks = std::get_if<Checks>(&ctx.config().health);
-  if (checks == nullptr) return;
-  Health& health = health_[place];
-  health.asked = 0;
-  if (std::exchange(health.is_new, false)) {
-    health.up = well;
-    health.was_never_up = !well;
-    return count_up(ctx);
-  }
-  if (well == health.up) {
-    health.contrary = 0;
-    return;
-  }
-  if (++health.contrary < (health.up ? checks->fall : checks->rise)) return;
-  const std::uint32_t in_a_row = health.contrary;
-  health.up = well;
-  health.contrary = 0;
-  health.out_since = ctx.now();
-  health.taken_out_in = ctx.cause();
-  if (std::exchange(health.was_never_up, false)) ctx.mark(TakeIn{targets_[place].node, in_a_row});
-  else if (well) ctx.mark(PutBack{targets_[place].node, in_a_row});
-  else if (because.says.empty()) ctx.mark(TakeOut{targets_[place].node, in_a_row});
-  else ctx.mark(TakeOut{targets_[place].node, in_a_row}, because);
-  count_up(ctx);
-}
-
-/// A pod is a target only while it is ready: one that comes back is another one, of which nothing is known.
-void LoadBalancer::on_message(Ctx& ctx, NodeId from, const pods::PodIs& pod) {
-  const bool is_ready = pod.state == pods::State::ready;
-  NodeSet& unready = durable.unready;
-  if (contains(unready, from) != is_ready) return;
-  if (is_ready) std::erase(unready, from);
-  else unready.insert(std::lower_bound(unready.begin(), unready.end(), from), from);
-  const std::size_t place = place_of(from);
-  if (place == targets_.size()) return;
-  if (is_ready) {
-    health_[place] = Health{.heard = ctx.now()};
-    ctx.disarm(Timer::check_timeout, from);
-  }
-  count_up(ctx);
-}
-
-void LoadBalancer::count_up(Ctx& ctx) {
-  const bool was_in_panic = in_.size() > up_.size();
-  // Until the first check ends, any target is better than none.
-  const bool are_all_new =
-      std::all_of(health_.begin(), health_.end(), [](const Health& h) { return h.is_new; });
-  up_.clear();
-  in_.clear();
-  for (std::uint32_t place = 0; place < health_.size(); ++place) {
-    if (contains(durable.unready, targets_[place].node)) continue;
-    in_.push_back(place);
-    const Health& health = health_[place];
-    if (health.up && !health.ejection.is_out && (!health.is_new || are_all_new)) up_.push_back(place);
-  }
-  const auto all = static_cast<std::uint32_t>(in_.size());
-  const double enough = ctx.config().healthy_panic_threshold.value * static_cast<double>(all);
-  // 7 % of 100 targets is a little more than 7 in floating point.
-  if (static_cast<double>(up_.size()) >= enough - 1e-6) {
-    in_ = up_;
-    return;
-  }
-  if (!was_in_panic) ctx.mark(Panics{static_cast<std::uint32_t>(up_.size()), all});
 }
 
 std::size_t LoadBalancer::place_of(NodeId node) const {

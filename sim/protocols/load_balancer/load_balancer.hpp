@@ -16,7 +16,9 @@
 #include "sim/protocols/load_balancer/policies.hpp"
 #include "sim/protocols/resilience/lately.hpp"
 #include "sim/protocols/resilience/retry_budget.hpp"
+#include "sim/protocols/services/kubernetes.hpp"
 #include "sim/protocols/services/pods.hpp"
+#include "sim/protocols/services/request_connections.hpp"
 #include "sim/protocols/services/retrying.hpp"
 #include "sim/protocols/services/serving.hpp"
 #include "sim/protocols/services/visits.hpp"
@@ -72,24 +74,29 @@ struct LoadBalancer {
     bool sticky = false;
     Probability healthy_panic_threshold{0};
     OutlierDetection outlier_detection;
+    serving::Carrier transport = serving::Carrier::tcp;
     static void fields(Fields<Config>& f);
   };
 
   struct Durable {
     /// Targets that are pods and not ready.
     NodeSet unready;
+    /// Pods whose readiness comes from their deployment, not from themselves.
+    NodeSet published;
   };
   Durable durable;
 
   /// Replies first: what a target leaves unanswered is missing on that port.
-  using Serves = List<serving::Replies, serving::Port, visits::Port, visits::Replies, pods::Watch>;
+  using Serves =
+      List<serving::Replies, serving::Port, visits::Port, visits::Replies, pods::Watch, k8s::EndpointWatch>;
   using Marks = List<TakeOut, PutBack, NoTarget, Sinkhole, serving::RetryStorm, serving::RetriesFade, Panics,
                      Ejects, EjectionEnds, serving::StackedRetries, TakeIn>;
-  enum class Timer : std::uint8_t { request, report, check, check_timeout, penalty, outliers };
-  static constexpr std::string_view timer_names[] = {"request",       "report",  "check",
-                                                     "check-timeout", "penalty", "outliers"};
+  enum class Timer : std::uint8_t { request, report, check, check_timeout, penalty, outliers, pod_silent };
+  static constexpr std::string_view timer_names[] = {"request", "report",   "check",     "check-timeout",
+                                                     "penalty", "outliers", "pod-silent"};
 
   static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);
+  static std::vector<UserText> advise(const Config& config, const Surroundings& around);
 
   void on_start(Context<LoadBalancer>& ctx);
   void on_configured(Context<LoadBalancer>& ctx);
@@ -102,6 +109,8 @@ struct LoadBalancer {
   void on_message(Context<LoadBalancer>& ctx, NodeId from, const visits::Visit& visit);
   void on_message(Context<LoadBalancer>& ctx, NodeId from, const visits::Visited& visited);
   void on_message(Context<LoadBalancer>& ctx, NodeId from, const pods::PodIs& pod);
+  void on_message(Context<LoadBalancer>& ctx, NodeId from, const k8s::Endpoints& endpoints);
+  void on_ended(Context<LoadBalancer>& ctx, NodeId peer, Lane lane, ConnectionEnd why);
   void on_timer(Context<LoadBalancer>& ctx, Timer timer, About subject);
 
   static void observe(Observed<LoadBalancer>& o);
@@ -128,6 +137,7 @@ struct LoadBalancer {
     bool may_be_done = false;
     /// As in the request.
     std::uint32_t operation = 0, key = 0;
+    serving::RequestConnections::Ticket ticket = 0;
   };
   /// The checks' opinion of a target, by its place among the targets.
   struct Health {
@@ -156,6 +166,7 @@ struct LoadBalancer {
     bool is_new = false;
     /// It failed that check and has not been in rotation yet.
     bool was_never_up = false;
+    serving::RequestConnections::Ticket check_ticket = 0;
   };
 
   /// A client's request.
@@ -181,6 +192,8 @@ struct LoadBalancer {
   void check_all(Ctx& ctx);
   void judge(Ctx& ctx, std::size_t place, bool well, const Because& because = {});
   Because why_slow(std::size_t place) const;
+  void set_ready(Ctx& ctx, NodeId pod, bool is_ready);
+  void on_check_timeout(Ctx& ctx, NodeId target);
   void hear(Ctx& ctx, NodeId from);
   /// Lists those that are up, and those that get requests.
   void count_up(Ctx& ctx);
@@ -195,6 +208,7 @@ struct LoadBalancer {
   /// Places of the targets that get requests: those that are up, or all of them in panic.
   std::vector<std::uint32_t> in_;
   Chooser chooser_;
+  serving::RequestConnections connections_;
   std::map<std::uint64_t, Forwarded> pending_;
   std::uint64_t next_ = 0;
   bool without_target_ = false;

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "sim/base/say.hpp"
 #include "sim/protocols/load_balancer/load_balancer.hpp"
 
 namespace netsplit::balancing {
@@ -24,8 +25,26 @@ void ConsecutiveErrors::fields(Fields<ConsecutiveErrors>& f) {
   f("max-ejection-time", &ConsecutiveErrors::max_ejection_time,
     {"maximum duration of an ejection", "duración máxima de una expulsión"});
   f("max-ejection-percent", &ConsecutiveErrors::max_ejection_percent,
-    {"no more targets are ejected while this share is out; one target can always be ejected",
-     "no se expulsan más destinos mientras este porcentaje esté fuera; siempre se puede expulsar uno"});
+    {"largest share of the targets that may be out", "porcentaje máximo de destinos que pueden estar fuera"});
+  f("always-eject-one-host", &ConsecutiveErrors::always_eject_one_host,
+    {"one target may be ejected even if that exceeds max-ejection-percent",
+     "se puede expulsar un destino aunque eso supere max-ejection-percent"});
+}
+
+bool ConsecutiveErrors::allows_ejection(std::ptrdiff_t out, std::size_t targets) const {
+  // Uses the same rounding tolerance as count_up().
+  return (out == 0 && always_eject_one_host) ||
+         static_cast<double>(out + 1) <= max_ejection_percent.value * static_cast<double>(targets) + 1e-6;
+}
+
+std::vector<UserText> LoadBalancer::advise(const Config& config, const Surroundings&) {
+  constexpr Text kEjectsNobody{
+      "with {} targets, max-ejection-percent allows no ejection; raise it, or set always-eject-one-host",
+      "con {} destinos, max-ejection-percent no permite ninguna expulsión; auméntelo o active always-eject-one-host"};
+  const auto* settings = std::get_if<ConsecutiveErrors>(&config.outlier_detection);
+  if (settings == nullptr || config.targets.empty() || settings->allows_ejection(0, config.targets.size()))
+    return {};
+  return {say(kEjectsNobody, config.targets.size())};
 }
 
 void LoadBalancer::watch_for_outlier(Ctx& ctx, NodeId target, serving::Result result) {
@@ -38,9 +57,7 @@ void LoadBalancer::watch_for_outlier(Ctx& ctx, NodeId target, serving::Result re
   if (ejection.is_out || ejection.errors_in_a_row < settings->errors) return;
   const auto out =
       std::count_if(health_.begin(), health_.end(), [](const Health& h) { return h.ejection.is_out; });
-  // Uses the same rounding tolerance as count_up().
-  const double most = settings->max_ejection_percent.value * static_cast<double>(health_.size()) - 1e-6;
-  if (out > 0 && static_cast<double>(out) >= most) return;
+  if (!settings->allows_ejection(out, health_.size())) return;
   ctx.mark(Ejects{target, ejection.errors_in_a_row});
   ejection = {.is_out = true, .since = ctx.now(), .times = ejection.times + 1};
   count_up(ctx);

@@ -25,6 +25,9 @@ struct ConsecutiveErrors {
   Duration base_ejection_time = std::chrono::seconds{30};
   Duration max_ejection_time = std::chrono::seconds{300};
   Probability max_ejection_percent{0.1};
+  bool always_eject_one_host = false;
+  /// Whether one more of so many targets may be ejected while `out` are. Envoy's rule since 1.28.
+  bool allows_ejection(std::ptrdiff_t out, std::size_t targets) const;
   static void fields(Fields<ConsecutiveErrors>& f);
 };
 using OutlierDetection = std::variant<NoDetection, ConsecutiveErrors>;

@@ -92,6 +92,7 @@ void LoadBalancer::Config::fields(Fields<Config>& f) {
      "una cookie envía cada navegador a su destino anterior, mientras este siga en el reparto"});
   f("outlier-detection", &Config::outlier_detection,
     {"whether errors take a target out of rotation", "si los errores retiran un destino del reparto"});
+  f.word("transport", &Config::transport, serving::kCarriers, serving::kCarrierHelp);
 }
 
 }  // namespace netsplit::balancing

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/law.hpp"
+#include "sim/protocols/services/request_connections.hpp"
 
 namespace netsplit {
 
@@ -71,6 +72,11 @@ void Server::on_start(Ctx& ctx) {
   on_configured(ctx);
 }
 
+void Server::on_leave(Ctx& ctx) {
+  is_closing_ = true;
+  if (requests() > 0) ctx.delay_exit();
+}
+
 /// Fewer workers: those too many finish what they have. More workers: they begin at once.
 void Server::on_configured(Ctx& ctx) {
   const std::uint32_t workers = ctx.config().workers;
@@ -94,14 +100,16 @@ void Server::on_message(Ctx& ctx, NodeId from, const serving::Request& request) 
   }
   const Job job{from, request.number, ctx.now(), false, request.patience, request.again, ctx.cause()};
   if (admit(ctx, job)) return;
-  ++refused_;
-  refuse_begins(ctx);
+  if (!is_closing_) {
+    ++refused_;
+    refuse_begins(ctx);
+  }
   answer(ctx, job, serving::Result::refused);
 }
 
 void Server::on_message(Ctx& ctx, NodeId from, const serving::Check& check) {
   const Job job{from, check.number, ctx.now(), true};
-  if (!check.deep) return answer(ctx, job, serving::Result::ok);
+  if (!check.deep && !is_closing_) return answer(ctx, job, serving::Result::ok);
   if (!admit(ctx, job)) answer(ctx, job, serving::Result::refused);
 }
 
@@ -115,6 +123,7 @@ void Server::on_message(Ctx& ctx, NodeId from, const serving::AskLoad&) {
 }
 
 bool Server::admit(Ctx& ctx, const Job& job) {
+  if (is_closing_) return false;
   if (!idle_.empty()) {
     const std::uint32_t worker = idle_.back();
     idle_.pop_back();
@@ -220,6 +229,7 @@ void Server::finish(Ctx& ctx, std::uint32_t worker, serving::Result result) {
   meter(ctx);
   if (worker < ctx.config().workers) idle_.push_back(worker);
   take_waiting(ctx);
+  if (is_closing_ && requests() == 0) ctx.allow_exit();
 }
 
 void Server::take_waiting(Ctx& ctx) {
@@ -251,8 +261,8 @@ void Server::refuse_ends(Ctx& ctx) {
 void Server::answer(Ctx& ctx, const Job& job, serving::Result result) const {
   const bool is_well = result == serving::Result::ok;
   if (job.is_check && job.from == kNobody) ctx.request(ProbeAnswer{job.number, is_well});
-  else if (job.is_check) ctx.send(job.from, serving::Checked{job.number, is_well});
-  else ctx.send(job.from, serving::Reply{job.number, result});
+  else if (job.is_check) serving::reply(ctx, job.from, serving::Checked{job.number, is_well});
+  else serving::reply(ctx, job.from, serving::Reply{job.number, result});
 }
 
 void Server::meter(Ctx& ctx) const {

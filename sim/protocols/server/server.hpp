@@ -90,6 +90,10 @@ struct Server {
        {"requests in the server when one arrives", "peticiones en el servidor al llegar otra"},
        "peticiones por delante"}};
 
+  static constexpr bool may_delay_exit = true;
+
+  /// Refuses new requests, and finishes those that it has.
+  void on_leave(Context<Server>& ctx);
   void on_start(Context<Server>& ctx);
   void on_configured(Context<Server>& ctx);
   void on_message(Context<Server>& ctx, NodeId from, const serving::Request& request);
@@ -179,7 +183,7 @@ struct Server {
   std::uint32_t asking_ = 0;
   std::uint64_t next_asked_ = 0;
   std::size_t turn_ = 0;
-  bool refusing_ = false;
+  bool refusing_ = false, is_closing_ = false;
   std::uint64_t refused_before_ = 0;
   std::uint64_t served_ = 0;
   std::uint64_t refused_ = 0;

@@ -82,17 +82,19 @@ void Service::attempt(Ctx& ctx, std::uint64_t number) {
   call.awaits_reply = true;
   call.sent = ctx.now();
   const bool again = call.attempts++ > 0 || job.request.again;
-  ctx.send(call.target,
-           serving::Request{next_, timeout, again, job.plan->called[call.step], job.request.key});
+  call.ticket =
+      requests_.send(ctx, ctx.config().transport, call.target,
+                     serving::Request{next_, timeout, again, job.plan->called[call.step], job.request.key});
   if (timeout > Duration{0}) ctx.arm(Timer::call, timeout, About{next_});
 }
 
 void Service::on_message(Ctx& ctx, NodeId, const serving::Reply& reply) {
-  const auto call = calls_.find(reply.number);
+  const std::uint64_t number = requests_.answered(reply.number, ctx.now());
+  const auto call = calls_.find(number);
   if (call == calls_.end() || !call->second.awaits_reply) return;
-  ctx.disarm(Timer::call, About{reply.number});
+  ctx.disarm(Timer::call, About{number});
   call->second.has_reply = true;
-  end_attempt(ctx, reply.number, reply.result);
+  end_attempt(ctx, number, reply.result);
   drive(ctx);
 }
 
@@ -101,6 +103,7 @@ void Service::end_attempt(Ctx& ctx, std::uint64_t number, serving::Result result
   // A call that a breaker or a bulkhead has stopped is not retried.
   if (!std::exchange(call.awaits_reply, false)) return end_call(ctx, number, result);
   note_attempt(ctx, call, result);
+  requests_.give_up(ctx, call.ticket);
   call.has_reply = false;
   call.may_be_done = call.may_be_done || result == serving::Result::unanswered;
   const auto* retry = std::get_if<resilience::Retry>(&ctx.config().retry);
@@ -112,11 +115,12 @@ void Service::end_attempt(Ctx& ctx, std::uint64_t number, serving::Result result
   ctx.arm(Timer::retry, *wait, About{number});
 }
 
-/// A refusal shows that the target is alive, so it counts neither for the marks nor for the breaker.
+/// The breaker counts every error, as Resilience4j does. A target that answers with a refusal marks that
+/// itself.
 void Service::note_attempt(Ctx& ctx, const OpenCall& call, serving::Result result) {
   using Turn = resilience::Lately::Turn;
-  const bool has_failed = result == serving::Result::failed || result == serving::Result::unanswered;
-  const Turn turn = result == serving::Result::refused
+  const bool has_failed = result != serving::Result::ok;
+  const Turn turn = result == serving::Result::refused && call.has_reply
                         ? Turn::none
                         : calls_fail_.try_emplace(call.target, 1, 0).first->second.add(has_failed);
   if (turn == Turn::ends) ctx.mark(CallsSucceed{call.target});

@@ -74,7 +74,8 @@ inline constexpr Text kStatusesSaid[] = {
     {"it waited too long for a lock", "esperó demasiado un bloqueo"},
     {"its fencing number is old", "su número de fencing es antiguo"},
     {"the database allows no more connections", "la base de datos no admite más conexiones"},
-    {"the database has ended the transaction", "la base de datos ha terminado la transacción"},
+    {"the database has closed or refused the connection",
+     "la base de datos ha cerrado o rechazado la conexión"},
     {"the database is recovering", "la base de datos se está recuperando"},
     {"a replica does not accept this statement", "una réplica no acepta esta sentencia"},
     {"the database does not answer in time", "la base de datos no responde a tiempo"}};
@@ -90,6 +91,21 @@ struct QueryFails {
   static void fields(Fields<QueryFails>& f) {
     f("database", &QueryFails::database, kDatabaseHelp);
     f.word("status", &QueryFails::status, sql::kStatuses, {"the error", "el error"}).said(kStatusesSaid);
+  }
+};
+
+/// Mark: the pool's attempts to open a connection begin to fail.
+struct CannotConnect {
+  static constexpr std::string_view name = "cannot-connect";
+  static constexpr std::string_view spanish = "no conecta";
+  static constexpr Text says{"{node} cannot open a connection to {database}",
+                             "{node} no puede abrir una conexión con {database}"};
+  static constexpr Text because{"{status}", "{status}"};
+  NodeId database;
+  sql::Status status = sql::Status::ok;
+  static void fields(Fields<CannotConnect>& f) {
+    f("database", &CannotConnect::database, kDatabaseHelp);
+    f.word("status", &CannotConnect::status, sql::kStatuses, {"the error", "el error"}).said(kStatusesSaid);
   }
 };
 

@@ -93,6 +93,9 @@ void TakeLease::fields(Fields<TakeLease>& f) {
   f("fencing", &TakeLease::fencing,
     {"sends the lease's fencing number with each statement",
      "envía el número de fencing de la concesión con cada sentencia"});
+  f("renew-every", &TakeLease::renew_every,
+    {"renews the lease at this interval while the request runs; 0s: never",
+     "renueva la concesión con este intervalo mientras dura la petición; 0s: nunca"});
 }
 
 void Step::fields(Fields<Step>& f) { f("step", &Step::does, {"what the step does", "lo que hace el paso"}); }
@@ -153,6 +156,7 @@ void Settings::fields(Fields<Settings>& f) {
   f("lease-timeout", &Settings::lease_timeout,
     {"how long a request waits for the lease; 0s: no limit",
      "cuánto espera una petición a la concesión; 0s: sin límite"});
+  f.word("transport", &Settings::transport, serving::kCarriers, serving::kCarrierHelp);
 }
 
 }  // namespace netsplit::microservice

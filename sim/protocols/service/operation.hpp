@@ -11,6 +11,7 @@
 #include "sim/protocols/resilience/bulkhead.hpp"
 #include "sim/protocols/resilience/circuit_breaker.hpp"
 #include "sim/protocols/resilience/retry.hpp"
+#include "sim/protocols/services/request_connections.hpp"
 
 namespace netsplit::microservice {
 
@@ -95,6 +96,7 @@ struct TakeLease {
   static constexpr Text help{"takes the lease, and releases it when the request ends",
                              "toma la concesión, y la libera al terminar la petición"};
   bool fencing = false;
+  Duration renew_every{0};
   static void fields(Fields<TakeLease>& f);
 };
 
@@ -112,9 +114,9 @@ struct Operation {
 
 struct Settings {
   std::vector<Operation> operations;
-  /// The defaults of Tomcat's maxThreads and acceptCount.
+  /// Tomcat's maxThreads. It refuses only beyond maxConnections (8192) plus acceptCount (100).
   std::uint32_t workers = 200;
-  std::uint32_t queue = 100;
+  std::uint32_t queue = 8092;
   /// The default of Resilience4j's time limiter.
   Duration timeout = std::chrono::seconds{1};
   std::variant<resilience::NoRetry, resilience::Retry> retry;
@@ -128,6 +130,7 @@ struct Settings {
   Duration query_timeout = std::chrono::seconds{5};
   std::uint32_t transaction_retries = 0;
   Duration lease_timeout = std::chrono::seconds{30};
+  serving::Carrier transport = serving::Carrier::tcp;
   static void fields(Fields<Settings>& f);
 };
 

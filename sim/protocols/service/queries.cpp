@@ -1,4 +1,4 @@
-// A service's use of its database and of the lease: connection pools, statements and fencing numbers.
+// A service's use of its database and of the lease: statements and fencing numbers.
 
 #include <algorithm>
 #include <utility>
@@ -47,74 +47,30 @@ void Service::query(Ctx& ctx, JobId id, Job& job) {
   if (!job.link) borrow(ctx, id, job);
   if (!job.link) return;
   Link& link = *job.link;
+  const auto connection = connections_.find(link.session.connection);
+  if (connection == connections_.end()) return fail_statement(ctx, id, job, sql::Status::connection_lost);
+  const Lane lane = connection->second.lane;
   link.sent = statement;
   job.stopwatch.wait_for(Phase::query, link.database);
   ctx.send(link.database,
-           sql::Query{link.session, link.position, statement, !job.begun_at, job.fence, statement.verb});
+           sql::Query{link.session, link.position, statement, !job.begun_at, job.fence, statement.verb,
+                      !lane.none()},
+           lane);
   if (ctx.config().query_timeout > Duration{0}) ctx.arm(Timer::query, ctx.config().query_timeout, About{id});
 }
 
-void Service::borrow(Ctx& ctx, JobId id, Job& job) {
-  const Config& config = ctx.config();
-  NodeId database =
-      config.database.empty() ? ctx.self() : config.database[job.request.key % config.database.size()];
-  const auto* read = std::get_if<Read>(&job.plan->steps[job.step].does);
-  if (read != nullptr && read->from_replica && !config.replicas.empty())
-    database = config.replicas[replica_turn_++ % config.replicas.size()];
-
-  Pool& pool = pools_[database];
-  const bool must_wait = pool.users.size() - pool.free.size() >= config.pool;
-  const resilience::Lately::Turn turn = pool_waits_.add(must_wait);
-  if (turn == resilience::Lately::Turn::begins) ctx.mark(PoolExhausted{database, config.pool});
-  if (turn == resilience::Lately::Turn::ends) ctx.mark(PoolFree{});
-  job.waits_since = ctx.now();
-  if (!must_wait) return connect(ctx, id, job, database);
-  job.awaited_pool = database;
-  job.stopwatch.wait_for(Phase::connection, database);
-  pool.waiting.push_back(id);
-  if (config.pool_timeout > Duration{0}) ctx.arm(Timer::pool, config.pool_timeout, About{id});
-}
-
-void Service::connect(Ctx& ctx, JobId id, Job& job, NodeId database) {
-  Pool& pool = pools_.at(database);
-  if (pool.free.empty()) {
-    pool.free.push_back(static_cast<std::uint32_t>(pool.users.size()));
-    pool.users.push_back(0);
-  }
-  const std::uint32_t connection = pool.free.back();
-  pool.free.pop_back();
-  pool.users[connection] = id;
-  job.link = Link{database, {ctx.uid(), ++next_, connection}};
-  ctx.measure(kPoolWait, ctx.now() - job.waits_since);
-}
-
-void Service::give_back(Ctx& ctx, Job& job, bool is_usable) {
-  if (!job.link) return;
-  const Link link = *job.link;
-  job.link.reset();
-  Pool& pool = pools_.at(link.database);
-  pool.users[link.session.connection] = 0;
-  if (is_usable) pool.free.push_back(link.session.connection);
-  else pool.free.push_front(link.session.connection);
-  while (!pool.waiting.empty() && pool.users.size() - pool.free.size() < ctx.config().pool) {
-    const JobId id = pool.waiting.front();
-    pool.waiting.pop_front();
-    ctx.disarm(Timer::pool, About{id});
-    Job& next = jobs_.at(id);
-    connect(ctx, id, next, std::exchange(next.awaited_pool, kNobody));
-    ready_.push_back(id);
-  }
-}
-
 void Service::roll_back(Ctx& ctx, Job& job) {
-  if (job.link) ctx.send(job.link->database, sql::Rollback{job.link->session});
+  if (!job.link) return;
+  if (const auto connection = connections_.find(job.link->session.connection);
+      connection != connections_.end())
+    ctx.send(job.link->database, sql::Rollback{job.link->session}, connection->second.lane);
   give_back(ctx, job);
 }
 
 void Service::on_message(Ctx& ctx, NodeId from, const sql::Result& result) {
-  const auto pool = pools_.find(from);
-  if (pool == pools_.end() || result.connection >= pool->second.users.size()) return;
-  const auto job = jobs_.find(pool->second.users[result.connection]);
+  const auto connection = connections_.find(result.connection);
+  if (connection == connections_.end() || connection->second.database != from) return;
+  const auto job = jobs_.find(connection->second.user);
   if (job == jobs_.end()) return;
   const std::optional<Link>& link = job->second.link;
   if (!link || !link->sent || link->session.transaction != result.transaction ||
@@ -151,9 +107,14 @@ void Service::end_statement(Ctx& ctx, JobId id, sql::Status status, const sql::C
 
 void Service::fail_statement(Ctx& ctx, JobId id, Job& job, sql::Status status) {
   const Link link = job.link.value_or(Link{});
-  const bool is_open = status == sql::Status::timeout || (status == sql::Status::no_row && job.begun_at);
-  if (is_open) roll_back(ctx, job);
-  else give_back(ctx, job, status != sql::Status::too_many_connections);
+  // The driver closes a socket that has timed out, and the database then rolls back.
+  const bool is_broken = status == sql::Status::timeout || status == sql::Status::connection_lost;
+  const auto connection = connections_.find(link.session.connection);
+  const bool is_unanswered = status == sql::Status::timeout || connection == connections_.end();
+  if (is_broken && connection != connections_.end() && !connection->second.lane.none())
+    discard(ctx, link.session.connection, status);
+  if (status == sql::Status::timeout || (status == sql::Status::no_row && job.begun_at)) roll_back(ctx, job);
+  else give_back(ctx, job);
 
   const bool may_repeat = status == sql::Status::conflict || status == sql::Status::deadlock;
   if (may_repeat && job.transaction_retries < ctx.config().transaction_retries) {
@@ -170,8 +131,7 @@ void Service::fail_statement(Ctx& ctx, JobId id, Job& job, sql::Status status) {
   }
   const sql::Verb verb = link.sent.value_or(sql::Statement{}).verb;
   const bool may_commit = verb == sql::Verb::commit || (!job.begun_at && verb >= sql::Verb::write);
-  fail(id, job,
-       status == sql::Status::timeout && may_commit ? serving::Result::unanswered : serving::Result::failed);
+  fail(id, job, is_unanswered && may_commit ? serving::Result::unanswered : serving::Result::failed);
 }
 
 void Service::want_lease(Ctx& ctx, JobId id, Job& job) {
@@ -202,7 +162,8 @@ void Service::on_message(Ctx& ctx, NodeId from, const leasing::Answer& answer) {
     // A repeated question has renewed the lease. The job keeps its number, as the lease may have lapsed
     // between.
     granted_ = std::max(granted_, answer.fence);
-    return;
+    // After a refusal the lease is lost. The request goes on without knowing it.
+    return answer.granted ? renew_later(ctx) : ctx.disarm(Timer::lease);
   }
   was_refused_ = !answer.granted;
   if (was_refused_) return ctx.arm(Timer::lease, kAfterLeaseRefusal);
@@ -211,9 +172,16 @@ void Service::on_message(Ctx& ctx, NodeId from, const leasing::Answer& answer) {
   ctx.disarm(Timer::lease);
   ctx.disarm(Timer::lease_timeout, About{id});
   Job& job = jobs_.at(id);
-  if (std::get<TakeLease>(job.plan->steps[job.step].does).fencing) job.fence = answer.fence;
+  const auto& step = std::get<TakeLease>(job.plan->steps[job.step].does);
+  if (step.fencing) job.fence = answer.fence;
+  renew_every_ = step.renew_every;
+  renew_later(ctx);
   next_step(id, job);
   drive(ctx);
+}
+
+void Service::renew_later(Ctx& ctx) const {
+  if (renew_every_ > Duration{0}) ctx.arm(Timer::lease, renew_every_);
 }
 
 void Service::leave_lease(Ctx& ctx, JobId id) {

@@ -3,6 +3,8 @@
 #include <utility>
 
 #include "sim/base/law.hpp"
+#include "sim/protocols/services/numbered_lane.hpp"
+#include "sim/protocols/services/request_connections.hpp"
 
 namespace netsplit::microservice {
 
@@ -34,6 +36,38 @@ void Service::on_configured(Ctx& ctx) {
     plans_.emplace(0, shared);
     plans_.emplace(serving::operation_code(operation.name), shared);
   }
+  fill_pools(ctx);
+  drive(ctx);
+}
+
+void Service::on_leave(Ctx& ctx) {
+  is_closing_ = true;
+  if (!jobs_.empty()) ctx.delay_exit();
+}
+
+void Service::on_indication(Ctx& ctx, const Probe& probe) {
+  if (is_closing_ || jobs_.size() >= places_) return ctx.request(ProbeAnswer{probe.number, false});
+  jobs_.emplace(++next_, Job{.client = kNobody,
+                             .request = {probe.number},
+                             .plan = std::make_shared<const Plan>(),
+                             .arrived = ctx.now()});
+  admission_.push_back(next_);
+  drive(ctx);
+}
+
+void Service::on_ended(Ctx& ctx, NodeId peer, Lane lane, ConnectionEnd why) {
+  if (const auto number = lane_number(sql::kLanePrefix, lane); number && connections_.contains(*number)) {
+    const JobId user = connections_.at(*number).user;
+    discard(ctx, *number, sql::Status::connection_lost);
+    // A job that is between two statements finds the loss at the next one.
+    if (user != 0 && jobs_.at(user).link->sent) {
+      ctx.disarm(Timer::query, About{user});
+      end_statement(ctx, user, sql::Status::connection_lost, {});
+    }
+  } else if (const auto lost = requests_.ended(ctx, peer, lane, why); lost && calls_.contains(lost->number)) {
+    ctx.disarm(Timer::call, About{lost->number});
+    end_attempt(ctx, lost->number, lost->result);
+  }
   drive(ctx);
 }
 
@@ -42,9 +76,10 @@ void Service::on_message(Ctx& ctx, NodeId from, const serving::Request& request)
   if (plan == plans_.end()) {
     if (!std::exchange(has_marked_unknown_, true)) ctx.mark(UnknownOperation{from});
     ++failed_;
-    return ctx.send(from, serving::Reply{request.number, serving::Result::failed});
+    return serving::reply(ctx, from, serving::Reply{request.number, serving::Result::failed});
   }
-  if (!has_room(ctx)) return ctx.send(from, serving::Reply{request.number, serving::Result::refused});
+  if (is_closing_ || !has_room(ctx))
+    return serving::reply(ctx, from, serving::Reply{request.number, serving::Result::refused});
   jobs_.emplace(++next_, Job{.client = from,
                              .request = request,
                              .plan = plan->second,
@@ -67,7 +102,8 @@ bool Service::has_room(Ctx& ctx) {
 }
 
 void Service::on_message(Ctx& ctx, NodeId from, const serving::Check& check) const {
-  ctx.send(from, serving::Checked{check.number, !check.deep || jobs_.size() < places_});
+  serving::reply(ctx, from,
+                 serving::Checked{check.number, !is_closing_ && (!check.deep || jobs_.size() < places_)});
 }
 
 void Service::on_message(Ctx& ctx, NodeId from, const serving::AskLoad&) const {
@@ -96,6 +132,11 @@ void Service::on_timer(Ctx& ctx, Timer timer, About subject) {
     case Timer::query: end_statement(ctx, id, sql::Status::timeout, {}); break;
     case Timer::lease: ask_for_lease(ctx); break;
     case Timer::lease_timeout: fail(id, jobs_.at(id), serving::Result::failed); break;
+    case Timer::login: discard(ctx, static_cast<std::uint32_t>(id), sql::Status::timeout); break;
+    case Timer::refill:
+      pools_.at(subject.node()).is_filling = false;
+      fill(ctx, subject.node());
+      break;
     case Timer::load: load_.sample(processor(ctx), ctx.now()); break;
   }
   drive(ctx);
@@ -110,12 +151,15 @@ void Service::drive(Ctx& ctx) {
     } else if (!admission_.empty() && jobs_.size() - admission_.size() < ctx.config().workers) {
       id = admission_.front();
       admission_.pop_front();
-      ctx.measure(kWait, ctx.now() - jobs_.at(id).arrived);
+      if (const Job& job = jobs_.at(id); job.client != kNobody) ctx.measure(kWait, ctx.now() - job.arrived);
     } else {
-      return;
+      break;
     }
     advance(ctx, id);
   }
+  if (const auto pod = ctx.use<Container>())
+    pod->work_is(ctx.now(), {computing_ > 0 ? 1U : 0U, 1, static_cast<std::uint32_t>(jobs_.size())});
+  if (is_closing_ && jobs_.empty()) ctx.allow_exit();
 }
 
 void Service::advance(Ctx& ctx, JobId id) {
@@ -155,6 +199,7 @@ void Service::fail(JobId id, Job& job, serving::Result result) {
 
 void Service::finish(Ctx& ctx, JobId id) {
   Job job = std::move(jobs_.extract(id).mapped());
+  if (job.client == kNobody) return ctx.request(ProbeAnswer{job.request.number, true});
   if (job.link) roll_back(ctx, job);
   if (job.wants_lease) leave_lease(ctx, id);
   if (job.result == serving::Result::refused && job.has_acted) job.result = serving::Result::failed;
@@ -168,7 +213,7 @@ void Service::finish(Ctx& ctx, JobId id) {
     declines_.add(false);
   }
   ++(!is_ok ? failed_ : job.is_declined ? declined_ : served_);
-  ctx.send(job.client, serving::Reply{job.request.number, job.result});
+  serving::reply(ctx, job.client, serving::Reply{job.request.number, job.result});
 }
 
 WorkQueue& Service::processor(Ctx& ctx) {

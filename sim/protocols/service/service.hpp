@@ -17,6 +17,7 @@
 #include "sim/protocols/service/operation.hpp"
 #include "sim/protocols/service/time_spent.hpp"
 #include "sim/protocols/services/lease.hpp"
+#include "sim/protocols/services/pods.hpp"
 #include "sim/protocols/services/processor.hpp"
 #include "sim/protocols/services/serving.hpp"
 #include "sim/protocols/services/sql.hpp"
@@ -39,14 +40,28 @@ struct Service {
 
   using Config = Settings;
   /// Replies first: what a target leaves unanswered is missing on that port.
-  using Serves = List<serving::Replies, serving::Port, sql::Replies, leasing::Replies>;
-  using Calls = List<sql::Port, leasing::Port>;
-  using MayUse = List<SharedProcessor>;
+  using Serves = List<serving::Replies, serving::Port, sql::Replies, leasing::Replies, sql::LoginReplies>;
+  using Calls = List<sql::Port, leasing::Port, sql::Logins>;
+  using MayUse = List<SharedProcessor, Container>;
+  static constexpr bool may_delay_exit = true;
   using Marks = List<Overloaded, Relieved, CallsFail, CallsSucceed, QueryFails, Declines, PoolExhausted,
-                     PoolFree, BreakerOpens, BreakerCloses, UnknownOperation>;
-  enum class Timer : std::uint8_t { work, call, retry, breaker, pool, query, lease, lease_timeout, load };
-  static constexpr std::string_view timer_names[] = {"work",  "call",  "retry",         "breaker", "pool",
-                                                     "query", "lease", "lease-timeout", "load"};
+                     PoolFree, BreakerOpens, BreakerCloses, UnknownOperation, CannotConnect>;
+  enum class Timer : std::uint8_t {
+    work,
+    call,
+    retry,
+    breaker,
+    pool,
+    query,
+    lease,
+    lease_timeout,
+    load,
+    login,
+    refill
+  };
+  static constexpr std::string_view timer_names[] = {"work", "call",  "retry", "breaker",
+                                                     "pool", "query", "lease", "lease-timeout",
+                                                     "load", "login", "refill"};
   enum Measured : std::uint8_t { kResponse, kWait, kPoolWait };
   static constexpr Measure measures[] = {
       {"response",
@@ -80,6 +95,12 @@ struct Service {
   void on_message(Context<Service>&, NodeId, const serving::LoadIs&) {}
   void on_message(Context<Service>& ctx, NodeId from, const sql::Result& result);
   void on_message(Context<Service>& ctx, NodeId from, const leasing::Answer& answer);
+  void on_message(Context<Service>& ctx, NodeId from, const sql::LoginResult& result);
+  void on_message(Context<Service>&, NodeId, const sql::Keepalive&) {}
+  void on_indication(Context<Service>& ctx, const Probe& probe);
+  void on_ended(Context<Service>& ctx, NodeId peer, Lane lane, ConnectionEnd why);
+  /// Refuses new requests, and finishes those that it has.
+  void on_leave(Context<Service>& ctx);
   void on_timer(Context<Service>& ctx, Timer timer, About subject);
 
   static std::vector<UserText> refuse(const Config& config, const Surroundings& around) {
@@ -108,6 +129,7 @@ struct Service {
     std::optional<sql::Statement> sent{};
   };
   struct Job {
+    /// kNobody for a probe of the pod, which needs a worker and has no steps.
     NodeId client;
     serving::Request request;
     std::shared_ptr<const Plan> plan;
@@ -143,18 +165,34 @@ struct Service {
     LocalTime sent{};
     resilience::CircuitBreaker::Leave leave{};
     bool awaits_reply = false, has_reply = false, is_in_bulkhead = false, may_be_done = false;
+    serving::RequestConnections::Ticket ticket = 0;
   };
   /// The state for one set of targets, which its first node identifies.
   struct Dependency {
     std::uint64_t turn = 0;
     resilience::Bulkhead bulkhead;
   };
+  struct PooledConnection {
+    /// `testing`: it was idle for long, and must answer before a job gets it.
+    enum class State : std::uint8_t { opening, free, testing, used };
+    NodeId database;
+    /// None if the database is on this node, or accepts only datagrams.
+    Lane lane;
+    State state = State::opening;
+    JobId user = 0;
+    /// When it last entered a state other than `used`.
+    LocalTime since{};
+  };
   struct Pool {
-    /// By connection: the request that uses it; 0 if it is free.
-    std::vector<JobId> users;
     /// The next one to use is last.
-    std::deque<std::uint32_t> free;
+    std::vector<std::uint32_t> free;
     std::deque<JobId> waiting;
+    /// All of its connections, and those that are being tested or used.
+    std::uint32_t size = 0, testing = 0, used = 0;
+    /// It is opening a connection, or waits to try that again.
+    bool is_filling = false;
+    /// The wait after the last attempt. 0 if that succeeded.
+    Duration back_off{0};
   };
 
   // service.cpp: requests and their steps
@@ -184,20 +222,32 @@ struct Service {
   void end_call(Ctx& ctx, std::uint64_t number, serving::Result result);
   const Call& step_of(const OpenCall& call) const;
 
+  // pool.cpp: connections to databases
+
+  void fill_pools(Ctx& ctx);
+  void fill(Ctx& ctx, NodeId database);
+  void log_in(Ctx& ctx, std::uint32_t number, Duration timeout);
+  /// Gives the job a connection, or queues it for one.
+  void borrow(Ctx& ctx, JobId id, Job& job);
+  void serve_waiting(Ctx& ctx, Pool& pool);
+  void lend(Ctx& ctx, Pool& pool, JobId id);
+  bool needs_test(const Ctx& ctx, std::uint32_t number) const;
+  void give_back(Ctx& ctx, Job& job);
+  void make_free(Ctx& ctx, std::uint32_t number);
+  /// Closes a connection after an error, and replaces it.
+  void discard(Ctx& ctx, std::uint32_t number, sql::Status error);
+
   // queries.cpp: the database and the lease
 
   void query(Ctx& ctx, JobId id, Job& job);
   static sql::Statement statement_of(const Job& job);
-  /// Gives the job a connection, or queues it for one.
-  void borrow(Ctx& ctx, JobId id, Job& job);
-  void connect(Ctx& ctx, JobId id, Job& job, NodeId database);
-  /// `is_usable`: the database has accepted the connection.
-  void give_back(Ctx& ctx, Job& job, bool is_usable = true);
   void roll_back(Ctx& ctx, Job& job);
   void end_statement(Ctx& ctx, JobId id, sql::Status status, const sql::Cell& cell);
   void fail_statement(Ctx& ctx, JobId id, Job& job, sql::Status status);
   void want_lease(Ctx& ctx, JobId id, Job& job);
   void ask_for_lease(Ctx& ctx);
+  /// Arms the next renewal of the lease, if the holder wants one.
+  void renew_later(Ctx& ctx) const;
   void leave_lease(Ctx& ctx, JobId id);
 
   /// By operation code. The first operation is also under 0.
@@ -217,7 +267,9 @@ struct Service {
   std::map<NodeId, resilience::CircuitBreaker> breakers_;
   /// By target, for the marks.
   std::map<NodeId, resilience::Lately> calls_fail_;
+  serving::RequestConnections requests_;
   std::map<NodeId, Pool> pools_;
+  std::map<std::uint32_t, PooledConnection> connections_;
   std::uint64_t replica_turn_ = 0;
 
   /// The first job holds the lease or asks for it: the lease service knows only nodes.
@@ -227,13 +279,14 @@ struct Service {
   /// Answers to earlier questions were meant for another job.
   std::uint64_t first_question_ = 0;
   bool was_refused_ = false;
+  Duration renew_every_{0};
 
   std::uint64_t served_ = 0, declined_ = 0, refused_ = 0, failed_ = 0, retried_ = 0;
   TimeSpent time_spent_;
   /// The value of `refused_` when the last overload began.
   std::uint64_t refused_before_ = 0;
   resilience::Lately refusals_{1, 0}, declines_{1, 0}, queries_fail_{1, 0}, pool_waits_{48, 0};
-  bool has_marked_unknown_ = false, uses_lease_ = false;
+  bool has_marked_unknown_ = false, uses_lease_ = false, is_closing_ = false;
   std::uint64_t places_ = 0;
 };
 

@@ -45,6 +45,8 @@ struct MemberEvent {
   std::int32_t up_number = 0;
   /// Of one that is removed: the event that it goes for, as far as this node knows, for who asks why.
   EventId cause = kNoEvent;
+  /// The version of its application. 0 if it announces none.
+  std::uint32_t app_version = 0;
   static void fields(Fields<MemberEvent>& f) {
     f("member", &MemberEvent::member,
       {"the member whose status changed", "el miembro cuyo estado ha cambiado"});
@@ -119,6 +121,9 @@ struct Membership {
 
   /// The last life of that node that was a member was removed, and is not listened to any more.
   virtual bool has_quarantined(NodeId /*node*/) const { return false; }
+
+  /// The size that the cluster must have before a member becomes Up.
+  virtual std::uint32_t min_nr_of_members() const { return 1; }
 
   /// Another one whenever members() or serves() has changed.
   virtual std::uint64_t stamp() const = 0;

@@ -36,4 +36,23 @@ struct Single {
   }
 };
 
+/// Indication: the instance must stop for a hand-over. This is Pekko's termination message.
+struct StopWanted {
+  static constexpr std::string_view name = "stop-wanted";
+};
+/// Request: the layer that has got StopWanted has finished.
+struct ReadyToStop {
+  static constexpr std::string_view name = "ready-to-stop";
+};
+
+/// Lets the layer above finish its work before the instance is handed over.
+struct OrderlyStop {
+  static constexpr std::string_view name = "orderly-stop";
+  using Indications = List<StopWanted>;
+  using Requests = List<ReadyToStop>;
+  virtual ~OrderlyStop() = default;
+  /// From now on, a hand-over waits for ReadyToStop.
+  virtual void ask_before_stop() = 0;
+};
+
 }  // namespace netsplit

@@ -44,11 +44,11 @@ struct Statement {
 
 /// Identifies a transaction of a client.
 struct Session {
-  /// Context::uid() of the client. A new life ends the connections of the old one.
+  /// Context::uid() of the client. A new life ends those connections of the old one that have no lane.
   std::int64_t life = 0;
   /// Grows during a life. A new transaction on a connection ends the one before it.
   std::uint64_t transaction = 0;
-  /// A position in the client's pool. Its first query opens it.
+  /// The client's number of the connection. A Login opens it, or else its first query.
   std::uint32_t connection = 0;
 };
 
@@ -65,6 +65,8 @@ struct Query {
   std::uint32_t fence = 0;
   /// Repeats the statement's verb for traces.
   Verb verb = Verb::read;
+  /// A Login has opened the connection, so the query must not open it again.
+  bool has_logged_in = false;
   static constexpr std::size_t wire_bytes() { return 64; }
   static void fields(Fields<Query>& f) {
     f.word("verb", &Query::verb, kVerbs, {"the kind of statement", "el tipo de sentencia"});
@@ -129,6 +131,41 @@ struct Result {
 struct Replies {
   static constexpr std::string_view name = "sql-replies";
   using Messages = List<Result>;
+};
+
+/// Connection 7 uses the lane "sql7".
+inline constexpr std::string_view kLanePrefix = "sql";
+
+/// Opens a session on a connection. On an open one it is a test of life, as JDBC's isValid().
+struct Login {
+  static constexpr std::string_view name = "login";
+  static constexpr std::string_view spanish = "un inicio de sesión|inicios de sesión";
+  Session session;
+};
+struct Logins {
+  static constexpr std::string_view name = "sql-login";
+  using Messages = List<Login>;
+};
+
+struct LoginResult {
+  static constexpr std::string_view name = "login-result";
+  static constexpr std::string_view spanish =
+      "una respuesta al inicio de sesión|respuestas al inicio de sesión";
+  static constexpr std::string_view answers = "login";
+  std::uint32_t connection = 0;
+  Status status = Status::ok;
+  static void fields(Fields<LoginResult>& f) {
+    f.word("status", &LoginResult::status, kStatuses, {"ok, or the error", "ok, o el error"});
+  }
+};
+/// A probe of TCP. It ends the connection if the client's host no longer has it.
+struct Keepalive {
+  static constexpr std::string_view name = "keepalive";
+  static constexpr std::string_view spanish = "una sonda de conexión|sondas de conexión";
+};
+struct LoginReplies {
+  static constexpr std::string_view name = "sql-login-replies";
+  using Messages = List<LoginResult, Keepalive>;
 };
 
 using Writes = std::vector<std::pair<Row, Cell>>;

@@ -1,4 +1,5 @@
 #include "sim/protocols/sessions/sessions.hpp"
+#include "sim/protocols/services/request_connections.hpp"
 
 namespace netsplit::sessions {
 
@@ -77,7 +78,7 @@ void Sessions::serve(Ctx& ctx, NodeId visitor, const Visit& visit) {
 }
 
 void Sessions::answer(Ctx& ctx, NodeId visitor, const Visit& visit, Verdict verdict) const {
-  ctx.send(visitor, visits::Visited{visit.number, verdict, visit.cookies});
+  serving::reply(ctx, visitor, visits::Visited{visit.number, verdict, visit.cookies});
 }
 
 std::uint64_t Sessions::wait_for_store(Ctx& ctx, const Store& store, NodeId visitor, const Visit& visit) {
@@ -120,11 +121,11 @@ void Sessions::on_message(Ctx&, NodeId, const All& all) {
 }
 
 void Sessions::on_message(Ctx& ctx, NodeId from, const serving::Request& request) {
-  ctx.send(from, serving::Reply{request.number, serving::Result::ok});
+  serving::reply(ctx, from, serving::Reply{request.number, serving::Result::ok});
 }
 
 void Sessions::on_message(Ctx& ctx, NodeId from, const serving::Check& check) {
-  ctx.send(from, serving::Checked{check.number, true});
+  serving::reply(ctx, from, serving::Checked{check.number, true});
 }
 
 void Sessions::on_message(Ctx& ctx, NodeId from, const serving::AskLoad&) {

@@ -1,0 +1,158 @@
+// Decides which targets are in rotation: by health checks, and by the readiness of pods.
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/protocols/load_balancer/load_balancer.hpp"
+
+namespace netsplit::balancing {
+namespace {
+
+constexpr Text kSlowChecks{
+    "{checks} {checks:health check|health checks in a row} timed out, although the server still sends replies",
+    "{checks} {checks:comprobación no tuvo|comprobaciones seguidas no tuvieron} respuesta a tiempo, "
+    "aunque el servidor sigue enviando respuestas"};
+constexpr Text kBadChecks{"{checks} health checks in a row failed or timed out",
+                          "{checks} comprobaciones seguidas fallaron o no tuvieron respuesta a tiempo"};
+constexpr Text kExtraLoad{"it also gets the requests of the targets that are out",
+                          "además recibe las peticiones de los destinos retirados"};
+
+}  // namespace
+
+void LoadBalancer::on_check_timeout(Ctx& ctx, NodeId target) {
+  const std::size_t place = place_of(target);
+  if (place == targets_.size()) return;
+  const Health& health = health_[place];
+  const bool is_silent = health.heard < health.asked_at;
+  if (is_silent) ctx.missing(target, health.asked_at);
+  judge(ctx, place, false, is_silent ? Because{} : why_slow(place));
+  connections_.give_up(ctx, health.check_ticket);
+}
+
+/// A target that still answers requests is only slow. It also does the work of the targets that are out.
+Because LoadBalancer::why_slow(std::size_t place) const {
+  const Health& health = health_[place];
+  const Text& words = health.has_denied ? kBadChecks : kSlowChecks;
+  Because because{.says = {std::string(words.en), std::string(words.es)}, .causes = {health.heard_in}};
+  // Errors show that it has a trouble of its own.
+  if (health.has_denied || health.has_erred) return because;
+  // Checks that began before a target went out say nothing about the extra load.
+  const Health* last = nullptr;
+  for (const Health& other : health_)
+    if (!other.up && other.out_since < health.asked_at &&
+        (last == nullptr || other.out_since > last->out_since))
+      last = &other;
+  const bool is_in_panic = in_.size() > up_.size();
+  if (last == nullptr || is_in_panic) return because;
+  because.says.en.append("; ").append(kExtraLoad.en);
+  because.says.es.append("; ").append(kExtraLoad.es);
+  because.causes.push_back(last->taken_out_in);
+  return because;
+}
+
+/// Asked for the whole way, a balancer is as well as the best of its targets.
+void LoadBalancer::on_message(Ctx& ctx, NodeId from, const serving::Check& check) {
+  serving::reply(ctx, from, serving::Checked{check.number, !check.deep || !up_.empty()});
+}
+
+/// Who has not answered the last check is not asked again until that is over.
+void LoadBalancer::check_all(Ctx& ctx) {
+  const Checks& checks = std::get<Checks>(ctx.config().health);
+  for (std::size_t place = 0; place < targets_.size(); ++place) {
+    if (health_[place].asked != 0 || contains(durable.unready, targets_[place].node)) continue;
+    const NodeId target = targets_[place].node;
+    health_[place].asked = ++next_;
+    health_[place].asked_at = ctx.now();
+    health_[place].check_ticket = connections_.send(ctx, ctx.config().transport, target,
+                                                    serving::Check{next_, checks.kind == CheckKind::deep});
+    ctx.arm(Timer::check_timeout, checks.timeout, target);
+  }
+}
+
+void LoadBalancer::on_message(Ctx& ctx, NodeId from, const serving::Checked& checked) {
+  hear(ctx, from);
+  const std::size_t place = place_of(from);
+  const std::uint64_t number = connections_.answered(checked.number, ctx.now());
+  if (place == targets_.size() || health_[place].asked != number) return;
+  ctx.disarm(Timer::check_timeout, from);
+  health_[place].has_denied = !checked.well;
+  judge(ctx, place, checked.well);
+}
+
+void LoadBalancer::judge(Ctx& ctx, std::size_t place, bool well, const Because& because) {
+  const auto* checks = std::get_if<Checks>(&ctx.config().health);
+  if (checks == nullptr) return;
+  Health& health = health_[place];
+  health.asked = 0;
+  if (std::exchange(health.is_new, false)) {
+    health.up = well;
+    health.was_never_up = !well;
+    return count_up(ctx);
+  }
+  if (well == health.up) {
+    health.contrary = 0;
+    return;
+  }
+  if (++health.contrary < (health.up ? checks->fall : checks->rise)) return;
+  const std::uint32_t in_a_row = health.contrary;
+  health.up = well;
+  health.contrary = 0;
+  health.out_since = ctx.now();
+  health.taken_out_in = ctx.cause();
+  if (std::exchange(health.was_never_up, false)) ctx.mark(TakeIn{targets_[place].node, in_a_row});
+  else if (well) ctx.mark(PutBack{targets_[place].node, in_a_row});
+  else if (because.says.empty()) ctx.mark(TakeOut{targets_[place].node, in_a_row});
+  else ctx.mark(TakeOut{targets_[place].node, in_a_row}, because);
+  count_up(ctx);
+}
+
+/// A pod is a target only while it is ready: one that comes back is another one, of which nothing is known.
+void LoadBalancer::on_message(Ctx& ctx, NodeId from, const pods::PodIs& pod) {
+  if (contains(durable.published, from)) return;
+  set_ready(ctx, from, pod.state == pods::State::ready);
+  if (pod.state == pods::State::ready) ctx.arm(Timer::pod_silent, k8s::kNodeMonitorGracePeriod, from);
+}
+
+void LoadBalancer::on_message(Ctx& ctx, NodeId, const k8s::Endpoints& endpoints) {
+  durable.published = set_union(durable.published, endpoints.all);
+  for (const NodeId pod : endpoints.all) set_ready(ctx, pod, contains(endpoints.ready, pod));
+}
+
+void LoadBalancer::set_ready(Ctx& ctx, NodeId pod, bool is_ready) {
+  NodeSet& unready = durable.unready;
+  if (contains(unready, pod) != is_ready) return;
+  if (is_ready) std::erase(unready, pod);
+  else unready.insert(std::lower_bound(unready.begin(), unready.end(), pod), pod);
+  const std::size_t place = place_of(pod);
+  if (place == targets_.size()) return;
+  if (is_ready) {
+    health_[place] = Health{.heard = ctx.now()};
+    ctx.disarm(Timer::check_timeout, pod);
+  }
+  count_up(ctx);
+}
+
+void LoadBalancer::count_up(Ctx& ctx) {
+  const bool was_in_panic = in_.size() > up_.size();
+  // Until the first check ends, any target is better than none.
+  const bool are_all_new =
+      std::all_of(health_.begin(), health_.end(), [](const Health& h) { return h.is_new; });
+  up_.clear();
+  in_.clear();
+  for (std::uint32_t place = 0; place < health_.size(); ++place) {
+    if (contains(durable.unready, targets_[place].node)) continue;
+    in_.push_back(place);
+    const Health& health = health_[place];
+    if (health.up && !health.ejection.is_out && (!health.is_new || are_all_new)) up_.push_back(place);
+  }
+  const auto all = static_cast<std::uint32_t>(in_.size());
+  const double enough = ctx.config().healthy_panic_threshold.value * static_cast<double>(all);
+  // 7 % of 100 targets is a little more than 7 in floating point.
+  if (static_cast<double>(up_.size()) >= enough - 1e-6) {
+    in_ = up_;
+    return;
+  }
+  if (!was_in_panic) ctx.mark(Panics{static_cast<std::uint32_t>(up_.size()), all});
+}
+
+}  // namespace netsplit::balancing
