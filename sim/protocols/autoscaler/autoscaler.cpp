@@ -47,7 +47,9 @@ NodeSet candidates(Context<Autoscaler>& ctx) {
 void Autoscaler::on_start(Ctx& ctx) {
   const Config& config = ctx.config();
   const bool is_first = durable.replicas == 0;
-  if (is_first) {
+  if (const auto deployment = ctx.use<k8s::Scalable>()) {
+    durable.replicas = deployment->replicas();
+  } else if (is_first) {
     durable.replicas = std::clamp(config.replicas, config.min_replicas, config.max_replicas);
     for (const NodeId node : candidates(ctx)) {
       if (durable.placed.size() == durable.replicas) break;
@@ -70,6 +72,10 @@ void Autoscaler::arm_rhythms(Ctx& ctx) {
 }
 
 void Autoscaler::on_timer(Ctx& ctx, Timer timer) {
+  if (const auto deployment = ctx.use<k8s::Scalable>()) {
+    durable.replicas = deployment->replicas();
+    durable.placed = deployment->active_pods();
+  }
   if (timer == Timer::scrape) scrape(ctx);
   else sync(ctx);
 }
@@ -103,6 +109,7 @@ void Autoscaler::on_message(Ctx& ctx, NodeId from, const pods::PodIs& pod) {
     known.state = pod.state;
     known.since = ctx.now();
   }
+  if (ctx.use<k8s::Scalable>()) return;
   const bool is_placed = contains(durable.placed, from);
   if (is_placed && pod.state == State::off) ctx.send(from, pods::Create{});
   if (!is_placed && (pod.state != State::off && pod.state != State::ending)) ctx.send(from, pods::Delete{});
@@ -144,7 +151,8 @@ void Autoscaler::scale(Ctx& ctx, std::uint32_t replicas) {
 PodMetrics Autoscaler::metrics(Ctx& ctx) const {
   const bool is_cpu = std::holds_alternative<CpuMetric>(ctx.config().metric);
   PodMetrics metrics;
-  metrics.unready = durable.replicas - static_cast<std::uint32_t>(durable.placed.size());
+  metrics.unready =
+      durable.replicas - std::min(durable.replicas, static_cast<std::uint32_t>(durable.placed.size()));
   for (const NodeId node : durable.placed) {
     const auto found = pods_.find(node);
     const Known pod = found == pods_.end() ? Known{} : found->second;
@@ -159,6 +167,7 @@ PodMetrics Autoscaler::metrics(Ctx& ctx) const {
 }
 
 void Autoscaler::place(Ctx& ctx) {
+  if (ctx.use<k8s::Scalable>()) return ctx.request(k8s::ScaleTo{durable.replicas});
   while (durable.placed.size() > durable.replicas) {
     const NodeId node = next_to_end();
     std::erase(durable.placed, node);

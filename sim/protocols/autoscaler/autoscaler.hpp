@@ -14,6 +14,7 @@
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/autoscaler/behavior.hpp"
 #include "sim/protocols/autoscaler/replicas.hpp"
+#include "sim/protocols/services/kubernetes.hpp"
 #include "sim/protocols/services/pods.hpp"
 
 namespace netsplit::autoscaling {
@@ -108,6 +109,7 @@ struct Autoscaler {
   static constexpr Need needs[] = {Need::server_of(pods::Port::name)};
   using Serves = List<pods::Watch, pods::Metrics>;
   using Calls = List<pods::Port>;
+  using MayUse = List<k8s::Scalable>;
   using Marks = List<Scales, FailedScheduling>;
   enum class Timer : std::uint8_t { sync, scrape };
   static constexpr std::string_view timer_names[] = {"sync", "scrape"};

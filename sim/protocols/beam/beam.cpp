@@ -91,7 +91,15 @@ void Beam::finish_start(Ctx& ctx) {
   if (std::exchange(has_started_, true)) return;
   for (const NodeId peer : ctx.config().sync_nodes_optional)
     if (peer != self_) distribution_.connect(ctx, peer, true);
+  discovery_.poll(ctx, distribution_);
 }
+
+void Beam::on_message(Ctx& ctx, NodeId, const k8s::PodList& list) {
+  discovery_.take_list(ctx, distribution_, list.pods);
+  finish(ctx);
+}
+
+void Beam::on_indication(Ctx& ctx, const k8s::HealthProbe& probe) { ctx.request(k8s::Alive{probe.number}); }
 
 // Events.
 
@@ -105,6 +113,8 @@ void Beam::on_timer(Ctx& ctx, Timer timer, About subject) {
     case Timer::locker: global_.wake_locker(ctx); break;
     case Timer::epmd: register_with_epmd(ctx); break;
     case Timer::started: finish_start(ctx); break;
+    case Timer::poll: discovery_.poll(ctx, distribution_); break;
+    case Timer::look_up: discovery_.fail_look_up(ctx, distribution_); break;
   }
   finish(ctx);
 }
@@ -154,6 +164,7 @@ void Beam::on_command(Ctx& ctx, const DoRegister& command) {
 void Beam::finish(Ctx& ctx) {
   for (LinkEvent& event : distribution_.take_events()) report(ctx, std::move(event));
   global_.advance({ctx, distribution_});
+  discovery_.advance(ctx, distribution_);
   distribution_.flush(ctx);
 }
 

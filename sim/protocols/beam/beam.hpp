@@ -8,7 +8,9 @@
 
 #include "sim/base/sorted_set.hpp"
 #include "sim/node/badge.hpp"
+#include "sim/protocols/beam/discovery.hpp"
 #include "sim/protocols/beam/global.hpp"
+#include "sim/protocols/services/kubernetes.hpp"
 
 namespace netsplit::erlang {
 
@@ -36,6 +38,8 @@ struct Beam {
     NodeSet sync_nodes_optional;
     Label cookie{"secret"}, name;
     Bytes zdbbl{1'048'576};
+    DiscoveryMethod discovery = DiscoveryMethod::none;
+    Duration polling_interval = std::chrono::seconds{5};
 
     Duration tick() const { return net_ticktime / net_tickintensity; }
     static void fields(Fields<Config>& f);
@@ -47,22 +51,36 @@ struct Beam {
   /// end.
   static std::uint64_t memory_bytes(const Config& config, const Surroundings& around) {
     constexpr std::uint64_t kConnectionEnd = 1500;
-    const bool is_mesh = !config.sync_nodes_optional.empty() && config.connect_all && !config.hidden;
+    const bool is_mesh = config.discovery != DiscoveryMethod::none ||
+                         (!config.sync_nodes_optional.empty() && config.connect_all && !config.hidden);
     return kConnectionEnd * around.nodes *
            (is_mesh ? around.nodes
                     : std::min<std::uint64_t>(config.sync_nodes_optional.size(), around.nodes));
   }
 
-  using Serves = List<DistributionPort, port_mapping::Replies>;
-  using Calls = List<port_mapping::Port>;
+  using Serves = List<DistributionPort, port_mapping::Replies, k8s::PodLists>;
+  using GivesWay = List<k8s::PodLists>;
+  using Calls = List<port_mapping::Port, k8s::Api>;
+  using MayUse = List<k8s::OwnPod>;
   using Commands = List<DoPing, DoConnect, DoDisconnect, DoSetCookie, DoSend, DoSendGlobal, DoCall, DoSpawn,
                         DoKill, DoRegister, DoMonitor, DoLink>;
   using Marks = List<NodeUp, NodeDown, ConnectFails, CookieRejected, Expels, BusyPort, MonitorDown, LinkExit,
                      ProcessEnds, Discards, TakesName, NameConflict, LosesName, StartFails, HiddenUp,
                      HiddenDown, RemoteSpawn, CallTimesOut, GetsPid>;
-  enum class Timer : std::uint8_t { tick, connect, setup, call, registrar, locker, epmd, started };
-  static constexpr std::string_view timer_names[] = {"tick",      "connect", "setup", "call",
-                                                     "registrar", "locker",  "epmd",  "started"};
+  enum class Timer : std::uint8_t {
+    tick,
+    connect,
+    setup,
+    call,
+    registrar,
+    locker,
+    epmd,
+    started,
+    poll,
+    look_up
+  };
+  static constexpr std::string_view timer_names[] = {"tick",   "connect", "setup",   "call", "registrar",
+                                                     "locker", "epmd",    "started", "poll", "look-up"};
   static constexpr std::string_view history = "erlang";
   static constexpr std::string_view operations[] = {"ping", "connect", "call", "register"};
   static constexpr std::string_view spanish_history = "operaciones";
@@ -92,6 +110,8 @@ struct Beam {
   void on_message(Ctx& ctx, NodeId from, const ClaimName& claim) const;
   void on_message(Ctx& ctx, NodeId from, const NameTaken&) const;
   void on_message(Ctx& ctx, NodeId from, const ProcessDown& down);
+  void on_message(Ctx& ctx, NodeId from, const k8s::PodList& list);
+  static void on_indication(Ctx& ctx, const k8s::HealthProbe& probe);
   /// Gives the message to the part that has a function for it.
   template <class M>
     requires(!is_in<M, List<ClaimName, NameTaken>>)
@@ -134,6 +154,7 @@ struct Beam {
   Distribution distribution_;
   Processes processes_;
   Global global_;
+  Discovery discovery_;
   NodeId self_ = kNobody, epmd_ = kNobody;
   std::string short_name_;
   /// The node has its name.

@@ -51,6 +51,15 @@ void Beam::Config::fields(Fields<Config>& f) {
   f("fragments", &Config::fragments,
     {"sends large messages in pieces of 64 KiB, as since OTP 22",
      "envía los mensajes grandes en trozos de 64 KiB, como desde OTP 22"});
+  static constexpr std::string_view kMethods[] = {"none", "epmd", "kubernetes", "kubernetes-pods", "dns"};
+  f.word("discovery", &Config::discovery, kMethods,
+         {"the strategy of libcluster that finds its peers",
+          "la estrategia de libcluster con la que encuentra a los demás nodos"})
+      .synonyms("libcluster");
+  f("polling-interval", &Config::polling_interval,
+    {"time from the end of one poll of the discovery to the next",
+     "tiempo desde que termina un sondeo del descubrimiento hasta el siguiente"})
+      .at_least(std::chrono::milliseconds{1});
 }
 
 void Beam::observe(Observed<Beam>& o) {

@@ -32,7 +32,8 @@ ConnectionSettings socket_settings(const Ctx& ctx) {
   // A protocol hears of room when half of the buffer is free.
   return {.set_up = ctx.config().net_setuptime,
           .buffer = Bytes{2 * Beam::kSocketBuffer},
-          .waits_after_timeout = true};
+          .waits_after_timeout = true,
+          .follows_linux = true};
 }
 
 UserText setup_timeout(const Ctx& ctx) {

@@ -75,6 +75,7 @@ class Distribution {
   /// The nodes that were connected, and are not now.
   const NodeSet& lost() const { return lost_; }
   NodeSet pending() const;
+  bool is_pending(NodeId peer) const { return links_.contains(peer) && !contains(connected_, peer); }
   std::size_t suspended() const;
   /// The most ticks in a row in which nothing arrived on an open connection.
   std::uint32_t longest_silence() const;

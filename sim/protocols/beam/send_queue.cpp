@@ -33,10 +33,11 @@ void Distribution::enqueue_piece(const Ctx& ctx, Link& link, Outgoing& outgoing)
   enqueue(link, last);
 }
 
-/// A lane takes a piece of any size. The part beyond the socket's buffer counts as still queued.
+/// A lane takes a piece of any size. The part of a fragment beyond the socket's buffer counts as still
+/// queued. Without fragments, the port's driver holds the whole message, and it does not count.
 bool Distribution::is_busy(const Ctx& ctx, const Link& link) {
-  return link.queued + std::max<std::int64_t>(link.in_socket - Beam::kSocketBuffer, 0) >=
-         ctx.config().zdbbl.count;
+  const std::int64_t beyond = ctx.config().fragments ? link.in_socket - Beam::kSocketBuffer : 0;
+  return link.queued + std::max<std::int64_t>(beyond, 0) >= ctx.config().zdbbl.count;
 }
 
 void Distribution::send(Ctx& ctx, NodeId to, Signal signal) {

@@ -19,12 +19,19 @@ constexpr Text kFounds{"it is the first member", "es el primer miembro"};
 }  // namespace
 
 NodeSet ClusterMembership::seeds(Ctx& ctx) const {
+  if (!discovered_.empty()) return discovered_;
   if (!ctx.config().seed_nodes.empty()) return ctx.config().seed_nodes;
   const auto all = ctx.peers();
   return {all.begin(), all.begin() + static_cast<std::ptrdiff_t>(std::min(all.size(), kSeeds))};
 }
 
 bool ClusterMembership::is_first_seed(Ctx& ctx) const { return seeds(ctx).front() == ctx.self(); }
+
+void ClusterMembership::begin_joining(Ctx& ctx) {
+  if (const Duration limit = ctx.config().shutdown_after_unsuccessful_join_seed_nodes; limit > Duration{0})
+    ctx.arm(Timer::join_fails, limit);
+  seek(ctx);
+}
 
 void ClusterMembership::seek(Ctx& ctx) {
   joining_with_ = kNobody;
@@ -46,16 +53,16 @@ void ClusterMembership::on_message(Ctx& ctx, NodeId from, const InitJoin&) {
 }
 
 void ClusterMembership::on_message(Ctx& ctx, NodeId from, const InitJoinAck&) {
-  if (is_in() || joining_with_ != kNobody) return;
+  if (is_in() || bootstrap_ || joining_with_ != kNobody) return;
   joining_with_ = from;
   ctx.disarm(Timer::ask_seeds);
   ctx.disarm(Timer::seeds_silent);
-  ctx.send(from, Join{state_.self}, ctx.config().lane);
+  ctx.send(from, Join{state_.self, own_version(ctx)}, ctx.config().lane);
   ctx.arm(Timer::no_welcome, ctx.config().retry_unsuccessful_join_after);
 }
 
 void ClusterMembership::on_message(Ctx& ctx, NodeId from, const InitJoinNack&) {
-  if (is_in() || joining_with_ != kNobody || !is_first_seed(ctx)) return;
+  if (is_in() || bootstrap_ || joining_with_ != kNobody || !is_first_seed(ctx)) return;
   insert(nacks_, from);
   NodeSet others = seeds(ctx);
   erase(others, ctx.self());
@@ -65,14 +72,15 @@ void ClusterMembership::on_message(Ctx& ctx, NodeId from, const InitJoinNack&) {
 void ClusterMembership::found_cluster(Ctx& ctx) {
   ctx.disarm(Timer::ask_seeds);
   ctx.disarm(Timer::seeds_silent);
-  admit(ctx, state_.self);
+  admit(ctx, state_.self, own_version(ctx));
 }
 
 void ClusterMembership::on_message(Ctx& ctx, NodeId, const Join& join) {
-  if (is_in()) admit(ctx, join.node);
+  if (is_in()) admit(ctx, join.node, join.app_version);
 }
 
-void ClusterMembership::admit(Ctx& ctx, const UniqueAddress& node) {
+void ClusterMembership::admit(Ctx& ctx, const UniqueAddress& node, std::uint32_t app_version,
+                              const Text* why_founder) {
   if (is_in() && is_on_its_way_out(status_)) return;
   const Member* former = member_at(node.node);
   if (former != nullptr && former->id.address == node.address) {
@@ -82,10 +90,10 @@ void ClusterMembership::admit(Ctx& ctx, const UniqueAddress& node) {
     return;
   }
   const bool founds = !is_in();
-  Gossip gossip = state_.gossip.with_member({.id = node});
+  Gossip gossip = state_.gossip.with_member({.id = node, .app_version = app_version});
   update(std::move(gossip));
   if (node != state_.self) ctx.send(node.node, Welcome{state_.self, state_.gossip}, ctx.config().lane);
-  else ctx.mark(Joined{ctx.self()}, {say(kFounds)});
+  else ctx.mark(Joined{ctx.self()}, {say(why_founder != nullptr ? *why_founder : kFounds)});
   // Before anybody else can join, so that it is certain who is the oldest.
   if (founds) lead(ctx);
   publish(ctx);

@@ -212,8 +212,12 @@ void ClusterMembership::complete_exit(Ctx& ctx) {
     ctx.send(next.node, ExitingConfirmed{state_.self}, ctx.config().lane);
     erase(others, next);
   }
-  ctx.mark(Exited{}, departure_of(ctx.self()));
-  ctx.exit();
+  constexpr Text kNoConvergence{"its shutdown timed out before the leader let it exit",
+                                "su apagado agotó el plazo antes de que el líder le dejara salir"};
+  const Member& self = *self_member();
+  ctx.mark(Exited{}, self.status == MemberStatus::leaving ? Because{say(kNoConvergence), {self.leaves_since}}
+                                                          : departure_of(ctx.self()));
+  is_terminating_ ? ctx.allow_exit() : ctx.exit();
 }
 
 void ClusterMembership::on_message(Ctx&, NodeId, const ExitingConfirmed& confirmed) {

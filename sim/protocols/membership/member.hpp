@@ -85,6 +85,7 @@ struct Member {
   Roles roles;
   /// The event in which it was asked to leave, for who asks why; no part of what is said of it.
   EventId leaves_since = kNoEvent;
+  std::uint32_t app_version = 0;
 
   friend bool operator==(const Member& a, const Member& b) {
     return a.id == b.id && a.up_number == b.up_number && a.status == b.status && a.dc == b.dc &&

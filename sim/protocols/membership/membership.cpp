@@ -63,6 +63,18 @@ void ClusterMembership::Config::fields(Fields<Config>& f) {
      "cuánto espera un nodo que sale a que las capas superiores traspasen su trabajo"});
   f("lane", &Config::lane,
     {"the lane for all membership messages", "el carril de todos los mensajes de pertenencia"});
+  f("discovery", &Config::discovery,
+    {"how a starting node finds its cluster", "cómo encuentra su clúster un nodo que arranca"});
+  f("shutdown-after-unsuccessful-join-seed-nodes", &Config::shutdown_after_unsuccessful_join_seed_nodes,
+    {"time after which a node that no seed node has admitted exits; 0s: never",
+     "tiempo tras el que termina un nodo al que ningún nodo semilla ha admitido; 0s: nunca"})
+      .off_means(Duration{0});
+  f("app-version", &Config::app_version,
+    {"announces the version of its pod, so that shards go to new pods",
+     "anuncia la versión de su pod, para que los fragmentos vayan a los pods nuevos"});
+  f("pod-deletion-cost", &Config::pod_deletion_cost,
+    {"makes a rollout delete the pods of the oldest members last",
+     "hace que un despliegue elimine al final los pods de los miembros más antiguos"});
 }
 
 void ClusterMembership::observe(Observed<ClusterMembership>& o) {
@@ -147,7 +159,7 @@ std::vector<Mismatch> ClusterMembership::mismatches(const Config& config, const 
   const Deployment& deployment = *around.deployment;
   if (config.seed_nodes.size() < 2 || deployment.never_starts(around.first) ||
       !deployment.never_starts(config.seed_nodes.front()))
-    return {};
+    return discovery_mismatches(config, around);
   return {{say(kNoFounder, deployment.name(config.seed_nodes.front())), say(kOtherSeeds)}};
 }
 
@@ -155,11 +167,16 @@ void ClusterMembership::on_start(Ctx& ctx) {
   state_.self = {.node = ctx.self(), .address = ctx.address(), .uid = ctx.uid()};
   heartbeats_ = HeartbeatSender(state_.self, ctx.config().monitored_by_nr_of_members);
   ctx.request(WatchLives{});
-  arm_periodic_tasks(ctx);
-  seek(ctx);
+  on_configured(ctx);
+  update_pod(ctx);
+  if (std::holds_alternative<BootstrapSettings>(ctx.config().discovery)) begin_bootstrap(ctx);
+  else begin_joining(ctx);
 }
 
-void ClusterMembership::on_configured(Ctx& ctx) { arm_periodic_tasks(ctx); }
+void ClusterMembership::on_configured(Ctx& ctx) {
+  min_nr_of_members_ = ctx.config().min_nr_of_members;
+  arm_periodic_tasks(ctx);
+}
 
 void ClusterMembership::on_timer(Ctx& ctx, Timer timer, About subject) {
   switch (timer) {
@@ -189,6 +206,13 @@ void ClusterMembership::on_timer(Ctx& ctx, Timer timer, About subject) {
       }
       choose_watched(ctx);
       return;
+    case Timer::look_up: return look_up(ctx);
+    case Timer::look_up_fails: return fail_look_up(ctx);
+    case Timer::contact: return probe_contact_points(ctx);
+    case Timer::join_fails:
+      if (!is_in()) ctx.exit();
+      return;
+    case Timer::exiting_timeout: return complete_exit(ctx);
     case Timer::exit:
       if (exit_holds_ == 0 || exit_waits_) return complete_exit(ctx);
       exit_waits_ = true;
@@ -196,6 +220,9 @@ void ClusterMembership::on_timer(Ctx& ctx, Timer timer, About subject) {
   }
 }
 
+void ClusterMembership::on_indication(Ctx& ctx, const k8s::HealthProbe& probe) {
+  ctx.request(k8s::Alive{probe.number});
+}
 void ClusterMembership::on_indication(Ctx& ctx, const Suspect&) { reap(ctx); }
 void ClusterMembership::on_indication(Ctx& ctx, const Restore&) { reap(ctx); }
 

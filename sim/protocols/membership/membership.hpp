@@ -8,10 +8,12 @@
 #include <string_view>
 
 #include "sim/node/protocol.hpp"
+#include "sim/protocols/membership/bootstrap.hpp"
 #include "sim/protocols/membership/cluster_view.hpp"
 #include "sim/protocols/membership/heartbeat_ring.hpp"
 #include "sim/protocols/membership/messages.hpp"
 #include "sim/protocols/services/failure_detector.hpp"
+#include "sim/protocols/services/kubernetes.hpp"
 #include "sim/protocols/services/life_watch.hpp"
 #include "sim/protocols/services/membership.hpp"
 
@@ -100,22 +102,25 @@ struct ClusterMembership : Membership, ClusterView {
     Duration cluster_exiting_timeout = std::chrono::seconds{10};
     Lane lane;
     bool quarantine_notice = true;
+    std::variant<FixedSeeds, BootstrapSettings> discovery;
+    Duration shutdown_after_unsuccessful_join_seed_nodes{0};
+    bool app_version = false, pod_deletion_cost = false;
     static void fields(Fields<Config>& f);
   };
 
   static constexpr FormedWhen formed{"status", "up"};
-  static constexpr Text model_limits[] = {
-      {"The step leave stops a member without notice, so the others see a crash. For a graceful exit, use the command membership.leave.",
-       "El paso leave detiene al miembro sin avisar, así que los demás ven una caída. Para una salida ordenada, use la orden membership.leave."}};
 
-  using Serves = List<Port>;
+  using Serves = List<Port, ContactPoint, k8s::PodLists>;
+  using Calls = List<k8s::Api>;
   using Uses = List<FailureDetector>;
-  using MayUse = List<LifeWatch>;
+  using MayUse = List<LifeWatch, k8s::OwnPod>;
   using Provides = List<Membership, ClusterView>;
-  using Marks = List<Joined, Promoted, WeaklyPromoted, Downed, Removed, ShutDown, Exited, Stuck>;
+  using Marks =
+      List<Joined, Promoted, WeaklyPromoted, Downed, Removed, ShutDown, Exited, Stuck, BootstrapWaits>;
   using Commands = List<DownCommand, LeaveCommand>;
   /// A node that was downed or leaves stops by itself.
   static constexpr bool may_exit = true;
+  static constexpr bool may_delay_exit = true;
   enum class Timer : std::uint8_t {
     gossip,
     speed_up,
@@ -125,10 +130,16 @@ struct ClusterMembership : Membership, ClusterView {
     no_welcome,
     exit,
     quarantine,
+    exiting_timeout,
+    look_up,
+    look_up_fails,
+    contact,
+    join_fails,
   };
-  static constexpr std::string_view timer_names[] = {"gossip",    "speed-up",     "leader-actions",
-                                                     "ask-seeds", "seeds-silent", "no-welcome",
-                                                     "exit",      "quarantine"};
+  static constexpr std::string_view timer_names[] = {
+      "gossip",        "speed-up", "leader-actions", "ask-seeds",       "seeds-silent",
+      "no-welcome",    "exit",     "quarantine",     "exiting-timeout", "look-up",
+      "look-up-fails", "contact",  "join-fails"};
   using Ctx = Context<ClusterMembership>;
 
   static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);
@@ -136,9 +147,11 @@ struct ClusterMembership : Membership, ClusterView {
   void on_start(Ctx& ctx);
   void on_timer(Ctx& ctx, Timer timer, About subject);
   void on_configured(Ctx& ctx);
-  void on_leave(Ctx& ctx) const {
-    if (is_in()) ctx.meet_limit(0);
-  }
+  void on_leave(Ctx& ctx);
+  void on_message(Ctx& ctx, NodeId from, const k8s::PodList& list);
+  void on_message(Ctx& ctx, NodeId from, const AskSeedNodes&) const;
+  void on_message(Ctx& ctx, NodeId from, const SeedNodesAre& answer);
+  static void on_indication(Ctx& ctx, const k8s::HealthProbe& probe);
   void on_message(Ctx& ctx, NodeId from, const InitJoin&);
   void on_message(Ctx& ctx, NodeId from, const InitJoinAck&);
   void on_message(Ctx& ctx, NodeId from, const InitJoinNack&);
@@ -163,6 +176,7 @@ struct ClusterMembership : Membership, ClusterView {
   NodeId leader() const override { return leader_; }
   NodeId oldest() const override { return oldest_; }
   bool serves() const override;
+  std::uint32_t min_nr_of_members() const override { return min_nr_of_members_; }
   void hold_exit() override { ++exit_holds_; }
   bool has_quarantined(NodeId node) const override;
   std::uint64_t stamp() const override { return stamp_; }
@@ -177,11 +191,26 @@ struct ClusterMembership : Membership, ClusterView {
  private:
   void arm_periodic_tasks(Ctx& ctx);
 
+  // Finding a cluster: bootstrap.cpp.
+  void begin_bootstrap(Ctx& ctx);
+  void look_up(Ctx& ctx);
+  void fail_look_up(Ctx& ctx);
+  void probe_contact_points(Ctx& ctx);
+  void end_bootstrap(Ctx& ctx);
+
+  // Deploys: in_a_pod.cpp.
+  static std::uint32_t own_version(Ctx& ctx);
+  void update_pod(Ctx& ctx) const;
+  static std::vector<Mismatch> discovery_mismatches(const Config& config, const Surroundings& around);
+
   // Getting in: joining.cpp.
+  void begin_joining(Ctx& ctx);
   void seek(Ctx& ctx);
   void ask_seeds(Ctx& ctx);
   void found_cluster(Ctx& ctx);
-  void admit(Ctx& ctx, const UniqueAddress& node);
+  /// `why_founder` is the reason of a node that admits itself. Null: the usual one.
+  void admit(Ctx& ctx, const UniqueAddress& node, std::uint32_t app_version,
+             const Text* why_founder = nullptr);
   void retire_former_life(Ctx& ctx, const Member& former);
   NodeSet seeds(Ctx& ctx) const;
   bool is_first_seed(Ctx& ctx) const;
@@ -251,12 +280,18 @@ struct ClusterMembership : Membership, ClusterView {
   AddressSet watched_, told_quarantined_;
 
   // While it seeks a cluster.
+  std::optional<Bootstrapping> bootstrap_;
+  /// The seed nodes that a contact point has named.
+  NodeSet discovered_;
   NodeSet nacks_;
   NodeId joining_with_ = kNobody;
 
   /// This node is on its way out, and does what must be done before.
   bool exiting_ = false;
   bool exit_waits_ = false;
+  /// It has got SIGTERM.
+  bool is_terminating_ = false;
+  std::uint32_t min_nr_of_members_ = 1;
   std::uint32_t exit_holds_ = 0;
   std::uint32_t rounds_without_convergence_ = 0;
   /// The events in which the members that blocked these rounds were found unreachable.

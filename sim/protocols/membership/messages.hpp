@@ -32,6 +32,8 @@ struct Join {
   static constexpr std::string_view name = "join";
   static constexpr std::string_view spanish = "una petición de entrada|peticiones de entrada";
   UniqueAddress node;
+  std::uint32_t app_version = 0;
+  static constexpr std::size_t wire_bytes() { return sizeof(UniqueAddress); }
 };
 
 /// About what Pekko's protobuf takes for each part of a gossip, before compression. Unit: bytes.

@@ -90,6 +90,7 @@ void ClusterMembership::publish(Ctx& ctx) {
   }
   const Gossip before = std::exchange(published_, state_.gossip);
   if (!same_members) tell_member_events(ctx, before.members());
+  if (!same_members) update_pod(ctx);
   tell_reachability(ctx);
   const UniqueAddress leader = state_.leader();
   const NodeId leads = leader == kNoLeader ? kNobody : leader.node;
@@ -171,7 +172,8 @@ void ClusterMembership::tell(Ctx& ctx, const Member& member, MemberChange change
                            .address = member.id.address,
                            .uid = member.id.uid,
                            .up_number = member.up_number,
-                           .cause = cause});
+                           .cause = cause,
+                           .app_version = member.app_version});
 }
 
 void ClusterMembership::choose_watched(Ctx& ctx) {

@@ -6,28 +6,34 @@
 #include "sim/base/say.hpp"
 #include "sim/node/registry.hpp"
 #include "sim/protocols/autoscaler/autoscaler.hpp"
+#include "sim/protocols/deployment/deployment.hpp"
 #include "sim/protocols/pod/pod.hpp"
 
 namespace netsplit {
 namespace {
 
 constexpr Text kPodNeverStarts{
-    "no autoscaler starts these pods, so the protocols above them never run",
-    "ningún autoscaler arranca estos pods, así que los protocolos que tienen encima nunca se ejecutan"};
+    "no autoscaler or deployment starts these pods, so the protocols above them never run",
+    "ningún autoscaler ni deployment arranca estos pods, así que los protocolos que tienen encima nunca se ejecutan"};
 constexpr Text kPodNeverStartsFix{"add a node with an autoscaler whose \"pods\" include them, or remove pod",
                                   "añada un nodo con un autoscaler que los incluya en \"pods\", o quite pod"};
+constexpr Text kPodNotLowest{"{} is below it, so the kubelet hangs and crashes with the process",
+                             "tiene debajo {}, así que el kubelet se cuelga y cae junto con el proceso"};
+constexpr Text kPodNotLowestFix{"make pod the first layer of the stack",
+                                "ponga pod como primera capa de la pila"};
 constexpr Text kPodIsEmpty{"no protocol is above it, so the pods run nothing",
                            "no tiene ningún protocolo encima, así que los pods no ejecutan nada"};
 constexpr Text kPodIsEmptyFix{"write the stack as [\"pod\", \"server\"]",
                               "escriba la pila como [\"pod\", \"server\"]"};
 constexpr Text kPodProbesFail{"{} answers no probes, so every probe fails",
                               "{} no responde a las sondas, así que todas fallan"};
-constexpr Text kPodProbesFailFix{"use server in the pod, or remove the probes",
-                                 "use server en el pod o quite las sondas"};
+constexpr Text kPodProbesFailFix{"use server or service in the pod, or remove the probes",
+                                 "use server o service en el pod o quite las sondas"};
 constexpr Text kPodHasNoMetric{"{} does not report its load, so the autoscaler never adds a pod",
                                "{} no informa de su carga, así que el autoscaler nunca añade un pod"};
-constexpr Text kPodHasNoMetricFix{"use server in the pod, or make \"min-replicas\" equal to \"max-replicas\"",
-                                  "use server en el pod, o iguale \"min-replicas\" a \"max-replicas\""};
+constexpr Text kPodHasNoMetricFix{
+    "use server or service in the pod, or make \"min-replicas\" equal to \"max-replicas\"",
+    "use server o service en el pod, o iguale \"min-replicas\" a \"max-replicas\""};
 constexpr Text kPodCalledDirectly{"{0} on {1} also sends requests to pods that are off",
                                   "{0}, en «{1}», también envía peticiones a pods apagados"};
 constexpr Text kPodsBypassed{
@@ -51,6 +57,28 @@ const Autoscaler::Config* autoscaler_of(const Surroundings& around) {
       return scaler;
   }
   return nullptr;
+}
+
+/// Null if there is none.
+const k8s::Controller::Config* controller_of(const Surroundings& around) {
+  for (const NodeId node : around.deployment->groups()) {
+    const auto* controller = around.deployment->config<k8s::Controller>(node);
+    if (controller != nullptr && node != around.first &&
+        (controller->pods.empty() || pods_among(controller->pods, around) > 0))
+      return controller;
+  }
+  return nullptr;
+}
+
+/// Pods start by themselves unless the scenario has a controller. A user's own controller may start them.
+bool waits_in_vain(const Deployment& deployment) {
+  bool has_controller = false;
+  for (const NodeId node : deployment.groups()) {
+    if (deployment.runs(node, Autoscaler::name) || deployment.runs(node, k8s::Controller::name))
+      has_controller = true;
+    else if (deployment.serves(node, pods::Metrics::name)) return false;
+  }
+  return has_controller;
 }
 
 bool is_balancer_used(const Deployment& deployment) {
@@ -80,26 +108,28 @@ std::vector<Mismatch> direct_callers(const Surroundings& around, std::uint32_t a
 std::vector<Mismatch> Pod::mismatches(const Config& config, const Surroundings& around) {
   const Deployment& deployment = *around.deployment;
   const Autoscaler::Config* scaler = autoscaler_of(around);
-  if (scaler == nullptr) {
-    const auto has_own_controller = [&](NodeId node) {
-      return deployment.serves(node, pods::Metrics::name) && !deployment.runs(node, Autoscaler::name);
-    };
-    if (std::ranges::any_of(deployment.groups(), has_own_controller)) return {};
+  const k8s::Controller::Config* controller = controller_of(around);
+  if (scaler == nullptr && controller == nullptr && waits_in_vain(deployment))
     return {{say(kPodNeverStarts), say(kPodNeverStartsFix)}};
-  }
-  std::vector<Mismatch> found = direct_callers(around, scaler->min_replicas);
-  if (found.empty() && scaler->min_replicas < scaler->max_replicas && !is_balancer_used(deployment)) {
+  const bool scales = scaler != nullptr && scaler->min_replicas < scaler->max_replicas;
+  std::vector<Mismatch> found = direct_callers(around, scaler != nullptr       ? scaler->min_replicas
+                                                       : controller != nullptr ? controller->replicas
+                                                                               : around.count);
+  if (found.empty() && scales && !is_balancer_used(deployment)) {
     found = direct_callers(around, 0);
     for (Mismatch& one : found) one.what = say(kPodsBypassed);
   }
-  if (deployment.uses(around.first, Container::name)) return found;
   const std::string& top = deployment.layers(around.first).back().protocol->name;
   if (top == name) return {{say(kPodIsEmpty), say(kPodIsEmptyFix)}};
-  if (std::holds_alternative<HttpGetProbe>(config.liveness_probe) ||
-      std::holds_alternative<HttpGetProbe>(config.readiness_probe))
+  if (const std::string& bottom = deployment.layers(around.first).front().protocol->name; bottom != name)
+    found.push_back({say(kPodNotLowest, bottom), say(kPodNotLowestFix)});
+  if (deployment.uses(around.first, Container::name)) return found;
+  const bool has_probes = std::holds_alternative<HttpGetProbe>(config.liveness_probe) ||
+                          std::holds_alternative<HttpGetProbe>(config.readiness_probe) ||
+                          std::holds_alternative<HttpGetProbe>(config.startup_probe);
+  if (has_probes && !deployment.uses(around.first, k8s::OwnPod::name))
     found.push_back({say(kPodProbesFail, top), say(kPodProbesFailFix)});
-  if (scaler->min_replicas < scaler->max_replicas)
-    found.push_back({say(kPodHasNoMetric, top), say(kPodHasNoMetricFix)});
+  if (scales) found.push_back({say(kPodHasNoMetric, top), say(kPodHasNoMetricFix)});
   return found;
 }
 

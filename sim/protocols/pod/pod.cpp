@@ -1,5 +1,8 @@
 #include "sim/protocols/pod/pod.hpp"
 
+#include <algorithm>
+#include <utility>
+
 #include "sim/base/law.hpp"
 #include "sim/base/say.hpp"
 
@@ -12,45 +15,85 @@ using pods::State;
 namespace {
 /// Kubernetes, pkg/kubelet/status/status_manager.go: syncPeriod.
 constexpr Duration kStatusSync = std::chrono::seconds{10};
-/// Kubernetes, pkg/kubelet/kubelet.go: genericPlegRelistPeriod. So soon it is noticed that a container has
-/// ended.
-constexpr Duration kRelist = std::chrono::seconds{1};
+/// An autoscaler has no list of endpoints. Its pods get SIGTERM so long after they have told the balancers.
+constexpr Duration kDrain = std::chrono::seconds{1};
+/// Kubernetes, "Pod Lifecycle": the back-off between restarts, and the running time that resets it.
+constexpr Duration kFirstRestartWait = std::chrono::seconds{10},
+                   kLongestRestartWait = std::chrono::seconds{300},
+                   kRestartWaitReset = std::chrono::minutes{10};
+/// The time from SIGTERM to SIGKILL if the preStop hook has used the whole grace period.
+constexpr Duration kGraceExtension = std::chrono::seconds{2};
 constexpr Text kWellAgain{"its readiness probe succeeds again", "su readiness-probe vuelve a ir bien"};
 }  // namespace
 
 void Pod::Config::fields(Fields<Config>& f) {
   f("start-up", &Config::start_up,
-    {"time from the order to create the pod until its first request: image, process, readiness",
-     "tiempo desde la orden de crear el pod hasta su primera petición: imagen, proceso y comprobación "
-     "de que está listo"});
+    {"time that the process needs to start; probes fail meanwhile",
+     "tiempo que tarda en arrancar el proceso; mientras tanto, las comprobaciones fallan"});
   f("termination-grace-period", &Config::termination_grace_period,
-    {"time that a terminating pod gets to finish its requests",
-     "tiempo que tiene un pod para acabar sus peticiones antes de terminar"});
+    {"time from the deletion of a pod until SIGKILL", "tiempo desde que se elimina un pod hasta SIGKILL"});
   f("liveness-probe", &Config::liveness_probe,
     {"a container that fails this probe is restarted",
      "el contenedor que no supera esta comprobación se reinicia"});
   f("readiness-probe", &Config::readiness_probe,
     {"a container that fails this probe gets no requests",
      "el contenedor que no supera esta comprobación no recibe peticiones"});
+  f("startup-probe", &Config::startup_probe,
+    {"the other probes wait until this one succeeds; a container that fails it is restarted",
+     "las demás comprobaciones esperan a que esta vaya bien; el contenedor que no la supera se reinicia"});
+  f("image-pull", &Config::image_pull,
+    {"time from the order to create the pod until its container starts",
+     "tiempo desde la orden de crear el pod hasta que arranca su contenedor"});
+  f("pre-stop", &Config::pre_stop,
+    {"time that the preStop hook waits before SIGTERM; a part of the grace period",
+     "tiempo que espera el preStop antes de SIGTERM; forma parte del periodo de gracia"});
 }
 
 void Pod::on_start(Ctx& ctx) {
   time_counted_ = ctx.now();
   ctx.arm_every(Timer::tell, kStatusSync);
   ctx.stop_above();
-  if (durable.wanted) start(ctx, false);
+  const bool has_controller = !ctx.peers<pods::Metrics>().empty() || !ctx.peers<k8s::Api>().empty();
+  if (!has_controller && !std::exchange(durable.wanted, true)) durable.assigned.pod.runs_already = true;
+  if (durable.wanted) create(ctx);
   else tell(ctx);
 }
 
-void Pod::on_message(Ctx& ctx, NodeId, const pods::Create& create) {
+void Pod::on_message(Ctx& ctx, NodeId, const pods::Create& order) {
   durable.wanted = true;
-  if (state_ == State::off) start(ctx, create.runs_already);
+  if (stage_ != Stage::none) return;
+  durable.assigned.pod.runs_already = order.runs_already;
+  create(ctx);
 }
 
 void Pod::on_message(Ctx& ctx, NodeId, const pods::Delete&) {
   durable.wanted = false;
-  if (state_ == State::starting) end(ctx);
-  else if (state_ == State::ready || state_ == State::unready) finish(ctx);
+  remove(ctx, kDrain);
+}
+
+void Pod::on_message(Ctx& ctx, NodeId from, const k8s::Assignment& assignment) {
+  if (assignment.generation <= durable.assigned.generation) return;
+  durable.assigned = assignment;
+  durable.api_server = from;
+  durable.wanted = assignment.pod.id != 0;
+  if (stage_ == Stage::none && durable.wanted) create(ctx);
+  else if (assignment.pod.id != spec_.id) remove(ctx);
+  ctx.arm(Timer::report, Duration{0});
+}
+
+void Pod::on_request(Ctx& ctx, const k8s::SetDeletionCost& request) {
+  if (std::exchange(deletion_cost_, request.cost) != request.cost) ctx.arm(Timer::report, Duration{0});
+}
+
+/// The step has already sent SIGTERM to the process, and the node ends with it.
+void Pod::on_leave(Ctx& ctx) {
+  leaves_ = true;
+  disarm_probes(ctx);
+  if (stage_ != Stage::none) {
+    stage_ = Stage::stopping;
+    become(ctx, State::ending);
+  }
+  report(ctx);
 }
 
 void Pod::on_message(Ctx& ctx, NodeId from, const pods::AskUse&) {
@@ -65,30 +108,48 @@ void Pod::on_timer(Ctx& ctx, Timer timer, About subject) {
     case Timer::probe: return probe(ctx, static_cast<ProbeKind>(subject.value));
     case Timer::probe_timeout: return judge(ctx, static_cast<ProbeKind>(subject.value), false);
     case Timer::tell: count_time(ctx); return tell(ctx);
-    case Timer::look:
-      if (is_measured_ && work_.requests == 0) end(ctx);
-      return;
-    case Timer::kill:
-      if (work_.requests > 0) ctx.mark(PodKilled{work_.requests});
-      return end(ctx);
+    case Timer::report: return report(ctx);
+    case Timer::start: return start_container(ctx);
+    case Timer::sigterm: return ctx.terminate_above();
+    case Timer::kill: ctx.mark(PodKilled{work_.requests}); return ctx.kill_above();
   }
 }
 
-void Pod::start(Ctx& ctx, bool runs_already) {
-  ordered_ = ctx.now();
-  if (runs_already) return run(ctx);
-  become(ctx, State::starting);
-  ctx.arm(Timer::ready, ctx.work(draw(ctx.config().start_up, ctx.random().unit())));
+void Pod::create(Ctx& ctx) {
+  spec_ = durable.assigned.pod;
+  durable.assigned.pod.runs_already = false;
+  ordered_ = container_started_ = ctx.now();
+  is_deleted_ = false;
+  restarts_ = deletion_cost_ = 0;
+  back_off_ = Duration{0};
+  // The first pods of a deployment must pass their probes. Others count as ready from the start.
+  if (!spec_.runs_already || (spec_.id != 0 && settings(ctx, ProbeKind::readiness) != nullptr))
+    become(ctx, State::starting);
+  if (std::exchange(spec_.runs_already, false)) {
+    arm_probes(ctx);
+    return run(ctx);
+  }
+  stage_ = Stage::pulling;
+  ctx.arm(Timer::start, draw(ctx.config().image_pull, ctx.random().unit()));
+}
+
+void Pod::start_container(Ctx& ctx) {
+  stage_ = Stage::starting_up;
+  container_started_ = ctx.now();
+  arm_probes(ctx);
+  report(ctx);
+  if (!spec_.never_starts) ctx.arm(Timer::ready, ctx.work(draw(ctx.config().start_up, ctx.random().unit())));
 }
 
 void Pod::run(Ctx& ctx) {
   used_ = available_ = Duration{0};
   work_counted_ = ctx.now();
-  ctx.start_above();
-  is_running_ = true;
-  const bool is_ready = state_ == State::off || settings(ctx, ProbeKind::readiness) == nullptr;
-  arm_probes(ctx, is_ready);
-  if (is_ready) become_ready(ctx);
+  stage_ = Stage::running;
+  is_process_ready_ = true;
+  if (std::exchange(durable.disk_of, spec_.id) == spec_.id || spec_.keeps_disk) ctx.start_above();
+  else ctx.start_above_with_empty_disk();
+  if (state_ == State::off || (settings(ctx, ProbeKind::readiness) == nullptr && !awaits_startup_probe_))
+    become_ready(ctx);
 }
 
 void Pod::become_ready(Ctx& ctx) {
@@ -97,22 +158,45 @@ void Pod::become_ready(Ctx& ctx) {
   become(ctx, State::ready);
 }
 
-void Pod::finish(Ctx& ctx) {
-  disarm_probes(ctx);
-  become(ctx, State::ending);
-  ctx.arm(Timer::kill, ctx.config().termination_grace_period);
-  ctx.arm_every(Timer::look, kRelist);
+void Pod::remove(Ctx& ctx, Duration least_wait) {
+  is_deleted_ = true;
+  if (stage_ != Stage::none) stop_container(ctx, least_wait);
 }
 
-void Pod::end(Ctx& ctx) {
-  for (const Timer timer : {Timer::ready, Timer::look, Timer::kill}) ctx.disarm(timer);
+void Pod::stop_container(Ctx& ctx, Duration least_wait) {
+  if (stage_ == Stage::stopping) return;
+  if (stage_ != Stage::running) return on_process_ended(ctx);
+  stage_ = Stage::stopping;
   disarm_probes(ctx);
-  if (is_running_) ctx.stop_above();
-  is_running_ = false;
+  become(ctx, State::ending);
+  const Duration grace = ctx.config().termination_grace_period, hook = ctx.config().pre_stop;
+  const Duration wait = std::min(std::max(hook, least_wait), grace);
+  ctx.arm(Timer::kill, hook > Duration{0} && hook >= grace ? grace + kGraceExtension : grace);
+  if (wait > Duration{0}) ctx.arm(Timer::sigterm, wait);
+  else ctx.terminate_above();
+}
+
+void Pod::on_process_ended(Ctx& ctx) {
+  for (const Timer timer : {Timer::start, Timer::ready, Timer::sigterm, Timer::kill}) ctx.disarm(timer);
+  disarm_probes(ctx);
   is_measured_ = false;
   work_ = {};
+  if (!is_deleted_) return restart_container(ctx);
+  stage_ = Stage::none;
+  spec_ = {};
   become(ctx, State::off);
-  if (durable.wanted) start(ctx, false);
+  if (durable.wanted) create(ctx);
+}
+
+void Pod::restart_container(Ctx& ctx) {
+  if (ctx.now() - container_started_ >= kRestartWaitReset) back_off_ = Duration{0};
+  ++restarts_;
+  ordered_ = ctx.now() + back_off_;
+  stage_ = Stage::backing_off;
+  ctx.mark(ContainerEnded{back_off_});
+  become(ctx, State::starting);
+  ctx.arm(Timer::start, back_off_);
+  back_off_ = std::clamp(2 * back_off_, kFirstRestartWait, kLongestRestartWait);
 }
 
 void Pod::become(Ctx& ctx, State state) {
@@ -121,8 +205,16 @@ void Pod::become(Ctx& ctx, State state) {
   tell(ctx);
 }
 
-void Pod::tell(Ctx& ctx) {
+void Pod::tell(Ctx& ctx) const {
   for (const NodeId watcher : ctx.peers<pods::Watch>()) ctx.send(watcher, pods::PodIs{state_});
+  // One report covers all changes of this instant.
+  if (!ctx.peers<k8s::Api>().empty()) ctx.arm(Timer::report, Duration{0});
+}
+
+void Pod::report(Ctx& ctx) const {
+  for (const NodeId api : ctx.peers<k8s::Api>())
+    ctx.send(api, k8s::NodeStatus{ctx.now(), durable.assigned.generation, spec_.id, restarts_, deletion_cost_,
+                                  state_, stage_ > Stage::pulling, leaves_});
 }
 
 void Pod::count_time(Ctx& ctx) {
@@ -147,6 +239,10 @@ void Pod::count_work(LocalTime now) {
 void Pod::observe(Observed<Pod>& o) {
   o.word("pod", [](const Pod& p) { return pods::kStates[static_cast<std::size_t>(p.state_)]; }, pods::kStates,
          {"state of its pod", "estado de su pod"});
+  o.number("pod-restart-count", [](const Pod& p) { return p.restarts_; },
+           {"restarts of its container", "reinicios de su contenedor"});
+  o.number("pod-version", [](const Pod& p) { return p.stage_ == Stage::none ? 0 : p.spec_.version; },
+           {"version of its pod; 0 without a pod", "versión de su pod; 0 si no tiene"});
 }
 
 }  // namespace netsplit

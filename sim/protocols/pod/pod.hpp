@@ -1,6 +1,6 @@
 #pragma once
-// A pod of Kubernetes: an autoscaler orders it to start and end the layers above it. A start takes time. At
-// the end, requests may finish within the grace period.
+// A pod of Kubernetes with its kubelet. The layers above it are the container's process. The kubelet starts,
+// probes, restarts and ends that process, and keeps running while it hangs.
 
 #include <array>
 #include <cstdint>
@@ -8,6 +8,7 @@
 
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/pod/probes.hpp"
+#include "sim/protocols/services/kubernetes.hpp"
 #include "sim/protocols/services/pods.hpp"
 
 namespace netsplit {
@@ -65,12 +66,25 @@ struct PodRestarts {
   }
 };
 
-struct Pod : Container {
+/// Mark: the process of a pod has ended, and the pod is not deleted.
+struct ContainerEnded {
+  static constexpr std::string_view name = "container-restarts";
+  static constexpr std::string_view spanish = "reinicia el contenedor";
+  static constexpr Text says{"{node} restarts the container after {back-off}",
+                             "{node} reinicia el contenedor al cabo de {back-off}"};
+  Duration back_off{0};
+  static void fields(Fields<ContainerEnded>& f) {
+    f("back-off", &ContainerEnded::back_off,
+      {"wait before the next start", "espera hasta el siguiente arranque"});
+  }
+};
+
+struct Pod : Container, k8s::OwnPod {
   static constexpr std::string_view name = "pod";
-  static constexpr std::string_view synonyms = "Kubernetes, k8s, container";
+  static constexpr std::string_view synonyms = "Kubernetes, k8s, container, kubelet";
   static constexpr Text about{
-      "Kubernetes pod: runs the protocols above it when an autoscaler requests it",
-      "pod de Kubernetes: ejecuta los protocolos que tiene encima cuando lo pide un autoscaler"};
+      "Kubernetes pod: starts, probes and restarts the protocols above it",
+      "pod de Kubernetes: arranca, comprueba y reinicia los protocolos que tiene encima"};
   static constexpr Guarantee guarantees[] = {
       {"ready first",
        {"A pod is reported as ready after its container has started, and as ending before its container stops.",
@@ -83,21 +97,29 @@ struct Pod : Container {
     Duration termination_grace_period = std::chrono::seconds{30};
     ProbeSettings liveness_probe;
     ProbeSettings readiness_probe;
+    ProbeSettings startup_probe;
+    Law image_pull = Constant{Duration{0}};
+    Duration pre_stop{0};
     static void fields(Fields<Config>& f);
   };
   struct Durable {
     /// There is to be a pod on this node.
     bool wanted = false;
+    /// The last assignment of a deployment, and that deployment's node.
+    k8s::Assignment assigned;
+    NodeId api_server = kNobody;
+    /// The id of the pod whose data is on the disk.
+    std::uint32_t disk_of = 0;
   };
   Durable durable;
 
-  using Serves = List<pods::Port>;
-  using Calls = List<pods::Watch, pods::Metrics>;
-  using Provides = List<Container>;
-  using Marks = List<PodReady, PodKilled, PodUnready, PodRestarts>;
-  enum class Timer : std::uint8_t { ready, look, kill, tell, probe, probe_timeout };
-  static constexpr std::string_view timer_names[] = {"ready", "look",  "kill",
-                                                     "tell",  "probe", "probe-timeout"};
+  using Serves = List<pods::Port, k8s::Kubelet>;
+  using Calls = List<pods::Watch, pods::Metrics, k8s::Api>;
+  using Provides = List<Container, k8s::OwnPod>;
+  using Marks = List<PodReady, PodKilled, PodUnready, PodRestarts, ContainerEnded>;
+  enum class Timer : std::uint8_t { ready, sigterm, kill, tell, probe, probe_timeout, start, report };
+  static constexpr std::string_view timer_names[] = {"ready", "sigterm",       "kill",  "tell",
+                                                     "probe", "probe-timeout", "start", "report"};
   static constexpr Total totals[] = {
       {"pods.time",
        Unit::duration,
@@ -112,31 +134,48 @@ struct Pod : Container {
   void on_message(Context<Pod>& ctx, NodeId from, const pods::Delete&);
   void on_message(Context<Pod>& ctx, NodeId from, const pods::AskUse&);
   void on_request(Context<Pod>& ctx, const ProbeAnswer& answer);
+  void on_request(Context<Pod>& ctx, const k8s::Alive& alive) {
+    on_request(ctx, ProbeAnswer{alive.number, true});
+  }
+  void on_request(Context<Pod>& ctx, const k8s::SetDeletionCost& request);
+  void on_message(Context<Pod>& ctx, NodeId from, const k8s::Assignment& assignment);
+  void on_process_ended(Context<Pod>& ctx);
+  void on_leave(Context<Pod>& ctx);
   void on_timer(Context<Pod>& ctx, Timer timer, About subject);
 
   void work_is(LocalTime now, const ContainerWork& work) override;
+  std::uint32_t version() const override { return spec_.version; }
+  NodeId api_server() const override { return durable.api_server; }
+  void set_ready(bool is_ready) override { is_process_ready_ = is_ready; }
 
   static void observe(Observed<Pod>& o);
 
  private:
   using Ctx = Context<Pod>;
-  enum class ProbeKind : std::uint8_t { liveness, readiness };
+  enum class ProbeKind : std::uint8_t { liveness, readiness, startup };
+  static constexpr std::array kProbeKinds{ProbeKind::liveness, ProbeKind::readiness, ProbeKind::startup};
   struct Probing {
     ProbeResult result;
     /// The probe that has no answer yet; 0 if there is none.
     std::uint64_t asked = 0;
   };
 
-  void start(Ctx& ctx, bool runs_already);
-  /// The container has started. It is ready, or is asked whether it is.
+  /// The state of the container.
+  enum class Stage : std::uint8_t { none, pulling, backing_off, starting_up, running, stopping };
+
+  void create(Ctx& ctx);
+  void start_container(Ctx& ctx);
+  /// The start-up is over, and the layers above begin.
   void run(Ctx& ctx);
   void become_ready(Ctx& ctx);
-  /// It gets no new requests, and ends when it has none left.
-  void finish(Ctx& ctx);
-  /// The container is gone; if a pod is wanted here again, that starts.
-  void end(Ctx& ctx);
+  /// Ends the container and then the pod. `least_wait` delays SIGTERM.
+  void remove(Ctx& ctx, Duration least_wait = {});
+  /// The preStop hook, SIGTERM, and SIGKILL after the grace period.
+  void stop_container(Ctx& ctx, Duration least_wait = {});
+  void restart_container(Ctx& ctx);
   void become(Ctx& ctx, pods::State state);
-  void tell(Ctx& ctx);
+  void tell(Ctx& ctx) const;
+  void report(Ctx& ctx) const;
   /// Adds the time since it was counted last to the total.
   void count_time(Ctx& ctx);
   /// Adds up the work done since it last changed.
@@ -146,22 +185,32 @@ struct Pod : Container {
   static About key(ProbeKind kind) { return About{static_cast<std::uint64_t>(kind)}; }
   /// Null if there is no such probe.
   static const HttpGetProbe* settings(Ctx& ctx, ProbeKind kind);
-  void arm_probes(Ctx& ctx, bool is_ready);
-  static void disarm_probes(Ctx& ctx);
+  /// Arms the startup probe if there is one, and otherwise the other two.
+  void arm_probes(Ctx& ctx);
+  static void arm_probe(Ctx& ctx, ProbeKind kind);
+  void disarm_probes(Ctx& ctx);
   void probe(Ctx& ctx, ProbeKind kind);
   void judge(Ctx& ctx, ProbeKind kind, bool went_well);
 
   pods::State state_ = pods::State::off;
   LocalTime ordered_{};
   LocalTime time_counted_{};
-  bool is_running_ = false;
+  k8s::PodSpec spec_;
+  Stage stage_ = Stage::none;
+  bool is_deleted_ = false, is_process_ready_ = true, leaves_ = false;
+  std::uint32_t restarts_ = 0, deletion_cost_ = 0;
+  LocalTime container_started_{};
+  /// The wait before the next restart.
+  Duration back_off_{0};
   /// Whether the container says what it does.
   bool is_measured_ = false;
   ContainerWork work_;
   LocalTime work_counted_{};
   Duration used_{0}, available_{0};
   /// By kind.
-  std::array<Probing, 2> probes_{Probing{ProbeResult(true)}, Probing{ProbeResult(false)}};
+  std::array<Probing, 3> probes_{Probing{ProbeResult(true)}, Probing{ProbeResult(false)},
+                                 Probing{ProbeResult(true)}};
+  bool awaits_startup_probe_ = false;
   std::uint64_t next_probe_ = 0;
 };
 

@@ -2,6 +2,7 @@
 
 #include "sim/protocols/pod/probes.hpp"
 
+#include "sim/base/say.hpp"
 #include "sim/protocols/pod/pod.hpp"
 
 namespace netsplit {
@@ -30,19 +31,27 @@ void HttpGetProbe::fields(Fields<HttpGetProbe>& f) {
 
 const HttpGetProbe* Pod::settings(Ctx& ctx, ProbeKind kind) {
   const Config& config = ctx.config();
+  if (kind == ProbeKind::startup) return std::get_if<HttpGetProbe>(&config.startup_probe);
   return std::get_if<HttpGetProbe>(kind == ProbeKind::liveness ? &config.liveness_probe
                                                                : &config.readiness_probe);
 }
 
-void Pod::arm_probes(Ctx& ctx, bool is_ready) {
-  probes_ = {Probing{ProbeResult(true)}, Probing{ProbeResult(is_ready)}};
-  for (const ProbeKind kind : {ProbeKind::liveness, ProbeKind::readiness})
-    if (const HttpGetProbe* probe = settings(ctx, kind))
-      ctx.arm_every(Timer::probe, std::max(probe->initial_delay, Duration{1}), probe->period, key(kind));
+void Pod::arm_probes(Ctx& ctx) {
+  probes_ = {Probing{ProbeResult(true)}, Probing{ProbeResult(state_ == State::off)},
+             Probing{ProbeResult(true)}};
+  awaits_startup_probe_ = settings(ctx, ProbeKind::startup) != nullptr;
+  for (const ProbeKind kind : kProbeKinds)
+    if ((kind == ProbeKind::startup) == awaits_startup_probe_) arm_probe(ctx, kind);
+}
+
+void Pod::arm_probe(Ctx& ctx, ProbeKind kind) {
+  if (const HttpGetProbe* probe = settings(ctx, kind))
+    ctx.arm_every(Timer::probe, probe->initial_delay + Duration{1}, probe->period, key(kind));
 }
 
 void Pod::disarm_probes(Ctx& ctx) {
-  for (const ProbeKind kind : {ProbeKind::liveness, ProbeKind::readiness}) {
+  for (const ProbeKind kind : kProbeKinds) {
+    probes_[static_cast<std::size_t>(kind)].asked = 0;
     ctx.disarm(Timer::probe, key(kind));
     ctx.disarm(Timer::probe_timeout, key(kind));
   }
@@ -53,16 +62,18 @@ void Pod::probe(Ctx& ctx, ProbeKind kind) {
   Probing& probing = probes_[static_cast<std::size_t>(kind)];
   const HttpGetProbe* probe = settings(ctx, kind);
   if (probe == nullptr || probing.asked != 0) return;
+  if (stage_ != Stage::running) return judge(ctx, kind, false);
   probing.asked = ++next_probe_;
   ctx.arm(Timer::probe_timeout, probe->timeout, key(kind));
   ctx.indicate(Probe{probing.asked});
+  if (!is_measured_) ctx.indicate(k8s::HealthProbe{probing.asked});
 }
 
 void Pod::on_request(Ctx& ctx, const ProbeAnswer& answer) {
-  for (const ProbeKind kind : {ProbeKind::liveness, ProbeKind::readiness}) {
+  for (const ProbeKind kind : kProbeKinds) {
     if (probes_[static_cast<std::size_t>(kind)].asked != answer.number) continue;
     ctx.disarm(Timer::probe_timeout, key(kind));
-    return judge(ctx, kind, answer.is_well);
+    return judge(ctx, kind, answer.is_well && (kind != ProbeKind::readiness || is_process_ready_));
   }
 }
 
@@ -70,13 +81,27 @@ void Pod::judge(Ctx& ctx, ProbeKind kind, bool went_well) {
   Probing& probing = probes_[static_cast<std::size_t>(kind)];
   const HttpGetProbe* probe = settings(ctx, kind);
   probing.asked = 0;
+  if (kind == ProbeKind::startup && went_well) {
+    awaits_startup_probe_ = false;
+    ctx.disarm(Timer::probe, key(kind));
+    arm_probe(ctx, ProbeKind::liveness);
+    arm_probe(ctx, ProbeKind::readiness);
+    if (settings(ctx, ProbeKind::readiness) == nullptr) become_ready(ctx);
+    return;
+  }
   if (probe == nullptr || !probing.result.add(went_well, *probe)) return;
   if (kind == ProbeKind::readiness) {
     if (!went_well) ctx.mark(PodUnready{probe->failure_threshold});
     return went_well ? become_ready(ctx) : become(ctx, State::unready);
   }
-  ctx.mark(PodRestarts{probe->failure_threshold});
-  finish(ctx);
+  constexpr Text kStillStarting{"its start-up takes longer than its {} allows",
+                                "su arranque dura más de lo que permite su {}"};
+  const PodRestarts restarts{probe->failure_threshold};
+  if (kind == ProbeKind::liveness && stage_ == Stage::running) ctx.mark(restarts);
+  else
+    ctx.mark(restarts,
+             {.says = say(kStillStarting, kind == ProbeKind::startup ? "startup-probe" : "liveness-probe")});
+  stop_container(ctx);
 }
 
 }  // namespace netsplit

@@ -155,7 +155,9 @@ bool Sharding::answer(Ctx& ctx, Shard shard, NodeId asker) {
     if (asker != kNobody) insert(moving->second.askers, asker);
     return true;
   }
-  c.has_enough = c.has_enough || c.alive.size() >= ctx.config().min_nr_of_members;
+  std::uint32_t least = ctx.config().min_nr_of_members;
+  if (least == 0) least = ctx.config().role.empty() ? ctx.use<Membership>()->min_nr_of_members() : 1;
+  c.has_enough = c.has_enough || c.alive.size() >= least;
   if (!c.has_enough) return true;
   const auto home = c.homes.find(shard);
   if (home == c.homes.end()) return false;
@@ -165,17 +167,18 @@ bool Sharding::answer(Ctx& ctx, Shard shard, NodeId asker) {
 
 Sharding::Choice Sharding::regions_to_choose(bool only_active) const {
   const Coordinator& c = *coordinator_;
-  std::vector<Member> going;
-  std::copy_if(by_age_.begin(), by_age_.end(), std::back_inserter(going),
-               [](const Member& m) { return m.status != MemberStatus::up; });
+  std::vector<Member> special;
+  std::copy_if(by_age_.begin(), by_age_.end(), std::back_inserter(special),
+               [](const Member& m) { return m.status != MemberStatus::up || m.app_version != 0; });
   Choice choice;
   choice.regions.reserve(c.table.regions.size());
   for (const Table::Row& row : c.table.regions) {
     if (only_active && (contains(c.leaving, row.region) || contains(c.ending, row.region))) continue;
     const auto member =
-        std::find_if(going.begin(), going.end(), [&](const Member& m) { return m.id == row.region; });
+        std::find_if(special.begin(), special.end(), [&](const Member& m) { return m.id == row.region; });
     choice.regions.push_back({.node = row.region.node,
-                              .status = member == going.end() ? MemberStatus::up : member->status,
+                              .status = member == special.end() ? MemberStatus::up : member->status,
+                              .app_version = member == special.end() ? 0 : member->app_version,
                               .shards = row.shards});
     choice.addresses.push_back(row.region);
   }

@@ -20,7 +20,11 @@ void Sharding::on_indication(Ctx& ctx, const MemberEvent& event) {
   const bool is_self = event.member == ctx.self() && event.uid == ctx.uid();
   note_member(ctx, event);
   if (is_self && !is_stopped_) {
-    if (event.change == MemberChange::exited) return begin_shutdown(ctx);
+    if (event.change == MemberChange::exited) {
+      ctx.use<Membership>()->hold_exit();
+      holds_exit_ = true;
+      return begin_shutdown(ctx);
+    }
     if (event.change == MemberChange::downed || event.change == MemberChange::removed)
       return stop_region(ctx);
   }
@@ -51,7 +55,10 @@ void Sharding::note_member(Ctx& ctx, const MemberEvent& event) {
       std::find_if(by_age_.begin(), by_age_.end(), [&](const Member& m) { return m.id == id; });
   const bool was_up = known != by_age_.end();
   if (was_up) by_age_.erase(known);
-  const Member member{.id = id, .up_number = event.up_number, .status = MemberStatus{event.status}};
+  const Member member{.id = id,
+                      .up_number = event.up_number,
+                      .status = MemberStatus{event.status},
+                      .app_version = event.app_version};
   if (event.change != MemberChange::removed && (was_up || event.change != MemberChange::downed))
     by_age_.insert(std::upper_bound(by_age_.begin(), by_age_.end(), member, is_older), member);
   const UniqueAddress oldest_now = oldest_of(coordinators);
@@ -262,11 +269,23 @@ void Sharding::restart_region(Ctx& ctx) {
   coordinator_moved(ctx);
 }
 
+/// SIGTERM: the phase cluster-sharding-shutdown-region. The member leaves only after it.
+void Sharding::on_leave(Ctx& ctx) {
+  if (is_stopped_) return;
+  ctx.delay_exit();
+  begin_shutdown(ctx);
+}
+
+/// A coordinator stops only after its own region, so that no hand-off is cut short.
+void Sharding::on_indication(Ctx& ctx, const StopWanted&) {
+  if (is_stopped_) return ctx.request(ReadyToStop{});
+  holds_coordinator_ = true;
+  begin_shutdown(ctx);
+}
+
 /// This node leaves: its shards go first.
 void Sharding::begin_shutdown(Ctx& ctx) {
-  ctx.use<Membership>()->hold_exit();
-  holds_exit_ = true;
-  shuts_down_ = true;
+  if (std::exchange(shuts_down_, true)) return;
   ctx.arm(Timer::region_shutdown, kShutdown);
   ask_for_shutdown(ctx);
   finish_shutdown(ctx);
@@ -289,7 +308,9 @@ void Sharding::stop_region(Ctx& ctx) {
   for (const Timer timer : {Timer::retry, Timer::registration, Timer::region_shutdown, Timer::idle})
     ctx.disarm(timer);
   for (const NodeId member : ctx.use<Membership>()->members()) tell(ctx, member, RegionStopped{self_});
+  if (std::exchange(holds_coordinator_, false)) ctx.request(ReadyToStop{});
   if (std::exchange(holds_exit_, false)) ctx.request(ReleaseExit{});
+  ctx.allow_exit();
 }
 
 }  // namespace netsplit::sharding

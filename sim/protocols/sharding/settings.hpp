@@ -38,7 +38,7 @@ struct Settings {
   Rebalancing rebalancing;
   Duration rebalance_interval = std::chrono::seconds{10};
   NodeSet role;
-  std::uint32_t min_nr_of_members = 1;
+  std::uint32_t min_nr_of_members = 0;
   Duration retry_interval = std::chrono::seconds{2};
   std::uint32_t buffer_size = 100'000;
   Duration handoff_timeout = std::chrono::seconds{60};

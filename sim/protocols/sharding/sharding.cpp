@@ -58,9 +58,8 @@ void Settings::fields(Fields<Settings>& f) {
      "nodos que alojan entidades; los demás solo reenvían mensajes; por defecto, todos"})
       .filters_peers();
   f("min-nr-of-members", &Settings::min_nr_of_members,
-    {"regions that must exist before any shard is allocated",
-     "regiones que debe haber antes de asignar el primer fragmento"})
-      .at_least(1);
+    {"regions that must exist before any shard is allocated; 0: the value of membership, or 1 with a role",
+     "regiones que debe haber antes de asignar el primer fragmento; 0: el valor de membership, o 1 si hay role"});
   f("retry-interval", &Settings::retry_interval,
     {"time after which a region asks the coordinator again",
      "tras cuánto repite una región su petición al coordinador"})
@@ -154,6 +153,7 @@ std::vector<UserText> Sharding::advise(const Config& config, const netsplit::Sur
 
 void Sharding::on_start(Ctx& ctx) {
   self_ = {ctx.self(), ctx.address(), ctx.uid()};
+  if (const auto singleton = ctx.use<OrderlyStop>()) singleton->ask_before_stop();
   set_up_replicators(ctx);
   on_configured(ctx);
 }

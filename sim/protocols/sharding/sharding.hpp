@@ -92,7 +92,8 @@ struct Sharding : Entities {
   using Config = Settings;
   using Serves = List<Port>;
   using Uses = List<Membership, Single, DistributedData>;
-  using MayUse = List<Downing, Journaling>;
+  using MayUse = List<Downing, Journaling, OrderlyStop>;
+  static constexpr bool may_delay_exit = true;
   using Provides = List<Entities>;
   using Marks = List<Coordinates, Moves, GivesUp, BufferFull, CountsOtherwise, Contradicts>;
   enum class Timer : std::uint8_t {
@@ -127,6 +128,8 @@ struct Sharding : Entities {
 
   // As a region: region.cpp.
   void on_indication(Ctx& ctx, const MemberEvent& event);
+  void on_leave(Ctx& ctx);
+  void on_indication(Ctx& ctx, const StopWanted&);
   void on_request(Ctx& ctx, const TellEntity& tell);
   void on_message(Ctx& ctx, NodeId from, const ToEntity& message);
   void on_message(Ctx& ctx, NodeId from, const RegisterAck&);
@@ -330,7 +333,7 @@ struct Sharding : Entities {
   std::map<Shard, std::vector<Letter>> kept_;
   std::size_t kept_letters_ = 0;
   bool told_of_full_buffer_ = false, told_of_other_count_ = false, told_of_contradiction_ = false;
-  bool shuts_down_ = false, is_stopped_ = false, holds_exit_ = false;
+  bool shuts_down_ = false, is_stopped_ = false, holds_exit_ = false, holds_coordinator_ = false;
 
   std::map<Shard, OwnShard> shards_;
   std::uint32_t living_ = 0;

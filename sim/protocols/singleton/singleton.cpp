@@ -110,7 +110,13 @@ void Singleton::instance_stopped(Ctx& ctx) {
 void Singleton::hand_over(Ctx& ctx, NodeId to) {
   hand_over_to_ = to;
   if (to != kNobody && runs_) ctx.send(to, HandOverInProgress{});
-  stop_instance(ctx, State::handing_over);
+  if (!runs_ || !asks_before_stop_ || !self_.goes) return stop_instance(ctx, State::handing_over);
+  go_to(ctx, State::handing_over);
+  ctx.indicate(StopWanted{});
+}
+
+void Singleton::on_request(Ctx& ctx, const ReadyToStop&) {
+  if (state_ == State::handing_over) stop_instance(ctx, State::handing_over);
 }
 
 void Singleton::hand_over_done(Ctx& ctx) {

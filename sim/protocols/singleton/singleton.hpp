@@ -61,7 +61,7 @@ struct InstanceStopped {
   static constexpr Text says{"the singleton stops on {node}", "la instancia única se detiene en {node}"};
 };
 
-struct Singleton : Single {
+struct Singleton : Single, OrderlyStop {
   static constexpr std::string_view name = "singleton";
   static constexpr std::string_view synonyms = "cluster singleton, instancia única";
   static constexpr Text about{"cluster singleton of Akka and Pekko: one instance, on the oldest member",
@@ -100,7 +100,7 @@ struct Singleton : Single {
   using Serves = List<SingletonPort>;
   using Uses = List<Membership>;
   using MayUse = List<Downing>;
-  using Provides = List<Single>;
+  using Provides = List<Single, OrderlyStop>;
   using Marks = List<InstanceStarted, InstanceStopped>;
   enum class Timer : std::uint8_t { retry, margin, stopped };
   static constexpr std::string_view timer_names[] = {"retry", "margin", "stopped"};
@@ -118,6 +118,8 @@ struct Singleton : Single {
   void on_message(Ctx& ctx, NodeId from, const HandOverInProgress&);
   void on_message(Ctx& ctx, NodeId from, const HandOverDone&);
   void on_message(Ctx& ctx, NodeId from, const TakeOverFromMe&);
+  void on_request(Ctx& ctx, const ReadyToStop&);
+  void ask_before_stop() override { asks_before_stop_ = true; }
 
   bool runs_here() const override { return runs_; }
   NodeSet role() const override { return role_.empty() ? role_above_ : role_; }
@@ -194,6 +196,7 @@ struct Singleton : Single {
   std::uint32_t retries_ = 0;
   bool exits_ = false;
   bool holds_exit_ = false;
+  bool asks_before_stop_ = false;
 };
 
 }  // namespace netsplit

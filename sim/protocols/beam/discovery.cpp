@@ -1,0 +1,52 @@
+#include "sim/protocols/beam/discovery.hpp"
+
+#include "sim/protocols/beam/beam.hpp"
+
+namespace netsplit::erlang {
+namespace {
+
+/// The timeout of libcluster's request to the API server, and the three tries of 2 s of inet_res.
+constexpr Duration kApiTimeout = std::chrono::seconds{15}, kDnsTimeout = std::chrono::seconds{6};
+constexpr Text kNotListed{"its discovery no longer lists that node (disconnect)",
+                          "su descubrimiento ya no enumera ese nodo (disconnect)"};
+
+}  // namespace
+
+void Discovery::poll(Ctx& ctx, Distribution& distribution) {
+  const DiscoveryMethod method = ctx.config().discovery;
+  if (method == DiscoveryMethod::none) return;
+  phase_ = Phase::looking_up;
+  const auto pod = ctx.use<k8s::OwnPod>();
+  if (method == DiscoveryMethod::epmd || !pod || pod->api_server() == kNobody)
+    return take_list(ctx, distribution, {ctx.peers().begin(), ctx.peers().end()});
+  ctx.send(pod->api_server(), k8s::ListPods{method != DiscoveryMethod::kubernetes_pods});
+  ctx.arm(Beam::Timer::look_up, method == DiscoveryMethod::dns ? kDnsTimeout : kApiTimeout);
+}
+
+void Discovery::take_list(Ctx& ctx, Distribution& distribution, const NodeSet& listed) {
+  if (phase_ != Phase::looking_up) return;
+  ctx.disarm(Beam::Timer::look_up);
+  for (const NodeId gone : set_difference(listed_, listed))
+    distribution.disconnect(ctx, gone, {with_gaps(kNotListed), {ctx.cause()}});
+  listed_ = set_difference(listed, {ctx.self()});
+  tried_ = 0;
+  phase_ = Phase::connecting;
+  advance(ctx, distribution);
+}
+
+/// The strategies that use DNS take a failure as an empty list.
+void Discovery::fail_look_up(Ctx& ctx, Distribution& distribution) {
+  take_list(ctx, distribution, ctx.config().discovery == DiscoveryMethod::dns ? NodeSet{} : listed_);
+}
+
+void Discovery::advance(Ctx& ctx, Distribution& distribution) {
+  if (phase_ != Phase::connecting || (tried_ > 0 && distribution.is_pending(listed_[tried_ - 1]))) return;
+  while (tried_ < listed_.size())
+    if (const NodeId peer = listed_[tried_++]; !contains(distribution.connected(), peer))
+      return distribution.connect(ctx, peer, true);
+  phase_ = Phase::idle;
+  if (ctx.config().discovery != DiscoveryMethod::epmd)
+    ctx.arm(Beam::Timer::poll, ctx.config().polling_interval);
+}
+
+}  // namespace netsplit::erlang

@@ -1,0 +1,244 @@
+#include "sim/protocols/deployment/deployment.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace netsplit::k8s {
+
+static_assert(Protocol<Controller>);
+
+namespace {
+
+// Source: Kubernetes, "Nodes", and pkg/controller/nodelifecycle/node_lifecycle_controller.go.
+constexpr Duration kNodeMonitorPeriod = std::chrono::seconds{5};
+constexpr Duration kEvictionInterval = std::chrono::seconds{10},
+                   kSlowEvictionInterval = std::chrono::seconds{100};
+constexpr std::size_t kUnhealthyZonePercent = 55, kLargeClusterHosts = 50;
+
+}  // namespace
+
+void Controller::on_start(Ctx& ctx) {
+  const Peers all = ctx.peers<Kubelet>();
+  published_.all = ctx.config().pods.empty() ? NodeSet(all.begin(), all.end()) : ctx.config().pods;
+  std::map<std::string_view, std::size_t> named_hosts;
+  for (const NodeId node : published_.all) {
+    const std::string_view name_of_host = ctx.host_of(node);
+    const std::size_t host =
+        name_of_host.empty() ? hosts_ : named_hosts.try_emplace(name_of_host, hosts_).first->second;
+    hosts_ = std::max(hosts_, host + 1);
+    places_[node] = {host, ctx.now()};
+  }
+  ctx.arm_every(Timer::monitor, kNodeMonitorPeriod);
+  const bool is_first = durable.wanted.id == 0;
+  durable.wanted.runs_already = is_first;
+  on_configured(ctx);
+  durable.wanted.runs_already = false;
+  published_.ready = is_first ? active_pods() : ready_pods();
+  send_endpoints(ctx);
+}
+
+void Controller::on_configured(Ctx& ctx) {
+  const std::uint32_t replicas = ctx.config().replicas;
+  if (std::exchange(durable.configured_replicas, replicas) != replicas) durable.replicas = replicas;
+  durable.wanted.keeps_disk = std::holds_alternative<StatefulSet>(ctx.config().strategy);
+  reconcile(ctx);
+}
+
+void Controller::on_request(Ctx& ctx, const ScaleTo& request) {
+  durable.replicas = request.replicas;
+  reconcile(ctx);
+}
+
+void Controller::on_command(Ctx& ctx, const Rollout& rollout) {
+  durable.wanted.version = rollout.version != 0 ? rollout.version : durable.highest_version + 1;
+  durable.wanted.never_starts = rollout.never_ready;
+  durable.highest_version = std::max(durable.highest_version, durable.wanted.version);
+  durable.rollout = {ctx.now(), census(ctx).ready, 0, ctx.cause()};
+  ctx.arm(Timer::deadline, ctx.config().progress_deadline);
+  const auto* const update = std::get_if<RollingUpdate>(&ctx.config().strategy);
+  if (update != nullptr && places_.size() + update->unavailable(durable.replicas) <= durable.replicas)
+    ctx.meet_limit(0);
+  reconcile(ctx);
+}
+
+void Controller::on_command(Ctx& ctx, const DeletePod& command) {
+  PodRecord* const pod = pod_on(command.pod);
+  if (pod == nullptr) return;
+  delete_pod(ctx, *pod);
+  if (command.force) pod->node = kNobody;
+  reconcile(ctx);
+}
+
+void Controller::on_message(Ctx& ctx, NodeId from, const NodeStatus& status) {
+  const auto place = places_.find(from);
+  if (place == places_.end() || (place->second.status && status.sent < place->second.status->sent)) return;
+  const bool was_known = place->second.status.has_value();
+  bool has_changed = !was_known || !place->second.accepts_pods();
+  place->second = {place->second.host, ctx.now(), status};
+  const Assignment& assigned = durable.assigned[from];
+  if (status.generation < assigned.generation) ctx.send(from, assigned);
+
+  if (PodRecord* const pod = pod_on(from)) {
+    const bool is_there = status.pod == pod->spec.id,
+               is_ready = is_there && status.state == pods::State::ready;
+    has_changed =
+        has_changed || is_ready != pod->ready_since.has_value() || pod->is_terminating || status.leaves;
+    if (is_ready && !pod->ready_since && ctx.config().min_ready > Duration{0})
+      ctx.arm(Timer::available, ctx.config().min_ready, from);
+    pod->ready_since = is_ready ? std::optional(pod->ready_since.value_or(ctx.now())) : std::nullopt;
+    pod->is_running = is_there && status.is_running;
+    pod->restarts = status.restarts;
+    pod->deletion_cost = status.deletion_cost;
+    if (is_there) durable.assigned[from].pod.runs_already = false;
+    if (status.leaves) delete_pod(ctx, *pod);
+    if (status.leaves || (pod->is_terminating && !is_there && status.generation >= assigned.generation))
+      pod->node = kNobody;
+  }
+  if (has_changed) reconcile(ctx);
+}
+
+void Controller::on_message(Ctx& ctx, NodeId from, const ListPods& question) const {
+  PodList list;
+  for (const PodRecord& pod : durable.pods)
+    if (pod.is_running && !pod.is_terminating && (pod.ready_since || !question.is_ready_only))
+      insert(list.pods, pod.node);
+  ctx.send(from, list);
+}
+
+void Controller::on_timer(Ctx& ctx, Timer timer, About) {
+  switch (timer) {
+    case Timer::deadline: return ctx.mark(RolloutStalls{});
+    case Timer::available: return reconcile(ctx);
+    case Timer::endpoints:
+      is_publishing_ = false;
+      published_.ready = ready_pods();
+      return send_endpoints(ctx);
+    case Timer::monitor:
+      monitor_hosts(ctx);
+      evict(ctx);
+      reconcile(ctx);
+      // A watcher that has missed a change gets it now.
+      return send_endpoints(ctx);
+  }
+}
+
+void Controller::reconcile(Ctx& ctx) {
+  // A terminating pod without a node is gone.
+  const auto is_gone = [](const PodRecord& pod) { return pod.is_terminating && pod.node == kNobody; };
+  std::erase_if(durable.pods, is_gone);
+  do std::visit([&](const auto& strategy) { apply(ctx, strategy); }, ctx.config().strategy);
+  while (std::erase_if(durable.pods, is_gone) != 0);
+  schedule(ctx);
+  follow_rollout(ctx);
+  if (ready_pods() != published_.ready && !std::exchange(is_publishing_, true))
+    ctx.arm(Timer::endpoints, ctx.config().endpoints_lag);
+}
+
+void Controller::create_pod(Ctx& ctx, std::uint32_t ordinal) {
+  ++durable.wanted.id;
+  durable.pods.push_back({durable.wanted, kNobody, ordinal, ctx.random().next(), ctx.now()});
+}
+
+void Controller::delete_pod(Ctx& ctx, PodRecord& pod) {
+  if (!std::exchange(pod.is_terminating, true) && pod.node != kNobody) assign(ctx, pod.node, {});
+}
+
+/// The first pods take the first nodes, and those of a StatefulSet their own. Others take a random free one.
+void Controller::schedule(Ctx& ctx) {
+  NodeSet free;
+  for (const auto& [node, place] : places_)
+    if (place.accepts_pods() && (place.status || durable.wanted.runs_already)) free.push_back(node);
+  for (const PodRecord& pod : durable.pods) erase(free, pod.node);
+  const NodeSet& all = published_.all;
+  bool has_pending = false;
+  for (PodRecord& pod : durable.pods) {
+    if (pod.node != kNobody) continue;
+    NodeSet fitting = free;
+    if (pod.spec.keeps_disk && pod.ordinal < all.size() && contains(free, all[pod.ordinal]))
+      fitting = {all[pod.ordinal]};
+    else if (pod.spec.keeps_disk)
+      std::erase_if(fitting, [&](NodeId node) {
+        return durable.replicas >= all.size() || node < all[durable.replicas];
+      });
+    has_pending = has_pending || fitting.empty();
+    if (fitting.empty()) continue;
+    pod.node =
+        fitting[pod.spec.runs_already ? 0 : static_cast<std::size_t>(ctx.random().below(fitting.size()))];
+    erase(free, pod.node);
+    assign(ctx, pod.node, pod.spec);
+  }
+  if (!std::exchange(has_pending_, has_pending) && has_pending) ctx.mark(PodPending{});
+}
+
+void Controller::assign(Ctx& ctx, NodeId node, const PodSpec& spec) {
+  Assignment& assigned = durable.assigned[node];
+  assigned = {assigned.generation + 1, spec};
+  ctx.send(node, assigned);
+}
+
+Controller::PodRecord* Controller::pod_on(NodeId node) {
+  const auto found = std::find_if(durable.pods.begin(), durable.pods.end(),
+                                  [&](const PodRecord& pod) { return pod.node == node; });
+  return found == durable.pods.end() ? nullptr : &*found;
+}
+
+void Controller::monitor_hosts(Ctx& ctx) {
+  for (auto& [node, place] : places_) {
+    if (place.lost_since || ctx.now() - place.heard < ctx.config().node_monitor_grace_period) continue;
+    place.lost_since = ctx.now();
+    PodRecord* const pod = pod_on(node);
+    if (pod == nullptr) continue;
+    pod->ready_since.reset();
+    ctx.missing(node, place.heard);
+    ctx.mark(HostLost{node});
+  }
+}
+
+/// Evicts the pods of one host. All hosts count as one zone.
+void Controller::evict(Ctx& ctx) {
+  std::set<std::size_t> lost;
+  for (const auto& [node, place] : places_)
+    if (place.lost_since && place.status && !place.status->leaves) lost.insert(place.host);
+  const bool is_disrupted = lost.size() > 2 && lost.size() * 100 >= kUnhealthyZonePercent * hosts_;
+  if (ctx.now() < next_eviction_ || lost.size() == hosts_ || (is_disrupted && hosts_ <= kLargeClusterHosts))
+    return;
+  std::optional<std::size_t> host;
+  for (PodRecord& pod : durable.pods) {
+    const auto found = places_.find(pod.node);
+    if (pod.is_terminating || found == places_.end()) continue;
+    const Place& place = found->second;
+    if (!place.lost_since || ctx.now() - *place.lost_since < ctx.config().toleration ||
+        host.value_or(place.host) != place.host)
+      continue;
+    host = place.host;
+    ctx.missing(pod.node, place.heard);
+    ctx.mark(Evicted{pod.node});
+    delete_pod(ctx, pod);
+    next_eviction_ = ctx.now() + (is_disrupted ? kSlowEvictionInterval : kEvictionInterval);
+  }
+}
+
+NodeSet Controller::active_pods() const {
+  NodeSet nodes;
+  for (const PodRecord& pod : durable.pods)
+    if (!pod.is_terminating && pod.node != kNobody) insert(nodes, pod.node);
+  return nodes;
+}
+
+NodeSet Controller::ready_pods() const {
+  NodeSet nodes;
+  for (const PodRecord& pod : durable.pods)
+    if (!pod.is_terminating && pod.ready_since) insert(nodes, pod.node);
+  return nodes;
+}
+
+void Controller::send_endpoints(Ctx& ctx) const {
+  for (const NodeId watcher : ctx.peers<EndpointWatch>()) ctx.send(watcher, published_);
+}
+
+}  // namespace netsplit::k8s
+
+namespace netsplit::protocols {
+ProtocolInfo deployment() { return describe<k8s::Controller>(); }
+}  // namespace netsplit::protocols

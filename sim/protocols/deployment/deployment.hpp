@@ -1,0 +1,141 @@
+#pragma once
+// The control plane of Kubernetes for one Deployment or StatefulSet: API server, scheduler and controllers.
+// Each node with a `pod` layer is a place for one pod.
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "sim/node/badge.hpp"
+#include "sim/node/protocol.hpp"
+#include "sim/protocols/deployment/settings.hpp"
+
+namespace netsplit::k8s {
+
+struct Controller : Scalable {
+  static constexpr std::string_view name = "deployment";
+  static constexpr std::string_view synonyms =
+      "rolling update, deploy, StatefulSet, ReplicaSet, API server, control plane, despliegue";
+  static constexpr Text about{
+      "Kubernetes Deployment or StatefulSet: keeps pods running, replaces lost ones, and rolls out new versions",
+      "Deployment o StatefulSet de Kubernetes: mantiene los pods en marcha, sustituye los perdidos y despliega versiones nuevas"};
+  static constexpr Guarantee guarantees[] = {
+      {"bounded rollout",
+       {"A rolling update deletes an available pod only if at least replicas minus max-unavailable remain.",
+        "Un despliegue gradual solo elimina un pod disponible si quedan al menos replicas menos max-unavailable."}}};
+  using Config = ControllerSettings;
+
+  struct PodRecord {
+    PodSpec spec;
+    /// kNobody while it is pending.
+    NodeId node = kNobody;
+    /// Its position in a StatefulSet.
+    std::uint32_t ordinal = 0;
+    /// Random. It orders pods of about the same age.
+    std::uint64_t uid = 0;
+    LocalTime created{};
+    std::optional<LocalTime> ready_since{};
+    std::uint32_t restarts = 0, deletion_cost = 0;
+    bool is_running = false, is_terminating = false;
+  };
+  struct RolloutState {
+    LocalTime began{};
+    std::uint32_t fewest_ready = 0, most_updated = 0;
+    EventId cause = kNoEvent;
+  };
+  /// The content of etcd.
+  struct Durable {
+    std::vector<PodRecord> pods;
+    std::map<NodeId, Assignment> assigned;
+    /// New pods get this specification. Its id is that of the last pod.
+    PodSpec wanted;
+    /// An autoscaler makes the first differ from the parameter, which is the second.
+    std::uint32_t replicas = 0, configured_replicas = 0;
+    std::uint32_t highest_version = 1;
+    std::optional<RolloutState> rollout;
+  };
+  Durable durable;
+
+  static constexpr Need needs[] = {Need::server_of(Kubelet::name)};
+  using Serves = List<Api>;
+  using Calls = List<Kubelet, PodLists, EndpointWatch>;
+  using Provides = List<Scalable>;
+  using Commands = List<Rollout, DeletePod>;
+  using Marks = List<RolledOut, RolloutStalls, PodDeleted, HostLost, Evicted, PodPending>;
+  enum class Timer : std::uint8_t { monitor, endpoints, available, deadline };
+  static constexpr std::string_view timer_names[] = {"monitor", "endpoints", "available", "deadline"};
+  static constexpr Measure measures[] = {
+      {"rollout-time",
+       Unit::duration,
+       {"time from the start of a rollout until all new pods are available",
+        "tiempo desde el inicio de un despliegue hasta que todos los pods nuevos están disponibles"},
+       "duración del despliegue"}};
+  static constexpr Text model_limits[] = {
+      {"The rollout can never proceed: each node holds one pod, none is free, and max-unavailable allows no deletion. Add nodes with a pod, or raise max-unavailable.",
+       "El despliegue nunca podrá avanzar: cada nodo aloja un pod, ninguno está libre y max-unavailable no permite eliminar ninguno. Añada nodos con pod o aumente max-unavailable."}};
+
+  using Ctx = Context<Controller>;
+  void on_start(Ctx& ctx);
+  void on_configured(Ctx& ctx);
+  void on_message(Ctx& ctx, NodeId from, const NodeStatus& status);
+  void on_message(Ctx& ctx, NodeId from, const ListPods& question) const;
+  void on_command(Ctx& ctx, const Rollout& rollout);
+  void on_command(Ctx& ctx, const DeletePod& command);
+  void on_request(Ctx& ctx, const ScaleTo& request);
+  void on_timer(Ctx& ctx, Timer timer, About);
+
+  std::uint32_t replicas() const override { return durable.replicas; }
+  NodeSet active_pods() const override;
+
+  static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);
+  static void observe(Observed<Controller>& o);
+  static void badge(const Controller& self, Badge& b);
+
+ private:
+  struct Place {
+    /// Nodes on the same host have the same number.
+    std::size_t host = 0;
+    LocalTime heard{};
+    std::optional<NodeStatus> status{};
+    std::optional<LocalTime> lost_since{};
+    bool accepts_pods() const { return !lost_since && !(status && status->leaves); }
+  };
+  /// Counts the pods that are not terminating. "Fresh" pods have the wanted version.
+  struct Census {
+    std::uint32_t old = 0, fresh = 0, ready = 0, old_available = 0, fresh_available = 0;
+  };
+
+  // deployment.cpp: the API server, the scheduler, and the health of hosts
+  void reconcile(Ctx& ctx);
+  void create_pod(Ctx& ctx, std::uint32_t ordinal = 0);
+  void delete_pod(Ctx& ctx, PodRecord& pod);
+  void schedule(Ctx& ctx);
+  void assign(Ctx& ctx, NodeId node, const PodSpec& spec);
+  PodRecord* pod_on(NodeId node);
+  void monitor_hosts(Ctx& ctx);
+  void evict(Ctx& ctx);
+  NodeSet ready_pods() const;
+  void send_endpoints(Ctx& ctx) const;
+
+  // strategies.cpp: which pods to create and to delete
+  bool is_fresh(const PodRecord& pod) const { return pod.spec.version == durable.wanted.version; }
+  static bool is_available(const Ctx& ctx, const PodRecord& pod);
+  Census census(const Ctx& ctx) const;
+  void apply(Ctx& ctx, const RollingUpdate& update);
+  void apply(Ctx& ctx, const Recreate&);
+  void apply(Ctx& ctx, const StatefulSet& set);
+  /// The fresh or old pod that a ReplicaSet deletes first. Requires that there is one.
+  PodRecord& first_to_go(const Ctx& ctx, bool among_fresh);
+  void retire(Ctx& ctx, PodRecord& pod);
+  void follow_rollout(Ctx& ctx);
+
+  std::map<NodeId, Place> places_;
+  std::size_t hosts_ = 0;
+  LocalTime next_eviction_{};
+  Endpoints published_;
+  bool is_publishing_ = false, has_pending_ = false;
+};
+
+}  // namespace netsplit::k8s

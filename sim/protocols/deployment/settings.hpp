@@ -1,0 +1,125 @@
+#pragma once
+// The parameters, commands and marks of `deployment`. Names and defaults are those of Kubernetes.
+
+#include <cstdint>
+#include <string_view>
+#include <variant>
+
+#include "sim/protocols/services/kubernetes.hpp"
+
+namespace netsplit::k8s {
+
+struct RollingUpdate {
+  static constexpr std::string_view name = "rolling-update";
+  static constexpr Text help{"replaces some pods at a time", "sustituye unos pocos pods cada vez"};
+  /// A number or a percentage.
+  Label max_surge{"25%"}, max_unavailable{"25%"};
+  static void fields(Fields<RollingUpdate>& f);
+
+  /// In pods. A percentage is rounded up for the surge, and down for the unavailable pods.
+  std::uint32_t surge(std::uint32_t replicas) const;
+  std::uint32_t unavailable(std::uint32_t replicas) const;
+};
+
+struct Recreate {
+  static constexpr std::string_view name = "recreate";
+  static constexpr Text help{"ends all old pods before it creates a new one",
+                             "termina todos los pods antiguos antes de crear uno nuevo"};
+};
+
+struct StatefulSet {
+  static constexpr std::string_view name = "stateful-set";
+  static constexpr Text help{
+      "each pod keeps its node and its disk; an update replaces one at a time, the last first",
+      "cada pod conserva su nodo y su disco; una actualización los sustituye de uno en uno, empezando por el último"};
+  enum class Policy : std::uint8_t { ordered_ready, parallel };
+  Policy pod_management_policy = Policy::ordered_ready;
+  static void fields(Fields<StatefulSet>& f);
+};
+
+struct ControllerSettings {
+  std::uint32_t replicas = 1;
+  NodeSet pods;
+  std::variant<RollingUpdate, Recreate, StatefulSet> strategy;
+  Duration min_ready{0};
+  Duration progress_deadline = std::chrono::seconds{600};
+  Duration node_monitor_grace_period = kNodeMonitorGracePeriod;
+  Duration toleration = std::chrono::seconds{300};
+  /// An assumption: minSyncPeriod of kube-proxy.
+  Duration endpoints_lag = std::chrono::seconds{1};
+  static void fields(Fields<ControllerSettings>& f);
+};
+
+struct Rollout {
+  static constexpr std::string_view name = "rollout";
+  static constexpr Text says{"{node} begins a rollout", "{node} empieza un despliegue"};
+  static constexpr Text help{"replace all pods by those of another version",
+                             "sustituye todos los pods por los de otra versión"};
+  std::uint32_t version = 0;
+  bool never_ready = false;
+  static void fields(Fields<Rollout>& f);
+};
+
+struct DeletePod {
+  static constexpr std::string_view name = "delete";
+  static constexpr Text says{"{node} deletes the pod on {pod}", "{node} elimina el pod de {pod}"};
+  static constexpr Text help{"delete one pod, which is then replaced",
+                             "elimina un pod, que después se sustituye"};
+  NodeId pod = kNobody;
+  bool force = false;
+  static void fields(Fields<DeletePod>& f);
+};
+
+struct RolledOut {
+  static constexpr std::string_view name = "rolled-out";
+  static constexpr std::string_view spanish = "despliegue terminado";
+  static constexpr Text says{
+      "{node} completes the rollout of version {version} in {took}, with at least {fewest} {fewest:pod|pods} ready",
+      "{node} completa en {took} el despliegue de la versión {version}, con al menos {fewest} {fewest:pod listo|pods listos}"};
+  static constexpr Text because{"all new pods are available", "todos los pods nuevos están disponibles"};
+  std::uint32_t version = 0, fewest = 0;
+  Duration took{0};
+  static void fields(Fields<RolledOut>& f);
+};
+
+struct RolloutStalls {
+  static constexpr std::string_view name = "rollout-stalls";
+  static constexpr std::string_view spanish = "despliegue atascado";
+  static constexpr Text says{"{node} reports a stalled rollout", "{node} informa de un despliegue atascado"};
+  static constexpr Text because{"no new pod became available within progress-deadline",
+                                "ningún pod nuevo llegó a estar disponible dentro de progress-deadline"};
+};
+
+struct PodDeleted {
+  static constexpr std::string_view name = "pod-deleted";
+  static constexpr std::string_view spanish = "pod eliminado";
+  static constexpr Text says{"{node} ends the pod on {pod}", "{node} termina el pod de {pod}"};
+  NodeId pod;
+  static void fields(Fields<PodDeleted>& f);
+};
+
+struct HostLost {
+  static constexpr std::string_view name = "host-lost";
+  static constexpr std::string_view spanish = "máquina perdida";
+  static constexpr Text says{"{node} marks the pod on {pod} as unready",
+                             "{node} marca como no listo el pod de {pod}"};
+  NodeId pod;
+  static void fields(Fields<HostLost>& f);
+};
+
+struct Evicted {
+  static constexpr std::string_view name = "evicted";
+  static constexpr std::string_view spanish = "pod desalojado";
+  static constexpr Text says{"{node} evicts the pod on {pod}", "{node} desaloja el pod de {pod}"};
+  NodeId pod;
+  static void fields(Fields<Evicted>& f);
+};
+
+struct PodPending {
+  static constexpr std::string_view name = "pod-pending";
+  static constexpr std::string_view spanish = "pod pendiente";
+  static constexpr Text says{"{node} cannot place a new pod", "{node} no puede colocar un pod nuevo"};
+  static constexpr Text because{"no healthy node is free", "no queda libre ningún nodo sano"};
+};
+
+}  // namespace netsplit::k8s

@@ -1,0 +1,116 @@
+// Decides which pods to create and to delete. Source: Kubernetes, pkg/controller: deployment/rolling.go,
+// statefulset/stateful_set_control.go, and ActivePodsWithRanks in controller_utils.go.
+
+#include <algorithm>
+#include <bit>
+#include <tuple>
+
+#include "sim/base/say.hpp"
+#include "sim/protocols/deployment/deployment.hpp"
+
+namespace netsplit::k8s {
+
+bool Controller::is_available(const Ctx& ctx, const PodRecord& pod) {
+  return !pod.is_terminating && pod.ready_since && ctx.now() - *pod.ready_since >= ctx.config().min_ready;
+}
+
+Controller::Census Controller::census(const Ctx& ctx) const {
+  Census count;
+  for (const PodRecord& pod : durable.pods) {
+    if (pod.is_terminating) continue;
+    ++(is_fresh(pod) ? count.fresh : count.old);
+    if (pod.ready_since) ++count.ready;
+    if (is_available(ctx, pod)) ++(is_fresh(pod) ? count.fresh_available : count.old_available);
+  }
+  return count;
+}
+
+/// A terminating pod counts nowhere, so the controller does not wait for its end.
+void Controller::apply(Ctx& ctx, const RollingUpdate& update) {
+  const std::uint32_t replicas = durable.replicas, most = replicas + update.surge(replicas),
+                      least = replicas - update.unavailable(replicas);
+  for (;;) {
+    const Census now = census(ctx);
+    if (now.fresh > replicas) retire(ctx, first_to_go(ctx, true));
+    else if (now.fresh < replicas && now.old + now.fresh < most) create_pod(ctx);
+    // Unavailable old pods go first, so this also keeps `least` available.
+    else if (now.old > 0 && now.old + now.fresh_available > least) retire(ctx, first_to_go(ctx, false));
+    else return;
+  }
+}
+
+void Controller::apply(Ctx& ctx, const Recreate&) {
+  bool has_old = false;
+  for (PodRecord& pod : durable.pods) {
+    if (is_fresh(pod)) continue;
+    has_old = true;
+    retire(ctx, pod);
+  }
+  if (!has_old) apply(ctx, RollingUpdate{});
+}
+
+void Controller::apply(Ctx& ctx, const StatefulSet& set) {
+  const bool is_ordered = set.pod_management_policy == StatefulSet::Policy::ordered_ready;
+  std::vector<PodRecord>& all = durable.pods;
+  for (std::uint32_t ordinal = 0; ordinal < durable.replicas; ++ordinal) {
+    const auto pod =
+        std::find_if(all.begin(), all.end(), [&](const PodRecord& one) { return one.ordinal == ordinal; });
+    if (pod != all.end() && is_available(ctx, *pod)) continue;
+    if (pod == all.end()) create_pod(ctx, ordinal);
+    if (is_ordered) return;
+  }
+  std::stable_sort(all.begin(), all.end(),
+                   [](const PodRecord& a, const PodRecord& b) { return a.ordinal < b.ordinal; });
+  for (auto pod = all.rbegin(); pod != all.rend(); ++pod) {
+    const bool is_surplus = pod->ordinal >= durable.replicas;
+    if (is_surplus || !is_fresh(*pod)) retire(ctx, *pod);
+    if (!is_available(ctx, *pod) && (is_ordered || !is_surplus)) return;
+  }
+}
+
+Controller::PodRecord& Controller::first_to_go(const Ctx& ctx, bool among_fresh) {
+  std::vector<std::int32_t> on_host(hosts_ + 1);
+  const auto host_of = [&](const PodRecord& pod) {
+    return places_.contains(pod.node) ? places_.at(pod.node).host : hosts_;
+  };
+  for (const PodRecord& pod : durable.pods) on_host[host_of(pod)] += pod.is_terminating ? 0 : 1;
+  const auto rank = [&](const PodRecord& pod) {
+    // Since Kubernetes 1.22, ages compare by their logarithm, and the random uid decides within a class.
+    const auto age = static_cast<std::uint64_t>((ctx.now() - pod.ready_since.value_or(pod.created)).count());
+    return std::tuple(pod.is_terminating || is_fresh(pod) != among_fresh, pod.node != kNobody, pod.is_running,
+                      pod.ready_since.has_value(), is_available(ctx, pod), pod.deletion_cost,
+                      -on_host[host_of(pod)], pod.ready_since ? 0 : -std::int64_t{pod.restarts},
+                      std::bit_width(age), pod.uid);
+  };
+  return *std::min_element(durable.pods.begin(), durable.pods.end(),
+                           [&](const PodRecord& a, const PodRecord& b) { return rank(a) < rank(b); });
+}
+
+void Controller::retire(Ctx& ctx, PodRecord& pod) {
+  constexpr Text kOldVersion{"the rollout replaces version {}", "el despliegue sustituye la versión {}"};
+  constexpr Text kTooMany{"replicas is {}", "replicas es {}"};
+  if (!pod.is_terminating && pod.node != kNobody) {
+    if (is_fresh(pod) || !durable.rollout) ctx.mark(PodDeleted{pod.node}, {say(kTooMany, durable.replicas)});
+    else ctx.mark(PodDeleted{pod.node}, {say(kOldVersion, pod.spec.version), {durable.rollout->cause}});
+  }
+  delete_pod(ctx, pod);
+}
+
+void Controller::follow_rollout(Ctx& ctx) {
+  if (!durable.rollout) return;
+  RolloutState& rollout = *durable.rollout;
+  const Census now = census(ctx);
+  rollout.fewest_ready = std::min(rollout.fewest_ready, now.ready);
+  if (now.fresh_available > rollout.most_updated) {
+    rollout.most_updated = now.fresh_available;
+    ctx.arm(Timer::deadline, ctx.config().progress_deadline);
+  }
+  if (now.old > 0 || now.fresh_available < durable.replicas) return;
+  const Duration took = ctx.now() - rollout.began;
+  ctx.disarm(Timer::deadline);
+  ctx.measure(0, took);
+  ctx.mark(RolledOut{durable.wanted.version, rollout.fewest_ready, took}, {.causes = {rollout.cause}});
+  durable.rollout.reset();
+}
+
+}  // namespace netsplit::k8s
