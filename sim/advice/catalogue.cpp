@@ -53,7 +53,10 @@ constexpr KeyInfo kCatalogueKeys[] = {
      true}};
 constexpr KeyInfo kFaultKeys[] = {
     {"title", {}, {}},
-    {"kind", {}, {"crash, pause, network or rollout", "crash, pause, network o rollout"}, true},
+    {"kind",
+     {},
+     {"crash, pause, network, rollout or restart", "crash, pause, network, rollout o restart"},
+     true},
     {"per-year", {}, {}},
     {"per-member-year", {}, {}},
     {"hits", {}, {}},
@@ -61,6 +64,7 @@ constexpr KeyInfo kFaultKeys[] = {
     {"must-survive", {}, {}},
     {"least-members", {}, {}},
     {"draws", {}, {}},
+    {"discovery", {}, {}},
     {"steps", {}, {"what happens", "lo que ocurre"}, true}};
 
 double read_rate(Reading& reading, const Spot& spot) {
@@ -149,6 +153,7 @@ CatalogueEntry read_entry(Reading& reading, const Spot& spot) {
   entry.hits = static_cast<Hits>(word("hits", kHitWords));
   entry.least_members = whole("least-members", 1000);
   entry.draws = whole("draws", kMostDraws);
+  if (const auto discovery = object.find("discovery")) entry.discovery = discovery->json();
   const auto steps = object.find("steps");
   if (!steps) return entry;
   if ((*steps)->is_array() && (*steps)->items().size() <= kMostFaultSteps) entry.steps = (*steps)->items();
@@ -160,6 +165,7 @@ CatalogueEntry read_entry(Reading& reading, const Spot& spot) {
 /// Returns false if the key is not that of a repair time.
 bool read_repair_time(Reading& reading, const Spot& spot, RepairTimes& times) {
   if (spot.key() != "full-restart" && spot.key() != "repair") return false;
+  times.is_restart_given = times.is_restart_given || spot.key() == "full-restart";
   (spot.key() == "repair" ? times.repair : times.full_restart) =
       reading.read_time(spot).value_or(Duration{0});
   return true;

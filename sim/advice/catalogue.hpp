@@ -30,6 +30,8 @@ struct CatalogueEntry {
   std::size_t draws = 1;
   /// Steps of a timeline, with placeholders and without a start. At least one.
   std::vector<Json> steps;
+  /// For the kind `restart`: the parameter `discovery` of membership.
+  Json discovery = "bootstrap";
 };
 
 struct Catalogue {

@@ -23,11 +23,14 @@ constexpr Text kIsAssumed{"(assumed)", "(supuesto)"};
 constexpr Text kMinutesRow{"Minutes a year without the singleton", "Minutos al año sin la instancia única"};
 constexpr Text kStopsRow{"Full stops a year", "Paradas totales al año"};
 constexpr Text kWhyNotRow{"Why not", "Por qué no"};
-constexpr Text kFootnote{"{0} Assumed: a full stop lasts {1}, and a partition {2}.",
-                         "{0} Se supone que una parada total dura {1}, y una partición, {2}."};
+constexpr Text kFootnote{"{0} A full stop counts as {1}, and a partition as {2}.",
+                         "{0} Una parada total cuenta como {1}, y una partición, como {2}."};
 /// By FaultKind.
-constexpr Text kKindTitles[] = {
-    {"Crashes", "Caídas"}, {"Pauses", "Pausas"}, {"Network", "Red"}, {"Rollouts", "Despliegue"}};
+constexpr Text kKindTitles[] = {{"Crashes", "Caídas"},
+                                {"Pauses", "Pausas"},
+                                {"Network", "Red"},
+                                {"Rollouts", "Despliegue"},
+                                {"In pods", "En pods"}};
 
 struct Shade {
   /// The worst ending that has this shade.

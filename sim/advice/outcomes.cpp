@@ -28,6 +28,15 @@ class OutcomeReader {
     if (value(ended_of(trial))) outcome.lasted = in_seconds(time(ended_of(trial)) - began);
     if (time(kLastStart) > began && !outcome.has_stopped)
       outcome.failover = in_seconds(time(kLastStart) - began);
+    // The time before the first start is no outage.
+    const double absent = std::max(0.0, in_seconds(time("no-instance.seconds") - time(kFirstStart)));
+    if (study_.faults[trial.fault].kind == FaultKind::restart) {
+      outcome.is_in_pods = true;
+      outcome.left = outcome.has_stopped ? 0 : outcome.members;
+      outcome.ending = ending_of(outcome, false);
+      outcome.outage = absent;
+      return outcome;
+    }
     // The singleton stayed on the side that was hit, or moved there.
     const bool is_on_hit_side =
         trial.hits_oldest ? !outcome.failover : outcome.failover && outcome.left <= trial.hit;
@@ -35,8 +44,6 @@ class OutcomeReader {
         !outcome.lasted && (cuts_off == CutOff::all || (cuts_off == CutOff::hit && is_on_hit_side));
     outcome.ending = ending_of(outcome, is_stranded);
     const double repair = in_seconds(study_.times.repair);
-    // The time before the first start is no outage.
-    const double absent = std::max(0.0, in_seconds(time("no-instance.seconds") - time(kFirstStart)));
     if (outcome.has_stopped) outcome.outage = in_seconds(study_.times.full_restart);
     else if (is_stranded || is("no-instance")) outcome.outage = repair;
     else if (cuts_off == CutOff::nobody || !trial.hits_oldest) outcome.outage = absent;

@@ -36,6 +36,9 @@ struct Outcome {
   std::optional<double> failover{};
   /// Nothing if the fault did not end.
   std::optional<double> lasted{};
+  /// The members ran in pods, so the stopped ones were restarted. `outage` is then the time without a
+  /// singleton.
+  bool is_in_pods = false;
 };
 
 /// The measures that the plan must ask for.

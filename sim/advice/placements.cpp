@@ -135,13 +135,26 @@ class Placing {
   bool is_by_zone_;
 };
 
+/// The fault hits the lowest addresses. The first is the first seed node, and the founder under Bootstrap.
+Placement placement_in_pods(const CatalogueEntry& entry, const Cluster& cluster) {
+  const std::size_t n = cluster.size();
+  std::size_t count = entry.hits == Hits::member ? 1 : (n - 1) / 2;
+  if (entry.hits == Hits::half || entry.hits == Hits::majority)
+    count = n / 2 + (entry.hits == Hits::majority ? 1 : 0);
+  const NodeSet all = cluster.model.everybody(), hit = first_of(all, count), rest = set_difference(all, hit),
+                next = first_of(rest, 1);
+  return {"oldest", 1, all.front(), {hit, next, set_difference(rest, next), rest, NodeSet{node_at(n)}}};
+}
+
 }  // namespace
 
 std::vector<Placement> placements_of(const CatalogueEntry& entry, const Cluster& cluster) {
   if (cluster.size() < entry.least_members || (entry.hits == Hits::zone && cluster.zones.size() < 2) ||
       (entry.fault.kind == FaultKind::rollout && cluster.surge == 0))
     return {};
-  std::vector<Placement> placements = Placing(entry, cluster).all();
+  std::vector<Placement> placements = entry.fault.kind == FaultKind::restart
+                                          ? std::vector{placement_in_pods(entry, cluster)}
+                                          : Placing(entry, cluster).all();
   const std::string steps = to_json_text(Json(entry.steps));
   for (const Placement& placement : placements)
     for (std::size_t p = 0; p < placement.sets.size(); ++p)

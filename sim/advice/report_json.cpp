@@ -87,6 +87,8 @@ Json advice_json(const Advice& advice, const batch::Prepared& prepared, const st
           {"minutes-a-year", rounded(focus.minutes_a_year)},
           {"application.conf", advice.is_recommended() ? Json(conf) : Json()},
           {"risks", risks},
+          {"full-stop-seconds", rounded(in_seconds(advice.study.times.full_restart))},
+          {"discovery", words.discovery_advice()},
           {"assumed", words.assumed()},
           {"not-tested", words.not_tested()},
           {"faults", faults},

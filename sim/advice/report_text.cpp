@@ -142,6 +142,22 @@ std::optional<Evidence> run_to_watch(const Advice& advice) {
   return Evidence{fault, *focus.cells[fault].worst};
 }
 
+/// The faults that ran in pods, under the setting of the answer.
+std::string restart_table(const Advice& advice, const Wording& words) {
+  constexpr Text kInPods{"On Kubernetes, with restarts", "En Kubernetes, con reinicios"},
+      kAbsent{"no singleton", "sin singleton"}, kResult{"result", "resultado"};
+  std::vector<TextRow> rows{{words(kInPods), words(kAbsent), words(kResult)}};
+  const std::vector<Cell>& cells = advice.rows[advice.focus].cells;
+  for (std::size_t f = 0; f < cells.size(); ++f)
+    if (const auto& worst = cells[f].worst; worst && worst->is_in_pods)
+      rows.push_back({"  " + words.title(f), worst->has_stopped ? "-" : Wording::at_most(cells[f].outage),
+                      words.cell(cells[f])});
+  if (rows.size() == 1) return "";
+  std::string settings;
+  for (const std::string& line : words.discovery_advice()) settings += "- " + paragraph(line, "  ");
+  return aligned(rows) + (settings.empty() ? "" : settings + "\n");
+}
+
 }  // namespace
 
 std::string advice_text(const Advice& advice, const batch::Prepared& prepared, const std::string& program,
@@ -149,7 +165,8 @@ std::string advice_text(const Advice& advice, const batch::Prepared& prepared, c
   const Wording words(advice, language);
   std::string text = paragraph(advice.study.title.in(language)) + "\n" + paragraph(words.headline()) +
                      paragraph(words.explanation()) + "\n" + strategy_table(advice, words) +
-                     timeout_table(advice, words) + risk_table(advice, words, language);
+                     timeout_table(advice, words) + risk_table(advice, words, language) +
+                     restart_table(advice, words);
   if (advice.is_recommended()) {
     text += "application.conf:\n";
     for (const std::string& line : configuration_lines(advice.rows[advice.focus].candidate, advice.study))

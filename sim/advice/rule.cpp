@@ -47,6 +47,7 @@ void add_spread_of_draws(const std::vector<std::vector<Outcome>>& runs, const St
 void note_run(const Outcome& run, std::size_t f, const Study& study, Assessment& row) {
   const Fault& fault = study.faults[f];
   if (!row.cells[f].worst || is_worse(run, *row.cells[f].worst)) row.cells[f].worst = run;
+  if (fault.kind == FaultKind::restart) return;
   const bool is_excused =
       fault.kind == FaultKind::pause && run.lasted > in_seconds(safe_pause(study.longest_pause));
   if (run.ending >= Ending::two_singletons && !is_excused &&
@@ -121,6 +122,21 @@ Finding finding_of(const Advice& advice) {
                                                                          : Finding::untested;
 }
 
+/// Sets the duration of a full stop to the mean of its runs, unless the user has set it. Returns whether it
+/// did.
+bool measure_full_stop(const std::vector<std::vector<Outcome>>& outcomes, const batch::Prepared& prepared,
+                       Study& study) {
+  double sum = 0, count = 0;
+  for (std::size_t c = 0; c < outcomes.size(); ++c) {
+    if (study.faults[study.trials[prepared.configurations[c].scenario].fault].name != kFullStop) continue;
+    for (const Outcome& run : outcomes[c]) sum += run.outage;
+    count += static_cast<double>(outcomes[c].size());
+  }
+  if (count == 0 || study.times.is_restart_given) return false;
+  study.times.full_restart = std::chrono::seconds{static_cast<std::int64_t>(sum / count)};
+  return study.times.is_restart_measured = true;
+}
+
 template <class Is>
 std::vector<std::size_t> rows_that(const Advice& advice, Is is) {
   std::vector<std::size_t> found;
@@ -164,7 +180,9 @@ void apply_rule(Advice& advice) {
 
 Advice advice_for(Study study, const batch::Prepared& prepared, const batch::Store& store) {
   Advice advice{std::move(study)};
-  const auto outcomes = read_outcomes(advice.study, prepared, store);
+  auto outcomes = read_outcomes(advice.study, prepared, store);
+  if (measure_full_stop(outcomes, prepared, advice.study))
+    outcomes = read_outcomes(advice.study, prepared, store);
   for (Candidate& candidate : candidates_of(advice.study, prepared)) {
     std::vector<std::vector<Outcome>> runs(advice.study.trials.size());
     for (std::size_t t = 0; t < runs.size(); ++t) {
@@ -175,6 +193,7 @@ Advice advice_for(Study study, const batch::Prepared& prepared, const batch::Sto
     advice.rows.push_back(assess(std::move(candidate), runs, advice.study));
   }
   for (const batch::Configuration& c : prepared.configurations) {
+    if (advice.study.faults[advice.study.trials[c.scenario].fault].kind == FaultKind::restart) continue;
     advice.has_crash = advice.has_crash || c.contestant.has_crash;
     advice.has_partition = advice.has_partition || c.contestant.has_partition;
   }

@@ -94,6 +94,7 @@ Json to_json(const Study& study) {
           {"own-timeouts", study.has_own_timeouts},
           {"longest-pause-ms", ms(study.longest_pause)},
           {"full-restart-ms", ms(study.times.full_restart)},
+          {"own-full-restart", study.times.is_restart_given},
           {"repair-ms", ms(study.times.repair)},
           {"assumed", both_languages(study.assumed)},
           {"not-run", study.not_run},
@@ -116,7 +117,8 @@ std::optional<Study> study_of(const batch::Plan& plan) {
   study.has_own_timeouts = stored.flag("own-timeouts");
   study.is_partial = stored.flag("partial");
   study.longest_pause = stored.time("longest-pause-ms");
-  study.times = {stored.time("full-restart-ms"), stored.time("repair-ms")};
+  study.times = {stored.time("full-restart-ms"), stored.time("repair-ms"),
+                 plan.study.find("own-full-restart") != nullptr && stored.flag("own-full-restart")};
   for (const Json& text : stored.list("assumed")) study.assumed.push_back(text_in(&text));
   for (const Json& text : stored.list("not-run")) study.not_run.push_back(text_in(&text).en);
   for (const Json& item : stored.list("faults")) {

@@ -16,8 +16,9 @@
 
 namespace netsplit::advice {
 
-enum class FaultKind : std::uint8_t { crash, pause, network, rollout };
-inline constexpr std::string_view kFaultKinds[] = {"crash", "pause", "network", "rollout"};
+/// `restart`: the members run in pods. These faults test the discovery, and do not count against a strategy.
+enum class FaultKind : std::uint8_t { crash, pause, network, rollout, restart };
+inline constexpr std::string_view kFaultKinds[] = {"crash", "pause", "network", "rollout", "restart"};
 
 /// The members that cannot serve clients while a fault lasts.
 enum class CutOff : std::uint8_t { nobody, hit, all };
@@ -49,17 +50,21 @@ struct Trial {
   bool hits_oldest = false;
 };
 
-/// Outages that no run measures.
+/// Outages that last beyond the end of their run.
 struct RepairTimes {
   /// From the stop of all members until the singleton runs again.
   Duration full_restart = std::chrono::minutes{5};
   /// The duration of a partition that does not heal within its run.
   Duration repair = std::chrono::minutes{10};
+  /// A file has set `full_restart`, or the runs of the fault kFullStop have.
+  bool is_restart_given = false, is_restart_measured = false;
 };
 
 inline constexpr Duration kUsualLongestPause = std::chrono::seconds{25};
 /// The shipped fault that lasts for safe_pause().
 inline constexpr std::string_view kSafetyPause = "safety-pause";
+/// The shipped fault that measures RepairTimes::full_restart.
+inline constexpr std::string_view kFullStop = "full-stop-host";
 
 /// A setting must be safe in pauses of up to 1.5 times the longest expected one.
 constexpr Duration safe_pause(Duration longest) { return longest * 3 / 2; }

@@ -52,7 +52,7 @@ class TrialWriter {
   TrialScenario write(const UserText& title) const {
     const std::string name =
         entry_.fault.name + "." + placement_.name + (entry_.draws > 1 ? fmt::format(".{}", draw_ + 1) : "");
-    clusters::FormingCluster parts = forming();
+    clusters::FormingCluster parts = entry_.fault.kind == FaultKind::restart ? forming_in_pods() : forming();
     // Each draw meets the members' timers in another phase.
     const Duration start = parts.formed + std::chrono::milliseconds{370} * static_cast<std::int64_t>(draw_);
     Duration longest{0};
@@ -110,6 +110,35 @@ class TrialWriter {
     return parts;
   }
 
+  std::size_t surge() const { return std::max<std::size_t>(cluster_.surge, 1); }
+
+  /// The node of the lease is also the API server. Each member has a spare node for its replacement.
+  clusters::FormingCluster forming_in_pods() const {
+    clusters::ModelledCluster model = cluster_.model;
+    for (clusters::ModelledMember& member : model.members) member.age_rank = 1;
+    const Json probe{{"http-get", Json::object()}};
+    const Json stack = Json::array(
+        {Json{{"pod", {{"readiness-probe", probe}}}}, Json{{"phi-accrual", {{"phase", "random"}}}},
+         Json{{"membership", {{"discovery", entry_.discovery}, {"seed-nodes", names(model.everybody())}}}},
+         Json{{"split-brain", {{"strategy", "$strategy"}, {"stable-after", "$stable-after"}}}}, "singleton"});
+    clusters::FormingCluster parts = clusters::forming_cluster(model, stack);
+    parts.nodes.add("newcomer", {{"count", cluster_.size()}, {"stack", stack}});
+    const Json update{{"rolling-update", {{"max-surge", cluster_.surge}, {"max-unavailable", 0}}}};
+    const Json deployment{{"deployment", {{"replicas", cluster_.size()}, {"strategy", update}}}};
+    parts.nodes.add("lease", {{"names", "lease1"}, {"stack", Json::array({"lease", deployment})}});
+    return parts;
+  }
+
+  /// The time that the step needs beyond its own: for the waves of a rollout, or to evict one host after the
+  /// other.
+  Duration time_in_pods(const Json& step) const {
+    if (entry_.fault.kind != FaultKind::restart) return Duration{0};
+    const auto members = static_cast<std::int64_t>(cluster_.size());
+    if (step.find("do") != nullptr)
+      return std::chrono::seconds{30} * (members / static_cast<std::int64_t>(surge()) + 1);
+    return step.find("split") != nullptr ? std::chrono::seconds{5} * members : Duration{0};
+  }
+
   /// Returns this draw's part of a range. Requires a value that the catalogue's reader has accepted, or null.
   TimeRange range_of(const Json* value) const {
     if (value == nullptr) return {};
@@ -153,7 +182,8 @@ class TrialWriter {
     const bool is_pause = given.find("pause") != nullptr,
                is_cut = given.find("split") != nullptr || given.find("cut") != nullptr;
     const bool has_end = (is_pause || is_cut) && lasts.low < lasts.high && given.find("every") == nullptr;
-    if (given.find("for") != nullptr && !has_end) step.add("for", time_word(lasts.middle()));
+    if (given.find("for") != nullptr && !has_end)
+      step.add("for", time_word(lasts.middle() + time_in_pods(given)));
     timeline.push(step);
     if (has_end)
       timeline.push({{"name", "end" + suffix},
@@ -162,7 +192,8 @@ class TrialWriter {
                      {"delay", lasts.law()},
                      {is_pause ? "resume" : "heal", is_pause ? step["pause"] : Json(name)}});
     const Json* const times = given.find("times");
-    return delay.high + lasts.high + every.middle() * (times != nullptr ? times->integer() - 1 : 0);
+    return time_in_pods(given) + delay.high + lasts.high +
+           every.middle() * (times != nullptr ? times->integer() - 1 : 0);
   }
 
   const CatalogueEntry& entry_;

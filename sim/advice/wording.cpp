@@ -106,6 +106,27 @@ constexpr Text kOwnRates{"{0} {0:rate is|rates are} yours.",
 constexpr Text kAssumedTimes{
     "Stopped members are restarted. A full stop lasts {0}, and a partition {1} (--rates).",
     "Los miembros parados se reinician. Una parada total dura {0}, y una partición, {1} (--rates)."};
+constexpr Text kMeasuredTimes{
+    "A process starts in 10 s. Each full stop counts as {0}, as measured with a dead host. A partition lasts {1} (--rates).",
+    "Un proceso arranca en 10 s. Cada parada total cuenta como {0}, lo medido cuando falta una máquina. Una partición dura {1} (--rates)."};
+constexpr Text kOneCluster{"one cluster", "un clúster"};
+/// A setting is advised if its fault ends without a split brain, and the other fault has two clusters.
+struct DiscoveryRule {
+  std::string_view with, without;
+  Text advice;
+};
+constexpr DiscoveryRule kDiscoveryRules[] = {
+    {"restart-cut",
+     "restart-seeds",
+     {"Use Cluster Bootstrap. A restarted first seed node founds a second cluster.",
+      "Use Cluster Bootstrap. El primer nodo semilla, al reiniciarse, funda otro clúster."}},
+    {"restart-cut",
+     "restart-some",
+     {"Keep contact-with-all-contact-points on.", "Deje activado contact-with-all-contact-points."}},
+    {"eviction-no-new",
+     "eviction",
+     {"Turn new-cluster-enabled off once the cluster has formed, if a full stop is better than two clusters. After every full stop, an operator must then turn it on.",
+      "Desactive new-cluster-enabled una vez formado el clúster, si prefiere una parada total a dos clústeres. Tras cada parada total, un operador tendrá que activarlo."}}};
 constexpr Text kAssumedPause{
     "Pauses last up to {1}, and one of {0} must not cause a split brain (--longest-pause).",
     "Las pausas duran hasta {1}, y una de {0} no debe causar un cerebro dividido (--longest-pause)."};
@@ -116,8 +137,8 @@ constexpr Text kAssumedConditions{"Each value of a varied condition is equally l
 constexpr Text kUntestedRestarts{
     "Restarts during a partition. A restarted seed node can found a second cluster.",
     "Reinicios durante una partición. Un nodo semilla reiniciado puede fundar otro clúster."};
-constexpr Text kUntestedRest{"Whole rollouts, other sizes, sharding, and your application's data.",
-                             "Despliegues completos, otros tamaños, sharding y los datos de su aplicación."};
+constexpr Text kUntestedRest{"Other sizes, sharding, and your application's data.",
+                             "Otros tamaños, sharding y los datos de su aplicación."};
 constexpr Text kUntestedFaults{"These faults of the catalogue: {}.", "Estos fallos del catálogo: {}."};
 constexpr Text kUntestedDefault{"keep-majority, which is the default strategy.",
                                 "keep-majority, que es la estrategia por defecto."};
@@ -152,7 +173,9 @@ std::vector<Risk> risks_of(const Advice& advice) {
   std::ranges::copy(other_strategies(advice), std::back_inserter(rivals));
   std::vector<Risk> risks;
   for (std::size_t f = 0; f < focus.cells.size(); ++f) {
-    if (!focus.cells[f].worst || focus.cells[f].worst->ending < Ending::few_left) continue;
+    if (!focus.cells[f].worst || focus.cells[f].worst->ending < Ending::few_left ||
+        focus.cells[f].worst->is_in_pods)
+      continue;
     risks.push_back({f, advice.study.faults[f].per_year * focus.cells[f].share});
     const auto remedy = std::ranges::find_if(rivals, [&](std::size_t r) {
       const Assessment& row = advice.rows[r];
@@ -285,6 +308,7 @@ std::string Wording::difference(std::size_t row) const {
 }
 
 std::string Wording::ending(const Outcome& outcome) const {
+  if (outcome.is_in_pods && outcome.ending == Ending::all_stay) return format(language_, kOneCluster);
   return format(language_, kEndingWords[static_cast<std::size_t>(outcome.ending)], outcome.left,
                 outcome.members);
 }
@@ -294,6 +318,7 @@ std::string Wording::cell(const Cell& cell) const {
   const Outcome& worst = *cell.worst;
   if (worst.ending > Ending::few_left && cell.share > 0 && cell.share < 0.995)
     return ending(worst) + " · " + percent_text(cell.share, language_);
+  if (worst.is_in_pods) return ending(worst);
   return ending(worst) +
          (worst.ending <= Ending::few_left && worst.failover ? " · " + at_most(worst.failover) : "");
 }
@@ -307,17 +332,34 @@ std::string Wording::firmness() const {
   return format(language_, kFirmness, percent_text(advice_.wins[advice_.focus], language_), others);
 }
 
+std::vector<std::string> Wording::discovery_advice() const {
+  const std::vector<Fault>& faults = advice_.study.faults;
+  const auto worst_of = [&](std::string_view name) {
+    const auto fault = std::ranges::find(faults, name, &Fault::name);
+    return fault == faults.end() ? std::nullopt
+                                 : focus_.cells[static_cast<std::size_t>(fault - faults.begin())].worst;
+  };
+  std::vector<std::string> lines;
+  for (const DiscoveryRule& rule : kDiscoveryRules)
+    if (const auto with = worst_of(rule.with), without = worst_of(rule.without);
+        with && without && with->ending < Ending::two_singletons && without->ending == Ending::two_clusters)
+      lines.push_back(format(language_, rule.advice));
+  return lines;
+}
+
 std::vector<std::string> Wording::assumed() const {
   const Study& study = advice_.study;
   std::vector<std::string> lines;
   const auto own = std::ranges::count_if(study.faults, &Fault::has_own_rate);
   if (const auto first = std::ranges::find_if_not(study.faults, &Fault::has_own_rate);
       first != study.faults.end())
-    lines.push_back(format(language_, kAssumedRates, std::ssize(study.faults) - own,
-                           number_text(first->per_year, 3, language_), first->title));
+    lines.push_back(format(
+        language_, kAssumedRates,
+        std::ssize(study.faults) - own - std::ranges::count(study.faults, FaultKind::restart, &Fault::kind),
+        number_text(first->per_year, 3, language_), first->title));
   if (own > 0) lines.push_back(format(language_, kOwnRates, own));
-  lines.push_back(format(language_, kAssumedTimes, duration_text(study.times.full_restart),
-                         duration_text(study.times.repair)));
+  lines.push_back(format(language_, study.times.is_restart_measured ? kMeasuredTimes : kAssumedTimes,
+                         duration_text(study.times.full_restart), duration_text(study.times.repair)));
   if (std::ranges::count(study.faults, kSafetyPause, &Fault::name) > 0)
     lines.push_back(format(language_, kAssumedPause, duration_text(safe_pause(study.longest_pause)),
                            duration_text(study.longest_pause)));
@@ -328,7 +370,9 @@ std::vector<std::string> Wording::assumed() const {
 }
 
 std::vector<std::string> Wording::not_tested() const {
-  std::vector<std::string> lines{format(language_, kUntestedRestarts), format(language_, kUntestedRest)};
+  std::vector<std::string> lines{format(language_, kUntestedRest)};
+  if (std::ranges::count(advice_.study.faults, kDiscoveryRules[0].with, &Fault::name) == 0)
+    lines.insert(lines.begin(), format(language_, kUntestedRestarts));
   if (!has_default_strategy(advice_)) lines.push_back(format(language_, kUntestedDefault));
   if (same_strategy(advice_).size() == 1) lines.push_back(format(language_, kUntestedTimes));
   if (!advice_.study.not_run.empty())

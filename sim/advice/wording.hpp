@@ -42,6 +42,8 @@ class Wording {
   std::string cell(const Cell& cell) const;
   /// Says how often each row wins under other rates. Empty without a winner.
   std::string firmness() const;
+  /// The settings of the discovery that the faults of the kind `restart` speak for.
+  std::vector<std::string> discovery_advice() const;
   std::vector<std::string> assumed() const;
   std::vector<std::string> not_tested() const;
   /// "27 faults, 3465 runs."
