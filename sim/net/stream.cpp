@@ -10,10 +10,21 @@ namespace {
 /// A fragment counts as lost when one that was sent so many transmissions later has arrived. Source: RFC
 /// 9002, kPacketThreshold; the three duplicate acknowledgements of RFC 5681.
 constexpr std::uint32_t kOvertaken = 3;
-/// TCP_RTO_MIN and two ticks of the kernel's clock. Measured retransmissions come at 0.208 s times 2^n.
+/// A tick of a kernel with HZ=250.
+constexpr Duration kJiffy = std::chrono::milliseconds{4};
+/// TCP_RTO_MIN and two ticks. Measured retransmissions come at about 0.208 s times 2^n.
 constexpr Duration kLinuxLeastTimeout = std::chrono::milliseconds{208};
 /// A measured link of 256 kbit/s queued at most so long.
 constexpr Duration kLinuxLongestQueue = std::chrono::milliseconds{300};
+
+/// Rounds the end of a timer up to a slot of Linux's timer wheel. Each level has 63 slots, and is eight times
+/// coarser than the one before it. Source: kernel/time/timer.c.
+SimTime on_timer_wheel(SimTime start, Duration timeout) {
+  Duration slot = kJiffy;
+  while (timeout >= 63 * slot) slot *= 8;
+  const SimTime end = start + timeout;
+  return end + (slot - (end - SimTime{}) % slot) % slot;
+}
 
 }  // namespace
 
@@ -153,7 +164,8 @@ std::optional<SimTime> StreamSender::wakes_at() const {
 
 std::optional<SimTime> StreamSender::deadline() const {
   if (outstanding_.empty()) return {};
-  return std::max(timer_from_, outstanding_.front().left) + timeout();
+  const SimTime start = std::max(timer_from_, outstanding_.front().left);
+  return follows_linux_ ? on_timer_wheel(start, timeout()) : start + timeout();
 }
 
 void StreamReceiver::receive(const Fragment& fragment, std::vector<std::uint32_t>& completed) {

@@ -97,6 +97,25 @@ Line line(std::int64_t fragment, std::int64_t window, bool interleave = false) {
 
 }  // namespace
 
+// The means of the experiment tcp_lag_after_heal.
+TEST_CASE("a sender that follows Linux retransmits within 5 % of the measured times") {
+  StreamSender sender;
+  sender.follow_linux(microseconds{400});
+  sender.add(0, 100);
+  SimTime now = kZero + milliseconds{100};
+  std::vector<std::int64_t> after;
+  while (after.size() < 8) {
+    REQUIRE(sender.next(now, {}));
+    sender.handed(now);
+    now = sender.deadline().value_or(kZero);
+    after.push_back((now - kZero) / milliseconds{1} - 100);
+    sender.timed_out(now);
+  }
+  std::size_t nth = 3;
+  for (const std::int64_t measured : {1650, 3410, 6880, 13'580, 26'500})
+    CHECK(std::abs(after[nth++] - measured) < measured * 5 / 100);
+}
+
 TEST_CASE("a message that fits one fragment is sent as it is, a longer one in pieces with headers") {
   Line l = line(1000, 1'000'000);
   l.sender.add(7, 1000);
