@@ -168,6 +168,19 @@ std::optional<FieldValue> read_choice(Reading& reading, const Spot& spot, const 
   return FieldValue{std::make_shared<const ChosenValue>(std::move(chosen))};
 }
 
+/// Shows where to write a parameter of one of the alternatives. Empty unless exactly one has that name.
+UserText hint_of_alternative(const std::vector<FieldInfo>& fields, std::string_view key) {
+  constexpr Text kInAlternative{"Write {}", "Escriba {}"};
+  std::vector<UserText> places;
+  for (const FieldInfo& field : fields)
+    for (const ChoiceInfo& choice : field.choices)
+      for (const FieldInfo& inner : choice.fields)
+        if (inner.name == key || synonym_rank(key, inner.name, inner.synonyms))
+          places.push_back(say(kInAlternative, fmt::format(R"("{}": {{"{}": {{"{}": …}}}})", field.name,
+                                                           choice.name, inner.name)));
+  return places.size() == 1 ? places.front() : UserText{};
+}
+
 bool is_label(std::string_view text) {
   return text.size() <= Label::kMostLetters && text.find('\0') == std::string_view::npos;
 }
@@ -315,8 +328,9 @@ FieldValues Reading::read_fields(const Spot& object, const std::vector<FieldInfo
       std::vector<std::string> all = known;
       all.insert(all.end(), skip.begin(), skip.end());
       const bool is_parameter = protocol != nullptr && &fields == &protocol->parameters;
-      const UserText hint =
-          is_parameter && !nearest(member.key, all) ? hint_of_other_layer(*this, member.key) : UserText{};
+      UserText hint = hint_of_alternative(fields, member.key);
+      if (hint.empty() && is_parameter && !nearest(member.key, all))
+        hint = hint_of_other_layer(*this, member.key);
       if (hint.empty()) unknown(spot, unknown_message, member.key, all, true, command);
       else error_at_key(spot, say(unknown_message, shown(member.key)), hint);
       continue;
