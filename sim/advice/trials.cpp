@@ -122,7 +122,8 @@ class TrialWriter {
          Json{{"membership", {{"discovery", entry_.discovery}, {"seed-nodes", names(model.everybody())}}}},
          Json{{"split-brain", {{"strategy", "$strategy"}, {"stable-after", "$stable-after"}}}}, "singleton"});
     clusters::FormingCluster parts = clusters::forming_cluster(model, stack);
-    parts.nodes.add("newcomer", {{"count", cluster_.size()}, {"stack", stack}});
+    parts.nodes.add("newcomer", {{"names", fmt::format("newcomer0001..newcomer{:04}", cluster_.size())},
+                                 {"stack", stack}});
     const Json update{{"rolling-update", {{"max-surge", cluster_.surge}, {"max-unavailable", 0}}}};
     const Json deployment{{"deployment", {{"replicas", cluster_.size()}, {"strategy", update}}}};
     parts.nodes.add("lease", {{"names", "lease1"}, {"stack", Json::array({"lease", deployment})}});

@@ -67,13 +67,15 @@ WhyChain why_slow(const Simulation& simulation, const Story& story, const Witnes
   const Duration latency = request->ended - request->invoked;
   const SentMessage* const slow =
       story.messages().most_delayed(request->client, request->invoked, request->ended);
-  if (slow == nullptr || 2 * (slow->ended - slow->sent) < latency || !may_blame(slow->fault, to_blame))
-    return {};
+  if (slow == nullptr || 2 * (slow->ended - slow->sent) < latency) return {};
   const Blueprint& blueprint = simulation.blueprint();
   const auto name = [&](NodeId node) { return name_in_sentence(node, blueprint); };
   const Trouble* const pause = story.trouble_of(slow->to, slow->sent, slow->ended, Trouble::Kind::paused);
-  WhyChain chain = pause != nullptr && pause->by == slow->fault ? why_trouble(simulation, story, *pause)
-                                                                : why_fault(simulation, story, slow->fault);
+  // On a connection, a pause holds the packets, so the message itself names no fault.
+  const FaultId fault = slow->fault == kNoFault && pause != nullptr ? pause->by : slow->fault;
+  if (fault == kNoFault || !may_blame(fault, to_blame)) return {};
+  WhyChain chain = pause != nullptr && pause->by == fault ? why_trouble(simulation, story, *pause)
+                                                          : why_fault(simulation, story, fault);
   chain.what = say(kAnsweredAfter, name(request->client), both(to_three_digits(latency)));
   const UserText event = with_reason(
       chain.what, say(kMessageTook, one_message(slow->port, slow->index, blueprint), name(slow->from),

@@ -113,8 +113,7 @@ const SentMessage* MessageLog::most_delayed(NodeId client, SimTime begin, SimTim
     if (m.fate != SentMessage::Fate::delivered || m.sent < begin || m.ended > end) continue;
     if ((m.from != client || m.sent != begin) && !followed.contains(m.cause)) continue;
     followed.insert(m.id);
-    if (m.fault != kNoFault && (slowest == nullptr || m.ended - m.sent > slowest->ended - slowest->sent))
-      slowest = &m;
+    if (slowest == nullptr || m.ended - m.sent > slowest->ended - slowest->sent) slowest = &m;
   }
   return slowest;
 }

@@ -50,8 +50,8 @@ class MessageLog {
   const SentMessage* in_front_of(NodeId from, NodeId to, SimTime sent) const;
   /// The first message that was sent in handling that event and was dropped; null if there is none.
   const SentMessage* lost_of(EventId cause, SimTime time) const;
-  /// Follows what `client` sent at `begin` from node to node. Returns the slowest of these messages that a
-  /// fault delayed and that arrived by `end`; null if there is none. O(n log n).
+  /// Follows what `client` sent at `begin` from node to node. Returns the slowest of these messages that
+  /// arrived by `end`; null if there is none. O(n log n).
   const SentMessage* most_delayed(NodeId client, SimTime begin, SimTime end) const;
   /// As absence_of().
   Absence absence(NodeId from, NodeId to, PortId port, SimTime noticed, SimTime begin = kStart) const {

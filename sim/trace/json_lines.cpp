@@ -67,10 +67,13 @@ void add_details(JsonObject& line, const Record& r, const TraceNames& names) {
     }
     case RecordKind::missing: line.text("from", names.node(r.other)).number("since", r.a); break;
     case RecordKind::start:
-    case RecordKind::crashed:
     case RecordKind::joined:
-    case RecordKind::left:
-    case RecordKind::restarted: line.number("incarnation", r.a); break;
+    case RecordKind::left: line.number("incarnation", r.a); break;
+    case RecordKind::crashed:
+    case RecordKind::restarted:
+      line.number("incarnation", r.a);
+      if (r.b == kOfProcessOnly) line.text("only", "process");
+      break;
     case RecordKind::clock: line.number("drift", r.a).number("step", r.b); break;
     case RecordKind::slowed: line.number("factor", r.a); break;
     case RecordKind::struck:

@@ -1,5 +1,7 @@
 #include "sim/protocols/beam/discovery.hpp"
 
+#include <utility>
+
 #include "sim/protocols/beam/beam.hpp"
 
 namespace netsplit::erlang {
@@ -45,8 +47,13 @@ void Discovery::advance(Ctx& ctx, Distribution& distribution) {
     if (const NodeId peer = listed_[tried_++]; !contains(distribution.connected(), peer))
       return distribution.connect(ctx, peer, true);
   phase_ = Phase::idle;
-  if (ctx.config().discovery != DiscoveryMethod::epmd)
-    ctx.arm(Beam::Timer::poll, ctx.config().polling_interval);
+  if (ctx.config().discovery == DiscoveryMethod::epmd) return;
+  const Duration interval = ctx.config().polling_interval;
+  // Real nodes do not start in the same instant, so their polls are out of phase.
+  ctx.arm(Beam::Timer::poll, std::exchange(has_polled_, true)
+                                 ? interval
+                                 : interval - Duration{static_cast<std::int64_t>(ctx.random().below(
+                                                  static_cast<std::uint64_t>(interval.count())))});
 }
 
 }  // namespace netsplit::erlang

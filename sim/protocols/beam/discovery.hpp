@@ -25,6 +25,7 @@ class Discovery {
   NodeSet listed_;
   /// The number of listed peers that this poll has tried.
   std::size_t tried_ = 0;
+  bool has_polled_ = false;
 };
 
 }  // namespace netsplit::erlang

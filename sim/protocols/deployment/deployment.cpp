@@ -40,31 +40,33 @@ void Controller::on_start(Ctx& ctx) {
 
 void Controller::on_configured(Ctx& ctx) {
   const std::uint32_t replicas = ctx.config().replicas;
-  if (std::exchange(durable.configured_replicas, replicas) != replicas) durable.replicas = replicas;
+  if (std::exchange(durable.configured_replicas, replicas) != replicas) scale(ctx, replicas);
   durable.wanted.keeps_disk = std::holds_alternative<StatefulSet>(ctx.config().strategy);
   reconcile(ctx);
 }
 
 void Controller::on_request(Ctx& ctx, const ScaleTo& request) {
-  durable.replicas = request.replicas;
+  scale(ctx, request.replicas);
   reconcile(ctx);
 }
 
 void Controller::on_command(Ctx& ctx, const Rollout& rollout) {
   durable.wanted.version = rollout.version != 0 ? rollout.version : durable.highest_version + 1;
-  durable.wanted.never_starts = rollout.never_ready;
+  if (rollout.never_ready) durable.broken_versions.insert(durable.wanted.version);
+  durable.wanted.never_starts = durable.broken_versions.contains(durable.wanted.version);
+  if (census(ctx).old == 0 && durable.replicas > 0) ctx.meet_limit(kSameVersion);
   durable.highest_version = std::max(durable.highest_version, durable.wanted.version);
   durable.rollout = {ctx.now(), census(ctx).ready, 0, ctx.cause()};
   ctx.arm(Timer::deadline, ctx.config().progress_deadline);
   const auto* const update = std::get_if<RollingUpdate>(&ctx.config().strategy);
   if (update != nullptr && places_.size() + update->unavailable(durable.replicas) <= durable.replicas)
-    ctx.meet_limit(0);
+    ctx.meet_limit(kNoRoom);
   reconcile(ctx);
 }
 
 void Controller::on_command(Ctx& ctx, const DeletePod& command) {
   PodRecord* const pod = pod_on(command.pod);
-  if (pod == nullptr) return;
+  if (pod == nullptr) return ctx.meet_limit(kNoSuchPod);
   delete_pod(ctx, *pod);
   if (command.force) pod->node = kNobody;
   reconcile(ctx);

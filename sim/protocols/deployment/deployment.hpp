@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string_view>
 #include <vector>
 
@@ -54,6 +55,7 @@ struct Controller : Scalable {
     /// An autoscaler makes the first differ from the parameter, which is the second.
     std::uint32_t replicas = 0, configured_replicas = 0;
     std::uint32_t highest_version = 1;
+    std::set<std::uint32_t> broken_versions;
     std::optional<RolloutState> rollout;
   };
   Durable durable;
@@ -72,9 +74,14 @@ struct Controller : Scalable {
        {"time from the start of a rollout until all new pods are available",
         "tiempo desde el inicio de un despliegue hasta que todos los pods nuevos están disponibles"},
        "duración del despliegue"}};
+  enum Limit : std::uint8_t { kNoRoom, kSameVersion, kNoSuchPod };
   static constexpr Text model_limits[] = {
       {"The rollout can never proceed: each node holds one pod, none is free, and max-unavailable allows no deletion. Add nodes with a pod, or raise max-unavailable.",
-       "El despliegue nunca podrá avanzar: cada nodo aloja un pod, ninguno está libre y max-unavailable no permite eliminar ninguno. Añada nodos con pod o aumente max-unavailable."}};
+       "El despliegue nunca podrá avanzar: cada nodo aloja un pod, ninguno está libre y max-unavailable no permite eliminar ninguno. Añada nodos con pod o aumente max-unavailable."},
+      {"The rollout replaces no pod, because all have that version. Leave out \"version\".",
+       "El despliegue no sustituye ningún pod, porque todos tienen esa versión. Quite \"version\"."},
+      {"The node that deployment.delete names has no pod. New pods take random free nodes.",
+       "El nodo que nombra deployment.delete no tiene ningún pod. Los pods nuevos ocupan nodos libres al azar."}};
 
   using Ctx = Context<Controller>;
   void on_start(Ctx& ctx);
@@ -123,6 +130,8 @@ struct Controller : Scalable {
   bool is_fresh(const PodRecord& pod) const { return pod.spec.version == durable.wanted.version; }
   static bool is_available(const Ctx& ctx, const PodRecord& pod);
   Census census(const Ctx& ctx) const;
+  /// During a rolling update, the old and the new pods change in proportion.
+  void scale(Ctx& ctx, std::uint32_t replicas);
   void apply(Ctx& ctx, const RollingUpdate& update);
   void apply(Ctx& ctx, const Recreate&);
   void apply(Ctx& ctx, const StatefulSet& set);

@@ -72,10 +72,10 @@ struct DeletePod {
 
 struct RolledOut {
   static constexpr std::string_view name = "rolled-out";
-  static constexpr std::string_view spanish = "despliegue terminado";
+  static constexpr std::string_view spanish = "fin del despliegue";
   static constexpr Text says{
-      "{node} completes the rollout of version {version} in {took}, with at least {fewest} {fewest:pod|pods} ready",
-      "{node} completa en {took} el despliegue de la versión {version}, con al menos {fewest} {fewest:pod listo|pods listos}"};
+      "{node} completes the rollout of version {version} in {took} (fewest ready pods: {fewest})",
+      "{node} completa en {took} el despliegue de la versión {version} (mínimo de pods listos: {fewest})"};
   static constexpr Text because{"all new pods are available", "todos los pods nuevos están disponibles"};
   std::uint32_t version = 0, fewest = 0;
   Duration took{0};
@@ -84,7 +84,7 @@ struct RolledOut {
 
 struct RolloutStalls {
   static constexpr std::string_view name = "rollout-stalls";
-  static constexpr std::string_view spanish = "despliegue atascado";
+  static constexpr std::string_view spanish = "despliegue parado";
   static constexpr Text says{"{node} reports a stalled rollout", "{node} informa de un despliegue atascado"};
   static constexpr Text because{"no new pod became available within progress-deadline",
                                 "ningún pod nuevo llegó a estar disponible dentro de progress-deadline"};

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <bit>
 #include <tuple>
+#include <utility>
 
 #include "sim/base/say.hpp"
 #include "sim/protocols/deployment/deployment.hpp"
@@ -23,6 +24,25 @@ Controller::Census Controller::census(const Ctx& ctx) const {
     if (is_available(ctx, pod)) ++(is_fresh(pod) ? count.fresh_available : count.old_available);
   }
   return count;
+}
+
+/// Source: scale() in deployment/sync.go. The new pods take the rest of the change, in apply().
+void Controller::scale(Ctx& ctx, std::uint32_t replicas) {
+  const std::uint32_t before = std::exchange(durable.replicas, replicas);
+  const auto* const update = std::get_if<RollingUpdate>(&ctx.config().strategy);
+  const Census now = census(ctx);
+  if (update == nullptr || before == 0 || now.old == 0 || now.fresh == 0) return;
+  const std::uint32_t most_before = before + update->surge(before), most = replicas + update->surge(replicas);
+  const std::uint32_t old = (now.old * most + most_before / 2) / most_before;
+  const PodSpec sample = first_to_go(ctx, false).spec;
+  for (std::uint32_t count = now.old; count < old; ++count) {
+    create_pod(ctx);
+    durable.pods.back().spec.version = sample.version;
+    durable.pods.back().spec.never_starts = sample.never_starts;
+  }
+  for (std::uint32_t count = now.old; count > old; --count) retire(ctx, first_to_go(ctx, false));
+  for (std::uint32_t count = now.fresh; count > 0 && old + count > most; --count)
+    retire(ctx, first_to_go(ctx, true));
 }
 
 /// A terminating pod counts nowhere, so the controller does not wait for its end.

@@ -163,7 +163,7 @@ void JournalStore::observe(Observed<JournalStore>& o) {
            {"stored events and snapshots", "eventos e instantáneas almacenados"});
   o.number("unsynced", [](const JournalStore& s) { return s.durable.unsynced.size(); },
            {"unsynced events and snapshots, which a crash of the host would lose",
-            "eventos e instantáneas sin sincronizar, que se perderían en una caída"});
+            "eventos e instantáneas sin sincronizar, que se perderían si cayera la máquina"});
 }
 
 void JournalStore::views(Views<JournalStore>& v) {

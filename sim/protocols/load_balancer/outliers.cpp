@@ -37,14 +37,16 @@ bool ConsecutiveErrors::allows_ejection(std::ptrdiff_t out, std::size_t targets)
          static_cast<double>(out + 1) <= max_ejection_percent.value * static_cast<double>(targets) + 1e-6;
 }
 
-std::vector<UserText> LoadBalancer::advise(const Config& config, const Surroundings&) {
+std::vector<UserText> LoadBalancer::advise(const Config& config, const Surroundings& around) {
   constexpr Text kEjectsNobody{
       "with {} targets, max-ejection-percent allows no ejection; raise it, or set always-eject-one-host",
       "con {} destinos, max-ejection-percent no permite ninguna expulsión; auméntelo o active always-eject-one-host"};
   const auto* settings = std::get_if<ConsecutiveErrors>(&config.outlier_detection);
-  if (settings == nullptr || config.targets.empty() || settings->allows_ejection(0, config.targets.size()))
-    return {};
-  return {say(kEjectsNobody, config.targets.size())};
+  const std::size_t targets = !config.targets.empty() || around.deployment == nullptr
+                                  ? config.targets.size()
+                                  : around.deployment->nodes_serving(serving::Port::name) - 1;
+  if (settings == nullptr || targets == 0 || settings->allows_ejection(0, targets)) return {};
+  return {say(kEjectsNobody, targets)};
 }
 
 void LoadBalancer::watch_for_outlier(Ctx& ctx, NodeId target, serving::Result result) {

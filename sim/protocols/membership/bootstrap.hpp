@@ -60,7 +60,7 @@ enum class FoundingObstacle : std::uint8_t {
 /// Mark: a starting node has neither joined nor founded a cluster for a while.
 struct BootstrapWaits {
   static constexpr std::string_view name = "bootstrap-waits";
-  static constexpr std::string_view spanish = "espera para formar clúster";
+  static constexpr std::string_view spanish = "no halla clúster";
   static constexpr Text says{"{node} finds no cluster", "{node} no encuentra ningún clúster"};
 };
 

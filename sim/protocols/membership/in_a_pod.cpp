@@ -40,8 +40,8 @@ void ClusterMembership::update_pod(Ctx& ctx) const {
 std::vector<Mismatch> ClusterMembership::discovery_mismatches(const Config& config,
                                                               const Surroundings& around) {
   constexpr Text kTooManyPoints{
-      "required-contact-point-nr is {0}, but only {1} {1:node starts|nodes start}, so no cluster forms",
-      "required-contact-point-nr es {0}, pero solo {1:arranca|arrancan} {1} {1:nodo|nodos}, así que no se forma ningún clúster"};
+      "required-contact-point-nr is {0}, but only {1} {1:node starts|nodes start}, so no cluster forms until more do",
+      "required-contact-point-nr es {0}, pero solo {1:arranca|arrancan} {1} {1:nodo|nodos}, así que no se forma ningún clúster hasta que arranquen más"};
   constexpr Text kFewerPoints{"lower required-contact-point-nr", "reduzca required-contact-point-nr"};
   constexpr Text kNeverReady{
       "no pod is ready before the cluster forms, and with {} the cluster waits for ready pods",

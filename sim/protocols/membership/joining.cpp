@@ -14,7 +14,8 @@ constexpr Duration kAskSeedsEvery = std::chrono::seconds{1};
 /// Seed nodes if none are named.
 constexpr std::size_t kSeeds = 3;
 
-constexpr Text kFounds{"it is the first member", "es el primer miembro"};
+constexpr Text kFounds{"it is the first seed node, and no other one answered as a member",
+                       "es el primer nodo semilla y ningún otro respondió como miembro"};
 
 }  // namespace
 

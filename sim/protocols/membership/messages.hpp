@@ -101,7 +101,9 @@ struct Port {
 struct Joined {
   static constexpr std::string_view name = "joined";
   static constexpr std::string_view spanish = "entra";
-  static constexpr Text says{"{node} joins the cluster", "{node} entra en el clúster"};
+  static constexpr Text says{
+      "{node} {by=node:{nodes:founds|each found} a cluster|{nodes:joins|join} the cluster}",
+      "{node} {by=node:{nodes:funda|fundan} un clúster|{nodes:entra|entran} en el clúster}"};
   static constexpr Text because{"{by} let {nodes:it|them} in", "{nodes:lo|los} admitió {by}"};
   NodeId by;
   static void fields(Fields<Joined>& f) {

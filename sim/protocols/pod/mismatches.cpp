@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/law.hpp"
 #include "sim/base/say.hpp"
 #include "sim/node/registry.hpp"
 #include "sim/protocols/autoscaler/autoscaler.hpp"
@@ -103,6 +104,30 @@ std::vector<Mismatch> direct_callers(const Surroundings& around, std::uint32_t a
   return found;
 }
 
+/// Times of a pod that contradict each other.
+std::vector<Mismatch> contradicting_times(const Pod::Config& config) {
+  constexpr Text kHookTooLong{
+      "pre-stop uses the whole termination-grace-period, so the process gets only 2 s to shut down",
+      "pre-stop agota termination-grace-period, así que el proceso solo tiene 2 s para apagarse"};
+  constexpr Text kLongerGrace{"raise termination-grace-period", "aumente termination-grace-period"};
+  constexpr Text kNeverStarts{
+      "start-up takes longer than the {} allows, so every new container is killed",
+      "start-up dura más de lo que permite la {}, así que ningún contenedor nuevo llega a arrancar"};
+  constexpr Text kMorePatience{"raise its initial-delay or its failure-threshold",
+                               "aumente su initial-delay o su failure-threshold"};
+  std::vector<Mismatch> found;
+  if (config.pre_stop > Duration{0} && config.pre_stop >= config.termination_grace_period)
+    found.push_back({say(kHookTooLong), say(kLongerGrace)});
+  const auto* const startup = std::get_if<HttpGetProbe>(&config.startup_probe);
+  const auto* const probe = startup != nullptr ? startup : std::get_if<HttpGetProbe>(&config.liveness_probe);
+  if (probe == nullptr) return found;
+  const Duration probed = draw(config.start_up, 0.0) - probe->initial_delay - Duration{1};
+  if (probed > Duration{0} && probed / probe->period + 1 >= std::int64_t{probe->failure_threshold})
+    found.push_back(
+        {say(kNeverStarts, startup != nullptr ? "startup-probe" : "liveness-probe"), say(kMorePatience)});
+  return found;
+}
+
 }  // namespace
 
 std::vector<Mismatch> Pod::mismatches(const Config& config, const Surroundings& around) {
@@ -120,9 +145,12 @@ std::vector<Mismatch> Pod::mismatches(const Config& config, const Surroundings& 
     for (Mismatch& one : found) one.what = say(kPodsBypassed);
   }
   const std::string& top = deployment.layers(around.first).back().protocol->name;
+  // A container below its pod has a warning of its own.
+  if (top == name && deployment.uses(around.first, Container::name)) return found;
   if (top == name) return {{say(kPodIsEmpty), say(kPodIsEmptyFix)}};
   if (const std::string& bottom = deployment.layers(around.first).front().protocol->name; bottom != name)
     found.push_back({say(kPodNotLowest, bottom), say(kPodNotLowestFix)});
+  for (Mismatch& one : contradicting_times(config)) found.push_back(std::move(one));
   if (deployment.uses(around.first, Container::name)) return found;
   const bool has_probes = std::holds_alternative<HttpGetProbe>(config.liveness_probe) ||
                           std::holds_alternative<HttpGetProbe>(config.readiness_probe) ||

@@ -24,6 +24,11 @@ constexpr Duration kFirstRestartWait = std::chrono::seconds{10},
 /// The time from SIGTERM to SIGKILL if the preStop hook has used the whole grace period.
 constexpr Duration kGraceExtension = std::chrono::seconds{2};
 constexpr Text kWellAgain{"its readiness probe succeeds again", "su readiness-probe vuelve a ir bien"};
+constexpr Text kNoReadinessProbe{"it has no readiness probe, although its process is still starting",
+                                 "no tiene readiness-probe, aunque su proceso todavía está arrancando"};
+constexpr Text kRequestsCut{
+    "termination-grace-period is over, with {0} unfinished {0:request|requests}",
+    "se acabó termination-grace-period, con {0} {0:petición|peticiones} sin terminar"};
 }  // namespace
 
 void Pod::Config::fields(Fields<Config>& f) {
@@ -111,7 +116,10 @@ void Pod::on_timer(Ctx& ctx, Timer timer, About subject) {
     case Timer::report: return report(ctx);
     case Timer::start: return start_container(ctx);
     case Timer::sigterm: return ctx.terminate_above();
-    case Timer::kill: ctx.mark(PodKilled{work_.requests}); return ctx.kill_above();
+    case Timer::kill:
+      if (work_.requests == 0) ctx.mark(PodKilled{});
+      else ctx.mark(PodKilled{work_.requests}, {say(kRequestsCut, work_.requests)});
+      return ctx.kill_above();
   }
 }
 
@@ -138,6 +146,8 @@ void Pod::start_container(Ctx& ctx) {
   container_started_ = ctx.now();
   arm_probes(ctx);
   report(ctx);
+  if (spec_.id != 0 && settings(ctx, ProbeKind::readiness) == nullptr && !awaits_startup_probe_)
+    become_ready(ctx, &kNoReadinessProbe);
   if (!spec_.never_starts) ctx.arm(Timer::ready, ctx.work(draw(ctx.config().start_up, ctx.random().unit())));
 }
 
@@ -152,9 +162,10 @@ void Pod::run(Ctx& ctx) {
     become_ready(ctx);
 }
 
-void Pod::become_ready(Ctx& ctx) {
+void Pod::become_ready(Ctx& ctx, const Text* why) {
   if (state_ == State::unready) ctx.mark(PodReady{ctx.now() - ordered_}, {.says = say(kWellAgain)});
-  if (state_ == State::starting) ctx.mark(PodReady{ctx.now() - ordered_});
+  else if (state_ == State::starting && why != nullptr) ctx.mark(PodReady{ctx.now() - ordered_}, {say(*why)});
+  else if (state_ == State::starting) ctx.mark(PodReady{ctx.now() - ordered_});
   become(ctx, State::ready);
 }
 

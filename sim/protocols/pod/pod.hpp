@@ -31,8 +31,7 @@ struct PodReady {
 struct PodKilled {
   static constexpr std::string_view name = "pod-killed";
   static constexpr std::string_view spanish = "pod cortado";
-  static constexpr Text says{"{node} kills the pod with {requests} {requests:request|requests}",
-                             "{node} corta el pod con {requests} {requests:petición|peticiones}"};
+  static constexpr Text says{"{node} kills the process of the pod", "{node} mata el proceso del pod"};
   static constexpr Text because{"termination-grace-period is over", "se acabó termination-grace-period"};
   std::uint32_t requests = 0;
   static void fields(Fields<PodKilled>& f) {
@@ -69,9 +68,10 @@ struct PodRestarts {
 /// Mark: the process of a pod has ended, and the pod is not deleted.
 struct ContainerEnded {
   static constexpr std::string_view name = "container-restarts";
-  static constexpr std::string_view spanish = "reinicia el contenedor";
-  static constexpr Text says{"{node} restarts the container after {back-off}",
-                             "{node} reinicia el contenedor al cabo de {back-off}"};
+  static constexpr std::string_view spanish = "nuevo contenedor";
+  static constexpr Text says{"{node} restarts the container with a back-off of {back-off}",
+                             "{node} reinicia el contenedor con una espera de {back-off}"};
+  static constexpr Text because{"its process has ended", "su proceso ha terminado"};
   Duration back_off{0};
   static void fields(Fields<ContainerEnded>& f) {
     f("back-off", &ContainerEnded::back_off,
@@ -167,7 +167,8 @@ struct Pod : Container, k8s::OwnPod {
   void start_container(Ctx& ctx);
   /// The start-up is over, and the layers above begin.
   void run(Ctx& ctx);
-  void become_ready(Ctx& ctx);
+  /// Without `why`, the reason is the end of the start-up.
+  void become_ready(Ctx& ctx, const Text* why = nullptr);
   /// Ends the container and then the pod. `least_wait` delays SIGTERM.
   void remove(Ctx& ctx, Duration least_wait = {});
   /// The preStop hook, SIGTERM, and SIGKILL after the grace period.

@@ -78,6 +78,7 @@ void Pod::on_request(Ctx& ctx, const ProbeAnswer& answer) {
 }
 
 void Pod::judge(Ctx& ctx, ProbeKind kind, bool went_well) {
+  constexpr Text kProbeSucceeds{"the probe succeeds", "la comprobación va bien"};
   Probing& probing = probes_[static_cast<std::size_t>(kind)];
   const HttpGetProbe* probe = settings(ctx, kind);
   probing.asked = 0;
@@ -86,13 +87,13 @@ void Pod::judge(Ctx& ctx, ProbeKind kind, bool went_well) {
     ctx.disarm(Timer::probe, key(kind));
     arm_probe(ctx, ProbeKind::liveness);
     arm_probe(ctx, ProbeKind::readiness);
-    if (settings(ctx, ProbeKind::readiness) == nullptr) become_ready(ctx);
+    if (settings(ctx, ProbeKind::readiness) == nullptr) become_ready(ctx, &kProbeSucceeds);
     return;
   }
   if (probe == nullptr || !probing.result.add(went_well, *probe)) return;
   if (kind == ProbeKind::readiness) {
     if (!went_well) ctx.mark(PodUnready{probe->failure_threshold});
-    return went_well ? become_ready(ctx) : become(ctx, State::unready);
+    return went_well ? become_ready(ctx, &kProbeSucceeds) : become(ctx, State::unready);
   }
   constexpr Text kStillStarting{"its start-up takes longer than its {} allows",
                                 "su arranque dura más de lo que permite su {}"};

@@ -120,9 +120,9 @@ void Service::end_attempt(Ctx& ctx, std::uint64_t number, serving::Result result
 void Service::note_attempt(Ctx& ctx, const OpenCall& call, serving::Result result) {
   using Turn = resilience::Lately::Turn;
   const bool has_failed = result != serving::Result::ok;
-  const Turn turn = result == serving::Result::refused && call.has_reply
-                        ? Turn::none
-                        : calls_fail_.try_emplace(call.target, 1, 0).first->second.add(has_failed);
+  const bool is_overload = result == serving::Result::refused && call.has_reply;
+  const Turn turn =
+      is_overload ? Turn::none : calls_fail_.try_emplace(call.target, 1, 0).first->second.add(has_failed);
   if (turn == Turn::ends) ctx.mark(CallsSucceed{call.target});
   if (turn == Turn::begins && call.has_reply)
     ctx.mark(CallsFail{call.target},
@@ -134,7 +134,7 @@ void Service::note_attempt(Ctx& ctx, const OpenCall& call, serving::Result resul
   const auto* settings = std::get_if<resilience::BreakerSettings>(&ctx.config().breaker);
   if (settings == nullptr) return;
   resilience::CircuitBreaker& breaker = breakers_[call.target];
-  if (!has_failed) {
+  if (!has_failed || (is_overload && !ctx.config().breaker_counts_overload)) {
     if (breaker.succeed(call.leave)) ctx.mark(BreakerCloses{call.target});
   } else if (const auto wait = breaker.fail(call.leave, *settings, ctx.random())) {
     if (call.leave == Passage::given) ctx.mark(BreakerOpens{call.target});

@@ -129,6 +129,9 @@ void Settings::fields(Fields<Settings>& f) {
     {"whether failed calls are retried", "si se reintentan las llamadas fallidas"});
   f("breaker", &Settings::breaker,
     {"a circuit breaker for each node that it calls", "un circuit breaker por cada nodo al que llama"});
+  f("breaker-counts-overload", &Settings::breaker_counts_overload,
+    {"the breaker counts the refusal of a full target as a failure",
+     "el circuit breaker cuenta como fallo el rechazo de un destino lleno"});
   f("bulkhead", &Settings::bulkhead,
     {"a limit on concurrent calls for each set of targets",
      "un límite de llamadas simultáneas por cada conjunto de destinos"});

@@ -131,6 +131,7 @@ struct Settings {
   std::uint32_t transaction_retries = 0;
   Duration lease_timeout = std::chrono::seconds{30};
   serving::Carrier transport = serving::Carrier::tcp;
+  bool breaker_counts_overload = true;
   static void fields(Fields<Settings>& f);
 };
 

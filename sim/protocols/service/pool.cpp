@@ -36,7 +36,7 @@ void Service::fill(Ctx& ctx, NodeId database) {
   while (!pool.is_filling && pool.size < ctx.config().pool) {
     // The numbers differ in each life, as the ports of real connections do.
     const auto number = static_cast<std::uint32_t>(++next_);
-    const bool logs_in = accepts_logins(ctx, database);
+    const bool logs_in = ctx.config().transport == serving::Carrier::tcp && accepts_logins(ctx, database);
     const Lane lane = logs_in && database != ctx.self() ? numbered_lane(sql::kLanePrefix, number) : Lane{};
     connections_[number] = {database, lane};
     ++pool.size;

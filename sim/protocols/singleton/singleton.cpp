@@ -190,6 +190,14 @@ void Singleton::on_message(Ctx& ctx, NodeId from, const HandOverDone&) {
   // the wait.
   const auto removed =
       std::find_if(leaving_.begin(), leaving_.end(), [&](const Elder& e) { return e.is(previous_.front()); });
+  constexpr Text kWrongMemberAsked{
+      "it asked a member that had left within the removal margin, and a new process at that address answered that it has no instance",
+      "preguntó a un miembro que había salido dentro del margen de eliminación, y un proceso nuevo con esa dirección respondió que no tiene ninguna instancia"};
+  const auto is_listed = [&](const Elder& e) {
+    return std::ranges::any_of(all_, [&](const Elder& member) { return member.is(e); });
+  };
+  if (removed != leaving_.end() && std::any_of(previous_.begin() + 1, previous_.end(), is_listed))
+    return start_instance(ctx, say(kWrongMemberAsked), ctx.cause());
   start_instance(ctx, {}, removed == leaving_.end() ? kNoEvent : removed->gone_for);
 }
 
