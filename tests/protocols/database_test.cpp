@@ -84,10 +84,9 @@ TEST_CASE("with versions, a deadlock lasts until deadlock-timeout") {
       {"deadlocks > 0", "max(database.lock-wait) > 800ms", "db.transactions == 0"});
 }
 
-TEST_CASE("pools that exceed max-connections are refused") {
-  check_finally(
-      Clones{.database = R"(, "max-connections": 3, "query": "8ms")"}.text(),
-      {"db.connections == 3", "db.refused > 0", "db.refused == request.failed", "db.sum == request.ok"});
+TEST_CASE("pools that exceed max-connections are refused, and their requests wait") {
+  check_finally(Clones{.database = R"(, "max-connections": 3, "query": "8ms")"}.text(),
+                {"db.connections == 3", "db.refused > 0", "request.failed == 0", "db.sum == request.ok"});
 }
 
 TEST_CASE("group commit shares the disk") {
@@ -106,7 +105,7 @@ TEST_CASE("group commit shares the disk") {
 
 TEST_CASE("confirmed commits survive a crash, and recovery takes time") {
   check_finally(Clones{.database = R"(, "replay": "5ms")",
-                       .service = R"(, "query-timeout": "100ms")",
+                       .service = R"(, "query-timeout": "100ms", "pool-timeout": "250ms")",
                        .timeline = R"(, {"at": "4s", "crash": "db", "for": "1s"})"}
                     .text(),
                 {"db.sum >= request.ok", "request.failed > 0", "db.commits > 0"});
@@ -148,6 +147,14 @@ TEST_CASE("a lease protects a row until its holder pauses, and fencing protects 
   check_finally(leased.text(), {"lost-updates == 0", "db.sum == completed", "shop1.failed > 0"});
 }
 
+TEST_CASE("a request that outlasts its lease is safe only if it renews the lease") {
+  const std::string work =
+      R"(, {"read": {"table": "t", "row": 0}}, {"work": {"takes": "2s"}}, {"write": {"table": "t", "row": 0}})";
+  check_finally(Clones{.steps = R"("lease")" + work, .rate = "2/s"}.text(), {"lost-updates > 0"});
+  check_finally(Clones{.steps = R"({"lease": {"renew-every": "300ms"}})" + work, .rate = "2/s"}.text(),
+                {"lost-updates == 0", "db.sum >= 5"});
+}
+
 TEST_CASE("replicas serve reads with their own processors, and may be stale") {
   const auto shop = [](const char* replicas, const char* replication) {
     return fmt::format(R"("length": "20s", "nodes": {{
@@ -160,7 +167,7 @@ TEST_CASE("replicas serve reads with their own processors, and may be stale") {
                                                      {{"database": {{"query": "10ms", "tables": {{"t": {{"rows": 1}}}}}}}}]}}}})",
                        replicas, replication);
   };
-  check_finally(shop("{}", ""), {"readers.refused > 500"});
+  check_finally(shop("{}", ""), {"p50(service.response) > 2s"});
   check_finally(shop("copy1, copy2", R"("apply-delay": "200ms")"),
                 {"request.failed == 0", "reads.stale > 100", "main.load < 30%"});
   check_finally(shop("copy1, copy2", R"("replication": {"sync": {"replicas": 0, "until": "applied"}})"),

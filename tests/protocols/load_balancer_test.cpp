@@ -21,6 +21,8 @@ constexpr NodeId client{9}, self{0}, a{1}, b{2}, c{3}, d{4};
 using Bench = HandlerBench<LoadBalancer>;
 
 Bench started(std::vector<Parameter> parameters = {}) {
+  // A datagram carries the number of the request, which is also the subject of its timer.
+  parameters.emplace_back("transport", "datagrams");
   Bench bench(self, {{self, client}, {self, a, b, c, d}}, std::move(parameters));
   bench.start();
   return bench;
@@ -131,7 +133,8 @@ TEST_CASE("least connections goes to whoever has the fewest, and breaks ties at 
 // Envoy documentation, Outlier detection: consecutive_5xx 5, base_ejection_time 30 s, max_ejection_percent 10
 // %.
 TEST_CASE("five errors in a row eject a target, each time for 30 s more, and nobody else meanwhile") {
-  Bench bench = started({{"outlier-detection", "consecutive-5xx"}, {"targets", NodeSet{a, b}}});
+  Bench bench = started({{"outlier-detection", "consecutive-5xx", {{"always-eject-one-host", true}}},
+                         {"targets", NodeSet{a, b}}});
   const auto fails = [&](NodeId target, int errors) {
     for (int sent = 0; sent < errors;) {
       const Handed one = request(bench);

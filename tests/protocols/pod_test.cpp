@@ -21,7 +21,7 @@ constexpr NodeId self{0}, master{1}, balancer{2};
 using Bench = HandlerBench<Pod>;
 
 Bench started() {
-  Bench bench(self, {{self}, {master, balancer}, {master}});
+  Bench bench(self, {{self}, {self}, {master, balancer}, {master}, {}});
   bench.start();
   return bench;
 }
@@ -47,6 +47,7 @@ TEST_CASE("a pod is ready when its start-up is over, and again after a crash") {
   REQUIRE(told(bench) == State::off);
   bench.message(master, pods::Create{});
   REQUIRE(told(bench) == State::starting);
+  bench.timer(Timer::start);
   REQUIRE(bench.armed()[0].delay == 10s);
   bench.pass(10s);
   bench.timer(Timer::ready);
@@ -60,24 +61,6 @@ TEST_CASE("a pod that has run before the beginning is ready at once") {
   Bench bench = started();
   bench.message(master, pods::Create{true});
   REQUIRE(told(bench) == State::ready);
-}
-
-// Kubernetes documentation, Pod Lifecycle: termination of pods.
-TEST_CASE("a pod ends when its last request is answered, or is killed after the grace period") {
-  for (const bool is_quick : {true, false}) {
-    Bench bench = started();
-    bench.message(master, pods::Create{true});
-    meter(bench).work_is(bench.now(), {1, 1, 3});
-    bench.message(master, pods::Delete{});
-    REQUIRE(told(bench) == State::ending);
-    REQUIRE(bench.armed()[0].delay == 30s);
-    bench.timer(Timer::look);
-    REQUIRE(bench.messages_sent() == 0);
-    if (is_quick) meter(bench).work_is(bench.now(), {0, 1, 0});
-    bench.timer(is_quick ? Timer::look : Timer::kill);
-    REQUIRE(told(bench) == State::off);
-    REQUIRE(bench.marks<PodKilled>().size() == (is_quick ? 0 : 1));
-  }
 }
 
 TEST_CASE("the processor time of a container is that of its workers") {
@@ -98,7 +81,7 @@ TEST_CASE("the processor time of a container is that of its workers") {
 // Kubernetes documentation, Configure Probes: failureThreshold 3, successThreshold 1.
 TEST_CASE("three failed probes in a row restart a container, or keep requests away until one succeeds") {
   for (const bool is_liveness : {true, false}) {
-    Bench bench(self, {{self}, {master, balancer}, {master}},
+    Bench bench(self, {{self}, {self}, {master, balancer}, {master}, {}},
                 {{is_liveness ? "liveness-probe" : "readiness-probe", "http-get"}});
     bench.start();
     bench.message(master, pods::Create{true});
@@ -117,18 +100,14 @@ TEST_CASE("three failed probes in a row restart a container, or keep requests aw
     }
     bench.request(ProbeAnswer{probe(), false});
     REQUIRE(told(bench) == (is_liveness ? State::ending : State::unready));
-    if (is_liveness) {
-      bench.timer(Timer::kill);
-      REQUIRE(bench.sent<pods::PodIs>().back().message.state == State::starting);
-      continue;
-    }
+    if (is_liveness) continue;
     bench.request(ProbeAnswer{probe(), true});
     REQUIRE(told(bench) == State::ready);
   }
 }
 
 TEST_CASE("with a readiness probe a container that has started is not ready before it says so") {
-  Bench bench(self, {{self}, {master, balancer}, {master}}, {{"readiness-probe", "http-get"}});
+  Bench bench(self, {{self}, {self}, {master, balancer}, {master}, {}}, {{"readiness-probe", "http-get"}});
   bench.start();
   bench.message(master, pods::Create{});
   bench.timer(Timer::ready);

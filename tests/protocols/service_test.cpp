@@ -130,7 +130,8 @@ TEST_CASE("a pool of one connection serves one statement at a time") {
   const Shop shop{.steps = R"({"read": {"table": "t"}})",
                   .front = R"(, "database": "b", "pool": 1, "pool-timeout": "1s")",
                   .load = R"("rate": "20/s")"};
-  check_finally(shop.text(), {"b.connections == 1", "request.ok <= 205", "request.ok > 195",
+  // The service on b has the other ten connections.
+  check_finally(shop.text(), {"b.connections == 11", "request.ok <= 205", "request.ok > 195",
                               "max(service.pool-wait) <= 1s", "request.failed > 100"});
 }
 

@@ -85,7 +85,7 @@ TEST_CASE("a reason that counts no messages is told which ones were lost") {
                                   [](const auto& h) { return h.title.en == "fence"; });
   REQUIRE(fence != report.happened.end());
   CHECK(fence->because.en ==
-        "its role as primary was not confirmed in time (2 “ask” messages were dropped by «cut»)");
+        "its role as primary was not confirmed in time (3 “ask” messages were dropped by «cut»)");
 }
 
 TEST_CASE("an expectation without a sentence is shown by its name, and its claim below") {

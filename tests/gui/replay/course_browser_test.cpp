@@ -270,7 +270,7 @@ TEST_CASE("the browser storage of commit c2ec83e1 opens whole, also after a ques
   const std::string saved = answers_of(site, "bakery");
   INFO(saved);
   for (const char* row :
-       {R"(upgrade?","none","wrong")", R"("How many are served?","1.150","right")", R"(end?","0,8","right")"})
+       {R"(upgrade?","none","wrong)", R"(?","1.150","right)", R"(end?","0,8","right)", "earlier version"})
     CHECK(has(saved, row));
   check_quiet();
 }
