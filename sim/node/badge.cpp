@@ -68,4 +68,12 @@ void Badge::row(BadgeRow row) {
   rows_.push_back(std::move(row));
 }
 
+void Badge::part(BadgePart part) {
+  if (parts_.size() < kMostParts) parts_.push_back(std::move(part));
+}
+
+void Badge::tie(BadgeTie tie) {
+  if (ties_.size() < kMostTies) ties_.push_back(std::move(tie));
+}
+
 }  // namespace netsplit

@@ -1,5 +1,5 @@
 #pragma once
-// The state that lessons draw beside a node: up to two values, and a small table or a bar.
+// The state that lessons draw in a node's card: up to two values, a small table or a bar, and its parts.
 //
 //   static void badge(const Shop& shop, Badge& b) {
 //     b.bar({"waiting", "en cola"}, shop.queue.size(), shop.places);
@@ -38,10 +38,30 @@ struct BadgeRow {
   std::optional<std::int64_t> received_up_to{};
 };
 
+/// A process or an actor inside a node.
+struct BadgePart {
+  std::string name;
+  Text state;
+  bool has_failed = false;
+  /// The number of instances that it stands for.
+  std::size_t count = 1;
+  /// The part that supervises it. May be empty.
+  std::string parent{};
+};
+
+/// One end of a link or a monitor between parts of two nodes.
+struct BadgeTie {
+  std::string part;
+  NodeId peer;
+  std::string peer_part;
+  Text kind;
+};
+
 /// Collects what a protocol's `badge` function shows.
 class Badge {
  public:
-  static constexpr std::size_t kMostValues = 2, kMostRows = 3, kMostEntries = 3;
+  static constexpr std::size_t kMostValues = 2, kMostRows = 3, kMostEntries = 3, kMostParts = 4,
+                               kMostTies = 8;
 
   struct Labelled {
     Text label;
@@ -81,11 +101,16 @@ class Badge {
   void headings(Text entries, Text values);
   /// Rows beyond kMostRows are only counted. CHECKs that the badge has no bar.
   void row(BadgeRow row);
+  /// Parts beyond kMostParts and ties beyond kMostTies are left out.
+  void part(BadgePart part);
+  void tie(BadgeTie tie);
 
   const std::vector<Labelled>& values() const { return values_; }
   const std::optional<Bar>& bar() const { return bar_; }
   const std::optional<std::uint64_t>& digest() const { return digest_; }
   const std::vector<BadgeRow>& rows() const { return rows_; }
+  const std::vector<BadgePart>& parts() const { return parts_; }
+  const std::vector<BadgeTie>& ties() const { return ties_; }
   std::size_t rows_left_out() const { return rows_left_out_; }
   const Text& entries_heading() const { return entries_heading_; }
   const Text& values_heading() const { return values_heading_; }
@@ -95,6 +120,8 @@ class Badge {
   std::optional<Bar> bar_;
   std::optional<std::uint64_t> digest_;
   std::vector<BadgeRow> rows_;
+  std::vector<BadgePart> parts_;
+  std::vector<BadgeTie> ties_;
   std::size_t rows_left_out_ = 0;
   Text entries_heading_{}, values_heading_{};
 };

@@ -44,6 +44,7 @@
 // dead.
 
 #include "sim/base/check.hpp"
+#include "sim/node/appearance.hpp"
 #include "sim/node/context.hpp"
 #include "sim/node/describe.hpp"
 #include "sim/node/population_of.hpp"

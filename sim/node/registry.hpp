@@ -12,6 +12,7 @@
 #include "sim/base/text.hpp"
 #include "sim/node/advice.hpp"
 #include "sim/node/answer.hpp"
+#include "sim/node/appearance.hpp"
 #include "sim/node/fields.hpp"
 #include "sim/node/observe.hpp"
 #include "sim/node/pairs.hpp"
@@ -163,6 +164,7 @@ struct ProtocolInfo {
   std::string_view synonyms;
   /// The protocol that errors propose below it, if several provide a service that it needs. May be empty.
   std::string_view usual_provider;
+  Appearance appearance;
 };
 
 /// Whether a list of ports or services has one of this name.

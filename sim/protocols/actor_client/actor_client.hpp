@@ -32,6 +32,7 @@ struct FoundActor {
 
 struct ActorClient {
   static constexpr std::string_view name = "actor-client";
+  static constexpr Appearance appearance{NodeRole::client};
   static constexpr Text about{
       "sends messages to actors, at most once or at least once, and records the history",
       "envía mensajes a los actores, como mucho o al menos una vez, y registra el historial"};

@@ -291,6 +291,13 @@ void ActorSystem::badge(const ActorSystem& self, Badge& b) {
   std::vector<const Kind*> kinds;
   for (const Kind& kind : self.kinds_)
     if (kind.lives) kinds.push_back(&kind);
+  for (const Kind* const kind : kinds) {
+    const std::size_t living = alive(*kind);
+    const bool has_failed =
+        living < kind->actors.size() || std::ranges::any_of(kind->actors, &Actor::is_broken);
+    b.part({kind->settings.path.text(), has_failed ? Text{"failure", "fallo"} : Text{"runs", "en marcha"},
+            has_failed, living, kind->settings.parent.text()});
+  }
   if (kinds.empty()) b.value(kBadgeActor, Text{"none", "ninguno"});
   else if (kinds.size() == 1) self.show_kind(*kinds.front(), b);
   else self.show_kinds(kinds, b);

@@ -63,6 +63,7 @@ struct RequestsMetric {
 
 struct Autoscaler {
   static constexpr std::string_view name = "autoscaler";
+  static constexpr Appearance appearance{NodeRole::registry};
   static constexpr std::string_view synonyms =
       "HPA, autoscaling, elasticity, Kubernetes, escalado automático, elasticidad";
   static constexpr Text about{

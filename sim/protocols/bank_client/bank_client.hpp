@@ -34,6 +34,7 @@ struct ClientAsk {
 
 struct BankClient {
   static constexpr std::string_view name = "bank-client";
+  static constexpr Appearance appearance{NodeRole::client};
   static constexpr Text about{"a customer: orders transfers, asks for balances, and records the history",
                               "un cliente: pide transferencias, consulta saldos y registra el historial"};
   static constexpr Need needs[] = {

@@ -18,6 +18,7 @@ enum class AutoConnect : std::uint8_t { always, once, never };
 
 struct Beam {
   static constexpr std::string_view name = "beam";
+  static constexpr Appearance appearance{NodeRole::runtime};
   static constexpr std::string_view synonyms = "Erlang, Elixir, OTP, global, net_kernel";
   static constexpr Text about{"an Erlang or Elixir node: connections, ticks, processes and global names",
                               "un nodo de Erlang o Elixir: conexiones, tics, procesos y nombres globales"};

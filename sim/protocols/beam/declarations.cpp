@@ -125,6 +125,7 @@ void Beam::badge(const Beam& self, Badge& b) {
     b.harm({"discarded", "descartados"}, self.processes_.discarded());
   else if (!shows_name) b.count({"received", "recibidos"}, self.processes_.received());
   b.bar({"silence", "silencio"}, distribution.longest_silence(), self.intensity_);
+  self.processes_.show(b);
 }
 
 }  // namespace netsplit::erlang

@@ -200,6 +200,16 @@ void Processes::watch(Runtime node, const Tie& tie) {
                          Watch{target_of(tie.peer, tie.other), tie.reference, tie.is_link, origin});
 }
 
+void Processes::show(Badge& b) const {
+  constexpr Text kLinkTie{"link", "enlace"}, kMonitorTie{"monitor", "monitor"};
+  for (const auto& [number, process] : processes_) b.part({process.label.text(), {"runs", "en marcha"}});
+  for (const Tie& tie : ties_) {
+    const auto own = processes_.find(tie.process);
+    b.tie({(own == processes_.end() ? kMain : own->second.label).text(), tie.peer, tie.other.text(),
+           tie.is_link ? kLinkTie : kMonitorTie});
+  }
+}
+
 void Processes::run(Runtime node, const DoMonitor& monitor) {
   watch(node, {.peer = monitor.to, .other = monitor.process, .reference = ++last_number_, .is_origin = true});
 }

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/node/badge.hpp"
 #include "sim/protocols/beam/commands.hpp"
 #include "sim/protocols/beam/distribution.hpp"
 
@@ -50,6 +51,8 @@ class Processes {
   void on_down(Runtime node, NodeId peer, MarkId mark);
   void on_call_timeout(Ctx& ctx, OperationId call);
 
+  /// Adds the processes, their links and their monitors.
+  void show(Badge& b) const;
   std::size_t count() const { return processes_.size(); }
   std::uint64_t received() const { return received_; }
   std::uint64_t discarded() const { return discarded_; }

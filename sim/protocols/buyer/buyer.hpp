@@ -13,6 +13,7 @@ namespace netsplit {
 
 struct Buyer {
   static constexpr std::string_view name = "buyer";
+  static constexpr Appearance appearance{NodeRole::client};
   static constexpr Text about{"buys marketplace items at the nearby shop, and records the history",
                               "compra artículos en la tienda cercana y registra el historial"};
   static constexpr Guarantee guarantees[] = {

@@ -17,6 +17,7 @@ namespace netsplit::k8s {
 
 struct Controller : Scalable {
   static constexpr std::string_view name = "deployment";
+  static constexpr Appearance appearance{NodeRole::registry};
   static constexpr std::string_view synonyms =
       "rolling update, deploy, StatefulSet, ReplicaSet, API server, control plane, despliegue";
   static constexpr Text about{

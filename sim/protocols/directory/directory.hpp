@@ -29,6 +29,7 @@ struct Entry {
 
 struct Directory {
   static constexpr std::string_view name = "directory";
+  static constexpr Appearance appearance{NodeRole::registry};
   static constexpr std::string_view synonyms = "DNS, name server";
   static constexpr Text about{"returns the address that a node last registered",
                               "devuelve la última dirección que registró un nodo"};

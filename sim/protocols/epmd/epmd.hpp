@@ -14,6 +14,7 @@ namespace netsplit::port_mapping {
 
 struct Epmd {
   static constexpr std::string_view name = "epmd";
+  static constexpr Appearance appearance{NodeRole::registry};
   static constexpr Text about{
       "Erlang's port mapper: registers the nodes of one host, and finds them for other nodes",
       "el mapeador de puertos de Erlang: registra los nodos de una máquina y los localiza para otros nodos"};

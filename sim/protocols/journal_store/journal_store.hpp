@@ -42,6 +42,7 @@ struct ShortPast {
 
 struct JournalStore : EventLog {
   static constexpr std::string_view name = "journal-store";
+  static constexpr Appearance appearance{NodeRole::store};
   static constexpr Text about{"storage for journals: stores events and snapshots, and replays them",
                               "almacén de los diarios: guarda eventos e instantáneas, y los relee"};
   static constexpr Guarantee guarantees[] = {

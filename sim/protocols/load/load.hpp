@@ -23,6 +23,7 @@ namespace netsplit {
 
 struct Load {
   static constexpr std::string_view name = "load";
+  static constexpr Appearance appearance{NodeRole::client};
   static constexpr std::string_view synonyms =
       "client, users, HTTP client, load generator, workload, cliente";
   static constexpr Text about{

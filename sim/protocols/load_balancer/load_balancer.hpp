@@ -48,6 +48,7 @@ struct Checks {
 
 struct LoadBalancer {
   static constexpr std::string_view name = "load-balancer";
+  static constexpr Appearance appearance{NodeRole::balancer};
   static constexpr std::string_view synonyms =
       "balancer, LB, proxy, HAProxy, nginx, Envoy, load balancing, balanceo de carga, balanceador";
   static constexpr Text about{

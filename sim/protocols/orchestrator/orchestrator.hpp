@@ -49,6 +49,7 @@ struct HoldsBack {
 
 struct Orchestrator {
   static constexpr std::string_view name = "orchestrator";
+  static constexpr Appearance appearance{NodeRole::registry};
   static constexpr std::string_view synonyms = "Sentinel, watcher, promotion, vigilante, promoción";
   static constexpr Text about{
       "decides the failover of a database: promotes the replica that is furthest ahead",

@@ -83,6 +83,7 @@ struct SlowPage {
 
 struct OrderClient {
   static constexpr std::string_view name = "order-client";
+  static constexpr Appearance appearance{NodeRole::client};
   static constexpr Text about{
       "a customer: looks up items, places orders, retries, and records the history",
       "un cliente: consulta artículos, hace pedidos, reintenta y registra el historial"};

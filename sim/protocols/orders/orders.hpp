@@ -32,6 +32,7 @@ struct DoubleCharge {
 
 struct Orders {
   static constexpr std::string_view name = "orders";
+  static constexpr Appearance appearance{NodeRole::service};
   static constexpr Text about{
       "a shop: answers catalogue look-ups, charges orders and keeps the ledger",
       "una tienda: responde a consultas del catálogo, cobra pedidos y lleva el libro de cuentas"};

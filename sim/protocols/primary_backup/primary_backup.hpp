@@ -26,6 +26,7 @@ enum class Replication : std::uint8_t {
 
 struct PrimaryBackup {
   static constexpr std::string_view name = "primary-backup";
+  static constexpr Appearance appearance{NodeRole::member};
   static constexpr Text about{
       "replicated register: one primary, backups that take over when they suspect it",
       "registro replicado: un primario y réplicas de respaldo que lo relevan cuando sospechan de él"};

@@ -25,6 +25,7 @@ enum class Reads : std::uint8_t {
 
 struct PrimaryReplica {
   static constexpr std::string_view name = "primary-replica";
+  static constexpr Appearance appearance{NodeRole::store};
   static constexpr std::string_view synonyms =
       "leader-follower, master-slave, read replica, Redis, MySQL, Postgres, PostgreSQL";
   static constexpr Text about{

@@ -14,6 +14,7 @@ namespace netsplit {
 
 struct ReadBack {
   static constexpr std::string_view name = "read-back";
+  static constexpr Appearance appearance{NodeRole::client};
   static constexpr Text about{
       "client that writes a value and reads it back later to check that it is visible",
       "cliente que escribe un valor y lo lee después para comprobar si ya es visible"};

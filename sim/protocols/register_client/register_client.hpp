@@ -42,6 +42,7 @@ struct ClientGet {
 
 struct RegisterClient {
   static constexpr std::string_view name = "register-client";
+  static constexpr Appearance appearance{NodeRole::client};
   static constexpr std::string_view synonyms =
       "KV client, client, workload, linearizability, stale read, linealizabilidad, lectura antigua";
   static constexpr Text about{

@@ -20,6 +20,7 @@ namespace netsplit {
 
 struct Server {
   static constexpr std::string_view name = "server";
+  static constexpr Appearance appearance{NodeRole::service};
   static constexpr std::string_view synonyms =
       "web server, app server, HTTP server, backend, worker, servidor";
   static constexpr Text about{

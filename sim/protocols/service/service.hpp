@@ -26,6 +26,7 @@ namespace netsplit::microservice {
 
 struct Service {
   static constexpr std::string_view name = "service";
+  static constexpr Appearance appearance{NodeRole::service};
   static constexpr std::string_view synonyms = "microservice, application";
   static constexpr Text about{
       "handles requests by working, calling other services and querying a database",

@@ -65,6 +65,7 @@ struct Token {
 
 struct Sessions {
   static constexpr std::string_view name = "sessions";
+  static constexpr Appearance appearance{NodeRole::service};
   static constexpr Text about{
       "a web server with log-ins: where they are stored, and which are lost in a crash",
       "un servidor web con sesiones: dónde se guardan, y cuáles se pierden en una caída"};

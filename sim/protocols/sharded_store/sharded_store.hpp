@@ -18,6 +18,7 @@ namespace netsplit {
 
 struct ShardedStore {
   static constexpr std::string_view name = "sharded-store";
+  static constexpr Appearance appearance{NodeRole::store};
   static constexpr std::string_view synonyms = "consistent hashing, hash ring, hash consistente";
   static constexpr Text about{"key-value store whose keys are split over shards, each with one writer",
                               "almacén de claves repartidas en fragmentos, cada uno con un solo escritor"};

@@ -56,6 +56,7 @@ enum class Attitude : std::uint8_t {
 
 struct Shop {
   static constexpr std::string_view name = "shop";
+  static constexpr Appearance appearance{NodeRole::member};
   static constexpr Text about{
       "a marketplace: items and accounts with a home node, sales, commissions and a ledger",
       "un mercado: artículos y cuentas con un nodo de residencia, ventas, comisiones y un libro"};

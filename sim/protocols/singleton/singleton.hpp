@@ -63,6 +63,7 @@ struct InstanceStopped {
 
 struct Singleton : Single, OrderlyStop {
   static constexpr std::string_view name = "singleton";
+  static constexpr Appearance appearance{.title = {"singleton", "singleton"}};
   static constexpr std::string_view synonyms = "cluster singleton, instancia única";
   static constexpr Text about{"cluster singleton of Akka and Pekko: one instance, on the oldest member",
                               "instancia única de Akka y Pekko: una sola, en el miembro más antiguo"};

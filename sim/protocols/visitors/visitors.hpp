@@ -46,6 +46,7 @@ struct LoggedOut {
 
 struct Visitors {
   static constexpr std::string_view name = "visitors";
+  static constexpr Appearance appearance{NodeRole::client};
   static constexpr Text about{
       "people who log in to a site, look at pages, and log in again when they must",
       "gente que inicia sesión en un sitio, mira páginas y vuelve a iniciarla cuando se lo piden"};
