@@ -14,6 +14,7 @@ from typing import Any
 SOURCES = Path(__file__).resolve().parents[1]
 RELEASE = "527c6886"
 TEXTS = {"title", "about", "sources", "says", "hint", "fails", "bookmarks", "words"}
+TEXTS |= {"headline", "subject"}
 
 
 def edited(then: Any, now: Any, pointer: str, is_text: bool) -> dict[str, Any] | None:

@@ -99,6 +99,13 @@ constexpr std::array kScenario = {
             K::words,
             {"display names of nodes, parameters and data in lessons",
              "nombres que se muestran en las lecciones para nodos, parámetros y datos"}},
+    KeyInfo{"headline",
+            K::user_text,
+            {"a short question for the scenario's card", "una pregunta breve para la tarjeta del escenario"}},
+    KeyInfo{"subject",
+            K::texts,
+            {"the protocols and messages that the scene shows; default: all",
+             "los protocolos y los mensajes que muestra la escena; por defecto: todos"}},
     KeyInfo{"variants", K::variants, {"variations of this scenario", "variaciones de este escenario"}},
     KeyInfo{
         "compare",

@@ -140,7 +140,7 @@ void substitute_params(Json& tree, const std::string& file, const std::vector<st
   for (JsonMember& member : tree.members()) {
     const bool is_prose = member.key == "$schema" || member.key == "name" || member.key == "title" ||
                           member.key == "about" || member.key == "sources" || member.key == "bookmarks" ||
-                          member.key == "words";
+                          member.key == "words" || member.key == "headline";
     if (!is_prose && member.key != "params" && member.key != "variants") {
       substitution.walk(member.value, pointer_to("", member.key));
     }

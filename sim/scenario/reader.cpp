@@ -57,6 +57,31 @@ void read_words(Reading& reading, const Spot& words) {
   }
 }
 
+/// A variant may lack a protocol, so any registered one is accepted.
+void read_subject(Reading& reading, const Spot& spot) {
+  constexpr Text kUnknownSubject{"{} is neither a protocol nor a message of this scenario",
+                                 "{} no es un protocolo ni un mensaje de este escenario"};
+  std::vector<std::string> known;
+  for (const Group& group : reading.scenario.groups)
+    for (const StackEntry& layer : group.stack) {
+      if (layer.protocol == nullptr) return;
+      known.push_back(layer.protocol->name);
+      for (const PortInfo& port : layer.protocol->serves)
+        for (const MessageInfo& message : port.messages) known.emplace_back(message.name);
+    }
+  for (const std::string& name : read_texts(reading, spot)) {
+    const auto runs_it = [&](const Group& group) {
+      return std::ranges::any_of(group.stack,
+                                 [&](const StackEntry& layer) { return layer.protocol->name == name; });
+    };
+    if (std::ranges::any_of(reading.scenario.groups, runs_it))
+      reading.scenario.shown_protocols.push_back(name);
+    else if (std::ranges::count(known, name) > 0) reading.scenario.shown_messages.push_back(name);
+    else if (reading.stacks_known && reading.registry.find(name) == nullptr)
+      reading.unknown(spot, kUnknownSubject, name, known);
+  }
+}
+
 void read_head(Reading& reading, const ObjectReader& file, const std::string& path) {
   Scenario& scenario = reading.scenario;
   scenario.file = path;
@@ -65,6 +90,7 @@ void read_head(Reading& reading, const ObjectReader& file, const std::string& pa
   if (const auto title = file.find("title")) reading.read_user_text(*title);
   scenario.title = title_in(file.spot().json(), "");
   if (const auto about = file.find("about")) scenario.about = reading.read_user_text(*about);
+  if (const auto headline = file.find("headline")) scenario.headline = reading.read_user_text(*headline);
   if (const auto words = file.find("words")) read_words(reading, *words);
   if (const auto sources = file.find("sources")) scenario.sources = read_texts(reading, *sources);
   if (const auto seed = file.find("seed")) {
@@ -136,6 +162,7 @@ std::optional<Scenario> read_despite_errors(const Json& root, const std::string&
   if (const auto timeline = object.find("timeline")) read_timeline(reading, *timeline);
   if (const auto nodes = object.find("nodes")) warn_of_idle_routers(reading, spot, *nodes);
   if (const auto expectations = object.find("expect")) read_expectations(reading, *expectations);
+  if (const auto subject = object.find("subject")) read_subject(reading, *subject);
   if (const auto sample = object.find("sample")) read_sample(reading, *sample);
   if (const auto bookmarks = object.find("bookmarks"))
     read_bookmarks(reading, *bookmarks, overrides.sets.empty());

@@ -486,6 +486,10 @@ struct Scenario {
   ComparisonSpec comparison;
   /// `length` does not yet include the time that the timeouts need. A blueprint adds that time.
   bool settles = false;
+  /// A short question for the scenario's card. May be empty.
+  UserText headline;
+  /// The protocols whose state the scene shows, and the messages that it draws. An empty list means all.
+  std::vector<std::string> shown_protocols, shown_messages;
 
   std::uint32_t node_count() const { return static_cast<std::uint32_t>(node_names.size()); }
   /// Its title, and its name in a language that has none.
