@@ -65,6 +65,12 @@ QColor Theme::ink_on(const QColor& area) {
                                                                              : QColor(Qt::white);
 }
 
+QColor Theme::colour(Paint paint) const {
+  if (paint == Paint::none) return Qt::transparent;
+  const PaintColours& colours = kPaints[static_cast<std::size_t>(paint)];
+  return pick(dark, colours.light, colours.dark);
+}
+
 QColor Theme::background() const {
   return projector ? QColor(Qt::white) : pick(dark, 0xffffffff, 0xff1e1f22);
 }

@@ -7,6 +7,8 @@
 
 #include <cstdint>
 
+#include "gui/model/style/colours.hpp"
+
 namespace netsplit::gui {
 
 struct Theme {
@@ -38,6 +40,7 @@ struct Theme {
   /// Black or white: what can be read on a colour.
   static QColor ink_on(const QColor& area);
 
+  QColor colour(Paint paint) const;
   QColor background() const, text() const, dim_text() const, line() const, grid() const;
   /// Something is cut, lost or failed; it is held or waits; it went well.
   QColor bad() const, held() const, good() const;
