@@ -1,5 +1,5 @@
 # The simulator of live pages: WebAssembly with the JavaScript that starts it, in one script.
-add_executable(netsplit_wasm engine.cpp fmt_library.cpp missing.cpp)
+add_executable(netsplit_wasm engine.cpp fmt_library.cpp missing.cpp "${PROJECT_BINARY_DIR}/generated/embedded_files.cpp")
 target_link_libraries(netsplit_wasm PRIVATE netsplit_gui_model)
 # The stack is as large with every emscripten: the default was 5 MB and is 64 KiB since 3.1.27, which knows both names
 # of the option (https://github.com/emscripten-core/emscripten/pull/18191).

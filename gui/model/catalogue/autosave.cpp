@@ -17,7 +17,7 @@ namespace fs = std::filesystem;
 /// Another one for each file, and for each copy of it that was left.
 std::string copy_name(const std::string& folder, const std::string& path, int number) {
   std::error_code none;
-  const std::string whole = fs::absolute(path, none).lexically_normal().string();
+  const std::string whole = path == kUntitled ? path : fs::absolute(path, none).lexically_normal().string();
   const std::string stem = path == "-" ? "stdin" : fs::path(path).stem().string();
   return fmt::format("{}/{}-{:08x}-{}.json", folder, stem, hash_name(whole) & 0xffffffffU, number);
 }
@@ -25,26 +25,29 @@ std::string copy_name(const std::string& folder, const std::string& path, int nu
 }  // namespace
 
 void Rescue::keep(const Draft& draft) {
-  drop();
-  if (!draft.has_tree() || !draft.is_edited()) return;
+  if (!draft.has_tree() || !draft.is_edited()) return drop();
   std::error_code none;
   fs::create_directories(folder_, none);
   int number = 1;
-  while (fs::exists(copy_name(folder_, draft.path(), number), none)) ++number;
-  const std::string path = copy_name(folder_, draft.path(), number);
+  std::string path = copy_name(folder_, draft.path(), number);
+  while (path != copy_ && fs::exists(path, none)) path = copy_name(folder_, draft.path(), ++number);
   try {
-    Draft(draft).save(path);
-    copy_ = path;
+    write_file(path, draft.text_for(path));
   } catch (const OutputError&) {
     return;
   }
+  if (path != copy_) drop();
+  copy_ = path;
 }
 
 std::string Rescue::left_of(const std::string& path) const {
   std::error_code none;
   std::string left;
-  for (int number = 1; fs::exists(copy_name(folder_, path, number), none); ++number)
-    if (copy_name(folder_, path, number) != copy_) left = copy_name(folder_, path, number);
+  // A copy that was restored leaves a gap in the numbers.
+  constexpr int kMostCopies = 50;
+  for (int number = 1; number <= kMostCopies; ++number)
+    if (std::string copy = copy_name(folder_, path, number); copy != copy_ && fs::exists(copy, none))
+      left = std::move(copy);
   return left;
 }
 

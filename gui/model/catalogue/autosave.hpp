@@ -17,7 +17,7 @@ class Rescue {
   Rescue(const Rescue&) = delete;
   Rescue& operator=(const Rescue&) = delete;
 
-  /// Deletes the previous copy, and saves a new one if the draft has unsaved edits. Ignores write errors.
+  /// Replaces the previous copy, or deletes it if the draft has no unsaved edits. Ignores write errors.
   void keep(const Draft& draft);
   /// Returns the path of a copy of this file that a crashed window left behind. Empty if there is none.
   std::string left_of(const std::string& path) const;

@@ -12,6 +12,10 @@ namespace deed_words {
 inline constexpr Text cut_off{"Cut {} off", "Aislar {}"};
 inline constexpr Text heal{"Heal all cuts", "Reparar todos los cortes"};
 inline constexpr Text crash{"Crash {}", "Provocar la caída de {}"};
+inline constexpr Text fault_remains{"The scenario's own fault happens too.",
+                                    "También ocurre el fallo del escenario."};
+inline constexpr Text replace_fault{"Replace it", "Sustituirlo"};
+inline constexpr Text keep_both{"Keep both", "Conservar ambos"};
 }  // namespace deed_words
 
 /// "Pause a and b". `nodes` as a step names them: "a, b".

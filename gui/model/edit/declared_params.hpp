@@ -30,7 +30,7 @@ struct DeclaredParam {
   Choice chosen{};
 };
 
-/// Returns the params in file order. Empty once the user has edited the scenario.
+/// Returns the params in file order.
 std::vector<DeclaredParam> declared_params(const Draft& draft, const Blueprint& blueprint);
 
 /// The params that choose between alternatives.

@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -15,10 +16,58 @@
 #include "sim/trace/output_file.hpp"
 
 namespace netsplit::gui {
+namespace {
+
+std::string draft_file_text(const std::string& path) {
+  // A pipe cannot be read twice.
+  if (std::error_code none; !std::filesystem::is_regular_file(path, none)) return {};
+  std::ifstream in(path, std::ios::binary);
+  return as_utf8({std::istreambuf_iterator<char>(in), {}});
+}
+
+using ParamUses = std::map<std::string, std::vector<Json*>>;
+
+/// Finds the values of `applied` in whose place the file has "$name". Skips whole steps and the lists
+/// that edits change directly.
+void find_param_uses(const Json& written, Json& applied, const std::string& pointer, ParamUses& uses) {
+  if (written.is_string() && written.text().starts_with('$') && applied != written) {
+    const std::string parent = pointer.substr(0, pointer.rfind('/'));
+    const bool is_edited =
+        parent == "/timeline" || pointer == "/timeline" || pointer == "/nodes" || pointer == "/expect";
+    if (!is_edited) uses[written.text().substr(1)].push_back(&applied);
+  } else if (written.is_object()) {
+    for (const JsonMember& member : written.members())
+      if (Json* same = applied.find(member.key))
+        find_param_uses(member.value, *same, pointer_to(pointer, member.key), uses);
+  } else if (written.is_array() && applied.is_array() && written.items().size() == applied.items().size()) {
+    for (std::size_t i = 0; i < written.items().size(); ++i)
+      find_param_uses(written.items()[i], applied.items()[i], pointer_to(pointer, i), uses);
+  }
+}
+
+/// Puts "$name" back. A setting that has changed all uses of a param alike becomes its value.
+void restore_params(const Json& written, Json& applied) {
+  Json* const params = applied.find("params");
+  if (params == nullptr) return;
+  ParamUses uses;
+  find_param_uses(written, applied, "", uses);
+  for (const auto& [name, places] : uses) {
+    Json* const param = params->find(name);
+    if (param == nullptr) continue;
+    const Json first = *places.front();
+    if (std::ranges::all_of(places, [&](const Json* use) { return *use == first; })) *param = first;
+    for (Json* use : places)
+      if (*use == *param) *use = "$" + name;
+  }
+}
+
+}  // namespace
 
 Draft::Draft(const std::string& path, Overrides overrides, Problems& problems) : path_(path) {
   auto tree = read_json_file(path, problems);
-  if (tree && !problems.has_errors()) versions_.push_back({std::move(*tree), std::move(overrides)});
+  if (!tree || problems.has_errors()) return;
+  versions_.push_back({std::move(*tree), std::move(overrides)});
+  comments_ = comments_of(draft_file_text(path));
 }
 
 Draft::Draft(std::string path, Json tree, Overrides overrides, RunLimits limits)
@@ -53,22 +102,30 @@ Overrides Draft::made_with() const {
   return all;
 }
 
+Json Draft::settled_tree() const {
+  Problems problems;
+  auto effective = apply(tree(), path_, overrides(), problems);
+  if (!effective) return tree();
+  restore_params(tree(), effective->tree);
+  // The other variants are changes of the base, which is gone.
+  if (!overrides().variant.empty()) hunt::drop(effective->tree, "variants");
+  return std::move(effective->tree);
+}
+
 void Draft::edit(const std::function<void(Json&)>& change) {
   Version next = versions_[at_];
   next.settled = made_with();
   next.edit = ++edits_;
   next.is_other_run = true;
-  if (!next.overrides.sets.empty() || !next.overrides.variant.empty() ||
-      next.tree.find("variants") != nullptr) {
-    Problems problems;
-    // The tree was read before, so it is readable.
-    if (auto effective = apply(next.tree, path_, next.overrides, problems))
-      next.tree = std::move(effective->tree);
-    for (const char* key : {"variants", "params"}) hunt::drop(next.tree, key);
-    next.overrides.sets.clear();
-    next.overrides.variant.clear();
-  }
+  next.tree = settled_tree();
+  next.overrides.sets.clear();
+  next.overrides.variant.clear();
+  const auto written_seed = [&] {
+    return next.tree.find("seed") == nullptr ? Json() : *next.tree.find("seed");
+  };
+  const Json seed = written_seed();
   change(next.tree);
+  if (written_seed() != seed) next.overrides.seed.reset();
   push(std::move(next));
 }
 
@@ -122,12 +179,12 @@ Draft::Version Draft::version_for(const std::string& path) const {
 }
 
 std::string Draft::text_for(const std::string& path) const {
-  return to_pretty_json(version_for(path).tree) + "\n";
+  return with_comments(to_pretty_json(version_for(path).tree) + "\n", comments_);
 }
 
 void Draft::save(const std::string& path) {
   Version saved = version_for(path);
-  write_file(path, to_pretty_json(saved.tree) + "\n");
+  write_file(path, with_comments(to_pretty_json(saved.tree) + "\n", comments_));
   // The file has them now.
   saved.settled = {};
   saved.edit = ++edits_;
@@ -138,10 +195,7 @@ void Draft::save(const std::string& path) {
   saved_ = at_;
 }
 
-bool has_comments_in(const std::string& path) {
-  std::ifstream in(path, std::ios::binary);
-  return has_comments(as_utf8({std::istreambuf_iterator<char>(in), {}}));
-}
+bool has_comments_in(const std::string& path) { return has_comments(draft_file_text(path)); }
 
 namespace {
 

@@ -7,8 +7,10 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
+#include "gui/model/edit/comments.hpp"
 #include "sim/run/library.hpp"
 #include "sim/run/setup/blueprint.hpp"
 #include "sim/scenario/json.hpp"
@@ -16,6 +18,9 @@
 #include "sim/scenario/problem.hpp"
 
 namespace netsplit::gui {
+
+/// The path of a scenario that has no file yet.
+inline constexpr std::string_view kUntitled = "untitled";
 
 class Draft {
  public:
@@ -36,6 +41,9 @@ class Draft {
   bool has_tree() const { return !versions_.empty(); }
   /// As edited. Requires has_tree().
   const Json& tree() const { return versions_[at_].tree; }
+  /// The tree that the next edit starts from: it has the variant and the settings in it, and keeps its
+  /// params. It keeps its variants only if none was chosen. Requires a tree that makes a blueprint.
+  Json settled_tree() const;
   bool is_edited() const { return at_ != saved_; }
   bool can_undo() const { return at_ > 0; }
   bool can_redo() const { return at_ + 1 < versions_.size(); }
@@ -63,7 +71,7 @@ class Draft {
   std::shared_ptr<const Blueprint> blueprint(Problems& problems) const;
 
   /// The scenario as a file that anybody can run alone: with the seed, settings and variant of this draft in
-  /// it. Without settings and variant it keeps the variants and params that it has. From then on this is that
+  /// it. It keeps the comments of the file that was read. From then on this is that
   /// file's draft. Throws OutputError when it cannot be written; the old file is there then.
   void save(const std::string& path);
   /// What save() writes there.
@@ -83,6 +91,7 @@ class Draft {
   void push(Version next);
 
   std::string path_;
+  std::vector<FileComment> comments_;
   RunLimits limits_;
   std::vector<Version> versions_;
   std::size_t at_ = 0, saved_ = 0, edits_ = 0;

@@ -79,6 +79,13 @@ std::string run_command(const Draft& draft, const Blueprint& blueprint) {
   return replay_line("./netsplit", draft.path(), overrides, setup.seed);
 }
 
+UserText first_reason(const Problems& problems) {
+  for (const Problem& problem : problems.sorted())
+    if (problem.severity == Severity::error)
+      return {reason_text(problem, Language::english), reason_text(problem, Language::spanish)};
+  return {};
+}
+
 std::string reasons_text(const Problems& problems, Language language) {
   std::string text;
   for (const Problem& problem : problems.sorted()) {

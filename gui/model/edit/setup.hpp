@@ -20,7 +20,7 @@ struct Setup {
     /// May be empty.
     UserText about;
   };
-  /// The variants of the file, in its order, without the base; none once the scenario was changed by hand.
+  /// The variants of the file, in its order, without the base; none once a variant was changed by hand.
   std::vector<Variant> variants;
   /// Empty: the base. Of a scenario that was changed by hand: as it was before.
   std::string variant;
@@ -54,5 +54,7 @@ std::string run_command(const Draft& draft, const Blueprint& blueprint);
 /// Tells what is wrong and what to write instead, without the places in files: for text that was typed into a
 /// dialog.
 std::string reasons_text(const Problems& problems, Language language);
+/// The same for the first error only, in both languages. Empty if there is no error.
+UserText first_reason(const Problems& problems);
 
 }  // namespace netsplit::gui

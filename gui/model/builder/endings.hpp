@@ -1,0 +1,54 @@
+#pragma once
+// Runs a scenario with each alternative of its main choice, or with other lengths of a fault, and sums up how
+// each run ends. It ranks nothing, because one fault cannot justify a choice.
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "gui/model/builder/faults.hpp"
+#include "gui/model/style/colours.hpp"
+
+namespace netsplit::gui::builder {
+
+/// Returns false to cancel the work. The result is then incomplete.
+using GoOn = std::function<bool()>;
+
+struct Ending {
+  /// "4 left", and "no instance for 21.5 s".
+  UserText brief{}, detail{};
+  /// `harm`: a violation, or many failed requests. `text`: all nodes stop. `wait`: at most half of them go
+  /// on, or the run ends in a bad state. `accent`: most go on. `dim`: all go on.
+  Paint tone = Paint::dim;
+  /// By zone and node of the main tier: whether the node runs at the end.
+  std::vector<std::vector<bool>> running{};
+};
+/// Runs an edit of `before`. An error of the tree or of a protocol becomes the detail.
+Ending ending_of(const Json& tree, const Blueprint& before, const GoOn& go_on);
+
+struct Alternative {
+  /// "static-quorum", and "static-quorum 4".
+  std::string name, label;
+  bool is_chosen = false, is_historical = false;
+  Ending ending{};
+};
+/// In the order of their declaration, with historical ones last. Empty without a main_choice().
+std::vector<Alternative> every_alternative(const Json& tree,
+                                           const std::shared_ptr<const Blueprint>& blueprint,
+                                           const GoOn& go_on);
+
+struct EndingSpan {
+  Period period;
+  Ending ending;
+};
+/// The endings if the fault ended at other times. It samples eight times, and finds a change of tone between
+/// two of them by bisection, so it can miss a short span.
+std::vector<EndingSpan> endings_by_length(const Json& tree, const Blueprint& blueprint, FaultId fault,
+                                          SimTime begin, const GoOn& go_on);
+
+inline constexpr Text kOneFaultCaveat{"Another fault can have another winner.",
+                                      "Con otro fallo, el resultado puede cambiar."};
+inline constexpr Text kHistorical{"historical", "histórica"};
+
+}  // namespace netsplit::gui::builder

@@ -1,0 +1,28 @@
+#include "gui/model/builder/recipes.hpp"
+
+#include "sim/scenario/shipped.hpp"
+
+namespace netsplit::gui::builder {
+
+std::span<const Recipe> recipes() {
+  static constexpr Recipe kAll[] = {
+      {"akka", "my-cluster", Icon::member, {"Cluster", "Clúster"}},
+      {"web", "my-web-app", Icon::service, {"Web app", "App web"}},
+      {"carts", "my-replicas", Icon::store, {"Replicas", "Réplicas"}},
+      {"erlang", "my-erlang", Icon::runtime, {"Erlang", "Erlang"}},
+      {"gossip", "my-gossip", Icon::balancer, {"Gossip", "Rumores"}},
+      {"bottleneck", "my-link", Icon::slow, {"Slow link", "Enlace"}},
+  };
+  return kAll;
+}
+
+Json tree_of(const Recipe& recipe) {
+  Json tree = Json::object();
+  tree.add("name", recipe.scenario);
+  const Json shipped = json_or_text(recipe_text(recipe.name));
+  for (const JsonMember& member : shipped.members())
+    if (member.key != "expect") tree.add(member.key, member.value);
+  return tree;
+}
+
+}  // namespace netsplit::gui::builder

@@ -1,0 +1,24 @@
+#pragma once
+// Keeps a scenario readable after an edit has removed something that other parts of it name.
+
+#include <memory>
+
+#include "sim/run/setup/blueprint.hpp"
+#include "sim/scenario/json.hpp"
+
+namespace netsplit::gui::builder {
+
+/// Reads an edited tree with the file name, seed and limits of `before`. Null if it has errors.
+std::shared_ptr<const Blueprint> read_edited(const Json& tree, const Blueprint& before, Problems& problems);
+
+/// Removes the expectations, bookmarks, variants, link rules and steps that have errors. Other errors remain.
+void drop_broken(Json& tree, const Blueprint& before);
+
+/// Takes the nodes that are gone out of the steps, and switches off a step that has none left. Then calls
+/// drop_broken(). Requires the timeline of `before`.
+void follow_nodes(Json& tree, const Blueprint& before, const NodeSet& gone);
+
+/// Counts the expectations, bookmarks, variants and link rules.
+std::size_t dependent_parts(const Scenario& scenario);
+
+}  // namespace netsplit::gui::builder

@@ -1,0 +1,191 @@
+#include "gui/model/builder/stacks.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "gui/model/builder/repair.hpp"
+#include "sim/hunt/edit/tree.hpp"
+
+namespace netsplit::gui::builder {
+namespace {
+
+/// A value that the reader accepts for a required field, so that its form can appear.
+Json starting_value(const FieldInfo& field, const std::vector<std::string>& nodes) {
+  if (field.usual != nullptr) return typed_value(field.usual(nodes).value);
+  switch (field.type) {
+    case FieldType::node:
+    case FieldType::nodes: return nodes.front();
+    case FieldType::integer: return std::max<std::int64_t>(1, field.least.value_or(1));
+    case FieldType::duration:
+    case FieldType::law: return "1s";
+    case FieldType::rate: return "1/s";
+    default: return {};
+  }
+}
+
+Json with_required_fields(const std::string& word, const std::vector<FieldInfo>& fields,
+                          const std::vector<std::string>& nodes) {
+  Json values = Json::object();
+  for (const FieldInfo& field : fields)
+    if (Json value = field.required ? starting_value(field, nodes) : Json(); !value.is_null())
+      values.add(field.name, std::move(value));
+  if (values.members().empty()) return word;
+  return Json::object().add(word, std::move(values));
+}
+
+void push_with_providers(Registry::Protocols& stack, const std::shared_ptr<const ProtocolInfo>& protocol,
+                         const Registry& registry) {
+  for (std::size_t use = 0; use < protocol->required_uses; ++use) {
+    const std::string& service = protocol->uses[use].name;
+    const auto provides = [&](const auto& other) { return other && has_name(other->provides, service); };
+    if (std::ranges::any_of(stack, provides)) continue;
+    auto provider = registry.find(protocol->usual_provider);
+    for (const auto& other : registry.all())
+      if (!provides(provider) && !has_name(other->uses, service)) provider = other;
+    if (provides(provider)) push_with_providers(stack, provider, registry);
+  }
+  stack.push_back(protocol);
+}
+
+Json written_stack(const Json& tree, const Tier& tier) {
+  return *value_at(tree, {"nodes", tier.groups.front(), "stack"});
+}
+
+void put_stack(Json& tree, const Tier& tier, const Json& stack) {
+  for (const std::string& group : tier.groups) put_value(tree, {"nodes", group, "stack"}, stack);
+}
+
+void provide_service(Json& tree, const Scenario& scenario, std::string_view protocol, bool is_needed) {
+  const std::string name = fmt::format("{}-service", protocol);
+  const Json added = Json::object().add("stack", Json::array().push(protocol));
+  Json& groups = tree["nodes"];
+  if (const Json* there = groups.find(name)) {
+    if (!is_needed && *there == added) hunt::drop(groups, name);
+    return;
+  }
+  for (const Group& group : scenario.groups)
+    for (const StackEntry& entry : group.stack)
+      if (entry.protocol->name == protocol) return;
+  if (is_needed) groups.add(name, added);
+}
+
+std::vector<Need> services_for(const Parameter& parameter) {
+  std::vector<Need> needs = parameter.layer.entry().protocol->needs;
+  std::erase_if(needs, [&](const Need& need) {
+    return need.kind != Need::Kind::runs || need.parameter != parameter.info().name;
+  });
+  return needs;
+}
+
+std::vector<Parameter> choices_in(const Tier& tier) {
+  std::vector<Parameter> found;
+  for (std::size_t position = 0; position < tier.stack.size(); ++position) {
+    const auto& fields = tier.stack[position].protocol->parameters;
+    for (std::size_t field = 0; field < fields.size(); ++field)
+      if (!fields[field].choices.empty()) found.push_back({{tier, position}, field});
+  }
+  return found;
+}
+
+}  // namespace
+
+std::vector<Path> Parameter::paths() const {
+  std::vector<Path> all;
+  all.reserve(layer.tier.groups.size());
+  for (const std::string& group : layer.tier.groups)
+    all.push_back({"nodes", group, "stack", fmt::format("{}", layer.position), layer.entry().protocol->name,
+                   info().name});
+  return all;
+}
+
+void add_layer(Json& tree, const Blueprint& before, const Tier& tier, const std::string& protocol) {
+  const Registry registry = make_registry();
+  Registry::Protocols all;
+  for (const StackEntry& entry : tier.stack) all.push_back(entry.protocol);
+  push_with_providers(all, registry.find(protocol), registry);
+  Json stack = written_stack(tree, tier);
+  for (std::size_t i = tier.stack.size(); i < all.size(); ++i)
+    stack.push(with_required_fields(all[i]->name, all[i]->parameters, before.scenario.node_names));
+  put_stack(tree, tier, stack);
+}
+
+void replace_layer(Json& tree, const Blueprint& before, const Layer& layer, const std::string& protocol) {
+  Json stack = written_stack(tree, layer.tier);
+  const auto entry = stack.items().begin() + static_cast<std::ptrdiff_t>(layer.position);
+  if (protocol.empty()) stack.items().erase(entry);
+  else
+    *entry = with_required_fields(protocol, make_registry().find(protocol)->parameters,
+                                  before.scenario.node_names);
+  put_stack(tree, layer.tier, stack);
+  drop_broken(tree, before);
+}
+
+std::vector<std::string> substitutes_of(const ProtocolInfo& protocol) {
+  if (protocol.provides.empty()) return {protocol.name};
+  std::vector<std::string> names;
+  const Registry registry = make_registry();
+  for (const auto& other : registry.all())
+    if (has_name(other->provides, protocol.provides.front().name)) names.push_back(other->name);
+  return names;
+}
+
+std::optional<Parameter> main_choice(const Json& tree, const Scenario& scenario) {
+  std::optional<Parameter> best;
+  const auto rank = [](const Parameter& one) {
+    return std::pair(!one.layer.tier.is_client, one.info().choices.size());
+  };
+  for (const Tier& tier : tiers_of(tree, scenario))
+    for (const Parameter& parameter : choices_in(tier))
+      if (!best || rank(parameter) > rank(*best)) best = parameter;
+  if (!best) return {};
+  // Other tiers with the same layer, such as late joiners, must use the same alternative.
+  Layer& layer = best->layer;
+  for (const Group& group : scenario.groups) {
+    if (contains(layer.tier.nodes, group.first) || group.stack.size() <= layer.position ||
+        group.stack[layer.position].name != layer.entry().name)
+      continue;
+    layer.tier.groups.push_back(group.name);
+    if (!group.absent) layer.tier.nodes = set_union(layer.tier.nodes, nodes_of({group.nodes()}));
+  }
+  return best;
+}
+
+void choose(Json& tree, const Blueprint& before, const Parameter& parameter, const std::string& alternative) {
+  const auto& choices = parameter.info().choices;
+  const auto choice = std::ranges::find(choices, alternative, &ChoiceInfo::name);
+  const Json value = choice == choices.end()
+                         ? typed_value(alternative)
+                         : with_required_fields(alternative, choice->fields,
+                                                names_of(parameter.layer.tier.nodes, before.scenario));
+  for (const Path& path : parameter.paths())
+    if (word_in(value_at(tree, path)) != alternative) put_value(tree, path, value);
+  for (const Need& need : services_for(parameter)) {
+    const Json* timeline = tree.find("timeline");
+    const bool is_named = timeline != nullptr && to_json_text(*timeline).find(fmt::format(
+                                                     "{}-service", need.protocol)) != std::string::npos;
+    provide_service(tree, before.scenario, need.protocol, is_named || need.alternative == alternative);
+  }
+}
+
+void add_services(Json& tree, const Blueprint& before, const Parameter& parameter) {
+  for (const Need& need : services_for(parameter))
+    provide_service(tree, before.scenario, need.protocol, true);
+}
+
+void follow_usual_values(Json& tree, const Tier& tier, const std::vector<std::string>& before,
+                         const std::vector<std::string>& after) {
+  for (const Parameter& parameter : choices_in(tier))
+    for (const ChoiceInfo& choice : parameter.info().choices)
+      for (const FieldInfo& field : choice.fields) {
+        if (field.usual == nullptr) continue;
+        for (const Path& chosen : parameter.paths()) {
+          const Path path = below(below(chosen, choice.name), field.name);
+          if (field_text(value_at(tree, path)) == field.usual(before).value)
+            put_value(tree, path, starting_value(field, after));
+        }
+      }
+}
+
+}  // namespace netsplit::gui::builder

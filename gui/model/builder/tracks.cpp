@@ -1,0 +1,80 @@
+#include "gui/model/builder/tracks.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "sim/base/say.hpp"
+#include "sim/run/setup/field_text.hpp"
+#include "sim/words/words.hpp"
+
+namespace netsplit::gui::builder {
+namespace {
+
+constexpr Text kTrackFault{"your fault", "su fallo"};
+constexpr Text kTrackOff{"switched off: {}", "desactivado: {}"};
+constexpr Text kTrackRunning{"{} running", "{} en marcha"};
+constexpr Text kTrackDown{"shut down", "{0:apagado|apagados}"};
+constexpr std::size_t kMostStepTracks = 3;
+
+Track::Bar step_bar(const Step& step, const Blueprint& blueprint, const Recording* run) {
+  Period period{blueprint.steps[step.id.index()].at};
+  if (step.lasts) period.end = period.begin + *step.lasts;
+  if (run != nullptr)
+    for (const Band& band : run->bands)
+      if (band.kind == Band::Kind::fault && band.fault == step.id && band.occurrence == 0)
+        period = {band.begin, step.lasts ? band.begin + *step.lasts : band.end};
+  if (traits_of(step.verb).undo == Undo::nothing) period.end = period.begin;
+  const UserText label = fault_label(step.id, blueprint);
+  if (is_ruled_out(step.id, blueprint)) return {period, say(kTrackOff, label), Paint::none, step.id};
+  return {period, label, traits_of(step.verb).role == VerbRole::fault ? Paint::harm : Paint::line, step.id};
+}
+
+}  // namespace
+
+std::vector<Track> step_tracks(const Blueprint& blueprint, const Recording* run) {
+  std::vector<Track> tracks{{say(kTrackFault)}};
+  for (const Step& step : blueprint.scenario.timeline) {
+    const Track::Bar bar = step_bar(step, blueprint, run);
+    const auto overlaps = [&](const Track::Bar& other) {
+      return other.period.begin <= bar.period.end && bar.period.begin <= other.period.end;
+    };
+    std::size_t row = 0;
+    while (row < std::min(tracks.size(), kMostStepTracks - 1) &&
+           std::ranges::any_of(tracks[row].bars, overlaps))
+      ++row;
+    if (row == tracks.size()) tracks.emplace_back();
+    tracks[row].bars.push_back(bar);
+  }
+  return tracks;
+}
+
+Track running_track(const NodeSet& nodes, const Recording& run) {
+  const auto all = static_cast<std::int64_t>(nodes.size());
+  std::map<SimTime, std::int64_t> changes{{kStart, all}};
+  for (const Band& band : run.bands) {
+    if ((band.kind != Band::Kind::crashed && band.kind != Band::Kind::absent) || !contains(nodes, band.node))
+      continue;
+    --changes[band.begin];
+    if (band.end < run.end()) ++changes[band.end];
+  }
+  Track track{both(short_nodes(nodes, *run.blueprint))};
+  std::int64_t running = 0;
+  for (const auto& [time, by] : changes) {
+    running += by;
+    if (!track.bars.empty()) track.bars.back().period.end = time;
+    if (running <= 0) track.bars.push_back({{time}, say(kTrackDown, all), Paint::none});
+    else
+      track.bars.push_back({{time}, say(kTrackRunning, running), running == all ? Paint::dim : Paint::wait});
+  }
+  return track;
+}
+
+Track condition_track(const Lesson::Condition& condition) {
+  Track track{condition.name};
+  for (const auto& [begin, end] : condition.spans)
+    track.bars.push_back(
+        {{begin, end}, end == kForever ? condition.name : both(to_three_digits(end - begin)), Paint::wait});
+  return track;
+}
+
+}  // namespace netsplit::gui::builder

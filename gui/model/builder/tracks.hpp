@@ -1,0 +1,30 @@
+#pragma once
+// The rows of the builder's timeline: steps, running nodes and harmful states.
+
+#include <vector>
+
+#include "gui/model/builder/faults.hpp"
+#include "gui/model/playback/lesson.hpp"
+#include "gui/model/style/colours.hpp"
+
+namespace netsplit::gui::builder {
+
+struct Track {
+  struct Bar {
+    Period period;
+    UserText says;
+    /// The tones of an Ending, or `none` for a dashed outline.
+    Paint tone = Paint::dim;
+    FaultId step = kNoFault;
+  };
+  UserText title;
+  std::vector<Bar> bars{};
+};
+
+/// Packs the steps into one to three rows. `run` may be null; it gives the times of steps with a trigger.
+std::vector<Track> step_tracks(const Blueprint& blueprint, const Recording* run);
+/// Shows how many of the nodes run. O(bands × nodes).
+Track running_track(const NodeSet& nodes, const Recording& run);
+Track condition_track(const Lesson::Condition& condition);
+
+}  // namespace netsplit::gui::builder
