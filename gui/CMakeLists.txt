@@ -34,7 +34,7 @@ function(join_scripts variable)
 endfunction()
 join_scripts(replay_script data elements files canvas symbols message_kinds map badge_grid badges partitions lanes time_bar quiz answers
              kept_answers question story lists legends screen_reader simulator live manual_faults setup why progress lesson_page
-             results replay)
+             build results replay)
 join_scripts(course_script canvas course)
 join_scripts(syllabus_script progress syllabus_parts files exercise syllabus)
 # What runs beside a page is checked with them; gui/web/pack.py puts it together.
@@ -114,7 +114,7 @@ endif()
 
 find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Svg SvgWidgets)
 file(GLOB window_sources CONFIGURE_DEPENDS "*.cpp" "course/*.cpp" "lesson/*.cpp" "panes/*.cpp" "results/*.cpp" "start/*.cpp"
-     "*.hpp" "course/*.hpp" "lesson/*.hpp" "panes/*.hpp" "results/*.hpp" "start/*.hpp")
+     "builder/*.cpp" "builder/*.hpp" "*.hpp" "course/*.hpp" "lesson/*.hpp" "panes/*.hpp" "results/*.hpp" "start/*.hpp")
 list(FILTER window_sources EXCLUDE REGEX "/main\\.cpp$")
 add_library(netsplit_gui_window OBJECT ${window_sources})
 set_target_properties(netsplit_gui_window PROPERTIES AUTOMOC ON)

@@ -12,10 +12,12 @@
 #include <utility>
 #include <vector>
 
+#include "gui/model/builder/faults.hpp"
 #include "gui/model/edit/action_words.hpp"
 #include "gui/model/edit/declared_params.hpp"
 #include "gui/model/edit/node_edits.hpp"
 #include "gui/model/edit/setup.hpp"
+#include "gui/page/live_run_build.hpp"
 #include "gui/page/replay_json.hpp"
 #include "gui/page/replay_page.hpp"
 #include "sim/base/pace.hpp"
@@ -98,6 +100,8 @@ Asked read(const Json& question) {
   if (const Json* steps = question.find("steps");
       steps != nullptr && steps->is_array() && !steps->items().empty()) {
     asked.draft.edit([&](Json& edited) {
+      if (const Json* replaces = question.find("replaces"); replaces != nullptr && *replaces == Json(true))
+        builder::switch_off_written_faults(edited, *asked.set_blueprint);
       for (const Json& step : steps->items()) add_step(edited, step);
     });
     asked.blueprint = asked.draft.blueprint(problems);
@@ -132,7 +136,8 @@ void write_setup(const Asked& asked, ReplayJson& out) {
       if (!choice.needs_more) out.open('[').text(choice.value).text(say(choice.help)).close(']');
     out.close(']').close('}');
   }
-  out.close(']').close('}');
+  write_build_form(asked.set, *asked.set_blueprint, out.close(']').key("build"));
+  out.close('}');
 }
 
 /// What became different, and since when: [[name, before, now, better], …]. Expectations that one of the runs
@@ -186,7 +191,10 @@ std::string LiveRun::answer(std::string_view question) {
     if (what == "why") return why(*asked);
     if (what == "save") return save(*asked);
     if (what == "fingerprint") return fingerprint(*asked);
-    return complaint("trouble", say(kNotUnderstood));
+    if (what != "build" && what != "endings") return complaint("trouble", say(kNotUnderstood));
+    const Asked scenario = read(*asked);
+    return what == "build" ? built_answer(*asked, scenario.draft, *scenario.blueprint)
+                           : endings_answer(scenario.draft, scenario.blueprint);
   } catch (const BadInput& error) {
     // What was chosen in a field has no place in a file.
     const std::vector<Problem> all = error.problems().sorted();

@@ -37,7 +37,13 @@ class LiveRun {
   ///   [kind, time, text, cell…]. While the answer has {"tried"}, in percent, it is not final: ask again with
   ///   {"tries": true} to continue the work.
   /// - save: a scenario as for run: {"name", "text"}, a file that anybody can run.
+  /// - build: a scenario as for run, and one of the texts "recipe", "nodes" and "alternative". Answers with
+  /// the
+  ///   edited scenario and the start of its first fault: {"text", "at"}.
+  /// - endings: a scenario as for run: {"rows", "caveat"}, with a row for each strategy.
   /// - fingerprint: a scenario as for run: {"fingerprint", "events", "hash"}.
+  ///
+  /// In a scenario with {"replaces": true}, the steps switch off the faults of the text.
   ///
   /// {"problems"} says what is wrong with a scenario, {"trouble"} what went wrong with the program. Throws
   /// nothing.

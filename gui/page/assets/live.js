@@ -2,12 +2,12 @@
 
 /**
  * All that makes a run: the scenario as it came, and what was changed.
- * @typedef {{file: string, text: string, variant: string, sets: string[], seed: string, steps: object[]}} Made
+ * @typedef {{file: string, text: string, variant: string, sets: string[], seed: string, steps: object[], replaces: boolean}} Made
  */
 
 const live = {
   /** @type {Made} */
-  now: { file: "", text: "", variant: "", sets: [], seed: "", steps: [] },
+  now: { file: "", text: "", variant: "", sets: [], seed: "", steps: [], replaces: false },
   /**
    * As it came.
    * @type {Made}
@@ -138,13 +138,14 @@ function inTurn(work) {
 
 /**
  * A change that can be taken back.
- * @param {(before: Made) => Partial<Made> | Promise<Partial<Made>>} change
+ * @param {(before: Made) => Partial<Made> | Promise<Partial<Made>>} change returns null to change nothing
  * @returns {Promise<boolean>} whether there is another run now
  */
 const change = (change) => inTurn(async () => {
   const before = live.now;
   said("");
-  const isRun = (await prepare()) && (await runAgain({ ...before, ...(await change(before)) }));
+  const changes = (await prepare()) && (await change(before));
+  const isRun = Boolean(changes) && (await runAgain({ ...before, ...changes }));
   if (isRun) {
     live.past.push(before);
     live.future.length = 0;
@@ -182,7 +183,7 @@ function stopRun() {
 function beginLive() {
   const own = JSON.parse(document.getElementById("made").textContent);
   if (!own.text || !hasEngine()) return;
-  live.first = live.now = { ...own, steps: [] };
+  live.first = live.now = { ...own, steps: [], replaces: false };
   offer(true);
   const presses = {
     change: () => openHands(!hands.open), why: askWhy, undo, redo,
@@ -193,6 +194,7 @@ function beginLive() {
   live.written = element("text").value;
   element("link").hidden = !("CompressionStream" in globalThis);
   beginHands();
+  beginBuilder();
   // Unpacked while the reader looks around.
   setTimeout(() => { (engine.starting = engine.starting || startEngine()).catch(() => { engine.starting = null; }); }, 50);
   document.addEventListener("dragover", (event) => event.preventDefault());
@@ -220,9 +222,9 @@ const through = (blob, way) => new Response(blob.stream().pipeThrough(new global
 /// What was changed, as a part of an address: whoever opens it has the same run.
 const LONGEST_LINK = 8000;
 async function linkToRun() {
-  const { variant, sets, seed, steps } = live.now;
+  const { variant, sets, seed, steps, replaces } = live.now;
   const own = live.now.text === live.first.text ? {} : { text: live.now.text };
-  const words = new Blob([JSON.stringify({ variant, sets, seed, steps, ...own })]);
+  const words = new Blob([JSON.stringify({ variant, sets, seed, steps, replaces, ...own })]);
   const bytes = new Uint8Array(await through(words, "CompressionStream").arrayBuffer());
   const packed = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""))
     .replace(/\+/g, "-").replace(/\//g, "_").replace(/=+$/, "");

@@ -133,7 +133,8 @@ function cutAlong(stroke) {
   // In its turn: the step's name and time depend on the steps before it.
   change(async ({ steps }) => {
     const deeds = await deedsFor(group);
-    return { steps: Array.isArray(deeds) && deeds.length ? [...steps, deeds[0].step] : steps };
+    if (!Array.isArray(deeds) || !deeds.length) return null;
+    return isBuiltHere() ? { steps: [deeds[0].step], replaces: true } : { steps: [...steps, deeds[0].step] };
   });
 }
 

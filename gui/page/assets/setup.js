@@ -62,6 +62,7 @@ function showSetup() {
       (variant) => change(() => ({ variant })))));
   }
   renew(element("settings"), [...fields, ...setup.params.map(settingOf)]);
+  showBuilder();
 }
 
 /// The lines in which the run before and this one are not the same.
@@ -81,7 +82,7 @@ function showDifference() {
   }));
 }
 
-const untouched = { variant: "", sets: [], seed: "", steps: [] };
+const untouched = { variant: "", sets: [], seed: "", steps: [], replaces: false };
 
 /// The scenario as it stands in the page's own field. What is wrong with it is marked there.
 async function runText() {
