@@ -1,13 +1,13 @@
 #pragma once
-// A step of the timeline as the file has it, to be changed by hand: its time, how long it lasts, whatever its
-// verb takes. What cannot be read is said below, and stays to be mended.
+// Edits a step of the timeline in a form that is made from the declaration of its verb.
 
 #include <QDialog>
 
-#include "gui/desk.hpp"
+#include <memory>
+#include <string>
 
-class QLabel;
-class QPlainTextEdit;
+#include "gui/builder/form.hpp"
+#include "gui/desk.hpp"
 
 namespace netsplit::gui {
 
@@ -16,18 +16,23 @@ class StepDialog final : public QDialog {
   /// Edits a step of the open scenario, by its place in the timeline.
   StepDialog(Desk& desk, FaultId step, QWidget* parent);
 
-  QPlainTextEdit& text() { return *text_; }
-  QString said() const;
-  /// Puts the text into the timeline in the step's place; on errors it says them and stays.
+  /// Makes all changes one edit of the scenario. The dialog stays open while a field has an error.
   void take();
 
  private:
+  void fill();
+  /// Returns the reason if the step is now wrong. The value stays, because some keys are valid only together.
+  UserText write(const builder::Field& field, const std::string& value);
+  UserText commit(const Json& edited);
+
   Desk& desk_;
   FaultId step_;
   /// In which the step is at that place.
   std::shared_ptr<const Blueprint> of_;
-  QPlainTextEdit* text_;
+  Json tree_;
+  builder::Form* form_;
   QLabel* said_;
+  bool shows_all_ = false;
 };
 
 /// Opens the dialog; does nothing if the scenario has no such step in its file.

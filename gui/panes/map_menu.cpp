@@ -4,11 +4,13 @@
 
 #include <algorithm>
 
+#include "gui/builder/replace_offer.hpp"
 #include "gui/model/edit/action_words.hpp"
 #include "gui/model/edit/draft.hpp"
 #include "gui/panes/map_pane.hpp"
 #include "sim/base/text.hpp"
 #include "sim/hunt/edit/node_text.hpp"
+#include "sim/hunt/edit/tree.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -136,6 +138,7 @@ void MapPane::cut_chosen() {
 void MapPane::do_step(const Json& step) {
   const Problems problems =
       desk().change([&](Json& tree) { add_step(tree, step, desk().blueprint()->scenario); });
+  if (!problems.has_errors() && hunt::is_fault(hunt::verb_of(step))) builder::offer_to_replace(desk(), *this);
   // Right after it, so that what it did is seen.
   if (!problems.has_errors()) desk().seek(hand_time(desk().now(), *desk().blueprint()));
   else

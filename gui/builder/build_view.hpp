@@ -1,0 +1,53 @@
+#pragma once
+// The view in which users build a system and its faults without JSON.
+
+#include <QFrame>
+
+#include <vector>
+
+#include "gui/builder/workbench.hpp"
+
+class QLabel;
+class QPushButton;
+
+namespace netsplit::gui::builder {
+
+class EndingsPanel;
+class FaultCanvas;
+
+class BuildView final : public QFrame {
+  Q_OBJECT
+
+ public:
+  explicit BuildView(Desk& desk);
+  ~BuildView() override;
+  Workbench& bench() { return bench_; }
+  /// Asks for the size of the cluster, and offers to try all usual faults on it.
+  void offer_check();
+
+ Q_SIGNALS:
+  void studied(const QString& path);
+  void why_asked();
+
+ protected:
+  void keyPressEvent(QKeyEvent* event) override;
+  bool focusNextPrevChild(bool next) override;
+
+ private:
+  QWidget* make_stage();
+  QWidget* make_tools();
+  QWidget* make_timeline();
+  void show_tools();
+  void show_notice();
+  void show_summary();
+
+  Workbench bench_;
+  FaultCanvas* canvas_;
+  EndingsPanel* endings_;
+  QLabel *tools_title_, *notice_, *error_, *time_, *summary_;
+  QPushButton *more_, *offer_, *play_, *edit_, *why_;
+  std::vector<QPushButton*> tools_;
+  bool is_checking_ = false;
+};
+
+}  // namespace netsplit::gui::builder

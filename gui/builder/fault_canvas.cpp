@@ -1,0 +1,234 @@
+#include "gui/builder/fault_canvas.hpp"
+
+#include <QKeyEvent>
+#include <QMouseEvent>
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "gui/builder/controls.hpp"
+#include "gui/model/builder/tiers.hpp"
+#include "gui/model/builder/values.hpp"
+#include "gui/panes/map_painter.hpp"
+
+namespace netsplit::gui::builder {
+namespace {
+
+constexpr Text kCanvasCut{"Draw a line between the nodes, or click a node or a zone",
+                          "Trace una línea entre los nodos, o pulse un nodo o una zona"};
+constexpr Text kCanvasWall{"Draw a new line, click a zone, or drag a node across the cut",
+                           "Trace otra línea, pulse una zona o arrastre un nodo al otro lado del corte"};
+constexpr Text kCanvasClick{"Click a node, a zone or a machine", "Pulse un nodo, una zona o una máquina"};
+constexpr Text kCanvasKeys{
+    "Node {} · arrows move · Space marks it · Z marks its zone · Enter applies the tool",
+    "Nodo «{}» · flechas: mover · Espacio: marcar · Z: marcar su zona · Intro: aplicar"};
+/// A shorter stroke is a click, and a longer one than kCanvasSnip is a split. Unit: pixels.
+constexpr double kCanvasClickReach = 12, kCanvasSnip = 90;
+constexpr int kCanvasHintHeight = 24;
+constexpr double kCanvasZoom = 1.25;
+
+double stroke_extent(const QPolygonF& stroke) {
+  return std::max(stroke.boundingRect().width(), stroke.boundingRect().height());
+}
+
+/// The nodes of its zone, or else those of its group.
+NodeSet zone_around(NodeId node, const Blueprint& blueprint) {
+  const Group& own = blueprint.scenario.groups[blueprint.group_of[node.index()].index()];
+  NodeRanges ranges;
+  for (const Group& group : blueprint.scenario.groups)
+    if (&group == &own || (!own.zone.empty() && group.zone == own.zone)) ranges.push_back(group.nodes());
+  return nodes_of(normal(ranges));
+}
+
+}  // namespace
+
+FaultCanvas::FaultCanvas(Workbench& bench) : Pane(bench.desk()), bench_(bench) {
+  setObjectName(QStringLiteral("build-scene"));
+  setFocusPolicy(Qt::TabFocus);
+  setMouseTracking(true);
+  setMinimumHeight(5 * kCanvasHintHeight);
+  scene_.set_zoom(kCanvasZoom);
+  connect(&bench, &Workbench::edited, this, [this] {
+    marked_.clear();
+    hovered_ = kNobody;
+    setAccessibleName(desk().text(kCanvasClick));
+  });
+}
+
+void FaultCanvas::set_tool(std::string_view verb) {
+  tool_ = verb;
+  update();
+}
+
+const MapScene& FaultCanvas::scene() {
+  // The old picture stays until the new run is there.
+  if (desk().moment()) scene_.update(desk(), size() - QSize(0, kCanvasHintHeight));
+  return scene_;
+}
+
+bool FaultCanvas::is_ready() {
+  return scene().has_moment() && bench_.blueprint() &&
+         scene_.count() == bench_.blueprint()->scenario.node_count() && !drawn_nodes().empty();
+}
+
+NodeSet FaultCanvas::drawn_nodes() const {
+  NodeSet nodes;
+  for (std::uint32_t n = 0; n < scene_.count(); ++n) /*DRAWN*/
+    nodes.push_back(NodeId{n});
+  return nodes;
+}
+
+NodeSet FaultCanvas::nodes_at(QPointF point) const {
+  const NodeId node = scene_.node_at(point);
+  return node != kNobody ? NodeSet{node} : /*FRAME*/ NodeSet{};
+}
+
+FaultId FaultCanvas::shown_split() const {
+  const auto run = desk().recording();
+  if (!run) return kNoFault;
+  for (const Band& band : run->bands)
+    if (band.kind == Band::Kind::fault && band.begin <= desk().now() && desk().now() < band.end &&
+        word_of(run->blueprint->step(band.fault).verb) == "split" &&
+        run->blueprint->steps[band.fault.index()].sides.size() == 2)
+      return band.fault;
+  return kNoFault;
+}
+
+std::optional<QLineF> FaultCanvas::wall_at(QPointF point) const {
+  if (shown_split() == kNoFault) return {};
+  const double x = point.x(), y = point.y(), reach = kCanvasClickReach;
+  for (const Outline& wall : scene_.frontier())
+    if (first_crossing({x - reach, y}, {x + reach, y}, {wall}) ||
+        first_crossing({x, y - reach}, {x, y + reach}, {wall}))
+      return QLineF(wall.front().x, wall.front().y, wall.back().x, wall.back().y);
+  return {};
+}
+
+NodeSet FaultCanvas::smaller_side(const QLineF& line) const {
+  NodeSet left, right;
+  for (const NodeId node : drawn_nodes()) {
+    const QPointF to = scene_.at(node) - line.p1();
+    (line.dx() * to.y() > line.dy() * to.x() ? left : right).push_back(node);
+  }
+  return left.size() <= right.size() ? left : right;
+}
+
+NodeSet FaultCanvas::cable_under(const QLineF& stroke) const {
+  if (stroke.length() > kCanvasSnip || !desk().recording()) return {};
+  std::set<NodeSet> crossed;
+  for (const Flight& flight : desk().recording()->flights) {
+    if (flight.from == kNobody || flight.to == kNobody) continue;
+    if (stroke.intersects({scene_.at(flight.from), scene_.at(flight.to)}) == QLineF::BoundedIntersection)
+      crossed.insert({std::min(flight.from, flight.to), std::max(flight.from, flight.to)});
+    if (crossed.size() > 1) return {};
+  }
+  return crossed.empty() ? NodeSet{} : *crossed.begin();
+}
+
+const Text& FaultCanvas::hint() const {
+  if (tool_ != "split") return kCanvasClick;
+  return shown_split() == kNoFault ? kCanvasCut : kCanvasWall;
+}
+
+void FaultCanvas::paintEvent(QPaintEvent*) {
+  if (!is_ready()) return;
+  const Theme& theme = desk().theme();
+  const NodeSet nodes = drawn_nodes();
+  MapGesture gesture;
+  gesture.chosen = marked_;
+  gesture.hovered = hasFocus() ? nodes[cursor_ % nodes.size()] : hovered_;
+  QPainter painter(this);
+  painter.save();
+  MapPainter(painter, scene_, desk()).draw(gesture);
+  painter.restore();
+  painter.setRenderHint(QPainter::Antialiasing);
+  painter.setPen(QPen(theme.colour(Paint::harm), 3, Qt::DashLine, Qt::RoundCap));
+  if (const auto wall = stroke_.isEmpty() ? std::nullopt : wall_at(stroke_.front()))
+    painter.drawLine(wall->translated(stroke_.back() - stroke_.front()));
+  else painter.drawPolyline(stroke_);
+  painter.setFont(theme.font(kSmallText));
+  draw_words(painter, QRectF(0, height() - kCanvasHintHeight, width(), kCanvasHintHeight),
+             hasFocus() ? desk().text(kCanvasKeys, bench_.blueprint()->node_name(gesture.hovered))
+                        : desk().text(hint()),
+             theme.colour(Paint::dim), Qt::AlignHCenter);
+  if (hasFocus()) draw_focus(painter, theme, rect());
+}
+
+void FaultCanvas::mousePressEvent(QMouseEvent* event) {
+  if (event->button() == Qt::LeftButton) stroke_ = QPolygonF({event->position()});
+}
+
+void FaultCanvas::mouseMoveEvent(QMouseEvent* event) {
+  if (!is_ready()) return;
+  if (!stroke_.isEmpty()) stroke_.push_back(event->position());
+  const NodeId before = std::exchange(hovered_, scene_.node_at(event->position()));
+  setCursor(hovered_ != kNobody          ? Qt::PointingHandCursor
+            : wall_at(event->position()) ? Qt::SizeAllCursor
+                                         : Qt::CrossCursor);
+  if (before != hovered_ || !stroke_.isEmpty()) update();
+}
+
+void FaultCanvas::mouseReleaseEvent(QMouseEvent* event) {
+  QPolygonF stroke = std::exchange(stroke_, {});
+  update();
+  if (stroke.isEmpty() || !is_ready()) return;
+  stroke.push_back(event->position());
+  if (stroke_extent(stroke) > kCanvasClickReach) return finish_drag(stroke);
+  const NodeSet nodes = nodes_at(stroke.front());
+  if (event->modifiers() != Qt::NoModifier) toggle_marks(nodes);
+  else if (!nodes.empty()) bench_.draw_fault(tool_, set_union(marked_, nodes));
+}
+
+void FaultCanvas::finish_drag(const QPolygonF& stroke) {
+  const QLineF line(stroke.front(), stroke.back());
+  const NodeId node = scene_.node_at(line.p1());
+  if (node != kNobody && shown_split() != kNoFault &&
+      first_crossing({line.x1(), line.y1()}, {line.x2(), line.y2()}, scene_.frontier())) {
+    const NodeSet side = bench_.blueprint()->steps[shown_split().index()].sides.front();
+    return set_side(contains(side, node) ? set_difference(side, NodeSet{node})
+                                         : set_union(side, NodeSet{node}));
+  }
+  if (const auto wall = wall_at(line.p1()))
+    return set_side(smaller_side(wall->translated(line.p2() - line.p1())));
+  const bool is_loop = line.length() < stroke_extent(stroke) / 2;
+  if (is_loop || tool_ != "split") {
+    const NodeSet inside = scene_.nodes_in(is_loop ? stroke : QPolygonF(stroke.boundingRect()));
+    if (!inside.empty()) bench_.draw_fault(tool_, inside);
+  } else if (const NodeSet cable = cable_under(line); !cable.empty()) {
+    bench_.draw_fault("cut", cable);
+  } else {
+    bench_.draw_fault(tool_, smaller_side(line));
+  }
+}
+
+void FaultCanvas::set_side(const NodeSet& side) {
+  const Path path{"timeline", fmt::format("{}", shown_split().index()), "split"};
+  bench_.apply([&](Json& tree) { put_value(tree, path, sides_text(side, *bench_.blueprint())); });
+}
+
+void FaultCanvas::toggle_marks(const NodeSet& nodes) {
+  marked_ =
+      set_difference(nodes, marked_).empty() ? set_difference(marked_, nodes) : set_union(marked_, nodes);
+}
+
+void FaultCanvas::keyPressEvent(QKeyEvent* event) {
+  if (!is_ready()) return event->ignore();
+  const NodeSet nodes = drawn_nodes();
+  cursor_ %= nodes.size();
+  switch (event->key()) {
+    case Qt::Key_Right:
+    case Qt::Key_Down: ++cursor_; break;
+    case Qt::Key_Left:
+    case Qt::Key_Up: cursor_ += nodes.size() - 1; break;
+    case Qt::Key_Space: toggle_marks({nodes[cursor_]}); break;
+    case Qt::Key_Z: toggle_marks(zone_around(nodes[cursor_], *bench_.blueprint())); break;
+    case Qt::Key_Escape: marked_.clear(); break;
+    case Qt::Key_Return:
+    case Qt::Key_Enter: bench_.draw_fault(tool_, marked_.empty() ? NodeSet{nodes[cursor_]} : marked_); break;
+    default: return event->ignore();
+  }
+  update();
+}
+
+}  // namespace netsplit::gui::builder

@@ -1,0 +1,258 @@
+#include "gui/builder/fault_timeline.hpp"
+
+#include <QKeyEvent>
+#include <QMouseEvent>
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "gui/builder/controls.hpp"
+#include "gui/model/builder/tiers.hpp"
+#include "gui/step_dialog.hpp"
+#include "sim/words/words.hpp"
+
+namespace netsplit::gui::builder {
+namespace {
+
+constexpr Text kLineIfEnds{"if it ends here", "si acaba aquí"};
+constexpr Text kLinePeriod{"from {} · lasts {}", "desde {} · dura {}"};
+constexpr Text kLineOpen{"from {}", "desde {}"};
+constexpr Text kLineKeys{
+    "Arrows move the fault · Shift and arrows resize it · Enter edits it · Delete removes it",
+    "Flechas: mover el fallo · Mayús y flechas: duración · Intro: editar · Supr: quitar"};
+/// Unit: pixels.
+constexpr int kLineLeft = 132, kLineRight = 28, kLineTop = 10, kLineRow = 29, kLineBar = 23, kLineAxis = 20,
+              kLineGrip = 8;
+constexpr int kLineRows = 5;
+
+}  // namespace
+
+FaultTimeline::FaultTimeline(Workbench& bench) : Pane(bench.desk()), bench_(bench) {
+  setObjectName(QStringLiteral("build-timeline"));
+  setFocusPolicy(Qt::StrongFocus);
+  setMouseTracking(true);
+  setFixedHeight(kLineTop + kLineRows * kLineRow + 2 * kLineAxis);
+  connect(&bench, &Workbench::updated, this, &FaultTimeline::fill);
+}
+
+void FaultTimeline::refresh(Change change) {
+  if (change == Change::run && isVisible()) fill();
+  update();
+}
+
+void FaultTimeline::fill() {
+  if (!bench_.blueprint() || bench_.blueprint() != desk().blueprint()) return;
+  const Blueprint& blueprint = *bench_.blueprint();
+  const auto run = desk().recording();
+  tracks_ = step_tracks(blueprint, run.get());
+  tracks_.push_back({say(kLineIfEnds)});
+  for (const EndingSpan& span : bench_.spans())
+    tracks_.back().bars.push_back({span.period, span.ending.brief, span.ending.tone});
+  if (run) {
+    const NodeSet nodes = main_tier(bench_.tree(), blueprint.scenario).nodes;
+    NodeSet rest = nodes;
+    if (bench_.fault() != kNoFault)
+      if (const auto& sides = blueprint.steps[bench_.fault().index()].sides; !sides.empty())
+        rest = set_difference(nodes, sides.front());
+    for (const NodeSet& side : {set_difference(nodes, rest), rest})
+      if (!side.empty()) tracks_.push_back(running_track(side, *run));
+  }
+  if (const auto lesson = desk().lesson())
+    for (auto condition = lesson->conditions.rbegin(); condition != lesson->conditions.rend(); ++condition)
+      tracks_.push_back(condition_track(*condition));
+  tracks_.resize(kLineRows);
+  setAccessibleName(desk().text(kLineKeys));
+  update();
+}
+
+double FaultTimeline::x_of(SimTime time) const {
+  const Duration length = bench_.blueprint()->scenario.length;
+  const double share =
+      static_cast<double>(std::min(time - kStart, length).count()) / static_cast<double>(length.count());
+  return kLineLeft + share * (width() - kLineLeft - kLineRight);
+}
+
+SimTime FaultTimeline::time_at(double x) const {
+  const double share = std::clamp((x - kLineLeft) / std::max(1, width() - kLineLeft - kLineRight), -0.5, 1.5);
+  const std::int64_t grains = bench_.blueprint()->scenario.length / grain();
+  return kStart + grain() * std::llround(share * static_cast<double>(grains));
+}
+
+Duration FaultTimeline::grain() const {
+  constexpr int kFewestSteps = 20;
+  Duration step = std::chrono::seconds{1};
+  while (step > Duration{1} && step * kFewestSteps > bench_.blueprint()->scenario.length) step /= 10;
+  return step;
+}
+
+Period FaultTimeline::period_of(FaultId step) const {
+  if (drag_ && drag_->step == step) return drag_->now;
+  for (const Track& track : tracks_)
+    if (const auto bar = std::ranges::find(track.bars, step, &Track::Bar::step); bar != track.bars.end())
+      return bar->period;
+  return {};
+}
+
+QRectF FaultTimeline::bar_box(Period period, std::size_t row) const {
+  const double left = x_of(period.begin);
+  return {left, kLineTop + static_cast<double>(row) * kLineRow,
+          std::max<double>(x_of(period.end) - left - 1, kLineGrip), kLineBar};
+}
+
+QRectF FaultTimeline::box_of(FaultId step) const {
+  for (std::size_t row = 0; step != kNoFault && row < tracks_.size(); ++row)
+    if (std::ranges::count(tracks_[row].bars, step, &Track::Bar::step) > 0)
+      return bar_box(period_of(step), row);
+  return {};
+}
+
+void FaultTimeline::draw_axis(QPainter& painter) const {
+  constexpr int kFoot = kLineTop + kLineRows * kLineRow, kTickRoom = 64;
+  const Theme& theme = desk().theme();
+  const Duration length = bench_.blueprint()->scenario.length;
+  const Duration step = axis_step(length, std::max(1, width() / kTickRoom));
+  painter.setFont(theme.font(kSmallText));
+  for (Duration tick{0}; tick <= length; tick += step) {
+    const double x = x_of(kStart + tick);
+    painter.setPen(theme.colour(Paint::sunken));
+    painter.drawLine(QLineF(x, kLineTop, x, kFoot));
+    draw_words(painter, QRectF(x - kTickRoom / 2.0, kFoot, kTickRoom, kLineAxis),
+               QString::fromStdString(axis_label(tick, length, desk().language())), theme.colour(Paint::dim),
+               Qt::AlignHCenter);
+  }
+  if (hasFocus())
+    draw_words(painter, QRectF(0, kFoot + kLineAxis - 2, width(), kLineAxis), desk().text(kLineKeys),
+               theme.colour(Paint::accent), Qt::AlignHCenter);
+}
+
+void FaultTimeline::draw_selection(QPainter& painter) const {
+  const QRectF box = box_of(bench_.fault());
+  if (box.isEmpty()) return;
+  const Theme& theme = desk().theme();
+  if (hasFocus()) draw_focus(painter, theme, box.adjusted(-3, -3, 3, 3));
+  painter.setPen(QPen(theme.colour(Paint::surface), 2));
+  for (const double x : {box.left() + 5, box.right() - 5})
+    painter.drawLine(QLineF(x, box.top() + 7, x, box.bottom() - 7));
+  // The times would cover other steps.
+  if (!drag_ && bench_.blueprint()->steps.size() > 1) return;
+  const Period period = period_of(bench_.fault());
+  const UserText begin = both(period.begin - kStart);
+  const QString times = period.end == kForever
+                            ? desk().text(kLineOpen, begin)
+                            : desk().text(kLinePeriod, begin, both(period.end - period.begin));
+  QRectF label(box.right() + kLineGrip, box.top(),
+               QFontMetrics(theme.font(kSmallText, true)).horizontalAdvance(times) + 2 * kLineGrip, kLineBar);
+  if (label.right() > width()) label.moveRight(box.left() - kLineGrip);
+  if (label.left() >= kLineLeft || drag_) draw_chip(painter, theme, label, times, Paint::text);
+}
+
+void FaultTimeline::paintEvent(QPaintEvent*) {
+  if (!bench_.blueprint()) return;
+  constexpr int kMargin = 20;
+  const Theme& theme = desk().theme();
+  QPainter painter(this);
+  painter.setRenderHint(QPainter::Antialiasing);
+  draw_axis(painter);
+  for (std::size_t row = 0; row < tracks_.size(); ++row) {
+    painter.setFont(theme.font(kLabelText));
+    draw_words(painter, QRectF(kMargin, bar_box({}, row).top(), kLineLeft - kMargin - 4, kLineBar),
+               desk().text(tracks_[row].title), theme.colour(Paint::dim));
+    for (const Track::Bar& bar : tracks_[row].bars)
+      draw_chip(painter, theme, bar_box(drag_ && drag_->step == bar.step ? drag_->now : bar.period, row),
+                desk().text(bar.says), bar.tone);
+  }
+  draw_selection(painter);
+  const double x = x_of(desk().now());
+  painter.setPen(QPen(theme.colour(Paint::accent), 2));
+  painter.setBrush(theme.colour(Paint::accent));
+  painter.drawLine(QLineF(x, 5, x, kLineTop + kLineRows * kLineRow));
+  painter.drawEllipse(QPointF(x, 5), 4, 4);
+}
+
+std::optional<FaultTimeline::Drag> FaultTimeline::grip_at(QPointF point) const {
+  for (std::size_t row = 0; row < tracks_.size(); ++row)
+    for (const Track::Bar& bar : tracks_[row].bars) {
+      const QRectF box = bar_box(bar.period, row);
+      if (bar.step == kNoFault || !box.adjusted(-3, -3, kLineGrip, 3).contains(point)) continue;
+      const double edge = std::min<double>(kLineGrip, box.width() / 4);
+      const Grip grip = point.x() > box.right() - edge  ? Grip::end
+                        : point.x() < box.left() + edge ? Grip::begin
+                                                        : Grip::body;
+      return Drag{bar.step, bar.period.begin == bar.period.end ? Grip::body : grip, point.x(), bar.period,
+                  bar.period};
+    }
+  return {};
+}
+
+Period FaultTimeline::moved(Period period, Grip grip, Duration by) const {
+  if (by == Duration{0}) return period;
+  const SimTime last = bench_.blueprint()->end(), end = std::min(period.end, last);
+  const auto rounded = [this](SimTime time) { return time - (time - kStart) % grain(); };
+  if (grip == Grip::end)
+    return {period.begin, end + by >= last ? kForever
+                                           : period.begin + std::max(grain(), (end + by - period.begin) /
+                                                                                  grain() * grain())};
+  const SimTime begin =
+      std::max(kStart, rounded(std::min(period.begin + by, (grip == Grip::begin ? end : last) - grain())));
+  if (period.end == kForever) return {begin};
+  return {begin, grip == Grip::begin ? rounded(period.end) : period.end + (begin - period.begin)};
+}
+
+void FaultTimeline::commit(Period before, Period after) {
+  if (before == after) return;
+  // A fault that was in the picture stays in it.
+  const auto shows = [this](Period period) {
+    return period.begin <= desk().now() && desk().now() < period.end;
+  };
+  if (bench_.apply([&](Json& tree) { set_period(tree, bench_.fault(), before, after); }) && shows(before) &&
+      !shows(after))
+    desk().seek(after.begin);
+}
+
+void FaultTimeline::mousePressEvent(QMouseEvent* event) {
+  if (event->button() != Qt::LeftButton) return;
+  drag_ = grip_at(event->position());
+  if (drag_) bench_.select_fault(drag_->step);
+  else desk().seek(time_at(event->position().x()));
+}
+
+void FaultTimeline::mouseMoveEvent(QMouseEvent* event) {
+  const SimTime time = time_at(event->position().x());
+  if (drag_) drag_->now = moved(drag_->before, drag_->grip, time - time_at(drag_->from));
+  else if (event->buttons().testFlag(Qt::LeftButton)) desk().seek(time);
+  const auto under = drag_ ? drag_ : grip_at(event->position());
+  setCursor(!under ? Qt::ArrowCursor : under->grip == Grip::body ? Qt::OpenHandCursor : Qt::SizeHorCursor);
+  update();
+}
+
+void FaultTimeline::mouseReleaseEvent(QMouseEvent* event) {
+  mouseMoveEvent(event);
+  if (const auto drag = std::exchange(drag_, std::nullopt); drag && drag->step == bench_.fault())
+    commit(drag->before, drag->now);
+}
+
+void FaultTimeline::mouseDoubleClickEvent(QMouseEvent* event) {
+  if (const auto under = grip_at(event->position())) edit_step(desk(), under->step, window());
+}
+
+void FaultTimeline::keyPressEvent(QKeyEvent* event) {
+  const FaultId step = bench_.fault();
+  if (step == kNoFault) return event->ignore();
+  const auto steps = static_cast<std::uint32_t>(bench_.blueprint()->steps.size());
+  const Grip grip = event->modifiers().testFlag(Qt::ShiftModifier) ? Grip::end : Grip::body;
+  const Period period = period_of(step);
+  switch (event->key()) {
+    case Qt::Key_Left: return commit(period, moved(period, grip, -grain()));
+    case Qt::Key_Right: return commit(period, moved(period, grip, grain()));
+    case Qt::Key_Up: return bench_.select_fault(FaultId{(step.value + steps - 1) % steps});
+    case Qt::Key_Down: return bench_.select_fault(FaultId{(step.value + 1) % steps});
+    case Qt::Key_Return:
+    case Qt::Key_Enter: return edit_step(desk(), step, window());
+    case Qt::Key_Backspace:
+    case Qt::Key_Delete: return bench_.remove_fault();
+    default: event->ignore();
+  }
+}
+
+}  // namespace netsplit::gui::builder

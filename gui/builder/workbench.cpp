@@ -1,0 +1,196 @@
+#include "gui/builder/workbench.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include "gui/model/builder/repair.hpp"
+#include "gui/model/edit/action_words.hpp"
+#include "gui/model/edit/setup.hpp"
+#include "sim/hunt/edit/tree.hpp"
+#include "sim/scenario/verbs.hpp"
+#include "sim/words/words.hpp"
+
+namespace netsplit::gui::builder {
+namespace {
+
+constexpr Text kBenchDropped{
+    "Removed {0} {0:expectation, bookmark or rule|expectations, bookmarks or rules} that no longer {0:fits|fit}.",
+    "Se {0:quitó|quitaron} {0} {0:expectativa, marcador o regla|expectativas, marcadores o reglas} que ya no {0:encaja|encajan}."};
+constexpr Text kBenchReplaced{"This replaces the earlier fault.", "Este fallo sustituye al anterior."};
+constexpr Text kBenchLeft{"Another window has left unsaved work.", "Otra ventana dejó trabajo sin guardar."};
+constexpr Text kBenchRestore{"Restore it", "Recuperarlo"};
+
+}  // namespace
+
+Workbench::Workbench(Desk& desk) : desk_(desk) {
+  connect(&desk, &Desk::changed, this, [this](Change change) {
+    follow_desk();
+    if (change == Change::look && is_active_ && blueprint_) Q_EMIT edited();
+  });
+}
+
+void Workbench::set_active(bool on) {
+  is_active_ = on;
+  if (!on && progress_ == Progress::running) {
+    task_.cancel();
+    progress_ = Progress::waiting;
+  }
+  follow_desk();
+  if (on && blueprint_) Q_EMIT edited();
+}
+
+void Workbench::follow_desk() {
+  if (!is_active_ || !desk_.blueprint()) return;
+  if (blueprint_ != desk_.blueprint()) {
+    task_.cancel();
+    blueprint_ = desk_.blueprint();
+    tree_ = desk_.draft().settled_tree();
+    progress_ = Progress::waiting;
+    is_current_ = false;
+    spans_.clear();
+    notice_ = {};
+    if (fault_ == kNoFault || fault_.index() >= blueprint_->steps.size())
+      fault_ = blueprint_->steps.empty() ? kNoFault : FaultId{0};
+    Q_EMIT edited();
+    Q_EMIT updated();
+  }
+  // The scene comes first. A run that waits for the user's consent has no moment.
+  if (progress_ == Progress::waiting && desk_.moment()) run_others();
+}
+
+void Workbench::run_others() {
+  progress_ = Progress::running;
+  task_.start([this, tree = tree_, blueprint = blueprint_, fault = fault_,
+               has_endings = is_current_](const LatestTask::Ticket& ticket) {
+    const GoOn go_on = [&] { return ticket.is_wanted(); };
+    if (!has_endings) {
+      const std::vector<Alternative> all = every_alternative(tree, blueprint, go_on);
+      const auto own = std::ranges::find(all, true, &Alternative::is_chosen);
+      ticket.post([this, all, ending = own == all.end() ? ending_of(tree, *blueprint, go_on) : own->ending] {
+        alternatives_ = all;
+        ending_ = ending;
+        is_current_ = true;
+        Q_EMIT updated();
+      });
+    }
+    std::vector<EndingSpan> spans;
+    if (fault != kNoFault && !is_ruled_out(fault, *blueprint)) {
+      const Step& step = blueprint->step(fault);
+      if (step.moment.kind == netsplit::Moment::Kind::at && !step.every &&
+          !find_verb(word_of(step.verb))->undone_by.empty())
+        spans = endings_by_length(tree, *blueprint, fault, blueprint->steps[fault.index()].at, go_on);
+    }
+    ticket.post([this, spans] {
+      spans_ = spans;
+      progress_ = Progress::done;
+      Q_EMIT updated();
+    });
+  });
+}
+
+UserText Workbench::edit(const Edit& change) {
+  // The forms are out of date for a moment after Undo.
+  if (blueprint_ != desk_.blueprint()) {
+    follow_desk();
+    return {};
+  }
+  const std::size_t parts = dependent_parts(blueprint_->scenario);
+  Problems problems;
+  try {
+    Json next = desk_.draft().settled_tree();
+    change(next);
+    if (next == tree_) Q_EMIT edited();
+    else problems = desk_.change([&](Json& tree) { tree = std::move(next); });
+  } catch (const BadInput& error) {
+    problems = error.problems();
+  }
+  if (problems.has_errors()) return first_reason(problems);
+  follow_desk();
+  if (const std::size_t left = dependent_parts(blueprint_->scenario); left < parts)
+    tell({say(kBenchDropped, parts - left)});
+  return {};
+}
+
+bool Workbench::apply(const Edit& change) {
+  const UserText reason = edit(change);
+  if (!reason.empty()) tell({.says = reason, .is_error = true});
+  return reason.empty();
+}
+
+void Workbench::use_recipe(const Recipe& recipe) {
+  if (!apply([&](Json& tree) { tree = tree_of(recipe); })) return;
+  alternatives_.clear();
+  tell({});
+  show_first_fault();
+}
+
+void Workbench::show_first_fault() {
+  const std::vector<FaultId> faults = faults_of(*blueprint_);
+  if (faults.empty()) return;
+  select_fault(faults.front());
+  desk_.seek(blueprint_->steps[fault_.index()].at);
+}
+
+void Workbench::show_last_step() {
+  select_fault(blueprint_->scenario.timeline.back().id);
+  desk_.seek(blueprint_->steps.back().at);
+}
+
+void Workbench::draw_fault(std::string_view verb, const NodeSet& nodes) {
+  const bool replaces = hunt::is_fault(verb) && !faults_of(*blueprint_).empty();
+  const auto before = blueprint_;
+  Json step;
+  const bool is_done = apply([&](Json& tree) {
+    step = fault_step(verb, nodes, period_at(desk_.now(), *blueprint_), *blueprint_);
+    if (replaces) replace_faults(tree, *blueprint_, step);
+    else add_step(tree, step);
+  });
+  if (!is_done || blueprint_ == before || blueprint_->steps.empty()) return;
+  show_last_step();
+  if (!replaces) return;
+  tell({joined(say(kBenchReplaced), " ", notice_.says), deed_words::keep_both, [this, step] {
+          desk_.undo();
+          follow_desk();
+          if (apply([&](Json& tree) { add_step(tree, step); })) show_last_step();
+        }});
+}
+
+void Workbench::remove_fault() {
+  if (fault_ == kNoFault) return;
+  apply([this](Json& tree) {
+    remove_step(tree, fault_);
+    drop_broken(tree, *blueprint_);
+  });
+}
+
+void Workbench::offer_left_edits() {
+  const std::string path = desk_.left_edits();
+  if (path.empty()) return;
+  const Edit restore = [path](Json& tree) {
+    Problems problems;
+    auto left = read_json_file(path, problems);
+    if (!left) throw BadInput(problems);
+    // The copy's path to the schema starts from another folder.
+    if (const Json* schema = tree.find("$schema"); schema != nullptr && left->is_object())
+      left->add("$schema", *schema);
+    tree = std::move(*left);
+  };
+  tell({say(kBenchLeft), kBenchRestore, [this, path, restore] {
+          if (std::error_code none; apply(restore)) std::filesystem::remove(path, none);
+        }});
+}
+
+void Workbench::select_fault(FaultId fault) {
+  if (std::exchange(fault_, fault) == fault) return;
+  spans_.clear();
+  if (progress_ != Progress::waiting) run_others();
+  Q_EMIT updated();
+}
+
+void Workbench::tell(Notice notice) {
+  notice_ = std::move(notice);
+  Q_EMIT updated();
+}
+
+}  // namespace netsplit::gui::builder
