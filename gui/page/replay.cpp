@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "gui/model/map/badge_layout.hpp"
 #include "gui/model/map/node_beliefs.hpp"
+#include "gui/model/scene/cast.hpp"
 #include "sim/trace/output_file.hpp"
 
 namespace netsplit::gui {
@@ -184,6 +184,7 @@ void take_looks(Player& player, Replay& replay, const Progress& progress) {
       if (looks.empty() || !same_look(looks.back(), now)) looks.push_back(now);
     }
     replay.state_badges.take(t, moment);
+    replay.pictures.take(t, moment);
     if (moment.has_connections &&
         (replay.connections.empty() || replay.connections.back().second != moment.connections))
       replay.connections.emplace_back(t, moment.connections);
@@ -238,6 +239,7 @@ Replay make_replay(Player& player, ReplayOptions options, const std::function<vo
   replay.opening = std::clamp(replay.options.at.value_or(opening_of(recording, replay.bookmarks)),
                               replay.from, replay.until);
   take_tables(player, replay);
+  replay.pictures = ReplayScenes(recording);
   take_looks(player, replay, progress);
   return replay;
 }

@@ -17,6 +17,7 @@
 #include "gui/model/playback/player.hpp"
 #include "gui/model/recording/verdicts.hpp"
 #include "gui/page/replay_badges.hpp"
+#include "gui/page/replay_scene.hpp"
 #include "gui/page/replay_sides.hpp"
 #include "sim/base/text.hpp"
 #include "sim/report/bookmark_tables.hpp"
@@ -129,6 +130,7 @@ struct Replay {
   std::vector<std::vector<ReplayLook>> looks;
   std::vector<UserText> badges;
   ReplayBadges state_badges;
+  ReplayScenes pictures;
   /// As idle_nodes() has them.
   NodeSet idle;
   /// Who was apart from whom, each where it differs from the one before.

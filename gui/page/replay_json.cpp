@@ -78,4 +78,16 @@ void ReplayJson::quote(std::string_view value) {
   text_ += '"';
 }
 
+std::uint32_t JsonPieces::number_of(std::string json) {
+  return numbers_.try_emplace(std::move(json), static_cast<std::uint32_t>(numbers_.size())).first->second;
+}
+
+void JsonPieces::write(ReplayJson& out) const {
+  std::vector<std::string_view> in_order(numbers_.size());
+  for (const auto& [json, number] : numbers_) in_order[number] = json;
+  out.open('[');
+  for (const std::string_view json : in_order) out.value(json);
+  out.close(']');
+}
+
 }  // namespace netsplit::gui

@@ -2,6 +2,7 @@
 // JSON as it may stand within a page's script element: nothing in a text can end the element or the line.
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -44,6 +45,17 @@ class ReplayJson {
   void quote(std::string_view value);
   const DisplayWords* words_ = nullptr;
   std::string text_;
+};
+
+/// Numbers pieces of JSON in the order in which they first appear, so that equal ones are written once.
+class JsonPieces {
+ public:
+  std::uint32_t number_of(std::string json);
+  /// As an array.
+  void write(ReplayJson& out) const;
+
+ private:
+  std::map<std::string, std::uint32_t> numbers_;
 };
 
 }  // namespace netsplit::gui

@@ -110,7 +110,8 @@ class Page {
     steps();
     states();
     looks();
-    replay_.state_badges.write(blueprint_, replay_.idle, out_);
+    replay_.state_badges.write(out_);
+    replay_.pictures.write(out_);
     sides();
     connections();
     messages();

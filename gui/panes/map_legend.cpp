@@ -20,12 +20,13 @@ constexpr Text kLegendFailed{"most think it is gone", "la mayoría lo da por per
 constexpr Text kLegendFailedBy{"{} thinks it is gone", "«{}» lo da por perdido"};
 constexpr Text kLegendPlaced{"its data, filled if in use; red: on two nodes",
                              "sus datos, con relleno si se usan; rojo: en dos nodos"};
-constexpr Text kLegendNewValue{"new", "nuevo"};
 constexpr Text kLegendMore{"and {} more", "y {} más"};
 constexpr Text kLegendFewer{"fewer", "menos"};
 
-/// More nodes have no room for whole badges.
-constexpr std::size_t kMostMarkedNodes = 14;
+int letters_below_cards(const Theme& theme) { return theme.projector ? 17 : 13; }
+double lines_below_cards(const Theme& theme, QSizeF picture) {
+  return picture.height() < 24 * letters_below_cards(theme) ? 1 : 2;
+}
 
 /// One behind the other, in lines; whether all of them have room.
 bool set_in_lines(std::vector<MapLegend::Message>& messages, const std::vector<QRectF>& lines, double gap) {
@@ -44,25 +45,23 @@ bool set_in_lines(std::vector<MapLegend::Message>& messages, const std::vector<Q
 
 }  // namespace
 
-void MapLegend::add_badge_signs(const Moment& moment, const Desk& desk, Badges badges) {
-  bool has_log = false;
-  const BadgeLine* bar = nullptr;
-  for (const StateBadge& badge : moment.state_badges)
-    for (const BadgeLine& line : badge.lines) {
-      has_log = has_log || line.kind == BadgeLine::Kind::log;
-      has_changes_ = has_changes_ || line.shows_changes();
-      if (line.is_bar()) bar = &line;
-    }
-  // These two do not depend on the room: a longer legend would take it away again.
-  if (has_log) add(MapSign::gap, desk.text(kGapLegend));
-  if (has_changes_ && moment.state_badges.size() <= kMostMarkedNodes)
-    add(MapSign::change, desk.text(are_equals(moment) ? kNewLegend : kLegendNewValue));
-  if (bar != nullptr && badges == Badges::no_room) add(MapSign::dot, desk.text(kDotLegend, bar->label));
-  if (bar != nullptr && badges == Badges::bars) add(MapSign::bar, desk.text(kBarLegend, bar->label));
+double MapLegend::height_below_cards(const Theme& theme, QSizeF picture) {
+  return lines_below_cards(theme, picture) *
+             (QFontMetricsF(theme.font(letters_below_cards(theme))).height() + 2) +
+         4;
+}
+
+void MapLegend::fill(const scenes::Scene& scene, const Desk& desk, QSizeF picture,
+                     const Recording& recording) {
+  items_.clear();
+  for (scenes::LegendEntry& entry : scene.legend())
+    items_.push_back({MapSign::of_scene, desk.text(entry.words), {}, std::move(entry.sign)});
+  letters_ = letters_below_cards(desk.theme());
+  lay_out(desk, picture, &recording, lines_below_cards(desk.theme(), picture));
 }
 
 void MapLegend::fill(const Moment& moment, const Desk& desk, const Theme& theme, QSizeF picture,
-                     const Recording* recording, Badges badges) {
+                     const Recording* recording, bool is_for_class) {
   items_.clear();
   if (!moment.filled_by.empty()) add(MapSign::flag, desk.text(moment.filled_by));
   if (moment.has_beliefs) {
@@ -75,34 +74,42 @@ void MapLegend::fill(const Moment& moment, const Desk& desk, const Theme& theme,
     add(MapSign::failed, is_of_one ? desk.text(say(kLegendFailedBy, moment.blueprint->node_name(selected)))
                                    : desk.text(kLegendFailed));
   }
-  if (moment.has_authorities || (moment.has_leaders && (badges == Badges::none || !are_equals(moment))))
+  if (moment.has_authorities || (moment.has_leaders && (!is_for_class || !are_equals(moment))))
     add(MapSign::crown, desk.text(moment.has_authorities ? kLegendCrown : kLegendLeader));
   // Once something has been seen somewhere, this stays.
-  if (of_ != moment.blueprint) has_tiles_ = has_changes_ = false;
+  if (of_ != moment.blueprint) has_tiles_ = false;
   of_ = moment.blueprint;
   if (!has_tiles_ && !moment.placements.empty()) {
     const auto placed = placed_items(moment);
     has_tiles_ = std::any_of(placed.begin(), placed.end(), [](const auto& items) { return !items.empty(); });
   }
-  if (has_tiles_ && badges != Badges::drawn && badges != Badges::bars)
-    add(MapSign::tiles, desk.text(kLegendPlaced));
+  if (has_tiles_) add(MapSign::tiles, desk.text(kLegendPlaced));
   if (moment.has_connections) {
     add(MapSign::connection, desk.text(kConnectionLegend));
     add(MapSign::lost_connection, desk.text(kLostConnectionLegend));
   }
-  if (badges != Badges::none) add_badge_signs(moment, desk, badges);
-
+  const auto with_bar = std::ranges::find_if(moment.state_badges, &StateBadge::bar);
+  if (is_for_class && with_bar != moment.state_badges.end())
+    add(MapSign::dot, desk.text(kDotLegend, with_bar->bar()->label));
+  // The last entry is for the messages.
+  if (items_.size() >= scenes::kMostLegendEntries) items_.resize(scenes::kMostLegendEntries - 1);
   letters_ = std::max(theme.small_text_size(), desk.theme().small_text_size());
-  const QFontMetricsF metrics(theme.font(letters_));
+  lay_out(desk, picture, recording, scenes::kMostLegendEntries);
+}
+
+void MapLegend::lay_out(const Desk& desk, QSizeF picture, const Recording* recording, double most_lines) {
+  const QFontMetricsF metrics(desk.theme().font(letters_));
   const double high = metrics.height() + 2, sign = sign_width(), margin = letters_ * 0.6,
                right = picture.width() - margin;
   double x = margin, lines = 1;
   for (Item& item : items_) {
     const double wide = sign + metrics.horizontalAdvance(item.words) + 2;
+    if (x > margin && x + wide > right && lines == most_lines) break;
     if (x > margin && x + wide > right) x = margin, ++lines;
     item.box = QRectF(x, (lines - 1) * high, std::min(wide, right - x), high);
     x += wide + gap();
   }
+  std::erase_if(items_, [](const Item& item) { return item.box.isEmpty(); });
   kinds_.clear();
   for (std::uint16_t name = 0; recording != nullptr && name < recording->message_names.size(); ++name) {
     if (recording->small_of_name[name] == 0 || recording->message_names[name].empty()) continue;
@@ -116,7 +123,7 @@ void MapLegend::fill(const Moment& moment, const Desk& desk, const Theme& theme,
   // What is left of the last line, and one more if the run has more than that has room for.
   lines_ = {QRectF(x, (lines - 1) * high, std::max(0.0, right - x), high)};
   const auto most = is_open_ ? static_cast<std::size_t>(picture.height() / 2 / high) : 2;
-  while (!set_in_lines(kinds_, lines_, gap()) && lines_.size() < most)
+  while (!set_in_lines(kinds_, lines_, gap()) && lines_.size() < most && (is_open_ || lines < most_lines))
     lines_.emplace_back(margin, lines++ * high, right - margin, high);
   top_ = picture.height() - lines * high - 2;
   for (Item& item : items_) item.box.translate(0, top_);
@@ -129,11 +136,11 @@ void MapLegend::name_messages(const std::vector<std::uint16_t>& seen, const Desk
   more_.words.clear();
   for (const Message& kind : kinds_)
     if (std::find(seen.begin(), seen.end(), kind.name) != seen.end()) messages_.push_back(kind);
-  const std::size_t all = messages_.size();
+  const std::size_t all = messages_.size(), most = scenes::kMostLegendEntries - items_.size();
   if (is_open_) more_.words = desk.text(kLegendFewer);
-  else if (set_in_lines(messages_, lines_, gap())) return;
+  else if (all <= most && set_in_lines(messages_, lines_, gap())) return;
   // The last one says how many have no room.
-  for (std::size_t named = all + 1; named-- > 0;) {
+  for (std::size_t named = is_open_ ? all + 1 : std::min(all + 1, most); named-- > 0;) {
     messages_.resize(named);
     messages_.push_back(more_);
     const bool have_room = set_in_lines(messages_, lines_, gap());

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "gui/desk.hpp"
+#include "gui/model/scene/scene.hpp"
 
 namespace netsplit::gui {
 
@@ -19,13 +20,11 @@ enum class MapSign : std::uint8_t {
   failed,
   crown,
   tiles,
-  gap,
   no_group,
-  change,
   dot,
-  bar,
   connection,
-  lost_connection
+  lost_connection,
+  of_scene
 };
 
 class MapLegend {
@@ -35,6 +34,8 @@ class MapLegend {
     QString words;
     /// With the sign at its left.
     QRectF box;
+    /// For MapSign::of_scene.
+    scenes::Shapes shapes{};
   };
 
   struct Message {
@@ -44,13 +45,12 @@ class MapLegend {
     QRectF box;
   };
 
-  /// `none`: the map is not for a class. `bars`: badges have no labels.
-  enum class Badges : std::uint8_t { none, drawn, bars, no_room };
-
   /// All that the protocols of a run may show, so that it does not change while the run plays. In letters no
   /// smaller than those of other panes, whatever the picture's size. `recording` may be null.
   void fill(const Moment& moment, const Desk& desk, const Theme& theme, QSizeF picture,
-            const Recording* recording, Badges badges);
+            const Recording* recording, bool is_for_class);
+  void fill(const scenes::Scene& scene, const Desk& desk, QSizeF picture, const Recording& recording);
+  static double height_below_cards(const Theme& theme, QSizeF picture);
   /// Names messages that are to be seen, by their positions: the run's rarest last, or among those that are
   /// only counted where there is no room.
   void name_messages(const std::vector<std::uint16_t>& seen, const Desk& desk);
@@ -71,10 +71,11 @@ class MapLegend {
 
  private:
   void add(MapSign sign, const QString& words) { items_.push_back({sign, words, {}}); }
-  void add_badge_signs(const Moment& moment, const Desk& desk, Badges badges);
+  /// Leaves out the signs that need more than `most_lines`.
+  void lay_out(const Desk& desk, QSizeF picture, const Recording* recording, double most_lines);
 
   std::shared_ptr<const Blueprint> of_;
-  bool has_tiles_ = false, has_changes_ = false, is_open_ = false;
+  bool has_tiles_ = false, is_open_ = false;
   std::vector<Item> items_;
   /// All that the run has, the rarest last, and where their names may stand.
   std::vector<Message> kinds_;

@@ -44,78 +44,6 @@ QPainterPath wave(QPointF from, QPointF to, double height, double length) {
   return path;
 }
 
-/// The parts of a line that lie outside all badges, from its start on. Returns the whole line if no part is
-/// `least` pixels long, because a cut must stay visible.
-std::vector<QLineF> parts_between_badges(const QLineF& line, const MapScene& scene, double least) {
-  std::vector<QRectF> badges;
-  for (std::uint32_t n = 0; n < scene.count(); ++n)
-    if (const QRectF room = scene.badge_room(NodeId{n}); !room.isEmpty()) badges.push_back(room);
-  if (badges.empty()) return {line};
-  std::vector<QLineF> parts;
-  bool was_free = false;
-  const int steps = static_cast<int>(line.length()) + 1;
-  for (int step = 0; step <= steps; ++step) {
-    const QPointF at = line.pointAt(static_cast<double>(step) / steps);
-    const bool is_free = std::ranges::none_of(badges, [&](const QRectF& room) { return room.contains(at); });
-    if (is_free && was_free) parts.back().setP2(at);
-    else if (is_free) parts.emplace_back(at, at);
-    was_free = is_free;
-  }
-  if (std::ranges::none_of(parts, [&](const QLineF& part) { return part.length() >= least; })) return {line};
-  return parts;
-}
-
-/// The wall of a one-way cut between two sets of nodes. `ahead` is the direction that is closed.
-struct OneWayWall {
-  QLineF line;
-  QPointF ahead;
-};
-
-/// Nothing if no upright or level line parts the two with their badges.
-std::optional<OneWayWall> wall_of(const ClosedWay& way, const MapScene& scene) {
-  const auto box_of = [&](const NodeSet& nodes) {
-    const QPointF corner(scene.radius(), scene.radius());
-    QRectF box;
-    for (const NodeId node : nodes)
-      box |= QRectF(scene.at(node) - corner, scene.at(node) + corner) | scene.badge_room(node);
-    return box;
-  };
-  const QRectF from = box_of(way.from), to = box_of(way.to), all = from | to;
-  const double x = (std::max(from.left(), to.left()) + std::min(from.right(), to.right())) / 2,
-               y = (std::max(from.top(), to.top()) + std::min(from.bottom(), to.bottom())) / 2;
-  if (from.right() < to.left() || to.right() < from.left())
-    return OneWayWall{{x, all.top(), x, all.bottom()}, {from.left() < x ? 1.0 : -1.0, 0}};
-  if (from.bottom() < to.top() || to.bottom() < from.top())
-    return OneWayWall{{all.left(), y, all.right(), y}, {0, from.top() < y ? 1.0 : -1.0}};
-  return {};
-}
-
-/// Red arrows end at the wall. Dark ones pass through it in the other direction.
-void draw_one_way_wall(QPainter& painter, const Theme& theme, const OneWayWall& wall) {
-  const double scale = theme.scale();
-  const QPointF step = wall.ahead * 22 * scale, across = QPointF(-step.y(), step.x()) * 0.35;
-  const auto arrow = [&](QPointF tail, QPointF tip, QPointF back, const QColor& ink) {
-    painter.setPen(QPen(ink, 3 * scale, Qt::SolidLine, Qt::FlatCap));
-    painter.drawLine(tail, tip + back);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(ink);
-    painter.drawPolygon(QPolygonF({tip, tip + back + across, tip + back - across}));
-  };
-  QPen dashes(theme.bad(), 4 * scale, Qt::SolidLine, Qt::FlatCap);
-  dashes.setDashPattern({2.5, 1.5});
-  painter.setPen(dashes);
-  painter.drawLine(wall.line);
-  for (const double share : {0.06, 0.82}) {
-    const QPointF closed = wall.line.pointAt(share), open = wall.line.pointAt(share + 0.12);
-    painter.setPen(QPen(theme.background(), 18 * scale, Qt::SolidLine, Qt::FlatCap));
-    painter.drawLine(open - step * 0.2, open + step * 0.2);
-    arrow(open + step, open - step * 1.2, step * 0.55, theme.text());
-    arrow(closed - step * 1.5, closed - step * 0.15, -step * 0.55, theme.bad());
-    painter.setPen(QPen(theme.bad(), 6 * scale));
-    painter.drawLine(closed + across * 1.5, closed - across * 1.5);
-  }
-}
-
 }  // namespace
 
 void MapPainter::draw_areas() {
@@ -301,7 +229,7 @@ QRectF MapPainter::room_of(NodeId node) const {
   const QPointF at = scene_.at(node);
   const QRectF room(at.x() - wide / 2, at.y() - r - crown, wide,
                     2 * r + crown + (badge.isEmpty() ? 0 : metrics.height() + 4 * scale_));
-  return room.united(scene_.name_box(node)).united(scene_.badge_room(node));
+  return room.united(scene_.name_box(node));
 }
 
 void MapPainter::draw_arrow_head(QPointF tip, double degrees, double size) {
@@ -313,13 +241,6 @@ void MapPainter::draw_arrow_head(QPointF tip, double degrees, double size) {
 
 void MapPainter::draw_closed_ways() {
   for (const ClosedWay& way : scene_.cuts().ways) {
-    // One arrow between the middles of two sets would seem to join two single nodes.
-    const bool parts_network = !way.both_ways && scene_.badge_layout() != nullptr && way.from.size() > 1 &&
-                               way.to.size() > 1 && 2 * (way.from.size() + way.to.size()) > scene_.count();
-    if (const auto wall = parts_network ? wall_of(way, scene_) : std::nullopt) {
-      draw_one_way_wall(painter_, theme_, *wall);
-      continue;
-    }
     const double gap = way.from.size() + way.to.size() > 2 ? 0 : scene_.radius() + 5 * scale_;
     draw_closed_way(scene_.middle_of(way.from), scene_.middle_of(way.to), way.both_ways, gap);
   }
@@ -330,18 +251,13 @@ void MapPainter::draw_closed_way(QPointF from, QPointF to, bool both_ways, doubl
   if (whole.length() < 2 * gap + 4) return;
   const QPointF unit = (to - from) / whole.length(), across(-unit.y(), unit.x());
   const double bar = 9 * scale_;
-  const std::vector<QLineF> parts = parts_between_badges({from + unit * gap, to - unit * gap}, scene_, bar);
-  // The sign of the cut stands in the longest part.
-  const auto longest = std::ranges::max_element(parts, {}, &QLineF::length);
-  const QPointF middle = longest->center(), b = parts.back().p2();
+  const QPointF middle = whole.center(), b = to - unit * gap;
   const QPen closed(theme_.bad(), 2.2 * scale_, Qt::DashLine);
   painter_.setBrush(theme_.bad());
   painter_.setPen(closed);
-  for (auto part = parts.begin(); part != longest; ++part) painter_.drawLine(*part);
-  painter_.drawLine(longest->p1(), middle - unit * 5 * scale_);
+  painter_.drawLine(from + unit * gap, middle - unit * 5 * scale_);
   painter_.setPen(both_ways ? closed : QPen(theme_.bad(), 1.4 * scale_, Qt::DotLine));
-  painter_.drawLine(both_ways ? middle + unit * 5 * scale_ : middle, longest->p2());
-  for (auto part = longest + 1; part != parts.end(); ++part) painter_.drawLine(*part);
+  painter_.drawLine(both_ways ? middle + unit * 5 * scale_ : middle, b);
   painter_.setPen(QPen(theme_.bad(), 3.2 * scale_));
   if (both_ways) {
     painter_.drawLine(middle + (unit + across) * bar * 0.7, middle - (unit + across) * bar * 0.7);

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "gui/panes/map_painter.hpp"
+#include "gui/panes/shape_painter.hpp"
 
 namespace netsplit::gui {
 
@@ -10,11 +11,16 @@ void MapPainter::draw_legend() {
   const MapLegend& legend = scene_.legend();
   const QRectF all(painter_.viewport());
   painter_.fillRect(QRectF(all.left(), legend.top(), all.width(), all.bottom() + 1 - legend.top()),
-                    theme_.background());
+                    theme_.colour(Paint::canvas));
   for (const MapLegend::Item& item : legend.items()) {
     const double wide = legend.sign_width();
     draw_sign(item.sign, item.box.topLeft() + QPointF(wide * 0.45, item.box.height() / 2), wide * 0.3);
-    painter_.setPen(theme_.text());
+    const QPointF corner(item.box.left() - 2, item.box.center().y() - 8 * wide / 26);
+    painter_.translate(corner);
+    for (const scenes::Shape& shape : item.shapes)
+      ShapePainter(painter_, theme_, {.scale = wide / 26}).paint(shape);
+    painter_.translate(-corner);
+    painter_.setPen(theme_.dim_text());
     painter_.setFont(theme_.font(legend.letters()));
     painter_.drawText(item.box.adjusted(wide, 0, 0, 0), Qt::AlignVCenter | Qt::AlignLeft, item.words);
   }
@@ -32,10 +38,6 @@ void MapPainter::draw_sign(MapSign sign, QPointF at, double size) {
       break;
     case MapSign::failed: draw_failed_ring(at, size * 1.15, size / 4); break;
     case MapSign::crown: draw_crown(at, size, true); break;
-    case MapSign::gap:
-      painter_.setPen(QPen(theme_.dim_text(), 1.5, Qt::DashLine));
-      painter_.drawRect(QRectF(at.x() - 1.2 * size, at.y() - 0.9 * size, 2.4 * size, 1.8 * size));
-      break;
     case MapSign::no_group:
     case MapSign::dot:
       painter_.setBrush(theme_.grid());
@@ -48,16 +50,7 @@ void MapPainter::draw_sign(MapSign sign, QPointF at, double size) {
                                                   : QPen(theme_.bad(), 2 * scale_, Qt::DotLine, Qt::FlatCap));
       painter_.drawLine(at - QPointF(1.2 * size, 0), at + QPointF(1.2 * size, 0));
       break;
-    case MapSign::bar:
-      painter_.setBrush(Qt::NoBrush);
-      painter_.drawRect(QRectF(at.x() - 1.2 * size, at.y() - 0.6 * size, 2.4 * size, 1.2 * size));
-      painter_.fillRect(QRectF(at.x() - 1.2 * size, at.y() - 0.6 * size, 1.4 * size, 1.2 * size),
-                        theme_.text());
-      break;
-    case MapSign::change:
-      draw_change_mark(painter_, theme_,
-                       QRectF(at.x() - 1.2 * size, at.y() - 0.9 * size, 2.4 * size, 1.8 * size));
-      break;
+    case MapSign::of_scene: break;
     case MapSign::tiles:
       for (const auto& [place, fill] :
            {std::pair{-1, theme_.background()}, {0, theme_.held()}, {1, theme_.bad()}}) {
@@ -78,7 +71,7 @@ void MapPainter::draw_message_names() {
     painter_.setBrush(message.name % 2 == 0 ? theme_.message(message.name) : theme_.background());
     const QPointF middle(message.box.left() + wide * 0.45, message.box.center().y());
     painter_.drawPolygon(token_shape(message.name, wide * 0.32).translated(middle));
-    painter_.setPen(theme_.text());
+    painter_.setPen(theme_.dim_text());
     painter_.drawText(message.box.adjusted(wide, 0, 0, 0), Qt::AlignVCenter | Qt::AlignLeft, message.words);
   }
   // In the colour of what can be clicked.

@@ -173,7 +173,7 @@ void MapPainter::draw_names(const MapGesture& gesture) {
   for (std::uint32_t n = 0; n < scene_.count(); ++n) {
     const NodeId node{n};
     dim(node);
-    if (scene_.badge_layout() == nullptr) draw_placed(std::move(placed[n]), node);
+    draw_placed(std::move(placed[n]), node);
     boxes.push_back(badge_box(node));
     badges_ << word_under(node, scene_, desk_.language());
     if (boxes.back().isEmpty()) without_room << badges_.back();
@@ -216,6 +216,14 @@ void MapPainter::draw_node(NodeId node, bool is_failed) {
   else painter_.drawPath(outline_of(node));
   if (is_up) draw_bar_as_dot(node);
   draw_condition(look, at, r);
+}
+
+void MapPainter::draw_bar_as_dot(NodeId node) {
+  const BadgeLine* const bar = scene_.has_dots() ? scene_.moment().state_badges[node.index()].bar() : nullptr;
+  if (bar == nullptr || bar->count == 0) return;
+  const double share =
+      static_cast<double>(bar->count) / static_cast<double>(std::max(bar->places, bar->count));
+  draw_dot(scene_.at(node), scene_.radius() * std::sqrt(share));
 }
 
 void MapPainter::draw_dot(QPointF at, double radius) {
@@ -336,11 +344,8 @@ bool MapPainter::is_free(const QRectF& box, NodeId own) const {
 }
 
 QRectF MapPainter::badge_box(NodeId node) {
-  const NodeLook& look = scene_.moment().nodes[node.index()];
   const QString text = word_under(node, scene_, desk_.language());
   if (text.isEmpty() || scene_.radius() < kSmall * scale_) return {};
-  // The state badge says more than a flag, unless the flag explains a crown.
-  if (!look.acts_alone && !scene_.badge_room(node).isEmpty()) return {};
   // Its colour says it, and the legend what that is.
   if (scene_.is_crowded() && !scene_.moment().filled_by.empty()) return {};
   const QPointF at = scene_.at(node);

@@ -39,30 +39,10 @@ QPolygonF token_shape(std::uint16_t name, double size) {
 
 void MapPainter::draw(const MapGesture& gesture) {
   painter_.setRenderHint(QPainter::Antialiasing);
-  painter_.fillRect(painter_.viewport(), theme_.background());
+  painter_.fillRect(painter_.viewport(), theme_.colour(Paint::canvas));
   if (!scene_.has_moment()) return;
-  draw_areas();
-  painter_.setOpacity(reasons_.empty() ? 1 : kDim);
-  draw_links();
-  draw_connections();
-  painter_.setOpacity(1);
-  draw_troubled_links();
-  draw_queues();
-  if (scene_.badge_layout() == nullptr) draw_closed_ways();
-  draw_frontier();
-  // A class sees many messages, which must not hide the nodes.
-  if (scene_.is_for_class()) draw_tokens();
-  draw_nodes(gesture);
-  draw_reasons();
-  if (!scene_.is_for_class()) draw_tokens();
-  // Messages pass behind the badges, which must stay readable. A cut link leaves them out.
-  draw_state_badges();
-  if (scene_.badge_layout() != nullptr) draw_closed_ways();
-  draw_crowns();
-  draw_frontier_names();
-  draw_names(gesture);
-  draw_hidden_faults();
-  draw_opened_badge(gesture.hovered != kNobody ? gesture.hovered : desk_.selection().node);
+  if (scene_.cards() != nullptr) draw_cards(gesture);
+  else draw_dots(gesture);
   draw_legend();
   if (!gesture.lasso.isEmpty()) {
     QColor tint = theme_.selected();
@@ -75,12 +55,34 @@ void MapPainter::draw(const MapGesture& gesture) {
     draw_closed_way(scene_.at(gesture.cut_from), gesture.cut_to, false, scene_.radius());
 }
 
+void MapPainter::draw_dots(const MapGesture& gesture) {
+  draw_areas();
+  painter_.setOpacity(reasons_.empty() ? 1 : kDim);
+  draw_links();
+  draw_connections();
+  painter_.setOpacity(1);
+  draw_troubled_links();
+  draw_queues();
+  draw_closed_ways();
+  draw_frontier();
+  // A class sees many messages, which must not hide the nodes.
+  if (scene_.is_for_class()) draw_tokens();
+  draw_nodes(gesture);
+  draw_reasons();
+  if (!scene_.is_for_class()) draw_tokens();
+  draw_crowns();
+  draw_frontier_names();
+  draw_names(gesture);
+  draw_hidden_faults();
+  draw_opened_badge(gesture.hovered != kNobody ? gesture.hovered : desk_.selection().node);
+}
+
 void MapPainter::draw_tokens() {
   const auto& recording = scene_.recording();
   if (!recording) return;
   const std::vector<Token>& tokens = scene_.tokens();
   const bool only_dots = tokens.size() > MapScene::kMostTriangles;
-  const double size = 6.5 * scale_;
+  const double size = (scene_.cards() != nullptr ? 4 : 6.5) * scale_;
   // Crosses of many messages, drawn in one go.
   std::vector<QLineF> crosses;
   // Few and large, over the many and small.
@@ -105,7 +107,7 @@ void MapPainter::draw_tokens() {
         continue;
       }
       for (const bool under : {true, false}) {
-        painter_.setPen(QPen(under ? theme_.background() : theme_.bad(), (under ? 5 : 2.6) * scale_));
+        painter_.setPen(QPen(under ? theme_.background() : theme_.bad(), (under ? 0.77 : 0.4) * size));
         painter_.drawLine(spot.at + QPointF(-d, -d), spot.at + QPointF(d, d));
         painter_.drawLine(spot.at + QPointF(-d, d), spot.at + QPointF(d, -d));
       }
@@ -174,13 +176,17 @@ void MapPainter::draw_reasons() {
     const double gap = scene_.radius() + 6 * scale_;
     if (line.length() < 2 * gap + 1) continue;
     line = QLineF(line.pointAt(gap / line.length()), line.pointAt(1 - gap / line.length()));
+    const QPolygonF route =
+        scene_.cards() != nullptr ? scene_.card_route(way.from, way.to) : QPolygonF({line.p1(), line.p2()});
+    if (route.isEmpty()) continue;
+    line = QLineF(route[route.size() - 2], route.back());
     const bool came = way.kind == Reasons::Way::Kind::came;
     const QColor ink = came ? theme_.selected() : theme_.bad();
     const Qt::PenStyle style = came                                         ? Qt::SolidLine
                                : way.kind == Reasons::Way::Kind::never_came ? Qt::DotLine
                                                                             : Qt::DashLine;
     painter_.setPen(QPen(ink, theme_.line_width() * 1.6, style));
-    painter_.drawLine(line);
+    painter_.drawPolyline(route);
     painter_.setPen(QPen(ink, theme_.line_width() * 1.6));
     painter_.setBrush(ink);
     draw_arrow_head(line.p2(), -line.angle(), 9 * scale_);

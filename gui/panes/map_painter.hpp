@@ -78,14 +78,14 @@ class MapPainter {
   bool is_free(const QRectF& box, NodeId own) const;
   void draw_pill(const QRectF& box, const QString& text, const QColor& area);
 
-  // map_paint_badges.cpp
-  void draw_state_badges();
   /// The part of a node that its bar fills, if the scene has dots.
   void draw_bar_as_dot(NodeId node);
   void draw_dot(QPointF at, double radius);
-  /// The whole badge of a node that the user points at or selects, if the picture has no room for all.
+
+  // map_paint_cards.cpp
+  void draw_cards(const MapGesture& gesture);
+  /// The badge of a dot that the user points at or selects, as one line.
   void draw_opened_badge(NodeId node);
-  void draw_state_badge(NodeId node, const QRectF& room, double letters, BadgeForm form);
 
   // map_paint_tiles.cpp
   /// A tile for each thing that it holds.
@@ -101,6 +101,7 @@ class MapPainter {
   void draw_fault_words(QPointF middle, const QStringList& words);
 
   // map_paint_tokens.cpp
+  void draw_dots(const MapGesture& gesture);
   void draw_reasons();
   void draw_tokens();
   /// Without its cabin.
@@ -126,8 +127,6 @@ class MapPainter {
   static constexpr double kDim = 0.25;
 };
 
-/// Pink, with a dark bar at its left edge: the ground of something new in a badge.
-void draw_change_mark(QPainter& painter, const Theme& theme, const QRectF& box);
 /// The shape of a message by its name's number, around (0, 0), with its tip to the right. Eight colours by
 /// four shapes: 32 names are told apart.
 QPolygonF token_shape(std::uint16_t name, double size);

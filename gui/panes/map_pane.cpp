@@ -184,7 +184,7 @@ NodeId MapPane::neighbour(NodeId node, int key) const {
   for (std::uint32_t n = 0; n < scene_.count(); ++n) {
     const QPointF by = scene_.at(NodeId{n}) - here;
     const double along = QPointF::dotProduct(by, towards);
-    if (NodeId{n} == node || along < 1) continue;
+    if (NodeId{n} == node || along < 1 || !scene_.is_drawn(NodeId{n})) continue;
     const double across = std::abs(by.x() * towards.y() - by.y() * towards.x());
     // Rather straight ahead than near.
     if (const double cost = along + 2.5 * across; cost < least) least = cost, best = NodeId{n};

@@ -31,8 +31,13 @@ QString MapScene::text(const UserText& words) const {
 QString MapScene::name(NodeId node) const { return text({blueprint_->node_name(node), {}}); }
 
 void MapScene::update(const Desk& desk, QSize size) {
-  const RunInSight run = desk.in_sight(run_);
+  RunInSight run = desk.in_sight(run_);
   if (!run.blueprint) return;
+  // After an edit, the cards stay until the new run has a state.
+  const bool is_complete = run.moment && run.moment->blueprint == run.blueprint && run.recording &&
+                           run.recording->blueprint == run.blueprint;
+  if (stage_ != nullptr && !is_complete && path_ == desk.draft().path())
+    run = {blueprint_, recording_, moment_};
   const bool other_run = blueprint_ != run.blueprint;
   const int text_before = theme_.text_size();
   theme_ = desk.theme();
@@ -52,20 +57,17 @@ void MapScene::update(const Desk& desk, QSize size) {
     if (moment_ && moment_->blueprint != blueprint_) moment_.reset();
     layout_ = usual_layout(*blueprint_);
     laid_out_.clear();
-    badge_shapes_.clear();
-    idle_.clear();
   }
-  if (take_badge_shapes()) other_places = true;
-  if (take_idle_nodes()) other_places = true;
   remember_moment(desk);
   if (laid_out_.empty()) {
     lay_out_nodes();
     other_places = true;
   }
-  if (fill_legend(desk)) other_places = true;
-  if (other_places) place_nodes();
-  // The legend depends on whether the badges have found room.
-  if (other_places && fill_legend(desk)) place_nodes();
+  const bool had_cards = stage_ != nullptr;
+  if (!update_cards(desk, other_places)) {
+    if (fill_legend(desk) || had_cards) other_places = true;
+    if (other_places) place_nodes();
+  }
   cuts_are_stale_ = cuts_are_stale_ || other_places || other_run;
   if (!has_moment()) return;
   if (cuts_are_stale_ || reaches_ != moment_->reaches) {
@@ -73,7 +75,7 @@ void MapScene::update(const Desk& desk, QSize size) {
     reaches_ = moment_->reaches;
     cuts_ = cuts_of(*moment_);
     find_routes();
-    outline_cuts();
+    if (stage_ == nullptr) outline_cuts();
   }
   find_tokens(desk);
   legend_.name_messages(token_names(), desk);
@@ -82,11 +84,7 @@ void MapScene::update(const Desk& desk, QSize size) {
 bool MapScene::fill_legend(const Desk& desk) {
   if (!moment_) return false;
   const double foot = legend_.top();
-  const auto badges = !is_for_class()                         ? MapLegend::Badges::none
-                      : !badge_layout_                        ? MapLegend::Badges::no_room
-                      : badge_layout_->form == BadgeForm::bar ? MapLegend::Badges::bars
-                                                              : MapLegend::Badges::drawn;
-  legend_.fill(*moment_, desk, theme_, size_, recording_.get(), badges);
+  legend_.fill(*moment_, desk, theme_, size_, recording_.get(), is_for_class());
   return legend_.top() != foot;
 }
 
@@ -103,7 +101,7 @@ void MapScene::lay_out_nodes() {
 
 void MapScene::place_nodes() {
   const double foot = moment_ ? legend_.top() : size_.height();
-  if (!place_with_badges(foot)) place_without_badges(foot);
+  place_dots(foot);
   for (const auto& [node, place] : moved_[{path_, layout_}])
     if (node.index() < places_.size()) places_[node.index()] = place;
   at_.clear();
@@ -112,7 +110,7 @@ void MapScene::place_nodes() {
   place_names();
 }
 
-void MapScene::place_without_badges(double foot) {
+void MapScene::place_dots(double foot) {
   const double s = theme_.scale();
   // Names beside and below the outermost nodes, and a crown above.
   const double side = std::min(size_.width() * 0.1, 52 * s),
@@ -201,7 +199,6 @@ void MapScene::place_names() {
   const QRectF picture(0, 0, size_.width(), moment_ ? legend_.top() : size_.height());
   std::vector<QRectF> taken;
   for (const QPointF& p : at_) taken.emplace_back(p.x() - r, p.y() - r, 2 * r, 2 * r);
-  for (std::uint32_t n = 0; n < at_.size(); ++n) taken.push_back(badge_room(NodeId{n}));
   for (std::uint32_t n = 0; n < at_.size(); ++n) {
     const QPointF p = at_[n];
     const double width = metrics.horizontalAdvance(written_name(NodeId{n})) + 4;
@@ -242,7 +239,7 @@ void MapScene::add_edges(const std::vector<std::vector<Point>>& inside, std::vec
     for (std::size_t i = 0; i < hull.size(); ++i) {
       const Point from = hull[i], to = hull[(i + 1) % hull.size()];
       const int steps = static_cast<int>(std::hypot(to.x - from.x, to.y - from.y) / std::max(radius_, 1.0));
-      for (int s = badge_layout_ ? 0 : 1; s < steps; ++s) {
+      for (int s = 1; s < steps; ++s) {
         const double share = static_cast<double>(s) / steps;
         points.push_back({from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share});
         side_of.push_back(side);
@@ -261,7 +258,6 @@ void MapScene::outline_cuts() {
   for (std::uint32_t n = 0; n < points.size(); ++n) {
     if (cuts_.side[n] == CutPicture::kNoSide) continue;
     inside[cuts_.side[n]].push_back(points[n]);
-    for (const Point& corner : badge_corners(NodeId{n}, radius_)) inside[cuts_.side[n]].push_back(corner);
   }
   std::vector<Outline> hulls;
   for (const std::vector<Point>& side : inside) hulls.push_back(convex_hull(side));
@@ -294,6 +290,11 @@ void MapScene::outline_cuts() {
 }
 
 NodeId MapScene::node_at(QPointF point) const {
+  if (stage_ != nullptr) {
+    for (const scenes::Card& card : cards_->cast().cards)
+      if (card_box(card.node()).contains(point)) return card.node();
+    return kNobody;
+  }
   NodeId nearest = kNobody;
   double least = std::max(radius_ * 1.25, 5.0);
   for (std::uint32_t n = 0; n < at_.size(); ++n) {
@@ -306,7 +307,7 @@ NodeId MapScene::node_at(QPointF point) const {
 NodeSet MapScene::nodes_in(const QPolygonF& area) const {
   NodeSet nodes;
   for (std::uint32_t n = 0; n < at_.size(); ++n)
-    if (area.containsPoint(at_[n], Qt::OddEvenFill)) nodes.push_back(NodeId{n});
+    if (is_drawn(NodeId{n}) && area.containsPoint(at_[n], Qt::OddEvenFill)) nodes.push_back(NodeId{n});
   return nodes;
 }
 
@@ -329,7 +330,7 @@ void MapScene::next_layout() {
 }
 
 void MapScene::move(NodeId node, QPointF to) {
-  if (inner_.isEmpty() || node.index() >= places_.size()) return;
+  if (stage_ != nullptr || inner_.isEmpty() || node.index() >= places_.size()) return;
   const Point place{std::clamp((to.x() - inner_.x()) / inner_.width(), 0.0, 1.0),
                     std::clamp((to.y() - inner_.y()) / inner_.height(), 0.0, 1.0)};
   moved_[{path_, layout_}][node] = place;

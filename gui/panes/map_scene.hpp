@@ -14,11 +14,11 @@
 #include <vector>
 
 #include "gui/desk.hpp"
-#include "gui/model/map/badge_layout.hpp"
 #include "gui/model/map/contour.hpp"
 #include "gui/model/map/cuts.hpp"
 #include "gui/model/map/layout.hpp"
 #include "gui/model/map/tokens.hpp"
+#include "gui/model/scene/scene.hpp"
 #include "gui/panes/map_legend.hpp"
 
 namespace netsplit::gui {
@@ -76,18 +76,23 @@ class MapScene {
   NodeId node_at(QPointF point) const;
   NodeSet nodes_in(const QPolygonF& area) const;
 
-  // Badges.
-  /// Null if no badges are drawn.
-  const BadgeLayout* badge_layout() const { return badge_layout_ ? &*badge_layout_ : nullptr; }
-  /// The room that is kept for the node's badge; empty if it has none.
-  QRectF badge_room(NodeId node) const;
-  /// The room for scene_line(); empty if there is none.
-  const QRectF& scene_line_room() const { return scene_line_room_; }
-  /// The lines of a node's badge, with the marks that show now. While the run plays, a mark stays for two
-  /// seconds.
-  std::vector<BadgeLine> badge_lines(NodeId node) const;
+  // Cards. A picture for a class has them, unless it has too many nodes.
+  /// Null without cards.
+  const scenes::Scene* cards() const { return stage_ != nullptr ? &*cards_ : nullptr; }
+  /// These four require cards.
+  const scenes::Stage& stage() const { return *stage_; }
+  /// While the run plays, the mark of a change stays for two seconds.
+  scenes::Shapes shapes() const {
+    return cards_->shapes(*moment_, recent_.empty() ? nullptr : recent_.front().get());
+  }
+  /// Empty if the node has no card.
+  QRectF card_box(NodeId node) const;
+  QPolygonF card_route(NodeId from, NodeId to) const;
+  bool is_drawn(NodeId node) const { return stage_ == nullptr || !card_box(node).isEmpty(); }
+  /// The nodes of the zone or machine at a point. Empty if there is none.
+  NodeSet frame_at(QPointF point) const;
   /// There is no room for badges, so the area of a dot in each node shows its bar.
-  bool has_dots() const;
+  bool has_dots() const { return is_for_class() && stage_ == nullptr && !moment_->state_badges.empty(); }
 
   // Cuts.
   const CutPicture& cuts() const { return cuts_; }
@@ -126,17 +131,12 @@ class MapScene {
   void find_tokens(const Desk& desk);
   void lay_out_nodes();
   void place_nodes();
-  void place_without_badges(double foot);
-  // map_scene_badges.cpp
-  /// Returns whether the moment's badges need more room than the earlier ones.
-  bool take_badge_shapes();
-  /// Returns whether other nodes are idle than before.
-  bool take_idle_nodes();
+  void place_dots(double foot);
+  // map_scene_cards.cpp
+  /// Returns whether the picture has cards.
+  bool update_cards(const Desk& desk, bool has_changed);
   void remember_moment(const Desk& desk);
-  /// Returns false if the badges do not fit above `foot`.
-  bool place_with_badges(double foot);
-  /// The corners of badge_room(), moved inwards by `inset` pixels.
-  std::vector<Point> badge_corners(NodeId node, double inset) const;
+  Spot spot_between_cards(const Token& token, const Flight& flight, double length) const;
 
   /// Those of the cut that parts the network, where nodes stand now.
   bool sides_have_room() const;
@@ -166,11 +166,10 @@ class MapScene {
   /// In the unit square, as laid out, and as they stand in a picture of this size, moved by hand.
   std::vector<Point> laid_out_, places_;
   std::map<std::pair<std::string, MapLayout>, std::map<NodeId, Point>> moved_;
-  std::vector<BadgeShape> badge_shapes_;
-  std::optional<BadgeLayout> badge_layout_;
-  QRectF scene_line_room_;
-  NodeSet idle_;
-  std::weak_ptr<const Recording> idle_of_;
+  std::optional<scenes::Scene> cards_;
+  std::weak_ptr<const Recording> cards_of_;
+  /// In `cards_`. Null while the nodes are dots.
+  const scenes::Stage* stage_ = nullptr;
   /// While the run plays: the moments of the last two seconds, the oldest first.
   std::deque<std::shared_ptr<const Moment>> recent_;
   QRectF inner_;

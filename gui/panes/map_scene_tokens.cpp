@@ -29,6 +29,9 @@ void MapScene::find_tokens(const Desk& desk) {
   // A message that has arrived must not seem to pass a cut that began since.
   std::erase_if(tokens_, [&](const Token& token) {
     const Flight& flight = recording_->flights[token.flight];
+    if (stage_ != nullptr && (!is_drawn(flight.to) || at(flight.from) == at(flight.to) ||
+                              !cards_->shows_message(recording_->message_names[flight.name])))
+      return true;
     return !token.is_lost && flight.ended <= desk.now() && !moment_->gets_to(flight.from, flight.to);
   });
 }
@@ -66,6 +69,8 @@ const QPolygonF& MapScene::way_of(const Flight& flight, bool is_lost) const {
 }
 
 MapScene::Spot MapScene::spot_of(const Token& token, const Flight& flight, double length) const {
+  // In a topology, the route changes with the faults.
+  if (stage_ != nullptr && !routes_.topology()) return spot_between_cards(token, flight, length);
   const QPolygonF& way = way_of(flight, token.is_lost);
   const auto hops = static_cast<double>(way.size() - 1);
   double share = token.share * hops;
@@ -113,6 +118,7 @@ std::vector<std::uint16_t> MapScene::token_names() const {
 }
 
 int MapScene::token_at(QPointF point, const Recording& recording) const {
+  if (&recording != recording_.get()) return -1;
   int nearest = -1;
   double least = 8 * theme_.scale();
   for (std::size_t i = 0; i < tokens_.size(); ++i) {

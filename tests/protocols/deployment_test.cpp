@@ -137,7 +137,7 @@ TEST_CASE("a member that is killed before it has left must be downed") {
 
 // akka/akka#25119
 TEST_CASE("a new coordinator waits for the min-nr-of-members of the cluster") {
-  check_finally(sharded_cluster(R"({"at": "60s", "leave": "a"})", 4), {"b.coordinates", "d.kept > 100"});
+  check_finally(sharded_cluster(R"({"at": "60s", "leave": "a"})", 4), {"b.instance", "d.kept > 100"});
 }
 
 TEST_CASE("polling connects nodes again after a cut, and a fixed list does not") {

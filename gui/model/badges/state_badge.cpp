@@ -35,7 +35,9 @@ std::vector<LayerId> badge_layers(const GroupWiring& group, const Blueprint& blu
   for (std::uint16_t h = group.height; h-- > 0;) {
     const LayerId layer{static_cast<std::uint16_t>(group.bottom.value + h)};
     const ProtocolInfo& protocol = *blueprint.protocols[layer.index()];
+    if (!is_subject(layer, blueprint)) continue;
     if (protocol.badge != nullptr) layers.insert(layers.begin(), layer);
+    if (std::ranges::count(blueprint.scenario.shown_protocols, protocol.name) > 0) continue;
     if ((protocol.badge != nullptr && !protocol.uses.empty()) ||
         std::ranges::any_of(protocol.views, [](const ViewInfo& v) { return v.kind == ViewKind::placement; }))
       break;
@@ -61,6 +63,8 @@ std::vector<Badge> read_badges(const Simulation& simulation, NodeId node) {
 
 void append_badge(StateBadge& badge, const StateBadge& part) {
   badge.lines.insert(badge.lines.end(), part.lines.begin(), part.lines.end());
+  badge.parts.insert(badge.parts.end(), part.parts.begin(), part.parts.end());
+  badge.ties.insert(badge.ties.end(), part.ties.begin(), part.ties.end());
   const BadgeShape &a = badge.shape, &b = part.shape;
   badge.shape = {a.lines + b.lines, a.is_table || b.is_table, a.has_bar || b.has_bar,
                  a.has_scene_line || b.has_scene_line};
@@ -84,7 +88,8 @@ class BadgeWriter {
   }
 
   StateBadge write(const Badge& badge) const {
-    StateBadge made{.lines = {}, .shape = {}, .digest = badge.digest()};
+    StateBadge made{
+        .lines = {}, .shape = {}, .digest = badge.digest(), .parts = badge.parts(), .ties = badge.ties()};
     const bool has_headings = !badge.entries_heading().empty() || !badge.values_heading().empty();
     if (badge.bar()) add_bar(*badge.bar(), made);
     else if (!badge.rows().empty() || has_headings || (badge.values().empty() && badge.digest()))
@@ -136,7 +141,8 @@ class BadgeWriter {
                           .label = say(bar.label),
                           .value = count,
                           .count = bar.count,
-                          .places = bar.capacity == 0 ? unlimited_places_ : bar.capacity});
+                          .places = bar.capacity == 0 ? unlimited_places_ : bar.capacity,
+                          .is_full = bar.capacity != 0 && bar.count >= bar.capacity});
   }
 
   void add_table(const Badge& badge, bool has_headings, StateBadge& made) const {
@@ -236,6 +242,8 @@ std::vector<StateBadge> state_badges(const Simulation& simulation) {
     if (const auto cores = cores_line(simulation, NodeId{n})) append_badge(badge, {{*cores}, {.lines = 1}});
     if (simulation.nodes().is_up(NodeId{n})) continue;
     badge.digest.reset();
+    badge.parts.clear();
+    badge.ties.clear();
     // A node that is down has no queue and no load.
     std::erase_if(badge.lines,
                   [](const BadgeLine& line) { return line.is_bar() || line.kind == BadgeLine::Kind::count; });
@@ -245,17 +253,14 @@ std::vector<StateBadge> state_badges(const Simulation& simulation) {
   return badges;
 }
 
-void reserve_room(std::vector<BadgeShape>& shapes, const std::vector<StateBadge>& badges,
-                  const Blueprint& blueprint) {
-  shapes.resize(blueprint.scenario.node_count());
-  std::vector<BadgeShape> of_group(blueprint.scenario.groups.size());
-  for (std::size_t n = 0; n < badges.size(); ++n) {
-    BadgeShape& most = of_group[blueprint.group_of[n].index()];
-    for (const BadgeShape& shape : {shapes[n], badges[n].shape})
-      most = {std::max(most.lines, shape.lines), most.is_table || shape.is_table,
-              most.has_bar || shape.has_bar, most.has_scene_line || shape.has_scene_line};
-  }
-  for (std::size_t n = 0; n < badges.size(); ++n) shapes[n] = of_group[blueprint.group_of[n].index()];
+bool is_subject(LayerId layer, const Blueprint& blueprint) {
+  const auto is_named = [&](const std::string& name) {
+    return std::ranges::count(blueprint.scenario.shown_protocols, name) > 0;
+  };
+  const Group& group = blueprint.scenario.groups[blueprint.wiring->layers[layer.index()].group.index()];
+  return is_named(blueprint.protocols[layer.index()]->name) ||
+         std::ranges::none_of(group.stack,
+                              [&](const StackEntry& entry) { return is_named(entry.protocol->name); });
 }
 
 }  // namespace netsplit::gui

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/base/text.hpp"
+#include "sim/node/badge.hpp"
 #include "sim/run/simulation.hpp"
 
 namespace netsplit::gui {
@@ -18,13 +19,14 @@ struct BadgeItem {
   /// Empty for a gap: another node has that entry.
   std::string text;
   std::int64_t version = 0;
-  /// Pages use the same numeric values (gui/page/assets/badges.js).
   enum class Change : std::uint8_t { none, added, removed } change = Change::none;
+  /// `text` with the display names. A card sets it.
+  UserText shown{};
   friend bool operator==(const BadgeItem&, const BadgeItem&) = default;
 };
 
 struct BadgeLine {
-  /// Pages use the same numeric values. A `count` is a value whose changes are not marked. A `lost_bar` shows
+  /// A `count` is a value whose changes are not marked. A `lost_bar` shows
   /// the stock that a failed node held.
   enum class Kind : std::uint8_t { value, harm, heading, bar, log, set, count, lost_bar };
   Kind kind = Kind::value;
@@ -38,13 +40,15 @@ struct BadgeLine {
   /// The value has changed. `was` is the earlier one, if there was one.
   bool is_new = false;
   UserText was{};
+  /// Only for a bar: it has a limit, and has reached it.
+  bool is_full = false;
 
   bool is_bar() const { return kind == Kind::bar || kind == Kind::lost_bar; }
   bool shows_changes() const { return kind == Kind::value || kind == Kind::log || kind == Kind::set; }
   friend bool operator==(const BadgeLine&, const BadgeLine&) = default;
 };
 
-/// The space reserved for a badge. It fits all contents, so nodes do not move while a run plays.
+/// The kinds of content that a badge can have.
 struct BadgeShape {
   /// 0: the node has no badge.
   std::size_t lines = 0;
@@ -64,6 +68,8 @@ struct StateBadge {
   bool is_stock = false;
   /// Only for a stock: its size at the earlier moment that mark_changes() compares with.
   std::uint64_t stock_before = 0;
+  std::vector<BadgePart> parts{};
+  std::vector<BadgeTie> ties{};
 
   /// Null if the badge has no bar.
   const BadgeLine* bar() const;
@@ -71,11 +77,13 @@ struct StateBadge {
 
 inline constexpr Text kGapLegend{"missing: another node has it", "falta: la tiene otro nodo"};
 inline constexpr Text kNewLegend{"new; struck out: old", "nuevo; tachado: anterior"};
-inline constexpr Text kBarLegend{"bar: {0}", "barra: {0}"};
 inline constexpr Text kDotLegend{"inner circle: {0}", "círculo interior: {0}"};
 
 /// Larger runs have no badges.
 inline constexpr std::size_t kMostBadgeNodes = 128;
+
+/// Whether the scene shows a layer. It shows all layers of a group that has none of the scenario's `subject`.
+bool is_subject(LayerId layer, const Blueprint& blueprint);
 
 /// Whether some node of the run can have a badge.
 bool has_badges(const Blueprint& blueprint);
@@ -97,9 +105,5 @@ UserText badge_sentence(const StateBadge& badge, bool with_changes);
 
 /// Summarises all badges: "a = b ≠ c", "entities: 18 of 40". Empty if there is nothing to summarise.
 UserText scene_line(const std::vector<StateBadge>& badges, const Blueprint& blueprint);
-
-/// Grows `shapes` so that the nodes of each group have room for the group's largest badge.
-void reserve_room(std::vector<BadgeShape>& shapes, const std::vector<StateBadge>& badges,
-                  const Blueprint& blueprint);
 
 }  // namespace netsplit::gui

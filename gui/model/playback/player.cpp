@@ -17,17 +17,50 @@ namespace {
 
 constexpr Text kNoMemoryLeft{"out of memory", "memoria agotada"};
 
+std::set<SimTime> times_to_sample(const Blueprint& blueprint) {
+  constexpr std::int64_t kRegularSamples = 32;
+  constexpr std::size_t kMostSamples = 64;
+  std::set<SimTime> times;
+  if (blueprint.scenario.node_count() > Moment::kMostInScene) return times;
+  for (std::int64_t i = 0; i <= kRegularSamples; ++i)
+    times.insert(kStart + (blueprint.end() - kStart) / kRegularSamples * i);
+  const auto add = [&](SimTime t) {
+    if (t <= blueprint.end() && times.size() < kMostSamples) times.insert(t);
+  };
+  for (const Bookmark& stop : blueprint.scenario.bookmarks) add(kStart + stop.at);
+  for (const auto& step : blueprint.steps) add(step.at);
+  return times;
+}
+
 }  // namespace
 
 Player::Player(std::shared_ptr<const Blueprint> blueprint, RecordingLimits limits)
     : session_(std::move(blueprint)), recorder_(session_.simulation(), limits) {
   session_.observe(&recorder_);
+  sample_times_ = times_to_sample(*recording().blueprint);
+}
+
+bool Player::take_samples(const std::function<bool()>& keep_going) {
+  bool goes_on = true;
+  const auto asks = [&] { return goes_on = !keep_going || keep_going(); };
+  while (!sample_times_.empty()) {
+    session_.play_until(*sample_times_.begin(), asks);
+    if (!goes_on) return false;
+    sample_times_.erase(sample_times_.begin());
+    try {
+      recorder_.add_sample(std::make_shared<const Moment>(look(session_.simulation())));
+    } catch (const std::exception&) {
+      // A field that cannot be read does not fail the run. The error appears when the playhead gets there.
+      sample_times_.clear();
+    }
+  }
+  return true;
 }
 
 void Player::record(const std::function<bool()>& keep_going) {
   if (is_recorded()) return;
   try {
-    session_.play_until(session_.end(), keep_going);
+    if (take_samples(keep_going)) session_.play_until(session_.end(), keep_going);
   } catch (const CheckFailed& error) {
     recorder_.fail(locate_failure(session_.simulation(), error));
   } catch (const std::bad_alloc&) {

@@ -5,6 +5,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "gui/model/badges/state_badge_reads.hpp"
@@ -49,6 +50,8 @@ class Player {
 
  private:
   Moment moment(NodeId selected);
+  /// Plays through the remaining sample times. Returns false if `keep_going` has stopped it.
+  bool take_samples(const std::function<bool()>& keep_going);
   /// The event, or the last one before it that one can stand after.
   std::uint64_t reachable(std::uint64_t event) const;
 
@@ -62,6 +65,7 @@ class Player {
   SimTime landmark_ = kForever;
   std::vector<StateBadge> landmark_badges_;
   BadReads bad_reads_;
+  std::set<SimTime> sample_times_;
 };
 
 }  // namespace netsplit::gui

@@ -7,11 +7,13 @@
 #include "gui/model/recording/placements.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/shown_name.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::gui {
 namespace {
 
+constexpr Text kLeaderTitle{"leader", "líder"};
 constexpr Text kHeldTwice{"on two nodes", "en dos nodos"};
 
 /// Where the stacks of a group say what their nodes believe; kNoLayer where they do not.
@@ -23,6 +25,10 @@ struct Sources {
   FieldRef authority;
   /// How many of them belong to the topmost protocol that has one.
   std::size_t telling = 0;
+  /// In the layers that the scene shows: all flags like `authority`, and the declared state.
+  std::vector<FieldRef> titles;
+  FieldRef state;
+  bool shows_view = true, shows_leader = true;
 };
 
 class Looker {
@@ -70,6 +76,7 @@ class Looker {
     Sources found;
     for (std::uint16_t h = group.height; h-- > 0;) {
       const LayerId layer{static_cast<std::uint16_t>(group.bottom.value + h)};
+      const bool is_shown = is_subject(layer, blueprint_);
       const auto& observations = blueprint_.protocols[layer.index()]->observations;
       for (std::size_t i = 0; i < observations.size(); ++i) {
         const FieldRef field{layer, static_cast<std::uint16_t>(i)};
@@ -85,12 +92,20 @@ class Looker {
           case Belief::disconnected: take(found.disconnected); break;
           case Belief::none: break;
         }
+        if (is_shown && observations[i].name == blueprint_.protocols[layer.index()]->appearance.state)
+          take(found.state);
         if (observations[i].type != ValueType::flag) continue;
         found.flags.push_back(field);
-        if (is_for_one(*blueprint_.protocols[layer.index()], observations[i].name)) take(found.authority);
+        if (!is_for_one(*blueprint_.protocols[layer.index()], observations[i].name)) continue;
+        take(found.authority);
+        if (is_shown) found.titles.push_back(field);
       }
       if (found.telling == 0) found.telling = found.flags.size();
     }
+    const LayerId of_view = found.together.layer != kNoLayer ? found.together.layer : found.failed.layer;
+    found.shows_view = of_view != kNoLayer && is_subject(of_view, blueprint_);
+    found.shows_leader = found.leader.layer != kNoLayer && is_subject(found.leader.layer, blueprint_) &&
+                         std::ranges::count(found.titles, found.leader.layer, &FieldRef::layer) == 0;
     return found;
   }
 
@@ -189,7 +204,26 @@ class Looker {
     look.acts_alone = is_on(id, from.authority);
     if (blueprint_.scenario.node_count() <= Moment::kMostBelievers || id == selected_)
       believe(id, from, look);
+    if (blueprint_.scenario.node_count() <= Moment::kMostInScene) add_appearance(id, from, look);
     return look;
+  }
+
+  void add_appearance(NodeId id, const Sources& from, NodeLook& look) const {
+    const GroupWiring& group = blueprint_.wiring->groups[blueprint_.group_of[id.index()].index()];
+    look.is_stopped =
+        simulation_.nodes().stopped_from(id) == 1 && blueprint_.protocols[group.bottom.index()]->supervises;
+    look.shows_view = from.shows_view;
+    if (from.shows_leader && look.leader == id) look.titles.push_back({say(kLeaderTitle)});
+    for (const FieldRef field : from.titles) {
+      const Text& title = blueprint_.protocols[field.layer.index()]->appearance.title;
+      if (is_on(id, field))
+        look.titles.push_back(
+            {title.empty() ? pictured_name(info(field).name, info(field).spanish) : say(title), true});
+    }
+    if (!runs(id, from.state)) return;
+    const Value state = simulation_.read(id, from.state);
+    look.state = {words_of(state, blueprint_, Language::english),
+                  words_of(state, blueprint_, Language::spanish)};
   }
 
   void believe(NodeId id, const Sources& from, NodeLook& look) const {

@@ -20,6 +20,13 @@ namespace netsplit::gui {
 
 inline constexpr std::uint32_t kNoView = 0xffffffffU;
 
+/// A duty that a node has now.
+struct NodeTitle {
+  UserText word;
+  /// Two nodes with it are an error.
+  bool is_unique = false;
+};
+
 /// A node from outside.
 struct NodeLook {
   NodeStatus status = NodeStatus::up;
@@ -45,6 +52,12 @@ struct NodeLook {
   UserText badge;
   /// It acts as the only one of its kind: writes, or runs the only instance.
   bool acts_alone = false;
+  /// These three come from the layers that the scene shows. `state` is the word that Appearance names.
+  std::vector<NodeTitle> titles;
+  UserText state;
+  bool shows_view = true;
+  /// A supervisor has stopped its process.
+  bool is_stopped = false;
 };
 
 /// Two nodes between which something is wrong.
@@ -106,6 +119,8 @@ struct Moment {
   std::vector<Network::Queue> queues;
   /// In more nodes than these nobody's beliefs are read, unless selected.
   static constexpr std::size_t kMostBelievers = 600;
+  /// A run with more nodes has no scene of cards.
+  static constexpr std::size_t kMostInScene = 64;
   /// The counters of the run, by MessageCounter.
   std::vector<std::int64_t> totals;
   /// The longest that a message waited so far in a link's queue, and on its lane before it began to leave;

@@ -24,6 +24,8 @@
 
 namespace netsplit::gui {
 
+struct Moment;
+
 /// "None" of a position in one of the recording's lists.
 inline constexpr std::uint32_t kNone = 0xffffffffU;
 
@@ -104,6 +106,9 @@ struct Recording {
   /// By node: the states that its protocols' flag and the world give it, each until the next. Empty for big
   /// runs.
   std::vector<std::vector<LaneLog::Change>> states;
+  /// The state at the start, at stops and steps, and at regular times, for the layout of a scene. Empty if
+  /// the run is too large for one.
+  std::vector<std::shared_ptr<const Moment>> samples;
   /// By expectation; empty while the run goes on.
   std::vector<Judgement> judgements;
   /// The expectations as stated and, when the run is over, what they came to.
@@ -148,6 +153,7 @@ class Recorder final : public Observer {
   /// Takes in where the run is now, and its verdicts when it is over.
   void settle();
   const Recording& recording() const { return recording_; }
+  void add_sample(std::shared_ptr<const Moment> sample) { recording_.samples.push_back(std::move(sample)); }
   void fail(RunFailure failure) { recording_.failure = std::move(failure); }
 
  private:

@@ -49,15 +49,7 @@ function showLegends() {
   add(any((l) => l.status === DOWN), (p) => (shapes(p, [-1]), (p.strokeStyle = colour("--ink")), cross(p, 7, 8, 3)), text("down"));
   add(any((l) => l.status === PAUSED), (p) => ((p.strokeStyle = colour("--ink")), bars(p, 8, 8, 5)), text("paused"));
   add(any((l) => l.hasCrown), (p) => crown(p, 11, 9, 7), text(run.authorities ? "crown" : "leads"));
-  add(run.badgeLines.some(([kind]) => kind === LOG_LINE),
-    (p) => ((p.strokeStyle = colour("--dim")), p.setLineDash([4, 2]), p.strokeRect(2, 2, 20, 12)), text("gap"));
-  add(run.badgeLines.some(([kind]) => [VALUE_LINE, LOG_LINE, SET_LINE].includes(kind)),
-    (p) => drawChangeMark(p, { left: 2, top: 2, width: 20, height: 12 }), text("newMark"));
-  const queue = run.badgeLines.find(([kind]) => kind === BAR_LINE);
-  if (queue) add(true, (p) => (shapes(p, [-1]), drawDot(p, { x: 7, y: 8 }, 3.5)), text("dot", pick(queue[1])));
-  if (queue) badges[badges.length - 1].id = "dot-sign";
-  if (queue) add(true, (p) => ((p.strokeStyle = p.fillStyle = colour("--ink")), p.strokeRect(2, 4, 20, 8), p.fillRect(2, 4, 12, 8)), text("barSign", pick(queue[1])));
-  if (queue) badges[badges.length - 1].id = "bar-sign";
+  add(pick(run.barLabel), (p) => (shapes(p, [-1]), drawDot(p, { x: 7, y: 8 }, 3.5)), text("dot", pick(run.barLabel)));
   kinds.named = "";
   element("kinds").hidden = !messages.length || !showsKinds();
   add(messages.length && !showsKinds(), (p) => ((p.fillStyle = colour("--accent")), p.beginPath(), p.arc(9, 8, 4, 0, 7), p.fill()), text("message"));
@@ -76,6 +68,9 @@ function showLegends() {
       p.arc(9, 8, 6, 0, 2 * Math.PI);
       p.stroke();
     }, text(word));
+  if (scene.film) badges.splice(0, Infinity, ...sceneLegend());
+  badges.splice(MOST_LEGEND_ENTRIES - (showsKinds() ? 1 : 0));
+  kinds.most = MOST_LEGEND_ENTRIES - badges.length;
   const ofMap = badges.length;
   // Where the rows of the time bar have no room for their names.
   for (const { name, kind } of barOf)

@@ -176,11 +176,7 @@ function drawHands(pen) {
   pen.save();
   pen.strokeStyle = colour("--accent");
   pen.lineWidth = 3;
-  for (const n of hands.chosen) {
-    pen.beginPath();
-    pen.arc(map.places[n].x, map.places[n].y, map.node * 1.12 + 5, 0, 2 * Math.PI);
-    pen.stroke();
-  }
+  for (const n of hands.chosen) pen.stroke(outlineOf(n));
   if (hands.line) {
     const from = hands.line[0], to = hands.line[hands.line.length - 1], far = 1e4 / Math.max(Math.hypot(to.x - from.x, to.y - from.y), 1);
     const x = (to.x - from.x) * far, y = (to.y - from.y) * far;

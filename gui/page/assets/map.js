@@ -1,4 +1,4 @@
-// The network: nodes on a circle, in the shape and colour of the group they believe in; who is apart from whom;
+// The network of a run without a scene: nodes on a circle, in the shape and colour of the group they believe in; who is apart from whom;
 // messages on their way.
 const mapCanvas = element("map");
 const map = { width: 0, height: 0, middle: 0, places: [], radius: 0, reach: 0, node: 0, names: 0, isInward: false, widest: 0, walls: new Map(), nodes: "" };
@@ -25,9 +25,10 @@ function takeMap() {
   map.nodes = names;
   placesOnCircle = nodes.length + 0.5 * circle.filter((c) => c.gap).length + (circle.some((c) => c.gap) ? 0.5 : 0);
   map.places.length = 0;
-  document.body.classList.toggle("badged", run.badgeShapes.some(([lines, isTable, hasBar]) => isTable || hasBar || (lines && nodes.length > 4)));
+  scene.film = undefined;
+  document.body.classList.toggle("badged", run.scenes.films.length > 0);
   document.body.classList.toggle("lacks-messages", run.messagesFrom > run.from || run.messagesUntil < run.until);
-  mapCanvas.tabIndex = run.badgeShapes.length ? 0 : -1;
+  mapCanvas.tabIndex = run.badgeChanges.length ? 0 : -1;
 }
 
 /// A point of the ellipse, this share of its length after the topmost one: nodes are equally far from each other.
@@ -77,9 +78,7 @@ function layOutMap() {
     return a === b ? least : Math.min(least, Math.hypot(a.x - b.x, a.y - b.y));
   }, Infinity);
   map.node = Math.max(3, Math.min(largest, nearest * 0.33));
-  layOutBadges();
-  for (const sign of all("#dot-sign")) sign.style.visibility = hasDots() ? "" : "hidden";
-  for (const sign of all("#bar-sign")) sign.style.visibility = !hasDots() && badgeGrid.isShort && !badgeGrid.mainCount ? "" : "hidden";
+  chooseFilm();
 }
 
 /**
@@ -87,6 +86,8 @@ function layOutMap() {
  * @returns {number} the node at or near it; -1 if there is none
  */
 function nodeAt(point) {
+  const isIn = (/** @type {CardBox} */ { x, y, width, height }) => x <= point.x && point.x <= x + width && y <= point.y && point.y <= y + height;
+  if (scene.film) return scene.boxes.findIndex((box) => box && isIn(box));
   const distance = (/** @type {number} */ n) => Math.hypot(map.places[n].x - point.x, map.places[n].y - point.y);
   const nearest = nodes.reduce((best, _, n) => (distance(n) < distance(best) ? n : best), 0);
   return distance(nearest) < map.node + 14 ? nearest : -1;
@@ -118,14 +119,15 @@ function drawFlying(pen, t, fade) {
   // Over the many small ones that wait behind them.
   const lorries = [], small = new Set();
   eachMessage(t - fade, t, (m) => {
-    const from = map.places[m.from], to = map.places[m.to];
+    const route = routeOf(m);
+    if (!route) return;
     const isSlowed = m.kind === "ok" && m.ended - m.sent < least, took = isSlowed ? least : Math.max(m.ended - m.sent, 1);
     if (isSlowed && t >= m.ended && !slowed.has(m)) return;
     const over = t > m.sent + took;
     if (over && m.kind !== "lost" && m.kind !== "held") return;
-    const goes = m.kind === "lost" && !m.atTarget ? 0.5 : m.kind === "held" ? 0.45 : 1;
+    const goes = m.kind === "lost" && !m.atTarget ? route.wall : m.kind === "held" ? 0.45 : 1;
     const share = over ? goes : goes * ((t - m.sent) / took);
-    const x = from.x + (to.x - from.x) * share, y = from.y + (to.y - from.y) * share;
+    const { x, y, angle } = spotOnRoute(route.points, share, !scene.film ? 0 : m.bytes ? 40 : 6);
     if (over) {
       pen.strokeStyle = colour(m.kind === "lost" ? "--bad" : "--held");
       pen.lineWidth = 2.5;
@@ -138,15 +140,12 @@ function drawFlying(pen, t, fade) {
     pen.strokeStyle = pen.fillStyle = colour(m.kind === "lost" ? "--bad" : m.kind === "held" ? "--held" : "--accent");
     pen.lineWidth = 1;
     pen.globalAlpha = isSlowed ? 0.12 : 0.5;
-    pen.beginPath();
-    pen.moveTo(from.x, from.y);
-    pen.lineTo(x, y);
-    pen.stroke();
+    if (!scene.film) pen.stroke(pathOf([route.points[0], { x, y }]));
     pen.globalAlpha = 1;
-    if (m.bytes) return lorries.push([x, y, Math.atan2(to.y - from.y, to.x - from.x), m.bytes]);
+    if (m.bytes) return lorries.push([x, y, angle, m.bytes]);
     if (m.kind !== "lost" && m.kind !== "held" && showsKinds()) {
       small.add(m.name);
-      return drawKind(pen, m.name, x, y, Math.atan2(to.y - from.y, to.x - from.x), map.names === UNDER ? 6.5 : 4.5);
+      return drawKind(pen, m.name, x, y, angle, map.names === UNDER ? 5.5 : 4.5);
     }
     pen.beginPath();
     pen.arc(x, y, map.node > 24 ? 5 : 3.5, 0, 2 * Math.PI);
@@ -229,18 +228,11 @@ function drawWords(pen, words, x, y, ink) {
 }
 
 function drawNameUnder(pen, i, look, trouble) {
-  const { x, y } = map.places[i], r = map.node, name = badgeGrid ? nameInGrid(i) : nodes[i].name, room = badgeGrid && badgeGrid.rooms[i];
-  // The state badge says more than a flag, unless the flag explains a crown.
-  const badge = room && !(look.hasCrown && run.authorities) ? "" : badgeOf(look);
+  const { x, y } = map.places[i], r = map.node, { name } = nodes[i], badge = badgeOf(look);
   pen.textAlign = "center";
   pen.textBaseline = "middle";
-  pen.font = badgeFont;
-  // The first node of a numbered group has the group's name.
-  if (name !== nodes[i].name && (i === 0 || nodes[i - 1].group !== nodes[i].group)) drawWords(pen, nodes[i].name.slice(0, -name.length), x, y - r - 9, "--dim");
   pen.font = nameFont;
-  // A badge below the node leaves room only above it.
-  const down = room && room.side === BELOW ? -1 : 1;
-  let under = y + down * (r + 11) - (down < 0 && look.hasCrown ? 19 : 0);
+  let under = y + r + 11;
   if (r > 10 && pen.measureText(name).width < 1.5 * r) {
     const hasGroup = look.status === UP && look.view >= 0;
     if (look.status === DOWN) drawWords(pen, name, x, y, "--ink");
@@ -252,11 +244,9 @@ function drawNameUnder(pen, i, look, trouble) {
   }
   if (look.status === PAUSED || !(r > 10 && pen.measureText(name).width < 1.5 * r)) {
     drawWords(pen, name, x, under, "--ink");
-    under += down * 15;
+    under += 15;
   }
-  // Beside main values there is no room for the word of a crown, a cross or a pause.
-  const isCrowded = mainValues ? mainValues.rooms[i] : badgeGrid && badgeGrid.mainCount && room;
-  const small = [isCrowded ? "" : badge || stateOf(look), trouble].filter((part) => part).join(" · ");
+  const small = [badge || stateOf(look), trouble].filter((part) => part).join(" · ");
   pen.font = badgeFont;
   if (small) drawWords(pen, small, x, under, badge ? "--ink" : "--dim");
   if (look.hasCrown) crown(pen, x, y - r - 11, 9);
@@ -296,7 +286,7 @@ function drawConnections(pen, t) {
   for (const { node, peer, isOpen } of connections.at(t)?.ends ?? []) {
     const from = map.places[node], to = map.places[peer];
     pen.strokeStyle = colour(isOpen ? "--ink" : "--bad");
-    pen.lineWidth = nodes.length > MOST_WHOLE_BADGES ? 0.7 : 2;
+    pen.lineWidth = nodes.length > 12 ? 0.7 : 2;
     pen.setLineDash(isOpen ? [] : [2, 4]);
     pen.stroke(pathOf([from, { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }]));
   }
@@ -307,20 +297,24 @@ function drawMap(t, fade) {
   if (!map.width) return;
   const pen = penOf(mapCanvas, map.width, map.height);
   element("no-messages").hidden = run.messagesFrom <= t && t <= run.messagesUntil;
+  const line = scene.film ? undefined : sceneLines.at(t), words = line ? pick(line.says) : "";
+  if (element("scene-line").textContent !== words) element("scene-line").textContent = words;
+  (scene.film ? drawScene : drawDots)(pen, t, fade);
+  drawHands(pen);
+}
+
+function drawDots(pen, t, fade) {
   const moment = sides.at(t);
   const hasWalls = moment && moment.walls.length > 0;
   if (hasWalls) drawSides(pen, moment);
   drawConnections(pen, t);
   drawFlying(pen, t, fade);
-  // Messages and cut links pass behind the badges, which must stay readable.
   if (hasWalls) drawWalls(pen, moment);
-  drawBadges(pen, t);
-  drawMainValues(pen, t);
+  if (openedNode < 0) drawTally(pen, t);
   const now = looks.map((l) => l.at(t));
   const troubles = hiddenTroublesAt(t);
   now.forEach((look, i) => (drawNode(pen, i, look), drawBarAsDot(pen, i, t)));
   for (const node of troubles.keys()) drawTroubled(pen, node);
   now.forEach((look, i) => drawName(pen, i, look, troubles.get(i)));
   drawOpenedBadge(pen, t);
-  drawHands(pen);
 }

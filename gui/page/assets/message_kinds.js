@@ -33,6 +33,8 @@ const kinds = {
   seen: new Set(),
   /** What the legend names. */
   named: "",
+  /** How many it has room for. */
+  most: 0,
 };
 
 /**
@@ -42,7 +44,7 @@ const kinds = {
 function nameKinds(now) {
   if (!state.playing) kinds.seen.clear();
   for (const kind of now) kinds.seen.add(kind);
-  const all = [...kinds.seen].sort((a, b) => kindCounts[b] - kindCounts[a]), named = all.join();
+  const all = [...kinds.seen].sort((a, b) => kindCounts[b] - kindCounts[a]).slice(0, kinds.most), named = all.join();
   if (named === kinds.named) return;
   kinds.named = named;
   element("kinds").replaceChildren(...all.map((kind) => legendItem((pen) => drawKind(pen, kind, 11, 8, 0, 6.5), pick(run.messageNames[kind]))));

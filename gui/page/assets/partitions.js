@@ -29,30 +29,15 @@ function wallBetween(a, b, others) {
 const rimOf = (node) => Array.from({ length: 8 }, (_, i) => (
   { x: map.places[node].x + map.node * Math.cos((i * Math.PI) / 4), y: map.places[node].y + map.node * Math.sin((i * Math.PI) / 4) }));
 
-/// A link is drawn in so many straight pieces. It bends aside by one of these distances, in pixels.
-const LINK_PIECES = 24, LINK_BENDS = [0, 25, -25, 50, -50, 75, -75, 100, -100];
+/// A link is drawn in so many straight pieces.
+const LINK_PIECES = 24;
 
 /**
- * The points of a link between two nodes. In a grid it bends around badges and other nodes, so that it stays visible.
  * @param {number} from
  * @param {number} to
- * @param {boolean} mayBend
  * @returns {Spot[]}
  */
-function linkBetween(from, to, mayBend) {
-  const a = map.places[from], b = map.places[to], dx = b.x - a.x, dy = b.y - a.y, far = Math.hypot(dx, dy) || 1;
-  const bent = (/** @type {number} */ bend) => Array.from({ length: LINK_PIECES + 1 }, (_, i) => {
-    const share = i / LINK_PIECES, aside = (bend * Math.sqrt(4 * share * (1 - share))) / far;
-    return { x: a.x + dx * share - dy * aside, y: a.y + dy * share + dx * aside };
-  });
-  if (!badgeGrid || !mayBend) return bent(0);
-  const isHidden = (/** @type {Spot} */ { x, y }) => x < 0 || y < 0 || x > map.width || y > map.height ||
-    badgeGrid.rooms.some(({ left, top, width, height }) => left - 3 < x && x < left + width + 3 && top - 3 < y && y < top + height + 3) ||
-    map.places.some((place, n) => n !== from && n !== to && Math.hypot(place.x - x, place.y - y) < map.node + 3);
-  // A straighter link is worth a few hidden pieces.
-  const tried = LINK_BENDS.map((bend) => ({ points: bent(bend), cost: bent(bend).filter(isHidden).length + Math.abs(bend) / 20 }));
-  return tried.reduce((best, other) => (other.cost < best.cost ? other : best)).points;
-}
+const linkBetween = (from, to) => Array.from({ length: LINK_PIECES + 1 }, (_, i) => spotOnRoute([map.places[from], map.places[to]], i / LINK_PIECES, 0));
 
 /// What is to be drawn between the sides of a moment: walls where a line parts them, else links.
 function wallsOf(moment) {
@@ -70,7 +55,7 @@ function wallsOf(moment) {
     const pairs = within ? (a.length * (a.length - 1)) / 2 : a.length * b.length;
     // A wall says that the whole network is parted; few links say it of themselves.
     const tells = pairs > 60 || (a.length + b.length) * 2 > nodes.length;
-    const others = map.places.filter((_, n) => !a.includes(n) && !b.includes(n)), placesOf = (side) => side.flatMap((n) => [...pointsOf(n, 0), ...rimOf(n)]);
+    const others = map.places.filter((_, n) => !a.includes(n) && !b.includes(n)), placesOf = (side) => side.flatMap(rimOf);
     const line = within || !tells ? null : wallBetween(placesOf(a), placesOf(b), others);
     if (line) drawn.push({ kind: wall.kind, line, both });
     else if (within && pairs > 60) drawn.push({ kind: wall.kind, ring: true, both: true });
@@ -78,7 +63,7 @@ function wallsOf(moment) {
       for (const from of a)
         for (const to of b)
           if (from !== to && (!within || from < to))
-            drawn.push({ kind: wall.kind, link: linkBetween(from, to, pairs <= 12), thin: pairs > 12, both });
+            drawn.push({ kind: wall.kind, link: linkBetween(from, to), thin: pairs > 12, both });
   }
   map.walls.set(moment, drawn);
   return drawn;
@@ -176,7 +161,7 @@ function drawSides(pen, moment) {
   pen.save();
   pen.lineJoin = pen.lineCap = "round";
   for (const side of apart) {
-    const path = pathOf(hullOf(nodes.flatMap((_, n) => (moment.sideOf[n] === side ? pointsOf(n, map.node) : []))));
+    const path = pathOf(hullOf(nodes.flatMap((_, n) => (moment.sideOf[n] === side ? [map.places[n]] : []))));
     const room = 2 * (map.node + Math.min(10, map.node / 2));
     pen.lineWidth = room;
     const isMixed = map.places.some((p, n) => moment.sideOf[n] !== side &&

@@ -1,0 +1,360 @@
+#include "gui/model/scene/arrangement.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <iterator>
+#include <map>
+#include <numbers>
+#include <numeric>
+#include <utility>
+
+#include "gui/model/map/cuts.hpp"
+#include "gui/model/map/layout.hpp"
+
+namespace netsplit::gui::scenes {
+namespace {
+
+constexpr Gap kCardGap{10, 14}, kReplicaGap{10, 36}, kPlaceGap{12, 40}, kWallGap{10, 46}, kTierGap{34, 170};
+constexpr double kSceneMargin = 8, kLargestScale = 1.3;
+/// By Form: the least scale at which it is chosen.
+constexpr double kLeastScales[] = {0.9, 0.84, 0.76, 0.78, 0.72, 0.55};
+/// A table has no short form.
+constexpr double kLeastTableScale = 0.6;
+
+/// The free choices of the rule. The one that gives the largest cards wins.
+struct Choice {
+  /// The direction in which calls go.
+  Direction direction = Direction::across;
+  /// The most cards in one column.
+  std::size_t wrap = 0;
+  /// Clients stand above their side, and not outside. A ring becomes rows.
+  bool is_tight = false;
+  /// The width of a ring or a topology, relative to its height.
+  double stretch = 1;
+};
+
+bool has_peers(const Cast& cast) { return std::ranges::count_if(cast.cards, &Card::is_peer) >= 2; }
+
+class Arranger {
+ public:
+  Arranger(const Cast& cast, const Division& division)
+      : cast_(cast), division_(division), all_(cast.cards.size()) {
+    std::iota(all_.begin(), all_.end(), 0);
+    const Cards peers = those(all_, &Card::is_peer);
+    has_zones_ = split(all_, [&](std::size_t c) { return cast.cards[c].zone; }).size() > 1;
+    const bool has_places = !division.empty() || places(peers).size() > 1 ||
+                            (!peers.empty() && !cast.cards[peers.front()].host.empty());
+    using Kind = Arrangement::Kind;
+    kind = topology_of(*cast.blueprint) != nullptr ? Kind::topology
+           : !has_peers(cast)                      ? Kind::flow
+           : has_places                            ? Kind::sides
+                                                   : Kind::ring;
+    if (kind == Kind::topology) spots_ = lay_out(MapLayout::links, *cast.blueprint);
+  }
+
+  /// Each with a factor for its scale, which says how well it shows the structure.
+  std::vector<std::pair<Choice, double>> choices() const {
+    std::vector<std::pair<Choice, double>> all;
+    const bool has_figure = kind == Arrangement::Kind::ring || kind == Arrangement::Kind::topology;
+    for (const Direction direction : {Direction::across, Direction::down}) {
+      const double upright = direction == Direction::across ? 1 : 0.85;
+      for (const double stretch : {1.5, 1.9, 1.2, 2.5, 0.9, 3.5, 0.6})
+        if (has_figure) all.push_back({{direction, 4, false, stretch}, upright});
+      for (const std::size_t wrap : {12U, 8U, 6U, 5U, 4U, 3U, 2U, 1U}) {
+        const double whole =
+            upright * (1 - (kind == Arrangement::Kind::flow ? 0.3 : 0.12) / static_cast<double>(wrap));
+        if (!has_figure) all.push_back({{direction, wrap, false}, whole});
+        if (kind == Arrangement::Kind::sides || kind == Arrangement::Kind::ring)
+          all.push_back({{direction, wrap, true}, whole * (has_figure ? 0.7 : 0.93)});
+      }
+    }
+    return all;
+  }
+
+  Block build(const Choice& choice) {
+    choice_ = choice;
+    switch (kind) {
+      case Arrangement::Kind::flow: return flow();
+      case Arrangement::Kind::sides: return sides();
+      case Arrangement::Kind::ring: return ring();
+      case Arrangement::Kind::topology: break;
+    }
+    Path spots = spots_;
+    for (Point& p : spots)
+      p = choice.direction == Direction::across ? Point{p.x * choice.stretch, p.y}
+                                                : Point{p.y * choice.stretch, p.x};
+    return Block::figure(blocks_of(all_), spots, kTierGap.least);
+  }
+
+  Arrangement::Kind kind;
+  std::vector<Point> sizes;
+
+ private:
+  template <class Test>
+  Cards those(Cards cards, Test test) const {
+    std::erase_if(cards, [&](std::size_t c) { return !std::invoke(test, cast_.cards[c]); });
+    return cards;
+  }
+
+  /// The cards with equal keys, in the order of their first cards.
+  template <class Key>
+  static std::vector<Cards> split(const Cards& cards, Key key) {
+    std::vector<Cards> parts;
+    for (const std::size_t card : cards) {
+      const auto same =
+          std::ranges::find_if(parts, [&](const Cards& part) { return key(part.front()) == key(card); });
+      (same == parts.end() ? parts.emplace_back() : *same).push_back(card);
+    }
+    return parts;
+  }
+
+  std::uint32_t side_of(std::size_t card) const { return division_.empty() ? 0 : division_[card]; }
+  const std::string& place_of(std::size_t card) const {
+    return has_zones_ ? cast_.cards[card].zone : cast_.cards[card].host;
+  }
+  std::vector<Cards> places(const Cards& cards) const {
+    return split(cards, [&](std::size_t c) { return place_of(c); });
+  }
+  std::vector<Cards> all_sides() const {
+    return split(all_, [&](std::size_t c) { return side_of(c); });
+  }
+
+  std::vector<Block> blocks_of(const Cards& cards) const {
+    std::vector<Block> blocks;
+    blocks.reserve(cards.size());
+    for (const std::size_t card : cards) blocks.push_back(Block::card(card, sizes[card]));
+    return blocks;
+  }
+
+  /// Columns of about equal length.
+  static Block wrapped(std::vector<Block> blocks, Direction direction, std::size_t wrap, Gap gap) {
+    const std::size_t count = (blocks.size() + wrap - 1) / wrap;
+    std::vector<std::vector<Block>> columns(count);
+    for (std::size_t i = 0; i < blocks.size(); ++i)
+      columns[i * count / blocks.size()].push_back(std::move(blocks[i]));
+    blocks.clear();
+    for (std::vector<Block>& column : columns)
+      blocks.push_back(Block::stack(turned(direction), std::move(column), gap));
+    return Block::stack(direction, std::move(blocks), gap);
+  }
+
+  /// Inside a zone, the machines are frames too.
+  Block column(const Cards& cards, Gap gap) const {
+    std::vector<Block> blocks;
+    for (const Cards& part :
+         split(cards, [&](std::size_t c) { return has_zones_ ? cast_.cards[c].host : ""; })) {
+      const std::string& host = cast_.cards[part.front()].host;
+      if (has_zones_ && !host.empty())
+        blocks.push_back(Block::framed(wrapped(blocks_of(part), choice_.direction, choice_.wrap, gap),
+                                       {Frame::Kind::machine, host, part}));
+      else std::ranges::move(blocks_of(part), std::back_inserter(blocks));
+    }
+    return wrapped(std::move(blocks), choice_.direction, choice_.wrap, gap);
+  }
+
+  /// Several columns would look like several tiers, so they get a frame.
+  Block tier(const Cards& cards) const {
+    return cards.size() <= choice_.wrap
+               ? column(cards, kReplicaGap)
+               : Block::framed(column(cards, kCardGap), {Frame::Kind::replicas, "", cards});
+  }
+
+  Block in_place(Block block, const Cards& cards) const {
+    const std::string& name = place_of(cards.front());
+    if (!name.empty())
+      return Block::framed(std::move(block),
+                           {has_zones_ ? Frame::Kind::zone : Frame::Kind::machine, name, cards});
+    if (division_.empty() || side_of(cards.front()) == kNone) return block;
+    return Block::framed(
+        std::move(block),
+        {kind == Arrangement::Kind::flow ? Frame::Kind::replicas : Frame::Kind::side, "", cards});
+  }
+
+  /// By tier. A tier is sorted by the mean position of the callers, so that few lines cross.
+  std::map<std::size_t, Cards> tiers(const Cards& cards) const {
+    std::map<std::size_t, Cards> all;
+    for (const std::size_t card : cards) all[cast_.cards[card].tier].push_back(card);
+    std::map<std::size_t, double> position;
+    for (auto& [number, members] : all) {
+      std::map<GroupId, Point> callers;
+      for (const Call& call : cast_.calls)
+        if (const auto caller = position.find(call.caller); caller != position.end()) {
+          Point& sum = callers[cast_.cards[call.callee].group];
+          sum = {sum.x + caller->second, sum.y + 1};
+        }
+      std::ranges::stable_sort(members, {}, [&](std::size_t card) {
+        const Point sum = callers[cast_.cards[card].group];
+        return sum.y == 0 ? 100 : std::round(100 * sum.x / sum.y);
+      });
+      for (std::size_t i = 0; i < members.size(); ++i)
+        position[members[i]] = (static_cast<double>(i) + 0.5) / static_cast<double>(members.size());
+    }
+    return all;
+  }
+
+  Block chain(const Cards& cards) const {
+    std::vector<Block> blocks;
+    for (const auto& [number, members] : tiers(cards)) blocks.push_back(tier(members));
+    return Block::stack(choice_.direction, std::move(blocks), kTierGap);
+  }
+
+  /// Tiers follow each other, and each place is a band through all tiers.
+  Block flow() const {
+    std::map<std::size_t, double> extents;
+    for (const Cards& side : all_sides())
+      for (const Cards& band : places(side))
+        for (const auto& [number, members] : tiers(band)) {
+          const Point size = tier(members).size();
+          extents[number] =
+              std::max(extents[number], choice_.direction == Direction::across ? size.x : size.y);
+        }
+    std::vector<Block> bands;
+    for (const Cards& side : all_sides()) {
+      if (!bands.empty()) bands.push_back(Block::wall());
+      for (const Cards& band : places(side)) {
+        std::map<std::size_t, Cards> members = tiers(band);
+        std::vector<Block> cells;
+        cells.reserve(extents.size());
+        for (const auto& [number, extent] : extents)
+          cells.emplace_back(tier(members[number])).fix_extent(choice_.direction, extent);
+        bands.push_back(in_place(Block::stack(choice_.direction, std::move(cells), kTierGap), band));
+      }
+    }
+    return Block::stack(turned(choice_.direction), std::move(bands), {8, 20});
+  }
+
+  static bool is_caller(const Card& card) {
+    return card.role == NodeRole::client || card.role == NodeRole::balancer;
+  }
+
+  Block row(const Cards& cards) const {
+    return wrapped(blocks_of(cards), turned(choice_.direction), 4, kReplicaGap);
+  }
+
+  /// Each place is a column, and a wall stands between two sides. Nodes that both reach stand at its foot.
+  Block sides() const {
+    const Direction direction = choice_.direction;
+    const auto is_outside = [&](const Card& card) {
+      return is_caller(card) && (has_zones_ ? card.zone : card.host).empty();
+    };
+    const Gap gap = cast_.samples.front()->has_connections ? Gap{22, 50} : kCardGap;
+    std::vector<Cards> parts = all_sides();
+    Cards shared;
+    for (const Cards& side : parts)
+      if (side_of(side.front()) == kNone) shared = side;
+    std::erase(parts, shared);
+    std::vector<Block> blocks;
+    for (const Cards& side : parts) {
+      std::vector<Block> columns;
+      for (const Cards& place : places(those(side, std::not_fn(is_outside))))
+        columns.push_back(in_place(column(place, gap), place));
+      const std::size_t rows = choice_.is_tight && columns.size() > 2 ? (columns.size() + 1) / 2 : kNone;
+      const Block inside = wrapped(std::move(columns), turned(direction), std::min(rows, side.size()),
+                                   division_.empty() ? Gap{24, 110} : kPlaceGap);
+      const Cards callers = those(side, is_outside);
+      const bool is_first = blocks.empty();
+      if (!is_first) blocks.push_back(Block::wall());
+      if (choice_.is_tight || parts.size() > 2)
+        blocks.push_back(Block::stack(turned(direction), {row(callers), inside}, {20, 36}));
+      else
+        blocks.push_back(Block::stack(
+            direction, is_first ? std::vector{tier(callers), inside} : std::vector{inside, tier(callers)},
+            {24, 60}));
+    }
+    return Block::stack(turned(direction),
+                        {Block::stack(direction, std::move(blocks), kWallGap), row(shared)}, {20, 44});
+  }
+
+  /// Callers stand before the ring, and the other nodes behind it.
+  Block ring() const {
+    const Cards peers = those(all_, &Card::is_peer), others = those(all_, std::not_fn(&Card::is_peer));
+    Block middle;
+    if (peers.size() == 2) {
+      middle = Block::stack(others.empty() ? choice_.direction : turned(choice_.direction), blocks_of(peers),
+                            {others.empty() ? 110.0 : 40.0, 320});
+    } else if (choice_.is_tight) {
+      middle = Block::framed(column(peers, {16, 60}), {Frame::Kind::replicas, "", peers});
+    } else {
+      Path spots;
+      for (std::size_t i = 0; i < peers.size(); ++i) {
+        const double angle = 2 * std::numbers::pi *
+                             (static_cast<double>(i) - (peers.size() % 4 == 0 ? 0.5 : 0)) /
+                             static_cast<double>(peers.size());
+        spots.push_back({choice_.stretch * std::sin(angle), -std::cos(angle)});
+      }
+      middle = Block::framed(Block::figure(blocks_of(peers), spots, 18), {Frame::Kind::ring, "", peers});
+    }
+    return Block::stack(
+        choice_.direction,
+        {chain(those(others, is_caller)), middle, chain(those(others, std::not_fn(is_caller)))}, {24, 110});
+  }
+
+  const Cast& cast_;
+  const Division& division_;
+  Cards all_;
+  bool has_zones_ = false;
+  Path spots_;
+  Choice choice_;
+};
+
+double least_scale(Form form, const Cast& cast) {
+  const auto is_table = [](const StateBadge& badge) { return badge.shape.is_table; };
+  return form == Form::compact && std::ranges::any_of(cast.samples.back()->state_badges, is_table)
+             ? kLeastTableScale
+             : kLeastScales[static_cast<std::size_t>(form)];
+}
+
+}  // namespace
+
+Division division_at(const Moment& moment, const Cast& cast) {
+  const CutPicture cuts = cuts_of(moment);
+  if (!cuts.is_divided() || topology_of(*cast.blueprint) != nullptr) return {};
+  std::map<std::uint32_t, std::uint32_t> numbers;
+  Division division;
+  for (const Card& card : cast.cards) {
+    const std::uint32_t side = cuts.side[card.node().index()];
+    // A flow has no place for a node between the sides. Its cut lines get crosses instead.
+    if (side == CutPicture::kNoSide && !has_peers(cast)) return {};
+    division.push_back(
+        side == CutPicture::kNoSide
+            ? kNone
+            : numbers.try_emplace(side, static_cast<std::uint32_t>(numbers.size())).first->second);
+  }
+  return numbers.size() > 1 ? division : Division{};
+}
+
+Arrangement arrange(const Cast& cast, const Division& division, const Room& room, double head) {
+  Arranger arranger(cast, division);
+  Arrangement made{.kind = arranger.kind, .is_readable = false};
+  Block best;
+  for (std::uint8_t form = 0; !made.is_readable && form <= static_cast<std::uint8_t>(Form::token); ++form) {
+    made.form = Form{form};
+    arranger.sizes = card_sizes(cast, made.form);
+    const double least =
+        least_scale(made.form, cast) * (made.form == Form::token ? std::min(1.0, room.zoom) : room.zoom);
+    double best_score = -1;
+    for (const auto& [choice, factor] : arranger.choices()) {
+      Block block = arranger.build(choice);
+      const double fits = std::min(room.size.x / (block.size().x + 2 * kSceneMargin),
+                                   room.size.y / (block.size().y + 2 * kSceneMargin + head));
+      // Values matter more than the best structure, but a large head does not.
+      const double score =
+          factor * std::min(fits, 1.1 * room.zoom) + (made.form >= Form::compact && fits >= least ? 1 : 0);
+      if (score <= best_score) continue;
+      best_score = score;
+      best = std::move(block);
+      // Beyond the usual size, most of the spare room goes to the gaps.
+      made.scale = std::min({fits, std::lerp(room.zoom, fits, 0.35), kLargestScale * room.zoom});
+    }
+    made.is_readable = made.scale >= least;
+  }
+  made.whole = {0, 0, room.size.x / made.scale, room.size.y / made.scale};
+  Box inside = made.whole.grown(-2.5 * kSceneMargin);
+  inside.take_top(head);
+  made.placed.cards.resize(cast.cards.size());
+  best.place(inside, made.placed);
+  return made;
+}
+
+}  // namespace netsplit::gui::scenes

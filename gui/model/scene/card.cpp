@@ -1,0 +1,357 @@
+#include "gui/model/scene/card.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+#include <variant>
+
+#include "gui/model/scene/badge_shapes.hpp"
+#include "sim/base/display.hpp"
+#include "sim/base/say.hpp"
+#include "sim/words/words.hpp"
+
+namespace netsplit::gui::scenes {
+namespace {
+
+/// By NodeRole.
+constexpr Text kRoleWords[] = {{"node", "nodo"},        {"client", "cliente"}, {"balancer", "balanceador"},
+                               {"service", "servicio"}, {"node", "nodo"},      {"node", "nodo"},
+                               {"store", "almacén"},    {"control", "control"}};
+constexpr Text kCardDown{"down", "caído"}, kCardShutDown{"shut down", "apagado"},
+    kCardAbsent{"absent", "ausente"}, kCardPaused{"paused", "en pausa"}, kCardSlow{"slow", "lento"},
+    kCardIntruder{"intruder", "intruso"};
+constexpr Text kCardSince{"{0} at {1}", "{0} a los {1}"};
+constexpr Text kCardSees{"sees", "ve a"};
+constexpr Text kCardSome{"{0} of {1}", "{0} de {1}"};
+constexpr Text kPartEnded{"ended", "terminó"};
+
+constexpr std::size_t kMostViewDots = 9;
+constexpr double kViewDot = 21, kViewLabel = 34, kViewRow = 27, kPartRow = 27, kCurveRow = 26, kStateRow = 17;
+constexpr double kWidestCard = 290;
+constexpr Lettering kStateLetters{13, Paint::dim}, kPartLetters{14, Paint::text, true};
+
+bool is_large(Form form) { return form <= Form::card; }
+double padding_of(Form form) { return is_large(form) ? 11 : 6; }
+double head_of(Form form) { return is_large(form) ? 44 : 24; }
+Lettering name_lettering(Form form) { return {is_large(form) ? 18.0 : 15.0, Paint::text, true}; }
+
+/// A fault of one node.
+struct Condition {
+  UserText words;
+  Icon icon;
+  Paint ink, ground;
+};
+
+std::optional<Condition> condition_of(NodeId node, const Moment& moment, const Cast& cast) {
+  const NodeLook& look = moment.nodes[node.index()];
+  if (look.status == NodeStatus::absent)
+    return Condition{say(kCardAbsent), Icon::off, Paint::dim, Paint::canvas};
+  std::optional<Condition> found;
+  if (look.is_stopped)
+    found = {look.state.empty() ? say(kCardShutDown) : look.state, Icon::off, Paint::dim, Paint::canvas};
+  for (const Band& band : cast.bands) {
+    if (band.begin > moment.time) break;
+    if (band.kind == Band::Kind::crashed && band.node == node && look.status == NodeStatus::down) {
+      const UserText since = duration_text(to_three_digits(band.begin - kStart));
+      if (band.fault == kNoFault) found = {say(kCardShutDown), Icon::off, Paint::dim, Paint::canvas};
+      else found = {say(kCardSince, say(kCardDown), since), Icon::crash, Paint::harm, Paint::harm_soft};
+    }
+    if (found || band.kind != Band::Kind::fault || band.end <= moment.time ||
+        band.fault.index() >= cast.blueprint->steps.size())
+      continue;
+    const Verb& verb = cast.blueprint->step(band.fault).verb;
+    if (std::holds_alternative<verbs::Slow>(verb) &&
+        contains(resolved_at(band.fault, band.occurrence, *cast.blueprint).nodes, node))
+      found = {say(kCardSlow), Icon::slow, Paint::wait, Paint::surface};
+    if (const auto* const intrude = std::get_if<verbs::Intrude>(&verb);
+        intrude != nullptr && intrude->by == node)
+      found = {say(kCardIntruder), Icon::search, Paint::harm, Paint::surface};
+  }
+  if (look.is_paused) return Condition{say(kCardPaused), Icon::pause, Paint::wait, Paint::wait_soft};
+  return found;
+}
+
+/// "a" of "a", "3" of "replica3", "e" of "east".
+std::string initial_of(const std::string& name) {
+  const std::size_t digits = name.find_last_not_of("0123456789") + 1;
+  if (name.size() <= 2) return name;
+  if (digits < name.size()) return name.substr(digits);
+  std::size_t end = 1;
+  while (end < name.size() && (static_cast<unsigned char>(name[end]) & 0xc0U) == 0x80) ++end;
+  return name.substr(0, end);
+}
+
+/// The content of one card at one moment.
+class CardContent {
+ public:
+  CardContent(const Cast& cast, const Card& card, Form form, const CardState& state)
+      : cast_(cast),
+        card_(card),
+        form_(form),
+        state_(state),
+        look_(state.moment.nodes[card.node().index()]),
+        condition_(condition_of(card.node(), state.moment, cast)) {
+    if (!state.moment.state_badges.empty() && card.nodes.size() == 1)
+      badge_ = &state.moment.state_badges[card.node().index()];
+    take_lines();
+    for (const NodeTitle& title : look_.titles) {
+      const UserText word = is_large(form) ? title.word : UserText{};
+      if (titles_.size() < 2)
+        titles_.push_back(title.is_unique
+                              ? Pill{word, Paint::wait, Paint::wait_soft, Paint::none, Icon::crown}
+                              : Pill{word, Paint::text, Paint::sunken, Paint::none, Icon::leader});
+    }
+  }
+
+  Point size() const {
+    const double name = text_width(card_.name, name_lettering(form_)),
+                 word = text_width(word_below(), kStateLetters);
+    const auto title = [&](std::size_t i) { return i < titles_.size() ? titles_[i].size().x + 3 : 0; };
+    Point size{is_large(form_) ? std::max({124.0, 48 + name + title(0), 48 + word + title(1)})
+                               : 28 + name + title(0) + title(1),
+               head_of(form_) + foot()};
+    const auto add = [&](Point row) { size = {std::max(size.x, row.x), size.y + row.y}; };
+    if (has_state_row()) add({0.8 * word, kStateRow});
+    if (has_dots()) add({kViewLabel + kViewDot * static_cast<double>(cast_.seen.size()), kViewRow});
+    // A large card has room for a former value, or for an element that was removed.
+    for (const BadgeLine& line : lines_)
+      add({size_of(line).x + (is_large(form_) && line.shows_changes() ? 36 : 0), size_of(line).y});
+    for (const auto& part : card_.parts)
+      if (form_ <= Form::compact)
+        add({text_width(cast_.shown(both(part.first)), kPartLetters) + (is_large(form_) ? 110 : 60), 0});
+    return {std::min(kWidestCard, size.x + 2 * padding_of(form_)), size.y + 2 * padding_of(form_) - 2};
+  }
+
+  Shapes draw(const Box& box) {
+    shapes_.push_back(box_shape(
+        Depth::card, box, is_large(form_) ? 12 : 9, condition_ ? condition_->ground : Paint::surface,
+        condition_ ? Edge{condition_->ink, 1.5, Stroke::dashed} : Edge{Paint::border, 1.2}));
+    Box room = box.grown(-padding_of(form_));
+    room.height += 2;
+    draw_head(room.take_top(head_of(form_)));
+    room.height -= foot();
+    draw_body(room);
+    if (has_curve()) draw_curve({room.x, room.bottom() + 4, room.width, kCurveRow - 7});
+    for (const auto& [name, since] : card_.parts)
+      if (form_ <= Form::compact) draw_part(name, since, part_row(card_, box, form_, name));
+    for (Shape& shape : shapes_) shape.node = card_.node();
+    return std::move(shapes_);
+  }
+
+ private:
+  bool is_up() const { return look_.status == NodeStatus::up; }
+  bool has_dots() const { return card_.has_view && has_view_dots(cast_, form_); }
+  bool has_curve() const { return form_ == Form::with_curve && !card_.curve.empty(); }
+  bool has_state_row() const {
+    return !is_large(form_) && form_ != Form::token && lines_.empty() &&
+           (condition_ || !look_.state.empty() || !look_.badge.empty());
+  }
+  double foot() const {
+    return (has_curve() ? kCurveRow : 0) +
+           (form_ <= Form::compact ? kPartRow * static_cast<double>(card_.parts.size()) : 0);
+  }
+
+  UserText word_below() const {
+    if (condition_) return condition_->words;
+    if (!look_.state.empty()) return look_.state;
+    const bool is_title =
+        std::ranges::any_of(look_.titles, [&](const NodeTitle& t) { return t.word == look_.badge; });
+    return look_.badge.empty() || is_title ? say(kRoleWords[static_cast<std::size_t>(card_.role)])
+                                           : look_.badge;
+  }
+
+  bool shows_marks(const BadgeLine& line) const {
+    if (state_.earlier == nullptr) return state_.moment.has_lasting_marks;
+    return std::ranges::none_of(
+        state_.earlier->state_badges[card_.node().index()].lines,
+        [&](const BadgeLine& other) { return without_marks(other) == without_marks(line); });
+  }
+
+  void take_lines() {
+    if (badge_ != nullptr) lines_ = badge_->lines;
+    if (card_.has_view && !has_dots() && !look_.together.empty())
+      lines_.push_back(
+          {BadgeLine::Kind::count, say(kCardSees), say(kCardSome, look_.together.size(), cast_.seen.size())});
+    if (form_ > Form::compact) {
+      lines_ = main_lines(lines_, form_ == Form::two_values ? 2 : form_ == Form::one_value ? 1 : 0);
+      if (const BadgeLine* const bar = badge_ != nullptr ? badge_->bar() : nullptr) {
+        const auto labelled =
+            std::ranges::find_if(lines_, [&](const BadgeLine& line) { return line.label == bar->label; });
+        if (labelled != lines_.end()) lines_.insert(labelled + 1, *bar);
+        else if (lines_.empty()) lines_.push_back(*bar);
+      }
+    }
+    for (BadgeLine& line : lines_) {
+      if (line.shows_changes() && !shows_marks(line)) line = without_marks(line);
+      for (UserText* const text : {&line.label, &line.value, &line.was}) *text = cast_.shown(*text);
+      for (BadgeItem& entry : line.entries) entry.shown = cast_.shown(both(entry.text));
+    }
+  }
+
+  void draw_head(Box room) {
+    const double side = is_large(form_) ? 39 : 22;
+    const Box tile{room.x, room.y, side, side};
+    room.take_left(is_large(form_) ? 48 : 28);
+    // A token has no room for the word of its flag.
+    const bool is_pale =
+        !condition_ && (card_.role == NodeRole::client ||
+                        (form_ == Form::token && !state_.moment.filled_by.empty() && look_.view == kNoView));
+    shapes_.push_back(box_shape(Depth::fill, tile, card_.role == NodeRole::client ? side : side / 4,
+                                condition_ ? condition_->ink
+                                : is_pale  ? Paint::sunken
+                                           : state_.colours[card_.node().index()]));
+    shapes_.push_back(icon_shape(condition_ ? condition_->icon : role_icon(card_.role), tile.grown(-side / 6),
+                                 is_pale ? Paint::dim : Paint::surface));
+    Box first = room.take_top(21);
+    for (std::size_t i = 0; i < titles_.size(); ++i) {
+      Box& row = i == 1 && is_large(form_) ? room : first;
+      titles_[i].draw(Box::around(row.take_right(titles_[i].size().x).middle(), {titles_[i].size().x, 20}),
+                      shapes_);
+      row.take_right(3);
+    }
+    shapes_.push_back(text_shape(card_.name, first, name_lettering(form_)));
+    if (is_large(form_)) draw_state(room.take_top(20));
+  }
+
+  void draw_state(const Box& row) {
+    shapes_.push_back(
+        text_shape(word_below(), row, {kStateLetters.size, condition_ ? condition_->ink : Paint::dim}));
+  }
+
+  /// Lines that no sample had make all rows lower.
+  void draw_body(Box room) {
+    double needed = (has_state_row() ? kStateRow : 0) + (has_dots() ? kViewRow : 0);
+    for (const BadgeLine& line : lines_) needed += size_of(line).y;
+    const double share = std::min(1.0, room.height / std::max(needed, 1.0));
+    if (share < 0.4) return;
+    if (has_state_row()) draw_state(room.take_top(share * kStateRow));
+    if (has_dots()) draw_view(room.take_top(share * kViewRow));
+    for (const BadgeLine& line : lines_)
+      draw_badge_line(line, room.take_top(share * size_of(line).y), is_up() ? Paint::text : Paint::dim,
+                      shapes_);
+  }
+
+  void draw_view(Box row) {
+    if (look_.together.empty()) return;
+    shapes_.push_back(text_shape(say(kCardSees), row.take_left(kViewLabel), kStateLetters));
+    for (const NodeId node : set_union(look_.together, look_.failed)) {
+      if (row.width < kViewDot - 1) return;
+      const Box dot =
+          Box::around(row.take_left(kViewDot).middle(), {kViewDot - 2, std::min(row.height, kViewDot - 2)});
+      const bool is_reached = contains(look_.together, node);
+      const UserText name = cast_.shown(both(cast_.blueprint->node_name(node)));
+      shapes_.push_back(
+          is_reached ? box_shape(Depth::fill, dot, kViewDot, state_.colours[card_.node().index()])
+                     : box_shape(Depth::fill, dot, kViewDot, Paint::none, {Paint::harm, 1, Stroke::dotted}));
+      shapes_.push_back(text_shape({initial_of(name.en), initial_of(name.es)}, dot.grown(-2),
+                                   {12, is_reached ? Paint::surface : Paint::harm, true, Align::centre}));
+    }
+  }
+
+  void draw_curve(const Box& box) {
+    shapes_.push_back(box_shape(Depth::fill, {box.x, box.bottom(), box.width, 1}, 0, Paint::border));
+    const auto add = [&](Path points, Depth depth, Paint fill, Paint ink) {
+      for (Point& p : points) p = {box.x + p.x * box.width, box.bottom() - p.y * box.height};
+      shapes_.push_back({.kind = Shape::Kind::curve,
+                         .depth = depth,
+                         .box = box,
+                         .fill = fill,
+                         .ink = ink,
+                         .line_width = 1.5,
+                         .points = std::move(points)});
+    };
+    add(card_.curve, Depth::fill, Paint::accent_soft, Paint::accent);
+    Path failures = card_.failures;
+    for (Point& p : failures) p.y /= 2;
+    if (!failures.empty()) add(failures, Depth::mark, Paint::harm, Paint::none);
+  }
+
+  void draw_part(const std::string& name, SimTime since, Box row) {
+    const auto part = std::ranges::find(badge_->parts, name, &BadgePart::name);
+    const bool exists = part != badge_->parts.end(), has_failed = !exists || part->has_failed;
+    if (!exists && state_.moment.time <= since) return;
+    row = Box::around(row.middle(), {row.width - 2 * padding_of(form_), kPartRow - 3});
+    if (exists && !part->parent.empty()) {
+      const Box indent = row.take_left(14);
+      shapes_.push_back(path_shape(
+          {{indent.x + 6, indent.y - 3}, {indent.x + 6, indent.middle().y}, {row.x, indent.middle().y}},
+          {Paint::line, 1.5}));
+      shapes_.back().depth = Depth::mark;
+    }
+    shapes_.push_back(
+        has_failed ? box_shape(Depth::fill, row, 12, Paint::harm_soft, {Paint::harm, 1, Stroke::dashed})
+                   : box_shape(Depth::fill, row, 12, Paint::canvas));
+    shapes_.push_back(icon_shape(has_failed ? Icon::cross : Icon::process,
+                                 row.take_left(row.height).grown(-3),
+                                 has_failed ? Paint::harm : state_.colours[card_.node().index()]));
+    row.take_right(8);
+    const UserText state = exists && part->count != 1 ? both(fmt::format("× {}", part->count))
+                           : !is_large(form_)         ? UserText{}
+                                                      : say(exists ? part->state : kPartEnded);
+    if (!state.empty())
+      shapes_.push_back(text_shape(state, row.take_right(text_width(state, kStateLetters)),
+                                   {13, has_failed ? Paint::harm : Paint::dim, false, Align::right}));
+    shapes_.push_back(
+        text_shape(cast_.shown(both(name)), row, {14, has_failed ? Paint::harm : Paint::text, true}));
+  }
+
+  const Cast& cast_;
+  const Card& card_;
+  Form form_;
+  const CardState& state_;
+  const NodeLook& look_;
+  std::optional<Condition> condition_;
+  /// Null for folded clients, and in a run without badges.
+  const StateBadge* badge_ = nullptr;
+  std::vector<BadgeLine> lines_;
+  std::vector<Pill> titles_;
+  Shapes shapes_;
+};
+
+}  // namespace
+
+std::vector<Point> card_sizes(const Cast& cast, Form form) {
+  std::vector<Point> of_group(cast.blueprint->scenario.groups.size());
+  for (const auto& moment : cast.samples) {
+    const CardState state{*moment, {}};
+    for (const Card& card : cast.cards) {
+      const Point size = CardContent(cast, card, form, state).size();
+      Point& most = of_group[card.group.index()];
+      most = {std::max(most.x, size.x), std::max(most.y, size.y)};
+    }
+  }
+  std::vector<Point> sizes;
+  for (const Card& card : cast.cards) {
+    Point& size = sizes.emplace_back(of_group[card.group.index()]);
+    // Cards that stand in one column are equally wide.
+    for (const Card& other : cast.cards)
+      if (other.role == card.role && other.tier == card.tier)
+        size.x = std::max(size.x, of_group[other.group.index()].x);
+  }
+  return sizes;
+}
+
+Shapes card_shapes(const Cast& cast, const Card& card, const Box& box, Form form, const CardState& state) {
+  return CardContent(cast, card, form, state).draw(box);
+}
+
+Box part_row(const Card& card, const Box& box, Form form, const std::string& part) {
+  const auto found = std::ranges::find_if(card.parts, [&](const auto& one) { return one.first == part; });
+  if (form > Form::compact || found == card.parts.end()) return box;
+  return {box.x,
+          box.bottom() - padding_of(form) + 3 - kPartRow * static_cast<double>(card.parts.end() - found),
+          box.width, kPartRow};
+}
+
+bool has_view_dots(const Cast& cast, Form form) {
+  return form <= Form::compact && !cast.seen.empty() && cast.seen.size() <= kMostViewDots;
+}
+
+Icon role_icon(NodeRole role) {
+  constexpr Icon kByRole[] = {Icon::member, Icon::client,  Icon::balancer, Icon::service,
+                              Icon::member, Icon::runtime, Icon::store,    Icon::registry};
+  return kByRole[static_cast<std::size_t>(role)];
+}
+
+}  // namespace netsplit::gui::scenes

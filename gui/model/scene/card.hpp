@@ -1,0 +1,36 @@
+#pragma once
+// Measures and draws the card of a node: its icon, name and titles, its view, its badge and its parts.
+
+#include <cstdint>
+#include <vector>
+
+#include "gui/model/scene/cast.hpp"
+#include "gui/model/scene/shape.hpp"
+
+namespace netsplit::gui::scenes {
+
+/// The largest first. Up to `compact`, a card has its whole badge. A `token` has only a name and a bar.
+enum class Form : std::uint8_t { with_curve, card, compact, two_values, one_value, token };
+
+/// By card: a size that fits all samples. The cards of a group have the same size.
+std::vector<Point> card_sizes(const Cast& cast, Form form);
+
+/// The state that the cards show.
+struct CardState {
+  const Moment& moment;
+  /// By node: the colour of its side.
+  std::vector<Paint> colours;
+  /// Only changes since this moment are marked. If it is null, the moment's lasting marks show.
+  const Moment* earlier = nullptr;
+};
+
+Shapes card_shapes(const Cast& cast, const Card& card, const Box& box, Form form, const CardState& state);
+
+/// The row of a process or an actor, as wide as its card. The whole card if it has no such row.
+Box part_row(const Card& card, const Box& box, Form form, const std::string& part);
+
+/// Whether the cards show a dot for each node in their view.
+bool has_view_dots(const Cast& cast, Form form);
+Icon role_icon(NodeRole role);
+
+}  // namespace netsplit::gui::scenes

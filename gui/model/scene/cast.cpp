@@ -1,0 +1,239 @@
+#include "gui/model/scene/cast.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <unordered_map>
+
+#include "gui/model/map/layout.hpp"
+#include "sim/base/say.hpp"
+#include "sim/scenario/title.hpp"
+#include "sim/words/words.hpp"
+
+namespace netsplit::gui {
+
+NodeSet idle_nodes(const Recording& recording) {
+  const Blueprint& blueprint = *recording.blueprint;
+  if (!recording.is_over || recording.is_cut_short || recording.flights.empty()) return {};
+  std::vector<bool> takes_part(blueprint.scenario.groups.size());
+  for (const Flight& flight : recording.flights)
+    for (const NodeId node : {flight.from, flight.to})
+      if (node.index() < blueprint.group_of.size())
+        takes_part[blueprint.group_of[node.index()].index()] = true;
+  NodeSet idle;
+  for (std::uint32_t n = 0; n < blueprint.scenario.node_count(); ++n)
+    if (!takes_part[blueprint.group_of[n].index()]) idle.push_back(NodeId{n});
+  return idle;
+}
+
+namespace scenes {
+namespace {
+
+constexpr std::uint32_t kMostSingleClients = 4;
+constexpr std::size_t kCurvePoints = 48;
+
+/// Whether all faults treat the nodes of a group alike.
+bool share_their_fate(const Group& group, const Cast& cast) {
+  const auto is_own = [&](const Band& band) { return band.node.value - group.first.value < group.count; };
+  if (std::ranges::any_of(cast.bands, is_own)) return false;
+  for (const auto& moment : cast.samples)
+    for (std::uint32_t other = 0; !moment->reaches.empty() && other < moment->nodes.size(); ++other)
+      for (std::uint32_t i = 1; i < group.count; ++i)
+        if (moment->can_reach(group.first, NodeId{other}) !=
+            moment->can_reach(NodeId{group.first.value + i}, NodeId{other}))
+          return false;
+  return true;
+}
+
+void add_cards(const Recording& recording, Cast& cast) {
+  const Blueprint& blueprint = *cast.blueprint;
+  const bool has_links = topology_of(blueprint) != nullptr;
+  const NodeSet idle = has_links ? NodeSet{} : idle_nodes(recording);
+  cast.card_of.assign(blueprint.scenario.node_count(), kNone);
+  for (const Group& group : blueprint.scenario.groups) {
+    const NodeRole role = role_of(group);
+    // Other idle nodes are part of the story: an intruder, or a server that nobody calls.
+    if (role == NodeRole::registry && contains(idle, group.first)) continue;
+    const bool folds = role == NodeRole::client && group.count > kMostSingleClients && !has_links &&
+                       group.hosts.size() < 2 && share_their_fate(group, cast);
+    for (std::uint32_t i = 0; i < group.count; ++i) {
+      const NodeId node{group.first.value + i};
+      const std::string name =
+          folds ? fmt::format("{} × {}", group.count, group.name) : blueprint.node_name(node);
+      if (!folds || i == 0)
+        cast.cards.push_back({{},
+                              blueprint.group_of[node.index()],
+                              role,
+                              cast.shown(both(name)),
+                              group.zone,
+                              group.hosts.empty() ? "" : group.hosts[i % group.hosts.size()]});
+      cast.cards.back().nodes.push_back(node);
+      cast.card_of[node.index()] = static_cast<std::uint32_t>(cast.cards.size() - 1);
+    }
+  }
+}
+
+/// A balancer may stand between two services, so the two have one rank.
+int rank_of(NodeRole role) {
+  return role == NodeRole::client ? 0 : role == NodeRole::store ? 2 : role == NodeRole::registry ? 3 : 1;
+}
+
+bool calls_first(const Card& sender, const Card& receiver, const Flight& flight) {
+  if (rank_of(sender.role) != rank_of(receiver.role)) return rank_of(sender.role) < rank_of(receiver.role);
+  // A message at the very start announces its sender, and is no request.
+  return flight.sent > kStart || sender.role <= receiver.role;
+}
+
+void add_calls(const Recording& recording, Cast& cast) {
+  const std::size_t count = cast.cards.size();
+  std::vector<std::uint32_t> call_of(count * count, kNone);
+  for (const Flight& flight : recording.flights) {
+    if (std::max(flight.from.index(), flight.to.index()) >= cast.card_of.size()) continue;
+    const std::size_t from = cast.card_of[flight.from.index()], to = cast.card_of[flight.to.index()];
+    if (from == to) continue;
+    std::uint32_t& number = call_of[std::min(from, to) * count + std::max(from, to)];
+    if (number == kNone) {
+      number = static_cast<std::uint32_t>(cast.calls.size());
+      cast.calls.push_back(calls_first(cast.cards[from], cast.cards[to], flight) ? Call{from, to}
+                                                                                 : Call{to, from});
+    }
+    Call& call = cast.calls[number];
+    if (call.caller != from) continue;
+    call.sent.push_back(flight.sent);
+    if (flight.fate == Flight::Fate::dropped) call.lost.push_back(flight.ended);
+  }
+  for (Call& call : cast.calls) std::ranges::sort(call.lost);
+}
+
+/// The nodes of a group are replicas, and share a tier. So do stores that copy from each other. A call that
+/// would close a cycle does not count.
+void add_tiers(Cast& cast) {
+  const std::size_t groups = cast.blueprint->scenario.groups.size();
+  std::vector<std::vector<std::size_t>> callees(groups);
+  std::vector<std::size_t> tiers(groups);
+  for (const Card& card : cast.cards) tiers[card.group.index()] = card.role == NodeRole::client ? 0 : 1;
+  for (const Call& call : cast.calls) {
+    const Card &caller = cast.cards[call.caller], &callee = cast.cards[call.callee];
+    const std::size_t from = caller.group.index(), to = callee.group.index();
+    if ((caller.role == callee.role && rank_of(caller.role) != 1) ||
+        std::ranges::count(callees[from], to) > 0)
+      continue;
+    std::vector<std::size_t> raised = tiers;
+    std::vector<std::pair<std::size_t, std::size_t>> open{{from, to}};
+    while (!open.empty() && raised[from] == tiers[from]) {
+      const auto [above, below] = open.back();
+      open.pop_back();
+      if (raised[below] > raised[above]) continue;
+      raised[below] = raised[above] + 1;
+      for (const std::size_t next : callees[below]) open.emplace_back(below, next);
+    }
+    if (raised[from] != tiers[from]) continue;
+    tiers = raised;
+    callees[from].push_back(to);
+  }
+  std::size_t of_stores = 0;
+  for (const Card& card : cast.cards)
+    if (card.role == NodeRole::store) of_stores = std::max(of_stores, tiers[card.group.index()]);
+  for (Card& card : cast.cards)
+    card.tier = card.role == NodeRole::store ? of_stores : tiers[card.group.index()];
+}
+
+double share_of_run(SimTime t, const Cast& cast) {
+  return static_cast<double>((t - kStart).count()) /
+         static_cast<double>((cast.blueprint->end() - kStart).count());
+}
+
+void add_sample(const Moment& moment, Cast& cast) {
+  for (Card& card : cast.cards) {
+    const NodeLook& look = moment.nodes[card.node().index()];
+    if (look.shows_view && !look.together.empty()) {
+      card.has_view = true;
+      cast.seen = set_union(cast.seen, set_union(look.together, look.failed));
+    }
+    if (moment.state_badges.empty()) continue;
+    const StateBadge& badge = moment.state_badges[card.node().index()];
+    const auto add_part = [&](const std::string& name) {
+      const auto is_it = [&](const auto& part) { return part.first == name; };
+      if (card.parts.size() < Badge::kMostParts && std::ranges::none_of(card.parts, is_it))
+        card.parts.emplace_back(name, moment.time);
+    };
+    for (const BadgePart& part : badge.parts)
+      if (card.nodes.size() == 1) add_part(part.name);
+    if (card.is_peer() || card.role == NodeRole::client || (!badge.shape.has_bar && card.curve.empty()))
+      continue;
+    card.curve.push_back({share_of_run(moment.time, cast),
+                          badge.bar() == nullptr ? 0 : static_cast<double>(badge.bar()->count)});
+  }
+}
+
+void add_client_curves(const Recording& recording, Cast& cast) {
+  struct Ended {
+    double ok = 0, failed = 0, time = 0;
+  };
+  std::map<std::size_t, std::array<Ended, kCurvePoints + 1>> by_card;
+  std::unordered_map<std::uint64_t, SimTime> open;
+  for (const Entry& entry : recording.entries) {
+    const Record& r = entry.record;
+    const std::uint32_t card = r.kind == RecordKind::operation ? cast.card_of[r.node.index()] : kNone;
+    if (card == kNone || cast.cards[card].role != NodeRole::client) continue;
+    const auto outcome = static_cast<netsplit::Outcome>(r.index);
+    if (outcome == netsplit::Outcome::invoke) {
+      open.emplace(r.about, r.time);
+    } else if (const auto began = open.extract(r.about)) {
+      Ended& ended = by_card[card][static_cast<std::size_t>(share_of_run(r.time, cast) * kCurvePoints)];
+      ++(outcome == netsplit::Outcome::ok ? ended.ok : ended.failed);
+      if (outcome == netsplit::Outcome::ok)
+        ended.time += static_cast<double>((r.time - began.mapped()).count());
+    }
+  }
+  for (const auto& [card, periods] : by_card)
+    for (std::size_t i = 0; i < kCurvePoints; ++i) {
+      const Ended& ended = periods[i];
+      const double x = static_cast<double>(i + 1) / kCurvePoints;
+      cast.cards[card].curve.push_back({x, ended.time / std::max(1.0, ended.ok)});
+      cast.cards[card].failures.push_back({x, ended.failed / std::max(1.0, ended.ok + ended.failed)});
+    }
+}
+
+/// One scale for each role.
+void scale_curves(Cast& cast) {
+  std::map<NodeRole, double> highest;
+  for (const Card& card : cast.cards)
+    for (const Point& p : card.curve) highest[card.role] = std::max({highest[card.role], p.y, 1.0});
+  for (Card& card : cast.cards)
+    for (Point& p : card.curve) p.y /= highest[card.role];
+}
+
+}  // namespace
+
+NodeRole role_of(const Group& group) {
+  NodeRole found = NodeRole::none;
+  for (const StackEntry& layer : group.stack) {
+    const NodeRole role = layer.protocol->appearance.role;
+    if (role != NodeRole::none && (role != NodeRole::client || found == NodeRole::none)) found = role;
+  }
+  return found == NodeRole::none ? NodeRole::member : found;
+}
+
+UserText Cast::shown(const UserText& text) const {
+  const DisplayWords& words = blueprint->scenario.words;
+  if (words.empty() || text.empty()) return text;
+  return {with_display_words(text.in(Language::english), words, Language::english),
+          with_display_words(text.in(Language::spanish), words, Language::spanish)};
+}
+
+Cast cast_of(const Recording& recording) {
+  Cast cast{recording.blueprint, recording.samples, recording.bands};
+  add_cards(recording, cast);
+  add_calls(recording, cast);
+  add_tiers(cast);
+  for (const auto& moment : cast.samples) add_sample(*moment, cast);
+  add_client_curves(recording, cast);
+  scale_curves(cast);
+  return cast;
+}
+
+}  // namespace scenes
+}  // namespace netsplit::gui

@@ -1,0 +1,83 @@
+// Chooses the signs that a scene's legend explains.
+
+#include <algorithm>
+
+#include "gui/model/scene/scene.hpp"
+#include "sim/base/say.hpp"
+
+namespace netsplit::gui::scenes {
+namespace {
+
+constexpr Text kSignUnreachable{"suspected", "bajo sospecha"};
+constexpr Text kSignUnique{"must be the only one", "solo puede haber uno"};
+constexpr Text kSignLeader{"leads those it reaches", "lidera a los que alcanza"};
+constexpr Text kSignRate{"messages a second", "mensajes por segundo"};
+constexpr Text kSignResponse{"curve: response time; red: failures",
+                             "curva: tiempo de respuesta; rojo: fallos"};
+constexpr Text kSignBarCurve{"the bar over time", "la barra en el tiempo"};
+constexpr Text kSignConnected{"this end is connected", "este extremo sigue conectado"};
+constexpr Text kSignGivenUp{"this end has given up", "este extremo la da por perdida"};
+
+struct SignsOfRun {
+  bool has_suspects = false, has_crown = false, has_leader = false, has_log = false, has_changes = false,
+       has_lost_end = false;
+  UserText bar;
+
+  void add(const Moment& moment) {
+    for (const NodeLook& look : moment.nodes) {
+      has_suspects = has_suspects || !look.failed.empty();
+      for (const NodeTitle& title : look.titles) (title.is_unique ? has_crown : has_leader) = true;
+    }
+    for (const ConnectionLook& end : moment.connections) has_lost_end = has_lost_end || !end.is_open;
+    for (const StateBadge& badge : moment.state_badges)
+      for (const BadgeLine& line : badge.lines) {
+        has_log = has_log || line.kind == BadgeLine::Kind::log;
+        has_changes = has_changes || line.shows_changes();
+        if (line.is_bar()) bar = line.label;
+      }
+  }
+};
+
+}  // namespace
+
+std::vector<LegendEntry> Scene::legend() const {
+  SignsOfRun run;
+  for (const auto& moment : cast_.samples) run.add(*moment);
+  const Moment& first = *cast_.samples.front();
+  const Stage& stage = stage_at(first);
+  const Form form = stage.arrangement.form;
+  const Box square{5, 0, 16, 16}, wide{2, 1, 22, 14};
+  const Path line{{1, 8}, {24, 8}};
+  const Shape curve = path_shape({{2, 13}, {9, 4}, {15, 11}, {23, 3}}, {Paint::accent, 1.8});
+  const auto has_curve = [&](bool of_client) {
+    return form == Form::with_curve && std::ranges::any_of(cast_.cards, [&](const Card& card) {
+             return !card.curve.empty() && card.failures.empty() != of_client;
+           });
+  };
+  std::vector<LegendEntry> entries;
+  const auto add = [&](bool applies, const Shapes& sign, const UserText& words) {
+    if (applies && entries.size() < kMostLegendEntries - 2) entries.push_back({sign, words});
+  };
+  add(form == Form::token && !first.filled_by.empty(), {box_shape(Depth::fill, square, 4, Paint::accent)},
+      first.filled_by);
+  add(form == Form::token && !run.bar.empty(), {box_shape(Depth::fill, {2, 5, 22, 6}, 3, Paint::accent)},
+      run.bar);
+  add(run.has_suspects && has_view_dots(cast_, form),
+      {box_shape(Depth::fill, square.grown(-1), 8, Paint::none, {Paint::harm, 1, Stroke::dotted})},
+      say(kSignUnreachable));
+  add(run.has_crown, {icon_shape(Icon::crown, square, Paint::wait)}, say(kSignUnique));
+  add(run.has_leader, {icon_shape(Icon::leader, square, Paint::text)}, say(kSignLeader));
+  add(first.has_connections, {path_shape(line, {Paint::line, 2.2})}, say(kSignConnected));
+  add(run.has_lost_end, {path_shape(line, {Paint::harm, 1.6, Stroke::dotted})}, say(kSignGivenUp));
+  add(run.has_log && form <= Form::compact,
+      {box_shape(Depth::fill, wide, 4, Paint::none, {Paint::line, 1, Stroke::dashed})}, say(kGapLegend));
+  add(std::ranges::any_of(stage.lines, [](const CallLine& one) { return one.label.has_value(); }),
+      {path_shape(line, {Paint::line, 2}), arrow_shape(line, Paint::line)}, say(kSignRate));
+  add(has_curve(true), {icon_shape(Icon::client, square, Paint::dim)}, say(kSignResponse));
+  add(has_curve(false), {curve}, say(kSignBarCurve));
+  add(run.has_changes && form != Form::token,
+      {box_shape(Depth::fill, wide, 4, Paint::accent_soft, {Paint::accent})}, say(kNewLegend));
+  return entries;
+}
+
+}  // namespace netsplit::gui::scenes

@@ -1,0 +1,220 @@
+#include "gui/model/scene/links.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+#include <variant>
+
+#include "gui/model/map/layout.hpp"
+#include "sim/base/display.hpp"
+#include "sim/base/say.hpp"
+
+namespace netsplit::gui::scenes {
+namespace {
+
+constexpr Duration kRateWindow = std::chrono::seconds{5};
+constexpr Edge kLostEdge{Paint::harm, 2, Stroke::dashed}, kGivenUpEdge{Paint::harm, 1.6, Stroke::dotted},
+    kOpenEdge{Paint::line, 2.2};
+/// More faulty links are drawn thin, and without signs.
+constexpr std::size_t kMostSignedLinks = 8;
+constexpr Text kLinkQueue{"{} queued", "{} en cola"};
+
+using CardPair = std::pair<std::size_t, std::size_t>;
+
+class LinkDrawer {
+ public:
+  LinkDrawer(const Cast& cast, const Stage& stage, const Moment& moment, bool has_walls)
+      : cast_(cast), stage_(stage), moment_(moment), has_walls_(has_walls) {
+    if (const Topology* const topology = topology_of(*cast.blueprint))
+      for (LinkIndex link = 0; link < topology->link_count(); ++link)
+        linked_.insert(ordered(cards_of(topology->from(link), topology->to(link))));
+    else
+      for (const Call& call : cast.calls) linked_.insert(ordered({call.caller, call.callee}));
+  }
+
+  Shapes draw() {
+    draw_faulty_links();
+    draw_intrusions();
+    draw_queues();
+    draw_ties();
+    for (const CardPair& link : linked_)
+      if (stage_.arrangement.kind == Arrangement::Kind::topology && !drawn_.contains(link))
+        shapes_.push_back(path_shape(route_of(link), kOpenEdge));
+    for (const CallLine& line : stage_.lines) draw_call(line);
+    for (const ConnectionLook& end : moment_.connections) draw_connection(end);
+    return std::move(shapes_);
+  }
+
+ private:
+  static CardPair ordered(CardPair pair) {
+    return {std::min(pair.first, pair.second), std::max(pair.first, pair.second)};
+  }
+  CardPair cards_of(NodeId from, NodeId to) const {
+    return {cast_.card_of[from.index()], cast_.card_of[to.index()]};
+  }
+  const Path& route_of(CardPair pair) const { return stage_.route_between(pair.first, pair.second); }
+
+  void label(const Path& path, const Pill& pill) {
+    const auto box = stage_.free_spot(path, pill.size(), taken_);
+    if (box) pill.draw(taken_.emplace_back(*box), shapes_);
+  }
+
+  bool is_behind_wall(CardPair pair) const {
+    if (!has_walls_) return false;
+    const std::uint32_t a = stage_.division[pair.first], b = stage_.division[pair.second];
+    return a != b && a != kNone && b != kNone;
+  }
+
+  void draw_faulty_links() {
+    std::map<CardPair, LinkLook::Kind> faulty;
+    for (const LinkLook& link : moment_.links) {
+      const CardPair pair = cards_of(link.from, link.to);
+      // A single cut shows even if no message ever takes that link.
+      const bool is_single =
+          moment_.links.size() <= 2 && ordered(pair).second != kNone && pair.first != pair.second;
+      if ((!is_single && !linked_.contains(ordered(pair))) || is_behind_wall(pair)) continue;
+      LinkLook::Kind& worst = faulty.try_emplace(pair, link.kind).first->second;
+      worst = std::min(worst, link.kind);
+    }
+    const bool are_few = faulty.size() <= 2 * kMostSignedLinks;
+    for (const auto& [pair, kind] : faulty) {
+      const auto back = faulty.find({pair.second, pair.first});
+      const bool is_one_way = back == faulty.end() || back->second != kind,
+                 is_cut = kind == LinkLook::Kind::cut;
+      if (!is_one_way && pair != ordered(pair)) continue;
+      drawn_.insert(ordered(pair));
+      const Paint ink = is_cut ? Paint::harm : Paint::wait;
+      shapes_.push_back(path_shape(route_of(pair), {ink, are_few ? 2.0 : 1.0, Stroke::dashed}));
+      if (is_one_way) shapes_.push_back(arrow_shape(route_of(pair), ink));
+      if (are_few)
+        label(route_of(pair), {{},
+                               Paint::surface,
+                               ink,
+                               Paint::none,
+                               is_cut                         ? Icon::cross
+                               : kind == LinkLook::Kind::held ? Icon::pause
+                                                              : Icon::loss});
+    }
+  }
+
+  void draw_intrusions() {
+    const Blueprint& blueprint = *cast_.blueprint;
+    for (std::size_t f = 0; f < std::min(blueprint.steps.size(), moment_.acting.size()); ++f) {
+      if (!moment_.acting[f] || !std::holds_alternative<verbs::Intrude>(blueprint.scenario.timeline[f].verb))
+        continue;
+      for (const CardPair& link : linked_) {
+        const NodeId a = cast_.cards[link.first].node(), b = cast_.cards[link.second].node();
+        const auto has_it = [&](const PairRule& rule) {
+          return (contains(rule.from, a) && contains(rule.to, b)) ||
+                 (contains(rule.from, b) && contains(rule.to, a));
+        };
+        if (std::ranges::none_of(blueprint.steps[f].pairs, has_it) || !drawn_.insert(link).second) continue;
+        shapes_.push_back(path_shape(route_of(link), kGivenUpEdge));
+        label(route_of(link), {{}, Paint::surface, Paint::harm, Paint::none, Icon::search});
+      }
+    }
+  }
+
+  void draw_queues() {
+    for (const Network::Queue& queue : moment_.queues) {
+      const CardPair pair = cards_of(queue.from, queue.to);
+      if (queue.packets < 2 || !linked_.contains(ordered(pair))) continue;
+      Path start = start_of(route_of(pair), 0.6);
+      // Above the line, where it hides no message.
+      for (Point& p : start) p.y -= 30;
+      label(start, {say(kLinkQueue, queue.packets - 1), Paint::wait, Paint::wait_soft});
+    }
+  }
+
+  /// Each half of a tie shows whether its end still has it.
+  void draw_ties() {
+    for (std::uint32_t n = 0; n < moment_.state_badges.size(); ++n)
+      for (const BadgeTie& tie : moment_.state_badges[n].ties) {
+        if (tie.peer.index() >= cast_.card_of.size()) continue;
+        const CardPair pair = cards_of(NodeId{n}, tie.peer);
+        const bool is_mutual =
+            std::ranges::any_of(moment_.state_badges[tie.peer.index()].ties, [&](const BadgeTie& back) {
+              return back.peer == NodeId{n} && back.peer_part == tie.part && back.part == tie.peer_part &&
+                     back.kind.en == tie.kind.en;
+            });
+        if (!linked_.contains(ordered(pair)) || (is_mutual && pair != ordered(pair))) continue;
+        const Arrangement& all = stage_.arrangement;
+        const auto row = [&](std::size_t card, const std::string& part) {
+          return part_row(cast_.cards[card], all.placed.cards[card], all.form, part);
+        };
+        const Path path =
+            route(row(pair.first, tie.part), row(pair.second, tie.peer_part), all.placed.cards, true);
+        const Edge held{Paint::accent, 2};
+        shapes_.push_back(path_shape(start_of(path, 0.5), held));
+        shapes_.push_back(path_shape(start_of(reversed(path), 0.5), is_mutual ? held : kGivenUpEdge));
+        label(path, {say(tie.kind), Paint::accent, Paint::surface, Paint::border});
+      }
+  }
+
+  void draw_connection(const ConnectionLook& end) {
+    const CardPair pair = cards_of(end.node, end.peer);
+    if (!linked_.contains(ordered(pair)) || (!end.is_open && drawn_.contains(ordered(pair)))) return;
+    Edge edge = end.is_open ? kOpenEdge : kGivenUpEdge;
+    if (cast_.cards.size() > kMostSignedLinks) edge.width = 1;
+    shapes_.push_back(path_shape(start_of(route_of(pair), 0.5), edge));
+  }
+
+  double recent(const std::vector<SimTime>& times) const {
+    return static_cast<double>(std::ranges::upper_bound(times, moment_.time) -
+                               std::ranges::upper_bound(times, moment_.time - kRateWindow));
+  }
+
+  /// A line grows with the root of its rate. It is red if it loses more than half, or if its end is out of
+  /// reach.
+  void draw_call(const CallLine& line) {
+    const Call& first = cast_.calls[line.calls.front()];
+    if (line.calls.size() == 1 && drawn_.contains(ordered({first.caller, first.callee}))) return;
+    double sent = 0, lost = 0;
+    bool is_open = false, has_begun = false;
+    for (const std::size_t number : line.calls) {
+      const Call& call = cast_.calls[number];
+      const NodeId to = cast_.cards[call.callee].node();
+      sent += recent(call.sent);
+      lost += recent(call.lost);
+      is_open = is_open || (moment_.can_reach(cast_.cards[call.caller].node(), to) &&
+                            moment_.nodes[to.index()].status == NodeStatus::up);
+      has_begun = has_begun || (!call.sent.empty() && call.sent.front() <= moment_.time);
+    }
+    // Among peers, a line that is not in use would give away who takes over.
+    if (sent == 0 && stage_.arrangement.kind != Arrangement::Kind::flow && stage_.lines.size() > 2) return;
+    const double rate =
+        sent /
+        std::max(1.0, std::chrono::duration<double>(std::min(kRateWindow, moment_.time - kStart)).count());
+    const bool is_lost = sent > 0 && (!is_open || 2 * lost > sent);
+    const Edge edge =
+        is_lost ? kLostEdge : Edge{Paint::line, std::min(4.0, 1 + std::round(std::sqrt(rate) * 0.6) / 2)};
+    shapes_.push_back(path_shape(start_of(line.path, 1 - std::min(0.5, 4 / length_of(line.path))), edge));
+    if (!cast_.cards[first.caller].is_peer() || !cast_.cards[first.callee].is_peer())
+      shapes_.push_back(arrow_shape(line.path, edge.ink));
+    if (!line.label || !has_begun ||
+        std::ranges::any_of(taken_, [&](const Box& box) { return box.overlaps(*line.label); }))
+      return;
+    const double shown = rate < 1 ? rate : std::round(rate);
+    const UserText words{number_text(shown, 2, Language::english) + "/s",
+                         number_text(shown, 2, Language::spanish) + "/s"};
+    Pill{words, is_lost ? Paint::harm : Paint::dim, Paint::surface, is_lost ? Paint::harm : Paint::border}
+        .draw(*line.label, shapes_);
+  }
+
+  const Cast& cast_;
+  const Stage& stage_;
+  const Moment& moment_;
+  bool has_walls_;
+  /// The links of a topology, or else the pairs that exchange messages. And those that are drawn as faulty.
+  std::set<CardPair> linked_, drawn_;
+  std::vector<Box> taken_;
+  Shapes shapes_;
+};
+
+}  // namespace
+
+Shapes link_shapes(const Cast& cast, const Stage& stage, const Moment& moment, bool has_walls) {
+  return LinkDrawer(cast, stage, moment, has_walls).draw();
+}
+
+}  // namespace netsplit::gui::scenes

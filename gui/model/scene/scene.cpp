@@ -1,0 +1,198 @@
+#include "gui/model/scene/scene.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <iterator>
+#include <numbers>
+#include <variant>
+
+#include "gui/model/scene/links.hpp"
+#include "sim/base/display.hpp"
+#include "sim/base/say.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/words.hpp"
+
+namespace netsplit::gui::scenes {
+namespace {
+
+constexpr Text kFrameZone{"zone {}", "zona {}"};
+constexpr Text kFrameMachine{"machine {}", "máquina {}"};
+constexpr Text kFrameSide{"{0} of {1} nodes", "{0} de {1} nodos"};
+constexpr Text kFaultSince{"{0}, since {1}", "{0}, desde los {1}"};
+
+/// More cards, or more peers, are easier to read as dots.
+constexpr std::size_t kMostCards = 40;
+constexpr std::ptrdiff_t kMostPeerCards = 24;
+constexpr double kHeadRow = 30;
+constexpr Paint kSideInks[] = {Paint::side1, Paint::side2, Paint::side3};
+constexpr Paint kSideGrounds[] = {Paint::side1_soft, Paint::side2_soft, Paint::side3_soft};
+
+/// The icon of a fault that acts on links. Nothing for another band.
+std::optional<Icon> link_fault_icon(const Band& band, const Blueprint& blueprint) {
+  if (band.kind != Band::Kind::fault || band.fault.index() >= blueprint.steps.size()) return {};
+  const Verb& verb = blueprint.step(band.fault).verb;
+  if (std::holds_alternative<verbs::Split>(verb) || std::holds_alternative<verbs::Cut>(verb))
+    return Icon::cut;
+  if (std::holds_alternative<verbs::Intrude>(verb)) return Icon::search;
+  return traits_of(verb).undo == Undo::links ? std::optional(Icon::loss) : std::nullopt;
+}
+
+/// The ellipse through the middles of a ring's cards, which stand at equal angles.
+Path ring_through(const Frame& frame, const std::vector<Box>& cards) {
+  constexpr int kPieces = 60;
+  const auto count = static_cast<double>(frame.cards.size());
+  Point middle, squares;
+  for (const std::size_t card : frame.cards)
+    middle = {middle.x + cards[card].middle().x / count, middle.y + cards[card].middle().y / count};
+  for (const std::size_t card : frame.cards)
+    squares = {squares.x + std::pow(cards[card].middle().x - middle.x, 2),
+               squares.y + std::pow(cards[card].middle().y - middle.y, 2)};
+  Path ring;
+  for (int i = 0; i <= kPieces; ++i) {
+    const double angle = 2 * std::numbers::pi * i / kPieces;
+    ring.push_back({std::clamp(middle.x + std::sqrt(2 * squares.x / count) * std::sin(angle), frame.box.x + 4,
+                               frame.box.right() - 4),
+                    std::clamp(middle.y + std::sqrt(2 * squares.y / count) * std::cos(angle), frame.box.y + 4,
+                               frame.box.bottom() - 4)});
+  }
+  return ring;
+}
+
+Shapes in_painting_order(Shapes shapes) {
+  std::ranges::stable_sort(shapes, {}, &Shape::depth);
+  return shapes;
+}
+
+}  // namespace
+
+Scene::Scene(const Recording& recording, const Room& room) : cast_(cast_of(recording)), room_(room) {
+  for (const auto& moment : cast_.samples) {
+    if (Division division = division_at(*moment, cast_); !division.empty())
+      splits_[moment->time] = std::move(division);
+    if (std::ranges::any_of(moment->state_badges,
+                            [](const StateBadge& badge) { return badge.shape.has_scene_line; }))
+      head_ = kHeadRow;
+  }
+  if (std::ranges::any_of(
+          cast_.bands, [&](const Band& band) { return link_fault_icon(band, *cast_.blueprint).has_value(); }))
+    head_ = kHeadRow;
+}
+
+std::optional<Scene> Scene::of(const Recording& recording, const Room& room) {
+  if (recording.samples.empty() || room.size.x < 1 || room.size.y < 1) return {};
+  Scene scene(recording, room);
+  const std::vector<Card>& cards = scene.cast_.cards;
+  if (cards.size() > kMostCards || std::ranges::count_if(cards, &Card::is_peer) > kMostPeerCards ||
+      !scene.stage_at(*recording.samples.front()).arrangement.is_readable)
+    return {};
+  return scene;
+}
+
+const Stage& Scene::stage_of(const Division& division) const {
+  return stages_.try_emplace(division, cast_, division, room_, head_).first->second;
+}
+
+const Stage& Scene::stage_at(const Moment& moment) const {
+  const Division now = division_at(moment, cast_);
+  if (!now.empty() || splits_.empty()) return stage_of(now);
+  const auto next = splits_.upper_bound(moment.time);
+  return stage_of((next == splits_.begin() ? next : std::prev(next))->second);
+}
+
+std::vector<Paint> Scene::side_colours(const Stage& stage, bool is_split) const {
+  std::vector<Paint> colours(cast_.card_of.size(), Paint::accent);
+  for (std::size_t c = 0; is_split && c < cast_.cards.size(); ++c)
+    if (stage.division[c] != kNone)
+      colours[cast_.cards[c].node().index()] = kSideInks[stage.division[c] % std::size(kSideInks)];
+  return colours;
+}
+
+void Scene::draw_frame(const Frame& frame, const Stage& stage, bool is_split, Shapes& shapes) const {
+  const std::uint32_t side = is_split ? stage.division[frame.cards.front()] : kNone;
+  const Paint ink = side == kNone ? Paint::dim : kSideInks[side % std::size(kSideInks)];
+  const bool is_machine = frame.kind == Frame::Kind::machine;
+  shapes.push_back(box_shape(Depth::frame, frame.box, 16,
+                             side == kNone ? Paint::sunken : kSideGrounds[side % std::size(kSideGrounds)],
+                             {is_machine ? Paint::line : Paint::none}));
+  if (frame.kind == Frame::Kind::ring && !cast_.samples.front()->has_connections)
+    shapes.push_back(path_shape(ring_through(frame, stage.arrangement.placed.cards), {Paint::border, 5}));
+  Box title = frame.title();
+  if (frame.kind == Frame::Kind::side) {
+    const auto own =
+        std::ranges::count_if(frame.cards, [&](std::size_t c) { return cast_.cards[c].is_peer(); });
+    if (is_split && own > 0)
+      shapes.push_back(text_shape(say(kFrameSide, own, std::ranges::count_if(cast_.cards, &Card::is_peer)),
+                                  title, {14, ink, true}));
+  } else if (frame.has_title()) {
+    shapes.push_back(
+        icon_shape(is_machine ? Icon::machine : Icon::zone, title.take_left(title.height).grown(-3), ink));
+    shapes.push_back(text_shape(say(is_machine ? kFrameMachine : kFrameZone, cast_.shown(both(frame.name))),
+                                title, {14, ink, true}));
+  }
+}
+
+/// Names the faults on links, above the first wall, and compares the replicas.
+void Scene::draw_head(const Moment& moment, const Stage& stage, Shapes& shapes) const {
+  constexpr std::size_t kMostNamedFaults = 3;
+  constexpr double kPillGap = 10;
+  std::vector<Pill> pills;
+  for (const Band& band : cast_.bands) {
+    if (band.begin > moment.time || band.end <= moment.time || pills.size() == kMostNamedFaults) continue;
+    if (const auto icon = link_fault_icon(band, *cast_.blueprint))
+      pills.push_back({say(kFaultSince, cast_.shown(fault_title(band.fault, *cast_.blueprint)),
+                           duration_text(to_three_digits(band.begin - kStart))),
+                       Paint::surface, Paint::harm, Paint::none, icon});
+  }
+  if (const UserText line = scene_line(moment.state_badges, *cast_.blueprint); !line.empty() && head_ > 0)
+    pills.push_back({cast_.shown(line), Paint::text, Paint::surface, Paint::line});
+  double needed = 0;
+  for (const Pill& pill : pills) needed += pill.size().x + 2 * kPillGap;
+  const Placed& placed = stage.arrangement.placed;
+  const double room = stage.arrangement.whole.width, width = std::min(needed, room);
+  const double middle = placed.walls.size() == 1 ? start_of(placed.walls.front(), 0.5).back().x : room / 2;
+  Box row{std::clamp(middle - width / 2, 0.0, room - width), 5, width, kHeadRow - 5};
+  for (const Pill& pill : pills) {
+    const Box cell = row.take_left((pill.size().x + 2 * kPillGap) * width / needed);
+    pill.draw(Box::around(cell.middle(), {cell.width - kPillGap, cell.height}), shapes);
+  }
+}
+
+Shapes Scene::shapes(const Moment& moment, const Moment* earlier) const {
+  const Stage& stage = stage_at(moment);
+  const Placed& placed = stage.arrangement.placed;
+  const bool is_split = !division_at(moment, cast_).empty();
+  Shapes shapes;
+  for (const Frame& frame : placed.frames) draw_frame(frame, stage, is_split, shapes);
+  for (Path wall : placed.walls) {
+    if (wall.front().x == wall.back().x) wall.front().y = head_;
+    if (is_split) shapes.push_back(path_shape(std::move(wall), {Paint::harm, 2.5, Stroke::dashed}));
+  }
+  std::ranges::move(link_shapes(cast_, stage, moment, is_split), std::back_inserter(shapes));
+  const CardState state{moment, side_colours(stage, is_split), earlier};
+  for (std::size_t c = 0; c < cast_.cards.size(); ++c)
+    std::ranges::move(card_shapes(cast_, cast_.cards[c], placed.cards[c], stage.arrangement.form, state),
+                      std::back_inserter(shapes));
+  draw_head(moment, stage, shapes);
+  return in_painting_order(std::move(shapes));
+}
+
+Shapes Scene::opened(NodeId node, const Moment& moment) const {
+  const Stage& stage = stage_at(moment);
+  const std::uint32_t card = node.index() < cast_.card_of.size() ? cast_.card_of[node.index()] : kNone;
+  if (card == kNone || stage.arrangement.form <= Form::compact) return {};
+  if (whole_sizes_.empty()) whole_sizes_ = card_sizes(cast_, Form::card);
+  Box box = Box::around(stage.arrangement.placed.cards[card].middle(), whole_sizes_[card]);
+  box.x = std::max(2.0, std::min(box.x, stage.arrangement.whole.width - box.width - 2));
+  box.y = std::max(2.0, std::min(box.y, stage.arrangement.whole.height - box.height - 2));
+  Shapes shapes = card_shapes(cast_, cast_.cards[card], box, Form::card,
+                              {moment, side_colours(stage, !division_at(moment, cast_).empty())});
+  shapes.front().ink = Paint::accent;
+  return in_painting_order(std::move(shapes));
+}
+
+bool Scene::shows_message(const std::string& name) const {
+  const std::vector<std::string>& shown = cast_.blueprint->scenario.shown_messages;
+  return shown.empty() || std::ranges::count(shown, name) > 0;
+}
+
+}  // namespace netsplit::gui::scenes

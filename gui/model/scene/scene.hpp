@@ -1,0 +1,55 @@
+#pragma once
+// The picture of a run as cards, frames and lines, for the window and for pages.
+
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "gui/model/scene/stage.hpp"
+
+namespace netsplit::gui::scenes {
+
+inline constexpr std::size_t kMostLegendEntries = 6;
+
+struct LegendEntry {
+  /// In a box of 26 by 16 units.
+  Shapes sign;
+  UserText words;
+};
+
+/// Not thread-safe: it computes a stage on first use.
+class Scene {
+ public:
+  /// Nothing if the run has too many nodes for that room. Such a run is drawn as a map of dots.
+  static std::optional<Scene> of(const Recording& recording, const Room& room);
+
+  const Cast& cast() const { return cast_; }
+  /// The stage of the split that acts, or else of the last one before, or else of the first.
+  const Stage& stage_at(const Moment& moment) const;
+  /// In units of the moment's stage, and in the order of painting. See CardState for `earlier`.
+  Shapes shapes(const Moment& moment, const Moment* earlier = nullptr) const;
+  /// The whole card of a node, over its short form. Empty if the stage has whole cards.
+  Shapes opened(NodeId node, const Moment& moment) const;
+  /// The signs of the whole run. It leaves room for the names of two messages.
+  std::vector<LegendEntry> legend() const;
+  /// Whether a message of that name is drawn.
+  bool shows_message(const std::string& name) const;
+
+ private:
+  Scene(const Recording& recording, const Room& room);
+  const Stage& stage_of(const Division& division) const;
+  /// `is_split`: the stage's division acts now.
+  std::vector<Paint> side_colours(const Stage& stage, bool is_split) const;
+  void draw_frame(const Frame& frame, const Stage& stage, bool is_split, Shapes& shapes) const;
+  void draw_head(const Moment& moment, const Stage& stage, Shapes& shapes) const;
+
+  Cast cast_;
+  Room room_;
+  double head_ = 0;
+  /// The divisions of the samples that have one.
+  std::map<SimTime, Division> splits_;
+  mutable std::map<Division, Stage> stages_;
+  mutable std::vector<Point> whole_sizes_;
+};
+
+}  // namespace netsplit::gui::scenes

@@ -1,0 +1,117 @@
+#include "gui/model/scene/stage.hpp"
+
+#include <algorithm>
+
+#include "gui/model/map/contour.hpp"
+
+namespace netsplit::gui::scenes {
+namespace {
+
+constexpr Point kRateLabel{50, 22};
+/// More lines have no rates.
+constexpr std::size_t kMostLabelledLines = 14;
+
+bool has_card(const Frame& frame, std::size_t card) { return std::ranges::count(frame.cards, card) > 0; }
+
+}  // namespace
+
+Stage::Stage(const Cast& cast, Division sides, const Room& room, double head)
+    : division(std::move(sides)), arrangement(arrange(cast, division, room, head)), head_(head) {
+  if (arrangement.kind != Arrangement::Kind::topology) add_lines(cast);
+}
+
+const Frame* Stage::frame_for(std::size_t card, std::size_t other, const Cast& cast) const {
+  const Frame* found = nullptr;
+  for (const Frame& frame : arrangement.placed.frames) {
+    if (!has_card(frame, card) || has_card(frame, other)) continue;
+    const auto is_partner = [&](std::size_t member) {
+      return std::ranges::any_of(cast.calls, [&](const Call& call) {
+        return std::minmax(call.caller, call.callee) == std::minmax(member, other);
+      });
+    };
+    const auto partners = std::ranges::count_if(frame.cards, is_partner);
+    if (partners > 1 && 2 * partners > std::ssize(frame.cards)) found = &frame;
+  }
+  return found;
+}
+
+void Stage::add_lines(const Cast& cast) {
+  const std::vector<Box>& cards = arrangement.placed.cards;
+  std::vector<std::pair<const Box*, const Box*>> ends;
+  for (std::size_t c = 0; c < cast.calls.size(); ++c) {
+    const Call& call = cast.calls[c];
+    const Card &caller = cast.cards[call.caller], &callee = cast.cards[call.callee];
+    // Peers show their views or their connections instead. Two of them have room for a line.
+    const bool is_pair =
+        std::ranges::count_if(cast.cards, &Card::is_peer) == 2 && !cast.samples.front()->has_connections;
+    if (caller.is_peer() && callee.is_peer() && !is_pair) continue;
+    if (caller.group == callee.group && cast.blueprint->scenario.groups[caller.group.index()].count > 3)
+      continue;
+    const auto end_at = [&](std::size_t card, std::size_t other) {
+      const Frame* const frame = frame_for(card, other, cast);
+      return frame != nullptr ? &frame->box : &cards[card];
+    };
+    const std::pair own{end_at(call.caller, call.callee), end_at(call.callee, call.caller)};
+    const auto number = static_cast<std::size_t>(std::ranges::find(ends, own) - ends.begin());
+    if (number == ends.size()) {
+      ends.push_back(own);
+      const bool is_direct = own.first == &cards[call.caller] && own.second == &cards[call.callee];
+      lines.push_back({{},
+                       is_direct ? route_between(call.caller, call.callee)
+                                 : route(*own.first, *own.second, cards, true)});
+    }
+    lines[number].calls.push_back(c);
+  }
+  if (arrangement.kind != Arrangement::Kind::flow || lines.size() > kMostLabelledLines) return;
+  std::vector<Box> taken;
+  for (CallLine& line : lines) {
+    if (length_of(line.path) > kRateLabel.x + 16) line.label = free_spot(line.path, kRateLabel, taken);
+    if (line.label) taken.push_back(*line.label);
+  }
+}
+
+const Path& Stage::route_between(std::size_t from, std::size_t to) const {
+  Path& path = routes_[{from, to}];
+  if (!path.empty()) return path;
+  const std::vector<Box>& cards = arrangement.placed.cards;
+  const bool is_curved = arrangement.kind == Arrangement::Kind::flow;
+  return path =
+             from > to ? reversed(route_between(to, from)) : route(cards[from], cards[to], cards, is_curved);
+}
+
+Path Stage::message_route(NodeId from, NodeId to, const Cast& cast) const {
+  Path path;
+  if (const Topology* const topology = cast.blueprint->routes.topology().get();
+      arrangement.kind == Arrangement::Kind::topology)
+    for (const LinkIndex link : Routes(cast.blueprint->routes).path(from, to)) {
+      const Path& hop = route_between(topology->from(link).index(), topology->to(link).index());
+      path.insert(path.end(), hop.begin(), hop.end());
+    }
+  return path.empty() ? route_between(cast.card_of[from.index()], cast.card_of[to.index()]) : path;
+}
+
+double Stage::wall_share(const Path& path) const {
+  double before = 0;
+  for (std::size_t i = 1; i < path.size(); ++i) {
+    const double piece = length_of({path[i - 1], path[i]});
+    if (const auto share = first_crossing(path[i - 1], path[i], arrangement.placed.walls))
+      return (before + *share * piece) / length_of(path);
+    before += piece;
+  }
+  return 0.5;
+}
+
+std::optional<Box> Stage::free_spot(const Path& path, Point size, const std::vector<Box>& taken) const {
+  for (const double share : {0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2}) {
+    const Box box = Box::around(start_of(path, share).back(), size);
+    const auto covers = [&](const Box& other) { return box.grown(2).overlaps(other); };
+    const auto covers_title = [&](const Frame& frame) { return frame.has_title() && covers(frame.title()); };
+    if (box.x >= 0 && box.y >= head_ && arrangement.whole.contains({box.right(), box.bottom()}) &&
+        std::ranges::none_of(taken, covers) && std::ranges::none_of(arrangement.placed.cards, covers) &&
+        std::ranges::none_of(arrangement.placed.frames, covers_title))
+      return box;
+  }
+  return {};
+}
+
+}  // namespace netsplit::gui::scenes

@@ -1,0 +1,48 @@
+#pragma once
+// The scenes of a page over time: a wide one and a narrow one. A shape is written once, with the moments at
+// which it appears, changes its text or disappears.
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "gui/model/scene/scene.hpp"
+#include "gui/page/replay_json.hpp"
+
+namespace netsplit::gui {
+
+class ReplayScenes {
+ public:
+  ReplayScenes() = default;
+  explicit ReplayScenes(const Recording& recording);
+
+  /// Records the pictures that apply from `t` on. Requires ascending times.
+  void take(SimTime t, const Moment& moment);
+  /// Writes the member that gui/page/assets/scene.js reads.
+  void write(ReplayJson& out) const;
+
+ private:
+  struct Film {
+    scenes::Scene scene;
+    bool is_narrow = false;
+    /// Shapes without their texts.
+    JsonPieces shapes{}, stages{};
+    /// By shape: pairs of a frame and a text. The text -1 hides the shape.
+    std::vector<std::vector<std::int64_t>> changes{};
+    std::map<scenes::Division, std::uint32_t> stage_numbers{};
+    /// By frame.
+    std::vector<std::uint32_t> stage_of{};
+  };
+  void take(Film& film, const Moment& moment);
+
+  std::vector<Film> films_;
+  JsonPieces texts_;
+  std::set<Icon> icons_;
+  std::vector<SimTime> times_;
+  /// By the position of its name: whether a message is drawn.
+  std::vector<bool> shown_messages_;
+};
+
+}  // namespace netsplit::gui
