@@ -85,7 +85,8 @@ void StepDialog::fill() {
 }
 
 UserText StepDialog::write(const builder::Field& field, const std::string& value) {
-  if (value.empty() && field.name == word_of(of_->step(step_).verb)) return say(kStepNeedsValue);
+  if (builder::typed_value(value).is_null() && field.name == word_of(of_->step(step_).verb))
+    return say(kStepNeedsValue);
   field.write(tree_, value);
   fill();
   said_->clear();

@@ -74,14 +74,14 @@ bool FaultCanvas::is_ready() {
 
 NodeSet FaultCanvas::drawn_nodes() const {
   NodeSet nodes;
-  for (std::uint32_t n = 0; n < scene_.count(); ++n) /*DRAWN*/
-    nodes.push_back(NodeId{n});
+  for (std::uint32_t n = 0; n < scene_.count(); ++n)
+    if (scene_.is_drawn(NodeId{n})) nodes.push_back(NodeId{n});
   return nodes;
 }
 
 NodeSet FaultCanvas::nodes_at(QPointF point) const {
   const NodeId node = scene_.node_at(point);
-  return node != kNobody ? NodeSet{node} : /*FRAME*/ NodeSet{};
+  return node != kNobody ? NodeSet{node} : scene_.frame_at(point);
 }
 
 FaultId FaultCanvas::shown_split() const {

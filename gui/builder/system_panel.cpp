@@ -164,6 +164,7 @@ void SystemPanel::add_groups(const std::vector<Tier>& tiers) {
   for (const Tier& tier : tiers) {
     rows_.push_back({FormRow::Kind::heading, tier.name + ":heading", say(kPanelGroup, tier.name)});
     if (tiers.size() > 1) add_count(tier.name + ":zones", say(kPanelZones), tier, &TierSize::zones);
+    add_fields(tier.name + ":", {host_field(bench_.tree(), tier)});
     for (std::size_t position = 0; position < tier.stack.size(); ++position) add_layer_rows({tier, position});
     add_edit({FormRow::Kind::menu, tier.name + ":add", say(kPanelAddProtocol), {}, {}, protocols},
              [before, tier](Json& tree, const std::string& name) { add_layer(tree, *before, tier, name); });

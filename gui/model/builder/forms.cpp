@@ -87,6 +87,17 @@ std::string default_text(const FieldInfo& info, const FieldValue& value) {
                                           : to_text(Quantity{unit_of(info.type), *number});
 }
 
+/// The field of an alternative or of a list's item, which has that key in the parameter's value.
+Field inner_field(const Json& tree, const Parameter& parameter, const std::string& key,
+                  const FieldInfo& info) {
+  std::vector<Path> paths = parameter.paths();
+  for (Path& path : paths) path = below(below(path, key), info.name);
+  Field field = declared_field(tree, paths, info);
+  field.name = fmt::format("{}.{}.{}", parameter.info().name, key, info.name);
+  if (parameter.info().has_named_items()) field.label = both(key + ": " + info.name);
+  return field;
+}
+
 }  // namespace
 
 std::vector<Field> parameter_fields(const Json& tree, const std::shared_ptr<const Blueprint>& blueprint,
@@ -98,6 +109,10 @@ std::vector<Field> parameter_fields(const Json& tree, const std::shared_ptr<cons
   const FieldValue value = info.get(population->config(0));
   std::vector<Field> fields{declared_field(tree, parameter.paths(), info)};
   if (fields[0].value.empty()) fields[0].usual = default_text(info, value);
+  if (const Json* items = value_at(tree, parameter.paths().front()); items != nullptr && items->is_object())
+    for (const JsonMember& item : items->members())
+      for (std::size_t i = 1; i < info.item_fields.size(); ++i)
+        fields.push_back(inner_field(tree, parameter, item.key, info.item_fields[i]));
   const auto* chosen = std::get_if<std::shared_ptr<const ChosenValue>>(&value);
   if (chosen == nullptr) return fields;
   const ChoiceInfo& choice = info.choices[(*chosen)->alternative];
@@ -107,10 +122,7 @@ std::vector<Field> parameter_fields(const Json& tree, const std::shared_ptr<cons
     choose(edited, *blueprint, parameter, word);
   };
   for (std::size_t i = 0; i < choice.fields.size(); ++i) {
-    std::vector<Path> paths = parameter.paths();
-    for (Path& path : paths) path = below(below(path, choice.name), choice.fields[i].name);
-    fields.push_back(declared_field(tree, paths, choice.fields[i]));
-    fields.back().name = info.name + "." + choice.fields[i].name;
+    fields.push_back(inner_field(tree, parameter, choice.name, choice.fields[i]));
     for (const auto& [position, own] : (*chosen)->fields)
       if (position == i && fields.back().value.empty())
         fields.back().usual = default_text(choice.fields[i], own);
@@ -120,6 +132,14 @@ std::vector<Field> parameter_fields(const Json& tree, const std::shared_ptr<cons
 
 std::vector<Field> network_fields(const Json& tree) {
   return key_fields(tree, {"network"}, keys_of("network"));
+}
+
+Field host_field(const Json& tree, const Tier& tier) {
+  std::vector<Path> paths;
+  paths.reserve(tier.groups.size());
+  for (const std::string& group : tier.groups) paths.push_back({"nodes", group, "host"});
+  const auto keys = keys_of("group");
+  return field_at(tree, paths, std::ranges::find(keys, "host", &KeyInfo::word)->help);
 }
 
 std::vector<Field> run_fields(const Json& tree) {

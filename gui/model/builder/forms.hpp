@@ -29,6 +29,7 @@ struct Field {
 std::vector<Field> parameter_fields(const Json& tree, const std::shared_ptr<const Blueprint>& blueprint,
                                     const Parameter& parameter);
 std::vector<Field> network_fields(const Json& tree);
+Field host_field(const Json& tree, const Tier& tier);
 /// The name, the length and the seed.
 std::vector<Field> run_fields(const Json& tree);
 /// The keys of a step's verb, and the fields of its command. Requires that the tree has the step.

@@ -14,6 +14,13 @@ namespace {
 /// A value that the reader accepts for a required field, so that its form can appear.
 Json starting_value(const FieldInfo& field, const std::vector<std::string>& nodes) {
   if (field.usual != nullptr) return typed_value(field.usual(nodes).value);
+  if (field.has_named_items()) {
+    Json item = Json::object();
+    for (std::size_t i = 1; i < field.item_fields.size(); ++i)
+      if (field.item_fields[i].required)
+        item.add(field.item_fields[i].name, starting_value(field.item_fields[i], nodes));
+    return Json::object().add("main", std::move(item));
+  }
   switch (field.type) {
     case FieldType::node:
     case FieldType::nodes: return nodes.front();

@@ -146,3 +146,31 @@ TEST_CASE("a page is told why, and what is wrong") {
   for (const char* nonsense : {"", "{}", "{\"ask\": \"dance\"}", "[", "{\"ask\": \"why\"}"})
     CHECK(run.answer(nonsense).find("trouble") != std::string::npos);
 }
+
+TEST_CASE("a page builds a cluster of seven, and shows how each strategy ends with a drawn cut") {
+  LiveRun run;
+  Json question = asked("build", "netsplits/two-halves.json");
+  const auto build = [&](const char* key, const char* value) {
+    return answer_of(run, Json(question).add("ask", "build").add(key, value));
+  };
+  question.add("text", *build("recipe", "akka").find("text"));
+  for (const char* wrong : {"0", "", "7x", "201"}) CHECK(build("nodes", wrong).find("problems") != nullptr);
+  question.add("text", *build("nodes", "7").find("text"));
+  CHECK(answer_of(run, question.add("ask", "run")).at("/setup/build/nodes")->integer() == 7);
+
+  const Json deeds =
+      answer_of(run, Json{{"ask", "deeds"}, {"nodes", Json::array({5, 6})}, {"at", 30'000'000}});
+  question.add("steps", Json::array().push(*deeds.at("/0/step"))).add("ask", "endings");
+  const auto own_ending = [&] {
+    const Json answer = answer_of(run, question);
+    for (const Json& row : answer.find("rows")->items())
+      if (row.find("chosen")->integer() == 1) return row.at("/brief/0")->text();
+    return std::string();
+  };
+  // Together with the recipe's cut there are three sides, and none has a majority.
+  CHECK(own_ending() == "all stop");
+  question.add("replaces", true);
+  CHECK(own_ending() == "5 left");
+  CHECK(json_or_text(build("alternative", "down-all").find("text")->text()).at("/params/strategy")->text() ==
+        "down-all");
+}

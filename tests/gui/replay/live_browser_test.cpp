@@ -232,3 +232,33 @@ TEST_CASE("a run of minutes asks before it is played in a page, and can be stopp
   REQUIRE(wait_until([] { return !is_shown("#working"); }));
   CHECK(shown_run() == before);
 }
+
+TEST_CASE("a reader builds a cluster of seven, and sees every strategy", "[.live]") {
+  const Page page = live_page("netsplits/two-halves.json");
+  browser().open(page.url() + "#t=10");
+  browser().click("#change");
+  REQUIRE(wait_until(shows_settings));
+  const auto set = [](const std::string& field, const std::string& value) {
+    browser().script("const field = document.querySelector('#system " + field + "'); field.value = '" +
+                     value + "'; field.dispatchEvent(new Event('change')); return ''");
+  };
+  const auto chosen_row_has = [](const char* words) {
+    return wait_until([words] {
+      return browser()
+                 .script("return document.querySelector('.ending[aria-pressed=true]')?.textContent || ''")
+                 .find(words) != std::string::npos;
+    });
+  };
+  set("select", "akka");
+  REQUIRE(chosen_row_has("3 left"));
+  set("input", "7");
+  REQUIRE(chosen_row_has("5 left"));
+  browser().click("#picks button:last-child");
+  REQUIRE(wait_until([] { return shown_text("#deeds").find("Cut ") != std::string::npos; }));
+  browser().click("#deeds button");
+  REQUIRE(chosen_row_has("4 left"));
+  browser().click("#replaces");
+  REQUIRE(chosen_row_has("6 left"));
+  CHECK(shown_run().find(run_of(saved_text())) != std::string::npos);
+  CHECK(browser().console().empty());
+}

@@ -1,0 +1,194 @@
+// The builder's edits keep a scenario readable, and change what they say.
+
+#include <algorithm>
+#include <string>
+
+#include "gui/model/builder/endings.hpp"
+#include "gui/model/builder/expectations.hpp"
+#include "gui/model/builder/forms.hpp"
+#include "gui/model/builder/recipes.hpp"
+#include "gui/model/catalogue/results.hpp"
+#include "gui/model/catalogue/studies.hpp"
+#include "gui/model/edit/declared_params.hpp"
+#include "tests/cli/program.hpp"
+#include "tests/gui/model/hand_made.hpp"
+#include "tests/support/catch.hpp"
+#include "tests/support/paths.hpp"
+
+namespace builder_model_test {
+
+using namespace netsplit;
+using namespace netsplit::gui;
+using namespace netsplit::gui::builder;
+using namespace std::chrono_literals;
+
+struct Built {
+  explicit Built(const Recipe& recipe = recipes().front()) : draft("new.json", tree_of(recipe), {}) {}
+  explicit Built(const std::string& path, const Overrides& overrides = {}) {
+    Problems problems;
+    draft = Draft(path, overrides, problems);
+  }
+  std::shared_ptr<const Blueprint> blueprint() const { return gui::tests::blueprint_of(draft); }
+  Tier main() const { return main_tier(draft.tree(), blueprint()->scenario); }
+  void resize(TierSize size) {
+    draft.edit([&](Json& tree) { resize_tier(tree, *blueprint(), main(), size); });
+  }
+  void pick(const std::string& name) {
+    draft.edit(
+        [&](Json& tree) { choose(tree, *blueprint(), *main_choice(tree, blueprint()->scenario), name); });
+  }
+  void draw(const char* verb, const NodeSet& nodes) {
+    draft.edit([&](Json& tree) {
+      replace_faults(tree, *blueprint(),
+                     fault_step(verb, nodes, period_at(kStart, *blueprint()), *blueprint()));
+    });
+  }
+  std::string at(const char* pointer) const { return field_text(draft.tree().at(pointer)); }
+  Draft draft;
+};
+
+std::string arena() { return netsplit::tests::source_dir() + "/scenarios/arena/3-2.json"; }
+
+TEST_CASE("every recipe grows, spreads over zones and shrinks again") {
+  for (const Recipe& recipe : recipes()) {
+    Built built(recipe);
+    for (const TierSize size : {TierSize{7, 3}, {30, 5}, {4, 2}, {2, 1}, {1, 1}}) {
+      INFO(recipe.name << " " << size.nodes << " " << to_json_text(built.draft.tree()));
+      built.resize(size);
+      CHECK(built.main().nodes.size() == size.nodes);
+      CHECK(built.main().groups.size() == size.zones);
+    }
+  }
+}
+
+TEST_CASE("each tool and each offered expectation fits every recipe") {
+  for (const Recipe& recipe : recipes()) {
+    Built built(recipe);
+    for (const char* verb :
+         {"split", "crash", "pause", "slow", "degrade", "cut", "hold", "skew", "move", "churn", "weather"}) {
+      INFO(recipe.name << " " << verb);
+      built.draw(verb, {NodeId{0}});
+      const auto faults = faults_of(*built.blueprint());
+      REQUIRE(faults.size() == 1);
+      CHECK(step_fields(built.draft.tree(), built.blueprint()->scenario, faults[0]).front().name == verb);
+    }
+    const auto offered = offered_expectations(built.draft.tree(), *built.blueprint());
+    for (const auto& one : offered)
+      built.draft.edit([&](Json& tree) { toggle_expectation(tree, *built.blueprint(), one); });
+    CHECK(built.blueprint()->scenario.expectations.size() == offered.size());
+  }
+}
+
+TEST_CASE("every protocol can be added, and accepts the defaults that its form shows") {
+  for (const std::string& name : make_registry().names()) {
+    // These need a host or another layer first, as their errors explain.
+    if (name == "epmd" || name == "replicated-rows") continue;
+    Built built(recipes()[1]);
+    built.draft.edit([&](Json& tree) { add_tier(tree, *built.blueprint(), name); });
+    Problems problems;
+    const auto blueprint = built.draft.blueprint(problems);
+    CHECK(name + (blueprint ? "" : problems.to_text(Language::english)) == name);
+    if (!blueprint) continue;
+    const Tier tier = tiers_of(built.draft.tree(), blueprint->scenario).back();
+    const Layer top{tier, tier.stack.size() - 1};
+    built.draft.edit([&](Json& tree) {
+      for (std::size_t i = 0; i < top.entry().protocol->parameters.size(); ++i)
+        for (const Field& field : parameter_fields(built.draft.tree(), blueprint, {top, i}))
+          if (!field.usual.empty()) field.write(tree, field.usual);
+    });
+    CHECK(name + (built.draft.blueprint(problems) ? "" : problems.to_text(Language::english)) == name);
+  }
+}
+
+TEST_CASE("a removed database is no longer called") {
+  Built built(recipes()[1]);
+  built.draft.edit([&](Json& tree) {
+    remove_tier(tree, *built.blueprint(), tiers_of(tree, built.blueprint()->scenario).back());
+  });
+  CHECK(built.blueprint()->scenario.groups.size() == 3);
+  CHECK(built.at("/nodes/app/stack/0/server/depends-on").empty());
+}
+
+TEST_CASE("the quorum follows the members, and the lease service follows the strategy") {
+  Built built;
+  built.pick("lease-majority");
+  CHECK(built.blueprint()->scenario.node_count() == 6);
+  built.pick("static-quorum");
+  built.resize({9, 3});
+  CHECK(built.blueprint()->scenario.node_count() == 9);
+  CHECK(built.at("/params/strategy") == "static-quorum(quorum-size=5)");
+}
+
+TEST_CASE("a fault that loses its nodes stays, switched off") {
+  for (const char* verb : {"split", "crash"}) {
+    Built built;
+    built.draw(verb, {NodeId{4}});
+    built.resize({4, 1});
+    REQUIRE(built.blueprint()->steps.size() == 1);
+    CHECK(faults_of(*built.blueprint()).empty());
+  }
+}
+
+TEST_CASE("a lesson's cluster can change its size, and new members do not bridge its cut") {
+  Built built(arena());
+  built.resize({7, 3});
+  CHECK(contains(built.blueprint()->steps[0].sides[1], NodeId{6}));
+  CHECK(built.blueprint()->scenario.expectations.size() == 4);
+  built.resize({3, 1});
+  CHECK(faults_of(*built.blueprint()).size() == 1);
+}
+
+TEST_CASE("an edit keeps the strategies, with the one that was set") {
+  for (const char* set : {"strategy=keep-oldest", "split-brain.strategy=keep-oldest"}) {
+    Built built(arena(), {{}, {set}, {}});
+    built.draw("split", {NodeId{0}});
+    const auto params = alternative_params(built.draft, *built.blueprint());
+    REQUIRE(params.size() == 1);
+    CHECK(params[0].chosen.value == "keep-oldest");
+    CHECK(built.draft.tree().find("variants") != nullptr);
+  }
+}
+
+TEST_CASE("a saved file keeps its comments, also those of a removed step") {
+  const netsplit::tests::Folder folder;
+  Built built(folder.file("own.json", R"(// top
+{"name": "http://x # no comment",
+ "length": "60s", # long enough
+ "nodes": {"m": {"count": 3, "stack": ["heartbeat"]}},
+ "timeline": [
+   /* the old
+      fault */
+   {"name": "old", "at": "1s", "crash": "m1"}]})"));
+  built.draw("pause", {NodeId{1}});
+  built.draft.save(folder / "own.json");
+  const std::string text = netsplit::tests::text_of(folder / "own.json");
+  CHECK(text.starts_with("// top\n{"));
+  CHECK(netsplit::tests::has(text, "# long enough\n  \"length\""));
+  CHECK(netsplit::tests::has(text, "fault */\n  \"timeline\""));
+  CHECK(Built(folder / "own.json").draft.text_for(folder / "own.json") == text);
+}
+
+TEST_CASE("a cut that ends before stable-after costs no member") {
+  const Built built;
+  const auto spans = endings_by_length(built.draft.tree(), *built.blueprint(), FaultId{0}, SimTime{30s},
+                                       [] { return true; });
+  CHECK(spans.front().ending.brief.en == "all stay");
+  CHECK(spans.front().period.end > SimTime{50s});
+  CHECK(spans.front().period.end < SimTime{58s});
+  CHECK(spans.back().ending.brief.en == "3 left");
+}
+
+TEST_CASE("the usual faults give advice for the built members and zones") {
+  Built built;
+  built.resize({3, 2});
+  batch::Plan plan = usual_faults_plan(built.main(), built.blueprint()->scenario);
+  plan.seeds = {1, 1};
+  for (batch::Axis& axis : plan.axes) axis.values.resize(2);
+  const netsplit::tests::Folder folder;
+  run_study(plan, folder / "study.db", [](double) { return true; });
+  const auto results = Results::read(folder / "study.db", Language::english);
+  REQUIRE(results->advice());
+  CHECK(netsplit::tests::has(results->advice()->text, "3 members in 2 zones"));
+}
+
+}  // namespace builder_model_test
