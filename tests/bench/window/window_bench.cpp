@@ -13,6 +13,7 @@
 #include <string>
 #include <vector>
 
+#include "gui/builder/build_view.hpp"
 #include "gui/main_window.hpp"
 #include "gui/model/playback/player.hpp"
 #include "gui/start/shelf_view.hpp"
@@ -171,6 +172,40 @@ void pictures(bool lesson, const char* file) {
   }
 }
 
+/// From an edit of a cluster of five until the builder has painted the new run.
+void editing() {
+  Desk desk(Language::english);
+  MainWindow window(desk);
+  window.resize(1366, 768);
+  window.show();
+  window.begin_scenario();
+  builder::Workbench& bench = window.findChild<builder::BuildView*>()->bench();
+  std::vector<double> edits, runs, strategies;
+  for (int round = 0; round < 9; ++round) {
+    while (!desk.is_settled() || !bench.is_settled())
+      QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+    QElapsedTimer timer;
+    timer.start();
+    Problems problems;
+    Simulation simulation(desk.draft().blueprint(problems));
+    Story story(simulation);
+    simulation.observe(&story);
+    simulation.run();
+    runs.push_back(ms(timer));
+    timer.start();
+    bench.apply([&](Json& tree) { tree.set("/timeline/0/for", fmt::format("{}s", 60 + round)); });
+    while (!desk.moment()) QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+    QCoreApplication::processEvents();
+    edits.push_back(ms(timer));
+    while (!bench.is_current()) QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+    strategies.push_back(ms(timer));
+  }
+  fmt::print(
+      "an edit of five members, against their run    {:9.2f}      (goal 3), {:.0f} ms against {:.0f} ms\n",
+      median(edits) / median(runs), median(edits), median(runs));
+  fmt::print("  until all strategies are there {:22.1f} ms   (goal 300)\n", median(strategies));
+}
+
 void recording() {
   const auto run = blueprint("arena/3-2.json", kMillion);
   std::vector<double> recorded, told, ratios;
@@ -209,6 +244,7 @@ int main(int argc, char** argv) {
     // A hundred servers with queues, and a ring of a hundred that gossips all the time.
     netsplit::gui::pictures(true, "hundred_servers.json");
     for (const bool lesson : {true, false}) netsplit::gui::pictures(lesson, "hundred.json");
+    netsplit::gui::editing();
     netsplit::gui::recording();
   } catch (const netsplit::BadInput& error) {
     fmt::print(stderr, "{}\n", error.problems().to_text(netsplit::Language::english));

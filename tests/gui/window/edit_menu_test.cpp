@@ -2,7 +2,7 @@
 
 #include <QAction>
 #include <QLabel>
-#include <QPlainTextEdit>
+#include <QLineEdit>
 
 #include <algorithm>
 
@@ -83,24 +83,27 @@ TEST_CASE("bookmarks are set and gone to, say what they have to say, and start n
   }));
 }
 
-TEST_CASE("a step is edited as the file has it; what cannot be read is said and stays") {
+TEST_CASE("a step is edited in a form, which explains a wrong value at its field") {
   OpenWindow w("scenarios/arena/3-2.json");
   REQUIRE(w.settle());
   StepDialog dialog(w.desk, FaultId{0}, &w.window);
   dialog.setAttribute(Qt::WA_DeleteOnClose, false);
-  const QString written = dialog.text().toPlainText();
-  REQUIRE(written.contains(QStringLiteral("split")));
-  for (const char* wrong :
-       {"{", "[]", R"({"at": "20s", "split": "nobody | c..e"})", R"({"at": "20s", "spilt": "a"})"}) {
+  const auto type = [&](const char* key, const char* value) {
+    auto* field = dialog.findChild<QLineEdit*>(QString::fromUtf8(key));
+    REQUIRE(field != nullptr);
+    field->setText(QString::fromUtf8(value));
+    Q_EMIT field->editingFinished();
+  };
+  for (const char* wrong : {"", "{", "[]", "null", "nobody | c..e"}) {
     INFO(wrong);
-    dialog.text().setPlainText(QString::fromUtf8(wrong));
+    type("split", wrong);
     dialog.take();
-    CHECK_FALSE(dialog.said().isEmpty());
-    CHECK(dialog.text().toPlainText() == QString::fromUtf8(wrong));
+    CHECK_FALSE(dialog.findChild<QLabel*>(QStringLiteral("split:error"))->isHidden());
     CHECK_FALSE(w.desk.draft().is_edited());
   }
-  dialog.text().setPlainText(
-      QStringLiteral(R"({"name": "cut", "at": "20s", "split": "a..b | c..e", "for": "7s"})"));
+  type("split", "a..b | c..e");
+  type("at", "20s");
+  type("for", "7s");
   dialog.take();
   REQUIRE(w.settle());
   const auto& bands = w.desk.recording()->bands;

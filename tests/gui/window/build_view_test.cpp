@@ -1,0 +1,322 @@
+// A student builds a system in the window, with the mouse alone and with the keyboard alone.
+
+#include <QApplication>
+#include <QFileDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QMenu>
+#include <QPushButton>
+#include <QTimer>
+
+#include <filesystem>
+#include <map>
+#include <string>
+
+#include "gui/builder/build_view.hpp"
+#include "gui/builder/fault_canvas.hpp"
+#include "gui/builder/fault_timeline.hpp"
+#include "gui/header.hpp"
+#include "gui/lesson/lesson_view.hpp"
+#include "gui/panes/map_pane.hpp"
+#include "gui/results/results_window.hpp"
+#include "gui/step_dialog.hpp"
+#include "sim/base/fingerprint.hpp"
+#include "tests/cli/program.hpp"
+#include "tests/gui/window/window.hpp"
+#include "tests/support/catch.hpp"
+
+namespace build_view_test {
+
+using namespace netsplit;
+using namespace netsplit::gui;
+using namespace std::chrono_literals;
+using netsplit::tests::kHangMs;
+
+/// Keeps the copies of unsaved work away from the user's own.
+struct OwnState {
+  OwnState() { qputenv("XDG_STATE_HOME", folder.path().c_str()); }
+  ~OwnState() { qputenv("XDG_STATE_HOME", before); }
+  QByteArray before = qgetenv("XDG_STATE_HOME");
+  netsplit::tests::Folder folder;
+};
+
+struct Building : OwnState {
+  explicit Building(Language language = Language::english) : desk(language) {
+    window.resize(1366, 768);
+    window.show();
+    REQUIRE(QTest::qWaitForWindowActive(&window));
+  }
+  builder::Workbench& bench() { return window.findChild<builder::BuildView*>()->bench(); }
+  void settle() {
+    REQUIRE(QTest::qWaitFor([this] { return desk.is_settled() && bench().is_settled(); }, kHangMs));
+    QCoreApplication::processEvents();
+  }
+  template <class Widget = QWidget>
+  Widget* find(const char* name) {
+    INFO(name);
+    Widget* found = nullptr;
+    for (QWidget* widget : window.findChildren<QWidget*>(QString::fromUtf8(name)))
+      if (widget->isVisible()) found = dynamic_cast<Widget*>(widget);
+    REQUIRE(found != nullptr);
+    return found;
+  }
+  void click(const char* name) { QTest::mouseClick(find(name), Qt::LeftButton); }
+  void drag(const char* name, QPointF from, QPointF to) {
+    QTest::mousePress(find(name), Qt::LeftButton, {}, from.toPoint());
+    QTest::mouseRelease(find(name), Qt::LeftButton, {}, to.toPoint());
+    settle();
+  }
+  QPointF at(std::uint32_t node) {
+    return find<builder::FaultCanvas>("build-scene")->scene().at(NodeId{node});
+  }
+  void key(Qt::Key pressed, Qt::KeyboardModifiers with = {}) {
+    QTest::keyClick(window.windowHandle(), pressed, with);
+  }
+  void tab_to(const char* name) {
+    INFO(name);
+    for (int i = 0; i < 100 && !find(name)->hasFocus(); ++i) key(Qt::Key_Tab);
+    REQUIRE(find(name)->hasFocus());
+  }
+  void type(const char* name, const char* text) {
+    tab_to(name);
+    key(Qt::Key_A, Qt::ControlModifier);
+    QTest::keyClicks(window.focusWidget(), QString::fromUtf8(text));
+    key(Qt::Key_Return);
+    settle();
+  }
+  void begin() {
+    key(Qt::Key_N, Qt::ControlModifier);
+    REQUIRE(desk.blueprint());
+    settle();
+  }
+  std::string written(const char* pointer) const {
+    return builder::field_text(desk.draft().tree().at(pointer));
+  }
+  /// Accepts the proposed name in the dialog that `ask` opens, and runs the file.
+  void check_saving(const std::function<void()>& ask) {
+    settle();
+    QTimer answer;
+    QObject::connect(&answer, &QTimer::timeout, [] {
+      auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
+      if (dialog != nullptr) static_cast<QDialog*>(dialog)->accept();
+    });
+    answer.start(10);
+    const auto home = std::filesystem::current_path();
+    std::filesystem::current_path(folder.path());
+    ask();
+    std::filesystem::current_path(home);
+    REQUIRE_FALSE(desk.draft().is_edited());
+    const std::string path = folder / (desk.blueprint()->scenario.name + ".json");
+    CHECK(std::ranges::count(netsplit::tests::text_of(path), '\n') < 50);
+    const auto ran = netsplit::tests::call({"run", path});
+    CHECK(ran.code == 0);
+    CHECK(netsplit::tests::has(ran.out, hex_groups(desk.recording()->fingerprint)));
+  }
+  void check_zone_cut() {
+    settle();
+    REQUIRE(desk.blueprint()->steps.size() == 1);
+    CHECK(written("/timeline/0/split") == "zone west | rest");
+    // The zone has three of the seven members, including the oldest.
+    for (const auto& [row, ending] : std::map<std::string, std::string>{{"keep-majority", "4 left"},
+                                                                        {"static-quorum", "4 left"},
+                                                                        {"lease-majority", "4 left"},
+                                                                        {"keep-oldest", "3 left"},
+                                                                        {"down-all", "all stop"},
+                                                                        {"auto-down", "two clusters"}}) {
+      const std::string shown = find(("ending:" + row).c_str())->accessibleName().toStdString();
+      INFO(shown);
+      CHECK(netsplit::tests::has(shown, ending));
+    }
+  }
+  void check_slow_database() {
+    settle();
+    CHECK(written("/timeline/0/slow") == "db");
+    REQUIRE(bench().alternatives().size() >= 5);
+    // The database can serve only half of the requests, whichever server gets them.
+    for (const builder::Alternative& policy : bench().alternatives())
+      CHECK(policy.ending.tone == Paint::harm);
+  }
+  Desk desk;
+  MainWindow window{desk};
+};
+
+TEST_CASE("with the mouse alone: seven members in three zones, one cut off, and saved") {
+  Building b;
+  b.click("new-scenario");
+  for (const char* button : {"nodes:more", "nodes:more", "zones:more", "zones:more"}) b.click(button);
+  b.settle();
+  // The recipe's own wall may stand where the stroke begins.
+  b.drag("build-timeline", {b.find<builder::FaultTimeline>("build-timeline")->x_of(SimTime{25s}), 2}, {});
+  const double between = (b.at(2).x() + b.at(3).x()) / 2;
+  b.drag("build-scene", {between, 5}, {between, 300});
+  b.check_zone_cut();
+  b.click("ending:keep-oldest");
+  CHECK(b.written("/params/strategy") == "keep-oldest");
+  b.check_saving([&] { b.click("build-save"); });
+}
+
+TEST_CASE("with the keyboard alone: seven members in three zones, one cut off, and saved") {
+  Building b;
+  b.begin();
+  b.type("nodes", "7");
+  b.type("zones", "3");
+  b.tab_to("build-scene");
+  b.key(Qt::Key_Z);
+  b.key(Qt::Key_Return);
+  b.check_zone_cut();
+  b.tab_to("ending:static-quorum");
+  b.key(Qt::Key_Space);
+  CHECK(b.written("/params/strategy") == "static-quorum(quorum-size=4)");
+  b.check_saving([&] { b.key(Qt::Key_S, Qt::ControlModifier); });
+}
+
+TEST_CASE("with the mouse alone: a web application with a slow database") {
+  Building b;
+  for (const char* button : {"new-scenario", "recipe:web", "tool:slow"}) b.click(button);
+  b.settle();
+  b.drag("build-scene", b.at(8), b.at(8));
+  b.check_slow_database();
+  b.check_saving([&] { b.click("build-save"); });
+}
+
+TEST_CASE("with the keyboard alone: a web application with a slow database") {
+  Building b;
+  b.begin();
+  for (const char* button : {"recipe:web", "tool:slow"}) {
+    b.tab_to(button);
+    b.key(Qt::Key_Return);
+  }
+  b.settle();
+  b.tab_to("build-scene");
+  b.key(Qt::Key_Left);
+  b.key(Qt::Key_Return);
+  b.check_slow_database();
+  b.check_saving([&] { b.key(Qt::Key_S, Qt::ControlModifier); });
+}
+
+TEST_CASE("a wrong value is explained at its field, and the last result stays") {
+  Building b;
+  b.begin();
+  const auto before = b.desk.blueprint();
+  b.type("network.delay", "350");
+  CHECK(b.find<QLabel>("network.delay:error")->text().contains(QStringLiteral("350ms")));
+  CHECK(b.find<QLineEdit>("network.delay")->text() == QStringLiteral("350"));
+  b.type("zones", "6");
+  CHECK(b.find<QLabel>("zones:error")->text().contains(QStringLiteral("1 to 5")));
+  CHECK(b.desk.blueprint() == before);
+  b.type("zones", "2");
+  b.key(Qt::Key_Z, Qt::ControlModifier);
+  CHECK_FALSE(b.desk.draft().is_edited());
+}
+
+TEST_CASE("each gesture on a fault is one step of Undo") {
+  Building b;
+  b.begin();
+  const auto* line = b.find<builder::FaultTimeline>("build-timeline");
+  const double y = line->box_of(FaultId{0}).center().y();
+  b.drag("build-scene", b.at(1), b.at(3));
+  CHECK(b.written("/timeline/0/split") == "a | rest");
+  b.drag("build-timeline", {line->x_of(SimTime{60s}), y}, {line->x_of(SimTime{70s}), y});
+  CHECK(b.written("/timeline/0/at") == "40s");
+  b.key(Qt::Key_Left, Qt::ShiftModifier);
+  CHECK(b.written("/timeline/0/for") == "89s");
+  b.drag("build-timeline", {line->x_of(SimTime{129s}), y}, {line->width() - 1.0, y});
+  CHECK(b.written("/timeline/0/for").empty());
+  b.click("tool:crash");
+  b.drag("build-scene", b.at(4), b.at(4));
+  b.click("build-offer");
+  CHECK(b.desk.blueprint()->steps.size() == 2);
+  b.tab_to("build-timeline");
+  b.key(Qt::Key_Delete);
+  CHECK(b.desk.blueprint()->steps.size() == 1);
+  for (int i = 0; i < 6; ++i) {
+    CHECK(b.desk.draft().is_edited());
+    b.click("build-undo");
+  }
+  CHECK_FALSE(b.desk.draft().is_edited());
+}
+
+TEST_CASE("a new scenario offers the work that another window has left") {
+  Building b;
+  // While this desk lives, its copy lies there as after a crash.
+  Desk other(Language::english);
+  other.open(Draft(std::string(kUntitled), builder::tree_of(builder::recipes().front()), {}));
+  other.change([](Json& tree) { tree.add("length", "150s"); });
+  b.begin();
+  b.click("build-offer");
+  CHECK(b.written("/length") == "150s");
+  CHECK(b.desk.left_edits().empty());
+  CHECK_FALSE(other.left_edits().empty());
+}
+
+TEST_CASE("a study can be stopped, and a finished one opens its results") {
+  Building b;
+  b.begin();
+  for (const char* button : {"usual-faults", "stop-study", "recipe:erlang", "many-seeds"}) b.click(button);
+  std::shared_ptr<const Results> results;
+  REQUIRE(QTest::qWaitFor(
+      [&] {
+        for (QWidget* top : QApplication::topLevelWidgets())
+          if (auto* shown = qobject_cast<ResultsWindow*>(top)) results = shown->view().results();
+        return results != nullptr;
+      },
+      kHangMs));
+  CHECK(results->scenarios() == std::vector<std::string>{"my-erlang"});
+}
+
+TEST_CASE("in a lesson, a cut by hand offers to replace the file's fault") {
+  Building b;
+  b.window.show_lesson(true);
+  b.window.open(gui::tests::project_file("scenarios/arena/3-2.json"), {});
+  b.desk.seek(SimTime{17s});
+  REQUIRE(QTest::qWaitFor([&] { return b.desk.is_settled(); }, kHangMs));
+  b.window.findChild<LessonView*>()->map().offer_cuts({});
+  b.find<QMenu>("cut-menu")->actions().at(1)->trigger();
+  b.find("cut-menu")->close();
+  b.click("replace-fault");
+  QTest::mouseClick(&b.window.header().tab(Header::Mode::build), Qt::LeftButton);
+  b.settle();
+  CHECK(b.bench().ending().brief.en == "4 left");
+}
+// SHOTS
+TEST_CASE("shots", "[.shots]") {
+  for (auto l : {Language::english, Language::spanish}) {
+    Building b(l);
+    int n = 0;
+    auto shot = [&](QWidget* w = nullptr) {
+      b.settle();
+      QTest::qWait(50);
+      (w ? w : &b.window)->grab().save(QStringLiteral("/tmp/bld_%1%2.png").arg(int(l)).arg(n++));
+    };
+    b.begin();
+    shot();
+    b.type("nodes", "7");
+    b.type("zones", "3");
+    shot();
+    b.tab_to("build-scene");
+    b.key(Qt::Key_Z);
+    b.key(Qt::Key_Return);
+    b.tab_to("nodes");
+    b.desk.seek(SimTime{80s});
+    shot();
+    b.click("section:expectations");
+    b.click("recipe:web");
+    b.click("tool:slow");
+    b.settle();
+    b.drag("build-scene", b.at(8), b.at(8));
+    b.desk.seek(SimTime{30s});
+    shot();
+    b.click("recipe:akka");
+    b.click("section:groups");
+    b.click("section:member/3");
+    b.settle();
+    b.tab_to("expect:4");
+    b.key(Qt::Key_Space);
+    shot();
+    b.click("edit-fault");
+    shot(b.window.findChild<QDialog*>());
+  }
+}
+// END
+
+}  // namespace build_view_test
