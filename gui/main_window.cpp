@@ -8,7 +8,6 @@
 #include <QLabel>
 #include <QLibraryInfo>
 #include <QMenu>
-#include <QMenuBar>
 #include <QMessageBox>
 #include <QSlider>
 #include <QSplitter>
@@ -27,7 +26,7 @@
 #include "gui/keys_dialog.hpp"
 #include "gui/model/recording/words.hpp"
 #include "gui/sentences.hpp"
-#include "gui/start/remembered.hpp"
+#include "gui/style_sheet.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/text.hpp"
@@ -76,6 +75,7 @@ constexpr int kLowWindow = 1200;
 }  // namespace
 
 MainWindow::MainWindow(Desk& desk) : desk_(desk), qt_words_(new QTranslator(this)) {
+  apply_style(desk.theme());
   setDockOptions(QMainWindow::AllowTabbedDocks | QMainWindow::AllowNestedDocks | QMainWindow::AnimatedDocks);
   setCorner(Qt::BottomLeftCorner, Qt::BottomDockWidgetArea);
   setCorner(Qt::BottomRightCorner, Qt::BottomDockWidgetArea);
@@ -223,12 +223,6 @@ QAction* MainWindow::add(QWidget* to, const Text& text, const QKeySequence& key,
   return action;
 }
 
-QMenu* MainWindow::add_menu(const Text& text) {
-  QMenu* menu = menuBar()->addMenu(QString());
-  menus_.emplace_back(menu, text);
-  return menu;
-}
-
 void MainWindow::build_transport() {
   QToolBar* bar = addToolBar(QString());
   transport_ = bar;
@@ -290,10 +284,7 @@ void MainWindow::build_view_menu() {
   QAction* hides = add(view, sentence::hide_future, QKeySequence(Qt::CTRL | Qt::Key_H), [] {});
   hides->setCheckable(true);
   connect(hides, &QAction::toggled, this, [this](bool on) { desk_.set_hides_future(on); });
-  add(view, sentence::other_language, QKeySequence(Qt::CTRL | Qt::Key_L), [this] {
-    desk_.set_language(desk_.language() == Language::english ? Language::spanish : Language::english);
-    remember_language(desk_.language());
-  });
+  add(view, sentence::other_language, QKeySequence(Qt::CTRL | Qt::Key_L), [this] { switch_language(); });
   view->addSeparator();
   build_pane_actions(view);
 }
@@ -350,6 +341,7 @@ void MainWindow::refresh(Change change) {
   if (change == Change::look) retranslate();
   if (change == Change::selection) show_answer();
   if (const bool compares = desk_.rival().has_value(); std::exchange(compares_, compares) != compares) {
+    mark_view();
     docks_scale_ = 0;
     size_docks();
   }
@@ -415,13 +407,13 @@ void MainWindow::refresh_banner() {
 
 void MainWindow::retranslate() {
   const Theme& theme = desk_.theme();
+  apply_style(theme);
   // Qt's own dialogs, as far as its translations are installed.
   qApp->removeTranslator(qt_words_);
   if (desk_.language() == Language::spanish &&
       qt_words_->load(QStringLiteral("qtbase_es"), QLibraryInfo::path(QLibraryInfo::TranslationsPath)))
     qApp->installTranslator(qt_words_);
   setFont(theme.font(theme.text_size()));
-  menuBar()->setFont(font());
   // Also what panes open later, and what floats over them. What has been open has its letters already.
   for (const char* kind : {"QMenu", "QDialog"}) QApplication::setFont(font(), kind);
   for (QMenu* menu : findChildren<QMenu*>()) menu->setFont(font());

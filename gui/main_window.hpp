@@ -37,6 +37,7 @@ struct ExportFormat;
 namespace netsplit::gui {
 
 class CourseView;
+class Header;
 class LessonView;
 class ResultsWindow;
 class StartPage;
@@ -64,6 +65,7 @@ class MainWindow final : public QMainWindow {
   /// Another window, for the results of a batch, still without any; the runs that are chosen in it are opened
   /// here. It goes when it is closed, or with this one.
   ResultsWindow* results_window();
+  Header& header() const { return *header_; }
   /// Shown until a scenario is open.
   StartPage& start_page() const { return *start_; }
   /// Opens a run, with the playhead where it first failed, or plays it from its start.
@@ -79,6 +81,10 @@ class MainWindow final : public QMainWindow {
   void export_page(const QString& path);
   /// Runs it once more and writes that for another program: as much as the diagram shows. Says so likewise.
   void export_run(const ExportFormat& format, const QString& path);
+
+ Q_SIGNALS:
+  /// The tab Build was pressed.
+  void build_asked();
 
  protected:
   void closeEvent(QCloseEvent* event) override;
@@ -105,6 +111,10 @@ class MainWindow final : public QMainWindow {
   /// In the order in which views_ has them.
   enum class View { panes, lesson, start, course };
   void build_views(QWidget* panes);
+  void build_header();
+  /// Marks the tab of the current view.
+  void mark_view();
+  void switch_language();
   void show_view(View view);
   bool is_on_start_page() const { return view_ == View::start; }
   void show_start_page(bool on);
@@ -121,7 +131,7 @@ class MainWindow final : public QMainWindow {
     bool is_attempt = false;
   };
   void connect_course();
-  void fill_course_banner();
+  void fill_course_card();
   /// Without a course, asks for a file.
   void show_course();
   /// Shows its errors, and then returns false.
@@ -227,6 +237,7 @@ class MainWindow final : public QMainWindow {
   QByteArray panes_state_;
   View view_ = View::panes, after_start_ = View::panes;
   QStackedWidget* views_ = nullptr;
+  Header* header_ = nullptr;
   LessonView* lesson_ = nullptr;
   StartPage* start_ = nullptr;
   Student* student_ = nullptr;

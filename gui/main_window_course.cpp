@@ -1,23 +1,25 @@
 // A course in the window: opens its runs, and follows the student through them.
 
-#include <QBoxLayout>
 #include <QStatusBar>
 
 #include <algorithm>
 #include <utility>
 
 #include "gui/course/course_view.hpp"
-#include "gui/course/syllabus.hpp"
+#include "gui/header.hpp"
 #include "gui/lesson/lesson_view.hpp"
 #include "gui/lesson/question_card.hpp"
 #include "gui/main_window.hpp"
 #include "gui/start/remembered.hpp"
 #include "gui/start/start_page.hpp"
+#include "gui/start/ways_in.hpp"
 #include "sim/course/words.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::gui {
 namespace {
 
+constexpr Text kLessonOfCourse{"Lesson {} of {}", "Lección {} de {}"};
 constexpr Text kBackToLesson{"Back to the lesson ▶", "Volver a la lección ▶"};
 
 bool is_same_run(const Draft& draft, const course::Run& run) {
@@ -29,12 +31,17 @@ bool is_same_run(const Draft& draft, const course::Run& run) {
 }  // namespace
 
 void MainWindow::connect_course() {
+  connect(&start_->ways(), &WaysIn::lessons_asked, this, &MainWindow::show_course);
+  connect(&start_->ways(), &WaysIn::next_lesson_asked, this, [this] {
+    show_course();
+    if (student_->course() == nullptr) return;
+    if (const course::Lesson* next = student_->progress().next_in(*student_->course())) course_->go_on(*next);
+  });
   connect(course_, &CourseView::scenarios_asked, this, [this] { show_start_page(true); });
   connect(course_, &CourseView::lesson_run_asked, this, &MainWindow::open_lesson_run);
   connect(course_, &CourseView::further_run_asked, this,
           [this](const course::Lesson& lesson, const course::Run& run, const UserText& says) {
-            if (open_course_run({&lesson, run, false}))
-              lesson_->set_course({course::heading_of(lesson), says, kBackToLesson});
+            if (open_course_run({&lesson, run, false})) lesson_->set_course({says, kBackToLesson});
           });
   connect(lesson_, &LessonView::end_passed, this, &MainWindow::leave_course_run, Qt::QueuedConnection);
   lesson_->card().on_answer = [this](const course::GivenAnswer& given) {
@@ -45,7 +52,6 @@ void MainWindow::connect_course() {
   connect(&desk_, &Desk::changed, this, [this](Change change) {
     if (course_run_ && desk_.draft().path() != course_run_->run.path) forget_course_run();
     if (change == Change::moment) note_progress();
-    if (change == Change::look && is_on_start_page()) fill_course_banner();
   });
   connect(student_, &Student::warned, this,
           [this](const UserText& warning) { statusBar()->showMessage(desk_.text(warning), 10'000); });
@@ -54,17 +60,25 @@ void MainWindow::connect_course() {
     if (student_->course() == nullptr && !file.empty()) student_->open(file);
 }
 
-void MainWindow::fill_course_banner() {
-  if (student_->course() == nullptr) return;
-  auto* banner = new QWidget;
-  const Sheet sheet(desk_, new QVBoxLayout(banner));
-  sheet.layout().setContentsMargins(10, 4, 10, 4);
-  const Sheet buttons = add_next_lesson(sheet, *student_, [this](const course::Lesson& lesson) {
-    show_course();
-    course_->go_on(lesson);
-  });
-  buttons.button(say(course::words::all_lessons), [this] { show_course(); });
-  start_->set_banner(banner);
+void MainWindow::fill_course_card() {
+  const course::Course* open = student_->course();
+  if (open == nullptr) return;
+  const course::Progress& progress = student_->progress();
+  WaysIn::CourseCard card{
+      .title = say(course::words::all_done),
+      .about = joined(open->title, " · ",
+                      say(course::words::lessons_done, progress.done_in(*open), open->lessons.size())),
+      .warning = student_->warning(),
+      .chapters = open->chapters.size(),
+      .chapter = open->chapters.size()};
+  if (const course::Lesson* next = progress.next_in(*open)) {
+    card.place = joined(say(kLessonOfCourse, next->number, open->lessons.size()), " · ",
+                        both(course::minutes_text(next->minutes)));
+    card.title = next->title;
+    card.go_on = next->id == progress.lesson ? course::words::go_on : course::words::start;
+    card.chapter = next->chapter;
+  }
+  start_->ways().set_course(std::move(card));
 }
 
 Problems MainWindow::open_course(const std::string& file) {
@@ -97,6 +111,8 @@ bool MainWindow::open_course_run(CourseRun opened) {
   if (const Problems problems = open(opened.run.path, opened.run.overrides); problems.has_errors())
     return show_problems(problems), false;
   show_view(View::lesson);
+  header_->set_lesson(say(kLessonOfCourse, opened.lesson->number, student_->course()->lessons.size()),
+                      opened.lesson->title);
   course_run_ = std::move(opened);
   return true;
 }
@@ -107,9 +123,8 @@ void MainWindow::open_lesson_run(const course::Lesson& lesson) {
   if (!open_course_run({&lesson, lesson.run, true, !is_review})) return;
   if (!is_review) student_->update([&](course::Progress& progress) { progress.begin(lesson); });
   // The description of a scenario may give its answers away, and the student has read the introduction.
-  lesson_->set_course({course::heading_of(lesson),
-                       lesson.before.empty() ? desk_.blueprint()->scenario.about : UserText{},
-                       course::words::to_results});
+  lesson_->set_course(
+      {lesson.before.empty() ? desk_.blueprint()->scenario.about : UserText{}, course::words::to_results});
   const Duration at = student_->progress().lesson == lesson.id ? student_->progress().at : Duration{0};
   lesson_->card().set_answers(is_review ? student_->progress().answers_in(lesson)
                                         : student_->progress().attempt_in(lesson));
@@ -117,7 +132,9 @@ void MainWindow::open_lesson_run(const course::Lesson& lesson) {
 }
 
 void MainWindow::forget_course_run() {
-  if (std::exchange(course_run_, std::nullopt)) lesson_->set_course({});
+  if (!std::exchange(course_run_, std::nullopt)) return;
+  lesson_->set_course({});
+  header_->set_lesson({}, {});
 }
 
 const course::Lesson* MainWindow::attempted_lesson() const {

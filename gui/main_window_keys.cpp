@@ -15,7 +15,8 @@ bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
   const int key = static_cast<QKeyEvent*>(event)->key();
   if (qobject_cast<QLineEdit*>(watched) != nullptr) {
     const bool has_alt = static_cast<QKeyEvent*>(event)->modifiers() == Qt::AltModifier;
-    const bool is_for_all = key == Qt::Key_Escape ||
+    const bool opens_menu = has_alt && key >= Qt::Key_A && key <= Qt::Key_Z;
+    const bool is_for_all = key == Qt::Key_Escape || opens_menu ||
                             (has_alt && (key == Qt::Key_End || key == Qt::Key_Home)) ||
                             (key >= Qt::Key_F1 && key <= Qt::Key_F35) ||
                             (!is_on_start_page() && (key == Qt::Key_PageDown || key == Qt::Key_PageUp));

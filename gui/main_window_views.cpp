@@ -3,6 +3,8 @@
 
 #include <QAction>
 #include <QDockWidget>
+#include <QMenu>
+#include <QShortcut>
 #include <QStackedWidget>
 #include <QStatusBar>
 #include <QToolBar>
@@ -11,10 +13,13 @@
 #include <utility>
 
 #include "gui/course/course_view.hpp"
+#include "gui/header.hpp"
 #include "gui/lesson/lesson_view.hpp"
 #include "gui/main_window.hpp"
 #include "gui/pace_bar.hpp"
 #include "gui/panes/map_pane.hpp"
+#include "gui/param_chips.hpp"
+#include "gui/start/remembered.hpp"
 #include "gui/start/start_page.hpp"
 
 namespace netsplit::gui {
@@ -34,18 +39,11 @@ void MainWindow::build_views(QWidget* panes) {
   course_ = new CourseView(desk_, *student_);
   for (QWidget* view : std::initializer_list<QWidget*>{panes, lesson_, start_, course_})
     views_->addWidget(view);
+  build_header();
   connect_course();
-  connect(lesson_, &LessonView::panes_asked, this, [this] { show_lesson(false); });
   connect(lesson_, &LessonView::why_asked, this, [this] { ask_why(); });
-  connect(
-      lesson_, &LessonView::variant_asked, this,
-      [this](const QString& name) {
-        Overrides overrides = desk_.draft().overrides();
-        overrides.variant = name.toStdString();
-        if (const Problems problems = run_with(overrides); problems.has_errors()) show_problems(problems);
-      },
-      Qt::QueuedConnection);
   connect(lesson_, &LessonView::rival_asked, this, [this] { ask_rival(); });
+  connect(start_, &StartPage::language_asked, this, &MainWindow::switch_language);
   connect(start_, &StartPage::open_asked, this, &MainWindow::ask_open);
   connect(start_, &StartPage::results_asked, this, &MainWindow::ask_open_results);
   connect(start_, &StartPage::chosen, this, [this](const QString& path) {
@@ -53,6 +51,52 @@ void MainWindow::build_views(QWidget* panes) {
     const Problems problems = open(path.toStdString(), {});
     if (problems.has_errors()) show_problems(problems);
   });
+}
+
+void MainWindow::build_header() {
+  header_ = new Header(desk_);
+  setMenuWidget(header_);
+  header_->add_tools(Header::Mode::start, start_->tools());
+  header_->add_tools(Header::Mode::watch, lesson_->tools());
+  connect(new QShortcut(Qt::Key_F10, this), &QShortcut::activated, this,
+          [this] { header_->open_menu(header_->menu()); });
+  connect(header_, &Header::home_asked, this, [this] { show_start_page(true); });
+  connect(header_, &Header::mode_asked, this, [this](Header::Mode mode) {
+    if (mode == Header::Mode::build) return Q_EMIT build_asked();
+    const bool returns_to_rival = desk_.rival() && view_ != View::lesson;
+    if (mode == Header::Mode::watch && desk_.rival()) desk_.drop_rival();
+    show_view(mode == Header::Mode::inspect ? View::panes : View::lesson);
+    if (mode == Header::Mode::compare && !returns_to_rival)
+      lesson_->offer_rivals(header_->mapToGlobal(header_->rect().bottomRight()));
+  });
+  connect(&header_->params(), &ParamChips::dialog_asked, this, &MainWindow::ask_run);
+  connect(&header_->params(), &ParamChips::run_asked, this, [this](const Overrides& overrides) {
+    if (const Problems problems = run_with(overrides); problems.has_errors()) show_problems(problems);
+  });
+}
+
+QMenu* MainWindow::add_menu(const Text& text) {
+  QMenu* menu = header_->menu().addMenu(QString());
+  menus_.emplace_back(menu, text);
+  auto* key = new QShortcut(this);
+  connect(key, &QShortcut::activated, this, [this, menu] { header_->open_menu(*menu); });
+  connect(menu->menuAction(), &QAction::changed, key,
+          [key, menu] { key->setKey(QKeySequence::mnemonic(menu->title())); });
+  return menu;
+}
+
+void MainWindow::mark_view() {
+  switch (view_) {
+    case View::panes: return header_->set_mode(Header::Mode::inspect);
+    case View::lesson: return header_->set_mode(desk_.rival() ? Header::Mode::compare : Header::Mode::watch);
+    case View::start: return header_->set_mode(Header::Mode::start);
+    case View::course: return header_->set_mode(Header::Mode::course);
+  }
+}
+
+void MainWindow::switch_language() {
+  desk_.set_language(desk_.language() == Language::english ? Language::spanish : Language::english);
+  remember_language(desk_.language());
 }
 
 void MainWindow::show_view(View view) {
@@ -63,6 +107,7 @@ void MainWindow::show_view(View view) {
     transport_->hide();
   }
   view_ = view;
+  mark_view();
   // What is not in sight needs no room. Before it changes: layouts do not ask again for what is hidden, and
   // the window would grow to have room for both.
   for (int i = 0; i < views_->count(); ++i) {
@@ -80,7 +125,7 @@ void MainWindow::show_view(View view) {
     size_docks();
   }
   if (view == View::lesson) lesson_->map().setFocus();
-  if (view == View::start) fill_course_banner();
+  if (view == View::start) fill_course_card();
   if (view == View::course) {
     desk_.play(false);
     course_->setFocus();

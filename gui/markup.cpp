@@ -5,11 +5,8 @@
 namespace netsplit::gui {
 
 QString markup_of(const UserText& sentence, const Desk& desk) {
-  const std::string before = QStringLiteral("<span style=\"background-color:%1\"><b>&nbsp;")
-                                 .arg(desk.theme().grid().name())
-                                 .toStdString();
   return QString::fromStdString(
-      set_names_off(desk.text(sentence).toHtmlEscaped().toStdString(), before, "&nbsp;</b></span>"));
+      set_names_off(desk.text(sentence).toHtmlEscaped().toStdString(), "<b>", "</b>"));
 }
 
 namespace {

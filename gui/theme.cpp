@@ -1,6 +1,7 @@
 #include "gui/theme.hpp"
 
 #include <QApplication>
+#include <QFontDatabase>
 
 #include <array>
 
@@ -18,6 +19,8 @@ constexpr std::array<QRgb, 8> kMessages = {0xff303030, 0xff7b3294, 0xff00694a, 0
 constexpr std::array<QRgb, 8> kMessagesOnDark = {0xffe8eaed, 0xffd7a8ea, 0xff7fe0bd, 0xffffb870,
                                                  0xff9cc2ff, 0xffff9fb8, 0xffcbe37a, 0xffc3b5f0};
 
+constexpr QRgb kProjectedDim = 0xff303848, kProjectedBorder = 0xffa8b1c2;
+
 QColor pick(bool dark, QRgb on_light, QRgb on_dark) { return QColor::fromRgb(dark ? on_dark : on_light); }
 
 }  // namespace
@@ -30,18 +33,21 @@ Theme Theme::of(const QPalette& palette, bool projector) {
 }
 
 QPalette Theme::palette(const QPalette& system) const {
-  QPalette palette = projector ? QPalette(QColor(0xe8, 0xe8, 0xe8)) : system;
-  // Systems with a dark palette leave the hint in a field black.
-  palette.setColor(QPalette::PlaceholderText, dim_text());
-  if (!projector) return palette;
-  for (const auto role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText, QPalette::ToolTipText})
-    palette.setColor(QPalette::Active, role, text());
+  QPalette palette = system;
+  const auto set = [&](std::initializer_list<QPalette::ColorRole> roles, Paint paint) {
+    for (const auto role : roles) palette.setColor(role, colour(paint));
+  };
+  set({QPalette::Window, QPalette::Base, QPalette::Button, QPalette::ToolTipBase, QPalette::HighlightedText,
+       QPalette::Light},
+      Paint::surface);
+  set({QPalette::WindowText, QPalette::Text, QPalette::ButtonText, QPalette::ToolTipText}, Paint::text);
+  set({QPalette::Highlight, QPalette::Link, QPalette::LinkVisited}, Paint::accent);
+  set({QPalette::AlternateBase}, Paint::canvas);
+  set({QPalette::Midlight, QPalette::Mid}, Paint::border);
+  set({QPalette::Dark, QPalette::Shadow}, Paint::line);
+  set({QPalette::PlaceholderText}, Paint::dim);
   for (const auto role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText})
-    palette.setColor(QPalette::Inactive, role, text());
-  for (const auto role : {QPalette::Base, QPalette::AlternateBase, QPalette::ToolTipBase})
-    palette.setColor(role, background());
-  palette.setColor(QPalette::Highlight, selected());
-  palette.setColor(QPalette::HighlightedText, background());
+    palette.setColor(QPalette::Disabled, role, down());
   return palette;
 }
 
@@ -67,32 +73,32 @@ QColor Theme::ink_on(const QColor& area) {
 
 QColor Theme::colour(Paint paint) const {
   if (paint == Paint::none) return Qt::transparent;
+  // A projector washes out greys.
+  if (projector && paint == Paint::text) return Qt::black;
+  if (projector && (paint == Paint::dim || paint == Paint::line)) return QColor::fromRgb(kProjectedDim);
+  if (projector && paint == Paint::border) return QColor::fromRgb(kProjectedBorder);
   const PaintColours& colours = kPaints[static_cast<std::size_t>(paint)];
   return pick(dark, colours.light, colours.dark);
 }
 
-QColor Theme::background() const {
-  return projector ? QColor(Qt::white) : pick(dark, 0xffffffff, 0xff1e1f22);
-}
-QColor Theme::text() const { return projector ? QColor(Qt::black) : pick(dark, 0xff202124, 0xffe8eaed); }
-QColor Theme::dim_text() const {
-  return projector ? pick(false, 0xff303030, 0) : pick(dark, 0xff5f6368, 0xff9aa0a6);
-}
-QColor Theme::line() const { return projector ? QColor(Qt::black) : pick(dark, 0xff80868b, 0xff80868b); }
-QColor Theme::grid() const {
-  return projector ? pick(false, 0xffb0b0b0, 0) : pick(dark, 0xffdadce0, 0xff3c4043);
-}
-QColor Theme::bad() const { return pick(dark, 0xffc5221f, 0xfff28b82); }
-QColor Theme::held() const { return pick(dark, 0xff9a5b00, 0xfffdd663); }
-QColor Theme::good() const { return pick(dark, 0xff137333, 0xff81c995); }
-QColor Theme::playhead() const { return pick(dark, 0xffc2185b, 0xfff48fb1); }
-QColor Theme::selected() const { return pick(dark, 0xff1a56db, 0xff8ab4f8); }
-QColor Theme::down() const { return pick(dark, 0xff9aa0a6, 0xff5f6368); }
+QColor Theme::background() const { return colour(Paint::surface); }
+QColor Theme::text() const { return colour(Paint::text); }
+QColor Theme::dim_text() const { return colour(Paint::dim); }
+QColor Theme::line() const { return colour(Paint::line); }
+QColor Theme::grid() const { return colour(Paint::border); }
+QColor Theme::bad() const { return colour(Paint::harm); }
+QColor Theme::held() const { return colour(Paint::wait); }
+QColor Theme::good() const { return colour(Paint::side2); }
+QColor Theme::playhead() const { return colour(Paint::accent); }
+QColor Theme::selected() const { return colour(Paint::accent); }
+QColor Theme::down() const { return Theme{.dark = dark}.colour(Paint::line); }
 
 QFont Theme::font(int pixels, bool bold) const {
   QFont font = QApplication::font();
   font.setPixelSize(pixels);
-  font.setBold(bold);
+  static const bool has_inter = QFontDatabase::hasFamily(QStringLiteral("Inter"));
+  if (has_inter) font.setFamily(QStringLiteral("Inter"));
+  font.setWeight(!bold ? QFont::Normal : has_inter ? QFont::DemiBold : QFont::Bold);
   return font;
 }
 

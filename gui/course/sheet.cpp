@@ -29,12 +29,6 @@ class OneLineLabel final : public QLabel {
 
 }  // namespace
 
-void set_ink(QLabel* label, const QColor& ink) {
-  QPalette palette = label->palette();
-  palette.setColor(QPalette::WindowText, ink);
-  label->setPalette(palette);
-}
-
 QFont Sheet::font(Style style) const {
   const Theme& theme = desk_->theme();
   const int body = theme.projector ? theme.text_size() : theme.text_size() * 4 / 3;
@@ -79,17 +73,11 @@ QLabel* Sheet::line(const UserText& words) const {
 QPushButton* Sheet::button(const UserText& words, const std::function<void()>& act, bool is_main) const {
   // An ampersand would underline the next letter.
   auto* button = new QPushButton(without_mnemonic(QString::fromStdString(words.in(desk_->language()))));
-  const Theme& theme = desk_->theme();
   button->setFont(font(is_main ? Style::heading : Style::body));
   // Enter presses it while it has the focus.
   button->setAutoDefault(true);
   button->setProperty("is_main", is_main);
-  if (is_main)
-    button->setStyleSheet(
-        QStringLiteral(
-            "QPushButton { background:%1; color:%2; border:2px solid %1; border-radius:5px; padding:6px 22px }"
-            "QPushButton:focus { border-color:%3 }")
-            .arg(theme.selected().name(), Theme::ink_on(theme.selected()).name(), theme.text().name()));
+  if (is_main) button->setProperty("kind", QStringLiteral("primary"));
   // Queued, because the action may delete the page that has the button.
   QObject::connect(button, &QPushButton::clicked, button, act, Qt::QueuedConnection);
   const bool is_in_row = layout_->direction() == QBoxLayout::LeftToRight;
@@ -110,8 +98,6 @@ void Sheet::stretch() const { layout_->addStretch(1); }
 Sheet Sheet::card() const {
   auto* frame = new QFrame;
   frame->setObjectName(QStringLiteral("card"));
-  frame->setStyleSheet(
-      QStringLiteral("#card { border:1px solid %1; border-radius:6px }").arg(desk_->theme().line().name()));
   layout_->addWidget(frame);
   return {*desk_, new QVBoxLayout(frame)};
 }

@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "gui/desk.hpp"
+#include "gui/style_sheet.hpp"
 
 class QBoxLayout;
 class QLabel;
@@ -54,8 +55,5 @@ class Sheet {
   const Desk* desk_;
   QBoxLayout* layout_;
 };
-
-/// Gives a label this text colour.
-void set_ink(QLabel* label, const QColor& ink);
 
 }  // namespace netsplit::gui

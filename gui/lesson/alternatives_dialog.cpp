@@ -7,6 +7,7 @@
 #include <string>
 
 #include "gui/model/edit/setup.hpp"
+#include "sim/batch/answer.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -31,7 +32,7 @@ AlternativesDialog::AlternativesDialog(const Desk& desk, const DeclaredParam& pa
   setWindowTitle(desk.text(desk.blueprint()->scenario.called()));
   (new QVBoxLayout(this))->addWidget(text_);
   text_->setObjectName(QStringLiteral("alternatives"));
-  text_->setFont(theme_.font(theme_.projector ? theme_.text_size() : theme_.text_size() * 3 / 2));
+  text_->setFont(theme_.font(theme_.projector ? theme_.text_size() : theme_.text_size() * 5 / 4));
   resize(parent->size() * 0.9);
   thread_ = std::thread([this, draft = desk.draft(), param] { compare(draft, param); });
 }
@@ -77,8 +78,13 @@ QString AlternativesDialog::html_of(const AlternativesTable& table) const {
       html += cell(c, grid.signed_cell(r, c), grid.sign(r, c) == '!' ? theme_.bad() : theme_.text());
     html += cell(0, grid.marks[r].empty() ? "" : "← " + grid.marks[r], theme_.selected());
   }
-  return html + QStringLiteral("</tr></table><p>%1</p><p>%2</p>")
-                    .arg(escaped_words(table.overview.legend),
+  QString notes;
+  for (const std::string& note : table.notes) notes += QStringLiteral("<li>%1</li>").arg(escaped_words(note));
+  if (!notes.isEmpty())
+    notes = QStringLiteral("<p><b>%1</b></p><ul>%2</ul>")
+                .arg(QString::fromUtf8(batch::kAnswerNotesTitle.in(language_)), notes);
+  return html + QStringLiteral("</tr></table><p>%1</p>%2<p>%3</p>")
+                    .arg(escaped_words(table.overview.legend), notes,
                          escaped_words(format(language_, kAlternativesMeans, kAlternativeSeeds)));
 }
 

@@ -9,11 +9,10 @@
 #include "gui/model/edit/declared_params.hpp"
 #include "gui/pane.hpp"
 
-class QBoxLayout;
-class QComboBox;
 class QLabel;
 class QMenu;
 class QPushButton;
+class QScrollArea;
 
 namespace netsplit::gui {
 
@@ -22,6 +21,7 @@ class QuestionCard;
 class RivalMap;
 class StoryPane;
 class TimeBar;
+class Transport;
 class VersusCard;
 
 class LessonView final : public Pane {
@@ -35,12 +35,16 @@ class LessonView final : public Pane {
   void select_current();
 
   QuestionCard& card() { return *card_; }
+  /// Its button for the header.
+  QWidget* tools() const;
+  /// Opens the menu of runs to compare with. `corner` is its top right corner on the screen.
+  void offer_rivals(QPoint corner);
 
   /// The place of the run in a course.
   struct InCourse {
-    /// They replace the scenario's title and description. `heading` is empty outside a course.
-    UserText heading, says;
-    /// The label of the Next button at the end of the run.
+    /// Replaces the scenario's description. May be empty.
+    UserText says;
+    /// The label of the Next button at the end of the run. Empty outside a course.
     Text way_on;
   };
   void set_course(InCourse place);
@@ -50,12 +54,8 @@ class LessonView final : public Pane {
  Q_SIGNALS:
   /// Next was pressed while leads_to_course().
   void end_passed();
-  /// Somebody wants to see everything.
-  void panes_asked();
   /// Of what is selected.
   void why_asked();
-  /// By its name; empty: the base.
-  void variant_asked(const QString& name);
   /// Another seed or setting is to be chosen, and run beside this one.
   void rival_asked();
 
@@ -70,12 +70,10 @@ class LessonView final : public Pane {
   /// What language, letters and room decide: where few lines of text have room above each other, all comes
   /// closer together.
   void fill_look();
-  void fill_about(int most_lines);
-  void fill_variants();
+  void fill_about();
+  void build_panel();
   void go_stop(int by);
   bool compares() const { return desk().rival().has_value(); }
-  /// One run with its story, or two.
-  void fill_runs();
   /// What may run beside this one: a variant by its sentence, or whatever else somebody chooses.
   void fill_rivals();
   void add_rival(const QString& words, const std::function<void()>& act);
@@ -83,8 +81,6 @@ class LessonView final : public Pane {
   void add_alternatives(const DeclaredParam& param);
   /// To where two runs part, once that is known: until then they look alike.
   void show_parting();
-  /// To the next faster or slower of a few speeds.
-  void change_speed(int by);
 
   InCourse course_;
   /// The command of the run as the course opened it.
@@ -93,9 +89,8 @@ class LessonView final : public Pane {
   std::string opened_;
   /// Nodes that take no part in the run. The lesson does not name their parameters.
   NodeSet idle_;
-  QLabel *about_, *speed_, *clock_;
-  /// Of the file: a mistake, its twin and its remedy.
-  QComboBox* variants_;
+  /// The task in a course, and the settings that differ from the file.
+  QLabel *about_, *changes_;
   VersusCard* versus_;
   QuestionCard* card_;
   MapPane* map_;
@@ -104,9 +99,11 @@ class LessonView final : public Pane {
   QWidget* words_;
   StoryPane* story_;
   TimeBar* bar_;
-  /// The network, and the words beside it.
-  QBoxLayout* middle_;
-  QPushButton *back_, *play_, *next_, *slower_, *faster_, *cut_, *why_, *compare_, *panes_;
+  Transport* transport_;
+  QScrollArea* scroll_;
+  QPushButton *next_, *cut_, *why_;
+  /// The stop for which the panel was last scrolled to its top. Only compared.
+  const Bookmark* scrolled_for_ = nullptr;
   QMenu* rivals_;
   /// Whose parting has been shown.
   std::weak_ptr<const Recording> parted_;

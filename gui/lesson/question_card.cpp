@@ -4,6 +4,7 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPainter>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -14,12 +15,16 @@
 #include "gui/model/edit/setup.hpp"
 #include "gui/model/playback/quiz_words.hpp"
 #include "gui/model/recording/words.hpp"
+#include "gui/style_sheet.hpp"
 
 namespace netsplit::gui {
 namespace {
 
 constexpr Text kByHand{"Changed by hand: the questions are about the original run. Ctrl Z restores it.",
                        "Cambiada a mano: las preguntas son sobre la ejecución original. Ctrl Z la recupera."};
+constexpr Text kStopOfStops{"Stop {} of {}", "Parada {} de {}"};
+/// A longer question gets smaller letters. Unit: characters.
+constexpr int kShortQuestion = 80;
 /// Verdicts on earlier questions at a time; at the end there are all.
 constexpr int kMostEarlier = 2;
 
@@ -38,34 +43,63 @@ QString wrapped(const QString& text, const QFontMetrics& metrics, int width) {
   return lines + line;
 }
 
+/// An answer, with the circle of a radio button.
+class AnswerButton final : public QPushButton {
+ public:
+  AnswerButton(const Desk& desk, QWidget* parent) : QPushButton(parent), desk_(desk) {
+    setCheckable(true);
+    setAutoDefault(true);
+    setFocusPolicy(Qt::TabFocus);
+  }
+
+ protected:
+  void paintEvent(QPaintEvent* event) override {
+    QPushButton::paintEvent(event);
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    const Theme& theme = desk_.theme();
+    painter.setPen(isChecked() ? QPen(theme.selected(), 5) : QPen(theme.line(), 1.4));
+    const double radius = isChecked() ? 5.5 : 7.3;
+    painter.drawEllipse(QPointF(19, height() / 2.0), radius, radius);
+    painter.setPen(QPen(theme.selected(), 2));
+    if (isChecked()) painter.drawRoundedRect(rect().adjusted(1, 1, -1, -1), 7, 7);
+  }
+
+ private:
+  const Desk& desk_;
+};
+
 }  // namespace
 
 QuestionCard::QuestionCard(Desk& desk)
     : Pane(desk),
+      place_(plain_label()),
       earlier_(new QLabel),
-      says_(new QLabel),
-      asks_(new QLabel),
-      result_(new QLabel),
+      says_(plain_label()),
+      asks_(plain_label()),
+      result_(plain_label()),
       grid_(new QGridLayout),
       number_(new QLineEdit),
-      reveal_(new QPushButton) {
+      reveal_(styled_button(ButtonKind::link)) {
   auto* all = new QVBoxLayout(this);
-  all->setContentsMargins(10, 4, 10, 4);
-  all->setSpacing(4);
+  all->setContentsMargins(0, 0, 0, 0);
+  all->setSpacing(7);
   for (QLabel* label : {earlier_, says_, asks_, result_}) {
     label->setWordWrap(true);
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
   }
-  all->addWidget(earlier_);
+  all->addWidget(place_);
   all->addWidget(says_);
   all->addWidget(asks_);
   all->addLayout(grid_);
-  auto* last = new QHBoxLayout;
-  last->addWidget(number_);
-  last->addStretch(1);
-  last->addWidget(reveal_);
-  all->addLayout(last);
+  all->addWidget(number_);
   all->addWidget(result_);
+  all->addWidget(reveal_, 0, Qt::AlignRight);
+  all->addWidget(earlier_);
+  all->addSpacing(4);
+  all->addWidget(divider_line(Qt::Horizontal));
+  earlier_->setObjectName(QStringLiteral("note"));
+  earlier_->setMargin(8);
   connect(number_, &QLineEdit::returnPressed, this, [this] {
     give(number_->text().trimmed().toStdString());
     // What is typed next mends it. Else keys play and go on again.
@@ -81,7 +115,7 @@ QuestionCard::QuestionCard(Desk& desk)
 
 void QuestionCard::set_close(bool is_close) {
   if (std::exchange(is_close_, is_close) == is_close) return;
-  layout()->setSpacing(is_close ? 2 : 4);
+  layout()->setSpacing(is_close ? 3 : 7);
   fill();
 }
 
@@ -116,13 +150,25 @@ const KnownAnswer* QuestionCard::truth(const Bookmark& bookmark) const {
   return lesson == nullptr ? nullptr : answer_to(bookmark, *lesson->blueprint, lesson->answers);
 }
 
-void QuestionCard::fill() {
+void QuestionCard::fill_look() {
   const Theme& theme = desk().theme();
   const int size = theme.projector || is_close_ ? theme.text_size() : theme.text_size() * 5 / 4;
-  says_->setFont(theme.font(size, true));
-  asks_->setFont(theme.font(size, true));
+  const Bookmark* stop = desk().draft().is_other_run() ? nullptr : current();
+  const bool is_note = stop != nullptr && !stop->question;
+  const bool is_short =
+      stop != nullptr && desk().text(is_note ? stop->says : stop->question->text).size() <= kShortQuestion;
+  const QFont large = theme.font(size + (is_short && !is_close_ ? 5 : 1), true);
+  place_->setFont(theme.font(size - 1, true));
+  says_->setFont(is_note ? large : theme.font(size));
+  asks_->setFont(large);
+  set_ink(place_, theme.selected());
+  set_ink(says_, is_note ? theme.text() : theme.dim_text());
   for (QWidget* widget : std::initializer_list<QWidget*>{earlier_, result_, number_, reveal_})
     widget->setFont(theme.font(size));
+}
+
+void QuestionCard::fill() {
+  fill_look();
   std::string of = desk().draft().path();
   if (desk().blueprint()) of += setup_text(setup_of(desk().draft(), *desk().blueprint()), Language::english);
   if (of_ != of) {
@@ -145,17 +191,14 @@ void QuestionCard::fill() {
   const bool asks = bookmark->question.has_value();
   says_->setText(desk().text(bookmark->says));
   says_->setVisible(!bookmark->says.empty());
-  QPalette palette = asks_->palette();
-  palette.setColor(QPalette::WindowText, theme.selected());
-  asks_->setPalette(palette);
+  place_->setText(
+      desk().text(kStopOfStops, bookmark - desk().bookmarks().data() + 1, desk().bookmarks().size()));
+  place_->show();
   asks_->setText(asks ? desk().text(bookmark->question->text) : QString());
   asks_->setVisible(asks);
   for (const auto& [offer, text] : offers_) offer->show();
   reveal_->setText(desk().text(quiz_words::reveal));
-  const QString hint = desk().text(quiz_words::number_hint);
-  number_->setPlaceholderText(hint);
-  constexpr int kFrame = 20;
-  number_->setMinimumWidth(number_->fontMetrics().horizontalAdvance(hint) + kFrame);
+  number_->setPlaceholderText(desk().text(quiz_words::number_hint));
   make_offers(*bookmark);
   show_result(*bookmark);
   show_earlier(*bookmark);
@@ -164,7 +207,7 @@ void QuestionCard::fill() {
 void QuestionCard::show_only(const QString& words) {
   // Or the next widget would get the keys.
   number_->clearFocus();
-  for (QWidget* widget : std::initializer_list<QWidget*>{earlier_, asks_, number_, reveal_, result_})
+  for (QWidget* widget : std::initializer_list<QWidget*>{place_, earlier_, asks_, number_, reveal_, result_})
     widget->hide();
   for (const auto& [offer, text] : offers_) offer->hide();
   says_->setText(words);
@@ -200,20 +243,20 @@ void QuestionCard::make_offers(const Bookmark& bookmark) {
 }
 
 void QuestionCard::add_offer(const QString& text, const Guess& guess) {
-  auto* offer = new QPushButton(this);
+  auto* offer = new AnswerButton(desk(), this);
   offer->setFont(result_->font());
-  offer->setCheckable(true);
   connect(offer, &QPushButton::clicked, this, [this, guess] { give(guess); });
   offers_.emplace_back(offer, text);
 }
 
 void QuestionCard::wrap_offers() {
-  constexpr int kMargin = 36;
+  constexpr int kMargin = 52;
   const Place now{offered_, width(), result_->font().pixelSize(), is_close_};
   if (placed_ == now) return;
   placed_ = now;
   for (auto& [offer, text] : offers_) {
-    offer->setStyleSheet(QStringLiteral("text-align:left; padding:%1px 8px").arg(is_close_ ? 1 : 4));
+    offer->setStyleSheet(QStringLiteral("text-align:left; border-width:1px; padding:%1px 8px %1px 36px")
+                             .arg(is_close_ ? 3 : 9));
     offer->setText(without_mnemonic(wrapped(text, offer->fontMetrics(), std::max(120, width() - kMargin))));
   }
   place_offers();
@@ -221,14 +264,15 @@ void QuestionCard::wrap_offers() {
 
 void QuestionCard::place_offers() {
   // Names of nodes are short, and many.
-  constexpr int kColumns = 4, kFrame = 40;
+  constexpr int kColumns = 4, kFrame = 56;
   const Bookmark* bookmark = current();
   const bool are_nodes = bookmark != nullptr && bookmark->question &&
                          std::holds_alternative<Question::Node>(bookmark->question->answer);
   const auto columns_of = [&](std::size_t i) {
-    if (are_nodes) return 1;
     const auto& [offer, text] = offers_[i];
-    return is_close_ && offer->fontMetrics().horizontalAdvance(text) < width() / 2 - kFrame ? 2 : kColumns;
+    const int wide = offer->fontMetrics().horizontalAdvance(text) + kFrame;
+    if (are_nodes && wide < width() / kColumns) return 1;
+    return (is_close_ || are_nodes) && wide < width() / 2 ? 2 : kColumns;
   };
   int row = 0, column = 0;
   for (std::size_t i = 0; i < offers_.size(); ++i) {
@@ -267,7 +311,7 @@ QString QuestionCard::words_of(const Question& question, const Guess& guess) con
 void QuestionCard::show_result(const Bookmark& bookmark) {
   result_->clear();
   reveal_->hide();
-  if (!bookmark.question) return;
+  if (!bookmark.question) return result_->hide();
   const std::string asked_in = wording(bookmark);
   const auto guess = guesses_.find(asked_in);
   for (std::size_t i = 0; i < offers_.size(); ++i) {
@@ -312,9 +356,7 @@ void QuestionCard::show_result(const Bookmark& bookmark) {
     }
     reveal_->setVisible(!is_shown);
   }
-  QPalette palette = result_->palette();
-  palette.setColor(QPalette::WindowText, ink);
-  result_->setPalette(palette);
+  set_ink(result_, ink);
   result_->setVisible(!result_->text().isEmpty());
 }
 

@@ -41,6 +41,7 @@ class QuestionCard final : public Pane {
   /// Null if the run is not told yet, or has no answer.
   const KnownAnswer* truth(const Bookmark& bookmark) const;
   void fill();
+  void fill_look();
   void settle_answers();
   /// Nothing is asked.
   void show_only(const QString& words);
@@ -58,7 +59,7 @@ class QuestionCard final : public Pane {
   void place_offers();
   QString words_of(const Question& question, const Guess& guess) const;
 
-  QLabel *earlier_, *says_, *asks_, *result_;
+  QLabel *place_, *earlier_, *says_, *asks_, *result_;
   QGridLayout* grid_;
   /// With what they say, not broken into lines.
   std::vector<std::pair<QPushButton*, QString>> offers_;

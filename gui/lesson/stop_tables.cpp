@@ -1,6 +1,7 @@
 #include "gui/lesson/stop_tables.hpp"
 
 #include <QLabel>
+#include <QResizeEvent>
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QVBoxLayout>
@@ -11,7 +12,7 @@ namespace netsplit::gui {
 
 StopTables::StopTables(Desk& desk) : Pane(desk), scroll_(new QScrollArea), text_(new QLabel) {
   auto* all = new QVBoxLayout(this);
-  all->setContentsMargins(10, 0, 0, 0);
+  all->setContentsMargins(0, 0, 0, 0);
   all->addWidget(scroll_);
   scroll_->setFrameShape(QFrame::NoFrame);
   scroll_->setWidget(text_);
@@ -19,7 +20,7 @@ StopTables::StopTables(Desk& desk) : Pane(desk), scroll_(new QScrollArea), text_
   scroll_->setFocusPolicy(Qt::NoFocus);
   text_->setTextFormat(Qt::RichText);
   text_->setObjectName(QStringLiteral("stop-tables"));
-  setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Maximum);
+  setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
   hide();
 }
 
@@ -58,8 +59,8 @@ QString StopTables::html_of(const ShownTable& table) const {
   };
   QString html =
       QStringLiteral(
-          "<b>%1</b><table border=\"1\" cellpadding=\"2\" style=\"border-collapse:collapse;border-color:%2\"><tr style=\"color:%2\">")
-          .arg(text(both(table.title)), dim);
+          "<b>%1</b><table border=\"1\" cellpadding=\"2\" style=\"border-collapse:collapse;border-style:solid;border-color:%3\"><tr style=\"color:%2\">")
+          .arg(text(both(table.title)), dim, desk().theme().grid().name());
   for (std::size_t c = 0; c < table.columns.size(); ++c) html += cell(c, text(both(table.columns[c].name)));
   for (const std::vector<UserText>& row : table.rows) {
     html += QStringLiteral("</tr><tr>");
@@ -71,19 +72,31 @@ QString StopTables::html_of(const ShownTable& table) const {
   return html;
 }
 
+void StopTables::resizeEvent(QResizeEvent* event) {
+  Pane::resizeEvent(event);
+  if (event->size().width() != event->oldSize().width()) fill();
+}
+
 void StopTables::fill() {
   // The answer to "Why?" needs the room.
   setVisible(shown_ && !shown_->tables.empty() && desk().explanation().what.empty());
   if (!shown_) return;
+  const Theme& theme = desk().theme();
+  text_->setFont(theme.font(theme.projector ? theme.text_size() * 9 / 10 : theme.text_size() * 7 / 6));
+  const auto as_row = [](const QString& cells) {
+    return QStringLiteral("<table cellspacing=\"0\"><tr>%1</tr></table>").arg(cells);
+  };
   QString html;
   for (const std::vector<ShownTable>& beside : shown_->tables) {
-    html += QStringLiteral("<table cellspacing=\"0\"><tr>");
-    for (const ShownTable& table : beside)
-      html += QStringLiteral("<td style=\"padding-right:12px\">%1</td>").arg(html_of(table));
-    html += QStringLiteral("</tr></table>");
+    QString cells;
+    for (const ShownTable& table : beside) {
+      const QString cell = QStringLiteral("<td style=\"padding:0 8px 6px 0\">%1</td>").arg(html_of(table));
+      text_->setText(as_row(cells + cell));
+      if (!cells.isEmpty() && text_->sizeHint().width() > width()) html += as_row(std::exchange(cells, {}));
+      cells += cell;
+    }
+    html += as_row(cells);
   }
-  const Theme& theme = desk().theme();
-  text_->setFont(theme.font(theme.projector ? theme.text_size() : theme.text_size() * 5 / 4));
   text_->setText(html);
   text_->adjustSize();
   updateGeometry();

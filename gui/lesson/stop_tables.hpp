@@ -20,6 +20,7 @@ class StopTables final : public Pane {
 
  protected:
   void refresh(Change change) override;
+  void resizeEvent(QResizeEvent* event) override;
 
  private:
   void fill();

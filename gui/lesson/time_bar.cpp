@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "gui/elided.hpp"
+#include "gui/icon_painter.hpp"
 #include "gui/lesson/sides.hpp"
 #include "gui/model/diagram/axis.hpp"
 #include "sim/words/fault_text.hpp"
@@ -20,8 +21,9 @@ namespace {
 constexpr std::size_t kMostSteps = 4, kMostStepsClose = 2;
 constexpr Text kOtherFaults{"other faults", "otros fallos"};
 constexpr Text kOtherSteps{"other steps", "otros pasos"};
+constexpr Text kTimeBarStops{"stops", "paradas"};
 constexpr Text kActions{"actions", "acciones"};
-constexpr double kMargin = 14;
+constexpr double kMargin = 24;
 
 /// Those that have a row of their own, in their order: the first ones, but before them what was made by hand
 /// last, which is what everybody looks at.
@@ -180,12 +182,16 @@ void TimeBar::paintEvent(QPaintEvent*) {
   if (!strip_) return;
   // Bold while it holds.
   const QFontMetricsF metrics(theme.font(theme.text_size(), true));
-  left_ = kMargin;
-  for (const Row& row : rows_) left_ = std::max(left_, metrics.horizontalAdvance(row.name) + 16);
-  left_ = std::min(left_, width() * 0.3);
+  const QString stops = desk().stops().empty() ? QString() : desk().text(kTimeBarStops);
+  left_ = metrics.horizontalAdvance(stops) + 32;
+  for (const Row& row : rows_) left_ = std::max(left_, metrics.horizontalAdvance(row.name) + 32);
+  left_ = std::min(left_, width() * 0.32);
   const double top = row_height(), bottom = height() - axis_height();
   draw_axis(painter, top, bottom);
   painter.setFont(theme.font(theme.text_size()));
+  painter.setRenderHint(QPainter::Antialiasing);
+  painter.setPen(theme.dim_text());
+  painter.drawText(QRectF(16, 0, left_, top), Qt::AlignVCenter, stops);
   const QStringList names = this->names();
   for (std::size_t r = 0; r < rows_.size(); ++r) {
     const Row& row = rows_[r];
@@ -196,27 +202,24 @@ void TimeBar::paintEvent(QPaintEvent*) {
       // What is wrong is seen when it comes about: the class is asked about it before.
       if (!row.is_step && begin > desk().now()) continue;
       const SimTime until = row.is_step ? end : std::min(end, desk().now());
-      QColor fill = !row.is_step                  ? theme.bad()
-                    : nature == StepNature::fault ? theme.held()
-                                                  : theme.selected();
-      if (begin <= desk().now() && desk().now() < end) is_now = true, ink = fill;
-      if (row.is_step) fill.setAlpha(110);
-      painter.fillRect(QRectF(x(begin), y + 3, std::max(3.0, x(until) - x(begin)), row_height() - 6), fill);
+      const bool is_harm = nature == StepNature::fault;
+      const QColor edge = is_harm ? theme.bad() : theme.selected();
+      if (begin <= desk().now() && desk().now() < end) is_now = true, ink = edge;
+      painter.setPen(QPen(edge, 1));
+      painter.setBrush(row.is_step ? theme.colour(is_harm ? Paint::harm_soft : Paint::accent_soft) : edge);
+      const double inset = row.is_step ? 2.5 : 5.5;
+      painter.drawRoundedRect(
+          QRectF(x(begin), y + inset, std::max(2.0, x(until) - x(begin)), row_height() - 2 * inset), 4, 4);
     }
     painter.setPen(ink);
     painter.setFont(theme.font(theme.text_size(), is_now));
-    painter.drawText(QRectF(4, y, left_ - 12, row_height()), Qt::AlignRight | Qt::AlignVCenter,
-                     elided(names[static_cast<qsizetype>(r)], QFontMetricsF(painter.font()), left_ - 12));
+    painter.drawText(QRectF(16, y, left_ - 24, row_height()), Qt::AlignVCenter,
+                     elided(names[static_cast<qsizetype>(r)], QFontMetricsF(painter.font()), left_ - 24));
   }
-  draw_stops(painter);
-  painter.setRenderHint(QPainter::Antialiasing);
-  painter.setPen(QPen(theme.playhead(), theme.line_width() * 1.6));
+  painter.setPen(QPen(theme.playhead(), theme.line_width() * 1.25));
   const double now = x(desk().now());
-  painter.drawLine(QPointF(now, 2), QPointF(now, bottom));
-  painter.setBrush(theme.playhead());
-  const double r = 6 * theme.scale();
-  const QPointF handle[] = {{now, bottom - r}, {now - r, bottom + 2}, {now + r, bottom + 2}};
-  painter.drawPolygon(handle, 3);
+  painter.drawLine(QPointF(now, top / 2), QPointF(now, bottom + 2));
+  draw_stops(painter);
 }
 
 void TimeBar::draw_axis(QPainter& painter, double top, double bottom) const {
@@ -229,7 +232,7 @@ void TimeBar::draw_axis(QPainter& painter, double top, double bottom) const {
   const TimeView view(TimeScale::linear(strip_->recording().end()), width() - left_ - kMargin);
   for (const AxisTick& tick : fitting_ticks(view, wide_of, 4 * wide_of("0"), desk().language())) {
     const double at = left_ + tick.x, wide = wide_of(tick.label) + 2;
-    painter.setPen(QPen(theme.grid(), 1));
+    painter.setPen(QPen(theme.colour(theme.projector ? Paint::border : Paint::sunken), 1));
     painter.drawLine(QPointF(at, top), QPointF(at, bottom + 2));
     painter.setPen(theme.dim_text());
     painter.drawText(QRectF(std::min(at - wide / 2, width() - wide), bottom + 2, wide, axis_height() - 2),
@@ -248,14 +251,21 @@ void TimeBar::draw_stops(QPainter& painter) const {
   for (std::size_t i = 0; i < places.size(); ++i) {
     const Bookmark& bookmark = desk().stops()[i];
     const QPointF at(places[i], r + 1);
-    const bool was = i < reached;
-    painter.setPen(QPen(theme.selected(), 1.5 * theme.scale()));
-    painter.setBrush(was ? theme.selected() : theme.background());
+    const bool is_current = i + 1 == reached, is_past = i + 1 < reached;
+    painter.setPen(i < reached ? QPen(Qt::NoPen) : QPen(theme.line(), 1));
+    painter.setBrush(theme.colour(is_current ? Paint::accent
+                                  : is_past  ? Paint::accent_soft
+                                             : Paint::surface));
     painter.drawEllipse(at, r, r);
+    if (is_past) {
+      draw_icon(painter, Icon::check, QRectF(at - QPointF(r, r) * 0.65, at + QPointF(r, r) * 0.65),
+                theme.selected());
+      continue;
+    }
     const QString sign = desk().rival()      ? QStringLiteral("≠")
                          : bookmark.question ? QStringLiteral("?")
-                                             : QString();
-    painter.setPen(was ? theme.background() : theme.selected());
+                                             : QStringLiteral("i");
+    painter.setPen(is_current ? theme.background() : theme.dim_text());
     painter.drawText(QRectF(at.x() - r, at.y() - r, 2 * r, 2 * r), Qt::AlignCenter, sign);
   }
 }

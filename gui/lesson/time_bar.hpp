@@ -49,8 +49,8 @@ class TimeBar final : public Pane {
   std::vector<Row> rows_of_steps(const Recording& recording) const;
   /// In letters for a class, where they have room.
   Theme theme() const;
-  int row_height() const { return theme().text_size() + (is_close_ ? 3 : 6); }
-  int axis_height() const { return theme().small_text_size() + 6; }
+  int row_height() const { return theme().text_size() + (is_close_ ? 3 : rows_.size() > 3 ? 5 : 10); }
+  int axis_height() const { return theme().small_text_size() + 10; }
   double x(SimTime t) const;
   void go_to(double x);
   void draw_axis(QPainter& painter, double top, double bottom) const;

@@ -1,12 +1,50 @@
 #include "gui/page/embedded_assets.hpp"
 
+#include <fmt/format.h>
+
 #include <cstdlib>
 #include <fstream>
 #include <iterator>
 
+#include "gui/model/style/colours.hpp"
 #include "sim/base/installed.hpp"
 
 namespace netsplit::gui {
+namespace {
+
+constexpr std::string_view kPaintAliases = R"css(:root {
+  color-scheme: light dark;
+  --paper: var(--paint-surface); --panel: var(--paint-canvas); --ink: var(--paint-text); --dim: var(--paint-dim);
+  --line: var(--paint-border); --grid: var(--paint-sunken); --down: var(--paint-line); --state: var(--paint-line);
+  --bad: var(--paint-harm); --held: var(--paint-wait); --good: var(--paint-side2);
+  --accent: var(--paint-accent); --playhead: var(--paint-accent); --here: var(--paint-accent-soft);
+}
+@media (prefers-contrast: more) { :root { --paint-text: CanvasText; --paint-dim: CanvasText; --paint-border: CanvasText; --grid: var(--paint-line); } }
+)css";
+
+/// The system's colour that replaces a paint in a theme of high contrast.
+std::string_view forced_paint(std::string_view name) {
+  if (name == "canvas" || name == "surface" || name == "sunken" || name.ends_with("-soft")) return "Canvas";
+  if (name == "accent") return "LinkText";
+  return name == "line" ? "GrayText" : "CanvasText";
+}
+
+}  // namespace
+
+std::string with_paints(std::string_view style) {
+  std::string light, dark, forced;
+  for (const PaintColours& paint : kPaints) {
+    light += fmt::format("--paint-{}: #{:06x}; ", paint.name, paint.light);
+    dark += fmt::format("--paint-{}: #{:06x}; ", paint.name, paint.dark);
+    forced += fmt::format("--paint-{}: {}; ", paint.name, forced_paint(paint.name));
+  }
+  // A page sets the class `printed` to draw its canvases for paper.
+  return fmt::format(
+      ":root, :root.printed {{ {}}}\n"
+      "@media screen and (prefers-color-scheme: dark) {{ :root {{ {}}} }}\n{}"
+      "@media (forced-colors: active) {{ :root {{ {}--grid: GrayText; --playhead: Highlight; }} }}\n{}",
+      light, dark, kPaintAliases, forced, style);
+}
 
 std::string shipped_engine() {
   const char* named = std::getenv("NETSPLIT_ENGINE");

@@ -18,6 +18,9 @@ std::string_view replay_script();
 std::string_view course_script();
 std::string_view syllabus_script();
 
+/// Puts the CSS variables of all colours before one of the styles above, which need them.
+std::string with_paints(std::string_view style);
+
 // The pages of a folder share these files, which are in the same folder.
 inline constexpr std::string_view kStyleFile = "netsplit-page.css", kScriptFile = "netsplit-page.js",
                                   kCourseStyleFile = "netsplit-course.css",

@@ -58,6 +58,8 @@ InspectorPane::InspectorPane(Desk& desk)
   all->addWidget(reasons_, 2);
   tree_->setColumnCount(2);
   tree_->header()->hide();
+  // Names are never cut. The pane's own width is no guide, because it is also filled while hidden.
+  tree_->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
   tree_->setIndentation(14);
   reasons_->hide();
   // Space plays and pauses wherever the focus is; Enter presses it.
@@ -135,8 +137,6 @@ void InspectorPane::show_lines(const std::vector<InspectedLine>& lines) {
     if (path_of(item) == current_) tree_->setCurrentItem(item);
   };
   for (const InspectedLine& line : lines) add(nullptr, line);
-  tree_->resizeColumnToContents(0);
-  tree_->setColumnWidth(0, std::min(tree_->columnWidth(0), tree_->viewport()->width() * 3 / 5));
   tree_->blockSignals(blocked);
 }
 

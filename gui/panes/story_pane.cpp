@@ -20,6 +20,7 @@ constexpr Text kStoryNothingYet{"No faults or alerts yet.", "Todavía no hay ave
 constexpr Text kStoryNothing{"There were no marks and no faults.", "No hubo marcas ni fallos."};
 constexpr Text kStoryEarlier{"… {0} earlier", "… {0} {0:anterior|anteriores}"};
 constexpr Text kStoryLater{"… {0} more", "… {0} más"};
+constexpr Text kStoryHeading{"What happened", "Qué pasó"};
 constexpr Text kStoryBack{"← What happened", "← Qué pasó"};
 
 /// Lines at a time: more are slow to lay out, and nobody reads them.
@@ -52,6 +53,8 @@ void StoryPane::set_for_class(double zoom) {
   for_class_ = true;
   zoom_ = zoom;
   text_->setFrameShape(QFrame::NoFrame);
+  text_->document()->setDocumentMargin(0);
+  layout()->setContentsMargins(0, 0, 0, 0);
   if (isVisible()) fill();
 }
 
@@ -115,9 +118,14 @@ void StoryPane::fill() {
     bar->setValue(scrolled);
     return;
   }
-  const QString preface =
-      preface_.isEmpty() ? QString() : QStringLiteral("<p>%1</p>").arg(preface_.toHtmlEscaped());
-  text_->setHtml(preface + lines(now));
+  const QString preface = preface_.isEmpty() ? QString()
+                                             : QStringLiteral("<p style=\"color:%1\">%2</p>")
+                                                   .arg(theme.dim_text().name(), preface_.toHtmlEscaped());
+  const QString heading =
+      for_class_
+          ? QStringLiteral("<p style=\"margin-bottom:4px\"><b>%1</b></p>").arg(desk().text(kStoryHeading))
+          : QString();
+  text_->setHtml(preface + heading + lines(now));
   show_current();
 }
 
@@ -143,9 +151,9 @@ QString StoryPane::lines(const Shown& shown) const {
     const QString time = QString::fromStdString(clock_text(line.time, shown.language));
     html += QStringLiteral(
                 "<tr%1><td align=\"right\" valign=\"top\" style=\"white-space:nowrap\">%2"
-                "<a href=\"%3\" style=\"color:%4;text-decoration:none\">%5</a></td><td>"
+                "<a href=\"%3\" style=\"color:%4;text-decoration:none\">%5</a></td><td width=\"100%\">"
                 "<a href=\"%3\" style=\"color:%6;text-decoration:none\">%7</a>")
-                .arg(is_now ? QStringLiteral(" bgcolor=\"%1\"").arg(theme.pale(theme.playhead()).name())
+                .arg(is_now ? QStringLiteral(" bgcolor=\"%1\"").arg(theme.colour(Paint::canvas).name())
                             : QString(),
                      is_now ? QStringLiteral("<a name=\"now\"></a>") : QString(), QString::number(i),
                      theme.dim_text().name(), time.toHtmlEscaped(), ink.name(), markup_of(line.says, desk()));

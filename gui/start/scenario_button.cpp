@@ -3,22 +3,19 @@
 #include <QFontMetrics>
 #include <QKeyEvent>
 #include <QPainter>
-#include <QRegularExpression>
 #include <QTextLayout>
 
 #include <algorithm>
-#include <cmath>
 #include <utility>
 
 #include "gui/start/sketch_painter.hpp"
-#include "gui/whole_sentences.hpp"
 
 namespace netsplit::gui {
 namespace {
 
-constexpr int kMostButtonLines = 6;
-/// Unit: pixels, to be scaled with the text.
-constexpr double kPadding = 8, kSketchWidth = 104, kSketchHeight = 80;
+constexpr int kMostButtonLines = 2;
+/// Unit: pixels.
+constexpr int kStartCardRim = 8, kStartCardIndent = 16, kStartCardPicture = 116;
 
 /// The text broken into lines; the last one of `most` ends in an ellipsis if there is more.
 QStringList broken(const QString& text, const QFont& font, int width, int most) {
@@ -37,10 +34,8 @@ QStringList broken(const QString& text, const QFont& font, int width, int most) 
   return lines;
 }
 
-QFont sentence_font(const Theme& theme) { return theme.font(theme.text_size() + (theme.projector ? 0 : 1)); }
-QFont name_font(const Theme& theme) {
-  return theme.font(theme.small_text_size() + (theme.projector ? 0 : 1));
-}
+QFont headline_font(const Theme& theme) { return theme.font(theme.projector ? 22 : 16, true); }
+QFont name_font(const Theme& theme) { return theme.font(theme.projector ? 18 : 14); }
 
 }  // namespace
 
@@ -53,31 +48,22 @@ ScenarioButton::ScenarioButton(const Desk& desk, ScenarioCard card, QWidget* par
 
 void ScenarioButton::fit(int width) {
   const Theme& theme = desk_.theme();
-  const double s = theme.scale();
-  const int room = std::max(40, width - static_cast<int>(std::ceil((kSketchWidth + 3 * kPadding) * s)));
-  // A number stays on one line with what it counts.
-  static const QRegularExpression number(QStringLiteral("(\\d) "));
-  const QString about = desk_.text(card_.about).replace(number, QStringLiteral("\\1\u00a0"));
+  const int room = std::max(40, width - 2 * kStartCardIndent);
   // A file of one's own is known by its path.
-  const QString title = desk_.text(card_.title), path = QString::fromStdString(card_.name);
-  const QString both = title + QStringLiteral(" · ") + path;
-  const bool has_room = QFontMetrics(name_font(theme)).horizontalAdvance(both) <= room;
-  const QString name = title.isEmpty() || !has_room ? path : both;
-  const QFont font = sentence_font(theme);
-  const QString said = whole_sentences(about, [&](const QString& text) {
-    return broken(text, font, room, kMostButtonLines + 1).size() <= kMostButtonLines;
-  });
-  lines_ = broken(said, font, room, kMostButtonLines);
-  name_ = QFontMetrics(name_font(theme)).elidedText(name, Qt::ElideMiddle, room);
-  const QFontMetrics large(sentence_font(theme)), small(name_font(theme));
-  const double text = static_cast<double>(lines_.size()) * large.lineSpacing() + 3 * s + small.lineSpacing();
-  wanted_height_ = static_cast<int>(std::ceil(std::max(kSketchHeight * s, text) + 2 * kPadding * s));
-  setAccessibleName(about.isEmpty() ? name : about);
-  setAccessibleDescription(name);
-  const bool is_whole = lines_.join(QString()) == about && name_ == name;
-  setToolTip(is_whole
-                 ? QString()
-                 : QStringLiteral("<p>%1</p><p>%2</p>").arg(about.toHtmlEscaped(), name.toHtmlEscaped()));
+  const QString path = QString::fromStdString(card_.name), about = desk_.text(card_.about);
+  const QString title = card_.title.empty() ? path : desk_.text(card_.title);
+  const QString headline = card_.headline.empty() ? title : desk_.text(card_.headline);
+  const bool is_file = path.endsWith(QStringLiteral(".json"));
+  const QFontMetrics large(headline_font(theme)), small(name_font(theme));
+  lines_ = broken(headline, headline_font(theme), room, kMostButtonLines);
+  name_ = card_.headline.empty() || is_file ? small.elidedText(path, Qt::ElideMiddle, room)
+                                            : small.elidedText(title, Qt::ElideRight, room);
+  wanted_height_ = kStartCardPicture + 4 * kStartCardRim + 4 +
+                   static_cast<int>(lines_.size()) * large.lineSpacing() + small.lineSpacing();
+  setAccessibleName(headline);
+  setAccessibleDescription(about + QLatin1Char(' ') + path);
+  setToolTip(QStringLiteral("<p><b>%1</b></p><p>%2</p><p>%3</p>")
+                 .arg(title.toHtmlEscaped(), about.toHtmlEscaped(), path.toHtmlEscaped()));
   update();
 }
 
@@ -100,37 +86,32 @@ bool ScenarioButton::event(QEvent* event) {
 }
 
 QRectF ScenarioButton::sketch_box() const {
-  const double s = desk_.theme().scale();
-  return {kPadding * s, (height() - kSketchHeight * s) / 2, kSketchWidth * s, kSketchHeight * s};
+  return QRect(kStartCardRim, kStartCardRim, width() - 2 * kStartCardRim, kStartCardPicture);
 }
 
 void ScenarioButton::paintEvent(QPaintEvent*) {
   const Theme& theme = desk_.theme();
-  const double s = theme.scale();
   QPainter painter(this);
   painter.setRenderHint(QPainter::Antialiasing);
-  const bool is_strong = hasFocus() || is_next_;
-  const double line = hasFocus() ? 3 * theme.line_width() : theme.line_width();
-  painter.setPen(QPen(is_strong || underMouse() ? theme.selected() : theme.grid(), line));
+  const double half = hasFocus() ? 1.5 : 0.5;
+  painter.setPen(QPen(hasFocus() || is_next_ || underMouse() ? theme.selected() : theme.grid(), 2 * half));
   painter.setBrush(theme.background());
-  const double half = line / 2;
-  painter.drawRoundedRect(QRectF(rect()).adjusted(half, half, -half, -half), 6 * s, 6 * s);
+  painter.drawRoundedRect(QRectF(rect()).adjusted(half, half, -half, -half), 12, 12);
+  painter.setPen(Qt::NoPen);
+  painter.setBrush(theme.colour(Paint::canvas));
+  painter.drawRoundedRect(sketch_box(), 8, 8);
   paint_sketch(painter, sketch_box(), card_.sketch, theme);
 
-  const QFontMetrics large(sentence_font(theme)), small(name_font(theme));
-  const double left = sketch_box().right() + kPadding * s, width = this->width() - left - kPadding * s;
-  double y = kPadding * s;
-  painter.setFont(sentence_font(theme));
+  int top = kStartCardPicture + 2 * kStartCardRim + 3;
+  painter.setFont(headline_font(theme));
   painter.setPen(theme.text());
   for (const QString& text : lines_) {
-    painter.drawText(QRectF(left, y, width + 2, large.lineSpacing()), Qt::AlignLeft | Qt::AlignVCenter, text);
-    y += large.lineSpacing();
+    painter.drawText(kStartCardIndent, top + painter.fontMetrics().ascent(), text);
+    top += painter.fontMetrics().lineSpacing();
   }
   painter.setFont(name_font(theme));
   painter.setPen(theme.dim_text());
-  painter.drawText(
-      QRectF(left, height() - kPadding * s - small.lineSpacing(), width + 2, small.lineSpacing()),
-      Qt::AlignLeft | Qt::AlignVCenter, name_);
+  painter.drawText(kStartCardIndent, top + 4 + painter.fontMetrics().ascent(), name_);
 }
 
 }  // namespace netsplit::gui

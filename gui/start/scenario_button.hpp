@@ -1,5 +1,5 @@
 #pragma once
-// A scenario on the start page: its picture, its sentence and its name, to be clicked.
+// A scenario on the start page: its picture, its headline and its title, to be clicked.
 
 #include <QAbstractButton>
 
@@ -13,11 +13,11 @@ class ScenarioButton final : public QAbstractButton {
   ScenarioButton(const Desk& desk, ScenarioCard card, QWidget* parent);
 
   const ScenarioCard& card() const { return card_; }
-  /// After another language or theme, or a new width: sentences that no longer fit are in the tool tip.
+  /// After another language or theme, or a new width: the description is in the tool tip.
   void fit(int width);
   /// As high as its text needs, after fit().
   int wanted_height() const { return wanted_height_; }
-  /// What is to be read, line by line.
+  /// The headline, line by line.
   const QStringList& lines() const { return lines_; }
   /// Enter opens it, wherever the focus is.
   void set_next(bool is_next);

@@ -14,9 +14,8 @@
 namespace netsplit::gui {
 namespace {
 
-/// Unit: pixels, to be scaled with the text.
-constexpr double kLeastWidth = 400, kBetween = 10;
-constexpr int kMostShelfColumns = 3;
+/// Unit: pixels.
+constexpr int kShelfCardWidth = 270, kShelfProjectedCardWidth = 380, kShelfGap = 20, kShelfWidest = 1600;
 
 }  // namespace
 
@@ -27,6 +26,29 @@ ShelfView::ShelfView(const Desk& desk, QWidget* parent) : QScrollArea(parent), d
   setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);
   setFocusPolicy(Qt::NoFocus);
   setWidget(new QWidget);
+  widget()->setObjectName(QStringLiteral("canvas"));
+}
+
+void ShelfView::set_top(QWidget* top) {
+  top_ = top;
+  top->setParent(widget());
+  arrange();
+}
+
+void ShelfView::show_shelf_of(const QString& name) {
+  const auto is_named = [begin = name.toStdString()](const ScenarioButton* button) {
+    return button->card().name.starts_with(begin);
+  };
+  const auto shelf = std::find_if(shelves_.rbegin(), shelves_.rend(), [&](const ShownShelf& s) {
+    return std::ranges::any_of(s.buttons, is_named);
+  });
+  if (shelf == shelves_.rend()) return;
+  go_to(shelf->buttons.front());
+  verticalScrollBar()->setValue(shelf->heading->y() - kShelfGap);
+}
+
+int ShelfView::margin() const {
+  return std::max(viewport()->width() / 30, (viewport()->width() - kShelfWidest) / 2);
 }
 
 void ShelfView::put(FilledShelf shelf) {
@@ -121,27 +143,36 @@ std::vector<ScenarioButton*> ShelfView::shown() const {
 
 void ShelfView::fit(const ShownShelf& shelf) {
   const Theme& theme = desk_.theme();
-  shelf.heading->setFont(theme.font(theme.text_size()));
+  shelf.heading->setFont(theme.font(std::max(14, theme.text_size())));
   shelf.heading->setText(
-      QStringLiteral("<span style=\"font-size:%1px\"><b>%2</b></span> &nbsp; %3")
+      QStringLiteral(
+          "<span style=\"font-size:%1px\"><b>%2</b></span> &nbsp; <span style=\"color:%4\">%3</span>")
           .arg(theme.text_size() * 4 / 3)
-          .arg(desk_.text(shelf.title).toHtmlEscaped(), desk_.text(shelf.says).toHtmlEscaped()));
+          .arg(desk_.text(shelf.title).toHtmlEscaped(), desk_.text(shelf.says).toHtmlEscaped(),
+               theme.dim_text().name()));
   for (ScenarioButton* button : shelf.buttons) button->fit(fitted_);
 }
 
 void ShelfView::arrange() {
-  const double s = desk_.theme().scale();
-  const int all = viewport()->width(), gap = static_cast<int>(kBetween * s);
-  const int columns = std::clamp(static_cast<int>(all / (kLeastWidth * s)), 1, kMostShelfColumns);
-  const int width = std::max(80, (all - gap * (columns + 1)) / columns);
+  const int room = viewport()->width() - 2 * margin();
+  const int least = desk_.theme().projector ? kShelfProjectedCardWidth : kShelfCardWidth;
+  const int columns = std::max(1, (room + kShelfGap) / (least + kShelfGap));
+  const int width = std::max(80, (room + kShelfGap) / columns - kShelfGap);
   if (std::exchange(fitted_, width) != width)
     for (const ShownShelf& shelf : shelves_) fit(shelf);
-  int y = 0;
+  int y = kShelfGap;
+  if (top_ != nullptr) {
+    top_->setVisible(typed_.trimmed().isEmpty());
+    // Its width decides its arrangement, and so its height.
+    top_->setGeometry(margin(), y, room, top_->height());
+    top_->resize(room, top_->heightForWidth(room));
+    if (!top_->isHidden()) y += top_->height();
+  }
   for (const ShownShelf& shelf : shelves_) {
     if (shelf.heading->isHidden()) continue;
-    const int high = shelf.heading->heightForWidth(all - 2 * gap);
-    shelf.heading->setGeometry(gap, y + gap, all - 2 * gap, high);
-    y += high + 2 * gap;
+    const int high = shelf.heading->heightForWidth(room);
+    shelf.heading->setGeometry(margin(), y + 8, room, high);
+    y += high + kShelfGap;
     std::vector<ScenarioButton*> row;
     for (ScenarioButton* button : shelf.buttons) {
       if (button->isHidden()) continue;
@@ -150,18 +181,17 @@ void ShelfView::arrange() {
     }
     if (!row.empty()) y = place_row(row, y, width);
   }
-  widget()->resize(all, std::max(y + gap, 1));
+  widget()->resize(viewport()->width(), std::max(y, viewport()->height()));
 }
 
 int ShelfView::place_row(const std::vector<ScenarioButton*>& row, int top, int width) {
-  const int gap = static_cast<int>(kBetween * desk_.theme().scale());
-  int high = 0, x = gap;
+  int high = 0, x = margin();
   for (const ScenarioButton* button : row) high = std::max(high, button->wanted_height());
   for (ScenarioButton* button : row) {
     button->setGeometry(x, top, width, high);
-    x += width + gap;
+    x += width + kShelfGap;
   }
-  return top + high + gap;
+  return top + high + kShelfGap;
 }
 
 void ShelfView::resizeEvent(QResizeEvent* event) {
@@ -239,6 +269,7 @@ bool ShelfView::press(ScenarioButton* button, int key) {
 }
 
 bool ShelfView::eventFilter(QObject* watched, QEvent* event) {
+  if (watched == widget() && event->type() == QEvent::LayoutRequest) arrange();
   auto* button = dynamic_cast<ScenarioButton*>(watched);
   if (button == nullptr) return QScrollArea::eventFilter(watched, event);
   if (event->type() == QEvent::FocusIn) set_next(button);

@@ -21,6 +21,10 @@ class ShelfView final : public QScrollArea {
  public:
   explicit ShelfView(const Desk& desk, QWidget* parent = nullptr);
 
+  /// Takes a widget that stands above the shelves while nothing is searched for.
+  void set_top(QWidget* top);
+  /// Scrolls to the last shelf that has a scenario whose name begins so.
+  void show_shelf_of(const QString& name);
   /// Below those that are there.
   void add(FilledShelf shelf);
   /// In the place of those that are there.
@@ -70,6 +74,8 @@ class ShelfView final : public QScrollArea {
   void fit(const ShownShelf& shelf);
   /// Everything to its place, for the width that there is.
   void arrange();
+  /// At the left and the right, in pixels.
+  int margin() const;
   int place_row(const std::vector<ScenarioButton*>& row, int top, int width);
   void set_next(ScenarioButton* button);
   void go_to(ScenarioButton* button);
@@ -79,6 +85,7 @@ class ShelfView final : public QScrollArea {
 
   const Desk& desk_;
   std::vector<ShownShelf> shelves_;
+  QWidget* top_ = nullptr;
   QString typed_;
   ScenarioButton* next_ = nullptr;
   /// The width of a button, for which texts were broken into lines; 0: they have to be again.

@@ -1,188 +1,89 @@
 #include "gui/start/sketch_painter.hpp"
 
-#include <QFontMetricsF>
-#include <QLineF>
-#include <QPolygonF>
+#include <QPainterPath>
 
 #include <algorithm>
-#include <cmath>
+#include <map>
 
+#include "gui/icon_painter.hpp"
 #include "gui/model/map/layout.hpp"
-#include "gui/panes/map_painter.hpp"
 
 namespace netsplit::gui {
 namespace {
 
-using Mark = Sketch::Mark;
-using Way = Sketch::Way;
-
-/// Nodes beyond the first kind, clients mostly, are so much smaller.
-constexpr double kOtherKinds = 0.72;
-constexpr int kLeastLetters = 8;
-constexpr std::size_t kFewNodes = 3;
+/// A smaller tile has no icon. Unit: pixels.
+constexpr double kSketchLeastIcon = 13;
 
 class SketchPainter {
  public:
   SketchPainter(QPainter& painter, const QRectF& box, const Sketch& sketch, const Theme& theme)
-      : painter_(painter), box_(box), sketch_(sketch), theme_(theme) {
-    // As large as the smaller side and the distance of the nodes allow.
-    const double least = std::min(box.width(), box.height());
+      : painter_(painter), sketch_(sketch), theme_(theme) {
+    const double high = box.height() * 0.6, wide = std::min(box.width() * 0.74, high * 3);
+    inner_ = QRectF(box.center() - QPointF(wide, high) / 2, QSizeF(wide, high));
     std::vector<Point> places;
     places.reserve(sketch.nodes.size());
     for (const Sketch::Node& node : sketch.nodes) places.push_back(node.at);
-    const double margin = least * 0.17;
-    inner_ = box.adjusted(margin, margin, -margin, -margin);
-    const double spacing = least_distance(places, inner_.width(), inner_.height());
-    radius_ = std::clamp(spacing * 0.33, least * 0.015, least * 0.1);
-    thin_ = std::max(1.0, least / 70);
+    tile_ = std::max(3.0, std::min(least_distance(places, wide, high) * 0.84, high * 0.38));
   }
 
   void draw() {
-    draw_sides();
-    for (const Way& way : sketch_.ways) draw_way(way);
-    for (const Sketch::Node& node : sketch_.nodes) draw_node(node);
+    if (!sketch_.walls.empty()) draw_sides();
+    for (const Sketch::Way& way : sketch_.ways) draw_way(way);
+    for (const Sketch::Node& node : sketch_.nodes) draw_tile(sketch_tile(node), square(at(node.at), tile_));
   }
 
  private:
   QPointF at(const Point& p) const {
     return {inner_.x() + p.x * inner_.width(), inner_.y() + p.y * inner_.height()};
   }
+  static QRectF square(QPointF middle, double side) {
+    return {middle - QPointF(side, side) / 2, QSizeF(side, side)};
+  }
 
   void draw_sides() {
-    if (sketch_.sides < 2) return;
-    std::vector<Point> places;
-    std::vector<std::uint32_t> sides;
-    for (const Sketch::Node& node : sketch_.nodes) {
-      if (node.side == kNoFrontier) continue;
-      const QPointF place = at(node.at) - box_.topLeft();
-      places.push_back({place.x(), place.y()});
-      sides.push_back(node.side);
-    }
-    painter_.setPen(QPen(theme_.bad(), 2 * thin_, Qt::DashLine, Qt::FlatCap));
-    painter_.setBrush(Qt::NoBrush);
-    for (const Outline& line : frontier(places, sides, box_.width(), box_.height())) {
-      QPolygonF corners;
-      for (const Point& p : line) corners << box_.topLeft() + QPointF(p.x, p.y);
-      painter_.drawPolyline(corners);
-    }
-  }
-
-  void draw_way(const Way& way) {
-    const QLineF line(at(way.from), at(way.to));
-    const bool is_link = way.kind == Way::Kind::link;
-    if (line.length() < 1) return;
-    const QColor colour = is_link                           ? theme_.down()
-                          : way.kind == Way::Kind::troubled ? theme_.held()
-                                                            : theme_.bad();
-    const Qt::PenStyle style = is_link                            ? Qt::SolidLine
-                               : way.kind == Way::Kind::overheard ? Qt::DotLine
-                                                                  : Qt::DashLine;
-    painter_.setPen(QPen(colour, is_link ? thin_ : 1.8 * thin_, style, Qt::FlatCap));
-    painter_.drawLine(line);
-    if (way.kind != Way::Kind::cut) return;
-    const QPointF unit = (line.p2() - line.p1()) / line.length(), across(-unit.y(), unit.x());
-    const double bar = radius_ * 0.8;
-    painter_.setPen(QPen(colour, 2 * thin_));
-    if (way.both_ways) {
-      draw_cross(line.center(), bar, unit, across);
-      return;
-    }
-    // A bar that stops it, and a head where it was to go.
-    painter_.drawLine(line.center() + across * bar, line.center() - across * bar);
-    const QPointF tip = line.p2() - unit * (radius_ + 2 * thin_);
-    painter_.setBrush(colour);
+    constexpr Paint kGrounds[] = {Paint::side1_soft, Paint::side2_soft, Paint::side3_soft};
+    std::map<std::uint32_t, QRectF> frames;
+    for (const Sketch::Node& node : sketch_.nodes)
+      if (node.side != kNoFrontier && node.role != NodeRole::client)
+        frames[node.side] |= square(at(node.at), tile_ * 1.4);
     painter_.setPen(Qt::NoPen);
-    painter_.drawPolygon(QPolygonF(
-        {tip, tip - unit * bar * 1.6 + across * bar * 0.8, tip - unit * bar * 1.6 - across * bar * 0.8}));
-  }
-
-  void draw_cross(QPointF middle, double reach, QPointF unit, QPointF across) {
-    painter_.drawLine(middle + (unit + across) * reach * 0.8, middle - (unit + across) * reach * 0.8);
-    painter_.drawLine(middle + (unit - across) * reach * 0.8, middle - (unit - across) * reach * 0.8);
-  }
-
-  void draw_node(const Sketch::Node& node) {
-    const QPointF middle = at(node.at);
-    const double r = radius_ * (node.kind == 0 ? 1 : kOtherKinds);
-    const bool is_there = node.mark != Mark::absent && node.mark != Mark::down;
-    const QColor own = node.view == kNoFrontier ? theme_.down() : theme_.view(node.view);
-    painter_.setPen(QPen(is_there ? theme_.text() : theme_.dim_text(), std::min(thin_, r * 0.4),
-                         node.mark == Mark::absent ? Qt::DashLine : Qt::SolidLine));
-    painter_.setBrush(is_there ? own : theme_.background());
-    painter_.drawPath(node_shape(static_cast<int>(node.kind % 6), middle, r));
-    draw_name(node, middle, r, is_there ? own : theme_.background());
-    draw_mark(node.mark, middle, r);
-  }
-
-  /// In the node if it is a letter, below it if there are few of them.
-  void draw_name(const Sketch::Node& node, QPointF middle, double r, const QColor& ground) {
-    const QString name = QString::fromStdString(node.name);
-    const bool is_inside = name.size() == 1;
-    const int height = static_cast<int>(is_inside ? r * 1.5 : radius_ * 1.25);
-    if (height < kLeastLetters || (!is_inside && sketch_.nodes.size() > kFewNodes)) return;
-    const bool has_room = node.mark != Mark::paused && node.mark != Mark::clock && node.mark != Mark::down;
-    if (is_inside && !has_room) return;
-    painter_.setFont(theme_.font(height, is_inside));
-    painter_.setPen(is_inside ? Theme::ink_on(ground) : theme_.text());
-    if (is_inside) {
-      painter_.drawText(QRectF(middle - QPointF(r, r), QSizeF(2 * r, 2 * r)), Qt::AlignCenter, name);
-      return;
+    for (const auto& [side, frame] : frames) {
+      painter_.setBrush(theme_.colour(kGrounds[side % std::size(kGrounds)]));
+      painter_.drawRoundedRect(frame, 8, 8);
     }
-    // Beside the uppermost of three: links go down from there.
-    const QFontMetricsF metrics(painter_.font());
-    const QSizeF size(metrics.horizontalAdvance(name) + 2, metrics.height());
-    const bool is_beside = sketch_.nodes.size() == kFewNodes && node.at.y < 0.1;
-    QRectF room(is_beside ? middle + QPointF(radius_ * 1.5, -size.height() / 2)
-                          : middle + QPointF(-size.width() / 2, radius_ * 1.3),
-                size);
-    room.moveLeft(std::clamp(room.left(), box_.left(), std::max(box_.left(), box_.right() - size.width())));
-    room.moveTop(std::min(room.top(), box_.bottom() - size.height()));
-    painter_.drawText(room, Qt::AlignCenter, name);
+    painter_.setPen(QPen(theme_.bad(), 2, Qt::DotLine));
+    for (const double x : sketch_.walls) painter_.drawLine(at({x, -0.18}), at({x, 1.18}));
   }
 
-  void draw_mark(Mark mark, QPointF middle, double r) {
-    painter_.setBrush(Qt::NoBrush);
-    switch (mark) {
-      case Mark::none:
-      case Mark::absent: break;
-      case Mark::down:
-        painter_.setPen(QPen(theme_.bad(), 2.2 * thin_));
-        draw_cross(middle, r * 1.3, {1, 0}, {0, 1});
-        break;
-      case Mark::paused:
-        painter_.setPen(QPen(theme_.text(), 2.4 * thin_, Qt::SolidLine, Qt::FlatCap));
-        for (const double x : {-r * 0.35, r * 0.35})
-          painter_.drawLine(middle + QPointF(x, -r * 0.6), middle + QPointF(x, r * 0.6));
-        break;
-      case Mark::slow:
-      case Mark::intrudes:
-        painter_.setPen(QPen(theme_.bad(), 1.8 * thin_, Qt::DashLine));
-        painter_.drawEllipse(middle, r + 3 * thin_, r + 3 * thin_);
-        break;
-      case Mark::clock:
-        painter_.setPen(QPen(theme_.text(), 1.6 * thin_));
-        painter_.drawLine(middle, middle - QPointF(0, r * 0.75));
-        painter_.drawLine(middle, middle + QPointF(r * 0.55, 0));
-        break;
-      case Mark::moves: {
-        painter_.setPen(QPen(theme_.bad(), 1.8 * thin_));
-        const QPointF tip = middle + QPointF(r * 2.6, 0), back(-r * 0.6, r * 0.5);
-        painter_.drawLine(middle + QPointF(r * 1.2, 0), tip);
-        painter_.drawPolyline(QPolygonF({tip + back, tip, tip + QPointF(back.x(), -back.y())}));
-        break;
-      }
-      case Mark::told:
-        painter_.setPen(QPen(theme_.held(), 1.8 * thin_));
-        painter_.drawEllipse(middle, r + 3 * thin_, r + 3 * thin_);
-        break;
-    }
+  void draw_way(const Sketch::Way& way) {
+    using Kind = Sketch::Way::Kind;
+    const QPointF from = at(way.from), to = at(way.to), middle = (from + to) / 2;
+    QPainterPath path(from);
+    if (way.kind == Kind::call) path.cubicTo({middle.x(), from.y()}, {middle.x(), to.y()}, to);
+    else path.lineTo(to);
+    if (way.kind == Kind::call || way.kind == Kind::link)
+      return painter_.strokePath(path, QPen(theme_.line(), 1.3));
+    painter_.strokePath(path, QPen(theme_.colour(Paint::canvas), 3));
+    painter_.strokePath(path, QPen(theme_.bad(), 1.8, Qt::DotLine));
+    if (way.kind == Kind::cut) draw_tile({Icon::cross, Paint::harm}, square(middle, kSketchLeastIcon + 1));
+  }
+
+  void draw_tile(const SketchTile& tile, const QRectF& box) {
+    const bool is_outlined = tile.paint == Paint::surface;
+    const double radius = box.width() * (is_outlined ? 0.5 : 0.27);
+    painter_.setPen(is_outlined ? QPen(theme_.line(), 1) : QPen(Qt::NoPen));
+    painter_.setBrush(theme_.colour(tile.paint));
+    painter_.drawRoundedRect(box, radius, radius);
+    if (box.width() >= kSketchLeastIcon)
+      draw_icon(painter_, tile.icon, square(box.center(), qRound(box.width() * 0.68)),
+                is_outlined ? theme_.dim_text() : theme_.background());
   }
 
   QPainter& painter_;
-  QRectF box_, inner_;
   const Sketch& sketch_;
   const Theme& theme_;
-  double radius_ = 0, thin_ = 1;
+  QRectF inner_;
+  double tile_ = 0;
 };
 
 }  // namespace

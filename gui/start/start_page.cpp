@@ -1,5 +1,6 @@
 #include "gui/start/start_page.hpp"
 
+#include <QAction>
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
@@ -11,16 +12,19 @@
 #include <exception>
 #include <utility>
 
-#include "gui/sentences.hpp"
+#include "gui/icon_painter.hpp"
 #include "gui/start/remembered.hpp"
 #include "gui/start/scenario_button.hpp"
 #include "gui/start/shelf_view.hpp"
+#include "gui/start/ways_in.hpp"
+#include "gui/style_sheet.hpp"
 
 namespace netsplit::gui {
 namespace {
 
-constexpr Text kFilter{"What would you like to see? A word is enough: bank, gossip, clock…",
-                       "¿Qué quiere ver? Basta una palabra: banco, gossip, reloj…"};
+constexpr Text kFilter{"Search the scenarios: bank, gossip, clock…",
+                       "Busque un escenario: banco, gossip, reloj…"};
+constexpr Text kStartOtherLanguage{"Español", "English"};
 constexpr Text kOpen{"Open a file…", "Abrir un archivo…"};
 constexpr Text kNothingFound{"No scenario has all of these words. Try fewer words.",
                              "Ningún escenario tiene todas estas palabras. Pruebe con menos."};
@@ -55,41 +59,49 @@ StartPage::StartPage(Desk& desk, QWidget* parent)
     : QWidget(parent),
       desk_(desk),
       filter_(new QLineEdit),
-      open_(new QPushButton),
-      results_(new QPushButton),
+      open_(styled_button()),
+      language_(styled_button(ButtonKind::quiet)),
       shelves_(new ShelfView(desk)),
-      nothing_(new QLabel) {
-  auto* bar = new QHBoxLayout;
-  bar->addWidget(filter_, 1);
+      nothing_(new QLabel),
+      tools_(new QWidget),
+      ways_(new WaysIn(desk)),
+      lens_(filter_->addAction(QIcon(), QLineEdit::LeadingPosition)) {
+  auto* bar = new QHBoxLayout(tools_);
+  bar->addStretch(3);
+  bar->addWidget(filter_, 6);
+  bar->addStretch(2);
+  bar->addWidget(language_);
   bar->addWidget(open_);
-  bar->addWidget(results_);
-  bar->setContentsMargins(10, 10, 10, 4);
-  bar->setSpacing(8);
+  bar->setContentsMargins(0, 0, 0, 0);
+  filter_->setObjectName(QStringLiteral("search"));
+  open_->setObjectName(QStringLiteral("open"));
+  filter_->setMinimumHeight(36);
+  open_->setMinimumHeight(36);
+  shelves_->set_top(ways_);
   auto* column = new QVBoxLayout(this);
   column->setContentsMargins(0, 0, 0, 0);
   column->setSpacing(0);
-  column->addLayout(bar);
+  column->addWidget(tools_);
   column->addWidget(nothing_);
   column->addWidget(shelves_, 1);
   nothing_->setWordWrap(true);
   nothing_->setMargin(12);
   nothing_->hide();
   filter_->setClearButtonEnabled(true);
-  for (QWidget* widget :
-       {static_cast<QWidget*>(filter_), static_cast<QWidget*>(open_), static_cast<QWidget*>(results_)})
-    widget->installEventFilter(this);
-  setFocusProxy(filter_);
+  filter_->installEventFilter(this);
+  for (QPushButton* button : findChildren<QPushButton*>()) button->installEventFilter(this);
 
   connect(filter_, &QLineEdit::textChanged, this, [this](const QString& typed) {
     shelves_->filter(typed);
-    if (banner_ != nullptr) banner_->setVisible(typed.isEmpty());
     say_if_empty();
   });
   connect(filter_, &QLineEdit::returnPressed, this, [this] {
     if (ScenarioButton* next = shelves_->next()) next->click();
   });
   connect(open_, &QPushButton::clicked, this, &StartPage::open_asked);
-  connect(results_, &QPushButton::clicked, this, &StartPage::results_asked);
+  connect(language_, &QPushButton::clicked, this, &StartPage::language_asked);
+  connect(ways_, &WaysIn::topic_asked, shelves_, &ShelfView::show_shelf_of);
+  connect(ways_, &WaysIn::results_asked, this, &StartPage::results_asked);
   connect(shelves_, &ShelfView::chosen, this, &StartPage::chosen);
   connect(shelves_, &ShelfView::left, this, [this] { filter_->setFocus(Qt::OtherFocusReason); });
   connect(shelves_, &ShelfView::typed, this, [this](const QString& text) {
@@ -98,16 +110,6 @@ StartPage::StartPage(Desk& desk, QWidget* parent)
   });
   connect(&desk, &Desk::changed, this, &StartPage::refresh);
   retranslate();
-}
-
-void StartPage::set_banner(QWidget* banner) {
-  if (QWidget* old = std::exchange(banner_, banner)) {
-    old->hide();
-    old->deleteLater();
-  }
-  static_cast<QVBoxLayout*>(layout())->insertWidget(1, banner);
-  banner->setVisible(filter_->text().isEmpty());
-  for (QPushButton* button : banner->findChildren<QPushButton*>()) button->installEventFilter(this);
 }
 
 void StartPage::read() {
@@ -151,16 +153,14 @@ void StartPage::refresh(Change change) {
 
 void StartPage::retranslate() {
   const Theme& theme = desk_.theme();
-  const QFont font = theme.font(theme.text_size() + (theme.projector ? 0 : 1));
-  for (QWidget* widget : {static_cast<QWidget*>(filter_), static_cast<QWidget*>(open_),
-                          static_cast<QWidget*>(results_), static_cast<QWidget*>(nothing_)})
-    widget->setFont(font);
+  nothing_->setFont(theme.font(theme.text_size() * 5 / 4));
+  lens_->setIcon(icon_of(Icon::search, theme.dim_text()));
   filter_->setPlaceholderText(desk_.text(kFilter));
   filter_->setAccessibleName(desk_.text(kFilter));
   // In large letters on a low screen it does not fit.
   filter_->setToolTip(desk_.text(kFilter));
   open_->setText(desk_.text(kOpen));
-  results_->setText(desk_.text(sentence::results_open));
+  language_->setText(desk_.text(kStartOtherLanguage));
   shelves_->retranslate();
   say_if_empty();
 }

@@ -1,6 +1,6 @@
 #pragma once
-// The page that the window opens with: scenarios by their sentence, with a small picture each, in the order
-// of a course. It reads them by itself, and says which one was chosen.
+// The page that the window opens with: three ways in, and a card for each scenario. It reads the scenarios
+// itself.
 
 #include <QWidget>
 
@@ -21,6 +21,7 @@ class QPushButton;
 namespace netsplit::gui {
 
 class ShelfView;
+class WaysIn;
 
 /// Reads the scenarios of the start page on a thread of its own, so that the window never waits for files.
 class ShelfReader {
@@ -59,8 +60,9 @@ class StartPage final : public QWidget {
   bool is_complete() const { return is_complete_; }
   ShelfView& shelves() const { return *shelves_; }
 
-  /// Takes a widget that stands above the scenarios while nothing is searched for.
-  void set_banner(QWidget* banner);
+  WaysIn& ways() const { return *ways_; }
+  /// The search field and the buttons beside it. The window moves them into its header.
+  QWidget* tools() const { return tools_; }
 
  Q_SIGNALS:
   /// A scenario's path.
@@ -68,6 +70,7 @@ class StartPage final : public QWidget {
   /// A file is to be asked for: a scenario, or the results of a batch.
   void open_asked();
   void results_asked();
+  void language_asked();
 
  protected:
   void showEvent(QShowEvent* event) override;
@@ -83,10 +86,12 @@ class StartPage final : public QWidget {
 
   Desk& desk_;
   QLineEdit* filter_;
-  QPushButton *open_, *results_;
+  QPushButton *open_, *language_;
   ShelfView* shelves_;
   QLabel* nothing_;
-  QWidget* banner_ = nullptr;
+  QWidget* tools_;
+  WaysIn* ways_;
+  QAction* lens_;
   /// What is read while there is a page already: it takes its place at once.
   std::optional<std::vector<FilledShelf>> again_;
   bool is_complete_ = false;

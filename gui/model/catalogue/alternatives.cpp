@@ -58,8 +58,11 @@ std::optional<AlternativesTable> compare_alternatives(const Draft& draft, const 
     store.write(std::span(&row, 1));
   }
   const std::vector<batch::Table> tables{batch::make_default_table(*prepared, store, 0, language)};
+  std::vector<std::string> notes;
+  for (const batch::AnswerNote& note : batch::answer_notes(tables, *prepared, language, "./netsplit"))
+    notes.push_back(note.line());
   return AlternativesTable{batch::answer_of(tables, *prepared, language),
-                           batch::overview_of(tables.front(), *prepared, language)};
+                           batch::overview_of(tables.front(), *prepared, language), std::move(notes)};
 }
 
 }  // namespace netsplit::gui

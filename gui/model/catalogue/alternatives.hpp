@@ -28,6 +28,8 @@ std::vector<AlternativeRun> alternative_runs(const Draft& draft, const DeclaredP
 struct AlternativesTable {
   std::string answer;
   batch::Overview overview;
+  /// Facts that could change the decision.
+  std::vector<std::string> notes;
 };
 
 inline constexpr std::uint64_t kAlternativeSeeds = 5;

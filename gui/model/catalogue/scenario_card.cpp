@@ -22,6 +22,7 @@ void capitalise(std::string& text, const std::vector<std::string>& nodes) {
 }
 
 void add_words(const Scenario& scenario, ScenarioCard& card) {
+  card.headline = scenario.headline;
   for (std::string* about : {&card.about.en, &card.about.es}) capitalise(*about, scenario.node_names);
   for (const Group& group : scenario.groups)
     for (const StackEntry& layer : group.stack)
@@ -62,7 +63,7 @@ std::optional<ScenarioCard> read_card(const std::string& path, std::string name,
 
 Found search_in(const ScenarioCard& card, const UserText& heading, std::string_view typed) {
   const auto both = [](const UserText& text) { return text.en + "; " + text.es + "; "; };
-  std::string others = both(heading) + card.subjects;
+  std::string others = both(heading) + both(card.headline) + card.subjects;
   for (const std::string& protocol : card.protocols) others += "; " + protocol;
   const std::array texts = {card.name + "; " + subjects_of(card.name, Json{}), both(card.title),
                             both(card.about), others};

@@ -28,6 +28,8 @@ struct ScenarioCard {
   std::vector<std::string> protocols;
   /// Technical search terms, which need not appear in the scenario (sim/scenario/subjects.hpp).
   std::string subjects;
+  /// A short question. May be empty.
+  UserText headline{};
 };
 
 /// Makes the card of a scenario that is already loaded.

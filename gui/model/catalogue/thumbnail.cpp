@@ -1,13 +1,14 @@
 #include "gui/model/catalogue/thumbnail.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <string>
 #include <type_traits>
+#include <utility>
 #include <variant>
 
-#include "gui/model/map/layout.hpp"
-#include "gui/model/recording/group_look.hpp"
+#include "gui/model/catalogue/thumbnail_layout.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -17,8 +18,6 @@ using Way = Sketch::Way;
 
 /// Pairs of nodes that are drawn one by one; of more, one way stands for all, unless it would lead nowhere.
 constexpr std::size_t kMostSketchedWays = 4, kMostWaysWithin = 50;
-/// Of so few nodes all links are drawn: without them the picture would be a few lonely dots.
-constexpr std::uint32_t kFewNodes = 3;
 
 bool parts_sides(const Step& step) {
   const auto* split = std::get_if<verbs::Split>(&step.verb);
@@ -95,31 +94,16 @@ void add_ways(Sketch& sketch, const PairRule& rule, Way::Kind kind) {
             {kind, sketch.nodes[from.index()].at, sketch.nodes[to.index()].at, rule.both_ways});
 }
 
-void add_links(Sketch& sketch, const Blueprint& blueprint) {
-  const auto link = [&](NodeId a, NodeId b) {
-    sketch.ways.push_back({Way::Kind::link, sketch.nodes[a.index()].at, sketch.nodes[b.index()].at, true});
-  };
-  if (const Topology* topology = topology_of(blueprint)) {
-    for (const Edge& edge : topology->edges()) link(edge.a, edge.b);
-    return;
-  }
-  const std::uint32_t count = blueprint.scenario.node_count();
-  for (std::uint32_t a = 0; count <= kFewNodes && a < count; ++a)
-    for (std::uint32_t b = a + 1; b < count; ++b) link(NodeId{a}, NodeId{b});
-}
-
 void add_nodes(Sketch& sketch, const Blueprint& blueprint) {
-  for (const Point& at : lay_out(usual_layout(blueprint), blueprint))
-    sketch.nodes.push_back({blueprint.scenario.node_names[sketch.nodes.size()], at});
-  std::vector<std::string> kinds;
+  for (const std::string& name : blueprint.scenario.node_names) sketch.nodes.push_back({name, {}});
   for (const Group& group : blueprint.scenario.groups) {
-    std::string protocols;
-    for (const StackEntry& layer : group.stack) protocols += layer.protocol->name + " ";
-    const auto known = std::find(kinds.begin(), kinds.end(), protocols);
-    const auto kind = static_cast<std::uint32_t>(known - kinds.begin());
-    if (known == kinds.end()) kinds.push_back(protocols);
+    NodeRole role = NodeRole::none;
+    for (const StackEntry& layer : group.stack)
+      if (const NodeRole own = layer.protocol->appearance.role;
+          own > NodeRole::client || role == NodeRole::none)
+        role = own;
     for (const NodeId node : nodes_of({group.nodes()})) {
-      sketch.nodes[node.index()].kind = kind;
+      if (role != NodeRole::none) sketch.nodes[node.index()].role = role;
       if (group.absent) sketch.nodes[node.index()].mark = Mark::absent;
     }
   }
@@ -127,26 +111,42 @@ void add_nodes(Sketch& sketch, const Blueprint& blueprint) {
 
 }  // namespace
 
+SketchTile sketch_tile(const Sketch::Node& node) {
+  // By NodeRole.
+  constexpr std::array kIcons = {Icon::member, Icon::client,  Icon::balancer, Icon::service,
+                                 Icon::member, Icon::runtime, Icon::store,    Icon::registry};
+  constexpr std::array kOfSides = {Paint::side1, Paint::side2, Paint::side3};
+  const Icon icon = kIcons[static_cast<std::size_t>(node.role)];
+  switch (node.mark) {
+    case Mark::down: return {Icon::crash, Paint::harm};
+    case Mark::paused: return {Icon::pause, Paint::harm};
+    case Mark::slow:
+    case Mark::clock: return {Icon::slow, Paint::harm};
+    case Mark::moves: return {Icon::drag, Paint::harm};
+    case Mark::intrudes: return {Icon::search, Paint::harm};
+    case Mark::absent: return {icon, Paint::line};
+    case Mark::told:
+    case Mark::none: break;
+  }
+  if (node.role == NodeRole::client) return {icon, Paint::surface};
+  return {icon, node.side == kNoFrontier ? Paint::accent : kOfSides[node.side % kOfSides.size()]};
+}
+
 Sketch sketch_of(const Blueprint& blueprint) {
   Sketch sketch;
   add_nodes(sketch, blueprint);
-  add_links(sketch, blueprint);
   const std::size_t drawn = step_to_draw(blueprint);
-  if (drawn == blueprint.scenario.timeline.size()) return sketch;
+  if (drawn == blueprint.scenario.timeline.size()) return arranged_sketch(std::move(sketch), blueprint);
   const Step& step = blueprint.scenario.timeline[drawn];
   const ResolvedStep& placed = blueprint.steps[drawn];
   if (parts_sides(step)) {
-    const NodeSet believers = believers_of(blueprint);
     for (const NodeSet& side : placed.sides) {
-      const NodeSet group = set_intersection(side, believers);
-      for (const NodeId node : side) {
-        sketch.nodes[node.index()].side = sketch.sides;
-        sketch.nodes[node.index()].view = group.empty() ? sketch.sides : look_of_group(group, believers);
-      }
+      for (const NodeId node : side) sketch.nodes[node.index()].side = sketch.sides;
       ++sketch.sides;
     }
-    return sketch;
+    return arranged_sketch(std::move(sketch), blueprint);
   }
+  sketch = arranged_sketch(std::move(sketch), blueprint);
   for (const PairRule& rule : placed.pairs) add_ways(sketch, rule, way_of(step.verb));
   if (const auto* intrude = std::get_if<verbs::Intrude>(&step.verb); intrude != nullptr)
     if (intrude->by != kNobody) sketch.nodes[intrude->by.index()].mark = Mark::intrudes;

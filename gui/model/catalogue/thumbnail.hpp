@@ -1,12 +1,15 @@
 #pragma once
-// Makes a small picture that identifies a scenario, without running it. The picture shows the nodes in the
-// map's layout, and the effect of the first split, or else of the first fault.
+// Makes a small picture that identifies a scenario, without running it. The picture shows the nodes in
+// tiers by their roles, and the effect of the first split, or else of the first fault.
 
 #include <cstdint>
 #include <string>
 #include <vector>
 
 #include "gui/model/map/contour.hpp"
+#include "gui/model/style/colours.hpp"
+#include "gui/model/style/icons.hpp"
+#include "sim/node/appearance.hpp"
 #include "sim/run/setup/blueprint.hpp"
 
 namespace netsplit::gui {
@@ -29,14 +32,11 @@ struct Sketch {
     Point at;
     /// The node's side of the split, from 0. kNoFrontier if it is on no side.
     std::uint32_t side = kNoFrontier;
-    /// The colour that its side gets in the run as a separate group. kNoFrontier without a side.
-    std::uint32_t view = kNoFrontier;
-    /// Nodes that run the same protocols share a kind. Kinds are numbered in file order.
-    std::uint32_t kind = 0;
+    NodeRole role = NodeRole::member;
     Mark mark = Mark::none;
   };
   struct Way {
-    enum class Kind : std::uint8_t { link, cut, troubled, overheard };
+    enum class Kind : std::uint8_t { link, cut, troubled, overheard, call };
     Kind kind = Kind::link;
     Point from, to;
     /// The opposite direction is affected too.
@@ -47,9 +47,18 @@ struct Sketch {
   std::vector<Node> nodes;
   std::vector<Way> ways;
   std::uint32_t sides = 0;
+  /// The x of each line between two sides.
+  std::vector<double> walls{};
 };
 
 /// O(nodes), plus the cost of the layout.
 Sketch sketch_of(const Blueprint& blueprint);
+
+/// The look of a node, for the window and for pages. A tile in Paint::surface is round and has an outline.
+struct SketchTile {
+  Icon icon = Icon::member;
+  Paint paint = Paint::accent;
+};
+SketchTile sketch_tile(const Sketch::Node& node);
 
 }  // namespace netsplit::gui

@@ -9,7 +9,8 @@ const words = {
 };
 /// Recorded runs cannot be changed.
 const says = words[shelves.every(({ cards }) => cards.every(({ live }) => live)) ? "live" : "recorded"];
-const PICTURE = 84;
+/// A picture, and the part of it that has the middles of the nodes, in pixels.
+const PICTURE = { width: 250, height: 116 }, INNER = { width: 190, height: 70 };
 const field = /** @type {HTMLInputElement} */ (document.getElementById("find"));
 const switches = [...document.querySelectorAll("[data-language]")].map((e) => /** @type {HTMLElement} */ (e));
 const asked = new URLSearchParams(location.hash.slice(1)).get("lang");
@@ -18,64 +19,52 @@ let at = asked ? Number(asked === "es") : Number(document.documentElement.lang =
 /// Letters without their accents.
 const plain = (text) => text.normalize("NFD").replace(/[\u0300-\u036f]/g, "").toLowerCase();
 
-function drawWay(pen, [kind, x, y, toX, toY, bothWays], scale) {
-  const LINK = 0, CUT = 1, TROUBLED = 2;
-  pen.strokeStyle = colour(kind === LINK ? "--down" : kind === TROUBLED ? "--held" : "--bad");
-  pen.lineWidth = kind === LINK ? 1 : 2;
-  pen.setLineDash(kind === LINK ? [] : [4, 3]);
+/// From thousandths to pixels.
+const placed = (x, y) => ({ x: PICTURE.width / 2 + (x / 1000 - 0.5) * INNER.width, y: PICTURE.height / 2 + (y / 1000 - 0.5) * INNER.height });
+/// As Sketch::Way::Kind.
+const LINK = 0, CUT = 1, TROUBLED = 2, CALL = 4;
+
+function drawWay(pen, [kind, x, y, toX, toY]) {
+  const from = placed(x, y), to = placed(toX, toY), middle = (from.x + to.x) / 2, isSound = kind === LINK || kind === CALL;
+  pen.strokeStyle = colour(isSound ? "--down" : "--bad");
+  pen.lineWidth = isSound ? 1.3 : 2;
+  pen.setLineDash(isSound ? [] : [4, 3]);
   pen.beginPath();
-  pen.moveTo(x * scale, y * scale);
-  pen.lineTo(toX * scale, toY * scale);
+  pen.moveTo(from.x, from.y);
+  if (kind === CALL) pen.bezierCurveTo(middle, from.y, middle, to.y, to.x, to.y);
+  else pen.lineTo(to.x, to.y);
   pen.stroke();
   pen.setLineDash([]);
-  if (kind === CUT && bothWays) cross(pen, ((x + toX) * scale) / 2, ((y + toY) * scale) / 2, 4);
+  if (kind === CUT) cross(pen, middle, (from.y + to.y) / 2, 4);
 }
 
-function drawSketchNode(pen, [x, y, view, kind, mark, name], scale, r) {
-  const NONE = 0, DOWN = 1, PAUSED = 2, ABSENT = 7;
-  const own = kind === 0 ? r : r * 0.72, isThere = mark !== DOWN && mark !== ABSENT;
-  shapePath(pen, kind % 6, x * scale, y * scale, own);
-  pen.fillStyle = isThere ? viewColour(view) : colour("--panel");
+/// An icon has 24 units, and its tile 36.
+function drawSketchNode(pen, [x, y, paint, outline, filled], side) {
+  const middle = placed(x, y), isOutlined = paint === "surface";
+  pen.save();
+  pen.translate(middle.x, middle.y);
+  pen.scale(side / 36, side / 36);
+  pen.beginPath();
+  pen.roundRect(-18, -18, 36, 36, isOutlined ? 18 : 10);
+  pen.fillStyle = colour("--paint-" + paint);
   pen.fill();
-  pen.lineWidth = 1;
-  pen.strokeStyle = colour("--ink");
-  pen.stroke();
-  if (name.length === 1 && own > 6 && (mark === NONE || mark > PAUSED) && isThere) {
-    pen.fillStyle = view < 0 ? "#ffffff" : inkOn(viewColour(view));
-    pen.font = "600 " + Math.round(own * 1.3) + "px " + fontFamily;
-    pen.textAlign = "center";
-    pen.textBaseline = "middle";
-    pen.fillText(name, x * scale, y * scale + 1);
-  }
-  pen.lineWidth = 2;
-  pen.strokeStyle = colour(mark === DOWN ? "--bad" : "--ink");
-  if (mark === DOWN) cross(pen, x * scale, y * scale, own);
-  else if (mark === PAUSED) bars(pen, x * scale, y * scale, own * 0.6);
-  else if (mark !== NONE && mark !== ABSENT) {
-    pen.strokeStyle = colour("--bad");
-    pen.setLineDash([3, 2]);
-    pen.beginPath();
-    pen.arc(x * scale, y * scale, own + 3, 0, 2 * Math.PI);
-    pen.stroke();
-    pen.setLineDash([]);
-  }
+  pen.fillStyle = pen.strokeStyle = colour(isOutlined ? "--dim" : "--paper");
+  pen.lineWidth = 1.8;
+  pen.lineCap = pen.lineJoin = "round";
+  if (isOutlined) pen.stroke();
+  pen.translate(-12, -12);
+  for (const path of [outline, filled]) pen.stroke(new Path2D(path));
+  pen.fill(new Path2D(filled));
+  pen.restore();
 }
 
-function draw(canvas, { nodes, ways, lines }) {
-  const pen = penOf(canvas, PICTURE, PICTURE), margin = 12, scale = (PICTURE - 2 * margin) / 1000;
-  pen.translate(margin, margin);
-  pen.strokeStyle = colour("--bad");
-  pen.lineWidth = 2;
-  pen.setLineDash([5, 3]);
-  for (const line of lines) {
-    pen.beginPath();
-    for (let i = 0; i < line.length; i += 2) pen.lineTo(line[i] * scale, line[i + 1] * scale);
-    pen.stroke();
-  }
-  pen.setLineDash([]);
-  for (const way of ways) drawWay(pen, way, scale);
-  const r = Math.max(2, Math.min(9, 26 / Math.sqrt(nodes.length)));
-  for (const node of nodes) drawSketchNode(pen, node, scale, r);
+function draw(canvas, { nodes, ways, walls = [] }) {
+  const pen = penOf(canvas, PICTURE.width, PICTURE.height), places = nodes.map(([x, y]) => placed(x, y));
+  for (const x of walls) drawWay(pen, [TROUBLED, x, -180, x, 1180]);
+  for (const way of ways) drawWay(pen, way);
+  let side = 26;
+  for (const a of places) for (const b of places) if (a !== b) side = Math.min(side, 0.84 * Math.hypot(a.x - b.x, a.y - b.y));
+  for (const node of nodes) drawSketchNode(pen, node, Math.max(3, side));
 }
 
 /// Pages of an earlier version have cards without titles and words.
@@ -86,7 +75,9 @@ function cardOf(shown) {
   const card = document.createElement("a"), picture = document.createElement("canvas"), says = document.createElement("span");
   card.className = "card";
   card.href = address + "#lang=" + (at ? "es" : "en");
-  says.textContent = about[at] || name;
+  const headline = document.createElement("b");
+  headline.textContent = shown.headline?.[at] || title || name;
+  says.append(headline, about[at]);
   const small = document.createElement("small");
   small.textContent = title ? title + " · " + name : name;
   says.append(small);
@@ -110,8 +101,8 @@ function show() {
   const placeOf = ({ name, title, about }) =>
     [name, ...(title || []), ...about, whole].findIndex((text) => plain(text).includes(whole));
   const sections = shelves.map((shelf) => {
-    const cards = shelf.cards.filter(({ name, title, about, words: subjects }) => {
-      const text = plain([...shelf.title, ...about, ...(title || []), name, subjects || ""].join(" "));
+    const cards = shelf.cards.filter(({ name, title, about, headline = [], words: subjects }) => {
+      const text = plain([...shelf.title, ...headline, ...about, ...(title || []), name, subjects || ""].join(" "));
       return wanted.every(isIn(text));
     }).sort((a, b) => placeOf(a) - placeOf(b));
     if (!cards.length) return null;

@@ -130,9 +130,11 @@ std::optional<Syllabus> make_syllabus(const course::Course& course, Language lan
 }
 
 std::vector<std::pair<std::string_view, std::string_view>> syllabus_files() {
-  return {{kStyleFile, replay_style()},
+  static const std::string of_lessons = with_paints(replay_style()),
+                           of_syllabus = with_paints(syllabus_style());
+  return {{kStyleFile, of_lessons},
           {kScriptFile, replay_script()},
-          {kSyllabusStyleFile, syllabus_style()},
+          {kSyllabusStyleFile, of_syllabus},
           {kSyllabusScriptFile, syllabus_script()}};
 }
 

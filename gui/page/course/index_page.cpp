@@ -9,7 +9,6 @@
 #include <utility>
 
 #include "gui/model/catalogue/shelves.hpp"
-#include "gui/model/map/contour.hpp"
 #include "gui/page/embedded_assets.hpp"
 #include "gui/page/replay_json.hpp"
 #include "sim/scenario/json.hpp"
@@ -22,19 +21,18 @@ constexpr double kSide = 1000;
 
 std::int64_t whole(double part) { return std::llround(part * kSide); }
 
-/// Nodes are [x, y, colour, kind, mark, name], ways [kind, x, y, x, y, both ways]; lines part the sides.
+/// Nodes are [x, y, paint, outline, filled], ways [kind, x, y, x, y, both ways]; walls are x.
 void write_sketch(const Sketch& sketch, ReplayJson& out) {
   out.open('{').key("nodes").open('[');
-  std::vector<Point> places;
-  std::vector<std::uint32_t> sides;
+  constexpr std::size_t kMostWithIcons = 30;
   for (const Sketch::Node& node : sketch.nodes) {
-    const bool has_side = node.side != kNoFrontier;
+    const SketchTile tile = sketch_tile(node);
+    const IconPaths icon = sketch.nodes.size() <= kMostWithIcons ? paths_of(tile.icon) : IconPaths{};
     out.open('[').number(whole(node.at.x)).number(whole(node.at.y));
-    out.number(has_side ? std::int64_t{node.view} : -1).number(node.kind);
-    out.number(static_cast<std::int64_t>(node.mark)).text(node.name).close(']');
-    if (!has_side) continue;
-    places.push_back({node.at.x * kSide, node.at.y * kSide});
-    sides.push_back(node.side);
+    out.text(kPaints[static_cast<std::size_t>(tile.paint)].name)
+        .text(icon.outline)
+        .text(icon.filled)
+        .close(']');
   }
   out.close(']').key("ways").open('[');
   for (const Sketch::Way& way : sketch.ways)
@@ -46,13 +44,8 @@ void write_sketch(const Sketch& sketch, ReplayJson& out) {
         .number(whole(way.to.y))
         .number(way.both_ways ? 1 : 0)
         .close(']');
-  out.close(']').key("lines").open('[');
-  if (sketch.sides > 1)
-    for (const Outline& line : frontier(places, sides, kSide, kSide)) {
-      out.open('[');
-      for (const Point& point : line) out.number(std::llround(point.x)).number(std::llround(point.y));
-      out.close(']');
-    }
+  out.close(']').key("walls").open('[');
+  for (const double x : sketch.walls) out.number(whole(x));
   out.close(']').close('}');
 }
 
@@ -147,7 +140,7 @@ std::string to_html(const std::vector<FilledShelf>& shelves,
       out.open('{').key("address").text(address(card)).key("name").text(card.name);
       out.key("live").number(are_live ? 1 : 0);
       out.key("title").text(card.title).key("about").text(card.about).key("words").text(card.subjects);
-      out.key("sketch");
+      out.key("headline").text(card.headline).key("sketch");
       write_sketch(card.sketch, out);
       out.close('}');
     }

@@ -109,7 +109,7 @@ TEST_CASE("a lesson has the display names of nodes and data, and the panes have 
 
 TEST_CASE("the lesson names its strategy, and Compare offers each other one and the table of all") {
   OpenLesson l("scenarios/arena/3-2.json");
-  CHECK(l.says(QStringLiteral("strategy: keep-majority")));
+  CHECK(l.button(QStringLiteral("strategy: keep-majority")) != nullptr);
   const auto choose = [&](const QString& begin) {
     l.button(QStringLiteral("Compare"))->click();
     for (QMenu* menu : l.view->findChildren<QMenu*>()) {
@@ -127,6 +127,7 @@ TEST_CASE("the lesson names its strategy, and Compare offers each other one and 
   REQUIRE(QTest::qWaitFor([&] { return table->toPlainText().contains(QStringLiteral("auto-down")); },
                           netsplit::tests::kHangMs));
   CHECK(table->toPlainText().contains(QStringLiteral("keep-oldest")));
+  CHECK(table->toPlainText().contains(QStringLiteral("Another partition can have another winner")));
   table->window()->close();
   // This one needs the size of its quorum.
   REQUIRE(choose(QStringLiteral("static-quorum")));
@@ -159,7 +160,7 @@ TEST_CASE("the scissors button cuts a node off") {
   l.w.desk.seek(SimTime{10s});
   REQUIRE(l.w.settle());
   const std::size_t steps = l.w.desk.blueprint()->steps.size();
-  QPushButton* const scissors = l.button(QStringLiteral("✂"));
+  QPushButton* const scissors = l.button(QStringLiteral("Cut"));
   REQUIRE(scissors != nullptr);
   scissors->click();
   auto* const menu = l.view->findChild<QMenu*>(QStringLiteral("cut-menu"));

@@ -146,7 +146,9 @@ TEST_CASE("the heading of a further run has no settings") {
   // The results wait for the true answers.
   CHECK(c.find<QLabel>(QStringLiteral("Wait less.")) == nullptr);
   c.press(QStringLiteral("Watch"));
-  CHECK(c.says(QStringLiteral("<b>1 cut</b> — Wait less.")));
+  CHECK(c.says(QStringLiteral("Lesson 1 of 1")));
+  CHECK(c.says(QStringLiteral("Wait less.")));
+  CHECK(c.find<QLabel>(QStringLiteral("timeout=")) == nullptr);
 }
 
 TEST_CASE("the window saves the answers of all lessons, and confirms that") {

@@ -4,10 +4,10 @@
 #include <QDialog>
 #include <QLineEdit>
 #include <QMenu>
-#include <QMenuBar>
 #include <QScrollArea>
 #include <QScrollBar>
 
+#include "gui/header.hpp"
 #include "gui/run_dialog.hpp"
 #include "sim/words/fault_text.hpp"
 #include "tests/gui/window/open_lesson.hpp"
@@ -133,7 +133,7 @@ TEST_CASE(
 TEST_CASE("what opens over a lesson has its large letters, and room on the screen") {
   OpenLesson l("scenarios/arena/3-2.json", Language::spanish);
   REQUIRE(l.settled);
-  QMenu* file = l.w.window.menuBar()->actions().front()->menu();
+  QMenu* file = l.w.window.header().menu().actions().front()->menu();
   const auto opened = [&](QWidget* parts) {
     parts->show();
     QCoreApplication::processEvents();

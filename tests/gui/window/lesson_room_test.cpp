@@ -7,7 +7,6 @@
 #include "gui/lesson/time_bar.hpp"
 #include "gui/model/catalogue/shelves.hpp"
 #include "gui/panes/story_pane.hpp"
-#include "gui/whole_sentences.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/waiting.hpp"
@@ -89,17 +88,6 @@ TEST_CASE("the story, its reasons and the names of faults are in letters for a c
   auto found = sizes.globalMatch(story->toHtml());
   REQUIRE(found.hasNext());
   while (found.hasNext()) CHECK(found.next().captured(1).toInt() > for_a_desk);
-}
-
-TEST_CASE("what has no room is left out by whole sentences") {
-  const QString text = QStringLiteral("Two shops. One costs 3.5 USD. ¿Which? Nobody knows.");
-  const auto up_to = [&](qsizetype letters) {
-    return whole_sentences(text, [&](const QString& said) { return said.size() <= letters; });
-  };
-  CHECK(up_to(100) == text);
-  CHECK(up_to(40) == QStringLiteral("Two shops. One costs 3.5 USD. ¿Which?"));
-  CHECK(up_to(30) == QStringLiteral("Two shops. One costs 3.5 USD."));
-  CHECK(up_to(3) == QStringLiteral("Two shops."));
 }
 
 TEST_CASE("on a projector, the further runs of the scaling lessons keep the labels of their badges") {

@@ -134,7 +134,7 @@ TEST_CASE("nodes of a lesson are large with twenty-six of them too, and every si
   }
 }
 
-TEST_CASE("the story tells trouble from repairs, and a sentence without room above begins it") {
+TEST_CASE("the story tells trouble from repairs, and the description begins it") {
   OpenLesson l("scenarios/bank/3-2.json");
   REQUIRE(l.settled);
   l.w.desk.set_projector(true);
@@ -191,7 +191,7 @@ TEST_CASE("two runs are judged by what speaks against each of them") {
   }
 }
 
-TEST_CASE("a lesson's heading says what was changed of the scenario") {
+TEST_CASE("a lesson's panel says what was changed of the scenario") {
   OpenLesson l("scenarios/arena/3-2.json");
   REQUIRE(l.settled);
   CHECK_FALSE(l.says(QStringLiteral("strategy=")));

@@ -28,8 +28,10 @@ struct OpenLesson {
                        [&](const QLabel* l) { return l->isVisible() && l->text().contains(words); });
   }
   QPushButton* button(const QString& words) const {
-    for (QPushButton* button : view->findChildren<QPushButton*>())
-      if (button->isVisible() && button->text().simplified().contains(words)) return button;
+    for (QPushButton* button : w.window.findChildren<QPushButton*>())
+      if (button->isVisible() &&
+          (button->text().simplified().contains(words) || button->accessibleName().contains(words)))
+        return button;
     return nullptr;
   }
   TimeBar* bar() const {

@@ -9,10 +9,12 @@
 
 #include <algorithm>
 
+#include "gui/model/catalogue/shelves.hpp"
 #include "gui/start/remembered.hpp"
 #include "gui/start/scenario_button.hpp"
 #include "gui/start/shelf_view.hpp"
 #include "gui/start/start_page.hpp"
+#include "gui/start/ways_in.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"
@@ -55,6 +57,14 @@ TEST_CASE("the start page has every shipped scenario, the first lesson first") {
   const auto shown = p.page.shelves().shown();
   CHECK(shown.size() > 100);
   CHECK(name_of(shown.front()) == "netsplits/two-halves");
+  for (const Shelf& shelf : taught_shelves())
+    for (const std::string& name : shelf.scenarios) {
+      INFO(name);
+      const auto button = std::ranges::find(shown, name, name_of);
+      REQUIRE(button != shown.end());
+      CHECK((*button)->card().headline.en.ends_with('?'));
+      CHECK((*button)->card().headline.es.find("¿") != std::string::npos);
+    }
 }
 
 TEST_CASE("the hint in the search field can be read where a dark palette leaves it black") {
@@ -116,20 +126,22 @@ TEST_CASE("arrows go from scenario to scenario, letters back to the filter") {
   CHECK(p.filter()->text() == QStringLiteral("b"));
 }
 
-TEST_CASE("a click opens a scenario, and the two buttons ask for files") {
+TEST_CASE("a click opens a scenario, and each button sends its signal") {
   const Page p;
   const QSignalSpy chosen(&p.page, &StartPage::chosen), file(&p.page, &StartPage::open_asked),
       results(&p.page, &StartPage::results_asked);
+  const QSignalSpy fresh(&p.page.ways(), &WaysIn::new_scenario_asked),
+      copy(&p.page.ways(), &WaysIn::copy_example_asked),
+      cluster(&p.page.ways(), &WaysIn::describe_cluster_asked);
   QTest::mouseClick(p.page.shelves().shown()[3], Qt::LeftButton);
   CHECK(chosen.count() == 1);
   for (QPushButton* button : p.page.findChildren<QPushButton*>()) QTest::mouseClick(button, Qt::LeftButton);
-  CHECK(file.count() == 1);
-  CHECK(results.count() == 1);
+  for (const QSignalSpy* spy : {&file, &results, &fresh, &copy, &cluster}) CHECK(spy->count() == 1);
+  // The last button is the topic of real incidents.
+  CHECK(name_of(p.page.shelves().next()).starts_with("incidents/"));
 }
 
-TEST_CASE(
-    "what has no room on the start page is left out by whole sentences and is in the tool tip, whatever the "
-    "screen") {
+TEST_CASE("on every screen, a card has its whole headline, and the description in its tool tip") {
   for (const Language language : {Language::english, Language::spanish})
     for (const QSize size : {QSize(1366, 700), QSize(1920, 1000), QSize(911, 460)}) {
       Page p(language, size);
@@ -140,12 +152,10 @@ TEST_CASE(
         for (const ScenarioButton* button : p.page.shelves().shown()) {
           INFO(name_of(button));
           const QString about = p.desk.text(button->card().about);
-          const QString said = button->lines().join(QString()).replace(QChar::Nbsp, QLatin1Char(' '));
-          const bool is_whole = said == about, has_room = size.width() > 1000 && !projector;
-          if (!is_whole) CHECK(QStringLiteral(".?!…").contains(said.back()));
-          if (has_room) CHECK(about.startsWith(said));
-          if (!is_whole)
-            CHECK(button->toolTip().replace(QChar::Nbsp, QLatin1Char(' ')).contains(about.toHtmlEscaped()));
+          const UserText& headline = button->card().headline;
+          if (!headline.empty()) CHECK(button->lines().join(QString()) == p.desk.text(headline));
+          CHECK_FALSE(button->lines().isEmpty());
+          CHECK(button->toolTip().contains(about.toHtmlEscaped()));
           CHECK(button->height() >= button->wanted_height());
           CHECK(button->geometry().right() < p.page.width());
         }
@@ -205,7 +215,7 @@ TEST_CASE("keys of the window work on the start page, but for those that write a
   window.activateWindow();
   REQUIRE(QTest::qWaitForWindowActive(&window, netsplit::tests::kHangMs));
   const StartPage& page = window.start_page();
-  auto* filter = page.findChild<QLineEdit*>();
+  auto* filter = page.tools()->findChild<QLineEdit*>();
   QTest::keyClick(filter, Qt::Key_F5);
   CHECK(desk.theme().projector);
   QTest::keyClick(filter, Qt::Key_F5);
@@ -216,7 +226,7 @@ TEST_CASE("keys of the window work on the start page, but for those that write a
   CHECK(filter->text() == QStringLiteral("w b"));
   page.disconnect(&window);
   const QSignalSpy asked(&page, &StartPage::open_asked);
-  auto* button = page.findChild<QPushButton*>();
+  auto* button = page.tools()->findChild<QPushButton*>(QStringLiteral("open"));
   button->setFocus();
   for (const auto key : {Qt::Key_Space, Qt::Key_Return}) QTest::keyClick(button, key);
   CHECK(asked.count() == 2);

@@ -45,8 +45,18 @@ TEST_CASE("a sketch has the sides of the first split, with the clients that stan
   CHECK(node(sketch, "a").side == node(sketch, "w1").side);
   CHECK(node(sketch, "a").side != node(sketch, "c").side);
   CHECK(node(sketch, "lease1").side == kNoFrontier);
-  CHECK(node(sketch, "w1").kind == node(sketch, "e1").kind);
-  CHECK(node(sketch, "w1").kind != node(sketch, "a").kind);
+  REQUIRE(sketch.walls.size() == 1);
+  CHECK(std::ranges::is_sorted(std::vector{node(sketch, "w1").at.x, node(sketch, "a").at.x, sketch.walls[0],
+                                           node(sketch, "c").at.x, node(sketch, "e1").at.x}));
+}
+
+TEST_CASE("in a sketch, callers stand left of the nodes that their parameters name") {
+  const Sketch sketch = sketch_of_file("scaling/services");
+  CHECK(node(sketch, "buyers").at.x < node(sketch, "orders").at.x);
+  CHECK(node(sketch, "orders").at.x < node(sketch, "login").at.x);
+  CHECK(ways(sketch, Sketch::Way::Kind::call) == 6);
+  CHECK(sketch_tile(node(sketch, "buyers")).icon == Icon::client);
+  CHECK(sketch_tile(node(sketch, "users")).icon == Icon::crash);
 }
 
 TEST_CASE("without a split a sketch shows what the first fault does") {
