@@ -118,14 +118,17 @@ void MainWindow::show_view(View view) {
   views_->setCurrentIndex(static_cast<int>(view));
   if (view == View::panes) {
     // Bare keys move the playhead again: no field of a pane gets them.
-    if (QWidget* focused = focusWidget()) focused->clearFocus();
+    views_->setFocus();
     restoreState(std::exchange(panes_state_, {}));
     // Letters may have another size than before.
     docks_scale_ = 0;
     size_docks();
   }
   if (view == View::lesson) lesson_->map().setFocus();
-  if (view == View::start) fill_course_card();
+  if (view == View::start) {
+    fill_course_card();
+    start_->setFocus();
+  }
   if (view == View::course) {
     desk_.play(false);
     course_->setFocus();

@@ -61,10 +61,12 @@ QScrollBar::add-page, QScrollBar::sub-page { background: none }
 }  // namespace
 
 void apply_style(const Theme& theme) {
+  // Projector mode shares the light sheet, because a new sheet restyles every widget.
+  const Theme base{.dark = theme.dark};
   QString sheet = QString::fromUtf8(kWidgetStyle);
   for (std::size_t i = 0; i < std::size(kPaints); ++i)
     sheet.replace(QStringLiteral("<%1>").arg(QString::fromUtf8(kPaints[i].name)),
-                  theme.colour(static_cast<Paint>(i)).name());
+                  base.colour(static_cast<Paint>(i)).name());
   if (qApp->styleSheet() == sheet) return;
   if (qApp->styleSheet().isEmpty()) {
     // Otherwise a style sheet stops widgets from inheriting fonts and palettes.

@@ -34,6 +34,7 @@ namespace {
 constexpr Text kNextQuestion{"Next question ▶", "Pregunta siguiente ▶"};
 constexpr Text kNextStop{"Next stop ▶", "Parada siguiente ▶"};
 constexpr Text kToEnd{"To the end ▶", "Al final ▶"};
+constexpr Text kLessonHappened{"What happened", "Qué pasó"};
 constexpr Text kCutButton{"Cut", "Cortar"};
 constexpr Text kCutButtonAbout{"Cut nodes off from the network at this moment",
                                "Aislar nodos de la red en este instante"};
@@ -46,6 +47,8 @@ constexpr Duration kPatience{std::chrono::seconds{90}};
 constexpr double kMapZoom = 1.5, kProjectedMapZoom = 1.25, kStoryZoom = 1.25;
 /// Unit: pixels.
 constexpr int kLessonPanelWidth = 356, kLessonPanelMargin = 18, kLessonTimelineHeight = 127;
+/// In a narrower view, the header has no room for the strategy. Unit: pixels.
+constexpr int kLessonNarrowView = 1200;
 /// The panel's least part of the width, in percent.
 constexpr int kLessonPanelShare = 26, kLessonProjectedPanelShare = 35;
 /// The story keeps this height, and the panel scrolls. Unit: the size of its letters.
@@ -59,6 +62,7 @@ LessonView::LessonView(Desk& desk)
     : Pane(desk),
       about_(plain_label()),
       changes_(plain_label()),
+      happened_(plain_label()),
       versus_(new VersusCard(desk)),
       card_(new QuestionCard(desk)),
       map_(new MapPane(desk)),
@@ -107,7 +111,8 @@ void LessonView::build_panel() {
   auto* words = new QVBoxLayout(page);
   words->setContentsMargins(kLessonPanelMargin, 14, kLessonPanelMargin, 0);
   words->setSpacing(8);
-  for (QWidget* part : std::initializer_list<QWidget*>{about_, changes_, card_, new StopTables(desk())}) {
+  for (QWidget* part :
+       std::initializer_list<QWidget*>{about_, changes_, card_, new StopTables(desk()), happened_}) {
     part->setMinimumWidth(1);
     words->addWidget(part);
   }
@@ -252,6 +257,8 @@ void LessonView::fill_look() {
   const int size = theme.projector || is_low ? theme.text_size() : theme.text_size() * 5 / 4;
   story_->setMinimumHeight(kLessonLeastStory * size);
   for (QLabel* label : {about_, changes_}) label->setFont(theme.font(size));
+  happened_->setFont(theme.font(size, true));
+  happened_->setText(desk().text(kLessonHappened));
   set_ink(changes_, theme.selected());
   for (QPushButton* button : {why_, next_}) {
     button->setFont(theme.font(size, true));
@@ -262,23 +269,38 @@ void LessonView::fill_look() {
   cut_->setMinimumHeight(34);
   cut_->setToolTip(desk().text(kCutButtonAbout));
   why_->setText(desk().text(sentence::ask_why));
-  if (desk().blueprint()) fill_about();
+  if (desk().blueprint()) fill_changes();
 }
 
 void LessonView::fill_about() {
+  const bool is_in_course = !course_.way_on.empty();
+  const QString about = desk().text(is_in_course ? course_.says : about_run(desk().blueprint()->scenario));
+  // The description opens the lesson. It moves into the story when a stop needs the room.
+  const Bookmark* stop = desk().current_stop();
+  const bool opens =
+      stop == nullptr || (desk().reached(desk().bookmarks()) == 1 && !stop->question && stop->tables.empty());
+  const bool explains = !desk().explanation().what.empty();
+  about_->setText(about);
+  about_->setVisible((is_in_course || opens) && !about.isEmpty() && !explains);
+  story_->set_preface(is_in_course || opens ? QString() : about);
+  happened_->setVisible(!explains);
+}
+
+void LessonView::fill_changes() {
   const Blueprint& blueprint = *desk().blueprint();
   const bool is_in_course = !course_.way_on.empty();
-  about_->setText(desk().text(course_.says));
-  story_->set_preface(is_in_course ? QString() : desk().text(about_run(blueprint.scenario)));
   // The texts of a course explain its settings. The panel lists them only after the student has changed one.
   const bool shows_settings = !is_in_course || run_command(desk().draft(), blueprint) != course_command_;
   changes_->setText(shows_settings ? QString::fromStdString(
                                          changes_text(setup_of(desk().draft(), blueprint), desk().language()))
                                    : QString());
-  for (QLabel* label : {about_, changes_}) label->setVisible(!label->text().isEmpty());
+  if (shows_settings && changes_->text().isEmpty() && width() < kLessonNarrowView)
+    changes_->setText(desk().text(chosen_text(alternative_params(desk().draft(), blueprint), idle_)));
+  changes_->setVisible(!changes_->text().isEmpty());
 }
 
 void LessonView::fill() {
+  if (desk().blueprint()) fill_about();
   const Bookmark* next = desk().next_stop(1);
   next_->setText(desk().text(leads_to_course() ? course_.way_on
                              : next == nullptr ? kToEnd

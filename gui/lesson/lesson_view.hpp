@@ -71,6 +71,7 @@ class LessonView final : public Pane {
   /// closer together.
   void fill_look();
   void fill_about();
+  void fill_changes();
   void build_panel();
   void go_stop(int by);
   bool compares() const { return desk().rival().has_value(); }
@@ -89,8 +90,9 @@ class LessonView final : public Pane {
   std::string opened_;
   /// Nodes that take no part in the run. The lesson does not name their parameters.
   NodeSet idle_;
-  /// The task in a course, and the settings that differ from the file.
+  /// The description or a course's task, and the settings that differ from the file.
   QLabel *about_, *changes_;
+  QLabel* happened_;
   VersusCard* versus_;
   QuestionCard* card_;
   MapPane* map_;

@@ -6,6 +6,7 @@
 #include <QLineEdit>
 #include <QPainter>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -41,6 +42,12 @@ QString wrapped(const QString& text, const QFontMetrics& metrics, int width) {
     line = word;
   }
   return lines + line;
+}
+
+/// Keeps "90 s" on one line.
+QString with_units_joined(QString text) {
+  static const QRegularExpression unit(QStringLiteral("(\\d) (?=(s|ms|min)\\b|%)"));
+  return text.replace(unit, QStringLiteral("\\1\u00a0"));
 }
 
 /// An answer, with the circle of a radio button.
@@ -194,7 +201,7 @@ void QuestionCard::fill() {
   place_->setText(
       desk().text(kStopOfStops, bookmark - desk().bookmarks().data() + 1, desk().bookmarks().size()));
   place_->show();
-  asks_->setText(asks ? desk().text(bookmark->question->text) : QString());
+  asks_->setText(asks ? with_units_joined(desk().text(bookmark->question->text)) : QString());
   asks_->setVisible(asks);
   for (const auto& [offer, text] : offers_) offer->show();
   reveal_->setText(desk().text(quiz_words::reveal));

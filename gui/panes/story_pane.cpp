@@ -20,7 +20,6 @@ constexpr Text kStoryNothingYet{"No faults or alerts yet.", "Todavía no hay ave
 constexpr Text kStoryNothing{"There were no marks and no faults.", "No hubo marcas ni fallos."};
 constexpr Text kStoryEarlier{"… {0} earlier", "… {0} {0:anterior|anteriores}"};
 constexpr Text kStoryLater{"… {0} more", "… {0} más"};
-constexpr Text kStoryHeading{"What happened", "Qué pasó"};
 constexpr Text kStoryBack{"← What happened", "← Qué pasó"};
 
 /// Lines at a time: more are slow to lay out, and nobody reads them.
@@ -121,11 +120,7 @@ void StoryPane::fill() {
   const QString preface = preface_.isEmpty() ? QString()
                                              : QStringLiteral("<p style=\"color:%1\">%2</p>")
                                                    .arg(theme.dim_text().name(), preface_.toHtmlEscaped());
-  const QString heading =
-      for_class_
-          ? QStringLiteral("<p style=\"margin-bottom:4px\"><b>%1</b></p>").arg(desk().text(kStoryHeading))
-          : QString();
-  text_->setHtml(preface + heading + lines(now));
+  text_->setHtml(preface + lines(now));
   show_current();
 }
 

@@ -88,6 +88,7 @@ StartPage::StartPage(Desk& desk, QWidget* parent)
   nothing_->setMargin(12);
   nothing_->hide();
   filter_->setClearButtonEnabled(true);
+  setFocusProxy(filter_);
   filter_->installEventFilter(this);
   for (QPushButton* button : findChildren<QPushButton*>()) button->installEventFilter(this);
 

@@ -165,7 +165,7 @@ void WaysIn::refresh(Change change) {
       set_ink(words, caption.is_bold ? theme.text() : theme.dim_text());
   }
   if (!course_.about.empty())
-    progress_->setText(progress_->text() + QLatin1Char(' ') + desk().text(course_.about));
+    progress_->setText(progress_->text() + QLatin1Char('\n') + desk().text(course_.about));
   if (!course_.warning.empty())
     progress_->setText(progress_->text() + QStringLiteral("\n⚠ ") + desk().text(course_.warning));
   go_on_->setText(desk().text(course_.go_on));

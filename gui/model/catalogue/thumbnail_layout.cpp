@@ -40,8 +40,21 @@ ThumbCalls thumb_calls(const Sketch& sketch, const Blueprint& blueprint) {
         for (const NodeId from : nodes_of({group.nodes()})) named.emplace(from.index(), to.index());
   for (const auto& [from, to] : named) {
     const NodeRole caller = sketch.nodes[from].role, target = sketch.nodes[to].role;
-    if (caller < target || (caller == NodeRole::service && target == caller && !named.contains({to, from})))
+    if (caller < target ||
+        (caller == NodeRole::service && target >= NodeRole::balancer && !named.contains({to, from})))
       calls.emplace(from, to);
+  }
+  // A client or a balancer that names no target calls the nodes of the next role.
+  for (std::size_t from = 0; from < sketch.nodes.size(); ++from) {
+    const NodeRole own = sketch.nodes[from].role;
+    if (own > NodeRole::balancer ||
+        std::ranges::any_of(calls, [&](const auto& call) { return call.first == from; }))
+      continue;
+    NodeRole next = NodeRole::registry;
+    for (const Sketch::Node& node : sketch.nodes)
+      if (node.role > own) next = std::min(next, node.role);
+    for (std::size_t to = 0; to < sketch.nodes.size(); ++to)
+      if (sketch.nodes[to].role == next) calls.emplace(from, to);
   }
   return calls;
 }
@@ -55,18 +68,22 @@ struct ThumbTier {
 };
 
 std::vector<ThumbTier> thumb_tiers(const Sketch& sketch, const ThumbCalls& calls) {
-  // The longest chain of callers of the same role. Few rounds also bound a cycle.
-  constexpr int kRounds = 3;
-  std::vector<int> depth(sketch.nodes.size());
+  // A target ranks after its callers. The few rounds bound a cycle.
+  constexpr int kRounds = 3, kRanksOfRole = 100;
+  std::vector<int> ranks(sketch.nodes.size());
+  std::ranges::transform(sketch.nodes, ranks.begin(),
+                         [](const Sketch::Node& node) { return static_cast<int>(node.role) * kRanksOfRole; });
+  std::vector<std::size_t> last_caller(sketch.nodes.size());
   for (int round = 0; round < kRounds; ++round)
-    for (const auto& [from, to] : calls)
-      if (sketch.nodes[from].role == sketch.nodes[to].role)
-        depth[to] = std::clamp(depth[from] + 1, depth[to], kRounds);
+    for (const auto& [from, to] : calls) {
+      ranks[to] = std::max(ranks[to], ranks[from] + 1);
+      last_caller[to] = from;
+    }
   std::map<std::pair<std::uint32_t, int>, ThumbTier> sorted;
   for (std::size_t n = 0; n < sketch.nodes.size(); ++n) {
     const Sketch::Node& node = sketch.nodes[n];
     if (sketch.sides > 1 && node.side == kNoFrontier) continue;
-    const int rank = static_cast<int>(node.role) * (kRounds + 1) + depth[n];
+    const int rank = ranks[n];
     // The last side is mirrored, so that its clients stand outside too.
     ThumbTier& tier = sorted[{node.side, sketch.sides > 1 && node.side + 1 == sketch.sides ? -rank : rank}];
     tier.nodes.push_back(n);
@@ -75,7 +92,11 @@ std::vector<ThumbTier> thumb_tiers(const Sketch& sketch, const ThumbCalls& calls
   }
   std::vector<ThumbTier> tiers;
   tiers.reserve(sorted.size());
-  for (auto& [key, tier] : sorted) tiers.push_back(std::move(tier));
+  for (auto& [key, tier] : sorted) {
+    // In the order of their callers, fewer lines cross.
+    std::ranges::sort(tier.nodes, {}, [&](std::size_t n) { return std::pair(last_caller[n], n); });
+    tiers.push_back(std::move(tier));
+  }
   if (tiers.size() != 1) return tiers;
   const std::vector<std::size_t> all = tiers.front().nodes;
   if (all.size() == 2) return {{{all[0]}}, {{all[1]}}};

@@ -127,7 +127,7 @@ TEST_CASE("the lesson names its strategy, and Compare offers each other one and 
   REQUIRE(QTest::qWaitFor([&] { return table->toPlainText().contains(QStringLiteral("auto-down")); },
                           netsplit::tests::kHangMs));
   CHECK(table->toPlainText().contains(QStringLiteral("keep-oldest")));
-  CHECK(table->toPlainText().contains(QStringLiteral("Another partition can have another winner")));
+  CHECK(table->toPlainText().contains(QStringLiteral("describe your cluster")));
   table->window()->close();
   // This one needs the size of its quorum.
   REQUIRE(choose(QStringLiteral("static-quorum")));

@@ -60,7 +60,7 @@ TEST_CASE("the start page has every shipped scenario, the first lesson first") {
   for (const Shelf& shelf : taught_shelves())
     for (const std::string& name : shelf.scenarios) {
       INFO(name);
-      const auto button = std::ranges::find(shown, name, name_of);
+      const auto button = std::ranges::find(shown, name, start_page_test::name_of);
       REQUIRE(button != shown.end());
       CHECK((*button)->card().headline.en.ends_with('?'));
       CHECK((*button)->card().headline.es.find("¿") != std::string::npos);
@@ -201,6 +201,7 @@ TEST_CASE("the window opens with the start page, a scenario takes its place, and
   CHECK(window.pane("map")->isVisible());
   CHECK(window.pane("inspector")->isVisible());
   QTest::keyClick(&window, Qt::Key_Home, Qt::AltModifier);
+  CHECK(window.focusWidget() == page.tools()->findChild<QLineEdit*>());
   CHECK(page.isVisible());
   QTest::keyClick(&window, Qt::Key_Escape);
   CHECK(window.pane("map")->isVisible());
