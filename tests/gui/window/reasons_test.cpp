@@ -126,7 +126,7 @@ TEST_CASE("names of nodes are set off in the answer, and need no quotation marks
   CHECK(words.contains(QStringLiteral(" sospecha de ")));
   CHECK_FALSE(words.contains(QStringLiteral("«a»")));
   CHECK_FALSE(words.contains(QChar(0x0e)));
-  CHECK(reasons->toHtml().contains(QStringLiteral("background-color:")));
+  CHECK(reasons->toHtml().contains(QStringLiteral("font-weight:700;\">c</span>")));
 }
 
 TEST_CASE("of an expectation its author's reason comes first, and what no event explains is said to be so") {

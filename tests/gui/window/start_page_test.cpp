@@ -15,6 +15,7 @@
 #include "gui/start/shelf_view.hpp"
 #include "gui/start/start_page.hpp"
 #include "gui/start/ways_in.hpp"
+#include "gui/style_sheet.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"
@@ -35,6 +36,7 @@ struct Home {
 struct Page : Home {
   explicit Page(Language language = Language::english, QSize size = {1366, 700})
       : desk(language), page(desk) {
+    apply_style(desk.theme());
     page.resize(size);
     page.show();
     page.activateWindow();
@@ -79,6 +81,7 @@ TEST_CASE("the hint in the search field can be read where a dark palette leaves 
     CHECK(field.color(QPalette::PlaceholderText).lightness() > field.color(QPalette::Base).lightness() + 80);
   }
   QApplication::setPalette(before);
+  apply_style(Theme{});
 }
 
 TEST_CASE("words filter the page, and Enter opens the first that is found") {
