@@ -52,6 +52,8 @@ void StoryPane::set_for_class(double zoom) {
   for_class_ = true;
   zoom_ = zoom;
   text_->setFrameShape(QFrame::NoFrame);
+  text_->document()->setDocumentMargin(0);
+  layout()->setContentsMargins(0, 0, 0, 0);
   if (isVisible()) fill();
 }
 
@@ -115,8 +117,9 @@ void StoryPane::fill() {
     bar->setValue(scrolled);
     return;
   }
-  const QString preface =
-      preface_.isEmpty() ? QString() : QStringLiteral("<p>%1</p>").arg(preface_.toHtmlEscaped());
+  const QString preface = preface_.isEmpty() ? QString()
+                                             : QStringLiteral("<p style=\"color:%1\">%2</p>")
+                                                   .arg(theme.dim_text().name(), preface_.toHtmlEscaped());
   text_->setHtml(preface + lines(now));
   show_current();
 }
@@ -143,9 +146,9 @@ QString StoryPane::lines(const Shown& shown) const {
     const QString time = QString::fromStdString(clock_text(line.time, shown.language));
     html += QStringLiteral(
                 "<tr%1><td align=\"right\" valign=\"top\" style=\"white-space:nowrap\">%2"
-                "<a href=\"%3\" style=\"color:%4;text-decoration:none\">%5</a></td><td>"
+                "<a href=\"%3\" style=\"color:%4;text-decoration:none\">%5</a></td><td width=\"100%\">"
                 "<a href=\"%3\" style=\"color:%6;text-decoration:none\">%7</a>")
-                .arg(is_now ? QStringLiteral(" bgcolor=\"%1\"").arg(theme.pale(theme.playhead()).name())
+                .arg(is_now ? QStringLiteral(" bgcolor=\"%1\"").arg(theme.colour(Paint::canvas).name())
                             : QString(),
                      is_now ? QStringLiteral("<a name=\"now\"></a>") : QString(), QString::number(i),
                      theme.dim_text().name(), time.toHtmlEscaped(), ink.name(), markup_of(line.says, desk()));
