@@ -15,20 +15,27 @@
 namespace netsplit::gui::scenes {
 namespace {
 
-constexpr Gap kCardGap{10, 14}, kReplicaGap{10, 36}, kPlaceGap{12, 40}, kWallGap{10, 46}, kTierGap{34, 170};
+constexpr Gap kCardGap{10, 14}, kReplicaGap{10, 36}, kPlaceGap{12, 40}, kWallGap{10, 80}, kTierGap{34, 230};
 constexpr double kSceneMargin = 8, kLargestScale = 1.3;
-/// By Form: the least scale at which it is chosen.
-constexpr double kLeastScales[] = {0.9, 0.84, 0.76, 0.78, 0.72, 0.55};
+struct FormRule {
+  /// Below this scale, its letters are too small.
+  double least_scale;
+  /// A factor for the score of a layout. Values matter more than a large head or the clearest structure.
+  double worth;
+};
+/// By Form.
+constexpr FormRule kFormRules[] = {{0.85, 1},    {0.8, 0.95},  {0.74, 0.82},
+                                   {0.76, 0.45}, {0.72, 0.25}, {0.55, 0.1}};
 /// A table has no short form.
 constexpr double kLeastTableScale = 0.6;
 
-/// The free choices of the rule. The one that gives the largest cards wins.
+/// The free choices of the rule. The one with the highest score wins.
 struct Choice {
   /// The direction in which calls go.
   Direction direction = Direction::across;
   /// The most cards in one column.
   std::size_t wrap = 0;
-  /// Clients stand above their side, and not outside. A ring becomes rows.
+  /// Clients stand above their side, and not outside. A ring becomes a rectangle.
   bool is_tight = false;
   /// The width of a ring or a topology, relative to its height.
   double stretch = 1;
@@ -53,27 +60,37 @@ class Arranger {
     if (kind == Kind::topology) spots_ = lay_out(MapLayout::links, *cast.blueprint);
   }
 
-  /// Each with a factor for its scale, which says how well it shows the structure.
-  std::vector<std::pair<Choice, double>> choices() const {
-    std::vector<std::pair<Choice, double>> all;
+  /// The preferred ones first.
+  std::vector<Choice> choices() const {
+    std::vector<Choice> all;
     const bool has_figure = kind == Arrangement::Kind::ring || kind == Arrangement::Kind::topology;
     for (const Direction direction : {Direction::across, Direction::down}) {
-      const double upright = direction == Direction::across ? 1 : 0.85;
       for (const double stretch : {1.5, 1.9, 1.2, 2.5, 0.9, 3.5, 0.6})
-        if (has_figure) all.push_back({{direction, 4, false, stretch}, upright});
-      for (const std::size_t wrap : {12U, 8U, 6U, 5U, 4U, 3U, 2U, 1U}) {
-        const double whole =
-            upright * (1 - (kind == Arrangement::Kind::flow ? 0.3 : 0.12) / static_cast<double>(wrap));
-        if (!has_figure) all.push_back({{direction, wrap, false}, whole});
+        if (has_figure) all.push_back({direction, 4, false, stretch});
+      for (const std::size_t wrap : {12U, 9U, 8U, 7U, 6U, 5U, 4U, 3U, 2U, 1U}) {
+        if (!has_figure) all.push_back({direction, wrap, false});
         if (kind == Arrangement::Kind::sides || kind == Arrangement::Kind::ring)
-          all.push_back({{direction, wrap, true}, whole * (has_figure ? 0.7 : 0.93)});
+          all.push_back({direction, wrap, true});
       }
     }
     return all;
   }
 
+  /// How well the block that was built last shows the structure. Range (0, 1].
+  double clarity() const {
+    const bool is_ring = kind == Arrangement::Kind::ring;
+    return (choice_.direction == Direction::across ? 1 : 0.8) *
+           (!choice_.is_tight ? 1
+            : is_ring         ? 0.75
+                              : 0.93) *
+           (!has_wrapped_                     ? 1
+            : kind == Arrangement::Kind::flow ? 0.7
+                                              : 0.8);
+  }
+
   Block build(const Choice& choice) {
     choice_ = choice;
+    has_wrapped_ = false;
     switch (kind) {
       case Arrangement::Kind::flow: return flow();
       case Arrangement::Kind::sides: return sides();
@@ -141,6 +158,7 @@ class Arranger {
 
   /// Inside a zone, the machines are frames too.
   Block column(const Cards& cards, Gap gap) const {
+    has_wrapped_ = has_wrapped_ || cards.size() > choice_.wrap;
     std::vector<Block> blocks;
     for (const Cards& part :
          split(cards, [&](std::size_t c) { return has_zones_ ? cast_.cards[c].host : ""; })) {
@@ -266,6 +284,20 @@ class Arranger {
                         {Block::stack(direction, std::move(blocks), kWallGap), row(shared)}, {20, 44});
   }
 
+  /// Clockwise on the border of a grid that has `wrap` rows.
+  Path border_spots(const Cards& peers) const {
+    const std::size_t half = (peers.size() + 1) / 2,
+                      rise = std::clamp<std::size_t>(choice_.wrap - 1, 1, half - 1), run = half - rise;
+    const Point cell = sizes[peers.front()];
+    Path spots;
+    for (std::size_t i = 0; i < peers.size(); ++i) {
+      const std::size_t x = std::min(i % half, run), y = i % half - x;
+      spots.push_back({static_cast<double>(i < half ? x : run - x) * (cell.x + 12),
+                       static_cast<double>(i < half ? y : rise - y) * (cell.y + 12)});
+    }
+    return spots;
+  }
+
   /// Callers stand before the ring, and the other nodes behind it.
   Block ring() const {
     const Cards peers = those(all_, &Card::is_peer), others = those(all_, std::not_fn(&Card::is_peer));
@@ -274,7 +306,8 @@ class Arranger {
       middle = Block::stack(others.empty() ? choice_.direction : turned(choice_.direction), blocks_of(peers),
                             {others.empty() ? 110.0 : 40.0, 320});
     } else if (choice_.is_tight) {
-      middle = Block::framed(column(peers, {16, 60}), {Frame::Kind::replicas, "", peers});
+      middle = Block::framed(Block::figure(blocks_of(peers), border_spots(peers), 12),
+                             {Frame::Kind::loop, "", peers});
     } else {
       Path spots;
       for (std::size_t i = 0; i < peers.size(); ++i) {
@@ -296,13 +329,14 @@ class Arranger {
   bool has_zones_ = false;
   Path spots_;
   Choice choice_;
+  mutable bool has_wrapped_ = false;
 };
 
 double least_scale(Form form, const Cast& cast) {
   const auto is_table = [](const StateBadge& badge) { return badge.shape.is_table; };
   return form == Form::compact && std::ranges::any_of(cast.samples.back()->state_badges, is_table)
              ? kLeastTableScale
-             : kLeastScales[static_cast<std::size_t>(form)];
+             : kFormRules[static_cast<std::size_t>(form)].least_scale;
 }
 
 }  // namespace
@@ -321,34 +355,40 @@ Division division_at(const Moment& moment, const Cast& cast) {
             ? kNone
             : numbers.try_emplace(side, static_cast<std::uint32_t>(numbers.size())).first->second);
   }
-  return numbers.size() > 1 ? division : Division{};
+  // A split between the tiers of a flow gets crosses too.
+  std::map<std::size_t, std::uint32_t> side_of_tier;
+  bool has_bands = has_peers(cast);
+  for (std::size_t c = 0; c < division.size(); ++c)
+    has_bands =
+        has_bands || side_of_tier.try_emplace(cast.cards[c].tier, division[c]).first->second != division[c];
+  return numbers.size() > 1 && has_bands ? division : Division{};
 }
 
 Arrangement arrange(const Cast& cast, const Division& division, const Room& room, double head) {
   Arranger arranger(cast, division);
-  Arrangement made{.kind = arranger.kind, .is_readable = false};
+  Arrangement made{.kind = arranger.kind};
   Block best;
-  for (std::uint8_t form = 0; !made.is_readable && form <= static_cast<std::uint8_t>(Form::token); ++form) {
-    made.form = Form{form};
-    arranger.sizes = card_sizes(cast, made.form);
+  double best_score = -1;
+  for (std::uint8_t form = 0; form < std::size(kFormRules) && best_score < kFormRules[form].worth; ++form) {
+    arranger.sizes = card_sizes(cast, Form{form});
     const double least =
-        least_scale(made.form, cast) * (made.form == Form::token ? std::min(1.0, room.zoom) : room.zoom);
-    double best_score = -1;
-    for (const auto& [choice, factor] : arranger.choices()) {
+        least_scale(Form{form}, cast) * (Form{form} == Form::token ? std::min(1.0, room.zoom) : room.zoom);
+    for (const Choice& choice : arranger.choices()) {
       Block block = arranger.build(choice);
       const double fits = std::min(room.size.x / (block.size().x + 2 * kSceneMargin),
                                    room.size.y / (block.size().y + 2 * kSceneMargin + head));
-      // Values matter more than the best structure, but a large head does not.
       const double score =
-          factor * std::min(fits, 1.1 * room.zoom) + (made.form >= Form::compact && fits >= least ? 1 : 0);
+          fits < least ? fits / least - 1
+                       : kFormRules[form].worth * arranger.clarity() * std::min(fits / room.zoom, 1.0);
       if (score <= best_score) continue;
       best_score = score;
       best = std::move(block);
+      made.form = Form{form};
       // Beyond the usual size, most of the spare room goes to the gaps.
       made.scale = std::min({fits, std::lerp(room.zoom, fits, 0.35), kLargestScale * room.zoom});
     }
-    made.is_readable = made.scale >= least;
   }
+  made.is_readable = best_score > 0;
   made.whole = {0, 0, room.size.x / made.scale, room.size.y / made.scale};
   Box inside = made.whole.grown(-2.5 * kSceneMargin);
   inside.take_top(head);

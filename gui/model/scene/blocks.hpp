@@ -15,8 +15,8 @@ namespace netsplit::gui::scenes {
 using Cards = std::vector<std::size_t>;
 
 struct Frame {
-  /// `replicas` and `ring` have no title.
-  enum class Kind : std::uint8_t { zone, machine, side, replicas, ring };
+  /// The last three have no title. A `loop` is a ring with straight sides.
+  enum class Kind : std::uint8_t { zone, machine, side, replicas, ring, loop };
   Kind kind = Kind::side;
   std::string name{};
   Cards cards{};

@@ -72,14 +72,14 @@ std::optional<Condition> condition_of(NodeId node, const Moment& moment, const C
   return found;
 }
 
-/// "a" of "a", "3" of "replica3", "e" of "east".
+/// "a" of "a", "r3" of "replica3", "12" of "replica12".
 std::string initial_of(const std::string& name) {
   const std::size_t digits = name.find_last_not_of("0123456789") + 1;
   if (name.size() <= 2) return name;
-  if (digits < name.size()) return name.substr(digits);
+  if (digits + 1 < name.size()) return name.substr(digits);
   std::size_t end = 1;
   while (end < name.size() && (static_cast<unsigned char>(name[end]) & 0xc0U) == 0x80) ++end;
-  return name.substr(0, end);
+  return name.substr(0, end) + name.substr(digits);
 }
 
 /// The content of one card at one moment.

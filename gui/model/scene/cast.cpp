@@ -47,15 +47,34 @@ bool share_their_fate(const Group& group, const Cast& cast) {
   return true;
 }
 
+/// A client may run the protocol of a store, as its library. Other nodes then are the store.
+NodeRole role_in(const Scenario& scenario, const Group& group) {
+  const auto has_client = [](const Group& one) {
+    return std::ranges::any_of(one.stack, [](const StackEntry& layer) {
+      return layer.protocol->appearance.role == NodeRole::client;
+    });
+  };
+  const auto is_plain_store = [&](const Group& one) {
+    return role_of(one) == NodeRole::store && !has_client(one);
+  };
+  const NodeRole role = role_of(group);
+  return role == NodeRole::store && has_client(group) && std::ranges::any_of(scenario.groups, is_plain_store)
+             ? NodeRole::client
+             : role;
+}
+
 void add_cards(const Recording& recording, Cast& cast) {
   const Blueprint& blueprint = *cast.blueprint;
   const bool has_links = topology_of(blueprint) != nullptr;
   const NodeSet idle = has_links ? NodeSet{} : idle_nodes(recording);
   cast.card_of.assign(blueprint.scenario.node_count(), kNone);
   for (const Group& group : blueprint.scenario.groups) {
-    const NodeRole role = role_of(group);
-    // Other idle nodes are part of the story: an intruder, or a server that nobody calls.
-    if (role == NodeRole::registry && contains(idle, group.first)) continue;
+    const NodeRole role = role_in(blueprint.scenario, group);
+    // An idle node usually serves another variant or strategy. Otherwise it may be a mistake, which must
+    // show.
+    const bool may_be_spare =
+        role == NodeRole::registry || (role != NodeRole::member && !blueprint.scenario.variants.empty());
+    if (may_be_spare && contains(idle, group.first)) continue;
     const bool folds = role == NodeRole::client && group.count > kMostSingleClients && !has_links &&
                        group.hosts.size() < 2 && share_their_fate(group, cast);
     for (std::uint32_t i = 0; i < group.count; ++i) {

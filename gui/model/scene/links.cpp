@@ -169,6 +169,8 @@ class LinkDrawer {
   void draw_call(const CallLine& line) {
     const Call& first = cast_.calls[line.calls.front()];
     if (line.calls.size() == 1 && drawn_.contains(ordered({first.caller, first.callee}))) return;
+    if (stage_.arrangement.kind == Arrangement::Kind::sides && is_behind_wall({first.caller, first.callee}))
+      return;
     double sent = 0, lost = 0;
     bool is_open = false, has_begun = false;
     for (const std::size_t number : line.calls) {

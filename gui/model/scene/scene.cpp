@@ -37,9 +37,15 @@ std::optional<Icon> link_fault_icon(const Band& band, const Blueprint& blueprint
   return traits_of(verb).undo == Undo::links ? std::optional(Icon::loss) : std::nullopt;
 }
 
-/// The ellipse through the middles of a ring's cards, which stand at equal angles.
+/// The line through the middles of a ring's cards. On an ellipse, they stand at equal angles.
 Path ring_through(const Frame& frame, const std::vector<Box>& cards) {
   constexpr int kPieces = 60;
+  Path ring;
+  if (frame.kind == Frame::Kind::loop) {
+    for (std::size_t i = 0; i <= frame.cards.size(); ++i)
+      ring.push_back(cards[frame.cards[i % frame.cards.size()]].middle());
+    return ring;
+  }
   const auto count = static_cast<double>(frame.cards.size());
   Point middle, squares;
   for (const std::size_t card : frame.cards)
@@ -47,7 +53,6 @@ Path ring_through(const Frame& frame, const std::vector<Box>& cards) {
   for (const std::size_t card : frame.cards)
     squares = {squares.x + std::pow(cards[card].middle().x - middle.x, 2),
                squares.y + std::pow(cards[card].middle().y - middle.y, 2)};
-  Path ring;
   for (int i = 0; i <= kPieces; ++i) {
     const double angle = 2 * std::numbers::pi * i / kPieces;
     ring.push_back({std::clamp(middle.x + std::sqrt(2 * squares.x / count) * std::sin(angle), frame.box.x + 4,
@@ -58,6 +63,19 @@ Path ring_through(const Frame& frame, const std::vector<Box>& cards) {
   return ring;
 }
 
+/// The names of the messages that only layers outside the scenario's subject receive.
+std::set<std::string> messages_of_other_layers(const Blueprint& blueprint) {
+  std::set<std::string> shown, others;
+  for (std::size_t l = 0; l < blueprint.protocols.size(); ++l) {
+    std::set<std::string>& names =
+        is_subject(LayerId{static_cast<std::uint16_t>(l)}, blueprint) ? shown : others;
+    for (const PortInfo& port : blueprint.protocols[l]->serves)
+      for (const MessageInfo& message : port.messages) names.emplace(message.name);
+  }
+  std::erase_if(others, [&](const std::string& name) { return shown.contains(name); });
+  return others;
+}
+
 Shapes in_painting_order(Shapes shapes) {
   std::ranges::stable_sort(shapes, {}, &Shape::depth);
   return shapes;
@@ -65,7 +83,10 @@ Shapes in_painting_order(Shapes shapes) {
 
 }  // namespace
 
-Scene::Scene(const Recording& recording, const Room& room) : cast_(cast_of(recording)), room_(room) {
+Scene::Scene(const Recording& recording, const Room& room)
+    : cast_(cast_of(recording)),
+      room_(room),
+      hidden_messages_(messages_of_other_layers(*recording.blueprint)) {
   for (const auto& moment : cast_.samples) {
     if (Division division = division_at(*moment, cast_); !division.empty())
       splits_[moment->time] = std::move(division);
@@ -114,7 +135,7 @@ void Scene::draw_frame(const Frame& frame, const Stage& stage, bool is_split, Sh
   shapes.push_back(box_shape(Depth::frame, frame.box, 16,
                              side == kNone ? Paint::sunken : kSideGrounds[side % std::size(kSideGrounds)],
                              {is_machine ? Paint::line : Paint::none}));
-  if (frame.kind == Frame::Kind::ring && !cast_.samples.front()->has_connections)
+  if (frame.kind >= Frame::Kind::ring && !cast_.samples.front()->has_connections)
     shapes.push_back(path_shape(ring_through(frame, stage.arrangement.placed.cards), {Paint::border, 5}));
   Box title = frame.title();
   if (frame.kind == Frame::Kind::side) {
@@ -192,7 +213,7 @@ Shapes Scene::opened(NodeId node, const Moment& moment) const {
 
 bool Scene::shows_message(const std::string& name) const {
   const std::vector<std::string>& shown = cast_.blueprint->scenario.shown_messages;
-  return shown.empty() || std::ranges::count(shown, name) > 0;
+  return shown.empty() ? !hidden_messages_.contains(name) : std::ranges::count(shown, name) > 0;
 }
 
 }  // namespace netsplit::gui::scenes

@@ -3,6 +3,8 @@
 
 #include <map>
 #include <optional>
+#include <set>
+#include <string>
 #include <vector>
 
 #include "gui/model/scene/stage.hpp"
@@ -45,6 +47,7 @@ class Scene {
 
   Cast cast_;
   Room room_;
+  std::set<std::string> hidden_messages_;
   double head_ = 0;
   /// The divisions of the samples that have one.
   std::map<SimTime, Division> splits_;

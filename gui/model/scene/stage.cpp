@@ -45,7 +45,8 @@ void Stage::add_lines(const Cast& cast) {
     const bool is_pair =
         std::ranges::count_if(cast.cards, &Card::is_peer) == 2 && !cast.samples.front()->has_connections;
     if (caller.is_peer() && callee.is_peer() && !is_pair) continue;
-    if (caller.group == callee.group && cast.blueprint->scenario.groups[caller.group.index()].count > 3)
+    if (caller.group == callee.group &&
+        (caller.role == NodeRole::service || cast.blueprint->scenario.groups[caller.group.index()].count > 3))
       continue;
     const auto end_at = [&](std::size_t card, std::size_t other) {
       const Frame* const frame = frame_for(card, other, cast);
@@ -61,6 +62,10 @@ void Stage::add_lines(const Cast& cast) {
                                  : route(*own.first, *own.second, cards, true)});
     }
     lines[number].calls.push_back(c);
+    if (arrangement.kind != Arrangement::Kind::flow) continue;
+    // Requests travel on their line, also if it ends at a frame.
+    routes_[{call.caller, call.callee}] = lines[number].path;
+    routes_[{call.callee, call.caller}] = reversed(lines[number].path);
   }
   if (arrangement.kind != Arrangement::Kind::flow || lines.size() > kMostLabelledLines) return;
   std::vector<Box> taken;

@@ -39,7 +39,7 @@ struct MoneyLost {
 
 struct BankBooks {
   static constexpr std::string_view name = "bank-books";
-  static constexpr Appearance appearance{NodeRole::service};
+  static constexpr Appearance appearance{NodeRole::store};
   static constexpr Text about{
       "a bank's read side: computes balances from the journal, with a lag, and audits the money",
       "el lado de lectura de un banco: calcula los saldos a partir del diario, con retraso, y audita el dinero"};

@@ -40,20 +40,16 @@ TEST_CASE("Page Down alone leads to the end, where each question has its answer"
   CHECK(l.says(QStringLiteral("dinner? <b>The answer: 30, and dinner at 9")));
 }
 
-TEST_CASE("the lessons on logs, lists and queues have whole badges, and the cut crosses none") {
+TEST_CASE("the lessons on logs, lists and queues have whole badges") {
   for (const std::string name : {"tsae/three-logs", "crdt/shopping-list", "lessons/scale-out"}) {
     INFO(name);
     OpenLesson l("scenarios/" + name + ".json", Language::spanish);
     l.w.desk.seek(SimTime{43s});
     REQUIRE(l.w.settle());
     const MapScene& scene = map_of(l).scene();
-    REQUIRE(scene.badge_layout() != nullptr);
-    CHECK(scene.badge_layout()->form == BadgeForm::whole);
-    CHECK(scene.badge_layout()->letters >= 16);
-    for (const Outline& line : scene.frontier())
-      for (const Point& point : line)
-        for (std::uint32_t n = 0; n < scene.count(); ++n)
-          REQUIRE_FALSE(scene.badge_room(NodeId{n}).contains(point.x, point.y));
+    REQUIRE(scene.cards() != nullptr);
+    CHECK(scene.stage().arrangement.form <= scenes::Form::compact);
+    CHECK(scene.stage().arrangement.scale >= 0.85);
   }
 }
 
@@ -64,9 +60,8 @@ TEST_CASE("on a projector, the scaling lessons keep labelled values beside their
     l.w.desk.set_projector(true);
     l.w.desk.seek(SimTime{19s});
     REQUIRE(l.w.settle());
-    const BadgeLayout* const layout = map_of(l).scene().badge_layout();
-    REQUIRE(layout != nullptr);
-    CHECK(layout->form != BadgeForm::bar);
+    REQUIRE(map_of(l).scene().cards() != nullptr);
+    CHECK(map_of(l).scene().stage().arrangement.form != scenes::Form::token);
   }
 }
 

@@ -10,6 +10,7 @@
 
 #include "gui/lesson/lesson_view.hpp"
 #include "gui/panes/map_pane.hpp"
+#include "tests/gui/model/scene/flaws.hpp"
 
 namespace netsplit::gui::tests {
 
@@ -37,11 +38,14 @@ inline std::vector<std::string> cramped(LessonView& view, double pixels) {
       add(QStringLiteral("no room for the story"));
 
   const MapScene& scene = view.map().scene();
+  if (scene.cards() != nullptr) {
+    for (std::string& flaw : flaws_of(*scene.cards(), scene.moment())) found.push_back(std::move(flaw));
+    return found;
+  }
   // More nodes share the room that there is; on a magnified screen that is less.
   constexpr std::size_t kFew = 9, kMany = 30;
-  // A node without a group's colour may give room to the labels of its badge.
-  const double least_node = scene.badge_layout() != nullptr && !scene.moment().has_beliefs ? 40 : 60;
-  if (scene.count() <= (pixels > 1 ? kFew : kMany) && 2 * scene.radius() * pixels < least_node)
+  constexpr double kLeastDot = 40;
+  if (scene.count() <= (pixels > 1 ? kFew : kMany) && 2 * scene.radius() * pixels < kLeastDot)
     add(QStringLiteral("nodes of %1 pixels").arg(2 * scene.radius() * pixels));
   for (std::uint32_t n = 0; n < scene.count() && scene.count() <= kFew; ++n) {
     const NodeId node{n};

@@ -120,8 +120,8 @@ TEST_CASE("on a projector, the further runs of the scaling lessons keep the labe
     desk.seek(SimTime{std::chrono::seconds{25}});
     REQUIRE(QTest::qWaitFor([&] { return desk.is_settled(); }, netsplit::tests::kHangMs));
     QCoreApplication::processEvents();
-    const BadgeLayout* layout = window.findChild<LessonView*>()->map().scene().badge_layout();
-    REQUIRE(layout != nullptr);
-    CHECK(layout->form != BadgeForm::bar);
+    const MapScene& scene = window.findChild<LessonView*>()->map().scene();
+    REQUIRE(scene.cards() != nullptr);
+    CHECK(scene.stage().arrangement.form != scenes::Form::token);
   }
 }

@@ -148,30 +148,6 @@ TEST_CASE("a message that was lost beside a crown does not cross it out") {
   CHECK(image.pixelColor(crown.toPoint()) == QColor(0xff, 0xc4, 0x00));
 }
 
-TEST_CASE("the line of a cut link does not cross a badge") {
-  OpenWindow w("scenarios/lessons/health-checks.json");
-  REQUIRE((w.settle() && go_to(w, 80)));
-  constexpr NodeId kWeb2{3}, kDatabase{5};
-  for (const QSize size : kMaps) {
-    MapScene scene;
-    scene.set_zoom(1.5);
-    scene.update(w.desk, size);
-    QImage image(size, QImage::Format_RGB32);
-    QPainter ink(&image);
-    MapPainter(ink, scene, w.desk).draw({});
-    const QLineF link(scene.at(kWeb2), scene.at(kDatabase));
-    const QRectF badge = scene.badge_room(kWeb2).adjusted(4, 4, -4, -4);
-    REQUIRE_FALSE(badge.isEmpty());
-    int inside = 0, outside = 0;
-    for (int step = 0; step < 200; ++step) {
-      const QPointF at = link.pointAt(step / 200.0);
-      if (image.pixelColor(at.toPoint()) == scene.theme().bad()) ++(badge.contains(at) ? inside : outside);
-    }
-    CHECK(inside == 0);
-    CHECK(outside > 0);
-  }
-}
-
 TEST_CASE("five tables have room on a projector") {
   OpenWindow w("scenarios/quorum/baskets.json");
   w.desk.set_projector(true);
@@ -180,8 +156,8 @@ TEST_CASE("five tables have room on a projector") {
   scene.set_zoom(1.25);
   scene.update(w.desk, kMaps[1]);
   w.desk.set_projector(false);
-  REQUIRE(scene.badge_layout() != nullptr);
-  CHECK(scene.badge_layout()->letters >= 15);
+  REQUIRE(scene.cards() != nullptr);
+  CHECK(scene.stage().arrangement.form <= scenes::Form::compact);
 }
 
 TEST_CASE("tiles of what a node holds stand nearer to it than to any other node") {

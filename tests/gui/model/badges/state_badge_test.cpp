@@ -6,7 +6,6 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/map/badge_layout.hpp"
 #include "gui/model/playback/player.hpp"
 #include "sim/node/badge.hpp"
 #include "sim/words/fault_text.hpp"
@@ -38,31 +37,6 @@ std::string sentence_of(const StateBadge& badge) { return badge_sentence(badge, 
 
 std::string scene_line_at(const std::string& scenario, Duration time) {
   return scene_line(badges_at(scenario, time), *ToldFile::blueprint(scenario, "")).en;
-}
-
-struct Box {
-  double left, top, right, bottom;
-  bool overlaps(const Box& b) const {
-    return left < b.right && b.left < right && top < b.bottom && b.top < bottom;
-  }
-};
-
-/// Each node, and each badge.
-std::vector<Box> boxes_of(const BadgeLayout& layout, const std::vector<BadgeShape>& shapes) {
-  std::vector<Box> boxes;
-  const double r = layout.radius;
-  for (std::size_t n = 0; n < shapes.size(); ++n) {
-    const auto [at, side, apart] = layout.places[n];
-    const Point extent = badge_extent(shapes[n], layout.form);
-    boxes.push_back({at.x - r, at.y - r, at.x + r, at.y + r});
-    const double width = extent.x * layout.letters, height = extent.y * layout.letters;
-    const Point corner =
-        side == BadgeSide::below
-            ? Point{at.x - width / 2, at.y + apart}
-            : Point{side == BadgeSide::left ? at.x - apart - width : at.x + apart, at.y - height / 2};
-    if (width > 0) boxes.push_back({corner.x, corner.y, corner.x + width, corner.y + height});
-  }
-  return boxes;
 }
 
 TEST_CASE("a log has a gap for each entry that another site has, and a session fills the gaps") {
@@ -241,33 +215,6 @@ TEST_CASE("the main values of a badge are its first value and its harms") {
   CHECK(main_lines(lines, 5) == std::vector{lines[0], lines[2], lines[3]});
 }
 
-TEST_CASE("the sides of a one-way cut stand apart") {
-  const auto blueprint = ToldFile::blueprint("netsplits/one-way", "");
-  const std::vector<BadgeShape> shapes(blueprint->scenario.node_count(), {.lines = 2});
-  const std::vector<NodeSet> bands = badge_bands(*blueprint, shapes, {});
-  REQUIRE(bands.size() == 3);
-  CHECK(bands[1].empty());
-}
-
-TEST_CASE("among many groups, single nodes with the same protocols share a band") {
-  const auto blueprint = ToldFile::blueprint("scaling/services", "");
-  const std::vector<BadgeShape> shapes(blueprint->scenario.node_count(), {.lines = 2});
-  const std::vector<NodeSet> bands = badge_bands(*blueprint, shapes, {});
-  CHECK(bands.size() < blueprint->scenario.groups.size());
-  std::size_t nodes = 0;
-  for (const NodeSet& band : bands) nodes += band.size();
-  CHECK(nodes == blueprint->scenario.node_count());
-}
-
-TEST_CASE("a balancer that gets no request stands apart from the other nodes") {
-  Player player(ToldFile::blueprint("lessons/scale-out", ""));
-  player.record();
-  const NodeSet idle = idle_nodes(player.recording());
-  CHECK(idle == NodeSet{NodeId{1}});
-  const std::vector<BadgeShape> shapes(3, {.lines = 2});
-  CHECK(badge_bands(*player.recording().blueprint, shapes, idle).back() == idle);
-}
-
 TEST_CASE("a badge keeps three rows and the last three entries of each, and counts the others") {
   Badge badge;
   for (int row = 0; row < 5; ++row) badge.row({Value::text("row"), {{"1"}, {"2"}, {"3"}, {"4"}}});
@@ -275,34 +222,6 @@ TEST_CASE("a badge keeps three rows and the last three entries of each, and coun
   CHECK(badge.rows_left_out() == 2);
   CHECK(badge.rows()[0].earlier == 1);
   CHECK(badge.rows()[0].entries.front().text == "2");
-}
-
-TEST_CASE("no badge covers a node or another badge, and all are in the picture") {
-  const BadgeShape queue{.lines = 4, .has_bar = true}, table{.lines = 4, .is_table = true};
-  int whole = 0, shortened = 0, refused = 0;
-  for (const Point picture : {Point{830, 520}, Point{380, 420}, Point{500, 250}})
-    for (const BadgeShape& shape : {queue, table})
-      for (const std::uint32_t count : {1U, 2U, 3U, 5U, 12U, 30U, 100U}) {
-        std::vector<BadgeShape> shapes(count + 1, shape);
-        shapes[0] = {};
-        const std::vector<NodeSet> bands{{NodeId{0}}, nodes_of({NodeRange{NodeId{1}, count}})};
-        const BadgeLimits limits{picture, 11, 24, count <= 12 ? 30.0 : 0.0, 20, std::vector(count + 1, 70.0)};
-        std::optional<BadgeLayout> layout;
-        for (const BadgeForm form : kBadgeForms)
-          if (!layout) layout = lay_out_badges(form, bands, shapes, limits);
-        ++(!layout ? refused : layout->form != BadgeForm::whole ? shortened : whole);
-        if (!layout) continue;
-        INFO(count << " nodes in " << picture.x << " x " << picture.y);
-        const std::vector<Box> boxes = boxes_of(*layout, shapes);
-        for (std::size_t i = 0; i < boxes.size(); ++i) {
-          REQUIRE((boxes[i].left >= 0 && boxes[i].top >= 0 && boxes[i].right <= picture.x &&
-                   boxes[i].bottom <= picture.y));
-          for (std::size_t j = 0; j < i; ++j) REQUIRE_FALSE(boxes[i].overlaps(boxes[j]));
-        }
-      }
-  CHECK(whole > 0);
-  CHECK(shortened > 0);
-  CHECK(refused > 0);
 }
 
 TEST_CASE("a command reads as its sentence, behind its title if it has one") {
