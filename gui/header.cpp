@@ -15,6 +15,7 @@ namespace {
 /// By Header::Mode.
 constexpr std::array kHeaderTabs = {Text{"Watch", "Observar"}, Text{"Build", "Construir"},
                                     Text{"Compare", "Comparar"}, Text{"Inspect", "Inspeccionar"}};
+constexpr Text kHeaderUnsaved{"Your scenario · not saved", "Su escenario · sin guardar"};
 constexpr Text kHeaderHome{"Home (Alt Home)", "Inicio (Alt Inicio)"};
 constexpr Text kHeaderMenus{"Menus (F10)", "Menús (F10)"};
 
@@ -137,7 +138,8 @@ void Header::fill() {
     tools->setVisible(mode == mode_);
   }
   tab_row_->setVisible(shows_scenario());
-  params_->setVisible(shows_scenario());
+  // The builder has the params in its form.
+  params_->setVisible(shows_scenario() && mode_ != Mode::build);
   params_->set_letters(letters);
   fill_title(letters);
 }
@@ -152,6 +154,8 @@ void Header::fill_title(int letters) {
     title = desk().text(scenario.called());
     if (!scenario.headline.empty()) place = std::exchange(title, desk().text(scenario.headline));
   }
+  if (mode_ == Mode::build && (desk().draft().is_edited() || desk().draft().path() == kUntitled))
+    place = desk().text(kHeaderUnsaved);
   place_->setFont(desk().theme().font(letters - 1));
   title_->setFont(desk().theme().font(letters + 4, true));
   set_ink(place_, desk().theme().dim_text());

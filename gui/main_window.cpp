@@ -42,6 +42,7 @@ constexpr Text step_on{"event ▶", "evento ▶"};
 constexpr Text to_end{"▶|", "▶|"};
 constexpr Text start_page{"Start page", "Página de inicio"};
 constexpr Text course_page{"Course", "Curso"};
+constexpr Text new_file{"New", "Nuevo"};
 constexpr Text open_file{"Open…", "Abrir…"};
 constexpr Text save_file{"Save the scenario as…", "Guardar el escenario como…"};
 constexpr Text quit{"Quit", "Salir"};
@@ -256,6 +257,7 @@ void MainWindow::build_menus() {
   QMenu* file = add_menu(sentence::menu_file);
   add(file, sentence::start_page, Qt::ALT | Qt::Key_Home, [this] { show_start_page(true); });
   add(file, sentence::course_page, Qt::ALT | Qt::Key_End, [this] { show_course(); });
+  add(file, sentence::new_file, QKeySequence::New, [this] { begin_scenario(); });
   add(file, sentence::open_file, QKeySequence::Open, [this] { ask_open(); });
   add(file, sentence::results_open, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O),
       [this] { ask_open_results(); });

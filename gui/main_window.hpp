@@ -36,6 +36,10 @@ struct ExportFormat;
 
 namespace netsplit::gui {
 
+namespace builder {
+class BuildView;
+}
+
 class CourseView;
 class Header;
 class LessonView;
@@ -82,9 +86,8 @@ class MainWindow final : public QMainWindow {
   /// Runs it once more and writes that for another program: as much as the diagram shows. Says so likewise.
   void export_run(const ExportFormat& format, const QString& path);
 
- Q_SIGNALS:
-  /// The tab Build was pressed.
-  void build_asked();
+  /// Opens a new cluster in the builder. False if the user keeps the open scenario.
+  bool begin_scenario();
 
  protected:
   void closeEvent(QCloseEvent* event) override;
@@ -109,7 +112,7 @@ class MainWindow final : public QMainWindow {
   void build_view_menu();
   // main_window_views.cpp
   /// In the order in which views_ has them.
-  enum class View { panes, lesson, start, course };
+  enum class View { panes, lesson, start, course, build };
   void build_views(QWidget* panes);
   void build_header();
   /// Marks the tab of the current view.
@@ -120,6 +123,13 @@ class MainWindow final : public QMainWindow {
   void show_start_page(bool on);
   /// For the back row: the lesson in large letters; afterwards what was there before.
   void project(bool on);
+  // main_window_build.cpp
+  void connect_builder();
+  /// Requires an open scenario.
+  void show_builder();
+  void ask_example();
+  /// Offers to remove the expectations and questions that edits have outdated. False if the user cancels.
+  bool ask_about_outdated();
   // main_window_course.cpp
   /// A run that was opened from a lesson of the course.
   struct CourseRun {
@@ -240,6 +250,7 @@ class MainWindow final : public QMainWindow {
   Header* header_ = nullptr;
   LessonView* lesson_ = nullptr;
   StartPage* start_ = nullptr;
+  builder::BuildView* builder_ = nullptr;
   Student* student_ = nullptr;
   CourseView* course_ = nullptr;
   std::optional<CourseRun> course_run_;

@@ -3,6 +3,7 @@
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
+#include <QLineEdit>
 #include <QMenu>
 #include <QMessageBox>
 #include <QPointer>
@@ -175,16 +176,20 @@ void MainWindow::ask_open() {
 }
 
 bool MainWindow::ask_save() {
-  if (!desk_.blueprint()) return false;
+  // A field takes its text when it loses the focus.
+  if (view_ == View::build && qobject_cast<QLineEdit*>(focusWidget()) != nullptr) focusWidget()->clearFocus();
+  if (!desk_.blueprint() || !ask_about_outdated()) return false;
   // What came with the program is not the user's to write over.
-  const QFileInfo open(QString::fromStdString(desk_.draft().path()));
+  const QFileInfo open(QString::fromStdString(
+      desk_.draft().path() == kUntitled ? desk_.blueprint()->scenario.name + ".json" : desk_.draft().path()));
   const bool is_own = !name_below(shipped_scenarios().value_or(""), desk_.draft().path());
   const QString proposed =
       is_own ? open.filePath()
              : QDir::current().filePath(open.completeBaseName() + QStringLiteral("-2.json"));
   const QString path = QFileDialog::getSaveFileName(this, QString(), proposed, desk_.text(kScenariosFilter));
   if (path.isEmpty()) return false;
-  if (has_comments_in(path.toStdString()) &&
+  if (QFileInfo(path) != QFileInfo(QString::fromStdString(desk_.draft().path())) &&
+      has_comments_in(path.toStdString()) &&
       QMessageBox::question(this, QStringLiteral("netsplit"),
                             desk_.text(kLosesComments, path.toStdString())) != QMessageBox::Yes)
     return false;

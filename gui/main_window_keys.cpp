@@ -13,6 +13,18 @@ namespace netsplit::gui {
 bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
   if (event->type() != QEvent::ShortcutOverride) return QMainWindow::eventFilter(watched, event);
   const int key = static_cast<QKeyEvent*>(event)->key();
+  const auto* widget = qobject_cast<QWidget*>(watched);
+  if (view_ == View::build && widget != nullptr && widget->window() == this) {
+    const auto* field = qobject_cast<QLineEdit*>(watched);
+    const auto* pressed = static_cast<QKeyEvent*>(event);
+    // Bare keys belong to the builder. Undo belongs to a field only while the user types in it.
+    const bool is_bare =
+        (pressed->modifiers() & (Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier)) == 0 &&
+        (key < Qt::Key_F1 || key > Qt::Key_F35);
+    const bool is_undo = pressed->matches(QKeySequence::Undo) || pressed->matches(QKeySequence::Redo);
+    event->setAccepted(is_bare);
+    return is_bare || (is_undo && field != nullptr && !field->isModified());
+  }
   if (qobject_cast<QLineEdit*>(watched) != nullptr) {
     const bool has_alt = static_cast<QKeyEvent*>(event)->modifiers() == Qt::AltModifier;
     const bool opens_menu = has_alt && key >= Qt::Key_A && key <= Qt::Key_Z;
@@ -30,7 +42,6 @@ bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
     return true;
   }
   // Lists and labels would take these for themselves; docks that float are still of this window.
-  const auto* widget = qobject_cast<QWidget*>(watched);
   const bool is_own = widget != nullptr && (widget->window() == this ||
                                             qobject_cast<const QDockWidget*>(widget->window()) != nullptr);
   if (is_own && !is_on_start_page() && (key == Qt::Key_Home || key == Qt::Key_End)) {

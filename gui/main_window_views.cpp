@@ -12,6 +12,7 @@
 
 #include <utility>
 
+#include "gui/builder/build_view.hpp"
 #include "gui/course/course_view.hpp"
 #include "gui/header.hpp"
 #include "gui/lesson/lesson_view.hpp"
@@ -37,10 +38,12 @@ void MainWindow::build_views(QWidget* panes) {
   start_ = new StartPage(desk_);
   student_ = new Student(this);
   course_ = new CourseView(desk_, *student_);
-  for (QWidget* view : std::initializer_list<QWidget*>{panes, lesson_, start_, course_})
+  builder_ = new builder::BuildView(desk_);
+  for (QWidget* view : std::initializer_list<QWidget*>{panes, lesson_, start_, course_, builder_})
     views_->addWidget(view);
   build_header();
   connect_course();
+  connect_builder();
   connect(lesson_, &LessonView::why_asked, this, [this] { ask_why(); });
   connect(lesson_, &LessonView::rival_asked, this, [this] { ask_rival(); });
   connect(start_, &StartPage::language_asked, this, &MainWindow::switch_language);
@@ -62,7 +65,7 @@ void MainWindow::build_header() {
           [this] { header_->open_menu(header_->menu()); });
   connect(header_, &Header::home_asked, this, [this] { show_start_page(true); });
   connect(header_, &Header::mode_asked, this, [this](Header::Mode mode) {
-    if (mode == Header::Mode::build) return Q_EMIT build_asked();
+    if (mode == Header::Mode::build) return show_builder();
     const bool returns_to_rival = desk_.rival() && view_ != View::lesson;
     if (mode == Header::Mode::watch && desk_.rival()) desk_.drop_rival();
     show_view(mode == Header::Mode::inspect ? View::panes : View::lesson);
@@ -89,6 +92,7 @@ void MainWindow::mark_view() {
   switch (view_) {
     case View::panes: return header_->set_mode(Header::Mode::inspect);
     case View::lesson: return header_->set_mode(desk_.rival() ? Header::Mode::compare : Header::Mode::watch);
+    case View::build: return header_->set_mode(Header::Mode::build);
     case View::start: return header_->set_mode(Header::Mode::start);
     case View::course: return header_->set_mode(Header::Mode::course);
   }
@@ -124,6 +128,8 @@ void MainWindow::show_view(View view) {
     docks_scale_ = 0;
     size_docks();
   }
+  builder_->bench().set_active(view == View::build);
+  if (view == View::build) builder_->setFocus();
   if (view == View::lesson) lesson_->map().setFocus();
   if (view == View::start) {
     fill_course_card();
@@ -149,7 +155,7 @@ void MainWindow::show_start_page(bool on) {
   if (on == is_on_start_page()) return;
   if (on) {
     behind_start_ = desk_.blueprint();
-    after_start_ = view_;
+    after_start_ = view_ == View::build ? View::lesson : view_;
   }
   show_view(on ? View::start : after_start_);
 }

@@ -3,6 +3,8 @@
 #include <iterator>
 #include <utility>
 
+#include "gui/style_sheet.hpp"
+
 namespace netsplit::gui::builder {
 namespace {
 
@@ -36,7 +38,10 @@ QPushButton[part=tool]:checked, QToolButton[part=tile]:checked { color: @accent;
 QToolButton[part=tile]:checked { border-color: @accent; font-weight: 600; }
 QPushButton[part=play] { background: @text; border: 2px solid @text; border-radius: 16px; padding: 0;
   min-width: 28px; max-width: 28px; min-height: 28px; max-height: 28px; }
-QPushButton[part]:focus, QToolButton[part]:focus, QLineEdit[part]:focus { border: 2px solid @accent; }
+QComboBox { color: @text; background: @surface; border: 1px solid @border; border-radius: 8px; padding: 0 10px;
+  min-height: 30px; font-weight: 600; combobox-popup: 0; selection-color: @text; selection-background-color: @accent-soft; }
+QComboBox::drop-down { border: none; }
+QComboBox:focus, QPushButton[part]:focus, QToolButton[part]:focus, QLineEdit[part]:focus { border: 2px solid @accent; }
 )css";
 
 /// The ground and the ink.
@@ -61,10 +66,8 @@ QString builder_style(const Theme& theme) {
 }
 
 QLabel* make_label(const char* part) {
-  auto* label = new QLabel;
+  QLabel* label = plain_label();
   label->setProperty("part", QString::fromUtf8(part));
-  label->setTextFormat(Qt::PlainText);
-  label->setWordWrap(true);
   label->setMinimumWidth(1);
   return label;
 }

@@ -25,6 +25,17 @@ constexpr Text kFormMore{"More", "Más"};
 constexpr std::size_t kFormShortLabel = 14, kFormShortValue = 10;
 constexpr int kFormFieldWidth = 118;
 
+/// A style sheet can take its arrow only from a file, so this list draws its own.
+class FormList final : public QComboBox {
+  void paintEvent(QPaintEvent* event) override {
+    QComboBox::paintEvent(event);
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    draw_icon(painter, Icon::down, QRectF(width() - 26, height() / 2.0 - 8, 16, 16),
+              palette().text().color());
+  }
+};
+
 const std::string& value_in_force(const FormRow& row) { return row.value.empty() ? row.usual : row.value; }
 
 void collect_tab_stops(QLayout* layout, std::vector<QWidget*>& stops) {
@@ -121,7 +132,7 @@ QWidget* Form::add_control(const FormRow& row, QLabel* label, QBoxLayout& line) 
   if (row.kind == RowKind::text || row.kind == RowKind::count) return add_field(row, line);
   if (row.kind == RowKind::menu || row.kind == RowKind::button) label->hide();
   if (row.kind == RowKind::list || row.kind == RowKind::menu) {
-    auto* list = new QComboBox;
+    auto* list = new FormList;
     list->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     list->setFocusPolicy(Qt::StrongFocus);
     line.setDirection(QBoxLayout::TopToBottom);

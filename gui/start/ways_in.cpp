@@ -106,6 +106,7 @@ QPushButton* WaysIn::button(const Text& text, ButtonKind kind, void (WaysIn::*si
   QPushButton* made = styled_button(kind);
   made->setMinimumHeight(36);
   captions_.push_back({made, text, 14, true});
+  if (signal == &WaysIn::new_scenario_asked) made->setObjectName(QStringLiteral("new-scenario"));
   connect(made, &QPushButton::clicked, this, signal);
   return made;
 }

@@ -245,9 +245,9 @@ class Site {
     const auto put = [&](std::string_view name, std::string_view text) {
       write_file((folder_ / name).string(), text);
     };
-    put(gui::kStyleFile, gui::replay_style());
+    put(gui::kStyleFile, gui::with_paints(gui::replay_style()));
     put(gui::kScriptFile, gui::replay_script());
-    put(gui::kCourseStyleFile, gui::course_style());
+    put(gui::kCourseStyleFile, gui::with_paints(gui::course_style()));
     put(gui::kCourseScriptFile, gui::course_script());
     if (!script_.empty()) put(gui::kEngineFile, script_);
   }
