@@ -51,7 +51,8 @@ constexpr Row kRows[] = {
       "en la red: rodear nodos los elige; Ctrl y arrastrar de nodo a nodo corta un sentido; botón "
       "derecho: más opciones"}},
     {{"Ctrl Z, Ctrl Shift Z", "Ctrl Z, Ctrl Mayús Z"}, {"undo, redo", "deshacer, rehacer"}},
-    {{"Ctrl O, Ctrl S", "Ctrl O, Ctrl S"}, {"open, save", "abrir, guardar"}},
+    {{"Ctrl N, O, S", "Ctrl N, O, S"}, {"new, open, save", "nuevo, abrir, guardar"}},
+    {{"F10", "F10"}, {"the menus", "los menús"}},
     {{"Ctrl Shift O", "Ctrl Mayús O"}, {"open batch results", "abrir resultados de un lote"}},
     {{"Ctrl Shift C", "Ctrl Mayús C"}, {"copy the command for this view", "copiar la orden de esta vista"}},
     {{"Ctrl H", "Ctrl H"}, {"hide future events", "ocultar eventos futuros"}},

@@ -145,6 +145,7 @@ QWidget* Form::add_control(const FormRow& row, QLabel* label, QBoxLayout& line) 
   if (row.kind == RowKind::check) button = new QCheckBox;
   else button = make_button(row.kind == RowKind::section ? "section" : "plain", {});
   line.insertWidget(0, button);
+  if (row.kind == RowKind::check) label->installEventFilter(this);
   if (row.kind == RowKind::section) {
     line.removeWidget(label);
     label->setWordWrap(false);
@@ -246,6 +247,9 @@ bool Form::eventFilter(QObject* watched, QEvent* event) {
     event->ignore();
     return true;
   }
+  if (const auto* label = qobject_cast<QLabel*>(watched);
+      label != nullptr && event->type() == QEvent::MouseButtonPress)
+    if (auto* check = label->parentWidget()->findChild<QCheckBox*>()) check->click();
   if (event->type() != QEvent::KeyPress) return false;
   const int key = static_cast<QKeyEvent*>(event)->key();
   const std::string id = watched->objectName().toStdString();

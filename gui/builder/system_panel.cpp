@@ -1,6 +1,7 @@
 #include "gui/builder/system_panel.hpp"
 
 #include <QGridLayout>
+#include <QTimer>
 #include <QToolButton>
 
 #include <utility>
@@ -28,6 +29,7 @@ constexpr Text kPanelDropGroup{"Remove this group", "Quitar este grupo"};
 constexpr Text kPanelNetwork{"Network", "Red"};
 constexpr Text kPanelRun{"Name and length", "Nombre y duración"};
 constexpr Text kPanelExpectations{"Expectations", "Expectativas"};
+constexpr std::chrono::milliseconds kPanelScrollDelay{30};
 constexpr int kPanelWidth = 264, kPanelTileColumns = 3;
 
 }  // namespace
@@ -117,6 +119,12 @@ bool SystemPanel::add_section(const std::string& id, const UserText& title, cons
   const auto toggle = [this, id](const std::string&) {
     if (open_.erase(id) == 0) open_.insert(id);
     refresh();
+    // The new rows have no place until the layout has run.
+    if (open_.contains(id))
+      QTimer::singleShot(kPanelScrollDelay, this, [this, id] {
+        if (auto* head = form_->findChild<QWidget*>(QString::fromStdString("section:" + id)))
+          ensureWidgetVisible(head, 0, height() / 2);
+      });
     return UserText{};
   };
   rows_.push_back({FormRow::Kind::section,

@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "gui/model/builder/expectations.hpp"
 #include "gui/model/builder/forms.hpp"
 #include "gui/model/builder/repair.hpp"
 #include "gui/model/edit/setup.hpp"
@@ -80,7 +81,7 @@ Ending summed_up(const Simulation& run, const Tier& tier) {
   Ending ending = survivors_in(run, tier);
   UserText worse;
   std::map<std::string, std::int64_t> values;
-  for (const batch::MeasureSource& source : batch::measure_sources(run.blueprint(), {})) {
+  for (const batch::MeasureSource& source : measures_with_failures(run.blueprint())) {
     if (source.kind != batch::MeasureSource::Kind::metric) continue;
     const batch::MeasureEntry& entry = source.entry;
     const std::int64_t value = values[entry.name] = batch::measure(source, run).value_or(0);
@@ -90,8 +91,8 @@ Ending summed_up(const Simulation& run, const Tier& tier) {
     if (batch::harm_of(entry) == Harm::lost_data && worse.empty()) worse = amount;
     const auto state = batch::stem_of_seconds(entry.name);
     if (!state) continue;
-    // Higher layers come later, and their states matter more to users.
-    ending.detail = amount;
+    // Higher layers come later, and their states matter more to users. Short ones come from the start.
+    if (Duration{value} > run.blueprint().scenario.length / 100) ending.detail = amount;
     if (values[*state] == 0 || !worse.empty()) continue;
     worse = say(kEndState, batch::plain_name(entry));
     if (ending.tone != Paint::text) ending.tone = Paint::wait;

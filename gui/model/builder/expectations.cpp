@@ -24,7 +24,7 @@ std::vector<OfferedExpectation> derived_expectations(const Blueprint& blueprint)
   const auto add = [&](const UserText& says, const char* mode, const std::string& claim) {
     all.push_back({says, Json::object().add(mode, claim)});
   };
-  for (const batch::MeasureSource& source : batch::measure_sources(blueprint, {})) {
+  for (const batch::MeasureSource& source : measures_with_failures(blueprint)) {
     const batch::MeasureEntry& entry = source.entry;
     const UserText name = batch::plain_name(entry);
     if (const auto state = batch::stem_of_seconds(entry.name)) {
@@ -48,6 +48,13 @@ void erase_expectation(Json& tree, std::size_t position) {
 }
 
 }  // namespace
+
+std::vector<batch::MeasureSource> measures_with_failures(const Blueprint& blueprint) {
+  std::vector<std::string> wanted;
+  for (const auto& protocol : blueprint.protocols)
+    if (!protocol->history.empty()) wanted.push_back(protocol->history + ".not-ok");
+  return batch::measure_sources(blueprint, wanted);
+}
 
 std::vector<OfferedExpectation> offered_expectations(const Json& tree, const Blueprint& blueprint) {
   std::vector<OfferedExpectation> all = derived_expectations(blueprint);

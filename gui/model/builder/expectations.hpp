@@ -6,9 +6,13 @@
 #include <vector>
 
 #include "gui/model/recording/recording.hpp"
+#include "sim/report/measures/measures.hpp"
 #include "sim/scenario/json.hpp"
 
 namespace netsplit::gui::builder {
+
+/// The measures of a batch, and the number of failed requests of each history.
+std::vector<batch::MeasureSource> measures_with_failures(const Blueprint& blueprint);
 
 struct OfferedExpectation {
   UserText says;

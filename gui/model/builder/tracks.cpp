@@ -49,20 +49,25 @@ std::vector<Track> step_tracks(const Blueprint& blueprint, const Recording* run)
 }
 
 Track running_track(const NodeSet& nodes, const Recording& run) {
-  const auto all = static_cast<std::int64_t>(nodes.size());
-  std::map<SimTime, std::int64_t> changes{{kStart, all}};
+  const std::size_t all = nodes.size();
+  // The bands of one node can overlap.
+  std::map<SimTime, std::map<NodeId, int>> changes{{kStart, {}}};
   for (const Band& band : run.bands) {
     if ((band.kind != Band::Kind::crashed && band.kind != Band::Kind::absent) || !contains(nodes, band.node))
       continue;
-    --changes[band.begin];
-    if (band.end < run.end()) ++changes[band.end];
+    ++changes[band.begin][band.node];
+    if (band.end < run.end()) --changes[band.end][band.node];
   }
   Track track{both(short_nodes(nodes, *run.blueprint))};
-  std::int64_t running = 0;
-  for (const auto& [time, by] : changes) {
-    running += by;
+  std::map<NodeId, int> down;
+  for (const auto& [time, bands] : changes) {
+    for (const auto& [node, by] : bands) {
+      down[node] += by;
+      if (down[node] == 0) down.erase(node);
+    }
+    const std::size_t running = all - down.size();
     if (!track.bars.empty()) track.bars.back().period.end = time;
-    if (running <= 0) track.bars.push_back({{time}, say(kTrackDown, all), Paint::none});
+    if (running == 0) track.bars.push_back({{time}, say(kTrackDown, all), Paint::none});
     else
       track.bars.push_back({{time}, say(kTrackRunning, running), running == all ? Paint::dim : Paint::wait});
   }

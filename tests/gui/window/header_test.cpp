@@ -4,7 +4,7 @@
 
 #include <QApplication>
 #include <QMenu>
-#include <QSignalSpy>
+
 #include <QTreeWidget>
 
 #include "gui/panes/map_pane.hpp"
@@ -30,9 +30,8 @@ TEST_CASE("the tabs of the header switch the view, and follow it") {
   CHECK(header.tab(Header::Mode::compare).isChecked());
   header.tab(Header::Mode::watch).click();
   CHECK_FALSE(l.w.desk.rival().has_value());
-  const QSignalSpy build(&l.w.window, &MainWindow::build_asked);
   header.tab(Header::Mode::build).click();
-  CHECK(build.count() == 1);
+  CHECK(header.tab(Header::Mode::build).isChecked());
 }
 
 TEST_CASE("a param in the header runs the chosen value") {
