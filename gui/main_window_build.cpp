@@ -74,7 +74,6 @@ bool MainWindow::begin_scenario() {
       desk_.open(Draft(std::string(kUntitled), builder::tree_of(builder::recipes().front()), {}));
   if (problems.has_errors()) return show_problems(problems), false;
   show_builder();
-  builder_->bench().show_first_fault();
   return true;
 }
 

@@ -35,6 +35,9 @@ constexpr BuildTool kBuildTools[] = {{"split", Icon::cut, {"Cut", "Cortar"}},
 constexpr std::string_view kBuildMoreVerbs[] = {"cut",     "hold",  "skew", "move",    "churn",
                                                 "weather", "leave", "join", "restart", "heal"};
 
+/// In a narrower view, the tools show only their icons. Unit: pixels.
+constexpr int kBuildNarrow = 1280;
+
 constexpr Text kBuildDraw{"Draw a fault", "Dibuje un fallo"};
 constexpr Text kBuildMore{"More", "Más"};
 constexpr Text kBuildPlay{"Play or pause", "Reproducir o pausar"};
@@ -72,11 +75,12 @@ BuildView::BuildView(Desk& desk)
   QBoxLayout* columns = build_box(this, "lines", QBoxLayout::LeftToRight);
   auto* middle = new QVBoxLayout;
   columns->addWidget(new SystemPanel(bench_));
-  columns->addLayout(middle, 1);
-  columns->addWidget(endings_);
+  columns->addLayout(middle, 2);
+  columns->addWidget(endings_, 1);
   middle->addWidget(make_stage(), 1);
   middle->addWidget(make_timeline());
-  desk.want_lessons();
+  // A click anywhere ends the typing in a field.
+  setFocusPolicy(Qt::ClickFocus);
   connect(endings_, &EndingsPanel::studied, this, &BuildView::studied);
   connect(&desk, &Desk::changed, this, &BuildView::show_summary);
   connect(&bench_, &Workbench::updated, this, &BuildView::show_notice);
@@ -156,6 +160,7 @@ QWidget* BuildView::make_tools() {
 QWidget* BuildView::make_timeline() {
   constexpr int kHeadHeight = 40, kTimeWidth = 68;
   auto* panel = new QWidget;
+  panel->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
   QBoxLayout* column = build_box(panel, "panel", QBoxLayout::TopToBottom);
   auto* head = new QHBoxLayout;
   head->setContentsMargins(20, 6, 12, 0);
@@ -164,6 +169,7 @@ QWidget* BuildView::make_timeline() {
   column->addWidget(new FaultTimeline(bench_));
   time_->setWordWrap(false);
   time_->setMinimumWidth(kTimeWidth);
+  summary_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
   summary_->setFixedHeight(kHeadHeight);
   for (QWidget* part : std::initializer_list<QWidget*>{play_, time_, summary_, edit_, why_})
     head->addWidget(part, part == summary_ ? 1 : 0);
@@ -175,10 +181,12 @@ QWidget* BuildView::make_timeline() {
 
 void BuildView::show_tools() {
   const Desk& desk = bench_.desk();
+  const bool is_narrow = width() < kBuildNarrow;
   tools_title_->setText(desk.text(kBuildDraw));
   for (std::size_t i = 0; i < tools_.size(); ++i) {
     const BuildTool& tool = kBuildTools[i];
-    tools_[i]->setText(desk.text(tool.title));
+    tools_[i]->setText(is_narrow ? QString() : desk.text(tool.title));
+    tools_[i]->setAccessibleName(desk.text(tool.title));
     tools_[i]->setToolTip(desk.text(find_verb(tool.verb)->help));
     tools_[i]->setChecked(tool.verb == canvas_->tool());
     tools_[i]->setIcon(
@@ -228,7 +236,9 @@ void BuildView::show_summary() {
         joined(words, " · ",
                say(kBuildMet, run->expected.size() - unmet_expectations(*run).size(), run->expected.size()));
   const QString text = desk.text(words);
-  summary_->setText(text.left(1).toUpper() + text.mid(1));
+  // The label has two lines, and wrapping wastes a part of them.
+  summary_->setText(summary_->fontMetrics().elidedText(text.left(1).toUpper() + text.mid(1), Qt::ElideRight,
+                                                       summary_->width() * 3 / 2));
 }
 
 void BuildView::keyPressEvent(QKeyEvent* event) {
@@ -247,6 +257,11 @@ void BuildView::keyPressEvent(QKeyEvent* event) {
       return;
     default: event->ignore();
   }
+}
+
+void BuildView::resizeEvent(QResizeEvent*) {
+  show_tools();
+  show_summary();
 }
 
 bool BuildView::focusNextPrevChild(bool next) {

@@ -31,6 +31,7 @@ class BuildView final : public QFrame {
 
  protected:
   void keyPressEvent(QKeyEvent* event) override;
+  void resizeEvent(QResizeEvent*) override;
   bool focusNextPrevChild(bool next) override;
 
  private:

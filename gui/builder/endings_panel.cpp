@@ -23,7 +23,7 @@ constexpr Text kEveryAbout{"One run each. Click a row to watch it.",
 constexpr Text kEveryNoChoice{"These protocols have no alternatives to compare.",
                               "Estos protocolos no tienen alternativas que comparar."};
 constexpr Text kEveryLegend{"● runs at the end    ○ shut down", "● funciona al final    ○ apagado"};
-constexpr Text kEveryUsual{"Try all usual faults", "Probar fallos habituales"};
+constexpr Text kEveryUsual{"Try all usual faults", "Probar fallos típicos"};
 constexpr Text kEveryUsualHelp{"Uses your members and zones, with the standard protocols and network.",
                                "Usa sus miembros y zonas, con los protocolos y la red estándar."};
 constexpr Text kEverySeeds{"Run {} seeds", "{} semillas"};
@@ -31,7 +31,7 @@ constexpr Text kEveryProgress{"Running: {} %. You can go on building.",
                               "Ejecutando: {} %. Puede seguir editando."};
 constexpr Text kEveryStop{"Stop", "Detener"};
 /// Unit: pixels.
-constexpr int kEveryWidth = 356, kEveryRow = 55, kEveryChip = 100, kEveryMargin = 12;
+constexpr int kEveryWidth = 356, kEveryLeastWidth = 310, kEveryRow = 55, kEveryChip = 100, kEveryMargin = 12;
 
 class EndingButton final : public QPushButton {
  public:
@@ -109,7 +109,8 @@ EndingsPanel::EndingsPanel(Workbench& bench)
       usual_(make_button("plain", QStringLiteral("usual-faults"))),
       seeds_(make_button("plain", QStringLiteral("many-seeds"))),
       stop_(make_button("plain", QStringLiteral("stop-study"))) {
-  setFixedWidth(kEveryWidth);
+  setMinimumWidth(kEveryLeastWidth);
+  setMaximumWidth(kEveryWidth);
   auto* inside = new QWidget;
   auto* area = new QScrollArea;
   QWidget* foot = make_foot();

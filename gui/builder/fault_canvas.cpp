@@ -48,7 +48,6 @@ FaultCanvas::FaultCanvas(Workbench& bench) : Pane(bench.desk()), bench_(bench) {
   setFocusPolicy(Qt::TabFocus);
   setMouseTracking(true);
   setMinimumHeight(5 * kCanvasHintHeight);
-  scene_.set_zoom(kCanvasZoom);
   connect(&bench, &Workbench::edited, this, [this] {
     marked_.clear();
     hovered_ = kNobody;
@@ -63,7 +62,13 @@ void FaultCanvas::set_tool(std::string_view verb) {
 
 const MapScene& FaultCanvas::scene() {
   // The old picture stays until the new run is there.
-  if (desk().moment()) scene_.update(desk(), size() - QSize(0, kCanvasHintHeight));
+  if (!desk().moment()) return scene_;
+  // An edit can change zones and links, so each run gets a layout of its own.
+  if (std::exchange(shown_, desk().blueprint()) != desk().blueprint()) {
+    scene_ = MapScene();
+    scene_.set_zoom(kCanvasZoom);
+  }
+  scene_.update(desk(), size() - QSize(0, kCanvasHintHeight));
   return scene_;
 }
 
@@ -81,7 +86,13 @@ NodeSet FaultCanvas::drawn_nodes() const {
 
 NodeSet FaultCanvas::nodes_at(QPointF point) const {
   const NodeId node = scene_.node_at(point);
-  return node != kNobody ? NodeSet{node} : scene_.frame_at(point);
+  if (node != kNobody) return {node};
+  const NodeSet framed = scene_.frame_at(point);
+  if (framed.empty()) return {};
+  // A cut can divide a zone into two frames. Each of them stands for the whole zone.
+  const bool is_zone =
+      !shown_->scenario.groups[shown_->group_of[framed.front().index()].index()].zone.empty();
+  return set_union(framed, is_zone ? zone_around(framed.front(), *shown_) : NodeSet{});
 }
 
 FaultId FaultCanvas::shown_split() const {
@@ -132,7 +143,7 @@ const Text& FaultCanvas::hint() const {
 }
 
 void FaultCanvas::paintEvent(QPaintEvent*) {
-  if (!is_ready()) return;
+  if (!scene().has_moment() || drawn_nodes().empty()) return;
   const Theme& theme = desk().theme();
   const NodeSet nodes = drawn_nodes();
   MapGesture gesture;
@@ -149,8 +160,7 @@ void FaultCanvas::paintEvent(QPaintEvent*) {
   else painter.drawPolyline(stroke_);
   painter.setFont(theme.font(kSmallText));
   draw_words(painter, QRectF(0, height() - kCanvasHintHeight, width(), kCanvasHintHeight),
-             hasFocus() ? desk().text(kCanvasKeys, bench_.blueprint()->node_name(gesture.hovered))
-                        : desk().text(hint()),
+             hasFocus() ? desk().text(kCanvasKeys, shown_->node_name(gesture.hovered)) : desk().text(hint()),
              theme.colour(Paint::dim), Qt::AlignHCenter);
   if (hasFocus()) draw_focus(painter, theme, rect());
 }

@@ -45,6 +45,7 @@ class FaultCanvas final : public Pane {
 
   Workbench& bench_;
   MapScene scene_;
+  std::shared_ptr<const Blueprint> shown_;
   std::string tool_ = "split";
   QPolygonF stroke_;
   NodeSet marked_;

@@ -117,6 +117,7 @@ Form::Shown Form::make_row(const FormRow& row) {
   column->setContentsMargins(0, row.kind == RowKind::heading ? 6 : 0, 0, 0);
   column->setSpacing(3);
   auto* line = new QHBoxLayout;
+  line->setSpacing(row.kind == RowKind::check ? 8 : 3);
   column->addLayout(line);
   column->addWidget(shown.error);
   line->addWidget(shown.label, 1);
@@ -193,7 +194,7 @@ void Form::fill(const Shown& shown) const {
       row.help.empty() ? QString() : QStringLiteral("<p>%1</p>").arg(desk_.text(row.help).toHtmlEscaped()));
   if (auto* field = qobject_cast<QLineEdit*>(shown.control)) {
     field->setText(QString::fromStdString(row.value));
-    field->setCursorPosition(0);
+    if (!field->hasFocus()) field->setCursorPosition(0);
     field->setPlaceholderText(QString::fromStdString(row.usual));
     const bool is_long = row.label.en.size() > kFormShortLabel || row.value.size() > kFormShortValue;
     static_cast<QBoxLayout*>(shown.whole->layout()->itemAt(0)->layout())

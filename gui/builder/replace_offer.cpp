@@ -44,7 +44,8 @@ void offer_to_replace(Desk& desk, QWidget& scene) {
   });
   const int width = std::min(kWidest, scene.width() - 2 * kMargin);
   bar->show();
-  bar->setGeometry((scene.width() - width) / 2, kMargin, width, bar->heightForWidth(width));
+  const int height = bar->heightForWidth(width);
+  bar->setGeometry((scene.width() - width) / 2, scene.height() - height - kMargin, width, height);
 }
 
 }  // namespace netsplit::gui::builder

@@ -7,7 +7,7 @@
 
 namespace netsplit::gui::builder {
 
-/// Shows the offer at the top of `scene`, until it is answered or the run changes. Does nothing if the
+/// Shows the offer at the foot of `scene`, until it is answered or the run changes. Does nothing if the
 /// scenario has no fault of its own.
 void offer_to_replace(Desk& desk, QWidget& scene);
 

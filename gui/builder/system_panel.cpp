@@ -84,7 +84,7 @@ void SystemPanel::refresh() {
   const std::vector<Tier> tiers = tiers_of(tree, scenario);
   const Tier main = main_tier(tree, scenario);
   for (const Tier& tier : tiers)
-    add_count(tier.name == main.name ? "nodes" : tier.name + ":nodes",
+    add_count(&tier == &tiers.front() ? "nodes" : tier.name + ":nodes",
               tiers.size() == 1 ? say(kPanelNodes) : both(tier.name), tier, &TierSize::nodes);
   add_count("zones", tiers.size() == 1 ? say(kPanelZones) : say(kPanelZonesOf, main.name), main,
             &TierSize::zones);

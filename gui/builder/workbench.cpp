@@ -32,12 +32,15 @@ Workbench::Workbench(Desk& desk) : desk_(desk) {
 
 void Workbench::set_active(bool on) {
   is_active_ = on;
+  if (on) desk_.want_lessons();
   if (!on && progress_ == Progress::running) {
     task_.cancel();
     progress_ = Progress::waiting;
   }
   follow_desk();
-  if (on && blueprint_) Q_EMIT edited();
+  if (!on || !blueprint_) return;
+  Q_EMIT edited();
+  if (desk_.now() == kStart) show_first_fault();
 }
 
 void Workbench::follow_desk() {

@@ -50,8 +50,6 @@ class Workbench final : public QObject {
   /// kNoFault if the timeline is empty.
   FaultId fault() const { return fault_; }
   void select_fault(FaultId fault);
-  /// Selects the first fault, and moves the playhead to its start.
-  void show_first_fault();
 
   const Notice& notice() const { return notice_; }
   void tell(Notice notice);
@@ -74,6 +72,8 @@ class Workbench final : public QObject {
   enum class Progress : std::uint8_t { waiting, running, done };
   void follow_desk();
   void run_others();
+  /// These two select the step, and move the playhead to its start.
+  void show_first_fault();
   void show_last_step();
 
   Desk& desk_;

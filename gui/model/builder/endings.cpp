@@ -23,7 +23,7 @@ constexpr Text kEndAllStop{"all stop", "paran todos"};
 constexpr Text kEndLeft{"{} left", "{0:queda|quedan} {0}"};
 constexpr Text kEndLasted{"{} for {}", "{} durante {}"};
 constexpr Text kEndState{"at the end: {}", "al final: {}"};
-constexpr Text kEndFailed{"{} fail", "falla el {}"};
+constexpr Text kEndFailed{"{} fail", "{} falla"};
 constexpr Text kEndNoneFail{"none fail", "sin errores"};
 constexpr Text kEndRequests{"{} of {} requests fail", "fallan {} de {} peticiones"};
 constexpr Text kEndNoRun{"cannot run", "no se ejecuta"};
@@ -68,8 +68,8 @@ UserText amount_text(const batch::MeasureEntry& entry, std::int64_t value, const
     return say(kEndLasted, batch::plain_name(entry), both(to_three_digits(Duration{value})));
   const Value amount = Value::quantity(entry.unit, value);
   return joined(
-      batch::plain_name(entry), ": ",
-      {words_of(amount, blueprint, Language::english), words_of(amount, blueprint, Language::spanish)});
+      {words_of(amount, blueprint, Language::english), words_of(amount, blueprint, Language::spanish)}, " ",
+      batch::plain_name(entry));
 }
 
 bool forms_cluster(const Tier& tier) {

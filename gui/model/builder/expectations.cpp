@@ -15,7 +15,7 @@ namespace {
 
 constexpr Text kOfferNever{"Never: {}", "Nunca: {}"};
 constexpr Text kOfferFinally{"At the end: {}", "Al final: {}"};
-constexpr Text kOfferNotFinally{"Over by the end: {}", "Superado al final: {}"};
+constexpr Text kOfferNotFinally{"Does not end in “{}”", "No acaba en «{}»"};
 constexpr Text kOfferNoFailure{"No request fails", "Ninguna petición falla"};
 constexpr Text kOfferAllUp{"All nodes run at the end", "Todos los nodos funcionan al final"};
 

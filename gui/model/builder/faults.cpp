@@ -81,8 +81,10 @@ Json fault_step(std::string_view verb, const NodeSet& nodes, Period period, cons
 UserText fault_label(FaultId fault, const Blueprint& blueprint) {
   const Step& step = blueprint.step(fault);
   const auto& sides = blueprint.steps[fault.index()].sides;
+  // Its scope already says "10 times slower".
+  if (word_of(step.verb) == "slow") return fault_scope(fault, blueprint);
   if (word_of(step.verb) != "split" || sides.size() != 2)
-    return joined(say(find_verb(word_of(step.verb))->noun), ": ", fault_scope(fault, blueprint));
+    return joined(say(find_verb(word_of(step.verb))->noun), " · ", fault_scope(fault, blueprint));
   const std::string side = target_text(sides.front(), blueprint);
   return say(kLabelCutOff,
              side.starts_with("zone ") ? say(kLabelZone, side.substr(side.find(' ') + 1)) : both(side));

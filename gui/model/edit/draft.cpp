@@ -61,6 +61,27 @@ void restore_params(const Json& written, Json& applied) {
   }
 }
 
+/// A variant must not state the outcome of an expectation that an edit has removed.
+void drop_orphan_verdicts(Json& tree) {
+  Json* const variants = tree.find("variants");
+  if (variants == nullptr || !variants->is_object()) return;
+  const Json* const expected = tree.find("expect");
+  const auto is_gone = [&](const Json& name) {
+    return expected == nullptr || !expected->is_array() ||
+           std::ranges::none_of(expected->items(), [&](const Json& one) {
+             return one.find("name") != nullptr && *one.find("name") == name;
+           });
+  };
+  for (JsonMember& variant : variants->members())
+    for (const char* key : {"holds", "fails"}) {
+      Json* const names = variant.value.find(key);
+      if (names == nullptr) continue;
+      if (names->is_array()) std::erase_if(names->items(), is_gone);
+      if (names->is_object())
+        std::erase_if(names->members(), [&](const JsonMember& one) { return is_gone(one.key); });
+    }
+}
+
 }  // namespace
 
 Draft::Draft(const std::string& path, Overrides overrides, Problems& problems) : path_(path) {
@@ -120,12 +141,13 @@ void Draft::edit(const std::function<void(Json&)>& change) {
   next.tree = settled_tree();
   next.overrides.sets.clear();
   next.overrides.variant.clear();
-  const auto written_seed = [&] {
-    return next.tree.find("seed") == nullptr ? Json() : *next.tree.find("seed");
+  const auto written = [&](const char* key) {
+    return next.tree.find(key) == nullptr ? Json() : *next.tree.find(key);
   };
-  const Json seed = written_seed();
+  const Json seed = written("seed"), expected = written("expect");
   change(next.tree);
-  if (written_seed() != seed) next.overrides.seed.reset();
+  if (written("seed") != seed) next.overrides.seed.reset();
+  if (written("expect") != expected) drop_orphan_verdicts(next.tree);
   push(std::move(next));
 }
 

@@ -17,9 +17,11 @@
 #include "gui/builder/fault_timeline.hpp"
 #include "gui/header.hpp"
 #include "gui/lesson/lesson_view.hpp"
+#include "gui/model/builder/values.hpp"
 #include "gui/panes/map_pane.hpp"
 #include "gui/results/results_window.hpp"
-#include "gui/step_dialog.hpp"
+#include "gui/start/start_page.hpp"
+#include "gui/start/ways_in.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/gui/window/window.hpp"
@@ -143,12 +145,21 @@ struct Building : OwnState {
 TEST_CASE("with the mouse alone: seven members in three zones, one cut off, and saved") {
   Building b;
   b.click("new-scenario");
-  for (const char* button : {"nodes:more", "nodes:more", "zones:more", "zones:more"}) b.click(button);
-  b.settle();
-  // The recipe's own wall may stand where the stroke begins.
-  b.drag("build-timeline", {b.find<builder::FaultTimeline>("build-timeline")->x_of(SimTime{25s}), 2}, {});
-  const double between = (b.at(2).x() + b.at(3).x()) / 2;
-  b.drag("build-scene", {between, 5}, {between, 300});
+  for (const char* button : {"nodes:more", "nodes:more", "zones:more", "zones:more"}) {
+    b.click(button);
+    b.settle();
+  }
+  const MapScene& scene = b.find<builder::FaultCanvas>("build-scene")->scene();
+  QPointF frame = b.at(0);
+  while (frame.y() > 0 && scene.node_at(frame + QPointF(0, 2)) != kNobody) frame.ry() -= 1;
+  b.drag("build-scene", frame, frame);
+  b.check_zone_cut();
+  // Dragging the wall past the middle zone cuts off the last one. A new line cuts off the first one again.
+  const double second = (b.at(4).x() + b.at(5).x()) / 2;
+  b.drag("build-scene", {scene.frontier().at(0).front().x, b.at(0).y()}, {second, b.at(0).y()});
+  CHECK(b.written("/timeline/0/split") == "zone north | rest");
+  const double first = (b.at(2).x() + b.at(3).x()) / 2;
+  b.drag("build-scene", {first, 5}, {first, 300});
   b.check_zone_cut();
   b.click("ending:keep-oldest");
   CHECK(b.written("/params/strategy") == "keep-oldest");
@@ -251,8 +262,10 @@ TEST_CASE("a new scenario offers the work that another window has left") {
 
 TEST_CASE("a study can be stopped, and a finished one opens its results") {
   Building b;
-  b.begin();
-  for (const char* button : {"usual-faults", "stop-study", "recipe:erlang", "many-seeds"}) b.click(button);
+  Q_EMIT b.window.start_page().ways().describe_cluster_asked();
+  for (const char* button : {"nodes:more", "build-offer", "stop-study", "usual-faults", "stop-study",
+                             "recipe:erlang", "many-seeds"})
+    b.click(button);
   std::shared_ptr<const Results> results;
   REQUIRE(QTest::qWaitFor(
       [&] {
@@ -278,45 +291,5 @@ TEST_CASE("in a lesson, a cut by hand offers to replace the file's fault") {
   b.settle();
   CHECK(b.bench().ending().brief.en == "4 left");
 }
-// SHOTS
-TEST_CASE("shots", "[.shots]") {
-  for (auto l : {Language::english, Language::spanish}) {
-    Building b(l);
-    int n = 0;
-    auto shot = [&](QWidget* w = nullptr) {
-      b.settle();
-      QTest::qWait(50);
-      (w ? w : &b.window)->grab().save(QStringLiteral("/tmp/bld_%1%2.png").arg(int(l)).arg(n++));
-    };
-    b.begin();
-    shot();
-    b.type("nodes", "7");
-    b.type("zones", "3");
-    shot();
-    b.tab_to("build-scene");
-    b.key(Qt::Key_Z);
-    b.key(Qt::Key_Return);
-    b.tab_to("nodes");
-    b.desk.seek(SimTime{80s});
-    shot();
-    b.click("section:expectations");
-    b.click("recipe:web");
-    b.click("tool:slow");
-    b.settle();
-    b.drag("build-scene", b.at(8), b.at(8));
-    b.desk.seek(SimTime{30s});
-    shot();
-    b.click("recipe:akka");
-    b.click("section:groups");
-    b.click("section:member/3");
-    b.settle();
-    b.tab_to("expect:4");
-    b.key(Qt::Key_Space);
-    shot();
-    b.click("edit-fault");
-    shot(b.window.findChild<QDialog*>());
-  }
-}
-// END
 
 }  // namespace build_view_test

@@ -1,15 +1,17 @@
 // The builder's edits keep a scenario readable, and change what they say.
 
-#include <algorithm>
+#include <filesystem>
 #include <string>
 
 #include "gui/model/builder/endings.hpp"
 #include "gui/model/builder/expectations.hpp"
 #include "gui/model/builder/forms.hpp"
 #include "gui/model/builder/recipes.hpp"
+#include "gui/model/builder/tracks.hpp"
 #include "gui/model/catalogue/results.hpp"
 #include "gui/model/catalogue/studies.hpp"
 #include "gui/model/edit/declared_params.hpp"
+#include "gui/model/playback/player.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/gui/model/hand_made.hpp"
 #include "tests/support/catch.hpp"
@@ -98,6 +100,36 @@ TEST_CASE("every protocol can be added, and accepts the defaults that its form s
     });
     CHECK(name + (built.draft.blueprint(problems) ? "" : problems.to_text(Language::english)) == name);
   }
+}
+
+TEST_CASE("every shipped scenario has forms, and an empty edit keeps its hash") {
+  for (const auto& file :
+       std::filesystem::recursive_directory_iterator(netsplit::tests::source_dir() + "/scenarios")) {
+    if (file.path().extension() != ".json") continue;
+    Built built(file.path().string());
+    if (!built.draft.has_tree() || built.draft.tree().find("nodes") == nullptr) continue;
+    INFO(file.path());
+    const auto before = built.blueprint();
+    built.draft.edit([](Json&) {});
+    CHECK(built.blueprint()->scenario.hash == before->scenario.hash);
+    const Json& tree = built.draft.tree();
+    if (const auto choice = main_choice(tree, before->scenario))
+      CHECK_FALSE(parameter_fields(tree, before, *choice).front().value.empty());
+    CHECK(offered_expectations(tree, *before).size() >= before->scenario.expectations.size());
+    for (const Track& track : step_tracks(*before, nullptr))
+      for (const Track::Bar& bar : track.bars)
+        CHECK_FALSE(step_fields(tree, before->scenario, bar.step).front().value.empty());
+  }
+}
+
+TEST_CASE("outdated expectations and questions can be dropped, and the others stay") {
+  Built built(arena());
+  built.pick("keep-oldest");
+  Player player(built.blueprint());
+  player.record();
+  built.draft.edit([&](Json& tree) { drop_outdated(tree, player.recording()); });
+  CHECK(built.blueprint()->scenario.expectations.size() == 2);
+  CHECK(built.blueprint()->scenario.bookmarks.empty());
 }
 
 TEST_CASE("a removed database is no longer called") {
