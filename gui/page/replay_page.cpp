@@ -395,7 +395,7 @@ std::string to_html(const Replay& replay) {
                                            : replay.options.live ? kLivePolicy
                                                                  : kRecordedPolicy)},
                     {"style", in_folder ? fmt::format("<link rel=\"stylesheet\" href=\"{}\">", kStyleFile)
-                                        : fmt::format("<style>{}</style>", replay_style())},
+                                        : fmt::format("<style>{}</style>", with_paints(replay_style()))},
                     {"data", to_page_data(replay)},
                     {"made", made_of(replay)},
                     {"course", replay.options.course.empty() ? "null" : replay.options.course},

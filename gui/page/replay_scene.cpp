@@ -7,7 +7,7 @@ namespace netsplit::gui {
 namespace {
 
 /// The usual room for the picture on a laptop and on a phone. A page scales the scene that fits better.
-constexpr scenes::Room kWidePage{{900, 500}}, kNarrowPage{{384, 410}};
+constexpr scenes::Room kWidePage{{900, 500}}, kNarrowPage{{386, 394}};
 
 /// Pages have lengths in tenths of a unit.
 void write_tenths(std::initializer_list<double> lengths, ReplayJson& out) {

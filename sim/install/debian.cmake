@@ -24,7 +24,7 @@ set(CPACK_DEBIAN_DEV_PACKAGE_DEPENDS
 set(CPACK_DEBIAN_DEV_PACKAGE_RECOMMENDS "ninja-build, catch2")
 set(CPACK_DEBIAN_WINDOW_PACKAGE_NAME netsplit-gui)
 set(CPACK_DEBIAN_WINDOW_PACKAGE_SHLIBDEPS ON)
-set(CPACK_DEBIAN_WINDOW_PACKAGE_DEPENDS "netsplit ${exactly}, qt6-translations-l10n, fonts-dejavu-core")
+set(CPACK_DEBIAN_WINDOW_PACKAGE_DEPENDS "netsplit ${exactly}, qt6-translations-l10n, fonts-dejavu-core, fonts-inter")
 set(CPACK_DEBIAN_WINDOW-DEV_PACKAGE_NAME netsplit-gui-dev)
 set(CPACK_DEBIAN_WINDOW-DEV_PACKAGE_DEPENDS "netsplit-dev ${exactly}, netsplit-gui ${exactly}, qt6-base-dev, qt6-svg-dev")
 

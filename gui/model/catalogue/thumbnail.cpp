@@ -9,6 +9,7 @@
 #include <variant>
 
 #include "gui/model/catalogue/thumbnail_layout.hpp"
+#include "gui/model/scene/card.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -97,13 +98,8 @@ void add_ways(Sketch& sketch, const PairRule& rule, Way::Kind kind) {
 void add_nodes(Sketch& sketch, const Blueprint& blueprint) {
   for (const std::string& name : blueprint.scenario.node_names) sketch.nodes.push_back({name, {}});
   for (const Group& group : blueprint.scenario.groups) {
-    NodeRole role = NodeRole::none;
-    for (const StackEntry& layer : group.stack)
-      if (const NodeRole own = layer.protocol->appearance.role;
-          own > NodeRole::client || role == NodeRole::none)
-        role = own;
     for (const NodeId node : nodes_of({group.nodes()})) {
-      if (role != NodeRole::none) sketch.nodes[node.index()].role = role;
+      sketch.nodes[node.index()].role = scenes::role_of(group);
       if (group.absent) sketch.nodes[node.index()].mark = Mark::absent;
     }
   }
@@ -112,11 +108,8 @@ void add_nodes(Sketch& sketch, const Blueprint& blueprint) {
 }  // namespace
 
 SketchTile sketch_tile(const Sketch::Node& node) {
-  // By NodeRole.
-  constexpr std::array kIcons = {Icon::member, Icon::client,  Icon::balancer, Icon::service,
-                                 Icon::member, Icon::runtime, Icon::store,    Icon::registry};
   constexpr std::array kOfSides = {Paint::side1, Paint::side2, Paint::side3};
-  const Icon icon = kIcons[static_cast<std::size_t>(node.role)];
+  const Icon icon = scenes::role_icon(node.role);
   switch (node.mark) {
     case Mark::down: return {Icon::crash, Paint::harm};
     case Mark::paused: return {Icon::pause, Paint::harm};

@@ -18,9 +18,13 @@ namespace {
 constexpr Text kRoleWords[] = {{"node", "nodo"},        {"client", "cliente"}, {"balancer", "balanceador"},
                                {"service", "servicio"}, {"node", "nodo"},      {"node", "nodo"},
                                {"store", "almacén"},    {"control", "control"}};
-constexpr Text kCardDown{"down", "caído"}, kCardShutDown{"shut down", "apagado"},
-    kCardAbsent{"absent", "ausente"}, kCardPaused{"paused", "en pausa"}, kCardSlow{"slow", "lento"},
-    kCardIntruder{"intruder", "intruso"};
+constexpr Text kCardDown{"down", "caído"};
+constexpr Text kCardShutDown{"shut down", "apagado"};
+constexpr Text kCardAbsent{"absent", "ausente"};
+constexpr Text kCardPaused{"paused", "en pausa"};
+constexpr Text kCardSlow{"slow", "lento"};
+constexpr Text kCardIntruder{"intruder", "intruso"};
+constexpr Text kCardNoProcess{"no process", "sin proceso"};
 constexpr Text kCardSince{"{0} at {1}", "{0} a los {1}"};
 constexpr Text kCardSees{"sees", "ve a"};
 constexpr Text kCardSome{"{0} of {1}", "{0} de {1}"};
@@ -48,8 +52,7 @@ std::optional<Condition> condition_of(NodeId node, const Moment& moment, const C
   if (look.status == NodeStatus::absent)
     return Condition{say(kCardAbsent), Icon::off, Paint::dim, Paint::canvas};
   std::optional<Condition> found;
-  if (look.is_stopped)
-    found = {look.state.empty() ? say(kCardShutDown) : look.state, Icon::off, Paint::dim, Paint::canvas};
+  if (look.is_stopped) found = {say(kCardNoProcess), Icon::off, Paint::dim, Paint::canvas};
   for (const Band& band : cast.bands) {
     if (band.begin > moment.time) break;
     if (band.kind == Band::Kind::crashed && band.node == node && look.status == NodeStatus::down) {

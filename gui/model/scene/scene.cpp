@@ -22,7 +22,7 @@ constexpr Text kFaultSince{"{0}, since {1}", "{0}, desde los {1}"};
 
 /// More cards, or more peers, are easier to read as dots.
 constexpr std::size_t kMostCards = 40;
-constexpr std::ptrdiff_t kMostPeerCards = 24;
+constexpr std::ptrdiff_t kMostPeerCards = 24, kMostPeerTokens = 12;
 constexpr double kHeadRow = 30;
 constexpr Paint kSideInks[] = {Paint::side1, Paint::side2, Paint::side3};
 constexpr Paint kSideGrounds[] = {Paint::side1_soft, Paint::side2_soft, Paint::side3_soft};
@@ -103,9 +103,11 @@ std::optional<Scene> Scene::of(const Recording& recording, const Room& room) {
   if (recording.samples.empty() || room.size.x < 1 || room.size.y < 1) return {};
   Scene scene(recording, room);
   const std::vector<Card>& cards = scene.cast_.cards;
-  if (cards.size() > kMostCards || std::ranges::count_if(cards, &Card::is_peer) > kMostPeerCards ||
-      !scene.stage_at(*recording.samples.front()).arrangement.is_readable)
-    return {};
+  const auto peers = std::ranges::count_if(cards, &Card::is_peer);
+  if (cards.size() > kMostCards || peers > kMostPeerCards) return {};
+  const Arrangement& first = scene.stage_at(*recording.samples.front()).arrangement;
+  // Dots show the views of peers by their colours, and tokens do not.
+  if (!first.is_readable || (first.form == Form::token && peers > kMostPeerTokens)) return {};
   return scene;
 }
 

@@ -30,8 +30,9 @@ function chooseFilm() {
 
 /** @param {{size: number[], cards: number[], routes: number[][]}} stage */
 function placeStage({ size: [width, height], cards, routes }) {
-  const scale = Math.min(map.width / width, map.height / height);
-  const corner = { x: (map.width - width * scale) / 2, y: (map.height - height * scale) / 2 };
+  // On a phone, the button of the legend lies over the foot of the picture.
+  const room = map.height - (element("signs").offsetHeight ? 18 : 0), scale = Math.min(map.width / width, room / height);
+  const corner = { x: (map.width - width * scale) / 2, y: (room - height * scale) / 2 };
   const spot = (/** @type {number[]} */ flat, /** @type {number} */ i) => ({ x: corner.x + flat[i] * scale, y: corner.y + flat[i + 1] * scale });
   const boxes = scene.film.cardOf.map((/** @type {number} */ card) => (
     card < 0 ? undefined : { ...spot(cards, 4 * card), width: cards[4 * card + 2] * scale, height: cards[4 * card + 3] * scale }));

@@ -29,7 +29,7 @@ using netsplit::gui::tests::flaws_of;
 using Strings = std::vector<std::string>;
 
 /// The scene's part of a window of 1366x768, and of a phone.
-constexpr Room kWindow{{1010, 520}}, kPhone{{384, 410}};
+constexpr Room kWindow{{1010, 520}}, kPhone{{386, 394}};
 
 /// `source` is the text of a scenario, or its path.
 std::shared_ptr<const netsplit::Blueprint> blueprint_from(const std::string& source) {
