@@ -177,6 +177,10 @@ class CardContent {
       lines_.push_back(
           {BadgeLine::Kind::count, say(kCardSees), say(kCardSome, look_.together.size(), cast_.seen.size())});
     if (form_ > Form::compact) {
+      // A row without its table needs the table's heading.
+      for (BadgeLine& line : lines_)
+        if (line.kind == BadgeLine::Kind::value && lines_.front().kind == BadgeLine::Kind::heading)
+          line.label = joined(lines_.front().label, " ", line.label);
       lines_ = main_lines(lines_, form_ == Form::two_values ? 2 : form_ == Form::one_value ? 1 : 0);
       if (const BadgeLine* const bar = badge_ != nullptr ? badge_->bar() : nullptr) {
         const auto labelled =

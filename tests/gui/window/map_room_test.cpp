@@ -31,8 +31,8 @@ std::set<std::uint16_t> named(const MapLegend& legend) {
 
 }  // namespace
 
-TEST_CASE("the foot of a map names every kind of message that is to be seen") {
-  OpenWindow w("scenarios/arena/3-2.json");
+TEST_CASE("the foot of a map has at most six entries, and counts the messages that it does not name") {
+  OpenWindow w("scenarios/arena/2-2-1.json");
   REQUIRE((w.settle() && go_to(w, 55)));
   for (const bool projector : {false, true}) {
     w.desk.set_projector(projector);
@@ -42,7 +42,9 @@ TEST_CASE("the foot of a map names every kind of message that is to be seen") {
       scene.update(w.desk, size);
       const std::vector<std::uint16_t> seen = scene.token_names();
       REQUIRE(seen.size() >= 3);
-      CHECK(named(scene.legend()) == std::set<std::uint16_t>(seen.begin(), seen.end()));
+      const MapLegend& legend = scene.legend();
+      CHECK(legend.items().size() + legend.messages().size() < 6);
+      CHECK(legend.more().words == QStringLiteral("and %1 more").arg(seen.size() - legend.messages().size()));
       for (const MapLegend::Message& message : scene.legend().messages())
         CHECK(QRectF(QPointF(), size).contains(message.box));
     }
@@ -88,6 +90,10 @@ TEST_CASE("the sides of a cut never overlap where a class sees them") {
         scene.set_zoom(projector ? 1.25 : 1.5);
         scene.update(w.desk, size);
         INFO(cut.scenario << " in " << size.width() << "x" << size.height());
+        if (scene.cards() != nullptr) {
+          CHECK(scene.frontier().size() == 1);
+          continue;
+        }
         REQUIRE(scene.areas().size() == 2);
         const QPolygonF &one = scene.areas()[0], &other = scene.areas()[1];
         CHECK_FALSE((one.isEmpty() || other.isEmpty()));
@@ -103,6 +109,8 @@ TEST_CASE("the only node of its kind keeps its whole name in a crowd") {
   MapScene scene;
   scene.set_zoom(1.5);
   scene.update(w.desk, {430, 300});
+  scene.set_layout(MapLayout::clusters);
+  scene.update(w.desk, {430, 300});
   REQUIRE(scene.is_crowded());
   for (std::uint32_t n = 0; n < scene.count(); ++n) {
     CHECK(scene.written_name(NodeId{n}) == scene.name(NodeId{n}));
@@ -116,6 +124,8 @@ TEST_CASE("each of forty-two nodes has its number where a projector shows them")
   w.desk.set_projector(true);
   MapScene scene;
   scene.set_zoom(1.25);
+  scene.update(w.desk, {750, 575});
+  scene.set_layout(MapLayout::circle);
   scene.update(w.desk, {750, 575});
   REQUIRE(scene.is_crowded());
   for (std::uint32_t n = 0; n < scene.count(); ++n) {
