@@ -34,7 +34,7 @@ void Calls::queue_next_leave(const RunState& run, NodeId node) {
 }
 
 void Calls::continue_shutdown(const Parts& parts, NodeId node) {
-  RunState& run = parts.run;
+  const RunState& run = parts.run;
   const auto found = shutdowns_.find(node);
   if (found == shutdowns_.end() || found->second.is_delayed) return;
   // The calls that the last layer has caused come first.
