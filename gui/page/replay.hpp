@@ -16,7 +16,6 @@
 #include "gui/model/playback/lesson.hpp"
 #include "gui/model/playback/player.hpp"
 #include "gui/model/recording/verdicts.hpp"
-#include "gui/page/replay_badges.hpp"
 #include "gui/page/replay_scene.hpp"
 #include "gui/page/replay_sides.hpp"
 #include "sim/base/text.hpp"

@@ -39,6 +39,9 @@ void MapScene::update(const Desk& desk, QSize size) {
   if (stage_ != nullptr && !is_complete && path_ == desk.draft().path())
     run = {blueprint_, recording_, moment_};
   const bool other_run = blueprint_ != run.blueprint;
+  const bool other_links =
+      other_run && blueprint_ &&
+      (usual_layout(*blueprint_) != usual_layout(*run.blueprint) || layout_ == MapLayout::links);
   const int text_before = theme_.text_size();
   theme_ = desk.theme();
   theme_.zoom = 1;
@@ -51,7 +54,8 @@ void MapScene::update(const Desk& desk, QSize size) {
   size_ = size;
   if (run.moment && run.moment->blueprint == blueprint_) moment_ = run.moment;
   bool other_places = at_.empty() || other_look;
-  if (other_run && (path_ != desk.draft().path() || laid_out_.size() != blueprint_->scenario.node_count())) {
+  if (other_run && (other_links || path_ != desk.draft().path() ||
+                    laid_out_.size() != blueprint_->scenario.node_count())) {
     // An edit by hand leaves nodes where they are.
     path_ = desk.draft().path();
     if (moment_ && moment_->blueprint != blueprint_) moment_.reset();

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <array>
 #include <map>
-#include <unordered_map>
 
 #include "gui/model/map/layout.hpp"
 #include "sim/base/say.hpp"
@@ -192,7 +191,7 @@ void add_client_curves(const Recording& recording, Cast& cast) {
     double ok = 0, failed = 0, time = 0;
   };
   std::map<std::size_t, std::array<Ended, kCurvePoints + 1>> by_card;
-  std::unordered_map<std::uint64_t, SimTime> open;
+  std::map<std::uint64_t, SimTime> open;
   for (const Entry& entry : recording.entries) {
     const Record& r = entry.record;
     const std::uint32_t card = r.kind == RecordKind::operation ? cast.card_of[r.node.index()] : kNone;

@@ -42,14 +42,8 @@ constexpr const char* kMisplaced = R"js(
 /// From now on the lines of cuts and the circles that the page draws are known, but for small ones as of
 /// messages.
 constexpr const char* kWatchPen = R"js(
-  const pen = CanvasRenderingContext2D.prototype, { moveTo, lineTo, arc } = pen;
-  window.drawn = { cuts: [], circles: [] };
-  let from;
-  pen.moveTo = function (x, y) { from = { x, y }; moveTo.call(this, x, y); };
-  pen.lineTo = function (x, y) {
-    if (this.getLineDash().join() === "9,6") drawn.cuts.push([from, { x, y }]);
-    lineTo.call(this, x, y);
-  };
+  const pen = CanvasRenderingContext2D.prototype, { arc } = pen;
+  window.drawn = { circles: [] };
   pen.arc = function (x, y, r, ...rest) { if (r > 7) drawn.circles.push([x, y, r]); arc.call(this, x, y, r, ...rest); };
 )js";
 

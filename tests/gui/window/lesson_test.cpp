@@ -103,8 +103,8 @@ TEST_CASE("nodes of a lesson are large on a projector, and everything else is on
   l.w.desk.set_projector(true);
   l.w.desk.seek(SimTime{50s});
   REQUIRE(l.w.settle());
-  constexpr double kLeastRadius = 30;
-  CHECK(l.view->map().scene().radius() >= kLeastRadius);
+  REQUIRE(l.view->map().scene().cards() != nullptr);
+  CHECK(l.view->map().scene().stage().arrangement.scale >= 1);
   CHECK_FALSE(l.w.window.pane("events")->isVisible());
   l.w.window.show_lesson(false);
   CHECK(l.w.window.pane("beliefs")->isVisible());
@@ -121,10 +121,12 @@ TEST_CASE("nodes of a lesson are large with twenty-six of them too, and every si
     REQUIRE(l.w.settle());
     const MapScene& scene = l.view->map().scene();
     CHECK(scene.count() == 26);
-    CHECK(scene.radius() >= 30);
+    REQUIRE(scene.cards() != nullptr);
+    CHECK(scene.card_box(NodeId{0}).height() >= 60);
     const auto& items = scene.legend().items();
-    CHECK(std::any_of(items.begin(), items.end(),
-                      [](const MapLegend::Item& item) { return item.sign == MapSign::failed; }));
+    CHECK(std::any_of(items.begin(), items.end(), [](const MapLegend::Item& item) {
+      return item.words == QStringLiteral("bajo sospecha");
+    }));
     const QFontMetricsF metrics(scene.theme().font(scene.legend().letters()));
     for (const MapLegend::Item& item : items) {
       CHECK(item.box.width() >= metrics.horizontalAdvance(item.words));
