@@ -109,9 +109,16 @@ class Grouping {
     const MarkInfo& info = info_of(mark, blueprint_);
     const std::size_t peer = peer_field(info);
     std::string rest;
-    for (std::size_t i = 0; i < mark.fields.size(); ++i)
-      if (i != peer && has_gap(info.says, mark.fields[i].name))
-        rest += words_of(mark.fields[i].value, blueprint_, Language::english) + "\n";
+    for (std::size_t i = 0; i < mark.fields.size(); ++i) {
+      if (i == peer) continue;
+      const auto& field = mark.fields[i];
+      // A field that names the node itself may select another sentence.
+      const bool selects =
+          field.value.word == blueprint_.node_name(mark.node) &&
+          info.says.en.find("{" + std::string(field.name) + "=node:") != std::string_view::npos;
+      if (selects || has_gap(info.says, field.name))
+        rest += words_of(field.value, blueprint_, Language::english) + "\n";
+    }
     return {blueprint_.wiring->layers[mark.layer.index()].name, mark.index, rest};
   }
 

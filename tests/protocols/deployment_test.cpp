@@ -146,6 +146,14 @@ TEST_CASE("polling connects nodes again after a cut, and a fixed list does not")
   check_finally(erlang_pods("epmd", kCut), {"a.connections == 0"});
 }
 
+TEST_CASE("a hung Erlang node ignores SIGTERM") {
+  check_finally(
+      erlang_pods(
+          "kubernetes",
+          R"({"at": "20s", "pause": "a"}, {"at": "21s", "do": "deployment.delete", "on": "k8s", "pod": "a"})"),
+      {"count(pod-killed) == 1"});
+}
+
 TEST_CASE("a failed look-up disconnects all peers with DNS, and none with the API") {
   constexpr const char* kNoApi = R"({"at": "20s", "crash": "k8s"})";
   check_finally(erlang_pods("kubernetes", kNoApi), {"count(nodedown) == 0", "a.connections == 2"});

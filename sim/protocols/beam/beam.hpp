@@ -19,6 +19,8 @@ enum class AutoConnect : std::uint8_t { always, once, never };
 struct Beam {
   static constexpr std::string_view name = "beam";
   static constexpr Appearance appearance{NodeRole::runtime};
+  /// The runtime catches SIGTERM and calls init:stop(), so a hung one ends only with SIGKILL.
+  static constexpr bool may_delay_exit = true;
   static constexpr std::string_view synonyms = "Erlang, Elixir, OTP, global, net_kernel";
   static constexpr Text about{"an Erlang or Elixir node: connections, ticks, processes and global names",
                               "un nodo de Erlang o Elixir: conexiones, tics, procesos y nombres globales"};

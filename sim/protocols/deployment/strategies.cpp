@@ -117,6 +117,7 @@ void Controller::retire(Ctx& ctx, PodRecord& pod) {
 }
 
 void Controller::follow_rollout(Ctx& ctx) {
+  constexpr Text kNoReplicas{"replicas is 0", "replicas es 0"};
   if (!durable.rollout) return;
   RolloutState& rollout = *durable.rollout;
   const Census now = census(ctx);
@@ -129,7 +130,8 @@ void Controller::follow_rollout(Ctx& ctx) {
   const Duration took = ctx.now() - rollout.began;
   ctx.disarm(Timer::deadline);
   ctx.measure(0, took);
-  ctx.mark(RolledOut{durable.wanted.version, rollout.fewest_ready, took}, {.causes = {rollout.cause}});
+  ctx.mark(RolledOut{durable.wanted.version, rollout.fewest_ready, took},
+           {say(durable.replicas == 0 ? kNoReplicas : RolledOut::because), {rollout.cause}});
   durable.rollout.reset();
 }
 
