@@ -105,6 +105,8 @@ BeliefsPane::Grid BeliefsPane::grid() const {
   // In letters as large as they can be with the legend in sight, or else without it.
   const Theme& theme = desk().theme();
   const int least = theme.small_text_size() * 4 / 5;
+  if (least * kCellOfLetters * static_cast<double>(nodes.size()) > std::min(width(), height()))
+    return grid_with(0, nodes);
   for (const bool wants_legend : {true, false})
     for (int letters = theme.text_size(); letters >= least; --letters) {
       const Grid grid = grid_with(letters, nodes);

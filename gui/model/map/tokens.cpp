@@ -102,12 +102,19 @@ void leave_out_waiting(std::vector<Token>& tokens, const Recording& recording,
   for (const Network::Queue& queue : queues)
     if (queue.packets > 1) waiting[{queue.from, queue.to}] = queue.packets - 1;
   if (waiting.empty()) return;
+  // The fragments of one message can fill a queue. The oldest message is always on its way.
+  std::map<std::pair<NodeId, NodeId>, std::uint32_t> oldest;
+  for (const Token& token : tokens)
+    if (const Flight& flight = recording.flights[token.flight]; !token.is_lost)
+      oldest.try_emplace({flight.from, flight.to}, token.flight);
   std::vector<Token> on_their_way;
   // The last ones sent are those that wait.
   for (auto token = tokens.rbegin(); token != tokens.rend(); ++token) {
     const Flight& flight = recording.flights[token->flight];
     const auto queue = waiting.find({flight.from, flight.to});
-    if (!token->is_lost && queue != waiting.end() && queue->second > 0) --queue->second;
+    if (!token->is_lost && queue != waiting.end() && queue->second > 0 &&
+        oldest[queue->first] != token->flight)
+      --queue->second;
     else on_their_way.push_back(*token);
   }
   tokens.assign(on_their_way.rbegin(), on_their_way.rend());

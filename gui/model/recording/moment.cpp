@@ -212,6 +212,7 @@ class Looker {
     const GroupWiring& group = blueprint_.wiring->groups[blueprint_.group_of[id.index()].index()];
     look.is_stopped =
         simulation_.nodes().stopped_from(id) == 1 && blueprint_.protocols[group.bottom.index()]->supervises;
+    look.shows_flag = !from.flags.empty() && is_subject(from.flags.front().layer, blueprint_);
     look.shows_view = from.shows_view;
     if (from.shows_leader && look.leader == id) look.titles.push_back({say(kLeaderTitle)});
     for (const FieldRef field : from.titles) {

@@ -52,10 +52,10 @@ struct NodeLook {
   UserText badge;
   /// It acts as the only one of its kind: writes, or runs the only instance.
   bool acts_alone = false;
-  /// These three come from the layers that the scene shows. `state` is the word that Appearance names.
+  /// These come from the layers that the scene shows. `state` is the word that Appearance names.
   std::vector<NodeTitle> titles;
   UserText state;
-  bool shows_view = true;
+  bool shows_view = true, shows_flag = true;
   /// A supervisor has stopped its process.
   bool is_stopped = false;
 };

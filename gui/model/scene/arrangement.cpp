@@ -15,7 +15,8 @@
 namespace netsplit::gui::scenes {
 namespace {
 
-constexpr Gap kCardGap{10, 14}, kReplicaGap{10, 36}, kPlaceGap{12, 40}, kWallGap{10, 80}, kTierGap{34, 230};
+constexpr Gap kCardGap{10, 14}, kReplicaGap{10, 36}, kPlaceGap{12, 40}, kWallGap{10, 80}, kTierGap{34, 230},
+    kPairGap{100, 320};
 constexpr double kSceneMargin = 8, kLargestScale = 1.3;
 struct FormRule {
   /// Below this scale, its letters are too small.
@@ -236,7 +237,8 @@ class Arranger {
         cells.reserve(extents.size());
         for (const auto& [number, extent] : extents)
           cells.emplace_back(tier(members[number])).fix_extent(choice_.direction, extent);
-        bands.push_back(in_place(Block::stack(choice_.direction, std::move(cells), kTierGap), band));
+        bands.push_back(in_place(
+            Block::stack(choice_.direction, std::move(cells), all_.size() == 2 ? kPairGap : kTierGap), band));
       }
     }
     return Block::stack(turned(choice_.direction), std::move(bands), {8, 20});
@@ -304,7 +306,7 @@ class Arranger {
     Block middle;
     if (peers.size() == 2) {
       middle = Block::stack(others.empty() ? choice_.direction : turned(choice_.direction), blocks_of(peers),
-                            {others.empty() ? 110.0 : 40.0, 320});
+                            others.empty() ? kPairGap : kTierGap);
     } else if (choice_.is_tight) {
       middle = Block::framed(Block::figure(blocks_of(peers), border_spots(peers), 12),
                              {Frame::Kind::loop, "", peers});
@@ -316,7 +318,8 @@ class Arranger {
                              static_cast<double>(peers.size());
         spots.push_back({choice_.stretch * std::sin(angle), -std::cos(angle)});
       }
-      middle = Block::framed(Block::figure(blocks_of(peers), spots, 18), {Frame::Kind::ring, "", peers});
+      middle = Block::framed(Block::figure(blocks_of(peers), spots, peers.size() <= 4 ? 56 : 18),
+                             {Frame::Kind::ring, "", peers});
     }
     return Block::stack(
         choice_.direction,

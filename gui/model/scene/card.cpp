@@ -56,7 +56,7 @@ std::optional<Condition> condition_of(NodeId node, const Moment& moment, const C
   for (const Band& band : cast.bands) {
     if (band.begin > moment.time) break;
     if (band.kind == Band::Kind::crashed && band.node == node && look.status == NodeStatus::down) {
-      const UserText since = duration_text(to_three_digits(band.begin - kStart));
+      const UserText since = short_time(band.begin);
       if (band.fault == kNoFault) found = {say(kCardShutDown), Icon::off, Paint::dim, Paint::canvas};
       else found = {say(kCardSince, say(kCardDown), since), Icon::crash, Paint::harm, Paint::harm_soft};
     }
@@ -144,11 +144,12 @@ class CardContent {
 
  private:
   bool is_up() const { return look_.status == NodeStatus::up; }
+  bool has_flag() const { return look_.shows_flag && !look_.badge.empty(); }
   bool has_dots() const { return card_.has_view && has_view_dots(cast_, form_); }
   bool has_curve() const { return form_ == Form::with_curve && !card_.curve.empty(); }
   bool has_state_row() const {
     return !is_large(form_) && form_ != Form::token && lines_.empty() &&
-           (condition_ || !look_.state.empty() || !look_.badge.empty());
+           (condition_ || !look_.state.empty() || has_flag());
   }
   double foot() const {
     return (has_curve() ? kCurveRow : 0) +
@@ -160,8 +161,7 @@ class CardContent {
     if (!look_.state.empty()) return look_.state;
     const bool is_title =
         std::ranges::any_of(look_.titles, [&](const NodeTitle& t) { return t.word == look_.badge; });
-    return look_.badge.empty() || is_title ? say(kRoleWords[static_cast<std::size_t>(card_.role)])
-                                           : look_.badge;
+    return !has_flag() || is_title ? say(kRoleWords[static_cast<std::size_t>(card_.role)]) : look_.badge;
   }
 
   bool shows_marks(const BadgeLine& line) const {
@@ -353,6 +353,11 @@ Box part_row(const Card& card, const Box& box, Form form, const std::string& par
 
 bool has_view_dots(const Cast& cast, Form form) {
   return form <= Form::compact && !cast.seen.empty() && cast.seen.size() <= kMostViewDots;
+}
+
+UserText short_time(SimTime t) {
+  const auto seconds = std::chrono::floor<std::chrono::seconds>(t - kStart);
+  return duration_text(seconds.count() >= 100 ? Duration{seconds} : to_three_digits(t - kStart));
 }
 
 Icon role_icon(NodeRole role) {

@@ -31,6 +31,8 @@ Box part_row(const Card& card, const Box& box, Form form, const std::string& par
 
 /// Whether the cards show a dot for each node in their view.
 bool has_view_dots(const Cast& cast, Form form);
+/// Three digits, or whole seconds from 100 s on.
+UserText short_time(SimTime t);
 Icon role_icon(NodeRole role);
 
 }  // namespace netsplit::gui::scenes

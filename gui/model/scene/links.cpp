@@ -120,8 +120,10 @@ class LinkDrawer {
       const CardPair pair = cards_of(queue.from, queue.to);
       if (queue.packets < 2 || !linked_.contains(ordered(pair))) continue;
       Path start = start_of(route_of(pair), 0.6);
-      // Above the line, where it hides no message.
-      for (Point& p : start) p.y -= 30;
+      // Beside the line, where it hides no message.
+      const bool is_level =
+          std::abs(start.back().x - start.front().x) > std::abs(start.back().y - start.front().y);
+      for (Point& p : start) p = is_level ? Point{p.x, p.y - 30} : Point{p.x + 62, p.y};
       label(start, {say(kLinkQueue, queue.packets - 1), Paint::wait, Paint::wait_soft});
     }
   }
@@ -138,6 +140,9 @@ class LinkDrawer {
                      back.kind.en == tie.kind.en;
             });
         if (!linked_.contains(ordered(pair)) || (is_mutual && pair != ordered(pair))) continue;
+        // A connected peer that lacks the tie has not given it up.
+        if (!is_mutual && std::ranges::count(moment_.connections, ConnectionLook{tie.peer, NodeId{n}}) > 0)
+          continue;
         const Arrangement& all = stage_.arrangement;
         const auto row = [&](std::size_t card, const std::string& part) {
           return part_row(cast_.cards[card], all.placed.cards[card], all.form, part);

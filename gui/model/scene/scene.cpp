@@ -162,9 +162,9 @@ void Scene::draw_head(const Moment& moment, const Stage& stage, Shapes& shapes) 
   for (const Band& band : cast_.bands) {
     if (band.begin > moment.time || band.end <= moment.time || pills.size() == kMostNamedFaults) continue;
     if (const auto icon = link_fault_icon(band, *cast_.blueprint))
-      pills.push_back({say(kFaultSince, cast_.shown(fault_title(band.fault, *cast_.blueprint)),
-                           duration_text(to_three_digits(band.begin - kStart))),
-                       Paint::surface, Paint::harm, Paint::none, icon});
+      pills.push_back(
+          {say(kFaultSince, cast_.shown(fault_title(band.fault, *cast_.blueprint)), short_time(band.begin)),
+           Paint::surface, Paint::harm, Paint::none, icon});
   }
   if (const UserText line = scene_line(moment.state_badges, *cast_.blueprint); !line.empty() && head_ > 0)
     pills.push_back({cast_.shown(line), Paint::text, Paint::surface, Paint::line});
