@@ -36,6 +36,9 @@ void MapPainter::draw_cards(const MapGesture& gesture) {
     painter_.setPen(QPen(theme_.selected(), is_chosen ? 3 : 2, is_chosen ? Qt::DashLine : Qt::SolidLine));
     painter_.drawRoundedRect(scene_.card_box(node).adjusted(-3, -3, 3, 3), 13 * scale, 13 * scale);
   }
+  painter_.setPen(QPen(theme_.selected(), 2.5));
+  if (scene_.is_drawn(gesture.hovered))
+    painter_.drawRoundedRect(scene_.card_box(gesture.hovered), 10 * scale, 10 * scale);
   if (!gesture.chosen.empty() || !gesture.lasso.isEmpty()) return;
   for (const scenes::Shape& shape :
        scene_.cards()->opened(gesture.hovered != kNobody ? gesture.hovered : selected, scene_.moment()))

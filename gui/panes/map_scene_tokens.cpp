@@ -32,6 +32,8 @@ void MapScene::find_tokens(const Desk& desk) {
     if (stage_ != nullptr && (!is_drawn(flight.to) || at(flight.from) == at(flight.to) ||
                               !cards_->shows_message(recording_->message_names[flight.name])))
       return true;
+    // A message without a route has taken no link, and its cross would blame a healthy one.
+    if (flight.drop == Drop::no_route) return true;
     return !token.is_lost && flight.ended <= desk.now() && !moment_->gets_to(flight.from, flight.to);
   });
 }

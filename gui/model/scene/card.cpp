@@ -77,6 +77,8 @@ std::optional<Condition> condition_of(NodeId node, const Moment& moment, const C
 
 /// "a" of "a", "r3" of "replica3", "12" of "replica12".
 std::string initial_of(const std::string& name) {
+  if (constexpr std::string_view kGap = "…"; name.starts_with(kGap))
+    return initial_of(name.substr(kGap.size()));
   const std::size_t digits = name.find_last_not_of("0123456789") + 1;
   if (name.size() <= 2) return name;
   if (digits + 1 < name.size()) return name.substr(digits);
@@ -247,7 +249,8 @@ class CardContent {
       const Box dot =
           Box::around(row.take_left(kViewDot).middle(), {kViewDot - 2, std::min(row.height, kViewDot - 2)});
       const bool is_reached = contains(look_.together, node);
-      const UserText name = cast_.shown(both(cast_.blueprint->node_name(node)));
+      const std::uint32_t card = cast_.card_of[node.index()];
+      const UserText name = card == kNone ? both(cast_.blueprint->node_name(node)) : cast_.cards[card].name;
       shapes_.push_back(
           is_reached ? box_shape(Depth::fill, dot, kViewDot, state_.colours[card_.node().index()])
                      : box_shape(Depth::fill, dot, kViewDot, Paint::none, {Paint::harm, 1, Stroke::dotted}));

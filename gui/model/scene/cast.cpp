@@ -62,6 +62,17 @@ NodeRole role_in(const Scenario& scenario, const Group& group) {
              : role;
 }
 
+/// The bytes of the words with which all names of a group begin, if the names are too long for a card.
+std::size_t common_start(const Group& group, const Blueprint& blueprint) {
+  constexpr std::size_t kLongestName = 18;
+  std::string common = blueprint.node_name(group.first);
+  if (group.count < 2 || common.size() <= kLongestName) return 0;
+  common.pop_back();
+  for (const NodeId node : nodes_of({group.nodes()}))
+    while (!blueprint.node_name(node).starts_with(common)) common.pop_back();
+  return common.find_last_of("-_") + 1;
+}
+
 void add_cards(const Recording& recording, Cast& cast) {
   const Blueprint& blueprint = *cast.blueprint;
   const bool has_links = topology_of(blueprint) != nullptr;
@@ -76,10 +87,11 @@ void add_cards(const Recording& recording, Cast& cast) {
     if (may_be_spare && contains(idle, group.first)) continue;
     const bool folds = role == NodeRole::client && group.count > kMostSingleClients && !has_links &&
                        group.hosts.size() < 2 && share_their_fate(group, cast);
+    const std::size_t skipped = common_start(group, blueprint);
     for (std::uint32_t i = 0; i < group.count; ++i) {
       const NodeId node{group.first.value + i};
-      const std::string name =
-          folds ? fmt::format("{} × {}", group.count, group.name) : blueprint.node_name(node);
+      const std::string name = folds ? fmt::format("{} × {}", group.count, group.name)
+                                     : (skipped == 0 ? "" : "…") + blueprint.node_name(node).substr(skipped);
       if (!folds || i == 0)
         cast.cards.push_back({{},
                               blueprint.group_of[node.index()],
@@ -117,6 +129,7 @@ void add_calls(const Recording& recording, Cast& cast) {
       cast.calls.push_back(calls_first(cast.cards[from], cast.cards[to], flight) ? Call{from, to}
                                                                                  : Call{to, from});
     }
+    cast.has_losses = cast.has_losses || flight.fate == Flight::Fate::dropped;
     Call& call = cast.calls[number];
     if (call.caller != from) continue;
     call.sent.push_back(flight.sent);

@@ -58,6 +58,7 @@ struct Cast {
   std::vector<Call> calls{};
   /// The nodes that are in some node's view.
   NodeSet seen{};
+  bool has_losses = false;
 
   /// Applies the scenario's display names.
   UserText shown(const UserText& text) const;

@@ -11,6 +11,7 @@ namespace {
 constexpr Text kSignUnreachable{"suspected", "bajo sospecha"};
 constexpr Text kSignUnique{"must be the only one", "solo puede haber uno"};
 constexpr Text kSignLeader{"leads those it reaches", "lidera a los que alcanza"};
+constexpr Text kSignLost{"lost message", "mensaje perdido"};
 constexpr Text kSignRate{"messages a second", "mensajes por segundo"};
 constexpr Text kSignResponse{"curve: response time; red: failures",
                              "curva: tiempo de respuesta; rojo: fallos"};
@@ -73,6 +74,7 @@ std::vector<LegendEntry> Scene::legend() const {
       {box_shape(Depth::fill, wide, 4, Paint::none, {Paint::line, 1, Stroke::dashed})}, say(kGapLegend));
   add(std::ranges::any_of(stage.lines, [](const CallLine& one) { return one.label.has_value(); }),
       {path_shape(line, {Paint::line, 2}), arrow_shape(line, Paint::line)}, say(kSignRate));
+  add(cast_.has_losses, {icon_shape(Icon::cross, square.grown(3), Paint::harm)}, say(kSignLost));
   add(has_curve(true), {icon_shape(Icon::client, square, Paint::dim)}, say(kSignResponse));
   add(has_curve(false), {curve}, say(kSignBarCurve));
   add(run.has_changes && form != Form::token,

@@ -7,6 +7,7 @@
 #include "gui/model/catalogue/thumbnail.hpp"
 #include "gui/model/edit/draft.hpp"
 #include "gui/model/playback/player.hpp"
+#include "gui/model/scene/arrangement.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"
 
@@ -59,12 +60,7 @@ TEST_CASE("a sketch has the colours of the lesson") {
   Player player(blueprint);
   player.record();
   const gui::Moment late = player.at(SimTime{std::chrono::seconds{45}});
-  // Clients stand on a side too, and believe nothing.
-  std::size_t believers = 0;
-  for (std::size_t n = 0; n < late.nodes.size(); ++n) {
-    if (late.nodes[n].view == kNoView) continue;
-    ++believers;
-    CHECK(sketch.nodes[n].view == late.nodes[n].view);
-  }
-  CHECK(believers > 2);
+  const scenes::Division sides = scenes::division_at(late, scenes::cast_of(player.recording()));
+  REQUIRE(sides.size() == sketch.nodes.size());
+  for (std::size_t n = 0; n < sides.size(); ++n) CHECK(sketch.nodes[n].side == sides[n]);
 }

@@ -132,6 +132,13 @@ TEST_CASE("many equal clients fold into one card, and a crowd has no cards") {
   CHECK_FALSE(Shown(R"({"length": "1s", "nodes": {"n": {"count": 30, "stack": ["heartbeat"]}}})").scene);
 }
 
+TEST_CASE("long names keep the words that differ") {
+  Shown run(
+      R"({"length": "2s", "nodes": {"n": {"names": "billing-server-for-north, billing-server-for-south", "stack": ["heartbeat"]}}})");
+  CHECK(run.count("…south", 1s) == 1);
+  CHECK(run.count("s", 1s) == 2);
+}
+
 TEST_CASE("the test for overlaps finds a label on another card") {
   Shape card = box_shape(Depth::card, {0, 0, 50, 50}, 0, netsplit::gui::Paint::surface);
   card.node = netsplit::NodeId{0};
@@ -152,7 +159,8 @@ TEST_CASE("no cards or labels overlap, and no message crosses another card", "[s
       Strings flaws;
       for (int part = 0; scene && flaws.empty() && part <= 7; ++part)
         flaws = flaws_of(*scene, player.at(kStart + (blueprint->end() - kStart) * part / 7));
-      CHECK(flaws == Strings{});
+      CAPTURE(flaws);
+      CHECK(flaws.empty());
     }
   }
 }
