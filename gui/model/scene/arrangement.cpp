@@ -167,7 +167,8 @@ class Arranger {
       if (has_zones_ && !host.empty())
         blocks.push_back(Block::framed(wrapped(blocks_of(part), choice_.direction, choice_.wrap, gap),
                                        {Frame::Kind::machine, host, part}));
-      else std::ranges::move(blocks_of(part), std::back_inserter(blocks));
+      else
+        for (Block& card : blocks_of(part)) blocks.push_back(std::move(card));
     }
     return wrapped(std::move(blocks), choice_.direction, choice_.wrap, gap);
   }

@@ -160,7 +160,7 @@ Path start_of(const Path& path, double share) {
 }
 
 Path reversed(Path path) {
-  std::ranges::reverse(path);
+  std::reverse(path.begin(), path.end());
   return path;
 }
 

@@ -165,8 +165,8 @@ class LinkDrawer {
   }
 
   double recent(const std::vector<SimTime>& times) const {
-    return static_cast<double>(std::ranges::upper_bound(times, moment_.time) -
-                               std::ranges::upper_bound(times, moment_.time - kRateWindow));
+    return static_cast<double>(std::upper_bound(times.begin(), times.end(), moment_.time) -
+                               std::upper_bound(times.begin(), times.end(), moment_.time - kRateWindow));
   }
 
   /// A line grows with the root of its rate. It is red if it loses more than half, or if its end is out of

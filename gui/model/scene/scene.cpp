@@ -190,11 +190,11 @@ Shapes Scene::shapes(const Moment& moment, const Moment* earlier) const {
     if (wall.front().x == wall.back().x) wall.front().y = head_;
     if (is_split) shapes.push_back(path_shape(std::move(wall), {Paint::harm, 2.5, Stroke::dashed}));
   }
-  std::ranges::move(link_shapes(cast_, stage, moment, is_split), std::back_inserter(shapes));
+  for (Shape& shape : link_shapes(cast_, stage, moment, is_split)) shapes.push_back(std::move(shape));
   const CardState state{moment, side_colours(stage, is_split), earlier};
   for (std::size_t c = 0; c < cast_.cards.size(); ++c)
-    std::ranges::move(card_shapes(cast_, cast_.cards[c], placed.cards[c], stage.arrangement.form, state),
-                      std::back_inserter(shapes));
+    for (Shape& shape : card_shapes(cast_, cast_.cards[c], placed.cards[c], stage.arrangement.form, state))
+      shapes.push_back(std::move(shape));
   draw_head(moment, stage, shapes);
   return in_painting_order(std::move(shapes));
 }
