@@ -44,7 +44,6 @@ constexpr Text start_page{"Start page", "Página de inicio"};
 constexpr Text course_page{"Course", "Curso"};
 constexpr Text new_file{"New", "Nuevo"};
 constexpr Text open_file{"Open…", "Abrir…"};
-constexpr Text save_file{"Save the scenario as…", "Guardar el escenario como…"};
 constexpr Text quit{"Quit", "Salir"};
 constexpr Text lesson{"Lesson", "Lección"};
 constexpr Text hide_future{"Hide future events", "Ocultar eventos futuros"};
@@ -261,7 +260,7 @@ void MainWindow::build_menus() {
   add(file, sentence::open_file, QKeySequence::Open, [this] { ask_open(); });
   add(file, sentence::results_open, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_O),
       [this] { ask_open_results(); });
-  add(file, sentence::save_file, QKeySequence::Save, [this] { ask_save(); });
+  add_save_actions(file);
   build_export_menu(file);
   add(file, sentence::copy_command, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_C),
       [this] { copy_command(); });
@@ -277,6 +276,7 @@ void MainWindow::build_menus() {
 
 void MainWindow::build_view_menu() {
   QMenu* view = add_menu(sentence::menu_view);
+  add_builder_actions(view);
   lesson_action_ = add(view, sentence::lesson, Qt::Key_F4, [] {});
   lesson_action_->setCheckable(true);
   connect(lesson_action_, &QAction::triggered, this, [this](bool on) { show_lesson(on); });
@@ -307,6 +307,7 @@ Pane* MainWindow::alone(const std::string& name, QSize size) {
 
 Problems MainWindow::open(const std::string& path, const Overrides& overrides) {
   Problems problems = desk_.open(path, overrides);
+  if (!problems.has_errors()) saved_ = {};
   if (!problems.has_errors()) show_start_page(false);
   if (!problems.has_errors() && view_ == View::course) show_view(View::lesson);
   if (const Problems mistakes = problems.has_errors() ? Problems() : check_model(*desk_.blueprint());
@@ -440,7 +441,7 @@ bool MainWindow::may_drop_edits() {
   if (!isWindowModified()) return true;
   const auto answer = QMessageBox::question(this, QStringLiteral("netsplit"), desk_.text(sentence::ask_save),
                                             QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel);
-  return answer == QMessageBox::Discard || (answer == QMessageBox::Save && ask_save());
+  return answer == QMessageBox::Discard || (answer == QMessageBox::Save && save());
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) { event->setAccepted(may_drop_edits()); }

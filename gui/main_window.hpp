@@ -6,6 +6,7 @@
 #include <QMainWindow>
 
 #include <array>
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <memory>
@@ -130,6 +131,16 @@ class MainWindow final : public QMainWindow {
   void ask_example();
   /// Offers to remove the expectations and questions that edits have outdated. False if the user cancels.
   bool ask_about_outdated();
+  void add_builder_actions(QMenu* view);
+  // main_window_save.cpp
+  enum class Saving : std::uint8_t { same_file, new_name };
+  void add_save_actions(QMenu* file);
+  /// Asks for a name, unless the user has saved this system in this window. False if nothing was saved.
+  bool save(Saving how = Saving::same_file);
+  /// The draft's file holds another system than the one that is shown.
+  bool has_left_its_file() const;
+  /// Empty if the user cancels.
+  QString ask_save_path();
   // main_window_course.cpp
   /// A run that was opened from a lesson of the course.
   struct CourseRun {
@@ -206,7 +217,6 @@ class MainWindow final : public QMainWindow {
   void ask_open();
   void ask_open_results();
   void open_results(const std::string& path);
-  bool ask_save();
   void copy_command();
   void refresh(Change change);
   void refresh_banner();
@@ -259,6 +269,11 @@ class MainWindow final : public QMainWindow {
   QAction *lesson_action_ = nullptr, *projector_ = nullptr;
   /// Projector mode was asked for from there.
   bool came_from_panes_ = false;
+  /// The file that was last saved or left, and its scenario's name. The name is empty once a recipe has
+  /// replaced the scenario.
+  struct {
+    std::string path, scenario;
+  } saved_;
   std::string answered_;
   double docks_scale_ = 0;
   /// Another run is beside this one, and has the room.

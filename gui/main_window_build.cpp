@@ -1,6 +1,7 @@
 // The builder in the window: the ways into it, and its buttons in the header.
 
 #include <QBoxLayout>
+#include <QMenu>
 #include <QMessageBox>
 #include <QStatusBar>
 
@@ -20,6 +21,7 @@ namespace {
 
 constexpr std::array kBuilderButtons = {Text{"Undo", "Deshacer"}, Text{"Share as a page", "Compartir"},
                                         Text{"Save", "Guardar"}};
+constexpr Text kBuilderSwitch{"Watch or build", "Observar o construir"};
 constexpr Text kBuilderExample{"Choose an example. It opens in the builder.",
                                "Elija un ejemplo. Se abrirá en «Construir»."};
 constexpr Text kBuilderOutdated{
@@ -39,7 +41,9 @@ void MainWindow::connect_builder() {
   header_->add_tools(Header::Mode::build, tools);
   connect(buttons[0], &QPushButton::clicked, this, [this] { desk_.undo(); });
   connect(buttons[1], &QPushButton::clicked, this, &MainWindow::ask_page);
-  connect(buttons[2], &QPushButton::clicked, this, [this] { ask_save(); });
+  connect(buttons[2], &QPushButton::clicked, this, [this] { save(); });
+  connect(&builder_->bench(), &builder::Workbench::system_chosen, this,
+          [this] { saved_ = {desk_.draft().path(), {}}; });
   connect(&builder_->bench(), &builder::Workbench::edited, tools, [this, buttons] {
     for (std::size_t i = 0; i < buttons.size(); ++i) {
       buttons[i]->setText(desk_.text(kBuilderButtons[i]));
@@ -59,6 +63,13 @@ void MainWindow::connect_builder() {
     if (begin_scenario()) builder_->offer_check();
   });
   connect(&start_->ways(), &WaysIn::copy_example_asked, this, &MainWindow::ask_example);
+}
+
+void MainWindow::add_builder_actions(QMenu* view) {
+  add(view, kBuilderSwitch, Qt::Key_F3, [this] {
+    if (!desk_.blueprint()) begin_scenario();
+    else Q_EMIT header_->mode_asked(view_ == View::build ? Header::Mode::watch : Header::Mode::build);
+  });
 }
 
 void MainWindow::show_builder() {

@@ -1,11 +1,8 @@
 // The window's questions and leaps: files to open and save, and places to go to.
 
-#include <QDir>
 #include <QFileDialog>
-#include <QFileInfo>
 #include <QLineEdit>
 #include <QMenu>
-#include <QMessageBox>
 #include <QPointer>
 #include <QStatusBar>
 
@@ -22,8 +19,6 @@
 #include "gui/sentences.hpp"
 #include "sim/base/text.hpp"
 #include "sim/batch/store.hpp"
-#include "sim/scenario/shipped.hpp"
-#include "sim/trace/output_file.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -46,9 +41,6 @@ constexpr Text kTimeBeyond{"The run ends at {}, so the playhead is there.",
                            "La ejecución acaba a los {}: ese es el instante actual."};
 constexpr Text kAskClaim{"A condition, such as \"not a.up\". The search starts at the playhead:",
                          "Una condición, como \"not a.up\". La búsqueda empieza en el instante actual:"};
-constexpr Text kLosesComments{"{} has comments, and saving will remove them. Replace it?",
-                              "{} tiene comentarios que se perderán al guardar. ¿Reemplazarlo?"};
-constexpr Text kScenariosFilter{"Scenarios (*.json)", "Escenarios (*.json)"};
 constexpr Text kOpenFilter{"Scenarios and courses (*.json)", "Escenarios y cursos (*.json)"};
 
 }  // namespace
@@ -173,33 +165,6 @@ void MainWindow::ask_open() {
   const std::string course = course::find_course(path.toStdString());
   const Problems problems = course.empty() ? open(path.toStdString(), {}) : open_course(course);
   if (problems.has_errors()) show_problems(problems);
-}
-
-bool MainWindow::ask_save() {
-  // A field takes its text when it loses the focus.
-  if (view_ == View::build && qobject_cast<QLineEdit*>(focusWidget()) != nullptr) focusWidget()->clearFocus();
-  if (!desk_.blueprint() || !ask_about_outdated()) return false;
-  // What came with the program is not the user's to write over.
-  const QFileInfo open(QString::fromStdString(
-      desk_.draft().path() == kUntitled ? desk_.blueprint()->scenario.name + ".json" : desk_.draft().path()));
-  const bool is_own = !name_below(shipped_scenarios().value_or(""), desk_.draft().path());
-  const QString proposed =
-      is_own ? open.filePath()
-             : QDir::current().filePath(open.completeBaseName() + QStringLiteral("-2.json"));
-  const QString path = QFileDialog::getSaveFileName(this, QString(), proposed, desk_.text(kScenariosFilter));
-  if (path.isEmpty()) return false;
-  if (QFileInfo(path) != QFileInfo(QString::fromStdString(desk_.draft().path())) &&
-      has_comments_in(path.toStdString()) &&
-      QMessageBox::question(this, QStringLiteral("netsplit"),
-                            desk_.text(kLosesComments, path.toStdString())) != QMessageBox::Yes)
-    return false;
-  try {
-    desk_.save(path.toStdString());
-  } catch (const OutputError& error) {
-    QMessageBox::critical(this, QStringLiteral("netsplit"), desk_.text(error.message()));
-    return false;
-  }
-  return true;
 }
 
 }  // namespace netsplit::gui

@@ -1,8 +1,10 @@
 // Decides whether a key belongs to the window's shortcuts or to the widget that has the focus.
 
+#include <QAbstractButton>
 #include <QDockWidget>
 #include <QKeyEvent>
 #include <QLineEdit>
+#include <QTabBar>
 
 #include "gui/main_window.hpp"
 
@@ -14,6 +16,14 @@ bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
   if (event->type() != QEvent::ShortcutOverride) return QMainWindow::eventFilter(watched, event);
   const int key = static_cast<QKeyEvent*>(event)->key();
   const auto* widget = qobject_cast<QWidget*>(watched);
+  // Qt parks the tab bars of hidden docks outside the window, where Tab would still stop.
+  if (key == Qt::Key_Tab || key == Qt::Key_Backtab)
+    for (QTabBar* tabs : findChildren<QTabBar*>(QString(), Qt::FindDirectChildrenOnly))
+      tabs->setFocusPolicy(view_ == View::panes ? Qt::TabFocus : Qt::NoFocus);
+  if (key == Qt::Key_Space && qobject_cast<QAbstractButton*>(watched) != nullptr) {
+    event->accept();
+    return true;
+  }
   if (view_ == View::build && widget != nullptr && widget->window() == this) {
     const auto* field = qobject_cast<QLineEdit*>(watched);
     const auto* pressed = static_cast<QKeyEvent*>(event);

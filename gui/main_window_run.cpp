@@ -116,13 +116,16 @@ void MainWindow::ask_rival() {
 }
 
 QString MainWindow::title() const {
+  constexpr Text kNoFile{"untitled", "sin título"};
+  QString file = desk_.draft().path() == kUntitled || has_left_its_file()
+                     ? desk_.text(kNoFile)
+                     : QString::fromStdString(desk_.draft().path());
   // The settings of a course's run can hold whole questions.
   const std::string run = course_run_
                               ? course_run_->lesson->title.in(desk_.language())
                               : setup_text(setup_of(desk_.draft(), *desk_.blueprint()), desk_.language());
   return QStringLiteral("%1[*] – %2 – netsplit")
-      .arg(QString::fromStdString(desk_.draft().path())
-               .replace(QStringLiteral("[*]"), QStringLiteral("[*][*]")),
+      .arg(file.replace(QStringLiteral("[*]"), QStringLiteral("[*][*]")),
            QString::fromStdString(run).replace(QStringLiteral("[*]"), QStringLiteral("[*][*]")));
 }
 

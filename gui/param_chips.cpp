@@ -112,7 +112,7 @@ void ParamChips::fill() {
   for (const bool is_plain : {false, true})
     for (const DeclaredParam& param : params)
       if (param.setting.empty() == is_plain)
-        add_chip(QString::fromStdString(param.name),
+        add_chip(desk().text(UserText{param.name, param.name}),
                  QString::fromStdString(chip_value(param, desk().draft())).simplified(),
                  [this, param] { offer_values(param); });
   more_->setFont(desk().theme().font(letters_));

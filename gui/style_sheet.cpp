@@ -28,6 +28,9 @@ QPushButton[kind="primary"]:focus, QPushButton[kind="primary"]:hover { border-co
 QPushButton:disabled { color: <line> }
 QPushButton[kind="primary"]:disabled { background: <sunken>; border-color: <border> }
 QPushButton#play { background: <text>; border-radius: 22px; padding: 0 }
+QPushButton#play:focus { background: <accent>; border-color: <text> }
+#lesson-panel { border: 0; border-left: 2px solid transparent }
+#lesson-panel:focus { border-left-color: <accent> }
 QLineEdit { background: <surface>; border: 1px solid <line>; border-radius: 8px; padding: 4px 8px }
 QLineEdit#search { background: <canvas>; border-color: <border> }
 QLineEdit:focus, QLineEdit#search:focus { border: 2px solid <accent>; padding: 3px 7px }

@@ -40,6 +40,7 @@ constexpr int kBuildNarrow = 1280;
 
 constexpr Text kBuildDraw{"Draw a fault", "Dibuje un fallo"};
 constexpr Text kBuildMore{"More", "Más"};
+constexpr Text kBuildOneLink{"One link", "Un enlace"};
 constexpr Text kBuildPlay{"Play or pause", "Reproducir o pausar"};
 constexpr Text kBuildEdit{"Edit fault", "Editar fallo"};
 constexpr Text kBuildWhy{"Why?", "¿Por qué?"};
@@ -47,6 +48,11 @@ constexpr Text kBuildMet{"{0} of {1} {1:expectation|expectations} met", "expecta
 constexpr Text kBuildCheck{"Set the nodes and zones of your cluster on the left.",
                            "Indique a la izquierda los nodos y las zonas de su clúster."};
 constexpr Text kBuildCheckNow{"Check my cluster", "Comprobar mi clúster"};
+
+/// The verb "cut" needs another name, because the tool Cut is the verb "split".
+UserText more_tool_title(std::string_view verb) {
+  return verb == "cut" ? say(kBuildOneLink) : both(std::string(verb));
+}
 
 QBoxLayout* build_box(QWidget* widget, const char* part, QBoxLayout::Direction direction) {
   widget->setProperty("part", QString::fromUtf8(part));
@@ -147,7 +153,7 @@ QWidget* BuildView::make_tools() {
     menu->clear();
     for (const std::string_view verb : kBuildMoreVerbs)
       connect(menu->addAction(
-                  bench_.desk().text(joined(both(std::string(verb)), ": ", say(find_verb(verb)->help)))),
+                  bench_.desk().text(joined(more_tool_title(verb), ": ", say(find_verb(verb)->help)))),
               &QAction::triggered, this, picks(verb));
   });
   more_->setMenu(menu);
@@ -193,7 +199,7 @@ void BuildView::show_tools() {
         icon_of(tool.icon, desk.theme().colour(tools_[i]->isChecked() ? Paint::accent : Paint::dim)));
   }
   more_->setChecked(std::ranges::none_of(tools_, &QPushButton::isChecked));
-  more_->setText(more_->isChecked() ? QString::fromStdString(canvas_->tool()) : desk.text(kBuildMore));
+  more_->setText(more_->isChecked() ? desk.text(more_tool_title(canvas_->tool())) : desk.text(kBuildMore));
   play_->setAccessibleName(desk.text(kBuildPlay));
   edit_->setText(desk.text(kBuildEdit));
   why_->setText(desk.text(kBuildWhy));
@@ -217,7 +223,9 @@ void BuildView::show_notice() {
   notice_->setVisible(!notice.is_error);
   error_->setVisible(notice.is_error);
   offer_->setText(bench_.desk().text(notice.offer));
+  const bool is_new = offer_->isHidden();
   offer_->setVisible(!notice.offer.empty());
+  if (notice.is_urgent && (is_new || focusWidget() == this)) offer_->setFocus();
   edit_->setVisible(bench_.fault() != kNoFault);
   show_summary();
 }

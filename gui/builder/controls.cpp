@@ -42,6 +42,9 @@ QComboBox { color: @text; background: @surface; border: 1px solid @border; borde
   min-height: 30px; font-weight: 600; combobox-popup: 0; selection-color: @text; selection-background-color: @accent-soft; }
 QComboBox::drop-down { border: none; }
 QComboBox:focus, QPushButton[part]:focus, QToolButton[part]:focus, QLineEdit[part]:focus { border: 2px solid @accent; }
+QPushButton[part]:checked:focus, QToolButton[part]:checked:focus { border: 2px solid @text; }
+QPushButton[part=play]:focus { background: @accent; border-color: @text; }
+QCheckBox:focus { background: @accent; }
 )css";
 
 /// The ground and the ink.

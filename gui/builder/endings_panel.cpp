@@ -60,7 +60,11 @@ class EndingButton final : public QPushButton {
     if (row.is_chosen || hasFocus())
       draw_focus(painter, theme, rect(), hasFocus() ? Qt::DashLine : Qt::SolidLine);
     painter.setOpacity(bench_.is_current() ? 1 : 0.45);
-    const QRectF chip(width() - kEveryMargin - kEveryChip, 7, kEveryChip, 23);
+    const int wide =
+        std::clamp(QFontMetrics(theme.font(kSmallText, true)).horizontalAdvance(desk.text(row.ending.brief)) +
+                       kEveryMargin,
+                   kEveryChip, kEveryChip * 3 / 2);
+    const QRectF chip(width() - kEveryMargin - wide, 7, wide, 23);
     QRectF line(kEveryMargin, 7, chip.left() - kEveryMargin - 4, 21);
     const QString label = QString::fromStdString(row.label);
     painter.setFont(theme.font(kLabelText + 1, true));
@@ -182,7 +186,7 @@ void EndingsPanel::refresh() {
     rows_[i]->update();
   }
   caveat_->setText(percent_ ? desk.text(kEveryProgress, *percent_)
-                   : choice ? desk.text(kOneFaultCaveat)
+                   : choice ? desk.text(bench_.caveat())
                             : QString());
   usual_->setText(desk.text(kEveryUsual));
   usual_->setToolTip(desk.text(kEveryUsualHelp));

@@ -4,6 +4,8 @@
 #include <QMouseEvent>
 
 #include <algorithm>
+#include <cmath>
+#include <limits>
 #include <set>
 #include <utility>
 
@@ -20,6 +22,8 @@ constexpr Text kCanvasCut{"Draw a line between the nodes, or click a node or a z
 constexpr Text kCanvasWall{"Draw a new line, click a zone, or drag a node across the cut",
                            "Trace otra línea, pulse una zona o arrastre un nodo al otro lado del corte"};
 constexpr Text kCanvasClick{"Click a node, a zone or a machine", "Pulse un nodo, una zona o una máquina"};
+constexpr Text kCanvasLink{"Drag from one node to another to cut their link",
+                           "Arrastre de un nodo a otro para cortar su enlace"};
 constexpr Text kCanvasKeys{
     "Node {} · arrows move · Space marks it · Z marks its zone · Enter applies the tool",
     "Nodo «{}» · flechas: mover · Espacio: marcar · Z: marcar su zona · Intro: aplicar"};
@@ -138,6 +142,7 @@ NodeSet FaultCanvas::cable_under(const QLineF& stroke) const {
 }
 
 const Text& FaultCanvas::hint() const {
+  if (tool_ == "cut") return kCanvasLink;
   if (tool_ != "split") return kCanvasClick;
   return shown_split() == kNoFault ? kCanvasCut : kCanvasWall;
 }
@@ -193,6 +198,12 @@ void FaultCanvas::mouseReleaseEvent(QMouseEvent* event) {
 void FaultCanvas::finish_drag(const QPolygonF& stroke) {
   const QLineF line(stroke.front(), stroke.back());
   const NodeId node = scene_.node_at(line.p1());
+  if (tool_ == "cut") {
+    const NodeId other = scene_.node_at(line.p2());
+    const NodeSet ends =
+        node != kNobody && other != kNobody ? set_union(NodeSet{node}, NodeSet{other}) : cable_under(line);
+    return ends.size() == 2 ? bench_.draw_fault(tool_, ends) : bench_.tell({say(kCanvasLink)});
+  }
   if (node != kNobody && shown_split() != kNoFault &&
       first_crossing({line.x1(), line.y1()}, {line.x2(), line.y2()}, scene_.frontier())) {
     const NodeSet side = bench_.blueprint()->steps[shown_split().index()].sides.front();
@@ -222,15 +233,30 @@ void FaultCanvas::toggle_marks(const NodeSet& nodes) {
       set_difference(nodes, marked_).empty() ? set_difference(marked_, nodes) : set_union(marked_, nodes);
 }
 
+void FaultCanvas::move_cursor(QPointF direction) {
+  const NodeSet nodes = drawn_nodes();
+  const QPointF from = scene_.at(nodes[cursor_]);
+  double nearest = std::numeric_limits<double>::max();
+  for (std::size_t i = 0; i < nodes.size(); ++i) {
+    const QPointF to = scene_.at(nodes[i]) - from;
+    const double ahead = QPointF::dotProduct(to, direction);
+    // A step aside counts double.
+    const double distance = ahead + 2 * std::abs(to.x() * direction.y() - to.y() * direction.x());
+    if (ahead < 1 || distance >= nearest) continue;
+    nearest = distance;
+    cursor_ = i;
+  }
+}
+
 void FaultCanvas::keyPressEvent(QKeyEvent* event) {
   if (!is_ready()) return event->ignore();
   const NodeSet nodes = drawn_nodes();
   cursor_ %= nodes.size();
   switch (event->key()) {
-    case Qt::Key_Right:
-    case Qt::Key_Down: ++cursor_; break;
-    case Qt::Key_Left:
-    case Qt::Key_Up: cursor_ += nodes.size() - 1; break;
+    case Qt::Key_Right: move_cursor({1, 0}); break;
+    case Qt::Key_Down: move_cursor({0, 1}); break;
+    case Qt::Key_Left: move_cursor({-1, 0}); break;
+    case Qt::Key_Up: move_cursor({0, -1}); break;
     case Qt::Key_Space: toggle_marks({nodes[cursor_]}); break;
     case Qt::Key_Z: toggle_marks(zone_around(nodes[cursor_], *bench_.blueprint())); break;
     case Qt::Key_Escape: marked_.clear(); break;

@@ -39,6 +39,8 @@ class FaultCanvas final : public Pane {
   /// The ends of the only line that a short stroke crosses. Otherwise empty.
   NodeSet cable_under(const QLineF& stroke) const;
   void finish_drag(const QPolygonF& stroke);
+  /// Moves the keys' position to the nearest node in that direction, if there is one.
+  void move_cursor(QPointF direction);
   void set_side(const NodeSet& side);
   void toggle_marks(const NodeSet& nodes);
   const Text& hint() const;

@@ -24,7 +24,7 @@ constexpr Text kLineKeys{
 /// Unit: pixels.
 constexpr int kLineLeft = 132, kLineRight = 28, kLineTop = 10, kLineRow = 29, kLineBar = 23, kLineAxis = 20,
               kLineGrip = 8;
-constexpr int kLineRows = 5;
+constexpr int kLineRows = 5, kLineMostRows = 8;
 
 }  // namespace
 
@@ -51,17 +51,16 @@ void FaultTimeline::fill() {
     tracks_.back().bars.push_back({span.period, span.ending.brief, span.ending.tone});
   if (run) {
     const NodeSet nodes = main_tier(bench_.tree(), blueprint.scenario).nodes;
-    NodeSet rest = nodes;
-    if (bench_.fault() != kNoFault)
-      if (const auto& sides = blueprint.steps[bench_.fault().index()].sides; !sides.empty())
-        rest = set_difference(nodes, sides.front());
-    for (const NodeSet& side : {set_difference(nodes, rest), rest})
-      if (!side.empty()) tracks_.push_back(running_track(side, *run));
+    for (const NodeSet& side : unseparated_sets(nodes, blueprint))
+      tracks_.push_back(running_track(side, *run));
+    setFixedHeight(kLineTop +
+                   std::clamp(static_cast<int>(tracks_.size()), kLineRows, kLineMostRows) * kLineRow +
+                   2 * kLineAxis);
   }
   if (const auto lesson = desk().lesson())
     for (auto condition = lesson->conditions.rbegin(); condition != lesson->conditions.rend(); ++condition)
       tracks_.push_back(condition_track(*condition));
-  tracks_.resize(kLineRows);
+  tracks_.resize(static_cast<std::size_t>((height() - kLineTop - 2 * kLineAxis) / kLineRow));
   setAccessibleName(desk().text(kLineKeys));
   update();
 }
@@ -108,7 +107,8 @@ QRectF FaultTimeline::box_of(FaultId step) const {
 }
 
 void FaultTimeline::draw_axis(QPainter& painter) const {
-  constexpr int kFoot = kLineTop + kLineRows * kLineRow, kTickRoom = 64;
+  constexpr int kTickRoom = 64;
+  const int foot = height() - 2 * kLineAxis;
   const Theme& theme = desk().theme();
   const Duration length = bench_.blueprint()->scenario.length;
   const Duration step = axis_step(length, std::max(1, width() / kTickRoom));
@@ -116,13 +116,13 @@ void FaultTimeline::draw_axis(QPainter& painter) const {
   for (Duration tick{0}; tick <= length; tick += step) {
     const double x = x_of(kStart + tick);
     painter.setPen(theme.colour(Paint::sunken));
-    painter.drawLine(QLineF(x, kLineTop, x, kFoot));
-    draw_words(painter, QRectF(x - kTickRoom / 2.0, kFoot, kTickRoom, kLineAxis),
+    painter.drawLine(QLineF(x, kLineTop, x, foot));
+    draw_words(painter, QRectF(x - kTickRoom / 2.0, foot, kTickRoom, kLineAxis),
                QString::fromStdString(axis_label(tick, length, desk().language())), theme.colour(Paint::dim),
                Qt::AlignHCenter);
   }
   if (hasFocus())
-    draw_words(painter, QRectF(0, kFoot + kLineAxis - 2, width(), kLineAxis), desk().text(kLineKeys),
+    draw_words(painter, QRectF(0, foot + kLineAxis - 2, width(), kLineAxis), desk().text(kLineKeys),
                theme.colour(Paint::accent), Qt::AlignHCenter);
 }
 
@@ -163,10 +163,11 @@ void FaultTimeline::paintEvent(QPaintEvent*) {
                 desk().text(bar.says), bar.tone);
   }
   draw_selection(painter);
+  if (hasFocus()) draw_focus(painter, theme, rect());
   const double x = x_of(desk().now());
   painter.setPen(QPen(theme.colour(Paint::accent), 2));
   painter.setBrush(theme.colour(Paint::accent));
-  painter.drawLine(QLineF(x, 5, x, kLineTop + kLineRows * kLineRow));
+  painter.drawLine(QLineF(x, 5, x, height() - 2 * kLineAxis));
   painter.drawEllipse(QPointF(x, 5), 4, 4);
 }
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "gui/model/builder/repair.hpp"
+#include "gui/model/builder/values.hpp"
 #include "gui/model/edit/action_words.hpp"
 #include "gui/model/edit/setup.hpp"
 #include "sim/hunt/edit/tree.hpp"
@@ -15,8 +16,8 @@ namespace netsplit::gui::builder {
 namespace {
 
 constexpr Text kBenchDropped{
-    "Removed {0} {0:expectation, bookmark or rule|expectations, bookmarks or rules} that no longer {0:fits|fit}.",
-    "Se {0:quitó|quitaron} {0} {0:expectativa, marcador o regla|expectativas, marcadores o reglas} que ya no {0:encaja|encajan}."};
+    "Removed {0} {0:variant, expectation, bookmark or rule|variants, expectations, bookmarks or rules} that no longer {0:fits|fit}.",
+    "Se {0:quitó|quitaron} {0} {0:variante, expectativa, marcador o regla|variantes, expectativas, marcadores o reglas} que ya no {0:encaja|encajan}."};
 constexpr Text kBenchReplaced{"This replaces the earlier fault.", "Este fallo sustituye al anterior."};
 constexpr Text kBenchLeft{"Another window has left unsaved work.", "Otra ventana dejó trabajo sin guardar."};
 constexpr Text kBenchRestore{"Restore it", "Recuperarlo"};
@@ -70,9 +71,11 @@ void Workbench::run_others() {
     if (!has_endings) {
       const std::vector<Alternative> all = every_alternative(tree, blueprint, go_on);
       const auto own = std::ranges::find(all, true, &Alternative::is_chosen);
-      ticket.post([this, all, ending = own == all.end() ? ending_of(tree, *blueprint, go_on) : own->ending] {
+      ticket.post([this, all, caveat = caveat_of(all, tree, *blueprint),
+                   ending = own == all.end() ? ending_of(tree, *blueprint, go_on) : own->ending] {
         alternatives_ = all;
         ending_ = ending;
+        caveat_ = caveat;
         is_current_ = true;
         Q_EMIT updated();
       });
@@ -100,9 +103,15 @@ UserText Workbench::edit(const Edit& change) {
   }
   const std::size_t parts = dependent_parts(blueprint_->scenario);
   Problems problems;
+  UserText remarks;
   try {
     Json next = desk_.draft().settled_tree();
     change(next);
+    // Another name means another scenario, which comes as it is.
+    if (field_text(next.find("name")) == field_text(tree_.find("name"))) {
+      remarks = drop_dead_params(next, tree_, *blueprint_);
+      remarks = joined(remarks, " ", lengthen_to_react(next, *blueprint_));
+    }
     if (next == tree_) Q_EMIT edited();
     else problems = desk_.change([&](Json& tree) { tree = std::move(next); });
   } catch (const BadInput& error) {
@@ -111,7 +120,8 @@ UserText Workbench::edit(const Edit& change) {
   if (problems.has_errors()) return first_reason(problems);
   follow_desk();
   if (const std::size_t left = dependent_parts(blueprint_->scenario); left < parts)
-    tell({say(kBenchDropped, parts - left)});
+    remarks = joined(remarks, " ", say(kBenchDropped, parts - left));
+  if (!remarks.empty()) tell({remarks});
   return {};
 }
 
@@ -122,7 +132,9 @@ bool Workbench::apply(const Edit& change) {
 }
 
 void Workbench::use_recipe(const Recipe& recipe) {
-  if (!apply([&](Json& tree) { tree = tree_of(recipe); })) return;
+  const auto before = blueprint_;
+  if (!apply([&](Json& tree) { tree = tree_of(recipe); }) || blueprint_ == before) return;
+  Q_EMIT system_chosen();
   alternatives_.clear();
   tell({});
   show_first_fault();
@@ -141,11 +153,16 @@ void Workbench::show_last_step() {
 }
 
 void Workbench::draw_fault(std::string_view verb, const NodeSet& nodes) {
-  const bool replaces = hunt::is_fault(verb) && !faults_of(*blueprint_).empty();
+  const std::vector<FaultId> faults = faults_of(*blueprint_);
+  const bool replaces = hunt::is_fault(verb) && !faults.empty();
+  const Period period =
+      replaces ? period_in_place_of(std::ranges::count(faults, fault_) > 0 ? fault_ : faults.front(),
+                                    desk_.now(), *blueprint_)
+               : period_at(desk_.now(), *blueprint_);
   const auto before = blueprint_;
   Json step;
   const bool is_done = apply([&](Json& tree) {
-    step = fault_step(verb, nodes, period_at(desk_.now(), *blueprint_), *blueprint_);
+    step = fault_step(verb, nodes, period, *blueprint_);
     if (replaces) replace_faults(tree, *blueprint_, step);
     else add_step(tree, step);
   });
@@ -179,9 +196,13 @@ void Workbench::offer_left_edits() {
       left->add("$schema", *schema);
     tree = std::move(*left);
   };
-  tell({say(kBenchLeft), kBenchRestore, [this, path, restore] {
-          if (std::error_code none; apply(restore)) std::filesystem::remove(path, none);
-        }});
+  tell({.says = say(kBenchLeft),
+        .offer = kBenchRestore,
+        .accept =
+            [this, path, restore] {
+              if (std::error_code none; apply(restore)) std::filesystem::remove(path, none);
+            },
+        .is_urgent = true});
 }
 
 void Workbench::select_fault(FaultId fault) {

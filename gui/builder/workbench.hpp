@@ -22,6 +22,8 @@ struct Notice {
   Text offer{};
   std::function<void()> accept{};
   bool is_error = false;
+  /// The offer takes the focus.
+  bool is_urgent = false;
 };
 
 class Workbench final : public QObject {
@@ -54,9 +56,10 @@ class Workbench final : public QObject {
   const Notice& notice() const { return notice_; }
   void tell(Notice notice);
 
-  /// These two belong to an earlier edit until is_current().
+  /// These three belong to an earlier edit until is_current().
   const Ending& ending() const { return ending_; }
   const std::vector<Alternative>& alternatives() const { return alternatives_; }
+  const UserText& caveat() const { return caveat_; }
   bool is_current() const { return is_current_; }
   /// The endings for other lengths of the selected fault. Empty until they are known.
   const std::vector<EndingSpan>& spans() const { return spans_; }
@@ -67,6 +70,8 @@ class Workbench final : public QObject {
   void edited();
   /// The notice, the selected fault or the results have changed.
   void updated();
+  /// A recipe has replaced the whole scenario.
+  void system_chosen();
 
  private:
   enum class Progress : std::uint8_t { waiting, running, done };
@@ -82,6 +87,7 @@ class Workbench final : public QObject {
   FaultId fault_ = kNoFault;
   Notice notice_;
   Ending ending_;
+  UserText caveat_;
   std::vector<Alternative> alternatives_;
   std::vector<EndingSpan> spans_;
   bool is_active_ = false, is_current_ = false;

@@ -66,9 +66,10 @@ std::string built_answer(const Json& question, Draft draft, const Blueprint& blu
 
 std::string endings_answer(const Draft& draft, const std::shared_ptr<const Blueprint>& blueprint) {
   ReplayJson out(blueprint->scenario.words);
-  out.open('{').key("caveat").literal(say(builder::kOneFaultCaveat)).key("rows").open('[');
-  for (const builder::Alternative& row :
-       builder::every_alternative(draft.settled_tree(), blueprint, [] { return true; })) {
+  const Json tree = draft.settled_tree();
+  const auto rows = builder::every_alternative(tree, blueprint, [] { return true; });
+  out.open('{').key("caveat").literal(builder::caveat_of(rows, tree, *blueprint)).key("rows").open('[');
+  for (const builder::Alternative& row : rows) {
     out.open('{').key("name").text(row.name).key("chosen").number(row.is_chosen ? 1 : 0);
     out.key("label").literal(
         with_remark(both(row.label), row.is_historical ? say(builder::kHistorical) : UserText{}));

@@ -1,7 +1,9 @@
 #include "gui/model/builder/endings.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <exception>
+#include <iterator>
 #include <map>
 #include <utility>
 
@@ -9,6 +11,7 @@
 #include "gui/model/builder/forms.hpp"
 #include "gui/model/builder/repair.hpp"
 #include "gui/model/edit/setup.hpp"
+#include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/report/measures/harm.hpp"
 #include "sim/run/setup/field_text.hpp"
@@ -18,12 +21,23 @@
 namespace netsplit::gui::builder {
 namespace {
 
-constexpr Text kEndAllStay{"all stay", "siguen todos"};
+constexpr Text kEndAllRun{"all run", "todos activos"};
 constexpr Text kEndAllStop{"all stop", "paran todos"};
 constexpr Text kEndLeft{"{} left", "{0:queda|quedan} {0}"};
 constexpr Text kEndLasted{"{} for {}", "{} durante {}"};
 constexpr Text kEndState{"at the end: {}", "al final: {}"};
-constexpr Text kEndFailed{"{} fail", "{} falla"};
+constexpr Text kEndFailed{"{} fail", "falla el {}"};
+constexpr Text kEndRange{"{}–{} % fail", "{}–{} % fallos"};
+constexpr Text kEndSplitBrain{"split brain", "cerebro dividido"};
+constexpr Text kEndOneFault{"Another fault can have another winner.",
+                            "Con otro fallo, el resultado puede cambiar."};
+constexpr Text kEndAlike{"For this fault, this choice makes almost no difference to the results above.",
+                         "Con este fallo, esta elección apenas cambia los resultados de arriba."};
+constexpr Text kEndTooShort{
+    "The run may be too short to compare: the protocols can react until {}.",
+    "La ejecución puede ser demasiado corta para comparar: los protocolos pueden reaccionar hasta los {}."};
+constexpr Text kEndLonger{"The run now lasts {}, so that the protocols can react.",
+                          "La ejecución dura ahora {}, para que los protocolos reaccionen."};
 constexpr Text kEndNoneFail{"none fail", "sin errores"};
 constexpr Text kEndRequests{"{} of {} requests fail", "fallan {} de {} peticiones"};
 constexpr Text kEndNoRun{"cannot run", "no se ejecuta"};
@@ -44,7 +58,7 @@ Ending survivors_in(const Simulation& run, const Tier& tier) {
     }
   }
   const std::size_t all = tier.nodes.size();
-  ending.brief = left == all ? say(kEndAllStay) : left == 0 ? say(kEndAllStop) : say(kEndLeft, left);
+  ending.brief = left == all ? say(kEndAllRun) : left == 0 ? say(kEndAllStop) : say(kEndLeft, left);
   ending.tone = left == all      ? Paint::dim
                 : left == 0      ? Paint::text
                 : 2 * left > all ? Paint::accent
@@ -54,18 +68,27 @@ Ending survivors_in(const Simulation& run, const Tier& tier) {
 
 void add_failed_requests(Ending& ending, const std::map<std::string, std::int64_t>& values) {
   for (const auto& [name, failed] : values) {
-    const auto invoked = values.find(name.substr(0, name.rfind('.')) + ".invoked");
-    if (!name.ends_with(".not-ok") || invoked == values.end() || invoked->second == 0) continue;
-    const double share = static_cast<double>(failed) / static_cast<double>(invoked->second);
+    const auto ok = values.find(name.substr(0, name.rfind('.')) + ".ok");
+    if (!name.ends_with(".not-ok") || ok == values.end() || ok->second + failed == 0) continue;
+    // As in the report of `run`, requests that are still open do not count.
+    const std::int64_t finished = ok->second + failed;
+    const double share = static_cast<double>(failed) / static_cast<double>(finished);
+    ending.failed = share;
     ending.brief = failed == 0 ? say(kEndNoneFail) : say(kEndFailed, both_percent(share));
     ending.tone = failed == 0 ? Paint::accent : share > kEndingManyFailures ? Paint::harm : Paint::wait;
-    ending.detail = say(kEndRequests, failed, invoked->second);
+    ending.detail = say(kEndRequests, count_text(failed), count_text(finished));
   }
+}
+
+/// The property two-clusters also holds for three or more.
+UserText ending_name(const batch::MeasureEntry& entry) {
+  return entry.name == "two-clusters" || entry.name == "two-clusters.seconds" ? say(kEndSplitBrain)
+                                                                              : batch::plain_name(entry);
 }
 
 UserText amount_text(const batch::MeasureEntry& entry, std::int64_t value, const Blueprint& blueprint) {
   if (entry.unit == Unit::duration)
-    return say(kEndLasted, batch::plain_name(entry), both(to_three_digits(Duration{value})));
+    return say(kEndLasted, ending_name(entry), both(to_three_digits(Duration{value})));
   const Value amount = Value::quantity(entry.unit, value);
   return joined(
       {words_of(amount, blueprint, Language::english), words_of(amount, blueprint, Language::spanish)}, " ",
@@ -87,7 +110,7 @@ Ending summed_up(const Simulation& run, const Tier& tier) {
     const std::int64_t value = values[entry.name] = batch::measure(source, run).value_or(0);
     if (value <= 0 || entry.better != Better::less) continue;
     const UserText amount = amount_text(entry, value, run.blueprint());
-    if (batch::is_harm(entry)) return {batch::plain_name(entry), amount, Paint::harm, ending.running};
+    if (batch::is_harm(entry)) return {ending_name(entry), amount, Paint::harm, ending.running};
     if (batch::harm_of(entry) == Harm::lost_data && worse.empty()) worse = amount;
     const auto state = batch::stem_of_seconds(entry.name);
     if (!state) continue;
@@ -106,6 +129,51 @@ Ending summed_up(const Simulation& run, const Tier& tier) {
 Tier counted_tier(const Json& tree, const Scenario& scenario) {
   const auto choice = main_choice(tree, scenario);
   return choice && forms_cluster(choice->layer.tier) ? choice->layer.tier : main_tier(tree, scenario);
+}
+
+std::optional<SimTime> last_fault_start(const Blueprint& blueprint) {
+  std::optional<SimTime> last;
+  for (const FaultId fault : faults_of(blueprint))
+    if (const SimTime at = blueprint.steps[fault.index()].at; at <= blueprint.end())
+      last = std::max(last.value_or(at), at);
+  return last;
+}
+
+bool end_alike(const Ending& a, const Ending& b) {
+  constexpr double kRelativeGap = 0.1;
+  if (a.running.empty() || a.running != b.running || a.tone != b.tone) return false;
+  if (a.failed && b.failed)
+    return std::abs(*a.failed - *b.failed) <= kRelativeGap * std::max(*a.failed, *b.failed);
+  return a.brief.en == b.brief.en && a.detail.en == b.detail.en;
+}
+
+bool is_same_kind_of_ending(const Ending& a, const Ending& b) {
+  return a.tone == b.tone && ((a.failed && b.failed) || a.brief.en == b.brief.en);
+}
+
+/// Joins the intervals between samples. A range of failures covers the samples at both of its ends, and stops
+/// growing at the length `wide`.
+std::vector<EndingSpan> spans_between(const std::map<SimTime, Ending>& samples, Duration wide) {
+  std::vector<EndingSpan> spans;
+  double least = 1, most = 0;
+  for (auto from = samples.begin(), to = std::next(from); to != samples.end(); from = to++) {
+    const double first = from->second.failed.value_or(0), second = to->second.failed.value_or(first);
+    const Ending& ending = from->second.failed && second > first ? to->second : from->second;
+    if (spans.empty() || !is_same_kind_of_ending(spans.back().ending, ending) ||
+        (most > 0 && from->first - spans.back().period.begin >= wide &&
+         samples.rbegin()->first - from->first >= wide)) {
+      spans.push_back({{from->first}, ending});
+      least = most = first;
+    }
+    spans.back().period.end = to->first;
+    if (!ending.failed) continue;
+    least = std::min(least, second);
+    most = std::max(most, second);
+    if (most > 0)
+      spans.back().ending.brief =
+          say(kEndRange, static_cast<int>(std::floor(100 * least)), static_cast<int>(std::ceil(100 * most)));
+  }
+  return spans;
 }
 
 }  // namespace
@@ -148,30 +216,68 @@ std::vector<Alternative> every_alternative(const Json& tree,
   return all;
 }
 
+std::optional<Duration> length_to_react(const Json& tree, const Blueprint& before) {
+  Problems problems;
+  const auto blueprint = read_edited(tree, before, problems);
+  const auto start = blueprint ? last_fault_start(*blueprint) : std::nullopt;
+  if (!start || field_text(value_at(tree, {"settle"})) == "true") return {};
+  std::vector<Json> trees{tree};
+  if (const auto parameter = main_choice(tree, blueprint->scenario))
+    for (const ChoiceInfo& choice : parameter->info().choices)
+      choose(trees.emplace_back(tree), *blueprint, *parameter, choice.name);
+  Duration needed{0};
+  for (Json& other : trees) {
+    Problems ignored;
+    if (const auto settled = read_edited(other.add("settle", true), before, ignored))
+      needed = std::max(needed, (*start - kStart) + (settled->end() - blueprint->end()));
+  }
+  if (needed <= blueprint->scenario.length) return {};
+  return std::chrono::ceil<std::chrono::seconds>(needed);
+}
+
+UserText lengthen_to_react(Json& tree, const Blueprint& before) {
+  Problems problems;
+  const auto after = read_edited(tree, before, problems);
+  if (!after || after->end() != before.end() || last_fault_start(*after) == last_fault_start(before))
+    return {};
+  const auto length = length_to_react(tree, before);
+  if (!length) return {};
+  put_value(tree, {"length"}, time_in_file(*length));
+  return say(kEndLonger, both(*length));
+}
+
+UserText caveat_of(const std::vector<Alternative>& all, const Json& tree, const Blueprint& blueprint) {
+  if (all.empty()) return {};
+  if (const auto length = length_to_react(tree, blueprint)) return say(kEndTooShort, both(*length));
+  const bool are_alike = std::ranges::all_of(
+      all, [&](const Alternative& one) { return end_alike(one.ending, all.front().ending); });
+  return say(are_alike && !faults_of(blueprint).empty() ? kEndAlike : kEndOneFault);
+}
+
 std::vector<EndingSpan> endings_by_length(const Json& tree, const Blueprint& blueprint, FaultId fault,
                                           SimTime begin, const GoOn& go_on) {
   constexpr int kSamples = 8, kHalvings = 4;
   const Duration stride = (blueprint.end() - begin) / kSamples;
-  const auto ending_at = [&](SimTime end) {
+  const Duration shortest = stride / 1000;
+  if (shortest <= Duration{0}) return {};
+  std::map<SimTime, Ending> samples;
+  const auto ending_at = [&](SimTime end) -> const Ending& {
+    if (samples.contains(end)) return samples.at(end);
     Json other = tree;
-    set_period(other, fault, {begin}, {begin, end});
-    return ending_of(other, blueprint, go_on);
+    set_period(other, fault, {begin}, {begin, std::max(end, begin + shortest)});
+    return samples[end] = ending_of(other, blueprint, go_on);
   };
-  SimTime known = begin + stride / (1 << kHalvings);
-  std::vector<EndingSpan> spans{{{begin, blueprint.end()}, ending_at(known)}};
   for (int sample = 1; sample < kSamples; ++sample) {
-    SimTime changed = begin + stride * sample, same = std::exchange(known, changed);
-    Ending ending = ending_at(changed);
-    const Paint tone = spans.back().ending.tone;
-    if (ending.tone == tone && ending.brief.en == spans.back().ending.brief.en) continue;
-    for (int i = 0; i < kHalvings && ending.tone != tone; ++i) {
+    SimTime changed = begin + stride * sample, same = changed - stride;
+    for (int i = 0; i < kHalvings && !is_same_kind_of_ending(ending_at(same), ending_at(changed)); ++i) {
       const SimTime middle = same + (changed - same) / 2;
-      (ending_at(middle).tone == tone ? same : changed) = middle;
+      (is_same_kind_of_ending(ending_at(middle), ending_at(same)) ? same : changed) = middle;
     }
-    spans.back().period.end = changed;
-    spans.push_back({{changed, blueprint.end()}, std::move(ending)});
   }
-  return spans;
+  ending_at(blueprint.end());
+  // The row must agree with the run that is shown.
+  if (const auto lasts = blueprint.step(fault).lasts) ending_at(std::min(begin + *lasts, blueprint.end()));
+  return spans_between(samples, 2 * stride);
 }
 
 }  // namespace netsplit::gui::builder

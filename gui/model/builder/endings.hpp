@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -23,6 +24,8 @@ struct Ending {
   Paint tone = Paint::dim;
   /// By zone and node of the main tier: whether the node runs at the end.
   std::vector<std::vector<bool>> running{};
+  /// The share of the finished requests that failed, if `brief` is about requests.
+  std::optional<double> failed{};
 };
 /// Runs an edit of `before`. An error of the tree or of a protocol becomes the detail.
 Ending ending_of(const Json& tree, const Blueprint& before, const GoOn& go_on);
@@ -38,17 +41,23 @@ std::vector<Alternative> every_alternative(const Json& tree,
                                            const std::shared_ptr<const Blueprint>& blueprint,
                                            const GoOn& go_on);
 
+/// The length that every alternative needs to react to the start of the last fault, by the rule of the key
+/// "settle". Nothing if the run is long enough.
+std::optional<Duration> length_to_react(const Json& tree, const Blueprint& before);
+/// Lengthens the run if an edit of `before` has changed the start of its last fault. Returns the notice.
+UserText lengthen_to_react(Json& tree, const Blueprint& before);
+/// The sentence below the list. It says if the run is too short, or if all rows are alike.
+UserText caveat_of(const std::vector<Alternative>& all, const Json& tree, const Blueprint& blueprint);
+
 struct EndingSpan {
   Period period;
   Ending ending;
 };
 /// The endings if the fault ended at other times. It samples eight times, and finds a change of tone between
-/// two of them by bisection, so it can miss a short span.
+/// two of them by bisection, so it can miss a short span. Failed requests are given as a range.
 std::vector<EndingSpan> endings_by_length(const Json& tree, const Blueprint& blueprint, FaultId fault,
                                           SimTime begin, const GoOn& go_on);
 
-inline constexpr Text kOneFaultCaveat{"Another fault can have another winner.",
-                                      "Con otro fallo, el resultado puede cambiar."};
 inline constexpr Text kHistorical{"historical", "histórica"};
 
 }  // namespace netsplit::gui::builder

@@ -42,6 +42,16 @@ Period period_at(SimTime playhead, const Blueprint& blueprint) {
   return {begin, end < blueprint.end() ? end : kForever};
 }
 
+Period period_in_place_of(FaultId replaced, SimTime playhead, const Blueprint& blueprint) {
+  const Period usual = period_at(playhead, blueprint);
+  const Step& step = blueprint.step(replaced);
+  if (step.lasts) return {usual.begin, usual.begin + *step.lasts};
+  // Another kind of step may be its repair.
+  const bool is_endless =
+      traits_of(step.verb).undo != Undo::nothing && faults_of(blueprint).size() == blueprint.steps.size();
+  return is_endless ? Period{usual.begin} : usual;
+}
+
 std::string target_text(const NodeSet& nodes, const Blueprint& blueprint) {
   std::map<std::string, NodeSet> places;
   for (const Group& group : blueprint.scenario.groups)

@@ -24,6 +24,8 @@ std::vector<FaultId> faults_of(const Blueprint& blueprint);
 /// Starts at the playhead's second, and lasts 60 s or a third of the run. Near either end of the run, it
 /// starts after a sixth of the run instead.
 Period period_at(SimTime playhead, const Blueprint& blueprint);
+/// The same start, with the length of the fault that the new one replaces, if that has a length of its own.
+Period period_in_place_of(FaultId replaced, SimTime playhead, const Blueprint& blueprint);
 
 /// "zone west", "host h1" or "a..c".
 std::string target_text(const NodeSet& nodes, const Blueprint& blueprint);

@@ -131,7 +131,10 @@ std::vector<Field> parameter_fields(const Json& tree, const std::shared_ptr<cons
 }
 
 std::vector<Field> network_fields(const Json& tree) {
-  return key_fields(tree, {"network"}, keys_of("network"));
+  std::vector<Field> fields = key_fields(tree, {"network"}, keys_of("network"));
+  for (Field& field : fields)
+    if (field.name == "delay") field.usual = "1ms";
+  return fields;
 }
 
 Field host_field(const Json& tree, const Tier& tier) {

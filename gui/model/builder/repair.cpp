@@ -1,16 +1,47 @@
 #include "gui/model/builder/repair.hpp"
 
 #include <algorithm>
+#include <set>
 #include <string>
 #include <variant>
 
 #include "gui/model/edit/draft.hpp"
+#include "sim/base/say.hpp"
 #include "sim/hunt/edit/node_text.hpp"
 #include "sim/hunt/edit/tree.hpp"
 #include "sim/run/library.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::gui::builder {
 namespace {
+
+constexpr Text kParamDropped{"Removed the param \"{}\", which is no longer used.",
+                             "Se quitó el parámetro «{}», que ya no se usa."};
+constexpr Text kParamLoose{"The param \"{}\" no longer sets \"{}\".",
+                           "El parámetro «{}» ya no determina «{}»."};
+
+/// The keys whose values refer to the param.
+std::set<std::string> keys_with_param(const Json& value, const std::string& name,
+                                      const std::string& key = {}) {
+  std::set<std::string> keys;
+  if (value.is_string() && value.text() == "$" + name) keys.insert(key);
+  if (value.is_array())
+    for (const Json& item : value.items()) keys.merge(keys_with_param(item, name, key));
+  if (value.is_object())
+    for (const JsonMember& member : value.members())
+      keys.merge(keys_with_param(member.value, name, member.key));
+  return keys;
+}
+
+void drop_param(Json& tree, const std::string& name) {
+  hunt::drop(tree["params"], name);
+  if (Json* variants = tree.find("variants"); variants != nullptr && variants->is_object())
+    std::erase_if(variants->members(), [&](const JsonMember& variant) {
+      return variant.value.at(pointer_to("/set", name)) != nullptr;
+    });
+  for (const char* key : {"params", "variants"})
+    if (const Json* left = tree.find(key); left != nullptr && *left == Json::object()) hunt::drop(tree, key);
+}
 
 bool has_error_at(const std::vector<Problem>& problems, const std::string& pointer) {
   return std::ranges::any_of(problems, [&](const Problem& problem) {
@@ -74,6 +105,24 @@ void follow_nodes(Json& tree, const Blueprint& before, const NodeSet& gone) {
     if (!left) rule_out_step(tree, step.id);
   }
   drop_broken(tree, before);
+}
+
+UserText drop_dead_params(Json& tree, const Json& old, const Blueprint& before) {
+  const Json* params = old.find("params");
+  if (params == nullptr) return {};
+  UserText notice;
+  for (const JsonMember& param : params->members()) {
+    const auto had = keys_with_param(old, param.key), has = keys_with_param(tree, param.key);
+    const auto lost = std::ranges::find_if(had, [&](const std::string& key) { return !has.contains(key); });
+    if (lost == had.end() || tree.at(pointer_to("/params", param.key)) == nullptr) continue;
+    notice =
+        joined(notice, " ", has.empty() ? say(kParamDropped, param.key) : say(kParamLoose, param.key, *lost));
+    // The repair must not hide an error of the edit itself.
+    if (Problems problems; !has.empty() || !read_edited(tree, before, problems)) continue;
+    drop_param(tree, param.key);
+    drop_broken(tree, before);
+  }
+  return notice;
 }
 
 std::size_t dependent_parts(const Scenario& scenario) {

@@ -18,6 +18,10 @@ void drop_broken(Json& tree, const Blueprint& before);
 /// drop_broken(). Requires the timeline of `before`.
 void follow_nodes(Json& tree, const Blueprint& before, const NodeSet& gone);
 
+/// Finds the params that an edit of `old` has disconnected, and returns a notice about them. One without any
+/// use left is removed, with the variants that set it.
+UserText drop_dead_params(Json& tree, const Json& old, const Blueprint& before);
+
 /// Counts the expectations, bookmarks, variants and link rules.
 std::size_t dependent_parts(const Scenario& scenario);
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cctype>
 #include <charconv>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -126,6 +127,23 @@ std::vector<JsonMember> dealt_groups(const Json& tree, const Scenario& scenario,
   return groups;
 }
 
+/// Where the tier had "$name" at this key, the param takes the new value, if its groups agree on one.
+void keep_group_params(Json& tree, const Tier& tier, const char* key, std::vector<JsonMember>& groups) {
+  std::map<std::string, std::vector<Json*>> uses;
+  for (std::size_t z = 0; z < std::min(groups.size(), tier.groups.size()); ++z) {
+    const Json* old = value_at(tree, {"nodes", tier.groups[z]})->find(key);
+    Json* const dealt = groups[z].value.find(key);
+    if (old != nullptr && dealt != nullptr && old->is_string() && old->text().starts_with('$'))
+      uses[old->text()].push_back(dealt);
+  }
+  for (const auto& [reference, places] : uses) {
+    const Json value = *places.front();
+    if (!std::ranges::all_of(places, [&](const Json* place) { return *place == value; })) continue;
+    tree["params"].add(reference.substr(1), value);
+    for (Json* place : places) *place = reference;
+  }
+}
+
 void replace_groups(Json& tree, const Tier& tier, const std::vector<JsonMember>& groups) {
   auto& all = tree["nodes"].members();
   const auto first = std::ranges::find(all, tier.groups.front(), &JsonMember::key);
@@ -207,7 +225,12 @@ void resize_tier(Json& tree, const Blueprint& before, const Tier& tier, TierSize
   const Scenario& scenario = before.scenario;
   size.zones = std::min(size.zones, size.nodes);
   follow_usual_values(tree, tier, names_of(tier.nodes, scenario), resized_names(tier, scenario, size.nodes));
-  replace_groups(tree, tier, dealt_groups(tree, scenario, tier, size));
+  std::vector<JsonMember> groups = dealt_groups(tree, scenario, tier, size);
+  keep_group_params(tree, tier, "zone", groups);
+  // With other zones, the param would stand for another part of the tier.
+  if (size.zones == tier.groups.size())
+    for (const char* key : {"count", "names"}) keep_group_params(tree, tier, key, groups);
+  replace_groups(tree, tier, groups);
   if (tier.groups.size() == 1 && size.zones > 1) rename_set(tree, "", tier.name, "role " + tier.name);
   if (is_spread(tier) && size.zones == 1) rename_set(tree, "", "role " + tier.name, tier.name);
   const NodeSet resized = nodes_of({NodeRange{tier.nodes.front(), static_cast<std::uint32_t>(size.nodes)}});

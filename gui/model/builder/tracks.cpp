@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "sim/base/say.hpp"
 #include "sim/run/setup/field_text.hpp"
@@ -46,6 +47,19 @@ std::vector<Track> step_tracks(const Blueprint& blueprint, const Recording* run)
     tracks[row].bars.push_back(bar);
   }
   return tracks;
+}
+
+std::vector<NodeSet> unseparated_sets(const NodeSet& nodes, const Blueprint& blueprint) {
+  std::vector<NodeSet> sets{nodes};
+  for (const FaultId fault : faults_of(blueprint))
+    for (const NodeSet& side : blueprint.steps[fault.index()].sides)
+      for (const NodeSet& whole : std::exchange(sets, {})) {
+        const NodeSet outside = set_difference(whole, side);
+        if (!outside.empty()) sets.push_back(outside);
+        if (outside != whole) sets.push_back(set_difference(whole, outside));
+      }
+  std::ranges::sort(sets, {}, [](const NodeSet& set) { return set.front().index(); });
+  return sets;
 }
 
 Track running_track(const NodeSet& nodes, const Recording& run) {

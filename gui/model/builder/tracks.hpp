@@ -23,6 +23,8 @@ struct Track {
 
 /// Packs the steps into one to three rows. `run` may be null; it gives the times of steps with a trigger.
 std::vector<Track> step_tracks(const Blueprint& blueprint, const Recording* run);
+/// Divides the nodes into the sets that no split separates, in the order of their first nodes.
+std::vector<NodeSet> unseparated_sets(const NodeSet& nodes, const Blueprint& blueprint);
 /// Shows how many of the nodes run. O(bands × nodes).
 Track running_track(const NodeSet& nodes, const Recording& run);
 Track condition_track(const Lesson::Condition& condition);

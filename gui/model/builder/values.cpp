@@ -93,9 +93,8 @@ Json typed_value(const std::string& text) {
 
 std::string stepped(std::string_view text, int by) {
   std::uint32_t number = 0;
-  const char* const last = text.data() + text.size();
-  const auto [end, error] = std::from_chars(text.data(), last, number);
-  const std::string unit(end, last);
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  const std::string unit(end, text.data() + text.size());
   if (error != std::errc{} || unit.find_first_of("., ") != std::string::npos) return {};
   // Steps of 1 up to 10, of 5 up to 100, of 50 up to 1000, and so on.
   const std::int64_t from = std::max<std::int64_t>(0, std::int64_t{number} - (by < 0 ? 1 : 0));

@@ -94,13 +94,16 @@ struct Building : OwnState {
   std::string written(const char* pointer) const {
     return builder::field_text(desk.draft().tree().at(pointer));
   }
-  /// Accepts the proposed name in the dialog that `ask` opens, and runs the file.
+  /// Accepts the proposed name, without its extension, in the dialog that `ask` opens, and runs the file.
   void check_saving(const std::function<void()>& ask) {
     settle();
     QTimer answer;
     QObject::connect(&answer, &QTimer::timeout, [] {
       auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
-      if (dialog != nullptr) static_cast<QDialog*>(dialog)->accept();
+      if (dialog == nullptr) return;
+      auto* name = dialog->findChild<QLineEdit*>(QStringLiteral("fileNameEdit"));
+      name->setText(name->text().remove(QStringLiteral(".json")));
+      static_cast<QDialog*>(dialog)->accept();
     });
     answer.start(10);
     const auto home = std::filesystem::current_path();
@@ -124,7 +127,7 @@ struct Building : OwnState {
                                                                         {"lease-majority", "4 left"},
                                                                         {"keep-oldest", "3 left"},
                                                                         {"down-all", "all stop"},
-                                                                        {"auto-down", "two clusters"}}) {
+                                                                        {"auto-down", "split brain"}}) {
       const std::string shown = find(("ending:" + row).c_str())->accessibleName().toStdString();
       INFO(shown);
       CHECK(netsplit::tests::has(shown, ending));
@@ -137,6 +140,7 @@ struct Building : OwnState {
     // The database can serve only half of the requests, whichever server gets them.
     for (const builder::Alternative& policy : bench().alternatives())
       CHECK(policy.ending.tone == Paint::harm);
+    CHECK(netsplit::tests::has(bench().caveat().en, "no difference"));
   }
   Desk desk;
   MainWindow window{desk};
@@ -199,10 +203,64 @@ TEST_CASE("with the keyboard alone: a web application with a slow database") {
   }
   b.settle();
   b.tab_to("build-scene");
-  b.key(Qt::Key_Left);
+  for (int i = 0; i < 8; ++i) b.key(Qt::Key_Right);
   b.key(Qt::Key_Return);
   b.check_slow_database();
   b.check_saving([&] { b.key(Qt::Key_S, Qt::ControlModifier); });
+}
+
+TEST_CASE("Save asks once for each system") {
+  Building b;
+  b.begin();
+  b.check_saving([&] { b.click("build-save"); });
+  b.click("nodes:less");
+  REQUIRE(b.desk.draft().is_edited());
+  b.click("build-save");
+  CHECK_FALSE(b.desk.draft().is_edited());
+  const std::string cluster = netsplit::tests::text_of(b.folder / "my-cluster.json");
+  b.click("recipe:erlang");
+  b.check_saving([&] { b.click("build-save"); });
+  CHECK(netsplit::tests::text_of(b.folder / "my-cluster.json") == cluster);
+}
+
+TEST_CASE("a drag between two nodes cuts their link, for as long as the replaced fault") {
+  Building b;
+  b.begin();
+  b.find<builder::FaultCanvas>("build-scene")->set_tool("cut");
+  b.drag("build-scene", b.at(0), b.at(4));
+  CHECK(b.written("/timeline/0/cut") == "a - e");
+  CHECK(b.written("/timeline/0/for") == "90s");
+}
+
+TEST_CASE("quick clicks on a stepper neither move it nor change another group") {
+  Building b;
+  for (const char* button : {"new-scenario", "recipe:web"}) b.click(button);
+  b.settle();
+  const std::string app = b.written("/nodes/app");
+  const QPoint plus = b.find("db:nodes:more")->mapTo(&b.window, QPoint(10, 10));
+  for (int i = 0; i < 4; ++i) QTest::mouseClick(b.window.windowHandle(), Qt::LeftButton, {}, plus);
+  CHECK(b.find<QLineEdit>("db:nodes")->text().toInt() == 5);
+  CHECK(b.written("/nodes/app") == app);
+}
+
+TEST_CASE("F3 and Space switch the view, and every Tab stop of the builder shows its focus") {
+  Building b;
+  b.begin();
+  b.key(Qt::Key_F3);
+  CHECK(b.window.shows_lesson());
+  b.window.header().tab(Header::Mode::build).setFocus();
+  b.key(Qt::Key_Space);
+  REQUIRE_FALSE(b.window.shows_lesson());
+  b.settle();
+  for (int i = 0; i < 60; ++i) {
+    b.key(Qt::Key_Tab);
+    QWidget* stop = b.window.focusWidget();
+    INFO(stop->metaObject()->className() << " " << stop->objectName().toStdString());
+    const QImage focused = stop->grab().toImage();
+    stop->clearFocus();
+    CHECK((stop->grab().toImage() != focused));
+    stop->setFocus();
+  }
 }
 
 TEST_CASE("a wrong value is explained at its field, and the last result stays") {
@@ -254,7 +312,7 @@ TEST_CASE("a new scenario offers the work that another window has left") {
   other.open(Draft(std::string(kUntitled), builder::tree_of(builder::recipes().front()), {}));
   other.change([](Json& tree) { tree.add("length", "150s"); });
   b.begin();
-  b.click("build-offer");
+  b.key(Qt::Key_Space);
   CHECK(b.written("/length") == "150s");
   CHECK(b.desk.left_edits().empty());
   CHECK_FALSE(other.left_edits().empty());

@@ -7,6 +7,7 @@
 #include "gui/model/builder/expectations.hpp"
 #include "gui/model/builder/forms.hpp"
 #include "gui/model/builder/recipes.hpp"
+#include "gui/model/builder/repair.hpp"
 #include "gui/model/builder/tracks.hpp"
 #include "gui/model/catalogue/results.hpp"
 #include "gui/model/catalogue/studies.hpp"
@@ -195,7 +196,7 @@ TEST_CASE("a saved file keeps its comments, also those of a removed step") {
   built.draft.save(folder / "own.json");
   const std::string text = netsplit::tests::text_of(folder / "own.json");
   CHECK(text.starts_with("// top\n{"));
-  CHECK(netsplit::tests::has(text, "# long enough\n  \"length\""));
+  CHECK(netsplit::tests::has(text, "\"60s\", # long enough\n"));
   CHECK(netsplit::tests::has(text, "fault */\n  \"timeline\""));
   CHECK(Built(folder / "own.json").draft.text_for(folder / "own.json") == text);
 }
@@ -204,10 +205,91 @@ TEST_CASE("a cut that ends before stable-after costs no member") {
   const Built built;
   const auto spans = endings_by_length(built.draft.tree(), *built.blueprint(), FaultId{0}, SimTime{30s},
                                        [] { return true; });
-  CHECK(spans.front().ending.brief.en == "all stay");
+  CHECK(spans.front().ending.brief.en == "all run");
   CHECK(spans.front().period.end > SimTime{50s});
   CHECK(spans.front().period.end < SimTime{58s});
   CHECK(spans.back().ending.brief.en == "3 left");
+}
+
+constexpr const char* kCommented = R"(// top
+{
+  "name": "own", # name
+  "length": "100s",
+  "params": {
+    "n": 5 /* members */
+    // more to come
+  },
+  "nodes": {
+    // the group
+    "m": {"count": "$n", "stack": ["heartbeat"]} // tail
+  },
+  "variants": { // others
+    "large": {"set": {"n": 9}}
+  }
+}
+// end
+)";
+
+TEST_CASE("saved comments stay at their places") {
+  const netsplit::tests::Folder folder;
+  CHECK(Built(folder.file("own.json", kCommented)).draft.text_for(folder / "own.json") == kCommented);
+}
+
+TEST_CASE("the number of nodes goes into its param, and zones remove the param with a notice") {
+  const netsplit::tests::Folder folder;
+  Built built(folder.file("own.json", kCommented));
+  built.resize({7, 1});
+  CHECK(built.at("/nodes/m/count") == "$n");
+  CHECK(built.at("/params/n") == "7");
+  const Json old = built.draft.tree();
+  built.resize({7, 2});
+  built.draft.edit([&](Json& tree) {
+    CHECK(netsplit::tests::has(drop_dead_params(tree, old, *built.blueprint()).en, "\"n\""));
+  });
+  CHECK(declared_params(built.draft, *built.blueprint()).empty());
+  CHECK(built.blueprint()->scenario.variants.empty());
+}
+
+TEST_CASE("after a late crash, every strategy gets the time to recover") {
+  Built built;
+  built.pick("auto-down");
+  const auto before = built.blueprint();
+  Json tree = built.draft.tree();
+  CHECK_FALSE(length_to_react(tree, *before));
+  replace_faults(tree, *before, fault_step("crash", {NodeId{0}}, {SimTime{140s}}, *before));
+  CHECK(netsplit::tests::has(caveat_of({Alternative{}}, tree, *before).en, "too short"));
+  CHECK_FALSE(lengthen_to_react(tree, *before).empty());
+  CHECK_FALSE(length_to_react(tree, *before));
+  built.draft.edit([&](Json& edited) { edited = tree; });
+  for (const Alternative& row : every_alternative(tree, built.blueprint(), [] { return true; }))
+    if (row.name == "keep-majority") CHECK(row.ending.detail.en.starts_with("no instance for"));
+}
+
+TEST_CASE("a range of failed requests holds between its samples") {
+  Built built(recipes()[1]);
+  built.draw("slow", {NodeId{8}});
+  const auto blueprint = built.blueprint();
+  const GoOn always = [] { return true; };
+  const SimTime begin = blueprint->steps[0].at;
+  const auto spans = endings_by_length(built.draft.tree(), *blueprint, FaultId{0}, begin, always);
+  REQUIRE(spans.size() > 2);
+  for (const EndingSpan& span : spans) {
+    Json tree = built.draft.tree();
+    set_period(tree, FaultId{0}, {begin},
+               {begin, span.period.begin + (span.period.end - span.period.begin) / 3});
+    const double percent = 100 * ending_of(tree, *blueprint, always).failed.value_or(-1);
+    const std::string range = span.ending.brief.en == "none fail" ? "0–0" : span.ending.brief.en;
+    CHECK(percent >= std::stoi(range));
+    CHECK(percent <= std::stoi(range.substr(range.find("–") + std::string("–").size())));
+  }
+  built.draw("slow", {NodeId{1}});
+  CHECK(ending_of(built.draft.tree(), *blueprint, always).detail.en == "0 of 12 002 requests fail");
+}
+
+TEST_CASE("two cuts make three lanes") {
+  Built built;
+  built.draft.edit([&](Json& tree) { add_step(tree, Json{{"at", "30s"}, {"split", "e | rest"}}); });
+  CHECK(unseparated_sets(built.main().nodes, *built.blueprint()).size() == 3);
 }
 
 TEST_CASE("the usual faults give advice for the built members and zones") {
