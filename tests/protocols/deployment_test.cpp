@@ -137,7 +137,11 @@ TEST_CASE("a member that is killed before it has left must be downed") {
 
 // akka/akka#25119
 TEST_CASE("a new coordinator waits for the min-nr-of-members of the cluster") {
-  check_finally(sharded_cluster(R"({"at": "60s", "leave": "a"})", 4), {"b.instance", "d.kept > 100"});
+  // The visits begin after the hand-over, so their shards have no home yet.
+  const std::string steps = R"({"at": "20s", "set": "visits.rate", "on": "d", "to": "0/s"},
+    {"at": "60s", "leave": "a"}, {"at": "70s", "set": "visits.rate", "on": "d", "to": "50/s"})";
+  check_finally(sharded_cluster(steps, 4), {"b.instance", "d.kept > 100"});
+  check_finally(sharded_cluster(steps, 3), {"b.instance", "d.kept == 0"});
 }
 
 TEST_CASE("polling connects nodes again after a cut, and a fixed list does not") {

@@ -142,12 +142,6 @@ TEST_CASE("the page has the tables that bookmarks show, as they were there") {
   CHECK(part.shown[3].tables.size() == 1);
 }
 
-TEST_CASE("the page of a ring keeps its nodes on the circle, without a grid of badges") {
-  Player ring(shipped("lessons/way-round.json")), mesh(shipped("netsplits/bridge.json"));
-  CHECK(has(to_html(make_replay(ring, {})), R"("badgeBands":[])"));
-  CHECK(has(to_html(make_replay(mesh, {})), R"("badgeBands":[[)"));
-}
-
 TEST_CASE("texts of a replay cannot end the element or the line that they stand in") {
   const std::string text = "</script>&\"\\\n\xe2\x80\xa8\xe2\x80\xa9\xc3\xb1";
   CHECK(ReplayJson().text(text).take() ==

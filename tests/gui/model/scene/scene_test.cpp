@@ -25,6 +25,7 @@ using namespace netsplit::gui::scenes;
 using netsplit::Duration;
 using netsplit::kStart;
 using netsplit::gui::Player;
+using netsplit::gui::scenes::Scene;
 using netsplit::gui::tests::flaws_of;
 using Strings = std::vector<std::string>;
 
@@ -75,7 +76,7 @@ TEST_CASE("a node stands behind its callers, and a crash moves no card") {
 }
 
 TEST_CASE("zones and machines are frames") {
-  CHECK(Shown("scaling/countries").count("zone chile", 1s) == 1);
+  CHECK(Shown("scaling/countries").count("zone Chile", 1s) == 1);
   CHECK(Shown("beam/name-twice").count("machine h2", 1s) == 1);
 }
 
