@@ -73,7 +73,9 @@ PageDialog::PageDialog(const Desk& desk, std::string script, QWidget* parent)
   else said_->setText(desk.text(kWillBeRecorded));
   progress_->hide();
   auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel);
-  buttons->addButton(build_, QDialogButtonBox::ActionRole);
+  // The box shows all its buttons again when its style changes.
+  build_->setParent(this);
+  if (!script_.empty()) buttons->addButton(build_, QDialogButtonBox::ActionRole);
   buttons->addButton(recorded_, QDialogButtonBox::ActionRole);
   build_->setVisible(!script_.empty());
   auto* column = new QVBoxLayout(this);

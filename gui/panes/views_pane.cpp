@@ -56,6 +56,12 @@ ViewsPane::ViewsPane(Desk& desk)
   all->addWidget(table_, 1);
   all->addWidget(left_out_);
   for (QLabel* label : {help_, reaches_, left_out_}) label->setWordWrap(true);
+  // The end of a log stays in view when the layout takes room from the table.
+  QScrollBar* const bar = table_->verticalScrollBar();
+  connect(bar, &QScrollBar::rangeChanged, this, [bar, end = 0](int, int most) mutable {
+    if (end > 0 && bar->value() == end) bar->setValue(most);
+    end = most;
+  });
   choice_->setObjectName(QStringLiteral("views"));
   choice_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
   help_->setObjectName(QStringLiteral("help"));

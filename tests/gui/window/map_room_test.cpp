@@ -43,8 +43,9 @@ TEST_CASE("the foot of a map has at most six entries, and counts the messages th
       const std::vector<std::uint16_t> seen = scene.token_names();
       REQUIRE(seen.size() >= 3);
       const MapLegend& legend = scene.legend();
-      CHECK(legend.items().size() + legend.messages().size() < 6);
-      CHECK(legend.more().words == QStringLiteral("and %1 more").arg(seen.size() - legend.messages().size()));
+      const std::size_t unnamed = seen.size() - legend.messages().size();
+      CHECK(legend.items().size() + legend.messages().size() + (unnamed == 0 ? 0 : 1) <= 6);
+      CHECK(legend.more().words == (unnamed == 0 ? QString() : QStringLiteral("and %1 more").arg(unnamed)));
       for (const MapLegend::Message& message : scene.legend().messages())
         CHECK(QRectF(QPointF(), size).contains(message.box));
     }
