@@ -42,6 +42,14 @@ struct WindowMoment {
 struct StatisticPeriod {
   WindowMoment from{};
   WindowMoment until{.time = kForever, .marks = {}};
+  /// The nodes whose values count. Empty: all.
+  NodeSet nodes{};
+
+  bool covers(NodeId node) const { return nodes.empty() || contains(nodes, node); }
+  bool is_whole_run() const {
+    return from.kind == WindowMoment::Kind::time && from.time == kStart &&
+           until.kind == WindowMoment::Kind::time && until.time == kForever;
+  }
 };
 
 /// Marks a part of a claim that is no input of a quantifier.

@@ -81,6 +81,8 @@ struct HistoryMetric {
   Text offence{};
   /// Whether `compare` counts it as harm.
   Harm harm = Harm::by_name;
+  /// Each value of `measure` is the number of operations that succeeded in one second.
+  bool is_throughput = false;
 };
 
 /// The type of what an operation carries. Flags and quantities are numbers too.

@@ -115,10 +115,10 @@ void Judge::on_operation(const OperationRecord& record) {
     if (plan_->watches[w].reads_operations) mark_dirty(w);
 }
 
-void Judge::add_measure(std::size_t slot, std::int64_t value) {
+void Judge::add_measure(std::size_t slot, std::int64_t value, NodeId node) {
   if (now_ < plan_->measure_from) return;
   measured_.add_measure(slot, value);
-  if (!plan_->periods.empty()) measured_.add_to_periods(slot, now_, value);
+  if (!plan_->periods.empty()) measured_.add_to_periods(slot, now_, value, node);
   for (std::size_t w = 0; w < followed_.size(); ++w)
     if (plan_->watches[w].reads_operations) mark_dirty(w);
 }

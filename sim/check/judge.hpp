@@ -105,11 +105,11 @@ class Judge {
   const Operation* on_copies(OperationId write, std::int32_t change) {
     return plan_ ? measured_.count_copies(write, change) : nullptr;
   }
-  void on_measure(LayerId layer, std::uint8_t measure, std::int64_t value) {
-    if (plan_) add_measure(plan_->vocabulary->measure_of(layer, measure), value);
+  void on_measure(LayerId layer, std::uint8_t measure, std::int64_t value, NodeId node = kNobody) {
+    if (plan_) add_measure(plan_->vocabulary->measure_of(layer, measure), value, node);
   }
-  void on_measure(NetworkMeasure measure, std::int64_t value) {
-    if (plan_) add_measure(static_cast<std::size_t>(measure), value);
+  void on_measure(NetworkMeasure measure, std::int64_t value, NodeId node = kNobody) {
+    if (plan_) add_measure(static_cast<std::size_t>(measure), value, node);
   }
   void on_total(LayerId layer, std::uint8_t total, std::int64_t amount) {
     if (plan_) add_total(plan_->vocabulary->total_of(layer, total), amount);
@@ -168,7 +168,7 @@ class Judge {
     SimTime first_begin = kForever, first_effect = kForever;
   };
 
-  void add_measure(std::size_t slot, std::int64_t value);
+  void add_measure(std::size_t slot, std::int64_t value, NodeId node);
   void change_total(std::size_t slot, std::int64_t amount);
   void add_total(std::size_t slot, std::int64_t amount);
   void act_until(const World& world, SimTime next);

@@ -52,10 +52,12 @@ void Measured::reach(const WindowMoment& moment) {
   }
 }
 
-void Measured::add_to_periods(std::size_t slot, SimTime now, std::int64_t value) {
+void Measured::add_to_periods(std::size_t slot, SimTime now, std::int64_t value, NodeId node) {
   for (std::size_t p = 0; p < periods_.size(); ++p) {
     const MetricInfo& metric = plan_->vocabulary->metrics()[plan_->periods[p].first];
-    if (metric.kind == MetricInfo::Kind::measure && metric.of == slot) periods_[p].add(now, value);
+    if (metric.kind == MetricInfo::Kind::measure && metric.of == slot &&
+        plan_->periods[p].second.covers(node))
+      periods_[p].add(now, value);
   }
 }
 
@@ -63,6 +65,7 @@ void Measured::add_latency_to_periods(const Operation& operation) {
   for (std::size_t p = 0; p < periods_.size(); ++p) {
     const MetricInfo& metric = plan_->vocabulary->metrics()[plan_->periods[p].first];
     if (metric.kind == MetricInfo::Kind::latency && metric.of == operation.history &&
+        plan_->periods[p].second.covers(operation.client) &&
         (metric.operation == MetricInfo::kEveryOperation || metric.operation == operation.operation))
       periods_[p].add(operation.ended, (operation.ended - operation.invoked).count());
   }
@@ -244,6 +247,11 @@ const Operation* Measured::first_offender(std::size_t metric) const {
     return operations_.find(histories_[info.of].tallies[info.operation].first);
   if (info.kind != MetricInfo::Kind::finding || finding(metric).offenders.empty()) return nullptr;
   return operations_.find(finding(metric).offenders.front());
+}
+
+std::span<const OperationId> Measured::offenders(std::size_t metric) const {
+  if (plan_->vocabulary->metrics()[metric].kind != MetricInfo::Kind::finding) return {};
+  return finding(metric).offenders;
 }
 
 std::span<const OperationId> Measured::shown_operations(std::size_t metric) const {

@@ -45,7 +45,7 @@ class Measured {
   /// A value of measure number `slot` of the vocabulary.
   void add_measure(std::size_t slot, std::int64_t value) { measures_[slot].add(value); }
   /// The same for the statistics whose period includes `now`.
-  void add_to_periods(std::size_t slot, SimTime now, std::int64_t value);
+  void add_to_periods(std::size_t slot, SimTime now, std::int64_t value, NodeId node = kNobody);
   /// A step has begun or ended.
   void reach(const WindowMoment& moment);
   /// All values of it so far. Requires slot < Vocabulary::measures().
@@ -66,10 +66,17 @@ class Measured {
   std::optional<std::int64_t> statistic(std::size_t metric, Statistic statistic) const;
   std::optional<std::int64_t> statistic(const operands::MetricStatistic& operand) const;
 
+  /// The beginning and the end of a period, by its slot. kForever if that moment has not come.
+  std::pair<SimTime, SimTime> span_of(std::size_t period) const {
+    return {periods_[period].from, periods_[period].until};
+  }
+
   const Operations& operations() const { return operations_; }
   /// The first operation that a tally counted, or that speaks against a finding. Null if there is none, and
   /// for every other metric.
   const Operation* first_offender(std::size_t metric) const;
+  /// The operations that speak against a finding; none for every other metric.
+  std::span<const OperationId> offenders(std::size_t metric) const;
   /// The operations that show why the first offender of a finding is one; none for every other metric.
   std::span<const OperationId> shown_operations(std::size_t metric) const;
 

@@ -46,6 +46,9 @@ constexpr Text kPeriodNoMoment{"a period needs a time or a step here",
                                "el periodo necesita aquí un tiempo o un paso"};
 constexpr Text kPeriodNoStep{"\"during\" needs the name of a step",
                              "\"during\" necesita el nombre de un paso"};
+constexpr Text kStatisticOfAll{"{} is computed for all nodes together",
+                               "{} se calcula para todos los nodos juntos"};
+constexpr Text kStatisticNotThere{"no node of {0} measures {1}", "ningún nodo de {0} mide {1}"};
 constexpr Text kPeriodEmpty{"the period ends before it begins", "el periodo acaba antes de empezar"};
 constexpr Text kPeriodAtEnd{"{} is computed at the end of the run, and has no period",
                             "{} se calcula al final de la ejecución y no admite un periodo"};
@@ -259,17 +262,9 @@ ValueParser::Side ValueParser::function(const ClaimToken& name) {
     operand.source = share();
     operand.unit = Unit::proportion;
   } else if (statistic != std::end(kStatistics)) {
-    if (!is(Kind::word)) unexpected(sentence::claim_expected_value);
-    const ClaimToken metric = take();
-    auto found = lookup_.distribution({metric.text, metric.offset});
-    if (auto* wrong = std::get_if<ClaimError>(&found)) throw ParseStop{std::move(*wrong)};
-    const std::size_t position = std::get<std::size_t>(found);
-    operands::MetricStatistic source{statistic->second, position};
-    if (is_word("from") || is_word("until") || is_word("during"))
-      source.period = period(vocabulary_.metrics()[position]);
-    if (is(Kind::word)) stop_at(token_.offset, say(kClaimExpectedClose), say(kPeriodHint));
+    operands::MetricStatistic source = statistic_of(statistic->second);
+    operand.unit = vocabulary_.metrics()[source.metric].unit;
     operand.source = std::move(source);
-    operand.unit = vocabulary_.metrics()[position].unit;
   } else {
     stop_at(name.offset, say(kClaimUnknownFunction, in_quotes(name.text)), say(kClaimUnknownFunctionHint));
   }
@@ -277,6 +272,43 @@ ValueParser::Side ValueParser::function(const ClaimToken& name) {
   take();
   operand.text = since(name.offset);
   return {operand, {}, false, text_.substr(name.offset, end_ - name.offset), name.offset};
+}
+
+/// `server.wait of db during cut`, `db.server.wait`
+operands::MetricStatistic ValueParser::statistic_of(Statistic statistic) {
+  if (!is(Kind::word)) unexpected(sentence::claim_expected_value);
+  const ClaimToken name = take();
+  std::string owners;
+  std::size_t offset = name.offset;
+  auto found = lookup_.distribution({name.text, name.offset});
+  if (auto* wrong = std::get_if<ClaimError>(&found)) {
+    const std::size_t dot = name.text.find('.');
+    const std::size_t rest = vocabulary_.metric(name.text.substr(dot + 1));
+    if (rest == vocabulary_.metrics().size() || !vocabulary_.metrics()[rest].is_distribution())
+      throw ParseStop{std::move(*wrong)};
+    found = rest;
+    owners = name.text.substr(0, dot);
+  }
+  operands::MetricStatistic source{statistic, std::get<std::size_t>(found)};
+  const MetricInfo& metric = vocabulary_.metrics()[source.metric];
+  const auto begins_period = [&] { return is_word("from") || is_word("until") || is_word("during"); };
+  if (owners.empty() && take_word("of")) {
+    offset = token_.offset;
+    if (is(Kind::end) || is(Kind::close) || begins_period()) unexpected(sentence::claim_expected_value);
+    while (!is(Kind::end) && !is(Kind::close) && !begins_period()) take();
+    owners = since(offset);
+    if (owners.starts_with('{') && owners.ends_with('}')) owners = owners.substr(1, owners.size() - 2);
+  }
+  if (!owners.empty() && metric.at_end_only()) stop_at(offset, say(kStatisticOfAll, metric.name));
+  if (begins_period() || !owners.empty()) {
+    StatisticPeriod part = period(metric);
+    if (!owners.empty()) part.nodes = nodes_of(nodes_in(owners, offset));
+    if (!owners.empty() && !vocabulary_.is_measured_at(metric, part.nodes))
+      stop_at(offset, say(kStatisticNotThere, in_quotes(owners), metric.name));
+    source.period = std::move(part);
+  }
+  if (is(Kind::word)) stop_at(token_.offset, say(kClaimExpectedClose), say(kPeriodHint));
+  return source;
 }
 
 /// `from 20s until cut.end`, `during cut`

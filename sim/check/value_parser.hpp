@@ -83,6 +83,7 @@ class ValueParser {
   Side number();
   Side function(const ClaimToken& name);
   Side part_of(const ClaimToken& token, Side proportion);
+  operands::MetricStatistic statistic_of(Statistic statistic);
   StatisticPeriod period(const MetricInfo& metric);
   WindowMoment period_moment();
   operands::MarkCount mark_count();

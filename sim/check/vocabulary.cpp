@@ -310,6 +310,19 @@ void Vocabulary::add_metric(MetricInfo metric) {
   if (metric_by_name_.emplace(metric.name, metrics_.size()).second) metrics_.push_back(std::move(metric));
 }
 
+bool Vocabulary::is_measured_at(const MetricInfo& metric, const NodeSet& nodes) const {
+  const bool is_latency = metric.kind == MetricInfo::Kind::latency;
+  if (!is_latency && metric.of <= static_cast<std::size_t>(NetworkMeasure::cpu_wait)) return !nodes.empty();
+  const auto measures_it = [&](const LayerEntry& layer) {
+    if (is_latency) return history_of(layer.id) != nullptr && history_of(layer.id)->history == metric.of;
+    return !layer.protocol->measures.empty() &&
+           std::ranges::count(measure_slots_[layer.id.index()], metric.of) != 0;
+  };
+  return std::ranges::any_of(nodes, [&](NodeId node) {
+    return group_of(node) != nullptr && std::ranges::any_of(group_of(node)->layers, measures_it);
+  });
+}
+
 std::size_t Vocabulary::metric(std::string_view name) const {
   const auto found = metric_by_name_.find(name);
   return found == metric_by_name_.end() ? metrics_.size() : found->second;

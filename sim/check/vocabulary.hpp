@@ -153,6 +153,8 @@ class Vocabulary {
   std::size_t measure_of(LayerId layer, std::uint8_t measure) const {
     return measure_slots_[layer.index()][measure];
   }
+  /// Whether one of the nodes can add a value to that measure or latency.
+  bool is_measured_at(const MetricInfo& metric, const NodeSet& nodes) const;
   /// How many totals there are. Layers of one protocol share theirs.
   std::size_t totals() const { return totals_; }
   /// Which of them is number `total` of the layer. Requires that the layer's protocol declares it.

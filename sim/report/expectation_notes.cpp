@@ -109,7 +109,9 @@ std::vector<UserText> claim_notes(const Simulation& simulation, std::size_t expe
   std::set<std::string> named;
   const auto note_statistic = [&](const Operand& operand, const facts::Quantified*) {
     const auto* statistic = std::get_if<operands::MetricStatistic>(&operand.source);
-    if (statistic == nullptr || statistic->period || !named.insert(operand.text).second) return;
+    if (statistic == nullptr || (statistic->period && !statistic->period->is_whole_run()) ||
+        !named.insert(operand.text).second)
+      return;
     const ExpectationSpec& spec = simulation.blueprint().scenario.expectations[expectation];
     notes.push_back(
         metrics[statistic->metric].at_end_only()

@@ -40,7 +40,8 @@ constexpr HistoryMetric kRequestMetrics[] = {
      .says = {"requests served in each second of the run",
               "peticiones atendidas en cada segundo de la ejecución"},
      .better = Better::more,
-     .measure = served_per_second}};
+     .measure = served_per_second,
+     .is_throughput = true}};
 
 }  // namespace
 
