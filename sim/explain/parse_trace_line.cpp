@@ -70,6 +70,8 @@ RecordTest trace_line_test(Json line, std::shared_ptr<const Blueprint> blueprint
     const Json own = read_trace_line(to_json_line(record, names)).value_or(Json());
     return std::ranges::all_of(line.members(), [&](const JsonMember& wanted) {
       const Json* const value = own.find(wanted.key);
+      // In traces of version 0.1.0, a timer is its own cause.
+      if (wanted.key == "cause" && wanted.value == Json(record.cause.value)) return true;
       return !identifies(wanted) || (value != nullptr && *value == wanted.value);
     });
   };

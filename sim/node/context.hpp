@@ -11,6 +11,7 @@
 #include "sim/base/operation_value.hpp"
 #include "sim/base/random.hpp"
 #include "sim/base/units.hpp"
+#include "sim/node/cause_context.hpp"
 #include "sim/node/parcel.hpp"
 #include "sim/node/peers.hpp"
 #include "sim/node/population.hpp"
@@ -42,12 +43,15 @@ class Use {
 };
 
 template <class P>
-class Context {
+class Context : public causes::CauseContext {
  public:
   using Config = traits::Config<P>;
   using Timer = traits::Timer<P>;
 
-  Context(PopulationOf<P>& population, const Frame& frame) : population_(&population), frame_(&frame) {}
+  Context(PopulationOf<P>& population, const Frame& frame)
+      : CauseContext(frame.listener == nullptr ? nullptr : frame.effects),
+        population_(&population),
+        frame_(&frame) {}
   Context(const Context&) = delete;
   Context& operator=(const Context&) = delete;
 

@@ -266,6 +266,9 @@ template <class P>
   if constexpr (requires { requires std::is_same_v<decltype(P::formed), const FormedWhen>; })
     info.formed = P::formed;
   if constexpr (requires { info.model_limits = P::model_limits; }) info.model_limits = P::model_limits;
+  if constexpr (requires { info.resources = P::resources; }) info.resources = P::resources;
+  if constexpr (requires { info.stored = P::stored; }) info.stored = P::stored;
+  if constexpr (requires { info.deadlines = P::deadlines; }) info.deadlines = P::deadlines;
   if constexpr (requires(const Config& c) { P::reaction(c); })
     info.reaction = [](const void* c) { return P::reaction(*static_cast<const Config*>(c)); };
   if constexpr (requires(const Config& c, const Surroundings& s) { P::memory_bytes(c, s); })

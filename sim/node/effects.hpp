@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "sim/base/cause_note.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
 #include "sim/node/bodies.hpp"
@@ -69,6 +70,7 @@ struct Effect {
     terminate_above,
     kill_above,
     copies,  // a how many more copies of the write exist, about operation
+    note,    // a its position among the notes
   };
   Kind kind = Kind::send;
   std::uint8_t index = 0;
@@ -108,12 +110,19 @@ class Effects {
     return {};
   }
 
+  /// Adds a note. The result is valid until the next one.
+  causes::Note& note(causes::Note::Kind kind, std::size_t index, std::uint64_t job,
+                     const causes::Which& which);
+  /// Returns the note of an effect. Take the notes in their order.
+  causes::Note take_note(const Effect& effect);
+
   const std::vector<Effect>& list() const { return list_; }
   Bodies& bodies() const { return *bodies_; }
   void clear() { list_.clear(); }
 
  private:
   std::vector<Effect> list_;
+  std::vector<causes::Note> notes_;
   Bodies* bodies_ = nullptr;
   std::uint64_t* next_operation_ = nullptr;
 };

@@ -74,6 +74,8 @@ struct Frame {
   const Machines* machines = nullptr;
   /// By NodeId. `hosts` is empty if the scenario names no host. Both are null outside of a run.
   const std::vector<std::string>*names = nullptr, *hosts = nullptr;
+  /// Null if nobody wants notes.
+  const causes::Listener* listener = nullptr;
 };
 
 /// The ingredients of a population.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 #include "sim/base/suggest.hpp"
+#include "sim/node/setting.hpp"
 
 namespace netsplit {
 
@@ -21,6 +22,7 @@ ProtocolInfo& ProtocolInfo::operator=(ProtocolInfo&&) noexcept = default;
 ProtocolInfo::~ProtocolInfo() = default;
 
 void Registry::add(ProtocolInfo info) {
+  causes::check_settings(info);
   protocols_.push_back(std::make_shared<const ProtocolInfo>(std::move(info)));
 }
 

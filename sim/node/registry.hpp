@@ -13,6 +13,7 @@
 #include "sim/node/advice.hpp"
 #include "sim/node/answer.hpp"
 #include "sim/node/appearance.hpp"
+#include "sim/node/cause_context.hpp"
 #include "sim/node/fields.hpp"
 #include "sim/node/observe.hpp"
 #include "sim/node/pairs.hpp"
@@ -165,6 +166,9 @@ struct ProtocolInfo {
   /// The protocol that errors propose below it, if several provide a service that it needs. May be empty.
   std::string_view usual_provider;
   Appearance appearance;
+  std::span<const causes::Resource> resources;
+  std::span<const causes::Stored> stored;
+  std::span<const causes::Deadline> deadlines;
 };
 
 /// Whether a list of ports or services has one of this name.

@@ -45,7 +45,8 @@ Frame Calls::frame_for(const Parts& parts, NodeId node, LayerId layer) {
           .incarnation = run.nodes.incarnation(node),
           .machines = &run.machines,
           .names = &run.blueprint->scenario.node_names,
-          .hosts = &run.blueprint->host_of};
+          .hosts = &run.blueprint->host_of,
+          .listener = run.listener.value};
 }
 
 void Calls::make_queued(const Parts& parts, NodeId node) {
@@ -90,6 +91,7 @@ void Calls::make_queued(const Parts& parts, Frame& frame) {
       frame.layer = call.layer;
       frame.incarnation = run.nodes.incarnation(node);
       frame.local = run.local(call.layer, node);
+      if (run.takes_notes()) note_call(run, node, call);
       make_call(parts, call, frame);
     } else if (call.last_use && call.body != kNoBody) {
       run.bodies.release(call.body);
@@ -134,7 +136,10 @@ void Calls::apply(const Parts& parts, const std::vector<Effect>& effects, NodeId
       if (const BodyId reason = reason_of(e); reason != kNoBody) run.bodies.release(reason);
       continue;
     }
+    if (run.takes_notes()) [[unlikely]]
+      note_effect(run, e, node, layer, slowed_by);
     switch (e.kind) {
+      case Effect::Kind::note: break;
       case Effect::Kind::send: parts.transport.send(run, parts.above, e, node, layer); break;
       case Effect::Kind::listen:
         parts.transport.listen(node, e.node, run.nodes.local(node, run.scheduler.now()));
@@ -148,7 +153,7 @@ void Calls::apply(const Parts& parts, const std::vector<Effect>& effects, NodeId
         queue_hearers(run, e, node, layer);
         break;
       case Effect::Kind::request: queue_request(run, e, node, layer); break;
-      case Effect::Kind::measure: run.judge.on_measure(layer, e.index, e.a); break;
+      case Effect::Kind::measure: run.judge.on_measure(layer, e.index, e.a, node); break;
       case Effect::Kind::total: run.judge.on_total(layer, e.index, e.a); break;
       case Effect::Kind::history: apply_history(run, e, node, layer); break;
       case Effect::Kind::rank:
@@ -425,22 +430,13 @@ void Calls::start_node(const Parts& parts, NodeId node) {
   after_event(parts, run.current, node);
 }
 
-void Calls::clear_timers(const RunState& run, NodeId node) {
-  const GroupWiring& g = run.group(node);
-  for (std::uint16_t h = 0; h < g.height; ++h)
-    clear_timers(run, LayerId{static_cast<std::uint16_t>(g.bottom.value + h)}, node);
-}
-
-void Calls::clear_timers(const RunState& run, LayerId layer, NodeId node) {
-  timers_.clear(run.wiring(), layer, node);
-  armed_behind_.erase(armed_behind_.lower_bound({layer, node, 0, 0}),
-                      armed_behind_.lower_bound({layer, NodeId{node.value + 1}, 0, 0}));
-}
-
 void Calls::reschedule_timers(RunState& run, NodeId node) {
   timers_.for_each(run.wiring(), run.group(node), node,
                    [&](LayerId layer, std::uint8_t timer, ArmedTimer& armed, std::uint32_t entry) {
+                     const EventId former = armed.event;
                      schedule_timer(run, armed, layer, node, timer, entry);
+                     if (run.takes_notes())
+                       run.note({.kind = NoteKind::renumbered, .job = former.value, .message = armed.event});
                    });
 }
 

@@ -31,6 +31,8 @@ struct PendingCall {
   std::uint16_t depth = 0;
   /// The last mark before it was queued.
   MarkId behind{};
+  /// The row of the cause graph that queued it.
+  causes::RowId row = causes::kNoRow;
 };
 
 /// A value.
@@ -126,6 +128,7 @@ class Calls {
     calls_.push_back(call);
     calls_.back().depth = static_cast<std::uint16_t>(depth_ + 1);
     calls_.back().behind = run.last_mark;
+    if (run.takes_notes()) calls_.back().row = run.listener.value->current_row();
   }
   /// make_calls(), and its parts: inlined, as most events are one call.
   [[gnu::always_inline]] inline void call_at_once(const Parts& parts, NodeId node, const PendingCall& first);
@@ -154,6 +157,12 @@ class Calls {
   void queue_request(RunState& run, const Effect& effect, NodeId node, LayerId layer);
   [[gnu::always_inline]] inline void schedule_timer(RunState& run, ArmedTimer& timer, LayerId layer,
                                                     NodeId node, std::uint8_t index, std::uint32_t entry);
+
+  // calls_notes.cpp: notes for the cause graph. All require RunState::takes_notes().
+
+  /// Call it before the effect is applied.
+  void note_effect(RunState& run, const Effect& effect, NodeId node, LayerId layer, FaultId slowed_by);
+  static void note_call(const RunState& run, NodeId node, const PendingCall& call);
 
   // stops.cpp: layers that stop what is above them
 

@@ -1,3 +1,4 @@
+// The timers that survive a crash or a `set` step.
 // The step `set` restarts only the timers that its parameter affects. Protocols arm all their timers in
 // on_configured, so a repeated step would otherwise keep them from firing.
 
@@ -38,6 +39,18 @@ std::vector<Effect> Calls::without_needless_restarts(RunState& run, const Frame&
   std::erase_if(effects,
                 [&](const Effect& e) { return is_of_timer(e) && is_kept[{e.index, e.about.value}]; });
   return effects;
+}
+
+void Calls::clear_timers(const RunState& run, NodeId node) {
+  const GroupWiring& g = run.group(node);
+  for (std::uint16_t h = 0; h < g.height; ++h)
+    clear_timers(run, LayerId{static_cast<std::uint16_t>(g.bottom.value + h)}, node);
+}
+
+void Calls::clear_timers(const RunState& run, LayerId layer, NodeId node) {
+  timers_.clear(run.wiring(), layer, node);
+  armed_behind_.erase(armed_behind_.lower_bound({layer, node, 0, 0}),
+                      armed_behind_.lower_bound({layer, NodeId{node.value + 1}, 0, 0}));
 }
 
 }  // namespace netsplit

@@ -6,6 +6,20 @@
 #include "sim/run/transport/transport.hpp"
 
 namespace netsplit {
+namespace {
+
+causes::Note processor_note(NoteKind kind, const Event& event) {
+  return {
+      .kind = kind, .index = causes::kProcessor, .node = event.node, .message = event.id(), .is_timed = true};
+}
+
+/// A message has no number until it leaves, so its body identifies the job.
+causes::Note processor_note(NoteKind kind, NodeId node, const Departure& departure) {
+  return {
+      .kind = kind, .index = causes::kProcessor, .node = node, .job = departure.body.value, .is_timed = true};
+}
+
+}  // namespace
 
 void Processors::equip(RunState& run) {
   for (const Group& group : run.blueprint->scenario.groups) {
@@ -41,6 +55,13 @@ void Processors::take_up(RunState& run, NodeId node, Processor::Doing doing, std
   p.busy += cost;
   p.done = run.scheduler.now() + cost;
   run.scheduler.schedule(p.done, pack(EventKind::work_done, 0, kNoLayer), node, ++p.work);
+  if (!run.takes_notes()) return;
+  causes::Note note = doing == Processor::Doing::sending
+                          ? processor_note(NoteKind::take, node, p.departures.front())
+                          : processor_note(NoteKind::take, p.arrivals.front().event);
+  note.lasts = cost;
+  slowness_.for_each_fault(node, [&](FaultId fault) { note.fault = fault; });
+  run.note(note);
 }
 
 void Processors::post(RunState& run, NodeId node, Departure departure) {
@@ -48,6 +69,7 @@ void Processors::post(RunState& run, NodeId node, Departure departure) {
   const std::int64_t bytes = departure.told.b;
   departure.told.cause = run.current;
   p.departures.push(departure);
+  if (run.takes_notes()) run.note(processor_note(NoteKind::wait, node, departure));
   if (p.doing == Processor::Doing::nothing) take_up(run, node, Processor::Doing::sending, bytes);
 }
 
@@ -59,6 +81,7 @@ void Processors::line_up(RunState& run, Transport& transport, Above above, const
   p.arrivals.push({event, took, run.scheduler.now()});
   if (!waits) return serve(run, transport, above, node);
   if (run.is_watched()) run.tell({.kind = RecordKind::queued, .event = event.id(), .node = node});
+  if (run.takes_notes()) run.note(processor_note(NoteKind::wait, event));
 }
 
 /// Goes on with what waits, until the processor is at work or nothing is left.
@@ -70,11 +93,13 @@ void Processors::serve(RunState& run, Transport& transport, Above above, NodeId 
     if (!p.departures.empty()) return take_up(run, node, Doing::sending, p.departures.front().told.b);
     if (p.arrivals.empty()) return;
     const Event event = p.arrivals.front().event;
-    run.judge.on_measure(NetworkMeasure::cpu_wait, (run.scheduler.now() - p.arrivals.front().since).count());
+    run.judge.on_measure(NetworkMeasure::cpu_wait, (run.scheduler.now() - p.arrivals.front().since).count(),
+                         node);
     const Tag tag = unpack(event.tag());
     // A message to the node itself is not serialised.
     if (carries_message(tag.kind) && run.sender(event, tag) != node)
       return take_up(run, node, Doing::receiving, run.bodies.packet(BodyId{event.data}).bytes);
+    if (run.takes_notes()) run.note(processor_note(NoteKind::take, event));
     have_turn(run, transport, above, p.arrivals.take());
   }
 }
@@ -99,6 +124,7 @@ void Processors::work_done(RunState& run, Transport& transport, Above above, con
   if (std::exchange(p.doing, Doing::nothing) == Doing::sending) {
     Departure departure = p.departures.take();
     run.current = departure.told.cause;
+    if (run.takes_notes()) run.note(processor_note(NoteKind::resume, event.node, departure));
     transport.depart(run, above, departure);
   } else {
     have_turn(run, transport, above, p.arrivals.take());

@@ -74,6 +74,12 @@ void RunState::tell(Record record) {  // NOLINT(readability-make-member-function
   observer.value->on(record);
 }
 
+void RunState::note(causes::Note note) const {
+  note.time = scheduler.now();
+  note.cause = current;
+  listener.value->on(note);
+}
+
 void RunState::touch(FaultId fault, NodeId node) {
   if (fault != kNoFault) insert(effect_of(fault).nodes, node);
 }

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/base/cause_note.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "sim/check/judge.hpp"
 #include "sim/engine/scheduler.hpp"
@@ -23,6 +24,8 @@
 #include "sim/trace/record.hpp"
 
 namespace netsplit {
+
+using NoteKind = causes::Note::Kind;
 
 /// A member that a copy does not take over.
 template <class T>
@@ -67,6 +70,7 @@ struct RunState {
   Oddities oddities;
   std::map<MarkRef, MarkTally> tallies;
   Transient<Observer*> observer;
+  Transient<causes::Listener*> listener;
 
   /// Steps that were added by hand, numbered after the blueprint's.
   struct AddedStep {
@@ -133,6 +137,9 @@ struct RunState {
   bool is_watched() const { return observer.value != nullptr; }
   /// Hands a record to the observer. Requires is_watched().
   void tell(Record record);
+  bool takes_notes() const { return listener.value != nullptr; }
+  /// Hands a note to the listener. Requires takes_notes().
+  void note(causes::Note note) const;
 
   /// The receipt of a fault that has an effect right now.
   Receipt& effect_of(FaultId fault) {

@@ -55,6 +55,7 @@ class Simulation final : public World {
   /// Watches from now on; null ends it. The observer must outlive the simulation or be taken off.
   void observe(Observer* observer) {
     run_.observer.value = observer;
+    run_.listener.value = observer == nullptr ? nullptr : observer->listener();
     if (observer != nullptr && observer->asks_since_when() && run_.counters.events == 0)
       run_.judge.follow_all();
   }
@@ -74,6 +75,8 @@ class Simulation final : public World {
   const Stacks& stacks() const { return run_.stacks; }
   const Bodies& bodies() const { return run_.bodies; }
   std::size_t pending() const { return run_.scheduler.pending(); }
+  /// The number that the next message or timer gets.
+  EventId next_event() const { return run_.scheduler.next_id(); }
   const Timers& timers() const { return calls_.timers(); }
   const std::vector<DoubleHold>& double_holds() const { return calls_.holdings().double_holds(); }
   /// Events of the node that wait: until it goes on, has room in its send buffers, or has time for them.

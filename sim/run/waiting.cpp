@@ -98,6 +98,7 @@ void Calls::go_on(const Parts& parts, NodeId node, LayerId layer) {
     found->second.kept.pop_front();
     if (!kept.is_event) {
       run.current = kept.cause;
+      if (run.takes_notes()) note_call(run, node, kept.call);
       make_calls(parts, node, kept.call);
       parts.above.after_event(run.current, node);
       continue;

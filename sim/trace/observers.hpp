@@ -18,6 +18,12 @@ class Observers final : public Observer {
   bool asks_since_when() const override {
     return std::any_of(all_.begin(), all_.end(), [](const Observer* o) { return o->asks_since_when(); });
   }
+  /// Only the first observer that wants notes gets them.
+  causes::Listener* listener() override {
+    for (Observer* observer : all_)
+      if (causes::Listener* const found = observer->listener()) return found;
+    return nullptr;
+  }
 
  private:
   std::vector<Observer*> all_;

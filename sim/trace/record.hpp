@@ -10,6 +10,9 @@
 namespace netsplit {
 
 struct Because;
+namespace causes {
+class Listener;
+}
 
 enum class RecordKind : std::uint8_t {
   start,  // node's protocols start (also after a restart)
@@ -144,6 +147,8 @@ class Observer {
   /// Whether it wants to know since when what decided an expectation had been so: all claims are then
   /// followed.
   virtual bool asks_since_when() const { return false; }
+  /// The receiver of the run's notes, or null. Simulation::observe() asks once.
+  virtual causes::Listener* listener() { return nullptr; }
 };
 
 }  // namespace netsplit

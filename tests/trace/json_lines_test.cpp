@@ -57,14 +57,15 @@ TEST_CASE("every kind of record is one line of JSON with its kind, its time, its
                   .cause = EventId{6},
                   .node = NodeId{0},
                   .other = NodeId{1},
-                  .fault = FaultId{0}};
+                  .fault = FaultId{0},
+                  .a = 4};
     const std::string line = to_json_line(record, names);
     CHECK(line.find('\n') == std::string::npos);
     const Json json = parsed(line);
     CHECK(json.find("kind")->text() == name_of(record.kind));
     CHECK(json.find("t")->integer() == 5);
     CHECK(json.find("event")->integer() == 7);
-    CHECK(json.find("cause")->integer() == 6);
+    CHECK(json.find("cause")->integer() == (record.kind == RecordKind::timer ? 4 : 6));
     CHECK(json.find("fault")->text() == "fault");
     if (record.kind == RecordKind::send_blocked || record.kind == RecordKind::send_resumed) {
       CHECK(json.find("to") != nullptr);

@@ -31,6 +31,7 @@ void Lanes::break_stream(RunState& run, Above above, ConnectionIndex index, Conn
   const std::vector<LayerId> users = c.users.to_vector();
   ++c.in_flight;  // it stays until all is done
   run.hash(kBrokenHash + to.value, from);
+  if (run.takes_notes()) run.note({.kind = NoteKind::connection, .message = c.last_message});
   if (run.is_watched())
     run.tell({.kind = RecordKind::stream_broken,
               .event = run.current,
@@ -76,6 +77,7 @@ void Lanes::stop_using(RunState& run, NodeId node, std::uint16_t from_height) {
 
 void Lanes::tell_end(RunState& run, const Connection& c, ConnectionEnd why) {
   run.hash(kEndedHash + c.to.value, c.from);
+  if (run.takes_notes()) run.note({.kind = NoteKind::connection, .message = c.last_message});
   if (run.is_watched())
     run.tell({.kind = RecordKind::connection_ended,
               .index = static_cast<std::uint8_t>(why),

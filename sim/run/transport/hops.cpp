@@ -79,7 +79,12 @@ Fate Transport::forward(RunState& run, std::uint32_t packet) {
   }
   const SimTime now = run.scheduler.now();
   const Fate fate = network_.send({t.at, next, t.key, now, 0}, t.bytes);
-  measure(run, fate);
+  measure(run, fate, t.at);
+  if (run.takes_notes()) {
+    if (unpack(t.tag).kind == EventKind::segment)
+      lanes().note_crossing(run, t.body.value, {t.at, next}, t.bytes, fate);
+    else note_crossing(run, {t.at, next, t.bytes, t.message}, fate);
+  }
   if (fate.drop != Drop::none) {
     lose(run, packet, fate.drop, fate.fault);
     return fate;
@@ -105,6 +110,7 @@ void Transport::arrive_hop(RunState& run, Above above, const Event& event, const
   if (arrival.kind == Network::Arrival::Kind::dropped) return lose(run, packet, Drop::cut, arrival.fault);
   if (arrival.kind == Network::Arrival::Kind::held) {
     hold_back(run, event, t.at, arrival.fault);
+    if (is_segment) lanes().note_stall(run, t.body.value, Drop::cut, arrival.fault);
     if (run.is_watched() && !is_segment)
       run.tell({.kind = RecordKind::held,
                 .index = tag.index,
@@ -145,7 +151,7 @@ Event Transport::packet_event(const RunState& run, const Transit& t) const {
 void Transport::lose(RunState& run, std::uint32_t packet, Drop why, FaultId fault) {
   const Transit lost = transits_.take(packet);
   if (unpack(lost.tag).kind == EventKind::segment)
-    return lanes().lose_segment(run, lost.body.value, lost.to, fault);
+    return lanes().lose_segment(run, lost.body.value, lost.to, fault, why);
   drop_packet(run, packet_event(run, lost), unpack(lost.tag), why, fault);
 }
 

@@ -60,6 +60,7 @@ bool Transport::believes(RunState& run, const Event& event, const Tag& tag) {
     return false;
   }
   ++run.counters.forgeries;
+  if (run.takes_notes()) run.note({.kind = NoteKind::believed, .node = event.node, .message = event.id()});
   run.hash(kAcceptedHash, event.node);
   return true;
 }
@@ -81,7 +82,10 @@ void Transport::tap(RunState& run, const PacketKey& key, std::uint32_t tag, Body
     Draws draws = packet_draws(run.blueprint->seed ^ hash_name(step.name), key.from, key.to, key.port_hash,
                                key.sent, key.ordinal);
     if (!draws.chance(verb.chance)) continue;
+    const std::uint64_t overheard = run.counters.overheard;
     if (verb.kind != Intrusion::forge) overhear(run, verb.by, fault);
+    if (run.takes_notes() && run.counters.overheard != overheard)
+      run.note({.kind = NoteKind::overheard, .node = verb.by, .message = crossing.message, .fault = fault});
     if (verb.kind == Intrusion::alter) {
       alter(run, fault, what, body, draws, crossing.message, *message);
     } else if (verb.kind != Intrusion::overhear && verb.by != run.bodies.packet(body).to) {

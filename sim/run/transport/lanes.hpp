@@ -31,7 +31,7 @@ class Lanes {
 
   void arrive_segment(RunState& run, Above above, const Event& event);
   void segment_at_door(RunState& run, Above above, const Event& event);
-  void lose_segment(RunState& run, std::uint32_t number, NodeId to, FaultId fault);
+  void lose_segment(RunState& run, std::uint32_t number, NodeId to, FaultId fault, Drop why = Drop::loss);
   /// A fault has dropped or slowed this segment. Its receipt counts each message that waits for it once.
   void count_delay(RunState& run, std::uint32_t number, FaultId fault);
   void stream_timer(RunState& run, Above above, const Event& event);
@@ -52,7 +52,18 @@ class Lanes {
   /// Closes the connections that only the stopped layers, from that height on, have used.
   void stop_using(RunState& run, NodeId node, std::uint16_t from_height);
 
+  // lane_notes.cpp: notes for the cause graph. `number` is that of a segment.
+
+  /// Requires RunState::takes_notes().
+  void note_crossing(const RunState& run, std::uint32_t number, std::pair<NodeId, NodeId> link,
+                     std::uint32_t bytes, const Fate& fate) const;
+  /// The segment is lost or held, so messages wait. Drop::none: its target is paused.
+  void note_stall(const RunState& run, std::uint32_t number, Drop why, FaultId fault);
+
  private:
+  void note_sending(const RunState& run, ConnectionIndex index, std::uint32_t message);
+  void note_fragment(const RunState& run, ConnectionIndex index, const Fragment& fragment);
+
   // connections.cpp and connection_ends.cpp: opening and ending
 
   ConnectionIndex add_way(const RunState& run, NodeId from, NodeId to, Lane lane);

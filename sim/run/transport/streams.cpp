@@ -76,6 +76,7 @@ void Lanes::send(RunState& run, Above above, const PacketKey& key, Lane lane, st
   const std::uint32_t owner = position_of(told.layer, c.users);
   c.sender.add(message, transport_.transits()[message].bytes, owner);
   pump(run, index);
+  if (run.takes_notes()) note_sending(run, index, message);
   if (!has_room(streams_.connections[index], told.layer)) wait_for_room(above, index, told.layer);
 }
 
@@ -104,9 +105,10 @@ Fate Lanes::transmit(RunState& run, ConnectionIndex index, Segment segment, std:
                                                               .key = combine(who, packet)}));
   }
   const Fate fate = transport_.network().send({from, to, lane, now, packet}, bytes);
-  transport_.measure(run, fate);
+  transport_.measure(run, fate, from);
+  if (run.takes_notes()) note_crossing(run, number, {from, to}, bytes, fate);
   if (fate.drop != Drop::none) {
-    lose_segment(run, number, to, fate.fault);
+    lose_segment(run, number, to, fate.fault, fate.drop);
     return fate;
   }
   if (fate.fault != kNoFault) count_delay(run, number, fate.fault);
@@ -124,10 +126,11 @@ void Lanes::pump(RunState& run, ConnectionIndex index) {
   while (streams_.connections[index].sends()) {
     const auto fragment = streams_.connections[index].sender.next(now, settings);
     if (!fragment) break;
+    const NodeId from = streams_.connections[index].from;
     if (fragment->first && !fragment->again && fragment->message != kFin)
       run.judge.on_measure(NetworkMeasure::head_of_line,
-                           (now - transport_.transits()[fragment->message].sent).count());
-    const NodeId from = streams_.connections[index].from;
+                           (now - transport_.transits()[fragment->message].sent).count(), from);
+    if (run.takes_notes()) note_fragment(run, index, *fragment);
     const Fate fate = transmit(
         run, index, {.kind = Segment::Kind::fragment, .from = from, .fragment = *fragment}, fragment->bytes);
     const bool holds = fate.queued && transport_.network().last_turn().accepted;
@@ -202,10 +205,11 @@ void Lanes::arrive_segment(RunState& run, Above above, const Event& event) {
   const NodeId node = event.node;
   const NodeId from = streams_.segments[number].from;
   const Network::Arrival arrival = transport_.network().arrive(from, node);
-  if (arrival.kind == Network::Arrival::Kind::dropped) return lose_segment(run, number, node, arrival.fault);
+  if (arrival.kind == Network::Arrival::Kind::dropped)
+    return lose_segment(run, number, node, arrival.fault, Drop::cut);
   if (arrival.kind == Network::Arrival::Kind::held) {
     transport_.hold_back(run, event, from, arrival.fault);
-    return;
+    return note_stall(run, number, Drop::cut, arrival.fault);
   }
   segment_at_door(run, above, event);
 }
@@ -220,10 +224,13 @@ void Lanes::segment_at_door(RunState& run, Above above, const Event& event) {
   const bool is_there = transport_.addresses().own(node) == (node == c.to ? c.to_address : c.from_address);
   if (!run.nodes.is_up(node)) {
     if (is_there) answer_for_process(run, node, Segment{streams_.segments[number]});
-    return lose_segment(run, number, node, kNoFault);
+    return lose_segment(run, number, node, kNoFault, Drop::node_down);
   }
-  if (!is_there) return lose_segment(run, number, node, transport_.addresses().mover(node));
-  if (run.nodes.is_paused(node)) return run.park(event, node);
+  if (!is_there) return lose_segment(run, number, node, transport_.addresses().mover(node), Drop::moved);
+  if (run.nodes.is_paused(node)) {
+    run.park(event, node);
+    return note_stall(run, number, Drop::none, run.paused[node].by);
+  }
   const Segment segment = streams_.segments.take(number);
   run.hash(kSegmentHash + static_cast<std::uint64_t>(segment.kind), node);
   if (run.nodes.listens(node))
@@ -350,7 +357,8 @@ void Lanes::count_delay(RunState& run, std::uint32_t number, FaultId fault) {
 }
 
 /// A packet of a connection does not arrive. Nothing tells its sender.
-void Lanes::lose_segment(RunState& run, std::uint32_t number, NodeId to, FaultId fault) {
+void Lanes::lose_segment(RunState& run, std::uint32_t number, NodeId to, FaultId fault, Drop why) {
+  note_stall(run, number, why, fault);
   if (fault != kNoFault) count_delay(run, number, fault);
   const Segment segment = streams_.segments.take(number);
   if (fault != kNoFault && run.is_watched()) tell_held(run, segment, fault);

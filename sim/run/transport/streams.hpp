@@ -82,6 +82,8 @@ struct Connection {
   SimTime timer_at{};
 
   std::optional<TwoWay> two_way;
+  /// The last message that was sent on it. Only notes need it.
+  EventId last_message = kNoEvent;
 
   /// Whether fragments leave on it.
   bool sends() const { return state == State::open || state == State::closing; }

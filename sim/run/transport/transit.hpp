@@ -37,6 +37,9 @@ struct Transit {
   FaultId fault = kNoFault;
   /// The fault whose receipt has last counted it as delayed.
   FaultId delayed_by = kNoFault;
+  /// Only for notes: its first fragment has left, and 1 + the Drop of its last stall.
+  bool has_left = false;
+  std::uint8_t stall = 0;
 };
 
 using Transits = Slab<Transit>;

@@ -122,16 +122,19 @@ EventId Transport::send_straight(RunState& run, const PacketKey& key, std::uint3
                                  const Leaving& leaving) {
   const Fate fate = network_.send(key, static_cast<std::uint32_t>(leaving.bytes));
   if (fate.queued || network_.last_bad_run() != 0) [[unlikely]]
-    measure(run, fate);
+    measure(run, fate, key.from);
   const std::uint32_t data = body == kNoBody ? key.from.value : body.value;
   if (fate.drop == Drop::none) [[likely]] {
     if (fate.fault != kNoFault) ++run.effect_of(fate.fault).delayed;
     const EventId message = run.scheduler.schedule(key.sent + fate.delay, tag, key.to, data);
-    if (run.is_watched()) tell_leaving(run, key, body, leaving, message, fate.delay, fate.fault);
+    if (!run.is_watched()) return message;
+    tell_leaving(run, key, body, leaving, message, fate.delay, fate.fault);
+    if (run.takes_notes()) note_crossing(run, {key.from, key.to, leaving.bytes, message}, fate);
     return message;
   }
   const EventId message = run.scheduler.allocate_id();
   if (run.is_watched()) tell_leaving(run, key, body, leaving, message, Duration{0});
+  if (run.takes_notes()) note_crossing(run, {key.from, key.to, leaving.bytes, message}, fate);
   drop_packet(run, Event::make(key.sent, message, tag, key.to, data), unpack(tag), fate.drop, fate.fault);
   return kNoEvent;
 }
@@ -147,15 +150,32 @@ void Transport::tell_leaving(RunState& run, const PacketKey& key, BodyId body, c
 }
 
 /// Adds what the network has measured of a packet that was just sent.
-void Transport::measure(RunState& run, const Fate& fate) {
+void Transport::measure(RunState& run, const Fate& fate, NodeId from) {
   if (network_.last_bad_run() != 0)
-    run.judge.on_measure(NetworkMeasure::bad_run, static_cast<std::int64_t>(network_.last_bad_run()));
+    run.judge.on_measure(NetworkMeasure::bad_run, static_cast<std::int64_t>(network_.last_bad_run()), from);
   if (!fate.queued) return;
   const Transmitter::Turn& turn = network_.last_turn();
-  run.judge.on_measure(NetworkMeasure::found, turn.found);
+  run.judge.on_measure(NetworkMeasure::found, turn.found, from);
   if (!turn.accepted) return;
-  run.judge.on_measure(NetworkMeasure::wait, turn.waited.count());
-  run.judge.on_measure(NetworkMeasure::sojourn, turn.sojourn().count());
+  run.judge.on_measure(NetworkMeasure::wait, turn.waited.count(), from);
+  run.judge.on_measure(NetworkMeasure::sojourn, turn.sojourn().count(), from);
+}
+
+void Transport::note_crossing(const RunState& run, const Offered& packet, const Fate& fate) const {
+  if (!fate.queued && fate.fault == kNoFault && network_.zones() == nullptr) return;
+  const Transmitter::Turn turn = fate.queued ? network_.last_turn() : Transmitter::Turn{};
+  run.note({.kind = NoteKind::crossed,
+            .index = causes::kLink,
+            .node = packet.from,
+            .which = {.peer = packet.to, .has = turn.found},
+            .message = packet.message,
+            .amount = packet.bytes,
+            .is_timed = fate.queued,
+            .waits = turn.waited,
+            .lasts = turn.serialised,
+            .is_fragment = packet.is_fragment,
+            .drop = static_cast<std::uint8_t>(fate.drop),
+            .fault = fate.fault});
 }
 
 void Transport::arrive(RunState& run, Above above, const Event& event, const Tag& tag) {
@@ -227,7 +247,7 @@ void Transport::drop_packet(RunState& run, const Event& event, const Tag& tag, D
 void Transport::discard(RunState& run, const Event& event, Drop why, FaultId fault) {
   const Tag tag = unpack(event.tag());
   if (carries_message(tag.kind)) drop_packet(run, event, tag, why, fault);
-  else if (tag.kind == EventKind::segment) lanes().lose_segment(run, event.data, event.node, fault);
+  else if (tag.kind == EventKind::segment) lanes().lose_segment(run, event.data, event.node, fault, why);
   else if (tag.kind == EventKind::hop || tag.kind == EventKind::translated) lose(run, event.data, why, fault);
 }
 

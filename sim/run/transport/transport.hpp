@@ -81,7 +81,16 @@ class Transport final : public Vicinity {
   Fate forward(RunState& run, std::uint32_t packet);
   Event packet_event(const RunState& run, const Transit& t) const;
   /// Adds a packet's time on its link to the network's metrics.
-  void measure(RunState& run, const Fate& fate);
+  void measure(RunState& run, const Fate& fate, NodeId from = kNobody);
+  /// A packet that was offered to a link. Acknowledgements and handshakes belong to no message.
+  struct Offered {
+    NodeId from, to;
+    std::int64_t bytes = 0;
+    EventId message = kNoEvent;
+    bool is_fragment = false;
+  };
+  /// Requires RunState::takes_notes().
+  void note_crossing(const RunState& run, const Offered& packet, const Fate& fate) const;
   /// Keeps a packet until the cut or hold ends.
   void hold_back(RunState& run, const Event& event, NodeId from, FaultId fault);
   void note_heard(NodeId node, NodeId peer, LocalTime now) { traffic_.note(node, peer, now); }
