@@ -84,6 +84,7 @@ struct ActorClient {
   using Marks = List<FoundActor, targets::WrongTarget>;
   enum class Timer : std::uint8_t { next, patience, redeliver, identify };
   static constexpr std::string_view timer_names[] = {"next", "patience", "redeliver", "identify"};
+  static constexpr causes::Deadline deadlines[] = {{Timer::patience, "patience"}};
   static constexpr std::string_view operations[] = {"tell"};
   static constexpr std::string_view history = "request";
   static constexpr std::string_view spanish_history = "peticiones";

@@ -185,9 +185,17 @@ void ActorSystem::put(Ctx& ctx, std::size_t place, std::size_t instance, Envelop
     return answer(ctx, envelope, serving::Result::ok);
   }
   ctx.measure(1, static_cast<std::int64_t>(actor.mailbox.size()));
-  if (const auto lost = actor.mailbox.put(std::move(envelope), kind.settings.mailbox))
+  envelope.job = ++messages_;
+  const causes::Which which = which_actor(number_of(place, instance));
+  ctx.wait(kActor, envelope.job, which);
+  if (const auto lost = actor.mailbox.put(std::move(envelope), kind.settings.mailbox)) {
+    const auto scope = ctx.take(kActor, lost->envelope.job, which);
+    ctx.release(kActor, lost->envelope.job);
+    ctx.refuse(kActor, which);
     lose(ctx, kind, actor, *lost);
-  else ++waiting_;
+  } else {
+    ++waiting_;
+  }
   if (actor.state == State::idle) submit(ctx, number_of(place, instance));
 }
 
@@ -229,6 +237,7 @@ void ActorSystem::answer(Ctx& ctx, const Envelope& envelope, serving::Result res
 }
 
 void ActorSystem::drop(Ctx& ctx, NodeId sender, const Label& path, Unheard why) {
+  ctx.decide(kDeadLetter, {.label = path});
   ctx.add(kDeadLetters, 1);
   if (unheard_.insert({sender, path, why}).second)
     ctx.mark(DeadLetter{sender, path}, {.says = say(kUnheard[static_cast<std::size_t>(why)])});
@@ -239,6 +248,7 @@ void ActorSystem::empty(Ctx& ctx, Actor& actor) {
   if (actor.mailbox.empty()) return;
   waiting_ -= actor.mailbox.size();
   ctx.add(kDeadLetters, static_cast<std::int64_t>(actor.mailbox.size()));
+  while (ctx.records_causes() && !actor.mailbox.empty()) ctx.release(kActor, actor.mailbox.take().job);
   actor.mailbox = {};
 }
 

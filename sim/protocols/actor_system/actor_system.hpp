@@ -63,6 +63,29 @@ struct ActorSystem : acting::ActorHost {
                      Escalated, BreakerOpened, BreakerClosed, DeadLetter, targets::WrongTarget>;
   enum class Timer : std::uint8_t { handled, call, restart, reset, thread };
   static constexpr std::string_view timer_names[] = {"handled", "call", "restart", "reset", "thread"};
+  enum Awaited : std::uint8_t { kActor, kThread, kRestart };
+  static constexpr causes::Resource resources[] = {
+      {.name = "actor",
+       .says = {"the actor {label}", "el actor {label}"},
+       .kind = causes::Resource::Kind::lock},
+      {.name = "thread",
+       .says = {"a thread of the dispatcher {label}", "un hilo del dispatcher {label}"},
+       .capacity = "threads"},
+      {.name = "restart",
+       .says = {"the end of the back-off before a restart", "el fin de la espera previa a un reinicio"},
+       .kind = causes::Resource::Kind::condition}};
+  enum Remembered : std::uint8_t { kBreaker, kFailure, kDeadLetter };
+  static constexpr causes::Stored stored[] = {
+      {.name = "breaker",
+       .says = {"the circuit breaker of {label} at {node} is open",
+                "el circuit breaker de {label} en {node} está abierto"}},
+      {.name = "failure",
+       .says = {"the actor {label} of {node} fails, and loses its message",
+                "el actor {label} de {node} falla y pierde su mensaje"}},
+      {.name = "dead-letter",
+       .says = {"no actor {label} of {node} takes the message",
+                "ningún actor {label} de {node} acepta el mensaje"}}};
+  static constexpr causes::Deadline deadlines[] = {{Timer::call}, {Timer::thread}};
   /// What the actors did, for who counts what was done again.
   static constexpr std::string_view history = "effect";
   static constexpr std::string_view spanish_history = "efectos";
@@ -207,6 +230,12 @@ struct ActorSystem : acting::ActorHost {
 
   // Threads at work: work.cpp.
   void give_threads(Ctx& ctx, std::size_t dispatcher);
+  /// For `why`, messages wait for their actor. While the actor itself waits, this job holds it.
+  static std::uint64_t own_job(actors::ActorNumber number) { return ~number; }
+  causes::Which which_actor(actors::ActorNumber number);
+  causes::Which which_thread(actors::ActorNumber number);
+  void begin_own_wait(Ctx& ctx, actors::ActorNumber number, Awaited resource);
+  static void end_own_wait(Ctx& ctx, actors::ActorNumber number);
   /// It has mail and nothing to do.
   void submit(Ctx& ctx, actors::ActorNumber number);
   void watch(Ctx& ctx, actors::ActorNumber number);
@@ -250,6 +279,7 @@ struct ActorSystem : acting::ActorHost {
   /// Calls outside that are not answered yet.
   std::map<std::uint64_t, actors::ActorNumber> calls_;
   std::uint64_t next_call_ = 0;
+  std::uint64_t messages_ = 0;
   std::uint64_t waiting_ = 0;
   std::uint64_t restarts_ = 0;
   /// What was told of dead letters: by whom, to which path, and why.

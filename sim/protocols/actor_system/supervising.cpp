@@ -45,8 +45,10 @@ void ActorSystem::supervise(Ctx& ctx, ActorNumber number, bool by_child) {
       }
       ctx.arm(Timer::restart, decision.after, About{number});
       retire(number, State::away);
+      begin_own_wait(ctx, number, kRestart);
       for (const actors::Envelope& lost : actor.mailbox.shrink(room_while_away(kind, actor))) {
         --waiting_;
+        ctx.release(kActor, lost.job);
         drop(ctx, lost.sender.node, kind.settings.path, Unheard::stash_full);
       }
       return;
@@ -98,6 +100,7 @@ void ActorSystem::restart(Ctx& ctx, ActorNumber number) {
   Kind& kind = kind_of(number);
   Actor& actor = actor_of(number);
   if (!kind.lives || actor.then.value_or(actor.state) != State::away) return;
+  end_own_wait(ctx, number);
   if (is_news(ctx, kind)) ctx.mark(ActorRestarted{kind.settings.path});
   // It has not let go of its thread yet.
   if (actor.then) return actor.then.reset();

@@ -20,6 +20,7 @@ void ActorSystem::give_threads(Ctx& ctx, std::size_t dispatcher) {
   while (const auto number = dispatchers_[dispatcher].begin()) {
     // Stopped or started anew, it may have lost what it was to do.
     Actor& actor = actor_of(*number);
+    end_own_wait(ctx, *number);
     if (!actor.mailbox.empty() && !actor.then) {
       work(ctx, *number);
       continue;
@@ -40,7 +41,9 @@ void ActorSystem::submit(Ctx& ctx, ActorNumber number) {
 /// One at a time is enough: who comes later waits longer.
 void ActorSystem::watch(Ctx& ctx, ActorNumber number) {
   Kind& kind = kind_of(number);
-  if (actor_of(number).state != State::due || kind.is_watched) return;
+  if (actor_of(number).state != State::due) return;
+  begin_own_wait(ctx, number, kThread);
+  if (kind.is_watched) return;
   kind.is_watched = true;
   ctx.arm(Timer::thread, std::max(mean(kind.settings.service), kShortWait), About{number});
 }
@@ -62,6 +65,8 @@ void ActorSystem::work(Ctx& ctx, ActorNumber number) {
   Actor& actor = actor_of(number);
   actor.state = State::busy;
   actor.at = actor.mailbox.take();
+  const auto scope = ctx.take(kActor, actor.at.job, which_actor(number));
+  ctx.take(kThread, actor.at.job, which_thread(number)).keep();
   --waiting_;
   ctx.measure(0, ctx.now() - actor.at.arrived);
   if (const auto* bounded = std::get_if<actors::Bounded>(&kind.settings.mailbox);
@@ -93,7 +98,10 @@ void ActorSystem::call_out(Ctx& ctx, ActorNumber number) {
   Kind& kind = kind_of(number);
   const bool guarded = std::holds_alternative<resilience::BreakerSettings>(kind.settings.breaker);
   const Leave leave = guarded ? kind.breaker.call() : Leave::given;
-  if (leave == Leave::refused) return finish(ctx, number, serving::Result::failed);
+  if (leave == Leave::refused) {
+    ctx.decide(kBreaker, {.label = kind.settings.path});
+    return finish(ctx, number, serving::Result::failed);
+  }
   actor_of(number).leave = leave;
   calls_[++next_call_] = number;
   ctx.send(kind.settings.calls[kind.turn++ % kind.settings.calls.size()], serving::Request{next_call_});
@@ -117,6 +125,7 @@ void ActorSystem::hear(Ctx& ctx, std::uint64_t call, bool went_well) {
       if (kind.breaker.succeed(leave)) ctx.mark(BreakerClosed{kind.settings.path});
     } else if (const auto wait = kind.breaker.fail(leave, *settings, ctx.random())) {
       if (leave == Leave::given) ctx.mark(BreakerOpened{kind.settings.path, failures});
+      ctx.wrote(kBreaker, {.label = kind.settings.path});
       ctx.arm(Timer::reset, *wait, About{number >> 32});
     }
   }
@@ -158,6 +167,7 @@ void ActorSystem::take_effect(Ctx& ctx, const actors::Envelope& at) const {
 
 /// The message is lost, and nobody is told.
 void ActorSystem::fail(Ctx& ctx, ActorNumber number) {
+  ctx.decide(kFailure, which_actor(number));
   ctx.add(kFailures, 1);
   if (kind_of(number).lives && !is_gone(actor_of(number))) supervise(ctx, number);
   go_on(ctx, number);
@@ -172,6 +182,8 @@ void ActorSystem::free_thread(Ctx& ctx, ActorNumber number, State then) {
 
 void ActorSystem::go_on(Ctx& ctx, ActorNumber number) {
   Actor& actor = actor_of(number);
+  ctx.release(kActor, actor.at.job);
+  ctx.release(kThread, actor.at.job);
   if (actor.then) return free_thread(ctx, number, *std::exchange(actor.then, std::nullopt));
   const bool has_more = !actor.mailbox.empty();
   const std::size_t dispatcher = kind_of(number).dispatcher;
@@ -180,6 +192,25 @@ void ActorSystem::go_on(Ctx& ctx, ActorNumber number) {
   actor.due_since = ctx.now();
   give_threads(ctx, dispatcher);
   watch(ctx, number);
+}
+
+causes::Which ActorSystem::which_actor(ActorNumber number) {
+  return {static_cast<std::int64_t>(number), kind_of(number).settings.path};
+}
+
+causes::Which ActorSystem::which_thread(ActorNumber number) {
+  const actors::Dispatcher& dispatcher = dispatchers_[kind_of(number).dispatcher];
+  return {.label = dispatcher.name(), .capacity = kind_of(number).dispatcher == 0 ? 0 : dispatcher.threads()};
+}
+
+void ActorSystem::begin_own_wait(Ctx& ctx, ActorNumber number, Awaited resource) {
+  if (!ctx.records_causes()) return;
+  const auto scope = ctx.take(kActor, own_job(number), which_actor(number));
+  ctx.wait(resource, own_job(number), resource == kThread ? which_thread(number) : which_actor(number));
+}
+
+void ActorSystem::end_own_wait(Ctx& ctx, ActorNumber number) {
+  for (const Awaited resource : {kActor, kThread, kRestart}) ctx.release(resource, own_job(number));
 }
 
 }  // namespace netsplit::actor_system

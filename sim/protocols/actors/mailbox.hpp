@@ -55,6 +55,8 @@ struct Envelope {
   ActorRef sender;
   Parcel parcel;
   LocalTime arrived{};
+  /// Its number among the messages of its node.
+  std::uint64_t job = 0;
 };
 
 /// Empty, it takes 32 bytes.

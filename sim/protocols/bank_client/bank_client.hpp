@@ -75,6 +75,7 @@ struct BankClient {
   enum class Timer : std::uint8_t { begin, transfer, balance, read, patience };
   static constexpr std::string_view timer_names[] = {"begin", "next-transfer", "next-balance", "next-read",
                                                      "patience"};
+  static constexpr causes::Deadline deadlines[] = {{Timer::patience, "patience"}};
   static constexpr const auto& operations = kOperations;
   static constexpr std::string_view history = kHistory;
   static constexpr std::string_view spanish_history = kSpanishHistory;

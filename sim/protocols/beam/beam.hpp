@@ -84,6 +84,7 @@ struct Beam {
   };
   static constexpr std::string_view timer_names[] = {"tick",   "connect", "setup",   "call", "registrar",
                                                      "locker", "epmd",    "started", "poll", "look-up"};
+  static constexpr causes::Deadline deadlines[] = {{Timer::call}, {Timer::setup, "net-setuptime"}};
   static constexpr std::string_view history = "erlang";
   static constexpr std::string_view operations[] = {"ping", "connect", "call", "register"};
   static constexpr std::string_view spanish_history = "operaciones";

@@ -55,6 +55,7 @@ struct Buyer {
   using Commands = List<Purchase>;
   enum class Timer : std::uint8_t { next, patience };
   static constexpr std::string_view timer_names[] = {"next", "patience"};
+  static constexpr causes::Deadline deadlines[] = {{Timer::patience, "patience"}};
   static constexpr std::string_view operations[] = {"buy"};
   static constexpr std::string_view history = "purchase";
   static constexpr std::string_view spanish_history = "compras";

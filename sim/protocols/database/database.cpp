@@ -21,6 +21,10 @@ void refuse_query(Ctx& ctx, NodeId client, const Query& query, Status status, La
   ctx.send(client, Result{query.session.transaction, query.session.connection, query.position, status}, lane);
 }
 
+std::size_t lock_of(const Row& row) {
+  return row.key == Locks::kWholeTable ? Database::kTableLock : Database::kRowLock;
+}
+
 About keepalive_subject(NodeId client, std::uint32_t connection) {
   return About{std::uint64_t{client.value} << 32 | connection};
 }
@@ -47,6 +51,7 @@ void Database::on_start(Ctx& ctx) {
   if (durable.logged == 0) return;
   is_recovering_ = true;
   ctx.mark(Recovering{durable.logged});
+  ctx.wrote(kRecovery);
   ctx.arm(Timer::recovery, ctx.config().replay * static_cast<std::int64_t>(durable.logged));
 }
 
@@ -65,7 +70,10 @@ Database::Connection* Database::connect(Ctx& ctx, NodeId client, const Session& 
   }
   if (const auto found = known.connections.find(session.connection); found != known.connections.end())
     return &found->second;
-  if (connections_ >= max_connections_) return nullptr;
+  if (connections_ >= max_connections_) {
+    ctx.decide(kConnections, {.key = max_connections_});
+    return nullptr;
+  }
   ++connections_;
   return &known.connections[session.connection];
 }
@@ -82,6 +90,7 @@ void Database::on_message(Ctx& ctx, NodeId client, const Login& login) {
   const Lane lane = client == ctx.self() ? Lane{} : numbered_lane(kLanePrefix, number);
   // The message may have waited for the processor while its connection ended.
   if (!lane.none() && !ctx.connection(client, lane).is_open()) return;
+  if (is_recovering_) ctx.decide(kRecovery);
   if (is_recovering_) return ctx.send(client, LoginResult{number, Status::recovering}, lane);
   Connection* const connection = connect(ctx, client, login.session);
   ctx.send(client, LoginResult{number, connection == nullptr ? Status::too_many_connections : Status::ok},
@@ -120,6 +129,7 @@ void Database::probe_idle_connection(Ctx& ctx, About subject) {
 
 void Database::on_message(Ctx& ctx, NodeId client, const Query& query) {
   if (query.has_logged_in && !clients_[client].connections.contains(query.session.connection)) return;
+  if (is_recovering_) ctx.decide(kRecovery);
   if (is_recovering_) return refuse_query(ctx, client, query, Status::recovering);
   Connection* const connection = connect(ctx, client, query.session);
   if (connection == nullptr) {
@@ -156,7 +166,9 @@ void Database::on_message(Ctx& ctx, NodeId client, const Query& query) {
   ctx.disarm(Timer::idle, About{found->first});
   const bool is_commit = query.statement.verb == Verb::commit;
   const Duration work = is_commit ? Duration{0} : ctx.work(draw(ctx.config().query, ctx.random().unit()));
-  ctx.arm(Timer::query, processor_.add(ctx.now(), work), About{found->first});
+  const Duration done = processor_.add(ctx.now(), work);
+  const auto scope = ctx.book(kProcessor, {done, work});
+  ctx.arm(Timer::query, done, About{found->first});
 }
 
 void Database::on_message(Ctx& ctx, NodeId client, const Rollback& rollback) {
@@ -207,13 +219,21 @@ void Database::execute(Ctx& ctx, TransactionId id) {
   // A write of the lease's last holder may be on its way to the disk: the new holder must wait for it.
   if (open.query.fence != 0 && statement.verb == Verb::read) statement.verb = Verb::read_for_update;
   const auto executed = transactions_.execute(id, statement);
+  note_locks(ctx, id);
   if (!executed) return block(ctx, id);
+  if (executed->status == Status::no_row) ctx.decide(kRows, {statement.row.key, statement.row.table});
   if (executed->status == Status::conflict) return abort(ctx, id, Status::conflict);
   open.executed = *executed;
   if (open.query.autocommit) return commit(ctx, id);
   open.phase = Open::Phase::idle;
   if (ctx.config().idle_timeout > Duration{0}) ctx.arm(Timer::idle, ctx.config().idle_timeout, About{id});
   answer(ctx, open, *executed);
+}
+
+void Database::note_locks(Ctx& ctx, TransactionId id) const {
+  if (!ctx.records_causes()) return;
+  for (const Row& row : transactions_.locks().held_by(id))
+    ctx.take(lock_of(row), id, {row.key, row.table}).keep();
 }
 
 bool Database::passes_fence(Ctx& ctx, const Open& open) {
@@ -229,6 +249,11 @@ void Database::block(Ctx& ctx, TransactionId id) {
   Open& open = open_.at(id);
   open.phase = Open::Phase::blocked;
   open.blocked_since = ctx.now();
+  if (ctx.records_causes()) {
+    const Row& row = transactions_.locks().awaited_by(id);
+    ctx.wait(lock_of(row), id, {row.key, row.table});
+    ctx.put_aside(id);
+  }
   const auto& concurrency = ctx.config().concurrency;
   const Duration limit = std::visit([](const auto& with) { return with.lock_timeout; }, concurrency);
   if (limit > Duration{0}) ctx.arm(Timer::lock_timeout, limit, About{id});
@@ -239,6 +264,8 @@ void Database::block(Ctx& ctx, TransactionId id) {
 
 void Database::end_deadlocks(Ctx& ctx, TransactionId id) {
   while (const auto victim = transactions_.deadlock_victim(id)) {
+    const auto scope = ctx.resume(*victim);
+    ctx.decide(kDeadlock);
     ctx.add(kDeadlocks, 1);
     ctx.mark(Deadlock{open_.at(*victim).client});
     abort(ctx, *victim, Status::deadlock);
@@ -251,6 +278,8 @@ void Database::wake(Ctx& ctx) {
       ctx.disarm(Timer::deadlock, About{id});
       ctx.disarm(Timer::lock_timeout, About{id});
       Open& open = open_.at(id);
+      const auto scope = ctx.resume(id);
+      note_locks(ctx, id);
       ctx.measure(kLockWait, ctx.now() - open.blocked_since);
       open.phase = Open::Phase::computing;
       execute(ctx, id);
@@ -262,12 +291,17 @@ void Database::commit(Ctx& ctx, TransactionId id) {
   open_.at(id).phase = Open::Phase::committing;
   if (transactions_.writes(id).empty()) return confirm(ctx, id);
   log_.push_back(id);
+  ctx.wait(kDisk, id);
   start_flush(ctx);
 }
 
 void Database::start_flush(Ctx& ctx) {
   if (flushing_ != 0 || log_.empty()) return;
   flushing_ = ctx.config().group_commit ? log_.size() : 1;
+  for (std::size_t i = 0; ctx.records_causes() && i < flushing_; ++i) {
+    const auto scope = ctx.take(kDisk, log_[i]);
+    ctx.put_aside(log_[i]);
+  }
   ctx.arm(Timer::flush, draw(ctx.config().flush, ctx.random().unit()));
 }
 
@@ -275,6 +309,8 @@ void Database::end_flush(Ctx& ctx) {
   for (; flushing_ > 0; --flushing_) {
     const TransactionId id = log_.front();
     log_.pop_front();
+    const auto scope = ctx.resume(id);
+    ctx.release(kDisk, id);
     Writes writes = transactions_.writes(id);
     for (const auto& [row, cell] : writes) durable.rows[row] = cell;
     ++durable.logged;
@@ -312,13 +348,20 @@ void Database::confirm(Ctx& ctx, TransactionId id) {
 }
 
 void Database::abort(Ctx& ctx, TransactionId id, Status status) {
-  if (status == Status::conflict) ctx.add(kSerializationFailures, 1);
+  if (status == Status::read_only) ctx.decide(kReadOnly);
+  if (status == Status::fenced) ctx.decide(kFence);
+  if (status == Status::conflict) {
+    ctx.decide(kConflict);
+    ctx.add(kSerializationFailures, 1);
+  }
   transactions_.rollback(id);
   answer(ctx, open_.at(id), {status});
   forget(ctx, id);
 }
 
 void Database::forget(Ctx& ctx, TransactionId id) {
+  ctx.release(kRowLock, id);
+  ctx.release(kTableLock, id);
   const Open::Phase phase = open_.extract(id).mapped().phase;
   if (phase == Open::Phase::committing) return;
   for (const Timer timer : {Timer::query, Timer::deadlock, Timer::lock_timeout, Timer::idle})

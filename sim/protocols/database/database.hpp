@@ -99,6 +99,45 @@ struct Database : SharedProcessor {
   };
   static constexpr std::string_view timer_names[] = {
       "query", "deadlock", "lock-timeout", "idle", "flush", "checkpoint", "recovery", "load", "keepalive"};
+  enum Awaited : std::uint8_t { kProcessor, kRowLock, kTableLock, kDisk };
+  static constexpr causes::Resource resources[] = {
+      {.name = "processor",
+       .says = {"the processor", "el procesador"},
+       .kind = causes::Resource::Kind::processor},
+      {.name = "row-lock",
+       .says = {"the lock on row {key} of {label}", "el bloqueo de la fila {key} de {label}"},
+       .freed_by = "idle-timeout",
+       .kind = causes::Resource::Kind::lock},
+      {.name = "table-lock",
+       .says = {"the lock on the table {label}", "el bloqueo de la tabla {label}"},
+       .freed_by = "idle-timeout",
+       .kind = causes::Resource::Kind::lock},
+      {.name = "disk", .says = {"the disk", "el disco"}, .kind = causes::Resource::Kind::lock}};
+  enum Remembered : std::uint8_t { kRecovery, kConnections, kRows, kConflict, kDeadlock, kReadOnly, kFence };
+  static constexpr causes::Stored stored[] = {
+      {.name = "recovery",
+       .says = {"{node} is replaying its log, and refuses statements",
+                "{node} está reaplicando su registro y rechaza las sentencias"}},
+      {.name = "connections",
+       .says = {"{node} has reached its max-connections of {key}",
+                "{node} ha alcanzado su max-connections de {key}"}},
+      {.name = "rows",
+       .says = {"the table {label} of {node} has no row {key}",
+                "la tabla {label} de {node} no tiene la fila {key}"}},
+      {.name = "conflict",
+       .says = {"{node} rolls the transaction back, because of a concurrent write",
+                "{node} anula la transacción por una escritura concurrente"}},
+      {.name = "deadlock",
+       .says = {"{node} rolls the transaction back to end a deadlock",
+                "{node} anula la transacción para resolver un interbloqueo"}},
+      {.name = "read-only",
+       .says = {"{node} is a replica, and refuses the statement",
+                "{node} es una réplica y rechaza la sentencia"}},
+      {.name = "fence",
+       .says = {"{node} has seen a higher fencing number",
+                "{node} ha visto un número de concesión más alto"}}};
+  static constexpr causes::Deadline deadlines[] = {
+      {Timer::lock_timeout, "concurrency.lock-timeout"}, {Timer::idle, "idle-timeout"}, {Timer::deadlock}};
   static constexpr Measure measures[] = {{"statement",
                                           Unit::duration,
                                           {"time from the arrival of a statement to its result",
@@ -182,6 +221,8 @@ struct Database : SharedProcessor {
   void abandon(Ctx& ctx, Connection& connection);
   void probe_idle_connection(Ctx& ctx, About subject);
   void execute(Ctx& ctx, TransactionId id);
+  /// Tells `why` about the transaction's locks. Those that it had before change nothing.
+  void note_locks(Ctx& ctx, TransactionId id) const;
   bool passes_fence(Ctx& ctx, const Open& open);
   void block(Ctx& ctx, TransactionId id);
   void end_deadlocks(Ctx& ctx, TransactionId id);

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <span>
 #include <vector>
 
 #include "sim/protocols/services/sql.hpp"
@@ -29,6 +30,13 @@ class Locks {
   /// Transactions that wait for each other in a circle, this one first. Empty if there is no such circle.
   /// O(waiting transactions squared).
   std::vector<TransactionId> circle_through(TransactionId id) const;
+  /// The locks of a transaction, in the order in which it got them.
+  std::span<const Row> held_by(TransactionId id) const {
+    const auto found = held_.find(id);
+    return found == held_.end() ? std::span<const Row>() : found->second;
+  }
+  /// Requires that the transaction waits.
+  const Row& awaited_by(TransactionId id) const { return awaited_.at(id); }
   std::size_t waiting() const { return awaited_.size(); }
 
  private:

@@ -66,6 +66,7 @@ class Transactions {
   /// The transaction to roll back if this one is in a deadlock. With `versions` it is this one; with `locks`,
   /// the one with the fewest changed rows.
   std::optional<TransactionId> deadlock_victim(TransactionId id) const;
+  const Locks& locks() const { return locks_; }
   std::size_t waiting() const { return locks_.waiting(); }
   /// The committed state of a row. Nothing if it does not exist.
   std::optional<Cell> latest(const Row& row) const { return as_of(row, kNow); }

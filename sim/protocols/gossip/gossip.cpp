@@ -269,13 +269,16 @@ void Gossiper::hear(Context<Gossiper>& ctx, NodeId from, std::uint64_t number, c
   const bool was_new = !had(ctx, news_.find(number));
   if (tells_back) ctx.send(from, gossip::Feedback{number, was_new});
   if (!learn(ctx, number)) return;
+  ctx.copied(kNews, {static_cast<std::int64_t>(number)}, 0);
   if (letter == nullptr) return ctx.mark(gossip::Learns{number});
   news_.make_aside().letters.push_back(*letter);
   ctx.indicate(Delivery{letter->origin, letter->parcel});
 }
 
 void Gossiper::on_command(Context<Gossiper>& ctx, const gossip::Tell& tell) {
-  if (learn(ctx, tell.news)) ctx.mark(gossip::Learns{tell.news});
+  if (!learn(ctx, tell.news)) return;
+  ctx.wrote(kNews, {static_cast<std::int64_t>(tell.news)});
+  ctx.mark(gossip::Learns{tell.news});
 }
 
 void Gossiper::on_request(Context<Gossiper>& ctx, const Broadcast& broadcast) {

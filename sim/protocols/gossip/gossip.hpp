@@ -60,6 +60,9 @@ struct Gossiper : Broadcasting {
   using Marks = List<gossip::Learns>;
   enum class Timer : std::uint8_t { round };
   static constexpr std::string_view timer_names[] = {"round"};
+  enum Remembered : std::uint8_t { kNews };
+  static constexpr causes::Stored stored[] = {
+      {.name = "news", .says = {"the news {key}", "la noticia {key}"}, .is_replicated = true}};
   static constexpr Total totals[] = {
       {"news-told",
        Unit::none,

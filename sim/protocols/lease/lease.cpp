@@ -63,6 +63,8 @@ void Lease::answer(Context<Lease>& ctx, const Question& question) {
     ctx.mark(LeaseGranted{question.asker}, {.says = say(kLeaseExpired), .causes = {ctx.cause()}});
   if (granted) durable = {question.asker, ctx.now(), durable.fence + 1};
   else if (!question.is_repeated) ctx.mark(LeaseRefused{question.asker, durable.owner});
+  if (granted) ctx.wrote(kOwner, {.peer = durable.owner});
+  else ctx.decide(kOwner, {.peer = durable.owner});
   ctx.send(question.asker, leasing::Answer{question.number, granted, granted ? durable.fence : 0});
 }
 

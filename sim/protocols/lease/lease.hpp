@@ -68,6 +68,9 @@ struct Lease {
   using Marks = List<LeaseGranted, LeaseRefused>;
   enum class Timer : std::uint8_t { answer };
   static constexpr std::string_view timer_names[] = {"answer"};
+  enum Remembered : std::uint8_t { kOwner };
+  static constexpr causes::Stored stored[] = {
+      {.name = "owner", .says = {"{peer} holds the lease", "{peer} tiene la concesión"}}};
 
   void on_message(Context<Lease>& ctx, NodeId from, const leasing::Acquire& acquire);
   void on_message(Context<Lease>& ctx, NodeId from, const leasing::Release& release);

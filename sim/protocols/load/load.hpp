@@ -102,6 +102,7 @@ struct Load {
   using Marks = List<Outage, OutageEnds, serving::RetryStorm, serving::RetriesFade>;
   enum class Timer : std::uint8_t { next, patience, think, retry };
   static constexpr std::string_view timer_names[] = {"next", "patience", "think", "retry"};
+  static constexpr causes::Deadline deadlines[] = {{Timer::patience, "patience"}};
   static constexpr std::string_view operations[] = {"call"};
   static constexpr std::string_view history = "request";
   static constexpr std::string_view spanish_history = "peticiones";

@@ -133,6 +133,7 @@ void LoadBalancer::set_ready(Ctx& ctx, NodeId pod, bool is_ready) {
 }
 
 void LoadBalancer::count_up(Ctx& ctx) {
+  ctx.wrote(kRotation);
   const bool was_in_panic = in_.size() > up_.size();
   // Until the first check ends, any target is better than none.
   const bool are_all_new =

@@ -114,12 +114,14 @@ std::size_t LoadBalancer::choose(Ctx& ctx, const Forwarded& request) {
 
 void LoadBalancer::forward(Ctx& ctx, Forwarded request) {
   if (in_.empty()) {
+    ctx.decide(kRotation);
     ++refused_;
     if (!without_target_) ctx.mark(NoTarget{});
     without_target_ = true;
     return answer(ctx, request, serving::Result::refused);
   }
   without_target_ = false;
+  if (in_.size() < targets_.size()) ctx.read(kRotation);
   const std::size_t place = choose(ctx, request);
   Target& target = targets_[place];
   const Duration timeout = ctx.config().timeout;

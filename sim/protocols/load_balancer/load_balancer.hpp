@@ -95,6 +95,11 @@ struct LoadBalancer {
   enum class Timer : std::uint8_t { request, report, check, check_timeout, penalty, outliers, pod_silent };
   static constexpr std::string_view timer_names[] = {"request", "report",   "check",     "check-timeout",
                                                      "penalty", "outliers", "pod-silent"};
+  enum Remembered : std::uint8_t { kRotation };
+  static constexpr causes::Stored stored[] = {
+      {.name = "rotation", .says = {"{node} has no healthy target", "{node} no tiene ningún destino sano"}}};
+  static constexpr causes::Deadline deadlines[] = {{Timer::request, "timeout"},
+                                                   {Timer::check_timeout, "health.timeout"}};
 
   static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);
   static std::vector<UserText> advise(const Config& config, const Surroundings& around);

@@ -142,6 +142,7 @@ struct OrderClient {
   using Marks = List<GaveUp, Misbilled, Hasty, SlowPage>;
   enum class Timer : std::uint8_t { next, answer };
   static constexpr std::string_view timer_names[] = {"next", "answer"};
+  static constexpr causes::Deadline deadlines[] = {{Timer::answer, "timeout"}};
   static constexpr std::string_view operations[] = {"place"};
   static constexpr std::string_view history = "order";
   static constexpr std::string_view spanish_history = "pedidos";

@@ -120,6 +120,7 @@ struct Pod : Container, k8s::OwnPod {
   enum class Timer : std::uint8_t { ready, sigterm, kill, tell, probe, probe_timeout, start, report };
   static constexpr std::string_view timer_names[] = {"ready", "sigterm",       "kill",  "tell",
                                                      "probe", "probe-timeout", "start", "report"};
+  static constexpr causes::Deadline deadlines[] = {{Timer::probe_timeout}};
   static constexpr Total totals[] = {
       {"pods.time",
        Unit::duration,

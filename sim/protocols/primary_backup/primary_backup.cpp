@@ -114,6 +114,7 @@ std::vector<Mismatch> PrimaryBackup::mismatches(const Config&, const Surrounding
 void PrimaryBackup::refuse(Ctx& ctx, NodeId client, OperationId operation) const {
   const NodeId owner = durable.epoch.owner;
   const bool lost = owner_lost_ || owner == ctx.self() || ctx.use<FailureDetector>()->suspects(owner);
+  ctx.decide(kRole);
   ctx.send(client, NotPrimary{operation, lost ? kNobody : owner});
 }
 

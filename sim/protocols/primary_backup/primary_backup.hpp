@@ -79,6 +79,10 @@ struct PrimaryBackup {
   using Marks = List<Promote, Depose, Abdicate, Discard>;
   enum class Timer : std::uint8_t { announce };
   static constexpr std::string_view timer_names[] = {"announce"};
+  enum Remembered : std::uint8_t { kRole };
+  static constexpr causes::Stored stored[] = {{.name = "role",
+                                               .says = {"{node} is not the primary, and refuses the request",
+                                                        "{node} no es el primario y rechaza la petición"}}};
   static constexpr const auto& operations = kRegisterOperations;
   static constexpr std::string_view history = kRegisterHistory;
   static constexpr std::string_view spanish_history = kSpanishRegisterHistory;

@@ -79,6 +79,8 @@ void PrimaryReplica::follow(Ctx& ctx, NodeId primary) {
   is_connected_ = has_joined_ = stays_out_ = is_fenced_ = false;
   was_away_ = true;
   // Their clients hear nothing: whether those writes live on is not known here.
+  for (const Waiting& waiting : waiting_) ctx.release(kConfirmation, waiting.operation.value);
+  ctx.wrote(kRole);
   waiting_.clear();
   lacks_replicas_ = false;
   lost_replica_ = {};

@@ -44,6 +44,7 @@ void PrimaryReplica::on_message(Ctx& ctx, NodeId client, const Get& get) {
     if (reads == Reads::own_writes && own != written_.end() && own->second > durable.log.committed()) {
       const Duration timeout = ctx.config().own_writes_timeout;
       if (timeout != Duration{0}) ctx.arm(Timer::own_writes, timeout, About{get.operation});
+      ctx.wait(kOwnWrite, get.operation.value);
       return reading_.push_back({own->second, client, get});
     }
   }
@@ -53,6 +54,7 @@ void PrimaryReplica::on_message(Ctx& ctx, NodeId client, const Get& get) {
 void PrimaryReplica::answer(Ctx& ctx, NodeId client, const Get& get) const {
   const auto& values = durable.log.registers().values;
   const auto found = values.find(get.key);
+  ctx.read(kValue, {get.key});
   ctx.send(client, GetOk{get.operation, found == values.end() ? kUnwritten : found->second});
 }
 
@@ -61,10 +63,12 @@ void PrimaryReplica::stop_reading(Ctx& ctx, OperationId operation) {
                                     [&](const Reading& r) { return r.get.operation == operation; });
   if (reading == reading_.end()) return;
   refuse(ctx, reading->client, operation);
+  ctx.release(kOwnWrite, operation.value);
   reading_.erase(reading);
 }
 
 void PrimaryReplica::refuse(Ctx& ctx, NodeId client, OperationId operation) const {
+  ctx.decide(kRole);
   ctx.send(client, NotPrimary{operation, is_connected_ ? durable.follows : kNobody});
 }
 
@@ -74,6 +78,12 @@ void PrimaryReplica::write(Ctx& ctx, NodeId client, NodeId by, const Put& put) {
   const ReplicatedLog& log = durable.log;
   const bool is_new = !log.holds(client, put.operation);
   if (is_new) append({{durable.epoch, client, put.operation, put.oldest, put.key, put.value}, ctx.wall()});
+  if (is_new) ctx.wrote(kValue, {put.key}, put.operation.value);
+  if (const auto needs = static_cast<std::uint32_t>(ctx.records_causes() ? needed(ctx) : 0); needs != 0) {
+    if (replicas_.size() < needs) ctx.read(kReplicas);
+    ctx.wait(kConfirmation, put.operation.value,
+             {.has = static_cast<std::uint32_t>(replicas_.size()), .needs = needs});
+  }
   const auto waiting = std::find_if(waiting_.begin(), waiting_.end(),
                                     [&](const Waiting& w) { return w.operation == put.operation; });
   if (waiting == waiting_.end()) waiting_.push_back({log.last(), put.operation, client, by, ctx.now()});
@@ -103,6 +113,7 @@ void PrimaryReplica::advance(Ctx& ctx) {
 }
 
 void PrimaryReplica::acknowledge(Ctx& ctx, const Waiting& waiting) const {
+  const auto scope = ctx.take(kConfirmation, waiting.operation.value);
   ctx.measure(2, ctx.now() - waiting.since);
   const bool is_alone = std::none_of(replicas_.begin(), replicas_.end(), [&](const auto& replica) {
     return replica.second.received >= waiting.index;
@@ -150,6 +161,7 @@ void PrimaryReplica::tell_lack(Ctx& ctx) {
     if (lost_replica_.node != kNobody) ctx.missing(lost_replica_.node, lost_replica_.heard);
     else if (leads_since_ != kNoEvent) because.causes.push_back(leads_since_);
     ctx.mark(LacksReplicas{replicas_.size(), needed}, because);
+    ctx.wrote(kReplicas);
   } else if (!lacks && lacks_replicas_) {
     lacks_replicas_ = false;
     ctx.mark(HasReplicas{waiting_.size()});

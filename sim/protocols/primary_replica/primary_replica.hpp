@@ -102,6 +102,24 @@ struct PrimaryReplica {
   enum class Timer : std::uint8_t { alive, connect, apply, late, lease, flush, own_writes };
   static constexpr std::string_view timer_names[] = {"alive", "connect", "apply",     "late",
                                                      "lease", "flush",   "own-writes"};
+  enum Awaited : std::uint8_t { kConfirmation, kOwnWrite };
+  static constexpr causes::Resource resources[] = {
+      {.name = "confirmation",
+       .says = {"the confirmation of replicas ({needs} needed, {has} connected)",
+                "la confirmación de las réplicas (necesarias: {needs}; conectadas: {has})"},
+       .kind = causes::Resource::Kind::condition},
+      {.name = "own-write",
+       .says = {"its client's last write", "la última escritura de su cliente"},
+       .kind = causes::Resource::Kind::condition}};
+  enum Remembered : std::uint8_t { kValue, kRole, kReplicas };
+  static constexpr causes::Stored stored[] = {
+      {.name = "value", .says = {"the key {key}", "la clave {key}"}, .is_replicated = true},
+      {.name = "role",
+       .says = {"{node} is not the primary, and refuses the request",
+                "{node} no es el primario y rechaza la petición"}},
+      {.name = "replicas", .says = {"{node} has lost a replica", "{node} ha perdido una réplica"}}};
+  static constexpr causes::Deadline deadlines[] = {{Timer::late, "replication.timeout"},
+                                                   {Timer::own_writes, "own-writes-timeout"}};
   static constexpr Measure measures[] = {
       {"lag",
        Unit::duration,

@@ -227,6 +227,7 @@ void PrimaryReplica::apply(Ctx& ctx) {
   }
   std::erase_if(reading_, [&](const Reading& reading) {
     if (reading.index > durable.log.committed()) return false;
+    const auto scope = ctx.take(kOwnWrite, reading.get.operation.value);
     answer(ctx, reading.client, reading.get);
     return true;
   });
@@ -248,6 +249,8 @@ void PrimaryReplica::apply_one(Ctx& ctx) {
   ReplicatedLog& log = durable.log;
   const Duration lag = ctx.wall() - durable.times[static_cast<std::size_t>(log.committed().value)];
   log.commit({log.committed().value + 1});
+  if (ctx.records_causes())
+    ctx.copied(kValue, {log.at(log.committed()).key}, log.at(log.committed()).operation.value);
   ctx.measure(0, std::max(lag, Duration{0}));
 }
 

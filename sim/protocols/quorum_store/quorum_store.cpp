@@ -50,6 +50,7 @@ void QuorumStore::on_message(Ctx& ctx, NodeId client, const Put& put) {
   if (!is_clients) stamped_ = std::max(stamped_ + 1, ns(ctx.wall()));
   const quorum_store::Version version = is_clients ? quorum_store::Version{ns(put.written), kNobody}
                                                    : quorum_store::Version{stamped_, ctx.self()};
+  ctx.wrote(kValue, {put.key}, put.operation.value);
   ctx.rank(put.operation, {version.time, is_clients ? put.value : std::int64_t{ctx.self().value}});
   begin(ctx, {.kind = RegisterCall::put,
               .client = client,
@@ -246,6 +247,7 @@ void QuorumStore::keep(Ctx& ctx, std::int64_t key, const quorum_store::Entry& en
     durable.unsynced.try_emplace(key, held);
   }
   if (is_newer) held = entry;
+  ctx.copied(kValue, {key}, entry.write.value);
   ctx.count_copies(entry.write, 1);
   if (durable.unsynced.contains(key)) durable.unsynced_writes.push_back(entry.write);
 }
@@ -279,6 +281,7 @@ void QuorumStore::on_message(Ctx& ctx, NodeId from, const quorum_store::Fetch& f
     for (const NodeId replica : replicas_of(ctx, fetch.key))
       if (const auto hint = durable.hints.find({replica, fetch.key}); hint != durable.hints.end())
         keep_newer(newest, hint->second);
+  ctx.read(kValue, {fetch.key});
   post(ctx, ctx.config().response_leg, from, quorum_store::Fetched{fetch.request, newest});
 }
 

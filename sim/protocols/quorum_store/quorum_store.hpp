@@ -92,6 +92,10 @@ struct QuorumStore {
   using Marks = List<quorum_store::FallsShort, quorum_store::HandsOver, quorum_store::Forgets>;
   enum class Timer : std::uint8_t { late, leg, hand_over, speculate, sync };
   static constexpr std::string_view timer_names[] = {"late", "leg", "hand-over", "speculate", "sync"};
+  enum Remembered : std::uint8_t { kValue };
+  static constexpr causes::Stored stored[] = {
+      {.name = "value", .says = {"the key {key}", "la clave {key}"}, .is_replicated = true}};
+  static constexpr causes::Deadline deadlines[] = {{Timer::late, "timeout"}};
   static constexpr Measure measures[] = {
       {"write",
        Unit::duration,

@@ -43,6 +43,7 @@ struct ReadBack {
   using Calls = List<RegisterPort>;
   enum class Timer : std::uint8_t { write, read, patience };
   static constexpr std::string_view timer_names[] = {"write", "read", "patience"};
+  static constexpr causes::Deadline deadlines[] = {{Timer::patience, "patience"}};
   static constexpr Measure measures[] = {
       {"fresh",
        Unit::proportion,

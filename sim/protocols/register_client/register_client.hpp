@@ -81,6 +81,7 @@ struct RegisterClient {
   using Marks = List<targets::WrongTarget>;
   enum class Timer : std::uint8_t { next, patience };
   static constexpr std::string_view timer_names[] = {"next", "patience"};
+  static constexpr causes::Deadline deadlines[] = {{Timer::patience, "patience"}};
   static constexpr const auto& operations = kRegisterOperations;
   static constexpr std::string_view history = kRegisterHistory;
   static constexpr std::string_view spanish_history = kSpanishRegisterHistory;

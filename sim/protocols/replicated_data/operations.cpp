@@ -128,6 +128,13 @@ void ReplicatedData::change(Ctx& ctx, const Label& key, std::span<const Change> 
   // As in Pekko, a value that was overwritten in a map is merged with the one before.
   if (held != nullptr) merge(*changed.data, *data);
   put(key, Shared(std::move(changed)));
+  for (const Change& what : ctx.records_causes() ? changes : changes.first(0)) {
+    const auto part = static_cast<std::uint32_t>(hash_name(what.entry.text() + "/" + what.element.text()));
+    const Remembered kind = what.call == Change::Call::remove  ? kRemoval
+                            : what.call == Change::Call::write ? kAssignment
+                                                               : kValue;
+    ctx.wrote(kind, {.label = key, .part = part}, caller.id.value);
+  }
   replicate(ctx, key, std::move(delta), caller, terms);
 }
 
@@ -280,6 +287,7 @@ void ReplicatedData::succeed(Ctx& ctx, const Operation& operation) {
   }
   // What was read is in this node's own replica before anybody hears of it.
   if (operation.found) take_in(ctx, operation.key, *operation.found);
+  ctx.read(kValue, {.label = operation.key});
   if (client != kNobody) ctx.send(client, GetOk{operation.caller.id, number_in(find(operation.key))});
   tell_above(ctx, operation, true);
 }

@@ -66,6 +66,20 @@ struct ReplicatedData : DistributedData {
   using Commands = List<SwitchOn, Increment, Add, Remove, Assign, Delete, Look>;
   enum class Timer : std::uint8_t { gossip, deltas, ask_others, late, prune };
   static constexpr std::string_view timer_names[] = {"gossip", "deltas", "ask-others", "late", "prune"};
+  enum Remembered : std::uint8_t { kValue, kRemoval, kAssignment };
+  static constexpr causes::Stored stored[] = {
+      {.name = "value", .says = {"the key {label}", "la clave {label}"}, .is_replicated = true},
+      {.name = "value",
+       .says = {"the key {label}", "la clave {label}"},
+       .is_replicated = true,
+       .conflict = {"an add wins over a concurrent remove",
+                    "una inserción prevalece sobre un borrado concurrente"}},
+      {.name = "value",
+       .says = {"the key {label}", "la clave {label}"},
+       .is_replicated = true,
+       .conflict = {"the write with the later timestamp wins",
+                    "prevalece la escritura con la marca de tiempo posterior"}}};
+  static constexpr causes::Deadline deadlines[] = {{Timer::late}, {Timer::ask_others}};
   static constexpr Measure measures[] = {
       {"write",
        Unit::duration,

@@ -57,6 +57,7 @@ void ReplicatedData::note_change(const Label& key, Held& held) {
 }
 
 bool ReplicatedData::take_in(Ctx& ctx, const Label& key, const Shared<Envelope>& theirs) {
+  ctx.copied(kValue, {.label = key});
   const auto [held, is_new] = place(key);
   if (is_new) held.envelope = theirs;
   else if (!held.envelope->data || held.envelope.is(theirs)) return true;
@@ -67,6 +68,7 @@ bool ReplicatedData::take_in(Ctx& ctx, const Label& key, const Shared<Envelope>&
 }
 
 bool ReplicatedData::take_in(Ctx& ctx, const Label& key, const DeltaEnvelope& delta) {
+  ctx.copied(kValue, {.label = key}, causes::kOwnOfSender);
   const auto [held, is_new] = place(key);
   if (is_new) held.envelope = Shared(Envelope::of(delta));
   else if (!held.envelope->data) return true;

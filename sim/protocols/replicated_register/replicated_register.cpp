@@ -233,6 +233,7 @@ void Register::refuse(Ctx& ctx, NodeId client, OperationId operation) {
   const NodeId oldest = membership->oldest();
   const bool useful = !down_ && oldest != ctx.self() && !contains(membership->unreachable(), oldest);
   ctx.add(0, 1);
+  ctx.decide(kRole);
   ctx.send(client, NotPrimary{operation, useful ? oldest : kNobody});
 }
 

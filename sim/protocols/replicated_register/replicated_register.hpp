@@ -149,6 +149,10 @@ struct Register {
   using Marks = List<Promote, Depose, Discard, Lose>;
   enum class Timer : std::uint8_t { announce, margin };
   static constexpr std::string_view timer_names[] = {"announce", "removal-margin"};
+  enum Remembered : std::uint8_t { kRole };
+  static constexpr causes::Stored stored[] = {{.name = "role",
+                                               .says = {"{node} is not the primary, and refuses the request",
+                                                        "{node} no es el primario y rechaza la petición"}}};
   static constexpr const auto& operations = kRegisterOperations;
   static constexpr std::string_view history = kRegisterHistory;
   static constexpr std::string_view spanish_history = kSpanishRegisterHistory;

@@ -74,6 +74,7 @@ void Server::on_start(Ctx& ctx) {
 
 void Server::on_leave(Ctx& ctx) {
   is_closing_ = true;
+  ctx.wrote(kClosing);
   if (requests() > 0) ctx.delay_exit();
 }
 
@@ -122,8 +123,12 @@ void Server::on_message(Ctx& ctx, NodeId from, const serving::AskLoad&) {
   ctx.send(from, serving::LoadIs{requests()});
 }
 
-bool Server::admit(Ctx& ctx, const Job& job) {
-  if (is_closing_) return false;
+bool Server::admit(Ctx& ctx, Job job) {
+  if (is_closing_) {
+    ctx.decide(kClosing);
+    return false;
+  }
+  job.id = ++admitted_;
   if (!idle_.empty()) {
     const std::uint32_t worker = idle_.back();
     idle_.pop_back();
@@ -131,7 +136,11 @@ bool Server::admit(Ctx& ctx, const Job& job) {
     return true;
   }
   const auto* bounded = std::get_if<Bounded>(&ctx.config().queue);
-  if (bounded != nullptr && waiting_.size() >= bounded->places) return false;
+  if (bounded != nullptr && waiting_.size() >= bounded->places) {
+    ctx.refuse(kWorker);
+    return false;
+  }
+  ctx.wait(kWorker, job.id);
   count_line(ctx.now());
   waiting_.push_back(job);
   meter(ctx);
@@ -139,6 +148,7 @@ bool Server::admit(Ctx& ctx, const Job& job) {
 }
 
 void Server::begin(Ctx& ctx, std::uint32_t worker, const Job& job) {
+  const auto scope = ctx.take(kWorker, job.id);
   const LocalTime now = ctx.now();
   Worker& taken = workers_[worker];
   taken.busy = true;
@@ -160,9 +170,13 @@ void Server::begin(Ctx& ctx, std::uint32_t worker, const Job& job) {
 
 bool Server::errs_at_once(Ctx& ctx, Worker& worker) {
   const Config& config = ctx.config();
-  if (config.errors.value > 0 && ctx.random().unit() < config.errors.value) return true;
+  if (config.errors.value > 0 && ctx.random().unit() < config.errors.value) {
+    ctx.decide(kErrors);
+    return true;
+  }
   const bool guarded = std::holds_alternative<resilience::BreakerSettings>(config.breaker);
   worker.leave = guarded && !config.depends_on.empty() ? breaker_.call() : Leave::given;
+  if (worker.leave == Leave::refused) ctx.decide(kBreaker);
   return worker.leave == Leave::refused;
 }
 
@@ -199,9 +213,12 @@ void Server::on_message(Ctx& ctx, NodeId, const serving::Reply& reply) {
 void Server::hear_dependency(Ctx& ctx, std::uint32_t worker, bool went_well, bool answered) {
   const Worker& asking = workers_[worker];
   if (const auto* settings = std::get_if<resilience::BreakerSettings>(&ctx.config().breaker)) {
-    if (went_well) breaker_.succeed(asking.leave);
-    else if (const auto wait = breaker_.fail(asking.leave, *settings, ctx.random()))
+    if (went_well) {
+      breaker_.succeed(asking.leave);
+    } else if (const auto wait = breaker_.fail(asking.leave, *settings, ctx.random())) {
+      ctx.wrote(kBreaker);
       ctx.arm(Timer::breaker, *wait);
+    }
   }
   if (!went_well) {
     dependency_failed_ = ctx.cause();
@@ -222,6 +239,7 @@ void Server::finish(Ctx& ctx, std::uint32_t worker, serving::Result result) {
     tell_of_retries(ctx);
   }
   answer(ctx, done.job, result);
+  ctx.release(kWorker, done.job.id);
   done.busy = false;
   if (done.asked != 0) --asking_;
   done.asked = 0;

@@ -70,6 +70,22 @@ struct Server {
   using Marks = List<Overload, Relief, TooLate, InTime, Metastable, Failing, Mended>;
   enum class Timer : std::uint8_t { done, dependency, breaker };
   static constexpr std::string_view timer_names[] = {"service-done", "dependency", "breaker"};
+  enum Awaited : std::uint8_t { kWorker };
+  static constexpr causes::Resource resources[] = {{.name = "worker",
+                                                    .says = {"a worker", "un trabajador"},
+                                                    .capacity = "workers",
+                                                    .places = "queue.places"}};
+  enum Remembered : std::uint8_t { kClosing, kBreaker, kErrors };
+  static constexpr causes::Stored stored[] = {
+      {.name = "closing",
+       .says = {"{node} is shutting down, and refuses new requests",
+                "{node} se está apagando y rechaza las peticiones nuevas"}},
+      {.name = "breaker",
+       .says = {"the circuit breaker of {node} is open", "el circuit breaker de {node} está abierto"}},
+      {.name = "errors",
+       .says = {"{node} is set to answer with errors", "{node} está configurado para responder con errores"},
+       .setting = "errors"}};
+  static constexpr causes::Deadline deadlines[] = {{Timer::dependency, "dependency-timeout"}};
   static constexpr Measure measures[] = {
       {"wait",
        Unit::duration,
@@ -123,6 +139,8 @@ struct Server {
     bool again = false;
     /// The event in which it came.
     EventId came_in = kNoEvent;
+    /// Its number among the admitted jobs.
+    std::uint64_t id = 0;
   };
   struct Worker {
     bool busy = false;
@@ -146,7 +164,7 @@ struct Server {
   };
 
   /// False if there is no room.
-  bool admit(Ctx& ctx, const Job& job);
+  bool admit(Ctx& ctx, Job job);
   void begin(Ctx& ctx, std::uint32_t worker, const Job& job);
   /// Whether a request that a worker takes now is answered with an error at once.
   bool errs_at_once(Ctx& ctx, Worker& worker);
@@ -182,7 +200,7 @@ struct Server {
   std::uint32_t busy_ = 0;
   /// Those of them that wait for a dependency.
   std::uint32_t asking_ = 0;
-  std::uint64_t next_asked_ = 0;
+  std::uint64_t next_asked_ = 0, admitted_ = 0;
   std::size_t turn_ = 0;
   bool refusing_ = false, is_closing_ = false;
   std::uint64_t refused_before_ = 0;

@@ -41,10 +41,17 @@ void Service::start_call(Ctx& ctx, const OpenCall& call) {
   using Entry = resilience::Bulkhead::Entry;
   const std::uint64_t number = ++next_;
   OpenCall& open = calls_[number] = call;
+  open.id = number;
+  // Parallel calls do not follow from each other.
+  const auto scope = ctx.resume(number);
   Entry entry = Entry::entered;
   if (const auto* limits = std::get_if<resilience::BulkheadSettings>(&ctx.config().bulkhead)) {
     entry = dependencies_[step_of(call).to[call.first]].bulkhead.enter(number, *limits);
     open.is_in_bulkhead = entry != Entry::refused;
+    const causes::Which which{.peer = step_of(call).to[call.first]};
+    if (entry == Entry::entered) ctx.take(kBulkhead, number, which).keep();
+    else if (entry == Entry::refused) ctx.refuse(kBulkhead, which);
+    else ctx.wait(kBulkhead, number, which);
   }
   if (entry == Entry::entered) attempt(ctx, number);
   // A call that fails at once ends in an event of its own, so that no handler recurses.
@@ -69,6 +76,7 @@ bool Service::choose_target(Ctx& ctx, OpenCall& call) {
     call.target = target;
     return true;
   }
+  ctx.decide(kBreaker, {.peer = to[call.first]});
   return false;
 }
 
@@ -138,6 +146,7 @@ void Service::note_attempt(Ctx& ctx, const OpenCall& call, serving::Result resul
     if (breaker.succeed(call.leave)) ctx.mark(BreakerCloses{call.target});
   } else if (const auto wait = breaker.fail(call.leave, *settings, ctx.random())) {
     if (call.leave == Passage::given) ctx.mark(BreakerOpens{call.target});
+    ctx.wrote(kBreaker, {.peer = call.target});
     ctx.arm(Timer::breaker, *wait, call.target);
   }
 }
@@ -145,8 +154,13 @@ void Service::note_attempt(Ctx& ctx, const OpenCall& call, serving::Result resul
 void Service::end_call(Ctx& ctx, std::uint64_t number, serving::Result result) {
   const OpenCall call = calls_.extract(number).mapped();
   const Call& step = step_of(call);
-  if (call.is_in_bulkhead)
-    if (const auto next = dependencies_[step.to[call.first]].bulkhead.leave()) attempt(ctx, *next);
+  if (call.is_in_bulkhead) {
+    ctx.release(kBulkhead, call.id);
+    if (const auto next = dependencies_[step.to[call.first]].bulkhead.leave()) {
+      const auto scope = ctx.take(kBulkhead, *next, {.peer = step.to[call.first]});
+      attempt(ctx, *next);
+    }
+  }
   Job& job = jobs_.at(call.job);
   if (result != serving::Result::ok && call.may_be_done) result = serving::Result::unanswered;
   job.has_acted = job.has_acted || result != serving::Result::refused;
@@ -154,6 +168,8 @@ void Service::end_call(Ctx& ctx, std::uint64_t number, serving::Result result) {
   job.stopwatch.wait_for(Phase::call, call.target);
   // The results are in order of severity.
   if (!step.optional) job.result = std::max(job.result, result);
+  // The request fails because of this call, also if a parallel one ends later.
+  if (!step.optional && result != serving::Result::ok) ctx.put_aside(call.job);
   if (--job.open_calls == 0) ready_.push_back(call.job);
 }
 

@@ -87,12 +87,16 @@ void Service::discard(Ctx& ctx, std::uint32_t number, sql::Status error) {
           ctx.missing(connection.database, connection.since);
         ctx.mark(CannotConnect{connection.database, error});
       }
+      ctx.wrote(kPool, {.peer = connection.database});
       pool.back_off = std::clamp(pool.back_off * 3 / 2, kFirstRefill, kLongestRefill);
       ctx.arm(Timer::refill, pool.back_off, connection.database);
       break;
     case PooledConnection::State::free: std::erase(pool.free, number); break;
     case PooledConnection::State::testing: --pool.testing; break;
-    case PooledConnection::State::used: --pool.used; break;
+    case PooledConnection::State::used:
+      --pool.used;
+      ctx.release(kConnection, connection.user);
+      break;
   }
   if (!connection.lane.none()) ctx.close(connection.database, connection.lane);
   fill(ctx, connection.database);
@@ -112,7 +116,12 @@ void Service::borrow(Ctx& ctx, JobId id, Job& job) {
   if (turn == resilience::Lately::Turn::begins) ctx.mark(PoolExhausted{database, config.pool});
   if (turn == resilience::Lately::Turn::ends) ctx.mark(PoolFree{});
   job.waits_since = ctx.now();
-  if (!is_exhausted && !pool.free.empty() && !needs_test(ctx, pool.free.back())) return lend(ctx, pool, id);
+  if (!is_exhausted && !pool.free.empty() && !needs_test(ctx, pool.free.back())) {
+    ctx.take(kConnection, id, {.peer = database}).keep();
+    return lend(ctx, pool, id);
+  }
+  if (pool.back_off > Duration{0}) ctx.read(kPool, {.peer = database});
+  ctx.wait(kConnection, id, {.peer = database});
   job.awaited_pool = database;
   job.stopwatch.wait_for(Phase::connection, database);
   pool.waiting.push_back(id);
@@ -140,6 +149,8 @@ void Service::serve_waiting(Ctx& ctx, Pool& pool) {
     const JobId id = pool.waiting.front();
     pool.waiting.pop_front();
     ctx.disarm(Timer::pool, About{id});
+    const auto scope = ctx.take(kConnection, id, {.peer = jobs_.at(id).awaited_pool});
+    ctx.put_aside(id);
     lend(ctx, pool, id);
     ready_.push_back(id);
   }
@@ -169,6 +180,7 @@ void Service::give_back(Ctx& ctx, Job& job) {
   if (!link || !connections_.contains(link->session.connection)) return;
   Pool& pool = pools_.at(link->database);
   --pool.used;
+  ctx.release(kConnection, connections_.at(link->session.connection).user);
   make_free(ctx, link->session.connection);
   serve_waiting(ctx, pool);
 }

@@ -139,6 +139,8 @@ void Service::want_lease(Ctx& ctx, JobId id, Job& job) {
   if (std::exchange(job.wants_lease, true)) return next_step(id, job);
   if (ctx.config().lease_timeout > Duration{0})
     ctx.arm(Timer::lease_timeout, ctx.config().lease_timeout, About{id});
+  if (was_refused_) ctx.read(kGrant);
+  ctx.wait(kLease, id);
   lease_queue_.push_back(id);
   if (lease_queue_.size() > 1) return;
   first_question_ = next_ + 1;
@@ -166,6 +168,7 @@ void Service::on_message(Ctx& ctx, NodeId from, const leasing::Answer& answer) {
     return answer.granted ? renew_later(ctx) : ctx.disarm(Timer::lease);
   }
   was_refused_ = !answer.granted;
+  if (was_refused_) ctx.wrote(kGrant);
   if (was_refused_) return ctx.arm(Timer::lease, kAfterLeaseRefusal);
   granted_ = answer.fence;
   const JobId id = lease_queue_.front();
@@ -176,6 +179,7 @@ void Service::on_message(Ctx& ctx, NodeId from, const leasing::Answer& answer) {
   if (step.fencing) job.fence = answer.fence;
   renew_every_ = step.renew_every;
   renew_later(ctx);
+  ctx.take(kLease, id).keep();
   next_step(id, job);
   drive(ctx);
 }
@@ -187,6 +191,7 @@ void Service::renew_later(Ctx& ctx) const {
 void Service::leave_lease(Ctx& ctx, JobId id) {
   const bool was_first = lease_queue_.front() == id;
   std::erase(lease_queue_, id);
+  ctx.release(kLease, id);
   if (!was_first) return;
   ctx.disarm(Timer::lease);
   was_refused_ = false;

@@ -42,6 +42,7 @@ void Service::on_configured(Ctx& ctx) {
 
 void Service::on_leave(Ctx& ctx) {
   is_closing_ = true;
+  ctx.wrote(kClosing);
   if (!jobs_.empty()) ctx.delay_exit();
 }
 
@@ -52,6 +53,7 @@ void Service::on_indication(Ctx& ctx, const Probe& probe) {
                              .plan = std::make_shared<const Plan>(),
                              .arrived = ctx.now()});
   admission_.push_back(next_);
+  if (jobs_.size() > ctx.config().workers) ctx.wait(kWorker, next_);
   drive(ctx);
 }
 
@@ -76,8 +78,10 @@ void Service::on_message(Ctx& ctx, NodeId from, const serving::Request& request)
   if (plan == plans_.end()) {
     if (!std::exchange(has_marked_unknown_, true)) ctx.mark(UnknownOperation{from});
     ++failed_;
+    ctx.decide(kOperations);
     return serving::reply(ctx, from, serving::Reply{request.number, serving::Result::failed});
   }
+  if (is_closing_) ctx.decide(kClosing);
   if (is_closing_ || !has_room(ctx))
     return serving::reply(ctx, from, serving::Reply{request.number, serving::Result::refused});
   jobs_.emplace(++next_, Job{.client = from,
@@ -86,6 +90,7 @@ void Service::on_message(Ctx& ctx, NodeId from, const serving::Request& request)
                              .arrived = ctx.now(),
                              .stopwatch = Stopwatch(ctx.now())});
   admission_.push_back(next_);
+  if (jobs_.size() > ctx.config().workers) ctx.wait(kWorker, next_);
   drive(ctx);
 }
 
@@ -97,8 +102,10 @@ bool Service::has_room(Ctx& ctx) {
     ctx.mark(Overloaded{static_cast<std::uint32_t>(jobs_.size())});
   }
   if (turn == resilience::Lately::Turn::ends) ctx.mark(Relieved{refused_ - refused_before_});
-  if (is_full) ++refused_;
-  return !is_full;
+  if (!is_full) return true;
+  ++refused_;
+  ctx.refuse(kWorker);
+  return false;
 }
 
 void Service::on_message(Ctx& ctx, NodeId from, const serving::Check& check) const {
@@ -126,6 +133,7 @@ void Service::on_timer(Ctx& ctx, Timer timer, About subject) {
     case Timer::pool: {
       Job& job = jobs_.at(id);
       std::erase(pools_.at(std::exchange(job.awaited_pool, kNobody)).waiting, id);
+      ctx.release(kConnection, id);
       fail(id, job, serving::Result::failed);
       break;
     }
@@ -151,11 +159,15 @@ void Service::drive(Ctx& ctx) {
     } else if (!admission_.empty() && jobs_.size() - admission_.size() < ctx.config().workers) {
       id = admission_.front();
       admission_.pop_front();
+      const auto admitted = ctx.take(kWorker, id);
+      ctx.put_aside(id);
       if (const Job& job = jobs_.at(id); job.client != kNobody) ctx.measure(kWait, ctx.now() - job.arrived);
     } else {
       break;
     }
+    const auto scope = ctx.resume(id);
     advance(ctx, id);
+    if (!ready_.empty() && ready_.back() == id) ctx.put_aside(id);
   }
   if (const auto pod = ctx.use<Container>())
     pod->work_is(ctx.now(), {computing_ > 0 ? 1U : 0U, 1, static_cast<std::uint32_t>(jobs_.size())});
@@ -172,7 +184,9 @@ void Service::advance(Ctx& ctx, JobId id) {
     ++computing_;
     const Duration takes = ctx.work(draw(work->takes, ctx.random().unit()));
     job.stopwatch.work(takes);
-    ctx.arm(Timer::work, processor(ctx).add(ctx.now(), takes), About{id});
+    const Duration done = processor(ctx).add(ctx.now(), takes);
+    const auto scope = ctx.book(kProcessor, {done, takes});
+    ctx.arm(Timer::work, done, About{id});
   } else if (std::holds_alternative<Call>(step)) {
     start_calls(ctx, id, job);
   } else if (std::holds_alternative<TakeLease>(step)) {
@@ -199,6 +213,7 @@ void Service::fail(JobId id, Job& job, serving::Result result) {
 
 void Service::finish(Ctx& ctx, JobId id) {
   Job job = std::move(jobs_.extract(id).mapped());
+  ctx.release(kWorker, id);
   if (job.client == kNobody) return ctx.request(ProbeAnswer{job.request.number, true});
   if (job.link) roll_back(ctx, job);
   if (job.wants_lease) leave_lease(ctx, id);

@@ -63,6 +63,38 @@ struct Service {
   static constexpr std::string_view timer_names[] = {"work", "call",  "retry", "breaker",
                                                      "pool", "query", "lease", "lease-timeout",
                                                      "load", "login", "refill"};
+  enum Awaited : std::uint8_t { kWorker, kProcessor, kConnection, kBulkhead, kLease };
+  static constexpr causes::Resource resources[] = {
+      {.name = "worker", .says = {"a worker", "un trabajador"}, .capacity = "workers", .places = "queue"},
+      {.name = "processor",
+       .says = {"the processor", "el procesador"},
+       .kind = causes::Resource::Kind::processor},
+      {.name = "connection",
+       .says = {"a connection to {peer}", "una conexión con {peer}"},
+       .capacity = "pool"},
+      {.name = "bulkhead",
+       .says = {"a place in the bulkhead for {peer}", "una plaza del bulkhead para {peer}"},
+       .capacity = "bulkhead.max-concurrent-calls",
+       .places = "bulkhead.max-waiting"},
+      {.name = "lease", .says = {"the lease", "la concesión"}, .kind = causes::Resource::Kind::lock}};
+  enum Remembered : std::uint8_t { kClosing, kBreaker, kOperations, kPool, kGrant };
+  static constexpr causes::Stored stored[] = {
+      {.name = "closing",
+       .says = {"{node} is shutting down, and refuses new requests",
+                "{node} se está apagando y rechaza las peticiones nuevas"}},
+      {.name = "breaker",
+       .says = {"the circuit breaker of {node} for {peer} is open",
+                "el circuit breaker de {node} para {peer} está abierto"}},
+      {.name = "operations",
+       .says = {"{node} does not have the requested operation", "{node} no tiene la operación pedida"}},
+      {.name = "pool",
+       .says = {"{node} cannot connect to {peer}", "{node} no consigue conectarse con {peer}"}},
+      {.name = "grant", .says = {"{node} was refused the lease", "a {node} se le negó la concesión"}}};
+  static constexpr causes::Deadline deadlines[] = {{Timer::call, "timeout"},
+                                                   {Timer::pool, "pool-timeout"},
+                                                   {Timer::query, "query-timeout"},
+                                                   {Timer::lease_timeout, "lease-timeout"},
+                                                   {Timer::login}};
   enum Measured : std::uint8_t { kResponse, kWait, kPoolWait };
   static constexpr Measure measures[] = {
       {"response",
@@ -167,6 +199,8 @@ struct Service {
     resilience::CircuitBreaker::Leave leave{};
     bool awaits_reply = false, has_reply = false, is_in_bulkhead = false, may_be_done = false;
     serving::RequestConnections::Ticket ticket = 0;
+    /// The number that it had before its first attempt.
+    std::uint64_t id = 0;
   };
   /// The state for one set of targets, which its first node identifies.
   struct Dependency {

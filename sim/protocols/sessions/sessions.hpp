@@ -90,6 +90,7 @@ struct Sessions {
   using Marks = List<targets::WrongTarget>;
   enum class Timer : std::uint8_t { store };
   static constexpr std::string_view timer_names[] = {"store"};
+  static constexpr causes::Deadline deadlines[] = {{Timer::store, "kept-by.timeout"}};
 
   void on_start(Context<Sessions>& ctx);
   void on_message(Context<Sessions>& ctx, NodeId from, const visits::Visit& visit);

@@ -155,7 +155,10 @@ void ShardedStore::take_waiting(Ctx& ctx) {
     }
     const std::vector<Job> jobs = std::move(waits->second);
     waits = waiting_.erase(waits);
-    for (const Job& job : jobs) accept(ctx, job);
+    for (const Job& job : jobs) {
+      const auto scope = ctx.take(kKey, job.id, {job.ask.key});
+      accept(ctx, job);
+    }
   }
 }
 

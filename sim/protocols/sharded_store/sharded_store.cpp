@@ -115,14 +115,20 @@ void ShardedStore::on_message(Ctx& ctx, NodeId from, const sharded_store::WhichM
   route(ctx, ask);
 }
 
-void ShardedStore::accept(Ctx& ctx, const Job& job) {
-  if (!has_come(job.ask.key)) return waiting_[job.ask.key].push_back(job);
+void ShardedStore::accept(Ctx& ctx, Job job) {
+  job.id = ++accepted_;
+  if (!has_come(job.ask.key)) {
+    ctx.wait(kKey, job.id, {job.ask.key});
+    return waiting_[job.ask.key].push_back(job);
+  }
+  ctx.wait(kWorker, job.id);
   line_.push_back(job);
   if (!busy_) begin(ctx);
 }
 
 void ShardedStore::begin(Ctx& ctx) {
   busy_ = true;
+  const auto scope = ctx.take(kWorker, line_.front().id);
   ctx.measure(0, ctx.now() - line_.front().since);
   ctx.arm(Timer::served, ctx.work(draw(ctx.config().service, ctx.random().unit())));
 }
@@ -131,6 +137,7 @@ void ShardedStore::serve(Ctx& ctx) {
   const Job job = line_.front();
   line_.pop_front();
   busy_ = false;
+  ctx.release(kWorker, job.id);
   if (!line_.empty()) begin(ctx);
   const sharded_store::Ask& ask = job.ask;
   if (owner_of(ask.key) != ctx.self()) {  // It has moved while the request was in the line.
@@ -138,7 +145,7 @@ void ShardedStore::serve(Ctx& ctx) {
     return ctx.send(job.router, sharded_store::Elsewhere{ask, durable.map});
   }
   // It may have gone and be on its way back, if the line is long.
-  if (!has_come(ask.key)) return waiting_[ask.key].push_back(job);
+  if (!has_come(ask.key)) return accept(ctx, job);
   sharded_store::Entry& entry = durable.entries[ask.key];
   ++entry.asked;
   ++served_;

@@ -51,6 +51,13 @@ struct ShardedStore {
   using Commands = List<sharded_store::TakeShard, sharded_store::GiveUpShard>;
   enum class Timer : std::uint8_t { served, batch, wish, keeper, second };
   static constexpr std::string_view timer_names[] = {"served", "batch", "wish", "keeper", "second"};
+  enum Awaited : std::uint8_t { kWorker, kKey };
+  static constexpr causes::Resource resources[] = {
+      {.name = "worker", .says = {"a worker", "un trabajador"}},
+      {.name = "key",
+       .says = {"the key {key}, which is moving to this node",
+                "la clave {key}, que se está trasladando a este nodo"},
+       .kind = causes::Resource::Kind::condition}};
   static constexpr Measure measures[] = {
       {"wait",
        Unit::duration,
@@ -134,6 +141,7 @@ struct ShardedStore {
     NodeId router;
     sharded_store::Ask ask;
     LocalTime since;
+    std::uint64_t id = 0;
   };
   /// What this node hands over to another one: a batch at a time, until it is acknowledged.
   struct Outgoing {
@@ -153,7 +161,7 @@ struct ShardedStore {
   /// Leads it to its shard, by the map of this node.
   void route(Ctx& ctx, sharded_store::Ask ask);
   /// Puts it into the line, or keeps it until its key has come.
-  void accept(Ctx& ctx, const Job& job);
+  void accept(Ctx& ctx, Job job);
   void begin(Ctx& ctx);
   void serve(Ctx& ctx);
   void answer(Ctx& ctx, NodeId router, const sharded_store::Answer& answer);
@@ -177,6 +185,7 @@ struct ShardedStore {
   /// For the badge.
   NodeId self_ = kNobody;
   std::deque<Job> line_;
+  std::uint64_t accepted_ = 0;
   bool busy_ = false, has_shard_ = false, has_disagreed_ = false;
   /// By key.
   std::map<std::int64_t, std::vector<Job>> waiting_;

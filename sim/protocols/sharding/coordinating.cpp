@@ -47,6 +47,7 @@ void Sharding::begin_to_act(Ctx& ctx) {
   coordinator_->phase = Coordinator::Phase::acts;
   ctx.mark(Coordinates{static_cast<std::int64_t>(coordinator_->homes.size())},
            {.says = {}, .causes = {chosen_}});
+  ctx.wrote(kRegions);
   for (const auto& [shard, region] : coordinator_->homes) host_shard(ctx, shard);
   place_remembered(ctx);
   work(ctx);
@@ -153,12 +154,16 @@ bool Sharding::answer(Ctx& ctx, Shard shard, NodeId asker) {
   Coordinator& c = *coordinator_;
   if (const auto moving = c.hand_offs.find(shard); moving != c.hand_offs.end()) {
     if (asker != kNobody) insert(moving->second.askers, asker);
+    ctx.decide(kMove, {shard});
     return true;
   }
   std::uint32_t least = ctx.config().min_nr_of_members;
   if (least == 0) least = ctx.config().role.empty() ? ctx.use<Membership>()->min_nr_of_members() : 1;
   c.has_enough = c.has_enough || c.alive.size() >= least;
-  if (!c.has_enough) return true;
+  if (!c.has_enough) {
+    ctx.decide(kRegions, {.has = static_cast<std::uint32_t>(c.alive.size()), .needs = least});
+    return true;
+  }
   const auto home = c.homes.find(shard);
   if (home == c.homes.end()) return false;
   if (asker != kNobody && !contains(c.ending, home->second)) tell(ctx, asker, ShardHome{shard, home->second});

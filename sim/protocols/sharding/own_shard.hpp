@@ -19,8 +19,9 @@ struct Letter {
   Label entity;
   NodeId from = kNobody;
   Parcel parcel;
-  /// Since when it waits.
+  /// Since when it waits, and its number among the letters that a region has kept.
   LocalTime since;
+  std::uint64_t job = 0;
 };
 struct Entity {
   enum class State : std::uint8_t {

@@ -90,6 +90,7 @@ std::vector<NodeId> Sharding::likely_coordinators(Ctx& ctx) const {
 void Sharding::coordinator_moved(Ctx& ctx) {
   if (is_stopped_) return;
   coordinator_node_ = kNobody;
+  ctx.wrote(kCoordinator);
   registration_delay_ = std::max(kLeastRegistrationDelay, ctx.config().retry_interval / 8);
   register_region(ctx);
   register_later(ctx);
@@ -111,7 +112,15 @@ void Sharding::on_message(Ctx& ctx, NodeId from, const RegisterAck&) {
   if (is_stopped_ || !listens_to(ctx, from)) return;
   coordinator_node_ = from;
   ctx.disarm(Timer::registration);
-  for (const auto& [shard, letters] : kept_) tell(ctx, from, GetShardHome{shard});
+  ask_for_homes(ctx);
+}
+
+void Sharding::ask_for_homes(Ctx& ctx) {
+  for (const auto& [shard, letters] : kept_) {
+    const auto scope = ctx.resume(letters.front().job);
+    ctx.put_aside(letters.front().job);
+    tell(ctx, coordinator_node_, GetShardHome{shard});
+  }
 }
 
 void Sharding::on_message(Ctx& ctx, NodeId from, const CoordinatorStopped&) {
@@ -120,8 +129,7 @@ void Sharding::on_message(Ctx& ctx, NodeId from, const CoordinatorStopped&) {
 
 void Sharding::retry(Ctx& ctx) {
   if (coordinator_node_ == kNobody) register_region(ctx);
-  else
-    for (const auto& [shard, letters] : kept_) tell(ctx, coordinator_node_, GetShardHome{shard});
+  else ask_for_homes(ctx);
   ask_for_shutdown(ctx);
   finish_shutdown(ctx);
 }
@@ -163,6 +171,7 @@ void Sharding::keep(Ctx& ctx, Shard shard, const Letter& letter) {
   if (kept == kept_.end() && coordinator_node_ != kNobody && homes_.find(shard) == nullptr)
     tell(ctx, coordinator_node_, GetShardHome{shard});
   if (kept_letters_ >= ctx.config().buffer_size) {
+    ctx.refuse(kHome, {shard});
     drop(ctx, {letter});
     if (!std::exchange(told_of_full_buffer_, true))
       ctx.mark(BufferFull{static_cast<std::int64_t>(kept_letters_)});
@@ -171,7 +180,10 @@ void Sharding::keep(Ctx& ctx, Shard shard, const Letter& letter) {
   ++kept_letters_;
   if (!letter.parcel.empty()) ctx.add(kBuffered, 1);
   std::vector<Letter>& letters = kept == kept_.end() ? kept_[shard] : kept->second;
-  letters.push_back({letter.entity, letter.from, letter.parcel, ctx.now()});
+  letters.push_back({letter.entity, letter.from, letter.parcel, ctx.now(), ++last_letter_});
+  if (coordinator_node_ == kNobody) ctx.read(kCoordinator);
+  ctx.wait(kHome, last_letter_, {shard});
+  if (letters.size() == 1) ctx.put_aside(last_letter_);
 }
 
 void Sharding::on_message(Ctx& ctx, NodeId from, const ShardHome& answer) {
@@ -213,6 +225,7 @@ void Sharding::send_kept(Ctx& ctx, Shard shard) {
   kept_letters_ -= kept.mapped().size();
   told_of_full_buffer_ = false;
   for (const Letter& letter : kept.mapped()) {
+    const auto scope = ctx.take(kHome, letter.job, {shard});
     ctx.measure(kWait, ctx.now() - letter.since);
     route(ctx, letter);
   }
@@ -223,6 +236,7 @@ void Sharding::drop_kept(Ctx& ctx, Shard shard) {
   if (kept.empty()) return;
   kept_letters_ -= kept.mapped().size();
   told_of_full_buffer_ = false;
+  for (const Letter& letter : kept.mapped()) ctx.release(kHome, letter.job);
   drop(ctx, kept.mapped());
 }
 

@@ -120,6 +120,24 @@ struct Sharding : Entities {
       "rebalance",     "hand-off",           "shard-start",     "margin",        "settle",
       "store",         "store-shard",        "recall",          "recover",       "restart",
       "shard-restart", "coordinator-restart"};
+  enum Awaited : std::uint8_t { kHome };
+  static constexpr causes::Resource resources[] = {
+      {.name = "home",
+       .says = {"the home of shard {key}", "la ubicación del fragmento {key}"},
+       .places = "buffer-size",
+       .kind = causes::Resource::Kind::condition}};
+  enum Remembered : std::uint8_t { kCoordinator, kRegions, kMove };
+  static constexpr causes::Stored stored[] = {
+      {.name = "coordinator",
+       .says = {"{node} knows no coordinator", "{node} no conoce a ningún coordinador"}},
+      {.name = "regions",
+       .says =
+           {"the coordinator on {node} answers nobody, because it has {has} of {needs} required regions",
+            "el coordinador de {node} no responde, porque tiene {has} de las {needs} regiones necesarias"},
+       .setting = "min-nr-of-members"},
+      {.name = "move",
+       .says = {"the coordinator on {node} is moving shard {key}",
+                "el coordinador de {node} está trasladando el fragmento {key}"}}};
   using Ctx = Context<Sharding>;
 
   void on_start(Ctx& ctx);
@@ -190,6 +208,8 @@ struct Sharding : Entities {
   void register_region(Ctx& ctx);
   void register_later(Ctx& ctx);
   void retry(Ctx& ctx);
+  /// Asks the coordinator about each shard that has kept letters.
+  void ask_for_homes(Ctx& ctx);
   void route(Ctx& ctx, const Letter& letter);
   void keep(Ctx& ctx, Shard shard, const Letter& letter);
   /// Tells once of a shard that there is not by this node's own number of them.
@@ -332,6 +352,7 @@ struct Sharding : Entities {
   Homes homes_;
   std::map<Shard, std::vector<Letter>> kept_;
   std::size_t kept_letters_ = 0;
+  std::uint64_t last_letter_ = 0;
   bool told_of_full_buffer_ = false, told_of_other_count_ = false, told_of_contradiction_ = false;
   bool shuts_down_ = false, is_stopped_ = false, holds_exit_ = false, holds_coordinator_ = false;
 

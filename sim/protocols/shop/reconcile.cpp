@@ -73,7 +73,10 @@ void Shop::learn(Ctx& ctx, const Lines& lines) {
   if (lines.log == durable.log) return;
   durable.ledger.learn(lines.log, lines.first, lines.entries);
   for (const Entry& entry : lines.entries)
-    if (entry.stand == Stand::confirmed) void_losers(ctx, entry.purchase.item);
+    if (entry.stand == Stand::confirmed) {
+      ctx.copied(kSale, {entry.purchase.item}, lines.log.writer.value);
+      void_losers(ctx, entry.purchase.item);
+    }
   if (lines.log.writer != ctx.self())
     ctx.send(lines.log.writer, Recorded{lines.log, durable.ledger.length(lines.log)});
 }
@@ -123,6 +126,7 @@ void Shop::void_losers(Ctx& ctx, std::uint32_t item) {
       ctx.add(kEarned, Money{-commission(ctx).micro_usd});
       continue;
     }
+    ctx.read(kSale, {item});
     ctx.add(kSoldTwice, 1);
     ctx.add(kRefunded, commission(ctx));
     ctx.mark(DoubleSale{item, sale.purchase.buyer, best->purchase.buyer, best->log.writer});

@@ -131,6 +131,7 @@ void Shop::confirm(Ctx& ctx, std::uint64_t number) {
   ctx.disarm(Timer::sale, About{number});
   const std::uint64_t before = durable.ledger.length(durable.log);
   durable.ledger.append(durable.log, {Stand::confirmed, sale.purchase, number});
+  ctx.wrote(kSale, {sale.purchase.item}, ctx.self().value);
   ctx.add(kSales, 1);
   ctx.add(kEarned, commission(ctx));
   if (!sale.owed.empty()) {

@@ -136,6 +136,13 @@ struct Shop {
   using Marks = List<DoubleSale, Close, Reopen>;
   enum class Timer : std::uint8_t { compare, order, sale };
   static constexpr std::string_view timer_names[] = {"compare", "order", "sale"};
+  enum Remembered : std::uint8_t { kSale };
+  static constexpr causes::Stored stored[] = {
+      {.name = "sale",
+       .says = {"the sale of item {key}", "la venta del artículo {key}"},
+       .is_replicated = true,
+       .conflict = {"both sell the item", "los dos venden el artículo"}}};
+  static constexpr causes::Deadline deadlines[] = {{Timer::order}, {Timer::sale}};
 
   static std::vector<Mismatch> mismatches(const Config&, const Surroundings& around);
 

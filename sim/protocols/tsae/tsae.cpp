@@ -289,6 +289,7 @@ void Tsae::take_if_complete(Context<Tsae>& ctx) {
   session_.is_over = true;
   if (!fresh.empty()) ctx.mark(tsae::Agreed{session_.with, static_cast<std::uint32_t>(fresh.size())});
   for (const tsae::Entry& entry : fresh) {
+    ctx.copied(kLog, {.peer = entry.origin}, static_cast<std::uint64_t>(entry.stamp));
     ctx.measure(0, std::max(ns(ctx.wall()) - entry.stamp, std::int64_t{0}));
     if (!entry.parcel.empty()) ctx.indicate(Delivery{entry.origin, entry.parcel});
   }
@@ -314,6 +315,8 @@ void Tsae::end_session(Context<Tsae>& ctx) {
 void Tsae::write(Context<Tsae>& ctx, tsae::Entry entry) {
   entry.origin = ctx.self();
   durable.log.write(std::move(entry), ns(ctx.wall()));
+  ctx.wrote(kLog, {.peer = ctx.self()},
+            static_cast<std::uint64_t>(durable.log.summary()[place_of(ctx.self())]));
 }
 
 void Tsae::on_command(Context<Tsae>& ctx, const tsae::Write& written) { write(ctx, {.text = written.text}); }

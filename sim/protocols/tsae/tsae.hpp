@@ -51,6 +51,10 @@ struct Tsae : Broadcasting {
   using Marks = List<tsae::Agreed, tsae::Busy, tsae::GaveUp, tsae::Purged>;
   enum class Timer : std::uint8_t { session, send, give_up };
   static constexpr std::string_view timer_names[] = {"session", "send", "give-up"};
+  enum Remembered : std::uint8_t { kLog };
+  static constexpr causes::Stored stored[] = {
+      {.name = "log", .says = {"the log of {peer}", "el registro de {peer}"}, .is_replicated = true}};
+  static constexpr causes::Deadline deadlines[] = {{Timer::give_up, "timeout"}};
   static constexpr Measure measures[] = {{"delay",
                                           Unit::duration,
                                           {"time from a write until another site has it",

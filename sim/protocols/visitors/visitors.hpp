@@ -71,6 +71,7 @@ struct Visitors {
   using Marks = List<LoggedOut, targets::WrongTarget>;
   enum class Timer : std::uint8_t { next, patience };
   static constexpr std::string_view timer_names[] = {"next", "patience"};
+  static constexpr causes::Deadline deadlines[] = {{Timer::patience, "patience"}};
   static constexpr std::string_view operations[] = {"page", "log-in", "log-out"};
   static constexpr std::string_view history = "request";
   static constexpr std::string_view spanish_history = "peticiones";

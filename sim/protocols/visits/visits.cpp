@@ -49,6 +49,7 @@ void Visits::visit(Ctx& ctx, const Label& entity, bool is_told_of) {
   ctx.add(kUnanswered, 1);
   pending_.emplace_hint(pending_.end(), ++next_number_, ctx.now());
   if (pending_.size() == 1) wait_for_oldest(ctx);
+  ctx.put_aside(next_number_);
   ctx.request(TellEntity{entity, Parcel::of(Visit{next_number_, is_told_of})});
 }
 
@@ -59,6 +60,7 @@ void Visits::wait_for_oldest(Ctx& ctx) {
 
 void Visits::give_up(Ctx& ctx) {
   while (!pending_.empty() && pending_.begin()->second + ctx.config().patience <= ctx.now()) {
+    ctx.give_up(Timer::patience, pending_.begin()->first);
     pending_.erase(pending_.begin());
     is_denied_ = true;
     ctx.add(kGivenUp, 1);

@@ -114,6 +114,7 @@ struct Visits {
   using Commands = List<VisitCommand>;
   enum class Timer : std::uint8_t { next, patience };
   static constexpr std::string_view timer_names[] = {"next", "patience"};
+  static constexpr causes::Deadline deadlines[] = {{Timer::patience, "patience"}};
   using Ctx = Context<Visits>;
 
   void on_start(Ctx& ctx);
