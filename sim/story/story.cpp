@@ -6,6 +6,7 @@
 #include "sim/base/because.hpp"
 #include "sim/node/effects.hpp"
 #include "sim/run/simulation.hpp"
+#include "sim/story/cause_recorder.hpp"
 #include "sim/story/mark_sentence.hpp"
 
 namespace netsplit {
@@ -92,12 +93,27 @@ Story::Story(const Simulation& simulation, const StoryLimits& limits)
       messages_(limits.messages),
       lanes_(simulation, limits.nodes_with_lanes),
       operations_(simulation.blueprint().scenario.groups.size()) {
+  if (detail_ && limits.rows != 0 && !simulation.blueprint().scenario.expectations.empty())
+    causes_ = std::make_shared<causes::Recorder>(simulation, limits.rows_from, limits.rows);
   for (const Group& group : simulation.blueprint().scenario.groups)
     for (std::uint32_t i = 0; group.absent && i < group.count && troubles_.size() < limits_.moments; ++i)
       keep_trouble({Trouble::Kind::absent, NodeId{group.first.value + i}, kNoFault, kStart, kForever});
 }
 
+void Story::settle() {
+  lanes_.settle();
+  if (causes_) causes_->settle();
+}
+
+const causes::Graph* Story::graph() const { return causes_ ? &causes_->graph() : nullptr; }
+causes::RowId Story::current_row() const { return causes_ ? causes_->current_row() : causes::kNoRow; }
+
+void Story::on(const causes::Note& note) {
+  if (causes_) causes_->on(note);
+}
+
 void Story::on(const Record& r) {
+  if (causes_) causes_->on(r, static_cast<std::uint32_t>(marks_.size()));
   lanes_.on(r);
   begin_event(r);
   switch (r.kind) {

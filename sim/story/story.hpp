@@ -6,11 +6,13 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <span>
 #include <utility>
 #include <vector>
 
+#include "sim/base/cause_note.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
 #include "sim/node/registry.hpp"
@@ -25,6 +27,11 @@
 namespace netsplit {
 
 class Simulation;
+namespace causes {
+class Recorder;
+class UsageLog;
+struct Graph;
+}  // namespace causes
 
 /// Whether a mark of the one kind ends the state that one of the other began, as "restore" ends "suspect".
 bool ends_state(const MarkInfo& later, const MarkInfo& earlier);
@@ -44,6 +51,9 @@ struct StoryLimits {
   std::uint32_t nodes_in_detail = 2048;
   /// In runs of more nodes no lanes are drawn.
   std::uint32_t nodes_with_lanes = 512;
+  /// The cause graph keeps this many rows of 56 bytes, from that time on. 0: no graph.
+  std::size_t rows = 500'000;
+  SimTime rows_from{};
 };
 
 /// Why a mark came about: what its event was, as far as one step back.
@@ -109,7 +119,7 @@ struct Trouble {
   EventId event = kNoEvent;
 };
 
-class Story final : public Observer {
+class Story final : public Observer, private causes::Listener {
  public:
   /// Columns of a lane: the run's length in equal parts.
   static constexpr std::size_t kColumns = 60;
@@ -119,7 +129,13 @@ class Story final : public Observer {
   void on(const Record& record) override;
   bool asks_since_when() const override { return detail_; }
   /// Takes in what the last event did. Call it when the run is over or interrupted, before reading.
-  void settle() { lanes_.settle(); }
+  void settle();
+  causes::Listener* listener() override { return detail_ ? this : nullptr; }
+
+  /// Null without expectations or detail.
+  const causes::Graph* graph() const;
+  /// The use of resources over time. Null without detail.
+  const causes::UsageLog* usage() const { return usage_.get(); }
 
   const std::vector<ToldMark>& marks() const { return marks_; }
   /// Marks there were, kept or not.
@@ -190,6 +206,8 @@ class Story final : public Observer {
     /// Since when; as near as the drift of the node's clock allows.
     SimTime since{};
   };
+  void on(const causes::Note& note) override;
+  causes::RowId current_row() const override;
   void begin_event(const Record& record);
   void trigger(const Record& record, Reason::Kind kind);
   void hear(const Record& record);
@@ -252,6 +270,8 @@ class Story final : public Observer {
   bool detail_ = true;
   MessageLog messages_;
   LaneLog lanes_;
+  std::shared_ptr<causes::Recorder> causes_;
+  std::shared_ptr<causes::UsageLog> usage_;
   DelayHistogram delays_;
   std::uint64_t bytes_ = 0;
 

@@ -1,0 +1,154 @@
+#pragma once
+// The cause graph of a run: one row for each thing that happened, with the row that it followed from.
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <tuple>
+#include <vector>
+
+#include "sim/base/cause_note.hpp"
+#include "sim/check/world.hpp"
+#include "sim/trace/record.hpp"
+
+namespace netsplit::causes {
+
+/// A position in Graph::items.
+using ItemId = std::uint32_t;
+inline constexpr ItemId kNoItem = 0xffffffffU;
+
+/// One resource or stored value.
+struct Item {
+  /// kNobody for replicated data.
+  NodeId node;
+  /// The first layer that used it, and the position in its table. Without a layer, an EngineResource.
+  LayerId layer;
+  std::uint8_t index = 0;
+  Which which;
+};
+
+struct Row {
+  enum class Kind : std::uint8_t {
+    step,        ///< a step of the timeline begins or ends
+    node,        ///< a node starts, stops, or gets a command or setting; see `record`
+    call,        ///< a layer handles what another layer passed on
+    sent,        ///< node to other. number: bytes. `detail`: the port's position
+    delivered,   ///< link: the `sent` row, as for the next four kinds
+    dropped,     ///< detail: the Drop
+    stalled,     ///< a fault or a lost packet holds a message or timer back. detail: the Drop, or none
+    delayed,     ///< a fault makes the next link slower
+    tampered,    ///< detail: a Tampering
+    connection,  ///< a connection with `other` opens or ends
+    armed,       ///< until: when it is due or was disarmed. detail: a TimerUse
+    fired,       ///< link: the `armed` row, or the row of a job that give_up() ends. detail: a TimerUse
+    missing,     ///< nothing came from `other`
+    mark,        ///< number: its position in Story::marks()
+    invoked,
+    ended,  ///< detail: the Outcome. link: the `invoked` row
+    wait,   ///< until: the end of the wait. number: `has` << 16 | `needs`, as for `decide`
+    take,   ///< until: the release. link: the row that ended the wait. number: the bytes on a link
+    refuse,
+    resumed,  ///< a job that was put aside continues
+    wrote,    ///< link: the node's previous write. number: Which::part
+    copied,   ///< link: the `sent` row of the message that brought it
+    read,     ///< link: the node's last write, as for `decide`
+    decide,
+  };
+  enum TimerUse : std::uint8_t { kPlain, kDeadline, kRepeats };
+  enum Tampering : std::uint8_t { kAltered, kMisread, kInjected, kOverheard, kDuplicated };
+  /// The `detail` of a wait, take or refuse that is beside its message's path.
+  static constexpr std::uint8_t kFragment = 1;
+
+  Kind kind = Kind::step;
+  RecordKind record = RecordKind::start;
+  std::uint8_t index = 0, detail = 0;
+  LayerId layer = kNoLayer;
+  NodeId node = kNobody, other = kNobody;
+  /// The step behind it.
+  FaultId fault = kNoFault;
+  ItemId item = kNoItem;
+  std::uint32_t number = 0;
+  /// Always earlier rows.
+  RowId parent = kNoRow, link = kNoRow;
+  /// The event's number in the trace, less Graph::first_event.
+  std::int32_t event = 0;
+  /// A queue that computes its times ahead adds rows of the future, so rows are only roughly sorted by time.
+  SimTime time{}, until = kForever;
+};
+
+/// A value that expectations read.
+struct Source {
+  enum class Kind : std::uint8_t { measure, total, counter, field };
+  Kind kind = Kind::measure;
+  /// A slot of the Vocabulary, a MessageCounter, or a field's layer and position.
+  std::uint32_t of = 0;
+
+  static Source field(FieldRef ref) {
+    return {Kind::field, std::uint32_t{ref.layer.value} << 16 | ref.index};
+  }
+  static Source counter(MessageCounter which) { return {Kind::counter, static_cast<std::uint32_t>(which)}; }
+  friend auto operator<=>(const Source&, const Source&) = default;
+};
+
+/// One change of such a value.
+struct Contribution {
+  SimTime time{};
+  std::int64_t amount = 0;
+  /// kNoRow outside of the recorded time.
+  RowId row = kNoRow;
+  /// For traffic, `other` is the far end of the link.
+  NodeId node = kNobody, other = kNobody;
+};
+
+/// Grows in blocks, so a reference to a row stays valid.
+class Rows {
+ public:
+  RowId add(const Row& row) {
+    if (size_ % kBlock == 0) blocks_.emplace_back().reserve(kBlock);
+    blocks_.back().push_back(row);
+    return size_++;
+  }
+  RowId size() const { return size_; }
+  Row& operator[](RowId id) { return blocks_[id / kBlock][id % kBlock]; }
+  const Row& operator[](RowId id) const { return blocks_[id / kBlock][id % kBlock]; }
+
+ private:
+  static constexpr RowId kBlock = 2048;
+  std::vector<std::vector<Row>> blocks_;
+  RowId size_ = 0;
+};
+
+struct Graph {
+  Rows rows;
+  std::vector<Item> items;
+  /// The recorded time. `until` is kForever unless the limit of rows was reached.
+  SimTime from{}, until = kForever;
+  /// Has an entry for each value that an expectation reads.
+  std::map<Source, std::vector<Contribution>> contributions;
+  /// Contributions after this time were not kept.
+  SimTime contributions_until = kForever;
+  /// The versions of `wrote` and `copied` rows.
+  std::map<RowId, std::uint64_t> versions;
+  /// The `node` rows of each node, in order.
+  std::map<NodeId, std::vector<RowId>> lives;
+
+  std::uint64_t first_event = 0, first_operation = 0;
+  /// The last row of each message, timer or step, from `first_event` on.
+  std::vector<RowId> of_event;
+  /// The `ended` row of each operation from `first_operation` on, or its `invoked` row while it is open.
+  std::vector<RowId> of_operation;
+
+  RowId row_of(EventId event) const { return at(of_event, event.value - first_event); }
+  RowId row_of(OperationId operation) const { return at(of_operation, operation.value - first_operation); }
+  EventId event_of(RowId row) const {
+    return EventId{first_event + static_cast<std::uint64_t>(rows[row].event)};
+  }
+  bool is_whole() const { return from == kStart && until == kForever; }
+
+ private:
+  static RowId at(const std::vector<RowId>& all, std::uint64_t position) {
+    return position < all.size() ? all[static_cast<std::size_t>(position)] : kNoRow;
+  }
+};
+
+}  // namespace netsplit::causes
