@@ -14,7 +14,7 @@ namespace {
 /// A line as a row of the table of events or of differences. Empty for other lines.
 QString row_markup(const ExplanationLine& line, const Desk& desk) {
   const QString text = markup_of(line.text, desk);
-  if (line.time || line.kind == ExplanationLine::Kind::remark)
+  if (!line.when.empty() || line.kind == ExplanationLine::Kind::remark)
     return QStringLiteral(
                "<tr><td align=\"right\" style=\"white-space:nowrap; color:%1\">%2&nbsp;</td><td>%3</td></tr>")
         .arg(desk.theme().dim_text().name(), markup_of(line.when, desk), text);

@@ -84,6 +84,7 @@ class ReasonWalker {
         return chain;
       }
     const Reason reason = story_.reason_of(turn.event);
+    chain.is_unmarked = true;
     chain.what = say(kSoSince, at(turn.time));
     const auto add = [&](const UserText& told, FaultId fault) {
       chain.steps.push_back({.sentence = with_reason(chain.what, told),

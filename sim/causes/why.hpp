@@ -49,6 +49,8 @@ struct WhyChain {
   UserText besides{};
   /// The faults that `besides` names, and all others that led to the mark. Ascending.
   std::vector<FaultId> faults_besides{};
+  /// The first step only says that a state began, because its event has no mark.
+  bool is_unmarked = false;
 };
 
 /// Whether the fault is one of `to_blame`. If that is null, any fault may be a cause.
@@ -94,7 +96,7 @@ std::uint32_t mark_behind(const Story& story, SimTime time, EventId event, NodeI
                           const NodeSet& concerned);
 
 /// The walk from what decided an expectation; empty if it held without a witness. Requires a finished run.
-/// `to_blame`: where no single event decided it, only what these faults did counts, as culprits() finds them;
+/// `to_blame`: of several nodes that are down, only those of these faults count, as culprits() finds them;
 /// null: nobody has tried, and any may be.
 WhyChain why_expectation(const Simulation& simulation, const Story& story, std::size_t index,
                          const std::vector<FaultId>* to_blame = nullptr);

@@ -1,5 +1,5 @@
 #pragma once
-// Explains a failed expectation that no single event decided, such as a total or a statistic.
+// Functions of version 0.1.0 for users of the library. New code calls causes::analyse().
 
 #include <vector>
 
@@ -7,18 +7,15 @@
 
 namespace netsplit {
 
-/// If the claim counted requests that failed or got no answer, returns when the last of them ended, rounded
-/// down to a column of the report's picture. Otherwise returns kForever.
+/// The end of the last operation that failed or got no answer up to the witness. kForever if there is none.
 SimTime last_failure(const Simulation& simulation, const Story& story, const Witness& witness);
 
-/// If the claim read the latency of one request, as `max` and percentiles do, explains that request by the
-/// message that took most of its time. Empty if no fault delayed that message.
+/// Explains the expectation that has this witness.
 WhyChain why_slow(const Simulation& simulation, const Story& story, const Witness& witness,
                   const std::vector<FaultId>* to_blame);
 
-/// Explains the last mark of `nodes` up to `until` that a fault caused. Without nodes, the marks of all nodes
-/// count. Prefers the layer nearest below one in `read`. If no fault is to blame, only marks after `since`
-/// count. `to_blame`: as for why_expectation.
+/// Explains the last mark of `nodes` up to `until`, if it is not before `since`. Without nodes, it explains
+/// the last mark that a fault caused.
 WhyChain what_happened(const Simulation& simulation, const Story& story, const NodeSet& nodes, SimTime since,
                        SimTime until, const std::vector<LayerId>& read, const std::vector<FaultId>* to_blame);
 

@@ -12,12 +12,14 @@
 #include "sim/causes/why_record.hpp"
 #include "sim/explain/explanation_lines.hpp"
 #include "sim/explain/overdue.hpp"
+#include "sim/explain/remedies.hpp"
 #include "sim/explain/rerun_text.hpp"
 #include "sim/explain/reruns.hpp"
 #include "sim/explain/run_difference.hpp"
 #include "sim/explain/watched_run.hpp"
 #include "sim/run/setup/without_step.hpp"
 #include "sim/scenario/problem.hpp"
+#include "sim/story/cause_graph.hpp"
 
 namespace netsplit {
 namespace {
@@ -42,6 +44,14 @@ bool is_same_record(const Record& a, const Record& b) {
   return identity(a) == identity(b);
 }
 
+/// The limits for a graph that includes `time`. `small` was full before that time.
+StoryLimits limits_around(SimTime time, const causes::Graph& small) {
+  constexpr std::size_t kTimesLarger = 8;
+  const Duration before = (std::min(small.until, time) - small.from) * 2;
+  return {.rows = kTimesLarger * StoryLimits{}.rows,
+          .rows_from = time - kStart > 2 * before ? time - before : kStart};
+}
+
 RerunResult::Outcome rerun_outcome(Verdict verdict) {
   if (verdict == Verdict::not_reached) return RerunResult::Outcome::not_reached;
   return verdict == Verdict::held ? RerunResult::Outcome::held : RerunResult::Outcome::failed;
@@ -53,7 +63,9 @@ RerunResult::Outcome rerun_outcome(Verdict verdict) {
 class Explainer::Runs {
  public:
   Runs(std::shared_ptr<const Blueprint> blueprint, const ExplainerOptions& options)
-      : options_(options), run_(std::move(blueprint), options.finds_reasons) {
+      : options_(options),
+        run_(std::move(blueprint), options.finds_reasons,
+             options.finds_reasons ? StoryLimits{} : StoryLimits{.rows = 0}) {
     for (const Bookmark& bookmark : simulation().blueprint().scenario.bookmarks)
       if (options.finds_reasons && !bookmark.tables.empty()) stops_.push_back(&bookmark);
     std::stable_sort(stops_.begin(), stops_.end(),
@@ -95,37 +107,54 @@ class Explainer::Runs {
   }
 
   bool work(ExpectationIndex index, const KeepGoing& keep_going) {
+    const std::size_t e = index.value;
     if (!needs_reruns(index)) return true;
-    return play_verdicts(key_of(index), keep_going).is_over() &&
-           (!missed_deadline(simulation(), index.value) || play_without_deadlines(keep_going));
+    if (!remedies_.contains(e)) {
+      const OtherRuns& others = play_verdicts(key_of(index), keep_going);
+      if (!others.is_over()) return false;
+      const auto blamed = key_of(index).first.empty() ? std::nullopt : others.to_blame(e);
+      const bool has_failed = simulation().judge().judgements()[e].verdict == Verdict::failed;
+      auto analysis = analyse(e,
+                              {has_failed ? needed_steps(simulation(), e, others) : std::vector<FaultId>(),
+                               blamed ? &*blamed : nullptr},
+                              keep_going);
+      if (!analysis) return false;
+      remedies_.try_emplace(e, simulation(), index, analysis->levers, most_events());
+      analyses_[e] = std::move(*analysis);
+    }
+    RemedySearch& search = remedies_.at(e);
+    return search.play(with_share(keep_going, [&] { return search.share(); }));
   }
 
-  Explanation explain(ExpectationIndex index) const {
+  Explanation explain(ExpectationIndex index) {
     const std::size_t e = index.value;
-    if (!needs_reruns(index)) return describe_expectation(simulation(), story(), e);
+    if (!analyses_.contains(e)) analyses_[e] = causes::analyse(simulation(), story(), e);
+    const causes::Analysis& analysis = analyses_[e];
     const VerdictsKey key = key_of(index);
     const auto found = verdicts_.find(key);
-    const bool is_missed = missed_deadline(simulation(), e);
-    if (found == verdicts_.end() || !found->second.is_over() ||
-        (is_missed && !(patient_ && patient_->is_over()))) {
-      Explanation so_far = describe_expectation(simulation(), story(), e);
-      so_far.progress = found == verdicts_.end() ? 0 : found->second.share();
+    if (!remedies_.contains(e)) {
+      Explanation so_far = describe_expectation(simulation(), story(), e, analysis);
+      if (needs_reruns(index)) so_far.progress = found == verdicts_.end() ? 0 : found->second.share() / 2;
       return so_far;
     }
     const OtherRuns& others = found->second;
     const auto blamed = key.first.empty() ? std::nullopt : others.to_blame(e);
-    const auto late_by = is_missed ? lateness(simulation(), patient_->simulation(), e) : std::nullopt;
+    const auto late_by =
+        missed_deadline(simulation(), e) ? lateness(simulation(), patient_->simulation(), e) : std::nullopt;
     std::vector<UserText> findings = without_each_fault(simulation(), e, others);
     if (late_by)
       findings.insert(findings.begin(),
                       say(kOverdueSentence, overdue_text(simulation(), patient_->simulation(), e)));
-    if (UserText gap = gap_in_chain(simulation(), story(), e, others); !gap.empty())
-      findings.push_back(std::move(gap));
+    if (UserText spare = spare_cause(analysis.chain, simulation(), e, others); !spare.empty())
+      findings.push_back(std::move(spare));
 
-    Explanation answer =
-        describe_expectation(simulation(), story(), e, blamed ? &*blamed : nullptr, findings);
-    if (late_by && answer.chain.steps.empty())
-      answer = describe_overdue(simulation(), patient_->simulation(), patient_->story(), e);
+    Explanation answer = describe_expectation(simulation(), story(), e, analysis, findings);
+    const RemedySearch& search = remedies_.at(e);
+    if (search.is_over()) answer.remedies = search.remedies();
+    else answer.progress = (1 + search.share()) / 2;
+    for (const Remedy& remedy : answer.remedies)
+      answer.lines.push_back({remedy.holds ? ExplanationLine::Kind::finding : ExplanationLine::Kind::text,
+                              remedy.says, &remedy == answer.remedies.data()});
     answer.blamed = blamed;
     answer.late_by = late_by;
     for (const OtherRuns::One& one : others.runs())
@@ -199,7 +228,9 @@ class Explainer::Runs {
     options.interrupted = options.interrupted || is_cut_short_;
     RunReport report = make_report(simulation(), story(), options);
     report.shown = tables_;
-    if (may_repeat() && add_fault_costs(report, keep_going)) add_lateness(report, keep_going);
+    if (!may_repeat()) return report;
+    add_late_reasons(report, keep_going);
+    add_fault_costs(report, keep_going);
     return report;
   }
 
@@ -230,7 +261,7 @@ class Explainer::Runs {
   }
 
   VerdictsKey key_of(ExpectationIndex index) const {
-    const bool is_open = why_expectation(simulation(), story(), index.value).is_only_meanwhile;
+    const bool is_open = std::ranges::count(open_expectations(simulation(), story()), index.value) != 0;
     return {is_open ? std::vector{index.value} : std::vector<std::size_t>(), most_events()};
   }
 
@@ -290,8 +321,8 @@ class Explainer::Runs {
     return true;
   }
 
-  /// Adds the cost of each fault, and the faults that a failure needs. Returns false if it was paused.
-  bool add_fault_costs(RunReport& report, const KeepGoing& keep_going) {
+  /// Adds the cost of each fault, and the faults that a failure needs.
+  void add_fault_costs(RunReport& report, const KeepGoing& keep_going) {
     const std::vector<std::size_t> open = open_expectations(simulation(), story());
     // With several faults, the recorded events may lead to one that the failure does not need.
     const auto is_in_doubt = [&](const RunReport::Expected& e) {
@@ -299,19 +330,50 @@ class Explainer::Runs {
     };
     if (open.empty() && simulation().judge().measured().operations().size() == 0 &&
         std::none_of(report.expected.begin(), report.expected.end(), is_in_doubt))
-      return true;
+      return;
     const OtherRuns& others = play_verdicts({open, kMostEventsBesides}, keep_going);
     add_other_runs(simulation(), story(), others, report);
     for (RunReport::Expected& e : report.expected)
-      if (is_in_doubt(e)) e.further_causes = further_causes(simulation(), story(), e.number - 1, others);
-    return others.is_over();
+      if (is_in_doubt(e)) e.further_causes = further_causes(e.chain, simulation(), e.number - 1, others);
   }
 
-  void add_lateness(RunReport& report, const KeepGoing& keep_going) {
+  /// Returns nothing if it was paused.
+  std::optional<causes::Analysis> analyse(std::size_t e, const causes::Confirmed& confirmed,
+                                          const KeepGoing& keep_going) {
+    const bool is_missed = missed_deadline(simulation(), e);
+    const auto play_detailed = [&] {
+      return detailed_->play(with_share(keep_going, [&] { return detailed_->share(); }));
+    };
+    if ((is_missed && !play_without_deadlines(keep_going)) || (detailed_ && !play_detailed())) return {};
+    causes::Analysis analysis = causes::analyse(simulation(), story(), e, confirmed);
+    if (analysis.first_unrecorded && simulation().counters().events <= most_events()) {
+      const StoryLimits limits = limits_around(*analysis.first_unrecorded, *story().graph());
+      if (!detailed_ || detailed_->story().graph()->from != limits.rows_from)
+        detailed_.emplace(simulation().shared_blueprint(), true, limits);
+      if (!play_detailed()) return {};
+      analysis = causes::analyse(detailed_->simulation(), detailed_->story(), e, confirmed);
+    }
+    // A state that came too late is explained by what brought it about in the end.
+    if (is_missed && analysis.reason.empty() && lateness(simulation(), patient_->simulation(), e)) {
+      causes::Analysis late = causes::analyse(patient_->simulation(), patient_->story(), e, confirmed);
+      const bool says_more =
+          analysis.chain.steps.empty() || (!late.faults.empty() && late.faults != analysis.faults &&
+                                           late.gaps.size() <= analysis.gaps.size());
+      if (!late.chain.steps.empty() && says_more) return late;
+    }
+    return analysis;
+  }
+
+  /// Adds the reasons that need a run without deadlines, or a larger graph.
+  void add_late_reasons(RunReport& report, const KeepGoing& keep_going) {
     if (simulation().counters().events > kMostEventsBesides) return;
     for (RunReport::Expected& e : report.expected) {
-      if (e.is_explained || !missed_deadline(simulation(), e.number - 1)) continue;
-      if (!play_without_deadlines(keep_going)) return;
+      const bool is_missed = missed_deadline(simulation(), e.number - 1);
+      if (e.is_explained || (!is_missed && !e.lacks_rows)) continue;
+      const auto analysis = analyse(e.number - 1, {}, keep_going);
+      if (!analysis) return;
+      if (!analysis->chain.is_only_meanwhile) set_reason(e, *analysis);
+      if (!is_missed) continue;
       e.late_by = lateness(simulation(), patient_->simulation(), e.number - 1);
       e.late = overdue_text(simulation(), patient_->simulation(), e.number - 1);
     }
@@ -332,6 +394,10 @@ class Explainer::Runs {
   FaultId removed_ = kNoFault;
   std::map<FaultId, RunDifference> differences_;
   std::optional<RecordSearch> search_;
+  /// The run with a larger cause graph, if the first one was too small.
+  std::optional<WatchedRun> detailed_;
+  std::map<std::size_t, causes::Analysis> analyses_;
+  std::map<std::size_t, RemedySearch> remedies_;
 };
 
 Explainer::Explainer(std::shared_ptr<const Blueprint> blueprint, const ExplainerOptions& options)

@@ -18,7 +18,8 @@ ExplanationLines first_block(ExplanationLines lines) {
   const LineKind kind = lines.front().kind;
   const auto continues = [&](const ExplanationLine& line) {
     if (kind == LineKind::event) return line.kind == kind || line.kind == LineKind::remark;
-    return line.kind == kind && (kind == LineKind::operation || kind == LineKind::difference);
+    return line.kind == kind &&
+           (kind == LineKind::operation || kind == LineKind::difference || kind == LineKind::part);
   };
   return lines.first(
       static_cast<std::size_t>(std::find_if_not(lines.begin() + 1, lines.end(), continues) - lines.begin()));
@@ -56,6 +57,7 @@ void write_block(TextPage& page, ExplanationLines block, const Explanation& expl
     case LineKind::status: return page.line(text);
     case LineKind::title: return page.title(text, "");
     case LineKind::event:
+    case LineKind::part:
     case LineKind::remark: return write_events(page, block, language);
     case LineKind::occurrence:
       return page.wrapped("    " + (first.time ? first.when.in(language) + "  " : "") + text, 8);
@@ -71,15 +73,62 @@ Json in_two_languages(const UserText& text) { return {{"en", text.en}, {"es", te
 Json line_json(const ExplanationLine& line) {
   Json json{{"kind", std::string(name_of(line.kind))}, {"text", in_two_languages(line.text)}};
   if (line.time) json["t"] = ns(*line.time);
+  if (line.kind == LineKind::part) json["size"] = in_two_languages(line.when);
   for (const UserText& cell : line.cells) json["cells"].push(in_two_languages(cell));
   return json;
+}
+
+Json name_or_null(const std::string& name) { return name.empty() ? Json() : Json(name); }
+Json row_or_null(causes::RowId row) { return row == causes::kNoRow ? Json() : Json(row); }
+
+Json group_json(const causes::Analysis::Group& group) {
+  Json json{{"amount", group.amount},
+            {"end", group.end},
+            {"resource", name_or_null(group.resource)},
+            {"nodes", group.nodes},
+            {"step", name_or_null(group.step)},
+            {"text", in_two_languages(group.says)},
+            {"path", Json::array()}};
+  for (const causes::RowId row : group.path) json["path"].push(row);
+  if (!group.parts.empty()) json["took"] = group.took.count();
+  for (const auto& part : group.parts)
+    json["parts"].push({{"duration", part.time.count()}, {"text", in_two_languages(part.where)}});
+  return json;
+}
+
+void add_analysis(Json& json, const causes::Analysis& analysis) {
+  json["counted"] = name_or_null(analysis.counted);
+  for (const char* list : {"groups", "steps", "gaps"}) json[list] = Json::array();
+  for (const auto& group : analysis.groups) json["groups"].push(group_json(group));
+  for (const auto& step : analysis.steps)
+    json["steps"].push({{"row", row_or_null(step.row)},
+                        {"parent", row_or_null(step.parent)},
+                        {"kind", step.kind},
+                        {"t", ns(step.time)},
+                        {"duration", step.duration.count()},
+                        {"event", step.event == kNoEvent ? Json() : Json(step.event.value)},
+                        {"node", name_or_null(step.node)},
+                        {"resource", name_or_null(step.resource)},
+                        {"step", name_or_null(step.step)}});
+  for (const auto& gap : analysis.gaps)
+    json["gaps"].push({{"kind", gap.kind},
+                       {"protocol", name_or_null(gap.protocol)},
+                       {"handler", name_or_null(gap.handler)},
+                       {"step", name_or_null(gap.step)},
+                       {"text", in_two_languages(gap.says)}});
+  const auto& narrow = analysis.bottleneck;
+  json["bottleneck"] = !narrow ? Json()
+                               : Json{{"resource", narrow->resource},
+                                      {"node", narrow->node},
+                                      {"peer", name_or_null(narrow->peer)},
+                                      {"setting", name_or_null(narrow->setting)}};
 }
 
 }  // namespace
 
 std::string_view name_of(ExplanationLine::Kind kind) {
-  constexpr std::array kWords{"heading", "detail", "operation", "finding",    "text",    "status",
-                              "title",   "event",  "remark",    "occurrence", "omitted", "difference"};
+  constexpr std::array kWords{"heading", "detail", "operation",  "finding", "text",       "status", "title",
+                              "event",   "remark", "occurrence", "omitted", "difference", "part"};
   return kWords.at(static_cast<std::size_t>(kind));
 }
 
@@ -108,6 +157,13 @@ std::string to_json(const Explanation& explanation) {
   for (const RerunResult& rerun : explanation.reruns)
     json["reruns"].push(
         {{"without", rerun.without}, {"outcome", kOutcomeWords.at(static_cast<std::size_t>(rerun.outcome))}});
+  for (const Remedy& remedy : explanation.remedies)
+    json["reruns"].push({{"setting", remedy.setting},
+                         {"on", remedy.on},
+                         {"value", remedy.value},
+                         {"outcome", remedy.holds ? "held" : "failed"},
+                         {"measured", remedy.measured ? Json(*remedy.measured) : Json()}});
+  add_analysis(json, explanation.analysis);
   return to_report_json(json);
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/base/text.hpp"
+#include "sim/causes/analysis.hpp"
 #include "sim/causes/violating_operation.hpp"
 #include "sim/causes/why.hpp"
 #include "sim/report/subject.hpp"
@@ -28,6 +29,7 @@ struct ExplanationLine {
     occurrence,  ///< the nodes that a repeating fault chose at one time
     omitted,     ///< counts the events that are not listed
     difference,  ///< a row of a table with two cells. The first row has the titles of the columns
+    part,        ///< a part of a latency. `when` has its length and share
   };
   Kind kind = Kind::text;
   UserText text;
@@ -58,6 +60,16 @@ struct RerunResult {
   Outcome outcome = Outcome::held;
 };
 
+/// The result of the same run with one setting changed.
+struct Remedy {
+  /// "server.workers", "speed" or "bandwidth"; the group or link; and the new value.
+  std::string setting, on, value;
+  bool holds = false;
+  /// The first number that the expectation read, in its base unit.
+  std::optional<std::int64_t> measured{};
+  UserText says{};
+};
+
 struct Explanation {
   WhySubject subject;
   /// The subject in a few words.
@@ -78,6 +90,9 @@ struct Explanation {
   std::optional<double> progress{};
   /// The run was stopped before its end, so the answer has no repeated runs.
   bool is_cut_short = false;
+  /// For an expectation: the paths that led to its verdict, and the settings that were tried.
+  causes::Analysis analysis{};
+  std::vector<Remedy> remedies{};
 };
 
 /// The text that `why` prints.

@@ -10,11 +10,12 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/causes/mark_reason.hpp"
+#include "sim/causes/path_text.hpp"
 #include "sim/causes/violating_operation.hpp"
 #include "sim/causes/why.hpp"
 #include "sim/explain/mark_index.hpp"
-#include "sim/explain/overdue.hpp"
 #include "sim/report/report_text.hpp"
+#include "sim/report/warnings/run_warnings.hpp"
 #include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/words/fault_text.hpp"
@@ -25,15 +26,11 @@ namespace netsplit {
 namespace {
 
 constexpr Text kExpectVerdictIntended{"fails on purpose", "no se cumple, como prevé el escenario"};
-constexpr Text kWhyNoReason{"No recorded event explains it.", "Ningún evento registrado lo explica."};
-constexpr Text kNothingRecorded{"No node recorded an event {}.", "Ningún nodo registró un evento {}."};
 constexpr Text kScenarioNote{"The scenario's note: {}", "Nota del escenario: {}"};
 constexpr Text kScenarioHint{"Hint: {}", "Pista: {}"};
 constexpr Text kCameTrue{"It came true at {}.", "Se cumplió a los {}."};
 constexpr Text kWasTrue{"It was already true at {}, when its time began.",
                         "Ya se cumplía a los {}, cuando empezó su plazo."};
-constexpr Text kWhyNoDetail{"This run has too many nodes, so no reasons were recorded.",
-                            "Esta ejecución tiene demasiados nodos, y no se registraron los motivos."};
 constexpr Text kWhyFaultNothing{"{0} was active {1}, and had no effect.", "{0} actuó {1}, y no tuvo efecto."};
 constexpr Text kWhyFaultIntruded{
     "{0} was active {1}. Messages overheard: {2}. Messages altered, forged or replayed: {3}.",
@@ -59,14 +56,7 @@ constexpr std::size_t kMostConsequences = 12;
 constexpr std::size_t kMostDraws = 20;
 constexpr std::size_t kMostTimes = 8;
 
-/// A line of a list in the order of time.
-struct TimedLine {
-  SimTime time;
-  UserText event;
-  /// A sentence below it; may be empty.
-  UserText remark{};
-};
-
+using TimedLine = causes::Analysis::Event;
 using PartKind = ExplanationLine::Kind;
 
 /// Calls `text` for each language.
@@ -79,8 +69,9 @@ void add_events(Explanation& answer, const std::vector<TimedLine>& lines, const 
   const int decimals = moment_decimals(blueprint.scenario.length);
   for (const TimedLine& line : lines) {
     const auto when = [&](Language language) { return seconds_text(line.time - kStart, language, decimals); };
-    answer.lines.push_back({PartKind::event, line.event, false, line.time, in_each_language(when)});
-    if (!line.remark.empty()) answer.lines.push_back({PartKind::remark, say(kWhyRemark, line.remark)});
+    answer.lines.push_back({PartKind::event, line.text, false, line.time, in_each_language(when)});
+    for (const UserText& remark : line.remarks)
+      answer.lines.push_back({PartKind::remark, say(kWhyRemark, remark)});
   }
 }
 
@@ -89,25 +80,8 @@ void begin_paragraph(Explanation& answer, std::size_t position) {
   if (position != 0 && position < answer.lines.size()) answer.lines[position].begins_paragraph = true;
 }
 
-/// The steps of a chain from the cause to the effect. A fault that stopped messages gets a line of its own.
-std::vector<TimedLine> lines_of_chain(const WhyChain& chain, const Story& story, const Blueprint& blueprint) {
-  std::vector<TimedLine> lines;
-  for (const WhyStep& step : chain.steps) {
-    if (!step.event.empty() || lines.empty()) {
-      lines.push_back({step.time, step.event.empty() ? step.sentence : step.event});
-      continue;
-    }
-    lines.back().remark = step.sentence;
-    if (step.fault != kNoFault)
-      lines.push_back(
-          {step.time, fault_begins(step.fault, blueprint, story.occurrence_of(step.fault, step.time))});
-  }
-  std::reverse(lines.begin(), lines.end());
-  return lines;
-}
-
 void add_chain(Explanation& answer, const WhyChain& chain, const Story& story, const Blueprint& blueprint) {
-  add_events(answer, lines_of_chain(chain, story, blueprint), blueprint);
+  add_events(answer, causes::events_of(chain, story, blueprint), blueprint);
   if (!chain.meanwhile.empty()) answer.lines.push_back({PartKind::text, chain.meanwhile, true});
   for (const WhyChain& other : chain.also) {
     answer.lines.push_back({PartKind::title, say(kTheOther)});
@@ -133,16 +107,43 @@ Explanation with_heading(const RunReport::Expected& row, const ExpectationSpec& 
   return {row.subject(), what, {{PartKind::heading, heading}}};
 }
 
-/// The sentence for an expectation that has no chain of events.
-UserText no_reason(const Story& story, const Judgement& judgement, const ExpectationSpec& spec) {
-  if (!story.has_detail()) return say(kWhyNoDetail);
-  if (spec.mode != ExpectationSpec::Mode::eventually || !judgement.opened || !judgement.witness ||
-      story.marks_told() != story.marks().size())
-    return say(kWhyNoReason);
-  const SimTime begin = *judgement.opened, end = judgement.witness->time;
-  const auto is_within = [&](const ToldMark& mark) { return mark.time >= begin && mark.time <= end; };
-  return std::ranges::any_of(story.marks(), is_within) ? say(kWhyNoReason)
-                                                       : say(kNothingRecorded, span_text(begin, end));
+void add_parts(Explanation& answer, const causes::Analysis::Group& group) {
+  constexpr Text kTook{"This one took {}:", "Este caso tardó {}:"},
+      kElsewhere{"elsewhere", "en otras partes"};
+  constexpr std::size_t kMostParts = 5;
+  answer.lines.push_back({PartKind::text, say(kTook, both(to_three_digits(group.took)))});
+  Duration left = group.took;
+  for (std::size_t i = 0; i < std::min(group.parts.size(), kMostParts); ++i) {
+    const bool is_rest = i + 1 == kMostParts && group.parts.size() > kMostParts;
+    const Duration time = is_rest ? left : group.parts[i].time;
+    left -= time;
+    const double percent = 100 * static_cast<double>(time.count()) / static_cast<double>(group.took.count());
+    answer.lines.push_back(
+        {.kind = PartKind::part,
+         .text = is_rest ? say(kElsewhere) : group.parts[i].where,
+         .when = joined(both(to_three_digits(time)), " ", both(fmt::format("{:3.0f} %", percent)))});
+  }
+}
+
+void add_groups(Explanation& answer, const Blueprint& blueprint) {
+  constexpr Text kOfGroup{"{0}: {1}.", "{0}: {1}."}, kBehindIt{"Behind this", "Detrás de esto"};
+  const causes::Analysis& analysis = answer.analysis;
+  if (!analysis.summary.empty()) answer.lines.push_back({PartKind::text, analysis.summary, true});
+  for (std::size_t i = 0; i < std::min(analysis.groups.size(), causes::Analysis::kShown); ++i) {
+    const causes::Analysis::Group& group = analysis.groups[i];
+    answer.lines.push_back({PartKind::finding,
+                            say(kOfGroup, group.size.empty() ? say(kBehindIt) : group.size, group.says),
+                            true});
+    if (i == 0 && analysis.bottleneck && !analysis.bottleneck->load.empty())
+      answer.lines.push_back({PartKind::text, analysis.bottleneck->load});
+    // A small group is not worth an example.
+    if (i != 0 &&
+        (group.end == "source" || std::abs(group.amount) < std::abs(analysis.groups.front().amount) / 10))
+      continue;
+    add_events(answer, group.events, blueprint);
+    if (i == 0 && group.parts.size() > 1) add_parts(answer, group);
+  }
+  if (!analysis.rest.empty()) answer.lines.push_back({PartKind::text, analysis.rest, true});
 }
 
 /// Lists the nodes of each occurrence, if the fault chooses them again each time.
@@ -177,9 +178,11 @@ UserText direct_effect(const UserText& title, const Receipt& receipt, const Blue
 }  // namespace
 
 Explanation describe_expectation(const Simulation& simulation, const Story& story, std::size_t index,
-                                 const std::vector<FaultId>* to_blame,
-                                 const std::vector<UserText>& findings) {
-  const RunReport::Expected row = make_expected(simulation, story, "").at(index);
+                                 causes::Analysis analysis, const std::vector<UserText>& findings) {
+  RunReport::Expected row = judged_expectations(simulation).at(index);
+  if (row.judgement.verdict != Verdict::held)
+    if (UserText note = early_failure_note(simulation, index); !note.empty())
+      row.notes.push_back(std::move(note));
   const Judgement& judgement = row.judgement;
   const ExpectationSpec& spec = simulation.blueprint().scenario.expectations[index];
   Explanation answer = with_heading(row, spec);
@@ -192,38 +195,22 @@ Explanation describe_expectation(const Simulation& simulation, const Story& stor
     lines.push_back({PartKind::operation, joined(one.says, ": ", one.span)});
   for (const UserText& finding : findings)
     lines.push_back({PartKind::finding, finding, &finding == findings.data()});
-  answer.chain = why_expectation(simulation, story, index, to_blame);
-  // The first failure says why a write lost to an earlier one.
-  const Operation* const offender = offence_in(simulation, index).operation;
-  const bool is_outranked = offender != nullptr && offender->outranked;
-  if (!answer.chain.steps.empty()) {
+  answer.chain = analysis.as_chain();
+  answer.analysis = std::move(analysis);
+  if (const WhyChain& chain = answer.analysis.chain; !chain.steps.empty()) {
     const std::size_t first = lines.size();
-    if (answer.chain.is_only_meanwhile) lines.push_back({PartKind::status, say(sentence::why_meanwhile)});
-    add_chain(answer, answer.chain, story, simulation.blueprint());
+    add_chain(answer, chain, story, simulation.blueprint());
     begin_paragraph(answer, first);
-  } else if (judgement.verdict != Verdict::held && row.operations.empty() && !row.is_explained &&
-             !is_outranked && row.notes.empty()) {
-    lines.push_back({PartKind::text, no_reason(story, judgement, spec), true});
-    if (!row.hint.empty()) lines.push_back({PartKind::text, say(kScenarioHint, row.hint)});
   } else if (judgement.verdict == Verdict::held && spec.mode == ExpectationSpec::Mode::eventually) {
     lines.push_back({PartKind::detail, say(*judgement.decided == *judgement.opened ? kWasTrue : kCameTrue,
                                            time_text(*judgement.decided, simulation.blueprint()))});
   }
-  return answer;
-}
-
-Explanation describe_overdue(const Simulation& simulation, const Simulation& patient, const Story& story,
-                             std::size_t index) {
-  const RunReport::Expected row = judged_expectations(simulation)[index];
-  const ExpectationSpec& spec = simulation.blueprint().scenario.expectations[index];
-  Explanation answer = with_heading(row, spec);
-  if (row.is_explained) answer.lines.push_back({PartKind::detail, say(kScenarioNote, spec.fails)});
-  answer.lines.push_back(
-      {PartKind::finding, say(kOverdueSentence, overdue_text(simulation, patient, index)), true});
-  const std::size_t first = answer.lines.size();
-  if (const WhyChain chain = why_expectation(patient, story, index); !chain.steps.empty())
-    add_chain(answer, chain, story, patient.blueprint());
-  begin_paragraph(answer, first);
+  add_groups(answer, simulation.blueprint());
+  for (const auto& gap : answer.analysis.gaps)
+    lines.push_back({PartKind::text, gap.says, &gap == answer.analysis.gaps.data()});
+  if (judgement.verdict != Verdict::held && answer.chain.steps.empty() && !row.hint.empty() &&
+      !row.is_explained)
+    lines.push_back({PartKind::text, say(kScenarioHint, row.hint)});
   return answer;
 }
 

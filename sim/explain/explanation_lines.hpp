@@ -9,16 +9,9 @@
 
 namespace netsplit {
 
-/// An expectation's verdict, then the `findings` of repeated runs, then the events that decided it.
-/// `to_blame`: see why_expectation().
+/// An expectation's verdict, then the `findings` of repeated runs, then its causes.
 Explanation describe_expectation(const Simulation& simulation, const Story& story, std::size_t index,
-                                 const std::vector<FaultId>* to_blame = nullptr,
-                                 const std::vector<UserText>& findings = {});
-
-/// How late an expectation came true, and the events that made it true. `patient` is the run without
-/// deadlines, and `story` belongs to it. Requires that lateness() has a value.
-Explanation describe_overdue(const Simulation& simulation, const Simulation& patient, const Story& story,
-                             std::size_t index);
+                                 causes::Analysis analysis, const std::vector<UserText>& findings = {});
 
 /// The events of a chain, from the cause to the effect.
 Explanation describe_chain(const WhyChain& chain, const Story& story, const Blueprint& blueprint);

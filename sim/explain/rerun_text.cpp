@@ -25,6 +25,8 @@ constexpr Text kWithoutHolds{"the expectation held", "la expectativa se cumplió
 constexpr Text kWithoutFails{"the expectation failed", "la expectativa no se cumplió"};
 constexpr Text kWithoutOtherValue{"Without {0}, {1} is {2} instead of {3}.",
                                   "Sin {0}, {1} vale {2} en vez de {3}."};
+constexpr Text kWithoutOtherNodes{"Without {0}, the condition is true of {1} of {3} nodes instead of {2}.",
+                                  "Sin {0}, la condición es cierta en {1} de {3} nodos, en vez de en {2}."};
 constexpr Text kWithoutNeither{"The cause is not {}: the expectation also fails without it.",
                                "La causa no es {}: sin ese fallo la expectativa tampoco se cumple."};
 constexpr Text kWithoutNoneAlone{
@@ -82,7 +84,8 @@ std::optional<std::int64_t> apart(const Readings& readings) {
 /// The first value that both read and that differs. Two that differ by the same as before tell nothing.
 std::optional<UserText> other_value(const Judgement& was, const Judgement& is, const UserText& fault,
                                     const Blueprint& blueprint) {
-  if (!was.witness || !is.witness) return {};
+  // The first moment at which an `always` fails says nothing about the size of the failure.
+  if (!was.witness || !is.witness || was.witness->event != kNoEvent) return {};
   const auto in_words = [&](const Value& value) {
     return UserText{words_of(value, blueprint, Language::english),
                     words_of(value, blueprint, Language::spanish)};
@@ -90,8 +93,12 @@ std::optional<UserText> other_value(const Judgement& was, const Judgement& is, c
   const Readings &before = was.witness->readings, &now = is.witness->readings;
   if (const auto distance = apart(before); distance && distance == apart(now)) return {};
   for (const Finding& reading : before) {
+    if (reading.nodes && !now.empty() && now.front().text == reading.text && now.front().nodes &&
+        now.front().nodes->lacking != reading.nodes->lacking)
+      return say(kWithoutOtherNodes, fault, now.front().nodes->having, reading.nodes->having,
+                 reading.nodes->having + reading.nodes->lacking);
     const Value* const other = reading.value ? value_of(now, reading.text) : nullptr;
-    if (other != nullptr && !(*other == *reading.value))
+    if (other != nullptr && in_words(*other).en != in_words(*reading.value).en)
       return say(kWithoutOtherValue, fault, reading.text, in_words(*other), in_words(*reading.value));
   }
   return {};
@@ -160,6 +167,20 @@ std::vector<FaultId> without_repairs(std::vector<FaultId> causes, const Blueprin
   return causes;
 }
 
+std::vector<FaultId> needed_steps(const Simulation& simulation, std::size_t expectation,
+                                  const OtherRuns& others) {
+  const Blueprint& blueprint = simulation.blueprint();
+  const Verdict was = simulation.judge().judgements()[expectation].verdict;
+  std::vector<FaultId> needed;
+  for (const OtherRuns::One& one : others.runs())
+    if (const Verdict is = one.judgements[expectation].verdict;
+        is != was && is != Verdict::not_reached &&
+        !helps_requests(one, reads_requests(simulation, expectation), blueprint))
+      needed.push_back(one.fault);
+  // What holds may owe that to a repair.
+  return was == Verdict::failed ? without_repairs(std::move(needed), blueprint) : needed;
+}
+
 UserText gap_in_chain(const Simulation& simulation, const Story& story, std::size_t expectation,
                       const OtherRuns& others) {
   const WhyChain chain = why_expectation(simulation, story, expectation, others);
@@ -170,10 +191,21 @@ UserText gap_in_chain(const Simulation& simulation, const Story& story, std::siz
                 check.beyond.empty() ? UserText{} : say(kNotInList, listed_faults(check.beyond)));
 }
 
+UserText spare_cause(const WhyChain& chain, const Simulation& simulation, std::size_t expectation,
+                     const OtherRuns& others) {
+  const ChainCheck check = check_chain(chain, {}, simulation, expectation, others);
+  return check.spare.empty() ? UserText{} : say(kSpareInList, check.spare);
+}
+
 UserText further_causes(const Simulation& simulation, const Story& story, std::size_t expectation,
                         const OtherRuns& others) {
-  const ChainCheck check = check_chain(why_expectation(simulation, story, expectation, others), {},
-                                       simulation, expectation, others);
+  return further_causes(why_expectation(simulation, story, expectation, others), simulation, expectation,
+                        others);
+}
+
+UserText further_causes(const WhyChain& chain, const Simulation& simulation, std::size_t expectation,
+                        const OtherRuns& others) {
+  const ChainCheck check = check_chain(chain, {}, simulation, expectation, others);
   if (check.beyond.empty()) return {};
   return joined(check.spare.empty() ? UserText{} : say(kSpare, check.spare), " ",
                 say(kAlsoNeeds, listed_faults(check.beyond), check.beyond.size()));
@@ -195,7 +227,7 @@ std::vector<UserText> without_each_fault(const Simulation& simulation, std::size
     return {say(kWithoutTooLong, others.too_long(), count_text(events))};
   }
   std::vector<UserText> told, causes;
-  std::vector<FaultId> needed;
+  const std::vector<FaultId> needed = needed_steps(simulation, expectation, others);
   const bool is_of_requests = reads_requests(simulation, expectation);
   bool is_any_repair = false;
   for (const OtherRuns::One& one : others.runs()) {
@@ -205,15 +237,11 @@ std::vector<UserText> without_each_fault(const Simulation& simulation, std::size
       is_any_repair = is_any_repair || is.verdict != was.verdict;
       continue;
     }
-    if (is.verdict != was.verdict) {
-      needed.push_back(one.fault);
-    } else if (was.verdict == Verdict::failed) {
+    if (is.verdict == Verdict::failed && was.verdict == Verdict::failed) {
       if (auto other = other_value(was, is, named(one.fault), simulation.blueprint()))
         told.push_back(std::move(*other));
     }
   }
-  // What holds may owe that to a repair.
-  if (was.verdict == Verdict::failed) needed = without_repairs(std::move(needed), simulation.blueprint());
   causes.reserve(needed.size());
   for (const FaultId fault : needed) causes.push_back(named(fault));
   if (causes.size() == 1 && was.verdict == Verdict::held)

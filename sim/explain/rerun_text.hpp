@@ -22,13 +22,23 @@ UserText cause_text(const std::vector<UserText>& faults, const Text& outcome);
 std::vector<UserText> without_each_fault(const Simulation& simulation, std::size_t expectation,
                                          const OtherRuns& others);
 
-/// For `why`: names the faults without which a failed expectation holds, if no recorded event leads to them.
+/// The steps without which the expectation has the other verdict.
+std::vector<FaultId> needed_steps(const Simulation& simulation, std::size_t expectation,
+                                  const OtherRuns& others);
+
+/// Says that the failure does not need the first cause of the chain. Empty if it does.
+UserText spare_cause(const WhyChain& chain, const Simulation& simulation, std::size_t expectation,
+                     const OtherRuns& others);
+
+/// Names the faults without which a failed expectation holds, if no recorded event leads to them.
 /// Empty if there are none.
 UserText gap_in_chain(const Simulation& simulation, const Story& story, std::size_t expectation,
                       const OtherRuns& others);
 
 /// For a report: the same for faults that the steps of the reason do not name.
 UserText further_causes(const Simulation& simulation, const Story& story, std::size_t expectation,
+                        const OtherRuns& others);
+UserText further_causes(const WhyChain& chain, const Simulation& simulation, std::size_t expectation,
                         const OtherRuns& others);
 
 }  // namespace netsplit

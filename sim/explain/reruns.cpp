@@ -4,6 +4,7 @@
 #include <exception>
 #include <utility>
 
+#include "sim/causes/analysis.hpp"
 #include "sim/explain/blame.hpp"
 #include "sim/run/run_briefly.hpp"
 #include "sim/run/setup/without_step.hpp"
@@ -27,9 +28,10 @@ std::vector<std::size_t> open_expectations(const Simulation& simulation, const S
   std::vector<std::size_t> open;
   if (!simulation.judge().is_finished()) return open;
   for (std::size_t e = 0; e < simulation.blueprint().scenario.expectations.size(); ++e)
-    if (simulation.judge().judgements()[e].verdict == Verdict::failed &&
-        why_expectation(simulation, story, e).is_only_meanwhile)
-      open.push_back(e);
+    if (simulation.judge().judgements()[e].verdict == Verdict::failed)
+      if (const WhyChain chain = causes::why_state(simulation, story, e);
+          chain.steps.empty() || chain.is_only_meanwhile)
+        open.push_back(e);
   return open;
 }
 
@@ -133,7 +135,7 @@ void add_other_runs(const Simulation& simulation, const Story& story, const Othe
   for (const OtherRuns::One& one : others.runs()) report.faults[one.fault.index()].toll = one.toll;
   for (RunReport::Expected& row : report.expected)
     if (others.too_long() != 0) row.meanwhile = {};
-    else if (row.judgement.verdict == Verdict::failed && row.why.empty())
+    else if (!row.meanwhile.empty())
       row.meanwhile = brief_of(why_expectation(simulation, story, row.number - 1, others));
 }
 

@@ -7,8 +7,9 @@
 
 namespace netsplit {
 
-WatchedRun::WatchedRun(std::shared_ptr<const Blueprint> blueprint, bool fills_story)
-    : simulation_(std::move(blueprint)), story_(simulation_) {
+WatchedRun::WatchedRun(std::shared_ptr<const Blueprint> blueprint, bool fills_story,
+                       const StoryLimits& limits)
+    : simulation_(std::move(blueprint)), story_(simulation_, limits) {
   if (fills_story) observers_.add(story_);
 }
 

@@ -13,7 +13,8 @@ namespace netsplit {
 class WatchedRun {
  public:
   /// Without `fills_story`, the story stays empty and the run is faster.
-  explicit WatchedRun(std::shared_ptr<const Blueprint> blueprint, bool fills_story = true);
+  explicit WatchedRun(std::shared_ptr<const Blueprint> blueprint, bool fills_story = true,
+                      const StoryLimits& limits = {.rows = 0});
   WatchedRun(const WatchedRun&) = delete;
   WatchedRun& operator=(const WatchedRun&) = delete;
 

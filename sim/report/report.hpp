@@ -21,6 +21,10 @@
 
 namespace netsplit {
 
+namespace causes {
+struct Analysis;
+}
+
 struct ReportOptions {
   /// How the program was called: for the lines "Replay" and "see".
   std::string program = "./netsplit";
@@ -209,6 +213,11 @@ struct RunReport {
     /// If it came true after its deadline: how much later, and that in words. Explainer::report() fills them.
     std::optional<Duration> late_by{};
     UserText late{};
+    /// The events behind `why`, and the marks on their paths as positions in the story.
+    WhyChain chain{};
+    std::vector<std::uint32_t> marks{};
+    /// The cause graph was too small. Explainer::report() then repeats the run with a larger one.
+    bool lacks_rows = false;
     WhySubject subject() const { return ExpectationIndex{number - 1}; }
   };
   std::vector<Expected> expected;
@@ -270,6 +279,8 @@ void add_reasons(std::vector<RunReport::Happening>& happened, const Simulation& 
                  const Story& story);
 std::vector<RunReport::Expected> make_expected(const Simulation& simulation, const Story& story,
                                                const std::string& why_command);
+/// Fills in why a failed expectation failed.
+void set_reason(RunReport::Expected& row, const causes::Analysis& analysis);
 /// The scenario's expectations, without verdicts.
 std::vector<RunReport::Expected> stated_expectations(const Blueprint& blueprint);
 /// The same with verdicts and what was read, but without whys: they need a story. None unless the run is

@@ -6,6 +6,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
+#include "sim/causes/analysis.hpp"
 #include "sim/causes/violating_operation.hpp"
 #include "sim/causes/why_two_holders.hpp"
 #include "sim/report/expectation_notes.hpp"
@@ -269,6 +270,13 @@ std::vector<RunReport::Expected> judged_expectations(const Simulation& simulatio
   return rows;
 }
 
+void set_reason(RunReport::Expected& row, const causes::Analysis& analysis) {
+  row.chain = analysis.as_chain();
+  row.marks = analysis.marks;
+  row.lacks_rows = analysis.first_unrecorded.has_value();
+  (row.chain.is_only_meanwhile ? row.meanwhile : row.why) = brief_of(row.chain);
+}
+
 std::vector<RunReport::Expected> make_expected(const Simulation& simulation, const Story& story,
                                                const std::string& why_command) {
   std::vector<Expected> rows = judged_expectations(simulation);
@@ -276,13 +284,12 @@ std::vector<RunReport::Expected> make_expected(const Simulation& simulation, con
     if (row.judgement.verdict == Verdict::held) continue;
     if (UserText note = early_failure_note(simulation, row.number - 1); !note.empty())
       row.notes.push_back(std::move(note));
-    const WhyChain chain = why_expectation(simulation, story, row.number - 1);
     if (row.judgement.verdict == Verdict::failed)
-      (chain.is_only_meanwhile ? row.meanwhile : row.why) = brief_of(chain);
+      set_reason(row, causes::analyse(simulation, story, row.number - 1));
     // Only where that page has more to tell than this one.
     const bool has_faults_to_leave_out =
         row.judgement.verdict == Verdict::failed && !simulation.receipts().empty();
-    if (!chain.steps.empty() || !row.operations.empty() || has_faults_to_leave_out)
+    if (!row.chain.steps.empty() || row.lacks_rows || !row.operations.empty() || has_faults_to_leave_out)
       row.see = why_command + " " + fmt::format("{}", row.number);
   }
   return rows;

@@ -206,9 +206,25 @@ class Page {
     std::vector<bool> told;
     std::size_t shown = 0, late_faults = 0, late_kinds = 0, late_decisive = 0;
     std::set<std::string> kinds;
+    std::set<std::uint32_t> on_paths;
+    for (const auto& e : report_.expected) on_paths.insert(e.marks.begin(), e.marks.end());
+    const auto is_on_path = [&](const RunReport::Happening& h) {
+      return std::ranges::any_of(h.marks, [&](std::uint32_t mark) { return on_paths.contains(mark); });
+    };
+    // Events before the first fault or cause are routine. In a long list, one of each kind stands for them.
+    const auto incident = std::ranges::find_if(events(), [&](const auto& h) {
+      return is_on_path(h) || (h.is_fault() && !report_.faults[h.fault.index()].is_command);
+    });
+    const bool skips_routine =
+        !options_.verbose && incident != events().end() && events().size() > kMostHappenings;
     for (const auto& h : events()) {
       const bool is_first = !h.is_fault() && kinds.insert(h.title.en).second;
-      const bool is_told = options_.verbose || shown < kMostHappenings ||
+      if (skips_routine && &h < &*incident && !h.is_fault()) {
+        told.push_back(is_first);
+        shown += is_first ? 1 : 0;
+        continue;
+      }
+      const bool is_told = options_.verbose || is_on_path(h) || shown < kMostHappenings ||
                            (h.is_fault() && late_faults++ < kMostHappenings) ||
                            (is_first && late_kinds++ < kMostHappenings) ||
                            (h.is_decisive && late_decisive++ < kMostHappenings);

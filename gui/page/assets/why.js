@@ -9,7 +9,7 @@ function explanationBlocks(lines) {
   /** @type {HTMLElement[]} */
   const blocks = [];
   for (const [kind, time, says, ...cells] of lines) {
-    if (!["event", "remark", "occurrence", "difference"].includes(kind)) {
+    if (!["event", "remark", "occurrence", "part", "difference"].includes(kind)) {
       blocks.push(made("p", `why-${kind}`));
       blocks[blocks.length - 1].append(sentence("", pick(says)));
       continue;

@@ -1,14 +1,14 @@
-// Where the walk begins that explains an expectation: at the event that decided it.
+// Chooses the mark that explains the state in which an expectation was judged.
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <string>
 
+#include "sim/causes/analysis.hpp"
 #include "sim/causes/silence_text.hpp"
 #include "sim/causes/violating_operation.hpp"
 #include "sim/causes/why.hpp"
-#include "sim/causes/why_total.hpp"
 #include "sim/causes/why_two_holders.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/subjects.hpp"
@@ -278,8 +278,8 @@ std::uint32_t reason_given_since(const Story& story, const NodeSet& nodes, const
 
 }  // namespace
 
-WhyChain why_expectation(const Simulation& simulation, const Story& story, std::size_t index,
-                         const std::vector<FaultId>* to_blame) {
+WhyChain causes::why_state(const Simulation& simulation, const Story& story, std::size_t index,
+                           const std::vector<FaultId>* to_blame) {
   const Judgement& judgement = simulation.judge().judgements()[index];
   if (judgement.verdict == Verdict::not_reached) return {};
   const Offence offence = offence_in(simulation, index);
@@ -355,16 +355,7 @@ WhyChain why_expectation(const Simulation& simulation, const Story& story, std::
       return chain;
     }
   }
-  if (judgement.verdict != Verdict::failed) return {};
-  if (WhyChain chain = why_slow(simulation, story, witness, to_blame); !chain.steps.empty()) return chain;
-  // Who did not do in time what was wanted did something else in that time.
-  const bool was_awaited =
-      blueprint.scenario.expectations[index].mode == ExpectationSpec::Mode::eventually && judgement.opened;
-  // What happened after a wrong answer, or once clients were served again, did not cause it.
-  const SimTime until = std::min(
-      witness.time, offence.operation != nullptr ? offence.time() : last_failure(simulation, story, witness));
-  return what_happened(simulation, story, concerned, was_awaited ? *judgement.opened : kStart, until,
-                       layers_of(claim), to_blame);
+  return {};
 }
 
 }  // namespace netsplit

@@ -1,0 +1,297 @@
+// The walk from an effect towards the past.
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "sim/base/connection_end.hpp"
+#include "sim/causes/walk/walker.hpp"
+
+namespace netsplit::causes {
+namespace {
+
+/// Two nodes that answer each other for ever make a path without a beginning.
+constexpr int kLongestPath = 1000;
+
+bool begins_path(const Row& row) {
+  return row.parent == kNoRow || row.kind == Row::Kind::invoked ||
+         (row.kind == Row::Kind::fired && row.detail == Row::kRepeats);
+}
+
+bool begins_handler(const Row& row) {
+  return row.kind <= Row::Kind::call || row.kind == Row::Kind::delivered || row.kind == Row::Kind::fired ||
+         row.kind == Row::Kind::connection;
+}
+
+bool is_stop(RecordKind kind) {
+  return kind == RecordKind::crashed || kind == RecordKind::left || kind == RecordKind::stopped_above;
+}
+
+bool is_start(RecordKind kind) {
+  return kind == RecordKind::restarted || kind == RecordKind::joined || kind == RecordKind::started_above;
+}
+
+}  // namespace
+
+Walker::Walker(const Simulation& simulation, const Story& story)
+    : blueprint_(simulation.blueprint()),
+      story_(story),
+      graph_(*story.graph()),
+      has_clocks_(simulation.nodes().has_clocks()),
+      first_child_(graph_.rows.size(), kNoRow),
+      next_sibling_(graph_.rows.size(), kNoRow),
+      of_item_(graph_.items.size()),
+      sent_to_(blueprint_.scenario.node_count()) {
+  for (RowId id = graph_.rows.size(); id-- > 0;)
+    if (const RowId parent = at(id).parent; parent != kNoRow)
+      next_sibling_[id] = std::exchange(first_child_[parent], id);
+  for (RowId id = 0; id < graph_.rows.size(); ++id) {
+    const Row& row = at(id);
+    if (row.item != kNoItem) of_item_[row.item].push_back(id);
+    if (row.kind == Row::Kind::sent && !graph_.versions.empty()) sent_to_[row.other.index()].push_back(id);
+  }
+}
+
+const Resource* Walker::resource_of(RowId id) const {
+  const Row& row = at(id);
+  if (row.item == kNoItem || row.layer == kNoLayer || row.kind >= Row::Kind::wrote) return nullptr;
+  return &blueprint_.protocols[row.layer.index()]->resources[row.index];
+}
+
+const Stored* Walker::stored_of(RowId id) const {
+  const Row& row = at(id);
+  return row.kind < Row::Kind::wrote ? nullptr : &blueprint_.protocols[row.layer.index()]->stored[row.index];
+}
+
+std::string_view Walker::item_name(RowId row) const {
+  constexpr std::array kOfEngine{"link", "lane", "cpu"};
+  if (const Resource* const resource = resource_of(row)) return resource->name;
+  if (const Stored* const stored = stored_of(row)) return stored->name;
+  return at(row).item == kNoItem ? "" : kOfEngine.at(at(row).index);
+}
+
+Walker::Place Walker::place_of(const Span& span) const {
+  const Row& row = at(span.row);
+  if (span.kind == Span::Kind::transit || row.node == kNobody)
+    return {static_cast<int>(span.kind), "", GroupId{0}};
+  const bool is_timer = row.kind == Row::Kind::armed || row.kind == Row::Kind::fired;
+  return {static_cast<int>(span.kind),
+          is_timer ? blueprint_.protocols[row.layer.index()]->timers[row.index] : item_name(span.row),
+          blueprint_.group_of[row.node.index()]};
+}
+
+std::vector<RowId> Walker::children(RowId row) const {
+  std::vector<RowId> all;
+  for (RowId child = first_child_[row]; child != kNoRow; child = next_sibling_[child]) all.push_back(child);
+  return all;
+}
+
+RowId Walker::origin_of(RowId row) const {
+  for (int steps = 0; steps < kLongestPath && !begins_path(at(row)); ++steps) row = at(row).parent;
+  return row;
+}
+
+RowId Walker::handler_of(RowId row) const {
+  while (!begins_handler(at(row)) && at(row).parent != kNoRow) row = at(row).parent;
+  return row;
+}
+
+Cause Walker::after(const Stage& stage, Cause cause) {
+  const bool repeats = !cause.stages.empty() && cause.stages.front().span.row == stage.span.row &&
+                       cause.stages.front().role <= Stage::Role::span;
+  if (repeats) cause.stages.front() = stage;
+  else cause.stages.insert(cause.stages.begin(), stage);
+  return cause;
+}
+
+Cause Walker::cause_of(RowId row, RowId origin) {
+  const Descent descent(depth_);
+  if (descent.is_too_deep()) return ending(Cause::End::gap, handler_of(row));
+  for (int steps = 0;; row = at(row).parent) {
+    if (auto cause = trouble_at(row)) return std::move(*cause);
+    const bool is_last =
+        origin == kNoRow ? begins_path(at(row)) : at(row).parent == kNoRow || at(row).parent < origin;
+    if (is_last || ++steps == kLongestPath) break;
+  }
+  const bool is_cut = at(row).parent == kNoRow && at(row).kind != Row::Kind::step &&
+                      at(row).detail != Row::kRepeats && graph_.from != kStart;
+  return is_cut ? Cause{} : ending(Cause::End::source, row);
+}
+
+std::optional<Cause> Walker::trouble_at(RowId id) {
+  const Row& row = at(id);
+  switch (row.kind) {
+    case Row::Kind::dropped: return cause_of_loss(id);
+    case Row::Kind::tampered: return ending(Cause::End::tampered, id);
+    case Row::Kind::refuse: return cause_of_wait({Span::Kind::wait, id, row.time, row.time});
+    case Row::Kind::decide: return cause_of_decision(id);
+    case Row::Kind::connection:
+      if (row.record != RecordKind::connected) return cause_of_connection(id);
+      break;
+    case Row::Kind::fired:
+      if (row.detail == Row::kDeadline) return cause_of_deadline(id);
+      break;
+    case Row::Kind::node:
+      if (is_stop(row.record) || row.record == RecordKind::sigterm) return cause_of_stop(id);
+      if (const RowId stop = is_start(row.record) ? stop_of(row.node, row.time, row.time) : kNoRow; stop < id)
+        return after(event(id), cause_of_stop(stop));
+      break;
+    case Row::Kind::read:
+      if (!stored_of(id)->is_replicated) break;
+      if (auto cause = missing_write(row.item, row.node, row.time))
+        return after(event(id), std::move(*cause));
+      return concurrent_writes(row.item, row.time);
+    default: break;
+  }
+  return {};
+}
+
+RowId Walker::mark_before(RowId id) const {
+  for (RowId row = id, child = kNoRow;
+       row != kNoRow && at(row).node == at(id).node && at(row).time == at(id).time;
+       child = std::exchange(row, at(row).parent)) {
+    RowId last = kNoRow;
+    for (RowId next = first_child_[row]; next < child; next = next_sibling_[next])
+      if (at(next).kind == Row::Kind::mark && at(next).number < story_.marks().size() &&
+          at(next).time == at(id).time)
+        last = next;
+    if (last != kNoRow) return last;
+  }
+  return kNoRow;
+}
+
+Cause Walker::cause_of_change(RowId row) {
+  if (const auto known = of_change_.find(row); known != of_change_.end()) return known->second;
+  Cause cause = cause_of(row);
+  if (const RowId mark = mark_before(row); mark != kNoRow && cause.is_found()) {
+    cause = after(event(mark), std::move(cause));
+  } else if (mark != kNoRow) {
+    const std::vector<FaultId>& faults = story_.marks()[at(mark).number].faults;
+    cause = ending(Cause::End::mark, mark);
+    cause.fault = faults.size() == 1 ? faults.front() : kNoFault;
+  }
+  return depth_ == 0 ? cause : of_change_[row] = cause;
+}
+
+Cause Walker::cause_of_deadline(RowId fired) {
+  const RowId link = at(fired).link;
+  const RowId begin = link == kNoRow || at(link).kind != Row::Kind::armed ? link : at(link).parent;
+  if (begin == kNoRow) return {};
+  // The handler may have begun work for several peers.
+  NodeId peer = kNobody;
+  if (const RowId sent = link - 1;
+      at(link).kind == Row::Kind::armed && begins_path(at(begin)) && at(begin).kind != Row::Kind::invoked)
+    for (RowId child = first_child_[begin]; child <= sent; child = next_sibling_[child])
+      if (at(child).kind == Row::Kind::sent) peer = at(child).other;
+  return after(event(fired), cause_of_delay(begin, at(fired).time, peer));
+}
+
+RowId Walker::stop_of(NodeId node, SimTime from, SimTime until) const {
+  const auto life = graph_.lives.find(node);
+  if (life == graph_.lives.end()) return kNoRow;
+  RowId stop = kNoRow;
+  for (const RowId id : life->second) {
+    const Row& row = at(id);
+    if (row.time > until) break;
+    if (is_stop(row.record) && stop == kNoRow) stop = id;
+    if (is_start(row.record) && row.time < from) stop = kNoRow;
+  }
+  return stop;
+}
+
+Cause Walker::cause_of_stop(RowId stop) {
+  Cause cause = ending(Cause::End::down, stop);
+  if (cause.fault != kNoFault || at(stop).parent == kNoRow) return cause;
+  // The node or its supervisor has decided it.
+  const Cause earlier = cause_of_change(at(stop).parent);
+  cause.fault = earlier.fault;
+  if (earlier.is_found())
+    cause.stages.insert(cause.stages.end(), earlier.stages.begin(), earlier.stages.end());
+  return cause;
+}
+
+Cause Walker::cause_of_loss(RowId id) {
+  const Row& row = at(id);
+  const auto drop = static_cast<Drop>(row.detail);
+  if (row.parent != kNoRow) {
+    const Row& before = at(row.parent);
+    if (drop == Drop::queue_full && before.kind == Row::Kind::refuse)
+      return cause_of_wait({Span::Kind::wait, row.parent, before.time, before.time});
+    if (drop == Drop::rejected) return after(event(id), cause_of(row.parent));
+    if (drop == Drop::stream_reset && before.kind == Row::Kind::stalled)
+      return after(event(id), cause_of_loss(row.parent));
+    if (drop == Drop::stream_reset && before.kind == Row::Kind::wait)
+      return after(event(id), cause_of_wait({Span::Kind::wait, row.parent, before.time, row.time}));
+  }
+  if (drop == Drop::node_down || drop == Drop::node_absent || drop == Drop::stopped ||
+      drop == Drop::crashed || drop == Drop::stream_reset)
+    if (const RowId stop = stop_of(row.node, row.time, row.time); stop != kNoRow)
+      return after(event(id), cause_of_stop(stop));
+  return ending(Cause::End::lost, id);
+}
+
+Cause Walker::cause_of_connection(RowId id) {
+  const Row& row = at(id);
+  // Only a host that has restarted resets a connection that it no longer knows.
+  SimTime since = row.parent == kNoRow ? row.time : std::min(row.time, at(row.parent).time);
+  if (const Trouble* const crash = story_.trouble_of(row.other, kStart, row.time, Trouble::Kind::crashed);
+      crash != nullptr && static_cast<ConnectionEnd>(row.index) == ConnectionEnd::reset &&
+      row.record == RecordKind::connection_ended && row.parent != kNoRow &&
+      at(row.parent).kind != Row::Kind::stalled)
+    since = std::min(since, crash->begin);
+  if (const RowId stop = stop_of(row.other, since, row.time); stop != kNoRow)
+    return after(event(id), cause_of_stop(stop));
+  if (row.parent != kNoRow && at(row.parent).kind == Row::Kind::stalled)
+    return after(event(id), cause_of_loss(row.parent));
+  return ending(row.fault == kNoFault ? Cause::End::gap : Cause::End::connection, id);
+}
+
+Cause Walker::cause_of_decision(RowId id) {
+  Cause cause = ending(Cause::End::decision, id);
+  const Row& row = at(id);
+  if (row.link != kNoRow) {
+    const Cause earlier = cause_of_change(row.link);
+    if (earlier.is_found() || (earlier.end == Cause::End::source && earlier.fault != kNoFault)) {
+      cause.fault = earlier.fault;
+      cause.resource = earlier.resource;
+      cause.stages.insert(cause.stages.end(), earlier.stages.begin(), earlier.stages.end());
+    }
+  }
+  const auto life = graph_.lives.find(row.node);
+  if (life == graph_.lives.end()) return cause;
+  for (const RowId set : life->second)
+    if (set < id && at(set).record == RecordKind::configured && at(set).layer == row.layer &&
+        blueprint_.protocols[row.layer.index()]->parameters[at(set).index].name == stored_of(id)->setting)
+      cause.fault = at(set).fault;
+  return cause;
+}
+
+Cause Walker::cause_of(const Span& span) {
+  const Descent descent(depth_);
+  const Row& row = at(span.row);
+  const Stage stage{Stage::Role::span, span};
+  if (descent.is_too_deep()) return ending(Cause::End::gap, handler_of(span.row));
+  switch (span.kind) {
+    case Span::Kind::wait:
+    case Span::Kind::condition: return cause_of_wait(span);
+    case Span::Kind::work: return {Cause::End::work, span.row, row.fault, kNoRow, {stage}};
+    case Span::Kind::transit:
+      return {Cause::End::transit,
+              span.row,
+              row.kind == Row::Kind::delayed ? row.fault : kNoFault,
+              kNoRow,
+              {stage}};
+    case Span::Kind::stalled: return after(stage, cause_of_loss(span.row));
+    case Span::Kind::timer:
+      // A back-off follows from the attempt that failed.
+      if (Cause earlier = cause_of(span.row); earlier.is_found()) return after(stage, std::move(earlier));
+      return {Cause::End::timer, span.row, kNoFault, kNoRow, {stage}};
+    case Span::Kind::lost:
+    case Span::Kind::rejected:
+    case Span::Kind::deadline: return cause_of(span.row);
+    case Span::Kind::nowhere: break;
+  }
+  return ending(Cause::End::gap, span.row);
+}
+
+}  // namespace netsplit::causes

@@ -1,0 +1,165 @@
+// Where work is at some time, and how the time of a path divides.
+
+#include <algorithm>
+
+#include "sim/causes/walk/walker.hpp"
+
+namespace netsplit::causes {
+namespace {
+
+/// One request may set off the traffic of a whole cluster.
+constexpr std::size_t kMostVisits = 4000;
+
+/// Whether the row is a side effect, and does not carry the work on.
+bool is_beside(const Row& row) {
+  switch (row.kind) {
+    case Row::Kind::mark:
+    case Row::Kind::missing:
+    case Row::Kind::ended:
+    case Row::Kind::copied: return true;
+    case Row::Kind::armed: return row.detail == Row::kRepeats;
+    case Row::Kind::tampered: return row.detail == Row::kOverheard;
+    case Row::Kind::wait:
+    case Row::Kind::take:
+    case Row::Kind::refuse: return row.detail == Row::kFragment;
+    default: return false;
+  }
+}
+
+}  // namespace
+
+/// Adds the time from a row to the next one of its path, which may be kNoRow.
+void Walker::add_spans(RowId id, RowId next, SimTime until, std::vector<Span>& spans) const {
+  const Row& row = at(id);
+  const auto add = [&](Span::Kind kind) { spans.push_back({kind, id, row.time, until}); };
+  if (next != kNoRow && (at(next).kind == Row::Kind::connection ||
+                         (at(next).kind == Row::Kind::fired && at(next).detail == Row::kDeadline)))
+    return spans.push_back({Span::Kind::deadline, next, row.time, until});
+  switch (row.kind) {
+    case Row::Kind::sent:
+    case Row::Kind::delayed:
+    case Row::Kind::tampered: return add(Span::Kind::transit);
+    case Row::Kind::stalled: return add(Span::Kind::stalled);
+    case Row::Kind::dropped: return add(Span::Kind::lost);
+    case Row::Kind::wait: {
+      const Resource* const resource = resource_of(id);
+      return add(resource != nullptr && resource->kind == Resource::Kind::condition ? Span::Kind::condition
+                                                                                    : Span::Kind::wait);
+    }
+    case Row::Kind::take:
+      if (row.layer != kNoLayer || row.index == kProcessor || row.until >= until)
+        return add(Span::Kind::work);
+      spans.push_back({Span::Kind::work, id, row.time, row.until});
+      return spans.push_back({Span::Kind::transit, id, row.until, until});
+    case Row::Kind::armed: {
+      const bool is_work =
+          row.fault != kNoFault || (row.parent != kNoRow && at(row.parent).kind == Row::Kind::take);
+      return add(is_work ? Span::Kind::work : Span::Kind::timer);
+    }
+    default: return add(Span::Kind::timer);
+  }
+}
+
+std::vector<TimePart> Walker::parts_of(const std::vector<Span>& spans) const {
+  std::vector<TimePart> parts;
+  std::vector<Place> places;
+  for (const Span& span : spans) {
+    if (span.until == span.from) continue;
+    const Place place = place_of(span);
+    const auto position = static_cast<std::size_t>(std::ranges::find(places, place) - places.begin());
+    if (position == places.size()) {
+      places.push_back(place);
+      parts.push_back({span});
+    }
+    TimePart& part = parts[position];
+    part.time += span.length();
+    ++part.count;
+    if (span.length() > part.longest.length()) part.longest = span;
+  }
+  std::sort(parts.begin(), parts.end(), [](const TimePart& a, const TimePart& b) {
+    return std::tie(a.time, a.longest.from, a.longest.row) > std::tie(b.time, b.longest.from, b.longest.row);
+  });
+  return parts;
+}
+
+std::optional<std::vector<TimePart>> Walker::time_to(RowId row, SimTime from, RowId origin) const {
+  // A node measures with its own clock, which may drift.
+  const Duration slack = origin == kNoRow && has_clocks_ ? (at(row).time - from) / 100 : Duration{0};
+  std::vector<Span> spans;
+  for (; origin == kNoRow ? at(row).time > from + slack : row > origin; row = at(row).parent) {
+    const RowId parent = at(row).parent;
+    if (parent == kNoRow) return {};
+    if (at(parent).time != at(row).time) add_spans(parent, row, at(row).time, spans);
+  }
+  // A client may send before it records the operation.
+  if (origin == kNoRow ? at(row).time < from - slack : row != origin && row != at(origin).parent) return {};
+  return parts_of(spans);
+}
+
+/// What the work does at a row from which nothing has followed by that time.
+Span Walker::open_span(RowId id, SimTime time) const {
+  const Row& row = at(id);
+  const bool is_on_link = row.layer == kNoLayer && row.item != kNoItem && row.index == kLink;
+  const bool is_at_node = !is_on_link && (row.kind == Row::Kind::wait || row.kind == Row::Kind::take ||
+                                          row.kind == Row::Kind::armed);
+  if (is_at_node)
+    if (const RowId stop = stop_of(row.node, row.time + Duration{1}, std::min(time, row.until));
+        stop != kNoRow && stop > id)
+      return {Span::Kind::lost, stop, at(stop).time, time};
+  if (row.kind == Row::Kind::refuse || row.kind == Row::Kind::decide)
+    return {Span::Kind::rejected, id, row.time, time};
+  const bool is_message =
+      row.kind >= Row::Kind::sent && row.kind <= Row::Kind::tampered && row.kind != Row::Kind::delivered;
+  const bool is_open = is_at_node && row.until >= time &&
+                       (row.kind != Row::Kind::take || first_child_[id] == kNoRow ||
+                        at(first_child_[id]).kind == Row::Kind::resumed);
+  if (!is_message && !is_open && (row.layer != kNoLayer || row.item == kNoItem))
+    return {Span::Kind::nowhere, id, row.time, time};
+  std::vector<Span> spans;
+  add_spans(id, kNoRow, time, spans);
+  return spans.back();
+}
+
+Span Walker::locate(RowId from, SimTime time, NodeId peer) const {
+  // The first three kinds are equal: of work that is alive, the newest counts.
+  const auto rank = [](const Span& span) {
+    return std::pair(std::max(span.kind, Span::Kind::transit), ~span.row);
+  };
+  std::optional<Span> best;
+  std::vector<RowId> open{from};
+  for (std::size_t visited = 0; visited < std::min(open.size(), kMostVisits); ++visited) {
+    const RowId id = open[visited];
+    const std::size_t before = open.size();
+    for (RowId child = first_child_[id]; child != kNoRow; child = next_sibling_[child]) {
+      const Row& row = at(child);
+      if (row.time >= time || is_beside(row)) continue;
+      if (row.kind == Row::Kind::armed && row.detail == Row::kDeadline &&
+          (row.until >= time || first_child_[child] == kNoRow))
+        continue;
+      if (id != from || peer == kNobody || row.kind != Row::Kind::sent || row.other == peer)
+        open.push_back(child);
+    }
+    if (open.size() != before) continue;
+    if (const Span span = open_span(id, time); !best || rank(span) < rank(*best)) best = span;
+  }
+  return best.value_or(Span{Span::Kind::nowhere, from, at(from).time, time});
+}
+
+Cause Walker::cause_of_delay(RowId from, SimTime time, NodeId peer) {
+  if (time > graph_.until) return {};
+  const Span last = locate(from, time, peer);
+  if (last.kind == Span::Kind::nowhere) {
+    // A handler may ignore an answer that says no, or that was damaged.
+    Cause cause = last.row == from ? Cause{} : cause_of(last.row, from + 1);
+    return cause.is_found() ? cause : ending(Cause::End::gap, handler_of(last.row));
+  }
+  if (last.kind == Span::Kind::lost || last.kind == Span::Kind::rejected) return cause_of(last);
+  std::vector<Span> spans;
+  add_spans(last.row, kNoRow, time, spans);
+  for (RowId row = last.row; row != from; row = at(row).parent)
+    add_spans(at(row).parent, row, at(row).time, spans);
+  const std::vector<TimePart> parts = parts_of(spans);
+  return cause_of(parts.empty() ? last : parts.front().longest);
+}
+
+}  // namespace netsplit::causes
