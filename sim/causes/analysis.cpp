@@ -8,6 +8,8 @@
 
 #include "sim/causes/levers.hpp"
 #include "sim/causes/path_text.hpp"
+#include "sim/causes/walk/selection.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/words.hpp"
 
@@ -22,6 +24,14 @@ constexpr Text kGapUnchanged{
     "Laguna: ningún evento registrado lo explica. Una ejecución registra lo que hicieron los nodos, no lo que dejaron de hacer."};
 constexpr Text kGapUnlinked{"Gap: nothing records that these events decided the result.",
                             "Laguna: no consta que estos eventos decidieran el resultado."};
+constexpr Text kGapUnsent{
+    "Gap: no node that had the write was kept from sending it. The run does not record why none did.",
+    "Laguna: nada impidió a los nodos que tenían la escritura enviarla. No consta por qué ninguno lo hizo."};
+constexpr Text kGapLasts{"Gap: nothing records why the state lasted after that.",
+                         "Laguna: no consta por qué el estado duró después de eso."};
+constexpr Text kNoNewAttempt{
+    "After the end of {0} at {1}, {2} and {3} sent each other no such message.",
+    "Tras el fin de {0}, a los {1}, {2} y {3} no se enviaron ningún mensaje de ese tipo."};
 constexpr Text kGapUnrecorded{
     "Gap: the run is too long, and causes were recorded only {}.",
     "Laguna: la ejecución es demasiado larga, y solo se registraron las causas {}."};
@@ -33,10 +43,10 @@ constexpr Text kReasonFor{"for {0}, {1}", "en un {0}, {1}"};
 constexpr std::array kEndWords{"bottleneck", "circle", "condition", "lost",       "down",       "transit",
                                "work",       "timer",  "tampered",  "connection", "decision",   "stale",
                                "concurrent", "mark",   "source",    "gap",        "unrecorded", "running"};
-constexpr std::array kRowWords{"step",    "node",    "call",     "sent",       "delivered", "dropped",
-                               "stalled", "delayed", "tampered", "connection", "armed",     "timer",
-                               "missing", "mark",    "invoked",  "ended",      "wait",      "take",
-                               "refuse",  "resumed", "wrote",    "copied",     "read",      "decide"};
+constexpr std::array kRowWords{
+    "step",       "node",   "call",    "sent",  "delivered", "dropped", "stalled", "delayed", "tampered",
+    "connection", "closed", "armed",   "timer", "missing",   "mark",    "invoked", "ended",   "wait",
+    "take",       "refuse", "resumed", "wrote", "copied",    "read",    "decide"};
 constexpr std::array kCountedWords{"value",    "difference", "beyond", "failures", "time",
                                    "messages", "jobs",       "nodes",  "events"};
 
@@ -52,14 +62,30 @@ class Analyst {
         result_(result) {}
 
   void analyse(const std::optional<Shortfall>& shortfall, const Witness& witness) {
-    Groups groups = shortfall ? group_paths(simulation_, walker_, *shortfall, witness) : Groups{};
+    Groups groups = shortfall ? Selection(simulation_, walker_, *shortfall, witness).select() : Groups{};
     if (shortfall && !groups.all.empty() && !keeps_chain(*shortfall, groups)) result_.chain = {};
     const bool adds_to_chain = std::ranges::any_of(
         groups.all, [](const PathGroup& group) { return group.example().cause.end < Cause::End::mark; });
     if (shortfall && !groups.all.empty() && (result_.chain.steps.empty() || adds_to_chain))
       result_.summary = text_.summary(groups, *shortfall);
     else groups = of_state(witness);
-    if (!groups.all.empty()) describe(std::move(groups));
+    if (groups.all.empty()) return;
+    if (shortfall && groups.counted == Counted::value && !groups.is_about_origins)
+      check_excess(*shortfall, groups);
+    describe(std::move(groups));
+  }
+
+  /// Explains the time that the event took which made an expectation true after its deadline.
+  void analyse_lateness(EventId event, SimTime deadline) {
+    const RowId row = walker_.graph().row_of(event), origin = row == kNoRow ? row : walker_.origin_of(row);
+    if (row == kNoRow || at(origin).time >= deadline) return;
+    const auto parts = walker_.time_to(row, at(origin).time, origin);
+    if (!parts || parts->empty()) return;
+    Grouping grouping(walker_);
+    if (Cause cause = walker_.cause_of(parts->front()); cause.is_found() && cause.end != Cause::End::timer) {
+      grouping.add({std::move(cause), 1, row, at(row).time});
+      describe({.counted = Counted::events, .all = grouping.take()});
+    }
   }
 
  private:
@@ -74,13 +100,24 @@ class Analyst {
     return kind >= MetricInfo::Kind::total;
   }
 
+  /// A few explained contributions do not explain a sum that is far above its limit.
+  void check_excess(const Shortfall& shortfall, Groups& groups) const {
+    std::int64_t explained = 0;
+    for (const PathGroup& group : groups.all)
+      explained += group.example().cause.end == Cause::End::source ? 0 : group.amount;
+    groups.is_mostly_ordinary = explained < shortfall.value / 2 - shortfall.limit / 2;
+  }
+
   /// Goes on where a chain of marks ends: at a message that was late, or at an event without a mark.
   Groups of_state(const Witness& witness) {
     Grouping grouping(walker_);
     if (result_.chain.mark != SentMessage::kNoMark) {
       const ToldMark* mark = &story_.marks()[result_.chain.mark];
       while (mark->reason.mark != SentMessage::kNoMark) mark = &story_.marks()[mark->reason.mark];
-      if (mark->reason.absence) add_silence(*mark->reason.absence, grouping);
+      if (const std::optional<Absence>& absence = mark->reason.absence) {
+        add_silence(*absence, grouping);
+        if (witness.event == kNoEvent) add_lasting_silence(*absence, witness.time);
+      }
     } else if (witness.since && witness.since->event != kNoEvent &&
                (result_.chain.steps.empty() || result_.chain.is_unmarked)) {
       const RowId row = walker_.graph().row_of(witness.since->event);
@@ -110,6 +147,21 @@ class Analyst {
     }
   }
 
+  /// Says so if a silence outlasted its fault, although both nodes ran.
+  void add_lasting_silence(const Absence& absence, SimTime until) {
+    const std::vector<FaultId> faults = story_.faults_of(absence);
+    const SimTime end = faults.size() == 1 ? story_.span_of(faults.front(), until).second : kForever;
+    if (end >= until || absence.port == kNoPort || story_.messages().size() >= StoryLimits{}.messages) return;
+    for (const auto& [from, to] : {std::pair(absence.from, absence.to), std::pair(absence.to, absence.from)})
+      if (story_.trouble_of(from, end + Duration{1}, until) != nullptr ||
+          story_.messages().tally(from, to, absence.port, end, until).sent != 0)
+        return;
+    result_.chain.meanwhile =
+        joined(result_.chain.meanwhile, " ",
+               say(kNoNewAttempt, fault_in_sentence(faults.front(), blueprint_), time_text(end, blueprint_),
+                   name_in_sentence(absence.from, blueprint_), name_in_sentence(absence.to, blueprint_)));
+  }
+
   /// The rows from the beginning of a path to its end.
   std::vector<RowId> rows_to(RowId last, const Path* timed = nullptr) const {
     std::vector<RowId> rows;
@@ -137,7 +189,8 @@ class Analyst {
   }
 
   /// The steps that acted on the rows, changed the settings of their layers, or led to state that they read.
-  std::vector<FaultId> steps_touching(const std::set<RowId>& rows) {
+  /// `marks` gets a mark for each step of the last kind.
+  std::vector<FaultId> steps_touching(const std::set<RowId>& rows, std::map<FaultId, RowId>& marks) {
     std::vector<FaultId> steps;
     for (const RowId id : rows) {
       const Row& row = at(id);
@@ -147,14 +200,20 @@ class Analyst {
         add_faults(steps, story_.marks()[row.number].faults);
       constexpr int kMostWrites = 8;
       RowId write = row.kind == Row::Kind::read || row.kind == Row::Kind::decide ? row.link : kNoRow;
-      for (int i = 0; i < kMostWrites && write != kNoRow; ++i, write = at(write).link)
-        add_fault(steps, walker_.cause_of_change(write).fault);
+      for (int i = 0; i < kMostWrites && write != kNoRow; ++i, write = at(write).link) {
+        const Cause cause = walker_.cause_of_change(write);
+        add_fault(steps, cause.fault);
+        if (cause.is_found() && at(cause.stages.front().span.row).kind == Row::Kind::mark)
+          marks.try_emplace(cause.fault, cause.stages.front().span.row);
+      }
       const auto life = walker_.graph().lives.find(row.node);
       if (life == walker_.graph().lives.end()) continue;
       for (const RowId set : life->second)
         if (set < id && ((at(set).record == RecordKind::configured &&
                           (at(set).layer == row.layer || at(set).layer == kNoLayer)) ||
-                         at(set).record == RecordKind::clock))
+                         at(set).record == RecordKind::clock ||
+                         (at(set).record == RecordKind::slowed &&
+                          story_.span_of(at(set).fault, row.time).second > row.time)))
           add_fault(steps, at(set).fault);
     }
     return steps;
@@ -180,16 +239,24 @@ class Analyst {
     const Path& path = paths.example();
     add_steps(rows_of(path));
     std::vector<FaultId> shown;
+    std::map<FaultId, RowId> marks;
     if (path.cause.end != Cause::End::mark) add_fault(shown, path.cause.fault);
-    for (const Path& sample : confirmed_.needed.empty() ? std::span<const Path>() : paths.samples)
-      for (const FaultId step : steps_touching(rows_of(sample))) {
-        if (std::ranges::count(confirmed_.needed, step) == 0) continue;
+    for (const Path& sample :
+         confirmed_.needed.empty() && confirmed_.weighty.empty() ? std::span<const Path>() : paths.samples)
+      for (const FaultId step : steps_touching(rows_of(sample), marks)) {
+        if (std::ranges::count(confirmed_.needed, step) + std::ranges::count(confirmed_.weighty, step) == 0)
+          continue;
         add_fault(result_.faults, step);
         if (simulation_.receipts()[step.index()].first_begin <= path.time) add_fault(shown, step);
       }
     group.path =
         rows_to(path.row != kNoRow ? path.row : path.cause.row, path.parts.empty() ? nullptr : &path);
-    group.events = text_.events(path, shown);
+    Path told = path;
+    for (const FaultId step : shown)
+      if (step != path.cause.fault && marks.contains(step))
+        told.cause.stages.insert(told.cause.stages.begin(),
+                                 {.span = {.row = marks[step], .from = at(marks[step]).time}});
+    group.events = text_.events(told, shown);
     group.took = path.took;
     for (const TimePart& part : path.parts) group.parts.push_back({part.time, text_.place(part)});
   }
@@ -213,13 +280,16 @@ class Analyst {
       add_gap({"unrecorded",
                say(kGapUnrecorded, span_text(graph.from, std::min(graph.until, graph.contributions_until)))});
     const Path& first = groups.all.front().example();
+    const auto& stages = first.cause.stages;
+    if (first.cause.end == Cause::End::stale && stages[stages.size() - 2].role == Stage::Role::lacks)
+      add_gap({"unchanged", say(kGapUnsent)});
     if (groups.is_unlinked) add_gap({"unchanged", say(kGapUnlinked)});
     else if (first.cause.end == Cause::End::source && !groups.is_about_origins) add_gap(text_.gap(first.row));
   }
 
   void describe(Groups groups) {
     // Ordinary contributions are no cause, however many there are.
-    if (!groups.is_about_origins)
+    if (!groups.is_about_origins && !groups.is_mostly_ordinary)
       std::stable_partition(groups.all.begin(), groups.all.end(), [](const PathGroup& group) {
         return group.example().cause.end != Cause::End::source;
       });
@@ -238,7 +308,7 @@ class Analyst {
       if (cause.resource != kNoRow) group.resource = walker_.item_name(cause.resource);
       if (cause.fault != kNoFault) group.step = fault_name(cause.fault, blueprint_);
       for (const NodeId node : paths.nodes) group.nodes.push_back(blueprint_.node_name(node));
-      if (!result_.summary.empty())
+      if (groups.all.size() > 1)
         group.size = with_remark(text_.amount(paths.amount, groups), share(paths.amount));
       group.says = text_.clause(paths, groups);
       add_fault(result_.faults, cause.fault);
@@ -263,7 +333,7 @@ class Analyst {
     result_.bottleneck = {
         std::string(walker_.item_name(cause.resource)), blueprint_.node_name(wait.node),
         wait.other == kNobody ? "" : blueprint_.node_name(wait.other), text_.capacity_name(cause.resource),
-        cause.end == Cause::End::bottleneck && largest == groups.all.begin() ? text_.load(cause.resource)
+        cause.end == Cause::End::bottleneck && largest == groups.all.begin() ? text_.load(cause)
                                                                              : UserText{}};
   }
 
@@ -320,6 +390,9 @@ Analysis analyse(const Simulation& simulation, const Story& story, std::size_t e
       shortfall.reset();
     Analyst(simulation, story, confirmed, result).analyse(shortfall, *judgement.witness);
   }
+  if (confirmed.deadline && judgement.witness && story.graph() != nullptr)
+    Analyst(simulation, story, confirmed, result)
+        .analyse_lateness(judgement.witness->event, *confirmed.deadline);
   add_chain(result.chain, simulation, story, result);
   const WhyChain& chain = result.chain;
   if (result.groups.empty() && chain.steps.empty()) {
@@ -332,6 +405,11 @@ Analysis analyse(const Simulation& simulation, const Story& story, std::size_t e
   if (chain.is_only_meanwhile ||
       (chain.is_unmarked && chain.steps.size() == 1 && chain.steps.front().fault == kNoFault))
     result.gaps.push_back({"unchanged", say(kGapUnlinked)});
+  // The chain only says that a node was down, and the node has come back.
+  if (has_failed && chain.steps.size() == 1 && chain.mark == SentMessage::kNoMark && !chain.is_unmarked &&
+      judgement.witness && story.trouble_by(chain.steps.front().fault, judgement.witness->time) == nullptr &&
+      story.span_of(chain.steps.front().fault, judgement.witness->time).second < judgement.witness->time)
+    result.gaps.push_back({"unchanged", say(kGapLasts)});
   for (const FaultId step : confirmed.needed)
     if (!std::binary_search(result.faults.begin(), result.faults.end(), step))
       result.gaps.push_back(
@@ -342,26 +420,4 @@ Analysis analyse(const Simulation& simulation, const Story& story, std::size_t e
   return result;
 }
 
-WhyChain Analysis::as_chain() const {
-  if (!chain.steps.empty() || reason.empty()) return chain;
-  WhyChain whole{.what = reason, .faults_besides = faults};
-  for (auto event = groups.front().events.rbegin(); event != groups.front().events.rend(); ++event)
-    whole.steps.push_back(
-        {.sentence = event->text, .time = event->time, .fault = event->fault, .event = event->text});
-  if (whole.steps.empty()) whole.steps.push_back({.sentence = reason});
-  whole.steps.front().brief = reason;
-  return whole;
-}
-
 }  // namespace netsplit::causes
-
-namespace netsplit {
-
-WhyChain why_expectation(const Simulation& simulation, const Story& story, std::size_t index,
-                         const std::vector<FaultId>* to_blame) {
-  return causes::analyse(simulation, story, index,
-                         {to_blame == nullptr ? std::vector<FaultId>() : *to_blame, to_blame})
-      .as_chain();
-}
-
-}  // namespace netsplit

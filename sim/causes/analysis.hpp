@@ -111,6 +111,10 @@ struct Confirmed {
   std::vector<FaultId> needed{};
   /// As for why_expectation().
   const std::vector<FaultId>* to_blame = nullptr;
+  /// Without one of these it still fails, but its number is less than half. They are shown too.
+  std::vector<FaultId> weighty{};
+  /// For the run without deadlines: the deadline that the expectation missed.
+  std::optional<SimTime> deadline{};
 };
 
 /// Requires a finished run. O(n) in the rows of the story's graph.

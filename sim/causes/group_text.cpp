@@ -21,13 +21,14 @@ constexpr Text kEndCircle{"the jobs that need {} wait for each other",
                           "los trabajos que necesitan {} se esperan unos a otros"};
 constexpr Text kEndTime{"the time is spent {}", "el tiempo se va {}"};
 constexpr Text kEndTransit{"the time is spent in transit", "el tiempo se va en el tránsito de los mensajes"};
+constexpr Text kEndService{"the time is spent in service at {}", "el tiempo se va en el servicio en {}"};
 constexpr Text kEndLost{"messages to {0} are {1}", "hubo mensajes para {0} que {1}"};
 constexpr Text kEndStalled{"packets to {0} are {1}", "hubo paquetes para {0} que {1}"};
 constexpr Text kEndDown{"{0} {1:is|are} down", "{0} {1:está caído|están caídos}"};
 constexpr Text kEndStopping{"{0} {1:shuts|shut} down", "{0} se {1:apaga|apagan}"};
-constexpr Text kEndBlocked{"work waits for {0}, because {1}", "el trabajo espera {0}, porque {1}"};
-constexpr Text kEndStale{"a write of {0} by {1} had not reached {2}",
-                         "una escritura de {1} ({0}) no había llegado a {2}"};
+constexpr Text kEndBlocked{"work waits for {0}: {1}", "el trabajo espera {0}: {1}"};
+constexpr Text kEndStale{"a write of {0} by {1} was missing at {2}",
+                         "una escritura de {1} ({0}) faltaba en {2}"};
 constexpr Text kEndConcurrent{"two nodes wrote {0} concurrently, and {1}",
                               "dos nodos escribieron {0} de forma concurrente, y {1}"};
 constexpr Text kEndOrdinary{"no fault, wait or error is recorded on the path",
@@ -43,27 +44,26 @@ constexpr Text kEndUnrecorded{"outside of the recorded time", "fuera del tiempo 
 
 /// By Groups::Counted. {0}: the operand, {1}: the sum, {2}: the limit or the other operand.
 constexpr std::array<Text, 9> kSummaries{
-    {{"{0} is {1}. By cause:", "{0} vale {1}. Por causas:"},
-     {"{0} and {2} differ by {1}. By cause:", "{0} y {2} difieren en {1}. Por causas:"},
-     {"{1} {1:value|values} of {0} {1:is|are} beyond {2}. By cause:",
-      "{1} {1:valor|valores} de {0} {1:rebasa|rebasan} el límite de {2}. Por causas:"},
-     {"{1} {1:operation|operations} failed or had not ended. By cause:",
-      "{1} {1:operación falló o no había terminado|operaciones fallaron o no habían terminado}. Por causas:"},
-     {"Failures do not explain {0}. The operations took {1} together. By cause:",
-      "Los errores no explican {0}. Las operaciones tardaron {1} en total. Por causas:"},
-     {"{1} {1:message|messages} of the kind that raises {0} did not arrive. By cause:",
-      "No {1:llegó|llegaron} {1} {1:mensaje|mensajes} del tipo que incrementa {0}. Por causas:"},
-     {"{1} {1:job that raised {0} was|jobs that raised {0} were} still open. By cause:",
-      "{1:Seguía pendiente 1 trabajo que incrementó|Seguían pendientes {1} trabajos que incrementaron} {0}. Por causas:"},
-     {"The copies of {1} {1:node|nodes} decide {0}. By cause:",
-      "Las copias de {1} {1:nodo|nodos} determinan {0}. Por causas:"},
+    {{"{0} is {1}.", "{0} vale {1}."},
+     {"{0} and {2} differ by {1}.", "{0} y {2} difieren en {1}."},
+     {"{1} {1:value|values} of {0} {1:is|are} beyond {2}.",
+      "{1} {1:valor|valores} de {0} {1:rebasa|rebasan} el límite de {2}."},
+     {"{1} {1:operation|operations} failed or had not ended.",
+      "{1} {1:operación falló o no había terminado|operaciones fallaron o no habían terminado}."},
+     {"Failures do not explain {0}. The operations took {1} together.",
+      "Los errores no explican {0}. Las operaciones tardaron {1} en total."},
+     {"{1} {1:message|messages} of the kind that raises {0} did not arrive.",
+      "No {1:llegó|llegaron} {1} {1:mensaje|mensajes} del tipo que incrementa {0}."},
+     {"{1} {1:job that raised {0} was|jobs that raised {0} were} still open.",
+      "{1:Seguía pendiente 1 trabajo que incrementó|Seguían pendientes {1} trabajos que incrementaron} {0}."},
+     {"The copies of {1} {1:node|nodes} decide {0}.", "Las copias de {1} {1:nodo|nodos} determinan {0}."},
      {}}};
 
-constexpr Text kLinkLoad{"From {0} to {1}, the link is offered {2}, and carries {3}.",
-                         "De los {0} a los {1}, el enlace recibe {2} y transmite {3}."};
+constexpr Text kLinkLoad{"From {0} to {1}, the link is full. It carries {3}{4:, and is offered {2}|}.",
+                         "De los {0} a los {1}, el enlace está lleno. Transmite {3}{4: y recibe {2}|}."};
 constexpr Text kQueueLoad{
-    "Its queue is never empty from {0} to {1}. Per second, {2} jobs arrive and {3} are served.",
-    "Su cola no se vacía de los {0} a los {1}. Cada segundo llegan {2} trabajos y se atienden {3}."};
+    "From {0} to {1}, the queue at {5} is never empty. Each second, {3} jobs are served{4: and {2} arrive|}.",
+    "De los {0} a los {1}, la cola de {5} no se vacía. Cada segundo se atienden {3} trabajos{4: y llegan {2}|}."};
 constexpr Text kMeanLoad{
     "A job holds it for {0} on average. Over the whole run, {1} jobs arrive per second.",
     "Cada trabajo lo ocupa {0} de media. En toda la ejecución llegan {1} trabajos por segundo."};
@@ -79,7 +79,7 @@ UserText bit_rate(double bytes_a_second) {
   constexpr std::array kUnits{" bit/s", " kbit/s", " Mbit/s", " Gbit/s"};
   double rate = 8 * bytes_a_second;
   std::size_t unit = 0;
-  for (; rate >= 1000 && unit + 1 < kUnits.size(); ++unit) rate /= 1000;
+  for (; rate >= 999.5 && unit + 1 < kUnits.size(); ++unit) rate /= 1000;
   return joined(both_number(rate, 3), "", both(std::string(kUnits.at(unit))));
 }
 
@@ -101,10 +101,9 @@ UserText PathText::summary(const Groups& groups, const Shortfall& shortfall) con
     what = what.substr(what.find('(') + 1, what.size() - what.find('(') - 2);
   if (groups.counted == Groups::Counted::value &&
       (operand.type == ValueType::flag || shortfall.nodes.size() > 1)) {
-    constexpr Text kOffenders{"{1} {1:operation violates|operations violate} {0}. By cause:",
-                              "{1} {1:operación incumple|operaciones incumplen} {0}. Por causas:"};
-    constexpr Text kOfNodes{"The sum of {0} at {2} is {1}. By cause:",
-                            "La suma de {0} en {2} es {1}. Por causas:"};
+    constexpr Text kOffenders{"{1} {1:operation violates|operations violate} {0}.",
+                              "{1} {1:operación incumple|operaciones incumplen} {0}."};
+    constexpr Text kOfNodes{"The sum of {0} at {2} is {1}.", "La suma de {0} en {2} es {1}."};
     return say(shortfall.nodes.empty() ? kOffenders : kOfNodes, what, amount(sum, groups),
                names(shortfall.nodes));
   }
@@ -114,8 +113,14 @@ UserText PathText::summary(const Groups& groups, const Shortfall& shortfall) con
 }
 
 UserText PathText::clause(const PathGroup& group, const Groups& groups) const {
+  constexpr Text kForExample{"for example, {}", "por ejemplo, {}"};
+  const UserText text = clause(group.example().cause, group, groups);
+  const auto differs = [&](const Path& path) { return clause(path.cause, group, groups).en != text.en; };
+  return std::ranges::any_of(group.samples, differs) ? say(kForExample, text) : text;
+}
+
+UserText PathText::clause(const Cause& cause, const PathGroup& group, const Groups& groups) const {
   using End = Cause::End;
-  const Cause& cause = group.example().cause;
   if (cause.row == kNoRow)
     return say(cause.end == End::running  ? kEndRunning
                : cause.end == End::source ? kEndOverhead
@@ -139,7 +144,10 @@ UserText PathText::clause(const PathGroup& group, const Groups& groups) const {
       text = say(row.record == RecordKind::sigterm ? kEndStopping : kEndDown, nodes, group.nodes.size());
       break;
     case End::transit: text = say(kEndTransit); break;
-    case End::work: text = say(kEndTime, place(Span{Span::Kind::work, cause.row})); break;
+    case End::work:
+      text = row.item == kNoItem ? say(kEndService, nodes)
+                                 : say(kEndTime, place(Span{Span::Kind::work, cause.row}));
+      break;
     case End::timer: text = say(kEndTime, place(Span{Span::Kind::timer, cause.row})); break;
     case End::stale: {
       NodeSet lacking;
@@ -203,12 +211,13 @@ UserText PathText::users(RowId row, SimTime from, SimTime until) const {
                  with_remark(say(kWorkOf, wiring.name, blueprint_.scenario.groups[wiring.group.index()].name),
                              share(count)));
   }
-  if (by_layer.size() == 1 && at(row).layer != kNoLayer) list = {};
+  if (list.en.find(',') == std::string::npos && at(row).layer != kNoLayer) list = {};
   return joined(list.empty() ? list : say(kUsedBy, list), " ",
                 retries * 10 > all ? say(kRetries, share(retries)) : UserText{});
 }
 
-UserText PathText::load(RowId id) const {
+UserText PathText::load(const Cause& cause) const {
+  const RowId id = cause.resource;
   struct Flow {
     double offered = 0, served = 0, jobs = 0;
     Duration held{0};
@@ -233,19 +242,30 @@ UserText PathText::load(RowId id) const {
   };
   auto [from, until] = walker_.backlog_of(id);
   until = std::min(until, end);
-  const UserText who = users(id, from, until);
+  // Over a whole backlog, as much is served as arrives. The growth of the queue shows the overload.
+  if (until < end) until = std::clamp(at(id).time, from, until);
+  if (const auto [begin, over] = story_.span_of(cause.fault, at(id).time);
+      cause.fault != kNoFault && over > from && begin < until && walker_.backlog_of(id).second < end) {
+    from = std::max(from, begin);
+    until = std::min(walker_.backlog_of(id).second, over);
+  }
+  const UserText who = users(
+      id, from, std::max(until, at(id).kind == Row::Kind::refuse ? until : std::min(at(id).until, end)));
   const auto when = [&](SimTime time) { return time_text(time, blueprint_); };
   // Rates mean little for a queue that lasts for a few jobs.
   constexpr double kLeastJobs = 100;
-  if (const Flow flow = flow_in(from, until); flow.jobs >= kLeastJobs && is_link)
-    return joined(say(kLinkLoad, when(from), when(until), bit_rate(flow.offered), bit_rate(flow.served)), " ",
-                  who);
-  else if (flow.jobs >= kLeastJobs)
-    return joined(
-        say(kQueueLoad, when(from), when(until), both_number(flow.offered, 3), both_number(flow.served, 3)),
-        " ", who);
+  if (const Flow flow = flow_in(from, until); flow.jobs >= kLeastJobs) {
+    // A queue further up, or a sender's window, may hold the demand back. Then the arrivals say nothing.
+    const int shows_demand = flow.offered > 1.05 * flow.served ? 1 : 0;
+    const auto rate = [&](double value) { return is_link ? bit_rate(value) : both_number(value, 3); };
+    return joined(say(is_link ? kLinkLoad : kQueueLoad, when(from), when(until), rate(flow.offered),
+                      rate(flow.served), shows_demand, name(at(id).node)),
+                  " ", who);
+  }
   const Flow whole = flow_in(walker_.graph().from, end);
-  if (at(id).layer == kNoLayer || whole.jobs < kLeastJobs || !walker_.graph().is_whole()) return who;
+  if (at(id).layer == kNoLayer || whole.jobs < kLeastJobs || !walker_.graph().is_whole() ||
+      cause.fault != kNoFault)
+    return who;
   return say(kMeanLoad, both(to_three_digits(whole.held / static_cast<std::int64_t>(whole.jobs))),
              both_number(whole.offered, 3));
 }

@@ -32,7 +32,8 @@ std::vector<Lever> levers_of(const Cause& cause, const Walker& walker, const Blu
       change(Lever::Kind::lower, stored->setting);
     } else if (row.kind == Row::Kind::fired && row.detail == Row::kDeadline) {
       // More patience only hides a queue, and does not bring back a lost message.
-      if (cause.resource != kNoRow || is_stuck) continue;
+      if (cause.resource != kNoRow || cause.end < Cause::End::transit || cause.end > Cause::End::timer)
+        continue;
       for (const Deadline& deadline : blueprint.protocols[row.layer.index()]->deadlines)
         if (deadline.timer == row.index) change(Lever::Kind::raise, deadline.setting);
     } else if (resource != nullptr && resource->kind != Resource::Kind::processor) {

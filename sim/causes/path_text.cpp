@@ -49,16 +49,20 @@ constexpr Text kHolders{"whoever has {0} spends {1} of the time {2}",
 constexpr Text kMostOf{"most", "la mayor parte"};
 constexpr Text kMuchOf{"much", "buena parte"};
 constexpr Text kBacklog{"this queue has not been empty since {}", "esta cola no se vacía desde los {}"};
+constexpr Text kAltogether{"the path has {0} such steps, which take {1} together",
+                           "el camino tiene {0} pasos así, que suman {1}"};
 constexpr Text kLacks{"{0} does not have the write of {1}", "{0} no tiene la escritura de los {1}"};
 constexpr Text kIsLost{"{0} is {1}", "{0} {1}"};
 constexpr Text kPacketLost{"{0} is delayed, because a packet is {1}",
                            "{0} se retrasa, porque un paquete {1}"};
 constexpr Text kGivesUp{"the deadline of {0} passes after {1}", "vence el plazo de {0} al cabo de {1}"};
+constexpr Text kTimerOf{"timer “{0}” of {1}", "temporizador «{0}» de {1}"};
 constexpr Text kBegins{"{0} begins the operation “{1}”", "{0} inicia la operación «{1}»"};
-constexpr Text kTakes{"{0} takes {1}", "{0} obtiene {1}"};
+constexpr Text kTakes{"a job from {0} takes {1}", "un trabajo de {0} obtiene {1}"};
 constexpr Text kWrites{"{0} writes {1}", "{0} escribe {1}"};
 constexpr Text kReads{"{0} reads {1}", "{0} lee {1}"};
-constexpr Text kCopies{"{0} gets the missing write of {1}", "{0} recibe la escritura que le faltaba ({1})"};
+constexpr Text kCopies{"{0} applies the missing write of {1}",
+                       "{0} aplica la escritura que le faltaba ({1})"};
 constexpr Text kTamperings[] = {
     {"an intruder alters {0}", "un intruso altera {0}"},
     {"{1} misreads {0}, whose format it does not know", "{1} interpreta mal {0}, cuyo formato no conoce"},
@@ -237,11 +241,11 @@ UserText PathText::place(const TimePart& part) const {
 
 UserText PathText::deadline(RowId fired) const {
   const Row& row = at(fired);
-  UserText text = say(kGivesUp, name(row.node), both(to_three_digits(row.time - at(row.link).time)));
+  const UserText text = say(kGivesUp, name(row.node), both(to_three_digits(row.time - at(row.link).time)));
   for (const Deadline& declared : blueprint_.protocols[row.layer.index()]->deadlines)
     if (declared.timer == row.index && !declared.setting.empty())
       return with_remark(text, both(names_.layer(row.layer) + "." + std::string(declared.setting)));
-  return text;
+  return with_remark(text, say(kTimerOf, names_.subject(record_of(fired)), names_.layer(row.layer)));
 }
 
 UserText PathText::sentence(RowId id) const {
@@ -268,12 +272,17 @@ UserText PathText::sentence(RowId id) const {
     case Row::Kind::invoked:
       return say(kBegins, node, blueprint_.protocols[row.layer.index()]->operations[row.index]);
     case Row::Kind::refuse: return with_remark(say(kNoRoom, message(id), resource(id, node)), limits(id));
-    case Row::Kind::take: return say(kTakes, message(id), resource(id, node));
+    case Row::Kind::take:
+      return say(kTakes, sending_of(id) == kNoRow ? node : name(at(sending_of(id)).node), resource(id, node));
     case Row::Kind::fired:
       return row.detail == Row::kDeadline && row.link != kNoRow ? deadline(id)
                                                                 : record_text(record_of(id), names_);
-    case Row::Kind::step:
     case Row::Kind::node:
+      // The beginning of the step says the same.
+      if (row.fault != kNoFault && story_.span_of(row.fault, row.time).first == row.time)
+        return fault_begins(row.fault, blueprint_, story_.occurrence_of(row.fault, row.time));
+      [[fallthrough]];
+    case Row::Kind::step:
     case Row::Kind::sent:
     case Row::Kind::delivered:
     case Row::Kind::connection: return record_text(record_of(id), names_);
@@ -302,7 +311,7 @@ std::vector<Analysis::Event> PathText::events(const Path& path, const std::vecto
     if (stage.role == Stage::Role::backlog) {
       all[waiting].remarks.push_back(say(kBacklog, time_text(stage.span.from, blueprint_)));
     } else if (stage.role == Stage::Role::holders) {
-      const bool is_obvious = at(row).item == at(awaited).item && stage.span.kind == Span::Kind::work;
+      const bool is_obvious = stage.span.kind == Span::Kind::work && at(row).node == at(awaited).node;
       if (!is_obvious)
         all[waiting].remarks.push_back(say(kHolders, resource(awaited, name(at(awaited).node)),
                                            say(stage.share > 0.5 ? kMostOf : kMuchOf), place(stage.span)));
@@ -316,6 +325,8 @@ std::vector<Analysis::Event> PathText::events(const Path& path, const std::vecto
       all.insert(all.end(), reasons.rbegin(), reasons.rend());
     } else {
       all.push_back({stage.span.from, sentence(stage), {}, at(row).fault});
+      if (stage.count > 1 && stage.total > stage.span.length() * 3 / 2 && path.parts.size() < 2)
+        all.back().remarks.push_back(say(kAltogether, stage.count, both(to_three_digits(stage.total))));
       if (stage.role != Stage::Role::span || at(row).item == kNoItem) continue;
       waiting = all.size() - 1;
       awaited = row;

@@ -40,8 +40,8 @@ class PathText {
   UserText amount(std::int64_t number, const Groups& groups) const;
   /// Says what the groups add up to.
   UserText summary(const Groups& groups, const Shortfall& shortfall) const;
-  /// Sentences about the load of the resource at a wait or refusal.
-  UserText load(RowId row) const;
+  /// Sentences about the load of a bottleneck.
+  UserText load(const Cause& cause) const;
   Analysis::Gap gap(RowId row) const;
 
  private:
@@ -63,6 +63,7 @@ class PathText {
   UserText sentence(RowId row) const;
   UserText sentence(const Stage& stage) const;
   UserText deadline(RowId fired) const;
+  UserText clause(const Cause& cause, const PathGroup& group, const Groups& groups) const;
   UserText users(RowId row, SimTime from, SimTime until) const;
   UserText with_step(const UserText& text, FaultId fault) const;
 

@@ -116,7 +116,7 @@ class Explainer::Runs {
       const bool has_failed = simulation().judge().judgements()[e].verdict == Verdict::failed;
       auto analysis = analyse(e,
                               {has_failed ? needed_steps(simulation(), e, others) : std::vector<FaultId>(),
-                               blamed ? &*blamed : nullptr},
+                               blamed ? &*blamed : nullptr, weighty_steps(simulation(), e, others)},
                               keep_going);
       if (!analysis) return false;
       remedies_.try_emplace(e, simulation(), index, analysis->levers, most_events());
@@ -272,7 +272,7 @@ class Explainer::Runs {
   }
 
   bool play_without_deadlines(const KeepGoing& keep_going) {
-    if (!patient_) patient_.emplace(without_deadlines(simulation().blueprint()));
+    if (!patient_) patient_.emplace(without_deadlines(simulation().blueprint()), true, StoryLimits{});
     return patient_->play(with_share(keep_going, [&] { return patient_->share(); }));
   }
 
@@ -338,7 +338,7 @@ class Explainer::Runs {
   }
 
   /// Returns nothing if it was paused.
-  std::optional<causes::Analysis> analyse(std::size_t e, const causes::Confirmed& confirmed,
+  std::optional<causes::Analysis> analyse(std::size_t e, causes::Confirmed confirmed,
                                           const KeepGoing& keep_going) {
     const bool is_missed = missed_deadline(simulation(), e);
     const auto play_detailed = [&] {
@@ -355,11 +355,12 @@ class Explainer::Runs {
     }
     // A state that came too late is explained by what brought it about in the end.
     if (is_missed && analysis.reason.empty() && lateness(simulation(), patient_->simulation(), e)) {
+      confirmed.deadline = simulation().judge().judgements()[e].witness->time;
       causes::Analysis late = causes::analyse(patient_->simulation(), patient_->story(), e, confirmed);
       const bool says_more =
           analysis.chain.steps.empty() || (!late.faults.empty() && late.faults != analysis.faults &&
                                            late.gaps.size() <= analysis.gaps.size());
-      if (!late.chain.steps.empty() && says_more) return late;
+      if (!late.steps.empty() && says_more) return late;
     }
     return analysis;
   }

@@ -126,9 +126,11 @@ void add_parts(Explanation& answer, const causes::Analysis::Group& group) {
 }
 
 void add_groups(Explanation& answer, const Blueprint& blueprint) {
-  constexpr Text kOfGroup{"{0}: {1}.", "{0}: {1}."}, kBehindIt{"Behind this", "Detrás de esto"};
+  constexpr Text kOfGroup{"{0}: {1}.", "{0}: {1}."}, kBehindIt{"Mechanism", "Mecanismo"};
   const causes::Analysis& analysis = answer.analysis;
-  if (!analysis.summary.empty()) answer.lines.push_back({PartKind::text, analysis.summary, true});
+  // With one group, the heading has given the number already.
+  if (!analysis.summary.empty() && (analysis.groups.size() > 1 || analysis.counted != "value"))
+    answer.lines.push_back({PartKind::text, analysis.summary, true});
   for (std::size_t i = 0; i < std::min(analysis.groups.size(), causes::Analysis::kShown); ++i) {
     const causes::Analysis::Group& group = analysis.groups[i];
     answer.lines.push_back({PartKind::finding,
@@ -137,8 +139,8 @@ void add_groups(Explanation& answer, const Blueprint& blueprint) {
     if (i == 0 && analysis.bottleneck && !analysis.bottleneck->load.empty())
       answer.lines.push_back({PartKind::text, analysis.bottleneck->load});
     // A small group is not worth an example.
-    if (i != 0 &&
-        (group.end == "source" || std::abs(group.amount) < std::abs(analysis.groups.front().amount) / 10))
+    if (group.end == "source" ||
+        (i != 0 && std::abs(group.amount) < std::abs(analysis.groups.front().amount) / 10))
       continue;
     add_events(answer, group.events, blueprint);
     if (i == 0 && group.parts.size() > 1) add_parts(answer, group);

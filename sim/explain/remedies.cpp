@@ -29,6 +29,17 @@ constexpr Text kRemedyBreaks{"But expectation {} then fails.",
 constexpr Text kRemedyCosts{"But {0} operations then fail instead of {1}.",
                             "Pero entonces fallan {0} operaciones en vez de {1}."};
 
+std::string in_bits(Bandwidth bandwidth) {
+  std::int64_t number = bandwidth.bits_per_second;
+  std::string prefix;
+  for (const char* larger : {"k", "M", "G"}) {
+    if (number % 1000 != 0) break;
+    number /= 1000;
+    prefix = larger;
+  }
+  return std::to_string(number) + prefix + "bit/s";
+}
+
 std::int64_t failed_operations(const Simulation& simulation) {
   std::int64_t count = 0;
   simulation.judge().measured().operations().for_each(
@@ -92,8 +103,7 @@ bool RemedySearch::begin_run() {
     if (wider.bits_per_second == 0) return false;
     step.verb = verbs::Degrade{.change = {.bandwidth = wider}};
     where.pairs = {{lever.nodes, lever.peers}};
-    trying_ = {"bandwidth", blueprint.node_name(node) + " -> " + blueprint.node_name(peer),
-               to_text(to_quantity(wider))};
+    trying_ = {"bandwidth", blueprint.node_name(node) + " -> " + blueprint.node_name(peer), in_bits(wider)};
     trying_.says = say(kWithBandwidth, trying_.value, trying_.on);
   }
   playing_ = std::make_unique<Simulation>(simulation_.shared_blueprint());

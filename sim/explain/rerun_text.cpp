@@ -112,6 +112,12 @@ bool helps_requests(const OtherRuns::One& one, bool is_of_requests, const Bluepr
   return is_of_requests && !one.toll && !is_resize;
 }
 
+/// A command without a name, such as the first request of a run.
+bool sets_the_scene(FaultId step, const Blueprint& blueprint) {
+  return std::holds_alternative<verbs::Do>(blueprint.step(step).verb) &&
+         !fault_in_sentence(step, blueprint).en.starts_with("«");
+}
+
 UserText listed_faults(const std::vector<UserText>& faults) {
   UserText all;
   for (std::size_t i = 0; i + 1 < faults.size(); ++i) all = joined(all, ", ", faults[i]);
@@ -136,18 +142,16 @@ ChainCheck check_chain(const WhyChain& chain, std::vector<FaultId> named, const 
   for (const WhyStep& step : chain.steps) add_fault(named, step.fault);
   for (const WhyChain& other : chain.also)
     for (const WhyStep& step : other.steps) add_fault(named, step.fault);
-  const bool is_of_requests = reads_requests(simulation, expectation);
   ChainCheck check;
-  std::vector<FaultId> causes;
+  const std::vector<FaultId> causes = needed_steps(simulation, expectation, others);
   for (const OtherRuns::One& one : others.runs()) {
     const Verdict verdict = one.judgements[expectation].verdict;
-    if (verdict == Verdict::held && !helps_requests(one, is_of_requests, blueprint))
-      causes.push_back(one.fault);
+
     if (verdict == Verdict::failed && one.fault == chain.steps.back().fault)
       check.spare = fault_in_sentence(one.fault, blueprint);
   }
   if (causes.empty()) return {};
-  for (const FaultId fault : without_repairs(std::move(causes), blueprint))
+  for (const FaultId fault : causes)
     if (!std::binary_search(named.begin(), named.end(), fault))
       check.beyond.push_back(
           fault_in_sentence(fault, blueprint, simulation.receipts()[fault.index()].first_begin));
@@ -178,7 +182,27 @@ std::vector<FaultId> needed_steps(const Simulation& simulation, std::size_t expe
         !helps_requests(one, reads_requests(simulation, expectation), blueprint))
       needed.push_back(one.fault);
   // What holds may owe that to a repair.
-  return was == Verdict::failed ? without_repairs(std::move(needed), blueprint) : needed;
+  if (was != Verdict::failed) return needed;
+  needed = without_repairs(std::move(needed), blueprint);
+  const auto is_fault = [&](FaultId step) {
+    return traits_of(blueprint.step(step).verb).role == VerbRole::fault;
+  };
+  if (std::ranges::any_of(needed, is_fault))
+    std::erase_if(needed, [&](FaultId step) { return sets_the_scene(step, blueprint); });
+  return needed;
+}
+
+std::vector<FaultId> weighty_steps(const Simulation& simulation, std::size_t expectation,
+                                   const OtherRuns& others) {
+  const auto number_of = [](const Judgement& judgement) {
+    const bool has_one = judgement.witness && !judgement.witness->readings.empty();
+    return has_one ? judgement.witness->readings.front().value.value_or(Value{}).number : 0;
+  };
+  std::vector<FaultId> steps;
+  for (const OtherRuns::One& one : others.runs())
+    if (number_of(one.judgements[expectation]) < number_of(simulation.judge().judgements()[expectation]) / 2)
+      steps.push_back(one.fault);
+  return steps;
 }
 
 UserText gap_in_chain(const Simulation& simulation, const Story& story, std::size_t expectation,
@@ -237,7 +261,8 @@ std::vector<UserText> without_each_fault(const Simulation& simulation, std::size
       is_any_repair = is_any_repair || is.verdict != was.verdict;
       continue;
     }
-    if (is.verdict == Verdict::failed && was.verdict == Verdict::failed) {
+    if (is.verdict == Verdict::failed && was.verdict == Verdict::failed &&
+        !sets_the_scene(one.fault, simulation.blueprint())) {
       if (auto other = other_value(was, is, named(one.fault), simulation.blueprint()))
         told.push_back(std::move(*other));
     }

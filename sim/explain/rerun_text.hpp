@@ -26,6 +26,10 @@ std::vector<UserText> without_each_fault(const Simulation& simulation, std::size
 std::vector<FaultId> needed_steps(const Simulation& simulation, std::size_t expectation,
                                   const OtherRuns& others);
 
+/// The steps without which the first number that the expectation reads is less than half.
+std::vector<FaultId> weighty_steps(const Simulation& simulation, std::size_t expectation,
+                                   const OtherRuns& others);
+
 /// Says that the failure does not need the first cause of the chain. Empty if it does.
 UserText spare_cause(const WhyChain& chain, const Simulation& simulation, std::size_t expectation,
                      const OtherRuns& others);

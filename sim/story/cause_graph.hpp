@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/base/cause_note.hpp"
+#include "sim/base/random.hpp"
 #include "sim/check/world.hpp"
 #include "sim/trace/record.hpp"
 
@@ -38,7 +39,8 @@ struct Row {
     stalled,     ///< a fault or a lost packet holds a message or timer back. detail: the Drop, or none
     delayed,     ///< a fault makes the next link slower
     tampered,    ///< detail: a Tampering
-    connection,  ///< a connection with `other` opens or ends
+    connection,  ///< a connection with `other` opens or ends. number: lane_number()
+    closed,      ///< the same, but a handler has ended it
     armed,       ///< until: when it is due or was disarmed. detail: a TimerUse
     fired,       ///< link: the `armed` row, or the row of a job that give_up() ends. detail: a TimerUse
     missing,     ///< nothing came from `other`
@@ -75,6 +77,10 @@ struct Row {
   /// A queue that computes its times ahead adds rows of the future, so rows are only roughly sorted by time.
   SimTime time{}, until = kForever;
 };
+
+inline std::uint32_t lane_number(const Label& lane) {
+  return static_cast<std::uint32_t>(combine(lane.first_word(), lane.second_word()));
+}
 
 /// A value that expectations read.
 struct Source {

@@ -37,11 +37,11 @@ RowId Recorder::add_note(const Note& note) {
   if (note.layer == kNoLayer && note.kind <= NoteKind::take) return add_engine_use(note);
   switch (note.kind) {
     case NoteKind::wait: {
-      const Row row = row_for(note, Row::Kind::wait);
+      Row row = row_for(note, Row::Kind::wait);
       // A client may repeat a request that is still waiting.
-      const auto [open, is_new] =
-          open_.try_emplace({note.node, note.layer, note.index, note.job, row.item}, kNoRow);
-      if (!is_new) graph_.rows[open->second].until = now_;
+      const auto open =
+          open_.try_emplace({note.node, note.layer, note.index, note.job, row.item}, kNoRow).first;
+      row.link = open->second;
       open->second = add(row, current_);
       break;
     }
@@ -156,9 +156,8 @@ void Recorder::add_take(const Note& note) {
   const auto [open, is_new] =
       open_.try_emplace({note.node, note.layer, note.index, note.job, row.item}, current_);
   if (!is_new) {
-    Row& before = graph_.rows[open->second];
-    if (before.kind == Row::Kind::take) return;
-    before.until = now_;
+    if (graph_.rows[open->second].kind == Row::Kind::take) return;
+    close(open->second);
     row.link = current_;
   }
   current_ = open->second = add(row, open->second);
@@ -230,7 +229,9 @@ void Recorder::add_armed(const Note& note) {
   if (current_ != kNoRow) {
     const Row& parent = graph_.rows[current_];
     row.time = parent.time;
-    if (parent.kind == Row::Kind::fired && parent.layer == note.layer && parent.index == note.index)
+    const Row& before =
+        parent.kind == Row::Kind::invoked && handler_ != kNoRow ? graph_.rows[handler_] : parent;
+    if (before.kind == Row::Kind::fired && before.layer == note.layer && before.index == note.index)
       row.detail = Row::kRepeats;
   }
   if (note.amount != 0) row.detail = Row::kRepeats;
@@ -275,18 +276,26 @@ void Recorder::resume(const Note& note) {
     current_ = add({.kind = Row::Kind::resumed, .layer = note.layer, .node = note.node}, current_);
 }
 
+void Recorder::close(RowId row) {
+  Rows& rows = graph_.rows;
+  rows[row].until = now_;
+  for (; rows[row].kind == Row::Kind::wait && rows[row].layer != kNoLayer && rows[row].link != kNoRow;
+       row = rows[row].link)
+    rows[rows[row].link].until = now_;
+}
+
 void Recorder::release(const Note& note) {
   const std::uint64_t job = note.message == kNoEvent ? note.job : note.message.value;
   const Claim last{note.node, note.layer, note.index, job, kNoItem};
   for (auto open = open_.lower_bound({note.node, note.layer, note.index, job, 0});
        open != open_.end() && open->first < last; open = open_.erase(open))
-    graph_.rows[open->second].until = now_;
+    close(open->second);
 }
 
 void Recorder::release_all(NodeId node, LayerId lowest) {
   for (auto open = open_.lower_bound({node, lowest, 0, 0, 0});
        open != open_.end() && std::get<NodeId>(open->first) == node; open = open_.erase(open))
-    graph_.rows[open->second].until = now_;
+    close(open->second);
   aside_.erase(aside_.lower_bound({node, lowest, 0}),
                aside_.lower_bound({NodeId{node.value + 1}, LayerId{0}, 0}));
 }

@@ -47,7 +47,11 @@ Recorder::Recorder(const Simulation& simulation, SimTime from, std::size_t most_
 
 void Recorder::watch(const Operand& operand) {
   const auto watch_field = [&](NodeId node, FieldRef field) {
-    if (operand.type != ValueType::number || operand.is_size || field.layer == kNoLayer) return;
+    if (operand.is_size || field.layer == kNoLayer) return;
+    // A flag matters only if it may show replicated data.
+    const bool has_copies = std::ranges::any_of(blueprint_.protocols[field.layer.index()]->stored,
+                                                [](const Stored& s) { return s.is_replicated; });
+    if (operand.type != ValueType::number && (operand.type != ValueType::flag || !has_copies)) return;
     graph_.contributions[Source::field(field)];
     const std::pair<FieldRef, std::int64_t> entry{field, 0};
     if (std::ranges::count(fields_[node.index()], entry) == 0) fields_[node.index()].push_back(entry);
@@ -198,9 +202,11 @@ RowId Recorder::add_record(const Record& r, std::uint32_t mark) {
     case RecordKind::connected:
     case RecordKind::connection_ended:
     case RecordKind::stream_broken:
+      row.number = lane_number(Label::of_words(r.about, static_cast<std::uint64_t>(r.b)));
       // If a handler closes a connection, that handler is the cause.
       if (const RowId last = std::exchange(last_on_connection_, kNoRow); touched_ != r.node)
         begin_handler(add(as(Row::Kind::connection, 0), last));
+      else add(as(Row::Kind::closed, 0), current_);
       break;
     case RecordKind::queued:
     case RecordKind::send_blocked:

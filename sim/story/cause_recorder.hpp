@@ -63,6 +63,8 @@ class Recorder {
   void add_armed(const Note& note);
   void add_value(const Note& note);
   void resume(const Note& note);
+  /// Ends a take, or a wait with its repetitions.
+  void close(RowId row);
   void release(const Note& note);
   /// Ends the waits and holds of a node's layers from `lowest` on.
   void release_all(NodeId node, LayerId lowest);

@@ -57,6 +57,8 @@ struct Groups {
   bool is_unlinked = false;
   /// The origin of each path is the answer, as for traffic.
   bool is_about_origins = false;
+  /// The sum would exceed its limit by far without the paths on which something went wrong.
+  bool is_mostly_ordinary = false;
 };
 
 /// Collects paths by their end: its kind, resource, group of nodes and step.
@@ -75,11 +77,7 @@ class Grouping {
       groups_;
 };
 
-/// Has no groups if the graph has nothing about that kind of number.
-Groups group_paths(const Simulation& simulation, Walker& walker, const Shortfall& shortfall,
-                   const Witness& witness);
-
-/// The same for bytes and costs. `counter` is one of those.
+/// Groups bytes or costs by the kind of message. `counter` is one of those, and has that value.
 Groups group_traffic(const Simulation& simulation, const Walker& walker, MessageCounter counter,
                      std::int64_t value, SimTime until);
 

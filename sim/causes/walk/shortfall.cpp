@@ -30,10 +30,10 @@ class ShortfallSearch {
     if (const auto* negation = std::get_if<facts::Negation>(&claim.fact))
       return find(inner(*negation), !wanted, nodes);
     if (const auto* flag = std::get_if<facts::IsTrue>(&claim.fact)) {
+      if (!std::holds_alternative<operands::MetricValue>(flag->flag.source))
+        return wanted ? find_unset(flag->flag, nodes) : std::nullopt;
       const auto value = value_of(flag->flag, kNobody);
-      if (!std::holds_alternative<operands::MetricValue>(flag->flag.source) || !value ||
-          (*value != 0) == wanted)
-        return {};
+      if (!value || (*value != 0) == wanted) return {};
       return Shortfall{&flag->flag};
     }
     if (const auto* quantified = std::get_if<facts::Quantified>(&claim.fact)) {
@@ -65,6 +65,15 @@ class ShortfallSearch {
       if (change.node == node && change.time <= witness_.time)
         sum += static_cast<std::uint64_t>(change.amount);
     return static_cast<std::int64_t>(sum);
+  }
+
+  std::optional<Shortfall> find_unset(const Operand& flag, NodeSet nodes) const {
+    if (const auto* one = std::get_if<operands::NodeField>(&flag.source)) nodes = {one->node};
+    std::erase_if(nodes, [&](NodeId node) {
+      return !graph_.contributions.contains(Source::field(field_of(flag, node))) || value_of(flag, node) != 0;
+    });
+    return nodes.empty() ? std::nullopt
+                         : std::optional(Shortfall{.operand = &flag, .is_too_high = false, .nodes = nodes});
   }
 
   std::optional<Shortfall> find(const facts::Comparison& comparison, bool wanted,

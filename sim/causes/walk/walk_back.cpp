@@ -48,6 +48,7 @@ Walker::Walker(const Simulation& simulation, const Story& story)
   for (RowId id = 0; id < graph_.rows.size(); ++id) {
     const Row& row = at(id);
     if (row.item != kNoItem) of_item_[row.item].push_back(id);
+    if (row.kind == Row::Kind::closed) closings_[row.number].push_back(id);
     if (row.kind == Row::Kind::sent && !graph_.versions.empty()) sent_to_[row.other.index()].push_back(id);
   }
 }
@@ -163,6 +164,10 @@ RowId Walker::mark_before(RowId id) const {
 Cause Walker::cause_of_change(RowId row) {
   if (const auto known = of_change_.find(row); known != of_change_.end()) return known->second;
   Cause cause = cause_of(row);
+  // The node that met the trouble may have told what it did about it.
+  if (const RowId first = cause.is_found() ? cause.stages.front().span.row : row;
+      depth_ != 0 && at(first).kind == Row::Kind::fired)
+    if (const RowId told = mark_before(first); told != kNoRow) cause = after(event(told), std::move(cause));
   if (const RowId mark = mark_before(row); mark != kNoRow && cause.is_found()) {
     cause = after(event(mark), std::move(cause));
   } else if (mark != kNoRow) {
@@ -220,6 +225,11 @@ Cause Walker::cause_of_loss(RowId id) {
     if (drop == Drop::rejected) return after(event(id), cause_of(row.parent));
     if (drop == Drop::stream_reset && before.kind == Row::Kind::stalled)
       return after(event(id), cause_of_loss(row.parent));
+    if (drop == Drop::stream_reset && before.kind == Row::Kind::take && before.index == kLane)
+      if (auto closing = cause_of_closing(id, lane_number(graph_.items[before.item].which.label), row.parent))
+        return after(event(id),
+                     after({Stage::Role::span, {Span::Kind::work, row.parent, before.time, row.time}},
+                           std::move(*closing)));
     if (drop == Drop::stream_reset && before.kind == Row::Kind::wait)
       return after(event(id), cause_of_wait({Span::Kind::wait, row.parent, before.time, row.time}));
   }
@@ -243,7 +253,20 @@ Cause Walker::cause_of_connection(RowId id) {
     return after(event(id), cause_of_stop(stop));
   if (row.parent != kNoRow && at(row.parent).kind == Row::Kind::stalled)
     return after(event(id), cause_of_loss(row.parent));
+  if (auto closing = cause_of_closing(id, row.number, row.parent == kNoRow ? 0 : row.parent))
+    return after(event(id), std::move(*closing));
   return ending(row.fault == kNoFault ? Cause::End::gap : Cause::End::connection, id);
+}
+
+std::optional<Cause> Walker::cause_of_closing(RowId row, std::uint32_t lane, RowId since) {
+  const std::vector<RowId>& all = closings_[lane];
+  for (auto id = std::lower_bound(all.begin(), all.end(), row); id != all.begin() && *--id >= since;)
+    if (std::minmax(at(*id).node, at(*id).other) == std::minmax(at(row).node, at(row).other) &&
+        at(*id).parent != kNoRow) {
+      Cause cause = cause_of_change(at(*id).parent);
+      return cause.is_found() ? std::optional(std::move(cause)) : std::nullopt;
+    }
+  return {};
 }
 
 Cause Walker::cause_of_decision(RowId id) {
@@ -266,6 +289,15 @@ Cause Walker::cause_of_decision(RowId id) {
   return cause;
 }
 
+Cause Walker::cause_of(const TimePart& part) {
+  Cause cause = cause_of(part.longest);
+  if (!cause.stages.empty() && cause.stages.front().role == Stage::Role::span) {
+    cause.stages.front().count = part.count;
+    cause.stages.front().total = part.time;
+  }
+  return cause;
+}
+
 Cause Walker::cause_of(const Span& span) {
   const Descent descent(depth_);
   const Row& row = at(span.row);
@@ -274,7 +306,14 @@ Cause Walker::cause_of(const Span& span) {
   switch (span.kind) {
     case Span::Kind::wait:
     case Span::Kind::condition: return cause_of_wait(span);
-    case Span::Kind::work: return {Cause::End::work, span.row, row.fault, kNoRow, {stage}};
+    case Span::Kind::work:
+      // The time on a lane is that of its fragments on a link.
+      if (row.layer == kNoLayer && row.index == kLane)
+        if (const Span on_link = holder_span(span.row, span.from + span.length() / 2);
+            on_link.kind == Span::Kind::wait)
+          return after({Stage::Role::span, {Span::Kind::work, on_link.row, span.from, span.until}},
+                       cause_of_wait(on_link));
+      return {Cause::End::work, span.row, row.fault, kNoRow, {stage}};
     case Span::Kind::transit:
       return {Cause::End::transit,
               span.row,

@@ -15,6 +15,7 @@ bool is_beside(const Row& row) {
   switch (row.kind) {
     case Row::Kind::mark:
     case Row::Kind::missing:
+    case Row::Kind::closed:
     case Row::Kind::ended:
     case Row::Kind::copied: return true;
     case Row::Kind::armed: return row.detail == Row::kRepeats;
@@ -147,6 +148,7 @@ Span Walker::locate(RowId from, SimTime time, NodeId peer) const {
 
 Cause Walker::cause_of_delay(RowId from, SimTime time, NodeId peer) {
   if (time > graph_.until) return {};
+  time = std::max(time, at(from).time + Duration{1});
   const Span last = locate(from, time, peer);
   if (last.kind == Span::Kind::nowhere) {
     // A handler may ignore an answer that says no, or that was damaged.
@@ -159,7 +161,7 @@ Cause Walker::cause_of_delay(RowId from, SimTime time, NodeId peer) {
   for (RowId row = last.row; row != from; row = at(row).parent)
     add_spans(at(row).parent, row, at(row).time, spans);
   const std::vector<TimePart> parts = parts_of(spans);
-  return cause_of(parts.empty() ? last : parts.front().longest);
+  return parts.empty() ? cause_of(last) : cause_of(parts.front());
 }
 
 }  // namespace netsplit::causes

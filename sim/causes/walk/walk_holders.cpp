@@ -142,12 +142,13 @@ Cause Walker::cause_of_wait(const Span& span) {
   const SimTime begin = backlog_of(span.row).first;
   if (cause.end == Cause::End::bottleneck && cause.fault == kNoFault && begin < span.from &&
       waits_.size() == 1) {
-    const Duration length = span.length() > Duration{0} ? span.length() : span.from - begin;
-    for (const int part : {2, 16}) {
-      const Cause earlier = follow_holders({span.kind, span.row, begin, begin + length / part});
-      if (earlier.fault == kNoFault || story_.span_of(earlier.fault, span.from).first > begin + length / 32)
+    const Duration length = span.until - begin;
+    for (const int part : {2, 8, 32}) {
+      Cause earlier = follow_holders({span.kind, span.row, begin, begin + length / part});
+      if (earlier.fault == kNoFault ||
+          story_.span_of(earlier.fault, span.from).first > begin + length / part / 8)
         continue;
-      cause.fault = earlier.fault;
+      cause = std::move(earlier);
       cause.stages.push_back({Stage::Role::backlog, {span.kind, span.row, begin, span.from}});
       break;
     }
@@ -198,7 +199,7 @@ Cause Walker::cause_of_condition(const Span& wait) {
   // The holder of another resource may wait because of a decision of its own.
   if (const RowId before = row.parent == kNoRow ? kNoRow : at(row.parent).parent;
       before != kNoRow && at(before).kind == Row::Kind::decide)
-    cause.stages.push_back(event(before));
+    return with_wait(cause_of_decision(before));
   return cause;
 }
 

@@ -60,6 +60,9 @@ struct Stage {
   NodeId node = kNobody;
   /// The take of the holder whose span it is.
   RowId holder = kNoRow;
+  /// The spans of the path that are like this one, and their time together.
+  std::uint32_t count = 1;
+  Duration total{0};
 };
 
 struct Cause {
@@ -124,6 +127,7 @@ class Walker {
   /// The same for a change of state. If the path shows nothing, a mark of its event may.
   Cause cause_of_change(RowId row);
   Cause cause_of(const Span& span);
+  Cause cause_of(const TimePart& part);
 
   // walk_forward.cpp
 
@@ -169,6 +173,9 @@ class Walker {
   Cause cause_of_stop(RowId stop);
   Cause cause_of_connection(RowId row);
   Cause cause_of_decision(RowId row);
+  /// Why a handler closed the connection on that lane between the row's two nodes, from `since` up to the
+  /// row.
+  std::optional<Cause> cause_of_closing(RowId row, std::uint32_t lane, RowId since);
   /// The last mark that the row's event made at its node, up to the row. kNoRow if there is none.
   RowId mark_before(RowId row) const;
   /// The row that stopped the node or a part of it, if it was stopped at some time in [from, until].
@@ -207,6 +214,8 @@ class Walker {
   std::vector<std::vector<RowId>> of_item_;
   /// The `sent` rows by their target.
   std::vector<std::vector<RowId>> sent_to_;
+  /// The `closed` rows by their lane.
+  std::map<std::uint32_t, std::vector<RowId>> closings_;
   std::map<ItemId, Queue> queues_;
   /// The waits that the current walk has passed.
   std::vector<RowId> waits_;

@@ -113,6 +113,7 @@ void ActorSystem::on_request(Ctx& ctx, const acting::RunActors& run) {
   INVARIANT(kinds_[before].uid == run.uid,
             Text{"two kinds of actors have the same path: give one of them a different `path`",
                  "dos clases de actores tienen la misma ruta: dele a una otro `path`"});
+  if (run.kind.failures != kinds_[before].settings.failures) ctx.wrote(kFailure, {.label = run.kind.path});
   const std::uint32_t instances = kinds_[before].settings.instances;
   kinds_[before].settings = run.kind;
   kinds_[before].settings.instances = instances;

@@ -167,7 +167,7 @@ void ActorSystem::take_effect(Ctx& ctx, const actors::Envelope& at) const {
 
 /// The message is lost, and nobody is told.
 void ActorSystem::fail(Ctx& ctx, ActorNumber number) {
-  ctx.decide(kFailure, which_actor(number));
+  ctx.decide(kFailure, {.label = kind_of(number).settings.path});
   ctx.add(kFailures, 1);
   if (kind_of(number).lives && !is_gone(actor_of(number))) supervise(ctx, number);
   go_on(ctx, number);
