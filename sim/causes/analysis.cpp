@@ -8,8 +8,8 @@
 
 #include "sim/causes/levers.hpp"
 #include "sim/causes/path_text.hpp"
+#include "sim/causes/state_paths.hpp"
 #include "sim/causes/walk/selection.hpp"
-#include "sim/run/setup/field_text.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/words.hpp"
 
@@ -29,9 +29,6 @@ constexpr Text kGapUnsent{
     "Laguna: nada impidió a los nodos que tenían la escritura enviarla. No consta por qué ninguno lo hizo."};
 constexpr Text kGapLasts{"Gap: nothing records why the state lasted after that.",
                          "Laguna: no consta por qué el estado duró después de eso."};
-constexpr Text kNoNewAttempt{
-    "After the end of {0} at {1}, {2} and {3} sent each other no such message.",
-    "Tras el fin de {0}, a los {1}, {2} y {3} no se enviaron ningún mensaje de ese tipo."};
 constexpr Text kGapUnrecorded{
     "Gap: the run is too long, and causes were recorded only {}.",
     "Laguna: la ejecución es demasiado larga, y solo se registraron las causas {}."};
@@ -61,18 +58,20 @@ class Analyst {
         text_(simulation, story, walker_),
         result_(result) {}
 
-  void analyse(const std::optional<Shortfall>& shortfall, const Witness& witness) {
+  void analyse(const std::optional<Shortfall>& shortfall, std::size_t expectation) {
+    const Witness& witness = *simulation_.judge().judgements()[expectation].witness;
     Groups groups = shortfall ? Selection(simulation_, walker_, *shortfall, witness).select() : Groups{};
     if (shortfall && !groups.all.empty() && !keeps_chain(*shortfall, groups)) result_.chain = {};
-    const bool adds_to_chain = std::ranges::any_of(
-        groups.all, [](const PathGroup& group) { return group.example().cause.end < Cause::End::mark; });
-    if (shortfall && !groups.all.empty() && (result_.chain.steps.empty() || adds_to_chain))
-      result_.summary = text_.summary(groups, *shortfall);
-    else groups = of_state(witness);
-    if (groups.all.empty()) return;
     if (shortfall && groups.counted == Counted::value && !groups.is_about_origins)
       check_excess(*shortfall, groups);
-    describe(std::move(groups));
+    const bool adds_to_chain =
+        !groups.is_mostly_ordinary && std::ranges::any_of(groups.all, [](const PathGroup& group) {
+          return group.example().cause.end < Cause::End::mark;
+        });
+    if (shortfall && !groups.all.empty() && (result_.chain.steps.empty() || adds_to_chain))
+      result_.summary = text_.summary(groups, *shortfall);
+    else groups = paths_of_state(simulation_, story_, walker_, expectation, result_.chain);
+    if (!groups.all.empty()) describe(std::move(groups));
   }
 
   /// Explains the time that the event took which made an expectation true after its deadline.
@@ -93,7 +92,9 @@ class Analyst {
 
   /// The event with which a sum passed its limit is one of many, and its marks explain nothing.
   bool keeps_chain(const Shortfall& shortfall, const Groups& groups) const {
-    if (result_.chain.mark == SentMessage::kNoMark || groups.counted != Groups::Counted::value) return false;
+    if (result_.chain.mark == SentMessage::kNoMark || result_.chain.is_only_meanwhile ||
+        groups.counted != Groups::Counted::value)
+      return false;
     const auto* const value = std::get_if<operands::MetricValue>(&shortfall.operand->source);
     if (value == nullptr) return false;
     const MetricInfo::Kind kind = blueprint_.expectations->vocabulary->metrics()[value->metric].kind;
@@ -106,60 +107,6 @@ class Analyst {
     for (const PathGroup& group : groups.all)
       explained += group.example().cause.end == Cause::End::source ? 0 : group.amount;
     groups.is_mostly_ordinary = explained < shortfall.value / 2 - shortfall.limit / 2;
-  }
-
-  /// Goes on where a chain of marks ends: at a message that was late, or at an event without a mark.
-  Groups of_state(const Witness& witness) {
-    Grouping grouping(walker_);
-    if (result_.chain.mark != SentMessage::kNoMark) {
-      const ToldMark* mark = &story_.marks()[result_.chain.mark];
-      while (mark->reason.mark != SentMessage::kNoMark) mark = &story_.marks()[mark->reason.mark];
-      if (const std::optional<Absence>& absence = mark->reason.absence) {
-        add_silence(*absence, grouping);
-        if (witness.event == kNoEvent) add_lasting_silence(*absence, witness.time);
-      }
-    } else if (witness.since && witness.since->event != kNoEvent &&
-               (result_.chain.steps.empty() || result_.chain.is_unmarked)) {
-      const RowId row = walker_.graph().row_of(witness.since->event);
-      if (Cause cause = row == kNoRow ? Cause{} : walker_.cause_of(row);
-          cause.is_found() && result_.chain.steps.size() < 2) {
-        grouping.add({std::move(cause), 1, row, at(row).time});
-        result_.chain = {};
-      }
-    }
-    return {.counted = Groups::Counted::events, .all = grouping.take()};
-  }
-
-  /// Finds the first message that did not come, or the timer that should have sent it.
-  void add_silence(const Absence& absence, Grouping& grouping) {
-    for (RowId id = 0; id < walker_.graph().rows.size(); ++id) {
-      const Row& row = at(id);
-      if (row.node != absence.from) continue;
-      const bool is_message = absence.count != 0 && row.kind == Row::Kind::sent && row.other == absence.to &&
-                              row.time == absence.first_sent && row.layer == absence.layer;
-      const bool is_unsent = absence.count == 0 && absence.disturbance && row.kind == Row::Kind::wait &&
-                             row.layer == kNoLayer && row.index == kProcessor && row.time < absence.noticed &&
-                             row.until >= absence.noticed;
-      if (!is_message && !is_unsent) continue;
-      if (Cause cause = walker_.cause_of_delay(id, absence.noticed); cause.resource != kNoRow)
-        grouping.add({std::move(cause), 1, id, absence.noticed});
-      return;
-    }
-  }
-
-  /// Says so if a silence outlasted its fault, although both nodes ran.
-  void add_lasting_silence(const Absence& absence, SimTime until) {
-    const std::vector<FaultId> faults = story_.faults_of(absence);
-    const SimTime end = faults.size() == 1 ? story_.span_of(faults.front(), until).second : kForever;
-    if (end >= until || absence.port == kNoPort || story_.messages().size() >= StoryLimits{}.messages) return;
-    for (const auto& [from, to] : {std::pair(absence.from, absence.to), std::pair(absence.to, absence.from)})
-      if (story_.trouble_of(from, end + Duration{1}, until) != nullptr ||
-          story_.messages().tally(from, to, absence.port, end, until).sent != 0)
-        return;
-    result_.chain.meanwhile =
-        joined(result_.chain.meanwhile, " ",
-               say(kNoNewAttempt, fault_in_sentence(faults.front(), blueprint_), time_text(end, blueprint_),
-                   name_in_sentence(absence.from, blueprint_), name_in_sentence(absence.to, blueprint_)));
   }
 
   /// The rows from the beginning of a path to its end.
@@ -357,6 +304,12 @@ void add_chain(const WhyChain& chain, const Simulation& simulation, const Story&
     result.steps.push_back({.kind = "step",
                             .time = story.span_of(root.fault, root.time).first,
                             .step = fault_name(root.fault, blueprint)});
+  } else if (chain.steps.size() == 1 && chain.mark != SentMessage::kNoMark) {
+    if (const std::optional<SentMessage>& heard = story.marks()[chain.mark].reason.message)
+      result.steps.push_back({.kind = "sent",
+                              .time = heard->sent,
+                              .event = heard->id,
+                              .node = blueprint.node_name(heard->from)});
   }
   for (auto step = chain.steps.rbegin(); step != chain.steps.rend(); ++step) {
     add_fault(result.faults, step->fault);
@@ -388,7 +341,7 @@ Analysis analyse(const Simulation& simulation, const Story& story, std::size_t e
           return trouble != nullptr && trouble->kind != Trouble::Kind::paused;
         }))
       shortfall.reset();
-    Analyst(simulation, story, confirmed, result).analyse(shortfall, *judgement.witness);
+    Analyst(simulation, story, confirmed, result).analyse(shortfall, expectation);
   }
   if (confirmed.deadline && judgement.witness && story.graph() != nullptr)
     Analyst(simulation, story, confirmed, result)
@@ -406,8 +359,9 @@ Analysis analyse(const Simulation& simulation, const Story& story, std::size_t e
       (chain.is_unmarked && chain.steps.size() == 1 && chain.steps.front().fault == kNoFault))
     result.gaps.push_back({"unchanged", say(kGapUnlinked)});
   // The chain only says that a node was down, and the node has come back.
-  if (has_failed && chain.steps.size() == 1 && chain.mark == SentMessage::kNoMark && !chain.is_unmarked &&
-      judgement.witness && story.trouble_by(chain.steps.front().fault, judgement.witness->time) == nullptr &&
+  if (has_failed && result.groups.empty() && chain.steps.size() == 1 && chain.mark == SentMessage::kNoMark &&
+      !chain.is_unmarked && judgement.witness &&
+      story.trouble_by(chain.steps.front().fault, judgement.witness->time) == nullptr &&
       story.span_of(chain.steps.front().fault, judgement.witness->time).second < judgement.witness->time)
     result.gaps.push_back({"unchanged", say(kGapLasts)});
   for (const FaultId step : confirmed.needed)

@@ -7,6 +7,7 @@
 
 #include "sim/causes/analysis.hpp"
 #include "sim/causes/silence_text.hpp"
+#include "sim/causes/state_paths.hpp"
 #include "sim/causes/violating_operation.hpp"
 #include "sim/causes/why.hpp"
 #include "sim/causes/why_two_holders.hpp"
@@ -132,20 +133,6 @@ UserText end_of_condition(const Simulation& simulation, const Story& story, cons
   return {};
 }
 
-/// All nodes that the claim read, and those of whom it is not true.
-NodeSet concerned_in(const Witness& witness) {
-  NodeSet concerned;
-  for (const Finding& reading : witness.readings) {
-    if (reading.nodes) {
-      const Finding::Nodes& nodes = *reading.nodes;
-      concerned = set_union(concerned, nodes.first_having.empty() ? nodes.first_lacking : nodes.first_having);
-    } else if (const NodeId owner = reading.owner; owner != kNobody) {
-      insert(concerned, owner);
-    }
-  }
-  return concerned;
-}
-
 /// Of a node that is down at that moment: what took it down. Empty if all are up. If others are up, this may
 /// not be what decided. `to_blame`: the faults without which the claim holds, if that was tried.
 WhyChain why_down(const Simulation& simulation, const Story& story, const NodeSet& nodes, SimTime time,
@@ -244,22 +231,6 @@ std::uint32_t last_alike(const Story& story, std::uint32_t mark, const NodeSet& 
   return lasting != SentMessage::kNoMark ? lasting : mark;
 }
 
-/// Layers whose fields the claim reads.
-std::vector<LayerId> layers_of(const Claim& claim) {
-  std::vector<LayerId> layers;
-  walk(
-      claim,
-      [&](const Operand& operand, const facts::Quantified*) {
-        if (const auto* one = std::get_if<operands::NodeField>(&operand.source))
-          layers.push_back(one->field.layer);
-        if (const auto* its = std::get_if<operands::ItsField>(&operand.source))
-          for (const operands::ItsField::Place& place : its->places) layers.push_back(place.field.layer);
-      },
-      [](const facts::Quantified&) {});
-  std::erase(layers, kNoLayer);
-  return layers;
-}
-
 /// The last mark in which a node said, since it became so, why it stays so: a reason that the layer gave
 /// whose field was read. kNoMark if there is none.
 std::uint32_t reason_given_since(const Story& story, const NodeSet& nodes, const std::vector<LayerId>& read,
@@ -277,6 +248,34 @@ std::uint32_t reason_given_since(const Story& story, const NodeSet& nodes, const
 }
 
 }  // namespace
+
+NodeSet causes::concerned_in(const Witness& witness) {
+  NodeSet concerned;
+  for (const Finding& reading : witness.readings) {
+    if (reading.nodes) {
+      const Finding::Nodes& nodes = *reading.nodes;
+      concerned = set_union(concerned, nodes.first_having.empty() ? nodes.first_lacking : nodes.first_having);
+    } else if (const NodeId owner = reading.owner; owner != kNobody) {
+      insert(concerned, owner);
+    }
+  }
+  return concerned;
+}
+
+std::vector<LayerId> causes::layers_of(const Claim& claim) {
+  std::vector<LayerId> layers;
+  walk(
+      claim,
+      [&](const Operand& operand, const facts::Quantified*) {
+        if (const auto* one = std::get_if<operands::NodeField>(&operand.source))
+          layers.push_back(one->field.layer);
+        if (const auto* its = std::get_if<operands::ItsField>(&operand.source))
+          for (const operands::ItsField::Place& place : its->places) layers.push_back(place.field.layer);
+      },
+      [](const facts::Quantified&) {});
+  std::erase(layers, kNoLayer);
+  return layers;
+}
 
 WhyChain causes::why_state(const Simulation& simulation, const Story& story, std::size_t index,
                            const std::vector<FaultId>* to_blame) {
@@ -355,7 +354,15 @@ WhyChain causes::why_state(const Simulation& simulation, const Story& story, std
       return chain;
     }
   }
-  return {};
+  if (judgement.verdict != Verdict::failed) return {};
+  // The state never changed. Its own layer may have said why, but no edge proves it.
+  WhyChain chain = why_mark(simulation, story,
+                            reason_given_since(story, concerned, layers_of(claim),
+                                               {judgement.opened.value_or(kStart)}, witness.time, blueprint));
+  chain.is_only_meanwhile = true;
+  return std::ranges::any_of(chain.faults_besides, [&](FaultId fault) { return may_blame(fault, to_blame); })
+             ? chain
+             : WhyChain{};
 }
 
 }  // namespace netsplit

@@ -54,7 +54,11 @@ void Recorder::watch(const Operand& operand) {
     if (operand.type != ValueType::number && (operand.type != ValueType::flag || !has_copies)) return;
     graph_.contributions[Source::field(field)];
     const std::pair<FieldRef, std::int64_t> entry{field, 0};
-    if (std::ranges::count(fields_[node.index()], entry) == 0) fields_[node.index()].push_back(entry);
+    if (std::ranges::count(fields_[node.index()], entry) != 0) return;
+    // The other replicas show which writes change the field.
+    const NodeRange group = blueprint_.scenario.groups[blueprint_.group_of[node.index()].index()].nodes();
+    for (const NodeId one : has_copies ? nodes_of({group}) : NodeSet{node})
+      fields_[one.index()].push_back(entry);
   };
   if (const auto* one = std::get_if<operands::NodeField>(&operand.source)) watch_field(one->node, one->field);
   if (const auto* its = std::get_if<operands::ItsField>(&operand.source))

@@ -158,8 +158,10 @@ std::set<ItemId> Selection::copies_shown() const {
   if (std::holds_alternative<operands::Distinct>(shortfall_.operand->source))
     for (ItemId item = 0; item < graph_.items.size(); ++item)
       if (is_copy(item)) written.insert(item);
+  const bool is_of_each = std::holds_alternative<operands::ItsField>(shortfall_.operand->source);
   for (const Contribution& one :
-       changes_of(*shortfall_.operand, nodes_of({{NodeId{0}, simulation_.nodes().size()}}))) {
+       is_of_each ? changes_of(*shortfall_.operand, nodes_of({{NodeId{0}, simulation_.nodes().size()}}))
+                  : kept(Source::field(field))) {
     if (one.row == kNoRow || at(one.row).kind == Row::Kind::node) continue;
     std::vector<RowId> rows =
         at(one.row).kind == Row::Kind::wrote ? std::vector{one.row} : walker_.children(one.row);

@@ -177,7 +177,10 @@ Cause Walker::cause_of_condition(const Span& wait) {
       rows.end(), [&](RowId id) { return at(id).kind == Row::Kind::wait; });
   for (const RowId job :
        {wait.row, oldest != rows.end() && at(*oldest).until >= middle ? *oldest : wait.row}) {
-    if (!is_condition || at(job).parent == kNoRow) continue;
+    // The messages of a repeating timer serve no single job.
+    if (!is_condition || at(job).parent == kNoRow ||
+        (at(handler_of(job)).kind == Row::Kind::fired && at(handler_of(job)).detail == Row::kRepeats))
+      continue;
     const std::vector<RowId> siblings = children(at(job).parent);
     for (auto sent = siblings.rbegin(); sent != siblings.rend(); ++sent) {
       if (at(*sent).time >= middle ||

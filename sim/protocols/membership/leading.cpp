@@ -25,6 +25,7 @@ std::int64_t milliseconds(LocalTime t) { return t.time_since_epoch() / std::chro
 }  // namespace
 
 void ClusterMembership::lead(Ctx& ctx) {
+  bool is_blocked = false;
   if (state_.is_leader(state_.self)) {
     const Duration waits = ctx.config().allow_weakly_up_members;
     if (state_.is_converged(exiting_confirmed_)) {
@@ -35,8 +36,19 @@ void ClusterMembership::lead(Ctx& ctx) {
       if (++rounds_without_convergence_ <= kRoundsUntilNotice) note_what_blocks();
       if (waits > Duration{0} && ctx.config().leader_actions_interval * rounds_without_convergence_ >= waits)
         move_weakly_up(ctx);
-      if (rounds_without_convergence_ == kRoundsUntilNotice) tell_who_blocks(ctx);
+      if (rounds_without_convergence_ == kRoundsUntilNotice) {
+        tell_who_blocks(ctx);
+        ctx.wrote(kBlocked);
+      }
+      is_blocked = rounds_without_convergence_ >= kRoundsUntilNotice;
     }
+  }
+  if (!is_blocked) {
+    ctx.release(kConvergence, 0);
+  } else if (ctx.records_causes()) {
+    ctx.read(kBlocked);
+    for (const Member& member : state_.gossip.members())
+      if (member.status != MemberStatus::up) ctx.wait(kConvergence, 0, {.peer = member.id.node});
   }
   for (const UniqueAddress& node : AddressSet(exiting_confirmed_))
     if (!state_.gossip.has_member(node)) erase(exiting_confirmed_, node);

@@ -141,6 +141,15 @@ struct ClusterMembership : Membership, ClusterView {
       "gossip",        "speed-up", "leader-actions", "ask-seeds",       "seeds-silent",
       "no-welcome",    "exit",     "quarantine",     "exiting-timeout", "look-up",
       "look-up-fails", "contact",  "join-fails"};
+  enum Awaited : std::uint8_t { kConvergence };
+  static constexpr causes::Resource resources[] = {
+      {.name = "convergence",
+       .says = {"the leader's next move of {peer}", "que el líder cambie el estado de {peer}"},
+       .kind = causes::Resource::Kind::condition}};
+  enum Remembered : std::uint8_t { kBlocked };
+  static constexpr causes::Stored stored[] = {
+      {.name = "blocked",
+       .says = {"the leader, {node}, has no convergence", "el líder, {node}, no tiene convergencia"}}};
   using Ctx = Context<ClusterMembership>;
 
   static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);

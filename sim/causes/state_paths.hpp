@@ -1,0 +1,22 @@
+#pragma once
+// The paths behind a flag, a set or a word. They go on where its chain of marks ends.
+
+#include <cstddef>
+#include <vector>
+
+#include "sim/causes/walk/groups.hpp"
+#include "sim/causes/why.hpp"
+
+namespace netsplit::causes {
+
+/// All nodes that the claim read, and those of which it is not true.
+NodeSet concerned_in(const Witness& witness);
+/// The layers whose fields the claim reads.
+std::vector<LayerId> layers_of(const Claim& claim);
+
+/// Follows a message that was late, an event without a mark, or a wait that keeps the state. It may add to
+/// `chain`, or clear it if a path says more. Requires a witness.
+Groups paths_of_state(const Simulation& simulation, const Story& story, Walker& walker,
+                      std::size_t expectation, WhyChain& chain);
+
+}  // namespace netsplit::causes
