@@ -8,6 +8,7 @@
 #include "sim/run/simulation.hpp"
 #include "sim/story/cause_recorder.hpp"
 #include "sim/story/mark_sentence.hpp"
+#include "sim/story/usage_log.hpp"
 
 namespace netsplit {
 namespace {
@@ -93,6 +94,7 @@ Story::Story(const Simulation& simulation, const StoryLimits& limits)
       messages_(limits.messages),
       lanes_(simulation, limits.nodes_with_lanes),
       operations_(simulation.blueprint().scenario.groups.size()) {
+  if (detail_) usage_ = std::make_shared<causes::UsageLog>(simulation);
   if (detail_ && limits.rows != 0 && !simulation.blueprint().scenario.expectations.empty())
     causes_ = std::make_shared<causes::Recorder>(simulation, limits.rows_from, limits.rows);
   for (const Group& group : simulation.blueprint().scenario.groups)
@@ -110,10 +112,12 @@ causes::RowId Story::current_row() const { return causes_ ? causes_->current_row
 
 void Story::on(const causes::Note& note) {
   if (causes_) causes_->on(note);
+  if (usage_) usage_->on(note);
 }
 
 void Story::on(const Record& r) {
   if (causes_) causes_->on(r, static_cast<std::uint32_t>(marks_.size()));
+  if (usage_) usage_->on(r);
   lanes_.on(r);
   begin_event(r);
   switch (r.kind) {
