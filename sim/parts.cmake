@@ -65,7 +65,8 @@ list(TRANSFORM bounds PREPEND protocols/)
 add_unit(protocols protocols protocols/ SPLIT_AT ${bounds})
 
 # Code that runs for each recorded event, or once for each node.
-add_unit(recorders recorders trace/ report/measures/ story/ run/setup/ "net/topology_(facts|make|random)\\.")
+add_unit(recorders recorders trace/ report/measures/ "report/numbers/numbers\\." story/ run/setup/
+         "net/topology_(facts|make|random)\\.")
 add_unit(recorders walk causes/walk/)
 
 # Code that runs before or after a simulation. The three units define some of the same names, so they cannot be one.

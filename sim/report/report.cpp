@@ -9,6 +9,8 @@
 #include "sim/base/shell_word.hpp"
 #include "sim/base/text.hpp"
 #include "sim/report/measures/harm.hpp"
+#include "sim/report/numbers/numbers.hpp"
+#include "sim/report/numbers/readings.hpp"
 #include "sim/report/warnings/run_warnings.hpp"
 #include "sim/run/setup/field_text.hpp"
 #include "sim/run/setup/trace_names.hpp"
@@ -120,6 +122,10 @@ RunReport make_report(const Simulation& simulation, const Story& story, const Re
   if (options.with_warnings) report.warnings = run_warnings(simulation);
   report.lanes = make_lanes(simulation, story);
   report.picture = make_picture(simulation, story, options.columns);
+  if (options.with_numbers)
+    report.numbers = numbers::make_numbers(simulation, story, {report.picture.column});
+  if (options.with_metrics || options.with_details)
+    report.readings = numbers::make_readings(simulation, options.with_metrics);
   report.happened = make_happenings(simulation, story);
   add_reasons(report.happened, simulation, story);
   if (options.with_details) report.details = make_happenings(simulation, story, false, true);

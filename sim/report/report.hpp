@@ -2,6 +2,7 @@
 // The report of a run, as plain data: the text for people and the JSON for programs both come from it.
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -24,6 +25,10 @@ namespace netsplit {
 namespace causes {
 struct Analysis;
 }
+namespace numbers {
+struct Numbers;
+struct Readings;
+}  // namespace numbers
 
 struct ReportOptions {
   /// How the program was called: for the lines "Replay" and "see".
@@ -38,6 +43,10 @@ struct ReportOptions {
   bool with_warnings = true;
   /// Fills RunReport::details.
   bool with_details = false;
+  /// Fills RunReport::numbers. Requires that the story has watched the run.
+  bool with_numbers = true;
+  /// Adds all metrics to RunReport::readings, which runs every check of the histories.
+  bool with_metrics = false;
 };
 
 struct RunReport {
@@ -251,6 +260,11 @@ struct RunReport {
     Money cost;
   };
   std::vector<Traffic> traffic;
+
+  /// Throughput, response times and utilisation. Null if the run has no requests and used no resource.
+  std::shared_ptr<const netsplit::numbers::Numbers> numbers;
+  /// Metrics and samples. Null without ReportOptions::with_metrics or with_details.
+  std::shared_ptr<const netsplit::numbers::Readings> readings;
 
   std::size_t as_stated() const;
   std::int64_t points() const;

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include "sim/base/characters.hpp"
+#include "sim/report/numbers/numbers_json.hpp"
+#include "sim/report/numbers/readings.hpp"
 #include "sim/scenario/json.hpp"
 
 namespace netsplit {
@@ -279,6 +281,9 @@ std::string to_json(const RunReport& report) {
   json["latency"] =
       report.latency ? Json{{"median", report.latency->median.count()}, {"p99", report.latency->p99.count()}}
                      : Json();
+  json["numbers"] = report.numbers ? numbers::numbers_json(*report.numbers) : Json();
+  json["metrics"] = report.readings ? report.readings->metrics : Json();
+  json["samples"] = report.readings ? numbers::samples_json(*report.readings) : Json();
   return to_report_json(json);
 }
 

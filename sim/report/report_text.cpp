@@ -17,6 +17,8 @@
 #include "sim/report/expectation_table.hpp"
 #include "sim/report/fallacy_table.hpp"
 #include "sim/report/fault_table.hpp"
+#include "sim/report/numbers/numbers_text.hpp"
+#include "sim/report/numbers/readings.hpp"
 #include "sim/report/report_text_sentences.hpp"
 #include "sim/run/version.hpp"
 #include "sim/words/sentences.hpp"
@@ -40,8 +42,10 @@ class Page {
     } else {
       head();
       if (options_.lanes) picture();
+      if (report_.numbers) numbers::write_numbers(out_, *report_.numbers, language_);
       happened();
       tables();
+      if (options_.verbose && report_.readings) numbers::write_samples(out_, *report_.readings, language_);
       write_faults(out_, report_, options_);
       write_traffic(out_, report_, language_, options_.verbose);
       write_expectations(out_, report_, options_);
@@ -163,7 +167,9 @@ class Page {
 
   void picture() {
     const RunReport::Picture& picture = report_.picture;
-    if (picture.lanes.empty()) return;
+    std::vector<numbers::BarRow> bars;
+    if (report_.numbers) bars = numbers::bar_rows(*report_.numbers, language_, options_.ascii);
+    if (picture.lanes.empty() && bars.empty()) return;
     constexpr std::size_t kLeastName = 13, kMostName = 16;
     std::size_t names = kLeastName;
     for (const auto& lane : picture.lanes) names = std::max(names, display_width(in(lane.name)));
@@ -179,6 +185,9 @@ class Page {
       out_.add("  " + words_within(lane, kPageWidth - names - 4 - picture.columns));
       out_.end();
     }
+    for (const numbers::BarRow& row : bars)
+      out_.line(shorten(pad_right(row.name, names + 2) + pad_right(row.bars, picture.columns + 2) + row.scale,
+                        kPageWidth));
   }
 
   std::string words_within(const RunReport::Lane& lane, std::size_t room) const {
@@ -259,7 +268,10 @@ class Page {
       happening(events()[i]);
     }
     harm_until(kForever);
-    if (events().empty()) out_.line("  " + in(sentence::happened_nothing), Ink::dim);
+    const std::uint64_t overflow = report_.counters.dropped[static_cast<std::size_t>(Drop::queue_full)];
+    if (events().empty() && overflow != 0)
+      out_.wrapped("  " + in(sentence::happened_overflow, count(overflow)), 2);
+    else if (events().empty()) out_.line("  " + in(sentence::happened_nothing), Ink::dim);
     if (left != 0) out_.line("  " + in(sentence::happened_more, left), Ink::dim);
     if (report_.marks_unkept != 0)
       out_.line("  " + in(sentence::happened_unkept, count(report_.marks_unkept)), Ink::dim);

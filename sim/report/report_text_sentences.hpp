@@ -34,6 +34,9 @@ inline constexpr Text result_harm{"Harm: {}.", "Daños: {}."};
 inline constexpr Text happened_title{"What happened", "Qué pasó"};
 inline constexpr Text shown_title{"At the marked times", "En los momentos señalados"};
 inline constexpr Text happened_nothing{"No node recorded anything.", "Ningún nodo registró nada."};
+inline constexpr Text happened_overflow{
+    "Links dropped {0} {0:message|messages}, because their queues were full.",
+    "Los enlaces descartaron {0} {0:mensaje|mensajes} por tener la cola llena."};
 inline constexpr Text happened_until{"(the last at {})", "(el último, a los {})"};
 inline constexpr Text happened_unkept{"{} further {0:mark|marks} {0:was|were} not kept",
                                       "no se {0:guardó otra marca|guardaron otras {0} marcas}"};

@@ -17,12 +17,14 @@
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/cli/shell/sentences.hpp"
 #include "sim/explain/explainer.hpp"
+#include "sim/report/numbers/chart.hpp"
 #include "sim/report/report.hpp"
 #include "sim/report/report_json.hpp"
 #include "sim/report/report_text.hpp"
 #include "sim/report/warnings/advice.hpp"
 #include "sim/report/warnings/model_check.hpp"
 #include "sim/run/called.hpp"
+#include "sim/trace/output_file.hpp"
 
 namespace netsplit::cli {
 namespace {
@@ -75,6 +77,14 @@ bool passes_strict(const Blueprint& blueprint, const RunReport& report, const Te
   return !report.has_idle_fault() && report.warnings.empty() && mistakes == 0;
 }
 
+void write_plot(const RunReport& report, const Arguments& arguments, const Terminal& terminal) {
+  constexpr Text kNoPlot{"--plot: no file was written. {}", "--plot: no se escribió ningún archivo. {}"};
+  const auto path = arguments.value("--plot");
+  if (!path) return;
+  if (report.numbers) write_file(*path, numbers::chart_svg(*report.numbers, {terminal.language}));
+  else complain(terminal, format(terminal.language, kNoPlot, numbers::kNothingToChart));
+}
+
 int run(const Arguments& arguments, const Terminal& terminal) {
   if (arguments.words().empty()) {
     print(terminal, legend_text(terminal.language));
@@ -92,11 +102,12 @@ int run(const Arguments& arguments, const Terminal& terminal) {
   if (arguments.has("--predict")) predict_run(blueprint, arguments, terminal);
 
   const bool quiet = arguments.has("--quiet");
+  const bool has_story = !quiet || arguments.has("--plot");
   const bool has_text = !quiet && !arguments.has("--json") && !takes_stdout(arguments);
   Explainer explainer(!has_text         ? blueprint
                       : terminal.colour ? with_marked_names(*blueprint)
                                         : with_quoted_names(*blueprint),
-                      {.finds_reasons = !quiet});
+                      {.finds_reasons = has_story});
   RunFiles files(arguments, explainer.simulation(), terminal.language);
   explainer.observe(files.observers());
   int signal = run_to_end(explainer, terminal);
@@ -109,11 +120,14 @@ int run(const Arguments& arguments, const Terminal& terminal) {
   options.overrides = given_overrides(overrides);
   options.with_details = is_verbose(arguments);
   options.with_warnings = !quiet || arguments.has("--strict") || arguments.has("--json");
+  options.with_numbers = has_story;
+  options.with_metrics = arguments.has("--json");
   RunReport report;
   if (signal != 0) report = explainer.report(options);
   else
     signal = repeat_runs(
         terminal, [&](const KeepGoing& keep_going) { report = explainer.report(options, keep_going); });
+  write_plot(report, arguments, terminal);
   if (arguments.has("--json")) print_bytes(to_json(report));
   else if (!takes_stdout(arguments)) print(terminal, to_text(report, text_options(arguments, terminal)));
   if (has_text && arguments.has("--legend")) print(terminal, "\n" + legend_text(terminal.language));

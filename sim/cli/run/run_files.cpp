@@ -88,7 +88,12 @@ std::vector<Flag> run_file_flags() {
        "KIND",
        {"add a logical clock to each event of the trace: lamport or vector",
         "añade a cada evento de la traza un reloj lógico: lamport o vector"}},
-      {"--svg", "", "FILE", {"draw the messages between the nodes", "dibuja los mensajes entre los nodos"}}};
+      {"--svg", "", "FILE", {"draw the messages between the nodes", "dibuja los mensajes entre los nodos"}},
+      {"--plot",
+       "",
+       "FILE",
+       {"chart response times, throughput, queues and utilisation as SVG",
+        "dibuja en SVG los tiempos de respuesta, el rendimiento, las colas y la utilización"}}};
   for (const ExportFormat& format : export_formats())
     flags.push_back({format.flag, "", "FILE", format.about});
   flags.push_back(
