@@ -34,7 +34,7 @@ function(join_scripts variable)
 endfunction()
 join_scripts(replay_script data elements files canvas symbols message_kinds map scene badges partitions lanes time_bar quiz answers
              kept_answers question story lists legends screen_reader simulator live manual_faults setup why progress lesson_page
-             build results replay)
+             build results chart replay)
 join_scripts(course_script canvas course)
 join_scripts(syllabus_script progress syllabus_parts files exercise syllabus)
 # What runs beside a page is checked with them; gui/web/pack.py puts it together.

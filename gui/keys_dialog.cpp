@@ -57,6 +57,7 @@ constexpr Row kRows[] = {
     {{"Ctrl Shift C", "Ctrl Mayús C"}, {"copy the command for this view", "copiar la orden de esta vista"}},
     {{"Ctrl H", "Ctrl H"}, {"hide future events", "ocultar eventos futuros"}},
     {{"F3", "F3"}, {"switch between Watch and Build", "cambiar entre Observar y Construir"}},
+    {{"F9", "F9"}, {"show the chart of the run", "mostrar la gráfica de la ejecución"}},
     {{"arrows, Space, Z, Enter", "flechas, Espacio, Z, Intro"},
      {"Build, scene: move, mark a node, a zone, apply",
       "Construir, escena: moverse, marcar nodo, zona, aplicar"}},

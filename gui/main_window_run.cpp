@@ -8,6 +8,7 @@
 
 #include "gui/main_window.hpp"
 #include "gui/model/edit/setup.hpp"
+#include "gui/panes/chart_pane.hpp"
 #include "gui/panes/compare_pane.hpp"
 #include "gui/run_dialog.hpp"
 #include "gui/sentences.hpp"
@@ -141,6 +142,8 @@ void MainWindow::build_pane_actions(QMenu* view) {
   }
   connect(view, &QMenu::aboutToShow, this, [this] { check_panes(); });
   view->addSeparator();
+  constexpr Text kChartWindow{"Chart in a window", "Gráfica en una ventana"};
+  add(view, kChartWindow, Qt::Key_F9, [this] { show_chart(desk_, *this); });
   add(view, sentence::panes_back, {}, [this] { restore_panes(); });
 }
 

@@ -18,6 +18,7 @@
 #include "gui/lesson/lesson_view.hpp"
 #include "gui/main_window.hpp"
 #include "gui/pace_bar.hpp"
+#include "gui/panes/chart_pane.hpp"
 #include "gui/panes/map_pane.hpp"
 #include "gui/param_chips.hpp"
 #include "gui/start/remembered.hpp"
@@ -60,6 +61,8 @@ void MainWindow::build_header() {
   header_ = new Header(desk_);
   setMenuWidget(header_);
   header_->add_tools(Header::Mode::start, start_->tools());
+  for (const auto mode : {Header::Mode::watch, Header::Mode::build})
+    header_->add_tools(mode, chart_button(desk_));
   header_->add_tools(Header::Mode::watch, lesson_->tools());
   connect(new QShortcut(Qt::Key_F10, this), &QShortcut::activated, this,
           [this] { header_->open_menu(header_->menu()); });

@@ -1,6 +1,7 @@
 #include "gui/pane.hpp"
 
 #include "gui/panes/beliefs_pane.hpp"
+#include "gui/panes/chart_pane.hpp"
 #include "gui/panes/compare_pane.hpp"
 #include "gui/panes/events_pane.hpp"
 #include "gui/panes/expectations_pane.hpp"
@@ -37,6 +38,7 @@ const std::vector<PaneInfo>& all_panes() {
       {"compare", {"Two runs", "Dos ejecuciones"}, make_pane<ComparePane>, Home::right},
       {"events", {"Events", "Eventos"}, make_pane<EventsPane>, Home::right},
       {"tables", {"Tables", "Tablas"}, make_pane<ViewsPane>, Home::right},
+      {"chart", kChartTitle, make_pane<ChartPane>, Home::right},
       {"strip", {"Overview", "Panorama"}, make_pane<StripPane>, Home::bottom},
   };
   return panes;

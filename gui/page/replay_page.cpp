@@ -20,6 +20,8 @@
 #include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
+#include "sim/report/numbers/chart.hpp"
+#include "sim/report/numbers/numbers_text.hpp"
 #include "sim/run/replay_line.hpp"
 #include "sim/words/drop_text.hpp"
 #include "sim/words/fault_text.hpp"
@@ -117,6 +119,7 @@ class Page {
     messages();
     marks();
     expectations();
+    chart();
     write_lesson(replay_, out_);
     out_.key("texts").open('{');
     for (const auto& [name, text] : page_texts()) out_.key(name).literal(say_plain(text));
@@ -305,6 +308,20 @@ class Page {
     out_.key("marks").open('[');
     for (const ReplayMark& mark : replay_.marks) out_.time(mark.time).number(mark.node.value);
     out_.close(']');
+  }
+
+  void chart() {
+    const auto& data = replay_.lesson.numbers;
+    // A page that stops early must not show what comes later.
+    if (!data || replay_.until < kStart + data->length) return;
+    out_.key("chart").open('{');
+    out_.key("svg").literal({numbers::chart_svg(*data), numbers::chart_svg(*data, {Language::spanish})});
+    out_.key("says").literal({numbers::saturation_summary(*data, Language::english),
+                              numbers::saturation_summary(*data, Language::spanish)});
+    out_.key("dark").open('{');
+    for (const numbers::ChartColour& colour : numbers::kChartColours)
+      out_.key(colour.light).text(colour.dark);
+    out_.close('}').close('}');
   }
 
   void expectations() {

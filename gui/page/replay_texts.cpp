@@ -18,6 +18,8 @@ constexpr std::pair<std::string_view, Text> kPageTexts[] = {
     {"toEnd", {"To the end", "Al final"}},
     {"back", {"Back", "Atrás"}},
     {"details", {"Details", "Detalles"}},
+    {"chart", {"Chart", "Gráfica"}},
+    {"chartLater", kChartAfterRun},
     {"before", {"Previous event", "Suceso anterior"}},
     {"next", {"Next event", "Suceso siguiente"}},
     {"speed", {"Speed", "Velocidad"}},

@@ -12,6 +12,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/shown_name.hpp"
 #include "sim/report/measures/harm.hpp"
+#include "sim/report/numbers/numbers.hpp"
 #include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/words/fault_text.hpp"
@@ -217,6 +218,8 @@ Lesson make_lesson(const Recording& recording, const Explainer& explainer) {
   lesson.conditions = conditions_of(run, story);
   lesson.fingerprint = run.fingerprint();
   lesson.answers = known_answers(run, *recording.blueprint);
+  lesson.numbers =
+      numbers::make_numbers(run, story, {.expectations = recording.blueprint->scenario.expectations.size()});
   return lesson;
 }
 

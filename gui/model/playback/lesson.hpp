@@ -16,6 +16,10 @@
 
 namespace netsplit::gui {
 
+/// Stands in for a chart that would give answers away.
+inline constexpr Text kChartAfterRun{"Play the run to its end to see the chart.",
+                                     "Reproduzca la ejecución hasta el final para ver la gráfica."};
+
 /// A value; sentences have names of nodes between marks (base/name_marks.hpp).
 struct Lesson {
   struct Line {
@@ -50,6 +54,8 @@ struct Lesson {
   /// The answers to the scenario's questions. Empty if they do not fit the run any more.
   std::vector<KnownAnswer> answers;
   std::uint64_t fingerprint = 0;
+  /// The data of the chart. Null if the run has none.
+  std::shared_ptr<const netsplit::numbers::Numbers> numbers;
 
   /// The number of lines up to `t`.
   std::size_t lines_by(SimTime t) const;

@@ -76,6 +76,7 @@ function draw() {
   drawLanes(t, state.playing);
   followStory(t);
   followExpected(t);
+  followChart();
   followQuestion(t);
   followButtons();
   followHands(t);
@@ -138,6 +139,7 @@ function showAll() {
   showHead();
   if (course) showCourse();
   showExpected();
+  showChart();
   showStory();
   showQuestion(stopHere());
   showLegends();

@@ -134,7 +134,21 @@ TEST_CASE("what people wrote cannot break out of a replay") {
   CHECK(shown_text("#seen") == kHostile);
   CHECK(shown_text("#asks") == kHostile);
   CHECK(browser().script("return String(window.broken)") == "undefined");
-  CHECK(browser().script("return String(document.querySelectorAll('img').length)") == "0");
+  CHECK(browser().script("return String(document.querySelectorAll('img:not(#chart img)').length)") == "0");
   CHECK(painted("map") == "true");
+  check_alone(page);
+}
+
+TEST_CASE("a lesson's page shows its chart only after the run has been played") {
+  const Page page("lessons/marketplace.json", [](Json& tree) { tree.add("title", kHostile); });
+  browser().open(page.url() + "#t=0");
+  browser().script("document.getElementById('details').click(); return ''");
+  settle();
+  CHECK(is_shown("#chart-later"));
+  CHECK_FALSE(is_shown("#chart img"));
+  browser().script("document.dispatchEvent(new KeyboardEvent('keydown', {key: 'End'})); return ''");
+  settle();
+  CHECK(is_shown("#chart img"));
+  CHECK(browser().script("return String(document.querySelector('#chart img').naturalWidth)") == "1100");
   check_alone(page);
 }

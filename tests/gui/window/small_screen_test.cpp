@@ -83,7 +83,7 @@ TEST_CASE(
   CHECK(dock_of(w, "events")->height() > w.window.height() / 2);
   w.desk.set_projector(false);
   QCoreApplication::processEvents();
-  CHECK(w.window.tabifiedDockWidgets(dock_of(w, "events")).size() == 1);
+  CHECK(w.window.tabifiedDockWidgets(dock_of(w, "events")).size() == 2);
   CHECK(std::abs(dock_of(w, "events")->height() - before.height()) < 20);
 }
 
