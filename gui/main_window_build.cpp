@@ -81,6 +81,8 @@ void MainWindow::show_builder() {
 
 bool MainWindow::begin_scenario() {
   if (!may_drop_edits()) return false;
+  // A field takes its text when it loses the focus, and that text belongs to the old scenario.
+  builder_->reset();
   const Problems problems =
       desk_.open(Draft(std::string(kUntitled), builder::tree_of(builder::recipes().front()), {}));
   if (problems.has_errors()) return show_problems(problems), false;

@@ -80,6 +80,7 @@ bool MainWindow::save(Saving how) {
     return false;
   }
   saved_ = {path, desk_.blueprint()->scenario.name};
+  if (view_ == View::build) builder_->bench().tell({});
   return true;
 }
 

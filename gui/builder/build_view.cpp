@@ -205,6 +205,13 @@ void BuildView::show_tools() {
   why_->setText(desk.text(kBuildWhy));
 }
 
+void BuildView::reset() {
+  is_checking_ = false;
+  canvas_->set_tool(kBuildTools[0].verb);
+  show_tools();
+  setFocus();
+}
+
 void BuildView::offer_check() {
   const auto choice = main_choice(bench_.tree(), bench_.blueprint()->scenario);
   is_checking_ = choice && is_strategy(*choice);

@@ -24,6 +24,8 @@ class BuildView final : public QFrame {
   Workbench& bench() { return bench_; }
   /// Asks for the size of the cluster, and offers to try all usual faults on it.
   void offer_check();
+  /// Resets the tool and the focus for a new scenario.
+  void reset();
 
  Q_SIGNALS:
   void studied(const QString& path);

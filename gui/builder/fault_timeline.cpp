@@ -10,6 +10,7 @@
 #include "gui/builder/controls.hpp"
 #include "gui/model/builder/tiers.hpp"
 #include "gui/step_dialog.hpp"
+#include "sim/report/numbers/numbers.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::gui::builder {
@@ -26,13 +27,17 @@ constexpr int kLineLeft = 132, kLineRight = 28, kLineTop = 10, kLineRow = 29, kL
               kLineGrip = 8;
 constexpr int kLineRows = 5, kLineMostRows = 8;
 
+int timeline_height(std::size_t tracks) {
+  return kLineTop + std::clamp(static_cast<int>(tracks), kLineRows, kLineMostRows) * kLineRow + 2 * kLineAxis;
+}
+
 }  // namespace
 
 FaultTimeline::FaultTimeline(Workbench& bench) : Pane(bench.desk()), bench_(bench) {
   setObjectName(QStringLiteral("build-timeline"));
   setFocusPolicy(Qt::StrongFocus);
   setMouseTracking(true);
-  setFixedHeight(kLineTop + kLineRows * kLineRow + 2 * kLineAxis);
+  setFixedHeight(timeline_height(0));
   connect(&bench, &Workbench::updated, this, &FaultTimeline::fill);
 }
 
@@ -53,13 +58,15 @@ void FaultTimeline::fill() {
     const NodeSet nodes = main_tier(bench_.tree(), blueprint.scenario).nodes;
     for (const NodeSet& side : unseparated_sets(nodes, blueprint))
       tracks_.push_back(running_track(side, *run));
-    setFixedHeight(kLineTop +
-                   std::clamp(static_cast<int>(tracks_.size()), kLineRows, kLineMostRows) * kLineRow +
-                   2 * kLineAxis);
+    setFixedHeight(timeline_height(tracks_.size()));
   }
   if (const auto lesson = desk().lesson())
     for (auto condition = lesson->conditions.rbegin(); condition != lesson->conditions.rend(); ++condition)
       tracks_.push_back(condition_track(*condition));
+  if (const auto lesson = desk().lesson(); lesson && lesson->numbers && lesson->numbers->total.sent > 0) {
+    tracks_.push_back(requests_track(*lesson->numbers));
+    setFixedHeight(timeline_height(tracks_.size()));
+  }
   tracks_.resize(static_cast<std::size_t>((height() - kLineTop - 2 * kLineAxis) / kLineRow));
   setAccessibleName(desk().text(kLineKeys));
   update();
@@ -158,9 +165,15 @@ void FaultTimeline::paintEvent(QPaintEvent*) {
     painter.setFont(theme.font(kLabelText));
     draw_words(painter, QRectF(kMargin, bar_box({}, row).top(), kLineLeft - kMargin - 4, kLineBar),
                desk().text(tracks_[row].title), theme.colour(Paint::dim));
-    for (const Track::Bar& bar : tracks_[row].bars)
-      draw_chip(painter, theme, bar_box(drag_ && drag_->step == bar.step ? drag_->now : bar.period, row),
-                desk().text(bar.says), bar.tone);
+    for (const Track::Bar& bar : tracks_[row].bars) {
+      const QRectF box = bar_box(drag_ && drag_->step == bar.step ? drag_->now : bar.period, row);
+      QString words = desk().text(bar.says);
+      // The label of a step stays between its handles.
+      if (bar.step != kNoFault)
+        words = QFontMetricsF(theme.font(kSmallText, true))
+                    .elidedText(words, Qt::ElideRight, box.width() - 2 * (kLineGrip + 2));
+      draw_chip(painter, theme, box, words, bar.tone);
+    }
   }
   draw_selection(painter);
   if (hasFocus()) draw_focus(painter, theme, rect());

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/base/say.hpp"
+#include "sim/report/numbers/numbers.hpp"
 #include "sim/run/setup/field_text.hpp"
 #include "sim/words/words.hpp"
 
@@ -15,6 +16,8 @@ constexpr Text kTrackFault{"your fault", "su fallo"};
 constexpr Text kTrackOff{"switched off: {}", "desactivado: {}"};
 constexpr Text kTrackRunning{"{} running", "{} en marcha"};
 constexpr Text kTrackDown{"shut down", "{0:apagado|apagados}"};
+constexpr Text kTrackRequests{"requests not ok", "sin éxito"};
+constexpr Text kTrackNoFailure{"none", "ninguna petición"};
 constexpr std::size_t kMostStepTracks = 3;
 
 Track::Bar step_bar(const Step& step, const Blueprint& blueprint, const Recording* run) {
@@ -93,6 +96,25 @@ Track condition_track(const Lesson::Condition& condition) {
   for (const auto& [begin, end] : condition.spans)
     track.bars.push_back(
         {{begin, end}, end == kForever ? condition.name : both(to_three_digits(end - begin)), Paint::wait});
+  return track;
+}
+
+Track requests_track(const numbers::Numbers& run) {
+  Track track{say(kTrackRequests)};
+  SimTime time = kStart;
+  std::int64_t failed = 0;
+  for (const numbers::Requests& slice : run.slices) {
+    if (slice.not_ok > 0) {
+      if (failed == 0) track.bars.push_back({{time}, {}, Paint::wait});
+      failed += slice.not_ok;
+      track.bars.back().period.end = time + slice.length;
+      track.bars.back().says = both(count_text(failed));
+    } else if (slice.ok > 0) {
+      failed = 0;
+    }
+    time += slice.length;
+  }
+  if (track.bars.empty()) track.bars.push_back({{kStart}, say(kTrackNoFailure), Paint::dim});
   return track;
 }
 

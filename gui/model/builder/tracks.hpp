@@ -28,5 +28,7 @@ std::vector<NodeSet> unseparated_sets(const NodeSet& nodes, const Blueprint& blu
 /// Shows how many of the nodes run. O(bands × nodes).
 Track running_track(const NodeSet& nodes, const Recording& run);
 Track condition_track(const Lesson::Condition& condition);
+/// Shows when the requests were sent that failed or timed out.
+Track requests_track(const numbers::Numbers& run);
 
 }  // namespace netsplit::gui::builder

@@ -23,6 +23,7 @@
 #include "gui/start/start_page.hpp"
 #include "gui/start/ways_in.hpp"
 #include "sim/base/fingerprint.hpp"
+#include "sim/report/numbers/numbers.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
@@ -348,6 +349,27 @@ TEST_CASE("in a lesson, a cut by hand offers to replace the file's fault") {
   QTest::mouseClick(&b.window.header().tab(Header::Mode::build), Qt::LeftButton);
   b.settle();
   CHECK(b.bench().ending().brief.en == "4 left");
+}
+
+TEST_CASE("a slow database shows failed requests, Save ends the notice, and New resets the tool") {
+  Building b;
+  b.begin();
+  b.click("recipe:web");
+  b.settle();
+  b.click("tool:slow");
+  b.bench().apply([](Json& tree) { tree.add("expect", Json::array()); });
+  b.bench().draw_fault("slow", {NodeId{b.desk.blueprint()->scenario.node_count() - 1}});
+  b.settle();
+  const builder::Track track = builder::requests_track(*b.desk.lesson()->numbers);
+  CHECK(track.bars.front().tone == Paint::wait);
+  CHECK(track.bars.front().period.begin >= SimTime{19s});
+  CHECK_FALSE(b.bench().notice().says.empty());
+  b.check_saving([&] { b.click("build-save"); });
+  CHECK(b.bench().notice().says.empty());
+  b.find("build-timeline")->setFocus();
+  Q_EMIT b.window.start_page().ways().new_scenario_asked();
+  CHECK(b.find<builder::FaultCanvas>("build-scene")->tool() == "split");
+  CHECK(b.window.focusWidget() == b.window.findChild<builder::BuildView*>());
 }
 
 }  // namespace build_view_test
