@@ -6,7 +6,6 @@
 #include <set>
 #include <utility>
 
-#include "sim/causes/levers.hpp"
 #include "sim/causes/path_text.hpp"
 #include "sim/causes/state_paths.hpp"
 #include "sim/causes/walk/selection.hpp"
@@ -231,7 +230,10 @@ class Analyst {
     if (first.cause.end == Cause::End::stale && stages[stages.size() - 2].role == Stage::Role::lacks)
       add_gap({"unchanged", say(kGapUnsent)});
     if (groups.is_unlinked) add_gap({"unchanged", say(kGapUnlinked)});
-    else if (first.cause.end == Cause::End::source && !groups.is_about_origins) add_gap(text_.gap(first.row));
+    else if (first.cause.end == Cause::End::source && !groups.is_about_origins)
+      // The end of an operation is no handler's omission.
+      add_gap(at(first.row).kind == Row::Kind::ended ? Analysis::Gap{"unchanged", say(kGapUnlinked)}
+                                                     : text_.gap(first.row));
   }
 
   void describe(Groups groups) {

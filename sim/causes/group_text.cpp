@@ -20,7 +20,11 @@ constexpr Text kEndQueue{"the bottleneck is the wait for {}",
 constexpr Text kEndCircle{"the jobs that need {} wait for each other",
                           "los trabajos que necesitan {} se esperan unos a otros"};
 constexpr Text kEndTime{"the time is spent {}", "el tiempo se va {}"};
-constexpr Text kEndTransit{"the time is spent in transit", "el tiempo se va en el tránsito de los mensajes"};
+constexpr Text kEndTransit{"the time is spent in transit between {0} and {1}",
+                           "el tiempo se va en el tránsito entre {0} y {1}"};
+constexpr Text kEndNotServing{
+    "{0} {1:is|are} up, but {1:its|their} upper protocols are not running",
+    "{0} {1:está encendido|están encendidos}, pero sus protocolos superiores no están en marcha"};
 constexpr Text kEndService{"the time is spent in service at {}", "el tiempo se va en el servicio en {}"};
 constexpr Text kEndLost{"messages to {0} are {1}", "hubo mensajes para {0} que {1}"};
 constexpr Text kEndStalled{"packets to {0} are {1}", "hubo paquetes para {0} que {1}"};
@@ -50,13 +54,14 @@ constexpr std::array<Text, 9> kSummaries{
       "{1} {1:valor|valores} de {0} {1:rebasa|rebasan} el límite de {2}."},
      {"{1} {1:operation|operations} failed or had not ended.",
       "{1} {1:operación falló o no había terminado|operaciones fallaron o no habían terminado}."},
-     {"Failures do not explain {0}. The operations took {1} together.",
-      "Los errores no explican {0}. Las operaciones tardaron {1} en total."},
+     {"Failures do not explain {0}. The operations and any think time took {1} together.",
+      "Los errores no explican {0}. Las operaciones y el tiempo de reflexión, si lo hay, suman {1}."},
      {"{1} {1:message|messages} of the kind that raises {0} did not arrive.",
       "No {1:llegó|llegaron} {1} {1:mensaje|mensajes} del tipo que incrementa {0}."},
      {"{1} {1:job that raised {0} was|jobs that raised {0} were} still open.",
       "{1:Seguía pendiente 1 trabajo que incrementó|Seguían pendientes {1} trabajos que incrementaron} {0}."},
-     {"The copies of {1} {1:node|nodes} decide {0}.", "Las copias de {1} {1:nodo|nodos} determinan {0}."},
+     {"{1:The copy of one node decides|The copies of {1} nodes decide} {0}.",
+      "{1:La copia de un nodo determina|Las copias de {1} nodos determinan} {0}."},
      {}}};
 
 constexpr Text kLinkLoad{"From {0} to {1}, the link is full. It carries {3}{4:, and is offered {2}|}.",
@@ -67,13 +72,28 @@ constexpr Text kQueueLoad{
 constexpr Text kMeanLoad{
     "A job holds it for {0} on average. Over the whole run, {1} jobs arrive per second.",
     "Cada trabajo lo ocupa {0} de media. En toda la ejecución llegan {1} trabajos por segundo."};
-constexpr Text kUsedBy{"Its time goes to {}.", "Reparto de su tiempo: {}."};
-constexpr Text kWorkOf{"{0} on {1}", "{0} de {1}"};
+constexpr Text kUsedBy{"Its time goes to {}.", "Su tiempo lo consume {}."};
+constexpr Text kWorkOf{"{0} on {1}", "{0} en {1}"};
 constexpr Text kRetries{"Retries take {} of it.", "Los reintentos ocupan el {}."};
 constexpr Text kGapInHandler{"Gap: {0} does not record what became of the work in {1}.",
                              "Laguna: {0} no registra qué fue del trabajo en {1}."};
 constexpr Text kGapInWait{"Gap: nothing records why {} was not available.",
                           "Laguna: no consta por qué no se pudo obtener {}."};
+
+/// Whether one of the jobs that arrived up to that row had waited in another queue.
+bool has_queued_before(const Walker& walker, RowId last) {
+  constexpr std::ptrdiff_t kRows = 20;
+  const ItemId item = walker.at(last).item;
+  const auto rows = walker.rows_of(item);
+  const auto end = std::upper_bound(rows.begin(), rows.end(), last);
+  return std::any_of(end - std::min(kRows, end - rows.begin()), end, [&](RowId id) {
+    for (const RowId origin = walker.origin_of(id); id != kNoRow && id > origin; id = walker.at(id).parent)
+      if (const Row& row = walker.at(id);
+          row.kind == Row::Kind::wait && row.item != item && row.until > row.time)
+        return true;
+    return false;
+  });
+}
 
 UserText bit_rate(double bytes_a_second) {
   constexpr std::array kUnits{" bit/s", " kbit/s", " Mbit/s", " Gbit/s"};
@@ -141,9 +161,17 @@ UserText PathText::clause(const Cause& cause, const PathGroup& group, const Grou
       else text = say(row.kind == Row::Kind::dropped ? kEndLost : kEndStalled, nodes, fate(cause.row, 2, {}));
       break;
     case End::down:
-      text = say(row.record == RecordKind::sigterm ? kEndStopping : kEndDown, nodes, group.nodes.size());
+      text = say(row.record == RecordKind::sigterm         ? kEndStopping
+                 : row.record == RecordKind::stopped_above ? kEndNotServing
+                                                           : kEndDown,
+                 nodes, group.nodes.size());
       break;
-    case End::transit: text = say(kEndTransit); break;
+    case End::transit:
+      if (const RowId sent = walker_.sending_of(cause.row); sent != kNoRow)
+        text = say(kEndTransit, name(std::min(at(sent).node, at(sent).other)),
+                   name(std::max(at(sent).node, at(sent).other)));
+      else text = say(kEndTime, place(Span{Span::Kind::transit, cause.row}));
+      break;
     case End::work:
       text = row.item == kNoItem ? say(kEndService, nodes)
                                  : say(kEndTime, place(Span{Span::Kind::work, cause.row}));
@@ -180,7 +208,7 @@ UserText PathText::clause(const Cause& cause, const PathGroup& group, const Grou
   return text;
 }
 
-/// Names the layers whose work holds the resource in that time, if there are several.
+/// Names the layers whose work holds the resource in that time, unless it is the layer of the waiting job.
 UserText PathText::users(RowId row, SimTime from, SimTime until) const {
   constexpr std::int64_t kSamples = 200;
   std::map<LayerId, int> by_layer;
@@ -211,7 +239,8 @@ UserText PathText::users(RowId row, SimTime from, SimTime until) const {
                  with_remark(say(kWorkOf, wiring.name, blueprint_.scenario.groups[wiring.group.index()].name),
                              share(count)));
   }
-  if (list.en.find(',') == std::string::npos && at(row).layer != kNoLayer) list = {};
+  const bool is_own_work = 10 * by_layer[at(walker_.origin_of(row)).layer] > 9 * all;
+  if (is_own_work && at(row).layer != kNoLayer) list = {};
   return joined(list.empty() ? list : say(kUsedBy, list), " ",
                 retries * 10 > all ? say(kRetries, share(retries)) : UserText{});
 }
@@ -221,6 +250,8 @@ UserText PathText::load(const Cause& cause) const {
   struct Flow {
     double offered = 0, served = 0, jobs = 0;
     Duration held{0};
+    /// The last arrival.
+    RowId last = kNoRow;
   };
   const bool is_link = at(id).layer == kNoLayer && at(id).index == kLink;
   const SimTime end = std::min(simulation_.now(), walker_.graph().until);
@@ -232,7 +263,10 @@ UserText PathText::load(const Cause& cause) const {
       const double rate = (is_link ? row.number : 1.0) / std::chrono::duration<double>(until - from).count();
       const bool has_waited =
           row.parent != kNoRow && at(row.parent).item == row.item && at(row.parent).kind == Row::Kind::wait;
-      if (!has_waited) flow.offered += rate;
+      if (!has_waited) {
+        flow.offered += rate;
+        flow.last = one;
+      }
       if (row.kind != Row::Kind::take) continue;
       flow.served += rate;
       ++flow.jobs;
@@ -256,7 +290,8 @@ UserText PathText::load(const Cause& cause) const {
   constexpr double kLeastJobs = 100;
   if (const Flow flow = flow_in(from, until); flow.jobs >= kLeastJobs) {
     // A queue further up, or a sender's window, may hold the demand back. Then the arrivals say nothing.
-    const int shows_demand = flow.offered > 1.05 * flow.served ? 1 : 0;
+    const int shows_demand =
+        flow.offered > 1.05 * flow.served && !has_queued_before(walker_, flow.last) ? 1 : 0;
     const auto rate = [&](double value) { return is_link ? bit_rate(value) : both_number(value, 3); };
     return joined(say(is_link ? kLinkLoad : kQueueLoad, when(from), when(until), rate(flow.offered),
                       rate(flow.served), shows_demand, name(at(id).node)),

@@ -1,7 +1,9 @@
-#include "sim/causes/levers.hpp"
+// The settings on a path that are worth a repeated run.
 
 #include <algorithm>
 #include <string>
+
+#include "sim/causes/path_text.hpp"
 
 namespace netsplit::causes {
 

@@ -28,7 +28,8 @@ constexpr Text kUsing{"using {}", "usando {}"};
 constexpr Text kAtWork{"in service at {}", "en servicio en {}"};
 constexpr Text kInTransit{"in transit", "en tránsito"};
 constexpr Text kInTransitTo{"in transit from {0} to {1}", "en tránsito de {0} a {1}"};
-constexpr Text kInTransitMany{"in transit, in {} hops", "en tránsito, en {} saltos"};
+constexpr Text kInTransitMany{"in transit, in {0} messages such as from {1} to {2}",
+                              "en tránsito, en {0} mensajes como el de {1} a {2}"};
 constexpr Text kAtPaused{"waiting at {}, which is paused", "esperando en {}, que está en pausa"};
 constexpr Text kAtBlocked{"waiting at {}, whose send buffer is full",
                           "esperando en {}, que tiene lleno el búfer de envío"};
@@ -42,6 +43,8 @@ constexpr Text kInAttempt{"in attempts of {} that got no answer",
 constexpr Text kInVain{"waiting for an answer that does not come", "esperando una respuesta que no llega"};
 
 constexpr Text kSpends{"{0} spends {1} {2}", "{0} pasa {1} {2}"};
+constexpr Text kAtLeast{"at least {}", "al menos {}"};
+constexpr Text kStartsAbove{"{} starts its upper protocols", "{} arranca sus protocolos superiores"};
 constexpr Text kNoRoom{"{0} is refused, because there is no room to wait for {1}",
                        "se rechaza {0}, porque no queda sitio para esperar {1}"};
 constexpr Text kHolders{"whoever has {0} spends {1} of the time {2}",
@@ -164,14 +167,6 @@ UserText PathText::limits(RowId row) const {
   return joined(joined(text, ", ", setting(row, declared->freed_by)), ", ", setting(row, declared->needs));
 }
 
-RowId PathText::sending_of(RowId row) const {
-  for (; row != kNoRow && at(row).kind != Row::Kind::sent; row = at(row).parent)
-    if (at(row).kind == Row::Kind::invoked ||
-        (at(row).kind == Row::Kind::armed && at(row).detail != Row::kPlain))
-      return kNoRow;
-  return row;
-}
-
 Record PathText::record_of(RowId id) const {
   const Row& row = at(id);
   return {.kind = row.kind == Row::Kind::armed ? RecordKind::timer : row.record,
@@ -186,7 +181,7 @@ Record PathText::record_of(RowId id) const {
 }
 
 UserText PathText::message(RowId row) const {
-  const RowId sent = sending_of(row);
+  const RowId sent = walker_.sending_of(row);
   if (sent == kNoRow)
     return say(at(row).link != kNoRow && at(at(row).link).kind == Row::Kind::armed ? kATimer : kTheWork);
   // After its arrival, a message is the subject only until its node has begun to work on it.
@@ -215,7 +210,7 @@ UserText PathText::place(const Span& span) const {
                            resource(span.row, node)),
                        row.fault);
     case Span::Kind::transit: {
-      const RowId sent = sending_of(span.row);
+      const RowId sent = walker_.sending_of(span.row);
       return with_step(
           sent == kNoRow ? say(kInTransit) : say(kInTransitTo, name(at(sent).node), name(at(sent).other)),
           row.kind == Row::Kind::delayed ? row.fault : kNoFault);
@@ -234,9 +229,12 @@ UserText PathText::place(const Span& span) const {
 }
 
 UserText PathText::place(const TimePart& part) const {
-  if (part.longest.kind != Span::Kind::transit || part.count == 1) return place(part.longest);
+  const RowId sent = walker_.sending_of(part.longest.row);
+  if (part.longest.kind != Span::Kind::transit || part.count == 1 || sent == kNoRow)
+    return place(part.longest);
   const Row& row = at(part.longest.row);
-  return with_step(say(kInTransitMany, part.count), row.kind == Row::Kind::delayed ? row.fault : kNoFault);
+  return with_step(say(kInTransitMany, part.count, name(at(sent).node), name(at(sent).other)),
+                   row.kind == Row::Kind::delayed ? row.fault : kNoFault);
 }
 
 UserText PathText::deadline(RowId fired) const {
@@ -273,11 +271,15 @@ UserText PathText::sentence(RowId id) const {
       return say(kBegins, node, blueprint_.protocols[row.layer.index()]->operations[row.index]);
     case Row::Kind::refuse: return with_remark(say(kNoRoom, message(id), resource(id, node)), limits(id));
     case Row::Kind::take:
-      return say(kTakes, sending_of(id) == kNoRow ? node : name(at(sending_of(id)).node), resource(id, node));
+      return say(kTakes, walker_.sending_of(id) == kNoRow ? node : name(at(walker_.sending_of(id)).node),
+                 resource(id, node));
     case Row::Kind::fired:
       return row.detail == Row::kDeadline && row.link != kNoRow ? deadline(id)
                                                                 : record_text(record_of(id), names_);
     case Row::Kind::node:
+      // A node that begins without its upper protocols has stopped nothing.
+      if (row.record == RecordKind::stopped_above && row.time == kStart) return {};
+      if (row.record == RecordKind::started_above) return say(kStartsAbove, node);
       // The beginning of the step says the same.
       if (row.fault != kNoFault && story_.span_of(row.fault, row.time).first == row.time)
         return fault_begins(row.fault, blueprint_, story_.occurrence_of(row.fault, row.time));
@@ -295,9 +297,13 @@ UserText PathText::sentence(const Stage& stage) const {
   if (stage.role == Stage::Role::lacks)
     return say(kLacks, name(stage.node), time_text(at(span.row).time, blueprint_));
   if (stage.role != Stage::Role::span || at(span.row).kind == Row::Kind::refuse) return sentence(span.row);
-  const bool is_plain_transit = span.kind == Span::Kind::transit && sending_of(span.row) != kNoRow;
-  return say(kSpends, message(span.row), both(to_three_digits(span.length())),
-             is_plain_transit ? say(kInTransit) : place(span));
+  const SimTime end = walker_.end_of(span), last = std::min(simulation_.now(), walker_.graph().until);
+  const UserText length = end <= last ? both(to_three_digits(end - span.from))
+                                      : say(kAtLeast, both(to_three_digits(span.length())));
+  if (span.kind == Span::Kind::timer && at(span.row).kind == Row::Kind::armed)
+    return say(kSpends, name(at(span.row).node), length, place(span));
+  const bool is_plain_transit = span.kind == Span::Kind::transit && walker_.sending_of(span.row) != kNoRow;
+  return say(kSpends, message(span.row), length, is_plain_transit ? say(kInTransit) : place(span));
 }
 
 std::vector<Analysis::Event> PathText::events(const Path& path, const std::vector<FaultId>& steps) const {

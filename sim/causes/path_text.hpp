@@ -54,8 +54,6 @@ class PathText {
   /// "server.workers is 4", at the time of the row. Empty if the parameter has no such value.
   UserText setting(RowId row, std::string_view parameter) const;
   UserText limits(RowId row) const;
-  /// The `sent` row of a message's row; kNoRow if there is none.
-  RowId sending_of(RowId row) const;
   Record record_of(RowId row) const;
   /// "the message “order” from a to b".
   UserText message(RowId row) const;
@@ -73,5 +71,8 @@ class PathText {
   Walker& walker_;
   BlueprintNames names_;
 };
+
+/// The settings on a path that are worth a repeated run: at most three, from the cause to the effect.
+std::vector<Lever> levers_of(const Cause& cause, const Walker& walker, const Blueprint& blueprint);
 
 }  // namespace netsplit::causes

@@ -1,5 +1,7 @@
 #include "sim/explain/remedies.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <exception>
 #include <limits>
@@ -37,7 +39,7 @@ std::string in_bits(Bandwidth bandwidth) {
     number /= 1000;
     prefix = larger;
   }
-  return std::to_string(number) + prefix + "bit/s";
+  return fmt::to_string(number) + prefix + "bit/s";
 }
 
 std::int64_t failed_operations(const Simulation& simulation) {
@@ -93,7 +95,7 @@ bool RemedySearch::begin_run() {
     step.verb = verbs::Slow{.factor = verbs::Slow{}.factor / factor_};
     where.nodes = lever.nodes;
     trying_ = {"speed", blueprint.scenario.groups[blueprint.group_of[node.index()].index()].name,
-               std::to_string(factor_)};
+               fmt::to_string(factor_)};
     trying_.says = say(kWithSpeed, trying_.on, factor_);
   } else {
     const NodeId peer = lever.peers.front();

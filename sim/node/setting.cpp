@@ -1,5 +1,7 @@
 #include "sim/node/setting.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <memory>
 #include <vector>
@@ -34,7 +36,7 @@ std::string SettingValue::text() const {
     case FieldType::duration: return to_text(Quantity{Unit::duration, number});
     case FieldType::bytes: return to_text(Quantity{Unit::bytes, number});
     case FieldType::proportion: return to_text(Quantity{Unit::proportion, number});
-    default: return std::to_string(number);
+    default: return fmt::to_string(number);
   }
 }
 

@@ -117,6 +117,8 @@ Absence absence_of(const MessageLog& log, NodeId from, NodeId to, PortId port, S
       a.last_sent = m.sent;
       return false;
     }
+    // The sentence names one kind. A message of another kind that is still under way only stands in front.
+    if (m.fate == SentMessage::Fate::under_way && a.count != 0 && m.index != a.index) return true;
     later.add(m);
     if (m.ended >= begin) a.add(m);
     return true;

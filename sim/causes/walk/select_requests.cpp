@@ -78,8 +78,18 @@ Groups Selection::of_too_few(const OperationTest& counts, std::int64_t lacking) 
                               : path_of_latency(latency_of(o));
     path.amount = (end - o.invoked).count();
     grouping_.add(std::move(path));
-    is_closed_loop = is_closed_loop || (invoked != kNoRow && at(invoked).parent != kNoRow &&
-                                        at(walker_.origin_of(at(invoked).parent)).kind == Row::Kind::invoked);
+    const RowId before = invoked == kNoRow ? kNoRow : at(invoked).parent;
+    if (before == kNoRow || at(walker_.origin_of(before)).kind != Row::Kind::invoked) return;
+    is_closed_loop = true;
+    // The think time before an operation limits their number as its own time does.
+    if (const Row& timer = at(walker_.handler_of(before));
+        timer.kind == Row::Kind::fired && timer.detail == Row::kPlain && timer.link != kNoRow) {
+      const Span pause{Span::Kind::timer, timer.link, at(timer.link).time, timer.time};
+      grouping_.add({{Cause::End::timer, pause.row, kNoFault, kNoRow, {{Stage::Role::span, pause}}},
+                     pause.length().count(),
+                     invoked,
+                     o.invoked});
+    }
   });
   Groups groups = result(Counted::time, Unit::duration);
   // Time limits the number only if an operation begins when another one ends.

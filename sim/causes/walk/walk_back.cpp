@@ -71,14 +71,29 @@ std::string_view Walker::item_name(RowId row) const {
   return at(row).item == kNoItem ? "" : kOfEngine.at(at(row).index);
 }
 
+RowId Walker::sending_of(RowId row) const {
+  for (; row != kNoRow && at(row).kind != Row::Kind::sent; row = at(row).parent)
+    if (at(row).kind == Row::Kind::invoked ||
+        (at(row).kind == Row::Kind::armed && at(row).detail != Row::kPlain))
+      return kNoRow;
+  return row;
+}
+
 Walker::Place Walker::place_of(const Span& span) const {
   const Row& row = at(span.row);
+  if (span.kind == Span::Kind::transit)
+    if (const RowId id = sending_of(span.row); id != kNoRow) {
+      const GroupId from = blueprint_.group_of[at(id).node.index()],
+                    to = blueprint_.group_of[at(id).other.index()];
+      return {static_cast<int>(span.kind), "", std::min(from, to), std::max(from, to)};
+    }
   if (span.kind == Span::Kind::transit || row.node == kNobody)
-    return {static_cast<int>(span.kind), "", GroupId{0}};
+    return {static_cast<int>(span.kind), "", {}, {}};
   const bool is_timer = row.kind == Row::Kind::armed || row.kind == Row::Kind::fired;
   return {static_cast<int>(span.kind),
           is_timer ? blueprint_.protocols[row.layer.index()]->timers[row.index] : item_name(span.row),
-          blueprint_.group_of[row.node.index()]};
+          blueprint_.group_of[row.node.index()],
+          {}};
 }
 
 std::vector<RowId> Walker::children(RowId row) const {
@@ -206,6 +221,12 @@ RowId Walker::stop_of(NodeId node, SimTime from, SimTime until) const {
 
 Cause Walker::cause_of_stop(RowId stop) {
   Cause cause = ending(Cause::End::down, stop);
+  if (at(stop).record == RecordKind::stopped_above)
+    for (const RowId start : graph_.lives.at(at(stop).node))
+      if (start > stop && at(start).record == RecordKind::started_above) {
+        cause.stages.push_back(event(start));
+        break;
+      }
   if (cause.fault != kNoFault || at(stop).parent == kNoRow) return cause;
   // The node or its supervisor has decided it.
   const Cause earlier = cause_of_change(at(stop).parent);

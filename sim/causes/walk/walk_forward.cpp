@@ -1,6 +1,7 @@
 // Where work is at some time, and how the time of a path divides.
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/causes/walk/walker.hpp"
 
@@ -64,6 +65,7 @@ void Walker::add_spans(RowId id, RowId next, SimTime until, std::vector<Span>& s
 std::vector<TimePart> Walker::parts_of(const std::vector<Span>& spans) const {
   std::vector<TimePart> parts;
   std::vector<Place> places;
+  RowId last_sent = kNoRow;
   for (const Span& span : spans) {
     if (span.until == span.from) continue;
     const Place place = place_of(span);
@@ -74,7 +76,9 @@ std::vector<TimePart> Walker::parts_of(const std::vector<Span>& spans) const {
     }
     TimePart& part = parts[position];
     part.time += span.length();
-    ++part.count;
+    // A message that is forwarded has several spans.
+    const RowId sent = span.kind == Span::Kind::transit ? sending_of(span.row) : kNoRow;
+    if (sent == kNoRow || std::exchange(last_sent, sent) != sent) ++part.count;
     if (span.length() > part.longest.length()) part.longest = span;
   }
   std::sort(parts.begin(), parts.end(), [](const TimePart& a, const TimePart& b) {
@@ -121,6 +125,17 @@ Span Walker::open_span(RowId id, SimTime time) const {
   return spans.back();
 }
 
+SimTime Walker::end_of(const Span& span) const {
+  if (span.kind == Span::Kind::deadline) return span.until;
+  const RowId id = is_beside(at(span.row)) && at(span.row).item != kNoItem && at(span.row).parent != kNoRow
+                       ? at(span.row).parent
+                       : span.row;
+  SimTime end = span.kind != Span::Kind::transit && at(id).until >= span.until ? at(id).until : kForever;
+  for (const RowId next : children(id))
+    if (at(next).time >= span.until && !is_beside(at(next))) end = std::min(end, at(next).time);
+  return end;
+}
+
 Span Walker::locate(RowId from, SimTime time, NodeId peer) const {
   // The first three kinds are equal: of work that is alive, the newest counts.
   const auto rank = [](const Span& span) {
@@ -134,6 +149,10 @@ Span Walker::locate(RowId from, SimTime time, NodeId peer) const {
     for (RowId child = first_child_[id]; child != kNoRow; child = next_sibling_[child]) {
       const Row& row = at(child);
       if (row.time >= time || is_beside(row)) continue;
+      // The timer that began the job is armed again for the next job.
+      if (id == from && row.kind == Row::Kind::armed && at(id).kind == Row::Kind::fired &&
+          at(id).layer == row.layer && at(id).index == row.index)
+        continue;
       if (row.kind == Row::Kind::armed && row.detail == Row::kDeadline &&
           (row.until >= time || first_child_[child] == kNoRow))
         continue;

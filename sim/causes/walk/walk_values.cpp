@@ -73,7 +73,13 @@ Span Walker::carrier_of(RowId write, NodeId node, SimTime time) {
       last = first_child_[last];
     RowId before = *id;
     while (before != kNoRow && before > write) before = at(before).parent;
-    if (before == write) return open_span(last, time);
+    if (before == write) {
+      // The write has arrived, and may wait in a queue of the node.
+      for (const RowId job : at(last).kind == Row::Kind::delivered ? children(last) : std::vector<RowId>{})
+        if (at(job).kind == Row::Kind::wait || at(job).kind == Row::Kind::take)
+          if (const Span span = locate(job, time); span.kind <= Span::Kind::work) return span;
+      return open_span(last, time);
+    }
     if (first.row == kNoRow && at(last).kind != Row::Kind::delivered) first = open_span(last, time);
   }
   return first;

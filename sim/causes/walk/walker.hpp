@@ -109,8 +109,8 @@ class Walker {
   const Stored* stored_of(RowId row) const;
   /// The name of a row's resource or stored value. May be empty.
   std::string_view item_name(RowId row) const;
-  /// Rows with the same key count as the same place: kind, resource or timer, and group of nodes.
-  using Place = std::tuple<int, std::string_view, GroupId>;
+  /// Rows with the same key count as the same place: kind, resource or timer, and one or two groups of nodes.
+  using Place = std::tuple<int, std::string_view, GroupId, GroupId>;
   Place place_of(const Span& span) const;
   std::span<const RowId> rows_of(ItemId item) const { return of_item_[item]; }
   /// In the order of the run.
@@ -122,6 +122,8 @@ class Walker {
   RowId origin_of(RowId row) const;
   /// The row with which the row's handler began.
   RowId handler_of(RowId row) const;
+  /// The last message of the row's job. kNoRow if it has sent none.
+  RowId sending_of(RowId row) const;
   /// Finds the last thing that went wrong on the path to a row. It does not go beyond `origin`.
   Cause cause_of(RowId row, RowId origin = kNoRow);
   /// The same for a change of state. If the path shows nothing, a mark of its event may.
@@ -136,6 +138,8 @@ class Walker {
   std::optional<std::vector<TimePart>> time_to(RowId row, SimTime from, RowId origin = kNoRow) const;
   /// Finds the work that follows from a row at that time. With a `peer`, only messages to it count.
   Span locate(RowId from, SimTime time, NodeId peer = kNobody) const;
+  /// The real end of a span that was cut off at the time of a question. kForever if it is not recorded.
+  SimTime end_of(const Span& span) const;
   /// Why that work was not done at that time.
   Cause cause_of_delay(RowId from, SimTime time, NodeId peer = kNobody);
   /// The take that held the resource at that time; kNoRow if none did. `choice` selects among several.

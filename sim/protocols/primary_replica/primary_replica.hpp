@@ -102,7 +102,7 @@ struct PrimaryReplica {
   enum class Timer : std::uint8_t { alive, connect, apply, late, lease, flush, own_writes };
   static constexpr std::string_view timer_names[] = {"alive", "connect", "apply",     "late",
                                                      "lease", "flush",   "own-writes"};
-  enum Awaited : std::uint8_t { kConfirmation, kOwnWrite };
+  enum Awaited : std::uint8_t { kConfirmation, kOwnWrite, kApplier };
   static constexpr causes::Resource resources[] = {
       {.name = "confirmation",
        .says = {"the confirmation of replicas ({needs} needed, {has} connected)",
@@ -110,7 +110,10 @@ struct PrimaryReplica {
        .kind = causes::Resource::Kind::condition},
       {.name = "own-write",
        .says = {"its client's last write", "la última escritura de su cliente"},
-       .kind = causes::Resource::Kind::condition}};
+       .kind = causes::Resource::Kind::condition},
+      {.name = "apply-worker",
+       .says = {"an apply worker", "un hilo de aplicación"},
+       .capacity = "apply-workers"}};
   enum Remembered : std::uint8_t { kValue, kRole, kReplicas };
   static constexpr causes::Stored stored[] = {
       {.name = "value", .says = {"the key {key}", "la clave {key}"}, .is_replicated = true},

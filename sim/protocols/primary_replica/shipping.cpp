@@ -23,6 +23,9 @@ void discard(Context<PrimaryReplica>& ctx, const Entry& entry) {
   ctx.history(entry.operation, Outcome::discard, static_cast<std::size_t>(RegisterCall::put), entry.key,
               entry.value);
 }
+/// The job that applies the write after `before` others. Jobs of clients have small numbers.
+std::uint64_t job_of_write(std::uint64_t before) { return ~before; }
+
 }  // namespace
 
 /// MySQL: SOURCE_CONNECT_RETRY, 60 s. PostgreSQL: wal_retrieve_retry_interval, 5 s.
@@ -148,6 +151,11 @@ void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const Ship& ship) {
   for (const Written& write : ship.writes) append(write);
   durable.epoch = ship.epoch;
   apply(ctx);
+  if (ctx.records_causes() && ctx.config().apply_delay == Duration{0})
+    for (std::uint64_t i =
+             std::max<std::uint64_t>(ship.previous.value, durable.log.committed().value + applying_.size());
+         i < durable.log.last().value; ++i)
+      ctx.wait(kApplier, job_of_write(i));
   report(ctx);
 }
 
@@ -182,6 +190,8 @@ bool PrimaryReplica::join(Ctx& ctx, const Ship& ship) {
 
 void PrimaryReplica::rewind(Ctx& ctx, const Ship& ship) {
   const Removed removed = durable.log.truncate(ship.previous);
+  for (std::size_t i = 0; i < removed.entries.size(); ++i)
+    ctx.release(kApplier, job_of_write(ship.previous.value + i));
   durable.times.resize(static_cast<std::size_t>(ship.previous.value));
   std::vector<OperationId> kept;
   kept.reserve(ship.writes.size());
@@ -220,6 +230,10 @@ void PrimaryReplica::apply(Ctx& ctx) {
       apply_one(ctx);
       continue;
     }
+    // A worker that sleeps through `apply-delay` is not busy.
+    const auto scope =
+        config.apply_delay == Duration{0} ? ctx.take(kApplier, job_of_write(before)) : causes::Scope(nullptr);
+    if (config.apply_delay == Duration{0}) ctx.put_aside(job_of_write(before));
     const LocalTime done = ctx.now() + std::max(delay, Duration{0}) + takes;
     // A worker that is done early waits. Source: MySQL, replica_preserve_commit_order.
     applying_.push_back(applying_.empty() ? done : std::max(done, applying_.back()));
@@ -248,6 +262,8 @@ void PrimaryReplica::end_apply(Ctx& ctx) {
 void PrimaryReplica::apply_one(Ctx& ctx) {
   ReplicatedLog& log = durable.log;
   const Duration lag = ctx.wall() - durable.times[static_cast<std::size_t>(log.committed().value)];
+  const auto scope = ctx.resume(job_of_write(log.committed().value));
+  ctx.release(kApplier, job_of_write(log.committed().value));
   log.commit({log.committed().value + 1});
   if (ctx.records_causes())
     ctx.copied(kValue, {log.at(log.committed()).key}, log.at(log.committed()).operation.value);

@@ -81,7 +81,8 @@ struct Server {
        .says = {"{node} is shutting down, and refuses new requests",
                 "{node} se está apagando y rechaza las peticiones nuevas"}},
       {.name = "breaker",
-       .says = {"the circuit breaker of {node} is open", "el circuit breaker de {node} está abierto"}},
+       .says = {"the circuit breaker of {node} is open", "el circuit breaker de {node} está abierto"},
+       .setting = "breaker.reset-timeout"},
       {.name = "errors",
        .says = {"{node} is set to answer with errors", "{node} está configurado para responder con errores"},
        .setting = "errors"}};

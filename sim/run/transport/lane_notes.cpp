@@ -22,6 +22,13 @@ void Lanes::note_sending(const RunState& run, ConnectionIndex index, std::uint32
   Transit& sent = transport_.transits()[message];
   c.last_message = sent.message;
   if (sent.has_left) return;
+  // After a loss, the sender waits for its retransmission before it sends anything new.
+  if (c.sends() && c.last_stall && c.last_stall->time >= c.sender.stuck_since() && !c.sender.wakes_at())
+    return run.note({.kind = NoteKind::stalled,
+                     .node = c.to,
+                     .message = sent.message,
+                     .drop = static_cast<std::uint8_t>(c.last_stall->why),
+                     .fault = c.last_stall->fault});
   if (c.sends()) return run.note(lane_note(NoteKind::wait, c, sent.message));
   if (c.handshake_lost_to == kNoFault) return;
   const Drop why = transport_.reaches(run, c.from, c.to) ? Drop::degraded : Drop::cut;
@@ -59,6 +66,7 @@ void Lanes::note_crossing(const RunState& run, std::uint32_t number, std::pair<N
 void Lanes::note_stall(const RunState& run, std::uint32_t number, Drop why, FaultId fault) {
   if (!run.takes_notes()) return;
   const Segment& segment = streams_.segments[number];
+  streams_.connections[segment.connection].last_stall = {run.now(), why, fault};
   const Connection& c = streams_.connections[segment.connection];
   const auto* first = c.state == Connection::State::opening ? c.messages.begin() : c.messages.end();
   if (segment.kind == Segment::Kind::fragment)

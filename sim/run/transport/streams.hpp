@@ -84,6 +84,13 @@ struct Connection {
   std::optional<TwoWay> two_way;
   /// The last message that was sent on it. Only notes need it.
   EventId last_message = kNoEvent;
+  /// The last packet that was lost or held. Only notes need it.
+  struct Stall {
+    SimTime time{};
+    Drop why = Drop::none;
+    FaultId fault = kNoFault;
+  };
+  std::optional<Stall> last_stall;
 
   /// Whether fragments leave on it.
   bool sends() const { return state == State::open || state == State::closing; }
