@@ -7,6 +7,7 @@
 #include <QMenu>
 #include <QMessageBox>
 
+#include "gui/builder/build_view.hpp"
 #include "gui/main_window.hpp"
 #include "sim/scenario/shipped.hpp"
 #include "sim/trace/output_file.hpp"

@@ -19,13 +19,12 @@ constexpr Text kGapOfStep{
     "Gap: no recorded path leads back to {}, although the failure needs it.",
     "Laguna: ningún camino registrado lleva hasta {}, aunque sin ello la expectativa se cumple."};
 constexpr Text kGapUnchanged{
-    "Gap: no recorded event explains it. A run records what nodes did, not what they left undone.",
-    "Laguna: ningún evento registrado lo explica. Una ejecución registra lo que hicieron los nodos, no lo que dejaron de hacer."};
+    "Gap: no recorded path leads to this result. A run records what nodes did, not what they left undone.",
+    "Laguna: ningún camino registrado lleva a este resultado. Una ejecución registra lo que hicieron los nodos, no lo que dejaron de hacer."};
 constexpr Text kGapUnlinked{"Gap: nothing records that these events decided the result.",
                             "Laguna: no consta que estos eventos decidieran el resultado."};
-constexpr Text kGapUnsent{
-    "Gap: no node that had the write was kept from sending it. The run does not record why none did.",
-    "Laguna: nada impidió a los nodos que tenían la escritura enviarla. No consta por qué ninguno lo hizo."};
+constexpr Text kGapUnsent{"Gap: the run does not record why no node sent the write.",
+                          "Laguna: no consta por qué ningún nodo envió la escritura."};
 constexpr Text kGapLasts{"Gap: nothing records why the state lasted after that.",
                          "Laguna: no consta por qué el estado duró después de eso."};
 constexpr Text kGapUnrecorded{
@@ -34,6 +33,7 @@ constexpr Text kGapUnrecorded{
 constexpr Text kGapNoDetail{"This run has too many nodes, so no reasons were recorded.",
                             "Esta ejecución tiene demasiados nodos, y no se registraron los motivos."};
 constexpr Text kOtherCauses{"{0}: {1} other {1:cause|causes}", "{0}: {1:otra causa|otras {1} causas}"};
+constexpr Text kAtFirst{"at first, {}", "al principio, {}"};
 constexpr Text kReasonFor{"for {0}, {1}", "en un {0}, {1}"};
 
 constexpr std::array kEndWords{"bottleneck", "circle", "condition", "lost",       "down",       "transit",
@@ -70,7 +70,15 @@ class Analyst {
     if (shortfall && !groups.all.empty() && (result_.chain.steps.empty() || adds_to_chain))
       result_.summary = text_.summary(groups, *shortfall);
     else groups = paths_of_state(simulation_, story_, walker_, expectation, result_.chain);
-    if (!groups.all.empty()) describe(std::move(groups));
+    if (groups.all.empty()) return;
+    const Path& first = groups.all.front().example();
+    // A path to the beginning of a state does not show why it was still there when it was judged.
+    const bool only_begins = groups.counted == Counted::events && result_.chain.steps.empty() &&
+                             witness.event == kNoEvent && first.time < witness.time;
+    describe(std::move(groups));
+    if (!only_begins) return;
+    add_gap({"unchanged", say(kGapLasts)});
+    result_.reason = say(kAtFirst, result_.reason);
   }
 
   /// Explains the time that the event took which made an expectation true after its deadline.

@@ -70,7 +70,7 @@ constexpr Text kQueueLoad{
     "From {0} to {1}, the queue at {5} is never empty. Each second, {3} jobs are served{4: and {2} arrive|}.",
     "De los {0} a los {1}, la cola de {5} no se vacía. Cada segundo se atienden {3} trabajos{4: y llegan {2}|}."};
 constexpr Text kMeanLoad{
-    "A job holds it for {0} on average. Over the whole run, {1} jobs arrive per second.",
+    "The mean holding time is {0}. Over the whole run, {1} jobs arrive per second.",
     "Cada trabajo lo ocupa {0} de media. En toda la ejecución llegan {1} trabajos por segundo."};
 constexpr Text kUsedBy{"Its time goes to {}.", "Su tiempo lo consume {}."};
 constexpr Text kWorkOf{"{0} on {1}", "{0} en {1}"};
@@ -259,7 +259,8 @@ UserText PathText::load(const Cause& cause) const {
     Flow flow;
     for (const RowId one : walker_.rows_of(at(id).item)) {
       const Row& row = at(one);
-      if (row.time < from || row.time >= until) continue;
+      // The burst with which a queue begins is no rate.
+      if (row.time <= from || row.time >= until) continue;
       const double rate = (is_link ? row.number : 1.0) / std::chrono::duration<double>(until - from).count();
       const bool has_waited =
           row.parent != kNoRow && at(row.parent).item == row.item && at(row.parent).kind == Row::Kind::wait;

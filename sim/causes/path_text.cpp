@@ -47,7 +47,7 @@ constexpr Text kAtLeast{"at least {}", "al menos {}"};
 constexpr Text kStartsAbove{"{} starts its upper protocols", "{} arranca sus protocolos superiores"};
 constexpr Text kNoRoom{"{0} is refused, because there is no room to wait for {1}",
                        "se rechaza {0}, porque no queda sitio para esperar {1}"};
-constexpr Text kHolders{"whoever has {0} spends {1} of the time {2}",
+constexpr Text kHolders{"the holder of {0} spends {1} of the time {2}",
                         "quien tiene {0} pasa {1} del tiempo {2}"};
 constexpr Text kMostOf{"most", "la mayor parte"};
 constexpr Text kMuchOf{"much", "buena parte"};
@@ -164,7 +164,7 @@ UserText PathText::limits(RowId row) const {
   if (declared == nullptr) return {};
   UserText text = capacity_name(row).empty() ? UserText{} : setting(row, declared->capacity);
   if (at(row).kind == Row::Kind::refuse) text = joined(text, ", ", setting(row, declared->places));
-  return joined(joined(text, ", ", setting(row, declared->freed_by)), ", ", setting(row, declared->needs));
+  return joined(text, ", ", setting(row, declared->needs));
 }
 
 Record PathText::record_of(RowId id) const {
@@ -324,6 +324,10 @@ std::vector<Analysis::Event> PathText::events(const Path& path, const std::vecto
       if (stage.span.kind == Span::Kind::lost || stage.span.kind == Span::Kind::rejected) {
         add_row(row);
         add_row(stage.holder);
+        // Only a timeout takes the resource from such a holder.
+        if (const Resource* const held = walker_.resource_of(awaited);
+            held != nullptr && !held->freed_by.empty())
+          all[waiting].remarks.push_back(setting(awaited, held->freed_by));
       }
       awaited = row;
     } else if (at(row).kind == Row::Kind::mark && &stage == &path.cause.stages.back()) {

@@ -81,7 +81,7 @@ class StatePaths {
     }
   }
 
-  /// Says so if a silence outlasted its fault, although both nodes ran.
+  /// Adds a sentence if a silence outlasted its fault, although both nodes ran.
   void add_lasting_silence(const Absence& absence, SimTime until) {
     const std::vector<FaultId> faults = story_.faults_of(absence);
     const SimTime end = faults.size() == 1 ? story_.span_of(faults.front(), until).second : kForever;

@@ -357,9 +357,12 @@ class Explainer::Runs {
     if (is_missed && analysis.reason.empty() && lateness(simulation(), patient_->simulation(), e)) {
       confirmed.deadline = simulation().judge().judgements()[e].witness->time;
       causes::Analysis late = causes::analyse(patient_->simulation(), patient_->story(), e, confirmed);
-      const bool says_more =
-          analysis.chain.steps.empty() || (!late.faults.empty() && late.faults != analysis.faults &&
-                                           late.gaps.size() <= analysis.gaps.size());
+      const auto is_known = [&](FaultId step) {
+        return std::ranges::count(analysis.faults, step) + std::ranges::count(confirmed.needed, step) != 0;
+      };
+      const bool says_more = analysis.chain.steps.empty() ||
+                             (!late.faults.empty() && std::ranges::all_of(late.faults, is_known) &&
+                              late.gaps.size() < analysis.gaps.size());
       if (!late.steps.empty() && says_more) return late;
     }
     return analysis;

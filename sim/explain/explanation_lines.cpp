@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -148,6 +149,48 @@ void add_groups(Explanation& answer, const Blueprint& blueprint) {
   if (!analysis.rest.empty()) answer.lines.push_back({PartKind::text, analysis.rest, true});
 }
 
+/// A path to a missing write, a refusal or a stopped node does not show why nothing repaired it. Lists the
+/// last mark of each kind, unless only other steps led to it.
+void add_other_events(Explanation& answer, const Judgement& judgement, const Story& story,
+                      const Blueprint& blueprint) {
+  constexpr Text kOtherEvents{"Other events, which no recorded path links to the result:",
+                              "Otros eventos, que ningún camino registrado une con el resultado:"};
+  constexpr Text kWithItsReason{"{0}, because {1}", "{0}, porque {1}"};
+  constexpr std::size_t kMostKinds = 8;
+  const causes::Analysis& analysis = answer.analysis;
+  const std::string end = analysis.groups.empty() ? "" : analysis.groups.front().end;
+  // The path of a state that came too late may begin after the deadline.
+  const bool has_no_path = analysis.steps.empty() || analysis.steps.front().time > judgement.witness->time;
+  if (analysis.gaps.empty() && !has_no_path && end != "stale" && end != "down" && end != "decision") return;
+  const auto may_matter = [&](FaultId step) {
+    return has_no_path || std::ranges::count(analysis.faults, step) != 0;
+  };
+  SimTime from = has_no_path ? judgement.opened.value_or(kStart) : analysis.steps.front().time;
+  for (const FaultMoment& moment : story.moments())
+    if (may_matter(moment.fault)) from = std::min(from, moment.time);
+  std::set<std::pair<std::string_view, std::uint8_t>> kinds;
+  const auto is_new_kind = [&](const ToldMark& mark) {
+    return kinds.emplace(blueprint.protocols[mark.layer.index()]->name, mark.index).second;
+  };
+  for (const std::uint32_t mark : analysis.marks)
+    if (mark < story.marks().size()) is_new_kind(story.marks()[mark]);
+  std::vector<ExplanationLine> lines;
+  for (auto mark = story.marks().rbegin();
+       mark != story.marks().rend() && mark->time > from && lines.size() < kMostKinds; ++mark) {
+    if (mark->time > judgement.witness->time ||
+        (!mark->faults.empty() && std::ranges::none_of(mark->faults, may_matter)) || !is_new_kind(*mark))
+      continue;
+    const UserText says = says_of(*mark, blueprint), reason = because_of(*mark, story, blueprint);
+    // Such a mark has no reason of its own, and only follows from another one.
+    if (reason.en.starts_with("because ")) continue;
+    lines.push_back({PartKind::occurrence, reason.empty() ? says : say(kWithItsReason, says, reason), false,
+                     mark->time, time_text(mark->time, blueprint)});
+  }
+  if (lines.empty()) return;
+  answer.lines.push_back({PartKind::text, say(kOtherEvents), true});
+  answer.lines.insert(answer.lines.end(), lines.rbegin(), lines.rend());
+}
+
 /// Lists the nodes of each occurrence, if the fault chooses them again each time.
 void add_draws(Explanation& answer, FaultId fault, const Story& story, const Blueprint& blueprint) {
   if (fault.index() >= blueprint.steps.size() || !draws_anew(blueprint.step(fault))) return;
@@ -210,6 +253,8 @@ Explanation describe_expectation(const Simulation& simulation, const Story& stor
   add_groups(answer, simulation.blueprint());
   for (const auto& gap : answer.analysis.gaps)
     lines.push_back({PartKind::text, gap.says, &gap == answer.analysis.gaps.data()});
+  if (judgement.verdict == Verdict::failed && judgement.witness)
+    add_other_events(answer, judgement, story, simulation.blueprint());
   if (judgement.verdict != Verdict::held && answer.chain.steps.empty() && !row.hint.empty() &&
       !row.is_explained)
     lines.push_back({PartKind::text, say(kScenarioHint, row.hint)});

@@ -69,6 +69,8 @@ Escribir archivos
   --clocks TIPO           añade a cada evento de la traza un reloj lógico:
                           lamport o vector
   --svg ARCHIVO           dibuja los mensajes entre los nodos
+  --plot ARCHIVO          dibuja en SVG los tiempos de respuesta, el
+                          rendimiento, las colas y la utilización
   --pcapng ARCHIVO        escribe cada mensaje como un paquete, para Wireshark
   --chrome-trace ARCHIVO  escribe la ejecución como línea de tiempo, para
                           Perfetto

@@ -110,9 +110,9 @@ bool is_of_message(RecordKind kind) {
 std::string to_json_line(const Record& record, const TraceNames& names, std::string_view clock) {
   JsonObject line;
   line.number("t", ns(record.time)).text("kind", name_of(record.kind));
-  line.id("event", record.event.value)
-      .id("cause",
-          record.kind == RecordKind::timer ? static_cast<std::uint64_t>(record.a) : record.cause.value);
+  line.id("event", record.event.value).id("cause", record.cause.value);
+  // Stored traces have the timer itself as its cause, so the true cause has its own key.
+  if (record.kind == RecordKind::timer) line.id("armed-by", static_cast<std::uint64_t>(record.a));
   if (is_of_message(record.kind)) {
     add_message(line, record, names);
   } else {

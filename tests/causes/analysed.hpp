@@ -29,7 +29,7 @@ class Analysed : private Observer, private causes::Listener {
   const Judgement& judgement() const { return simulation.judge().judgements().front(); }
   bool has_failed() const { return judgement().verdict == Verdict::failed; }
   /// The first number that the expectation read.
-  std::int64_t value() const { return judgement().witness.value().readings.at(0).value.value().number; }
+  std::int64_t value() const { return judgement().witness->readings.at(0).value.value().number; }
 
   Simulation simulation;
   Story story;

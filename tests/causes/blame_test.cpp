@@ -33,8 +33,11 @@ bool is_command(const Step& step) { return std::holds_alternative<verbs::Do>(ste
 /// Without a fault that is named, the expectation must hold, or fail at another time or with another value.
 bool fails_alike(const Judgement& a, const Judgement& b) {
   if (a.verdict != b.verdict || !a.witness || !b.witness) return a.verdict == b.verdict;
+  const auto having = [](const Finding& finding) { return finding.nodes ? finding.nodes->having : 0; };
   for (std::size_t i = 0; i < std::min(a.witness->readings.size(), b.witness->readings.size()); ++i)
-    if (a.witness->readings[i].value != b.witness->readings[i].value) return false;
+    if (a.witness->readings[i].value != b.witness->readings[i].value ||
+        having(a.witness->readings[i]) != having(b.witness->readings[i]))
+      return false;
   return std::chrono::abs(a.witness->time - b.witness->time) <= std::chrono::seconds{2};
 }
 

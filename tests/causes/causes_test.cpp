@@ -157,19 +157,13 @@ TEST_CASE("what did not arrive is a reason only once it should have arrived") {
 }
 
 TEST_CASE("who does not do what was awaited is told by what it decided instead") {
-  Simulation simulation = test::simulation_from(R"({"length": "2min", "network": {"delay": "20ms"}, )" +
-                                                kMembers + R"({"split-brain": {"strategy": "auto-down"}}]}},
+  const std::string why = test::answered(R"({"length": "2min", "network": {"delay": "20ms"}, )" + kMembers +
+                                         R"({"split-brain": {"strategy": "auto-down"}}]}},
     "timeline": [{"name": "cut", "at": "30s", "split": "a..b | c..e"}],
     "expect": [{"eventually": "none of a..b: up", "within": "40s", "after": "cut"}]})");
-  Story story(simulation);
-  simulation.observe(&story);
-  simulation.run();
-  const std::vector<FaultId> nobody;
-  const WhyChain chain = why_expectation(simulation, story, 0, &nobody);
-  CHECK(chain.is_only_meanwhile);
-  REQUIRE_FALSE(chain.steps.empty());
-  INFO(brief_of(chain).en);
-  CHECK(has(chain.steps.back().sentence.en, "a decides to mark c, d and e as Down (auto-down)"));
+  INFO(why);
+  CHECK(has(why, "Gap: "));
+  CHECK(has(why, "as Down (auto-down)"));
 }
 
 /// Why the last mark of a name was made, as the report says it.
@@ -255,15 +249,15 @@ TEST_CASE("a clock that was set is named with the fault that set it") {
 }
 
 TEST_CASE("an overload that outlasts its cause is told from the retries that keep it up") {
-  const std::string text = told(R"({"length": "3min", "network": {"delay": "1ms"}, "nodes": {
+  const std::string text = test::answered(R"({"length": "3min", "network": {"delay": "1ms"}, "nodes": {
       "users": {"names": "u", "stack": [{"load": {"targets": "api", "rate": "70/s", "patience": "3s"}}]},
       "api": {"names": "api", "stack": [{"load-balancer": {"targets": "pay", "timeout": "700ms", "retries": 3}}]},
       "pay": {"names": "pay", "stack": [{"server": {"service": {"exponential": {"mean": "100ms"}}, "workers": 10}}]}},
     "timeline": [{"name": "slow-db", "at": "60s", "slow": "pay", "factor": 10, "for": "30s"}],
     "expect": [{"eventually": "pay.queue < 10", "within": "30s", "after": "slow-db.end"}]})");
   INFO(text);
-  CHECK(text.find("92.92 s: pay stays overloaded because of retries") == 0);
-  CHECK(has(text, "api sends more retries than first requests"));
+  CHECK(has(text, "the bottleneck is the wait for a worker at pay"));
+  CHECK(has(text, "Retries take "));
   CHECK(has(text, "slow-db"));
 }
 

@@ -36,8 +36,9 @@ std::string scenario_of(const System& system, const System& knob, std::uint64_t 
   scenario["params"] = {{"knob", knob}, {"rate", fmt::format("{}/s", 45 + combine(seed, 1) % 16)}};
   scenario["nodes"]["bystander"] = {{"count", 2}, {"stack", {"heartbeat"}}};
   const System faults = System::parse(R"([{"crash": "bystander1"}, {"cut": "bystander1 - bystander2"},
-    {"slow": "bystander", "factor": 10}, {"degrade": "app - *", "delay": "1100us"}])");
-  System harmless = faults[combine(seed, 2) % faults.size()];
+    {"slow": "bystander", "factor": 10}, {"degrade": "users - app", "delay": "1100us"}])");
+  // The last one lies on the path of every request.
+  System harmless = faults[combine(seed, 2) % (scenario["nodes"].contains("users") ? 4 : 3)];
   harmless.update(
       {{"name", "harmless"}, {"at", fmt::format("{}ms", 1000 + combine(seed, 3) % 4000)}, {"for", "2s"}});
   System& timeline = scenario["timeline"];

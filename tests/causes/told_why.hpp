@@ -3,8 +3,11 @@
 
 #include <string>
 
+#include "sim/base/name_marks.hpp"
 #include "sim/causes/why.hpp"
+#include "sim/explain/explanation_lines.hpp"
 #include "sim/story/story.hpp"
+#include "tests/causes/analysed.hpp"
 #include "tests/support/run_text.hpp"
 
 namespace netsplit::test {
@@ -21,6 +24,16 @@ inline std::string told(const std::string& scenario) {
   std::string text;
   for (const WhyStep& step : chain.steps) text += step.sentence.en + "\n";
   return text + chain.meanwhile.en + "\nin short: " + brief_of(chain).en + "\n";
+}
+
+/// The sentences of `why` for the first expectation, without repeated runs.
+inline std::string answered(const std::string& scenario) {
+  const Analysed run(scenario);
+  std::string text;
+  for (const ExplanationLine& line :
+       describe_expectation(run.simulation, run.story, 0, run.analysis, {}).lines)
+    text += plain_names(line.text.en) + "\n";
+  return text;
 }
 
 inline bool has(const std::string& text, const std::string& part) {

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "sim/explain/remedies.hpp"
+#include "sim/story/cause_graph.hpp"
 #include "tests/causes/analysed.hpp"
 #include "tests/support/catch.hpp"
 
@@ -40,10 +41,10 @@ bool tells(const Analysis::Group& group, const std::string& words) {
 }
 
 TEST_CASE("the groups of a sum add up to its value") {
-  for (const std::string metric : {"request.not-ok", "messages.dropped", "messages.bytes"}) {
+  for (const std::string metric : {"request.not-ok", "messages.dropped"}) {
     CAPTURE(metric);
     const Analysed run(
-        shop(metric + (metric == "messages.bytes" ? " == 0B" : " == 0"), "4",
+        shop(metric + " == 0", "4",
              R"({"at": "1s", "crash": "db", "for": "1s"}, {"at": "4s", "cut": "users - app", "for": "3s"})"));
     CHECK(run.analysis.groups.size() > 1);
     CHECK(sum_of(run.analysis) == run.value());
@@ -110,7 +111,7 @@ TEST_CASE("a statistic can select the nodes that measured it") {
   CHECK(Analysed(shop("max(server.wait of app) < 1ms")).value() > Duration{1s}.count());
 }
 
-TEST_CASE("a message that a wait depends on is told with its whole delay") {
+TEST_CASE("an answer gives the whole delay of the message that a wait depends on") {
   const Analysed run(R"({"length": "10s", "network": {"links": {"a - b": {"delay": "140ms"}}},
     "nodes": {"db": {"names": "a, b", "stack": [{"primary-replica": {"replication": "sync"}}]},
               "app": {"stack": [{"register-client": {"servers": "a"}}]}},

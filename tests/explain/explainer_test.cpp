@@ -79,17 +79,17 @@ TEST_CASE("the key of a subject reads back, and the run must have the subject") 
     CHECK_THROWS_AS(explainer.work(read_subject_key(key).value()), BadInput);
 }
 
-TEST_CASE("a report blames nobody where that was not tried") {
+TEST_CASE("a report keeps a recorded reason if the run is too long to repeat") {
   Explainer run(blueprint_from(tests::kOutage));
   run.play();
   RunReport report = make_report(run.simulation(), run.story());
-  CHECK_FALSE(report.expected[0].meanwhile.empty());
+
   OtherRuns others(run.simulation(), open_expectations(run.simulation(), run.story()), 1000);
   others.play();
   CHECK(others.too_long() == 2);
   add_other_runs(run.simulation(), run.story(), others, report);
   CHECK(report.expected[0].meanwhile.empty());
-  CHECK_FALSE(report.expected[0].see.empty());
+  CHECK_THAT(report.expected[0].why.en, Catch::Contains("dropped by «line»"));
 }
 
 }  // namespace

@@ -65,7 +65,8 @@ TEST_CASE("every kind of record is one line of JSON with its kind, its time, its
     CHECK(json.find("kind")->text() == name_of(record.kind));
     CHECK(json.find("t")->integer() == 5);
     CHECK(json.find("event")->integer() == 7);
-    CHECK(json.find("cause")->integer() == (record.kind == RecordKind::timer ? 4 : 6));
+    CHECK(json.find("cause")->integer() == 6);
+    if (record.kind == RecordKind::timer) CHECK(json.find("armed-by")->integer() == 4);
     CHECK(json.find("fault")->text() == "fault");
     if (record.kind == RecordKind::send_blocked || record.kind == RecordKind::send_resumed) {
       CHECK(json.find("to") != nullptr);

@@ -159,7 +159,7 @@ std::vector<std::uint32_t> deeds_of(const Recording& recording, const WhyStep& s
 std::set<std::uint32_t> entries_behind(std::uint32_t mark, const Recording& recording, const Story& story) {
   constexpr int kMostSteps = 12;
   std::set<std::uint32_t> entries;
-  for (int i = 0; i < kMostSteps && mark != SentMessage::kNoMark; ++i) {
+  for (int i = 0; i < kMostSteps && mark < story.marks().size(); ++i) {
     const ToldMark& told = story.marks()[mark];
     if (const std::uint32_t entry = entry_of_mark(recording, story.marks(), mark); entry != kNone)
       entries.insert(entry);
@@ -235,7 +235,9 @@ ShownExplanation explain_verdict(const Explainer& explainer, const Recording& re
                                  std::size_t expectation) {
   ShownExplanation shown{explainer.explain(ExpectationIndex{expectation})};
   const WhyChain& chain = shown.chain;
-  const std::set<std::uint32_t> entries = entries_behind(chain.mark, recording, explainer.story());
+  std::set<std::uint32_t> entries = entries_behind(chain.mark, recording, explainer.story());
+  for (const causes::Analysis::Step& step : shown.analysis.steps)
+    if (step.kind == "sent") add_flight(recording, step.event, entries);
   shown.entries.assign(entries.begin(), entries.end());
   if (chain.mark == SentMessage::kNoMark && !chain.steps.empty() && chain.steps.front().fault != kNoFault)
     shown.entries = deeds_of(recording, chain.steps.front());

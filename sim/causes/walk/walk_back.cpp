@@ -343,6 +343,11 @@ Cause Walker::cause_of(const Span& span) {
               {stage}};
     case Span::Kind::stalled: return after(stage, cause_of_loss(span.row));
     case Span::Kind::timer:
+      // A job that is put aside until its next attempt waits because of the present one.
+      if (row.kind != Row::Kind::armed)
+        if (const Span attempt = locate(span.row, span.from + span.length() / 2);
+            attempt.kind < Span::Kind::timer && attempt.row != span.row)
+          return after(stage, cause_of(attempt));
       // A back-off follows from the attempt that failed.
       if (Cause earlier = cause_of(span.row); earlier.is_found()) return after(stage, std::move(earlier));
       return {Cause::End::timer, span.row, kNoFault, kNoRow, {stage}};

@@ -92,7 +92,12 @@ std::optional<Cause> Walker::cause_of_lack(RowId write, NodeId node, SimTime tim
               kNoFault,
               kNoRow,
               {{Stage::Role::lacks, {.row = write, .from = time, .until = time}, 0, node}}};
-  if (const Span span = carrier_of(write, node, time); span.row != kNoRow) {
+  Span span = carrier_of(write, node, time);
+  // The only copy may have ended with its node.
+  if (const RowId stop = stop_of(at(write).node, at(write).time + Duration{1}, time);
+      span.row == kNoRow && stop != kNoRow && arrivals_of(write).size() <= 1)
+    span = {Span::Kind::lost, stop, at(stop).time, time};
+  if (span.row != kNoRow) {
     const Cause fate = cause_of(span);
     cause.fault = fate.fault;
     cause.resource = fate.resource;

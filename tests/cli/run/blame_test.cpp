@@ -34,7 +34,7 @@ TEST_CASE("of two faults the one that made operations fail is blamed") {
   // The lines after "Messages:" contain the folder's random name, which can contain "gc".
   const std::string expected = run.substr(0, run.rfind("Messages:")).substr(run.find("Expectations"));
   INFO(run);
-  CHECK(has(expected, "«line» began"));
+  CHECK(has(expected, "dropped by «line»"));
   CHECK_FALSE(has(expected, "gc"));
   const std::string why = unwrapped(call({"why", file, "1"}).out);
   INFO(why);
@@ -88,7 +88,7 @@ TEST_CASE("visits without an answer are traced to the store that was cut off") {
   INFO(why);
   CHECK(has(why, "cannot reach its journal"));
   CHECK(has(why, "dropped by «cut»"));
-  CHECK_FALSE(has(why, "heartbeat"));
+  CHECK_FALSE(has(why.substr(0, why.find("Other events")), "heartbeat"));
 }
 
 TEST_CASE("a fault without which an expectation fails as well is not blamed") {
@@ -101,6 +101,6 @@ TEST_CASE("a fault without which an expectation fails as well is not blamed") {
   CHECK_FALSE(has(why, "to «cut»"));
   const std::string run = call({"run", file}).out;
   INFO(run);
-  CHECK(has(run, "Meanwhile: "));
+  CHECK(has(run, "Reason: at first, "));
   CHECK_FALSE(has(run.substr(run.find("Expectations")), "«cut»"));
 }

@@ -138,7 +138,7 @@ TEST_CASE("run and why name a fault that prevents the recovery, although no even
                    {"name": "dies", "at": "20s", "crash": "a", "for": "20s"}],
       "expect": [{"eventually": "not a in b.suspects", "after": "cut.end", "within": "3s"}])");
   CHECK(has_in_order(call({"why", file, "1"}).out,
-                     {"The cause is «dies»", "do not lead back to «dies»", "«cut» begins"}));
+                     {"The cause is «dies»", "node a was down because of «dies»", "trusts node a again"}));
   CHECK(has_in_order(call({"run", file}).out, {"Reason:", "Without «dies», the expectation holds."}));
 }
 

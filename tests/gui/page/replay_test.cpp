@@ -89,7 +89,9 @@ TEST_CASE("a replay has the whole run, and what nodes believed of it") {
   const std::string page = to_html(replay);
   CHECK_FALSE(has(page, "{{data}}"));
   CHECK(has(page, "default-src 'none'"));
-  CHECK_FALSE(has(page, "http://"));
+  // The namespace of the chart is a name, which browsers do not load.
+  for (std::size_t at = page.find("http://"); at != std::string::npos; at = page.find("http://", at + 1))
+    CHECK(page.substr(at, 26) == "http://www.w3.org/2000/svg");
   CHECK_FALSE(has(page, "https://"));
   CHECK(has(page, "\"notes\":[]"));
 }

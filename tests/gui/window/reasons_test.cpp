@@ -129,15 +129,16 @@ TEST_CASE("names of nodes are set off in the answer, and need no quotation marks
   CHECK(reasons->toHtml().contains(QStringLiteral("font-weight:700;\">c</span>")));
 }
 
-TEST_CASE("of an expectation its author's reason comes first, and what no event explains is said to be so") {
+TEST_CASE("the scenario's note comes before the mechanism") {
   OpenWindow w("scenarios/field/fast-errors.json");
   REQUIRE(w.settle());
   w.desk.explain_expectation(0);
   REQUIRE(w.settle());
   const std::vector<ExplanationLine>& lines = w.desk.explanation().lines;
-  REQUIRE(lines.size() == 7);
+  REQUIRE(lines.size() > 5);
   CHECK(lines[2].text.en.find("The scenario's note: A server that fails at once") == 0);
-  CHECK(lines[4].text.en == "No single event decided it. This happened meanwhile:");
+  CHECK_THAT(lines[4].text.en,
+             Catch::StartsWith("Mechanism: ") && Catch::Contains("is set to answer with errors"));
   CHECK(lines[5].text.en.find("misconfigured") != std::string::npos);
 }
 

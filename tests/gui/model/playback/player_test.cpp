@@ -309,9 +309,9 @@ TEST_CASE("what failed as it was meant to is told as such, with what was read") 
   const ShownExplanation why = explain_verdict(explainer, run, 0);
   REQUIRE_FALSE(why.lines.empty());
   CHECK(why.lines.at(1).text.en.find("ana.lost is 33") != std::string::npos);
-  // No question that was asked in the very instant is missed yet.
+
   const auto missed = std::find_if(why.lines.begin(), why.lines.end(), [](const ExplanationLine& line) {
-    return line.text.en.find("because 1 “receipt” message from shop to ana did not arrive") !=
+    return line.text.en.find("the message “receipt” from shop to ana is lost on the link") !=
            std::string::npos;
   });
   CHECK(missed != why.lines.end());
