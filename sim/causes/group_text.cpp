@@ -284,7 +284,7 @@ UserText PathText::load(const Cause& cause) const {
     from = std::max(from, begin);
     until = std::min(walker_.backlog_of(id).second, over);
   }
-  const UserText who = users(
+  UserText who = users(
       id, from, std::max(until, at(id).kind == Row::Kind::refuse ? until : std::min(at(id).until, end)));
   const auto when = [&](SimTime time) { return time_text(time, blueprint_); };
   // Rates mean little for a queue that lasts for a few jobs.

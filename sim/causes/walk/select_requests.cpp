@@ -39,8 +39,8 @@ Cause Selection::cause_of_failure(RowId row) {
   // An answer said no. The node that sent it knows why.
   RowId decider = walker_.handler_of(row);
   if (at(decider).kind == Row::Kind::fired || !walker_.time_to(row, at(invoked).time, invoked)) {
-    Cause open = cause_of_open(invoked, at(row).time),
-          ended = walker_.cause_of_change(at(row).parent == kNoRow ? row : at(row).parent);
+    const Cause open = cause_of_open(invoked, at(row).time),
+                ended = walker_.cause_of_change(at(row).parent == kNoRow ? row : at(row).parent);
     return open.is_found() || !ended.is_found() ? open : ended;
   }
   NodeSet passed{at(row).node};

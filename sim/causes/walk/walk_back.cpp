@@ -281,7 +281,8 @@ Cause Walker::cause_of_connection(RowId id) {
 
 std::optional<Cause> Walker::cause_of_closing(RowId row, std::uint32_t lane, RowId since) {
   const std::vector<RowId>& all = closings_[lane];
-  for (auto id = std::lower_bound(all.begin(), all.end(), row); id != all.begin() && *--id >= since;)
+  for (auto id = std::make_reverse_iterator(std::lower_bound(all.begin(), all.end(), row));
+       id != all.rend() && *id >= since; ++id)
     if (std::minmax(at(*id).node, at(*id).other) == std::minmax(at(row).node, at(row).other) &&
         at(*id).parent != kNoRow) {
       Cause cause = cause_of_change(at(*id).parent);

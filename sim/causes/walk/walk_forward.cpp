@@ -171,7 +171,7 @@ Cause Walker::cause_of_delay(RowId from, SimTime time, NodeId peer) {
   const Span last = locate(from, time, peer);
   if (last.kind == Span::Kind::nowhere) {
     // A handler may ignore an answer that says no, or that was damaged.
-    Cause cause = last.row == from ? Cause{} : cause_of(last.row, from + 1);
+    const Cause cause = last.row == from ? Cause{} : cause_of(last.row, from + 1);
     return cause.is_found() ? cause : ending(Cause::End::gap, handler_of(last.row));
   }
   if (last.kind == Span::Kind::lost || last.kind == Span::Kind::rejected) return cause_of(last);

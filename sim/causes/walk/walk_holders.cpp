@@ -79,7 +79,9 @@ Span Walker::holder_span(RowId take, SimTime time) const {
 std::optional<Stage> Walker::holders_of(const Span& wait) {
   std::map<std::pair<Place, FaultId>, std::vector<Stage>> votes;
   std::size_t held = 0;
-  for (std::size_t i = 0; i < kHolderSamples; ++i) {
+  // At one instant, a resource of the engine has one holder.
+  const std::size_t samples = wait.from == wait.until && at(wait.row).layer == kNoLayer ? 1 : kHolderSamples;
+  for (std::size_t i = 0; i < samples; ++i) {
     const SimTime time =
         wait.from + wait.length() / (2 * std::int64_t{kHolderSamples}) * static_cast<std::int64_t>(2 * i + 1);
     RowId holder = holder_at(at(wait.row).item, time, i);
@@ -92,7 +94,7 @@ std::optional<Stage> Walker::holders_of(const Span& wait) {
     votes[{place_of(span), at(span.row).fault}].push_back(
         {.role = Stage::Role::holders, .span = span, .holder = holder});
   }
-  if (2 * held < kHolderSamples) return {};
+  if (2 * held < samples) return {};
   const std::vector<Stage>& most =
       std::max_element(votes.begin(), votes.end(), [](const auto& a, const auto& b) {
         return a.second.size() < b.second.size();

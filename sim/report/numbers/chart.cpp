@@ -55,7 +55,7 @@ struct PlotPanel {
   enum class Scale : std::uint8_t { count, share, bits, log_time };
   UserText title;
   Scale scale = Scale::count;
-  std::vector<PlotLine> lines{};
+  std::vector<PlotLine> lines;
 };
 
 template <class Read>
@@ -131,7 +131,8 @@ std::vector<PlotPanel> panels_of(const Numbers& numbers) {
          PlotPanel::Scale::bits,
          {{say(kChartOffered), Pen::grey, numbers.slice, slice_means(numbers, link, &Use::offered, 8e9)},
           {say(kChartCarried), Pen::blue, numbers.slice, slice_means(numbers, link, &Use::carried, 8e9)}}});
-  PlotPanel queues{say(kChartQueues)}, use{say(kChartUse), PlotPanel::Scale::share};
+  PlotPanel queues{say(kChartQueues), PlotPanel::Scale::count, {}},
+      use{say(kChartUse), PlotPanel::Scale::share, {}};
   // The busiest one is drawn last, on top of the others.
   for (std::size_t i = numbers.curves.size(); i-- > 0;) {
     const Curve& curve = numbers.curves[i];
@@ -152,7 +153,7 @@ std::vector<PlotPanel> panels_of(const Numbers& numbers) {
 struct PlotAxis {
   bool is_log = false;
   double low = 0, high = 1;
-  std::vector<double> ticks{};
+  std::vector<double> ticks;
   /// Unit: pixels.
   double top = 0, bottom = 0;
 
@@ -165,7 +166,7 @@ struct PlotAxis {
 
 /// Requires 0 < least <= most.
 PlotAxis log_axis(double least, double most) {
-  PlotAxis axis{.is_log = true, .low = 1};
+  PlotAxis axis{.is_log = true, .low = 1, .ticks = {}};
   while (axis.low * 10 <= least) axis.low *= 10;
   axis.high = 1.4 * std::max(most, axis.low * 10);
   const double factor = axis.high / axis.low < 1e5 ? 10 : 1000;
@@ -182,7 +183,7 @@ PlotAxis axis_of(const PlotPanel& panel) {
       if (value > 0 && (least == 0 || value < least)) least = value;
     }
   if (panel.scale == PlotPanel::Scale::log_time) return most > 0 ? log_axis(least, most) : log_axis(1e6, 1e6);
-  PlotAxis axis{.high = most > 0 ? 1.08 * most : 1};
+  PlotAxis axis{.high = most > 0 ? 1.08 * most : 1, .ticks = {}};
   double step = 1e-6;
   // 1, 2, 5, 10, …
   for (int i = 0; step * 4 <= axis.high; ++i) step *= i % 3 == 1 ? 2.5 : 2;

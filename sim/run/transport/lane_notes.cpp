@@ -19,7 +19,7 @@ causes::Note lane_note(NoteKind kind, const Connection& c, EventId message) {
 
 void Lanes::note_sending(const RunState& run, ConnectionIndex index, std::uint32_t message) {
   Connection& c = streams_.connections[index];
-  Transit& sent = transport_.transits()[message];
+  const Transit& sent = transport_.transits()[message];
   c.last_message = sent.message;
   if (sent.has_left) return;
   // After a loss, the sender waits for its retransmission before it sends anything new.
