@@ -119,7 +119,7 @@ class Explainer::Runs {
                                blamed ? &*blamed : nullptr, weighty_steps(simulation(), e, others)},
                               keep_going);
       if (!analysis) return false;
-      remedies_.try_emplace(e, simulation(), index, analysis->levers, most_events());
+      remedies_.try_emplace(e, simulation(), index, analysis->levers, most_events(), options_.expectations);
       analyses_[e] = std::move(*analysis);
     }
     RemedySearch& search = remedies_.at(e);

@@ -52,9 +52,10 @@ std::int64_t failed_operations(const Simulation& simulation) {
 }  // namespace
 
 RemedySearch::RemedySearch(const Simulation& simulation, ExpectationIndex expectation,
-                           std::vector<Lever> levers, std::uint64_t most_events)
+                           std::vector<Lever> levers, std::uint64_t most_events, std::size_t stated)
     : simulation_(simulation),
       expectation_(expectation.value),
+      stated_(stated),
       levers_(std::move(levers)),
       events_left_(most_events) {}
 
@@ -129,7 +130,7 @@ void RemedySearch::judge_run() {
                            words_of(*first.value, playing_->blueprint(), Language::spanish)});
     }
   trying_.says = say(trying_.holds ? kRemedyHolds : kRemedyFails, trying_.says, reads);
-  for (std::size_t e = 0; e < before.size() && trying_.holds; ++e)
+  for (std::size_t e = 0; e < std::min(stated_, before.size()) && trying_.holds; ++e)
     if (before[e].verdict == Verdict::held && after[e].verdict == Verdict::failed)
       trying_.says = joined(trying_.says, " ", say(kRemedyBreaks, e + 1));
   if (const std::int64_t was = failed_operations(simulation_), is = failed_operations(*playing_);

@@ -17,8 +17,9 @@ namespace netsplit {
 class RemedySearch {
  public:
   /// `simulation` must be finished and must outlive this object. No run begins after `most_events`.
+  /// Only the first `stated` expectations are the user's; a lesson adds others.
   RemedySearch(const Simulation& simulation, ExpectationIndex expectation, std::vector<causes::Lever> levers,
-               std::uint64_t most_events);
+               std::uint64_t most_events, std::size_t stated);
 
   /// Continues until the last run ends. Returns false if `keep_going` paused it.
   bool play(const std::function<bool()>& keep_going);
@@ -35,7 +36,7 @@ class RemedySearch {
   void judge_run();
 
   const Simulation& simulation_;
-  std::size_t expectation_;
+  std::size_t expectation_, stated_;
   std::vector<causes::Lever> levers_;
   std::uint64_t events_left_;
   std::size_t next_ = 0;

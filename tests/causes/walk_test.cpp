@@ -76,7 +76,7 @@ TEST_CASE("the bottleneck is behind the longest queue, and its remedy can be rep
   const Analysed run(shop(claim));
   CHECK(run.analysis.bottleneck.value().node == "db");
   CHECK(run.analysis.bottleneck.value().setting == "server.workers");
-  RemedySearch search(run.simulation, ExpectationIndex{0}, run.analysis.levers, 1'000'000);
+  RemedySearch search(run.simulation, ExpectationIndex{0}, run.analysis.levers, 1'000'000, 1);
   REQUIRE(search.play({}));
   const Remedy& remedy = search.remedies().at(0);
   CHECK(remedy.on == "db");
