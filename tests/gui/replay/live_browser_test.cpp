@@ -176,7 +176,7 @@ TEST_CASE("nodes are chosen and crashed without a mouse, and the page says why",
   browser().type("#playhead", kEnd);
   browser().click("#why");
   REQUIRE(wait_until([] { return is_shown("#reasons"); }));
-  CHECK(shown_text("#reasons").size() > 20);
+  CHECK(wait_until([] { return shown_text("#reasons").size() > 20; }));
 }
 
 TEST_CASE("a scenario that is typed into the page runs, or is told what is wrong with it", "[.live]") {
