@@ -13,6 +13,7 @@
 #include "sim/base/encoding.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/markup.hpp"
+#include "sim/scenario/latin_letters.hpp"
 #include "sim/scenario/problem.hpp"
 
 namespace netsplit::marks {
@@ -148,19 +149,16 @@ std::multiset<std::string> name_words(std::string_view name) {
 }  // namespace
 
 std::string plain_name(std::string_view name) {
-  // The base letters of U+00C0 to U+00DF, and of their lower case.
-  constexpr std::string_view kLatinLetters = "aaaaaaaceeeeiiiidnoooooxouuuuyts";
+  const std::string letters = in_plain_letters(name);
   std::string plain;
-  for (std::size_t at = 0; at < name.size(); ++at) {
-    const char c = name[at];
-    if (c == '\xC3' && at + 1 < name.size())
-      plain += kLatinLetters[static_cast<unsigned char>(name[++at]) % kLatinLetters.size()];
-    else if (c == '\xCC') ++at;  // macOS writes an accent as a character of its own.
+  for (std::size_t at = 0; at < letters.size(); ++at) {
+    const char c = letters[at];
+    if (c == '\xCC') ++at;  // macOS writes an accent as a character of its own.
     else if (is_letter(c) || is_digit(c) || static_cast<unsigned char>(c) > 127) plain += c;
     // Moodle drops apostrophes from the names of files.
     else if (c != '\'' && !plain.empty() && plain.back() != '-') plain += '-';
   }
-  return lower_case(plain.substr(0, plain.find_last_not_of('-') + 1));
+  return plain.substr(0, plain.find_last_not_of('-') + 1);
 }
 
 std::optional<std::size_t> find_person(const std::vector<Person>& all, const Person& wanted) {

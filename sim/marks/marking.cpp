@@ -227,12 +227,16 @@ Marks mark_class(const Key& key, const course::Course& course, const Submissions
     if (own.file.empty() && own.remarks.empty() && (has_exercises || own.predictions.empty()))
       marks.students.back().remarks.push_back(say(own.predictions.empty() ? kNoFile : kNoExercises));
   }
+  std::vector<bool> has_changed(lessons);
+  std::transform(key.lessons.begin(), key.lessons.end(), has_changed.begin(), [&](const Key::Lesson& lesson) {
+    return !lesson.digest.empty() && lesson.digest != digest_of(lesson_of(lesson, course));
+  });
   const std::vector<Json> results = crew.map(count * lessons, [&](std::size_t task) {
     const std::size_t student = first + task / lessons, lesson = task % lessons;
     if (key.lessons[lesson].digest.empty()) return Json::array();
     const course::Lesson& today = lesson_of(key.lessons[lesson], course);
     Key::Version version = key.students[student].versions[lesson];
-    if (key.lessons[lesson].digest != digest_of(today)) version.least = 0;
+    if (has_changed[lesson]) version.least = 0;
     return packed_marks(mark_exercise(today, version, submissions.of_students[student].exercises, rules));
   });
   for (std::size_t position = 0; position < lessons; ++position) {
@@ -249,8 +253,7 @@ Marks mark_class(const Key& key, const course::Course& course, const Submissions
       });
     }
     if (assigned.digest.empty()) continue;
-    if (assigned.digest != digest_of(lesson))
-      marks.remarks.push_back(say(kInLesson, lesson.number, kExerciseChanged));
+    if (has_changed[position]) marks.remarks.push_back(say(kInLesson, lesson.number, kExerciseChanged));
     const std::vector<Marks::Item> items = exercise_items(lesson);
     for (std::size_t part = 0; part < items.size(); ++part)
       add_item(marks, items[part],
