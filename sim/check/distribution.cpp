@@ -25,8 +25,9 @@ void Distribution::settle() const {
     std::inplace_merge(recent_.begin(), recent_.begin() + middle, recent_.end());
   }
   fresh_.clear();
-  if (recent_.size() < kMostRecent + count_ / kMostRecent) return;
-  auto merged = std::make_shared<std::vector<std::int64_t>>(count_);
+  const std::size_t stored = count_ - zeros_;
+  if (recent_.size() < kMostRecent + stored / kMostRecent) return;
+  auto merged = std::make_shared<std::vector<std::int64_t>>(stored);
   if (settled_) {
     std::merge(settled_->begin(), settled_->end(), recent_.begin(), recent_.end(), merged->begin());
   } else {
@@ -38,6 +39,8 @@ void Distribution::settle() const {
 
 std::int64_t Distribution::at_rank(std::size_t rank) const {
   INVARIANT(rank >= 1 && rank <= count_, "no value has this rank");
+  if (rank > negatives_ + zeros_) rank -= zeros_;
+  else if (rank > negatives_) return 0;
   if (!fresh_.empty()) settle();
   // How many of the `rank` smallest are recent ones: the least number that leaves no smaller value out.
   const std::size_t settled = settled_ ? settled_->size() : 0;

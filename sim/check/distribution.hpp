@@ -16,11 +16,16 @@ namespace netsplit {
 class Distribution {
  public:
   void add(std::int64_t value) {
-    fresh_.push_back(value);
     ++count_;
+    if (value == 0) {
+      ++zeros_;
+      return;
+    }
+    if (value < 0) ++negatives_;
+    fresh_.push_back(value);
     billions_ += value / kBillion;
     rest_ += value % kBillion;
-    if (fresh_.size() >= kMostFresh && fresh_.size() >= count_ / 8) settle();
+    if (fresh_.size() >= kMostFresh && fresh_.size() >= (count_ - zeros_) / 8) settle();
   }
   std::size_t count() const { return count_; }
   /// The value of rank `rank`, the smallest being 1. Requires 1 <= rank <= count().
@@ -46,6 +51,8 @@ class Distribution {
   /// As they came.
   mutable std::vector<std::int64_t> fresh_;
   std::size_t count_ = 0;
+  /// Most waits are 0, so zeros are counted and not stored.
+  std::size_t zeros_ = 0, negatives_ = 0;
   // The sum, in two parts so that it does not overflow: whole billions and what is left over.
   std::int64_t billions_ = 0, rest_ = 0;
 };

@@ -316,6 +316,19 @@ TEST_CASE("percentiles are exact, by nearest rank, whatever the order of arrival
   }
 }
 
+TEST_CASE("zeros rank between negative and positive values") {
+  Distribution distribution;
+  std::vector<std::int64_t> all;
+  for (int i = 0; i < 3000; ++i) {
+    all.push_back(i % 2 == 0 ? 0 : i * 37 % 101 - 50);
+    distribution.add(all.back());
+    if (i > 10 && i != 2999) continue;
+    std::sort(all.begin(), all.end());
+    for (std::size_t rank = 1; rank <= all.size(); ++rank)
+      REQUIRE(distribution.at_rank(rank) == all[rank - 1]);
+  }
+}
+
 TEST_CASE("a mean is rounded once and does not overflow") {
   Distribution distribution;
   for (const std::int64_t v : {1, 2, 2}) distribution.add(v);
