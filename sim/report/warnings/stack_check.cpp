@@ -273,15 +273,21 @@ NodeSet StackCheck::partners(const Group& group, const StackEntry& entry) const 
   NodeSet nodes;
   for (const NamedNodes& named : named_nodes(protocol.parameters, entry.parameters, blueprint_.seed))
     if (!named.field->port.empty()) nodes = set_union(nodes, named.nodes);
+  const auto add = [&](const Group& other, bool is_peer) {
+    for (std::uint32_t i = is_peer && &other == &group ? 1 : 0; i < other.count; ++i)
+      nodes.emplace_back(other.first.value + i);
+  };
   for (const Need& need : protocol.needs) {
     if (!nodes.empty()) break;
     for (const Group& other : scenario_.groups) {
       const bool is_peer = need.kind == Need::Kind::peers && deployment_.runs(other.first, protocol.name);
-      if (!is_peer && !deployment_.serves(other.first, need.port)) continue;
-      for (std::uint32_t i = is_peer && &other == &group ? 1 : 0; i < other.count; ++i)
-        nodes.emplace_back(other.first.value + i);
+      if (is_peer || deployment_.serves(other.first, need.port)) add(other, is_peer);
     }
   }
+  // A protocol that also works alone declares no need, but it talks to its peers if it has any.
+  const auto names_peers = [](const FieldInfo& field) { return field.node_use == NodeUse::peer; };
+  if (nodes.empty() && protocol.calls.empty() && std::ranges::any_of(protocol.parameters, names_peers))
+    for (const Group* const other : running(protocol.name)) add(*other, true);
   return nodes;
 }
 
