@@ -69,7 +69,9 @@ Toll toll_of(const Simulation& simulation, const Simulation& without) {
   const Operations& others = without.judge().measured().operations();
   const Ends with = ends_of(operations), otherwise = ends_of(others);
   Toll toll;
-  toll.failed = beyond(with.failed, otherwise.failed);
+  // An operation that is still open at the end of the other run has not succeeded there either.
+  toll.failed = std::min(beyond(with.failed, otherwise.failed),
+                         beyond(with.failed + with.open, otherwise.failed + otherwise.open));
   toll.late = beyond(with.open, otherwise.open);
   if (otherwise.well == 0) return toll;
   Twins twins(others);

@@ -64,6 +64,12 @@ TEST_CASE("a step that repairs, or makes clients ask, is not blamed; one that cu
   CHECK(first_may_be_to_blame(R"({"at": "30050ms", "split": "s | u", "for": "20s"})"));
 }
 
+TEST_CASE("a request that fails is no cost of a step if it gets no answer without the step either") {
+  CHECK(toll_of_first(R"({"at": "115s", "set": "load.patience", "on": "u", "to": "200ms"},
+                         {"at": "110s", "split": "s | u"})")
+            .failed == 0);
+}
+
 TEST_CASE("what takes messages of others costs the clients nothing") {
   const Toll toll = toll_of_first(R"({"at": "30s", "split": "x | y", "for": "20s"})");
   CHECK_FALSE(toll.any());
