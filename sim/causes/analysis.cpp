@@ -142,8 +142,38 @@ class Analyst {
     return rows;
   }
 
+  /// Finds the mark with which the state ended that a decision read. Its causes made the state last.
+  RowId mark_ending(RowId decision) const {
+    const std::span<const RowId> rows = walker_.rows_of(at(decision).item);
+    const auto next = std::find_if(std::upper_bound(rows.begin(), rows.end(), decision), rows.end(),
+                                   [&](RowId id) { return at(id).kind == Row::Kind::wrote; });
+    const RowId mark = next == rows.end() ? kNoRow : walker_.mark_before(*next);
+    return mark != kNoRow && story_.marks()[at(mark).number].reason.absence ? mark : kNoRow;
+  }
+
+  /// A node that asks several peers depends on a slow one only because the others do not answer. Adds the
+  /// rows in which a step stopped the same message to another peer.
+  void add_stopped_copies(RowId sent, std::map<FaultId, RowId>& found) const {
+    const Row& row = at(sent);
+    for (const RowId copy : walker_.children(row.parent)) {
+      if (at(copy).kind != Row::Kind::sent || at(copy).layer != row.layer || at(copy).index != row.index ||
+          at(copy).other == row.other)
+        continue;
+      std::vector<RowId> open = walker_.children(copy);
+      for (std::size_t i = 0; i < open.size(); ++i) {
+        const Row& fate = at(open[i]);
+        if (fate.kind == Row::Kind::stalled || fate.kind == Row::Kind::dropped) {
+          const Trouble* const trouble = story_.trouble_of(at(copy).other, row.time, fate.time);
+          found.try_emplace(fate.fault == kNoFault && trouble != nullptr ? trouble->by : fate.fault, open[i]);
+        } else if (fate.kind != Row::Kind::delivered) {
+          for (const RowId next : walker_.children(open[i])) open.push_back(next);
+        }
+      }
+    }
+  }
+
   /// The steps that acted on the rows, changed the settings of their layers, or led to state that they read.
-  /// `marks` gets a mark for each step of the last kind.
+  /// `marks` gets a row that shows the effect of each step that did not act on the rows themselves.
   std::vector<FaultId> steps_touching(const std::set<RowId>& rows, std::map<FaultId, RowId>& marks) {
     std::vector<FaultId> steps;
     for (const RowId id : rows) {
@@ -152,6 +182,15 @@ class Analyst {
       if (row.kind == Row::Kind::invoked && row.parent != kNoRow) add_fault(steps, at(row.parent).fault);
       if (row.kind == Row::Kind::mark && row.number < story_.marks().size())
         add_faults(steps, story_.marks()[row.number].faults);
+      std::map<FaultId, RowId> beside;
+      if (row.kind == Row::Kind::sent && row.parent != kNoRow) add_stopped_copies(id, beside);
+      if (const RowId end = row.kind == Row::Kind::decide ? mark_ending(id) : kNoRow; end != kNoRow)
+        for (const FaultId step : story_.faults_of(*story_.marks()[at(end).number].reason.absence))
+          beside.emplace(step, end);
+      for (const auto& [step, shown] : beside) {
+        add_fault(steps, step);
+        marks.try_emplace(step, shown);
+      }
       constexpr int kMostWrites = 8;
       RowId write = row.kind == Row::Kind::read || row.kind == Row::Kind::decide ? row.link : kNoRow;
       for (int i = 0; i < kMostWrites && write != kNoRow; ++i, write = at(write).link) {
@@ -332,6 +371,7 @@ void add_chain(const WhyChain& chain, const Simulation& simulation, const Story&
   for (std::uint32_t mark = chain.mark; mark != SentMessage::kNoMark; mark = story.marks()[mark].reason.mark)
     result.marks.push_back(mark);
   for (const WhyChain& other : chain.also) add_chain(other, simulation, story, result);
+  for (const WhyChain& branch : chain.branches) add_chain(branch, simulation, story, result);
 }
 
 }  // namespace

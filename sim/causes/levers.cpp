@@ -32,6 +32,13 @@ std::vector<Lever> levers_of(const Cause& cause, const Walker& walker, const Blu
     };
     if (const Stored* const stored = walker.stored_of(id)) {
       change(Lever::Kind::lower, stored->setting);
+      // Another layer of the node may choose how the value is read.
+      const std::vector<LayerWiring>& layers = blueprint.wiring->layers;
+      for (std::size_t i = 0; i < layers.size() && row.kind == Row::Kind::read; ++i)
+        for (const Stored& other : blueprint.protocols[i]->stored)
+          if (i != row.layer.index() && layers[i].group == layers[row.layer.index()].group &&
+              other.name == stored->name)
+            add({Lever::Kind::lower, LayerId{static_cast<std::uint16_t>(i)}, std::string(other.setting)});
     } else if (row.kind == Row::Kind::fired && row.detail == Row::kDeadline) {
       // More patience only hides a queue, and does not bring back a lost message.
       if (cause.resource != kNoRow || cause.end < Cause::End::transit || cause.end > Cause::End::timer)

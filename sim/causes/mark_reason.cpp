@@ -181,7 +181,10 @@ ReasonWords reason_words(const ToldMark& mark, const Story& story, const Bluepri
       if (const Trouble* of_another = story.trouble_by(reason.fault, mark.time, mark.node))
         return {words_of(*of_another, blueprint), true};
       const UserText fault = fault_in_sentence(reason.fault, blueprint);
-      if (began == mark.time) return {say(kActed, fault)};
+      const auto& steps = blueprint.scenario.timeline;
+      const bool is_command = reason.fault.index() < steps.size() &&
+                              std::holds_alternative<verbs::Do>(steps[reason.fault.index()].verb);
+      if (began == mark.time) return {say(is_command ? kBecauseCommand : kActed, fault)};
       return {say(kBeganThere, fault, time_text(began, blueprint), fault_scope(reason.fault, blueprint)),
               true};
     }

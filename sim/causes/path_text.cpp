@@ -91,6 +91,19 @@ std::vector<Analysis::Event> events_of(const WhyChain& chain, const Story& story
                         step.fault});
   }
   std::reverse(events.begin(), events.end());
+  for (const WhyChain& branch : chain.branches)
+    for (Analysis::Event& event : events_of(branch, story, blueprint)) {
+      const auto is_same = [&](const Analysis::Event& e) {
+        return e.time == event.time && e.text.en == event.text.en;
+      };
+      if (std::ranges::any_of(events, is_same)) continue;
+      // A branch without a mark of its own leads to a step, so it comes first among events of the same time.
+      const auto is_later = [&](const Analysis::Event& e) {
+        return branch.mark == SentMessage::kNoMark ? e.time >= event.time : e.time > event.time;
+      };
+      const auto place = std::ranges::find_if(events, is_later);
+      events.insert(place, std::move(event));
+    }
   return events;
 }
 

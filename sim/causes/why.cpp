@@ -75,7 +75,7 @@ class ReasonWalker {
       };
       return rank(a) < rank(b);
     };
-    if (!marks.empty()) return walk(*std::max_element(marks.begin(), marks.end(), speaks_of_it));
+    if (!marks.empty()) return walk_with_sibling(*std::max_element(marks.begin(), marks.end(), speaks_of_it));
     WhyChain chain;
     for (const Trouble& trouble : story_.troubles())
       if (trouble.event == turn.event && trouble.by != kNoFault) {
@@ -151,6 +151,7 @@ class ReasonWalker {
       const Subjects own = subjects_of(told, blueprint_);
       if (!own.empty()) subject = {own.front()};
       if (told.reason.absence) add_faults(named, story_.faults_of(*told.reason.absence));
+      add_branches(told, chain, named);
       mark = step(mark, chain);
       // Of a decision about several the walk goes on with the one that it came from.
       if (mark != kNoMark && own.empty() && !told.because.empty())
@@ -158,6 +159,31 @@ class ReasonWalker {
     }
     for (const WhyStep& step : chain.steps) add_fault(named, step.fault);
     return named;
+  }
+
+  void add_branches(const ToldMark& mark, WhyChain& chain, std::vector<FaultId>& named) const {
+    for (const Reason& reason : mark.further) {
+      if (chain.branches.size() == kMostBesides) return;
+      WhyChain branch;
+      if (reason.absence) silence(*reason.absence, true, branch);
+      for (std::uint32_t next = reason.mark; next != kNoMark && branch.steps.size() < kMostSteps;)
+        next = step(next, branch);
+      for (const WhyStep& one : branch.steps) add_fault(named, one.fault);
+      chain.branches.push_back(std::move(branch));
+    }
+  }
+
+  /// Also walks from the node's earlier mark in that event, if its protocol has declared the two independent.
+  /// Either one may have changed the state.
+  WhyChain walk_with_sibling(std::uint32_t position) const {
+    const ToldMark& mark = story_.marks()[position];
+    const ToldMark& before = story_.marks()[position == 0 ? 0 : position - 1];
+    if (mark.behind != kNoMark || before.event != mark.event || before.node != mark.node ||
+        before.layer != mark.layer || before.index == mark.index)
+      return walk(position);
+    WhyChain chain = walk(position - 1);
+    add_branch(chain, walk(position));
+    return chain;
   }
 
   UserText besides(std::uint32_t position, const std::vector<FaultId>& named) const {
@@ -255,6 +281,11 @@ void add_besides(WhyChain& chain, const UserText& sentence, FaultId fault,
   if (fault == kNoFault || !may_blame(fault, to_blame) || names_fault(chain, fault)) return;
   chain.besides = joined(chain.besides, " ", sentence);
   add_fault(chain.faults_besides, fault);
+}
+
+void add_branch(WhyChain& chain, WhyChain branch) {
+  add_faults(chain.faults_besides, branch.faults_besides);
+  chain.branches.push_back(std::move(branch));
 }
 
 UserText says_of(const ToldMark& mark, const Blueprint& blueprint) {

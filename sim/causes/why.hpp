@@ -51,6 +51,8 @@ struct WhyChain {
   std::vector<FaultId> faults_besides{};
   /// The first step only says that a state began, because its event has no mark.
   bool is_unmarked = false;
+  /// Further paths to the same result. Their events are listed together with the steps.
+  std::vector<WhyChain> branches{};
 };
 
 /// Whether the fault is one of `to_blame`. If that is null, any fault may be a cause.
@@ -62,6 +64,9 @@ bool names_fault(const WhyChain& chain, FaultId fault);
 /// Adds a sentence about a fault to `besides`, unless the chain names the fault or may not blame it.
 void add_besides(WhyChain& chain, const UserText& sentence, FaultId fault,
                  const std::vector<FaultId>* to_blame);
+
+/// Adds a further path to the chain, with its faults.
+void add_branch(WhyChain& chain, WhyChain branch);
 
 /// The walk from a mark of the story back, at most 12 steps.
 WhyChain why_mark(const Simulation& simulation, const Story& story, std::uint32_t mark);

@@ -108,10 +108,15 @@ NodeSet named_in(const Claim& claim) {
   return named;
 }
 
-/// What ended the condition whose seconds were read, as a sentence; empty if none were.
-UserText end_of_condition(const Simulation& simulation, const Story& story, const Witness& witness) {
-  const Blueprint& blueprint = simulation.blueprint();
-  const Vocabulary& vocabulary = *blueprint.expectations->vocabulary;
+struct TimedCondition {
+  const ProtocolInfo* home = nullptr;
+  SimTime end = kForever;
+};
+
+/// Finds the condition whose seconds were read.
+std::optional<TimedCondition> condition_of(const Simulation& simulation, const Story& story,
+                                           const Witness& witness) {
+  const Vocabulary& vocabulary = *simulation.blueprint().expectations->vocabulary;
   for (const Finding& reading : witness.readings) {
     const std::size_t metric = vocabulary.metric(reading.text);
     if (metric == vocabulary.metrics().size() || !story.lanes().watches() ||
@@ -122,15 +127,23 @@ UserText end_of_condition(const Simulation& simulation, const Story& story, cons
     const auto end = std::find_if(changes.begin(), changes.end(), [&](const LaneLog::Change& c) {
       return c.at >= begin && c.to == LaneState::off;
     });
-    if (end == changes.end()) return say(kLastsToTheEnd);
-    const ProtocolInfo* const home = vocabulary.properties()[vocabulary.metrics()[metric].of].home;
-    for (std::uint32_t i = 0; i < story.marks().size() && story.marks()[i].time <= end->at; ++i)
-      if (story.marks()[i].time == end->at &&
-          blueprint.protocols[story.marks()[i].layer.index()].get() == home)
-        return say(kEndedBy, why_mark(simulation, story, i).steps.front().sentence);
-    return say(kEndedAt, time_text(end->at, blueprint));
+    return TimedCondition{vocabulary.properties()[vocabulary.metrics()[metric].of].home,
+                          end == changes.end() ? kForever : end->at};
   }
   return {};
+}
+
+/// What ended the condition whose seconds were read, as a sentence; empty if none were.
+UserText end_of_condition(const Simulation& simulation, const Story& story, const Witness& witness) {
+  const auto condition = condition_of(simulation, story, witness);
+  if (!condition) return {};
+  if (condition->end == kForever) return say(kLastsToTheEnd);
+  const Blueprint& blueprint = simulation.blueprint();
+  for (std::uint32_t i = 0; i < story.marks().size() && story.marks()[i].time <= condition->end; ++i)
+    if (story.marks()[i].time == condition->end &&
+        blueprint.protocols[story.marks()[i].layer.index()].get() == condition->home)
+      return say(kEndedBy, why_mark(simulation, story, i).steps.front().sentence);
+  return say(kEndedAt, time_text(condition->end, blueprint));
 }
 
 /// Of a node that is down at that moment: what took it down. Empty if all are up. If others are up, this may
@@ -247,38 +260,9 @@ std::uint32_t reason_given_since(const Story& story, const NodeSet& nodes, const
   return SentMessage::kNoMark;
 }
 
-}  // namespace
-
-NodeSet causes::concerned_in(const Witness& witness) {
-  NodeSet concerned;
-  for (const Finding& reading : witness.readings) {
-    if (reading.nodes) {
-      const Finding::Nodes& nodes = *reading.nodes;
-      concerned = set_union(concerned, nodes.first_having.empty() ? nodes.first_lacking : nodes.first_having);
-    } else if (const NodeId owner = reading.owner; owner != kNobody) {
-      insert(concerned, owner);
-    }
-  }
-  return concerned;
-}
-
-std::vector<LayerId> causes::layers_of(const Claim& claim) {
-  std::vector<LayerId> layers;
-  walk(
-      claim,
-      [&](const Operand& operand, const facts::Quantified*) {
-        if (const auto* one = std::get_if<operands::NodeField>(&operand.source))
-          layers.push_back(one->field.layer);
-        if (const auto* its = std::get_if<operands::ItsField>(&operand.source))
-          for (const operands::ItsField::Place& place : its->places) layers.push_back(place.field.layer);
-      },
-      [](const facts::Quantified&) {});
-  std::erase(layers, kNoLayer);
-  return layers;
-}
-
-WhyChain causes::why_state(const Simulation& simulation, const Story& story, std::size_t index,
-                           const std::vector<FaultId>* to_blame) {
+/// Explains how the state began.
+WhyChain why_begun(const Simulation& simulation, const Story& story, std::size_t index,
+                   const std::vector<FaultId>* to_blame) {
   const Judgement& judgement = simulation.judge().judgements()[index];
   if (judgement.verdict == Verdict::not_reached) return {};
   const Offence offence = offence_in(simulation, index);
@@ -299,7 +283,7 @@ WhyChain causes::why_state(const Simulation& simulation, const Story& story, std
   // An event that broke it tells all. A state that was looked at has lasted, and may have more reasons than
   // the first.
   const bool was_broken = witness.event != kNoEvent;
-  const NodeSet concerned = concerned_in(witness);
+  const NodeSet concerned = causes::concerned_in(witness);
   if (!was_broken) {
     // Of several nodes that are down, the one with which the claim turned explains it.
     const auto has_turned_it = [&](const Trouble& t) {
@@ -321,7 +305,7 @@ WhyChain causes::why_state(const Simulation& simulation, const Story& story, std
     const NodeSet holders = of.nodes;
     of.seen = witness.time;
     // After a failure, the chain also includes the last mark of the condition's layers.
-    if (judgement.verdict == Verdict::failed) of.layers = layers_of(claim);
+    if (judgement.verdict == Verdict::failed) of.layers = causes::layers_of(claim);
     // The node of the change occurs in all its own marks, so it cannot select among them.
     of.nodes = set_difference(of.nodes, NodeSet{witness.since->node});
     of.nodes = set_union(of.nodes, named_in(claim));
@@ -357,12 +341,86 @@ WhyChain causes::why_state(const Simulation& simulation, const Story& story, std
   if (judgement.verdict != Verdict::failed) return {};
   // The state never changed. Its own layer may have said why, but no edge proves it.
   WhyChain chain = why_mark(simulation, story,
-                            reason_given_since(story, concerned, layers_of(claim),
+                            reason_given_since(story, concerned, causes::layers_of(claim),
                                                {judgement.opened.value_or(kStart)}, witness.time, blueprint));
   chain.is_only_meanwhile = true;
   return std::ranges::any_of(chain.faults_besides, [&](FaultId fault) { return may_blame(fault, to_blame); })
              ? chain
              : WhyChain{};
+}
+
+/// Finds the mark that shows why a state lasted: the state's protocol missed a set of nodes, and a fault of
+/// the chain contributed to that. Without a chain, all faults of `to_blame` must have contributed. kNoMark if
+/// there is none.
+std::uint32_t mark_of_blockage(const Simulation& simulation, const Story& story, std::size_t index,
+                               const WhyChain& chain, const std::vector<FaultId>* to_blame) {
+  const Judgement& judgement = simulation.judge().judgements()[index];
+  if (judgement.verdict != Verdict::failed || !judgement.witness) return SentMessage::kNoMark;
+  const Witness& witness = *judgement.witness;
+  const Blueprint& blueprint = simulation.blueprint();
+  const Expectations& all = *blueprint.expectations;
+  const std::vector<LayerId> layers = causes::layers_of(all.watches[all.expectations[index].watch].claim);
+  const ProtocolInfo* const home = property_in(simulation, witness).home;
+  const NodeSet concerned = causes::concerned_in(witness);
+  const SimTime end =
+      std::min(witness.time, condition_of(simulation, story, witness).value_or(TimedCondition{}).end);
+  const SimTime begin = witness.since ? witness.since->time : kStart;
+  const auto is_linked = [&](const std::vector<FaultId>& faults) {
+    if (!chain.steps.empty())
+      return std::ranges::any_of(faults, [&](FaultId fault) { return names_fault(chain, fault); });
+    return to_blame != nullptr && !to_blame->empty() &&
+           std::ranges::all_of(*to_blame, [&](FaultId fault) { return may_blame(fault, &faults); });
+  };
+  for (std::size_t i = story.marks().size(); i-- > 0 && story.marks()[i].time > begin;) {
+    const ToldMark& mark = story.marks()[i];
+    if (!mark.misses_a_set || mark.time > end) continue;
+    const bool is_read = blueprint.protocols[mark.layer.index()].get() == home ||
+                         (std::ranges::count(layers, mark.layer) != 0 && contains(concerned, mark.node));
+    if (is_read && is_linked(mark.faults))
+      return i == chain.mark ? SentMessage::kNoMark : static_cast<std::uint32_t>(i);
+  }
+  return SentMessage::kNoMark;
+}
+
+}  // namespace
+
+NodeSet causes::concerned_in(const Witness& witness) {
+  NodeSet concerned;
+  for (const Finding& reading : witness.readings) {
+    if (reading.nodes) {
+      const Finding::Nodes& nodes = *reading.nodes;
+      concerned = set_union(concerned, nodes.first_having.empty() ? nodes.first_lacking : nodes.first_having);
+    } else if (const NodeId owner = reading.owner; owner != kNobody) {
+      insert(concerned, owner);
+    }
+  }
+  return concerned;
+}
+
+std::vector<LayerId> causes::layers_of(const Claim& claim) {
+  std::vector<LayerId> layers;
+  walk(
+      claim,
+      [&](const Operand& operand, const facts::Quantified*) {
+        if (const auto* one = std::get_if<operands::NodeField>(&operand.source))
+          layers.push_back(one->field.layer);
+        if (const auto* its = std::get_if<operands::ItsField>(&operand.source))
+          for (const operands::ItsField::Place& place : its->places) layers.push_back(place.field.layer);
+      },
+      [](const facts::Quantified&) {});
+  std::erase(layers, kNoLayer);
+  return layers;
+}
+
+WhyChain causes::why_state(const Simulation& simulation, const Story& story, std::size_t index,
+                           const std::vector<FaultId>* to_blame) {
+  WhyChain chain = why_begun(simulation, story, index, to_blame);
+  const std::uint32_t mark = mark_of_blockage(simulation, story, index, chain, to_blame);
+  if (mark == SentMessage::kNoMark) return chain;
+  if (chain.steps.empty()) return why_mark(simulation, story, mark);
+
+  add_branch(chain, why_mark(simulation, story, mark));
+  return chain;
 }
 
 }  // namespace netsplit

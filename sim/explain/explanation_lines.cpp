@@ -173,8 +173,12 @@ void add_other_events(Explanation& answer, const Judgement& judgement, const Sto
   const auto is_new_kind = [&](const ToldMark& mark) {
     return kinds.emplace(blueprint.protocols[mark.layer.index()]->name, mark.index).second;
   };
-  for (const std::uint32_t mark : analysis.marks)
-    if (mark < story.marks().size()) is_new_kind(story.marks()[mark]);
+  for (const std::uint32_t mark : analysis.marks) {
+    if (mark >= story.marks().size()) continue;
+    is_new_kind(story.marks()[mark]);
+    for (const Reason& reason : story.marks()[mark].further)
+      if (reason.mark != SentMessage::kNoMark) is_new_kind(story.marks()[reason.mark]);
+  }
   std::vector<ExplanationLine> lines;
   for (auto mark = story.marks().rbegin();
        mark != story.marks().rend() && mark->time > from && lines.size() < kMostKinds; ++mark) {

@@ -49,6 +49,30 @@ std::int64_t failed_operations(const Simulation& simulation) {
   return count;
 }
 
+struct TriedSetting {
+  std::pair<std::size_t, FieldValue> parameter;
+  std::string text;
+};
+
+/// Scales a number by the factor. The lower value of a word is the first one in its list, which is tried
+/// once.
+std::optional<TriedSetting> change_of(const Lever& lever, std::int64_t factor, const ProtocolInfo& protocol,
+                                      const void* config) {
+  for (std::size_t i = 0; i < protocol.parameters.size(); ++i)
+    if (const FieldInfo& field = protocol.parameters[i];
+        field.name == lever.setting && field.type == FieldType::word && lever.kind == Lever::Kind::lower &&
+        factor == 2 && std::get<std::size_t>(field.get(config)) != 0)
+      return TriedSetting{{i, std::size_t{0}}, field.words.front()};
+  auto value = causes::read_setting(protocol, config, lever.setting);
+  if (!value || value->field->type == FieldType::proportion) return {};
+  const std::int64_t start = value->number != 0 ? value->number : lever.if_off.count();
+  const std::int64_t most = value->field->most.value_or(std::numeric_limits<std::int64_t>::max());
+  if (lever.kind == Lever::Kind::raise && start > most / factor) return {};
+  value->number = lever.kind == Lever::Kind::raise ? start * factor : (start + factor - 1) / factor;
+  if (value->number == start || value->number < value->field->least.value_or(0)) return {};
+  return TriedSetting{causes::changed_setting(protocol, config, lever.setting, value->number), value->text()};
+}
+
 }  // namespace
 
 RemedySearch::RemedySearch(const Simulation& simulation, ExpectationIndex expectation,
@@ -69,16 +93,10 @@ bool RemedySearch::begin_with_setting(const Lever& lever) {
   Group& group = changed->scenario.groups[layer.group.index()];
   StackEntry& entry = group.stack[layer.height];
   const auto original = entry.protocol->make({changed->seed, entry.name, group.first, 1, entry.parameters});
-  auto value = causes::read_setting(*entry.protocol, original->config(0), lever.setting);
-  if (!value || value->field->type == FieldType::proportion) return false;
-  const std::int64_t start = value->number != 0 ? value->number : lever.if_off.count();
-  const std::int64_t most = value->field->most.value_or(std::numeric_limits<std::int64_t>::max());
-  if (lever.kind == Lever::Kind::raise && start > most / factor_) return false;
-  value->number = lever.kind == Lever::Kind::raise ? start * factor_ : (start + factor_ - 1) / factor_;
-  if (value->number == start || value->number < value->field->least.value_or(0)) return false;
-  entry.parameters.push_back(
-      causes::changed_setting(*entry.protocol, original->config(0), lever.setting, value->number));
-  trying_ = {entry.name + "." + lever.setting, group.name, value->text()};
+  const auto change = change_of(lever, factor_, *entry.protocol, original->config(0));
+  if (!change) return false;
+  entry.parameters.push_back(change->parameter);
+  trying_ = {entry.name + "." + lever.setting, group.name, change->text};
   trying_.says = say(kWithSetting, trying_.setting, trying_.value, trying_.on);
   playing_ = std::make_unique<Simulation>(std::move(changed));
   return true;

@@ -307,6 +307,30 @@ Reason Story::reason_of_silence(const Record& r) const {
   return reason;
 }
 
+void Story::add_further_reasons(const Record& r, ToldMark& mark) const {
+  std::vector<FaultId> known = faults_of(*mark.reason.absence);
+  const auto add = [&](Reason reason) {
+    const std::size_t before = known.size();
+    add_faults(known, faults_of(reason));
+    if (known.size() == before) return;
+    // A peer that chose not to answer explains less than one that a fault silenced.
+    if (before == 0 && reason.absence) mark.reason = std::move(reason);
+    else mark.further.push_back(std::move(reason));
+  };
+  for (const Missing& missing : missing_) {
+    const auto lists_it = [&](const TraceField& field) { return contains(field.value.nodes, missing.from); };
+    if (missing.layer != r.layer || std::ranges::none_of(mark.fields, lists_it)) continue;
+    mark.misses_a_set = true;
+    Absence absence = look_up(missing);
+    count_unsent_as_held(absence, messages_);
+    add({.kind = Reason::Kind::absence, .mark = exit_behind(absence), .layer = r.layer, .absence = absence});
+  }
+  // Because::marks only stand for other routes here.
+  if (r.because != nullptr && !r.because->causes.empty())
+    if (const Reason given = reason_among(r, {}); given.mark != SentMessage::kNoMark) add(given);
+  add_faults(mark.faults, known);
+}
+
 std::vector<FaultId> Story::obstacles(const Silence& silence) const {
   std::vector<Obstacle> found;
   const auto add = [&](FaultId fault, SimTime begin, SimTime end) {

@@ -113,6 +113,19 @@ causes::RowId Story::current_row() const { return causes_ ? causes_->current_row
 void Story::on(const causes::Note& note) {
   if (causes_) causes_->on(note);
   if (usage_) usage_->on(note);
+  // A message that waits for a blocked handshake has no packet, and so no record of the fault.
+  if (note.kind != causes::Note::Kind::stalled || static_cast<Drop>(note.drop) != Drop::cut ||
+      note.fault == kNoFault)
+    return;
+  if (const SentMessage* const m = messages_.find(note.message);
+      m != nullptr && m->fate == SentMessage::Fate::under_way && simulation_.network().acts(note.fault)) {
+    Record held;
+    held.time = note.time;
+    held.kind = RecordKind::held;
+    held.event = note.message;
+    held.fault = note.fault;
+    messages_.ended(held);
+  }
 }
 
 void Story::on(const Record& r) {
@@ -292,6 +305,7 @@ void Story::add_mark(const Record& r) {
       add_faults(mark.faults, faults_of(declared));
     }
     if (seen.absence) add_faults(mark.faults, faults_of(seen));
+    if (mark.reason.absence) add_further_reasons(r, mark);
     if (begun != SentMessage::kNoMark) {
       add_faults(mark.faults, marks_[begun].faults);
       marks_[begun].ended = r.time;

@@ -97,6 +97,11 @@ struct ToldMark {
   std::uint32_t behind = SentMessage::kNoMark;
   /// When another mark ended the state that this one began.
   SimTime ended = kForever;
+  /// It follows from the silence of a set of nodes, as the loss of a quorum does. `reason` has one of them.
+  bool misses_a_set = false;
+  /// With `misses_a_set`, the silences of the other nodes. Then the causes that its author gives beside a
+  /// silence. Only reasons that lead to a further fault are kept.
+  std::vector<Reason> further{};
 };
 
 /// A fault began or ended.
@@ -228,6 +233,8 @@ class Story final : public Observer, private causes::Listener {
   Absence look_up(const Missing& missing) const;
   /// Requires a call of Context::missing before the record.
   Reason reason_of_silence(const Record& record) const;
+  /// Fills ToldMark::further, and adds the faults. Requires that the mark's reason is a silence.
+  void add_further_reasons(const Record& record, ToldMark& mark) const;
   /// The messages that a node waits for.
   struct Silence {
     NodeId silent, waiting;

@@ -195,6 +195,17 @@ TEST_CASE("Raft: a crash of the host loses an unsynced entry, and a crash of the
         1);
 }
 
+TEST_CASE("Raft: commits differ as soon as a committed entry is replaced") {
+  // b loses its disk and elects c, whose log is short. a then drops entries that it had committed.
+  const RaftRun run{
+      .length = "30s",
+      .timeline =
+          R"({"at": "1s", "crash": "c", "for": "20s"}, {"at": "20s", "crash": "b", "disk": "lost", "for": "1s"},
+                     {"at": "20s", "crash": "a", "for": "5s"})",
+      .expect = R"({"always": "commits-differ", "from": "25s"})"};
+  CHECK(run_text(run.text()).judge().judgements().front().verdict == Verdict::held);
+}
+
 TEST_CASE("Raft: the last voter stays, and a server without its disk exits") {
   check_raft(
       {.timeline =

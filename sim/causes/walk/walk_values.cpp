@@ -55,10 +55,16 @@ std::vector<RowId> Walker::last_writes(ItemId item, SimTime time) const {
 }
 
 /// The message that the write set off for the node. Otherwise the first message of that layer that did not
-/// arrive from a node with the write.
+/// arrive from a node with the write. If there is none, the writer's last message, if a fault still holds it.
 Span Walker::carrier_of(RowId write, NodeId node, SimTime time) {
   const auto name_of_layer = [&](RowId row) {
     return blueprint_.wiring->layers[at(row).layer.index()].name_hash;
+  };
+  const auto state_of = [&](RowId last) {
+    while (at(last).kind != Row::Kind::delivered && first_child_[last] != kNoRow &&
+           at(first_child_[last]).time < time)
+      last = first_child_[last];
+    return last;
   };
   const std::vector<RowId>& sent = sent_to_[node.index()];
   Span first;
@@ -67,10 +73,7 @@ Span Walker::carrier_of(RowId write, NodeId node, SimTime time) {
        id != sent.end() && at(*id).time < time && count < kMostCarriers; ++id) {
     if (name_of_layer(*id) != name_of_layer(write) || !has(at(*id).node, write, at(*id).time)) continue;
     ++count;
-    RowId last = *id;
-    while (at(last).kind != Row::Kind::delivered && first_child_[last] != kNoRow &&
-           at(first_child_[last]).time < time)
-      last = first_child_[last];
+    const RowId last = state_of(*id);
     RowId before = *id;
     while (before != kNoRow && before > write) before = at(before).parent;
     if (before == write) {
@@ -82,7 +85,17 @@ Span Walker::carrier_of(RowId write, NodeId node, SimTime time) {
     }
     if (first.row == kNoRow && at(last).kind != Row::Kind::delivered) first = open_span(last, time);
   }
-  return first;
+  // A log sends an entry before it is written, or waits for the answer to an earlier message.
+  const auto end = std::make_reverse_iterator(std::upper_bound(sent.begin(), sent.end(), write));
+  const auto limit = end + std::min<std::ptrdiff_t>(kMostCarriers, sent.rend() - end);
+  const auto earlier = std::find_if(end, limit, [&](RowId id) {
+    return at(id).node == at(write).node && name_of_layer(id) == name_of_layer(write);
+  });
+  if (earlier == limit || (count != 0 && at(*earlier).time != at(write).time)) return first;
+  const RowId last = state_of(*earlier);
+  if (at(last).kind == Row::Kind::delivered || at(last).kind == Row::Kind::dropped) return first;
+  const Span held = open_span(last, time);
+  return cause_of(held).fault != kNoFault ? held : first;
 }
 
 std::optional<Cause> Walker::cause_of_lack(RowId write, NodeId node, SimTime time) {

@@ -118,6 +118,8 @@ class Walker {
 
   // walk_back.cpp
 
+  /// The last mark that the row's event made at its node, up to the row. kNoRow if there is none.
+  RowId mark_before(RowId row) const;
   /// The request, step or repeating timer with which the row's path begins.
   RowId origin_of(RowId row) const;
   /// The row with which the row's handler began.
@@ -180,8 +182,6 @@ class Walker {
   /// Why a handler closed the connection on that lane between the row's two nodes, from `since` up to the
   /// row.
   std::optional<Cause> cause_of_closing(RowId row, std::uint32_t lane, RowId since);
-  /// The last mark that the row's event made at its node, up to the row. kNoRow if there is none.
-  RowId mark_before(RowId row) const;
   /// The row that stopped the node or a part of it, if it was stopped at some time in [from, until].
   RowId stop_of(NodeId node, SimTime from, SimTime until) const;
 

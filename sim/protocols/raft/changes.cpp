@@ -18,21 +18,21 @@ void Server::handle(Host& host, NodeId from, const ChangeRequest& request) {
   if (!next) return host.mark(LastVoter{});
   // Several servers may have passed the same command on.
   if (*next == settled && (log().last_change() > state_.commit || configuration().is_joint())) return;
-  if (const auto reason = objection(*leader, *next)) return host.mark(Refused{*reason});
+  if (const auto refusal = objection(*leader, *next)) return host.mark(*refusal);
   host.mark(ChangeBegun{next->voters});
   append(host, *leader, {.configuration = std::make_shared<const Configuration>(std::move(*next))});
 }
 
-std::optional<Refused::Reason> Server::objection(Leader& leader, const Configuration& next) const {
+std::optional<Refused> Server::objection(Leader& leader, const Configuration& next) const {
   using Reason = Refused::Reason;
   // Erratum to thesis 4.1: an earlier leader may have begun a change that this log lacks.
-  if (!has_committed_in_term() && !has(Bug::changes_at_once)) return Reason::new_leader;
+  if (!has_committed_in_term() && !has(Bug::changes_at_once)) return Refused{Reason::new_leader};
   if (log().last_change() > state_.commit || configuration().is_joint() || leader.transfer_to != kNobody)
-    return Reason::busy;
-  if (next == configuration()) return Reason::no_change;
+    return Refused{Reason::busy};
+  if (next == configuration()) return Refused{Reason::no_change};
   // etcd: readyPercent.
   for (const NodeId promoted : set_intersection(next.voters, configuration().learners))
-    if (10 * leader.find(promoted)->match < 9 * state_.commit) return Reason::behind;
+    if (10 * leader.find(promoted)->match < 9 * state_.commit) return Refused{Reason::behind, promoted};
   return {};
 }
 

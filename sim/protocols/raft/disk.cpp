@@ -67,6 +67,7 @@ void Raft::end_sync(Ctx& ctx, Host& host) {
   durable.synced = *std::exchange(syncing_, std::nullopt);
   ctx.release(kDisk, kSyncJob);
   std::vector<Outgoing> waiting = std::exchange(outbox_, {});
+  outbox_.reserve(waiting.size());
   // Its own answers come last. They cause further messages, which must not overtake the waiting ones.
   for (const bool is_own : {false, true})
     for (std::size_t i = 0; i < waiting.size(); ++i) {
@@ -95,6 +96,8 @@ void Raft::drop_entries(Ctx& ctx, Index kept) {
 
   const Log& log = server().log();
   const Prefix committed = durable.evidence.committed;
+  if (kept < committed.index && !committed.is_missing_in(log))
+    durable.evidence.dropped = {kept + 1, log.at(kept + 1).digest};
   for (Index index = kept + 1; index <= committed.index && !committed.is_missing_in(log); ++index)
     if (log.at(index).has_command()) ctx.indicate(consensus::Overwritten{log.at(index).command});
   if (applied_ <= kept) return;

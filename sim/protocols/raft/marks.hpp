@@ -83,6 +83,22 @@ struct Deposed {
   }
 };
 
+template <class M>
+void shortage_fields(Fields<M>& f) {
+  f("heard", &M::heard, {"the voters on its side", "los votantes de su lado"});
+  f("voters", &M::voters, {"all voters", "todos los votantes"});
+  f("silent", &M::silent, {"the voters that did not answer", "los votantes que no respondieron"});
+}
+
+/// Counts the voters. Of a joint configuration, it counts the half that lacks its majority.
+template <class M>
+M shortage(const Configuration& members, const NodeSet& silent) {
+  const auto heard_of = [&](const NodeSet& all) { return set_difference(all, silent).size(); };
+  const NodeSet& voters =
+      2 * heard_of(members.voters) > members.voters.size() ? members.old_voters : members.voters;
+  return {silent, heard_of(voters), voters.size()};
+}
+
 struct LostQuorum {
   static constexpr std::string_view name = "lost-quorum";
   static constexpr std::string_view spanish = "sin quórum";
@@ -91,19 +107,18 @@ struct LostQuorum {
       "{node} deja de ser líder al contar solo con {heard} de {voters} votantes (sin {silent})"};
   NodeSet silent;
   std::uint64_t heard = 0, voters = 0;
-  static void fields(Fields<LostQuorum>& f) {
-    f("heard", &LostQuorum::heard, {"the voters on its side", "los votantes de su lado"});
-    f("voters", &LostQuorum::voters, {"all voters", "todos los votantes"});
-    f("silent", &LostQuorum::silent, {"the voters that did not answer", "los votantes que no respondieron"});
-  }
+  static void fields(Fields<LostQuorum>& f) { shortage_fields(f); }
 };
 
 /// Marked once, until the server knows a leader again.
 struct Unanswered {
   static constexpr std::string_view name = "no-majority";
   static constexpr std::string_view spanish = "sin mayoría";
-  static constexpr Text says{"{node} gets no answer from a majority",
-                             "{node} no obtiene respuesta de una mayoría"};
+  static constexpr Text says{"{node} can count on only {heard} of {voters} voters (without {silent})",
+                             "{node} solo cuenta con {heard} de {voters} votantes (sin {silent})"};
+  NodeSet silent;
+  std::uint64_t heard = 0, voters = 0;
+  static void fields(Fields<Unanswered>& f) { shortage_fields(f); }
 };
 
 struct Transfer {
@@ -120,11 +135,13 @@ struct Transfer {
 struct TransferFailed {
   static constexpr std::string_view name = "transfer-failed";
   static constexpr std::string_view spanish = "traspaso fallido";
-  static constexpr Text says{"{node} abandons the transfer and stays leader",
-                             "{node} abandona el traspaso y sigue siendo líder"};
-  static constexpr Text because{"the target did not take over in time",
-                                "el destinatario no tomó el relevo a tiempo"};
-  static constexpr std::string_view comes_of = "transfer";
+  static constexpr Text says{"{node} abandons the transfer to {target} and stays leader",
+                             "{node} abandona el traspaso a {target} y sigue siendo líder"};
+  static constexpr Text because{"{target} did not take over in time", "{target} no tomó el relevo a tiempo"};
+  NodeId target;
+  static void fields(Fields<TransferFailed>& f) {
+    f("target", &TransferFailed::target, {"the intended leader", "el líder previsto"});
+  }
 };
 
 struct Resigned {
@@ -225,20 +242,23 @@ struct Refused {
   static constexpr std::string_view spanish = "rechaza una orden";
   static constexpr Text says{"{node} refuses the command", "{node} rechaza la orden"};
   static constexpr Text because{"{reason}", "{reason}"};
+  static constexpr Text kBehind{"the learner has less than 90 % of the log",
+                                "el aprendiz tiene menos del 90 % del registro"};
   enum class Reason : std::uint8_t { no_leader, new_leader, busy, no_change, behind, no_voter };
   Reason reason = Reason::no_leader;
+  /// The learner that is behind.
+  NodeId learner = kNobody;
   static void fields(Fields<Refused>& f) {
     static constexpr std::string_view kWords[] = {"no-leader", "new-leader", "busy",
                                                   "no-change", "behind",     "no-voter"};
-    static constexpr Text kSaid[] = {
-        {"it knows no leader", "no conoce a ningún líder"},
-        {"it has not yet committed an entry of its term",
-         "aún no ha confirmado ninguna entrada de su mandato"},
-        {"another change is in progress", "hay otro cambio en curso"},
-        {"it would change nothing (the parameter voters names the first voters)",
-         "no cambiaría nada (el parámetro voters indica los primeros votantes)"},
-        {"the learner has less than 90 % of the log", "el aprendiz tiene menos del 90 % del registro"},
-        {"only a voter can lead", "solo un votante puede ser líder"}};
+    static constexpr Text kSaid[] = {{"it knows no leader", "no conoce a ningún líder"},
+                                     {"it has not yet committed an entry of its term",
+                                      "aún no ha confirmado ninguna entrada de su mandato"},
+                                     {"another change is in progress", "hay otro cambio en curso"},
+                                     {"it would change nothing (the parameter voters names the first voters)",
+                                      "no cambiaría nada (el parámetro voters indica los primeros votantes)"},
+                                     kBehind,
+                                     {"only a voter can lead", "solo un votante puede ser líder"}};
     f.word("reason", &Refused::reason, kWords, {"the reason", "el motivo"}).said(kSaid);
   }
 };

@@ -15,6 +15,11 @@ constexpr Text kNoMajority{"the last attempt found no majority within the electi
                            "el último intento no reunió una mayoría dentro del plazo de elección"};
 constexpr Text kPreVoteWon{"a majority would vote for it", "una mayoría lo votaría"};
 
+bool refuses_learner(const Mark& mark) {
+  const auto* const refused = std::get_if<Refused>(&mark);
+  return refused != nullptr && refused->learner != kNobody;
+}
+
 void permit(Raft::Ctx& ctx, const consensus::AskToRead& read) {
   ctx.read(Raft::kEntry, {.key = read.key});
   ctx.indicate(consensus::Readable{read.operation});
@@ -41,6 +46,7 @@ void Raft::on_start(Ctx& ctx) {
   step(ctx, [&](Host& host) {
     const bool is_new = server().self() == kNobody;
     durable.server = Server(host, ctx.self(), ctx.config().rules(), recover(ctx));
+    known_change_ = server().log().last_change();
     ctx.wrote(kLeader);
     for (const NodeId member : server().log().configuration().members())
       if (member > ctx.self() || (member < ctx.self() && !is_new)) dial(ctx, member);
@@ -97,20 +103,25 @@ void Raft::wake(Ctx& ctx, Host& host) {
 void Raft::explain_timeout(Ctx& ctx) {
   if (known_leader_ != kNobody) return ctx.missing(known_leader_, server().heard_leader());
   const bool has_asked = !std::holds_alternative<Follower>(server().role());
-  NodeId longest_silent = kNobody;
+  const Configuration& members = server().log().configuration();
   const auto has_answered = [&](NodeId voter) {
-    if (voter == ctx.self() || links_[voter].heard >= asked_voters_) return true;
-    if (longest_silent == kNobody || links_[voter].heard < links_[longest_silent].heard)
-      longest_silent = voter;
-    return false;
+    return voter == ctx.self() || links_[voter].heard >= asked_voters_;
   };
-  if (has_asked && !server().log().configuration().has_quorum(has_answered) &&
-      !std::exchange(has_marked_unanswered_, true)) {
-    ctx.missing(longest_silent, asked_voters_);
-    mark(ctx, Unanswered{});
+  if (has_asked && !members.has_quorum(has_answered) && !std::exchange(has_marked_unanswered_, true)) {
+    NodeSet silent = set_union(members.voters, members.old_voters);
+    std::erase_if(silent, has_answered);
+    mark(ctx, shortage<Unanswered>(members, silent));
     ctx.wrote(kLeader);
   }
   election_reason_ = has_asked ? &kNoMajority : &kNoLeaderHeard;
+}
+
+void Raft::note_change(Ctx& ctx) {
+  const Log& log = server().log();
+  known_change_ = log.last_change();
+  if (known_change_ > log.snapshot().last.index &&
+      log.configuration().voters != log.configuration_at(known_change_ - 1).voters)
+    durable.changed_voters = ctx.cause();
 }
 
 void Raft::finish_step(Ctx& ctx, Host& host) {
@@ -121,6 +132,7 @@ void Raft::finish_step(Ctx& ctx, Host& host) {
     repeat_reads(ctx, host, Duration{0});
     if (is_leaving_ && known_leader_ != kNobody) ctx.allow_exit();
   }
+  if (known_change_ != server().log().last_change()) note_change(ctx);
   durable.evidence.note(server());
   apply(ctx);
   if (!syncing_ && (has_unsynced_writes() || !outbox_.empty())) begin_sync(ctx);
@@ -134,27 +146,53 @@ void Raft::finish_step(Ctx& ctx, Host& host) {
   }
 }
 
-void Raft::mark(Ctx& ctx, const Mark& mark) {
+/// Names the nodes whose silence led to the mark. Returns the event that made the server wait for them, or
+/// kNoEvent.
+EventId Raft::note_silences(Ctx& ctx, const Mark& mark) {
+  const auto note_if_silent = [&](NodeId peer) {
+    if (ctx.now() - links_[peer].heard > ctx.config().election_timeout / 2)
+      ctx.missing(peer, links_[peer].heard);
+  };
+  if (refuses_learner(mark)) note_if_silent(std::get<Refused>(mark).learner);
+  if (const auto* failed = std::get_if<TransferFailed>(&mark)) {
+    note_if_silent(failed->target);
+    return began_transfer_;
+  }
   if (const auto* lost = std::get_if<LostQuorum>(&mark))
     for (const NodeId voter : lost->silent) ctx.missing(voter, links_[voter].heard);
+  else if (const auto* unanswered = std::get_if<Unanswered>(&mark))
+    for (const NodeId voter : unanswered->silent) ctx.missing(voter, asked_voters_);
+  else return kNoEvent;
+  return durable.changed_voters;
+}
+
+void Raft::mark(Ctx& ctx, const Mark& mark) {
+  const EventId decision = note_silences(ctx, mark);
   const auto* const campaign = std::get_if<Campaign>(&mark);
   const Text* reason = std::exchange(election_reason_, nullptr);
   if (campaign != nullptr && campaign->follows_pre_vote) reason = &kPreVoteWon;
   std::visit(
       [&](const auto& one) {
-        if (reason == nullptr) ctx.mark(one);
+        if (decision != kNoEvent) ctx.mark(one, {.says = {}, .causes = {decision}});
+        else if (refuses_learner(mark)) ctx.mark(one, {.says = say(Refused::kBehind)});
+        else if (reason == nullptr) ctx.mark(one);
         else
           ctx.mark(one, {.says = say(*reason),
                          .causes = {last_mark_ == MarkId{} ? started_ : ctx.cause()},
-                         .marks = {last_mark_}});
+                         .marks = {attempts_after_}});
       },
       mark);
   last_mark_ = ctx.last_mark();
+  if (reason != &kNoMajority) attempts_after_ = last_mark_;
   marked_term_ = server().persistent().term;
   if (const auto* truncate = std::get_if<Truncate>(&mark)) drop_entries(ctx, truncate->index);
   // A vote or a truncation in the same handler follows from the message.
   if (std::holds_alternative<Deposed>(mark)) ctx.follow(MarkId{});
-  if (std::holds_alternative<Transfer>(mark)) ctx.wrote(kTransfer);
+  if (std::holds_alternative<Transfer>(mark)) {
+    began_transfer_ = ctx.cause();
+    ctx.wrote(kTransfer);
+  }
+  if (std::holds_alternative<TransferFailed>(mark)) ctx.wrote(kTransfer);
   if (std::holds_alternative<LogLost>(mark)) ctx.exit();
   if (std::holds_alternative<Installed>(mark)) {
     // A snapshot is written at once, together with the term.

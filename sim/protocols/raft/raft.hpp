@@ -68,6 +68,8 @@ struct Raft final : consensus::Service {
     Server server;
     Synced synced;
     Evidence evidence;
+    /// Serves only `why`: the event in which the server got its present voters.
+    EventId changed_voters = kNoEvent;
   };
   Durable durable;
 
@@ -90,7 +92,10 @@ struct Raft final : consensus::Service {
       {.name = "transfer",
        .says = {"{node} hands its leadership over, and takes no writes",
                 "{node} está traspasando el liderazgo y no acepta escrituras"}},
-      {.name = "value", .says = {"the key {key}", "la clave {key}"}, .is_replicated = true}};
+      {.name = "value",
+       .says = {"the key {key}", "la clave {key}"},
+       .setting = "reads",
+       .is_replicated = true}};
 
   using Ctx = Context<Raft>;
   void on_start(Ctx& ctx);
@@ -174,6 +179,8 @@ struct Raft final : consensus::Service {
   void notice_pause(Ctx& ctx);
   void wake(Ctx& ctx, Host& host);
   void explain_timeout(Ctx& ctx);
+  void note_change(Ctx& ctx);
+  EventId note_silences(Ctx& ctx, const Mark& mark);
   void mark(Ctx& ctx, const Mark& mark);
   void apply(Ctx& ctx);
   void hold(Ctx& ctx, const consensus::Propose& request);
@@ -208,6 +215,10 @@ struct Raft final : consensus::Service {
   EventId started_ = kNoEvent;
   MarkId last_mark_{};
   Term marked_term_ = 0;
+  /// Its last mark other than a repeated attempt to be elected.
+  MarkId attempts_after_{};
+  EventId began_transfer_ = kNoEvent;
+  Index known_change_ = 0;
   /// When it last asked for votes.
   LocalTime asked_voters_{};
   bool has_marked_unanswered_ = false;

@@ -36,7 +36,10 @@ bool leads_without(const Server& leader, const Evidence& other) {
 }
 
 bool committed_otherwise(const Server& server, const Evidence& other) {
-  return server.persistent().commit >= other.committed.index && other.committed.is_missing_in(server.log());
+  const auto contradicts = [&](const Prefix& prefix) {
+    return server.persistent().commit >= prefix.index && prefix.is_missing_in(server.log());
+  };
+  return contradicts(other.committed) || (other.dropped.index != 0 && contradicts(other.dropped));
 }
 
 }  // namespace netsplit::raft

@@ -23,6 +23,8 @@ struct Evidence {
   /// The longest prefix that it has seen committed, and its term at that time.
   Prefix committed;
   Term committed_in = 0;
+  /// Up to the first committed entry that it has dropped. Index 0 if there is none.
+  Prefix dropped;
   /// Its whole log, when it was last seen as leader.
   Prefix led;
   bool has_rewritten_as_leader = false;

@@ -80,8 +80,8 @@ void Server::wake(Host& host) {
   // etcd counts ticks, and a paused process misses them.
   leader->next_quorum_check += now - leader->next_heartbeat;
   leader->next_heartbeat = now + rules_.heartbeat;
-  if (now >= leader->transfer_ends && std::exchange(leader->transfer_to, kNobody) != kNobody)
-    host.mark(TransferFailed{});
+  if (now >= leader->transfer_ends && leader->transfer_to != kNobody)
+    host.mark(TransferFailed{std::exchange(leader->transfer_to, kNobody)});
   if (now >= leader->next_quorum_check) check_quorum(host, *leader);
   if (is_leader()) broadcast_heartbeat(host, *leader);
 }
@@ -98,11 +98,7 @@ void Server::check_quorum(Host& host, Leader& leader) {
       configuration().has_quorum([&](NodeId node) { return !contains(silent, node); }))
     return;
   follow(host, kNobody);
-  const auto heard_of = [&](const NodeSet& all) { return set_difference(all, silent).size(); };
-  const NodeSet& voters = 2 * heard_of(configuration().voters) > configuration().voters.size()
-                              ? configuration().old_voters
-                              : configuration().voters;
-  host.mark(LostQuorum{silent, heard_of(voters), voters.size()});
+  host.mark(shortage<LostQuorum>(configuration(), silent));
 }
 
 }  // namespace netsplit::raft

@@ -210,7 +210,7 @@ class Server {
 
   // changes.cpp
   void handle(Host& host, NodeId from, const ChangeRequest& request);
-  std::optional<Refused::Reason> objection(Leader& leader, const Configuration& next) const;
+  std::optional<Refused> objection(Leader& leader, const Configuration& next) const;
   void track_members(Leader& leader) const;
   void continue_change(Host& host, Leader& leader);
   void pass_to_leader(Host& host, NodeId from, Message command) const;

@@ -36,13 +36,15 @@ struct RaftStore {
   static constexpr causes::Deadline deadlines[] = {{Timer::request, "request-timeout"}};
   enum Awaited : std::uint8_t { kMajority };
   static constexpr causes::Resource resources[] = {
-      {.name = "majority", .says = {"a majority", "una mayoría"}, .kind = causes::Resource::Kind::condition}};
+      {.name = "majority", .says = {"consensus", "el consenso"}, .kind = causes::Resource::Kind::condition}};
   enum Remembered : std::uint8_t { kVoter };
-  static constexpr causes::Stored stored[] = {
-
-      {.name = "voter",
-       .says = {"{node} is not a voter, and refuses the request",
-                "{node} no es votante y rechaza la petición"}}};
+  static constexpr causes::Stored stored[] = {{.name = "voter",
+                                               .says = {"{node} is not a voter, and refuses the request",
+                                                        "{node} no es votante y rechaza la petición"}},
+                                              {.name = "value",
+                                               .says = {"the key {key}", "la clave {key}"},
+                                               .setting = "consistency",
+                                               .is_replicated = true}};
   static constexpr const auto& operations = kRegisterOperations;
   static constexpr std::string_view history = kRegisterHistory;
   static constexpr std::string_view spanish_history = kSpanishRegisterHistory;
