@@ -249,6 +249,9 @@ class Analyst {
       if (step != path.cause.fault && marks.contains(step))
         told.cause.stages.insert(told.cause.stages.begin(),
                                  {.span = {.row = marks[step], .from = at(marks[step]).time}});
+    for (const Stage& stage : told.cause.stages)
+      if (const Row& row = at(stage.span.row); row.kind == Row::Kind::mark)
+        result_.marks.push_back(row.number);
     group.events = text_.events(told, shown);
     group.took = path.took;
     for (const TimePart& part : path.parts) group.parts.push_back({part.time, text_.place(part)});

@@ -36,8 +36,8 @@ constexpr Text kWithoutAny{"The expectation also fails without any fault.",
                            "La expectativa tampoco se cumple sin ningún fallo."};
 constexpr Text kNotInList{"The recorded events do not lead back to {}, so they explain only a part of this.",
                           "Los eventos registrados no llevan hasta {}, así que solo explican una parte."};
-constexpr Text kSpareInList{"The list begins with {}, but the expectation also fails without it.",
-                            "La lista empieza por {}, pero sin ese fallo la expectativa tampoco se cumple."};
+constexpr Text kSpareInList{"The list leads back to {}, but the expectation also fails without it.",
+                            "La lista lleva hasta {}, pero sin ese fallo la expectativa tampoco se cumple."};
 constexpr Text kSpare{"It also fails without {}.", "Sin {} tampoco se cumple."};
 constexpr Text kAlsoNeeds{"Without {1:|any one of }{0}, the expectation holds.",
                           "Sin {1:|uno cualquiera de los fallos }{0}, la expectativa se cumple."};

@@ -118,7 +118,16 @@ Absence absence_of(const MessageLog& log, NodeId from, NodeId to, PortId port, S
       return false;
     }
     // The sentence names one kind. A message of another kind that is still under way only stands in front.
-    if (m.fate == SentMessage::Fate::under_way && a.count != 0 && m.index != a.index) return true;
+    // One whose fate is already listed would only falsify the count.
+    const auto has_its_fate = [&](const Absence::Share& s) {
+      return s.fate == m.fate && s.drop == m.drop && s.fault == m.fault;
+    };
+    if (a.count != 0 && m.index != a.index &&
+        (m.fate == SentMessage::Fate::under_way || std::ranges::any_of(a.shares, has_its_fate))) {
+      if (m.fate != SentMessage::Fate::under_way && m.ended >= begin)
+        a.first_sent = later.first_sent = m.sent;
+      return true;
+    }
     later.add(m);
     if (m.ended >= begin) a.add(m);
     return true;

@@ -91,6 +91,17 @@ TEST_CASE("a refusal leads back to the fault that made its state last") {
       {"d is paused", "abandons the transfer to d"});
 }
 
+TEST_CASE("a silence counts only the kind of message that it names") {
+  // The timeout lasts ten heartbeat intervals, and the first entries are cut off too.
+  check_parts(
+      answer_for({.raft = R"("first-candidate": "a", "longest-election-timeout": "1s")",
+                  .client = R"("rate": "50/s", "write-share": "100%")",
+                  .length = "12s",
+                  .timeline = R"({"at": "5s", "cut": "a - c"}, {"at": "5200ms", "crash": "ca, cb, cc"})",
+                  .expect = R"({"always": "count(pre-vote) <= 1"})"}),
+      {"10 “heartbeat” messages"});
+}
+
 TEST_CASE("a stale read names the setting that allowed it") {
   RaftRun run{.store = R"("consistency": "serializable")",
               .client = R"("rate": "10/s", "keys": 1)",
