@@ -165,7 +165,8 @@ class ReasonWalker {
     for (const Reason& reason : mark.further) {
       if (chain.branches.size() == kMostBesides) return;
       WhyChain branch;
-      if (reason.absence) silence(*reason.absence, true, branch);
+      // A node that shut down has its own mark.
+      if (reason.absence && reason.mark == kNoMark) silence(*reason.absence, true, branch);
       for (std::uint32_t next = reason.mark; next != kNoMark && branch.steps.size() < kMostSteps;)
         next = step(next, branch);
       for (const WhyStep& one : branch.steps) add_fault(named, one.fault);

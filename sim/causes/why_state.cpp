@@ -349,9 +349,9 @@ WhyChain why_begun(const Simulation& simulation, const Story& story, std::size_t
              : WhyChain{};
 }
 
-/// Finds the mark that shows why a state lasted: the state's protocol missed a set of nodes, and a fault of
-/// the chain contributed to that. Without a chain, all faults of `to_blame` must have contributed. kNoMark if
-/// there is none.
+/// Finds the mark that shows why a state lasted: the state's protocol missed nodes that it needed, and a
+/// fault of the chain contributed to that. Without a chain, all faults of `to_blame` must have contributed.
+/// kNoMark if there is none.
 std::uint32_t mark_of_blockage(const Simulation& simulation, const Story& story, std::size_t index,
                                const WhyChain& chain, const std::vector<FaultId>* to_blame) {
   const Judgement& judgement = simulation.judge().judgements()[index];
@@ -373,9 +373,10 @@ std::uint32_t mark_of_blockage(const Simulation& simulation, const Story& story,
   };
   for (std::size_t i = story.marks().size(); i-- > 0 && story.marks()[i].time > begin;) {
     const ToldMark& mark = story.marks()[i];
-    if (!mark.misses_a_set || mark.time > end) continue;
+    if ((!mark.misses_a_set && mark.further.empty()) || mark.time > end) continue;
     const bool is_read = blueprint.protocols[mark.layer.index()].get() == home ||
-                         (std::ranges::count(layers, mark.layer) != 0 && contains(concerned, mark.node));
+                         (std::ranges::count(layers, mark.layer) != 0 &&
+                          (contains(concerned, mark.node) || is_about(mark, concerned, blueprint)));
     if (is_read && is_linked(mark.faults))
       return i == chain.mark ? SentMessage::kNoMark : static_cast<std::uint32_t>(i);
   }
@@ -418,6 +419,12 @@ WhyChain causes::why_state(const Simulation& simulation, const Story& story, std
   const std::uint32_t mark = mark_of_blockage(simulation, story, index, chain, to_blame);
   if (mark == SentMessage::kNoMark) return chain;
   if (chain.steps.empty()) return why_mark(simulation, story, mark);
+  // A node that is down was only a guess. The event that began the state now has a link to it.
+  if (const auto& since = simulation.judge().judgements()[index].witness->since;
+      chain.is_only_meanwhile && since)
+    if (WhyChain begun = why_turn(simulation, story, *since);
+        begun.mark != SentMessage::kNoMark && story.marks()[begun.mark].misses_a_set)
+      chain = std::move(begun);
 
   add_branch(chain, why_mark(simulation, story, mark));
   return chain;

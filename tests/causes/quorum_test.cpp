@@ -102,6 +102,15 @@ TEST_CASE("a silence counts only the kind of message that it names") {
       {"10 “heartbeat” messages"});
 }
 
+TEST_CASE("a voter that exited leads back to the loss of its disk") {
+  check_parts(
+      answer_for(
+          {.timeline =
+               R"({"at": "5s", "crash": "c", "disk": "lost", "for": "2s"}, {"at": "15s", "split": "b | rest"})",
+           .expect = R"({"finally": "some of server: leader"})"}),
+      {"c exits, because it has lost its disk", "a steps down"});
+}
+
 TEST_CASE("a stale read names the setting that allowed it") {
   RaftRun run{.store = R"("consistency": "serializable")",
               .client = R"("rate": "10/s", "keys": 1)",

@@ -220,8 +220,9 @@ struct MembersChanged {
 struct LogLost {
   static constexpr std::string_view name = "log-lost";
   static constexpr std::string_view spanish = "registro perdido";
-  static constexpr Text says{"{node} exits, because its log lacks entries that it had acknowledged",
-                             "{node} termina, porque a su registro le faltan entradas que ya había aceptado"};
+  static constexpr Text says{"{node} exits", "{node} termina"};
+  static constexpr Text because{"it has lost its disk, with entries that it had acknowledged",
+                                "ha perdido su disco, con entradas que ya había aceptado"};
   static constexpr Text warning{
       "a Raft server had lost its disk and exited, as etcd does. Remove it with raft.remove and add it again, or write \"disk\": \"kept\" in its step.",
       "un servidor Raft había perdido su disco y terminó, como hace etcd. Quítelo con raft.remove y vuelva a añadirlo, o escriba \"disk\": \"kept\" en su paso."};

@@ -166,24 +166,27 @@ EventId Raft::note_silences(Ctx& ctx, const Mark& mark) {
   return durable.changed_voters;
 }
 
-void Raft::mark(Ctx& ctx, const Mark& mark) {
-  const EventId decision = note_silences(ctx, mark);
+/// Returns nothing if netsplit finds the reason by itself.
+std::optional<Because> Raft::explain(Ctx& ctx, const Mark& mark) {
+  if (const EventId decision = note_silences(ctx, mark); decision != kNoEvent)
+    return Because{.says = {}, .causes = {decision}};
+  if (std::holds_alternative<LogLost>(mark))
+    return Because{.says = say(LogLost::because), .causes = {started_}};
+  if (refuses_learner(mark)) return Because{.says = say(Refused::kBehind)};
   const auto* const campaign = std::get_if<Campaign>(&mark);
-  const Text* reason = std::exchange(election_reason_, nullptr);
-  if (campaign != nullptr && campaign->follows_pre_vote) reason = &kPreVoteWon;
-  std::visit(
-      [&](const auto& one) {
-        if (decision != kNoEvent) ctx.mark(one, {.says = {}, .causes = {decision}});
-        else if (refuses_learner(mark)) ctx.mark(one, {.says = say(Refused::kBehind)});
-        else if (reason == nullptr) ctx.mark(one);
-        else
-          ctx.mark(one, {.says = say(*reason),
-                         .causes = {last_mark_ == MarkId{} ? started_ : ctx.cause()},
-                         .marks = {attempts_after_}});
-      },
-      mark);
+  const Text* const reason =
+      campaign != nullptr && campaign->follows_pre_vote ? &kPreVoteWon : election_reason_;
+  if (reason == nullptr) return {};
+  return Because{.says = say(*reason),
+                 .causes = {last_mark_ == MarkId{} ? started_ : ctx.cause()},
+                 .marks = {attempts_after_}};
+}
+
+void Raft::mark(Ctx& ctx, const Mark& mark) {
+  std::optional<Because> because = explain(ctx, mark);
+  std::visit([&](const auto& one) { because ? ctx.mark(one, std::move(*because)) : ctx.mark(one); }, mark);
   last_mark_ = ctx.last_mark();
-  if (reason != &kNoMajority) attempts_after_ = last_mark_;
+  if (std::exchange(election_reason_, nullptr) != &kNoMajority) attempts_after_ = last_mark_;
   marked_term_ = server().persistent().term;
   if (const auto* truncate = std::get_if<Truncate>(&mark)) drop_entries(ctx, truncate->index);
   // A vote or a truncation in the same handler follows from the message.

@@ -180,6 +180,7 @@ struct Raft final : consensus::Service {
   void wake(Ctx& ctx, Host& host);
   void explain_timeout(Ctx& ctx);
   void note_change(Ctx& ctx);
+  std::optional<Because> explain(Ctx& ctx, const Mark& mark);
   EventId note_silences(Ctx& ctx, const Mark& mark);
   void mark(Ctx& ctx, const Mark& mark);
   void apply(Ctx& ctx);
