@@ -167,13 +167,16 @@ constexpr ChangedResult kChangedResults[] = {
 }  // namespace
 
 Release release_of(std::string_view version, std::string_view commit) {
+  if (version == "0.2.0") return Release::of_133b4e77;
   if (version != "0.1.0") return Release::current;
   if (commit.starts_with("c2ec83e1")) return Release::of_c2ec83e1;
   return commit.starts_with("527c6886") ? Release::of_527c6886 : Release::of_052c42f;
 }
 
 bool may_share_results(std::string_view one, std::string_view other) {
-  const auto is_known = [](std::string_view number) { return number == "0.1.0" || number == version(); };
+  const auto is_known = [](std::string_view number) {
+    return release_of(number, {}) != Release::current || number == version();
+  };
   return one == other || (is_known(one) && is_known(other));
 }
 

@@ -19,16 +19,21 @@ target_include_directories(compat_protocol_tests PRIVATE "${then}/checkout")
 target_link_libraries(compat_protocol_tests PRIVATE netsplit_test_main netsplit_lib)
 
 file(STRINGS c2ec83e1/headers.list includes)
+file(STRINGS 133b4e77/headers.list later_includes)
+list(APPEND includes ${later_includes})
 list(TRANSFORM includes REPLACE ".+" "#include \"\\0\"\n")
 list(JOIN includes "" includes)
-file(CONFIGURE OUTPUT c2ec83e1_headers.cpp CONTENT "${includes}")
+file(CONFIGURE OUTPUT released_headers.cpp CONTENT "${includes}")
 
 add_executable(compat_program "${then}/program/story.cpp" "${then}/program/every_header.cpp"
-               "${CMAKE_CURRENT_BINARY_DIR}/c2ec83e1_headers.cpp")
+               "${CMAKE_CURRENT_BINARY_DIR}/released_headers.cpp")
 target_link_libraries(compat_program PRIVATE netsplit_lib)
 
+add_executable(compat_reasons 133b4e77/programs/library/reasons.cpp)
+target_link_libraries(compat_reasons PRIVATE netsplit_lib)
+
 # They run for seconds: what counts is how long they take to compile.
-foreach(target compat_checkout compat_protocol_tests compat_program)
+foreach(target compat_checkout compat_protocol_tests compat_program compat_reasons)
   target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O0>)
 endforeach()
 
@@ -37,3 +42,10 @@ declare_test(compat-program quick FOLDER compat BUILDS compat_program COMMAND co
 declare_test(compat-readers quick FOLDER compat BUILDS netsplit COMMAND Python3::Interpreter "${then}/readers.py" ${program})
 declare_test(compat-command-line quick FOLDER compat BUILDS netsplit compat_netsplit
              COMMAND "${then}/command_line.sh" ${program} $<TARGET_FILE:compat_netsplit>)
+
+# check.sh runs the netsplit of the current directory.
+set(samples "${CMAKE_CURRENT_SOURCE_DIR}/133b4e77")
+set(check_samples "${CMAKE_COMMAND}" -E chdir $<TARGET_FILE_DIR:netsplit> bash "${samples}/check.sh")
+declare_test(compat-samples slow FOLDER compat BUILDS netsplit COMMAND ${check_samples} --all)
+declare_test(compat-reasons quick FOLDER compat BUILDS compat_reasons COMMAND compat_reasons "${samples}/ledger.json")
+set_tests_properties(compat-reasons PROPERTIES PASS_REGULAR_EXPRESSION "explained: 3 of 3")

@@ -23,7 +23,7 @@ NETSPLIT = None
 
 
 def undo(file):
-    """The settings that undo the corrected results of a scenario. docs/stability.md lists them."""
+    """The settings that undo the corrected results of a scenario. docs/trust/compatibility.md lists them."""
     if "3-2" in file:
         return ["--set", "membership.quarantine-notice=false", "--set", "register.wait-for-margin=false"]
     return ["--set", "membership.quarantine-notice=false"] if file == "finding.json" else []
@@ -174,11 +174,13 @@ class Results(Users):
     SAME = "SELECT id, seed, ending, as_stated, points, events, ended, fingerprint, \"messages.sent\" FROM runs ORDER BY id"
 
     def assert_same_runs(self, file, before):
-        """The last six runs are of arena/3-2, whose events have been corrected. Their verdicts stay."""
+        """The last six runs are of arena/3-2, whose events have been corrected. Their verdicts stay, and undo() restores the rest."""
         verdicts = lambda rows: [list(row.values())[:5] for row in rows]
         now = self.rows(file, self.SAME)
         self.assertEqual(now[:6], before[:6])
         self.assertEqual(verdicts(now), verdicts(before))
+        self.netsplit("batch", "arena-3-2.json", *undo("arena-3-2.json"), "--seeds", "1..6", "-o", "undone.sqlite", "-q")
+        self.assertEqual([{**row, "id": row["id"] + 6} for row in self.rows("undone.sqlite", self.SAME)], before[6:])
 
     def test_views_and_tables_have_their_columns_in_old_files_and_new_ones(self):
         self.netsplit("batch", "two-halves.json", "--over", "timeout=2s,3s", "--seeds", "1..2", "-o", "new.sqlite", "-q")
@@ -243,9 +245,15 @@ class Stored(Users):
         self.assertIn("two-clusters", self.netsplit("run", "finding.json", code=1))
 
     def test_a_golden_table_is_still_true(self):
-        table = self.here / "golden-table.tsv"
-        table.write_text("".join(row for row in table.read_text().splitlines(keepends=True) if not undo(row)))
-        self.netsplit("verify", "--golden", "golden-table.tsv")
+        """A table has no place for settings, so the rows of corrected results are repeated one by one."""
+        rows = (self.here / "golden-table.tsv").read_text().splitlines(keepends=True)
+        (self.here / "unchanged.tsv").write_text("".join(row for row in rows if not undo(row)))
+        self.netsplit("verify", "--golden", "unchanged.tsv")
+        for file, _, seed, fingerprint, events, hash_ in (row.split() for row in rows if undo(row)):
+            undone = json.loads(self.netsplit("run", file, "--seed", seed, *undo(file), "--json"))
+            self.assertEqual((undone["fingerprint"].replace(" ", ""), undone["counters"]["events"]), (fingerprint, int(events)))
+            today = json.loads(self.netsplit("run", file, "--seed", seed, "--json"))
+            self.netsplit("verify", file, "--seed", seed, "--fingerprint", today["fingerprint"], "--scenario-hash", hash_)
 
     def test_the_plan_of_a_comparison_gives_its_table_again(self):
         self.netsplit("compare", "--plan", "comparison/plan.json", "--out", "now", "-q")
