@@ -19,6 +19,12 @@ class RoundTrip {
 
   /// A round trip that took so long. Karn's rule (3): not of what was sent more than once.
   void sample(Duration took);
+  /// Takes the state after many samples of that length.
+  void settle_at(Duration took) {
+    *this = {};
+    has_sample_ = true;
+    smoothed_ = took;
+  }
   /// Doubles the time-out after one of that length brought no answer, until the next sample (5.5).
   void back_off(Duration waited);
   /// SRTT. 0 until there is a sample.

@@ -333,6 +333,13 @@ bool Network::is_cut_off(NodeId node) const {
   return true;
 }
 
+bool Network::only_delays(NodeId from, NodeId to) const {
+  const Cell cell = cell_of(from, to);
+  if (cell.cut != kNoFault || cell.hold != kNoFault || cell.degrading != 0) return false;
+  const Line& line = line_of(from, to, cell);
+  return line.is_plain && !line.has_extra && line.link.loss.value <= 0;
+}
+
 Duration Network::mean_delay(NodeId from, NodeId to) const {
   return mean(line_of(from, to, cell_of(from, to)).link.delay);
 }

@@ -145,6 +145,11 @@ class Network {
     return cells_.empty() || cells_[classes_.cell(from, to)].cut == kNoFault;
   }
 
+  /// Returns the fault that cuts this direction, or kNoFault.
+  FaultId cut_of(NodeId from, NodeId to) const { return cell_of(from, to).cut; }
+  /// Whether the link does nothing but delay a packet: it has no fault, loss, queue or limit.
+  bool only_delays(NodeId from, NodeId to) const;
+
   /// Whether cuts keep all that a node sends from everybody else.
   bool is_cut_off(NodeId node) const;
 
@@ -153,6 +158,8 @@ class Network {
 
   /// The mean of the delay from one node to another as links and faults are now, without queues.
   Duration mean_delay(NodeId from, NodeId to) const;
+  /// The same without faults.
+  Duration own_mean_delay(NodeId from, NodeId to) const { return mean(line_of(from, to, Cell{}).link.delay); }
 
   /// The largest packet that goes from one node to another in one piece, as links and faults are now.
   Bytes mtu(NodeId from, NodeId to) const;

@@ -28,6 +28,14 @@ SimTime on_timer_wheel(SimTime start, Duration timeout) {
 
 }  // namespace
 
+Duration linux_give_up(Duration longest_timeout) {
+  constexpr int kRetries = 15;  // tcp_retries2
+  Duration sum{0};
+  for (int retry = 0; retry <= kRetries; ++retry)
+    sum += std::min(kTimeoutBounds.least * (1 << retry), longest_timeout);
+  return sum;
+}
+
 void StreamSender::add(std::uint32_t message, std::int64_t bytes, std::uint32_t owner) {
   queue_.push_back({.message = message, .owner = owner, .left = bytes});
   while (owner >= buffered_.size()) buffered_.push_back(0);
@@ -141,7 +149,7 @@ void StreamSender::acknowledged(SimTime now, std::uint32_t sequence, std::uint32
 }
 
 Duration StreamSender::timeout() const {
-  RoundTrip::Bounds bounds = kTimeoutBounds;
+  RoundTrip::Bounds bounds{kTimeoutBounds.least, longest_timeout_};
   if (follows_linux_) bounds.least = round_trip_.smoothed() + kLinuxLeastTimeout;
   return round_trip_.timeout(kFirstTimeout, bounds);
 }

@@ -55,6 +55,10 @@ struct Fragment {
 inline constexpr Duration kFirstTimeout = std::chrono::seconds{1};
 inline constexpr RoundTrip::Bounds kTimeoutBounds{std::chrono::milliseconds{200}, std::chrono::seconds{120}};
 
+/// Returns the time without an acknowledgement after which Linux ends a connection: 924.6 s by default.
+/// Source: tcp_model_timeout() in net/ipv4/tcp_timer.c.
+Duration linux_give_up(Duration longest_timeout);
+
 /// The sending end of a connection. A value.
 class StreamSender {
  public:
@@ -77,6 +81,15 @@ class StreamSender {
     follows_linux_ = true;
     if (handshake) round_trip_.sample(*handshake);
   }
+
+  /// Continues a connection that has measured this round trip many times.
+  void assume_round_trip(Duration round_trip) { round_trip_.settle_at(round_trip); }
+  /// Limits the time between two retransmissions.
+  void limit_timeout(Duration longest) { longest_timeout_ = longest; }
+  /// Whether a deadline has passed since the last acknowledgement.
+  bool is_backed_off() const { return round_trip_.is_backed_off(); }
+  /// The number of messages whose last fragment has not left yet.
+  std::size_t unsent() const { return queue_.size(); }
 
   /// When the window lets the next fragment go; nothing if none waits for it.
   std::optional<SimTime> wakes_at() const;
@@ -144,6 +157,7 @@ class StreamSender {
   /// By owner.
   ShortList<std::int64_t> buffered_;
   RoundTrip round_trip_;
+  Duration longest_timeout_ = kTimeoutBounds.most;
   SimTime timer_from_{};
   SimTime progress_{};
 };

@@ -136,6 +136,18 @@ class Context : public causes::CauseContext {
     return frame_->vicinity->connection(self(), frame_->layer, peer, lane);
   }
 
+  /// Whether this node and `peer` both have remoting (sim/node/remoting.hpp).
+  bool shares_remoting(NodeId peer) const {
+    return frame_->vicinity != nullptr && frame_->vicinity->has_remoting(self()) &&
+           frame_->vicinity->has_remoting(peer);
+  }
+  /// Remoting aborts its streams to `peer` as soon as they are idle. Does nothing if it talks to an
+  /// incarnation with another uid.
+  void quarantine_streams(NodeId peer, std::int64_t uid) {
+    if (shares_remoting(peer))
+      frame_->effects->add({.kind = Effect::Kind::quarantine, .node = peer, .a = uid});
+  }
+
   /// From now on heard() knows of that peer.
   void listen(NodeId peer) { frame_->effects->add({.kind = Effect::Kind::listen, .node = peer}); }
   /// When the last packet of any kind came from `peer`, a fragment or an acknowledgement among them. Requires

@@ -32,6 +32,7 @@ std::vector<MessageInfo> message_infos(std::initializer_list<MessageParts> messa
     MessageInfo& info = infos.emplace_back(MessageInfo{std::string(m.name), m.fields()});
     info.parcel = m.parcel;
     info.spanish = m.spanish;
+    info.remote_stream = m.remote_stream;
     info.answers = names_in(m.answers);
     if (m.change == nullptr) continue;
     info.change = [fields = info.fields, change = m.change](
@@ -44,7 +45,11 @@ std::vector<MessageInfo> message_infos(std::initializer_list<MessageParts> messa
 std::vector<PortInfo> port_infos(std::initializer_list<PortParts> ports) {
   std::vector<PortInfo> infos;
   infos.reserve(ports.size());
-  for (const PortParts& p : ports) infos.push_back({std::string(p.name), p.messages(), p.gives_way});
+  for (const PortParts& p : ports) {
+    infos.push_back({std::string(p.name), p.messages(), p.gives_way});
+    for (MessageInfo& message : infos.back().messages)
+      if (message.remote_stream == RemoteStream::none) message.remote_stream = p.remote_stream;
+  }
   return infos;
 }
 

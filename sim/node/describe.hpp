@@ -27,11 +27,13 @@ struct MessageParts {
   void (*change)(BodyId, const FieldInfo& field, const FieldValue&, std::uint64_t seed, Bodies&);
   /// The names as declared: "put, get".
   std::string_view answers;
+  RemoteStream remote_stream = RemoteStream::none;
 };
 struct PortParts {
   std::string_view name;
   std::vector<MessageInfo> (*messages)();
   bool gives_way;
+  RemoteStream remote_stream = RemoteStream::none;
 };
 struct CommandParts {
   std::string_view name;
@@ -73,6 +75,13 @@ void add(std::vector<Need>& all, const Need& need);
 
 void set_maker(ProtocolInfo& info, std::unique_ptr<Population> (*make)(const PopulationSetup&));
 
+template <class T>
+constexpr RemoteStream remote_stream_of() {
+  if constexpr (requires { requires std::is_same_v<decltype(T::remote_stream), const RemoteStream>; })
+    return T::remote_stream;
+  else return RemoteStream::none;
+}
+
 template <class List>
 struct Described;
 template <class... T>
@@ -83,7 +92,7 @@ struct Described<List<T...>> {
   template <class Yielded>
   [[gnu::cold]] static std::vector<PortInfo> ports() {
     return port_infos({PortParts{std::string_view(T::name), &Described<traits::Messages<T>>::messages,
-                                 is_in<T, Yielded>}...});
+                                 is_in<T, Yielded>, remote_stream_of<T>()}...});
   }
   [[gnu::cold]] static std::vector<CommandInfo> commands() { return command_infos({command<T>()...}); }
   [[gnu::cold]] static std::vector<MarkInfo> marks() { return mark_infos({mark<T>()...}); }
@@ -97,6 +106,7 @@ struct Described<List<T...>> {
   static MessageParts message() {
     MessageParts parts{
         std::string_view(M::name), spanish_name<M>(), &fields_of<M>, parcel_in<M>(), nullptr, {}};
+    parts.remote_stream = remote_stream_of<M>();
     if constexpr (requires { M::answers; }) parts.answers = M::answers;
     if constexpr (HasFields<M>)
       parts.change = [](BodyId id, const FieldInfo& field, const FieldValue& value, std::uint64_t seed,
@@ -284,6 +294,10 @@ template <class P>
   if constexpr (requires(const Config& c, const Surroundings& s) { P::memory_bytes(c, s); })
     info.memory = [](const void* c, const Surroundings& s) {
       return std::uint64_t{P::memory_bytes(*static_cast<const Config*>(c), s)};
+    };
+  if constexpr (requires(const Config& c) { std::optional<RemotingSettings>(P::remoting(c)); })
+    info.remoting = [](const void* c) -> std::optional<RemotingSettings> {
+      return P::remoting(*static_cast<const Config*>(c));
     };
   detail::set_maker(info, [](const PopulationSetup& setup) -> std::unique_ptr<Population> {
     return std::make_unique<PopulationOf<P>>(setup);

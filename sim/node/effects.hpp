@@ -69,9 +69,10 @@ struct Effect {
     allow_exit,
     terminate_above,
     kill_above,
-    copies,  // a how many more copies of the write exist, about operation
-    note,    // a its position among the notes
-    digest,  // about a hash that the fingerprint must cover
+    copies,      // a how many more copies of the write exist, about operation
+    note,        // a its position among the notes
+    digest,      // about a hash that the fingerprint must cover
+    quarantine,  // node peer, a its uid
   };
   Kind kind = Kind::send;
   std::uint8_t index = 0;

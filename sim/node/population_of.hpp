@@ -13,6 +13,7 @@
 #include "sim/node/context.hpp"
 #include "sim/node/fields.hpp"
 #include "sim/node/population.hpp"
+#include "sim/node/remoting.hpp"
 
 namespace netsplit {
 
@@ -233,9 +234,7 @@ const typename Context<P>::Config& Context<P>::config() const {
 }
 template <class P>
 std::int64_t Context<P>::uid() const {
-  constexpr std::uint64_t kPurpose = hash_name("uid");
-  const std::uint64_t node = combine(combine(population_->seed(), kPurpose), self().value);
-  return static_cast<std::int64_t>(combine(node, frame_->incarnation));
+  return incarnation_uid(population_->seed(), self(), frame_->incarnation);
 }
 template <class P>
 Stream& Context<P>::random() {

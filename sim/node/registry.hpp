@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -20,6 +21,7 @@
 #include "sim/node/parcel.hpp"
 #include "sim/node/population.hpp"
 #include "sim/node/read_function.hpp"
+#include "sim/node/remoting.hpp"
 #include "sim/node/traits.hpp"
 #include "sim/node/views.hpp"
 
@@ -40,6 +42,7 @@ struct MessageInfo {
   std::vector<std::string> answers{};
   /// Lists the content of a message whose fields are not declared. May be null.
   std::vector<std::pair<std::string, Value>> (*content)(const void* body) = nullptr;
+  RemoteStream remote_stream = RemoteStream::none;
 };
 
 /// The totals that each holding brings, in this order.
@@ -174,6 +177,8 @@ struct ProtocolInfo {
   std::span<const causes::Stored> stored;
   std::span<const causes::Deadline> deadlines;
   std::vector<Invariant> invariants;
+  /// Returns the remoting that these parameters turn on for the whole stack, if any. May be empty.
+  ReadFunction<std::optional<RemotingSettings>> remoting;
 };
 
 /// Whether a list of ports or services has one of this name.

@@ -22,6 +22,8 @@ class Vicinity {
   virtual bool is_cut_off(NodeId /*node*/) const { return false; }
   /// Whether the host kept running when the process before that incarnation ended.
   virtual bool has_host_survived(NodeId /*node*/, std::uint32_t /*incarnation*/) const { return false; }
+  /// Whether a protocol of the node has turned remoting on.
+  virtual bool has_remoting(NodeId /*node*/) const { return false; }
   /// What the node knows of its end of a connection.
   virtual ConnectionState connection(NodeId node, LayerId layer, NodeId peer, Lane lane) const = 0;
 

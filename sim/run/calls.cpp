@@ -192,6 +192,7 @@ void Calls::apply(const Parts& parts, const std::vector<Effect>& effects, NodeId
       case Effect::Kind::connection:
         parts.transport.lanes().carry_out(run, parts.above, e, node, layer);
         break;
+      case Effect::Kind::quarantine: parts.transport.remoting().quarantine(run, node, e.node, e.a); break;
       case Effect::Kind::follow: run.last_mark = MarkId{e.about.value}; break;
       case Effect::Kind::learn: parts.transport.learn(node, e.node, static_cast<Address>(e.a)); break;
     }

@@ -2,23 +2,39 @@
 
 #include <algorithm>
 
+#include "sim/base/comma_list.hpp"
 #include "sim/run/version.hpp"
 
 namespace netsplit {
 namespace {
 
+bool sets_parameter(const StackEntry& entry, std::string_view parameter) {
+  return std::ranges::any_of(entry.parameters, [&](const auto& value) {
+    return entry.protocol->parameters[value.first].name == parameter;
+  });
+}
+
 /// With a parameter: whether a layer of the protocol sets it.
 bool has_layer(const Scenario& scenario, std::string_view protocol, std::string_view parameter = {}) {
   for (const Group& group : scenario.groups)
-    for (const StackEntry& entry : group.stack) {
-      const auto is_it = [&](const auto& value) {
-        return entry.protocol->parameters[value.first].name == parameter;
-      };
-      if (entry.protocol->name == protocol &&
-          (parameter.empty() || std::ranges::any_of(entry.parameters, is_it)))
+    for (const StackEntry& entry : group.stack)
+      if (entry.protocol->name == protocol && (parameter.empty() || sets_parameter(entry, parameter)))
         return true;
-    }
   return false;
+}
+
+/// Adds "protocol.parameter=value" for the layers that leave the parameter at its default.
+void add_where_unset(std::string_view set, const Scenario& scenario, std::vector<std::string>& sets) {
+  const std::size_t dot = set.find('.');
+  const std::string_view protocol = set.substr(0, dot),
+                         parameter = set.substr(dot + 1, set.find('=') - dot - 1);
+  const bool needs_group = has_layer(scenario, protocol, parameter);
+  for (const Group& group : scenario.groups)
+    for (const StackEntry& entry : group.stack) {
+      if (entry.protocol->name != protocol || sets_parameter(entry, parameter)) continue;
+      std::string own = (needs_group ? group.name + "/" : "") + entry.name + std::string(set.substr(dot));
+      if (std::ranges::count(sets, own) == 0) sets.push_back(std::move(own));
+    }
 }
 
 template <class... Verbs>
@@ -126,8 +142,18 @@ constexpr ChangedResult kChangedResults[] = {
       "La detección de destinos anómalos nunca supera max-ejection-percent, como en Envoy 1.28."}},
     {Release::of_c2ec83e1,
      [](const Scenario& s) { return has_layer(s, "service"); },
-     {"Calls and queries use TCP connections. The pool follows HikariCP, the queue follows Tomcat, and a breaker counts refusals.",
-      "Las llamadas y las consultas usan conexiones TCP. El pool sigue a HikariCP, la cola sigue a Tomcat y el circuit breaker cuenta los rechazos."}},
+     {"Calls and queries use TCP connections, and the pool follows HikariCP.",
+      "Las llamadas y las consultas usan conexiones TCP, y el pool sigue a HikariCP."},
+     "service.transport=datagrams"},
+    {Release::of_c2ec83e1,
+     [](const Scenario& s) { return has_layer(s, "service"); },
+     {"The queue of a service has 8092 places, as in Tomcat.",
+      "La cola de un servicio tiene 8092 plazas, como en Tomcat."},
+     "service.queue=100"},
+    {Release::of_c2ec83e1,
+     [](const Scenario& s) { return has_layer(s, "service"); },
+     {"The breaker of a service counts refusals.", "El circuit breaker de un servicio cuenta los rechazos."},
+     "service.breaker-counts-overload=false"},
     {Release::of_c2ec83e1,
      [](const Scenario& s) { return has_layer(s, "pod"); },
      {"A pod probes its container from the start, also while it hangs, and restarts it with a back-off.",
@@ -162,6 +188,14 @@ constexpr ChangedResult kChangedResults[] = {
      },
      {"Unsynced writes survive the crash of a process.",
       "Las escrituras sin sincronizar sobreviven a la caída de un proceso."}},
+    {Release::of_133b4e77,
+     [](const Scenario& s) {
+       return has_layer(s, "membership") && !has_layer(s, "membership", "lane") &&
+              !has_layer(s, "membership", "transport");
+     },
+     {"Members talk over TCP, as in Pekko. After a cut, a connection waits for its next retransmission.",
+      "Los miembros se comunican por TCP, como en Pekko. Tras un corte, cada conexión espera a su siguiente retransmisión."},
+     "membership.transport=datagrams"},
 };
 
 }  // namespace
@@ -171,6 +205,17 @@ Release release_of(std::string_view version, std::string_view commit) {
   if (version != "0.1.0") return Release::current;
   if (commit.starts_with("c2ec83e1")) return Release::of_c2ec83e1;
   return commit.starts_with("527c6886") ? Release::of_527c6886 : Release::of_052c42f;
+}
+
+std::string release_name(Release release) {
+  switch (release) {
+    case Release::of_052c42f: return build_name("0.1.0", "052c42f0");
+    case Release::of_527c6886: return build_name("0.1.0", "527c6886");
+    case Release::of_c2ec83e1: return build_name("0.1.0", "c2ec83e1");
+    case Release::of_133b4e77: return build_name("0.2.0", "133b4e77");
+    case Release::current: break;
+  }
+  return build_name(version(), commit());
 }
 
 bool may_share_results(std::string_view one, std::string_view other) {
@@ -184,6 +229,27 @@ std::vector<ChangedResult> changes_since(Release release, const Scenario& scenar
   std::vector<ChangedResult> changes;
   for (const ChangedResult& change : kChangedResults)
     if (release <= change.until && change.may_affect(scenario)) changes.push_back(change);
+  return changes;
+}
+
+std::vector<std::string> undoing_settings(const std::vector<ChangedResult>& changes,
+                                          const Scenario& scenario) {
+  std::vector<std::string> sets;
+  for (const ChangedResult& change : changes)
+    for (const std::string_view set : split_at_commas(change.undo)) add_where_unset(set, scenario, sets);
+  return sets;
+}
+
+std::vector<ChangedResult> proven_changes(std::vector<ChangedResult> changes, const Scenario& scenario,
+                                          const SettingsTest& restores) {
+  std::erase_if(changes,
+                [&](const ChangedResult& change) { return undoing_settings({change}, scenario).empty(); });
+  if (changes.empty() || !restores(undoing_settings(changes, scenario))) return {};
+  for (auto i = std::ssize(changes); i-- > 0 && changes.size() > 1;) {
+    std::vector<ChangedResult> fewer = changes;
+    fewer.erase(fewer.begin() + i);
+    if (restores(undoing_settings(fewer, scenario))) changes = fewer;
+  }
   return changes;
 }
 

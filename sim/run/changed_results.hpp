@@ -3,6 +3,8 @@
 // list.
 
 #include <cstdint>
+#include <functional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -15,6 +17,9 @@ enum class Release : std::uint8_t { of_052c42f, of_527c6886, of_c2ec83e1, of_133
 
 /// The release that wrote a file. An unknown commit of 0.1.0 counts as the oldest.
 Release release_of(std::string_view version, std::string_view commit);
+
+/// "0.2.0 (133b4e77)".
+std::string release_name(Release release);
 
 /// Whether runs of two versions may be in one results file. The builds of 0.1.0 continued each other's
 /// batches, so this version continues them too.
@@ -32,5 +37,16 @@ struct ChangedResult {
 
 /// The changes after a release that may affect the scenario.
 std::vector<ChangedResult> changes_since(Release release, const Scenario& scenario);
+
+/// The values of --set that undo the changes. They leave alone each parameter that the scenario sets.
+std::vector<std::string> undoing_settings(const std::vector<ChangedResult>& changes,
+                                          const Scenario& scenario);
+
+/// Repeats a run with further values of --set, and returns whether it has the former result.
+using SettingsTest = std::function<bool(const std::vector<std::string>&)>;
+
+/// Returns the changes that must be undone to get the former result. Empty if no settings give it.
+std::vector<ChangedResult> proven_changes(std::vector<ChangedResult> changes, const Scenario& scenario,
+                                          const SettingsTest& restores);
 
 }  // namespace netsplit

@@ -253,7 +253,10 @@ void Simulation::handle(const Parts& parts, const Event& event) {
     case EventKind::restart: faults_.on_lifecycle_event(parts, event); break;
     case EventKind::hop: transport_.arrive_hop(run_, parts.above, event, tag); break;
     case EventKind::converge: transport_.converge(run_); break;
-    case EventKind::segment: transport_.lanes().arrive_segment(run_, parts.above, event); break;
+    case EventKind::segment:
+      if (tag.index == kQuietSegment) transport_.remoting().arrive_quietly(run_, parts.above, event);
+      else transport_.lanes().arrive_segment(run_, parts.above, event);
+      break;
     case EventKind::stream_timer:
       is_awaited(event, tag) ? transport_.lanes().stream_timer(run_, parts.above, event) : run_.no_event();
       break;

@@ -72,6 +72,7 @@ class Simulation final : public World {
   const NodeTable& nodes() const { return run_.nodes; }
   const Addresses& addresses() const { return transport_.addresses(); }
   const Network& network() const { return transport_.network(); }
+  const Transport& transport() const { return transport_; }
   const Stacks& stacks() const { return run_.stacks; }
   const Bodies& bodies() const { return run_.bodies; }
   std::size_t pending() const { return run_.scheduler.pending(); }

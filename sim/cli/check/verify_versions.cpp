@@ -2,7 +2,6 @@
 
 #include <fmt/ranges.h>
 
-#include "sim/base/comma_list.hpp"
 #include "sim/base/say.hpp"
 #include "sim/run/changed_results.hpp"
 #include "sim/run/version.hpp"
@@ -26,25 +25,6 @@ constexpr Text kChangesUndo{"  To get the stored run, add: --set {}",
 constexpr Text kChangesTable{"  All changes: docs/trust/compatibility.md, \"Changed results\"",
                              "  Todos los cambios: docs/trust/compatibility.md, «Changed results»"};
 
-std::vector<std::string> undoing_settings(const std::vector<ChangedResult>& changes) {
-  std::vector<std::string> sets;
-  for (const ChangedResult& change : changes)
-    for (const std::string_view set : split_at_commas(change.undo)) sets.emplace_back(set);
-  return sets;
-}
-
-/// The changes that must be undone to restore the run. Empty if no settings restore it.
-std::vector<ChangedResult> proven_changes(std::vector<ChangedResult> changes, const RestoreTest& restores) {
-  std::erase_if(changes, [](const ChangedResult& change) { return change.undo.empty(); });
-  if (changes.empty() || !restores(undoing_settings(changes))) return {};
-  for (auto i = std::ssize(changes); i-- > 0 && changes.size() > 1;) {
-    std::vector<ChangedResult> fewer = changes;
-    fewer.erase(fewer.begin() + i);
-    if (restores(undoing_settings(fewer))) changes = fewer;
-  }
-  return changes;
-}
-
 }  // namespace
 
 std::string other_build_line(const FileWriter& writer, Language language) {
@@ -53,11 +33,11 @@ std::string other_build_line(const FileWriter& writer, Language language) {
                 build_name(version(), commit()));
 }
 
-std::string changes_text(const FileWriter& writer, const Scenario& scenario, const RestoreTest& restores,
+std::string changes_text(const FileWriter& writer, const Scenario& scenario, const SettingsTest& restores,
                          Language language) {
   if (other_build_line(writer, language).empty()) return {};
   const auto possible = changes_since(release_of(writer.version, writer.commit), scenario);
-  const auto proven = proven_changes(possible, restores);
+  const auto proven = proven_changes(possible, scenario, restores);
   const auto& named = proven.empty() ? possible : proven;
   TextPage page(false);
   page.line(format(language,
@@ -67,8 +47,8 @@ std::string changes_text(const FileWriter& writer, const Scenario& scenario, con
                    named.size()));
   for (const ChangedResult& change : named) page.wrapped(fmt::format("  - {}", change.says.in(language)), 4);
   if (!proven.empty())
-    page.line(
-        format(language, kChangesUndo, fmt::format("{}", fmt::join(undoing_settings(proven), " --set "))));
+    page.line(format(language, kChangesUndo,
+                     fmt::format("{}", fmt::join(undoing_settings(proven, scenario), " --set "))));
   else if (is_modified(writer.commit) || is_modified(commit())) page.line(kChangesOfSources.in(language));
   page.line(kChangesTable.in(language));
   return page.text();

@@ -1,10 +1,10 @@
 #pragma once
 // Texts that `verify` prints about a file written by another build of netsplit.
 
-#include <functional>
 #include <string>
 #include <vector>
 
+#include "sim/run/changed_results.hpp"
 #include "sim/scenario/scenario.hpp"
 
 namespace netsplit::cli {
@@ -17,12 +17,9 @@ struct FileWriter {
 /// A line that names both builds. Empty if they are the same.
 std::string other_build_line(const FileWriter& writer, Language language);
 
-/// Whether the stored run comes out the same with these further values of --set.
-using RestoreTest = std::function<bool(const std::vector<std::string>&)>;
-
 /// Lines that name the changes behind a different fingerprint. They call a change the cause only if undoing
 /// it restores the run. Empty if the same build wrote the file.
-std::string changes_text(const FileWriter& writer, const Scenario& scenario, const RestoreTest& restores,
+std::string changes_text(const FileWriter& writer, const Scenario& scenario, const SettingsTest& restores,
                          Language language);
 
 }  // namespace netsplit::cli

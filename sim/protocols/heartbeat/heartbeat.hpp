@@ -21,6 +21,7 @@ struct Beat {
 
 struct HeartbeatPort {
   static constexpr std::string_view name = "heartbeat";
+  static constexpr RemoteStream remote_stream = RemoteStream::control;
   using Messages = List<Beat>;
 };
 

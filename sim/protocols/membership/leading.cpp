@@ -163,9 +163,13 @@ void ClusterMembership::down(Ctx& ctx, const Member& member) {
   update(state_.gossip.with_down(id));
   ctx.mark(Downed{id.node, former});
   publish(ctx);
-  if (id == state_.self) gossip_to_some(ctx, kLastGossips);
+  if (id == state_.self) return gossip_to_some(ctx, kLastGossips);
   // It may still hear it, and shut down.
-  else gossip_to(ctx, id);
+  if (!remoting_ || !contains(unreachable_, id.node)) return gossip_to(ctx, id);
+  // These messages stay queued. All of one decision share the last member list, or they would take O(n³)
+  // bytes.
+  if (just_downed_.empty()) ctx.arm(Timer::tell_downed, Duration{0});
+  insert(just_downed_, id);
 }
 
 Because ClusterMembership::departure_of(NodeId member) const {

@@ -1,6 +1,7 @@
 #include "sim/protocols/membership/membership.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/base/say.hpp"
 
@@ -9,6 +10,49 @@ namespace netsplit {
 static_assert(Protocol<ClusterMembership>);
 
 namespace membership {
+namespace {
+
+void add_transport_fields(Fields<ClusterMembership::Config>& f) {
+  using Config = ClusterMembership::Config;
+  using std::chrono::milliseconds;
+  static constexpr std::string_view kTransports[] = {"tcp", "datagrams"};
+  f.word("transport", &Config::transport, kTransports,
+         {"tcp: two connections to each member, as in Artery; datagrams: nothing is retransmitted",
+          "tcp: dos conexiones con cada miembro, como en Artery; datagrams: no se retransmite nada"});
+  const auto time = [&f](const char* name, Duration Config::* member, const Text& help) {
+    return f(name, member, help).at_least(milliseconds{1}).at_most(std::chrono::hours{24 * 365});
+  };
+  const auto count = [&f](const char* name, std::uint32_t Config::* member, const Text& help) {
+    f(name, member, help).at_least(1);
+  };
+  time("connection-timeout", &Config::connection_timeout,
+       {"time after which a connect fails", "tiempo tras el que falla un intento de conexión"});
+  time("outbound-restart-backoff", &Config::outbound_restart_backoff,
+       {"least delay before a failed connection is opened again",
+        "espera mínima antes de reabrir una conexión que ha fallado"});
+  time("handshake-timeout", &Config::handshake_timeout,
+       {"time after which the messages to a node that has never answered are dropped",
+        "tiempo tras el que se descartan los mensajes para un nodo que nunca ha respondido"});
+  count("outbound-message-queue-size", &Config::outbound_message_queue_size,
+        {"ordinary messages that can wait for one member",
+         "mensajes ordinarios que caben en la cola hacia un miembro"});
+  count("outbound-control-queue-size", &Config::outbound_control_queue_size,
+        {"control messages that can wait for one member",
+         "mensajes de control que caben en la cola hacia un miembro"});
+  time("stop-quarantined-after-idle", &Config::stop_quarantined_after_idle,
+       {"idle time after which the connections to a quarantined node are aborted",
+        "tiempo de inactividad tras el que se abortan las conexiones con un nodo en cuarentena"});
+  time("stop-idle-outbound-after", &Config::stop_idle_outbound_after,
+       {"idle time after which the connections to any node are closed",
+        "tiempo de inactividad tras el que se cierran las conexiones con cualquier nodo"});
+  time("tcp-rto-max", &Config::tcp_rto_max,
+       {"longest time between two retransmissions; net.ipv4.tcp_rto_max_ms in Linux",
+        "tiempo máximo entre dos retransmisiones; net.ipv4.tcp_rto_max_ms en Linux"})
+      .at_least(std::chrono::seconds{1})
+      .at_most(std::chrono::seconds{120});
+}
+
+}  // namespace
 
 void ClusterMembership::Config::fields(Fields<Config>& f) {
   using std::chrono::milliseconds;
@@ -62,7 +106,8 @@ void ClusterMembership::Config::fields(Fields<Config>& f) {
     {"how long a leaving node waits for the layers above to hand over their work",
      "cuánto espera un nodo que sale a que las capas superiores traspasen su trabajo"});
   f("lane", &Config::lane,
-    {"the lane for all membership messages", "el carril de todos los mensajes de pertenencia"});
+    {"a lane for all membership messages; it turns the TCP transport off",
+     "un carril para todos los mensajes de pertenencia; desactiva el transporte TCP"});
   f("discovery", &Config::discovery,
     {"how a starting node finds its cluster", "cómo encuentra su clúster un nodo que arranca"});
   f("shutdown-after-unsuccessful-join-seed-nodes", &Config::shutdown_after_unsuccessful_join_seed_nodes,
@@ -75,6 +120,12 @@ void ClusterMembership::Config::fields(Fields<Config>& f) {
   f("pod-deletion-cost", &Config::pod_deletion_cost,
     {"makes a rollout delete the pods of the oldest members last",
      "hace que un despliegue elimine al final los pods de los miembros más antiguos"});
+  add_transport_fields(f);
+}
+
+std::optional<RemotingSettings> ClusterMembership::remoting(const Config& config) {
+  if (config.transport == Transport::datagrams || !config.lane.none()) return {};
+  return static_cast<const RemotingSettings&>(config);
 }
 
 void ClusterMembership::observe(Observed<ClusterMembership>& o) {
@@ -166,6 +217,7 @@ std::vector<Mismatch> ClusterMembership::mismatches(const Config& config, const 
 void ClusterMembership::on_start(Ctx& ctx) {
   state_.self = {.node = ctx.self(), .address = ctx.address(), .uid = ctx.uid()};
   heartbeats_ = HeartbeatSender(state_.self, ctx.config().monitored_by_nr_of_members);
+  remoting_ = remoting(ctx.config());
   ctx.request(WatchLives{});
   on_configured(ctx);
   update_pod(ctx);
@@ -174,6 +226,7 @@ void ClusterMembership::on_start(Ctx& ctx) {
 }
 
 void ClusterMembership::on_configured(Ctx& ctx) {
+  if (remoting(ctx.config()) != remoting_) ctx.meet_limit(0);
   min_nr_of_members_ = ctx.config().min_nr_of_members;
   arm_periodic_tasks(ctx);
 }
@@ -203,8 +256,12 @@ void ClusterMembership::on_timer(Ctx& ctx, Timer timer, About subject) {
         if (static_cast<std::uint64_t>(life.uid) != subject.value) continue;
         erase(to_quarantine_, life);
         insert(quarantined_, life);
+        ctx.quarantine_streams(life.node, life.uid);
       }
       choose_watched(ctx);
+      return;
+    case Timer::tell_downed:
+      for (const UniqueAddress& id : std::exchange(just_downed_, {})) gossip_to(ctx, id);
       return;
     case Timer::look_up: return look_up(ctx);
     case Timer::look_up_fails: return fail_look_up(ctx);

@@ -87,8 +87,13 @@ struct ClusterMembership : Membership, ClusterView {
        Better::less,
        "miembros apagados"}};
 
+  static constexpr Text model_limits[] = {
+      {"the transport and its settings cannot change during a run, so the step has no effect on them",
+       "el transporte y sus ajustes no pueden cambiar durante una ejecución, así que el paso no les afecta"}};
+
+  enum class Transport : std::uint8_t { tcp, datagrams };
   /// Named as under pekko.cluster; reference.conf has the same defaults.
-  struct Config {
+  struct Config : RemotingSettings {
     NodeSet seed_nodes;
     Duration seed_node_timeout = std::chrono::seconds{5};
     Duration retry_unsuccessful_join_after = std::chrono::seconds{10};
@@ -106,6 +111,7 @@ struct ClusterMembership : Membership, ClusterView {
     std::variant<FixedSeeds, BootstrapSettings> discovery;
     Duration shutdown_after_unsuccessful_join_seed_nodes{0};
     bool app_version = false, pod_deletion_cost = false;
+    Transport transport = Transport::tcp;
     static void fields(Fields<Config>& f);
   };
 
@@ -136,11 +142,12 @@ struct ClusterMembership : Membership, ClusterView {
     look_up_fails,
     contact,
     join_fails,
+    tell_downed,
   };
   static constexpr std::string_view timer_names[] = {
       "gossip",        "speed-up", "leader-actions", "ask-seeds",       "seeds-silent",
       "no-welcome",    "exit",     "quarantine",     "exiting-timeout", "look-up",
-      "look-up-fails", "contact",  "join-fails"};
+      "look-up-fails", "contact",  "join-fails",     "tell-downed"};
   enum Awaited : std::uint8_t { kConvergence };
   static constexpr causes::Resource resources[] = {
       {.name = "convergence",
@@ -197,6 +204,7 @@ struct ClusterMembership : Membership, ClusterView {
   static constexpr std::string_view answers[] = {"pekko", "akka"};
   AnswerTree answer(const AnswerNaming& naming) const;
   static Reaction reaction(const Config& config);
+  static std::optional<RemotingSettings> remoting(const Config& config);
 
  private:
   void arm_periodic_tasks(Ctx& ctx);
@@ -275,11 +283,15 @@ struct ClusterMembership : Membership, ClusterView {
   const Member* self_member() const { return state_.gossip.member(state_.self); }
 
   MembershipState state_;
+  /// As they were at the start.
+  std::optional<RemotingSettings> remoting_;
   /// As it was told last.
   Gossip published_;
   AddressSet published_unreachable_;
   HeartbeatSender heartbeats_;
   AddressSet exiting_confirmed_;
+  /// Unreachable members that this node has downed in the current instant.
+  AddressSet just_downed_;
   /// Lives that were removed and are not listened to, and those that soon will not be.
   AddressSet quarantined_, to_quarantine_;
   /// By member that has to go: the event in which this node learnt it.

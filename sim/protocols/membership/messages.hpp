@@ -85,6 +85,7 @@ struct ExitingConfirmed {
 /// in Pekko.
 struct Quarantine {
   static constexpr std::string_view name = "quarantine";
+  static constexpr RemoteStream remote_stream = RemoteStream::control;
   static constexpr std::string_view spanish = "una cuarentena|cuarentenas";
   UniqueAddress node;
   /// In which event the sender came to remove it: for who asks why.
@@ -93,6 +94,7 @@ struct Quarantine {
 
 struct Port {
   static constexpr std::string_view name = "membership";
+  static constexpr RemoteStream remote_stream = RemoteStream::ordinary;
   using Messages = List<InitJoin, InitJoinAck, InitJoinNack, Join, Welcome, GossipEnvelope, GossipStatus,
                         ExitingConfirmed, Quarantine>;
 };

@@ -26,6 +26,7 @@ struct NfdHeartbeat {
 
 struct NfdSPort {
   static constexpr std::string_view name = "nfd-s";
+  static constexpr RemoteStream remote_stream = RemoteStream::control;
   using Messages = List<NfdHeartbeat>;
 };
 

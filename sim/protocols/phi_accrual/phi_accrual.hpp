@@ -32,6 +32,7 @@ struct PhiHeartbeatRsp {
 
 struct PhiAccrualPort {
   static constexpr std::string_view name = "phi-accrual";
+  static constexpr RemoteStream remote_stream = RemoteStream::control;
   using Messages = List<PhiHeartbeat, PhiHeartbeatRsp>;
 };
 

@@ -107,6 +107,7 @@ struct Gossip {
 
 struct Port {
   static constexpr std::string_view name = "replicated-data";
+  static constexpr RemoteStream remote_stream = RemoteStream::ordinary;
   using Messages = List<Write, WriteAck, Read, ReadResult, Deltas, DeltaNack, Status, Gossip>;
 };
 

@@ -52,6 +52,7 @@ struct Copy {
 
 struct Port {
   static constexpr std::string_view name = "register-replicas";
+  static constexpr RemoteStream remote_stream = RemoteStream::ordinary;
   using Messages = List<Lead, Replicate, Appended, CatchUp, EpochIs, Inquire, Copy>;
 };
 

@@ -129,6 +129,7 @@ struct ToEntity {
 
 struct Port {
   static constexpr std::string_view name = "sharding";
+  static constexpr RemoteStream remote_stream = RemoteStream::ordinary;
   using Messages = List<ToEntity, Register, RegisterAck, GetShardHome, ShardHome, ShardHomes, HostShard,
                         ShardStarted, BeginHandOff, BeginHandOffAck, HandOff, ShardStopped, GracefulShutdown,
                         RegionStopped, CoordinatorStopped>;

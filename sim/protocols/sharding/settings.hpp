@@ -58,7 +58,8 @@ struct Settings {
   bool prefer_oldest = true;
   std::uint32_t max_delta_elements = 5;
   bool durable = true;
-  Lane lane{"sharding"};
+  static constexpr Lane kDefaultLane{"sharding"};
+  Lane lane = kDefaultLane;
   Lane entity_lane;
   static void fields(Fields<Settings>& f);
 };

@@ -136,7 +136,8 @@ void Settings::fields(Fields<Settings>& f) {
      "cuántas de sus claves van, como mucho, en un mensaje de rumores"})
       .at_least(1);
   f("lane", &Settings::lane,
-    {"the lane for all sharding messages", "el carril de todos los mensajes de sharding"});
+    {"the lane for all sharding messages; the TCP transport of membership replaces the default lane",
+     "el carril de todos los mensajes de sharding; el transporte TCP de membership sustituye al carril por defecto"});
 }
 
 std::vector<UserText> Sharding::advise(const Config& config, const netsplit::Surroundings& around) {

@@ -326,7 +326,12 @@ struct Sharding : Entities {
   /// In order, as on a connection between two processes.
   template <class M>
   static void tell(Ctx& ctx, NodeId to, const M& message) {
-    ctx.send(to, message, to == ctx.self() ? Lane{} : ctx.config().lane);
+    ctx.send(to, message, lane_to(ctx, to));
+  }
+  /// The ordinary stream of remoting takes the place of the default lane.
+  static Lane lane_to(Ctx& ctx, NodeId to) {
+    const Lane lane = ctx.config().lane;
+    return to == ctx.self() || (lane == Settings::kDefaultLane && ctx.shares_remoting(to)) ? Lane{} : lane;
   }
   /// Whoever was removed is not listened to any more, and hears of it.
   static bool listens_to(Ctx& ctx, NodeId from) {

@@ -83,6 +83,7 @@ struct CatchUp {
 
 struct Port {
   static constexpr std::string_view name = "shop";
+  static constexpr RemoteStream remote_stream = RemoteStream::ordinary;
   using Messages = List<Reserve, Decision, Record, Recorded, Compare, CatchUp>;
 };
 

@@ -38,6 +38,7 @@ struct TakeOverFromMe {
 
 struct SingletonPort {
   static constexpr std::string_view name = "singleton";
+  static constexpr RemoteStream remote_stream = RemoteStream::ordinary;
   using Messages = List<HandOverToMe, HandOverInProgress, HandOverDone, TakeOverFromMe>;
 };
 

@@ -27,6 +27,7 @@ void forget_from(NodeId node, const Key& first, All& all) {
 void Lanes::break_stream(RunState& run, Above above, ConnectionIndex index, ConnectionEnd why) {
   Connection& c = streams_.connections[index];
   if (c.two_way) return end_connection(run, above, index, why);
+  if (c.remote) return transport_.remoting().on_failed(run, index);
   const NodeId from = c.from, to = c.to;
   const std::vector<LayerId> users = c.users.to_vector();
   ++c.in_flight;  // it stays until all is done
@@ -128,7 +129,7 @@ void Lanes::settle(RunState& run, ConnectionIndex index) {
   }
   FaultId blocked_by = kNoFault;
   for (const std::uint32_t message : lost) {
-    const Transit t = transport_.transits().take(message);
+    const Transit t = take_message(message);
     // A message that never arrives was not delayed. Those behind it share its fate.
     if (t.delayed_by != kNoFault) {
       blocked_by = t.delayed_by;
@@ -153,6 +154,7 @@ void Lanes::hang_up(RunState& run, NodeId node) {
   if (!run.nodes.is_up(node)) return;
   // The incarnation that it has while it is down.
   streams_.systems[node] = run.nodes.incarnation(node) + 1;
+  transport_.remoting().before_hang_up(run, node);
   const auto found = streams_.of_node.find(node);
   if (found == streams_.of_node.end()) return;
   const std::vector<ConnectionIndex> all = found->second;
@@ -179,7 +181,7 @@ bool Lanes::has_system(const RunState& run, NodeId node) const {
 void Lanes::answer_for_process(RunState& run, NodeId node, const Segment& segment) {
   const ConnectionIndex way = segment.connection;
   const Connection& c = streams_.connections[way];
-  if (!c.two_way || !has_system(run, node)) return;
+  if ((!c.two_way && !c.remote) || !has_system(run, node)) return;
   using Kind = Segment::Kind;
   if (node == c.from) {
     if (c.state != Connection::State::closing) return;

@@ -14,22 +14,28 @@ constexpr std::uint64_t kConnectedHash = hash_name("connected");
 
 }  // namespace
 
-/// A new way, whose sender waits to be accepted.
-ConnectionIndex Lanes::add_way(const RunState& run, NodeId from, NodeId to, Lane lane) {
+/// Adds a connection whose sender waits to be accepted.
+ConnectionIndex Lanes::add_connection(const RunState& run, NodeId from, NodeId to, Lane lane) {
   Connection fresh;
   fresh.from = from;
   fresh.to = to;
   fresh.lane = lane;
   fresh.from_address = transport_.addresses().own(from);
   fresh.to_address = transport_.addresses().known(from, to);
-  fresh.serial = streams_.next_serial++;
   fresh.fragment = Bytes{std::clamp<std::int64_t>(transport_.path_mtu(run, from, to).count - kHeaderBytes, 1,
                                                   run.blueprint->scenario.network.streams.fragment.count)};
   fresh.asked = fresh.opened_at = run.scheduler.now();
   const ConnectionIndex index = streams_.connections.add(std::move(fresh));
-  streams_.current.assign({from, to, lane}, index);
   streams_.of_node[from].push_back(index);
   streams_.of_node[to].push_back(index);
+  return index;
+}
+
+/// The same, and the lane's next message goes on it.
+ConnectionIndex Lanes::add_way(const RunState& run, NodeId from, NodeId to, Lane lane) {
+  const ConnectionIndex index = add_connection(run, from, to, lane);
+  streams_.connections[index].serial = streams_.next_serial++;
+  streams_.current.assign({from, to, lane}, index);
   return index;
 }
 

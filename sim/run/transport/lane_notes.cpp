@@ -1,4 +1,4 @@
-// Notes about messages on lanes. Records show only that such a message was sent and that it arrived.
+// Notes and records about messages that wait on lanes. Nothing here changes the events of a run.
 
 #include <algorithm>
 
@@ -15,35 +15,67 @@ causes::Note lane_note(NoteKind kind, const Connection& c, EventId message) {
           .message = message};
 }
 
+causes::Note stall_note(const Connection::Stall& stall, NodeId unreached, EventId message) {
+  return {.kind = NoteKind::stalled,
+          .node = unreached,
+          .message = message,
+          .drop = static_cast<std::uint8_t>(stall.why),
+          .fault = stall.fault};
+}
+
 }  // namespace
 
-void Lanes::note_sending(const RunState& run, ConnectionIndex index, std::uint32_t message) {
+/// Returns the loss that keeps the connection from sending anything new.
+std::optional<Connection::Stall> Lanes::stall_of(const Connection& c) const {
+  if (!c.last_stall) return {};
+  if (c.sends() && (c.last_stall->time < c.sender.stuck_since() || c.sender.wakes_at() || c.sender.is_done()))
+    return {};
+  // A later cut keeps the connection silent too, even if no retransmission falls into it.
+  for (const FaultId cut :
+       {transport_.network().cut_of(c.from, c.to), transport_.network().cut_of(c.to, c.from)})
+    if (cut != kNoFault && c.last_stall->fault != kNoFault && !transport_.is_routed())
+      return Connection::Stall{c.last_stall->time, Drop::cut, cut};
+  return c.sends() || c.remote || c.handshake_lost_to != kNoFault ? c.last_stall : std::nullopt;
+}
+
+void Lanes::note_sending(RunState& run, ConnectionIndex index, std::uint32_t message,
+                         std::optional<Connection::Stall> stall) {
   Connection& c = streams_.connections[index];
-  const Transit& sent = transport_.transits()[message];
+  Transit& sent = transport_.transits()[message];
   c.last_message = sent.message;
   if (sent.has_left) return;
-  // After a loss, the sender waits for its retransmission before it sends anything new.
-  if (c.sends() && c.last_stall && c.last_stall->time >= c.sender.stuck_since() && !c.sender.wakes_at())
-    return run.note({.kind = NoteKind::stalled,
-                     .node = c.to,
-                     .message = sent.message,
-                     .drop = static_cast<std::uint8_t>(c.last_stall->why),
-                     .fault = c.last_stall->fault});
-  if (c.sends()) return run.note(lane_note(NoteKind::wait, c, sent.message));
-  if (c.handshake_lost_to == kNoFault) return;
-  const Drop why = transport_.reaches(run, c.from, c.to) ? Drop::degraded : Drop::cut;
-  run.note({.kind = NoteKind::stalled,
-            .node = c.to,
-            .message = sent.message,
-            .drop = static_cast<std::uint8_t>(why),
-            .fault = c.handshake_lost_to});
+  if (run.takes_notes() && stall) run.note(stall_note(*stall, c.to, sent.message));
+  else if (run.takes_notes() && c.sends()) run.note(lane_note(NoteKind::wait, c, sent.message));
+  if (!stall || stall->fault == kNoFault || stall->why == Drop::none) return;
+  hold(run, sent, stall->fault);
+  if (!c.remote) return;
+  sent.delayed_by = stall->fault;
+  ++run.effect_of(stall->fault).delayed;
+}
+
+void Lanes::hold(RunState& run, Transit& message, FaultId fault) {
+  if (std::exchange(message.is_held, true)) return;
+  ++streams_.held;
+  if (!run.is_watched()) return;
+  const Tag tag = unpack(message.tag);
+  run.tell({.kind = RecordKind::held,
+            .index = tag.index,
+            .layer = tag.layer,
+            .event = message.message,
+            .node = message.to,
+            .other = message.from,
+            .fault = fault});
+}
+
+Transit Lanes::take_message(std::uint32_t message) {
+  if (transport_.transits()[message].is_held) --streams_.held;
+  return transport_.transits().take(message);
 }
 
 /// A message holds its lane from its first fragment to its last.
 void Lanes::note_fragment(const RunState& run, ConnectionIndex index, const Fragment& fragment) {
-  if (fragment.again || fragment.message == kFin) return;
-  Transit& sent = transport_.transits()[fragment.message];
-  sent.has_left = true;
+  if (fragment.again || is_stream_signal(fragment.message)) return;
+  const Transit& sent = transport_.transits()[fragment.message];
   if (fragment.first && fragment.last && sent.sent == run.now()) return;
   if (fragment.first) run.note(lane_note(NoteKind::take, streams_.connections[index], sent.message));
   if (fragment.last) run.note(lane_note(NoteKind::release, streams_.connections[index], sent.message));
@@ -63,25 +95,55 @@ void Lanes::note_crossing(const RunState& run, std::uint32_t number, std::pair<N
   transport_.note_crossing(run, packet, fate);
 }
 
-void Lanes::note_stall(const RunState& run, std::uint32_t number, Drop why, FaultId fault) {
-  if (!run.takes_notes()) return;
+void Lanes::note_stall(RunState& run, std::uint32_t number, Drop why, FaultId fault) {
   const Segment& segment = streams_.segments[number];
-  streams_.connections[segment.connection].last_stall = {run.now(), why, fault};
-  const Connection& c = streams_.connections[segment.connection];
+  Connection& c = streams_.connections[segment.connection];
+  const Connection::Stall stall{run.now(), why, fault};
+  c.last_stall = stall;
   const auto* first = c.state == Connection::State::opening ? c.messages.begin() : c.messages.end();
   if (segment.kind == Segment::Kind::fragment)
-    first = std::find(c.messages.begin(), c.messages.end(), segment.fragment.message);
-  const auto drop = static_cast<std::uint8_t>(why);
+    first = is_stream_signal(segment.fragment.message) && c.remote
+                ? c.messages.end() - c.remote->waiting
+                : std::find(c.messages.begin(), c.messages.end(), segment.fragment.message);
+  // A large message that loses one of its fragments keeps moving.
+  const bool holds = fault != kNoFault && why != Drop::none && (why == Drop::cut || segment.fragment.last);
+  const auto code = static_cast<std::uint8_t>(static_cast<int>(why) + 1);
   // Messages arrive in order, so the later ones wait too.
   for (const auto* message = c.messages.end(); message != first;) {
     Transit& waiting = transport_.transits()[*--message];
-    if (std::exchange(waiting.stall, static_cast<std::uint8_t>(drop + 1)) == drop + 1) break;
-    run.note({.kind = NoteKind::stalled,
-              .node = segment.from == c.from ? c.to : c.from,
-              .message = waiting.message,
-              .drop = drop,
-              .fault = fault});
+    const bool is_known = std::exchange(waiting.stall, code) == code;
+    if (is_known && (waiting.is_held || !holds)) break;
+    if (!is_known && run.takes_notes())
+      run.note(stall_note(stall, segment.from == c.from ? c.to : c.from, waiting.message));
+    if (holds) hold(run, waiting, fault);
   }
+}
+
+std::vector<BackedOffConnection> Transport::backed_off(NodeId from) const {
+  std::vector<BackedOffConnection> found;
+  const auto own = streams_.of_node.find(from);
+  if (own == streams_.of_node.end()) return found;
+  for (const ConnectionIndex index : own->second) {
+    const Connection& c = streams_.connections[index];
+    if (c.from != from || !c.sends() || !c.waits_after_timeout() || !c.sender.is_backed_off() ||
+        !c.last_stall)
+      continue;
+    // A retransmission that is in flight may end the wait.
+    const auto deadline = c.sender.deadline();
+    if (!deadline || c.in_flight != 0) continue;
+    found.push_back({c.to, *c.last_stall, *deadline, {}});
+    for (const std::uint32_t message : c.messages)
+      found.back().messages.push_back(transits_[message].message);
+  }
+  return found;
+}
+
+std::size_t Transport::held_messages() const {
+  std::size_t count = streams_.held;
+  for (const auto& [fault, packets] : held_)
+    count += static_cast<std::size_t>(
+        std::ranges::count_if(packets, [&](const Held& held) { return !is_segment(held.event); }));
+  return count;
 }
 
 }  // namespace netsplit

@@ -2,12 +2,14 @@
 // Sends messages on lanes: opens streams and connections, cuts messages into fragments, and ends connections.
 
 #include <cstdint>
+#include <optional>
 
 #include "sim/net/network.hpp"
 #include "sim/node/effects.hpp"
 #include "sim/run/above.hpp"
 #include "sim/run/run_state.hpp"
 #include "sim/run/transport/streams.hpp"
+#include "sim/run/transport/transit.hpp"
 
 namespace netsplit {
 
@@ -52,20 +54,28 @@ class Lanes {
   /// Closes the connections that only the stopped layers, from that height on, have used.
   void stop_using(RunState& run, NodeId node, std::uint16_t from_height);
 
-  // lane_notes.cpp: notes for the cause graph. `number` is that of a segment.
+  // lane_notes.cpp: notes and records about messages that wait. `number` is that of a segment.
 
   /// Requires RunState::takes_notes().
   void note_crossing(const RunState& run, std::uint32_t number, std::pair<NodeId, NodeId> link,
                      std::uint32_t bytes, const Fate& fate) const;
   /// The segment is lost or held, so messages wait. Drop::none: its target is paused.
-  void note_stall(const RunState& run, std::uint32_t number, Drop why, FaultId fault);
+  void note_stall(RunState& run, std::uint32_t number, Drop why, FaultId fault);
 
  private:
-  void note_sending(const RunState& run, ConnectionIndex index, std::uint32_t message);
+  /// It runs its active streams on these connections.
+  friend class Remoting;
+
+  std::optional<Connection::Stall> stall_of(const Connection& c) const;
+  void note_sending(RunState& run, ConnectionIndex index, std::uint32_t message,
+                    std::optional<Connection::Stall> stall);
+  void hold(RunState& run, Transit& message, FaultId fault);
+  Transit take_message(std::uint32_t message);
   void note_fragment(const RunState& run, ConnectionIndex index, const Fragment& fragment);
 
   // connections.cpp and connection_ends.cpp: opening and ending
 
+  ConnectionIndex add_connection(const RunState& run, NodeId from, NodeId to, Lane lane);
   ConnectionIndex add_way(const RunState& run, NodeId from, NodeId to, Lane lane);
   void ask(RunState& run, ConnectionIndex way);
   void open(RunState& run, Above above, const Streams::Key& key, LayerId layer, LayerId accepted_by,
@@ -103,8 +113,10 @@ class Lanes {
   void take_segment(RunState& run, Above above, NodeId node, const Segment& segment);
   void take_acknowledgement(RunState& run, ConnectionIndex index, const Segment& segment);
   void take_fragment(RunState& run, Above above, NodeId node, const Segment& segment);
-  void tell_held(RunState& run, const Segment& segment, FaultId fault) const;
-  static SimTime asks_again_at(const Connection& connection);
+  void repeat_connect(RunState& run, Above above, const Event& event);
+  SimTime asks_again_at(const Connection& c) const;
+  std::optional<Duration> connect_timeout(const Connection& c) const;
+  Duration give_up(const RunState& run, const Connection& c) const;
   bool has_room(const Connection& connection, LayerId layer) const;
   void wait_for_room(Above above, ConnectionIndex index, LayerId layer);
   void room_again(RunState& run, Above above, ConnectionIndex index);

@@ -76,7 +76,7 @@ void Lanes::send(RunState& run, Above above, const PacketKey& key, Lane lane, st
   const std::uint32_t owner = position_of(told.layer, c.users);
   c.sender.add(message, transport_.transits()[message].bytes, owner);
   pump(run, index);
-  if (run.takes_notes()) note_sending(run, index, message);
+  note_sending(run, index, message, stall_of(streams_.connections[index]));
   if (!has_room(streams_.connections[index], told.layer)) wait_for_room(above, index, told.layer);
 }
 
@@ -120,16 +120,19 @@ Fate Lanes::transmit(RunState& run, ConnectionIndex index, Segment segment, std:
 void Lanes::pump(RunState& run, ConnectionIndex index) {
   StreamSettings settings = run.blueprint->scenario.network.streams;
   settings.fragment = streams_.connections[index].fragment;
-  if (const auto& two_way = streams_.connections[index].two_way)
-    settings.waits_after_timeout = two_way->settings.waits_after_timeout;
+  settings.waits_after_timeout = streams_.connections[index].waits_after_timeout();
   const SimTime now = run.scheduler.now();
   while (streams_.connections[index].sends()) {
     const auto fragment = streams_.connections[index].sender.next(now, settings);
     if (!fragment) break;
     const NodeId from = streams_.connections[index].from;
-    if (fragment->first && !fragment->again && fragment->message != kFin)
-      run.judge.on_measure(NetworkMeasure::head_of_line,
-                           (now - transport_.transits()[fragment->message].sent).count(), from);
+    if (fragment->first && !fragment->again && !is_stream_signal(fragment->message)) {
+      Transit& leaving = transport_.transits()[fragment->message];
+      leaving.has_left = true;
+      // Quiet streams measure nothing, and a metric must not depend on the path.
+      if (!streams_.connections[index].remote)
+        run.judge.on_measure(NetworkMeasure::head_of_line, (now - leaving.sent).count(), from);
+    }
     if (run.takes_notes()) note_fragment(run, index, *fragment);
     const Fate fate = transmit(
         run, index, {.kind = Segment::Kind::fragment, .from = from, .fragment = *fragment}, fragment->bytes);
@@ -147,7 +150,7 @@ void Lanes::look_again(RunState& run, ConnectionIndex index) {
   if (c.state == Connection::State::over) return;
   std::optional<SimTime> deadline = c.sends() ? c.sender.deadline() : asks_again_at(c);
   if (c.two_way && c.sends() && deadline)
-    deadline = std::min(*deadline, c.sender.stuck_since() + run.blueprint->scenario.network.streams.give_up);
+    deadline = std::min(*deadline, c.sender.stuck_since() + give_up(run, c));
   if (deadline && (c.timer == kNoEvent || *deadline < c.timer_at)) {
     c.timer_at = std::max(*deadline, run.scheduler.now());
     c.timer = run.scheduler.schedule(c.timer_at, pack(EventKind::stream_timer, 0, kNoLayer), c.from, index);
@@ -157,46 +160,63 @@ void Lanes::look_again(RunState& run, ConnectionIndex index) {
     c.wake = run.scheduler.schedule(*wakes, pack(EventKind::stream_wake, 0, kNoLayer), c.from, index);
 }
 
+/// Empty for a plain lane, which only has `give_up`.
+std::optional<Duration> Lanes::connect_timeout(const Connection& c) const {
+  if (c.remote) return transport_.remoting().settings(c.from).connection_timeout;
+  return c.two_way ? std::optional(c.two_way->settings.set_up) : std::nullopt;
+}
+
+Duration Lanes::give_up(const RunState& run, const Connection& c) const {
+  return c.remote ? linux_give_up(transport_.remoting().settings(c.from).tcp_rto_max)
+                  : run.blueprint->scenario.network.streams.give_up;
+}
+
 /// When a sender that waits for the other end asks once more, or gives up.
-SimTime Lanes::asks_again_at(const Connection& c) {
+SimTime Lanes::asks_again_at(const Connection& c) const {
+  if (c.waits_for_restart()) return c.opened_at;
   const SimTime again = c.asked + c.handshake.timeout(kFirstTimeout, kTimeoutBounds);
-  return c.two_way ? std::min(again, c.opened_at + c.two_way->settings.set_up) : again;
+  const auto timeout = connect_timeout(c);
+  return timeout ? std::min(again, c.opened_at + *timeout) : again;
 }
 
 void Lanes::stream_wake(RunState& run, const Event& event) {
   Connection& c = streams_.connections[event.data];
-  if (run.nodes.is_paused(c.from)) return run.park(event, c.from);
+  if (run.nodes.is_paused(c.from) && !c.runs_in_kernel()) return run.park(event, c.from);
   c.wake = kNoEvent;
   pump(run, event.data);
 }
 
 void Lanes::stream_timer(RunState& run, Above above, const Event& event) {
+  if (unpack(event.tag()).index != 0) return transport_.remoting().on_timer(run, event);
   Connection& c = streams_.connections[event.data];
-  if (run.nodes.is_paused(c.from)) return run.park(event, c.from);
+  if (run.nodes.is_paused(c.from) && !c.runs_in_kernel()) return run.park(event, c.from);
   c.timer = kNoEvent;
+  if (!c.sends()) return repeat_connect(run, above, event);
   const SimTime now = run.scheduler.now();
-  const Duration give_up = run.blueprint->scenario.network.streams.give_up;
-  if (!c.sends()) {
-    if (asks_again_at(c) > now) return look_again(run, event.data);
-    if (now - c.opened_at >= (c.two_way ? c.two_way->settings.set_up : give_up))
-      return break_stream(run, above, event.data, ConnectionEnd::timed_out);
-    // tcp_syn_linear_timeouts: Linux repeats a SYN four times before it doubles the wait.
-    const bool is_linear = c.two_way && c.two_way->settings.follows_linux &&
-                           c.state == Connection::State::opening && now - c.opened_at <= 4 * kFirstTimeout;
-    if (!is_linear) c.handshake.back_off(c.handshake.timeout(kFirstTimeout, kTimeoutBounds));
-    c.asked = now;
-    if (c.state == Connection::State::accepting) say_accepted(run, c.two_way->back);
-    else ask(run, event.data);
-    return look_again(run, event.data);
-  }
   const auto deadline = c.sender.deadline();
-  if (c.two_way && deadline && now - c.sender.stuck_since() >= give_up)
+  const bool is_due = deadline && *deadline <= now;
+  if (deadline && (is_due || c.two_way) && now - c.sender.stuck_since() >= give_up(run, c))
     return break_stream(run, above, event.data, ConnectionEnd::timed_out);
-  if (!deadline || *deadline > now) return look_again(run, event.data);
-  if (now - c.sender.stuck_since() >= give_up)
-    return break_stream(run, above, event.data, ConnectionEnd::timed_out);
+  if (!is_due) return look_again(run, event.data);
   c.sender.timed_out(now);
   pump(run, event.data);
+}
+
+void Lanes::repeat_connect(RunState& run, Above above, const Event& event) {
+  Connection& c = streams_.connections[event.data];
+  const SimTime now = run.scheduler.now();
+  if (asks_again_at(c) > now) return look_again(run, event.data);
+  if (c.waits_for_restart()) c.opened_at = now;
+  if (now - c.opened_at >= connect_timeout(c).value_or(run.blueprint->scenario.network.streams.give_up))
+    return break_stream(run, above, event.data, ConnectionEnd::timed_out);
+  // tcp_syn_linear_timeouts: Linux repeats a SYN four times before it doubles the wait.
+  const bool is_linear =
+      c.follows_linux() && c.state == Connection::State::opening && now - c.opened_at <= 4 * kFirstTimeout;
+  if (!is_linear) c.handshake.back_off(c.handshake.timeout(kFirstTimeout, kTimeoutBounds));
+  c.asked = now;
+  if (c.state == Connection::State::accepting) say_accepted(run, c.two_way->back);
+  else ask(run, event.data);
+  look_again(run, event.data);
 }
 
 /// A packet of a connection comes to the node it was sent to.
@@ -227,17 +247,19 @@ void Lanes::segment_at_door(RunState& run, Above above, const Event& event) {
     return lose_segment(run, number, node, kNoFault, Drop::node_down);
   }
   if (!is_there) return lose_segment(run, number, node, transport_.addresses().mover(node), Drop::moved);
-  if (run.nodes.is_paused(node)) {
+  if (run.nodes.is_paused(node) && !c.runs_in_kernel()) {
     run.park(event, node);
     return note_stall(run, number, Drop::none, run.paused[node].by);
   }
   const Segment segment = streams_.segments.take(number);
   run.hash(kSegmentHash + static_cast<std::uint64_t>(segment.kind), node);
-  if (run.nodes.listens(node))
+  if (run.nodes.listens(node) && !c.remote)
     transport_.note_heard(node, segment.from, run.nodes.local(node, run.scheduler.now()));
   take_segment(run, above, node, segment);
-  --streams_.connections[segment.connection].in_flight;
-  settle(run, segment.connection);
+  Connection& after = streams_.connections[segment.connection];
+  --after.in_flight;
+  if (after.remote && after.sends()) transport_.remoting().try_to_quieten(run, segment.connection);
+  else settle(run, segment.connection);
 }
 
 void Lanes::take_segment(RunState& run, Above above, NodeId node, const Segment& segment) {
@@ -247,6 +269,10 @@ void Lanes::take_segment(RunState& run, Above above, NodeId node, const Segment&
   if (c.two_way && segment.kind != Kind::fragment && segment.kind != Kind::acknowledge)
     return take_two_way(run, above, node, segment);
   if (segment.kind == Kind::open) {
+    if (c.remote && !transport_.remoting().accepts_connections(run, node)) {
+      transmit(run, index, {.kind = Kind::refuse, .from = node}, kHeaderBytes);
+      return;
+    }
     if (!c.known) {
       c.known = true;
       c.receiver = {};
@@ -262,7 +288,7 @@ void Lanes::take_segment(RunState& run, Above above, NodeId node, const Segment&
       if (c.state == Connection::State::opening) {
         c.state = Connection::State::open;
         c.accepted_by = segment.incarnation;
-        pump(run, index);
+        c.remote ? transport_.remoting().on_connected(run, index) : pump(run, index);
       } else if (c.accepted_by != segment.incarnation) {
         break_stream(run, above, index, ConnectionEnd::reset);
       }
@@ -272,6 +298,7 @@ void Lanes::take_segment(RunState& run, Above above, NodeId node, const Segment&
       take_acknowledgement(run, index, segment);
       room_again(run, above, index);
       break;
+    case Kind::refuse:
     case Kind::reset: break_stream(run, above, index, ConnectionEnd::reset); break;
     default: break;
   }
@@ -302,15 +329,14 @@ void Lanes::take_fragment(RunState& run, Above above, NodeId node, const Segment
             .fragment = segment.fragment},
            kHeaderBytes);
   for (const std::uint32_t message : completed) {
-    if (message == kFin) {
-      take_fin(run, above, index);
-      continue;
-    }
+    if (streams_.connections[index].remote) transport_.remoting().on_received(run, index, message);
+    if (message == kFin) take_fin(run, above, index);
+    if (is_stream_signal(message)) continue;
     auto& messages = streams_.connections[index].messages;
     auto* const found = std::find(messages.begin(), messages.end(), message);
     INVARIANT(found != messages.end(), "a message comes twice on a stream");
     messages.erase(found);
-    const Transit t = transport_.transits().take(message);
+    const Transit t = take_message(message);
     run.current = t.message;
     if (!is_heard(index)) {
       if (t.delayed_by != kNoFault) {
@@ -324,23 +350,6 @@ void Lanes::take_fragment(RunState& run, Above above, NodeId node, const Segment
     transport_.deliver(run, above, transport_.packet_event(run, t), unpack(t.tag),
                        run.scheduler.now() - t.sent);
   }
-}
-
-/// A message on a lane waits, as a fault has taken the last of its pieces; it will be sent again.
-void Lanes::tell_held(RunState& run, const Segment& segment, FaultId fault) const {
-  const Fragment& piece = segment.fragment;
-  if (segment.kind != Segment::Kind::fragment || piece.again || !piece.last || piece.message == kFin) return;
-  const auto& messages = streams_.connections[segment.connection].messages;
-  if (std::find(messages.begin(), messages.end(), piece.message) == messages.end()) return;
-  const Transit& t = transport_.transits()[piece.message];
-  const Tag tag = unpack(t.tag);
-  run.tell({.kind = RecordKind::held,
-            .index = tag.index,
-            .layer = tag.layer,
-            .event = t.message,
-            .node = t.to,
-            .other = t.from,
-            .fault = fault});
 }
 
 void Lanes::count_delay(RunState& run, std::uint32_t number, FaultId fault) {
@@ -361,7 +370,6 @@ void Lanes::lose_segment(RunState& run, std::uint32_t number, NodeId to, FaultId
   note_stall(run, number, why, fault);
   if (fault != kNoFault) count_delay(run, number, fault);
   const Segment segment = streams_.segments.take(number);
-  if (fault != kNoFault && run.is_watched()) tell_held(run, segment, fault);
   run.hash(kLostSegmentHash + static_cast<std::uint64_t>(segment.kind), to);
   Connection& c = streams_.connections[segment.connection];
   if (fault != kNoFault && c.state == Connection::State::opening) c.handshake_lost_to = fault;
@@ -415,6 +423,7 @@ void Lanes::stop_waiting(NodeId node, LayerId layer) {
 }
 
 bool Lanes::is_awaited(const Event& event, const Tag& tag) const {
+  if (tag.index != 0) return transport_.remoting().is_awaited(event);
   const Connection& c = streams_.connections[event.data];
   return (tag.kind == EventKind::stream_timer ? c.timer : c.wake) == event.id();
 }

@@ -17,6 +17,7 @@
 #include "sim/node/addresses.hpp"
 #include "sim/node/connection.hpp"
 #include "sim/run/transport/slab.hpp"
+#include "sim/trace/record.hpp"
 
 namespace netsplit {
 
@@ -31,6 +32,22 @@ struct TwoWay {
   /// The target's layer that is told of it: the one that serves the port of who opened it.
   LayerId accepted_by = kNoLayer;
   ConnectionSettings settings;
+};
+
+/// Identifies a stream of remoting. See Associations.
+using RemoteStreamId = std::uint32_t;
+
+/// The further state of a connection that carries a stream of remoting.
+struct RemoteUse {
+  RemoteStreamId stream = 0;
+  /// That many of the connection's last messages wait for the connect or the handshake.
+  std::uint32_t waiting = 0;
+  /// The number of quick failures in a row before this connection, and the end of the last back-off.
+  std::uint32_t restarts = 0;
+  SimTime restarted_at{};
+  /// The event that repeats the handshake, and the time at which the handshake fails.
+  EventId handshake_timer = kNoEvent;
+  SimTime handshake_deadline{};
 };
 
 /// One way from node to node: all of a stream, or half of a connection that both ends share. When a stream
@@ -82,9 +99,10 @@ struct Connection {
   SimTime timer_at{};
 
   std::optional<TwoWay> two_way;
+  std::optional<RemoteUse> remote;
   /// The last message that was sent on it. Only notes need it.
   EventId last_message = kNoEvent;
-  /// The last packet that was lost or held. Only notes need it.
+  /// The last packet that was lost or held. Only reports and receipts need it.
   struct Stall {
     SimTime time{};
     Drop why = Drop::none;
@@ -94,6 +112,13 @@ struct Connection {
 
   /// Whether fragments leave on it.
   bool sends() const { return state == State::open || state == State::closing; }
+  /// Whether remoting delays the first packet until `opened_at`.
+  bool waits_for_restart() const { return remote && state == State::opening && packets == 0; }
+  /// Whether the host of a paused process still acknowledges and retransmits.
+  bool runs_in_kernel() const { return remote && !waits_for_restart(); }
+  /// See ConnectionSettings.
+  bool follows_linux() const { return remote || (two_way && two_way->settings.follows_linux); }
+  bool waits_after_timeout() const { return remote || (two_way && two_way->settings.waits_after_timeout); }
 };
 
 /// A packet of a connection.
@@ -104,8 +129,7 @@ struct Segment {
     fragment,
     acknowledge,
     reset,
-    // Of two-way connections only:
-    confirm,  // the way is accepted, and its sender knows
+    confirm,  // a two-way connection is accepted, and its sender knows
     refuse,   // nobody at the target takes it
   };
   Kind kind = Kind::open;
@@ -117,6 +141,15 @@ struct Segment {
   std::uint32_t expected = 0;
   /// The fragment, or the one that is acknowledged.
   Fragment fragment;
+};
+
+/// A connection that sends nothing until its next retransmission.
+struct BackedOffConnection {
+  NodeId to;
+  Connection::Stall stall;
+  SimTime until{};
+  /// The messages that wait.
+  std::vector<EventId> messages;
 };
 
 /// Sender, target and lane.
@@ -153,6 +186,8 @@ struct Streams {
   /// By either end, all that are not yet forgotten; in the order in which they were opened.
   std::map<NodeId, std::vector<ConnectionIndex>> of_node;
   std::uint32_t next_serial = 0;
+  /// The number of messages with Transit::is_held.
+  std::size_t held = 0;
 
   /// Lanes that were opened as connections, as their senders know: they carry nothing unless connected.
   std::set<Key> opened;
@@ -175,5 +210,9 @@ std::uint32_t position_of(LayerId layer, ShortList<LayerId, 2>& all);
 
 /// The "message" by which a sender closes its way: it goes last, and is repeated like any other.
 inline constexpr std::uint32_t kFin = 0xffffffffU;
+/// The handshake of remoting travels in the same way.
+inline constexpr std::uint32_t kHandshakeRequest = kFin - 1, kHandshakeReply = kFin - 2;
+/// Whether the number is one of these three, and no transit.
+constexpr bool is_stream_signal(std::uint32_t message) { return message >= kHandshakeReply; }
 
 }  // namespace netsplit

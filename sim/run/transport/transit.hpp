@@ -7,8 +7,23 @@
 #include "sim/base/time.hpp"
 #include "sim/node/bodies.hpp"
 #include "sim/run/transport/slab.hpp"
+#include "sim/trace/record.hpp"
 
 namespace netsplit {
+
+/// The data for the record of a sent message. The record is built only if the run has an observer.
+struct LeavingMessage {
+  std::int64_t bytes;
+  LayerId layer;
+  std::uint16_t slot;
+  std::uint8_t index;
+  RecordKind kind = RecordKind::sent;
+
+  Record record(NodeId from, NodeId to) const {
+    return {
+        .kind = kind, .index = index, .layer = layer, .node = from, .other = to, .b = bytes, .about = slot};
+  }
+};
 
 struct Transit {
   /// The message's identity in records and causes.
@@ -37,8 +52,11 @@ struct Transit {
   FaultId fault = kNoFault;
   /// The fault whose receipt has last counted it as delayed.
   FaultId delayed_by = kNoFault;
-  /// Only for notes: its first fragment has left, and 1 + the Drop of its last stall.
+  /// Its first fragment has left.
   bool has_left = false;
+  /// A fault has stopped it, or a message before it, on its lane.
+  bool is_held = false;
+  /// 1 + the Drop of its last stall.
   std::uint8_t stall = 0;
 };
 

@@ -26,15 +26,19 @@ bool needs_packets(const Scenario& scenario) {
 Transport::Transport(const Blueprint& blueprint)
     : wraps_(needs_packets(blueprint.scenario)),
       network_(make_network(blueprint)),
-      routes_(blueprint.routes) {
+      routes_(blueprint.routes),
+      associations_(blueprint) {
   streams_.buffer = blueprint.scenario.network.streams.buffer;
   formats_.of_nodes = formats_of(blueprint.scenario);
   aside_ = wraps_ || is_routed();
 }
 
-/// A packet, and perhaps a second copy of it, sets out at key.sent, which is now.
+/// Sends a message without a lane at key.sent, which is now. A datagram may get a second copy.
 void Transport::launch(RunState& run, PacketKey& key, std::uint32_t tag, BodyId body,
-                       const Leaving& leaving) {
+                       const LeavingMessage& leaving) {
+  if (const RemoteStream stream = associations_.stream_for(key.from, unpack(tag));
+      stream != RemoteStream::none)
+    return remoting().send(run, key, stream, tag, body, leaving);
   FaultId doubling = kNoFault;
   const bool twice =
       network_.may_duplicate() && network_.reaches(key.from, key.to) && network_.duplicates(key, doubling);
@@ -44,7 +48,7 @@ void Transport::launch(RunState& run, PacketKey& key, std::uint32_t tag, BodyId 
   ++run.counters.duplicated;
   if (doubling != kNoFault) ++run.effect_of(doubling).doubled;
   key.ordinal |= 0x80000000U;
-  Leaving again = leaving;
+  LeavingMessage again = leaving;
   again.kind = RecordKind::duplicated;
   send_copy(run, key, tag, copy, again);
 }
@@ -68,7 +72,7 @@ void Transport::send(RunState& run, Above above, const Effect& e, NodeId node, L
       write_addresses(packet);
   }
   ++run.counters.sent;
-  const Leaving leaving{.bytes = e.a, .layer = layer, .slot = e.slot, .index = e.index};
+  const LeavingMessage leaving{.bytes = e.a, .layer = layer, .slot = e.slot, .index = e.index};
   PacketKey key{node, e.node, run.wiring().port_hashes[port.index()], now, 0};
   if (node == e.node) {  // to itself: no network between
     const EventId message = run.scheduler.schedule(now, tag, node, body == kNoBody ? node.value : body.value);
@@ -98,7 +102,7 @@ void Transport::depart(RunState& run, Above above, Departure& departure) {
 
 /// Hands one copy of a packet to the network and schedules its arrival, or drops it.
 void Transport::send_copy(RunState& run, const PacketKey& key, std::uint32_t tag, BodyId body,
-                          const Leaving& leaving) {
+                          const LeavingMessage& leaving) {
   if (aside_) [[unlikely]]
     return send_aside(run, key, tag, body, leaving);
   send_straight(run, key, tag, body, leaving);
@@ -106,7 +110,7 @@ void Transport::send_copy(RunState& run, const PacketKey& key, std::uint32_t tag
 
 /// For worlds in which messages have an envelope, or more than one link to cross.
 void Transport::send_aside(RunState& run, const PacketKey& key, std::uint32_t tag, BodyId body,
-                           const Leaving& leaving) {
+                           const LeavingMessage& leaving) {
   seal(run, body, key.from);
   const NodeId via =
       needs_gateway(run, body, key.to) ? run.blueprint->scenario.network.gateway->node : kNobody;
@@ -119,7 +123,7 @@ void Transport::send_aside(RunState& run, const PacketKey& key, std::uint32_t ta
 
 /// One draw of the network decides when it arrives, or whether. The message, or kNoEvent if it was dropped.
 EventId Transport::send_straight(RunState& run, const PacketKey& key, std::uint32_t tag, BodyId body,
-                                 const Leaving& leaving) {
+                                 const LeavingMessage& leaving) {
   const Fate fate = network_.send(key, static_cast<std::uint32_t>(leaving.bytes));
   if (fate.queued || network_.last_bad_run() != 0) [[unlikely]]
     measure(run, fate, key.from);
@@ -139,7 +143,7 @@ EventId Transport::send_straight(RunState& run, const PacketKey& key, std::uint3
   return kNoEvent;
 }
 
-void Transport::tell_leaving(RunState& run, const PacketKey& key, BodyId body, const Leaving& leaving,
+void Transport::tell_leaving(RunState& run, const PacketKey& key, BodyId body, const LeavingMessage& leaving,
                              EventId message, Duration delay, FaultId slowed_by) {
   Record told = leaving.record(key.from, key.to);
   told.event = message;
@@ -257,6 +261,11 @@ void Transport::hold_back(RunState& run, const Event& event, NodeId from, FaultI
   held_[fault].push_back({event, from});
 }
 
+bool Transport::is_segment(const Event& packet) const {
+  const EventKind kind = unpack(packet.tag()).kind;
+  return (kind == EventKind::hop ? unpack(transits_[packet.data].tag).kind : kind) == EventKind::segment;
+}
+
 void Transport::let_go(RunState& run, FaultId fault) {
   const auto found = held_.find(fault);
   if (found == held_.end()) return;
@@ -267,9 +276,7 @@ void Transport::let_go(RunState& run, FaultId fault) {
         run.scheduler.schedule(run.scheduler.now(), held.event.tag(), held.event.node, held.event.data);
     const Tag tag = unpack(held.event.tag());
     // Nobody is told of the packets of streams.
-    if (tag.kind == EventKind::segment) continue;
-    if (tag.kind == EventKind::hop && unpack(transits_[held.event.data].tag).kind == EventKind::segment)
-      continue;
+    if (is_segment(held.event)) continue;
     Record told{.kind = RecordKind::released,
                 .index = tag.index,
                 .layer = tag.layer,
@@ -300,6 +307,11 @@ std::uint32_t Transport::begin_transit(RunState& run, const PacketKey& key, std:
                                                .bytes = bytes,
                                                .sent = key.sent});
   told.event = transits_[message].message;
+  if (is_observed(run)) announce(run, key, tag, body, told);
+  return message;
+}
+
+void Transport::announce(RunState& run, const PacketKey& key, std::uint32_t tag, BodyId body, Record told) {
   told.body = body == kNoBody ? nullptr : run.bodies.body(body);
   if (run.is_watched()) run.tell(told);
   if (aside_) [[unlikely]] {
@@ -307,10 +319,15 @@ std::uint32_t Transport::begin_transit(RunState& run, const PacketKey& key, std:
     if (!intruders_.active.empty())
       tap(run, key, tag, body, {told.event, told.layer, told.index, static_cast<std::uint16_t>(told.about)});
   }
-  return message;
 }
 
 ConnectionState Transport::connection(NodeId node, LayerId layer, NodeId peer, Lane lane) const {
+  // Messages without a lane use the association of remoting, which is open after its handshake.
+  if (lane.none()) {
+    const std::size_t number = associations_.numbers.find(node, peer);
+    const bool is_open = number < associations_.all.size() && associations_.all[number].peer_life;
+    return {.phase = is_open ? ConnectionState::Phase::open : ConnectionState::Phase::none};
+  }
   const ConnectionIndex found = streams_.current.find({node, peer, lane});
   if (found == kNoConnection) return {};
   const Connection& c = streams_.connections[found];
@@ -328,6 +345,7 @@ ConnectionState Transport::connection(NodeId node, LayerId layer, NodeId peer, L
 
 void Transport::forget(RunState& run, NodeId node) {
   traffic_.forget(node);
+  remoting().forget(run, node);
   lanes().forget(run, node);
 }
 

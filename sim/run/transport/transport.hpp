@@ -18,6 +18,7 @@
 #include "sim/run/transport/formats.hpp"
 #include "sim/run/transport/intruders.hpp"
 #include "sim/run/transport/lanes.hpp"
+#include "sim/run/transport/remoting.hpp"
 #include "sim/run/transport/transit.hpp"
 
 namespace netsplit {
@@ -36,6 +37,7 @@ class Transport final : public Vicinity {
     const auto system = streams_.systems.find(node);
     return system != streams_.systems.end() && system->second == incarnation;
   }
+  bool has_remoting(NodeId node) const override { return associations_.has_remoting(node); }
   ConnectionState connection(NodeId node, LayerId layer, NodeId peer, Lane lane) const override;
 
   // Sending and delivery.
@@ -70,6 +72,7 @@ class Transport final : public Vicinity {
   // Lanes, and the functions that they call.
 
   Lanes lanes() { return {*this, streams_}; }
+  Remoting remoting() { return {*this, streams_, associations_}; }
   Transits& transits() { return transits_; }
   bool is_routed() const { return routes_.topology() != nullptr; }
   /// Returns the smallest MTU on the current route. O(hops).
@@ -77,6 +80,10 @@ class Transport final : public Vicinity {
   /// Registers a message that leaves on a lane, and returns its number in transits().
   std::uint32_t begin_transit(RunState& run, const PacketKey& key, std::uint32_t tag, BodyId body,
                               Record told);
+  /// Whether announce() has anything to do.
+  bool is_observed(const RunState& run) const { return aside_ || run.is_watched(); }
+  /// Shows a message that leaves on a stream to the observer, the formats and the intruders.
+  void announce(RunState& run, const PacketKey& key, std::uint32_t tag, BodyId body, Record told);
   /// Sends a packet over the next link of its route.
   Fate forward(RunState& run, std::uint32_t packet);
   Event packet_event(const RunState& run, const Transit& t) const;
@@ -99,6 +106,10 @@ class Transport final : public Vicinity {
 
   Network& network() { return network_; }
   const Network& network() const { return network_; }
+  /// Counts the messages that wait because of a fault, on lanes or at a hold. O(held datagrams).
+  std::size_t held_messages() const;
+  /// Lists the node's connections that wait for their next retransmission. O(their messages).
+  std::vector<BackedOffConnection> backed_off(NodeId from) const;
   /// Releases the packets that the fault held. Another cut or hold may stop them again.
   void let_go(RunState& run, FaultId fault);
   /// Updates the routes after a change of links or nodes, as soon as the routers have noticed it.
@@ -152,33 +163,21 @@ class Transport final : public Vicinity {
     std::uint16_t slot;
   };
 
-  /// The data for the record of a sent message. The record is built only if the run has an observer.
-  struct Leaving {
-    std::int64_t bytes;
-    LayerId layer;
-    std::uint16_t slot;
-    std::uint8_t index;
-    RecordKind kind = RecordKind::sent;
-
-    Record record(NodeId from, NodeId to) const {
-      return {
-          .kind = kind, .index = index, .layer = layer, .node = from, .other = to, .b = bytes, .about = slot};
-    }
-  };
-
   // transport.cpp: datagrams over one link
 
   /// Inlined: saves the only function call that a plain send would make before the network.
   [[gnu::always_inline]] inline void launch(RunState& run, PacketKey& key, std::uint32_t tag, BodyId body,
-                                            const Leaving& leaving);
-  void send_copy(RunState& run, const PacketKey& key, std::uint32_t tag, BodyId body, const Leaving& leaving);
+                                            const LeavingMessage& leaving);
+  bool is_segment(const Event& packet) const;
+  void send_copy(RunState& run, const PacketKey& key, std::uint32_t tag, BodyId body,
+                 const LeavingMessage& leaving);
   EventId send_straight(RunState& run, const PacketKey& key, std::uint32_t tag, BodyId body,
-                        const Leaving& leaving);
+                        const LeavingMessage& leaving);
   void send_aside(RunState& run, const PacketKey& key, std::uint32_t tag, BodyId body,
-                  const Leaving& leaving);
+                  const LeavingMessage& leaving);
   /// `slowed_by` is the fault that delayed the message, if any.
-  void tell_leaving(RunState& run, const PacketKey& key, BodyId body, const Leaving& leaving, EventId message,
-                    Duration delay, FaultId slowed_by = kNoFault);
+  void tell_leaving(RunState& run, const PacketKey& key, BodyId body, const LeavingMessage& leaving,
+                    EventId message, Duration delay, FaultId slowed_by = kNoFault);
 
   // hops.cpp: packets over several links
 
@@ -224,6 +223,7 @@ class Transport final : public Vicinity {
   Formats formats_;
   Intruders intruders_;
   Streams streams_;
+  Associations associations_;
   /// Held packets, by the cut or hold that stopped them.
   std::map<FaultId, std::vector<Held>> held_;
 };

@@ -24,9 +24,10 @@ NETSPLIT = None
 
 def undo(file):
     """The settings that undo the corrected results of a scenario. docs/trust/compatibility.md lists them."""
+    membership = ["--set", "membership.quarantine-notice=false", "--set", "membership.transport=datagrams"]
     if "3-2" in file:
-        return ["--set", "membership.quarantine-notice=false", "--set", "register.wait-for-margin=false"]
-    return ["--set", "membership.quarantine-notice=false"] if file == "finding.json" else []
+        return [*membership, "--set", "register.wait-for-margin=false"]
+    return membership if file == "finding.json" else []
 
 
 def is_sentence(value):
