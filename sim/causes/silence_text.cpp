@@ -60,6 +60,14 @@ constexpr Text kSlowed{"{1} slowed {0} down", "{1} ralentizó a {0}"};
 constexpr Text kMeanwhileSome{"While {4} lasted, {0} received only {1} of {2} from {3}.",
                               "Mientras duró {4}, {0} solo recibió {1} de {2} de {3}."};
 
+constexpr Text kOneBackoff{"the connection from {0} to {1} waits for its next retransmission, until {2}",
+                           "la conexión de {0} hacia {1} espera a su siguiente retransmisión, hasta los {2}"};
+constexpr Text kEqualBackoffs{"{0} connections wait for their next retransmission, until {1}",
+                              "{0} conexiones esperan a su siguiente retransmisión, hasta los {1}"};
+constexpr Text kManyBackoffs{
+    "{0} connections wait for their next retransmission: the first until {1}, the last until {2}",
+    "{0} conexiones esperan a su siguiente retransmisión: la primera hasta los {1} y la última hasta los {2}"};
+
 /// A fault as the story has it at that time.
 UserText fault_at(FaultId fault, SimTime time, const Story& story, const Blueprint& blueprint) {
   return fault_in_sentence(fault, blueprint, story.span_of(fault, time).first);
@@ -195,6 +203,25 @@ class Account {
 };
 
 }  // namespace
+
+UserText backoff_text(std::span<const Backoff> backoffs, const Blueprint& blueprint) {
+  if (backoffs.empty()) return {};
+  const auto [first, last] = std::ranges::minmax_element(backoffs, {}, &Backoff::until);
+  const UserText until = time_text(last->until, blueprint);
+  if (backoffs.size() == 1)
+    return say(kOneBackoff, name_in_sentence(last->from, blueprint), name_in_sentence(last->to, blueprint),
+               until);
+  if (first->until == last->until) return say(kEqualBackoffs, backoffs.size(), until);
+  return say(kManyBackoffs, backoffs.size(), time_text(first->until, blueprint), until);
+}
+
+UserText backoff_text(FaultId fault, SimTime end, const Story& story, const Blueprint& blueprint) {
+  std::vector<Backoff> own;
+  for (auto b = std::ranges::lower_bound(story.backoffs(), end, {}, &Backoff::seen);
+       b != story.backoffs().end() && b->seen == end; ++b)
+    if (b->healed == fault) own.push_back(*b);
+  return backoff_text(own, blueprint);
+}
 
 UserText words_of(const Trouble& trouble, const Blueprint& blueprint) {
   const Text& words = trouble.kind == Trouble::Kind::paused   ? sentence::sender_paused

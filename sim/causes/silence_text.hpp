@@ -1,12 +1,15 @@
 #pragma once
 // Describes messages that did not arrive: their number, their kind and what happened to them.
 
+#include <span>
+
 #include "sim/base/text.hpp"
 #include "sim/story/absence.hpp"
 
 namespace netsplit {
 
 class Story;
+struct Backoff;
 struct Blueprint;
 struct Trouble;
 
@@ -35,6 +38,11 @@ SilenceAccount silence_account(const Absence& absence, const Story& story, const
 /// Describes what happened to one message that did not arrive: "lost on the link". The Spanish text includes
 /// the verb: "se perdió en el enlace".
 UserText fate_of(const SentMessage& message, const Story& story, const Blueprint& blueprint);
+
+/// "the connection from a to c waits for its next retransmission, until 67 s". Empty if there is none.
+UserText backoff_text(std::span<const Backoff> backoffs, const Blueprint& blueprint);
+/// The same for the connections that still waited when the fault ended at that time.
+UserText backoff_text(FaultId fault, SimTime end, const Story& story, const Blueprint& blueprint);
 
 /// "b was down", "b was paused".
 UserText words_of(const Trouble& trouble, const Blueprint& blueprint);

@@ -152,6 +152,7 @@ class ReasonWalker {
       if (!own.empty()) subject = {own.front()};
       if (told.reason.absence) add_faults(named, story_.faults_of(*told.reason.absence));
       add_branches(told, chain, named);
+      add_backoff(told, chain);
       mark = step(mark, chain);
       // Of a decision about several the walk goes on with the one that it came from.
       if (mark != kNoMark && own.empty() && !told.because.empty())
@@ -161,9 +162,26 @@ class ReasonWalker {
     return named;
   }
 
+  /// Adds the back-off that prolonged the mark's silence the most, before the effect that the chain explains.
+  void add_backoff(const ToldMark& mark, WhyChain& chain) const {
+    if (!mark.reason.absence) return;
+    const Absence& silence = *mark.reason.absence;
+    const SimTime effect = std::min(mark.ended, chain.steps.empty() ? mark.time : chain.steps.front().time);
+    const Backoff* longest = nullptr;
+    for (const Backoff& b : story_.backoffs())
+      if (std::minmax(b.from, b.to) == std::minmax(silence.from, silence.to) && b.seen <= effect &&
+          b.until >= mark.time && std::ranges::binary_search(b.ports, silence.port) &&
+          (longest == nullptr || b.until > longest->until))
+        longest = &b;
+    if (longest == nullptr) return;
+    UserText text = backoff_text({longest, 1}, blueprint_);
+    if (longest->healed != kNoFault) text = joined(fault_ends(longest->healed, blueprint_), "; ", text);
+    chain.branches.emplace_back().steps.push_back(event_step(text, text, longest->seen, longest->healed));
+  }
+
   void add_branches(const ToldMark& mark, WhyChain& chain, std::vector<FaultId>& named) const {
     for (const Reason& reason : mark.further) {
-      if (chain.branches.size() == kMostBesides) return;
+      if (chain.branches.size() >= kMostBesides) return;
       WhyChain branch;
       // A node that shut down has its own mark.
       if (reason.absence && reason.mark == kNoMark) silence(*reason.absence, true, branch);

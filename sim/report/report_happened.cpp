@@ -9,6 +9,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/shown_name.hpp"
 #include "sim/base/text.hpp"
+#include "sim/causes/silence_text.hpp"
 #include "sim/report/event_line.hpp"
 #include "sim/report/report.hpp"
 #include "sim/run/setup/field_text.hpp"
@@ -198,7 +199,8 @@ class Grouping {
       if (last != nullptr && last->fault == moment.fault && last->time == moment.time) return;
       h.title = say(kHappenedEnds, h.title);
       h.key = format(Language::english, kHappenedEnds, h.key);
-      h.whole = fault_ends(moment.fault, blueprint_);
+      h.says = backoff_text(moment.fault, moment.time, story_, blueprint_);
+      h.whole = joined(fault_ends(moment.fault, blueprint_), "; ", h.says);
     }
     happened_.push_back({next_mark_, happened_.size(), std::move(h)});
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 #include <variant>
 
@@ -70,33 +71,38 @@ std::vector<FaultId> fewest_that_cover(std::vector<Obstacle> obstacles) {
   return faults;
 }
 
-/// Messages that have not left their sender wait behind an earlier one that a fault holds.
-void count_unsent_as_held(Absence& absence, const MessageLog& log) {
-  using Fate = SentMessage::Fate;
-  std::vector<Absence::Share>& shares = absence.shares;
-  const auto unsent = std::ranges::find_if(shares, [](const Absence::Share& share) {
-    return share.fate == Fate::under_way && share.longest == Duration{0};
-  });
-  if (unsent == shares.end()) return;
-  FaultId holder = kNoFault;
-  log.look_back(absence.from, absence.to, absence.port, [&](const SentMessage& message) {
-    if (message.fate == Fate::held) holder = message.fault;
-    return message.fate == Fate::under_way;
-  });
-  if (holder == kNoFault) return;
-  const auto is_held = [&](const Absence::Share& share) {
-    return share.fate == Fate::held && share.fault == holder;
-  };
-  if (const auto held = std::ranges::find_if(shares, is_held); held != shares.end()) {
-    held->count += unsent->count;
-    shares.erase(unsent);
-  } else {
-    unsent->fate = Fate::held;
-    unsent->fault = holder;
-  }
-}
-
 }  // namespace
+
+void Story::add_backoffs(const Record& r) {
+  // Shorter waits are the everyday work of TCP.
+  constexpr Duration kShortestWait = std::chrono::milliseconds{500};
+  const auto add = [&](NodeId from, const auto& counts) {
+    for (const BackedOffConnection& c : simulation_.transport().backed_off(from)) {
+      if (backoffs_.size() == limits_.moments || c.until - r.time < kShortestWait || !counts(c) ||
+          !simulation_.is_up(c.to) || !simulation_.reaches(from, c.to) || !simulation_.reaches(c.to, from))
+        continue;
+      std::set<PortId> ports;
+      for (const EventId id : c.messages)
+        if (const SentMessage* const message = messages_.find(id)) ports.insert(message->port);
+      backoffs_.push_back({from, c.to, r.fault, r.time, c.until, {ports.begin(), ports.end()}});
+    }
+  };
+  if (r.kind == RecordKind::missing) {
+    add(r.node, [&](const BackedOffConnection& c) { return c.to == r.other; });
+    add(r.other, [&](const BackedOffConnection& c) { return c.to == r.node; });
+    return;
+  }
+  const auto was_stopped_by_it = [&](const BackedOffConnection& c) {
+    if (c.stall.why == Drop::node_down) {
+      const Trouble* const crash = trouble_of(c.to, c.stall.time, c.stall.time);
+      return crash != nullptr && crash->by == r.fault;
+    }
+    const SentMessage* const last = c.messages.empty() ? nullptr : messages_.find(c.messages.back());
+    return c.stall.fault == r.fault || (last != nullptr && last->fault == r.fault);
+  };
+  for (std::uint32_t node = 0; node < simulation_.nodes().size(); ++node)
+    add(NodeId{node}, was_stopped_by_it);
+}
 
 const Disturbance* Story::last_disturbance(NodeId node,
                                            const std::function<bool(const Disturbance&)>& counts) const {
@@ -282,7 +288,6 @@ std::uint32_t Story::exit_behind(const Absence& absence) const {
 Reason Story::reason_of_silence(const Record& r) const {
   const Missing& last = missing_.back();
   Reason reason{.kind = Reason::Kind::absence, .layer = last.layer, .absence = look_up(last)};
-  count_unsent_as_held(*reason.absence, messages_);
   // The node that it waits for has restarted, and only its new instance sends.
   if (reason.absence->something_came && reason.absence->is_only_under_way())
     if (const Trouble* crash = trouble_of(last.from, last.since, last.time, Trouble::Kind::crashed);
@@ -321,8 +326,9 @@ void Story::add_further_reasons(const Record& r, ToldMark& mark) const {
     const auto lists_it = [&](const TraceField& field) { return contains(field.value.nodes, missing.from); };
     if (missing.layer != r.layer || std::ranges::none_of(mark.fields, lists_it)) continue;
     mark.misses_a_set = true;
-    Absence absence = look_up(missing);
-    count_unsent_as_held(absence, messages_);
+    // The mark's own reason is the last silence.
+    if (&missing == &missing_.back() && mark.reason.absence->silent == missing.from) continue;
+    const Absence absence = look_up(missing);
     add({.kind = Reason::Kind::absence, .mark = exit_behind(absence), .layer = r.layer, .absence = absence});
   }
   // Because::marks only stand for other routes here.

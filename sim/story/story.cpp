@@ -113,19 +113,6 @@ causes::RowId Story::current_row() const { return causes_ ? causes_->current_row
 void Story::on(const causes::Note& note) {
   if (causes_) causes_->on(note);
   if (usage_) usage_->on(note);
-  // A message that waits for a blocked handshake has no packet, and so no record of the fault.
-  if (note.kind != causes::Note::Kind::stalled || static_cast<Drop>(note.drop) != Drop::cut ||
-      note.fault == kNoFault)
-    return;
-  if (const SentMessage* const m = messages_.find(note.message);
-      m != nullptr && m->fate == SentMessage::Fate::under_way && simulation_.network().acts(note.fault)) {
-    Record held;
-    held.time = note.time;
-    held.kind = RecordKind::held;
-    held.event = note.message;
-    held.fault = note.fault;
-    messages_.ended(held);
-  }
 }
 
 void Story::on(const Record& r) {
@@ -191,6 +178,7 @@ void Story::on(const Record& r) {
     case RecordKind::missing:
       if (detail_ && !exchanges_.contains(r.layer)) exchanges_.emplace(r.layer, exchanges_of(r.layer));
       if (detail_) missing_.push_back({r.other, r.node, r.layer, r.time, true_time(r, simulation_)});
+      if (detail_) add_backoffs(r);
       break;
     case RecordKind::mark: add_mark(r); break;
     case RecordKind::indication:
@@ -200,6 +188,7 @@ void Story::on(const Record& r) {
     case RecordKind::fault_begins:
     case RecordKind::fault_ends:
       if (detail_) fault_of_event_.emplace(r.event, r.fault);
+      if (detail_ && r.kind == RecordKind::fault_ends) add_backoffs(r);
       if (moments_.size() < limits_.moments)
         moments_.push_back(
             {r.time, r.fault, r.event, r.kind == RecordKind::fault_begins, static_cast<std::uint32_t>(r.a)});

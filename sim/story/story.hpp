@@ -124,6 +124,16 @@ struct Trouble {
   EventId event = kNoEvent;
 };
 
+/// A connection waited for its next retransmission, although packets could reach its target.
+struct Backoff {
+  NodeId from, to;
+  /// The fault that ended at `seen`. kNoFault: a node noticed a silence then.
+  FaultId healed = kNoFault;
+  SimTime seen{}, until{};
+  /// The ports of the messages that waited, ascending.
+  std::vector<PortId> ports{};
+};
+
 class Story final : public Observer, private causes::Listener {
  public:
   /// Columns of a lane: the run's length in equal parts.
@@ -147,6 +157,8 @@ class Story final : public Observer, private causes::Listener {
   std::uint64_t marks_told() const { return marks_told_; }
   const std::vector<FaultMoment>& moments() const { return moments_; }
   const std::vector<Trouble>& troubles() const { return troubles_; }
+  /// In the order of Backoff::seen.
+  const std::vector<Backoff>& backoffs() const { return backoffs_; }
   /// Nodes that marked or indicated something whose reasons reach the fault, ascending.
   NodeSet reached_by(FaultId fault) const;
   const LaneLog& lanes() const { return lanes_; }
@@ -222,6 +234,8 @@ class Story final : public Observer, private causes::Listener {
   void end_trouble(const Record& record, std::optional<Trouble::Kind> kind = {});
   void disturb(const Record& record, Disturbance::Kind kind);
   void send(const Record& record);
+  /// Requires the record of a fault's end or of a silence.
+  void add_backoffs(const Record& record);
   void end_operation(const Record& record);
   /// Whether one of the two marks ends the state that the other begins, but for another node: "a trusts c
   /// again" does not follow from "a suspects b".
@@ -286,6 +300,7 @@ class Story final : public Observer, private causes::Listener {
   std::uint64_t marks_told_ = 0;
   std::vector<FaultMoment> moments_;
   std::vector<Trouble> troubles_;
+  std::vector<Backoff> backoffs_;
   /// By node: the positions of its troubles. They begin in this order, and end in it.
   std::map<NodeId, std::vector<std::uint32_t>> troubles_of_node_;
   /// By node, in the order of time.
