@@ -23,6 +23,7 @@
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/cli/shell/sentences.hpp"
+#include "sim/explain/former_defaults.hpp"
 #include "sim/report/expectation_notes.hpp"
 #include "sim/report/report.hpp"
 #include "sim/report/warnings/advice.hpp"
@@ -148,18 +149,18 @@ class Checker {
     if (!base) return add(overrides_.variant, unreadable(problems));
     std::set<std::string> said;
     give_advice(*base, said);
-    add(overrides_.variant, judge(base));
+    add(overrides_.variant, judge(base, file, overrides_));
     if (!overrides_.variant.empty()) return;
     for (const VariantSpec& variant : base->scenario.variants) {
       if (signal_ != 0) return;
       Overrides overrides = overrides_;
       overrides.variant = variant.name;
       Problems of_variant;
-      const auto blueprint =
-          file.with_only(variant.name).blueprint(registry_, overrides, limits_, of_variant);
+      const ScenarioFile only = file.with_only(variant.name);
+      const auto blueprint = only.blueprint(registry_, overrides, limits_, of_variant);
       if (!blueprint) complain(terminal_, of_variant);
       else give_advice(*blueprint, said);
-      add(variant.name, blueprint ? judge(blueprint) : unreadable(of_variant));
+      add(variant.name, blueprint ? judge(blueprint, only, overrides) : unreadable(of_variant));
       if (blueprint && signal_ == 0)
         rows_.back().difference =
             expected_difference(base->scenario, blueprint->scenario, terminal_.language);
@@ -181,7 +182,8 @@ class Checker {
   }
 
   /// In a process of its own: a protocol that crashes takes no other verdict with it.
-  Checked judge(const std::shared_ptr<const Blueprint>& blueprint) {
+  Checked judge(const std::shared_ptr<const Blueprint>& blueprint, const ScenarioFile& file,
+                const Overrides& overrides) {
     const Language language = terminal_.language;
     if (const std::size_t mistakes = strict_ ? check_model(*blueprint).count() : 0; mistakes != 0) {
       const std::string why = format(language, sentence::model_warnings, mistakes);
@@ -189,8 +191,8 @@ class Checker {
     }
     if (is_static_) return {true, exit_code::as_stated, ""};
     const Interrupts interrupts;
-    const auto done =
-        apart([&] { return to_bytes(run(blueprint)); }, [] { return Interrupts::signal() == 0; });
+    const auto done = apart([&] { return to_bytes(run(blueprint, file, overrides)); },
+                            [] { return Interrupts::signal() == 0; });
     signal_ = Interrupts::signal();
     if (!done || signal_ != 0) return {};
     if (done->mishap && is_of_machine(done->mishap->kind)) {
@@ -201,11 +203,16 @@ class Checker {
     return checked_of(done->result);
   }
 
-  Checked run(const std::shared_ptr<const Blueprint>& blueprint) const {
+  Checked run(const std::shared_ptr<const Blueprint>& blueprint, const ScenarioFile& file,
+              const Overrides& overrides) const {
     try {
       Simulation simulation(with_answers(blueprint));
       run_to_end(simulation, terminal_);
-      return verdict(simulation, *blueprint);
+      Checked checked = verdict(simulation, *blueprint);
+      for (const FormerDefault& former :
+           former_defaults(simulation, blueprint->scenario.expectations.size(), file, overrides))
+        checked.notes += format(terminal_.language, netsplit::sentence::note, former.note) + "\n";
+      return checked;
     } catch (const RunFailed& error) {
       return broken_off(*blueprint, error.failure());
     } catch (...) {

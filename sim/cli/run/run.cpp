@@ -18,6 +18,7 @@
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/cli/shell/sentences.hpp"
 #include "sim/explain/explainer.hpp"
+#include "sim/explain/former_defaults.hpp"
 #include "sim/report/numbers/chart.hpp"
 #include "sim/report/report.hpp"
 #include "sim/report/report_json.hpp"
@@ -128,8 +129,13 @@ int run(const Arguments& arguments, const Terminal& terminal) {
   RunReport report;
   if (signal != 0) report = explainer.report(options);
   else
-    signal = repeat_runs(
-        terminal, [&](const KeepGoing& keep_going) { report = explainer.report(options, keep_going); });
+    signal = repeat_runs(terminal, [&](const KeepGoing& keep_going) {
+      report = explainer.report(options, keep_going);
+      if (quiet) return;
+      for (const FormerDefault& former :
+           former_defaults(explainer.simulation(), report.expected.size(), file, overrides, keep_going))
+        report.expected[former.expectation].notes.push_back(former.note);
+    });
   write_plot(report, arguments, terminal);
   if (arguments.has("--json")) print_bytes(to_json(report));
   else if (!takes_stdout(arguments)) print(terminal, to_text(report, text_options(arguments, terminal)));
