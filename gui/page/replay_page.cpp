@@ -281,6 +281,11 @@ class Page {
     out_.close(']').key("lorries").open('[');
     for (const auto& [flight, bytes] : replay_.lorries)
       out_.open('[').number(static_cast<std::int64_t>(flight)).number(bytes).close(']');
+    out_.close(']').key("waiting").open('[');
+    for (std::size_t i = 0; i < replay_.flights.size(); ++i)
+      if (const Flight& flight = replay_.flights[i]; flight.waits_from != kForever)
+        out_.number(static_cast<std::int64_t>(i))
+            .number(microseconds(flight.waits_from) - microseconds(flight.sent));
     out_.close(']').key("fates").open('[');
     for (const auto& [fate, drop, fault] : fates) {
       const UserText by = fault == kNoFault ? UserText{} : fault_in_sentence(fault, blueprint_);

@@ -1,4 +1,5 @@
 #include "gui/page/replay_scene.hpp"
+#include "sim/words/words.hpp"
 
 #include <fmt/format.h>
 
@@ -150,11 +151,12 @@ void ReplayScenes::write(ReplayJson& out) const {
 
 void ReplayBadges::take(SimTime t, const Moment& moment) {
   const std::vector<StateBadge>& badges = moment.state_badges;
+  if (UserText line = joined(badges.empty() ? UserText{} : scene_line(badges, *moment.blueprint), " · ",
+                             held_counter(moment));
+      line != (scene_lines_.empty() ? UserText{} : scene_lines_.back().second))
+    scene_lines_.emplace_back(t, std::move(line));
   if (badges.empty()) return;
   const DisplayWords& words = moment.blueprint->scenario.words;
-  if (UserText line = scene_line(badges, *moment.blueprint);
-      scene_lines_.empty() || scene_lines_.back().second != line)
-    scene_lines_.emplace_back(t, std::move(line));
   changes_.resize(badges.size());
   for (std::size_t n = 0; n < badges.size(); ++n) {
     ReplayJson json(words);

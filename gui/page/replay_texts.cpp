@@ -80,7 +80,6 @@ constexpr std::pair<std::string_view, Text> kPageTexts[] = {
     {"firstStop", quiz_words::first_stop},
     {"message", {"message", "mensaje"}},
     {"lost", {"lost at ✕", "perdido en ✕"}},
-    {"heldMessage", {"message held", "mensaje retenido"}},
     {"heldWord", {"held", "retenido"}},
     {"cutWord", {"cut", "corte"}},
     {"degradedWord", {"degraded", "degradado"}},

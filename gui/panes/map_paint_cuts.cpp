@@ -200,8 +200,11 @@ void MapPainter::draw_frontier_names() {
   const QFontMetricsF metrics(theme_.font(theme_.small_text_size(), true));
   constexpr int kMostNames = 3;
   const bool some = names.size() > kMostNames;
-  const QString text = QStringLiteral("✕ ") + names.mid(0, kMostNames).join(QStringLiteral(", ")) +
-                       (some ? QStringLiteral(" …") : QString());
+  const QString text =
+      QStringLiteral("✕ ") + names.mid(0, kMostNames).join(QStringLiteral(", ")) +
+      (some ? QStringLiteral(" …") : QString()) +
+      (scene_.moment().held == 0 ? QString()
+                                 : QStringLiteral(" · ") + desk_.text(held_counter(scene_.moment())));
   const double width = metrics.horizontalAdvance(text) + 12 * scale_, height = metrics.height() + 4 * scale_;
   const QRectF all(2, 2, painter_.viewport().width() - 4.0, scene_.legend().top() - 4);
   // On the longest line, at the highest place where it covers the least of the nodes and their words.

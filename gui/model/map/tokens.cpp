@@ -44,6 +44,7 @@ double share_of(const Flight& flight, SimTime now) {
 }
 
 std::vector<Token> tokens_at(const Recording& recording, SimTime now, Duration linger, std::size_t most) {
+  constexpr double kShareBeforeWall = 0.45;
   std::vector<Token> tokens;
   const auto& flights = recording.flights;
   const auto after = flights.begin() + static_cast<std::ptrdiff_t>(recording.sent_by(now));
@@ -51,7 +52,11 @@ std::vector<Token> tokens_at(const Recording& recording, SimTime now, Duration l
     --f;
     if (now - f->sent > recording.longest + linger) break;
     const auto number = static_cast<std::uint32_t>(f - flights.begin());
-    if (f->ended > now) {
+    if (f->waits_from <= now) continue;
+    if (f->waits_from != kForever) {
+      tokens.push_back(
+          {number, kShareBeforeWall * share_of({.sent = f->sent, .ended = f->waits_from}, now), false});
+    } else if (f->ended > now) {
       tokens.push_back({number, share_of(*f, now), false});
     } else if (f->fate == Flight::Fate::dropped && now - f->ended <= linger) {
       tokens.push_back({number, share_of(*f, f->ended), true});
@@ -72,7 +77,8 @@ void slow_down(std::vector<Token>& tokens, const Recording& recording, SimTime n
                     last = recording.sent_by(now);
   if (last - first > kMostSent) return;
   const auto is_fast = [&](const Flight& flight) {
-    return flight.fate == Flight::Fate::delivered && flight.ended - flight.sent < least;
+    return flight.fate == Flight::Fate::delivered && flight.waits_from == kForever &&
+           flight.ended - flight.sent < least;
   };
   std::erase_if(tokens, [&](const Token& token) { return is_fast(recording.flights[token.flight]); });
   std::set<std::tuple<NodeId, NodeId, std::int64_t>> taken;

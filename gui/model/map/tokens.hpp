@@ -27,6 +27,7 @@ double share_of(const Flight& flight, SimTime now);
 
 /// Messages that are under way at `now`, and those that were lost since now - linger; at most `most`, the
 /// last ones sent. In the order of their sending. Looks back no further than the longest flight and `linger`.
+/// Leaves out the messages that wait. Moment::held counts those that a fault holds.
 std::vector<Token> tokens_at(const Recording& recording, SimTime now, Duration linger, std::size_t most);
 
 /// Slows messages that take less than `least`, so that people see them: such a message is shown for `least`

@@ -62,6 +62,7 @@ class Looker {
     connections();
     moment_.longest_wait = longest(NetworkMeasure::wait);
     moment_.head_of_line = longest(NetworkMeasure::head_of_line);
+    moment_.held = simulation_.transport().held_messages();
     moment_.queues = simulation_.network().queues(simulation_.now());
     if (moment_.queues.size() > Moment::kMostLinks) moment_.queues.resize(Moment::kMostLinks);
     placements();
@@ -338,6 +339,11 @@ class Looker {
 };
 
 }  // namespace
+
+UserText held_counter(const Moment& moment) {
+  constexpr Text kCounter{"{0} {0:message|messages} held", "{0} {0:mensaje retenido|mensajes retenidos}"};
+  return moment.held == 0 ? UserText{} : say(kCounter, moment.held);
+}
 
 Moment look(const Simulation& simulation, NodeId selected) { return Looker(simulation, selected).look(); }
 

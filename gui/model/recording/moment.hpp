@@ -117,6 +117,8 @@ struct Moment {
   static constexpr std::size_t kMostLinks = 4000;
   /// Transmitters of links with a bandwidth that had anything to send; the first kMostLinks of them.
   std::vector<Network::Queue> queues;
+  /// The number of messages that wait because of a fault, also after it has ended.
+  std::size_t held = 0;
   /// In more nodes than these nobody's beliefs are read, unless selected.
   static constexpr std::size_t kMostBelievers = 600;
   /// A run with more nodes has no scene of cards.
@@ -134,6 +136,9 @@ struct Moment {
   /// The node that the inspector shows, before and after the last event; its fields point into the blueprint.
   std::optional<NodeState> before, selected;
 };
+
+/// "26 messages held". Empty if there is none.
+UserText held_counter(const Moment& moment);
 
 /// Looks at a simulation; `selected` may be kNobody.
 Moment look(const Simulation& simulation, NodeId selected = kNobody);

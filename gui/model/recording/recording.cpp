@@ -175,6 +175,9 @@ std::uint32_t Recorder::add_flight(const Record& record, std::uint32_t entry) {
   flight.sent = record.time;
   flight.takes = Duration{by_sender ? record.a : 0};
   flight.begin = entry;
+  // A datagram has a known delay, unless it is routed or lost at once.
+  if (by_sender && record.a == 0 && !simulation_.is_up(flight.to) && !simulation_.transport().is_routed())
+    flight.waits_from = record.time;
   const MessageInfo* message = message_of(record, *recording_.blueprint).message;
   flight.name = name_of(record, message);
   flight.ordinal = ordinal_of(record, flight, message);
@@ -187,6 +190,8 @@ std::uint32_t Recorder::end_flight(const Record& record, std::uint32_t entry) {
   const std::uint32_t place = recording_.flight_of(record.event);
   if (place == kNone) return kNone;
   Flight* found = &recording_.flights[place];
+  if (record.kind == RecordKind::held) found->waits_from = std::min(found->waits_from, record.time);
+  else if (found->sent == record.time) found->waits_from = kForever;
   found->ended = record.time;
   found->end = entry;
   found->drop = record.drop;

@@ -58,6 +58,8 @@ struct Flight {
   std::uint16_t name = 0;
   /// The how manieth of its kind from this sender to this receiver, as Why? numbers them; 0: not known.
   std::uint32_t ordinal = 0;
+  /// From this time on, it waits: a fault holds it, or the target of its lane is down. No map draws it then.
+  SimTime waits_from = kForever;
 };
 
 /// A fault acted, or a node was not what it should be.

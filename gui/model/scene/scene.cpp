@@ -154,7 +154,7 @@ void Scene::draw_frame(const Frame& frame, const Stage& stage, bool is_split, Sh
   }
 }
 
-/// Names the faults on links, above the first wall, and compares the replicas.
+/// Names the faults on links, above the first wall, counts the held messages, and compares the replicas.
 void Scene::draw_head(const Moment& moment, const Stage& stage, Shapes& shapes) const {
   constexpr std::size_t kMostNamedFaults = 3;
   constexpr double kPillGap = 10;
@@ -166,6 +166,8 @@ void Scene::draw_head(const Moment& moment, const Stage& stage, Shapes& shapes) 
           {say(kFaultSince, cast_.shown(fault_title(band.fault, *cast_.blueprint)), short_time(band.begin)),
            Paint::surface, Paint::harm, Paint::none, icon});
   }
+  if (moment.held != 0 && head_ > 0)
+    pills.push_back({held_counter(moment), Paint::harm, Paint::surface, Paint::harm, Icon::pause});
   if (const UserText line = scene_line(moment.state_badges, *cast_.blueprint); !line.empty() && head_ > 0)
     pills.push_back({cast_.shown(line), Paint::text, Paint::surface, Paint::line});
   double needed = 0;

@@ -133,6 +133,8 @@ function takeMessages() {
   }
   /// Messages so large that others wait behind them have a size.
   for (const [i, bytes] of run.lorries) messages[i].bytes = bytes;
+  /// A message that has to wait has the time from its sending until then.
+  for (let i = 0; i < run.waiting.length; i += 2) messages[run.waiting[i]].waitsAfter = run.waiting[i + 1];
   sentTimes = messages.map((m) => m.sent);
   kindCounts = run.messageNames.map(() => 0);
   for (const m of messages) ++kindCounts[m.name];

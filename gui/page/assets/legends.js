@@ -54,7 +54,6 @@ function showLegends() {
   element("kinds").hidden = !messages.length || !showsKinds();
   add(messages.length && !showsKinds(), (p) => ((p.fillStyle = colour("--accent")), p.beginPath(), p.arc(9, 8, 4, 0, 7), p.fill()), text("message"));
   add(has("lost"), (p) => ((p.strokeStyle = colour("--bad")), cross(p, 9, 8, 4)), text("lost"));
-  add(has("held"), (p) => ((p.strokeStyle = colour("--held")), bars(p, 9, 8, 5)), text("heldMessage"));
   add(run.connections.length, (p) => line(p, "--ink", []), text("connection"));
   add(run.connections.length, (p) => line(p, "--bad", [2, 4]), text("lostConnection"));
   add(wall(0), (p) => line(p, "--bad", [7, 4]), text("cutWord"));

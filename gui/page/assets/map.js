@@ -120,30 +120,31 @@ function drawFlying(pen, t, fade) {
   const lorries = [], small = new Set();
   eachMessage(t - fade, t, (m) => {
     const route = routeOf(m);
-    if (!route) return;
-    const isSlowed = m.kind === "ok" && m.ended - m.sent < least, took = isSlowed ? least : Math.max(m.ended - m.sent, 1);
+    // As in the window, a counter stands for the messages that wait.
+    const willWait = m.waitsAfter !== undefined;
+    if (!route || (willWait && t >= m.sent + m.waitsAfter)) return;
+    const isSlowed = m.kind === "ok" && !willWait && m.ended - m.sent < least, took = isSlowed ? least : Math.max(m.waitsAfter ?? m.ended - m.sent, 1);
     if (isSlowed && t >= m.ended && !slowed.has(m)) return;
     const over = t > m.sent + took;
-    if (over && m.kind !== "lost" && m.kind !== "held") return;
-    const goes = m.kind === "lost" && !m.atTarget ? route.wall : m.kind === "held" ? 0.45 : 1;
+    if (over && m.kind !== "lost") return;
+    const goes = willWait ? 0.9 * route.wall : m.kind === "lost" && !m.atTarget ? route.wall : 1;
     const share = over ? goes : goes * ((t - m.sent) / took);
     const { x, y, angle } = spotOnRoute(route.points, share, !scene.film ? 0 : m.bytes ? 40 : 6);
     if (over) {
-      pen.strokeStyle = colour(m.kind === "lost" ? "--bad" : "--held");
+      pen.strokeStyle = colour("--bad");
       pen.lineWidth = 2.5;
       pen.globalAlpha = Math.max(0.15, 1 - (t - m.ended) / fade);
-      if (m.kind === "lost") cross(pen, x, y, 4.5);
-      else bars(pen, x, y, 4.5);
+      cross(pen, x, y, 4.5);
       pen.globalAlpha = 1;
       return;
     }
-    pen.strokeStyle = pen.fillStyle = colour(m.kind === "lost" ? "--bad" : m.kind === "held" ? "--held" : "--accent");
+    pen.strokeStyle = pen.fillStyle = colour("--accent");
     pen.lineWidth = 1;
     pen.globalAlpha = isSlowed ? 0.12 : 0.5;
     if (!scene.film) pen.stroke(pathOf([route.points[0], { x, y }]));
     pen.globalAlpha = 1;
     if (m.bytes) return lorries.push([x, y, angle, m.bytes]);
-    if (m.kind !== "lost" && m.kind !== "held" && showsKinds()) {
+    if (showsKinds()) {
       small.add(m.name);
       return drawKind(pen, m.name, x, y, angle, map.names === UNDER ? 5.5 : 4.5);
     }
