@@ -159,6 +159,10 @@ CatalogueEntry read_entry(Reading& reading, const Spot& spot) {
   if ((*steps)->is_array() && (*steps)->items().size() <= kMostFaultSteps) entry.steps = (*steps)->items();
   if (entry.steps.empty()) reading.wrong_kind(*steps, kStepsWanted);
   for (std::size_t i = 0; i < entry.steps.size(); ++i) check_step(reading, Spot(*steps, i), i == 0);
+  fault.is_transient =
+      fault.kind == FaultKind::network && std::ranges::all_of(entry.steps, [](const Json& step) {
+        return step.is_object() && step.find("for") != nullptr;
+      });
   return entry;
 }
 

@@ -35,6 +35,7 @@ Json row_json(const Advice& advice, std::size_t r, const batch::Prepared& prepar
       cells.add(advice.study.faults[f].name,
                 {{"worst", kEndingKeys[static_cast<std::size_t>(cell.worst->ending)]},
                  {"share", rounded(cell.share)},
+                 {"all-stay", rounded(cell.all_stay)},
                  {"members-left", cell.worst->left},
                  {"failover-seconds", rounded(cell.worst->failover)},
                  {"mean-outage-seconds", rounded(cell.outage)},

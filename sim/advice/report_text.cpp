@@ -130,6 +130,19 @@ std::string risk_table(const Advice& advice, const Wording& words, Language lang
   return rows.size() > 1 ? aligned(rows) : "";
 }
 
+/// The transient faults, under the setting of the answer.
+std::string transient_table(const Advice& advice, const Wording& words, Language language) {
+  constexpr Text kTransientHeadings{"When the network recovers|all stay|worst run",
+                                    "Cuando la red se recupera|siguen todos|peor ejecución"};
+  std::vector<TextRow> rows{cells_of(words(kTransientHeadings))};
+  const std::vector<Cell>& cells = advice.rows[advice.focus].cells;
+  for (std::size_t f = 0; f < cells.size(); ++f)
+    if (advice.study.faults[f].is_transient && cells[f].worst)
+      rows.push_back({"  " + shorten(words.title(f), 44), percent_text(cells[f].all_stay, language),
+                      words.ending(*cells[f].worst)});
+  return rows.size() > 1 ? aligned(rows) : "";
+}
+
 /// The run that rejects the focus, or else the risk that costs the most minutes a year.
 std::optional<Evidence> run_to_watch(const Advice& advice) {
   const Assessment& focus = advice.rows[advice.focus];
@@ -166,7 +179,7 @@ std::string advice_text(const Advice& advice, const batch::Prepared& prepared, c
   std::string text = paragraph(advice.study.title.in(language)) + "\n" + paragraph(words.headline()) +
                      paragraph(words.explanation()) + "\n" + strategy_table(advice, words) +
                      timeout_table(advice, words) + risk_table(advice, words, language) +
-                     restart_table(advice, words);
+                     transient_table(advice, words, language) + restart_table(advice, words);
   if (advice.is_recommended()) {
     text += "application.conf:\n";
     for (const std::string& line : configuration_lines(advice.rows[advice.focus].candidate, advice.study))

@@ -26,6 +26,7 @@ void add_trial(const std::vector<Outcome>& runs, double share, Cell& cell) {
     mean += run.outage / count;
     cell.share += run.ending == cell.worst->ending ? share / count : 0;
     cell.stops += run.has_stopped ? share / count : 0;
+    cell.all_stay += run.ending == Ending::all_stay ? share / count : 0;
   }
   for (const Outcome& run : runs) squares += (run.outage - mean) * (run.outage - mean);
   cell.outage += share * mean;

@@ -21,6 +21,8 @@ struct Cell {
   double outage = 0, variance = 0;
   /// One of its runs fails the safety step.
   bool is_unsafe = false;
+  /// The share of the fault's occurrences after which all members remain.
+  double all_stay = 0;
 };
 
 /// A run that speaks against a candidate.

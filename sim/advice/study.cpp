@@ -33,6 +33,7 @@ class StoredObject {
  public:
   explicit StoredObject(const Json& object) : object_(object) {}
 
+  bool has(std::string_view key) const { return object_.find(key) != nullptr; }
   bool flag(std::string_view key) const { return member(key, JsonKind::boolean).boolean(); }
   const std::string& word(std::string_view key) const { return member(key, JsonKind::string).text(); }
   const std::vector<Json>& list(std::string_view key) const { return member(key, JsonKind::array).items(); }
@@ -76,7 +77,8 @@ Json to_json(const Study& study) {
                  {"per-year", f.per_year},
                  {"must-survive", f.must_survive},
                  {"cuts-off", kCutOffs[static_cast<std::size_t>(f.cuts_off)]},
-                 {"own-rate", f.has_own_rate}});
+                 {"own-rate", f.has_own_rate},
+                 {"transient", f.is_transient}});
   for (const Trial& t : study.trials)
     trials.push({{"fault", t.fault},
                  {"step", t.step},
@@ -125,7 +127,8 @@ std::optional<Study> study_of(const batch::Plan& plan) {
     const StoredObject f(item);
     study.faults.push_back({f.word("name"), f.text("title"), f.one_of<FaultKind>("kind", kFaultKinds),
                             f.number("per-year"), f.flag("must-survive"),
-                            f.one_of<CutOff>("cuts-off", kCutOffs), f.flag("own-rate")});
+                            f.one_of<CutOff>("cuts-off", kCutOffs), f.flag("own-rate"),
+                            f.has("transient") && f.flag("transient")});
   }
   for (const Json& item : stored.list("trials")) {
     const StoredObject t(item);

@@ -35,6 +35,8 @@ struct Fault {
   CutOff cuts_off = CutOff::nobody;
   /// The rate comes from a rates file.
   bool has_own_rate = false;
+  /// A fault of the network whose steps all end by themselves.
+  bool is_transient = false;
 };
 
 /// One scenario: a fault at one place, with a part of its range of durations.
@@ -59,6 +61,11 @@ struct RepairTimes {
   /// A file has set `full_restart`, or the runs of the fault kFullStop have.
   bool is_restart_given = false, is_restart_measured = false;
 };
+
+inline constexpr std::string_view kTransportParameter = "membership.transport";
+inline constexpr Text kAssumedTransport{
+    "Members use TCP on Linux, so a healed cut lasts until the next retransmission.",
+    "Los miembros usan TCP en Linux, así que el efecto de un corte dura hasta la siguiente retransmisión."};
 
 inline constexpr Duration kUsualLongestPause = std::chrono::seconds{25};
 /// The shipped fault that lasts for safe_pause().

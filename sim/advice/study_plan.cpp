@@ -241,6 +241,8 @@ void add_former_plan(const Campaign& campaign, const StudyOptions& options, batc
 void add_study(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan) {
   const Cluster& cluster = campaign.cluster;
   Study study = describe_study(campaign);
+  if (!mentions(plan, kTransportParameter) && !mentions(plan, "membership.lane"))
+    study.assumed.insert(study.assumed.begin(), say(kAssumedTransport));
   // Without the pause, the shortest timeout would win untested.
   study.has_own_timeouts = std::ranges::count(study.faults, kSafetyPause, &Fault::name) > 0 &&
                            !mentions(plan, kStableAfterParameter);

@@ -155,6 +155,8 @@ class OtherKeys {
       end = key.find('.', key.find("bootstrap"));
     } else if (is_detector || key.starts_with("coordinated-shutdown.")) {
       end = key.find('.', is_detector ? key.find("-failure") : key.find('.') + 1);
+    } else if (key.starts_with("remote.artery.advanced.")) {
+      end = key.find('.', std::string_view("remote.artery.advanced.").size());
     } else {
       return;
     }

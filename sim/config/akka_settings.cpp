@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cctype>
 #include <utility>
 
 #include "sim/base/say.hpp"
@@ -72,6 +73,20 @@ constexpr Text kOneCentre{
 constexpr Text kNoSingletonLease{
     "The singleton has no lease. Its use-lease can prevent the two singletons of these runs.",
     "La instancia única no usa concesión. Su use-lease puede evitar las dos instancias de estas ejecuciones."};
+constexpr Text kClassicTransport{
+    "{} behaves like Artery TCP on Linux. It really has one connection for all messages, and its own timeouts.",
+    "{} se comporta como Artery TCP en Linux. En realidad usa una sola conexión para todo, y tiene sus propios plazos."};
+constexpr Text kClassicRemoting{"Classic remoting", "El transporte clásico"};
+constexpr Text kAeronTransport{
+    "Aeron behaves like datagrams, which pass as soon as a cut heals. Its retransmissions and timeouts are not modelled.",
+    "Aeron se comporta como los datagramas, que pasan en cuanto acaba un corte. No se modelan sus retransmisiones ni sus plazos."};
+constexpr Text kTlsTransport{"tls-tcp behaves like tcp. The TLS handshake takes no time.",
+                             "tls-tcp se comporta como tcp. La negociación de TLS no lleva tiempo."};
+constexpr Text kTransportNames{"tcp, tls-tcp or aeron-udp", "tcp, tls-tcp o aeron-udp"};
+constexpr Text kUnknownTransport{"Artery has only {}. netsplit assumes tcp",
+                                 "Artery solo admite {}. netsplit supone tcp"};
+constexpr Text kUnusableValue{"netsplit ignores {}, because it is not {}",
+                              "netsplit ignora {}, porque no es {}"};
 constexpr Text kResolverOff{"the resolver is not turned on", "el resolutor no está activado"};
 constexpr Text kOtherStrategy{"the strategy is {}", "la estrategia es {}"};
 constexpr Text kAutoDownIgnored{"this version or the downing provider ignores it",
@@ -99,6 +114,7 @@ class AkkaReader {
       set_version_defaults();
       choose_strategy();
       for (const AkkaKey& known : akka_keys()) read_parameter(known);
+      read_transport();
       note_other_keys(all_, root_, handled_, settings_);
       require_key("static-quorum", "quorum-size");
       require_key("lease-majority", "lease-implementation");
@@ -295,6 +311,52 @@ class AkkaReader {
       if (const auto value = take(root_.substr(0, root_.rfind('.') + 1) + path, path, ValueKind::time))
         settings_.parameters.values[parameter] = *value;
     }
+  }
+
+  /// Like take(), but a wrong value is only a warning: earlier releases accepted any value of these keys.
+  std::optional<std::string> take_artery(std::string_view name, ValueKind kind) {
+    const std::string key = fmt::format("remote.artery.{}", name), path = root_ + "." + key;
+    const Hocon* const value = all_.find(path);
+    if (value == nullptr) return {};
+    const auto time = kind == ValueKind::time ? hocon_duration(value->text) : std::nullopt;
+    const bool is_usable =
+        value->kind == Hocon::Kind::text && normal_value(value->text, kind) &&
+        (!time || (*time >= std::chrono::milliseconds{1} && *time <= std::chrono::days{365}));
+    if (is_usable || value->kind == Hocon::Kind::absent || value->kind == Hocon::Kind::unresolved)
+      return take(path, key, kind);
+    settings_.warnings.add(
+        warning_at(value->origin, say(kUnusableValue, key, kValueKinds[static_cast<std::size_t>(kind)])));
+    return {};
+  }
+
+  /// Akka 2.6 made Artery the default, and changed its default transport from Aeron to TCP.
+  void read_transport() {
+    if (settings_.product.family == Family::akka_net) return assume(say(kClassicTransport, "DotNetty"));
+    const bool is_old = settings_.product.is_before(Family::akka, {2, 6, 0});
+    if (take_artery("enabled", ValueKind::boolean).value_or(is_old ? "off" : "on") == "off")
+      return assume(say(kClassicTransport, kClassicRemoting));
+    std::string transport = take_artery("transport", ValueKind::word).value_or(is_old ? "aeron-udp" : "tcp");
+    for (char& letter : transport)
+      letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+    if (transport == "aeron-udp") {
+      settings_.parameters.values["membership.transport"] = "datagrams";
+      return assume(say(kAeronTransport));
+    }
+    if (transport == "tls-tcp") assume(say(kTlsTransport));
+    else if (transport != "tcp")
+      settings_.warnings.add(
+          warning_at(settings_.read.back().origin, say(kUnknownTransport, kTransportNames)));
+    constexpr AkkaKey kAdvancedKeys[] = {{"advanced.tcp.connection-timeout", ValueKind::time, "5s"},
+                                         {"advanced.outbound-restart-backoff", ValueKind::time, "1s"},
+                                         {"advanced.handshake-timeout", ValueKind::time, "20s"},
+                                         {"advanced.outbound-message-queue-size", ValueKind::count, "3072"},
+                                         {"advanced.outbound-control-queue-size", ValueKind::count, "20000"},
+                                         {"advanced.stop-quarantined-after-idle", ValueKind::time, "3s"},
+                                         {"advanced.stop-idle-outbound-after", ValueKind::time, "300s"}};
+    for (const AkkaKey& known : kAdvancedKeys)
+      if (const auto value = take_artery(known.key, known.kind); value && *value != known.by_default)
+        settings_.parameters.values[fmt::format("membership{}", known.key.substr(known.key.rfind('.')))] =
+            *value;
   }
 
   void require_key(std::string_view strategy, std::string_view name) {
