@@ -99,6 +99,7 @@ Json to_json(const Study& study) {
           {"own-full-restart", study.times.is_restart_given},
           {"repair-ms", ms(study.times.repair)},
           {"assumed", both_languages(study.assumed)},
+          {"transport", both_languages(study.transport)},
           {"not-run", study.not_run},
           {"faults", faults},
           {"trials", trials}};
@@ -120,8 +121,9 @@ std::optional<Study> study_of(const batch::Plan& plan) {
   study.is_partial = stored.flag("partial");
   study.longest_pause = stored.time("longest-pause-ms");
   study.times = {stored.time("full-restart-ms"), stored.time("repair-ms"),
-                 plan.study.find("own-full-restart") != nullptr && stored.flag("own-full-restart")};
+                 stored.has("own-full-restart") && stored.flag("own-full-restart")};
   for (const Json& text : stored.list("assumed")) study.assumed.push_back(text_in(&text));
+  if (stored.has("transport")) study.transport = stored.text("transport");
   for (const Json& text : stored.list("not-run")) study.not_run.push_back(text_in(&text).en);
   for (const Json& item : stored.list("faults")) {
     const StoredObject f(item);

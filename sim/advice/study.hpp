@@ -96,6 +96,9 @@ struct Study {
   std::vector<Fault> faults;
   /// By scenario of the plan.
   std::vector<Trial> trials;
+  /// The assumption about the transport. Empty if the user has set it, or if an earlier release made the
+  /// runs.
+  UserText transport{};
 };
 
 Json to_json(const Study& study);

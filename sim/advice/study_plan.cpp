@@ -242,7 +242,7 @@ void add_study(const Campaign& campaign, const StudyOptions& options, batch::Pla
   const Cluster& cluster = campaign.cluster;
   Study study = describe_study(campaign);
   if (!mentions(plan, kTransportParameter) && !mentions(plan, "membership.lane"))
-    study.assumed.insert(study.assumed.begin(), say(kAssumedTransport));
+    study.transport = say(kAssumedTransport);
   // Without the pause, the shortest timeout would win untested.
   study.has_own_timeouts = std::ranges::count(study.faults, kSafetyPause, &Fault::name) > 0 &&
                            !mentions(plan, kStableAfterParameter);

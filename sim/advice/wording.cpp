@@ -364,6 +364,7 @@ std::vector<std::string> Wording::assumed() const {
     lines.push_back(format(language_, kAssumedPause, duration_text(safe_pause(study.longest_pause)),
                            duration_text(study.longest_pause)));
   lines.push_back(format(language_, kAssumedDefaults));
+  if (!study.transport.empty()) lines.push_back(study.transport.in(language_));
   if (focus_.candidate.configurations.size() > 1) lines.push_back(format(language_, kAssumedConditions));
   for (const UserText& text : study.assumed) lines.push_back(text.in(language_));
   return lines;

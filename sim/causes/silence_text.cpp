@@ -21,6 +21,8 @@ namespace {
 constexpr Text kUnderWayFor{"still in transit, with a delay of {1:|up to }{0}",
                             "{1:seguía|seguían} en camino, con un retardo de {1:|hasta }{0}"};
 constexpr Text kUnderWay{"still in transit", "{0:seguía|seguían} en camino"};
+constexpr Text kBehindLostPacket{"waiting for the retransmission of a lost packet",
+                                 "{0:esperaba|esperaban} la retransmisión de un paquete perdido"};
 constexpr Text kUnderWaySlowed{"{0}, slowed by {1}", "{0}, con retraso por {1}"};
 constexpr Text kUnderWayBehind{"still in transit behind {0}, which has {1}",
                                "{2:seguía|seguían} en camino, detrás de {0} de {1}"};
@@ -73,8 +75,13 @@ UserText fault_at(FaultId fault, SimTime time, const Story& story, const Bluepri
   return fault_in_sentence(fault, blueprint, story.span_of(fault, time).first);
 }
 
-UserText under_way_text(const Absence::Share& share, SimTime noticed, const Story& story,
+UserText under_way_text(const Absence::Share& share, const Absence& absence, const Story& story,
                         const Blueprint& blueprint) {
+  const SimTime noticed = absence.noticed;
+  for (auto b = std::ranges::lower_bound(story.backoffs(), noticed, {}, &Backoff::seen);
+       b != story.backoffs().end() && b->seen == noticed; ++b)
+    if (b->from == absence.from && b->to == absence.to && std::ranges::binary_search(b->ports, absence.port))
+      return say(kBehindLostPacket, share.count);
   const UserText text = share.longest > Duration{0} ? say(kUnderWayFor, both(share.longest), share.count)
                                                     : say(kUnderWay, share.count);
   return share.fault == kNoFault
@@ -82,13 +89,14 @@ UserText under_way_text(const Absence::Share& share, SimTime noticed, const Stor
              : say(kUnderWaySlowed, text, fault_at(share.fault, noticed, story, blueprint));
 }
 
-UserText brief_fate(const Absence::Share& share, SimTime noticed, const Story& story,
+UserText brief_fate(const Absence::Share& share, const Absence& absence, const Story& story,
                     const Blueprint& blueprint) {
+  const SimTime noticed = absence.noticed;
   const auto by = [&](const Text& sentence) {
     return say(sentence, fault_at(share.fault, noticed, story, blueprint), share.count);
   };
   switch (share.fate) {
-    case SentMessage::Fate::under_way: return under_way_text(share, noticed, story, blueprint);
+    case SentMessage::Fate::under_way: return under_way_text(share, absence, story, blueprint);
     case SentMessage::Fate::parked: return say(kBriefParked, share.count);
     case SentMessage::Fate::queued: return say(kBriefQueued, share.count);
     case SentMessage::Fate::held: return by(kBriefHeld);
@@ -177,7 +185,7 @@ class Account {
       const std::string size = to_text(Quantity{Unit::bytes, static_cast<std::int64_t>(large->bytes)});
       return say(kUnderWayBehind, one_message(large->port, large->index, blueprint_), size, share.count);
     }
-    return under_way_text(share, a.noticed, story_, blueprint_);
+    return under_way_text(share, a, story_, blueprint_);
   }
 
   UserText meanwhile(FaultId fault) const {
@@ -247,20 +255,20 @@ UserText silence_in_brief(const Absence& a, const Story& story, const Blueprint&
     const Absence::Share& share = a.shares.front();
     if (a.count > 1 && !is_counted)
       return say(kBriefSome, so_many_messages(a.count, a.port, a.index, blueprint),
-                 brief_fate(share, a.noticed, story, blueprint), a.count);
+                 brief_fate(share, a, story, blueprint), a.count);
     const int gender = gender_of_messages(a.port, a.index, blueprint);
     const bool by_fault =
         share.fate == SentMessage::Fate::dropped && (share.drop == Drop::cut || share.drop == Drop::degraded);
     if (by_fault && a.count > 1)
       return say(kBriefAllByFault, fault_at(share.fault, a.noticed, story, blueprint), gender);
-    UserText fate = brief_fate(share, a.noticed, story, blueprint);
+    UserText fate = brief_fate(share, a, story, blueprint);
     if (a.count == 1 && is_counted) return fate;
     return a.count == 1 ? say(kBriefSome, one_message(a.port, a.index, blueprint), fate, 1)
                         : say(kBriefAll, fate, gender);
   }
   UserText text;
   for (const Absence::Share& share : a.shares) {
-    const UserText fate = brief_fate(share, a.noticed, story, blueprint);
+    const UserText fate = brief_fate(share, a, story, blueprint);
     text = joined(text, ", ",
                   a.also.empty() ? say(kBriefSome, share.count, fate, share.count)
                                  : say(kBriefSome, so_many_messages(share.count, a.port, a.index, blueprint),
@@ -270,7 +278,7 @@ UserText silence_in_brief(const Absence& a, const Story& story, const Blueprint&
     for (const Absence::Share& share : b.shares)
       text = joined(text, ", ",
                     say(kBriefSome, so_many_messages(share.count, b.port, b.index, blueprint),
-                        brief_fate(share, a.noticed, story, blueprint), share.count));
+                        brief_fate(share, b, story, blueprint), share.count));
   return text;
 }
 

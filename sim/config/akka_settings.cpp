@@ -82,6 +82,8 @@ constexpr Text kAeronTransport{
     "Aeron se comporta como los datagramas, que pasan en cuanto acaba un corte. No se modelan sus retransmisiones ni sus plazos."};
 constexpr Text kTlsTransport{"tls-tcp behaves like tcp. The TLS handshake takes no time.",
                              "tls-tcp se comporta como tcp. La negociación de TLS no lleva tiempo."};
+constexpr Text kArteryIsOn{"Artery is on, as by default since Akka 2.6 (--product)",
+                           "Artery está activado, como ocurre por defecto desde Akka 2.6 (--product)"};
 constexpr Text kTransportNames{"tcp, tls-tcp or aeron-udp", "tcp, tls-tcp o aeron-udp"};
 constexpr Text kUnknownTransport{"Artery has only {}. netsplit assumes tcp",
                                  "Artery solo admite {}. netsplit supone tcp"};
@@ -329,31 +331,45 @@ class AkkaReader {
     return {};
   }
 
+  void assume_transport(const UserText& text) { assume(settings_.assumed_transport = text); }
+
   /// Akka 2.6 made Artery the default, and changed its default transport from Aeron to TCP.
   void read_transport() {
-    if (settings_.product.family == Family::akka_net) return assume(say(kClassicTransport, "DotNetty"));
+    if (settings_.product.family == Family::akka_net)
+      return assume_transport(say(kClassicTransport, "DotNetty"));
     const bool is_old = settings_.product.is_before(Family::akka, {2, 6, 0});
     if (take_artery("enabled", ValueKind::boolean).value_or(is_old ? "off" : "on") == "off")
-      return assume(say(kClassicTransport, kClassicRemoting));
-    std::string transport = take_artery("transport", ValueKind::word).value_or(is_old ? "aeron-udp" : "tcp");
+      return assume_transport(say(kClassicTransport, kClassicRemoting));
+    for (const char* classic : {"remote.netty", "remote.classic", "remote.enabled-transports"})
+      if (const std::string path = root_ + "." + classic; all_.find(path) != nullptr)
+        settings_.no_effect.push_back({path, all_.find(path)->origin, "", say(kArteryIsOn)});
+    const auto given = take_artery("transport", ValueKind::word);
+    std::string transport = given.value_or(is_old ? "aeron-udp" : "tcp");
     for (char& letter : transport)
       letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
     if (transport == "aeron-udp") {
       settings_.parameters.values["membership.transport"] = "datagrams";
-      return assume(say(kAeronTransport));
+      return assume_transport(say(kAeronTransport));
     }
-    if (transport == "tls-tcp") assume(say(kTlsTransport));
+    settings_.chooses_tcp = given.has_value();
+    if (transport == "tls-tcp") assume_transport(say(kTlsTransport));
     else if (transport != "tcp")
       settings_.warnings.add(
           warning_at(settings_.read.back().origin, say(kUnknownTransport, kTransportNames)));
-    constexpr AkkaKey kAdvancedKeys[] = {{"advanced.tcp.connection-timeout", ValueKind::time, "5s"},
-                                         {"advanced.outbound-restart-backoff", ValueKind::time, "1s"},
-                                         {"advanced.handshake-timeout", ValueKind::time, "20s"},
-                                         {"advanced.outbound-message-queue-size", ValueKind::count, "3072"},
-                                         {"advanced.outbound-control-queue-size", ValueKind::count, "20000"},
-                                         {"advanced.stop-quarantined-after-idle", ValueKind::time, "3s"},
-                                         {"advanced.stop-idle-outbound-after", ValueKind::time, "300s"}};
-    for (const AkkaKey& known : kAdvancedKeys)
+    read_artery_limits(is_old);
+  }
+
+  void read_artery_limits(bool is_before_2_6) {
+    const AkkaKey keys[] = {
+        {is_before_2_6 ? "advanced.connection-timeout" : "advanced.tcp.connection-timeout", ValueKind::time,
+         "5s"},
+        {"advanced.outbound-restart-backoff", ValueKind::time, "1s"},
+        {"advanced.handshake-timeout", ValueKind::time, "20s"},
+        {"advanced.outbound-message-queue-size", ValueKind::count, "3072"},
+        {"advanced.outbound-control-queue-size", ValueKind::count, "20000"},
+        {"advanced.stop-quarantined-after-idle", ValueKind::time, "3s"},
+        {"advanced.stop-idle-outbound-after", ValueKind::time, "300s"}};
+    for (const AkkaKey& known : keys)
       if (const auto value = take_artery(known.key, known.kind); value && *value != known.by_default)
         settings_.parameters.values[fmt::format("membership{}", known.key.substr(known.key.rfind('.')))] =
             *value;

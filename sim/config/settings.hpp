@@ -60,6 +60,10 @@ struct Settings {
   Problems warnings{};
   /// The key that selects a handling of partitions that netsplit lacks.
   std::optional<KeyNote> unsupported{};
+  /// The entry of `assumed` about a transport other than Artery TCP. May be empty.
+  UserText assumed_transport{};
+  /// The files choose TCP explicitly, so it overrides the transport of a scenario.
+  bool chooses_tcp = false;
 };
 
 struct SettingsRequest {

@@ -12,6 +12,7 @@
 #include "sim/base/text.hpp"
 #include "sim/causes/mark_reason.hpp"
 #include "sim/causes/path_text.hpp"
+#include "sim/causes/silence_text.hpp"
 #include "sim/causes/violating_operation.hpp"
 #include "sim/causes/why.hpp"
 #include "sim/explain/mark_index.hpp"
@@ -90,6 +91,26 @@ void add_chain(Explanation& answer, const WhyChain& chain, const Story& story, c
     add_chain(answer, other, story, blueprint);
   }
   if (!chain.besides.empty()) answer.lines.push_back({PartKind::text, chain.besides, true});
+}
+
+/// For each fault, adds its last end up to `until` after which connections backed off, unless the chain shows
+/// it.
+void add_waits_after_faults(Explanation& answer, const std::vector<FaultId>& faults, SimTime until,
+                            const Story& story, const Blueprint& blueprint) {
+  constexpr Text kAfterEnd{"At {0}, {1}; {2}.", "A los {0}, {1}; {2}."};
+  for (const FaultId fault : faults) {
+    const auto last = std::find_if(story.backoffs().rbegin(), story.backoffs().rend(),
+                                   [&](const Backoff& b) { return b.healed == fault && b.seen <= until; });
+    const auto shows_it = [&](const WhyChain& branch) {
+      return !branch.steps.empty() && branch.steps.front().fault == fault &&
+             branch.steps.front().time == last->seen;
+    };
+    if (last == story.backoffs().rend() || std::ranges::any_of(answer.chain.branches, shows_it)) continue;
+    answer.lines.push_back({PartKind::text,
+                            say(kAfterEnd, time_text(last->seen, blueprint), fault_ends(fault, blueprint),
+                                backoff_text(fault, last->seen, story, blueprint)),
+                            true});
+  }
 }
 
 Text verdict_word(const Judgement& judgement, const ExpectationSpec& spec) {
@@ -266,6 +287,8 @@ Explanation describe_expectation(const Simulation& simulation, const Story& stor
                                            time_text(*judgement.decided, simulation.blueprint()))});
   }
   add_groups(answer, simulation.blueprint());
+  if (judgement.decided)
+    add_waits_after_faults(answer, answer.analysis.faults, *judgement.decided, story, simulation.blueprint());
   for (const auto& gap : answer.analysis.gaps)
     lines.push_back({PartKind::text, gap.says, &gap == answer.analysis.gaps.data()});
   if (const auto history = program_history(simulation, story, index, answer.analysis))
@@ -293,8 +316,10 @@ void add_mark_events(Explanation& answer, const MarkLine& line, const Simulation
   const std::size_t first = answer.lines.size();
   add_chain(answer, answer.chain, story, blueprint);
   begin_paragraph(answer, first);
+  const ToldMark& mark = story.marks()[line.marks.front()];
+  add_waits_after_faults(answer, mark.faults, mark.time, story, blueprint);
   // A user cannot ask for one of two times that look the same.
-  UserText last = time_text(story.marks()[line.marks.front()].time, blueprint), times;
+  UserText last = time_text(mark.time, blueprint), times;
   std::size_t count = 0;
   for (std::size_t i = 0; i < line.also_at.size() && count <= kMostTimes; ++i) {
     const UserText time = time_text(line.also_at[i], blueprint);
@@ -319,6 +344,7 @@ Explanation describe_fault(const Simulation& simulation, const Story& story, Fau
   }
   answer.lines.push_back({PartKind::text, direct_effect(title, receipt, blueprint)});
   if (receipt.touched()) add_draws(answer, fault, story, blueprint);
+  add_waits_after_faults(answer, {fault}, kForever, story, blueprint);
   return answer;
 }
 

@@ -17,9 +17,9 @@ namespace netsplit {
 namespace {
 
 constexpr Text kWithFormerDefault{
-    "{0:Expectation {1} is|Expectations {1} are} as expected with {2:a default|defaults} of netsplit {3}: --set {4}. Changed since then: {5}",
-    "{0:La expectativa {1} da|Las expectativas {1} dan} el resultado previsto con {2:un valor|los valores} por defecto de netsplit {3}: --set {4}. "
-    "Cambios desde entonces: {5}"};
+    "In a second run with {2:a default|defaults} of netsplit {3}, {0:expectation {1} was|expectations {1} were} as expected: --set {4}. Corrected since then: {5}",
+    "En otra ejecución con {2:un valor|los valores} por defecto de netsplit {3}, {0:la expectativa {1} dio|las expectativas {1} dieron} el resultado previsto: --set {4}. "
+    "Corregido desde entonces: {5}"};
 
 /// Plays each set of settings at most once.
 class RunsWithSettings {

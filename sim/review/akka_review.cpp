@@ -229,8 +229,7 @@ class AkkaReviewer {
                spanish = advice::Wording(own.advice, Language::spanish).discovery_advice();
     for (std::size_t i = 0; i < english.size(); ++i) review_.restarts.push_back({english[i], spanish[i]});
     review_.assumed = review_.settings.assumed;
-    if (!own.parameters.values.contains(advice::kTransportParameter))
-      review_.assumed.push_back(say(advice::kAssumedTransport));
+    if (review_.settings.assumed_transport.empty()) review_.assumed.push_back(say(advice::kAssumedTransport));
     review_.assumed.push_back(say(kSafePause, duration_text(study.longest_pause),
                                   duration_text(advice::safe_pause(study.longest_pause))));
     std::ranges::copy(campaign_.cluster.assumed, std::back_inserter(review_.assumed));

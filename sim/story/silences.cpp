@@ -76,10 +76,17 @@ std::vector<FaultId> fewest_that_cover(std::vector<Obstacle> obstacles) {
 void Story::add_backoffs(const Record& r) {
   // Shorter waits are the everyday work of TCP.
   constexpr Duration kShortestWait = std::chrono::milliseconds{500};
+  const Network& network = simulation_.network();
+  const bool is_routed = simulation_.transport().is_routed();
+  // Routes return some time after their links.
+  const auto is_still_cut = [&](NodeId from, const BackedOffConnection& c) {
+    return is_routed ? c.stall.why == Drop::cut && network.acts(c.stall.fault)
+                     : !network.reaches(from, c.to) || !network.reaches(c.to, from);
+  };
   const auto add = [&](NodeId from, const auto& counts) {
     for (const BackedOffConnection& c : simulation_.transport().backed_off(from)) {
       if (backoffs_.size() == limits_.moments || c.until - r.time < kShortestWait || !counts(c) ||
-          !simulation_.is_up(c.to) || !simulation_.reaches(from, c.to) || !simulation_.reaches(c.to, from))
+          !simulation_.is_up(c.to) || is_still_cut(from, c))
         continue;
       std::set<PortId> ports;
       for (const EventId id : c.messages)
@@ -93,10 +100,14 @@ void Story::add_backoffs(const Record& r) {
     return;
   }
   const auto was_stopped_by_it = [&](const BackedOffConnection& c) {
-    if (c.stall.why == Drop::node_down) {
-      const Trouble* const crash = trouble_of(c.to, c.stall.time, c.stall.time);
-      return crash != nullptr && crash->by == r.fault;
+    // Packets that meet a dead node or no route name no fault.
+    if (c.stall.why == Drop::node_down || c.stall.why == Drop::no_route) {
+      const Trouble* const crash =
+          is_routed ? trouble_by(r.fault, c.stall.time) : trouble_of(c.to, c.stall.time, c.stall.time);
+      if (crash != nullptr && crash->by == r.fault) return true;
     }
+    const SentMessage* const first = c.messages.empty() ? nullptr : messages_.find(c.messages.front());
+    if (c.stall.why == Drop::no_route && first != nullptr && first->fault == r.fault) return true;
     const SentMessage* const last = c.messages.empty() ? nullptr : messages_.find(c.messages.back());
     return c.stall.fault == r.fault || (last != nullptr && last->fault == r.fault);
   };

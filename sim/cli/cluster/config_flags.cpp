@@ -18,6 +18,7 @@ constexpr Text kKeyWithoutEffect{"{} has no effect: {}", "{} no tiene efecto: {}
 constexpr Text kLacksProtocol{"no node of the scenario runs {}, so these settings do not apply",
                               "ningún nodo del escenario ejecuta {}, así que estos ajustes no se aplican"};
 constexpr Text kSettingUnused{"--config: the scenario has no use for {}", "--config: el escenario no usa {}"};
+constexpr Text kConfigAssumes{"--config: assumed: {}", "--config: se supone lo siguiente: {}"};
 constexpr Text kResolverNotOn{
     "--config: these settings turn no resolver on, so the strategy is {}",
     "--config: estos ajustes no activan ningún resolutor, así que la estrategia es {}"};
@@ -50,6 +51,7 @@ std::vector<std::string> config_sets(const ScenarioFile& file, const Arguments& 
       }))
     settings->parameters.of_strategy["role"] = "role " + settings->role;
   else if (!settings->role.empty()) is_unused("role=" + settings->role);
+  if (settings->chooses_tcp) settings->parameters.values.emplace(advice::kTransportParameter, "tcp");
   std::vector<std::string> sets;
   for (const std::string& set : settings->parameters.sets(scenario.node_names[members->first.index()]))
     if (group_with(scenario, set.substr(0, set.find('.'))) == nullptr) is_unused(set);
@@ -85,6 +87,8 @@ std::optional<config::Settings> configured(const Arguments& arguments, const Ter
   for (const config::KeyNote& note : settings->no_effect)
     idle.add(config::warning_at(note.origin, say(kKeyWithoutEffect, printable(note.key), note.remark)));
   if (!idle.empty()) complain(terminal, idle);
+  if (!settings->assumed_transport.empty())
+    complain(terminal, format(terminal.language, kConfigAssumes, settings->assumed_transport));
   if (!settings->product.is_erlang() && !settings->parameters.has_resolver())
     complain(terminal, format(terminal.language, kResolverNotOn, settings->parameters.strategy));
   return settings;
@@ -110,7 +114,12 @@ void add_config(const Arguments& arguments, const Terminal& terminal,
     if (!settings) return;
     if (settings->product.is_erlang()) throw BadInput("--config", say(kLacksProtocol, "beam"));
     sets = review::parameters_in(members->campaign.cluster, *settings).sets("");
-    if (!plan.study.is_null()) plan.study.add("system", config::Product{settings->product.family}.name());
+    if (auto study = advice::study_of(plan)) {
+      study->system = config::Product{settings->product.family}.name();
+      if (!settings->assumed_transport.empty() && !study->transport.empty())
+        study->transport = settings->assumed_transport;
+      plan.study = advice::to_json(*study);
+    }
   } else if (auto tree = batch::read_planned_tree(plan, plan.scenarios.front(), told_later)) {
     sets = config_sets({plan.scenarios.front().path, std::move(*tree)}, arguments, terminal);
   }

@@ -128,6 +128,8 @@ std::vector<BackedOffConnection> Transport::backed_off(NodeId from) const {
     if (c.from != from || !c.sends() || !c.waits_after_timeout() || !c.sender.is_backed_off() ||
         !c.last_stall)
       continue;
+    // No retransmission reaches a former address.
+    if (c.to_address != addresses_.own(c.to)) continue;
     // A retransmission that is in flight may end the wait.
     const auto deadline = c.sender.deadline();
     if (!deadline || c.in_flight != 0) continue;
