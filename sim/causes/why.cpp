@@ -170,7 +170,7 @@ class ReasonWalker {
     const Backoff* longest = nullptr;
     for (const Backoff& b : story_.backoffs())
       if (std::minmax(b.from, b.to) == std::minmax(silence.from, silence.to) && b.seen <= effect &&
-          b.until >= mark.time && std::ranges::binary_search(b.ports, silence.port) &&
+          b.until >= mark.time && std::ranges::count(b.ports, silence.port) != 0 &&
           (longest == nullptr || b.until > longest->until))
         longest = &b;
     if (longest == nullptr) return;

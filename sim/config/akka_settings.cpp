@@ -87,8 +87,8 @@ constexpr Text kArteryIsOn{"Artery is on, as by default since Akka 2.6 (--produc
 constexpr Text kTransportNames{"tcp, tls-tcp or aeron-udp", "tcp, tls-tcp o aeron-udp"};
 constexpr Text kUnknownTransport{"Artery has only {}. netsplit assumes tcp",
                                  "Artery solo admite {}. netsplit supone tcp"};
-constexpr Text kUnusableValue{"netsplit ignores {}, because it is not {}",
-                              "netsplit ignora {}, porque no es {}"};
+constexpr Text kUnusableValue{"netsplit ignores this value of {}, and uses the default",
+                              "netsplit ignora este valor de {} y usa el valor por defecto"};
 constexpr Text kResolverOff{"the resolver is not turned on", "el resolutor no está activado"};
 constexpr Text kOtherStrategy{"the strategy is {}", "la estrategia es {}"};
 constexpr Text kAutoDownIgnored{"this version or the downing provider ignores it",
@@ -326,8 +326,8 @@ class AkkaReader {
         (!time || (*time >= std::chrono::milliseconds{1} && *time <= std::chrono::days{365}));
     if (is_usable || value->kind == Hocon::Kind::absent || value->kind == Hocon::Kind::unresolved)
       return take(path, key, kind);
-    settings_.warnings.add(
-        warning_at(value->origin, say(kUnusableValue, key, kValueKinds[static_cast<std::size_t>(kind)])));
+    settings_.warnings.add(warning_at(value->origin, say(kUnusableValue, key),
+                                      say(kWrongValue, name, kValueKinds[static_cast<std::size_t>(kind)])));
     return {};
   }
 

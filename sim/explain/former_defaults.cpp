@@ -103,8 +103,11 @@ std::vector<FormerDefault> former_defaults(const Simulation& simulation, std::si
   std::vector<FormerDefault> found;
   for (const auto& [sets, cure] : cures) {
     UserText changed;
-    for (const ChangedResult& change : cure.changes) changed = joined(changed, " ", say(change.says));
-    const Release release = std::ranges::min(cure.changes, {}, &ChangedResult::until).until;
+    Release release = Release::current;
+    for (const ChangedResult& change : cure.changes) {
+      changed = joined(changed, " ", say(change.says));
+      release = std::min(release, change.until);
+    }
     found.push_back(
         {cure.numbers.front() - 1,
          say(kWithFormerDefault, cure.numbers.size(), fmt::format("{}", fmt::join(cure.numbers, ", ")),

@@ -33,6 +33,9 @@ constexpr Text kOnlySimilar{
     "La pérdida es aleatoria, así que sus ejecuciones dan líneas parecidas, pero no las mismas. Un enlace saturado o un proceso sin recursos pueden verse igual."};
 constexpr Text kOnlyAPart{"Lines or logs are missing, so more may have failed.",
                           "Faltan líneas o registros, así que puede haber fallado algo más."};
+constexpr Text kCutOrLoss{
+    "TCP backs off, so heavy packet loss or a shorter cut can give the same lines.",
+    "TCP espacia sus reintentos, así que una pérdida alta de paquetes o un corte más breve pueden dar las mismas líneas."};
 constexpr Text kRunsShared{
     "The runs are divided among the faults that fit. Their counts are not probabilities.",
     "Las ejecuciones se reparten entre los fallos que encajan. Sus recuentos no son probabilidades."};
@@ -142,6 +145,8 @@ class ReplayPage {
                            : in(kAgreement, incident.seen.size() - fit.missed.size(), incident.seen.size(),
                                 std::ranges::count(incident.members, true, &IncidentMember::has_log),
                                 all.size(), incident.members.size()));
+    if (!incident.is_erlang && std::ranges::any_of(all.front().ties.front().faults, &Fault::is_cut))
+      paragraph(in(kCutOrLoss));
     if (incident.is_excerpt || !std::ranges::all_of(incident.members, &IncidentMember::has_log))
       paragraph(in(kOnlyAPart));
   }

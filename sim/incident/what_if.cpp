@@ -43,8 +43,9 @@ std::vector<Parameters> settings_to_try(const Incident& incident, const Model& m
       add(config::with_value(own, config::kPreventOverlap, "false"));
     return all;
   }
+  // TCP can stay silent for as long again as a cut has lasted.
   if (own.has_resolver())
-    for (const double seconds : std::set{20.0, 2 * model.patience(), longest})
+    for (const double seconds : std::set{20.0, 2 * model.patience(), longest, 2 * longest})
       add_longer(config::kStableAfter, model.patience(), seconds);
   if (const char* pause = "phi-accrual.acceptable-heartbeat-pause"; longest <= kLongestHeartbeatPause)
     add_longer(pause, own.seconds(pause, 3), longest);
@@ -71,7 +72,7 @@ Ending ending_of(const Run& run, std::size_t members) {
 }
 
 WhatIf try_settings(const Parameters& parameters, const Incident& incident,
-                    const std::vector<Hypothesis>& ties, Runner& runner) {
+                    const std::vector<Hypothesis>& ties, bool varies_end, Runner& runner) {
   const std::size_t runs = incident.members.size() <= 12 ? std::clamp<std::size_t>(ties.size(), 10, 20) : 4;
   const config::Product product{incident.is_erlang ? config::Family::erlang : config::Family::pekko};
   WhatIf row{config::changes_text(parameters, {product, ties.front().model.parameters}), {}};
@@ -80,7 +81,12 @@ WhatIf try_settings(const Parameters& parameters, const Incident& incident,
     Model model = one.model;
     model.parameters = parameters;
     if (!incident.is_classic) model.parameters.values.emplace(kQuarantineNotice, "true");
-    const ScenarioWriter writer(incident, model, one.faults);
+    // Advice must not depend on a retransmission that falls right after the end of a cut.
+    Faults faults = one.faults;
+    for (Fault& fault : faults)
+      if (varies_end && fault.is_cut() && fault.spans.back().end)
+        *fault.spans.back().end += static_cast<double>(r % 3);
+    const ScenarioWriter writer(incident, model, faults);
     Json scenario = writer.scenario(one.seed + r / ties.size(), 2 * (model.detection() + model.patience()));
     if (!incident.is_erlang)
       scenario.add("expect",
@@ -136,8 +142,9 @@ std::vector<WhatIfTable> what_if(const Incident& incident, const std::vector<Hyp
   for (const Parameters& parameters :
        settings_to_try(incident, ties.front().model, longest_span(healed.empty() ? ties : healed)))
     for (WhatIfTable& table : tables)
-      table.rows.push_back(
-          try_settings(parameters, bare, table.condition == Condition::ended ? healed : lasting, runner));
+      table.rows.push_back(try_settings(parameters, bare,
+                                        table.condition == Condition::ended ? healed : lasting,
+                                        table.condition == Condition::ended && !incident.is_erlang, runner));
   return tables;
 }
 

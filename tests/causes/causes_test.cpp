@@ -71,7 +71,7 @@ TEST_CASE("of several removed at once the reason is about the two that are two c
     "expect": [{"never": "two-clusters"}]})");
   INFO(text);
   CHECK(text.find("106.03 s: a removes b") == 0);
-  CHECK(has(text, "dropped by «switch»"));
+  CHECK(has(text, "held by «switch»"));
   CHECK_FALSE(has(text, "a removes d"));
 }
 
@@ -99,7 +99,7 @@ TEST_CASE("a decision goes on from the report that it rests on, though others pa
   INFO(text);
   CHECK(has(text, "had reported others as unreachable themselves: a"));
   CHECK(has(text, "31 s: a suspects b"));
-  CHECK(has(text, "dropped by «hiccup»"));
+  CHECK(has(text, "held by «hiccup»"));
 }
 
 TEST_CASE("two that are indirectly connected go because of what they reported, though others passed it on") {
@@ -108,7 +108,7 @@ TEST_CASE("two that are indirectly connected go because of what they reported, t
     "timeline": [{"name": "cable", "at": "30s", "cut": "b - d"}], "expect": [{"finally": "b.up"}]})");
   INFO(text);
   CHECK(has(text, "a decides to down the indirectly connected nodes: b and d"));
-  CHECK(has(text, "dropped by «cable»"));
+  CHECK(has(text, "held by «cable»"));
 }
 
 TEST_CASE("who hears by others that it was downed knows by whom, and why") {
@@ -118,7 +118,7 @@ TEST_CASE("who hears by others that it was downed knows by whom, and why") {
   INFO(text);
   CHECK(has(text.substr(0, text.find('\n')), " s: c shuts down"));
   CHECK(has(text, " s: a downs c"));
-  CHECK(has(text, "dropped by «cable»"));
+  CHECK(has(text, "held by «cable»"));
 }
 
 TEST_CASE("who is told that it was removed knows why: the others had decided so") {
@@ -138,7 +138,7 @@ TEST_CASE("auto-down is named where it brought a split brain about") {
     "expect": [{"never": "two-clusters"}]})");
   INFO(text);
   CHECK(has(text, "(auto-down)"));
-  CHECK(has(text, "dropped by «cut»"));
+  CHECK(has(text, "held by «cut»"));
 }
 
 TEST_CASE("what did not arrive is a reason only once it should have arrived") {
@@ -228,8 +228,8 @@ TEST_CASE("a region is given up because its node was removed, whatever the store
 }
 
 TEST_CASE("a decision for want of rest leads to what gave none") {
-  const std::string text = told(R"({"length": "3min", "network": {"delay": "20ms"}, )" + kMembers +
-                                R"({"split-brain": {"strategy": "keep-majority"}}]}},
+  const std::string text = told(R"({"length": "3min", "network": {"delay": "20ms"},
+    "nodes": {"member": {"names": "a..e", "stack": ["phi-accrual", {"membership": {"transport": "datagrams"}}, "split-brain"]}},
     "timeline": [{"name": "bad-line", "at": "30s", "degrade": "e", "loss": "60%", "for": "2min"}],
     "expect": [{"finally": "all of a..d: up"}]})");
   INFO(text);

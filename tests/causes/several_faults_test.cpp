@@ -21,6 +21,9 @@ using namespace netsplit;
 using Names = std::vector<std::string>;
 
 constexpr const char* kCluster = R"("phi-accrual", "membership", "singleton")";
+/// A host that has rebooted gets its answers at once.
+constexpr const char* kOnDatagrams =
+    R"("phi-accrual", {"membership": {"transport": "datagrams"}}, "singleton")";
 constexpr const char* kResolved =
     R"("phi-accrual", "membership", {"split-brain": {"strategy": "keep-majority"}}, "singleton")";
 
@@ -106,7 +109,7 @@ TEST_CASE("the silence of a node that shut down leads to the reason for its shut
 }
 
 TEST_CASE("a member that is marked as Up after a restart leads to the crash") {
-  const Run run(1052, kCluster, R"({"name": "dies", "at": "23500ms", "crash": "a", "for": "18s"})");
+  const Run run(1052, kOnDatagrams, R"({"name": "dies", "at": "23500ms", "crash": "a", "for": "18s"})");
   const std::uint32_t up = run.find("b", "up", 40, "a");
   CHECK(run.kind_of(run.cause(up)) == "joined");
   CHECK(run.simulation.blueprint().node_name(run.cause(up).node) == "a");
@@ -168,7 +171,7 @@ TEST_CASE("a decision does not name a change that postponed nothing") {
 }
 
 TEST_CASE("a request to join that was repeated after a split leads to the crash") {
-  const Run run(1185, kCluster, R"(
+  const Run run(1185, kOnDatagrams, R"(
       {"name": "dies", "at": "26500ms", "crash": "c", "for": "8s"},
       {"name": "split", "at": "29s", "split": "a..b | c..e", "for": "13s"})");
   CHECK(run.faults(run.find("a", "downed", 40, "c")) == Names{"dies"});

@@ -43,7 +43,7 @@ TEST_CASE("auto-down goes back to who found a member unreachable, where that was
       {"name": "cable", "at": "30s", "cut": "a - c"}], "expect": [{"always": "a.up"}]})");
   INFO(text);
   CHECK(has(text, "c suspects a"));
-  CHECK(has(text, "dropped by «cable»"));
+  CHECK(has(text, "held by «cable»"));
 }
 
 TEST_CASE("what a claim reads stands before what came of it in the same event") {

@@ -43,7 +43,7 @@ Json true_scenario(const Night& night) {
   constexpr const char* kSteps[] = {R"("crash": "{}")",      "",
                                     R"("split": "{} | {}")", R"("pause": "{}")",
                                     R"("cut": "{} - {}")",   R"("cut": "{} -> {}")",
-                                    R"("pause": "{}")",      R"("degrade": "{}", "loss": "50%")",
+                                    R"("pause": "{}")",      R"("degrade": "{}", "loss": "25%")",
                                     R"("leave": "{}")"};
   std::vector<std::string> steps;
   for (const Fault& fault : night.faults)

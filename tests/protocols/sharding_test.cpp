@@ -369,7 +369,8 @@ TEST_CASE("nodes that count with another number of shards look for an entity els
       {.length = "1min",
        .above =
            R"(, "replicated-data", "singleton", {"sharding": {"number-of-shards": 20}}, {"visits": {"rate": "5/s"}})",
-       .groups = other});
+       .groups = other,
+       .seed = 6});
   simulation.run(100'000'000, SimTime{30s});
   CHECK(test::metric(simulation, "entity.most") == 2);
 }

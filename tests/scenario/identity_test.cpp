@@ -47,10 +47,11 @@ TEST_CASE("texts for people are no part of a scenario's identity, and what it ex
 TEST_CASE("shipped scenarios are known by the hashes that reports of commit 527c6886 have") {
   // What they do has changed since.
   const std::set<std::string> others = {
-      "scenarios/arena/one-signal/crash.json",   "scenarios/arena/one-signal/cut.json",
-      "scenarios/arena/one-signal/pause.json",   "scenarios/netsplits/bridge.json",
-      "scenarios/protocols/register.json",       "scenarios/sharding/one-journal.json",
-      "scenarios/sharding/specs/remembered.json"};
+      "scenarios/arena/one-signal/crash.json",    "scenarios/arena/one-signal/cut.json",
+      "scenarios/arena/one-signal/pause.json",    "scenarios/netsplits/bridge.json",
+      "scenarios/protocols/register.json",        "scenarios/sharding/one-journal.json",
+      "scenarios/sharding/specs/remembered.json", "scenarios/crdt/shopping-list.json",
+      "scenarios/field/missed-beats.json",        "scenarios/field/one-back-one-gone.json"};
   std::ifstream table(source_dir() + "/tests/compat/527c6886/scenarios.tsv");
   const Registry registry = make_registry();
   std::string line;

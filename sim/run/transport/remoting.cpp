@@ -218,7 +218,7 @@ void Remoting::on_failed(RunState& run, ConnectionIndex index) {
   const auto stall = c.last_stall;
   const Stream random(combine(
       combine(run.blueprint->seed ^ kStreamRestartHash, std::uint64_t{c.from.value} << 32U | c.to.value),
-      c.serial + id % 2));
+      static_cast<std::uint64_t>(ns(run.now())) + id % 2));
   close(run, id);
   stream(id) = Association::Closed{run.now() + restart_delay(least, restarts, random), restarts + 1};
   if (queue.empty()) return;

@@ -177,7 +177,10 @@ TEST_CASE("why answers each line of its own answer about an expectation") {
 
 TEST_CASE("a failed operation names the fault that took one of its later attempts") {
   const std::string file = source_dir() + "/scenarios/arena/3-2.json";
-  CHECK(has(call({"why", file, R"({"kind":"operation","outcome":"fail","event":7965})"}).out, "«cut»"));
+  CHECK(has(call({"why", file, R"({"kind":"operation","outcome":"fail","event":7965})", "--set",
+                  "membership.transport=datagrams"})
+                .out,
+            "«cut»"));
 }
 
 TEST_CASE("why finds a timer whose number needs all 64 bits") {

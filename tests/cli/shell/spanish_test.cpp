@@ -56,7 +56,8 @@ TEST_CASE("a strategy's decision is told in words, with the name that Akka and P
 
 TEST_CASE("the reason that several nodes share is told of several") {
   const std::string strategy = "split-brain.strategy=keep-oldest";
-  const std::vector<std::string> words{"run", scenario_told("arena/3-2"), "--set", strategy};
+  const std::vector<std::string> words{"run",   scenario_told("arena/3-2"),      "--set", strategy,
+                                       "--set", "membership.transport=datagrams"};
   CHECK(has(in_spanish(words), "«d» y «e» se apagan, porque los dieron de baja"));
   CHECK(has(unwrapped(call(words).out), "d and e shut down, because they were downed"));
 }

@@ -49,7 +49,7 @@ TEST_CASE("a replay plays, pauses and goes where the slider goes, without a netw
   CHECK(playhead() == 0);
   browser().type("#playhead", kRight);
   settle();
-  CHECK(shown_text("#happened li.now .when") == "57.9 ms");
+  CHECK(shown_text("#happened li.now .when") == "174 ms");
   check_alone(page);
 }
 

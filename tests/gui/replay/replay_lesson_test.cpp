@@ -268,7 +268,7 @@ TEST_CASE("a page compares its replicas, and a key opens the badge of one node, 
   browser().resize(1366, 768);
   browser().open(page.url() + "#lang=es");
   browser().script(kCollectWords);
-  go_to(60);
+  go_to(70);
   CHECK(browser().script("return String(window.written.has('los 5 son iguales'))") == "true");
   browser().type("#map", "\ue015\ue015");
   CHECK(wait_until([] {

@@ -36,7 +36,7 @@ std::uint32_t delivered_after(const Recording& run, SimTime t) {
 }  // namespace
 
 TEST_CASE("the selected message is lost by hand, and the run is another one from there on") {
-  OpenWindow w("scenarios/arena/3-2.json");
+  OpenWindow w("scenarios/arena/3-2.json", Language::english, {{}, {"membership.transport=datagrams"}, {}});
   REQUIRE(w.settle());
   QAction* lose = action(w, sentence::message_lose);
   REQUIRE(lose != nullptr);

@@ -139,7 +139,8 @@ TEST_CASE("each of forty-two nodes has its number where a projector shows them")
 
 TEST_CASE("a message that was lost beside a crown does not cross it out") {
   // The line from b to a fails, and b is put where its middle lies on the crown of a.
-  OpenWindow w("scenarios/field/one-mistake-before-a-cut.json");
+  OpenWindow w("scenarios/field/one-mistake-before-a-cut.json", Language::english,
+               {{}, {"membership.transport=datagrams"}, {}});
   REQUIRE((w.settle() && go_to(w, 31)));
   constexpr NodeId kA{0}, kB{1};
   constexpr QSize kSize(683, 478);

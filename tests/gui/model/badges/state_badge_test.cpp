@@ -77,7 +77,7 @@ TEST_CASE("a stop marks what has changed since the cut, or since the stop before
   CHECK(badge_sentence(split[3], true).en == "list: tea (new), milk; money: 60, was 100; dinner: 9");
   CHECK(badge_sentence(badges_at("crdt/shopping-list", 46s)[0], true).en ==
         "list: milk; money: 70; dinner: 8");
-  CHECK(badge_sentence(badges_at("crdt/shopping-list", 60s)[0], true).en ==
+  CHECK(badge_sentence(badges_at("crdt/shopping-list", 70s)[0], true).en ==
         "list: tea (new), milk; money: 30, was 70; dinner: 9, was 8");
 }
 

@@ -202,13 +202,13 @@ TEST_CASE("a saved file keeps its comments, also those of a removed step") {
   CHECK(Built(folder / "own.json").draft.text_for(folder / "own.json") == text);
 }
 
-TEST_CASE("a cut that ends before stable-after costs no member") {
+TEST_CASE("a cut that ends before the last timely retransmission costs no member") {
   const Built built;
   const auto spans = endings_by_length(built.draft.tree(), *built.blueprint(), FaultId{0}, SimTime{30s},
                                        [] { return true; });
   CHECK(spans.front().ending.brief.en == "all run");
-  CHECK(spans.front().period.end > SimTime{50s});
-  CHECK(spans.front().period.end < SimTime{58s});
+  CHECK(spans.front().period.end > SimTime{42s});
+  CHECK(spans.front().period.end < SimTime{49s});
   CHECK(spans.back().ending.brief.en == "3 left");
 }
 

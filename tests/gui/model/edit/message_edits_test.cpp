@@ -37,9 +37,11 @@ Recording after(const Recording& before, std::uint32_t flight, MessageDeed deed,
 
 /// A message that arrived, sent some time after the start, over a link that nothing else used in that
 /// instant.
-std::uint32_t chosen(const Recording& run) {
+std::uint32_t chosen(const Recording& run, bool between_members = false) {
+  constexpr NodeId kFirstClient{5};
   for (std::uint32_t f = static_cast<std::uint32_t>(run.sent_by(SimTime{20s})); f < run.flights.size(); ++f) {
     const Flight& flight = run.flights[f];
+    if ((std::max(flight.from, flight.to) < kFirstClient) != between_members) continue;
     if (flight.from != flight.to && flight.fate == Flight::Fate::delivered && flight.takes > Duration{0})
       return f;
   }
@@ -61,6 +63,15 @@ TEST_CASE("a message lost by hand is lost, and all that was sent before it is as
   CHECK(lost.flights[f].sent == before.flights[f].sent);
   CHECK(lost.flights[f].fate == Flight::Fate::dropped);
   CHECK(lost.flights[f].drop == Drop::degraded);
+}
+
+TEST_CASE("a message between members that is lost by hand is retransmitted") {
+  const Recording before = record(netsplit::gui::tests::blueprint_of(kFile));
+  const std::uint32_t f = chosen(before, true);
+  const Flight again = after(before, f, MessageDeed::lose).flights[f];
+  CHECK(again.waits_from == again.sent);
+  CHECK(again.fate == Flight::Fate::delivered);
+  CHECK(again.ended > before.flights[f].ended);
 }
 
 TEST_CASE("a message delayed by hand takes so much longer") {
