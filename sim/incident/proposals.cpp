@@ -94,7 +94,8 @@ class Proposer {
 
   /// A node that restarts within the detection time is never suspected.
   void add_restart(NodeId node, double time) {
-    add({FaultKind::crash, {node}, {}, {{time - model_.detection() / 2, time}}});
+    for (const FaultKind kind : {FaultKind::crash, FaultKind::kill})
+      add({kind, {node}, {}, {{time - model_.detection() / 2, time}}});
   }
 
   Faults take() const { return {all_.begin(), all_.end()}; }
@@ -169,7 +170,8 @@ class Proposer {
       for (const double time : restarts_of(node, incident_))
         if (time > start) crash.end = std::min(time, crash.end.value_or(time));
     add({FaultKind::crash, lost, {}, {crash}});
-    if (incident_.is_erlang) add({FaultKind::kill, lost, {}, {crash}});
+    // A restarted process is heard sooner than a rebooted host, to which the connections have backed off.
+    if (incident_.is_erlang || crash.end) add({FaultKind::kill, lost, {}, {crash}});
   }
 
   /// A node that wakes up suspects all others, or finds its connections closed.

@@ -124,7 +124,8 @@ MessageLog::Tally MessageLog::tally(NodeId from, NodeId to, PortId port, SimTime
     if (m.sent < begin) return false;
     if (m.sent >= end) return true;
     ++tally.sent;
-    if (m.fate == SentMessage::Fate::delivered) ++tally.delivered;
+    // A connection may deliver a held message long after the fault.
+    if (m.fate == SentMessage::Fate::delivered && (m.fault == kNoFault || m.ended <= end)) ++tally.delivered;
     return true;
   });
   return tally;

@@ -202,7 +202,9 @@ TEST_CASE("packet loss is found, without a claim on its times") {
   const Replay found = replay_of(night, logs_of(night));
   INFO(replay_text(found, false, Language::english, false));
   REQUIRE(lists_truth(found, night, 10));
-  CHECK(found.explanations.all.front().ties.front().fit.is_loose);
+  for (const Explanation& one : found.explanations.all)
+    for (const Hypothesis& tie : one.ties)
+      CHECK(tie.fit.is_loose == (tie.faults.back().kind == FaultKind::loss));
 }
 
 TEST_CASE("repeated stalls are overload, and no network fault") {

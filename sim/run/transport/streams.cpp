@@ -306,8 +306,13 @@ void Lanes::take_segment(RunState& run, Above above, NodeId node, const Segment&
 
 void Lanes::take_acknowledgement(RunState& run, ConnectionIndex index, const Segment& segment) {
   Connection& c = streams_.connections[index];
+  // The original packet has arrived, so the timeout was spurious. TCP's timestamps then give the longer round
+  // trip (RFC 7323).
+  const bool is_late = c.remote && c.sender.is_backed_off() && !segment.fragment.again;
+  const Duration waited = run.scheduler.now() - c.sender.stuck_since();
   c.sender.acknowledged(run.scheduler.now(), segment.fragment.sequence, segment.fragment.transmission,
                         segment.expected);
+  if (is_late) c.sender.follow_linux(waited);
   if (c.state == Connection::State::closing && c.sender.is_done()) return let_go_of(run, index);
   pump(run, index);
 }

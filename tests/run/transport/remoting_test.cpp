@@ -125,6 +125,13 @@ TEST_CASE("after a cut, a stream waits for the next retransmission of Linux") {
   }
 }
 
+TEST_CASE("a sudden delay stalls a stream only until its first acknowledgement") {
+  Mail mail;
+  mail.post(1s).fault(10s, verbs::Degrade{sides({0}, {1}), {.delay = Constant{1s}}}, 1min);
+  mail.post(10s).post(11s).post(13s);
+  CHECK(mail.arrivals() == Arrivals{{0, 1007}, {1, 11'000}, {2, 13'000}, {3, 14'000}});
+}
+
 TEST_CASE("connects do not back off, and each failed one loses a message") {
   // An attempt takes 5 s, and the next one begins 1 to 1.1 s later.
   const Arrivals arrivals = Mail().express(1s).cut(10s, 62s).post(10s, {12}).arrivals();
