@@ -210,7 +210,7 @@ std::uint32_t Story::begun_by(const Record& r) const {
 
 /// A mark may declare which other one it comes of: one that a node made long before it sent what this one
 /// heard, or that this node made itself. Of news that others pass on it is the latest one about this node, or
-/// by one that the mark names.
+/// by or about one that the mark names.
 void Story::follow_declared(const Record& r, Reason& reason) const {
   constexpr std::size_t kFarthest = 2000;
   const ProtocolInfo& protocol = *simulation_.blueprint().protocols[r.layer.index()];
@@ -264,7 +264,8 @@ void Story::follow_declared(const Record& r, Reason& reason) const {
       continue;
     }
     if (m.node == (is_heard ? reason.message->from : r.node)) return take(static_cast<std::uint32_t>(i));
-    if (is_heard && passed_on == SentMessage::kNoMark && (speaks_of_this_node(m) || is_by_one_named(m)))
+    if (is_heard && passed_on == SentMessage::kNoMark &&
+        (speaks_of_this_node(m) || is_by_one_named(m) || share_a_node_field(info, of.marks[m.index])))
       passed_on = static_cast<std::uint32_t>(i);
   }
   if (passed_on != SentMessage::kNoMark) take(passed_on);

@@ -229,12 +229,12 @@ const Trouble* Story::own_pause_behind(const Absence& absence) const {
 
 const Trouble* Story::trouble_behind(const Absence& absence) const {
   if (const Trouble* own = own_pause_behind(absence)) return own;
-  std::uint64_t met = 0, by_chance = 0, all = 0;
+  std::uint64_t met = 0, on_the_line = 0, all = 0;
   const auto look = [&](const Absence& a) {
     for (const Absence::Share& share : a.shares) {
       all += share.count;
       if (is_met_by_trouble(share)) met += share.count;
-      else if (share.drop == Drop::loss) by_chance += share.count;
+      else if (share.drop == Drop::loss || share.fate == SentMessage::Fate::held) on_the_line += share.count;
     }
   };
   look(absence);
@@ -257,10 +257,10 @@ const Trouble* Story::trouble_behind(const Absence& absence) const {
     const Duration silence = absence.noticed - absence.since;
     if (absence.silent == absence.from ? 2 * away > silence : away == silence) return trouble;
   }
-  // What the line lost would have met it all the same, if it lasted the whole time.
+  // What the line lost or held would have met it all the same, if it lasted the whole time.
   const bool lasted =
       trouble != nullptr && trouble->begin <= absence.first_sent && trouble->end >= absence.noticed;
-  if (2 * (lasted ? met + by_chance : met) < all) trouble = nullptr;
+  if (2 * (lasted ? met + on_the_line : met) < all) trouble = nullptr;
   // Who was paused has heard nothing, and asked nothing.
   return trouble == nullptr && absence.is_only_under_way() ? trouble_of(other, absence.since, absence.noticed)
                                                            : trouble;

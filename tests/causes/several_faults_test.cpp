@@ -162,6 +162,18 @@ TEST_CASE("a promotion names the fault that stopped the backup before it in line
   CHECK(run.faults(run.find("c", "promote", 20)) == Names{"dies", "cut"});
 }
 
+TEST_CASE("a removal leads to the crash, although a third member passed on the downing") {
+  const Run run(1002, kCluster, R"({"name": "dies", "at": "29s", "crash": "e", "for": "13s"})");
+  CHECK(run.faults(run.find("a", "removed", 42)) == Names{"dies"});
+}
+
+TEST_CASE("a split that holds heartbeats to a crashed node is not why it is suspected") {
+  const Run run(1222, kResolved, R"(
+      {"name": "dies", "at": "49s", "crash": "b", "for": "5s"},
+      {"name": "split", "at": "50500ms", "split": "a..b | c..e", "for": "3s"})");
+  CHECK(run.faults(run.find("c", "suspect", 50, "b")) == Names{"dies"});
+}
+
 TEST_CASE("a decision does not name a change that postponed nothing") {
   const Run run(2059, kResolved, R"(
       {"name": "first", "at": "38500ms", "crash": "d", "for": "25s"},
