@@ -74,7 +74,7 @@ constexpr Answer kAnswers[] = {
      "The cause is «slow database»:", "La causa es «base de datos lenta»:"},
     {"two-layers-retry", 1, "is set to answer with errors", "está configurado para responder con errores", "",
      ""},
-    {"two-leave-at-once", 2, "no-instance.seconds is 10.02 s", "no-instance.seconds es 10,02 s",
+    {"two-leave-at-once", 2, "no-instance.seconds is 10.02 s", "no-instance.seconds = 10,02 s",
      "It takes «first goodbye» and «second goodbye» together.", "«segunda salida»"},
     {"witness-gone", 1, "c suspects b", "sospecha de «b»", "It takes «b stands still» and «c dies» together.",
      "«muere c»"},
