@@ -70,10 +70,10 @@ constexpr Text kManyBackoffs{
     "{0} connections wait for their next retransmission: the first until {1}, the last until {2}",
     "{0} conexiones esperan a su siguiente retransmisión: la primera hasta los {1} y la última hasta los {2}"};
 
-std::vector<Backoff> backoffs_seen_at(SimTime time, const Story& story) {
-  const auto [first, last] =
-      std::equal_range(story.backoffs().begin(), story.backoffs().end(), Backoff{.seen = time},
-                       [](const Backoff& a, const Backoff& b) { return a.seen < b.seen; });
+std::vector<RetransmissionWait> backoffs_seen_at(SimTime time, const Story& story) {
+  const auto [first, last] = std::equal_range(
+      story.backoffs().begin(), story.backoffs().end(), RetransmissionWait{.seen = time},
+      [](const RetransmissionWait& a, const RetransmissionWait& b) { return a.seen < b.seen; });
   return {first, last};
 }
 
@@ -85,7 +85,7 @@ UserText fault_at(FaultId fault, SimTime time, const Story& story, const Bluepri
 UserText under_way_text(const Absence::Share& share, const Absence& absence, const Story& story,
                         const Blueprint& blueprint) {
   const SimTime noticed = absence.noticed;
-  for (const Backoff& b : backoffs_seen_at(noticed, story))
+  for (const RetransmissionWait& b : backoffs_seen_at(noticed, story))
     if (b.from == absence.from && b.to == absence.to && std::ranges::count(b.ports, absence.port) != 0)
       return say(kBehindLostPacket, share.count);
   const UserText text = share.longest > Duration{0} ? say(kUnderWayFor, both(share.longest), share.count)
@@ -218,10 +218,11 @@ class Account {
 
 }  // namespace
 
-UserText backoff_text(std::span<const Backoff> backoffs, const Blueprint& blueprint) {
+UserText backoff_text(std::span<const RetransmissionWait> backoffs, const Blueprint& blueprint) {
   if (backoffs.empty()) return {};
   const auto [first, last] = std::minmax_element(
-      backoffs.begin(), backoffs.end(), [](const Backoff& a, const Backoff& b) { return a.until < b.until; });
+      backoffs.begin(), backoffs.end(),
+      [](const RetransmissionWait& a, const RetransmissionWait& b) { return a.until < b.until; });
   const UserText until = time_text(last->until, blueprint);
   if (backoffs.size() == 1)
     return say(kOneBackoff, name_in_sentence(last->from, blueprint), name_in_sentence(last->to, blueprint),
@@ -231,8 +232,8 @@ UserText backoff_text(std::span<const Backoff> backoffs, const Blueprint& bluepr
 }
 
 UserText backoff_text(FaultId fault, SimTime end, const Story& story, const Blueprint& blueprint) {
-  std::vector<Backoff> own = backoffs_seen_at(end, story);
-  std::erase_if(own, [&](const Backoff& b) { return b.healed != fault; });
+  std::vector<RetransmissionWait> own = backoffs_seen_at(end, story);
+  std::erase_if(own, [&](const RetransmissionWait& b) { return b.healed != fault; });
   return backoff_text(own, blueprint);
 }
 

@@ -9,7 +9,7 @@
 namespace netsplit {
 
 class Story;
-struct Backoff;
+struct RetransmissionWait;
 struct Blueprint;
 struct Trouble;
 
@@ -40,7 +40,7 @@ SilenceAccount silence_account(const Absence& absence, const Story& story, const
 UserText fate_of(const SentMessage& message, const Story& story, const Blueprint& blueprint);
 
 /// "the connection from a to c waits for its next retransmission, until 67 s". Empty if there is none.
-UserText backoff_text(std::span<const Backoff> backoffs, const Blueprint& blueprint);
+UserText backoff_text(std::span<const RetransmissionWait> backoffs, const Blueprint& blueprint);
 /// The same for the connections that still waited when the fault ended at that time.
 UserText backoff_text(FaultId fault, SimTime end, const Story& story, const Blueprint& blueprint);
 

@@ -167,8 +167,8 @@ class ReasonWalker {
     if (!mark.reason.absence) return;
     const Absence& silence = *mark.reason.absence;
     const SimTime effect = std::min(mark.ended, chain.steps.empty() ? mark.time : chain.steps.front().time);
-    const Backoff* longest = nullptr;
-    for (const Backoff& b : story_.backoffs())
+    const RetransmissionWait* longest = nullptr;
+    for (const RetransmissionWait& b : story_.backoffs())
       if (std::minmax(b.from, b.to) == std::minmax(silence.from, silence.to) && b.seen <= effect &&
           b.until >= mark.time && std::ranges::count(b.ports, silence.port) != 0 &&
           (longest == nullptr || b.until > longest->until))

@@ -99,8 +99,9 @@ void add_waits_after_faults(Explanation& answer, const std::vector<FaultId>& fau
                             const Story& story, const Blueprint& blueprint) {
   constexpr Text kAfterEnd{"At {0}, {1}; {2}.", "A los {0}, {1}; {2}."};
   for (const FaultId fault : faults) {
-    const auto last = std::find_if(story.backoffs().rbegin(), story.backoffs().rend(),
-                                   [&](const Backoff& b) { return b.healed == fault && b.seen <= until; });
+    const auto last =
+        std::find_if(story.backoffs().rbegin(), story.backoffs().rend(),
+                     [&](const RetransmissionWait& b) { return b.healed == fault && b.seen <= until; });
     const auto shows_it = [&](const WhyChain& branch) {
       return !branch.steps.empty() && branch.steps.front().fault == fault &&
              branch.steps.front().time == last->seen;

@@ -131,7 +131,7 @@ class Context : public causes::CauseContext {
   /// From now on this life of the peer is not connected with, on no lane: its connections end, and others are
   /// refused until it has restarted. Requires that they were connected.
   void quarantine(NodeId peer) { add_wish(peer, {ConnectionWish::Kind::quarantine, {}, {}}, 0); }
-  /// How its connection with `peer` stands.
+  /// How its connection with `peer` stands. With remoting, the empty lane `{}` means this layer's stream.
   ConnectionState connection(NodeId peer, Lane lane) const {
     return frame_->vicinity->connection(self(), frame_->layer, peer, lane);
   }

@@ -125,7 +125,7 @@ struct Trouble {
 };
 
 /// A connection waited for its next retransmission, although packets could reach its target.
-struct Backoff {
+struct RetransmissionWait {
   NodeId from, to;
   /// The fault that ended at `seen`. kNoFault: a node noticed a silence then.
   FaultId healed = kNoFault;
@@ -157,8 +157,8 @@ class Story final : public Observer, private causes::Listener {
   std::uint64_t marks_told() const { return marks_told_; }
   const std::vector<FaultMoment>& moments() const { return moments_; }
   const std::vector<Trouble>& troubles() const { return troubles_; }
-  /// In the order of Backoff::seen.
-  const std::vector<Backoff>& backoffs() const { return backoffs_; }
+  /// In the order of RetransmissionWait::seen.
+  const std::vector<RetransmissionWait>& backoffs() const { return backoffs_; }
   /// Nodes that marked or indicated something whose reasons reach the fault, ascending.
   NodeSet reached_by(FaultId fault) const;
   const LaneLog& lanes() const { return lanes_; }
@@ -300,7 +300,7 @@ class Story final : public Observer, private causes::Listener {
   std::uint64_t marks_told_ = 0;
   std::vector<FaultMoment> moments_;
   std::vector<Trouble> troubles_;
-  std::vector<Backoff> backoffs_;
+  std::vector<RetransmissionWait> backoffs_;
   /// By node: the positions of its troubles. They begin in this order, and end in it.
   std::map<NodeId, std::vector<std::uint32_t>> troubles_of_node_;
   /// By node, in the order of time.
