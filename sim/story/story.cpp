@@ -293,6 +293,9 @@ void Story::add_mark(const Record& r) {
       follow_declared(r, declared);
       add_faults(mark.faults, faults_of(declared));
     }
+    // The given causes may lead nowhere, while the message at hand is the first of a restarted node.
+    if (mark.faults.empty() && seen.kind == Reason::Kind::message && seen.mark == SentMessage::kNoMark)
+      add_fault(mark.faults, restart_behind(*this, *seen.message));
     if (seen.absence) add_faults(mark.faults, faults_of(seen));
     if (mark.reason.absence) add_further_reasons(r, mark);
     if (begun != SentMessage::kNoMark) {

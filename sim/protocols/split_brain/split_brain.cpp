@@ -105,6 +105,19 @@ EventId said_by(const Reachability& reachability, const UniqueAddress& id, const
   return first_said(reachability, id);
 }
 
+/// The oldest open report keeps the cluster unstable, and only its observer can withdraw it. Returns the
+/// reports about that observer.
+std::vector<EventId> reports_of_first_observer(const Reachability& reachability) {
+  std::vector<Reachability::Record> open;
+  for (const Reachability::Record& r : reachability.records())
+    if (r.status != ReachabilityStatus::reachable && r.cause != kNoEvent) open.push_back(r);
+  std::ranges::stable_sort(open, {}, &Reachability::Record::cause);
+  std::vector<EventId> reports;
+  for (const Reachability::Record& r : open)
+    if (r.subject == open.front().observer) reports.push_back(r.cause);
+  return reports;
+}
+
 /// Drops the latest change if it has postponed nothing: the waiting time of the one before it is not over.
 void drop_idle(auto& changes, LocalTime now, Duration stable_after) {
   if (changes.size() > 1 && now - changes[1].time <= stable_after) changes.erase(changes.begin());
@@ -326,6 +339,9 @@ void SplitBrain::decide_down(Ctx& ctx, const ResolverAction& action) {
   for (const UniqueAddress& id : unreachable)
     if (const EventId said = said_by(state.gossip.reachability(), id, state.self); said != kNoEvent)
       causes.push_back(said);
+  if (is_unstable)
+    for (const EventId report : reports_of_first_observer(state.gossip.reachability()))
+      causes.push_back(report);
   const UserText rule = with_former_lives(action, resolver_->view().all());
   const UserText why = holds_lease_ ? say(kGotLease, rule) : rule;
   ctx.mark(decision, {say(kByTheirName, why, word_of(action.decision)), causes});
