@@ -12,6 +12,7 @@ RUN cmake --install build/release --component program --prefix /installed --stri
 
 FROM debian:13
 RUN apt-get update && apt-get install -y --no-install-recommends libfmt10 libpugixml1v5 libsqlite3-0 \
+    libarchive13t64 libyaml-cpp0.8 libutf8proc3 \
     && rm -rf /var/lib/apt/lists/*
 COPY --from=build /installed /usr/local
 ENV LANG=C.UTF-8

@@ -11,7 +11,7 @@ endforeach()
 # An imported library's folders count as the system's: no warnings come from there.
 target_include_directories(fmt::fmt INTERFACE "${headers}")
 # A page has no files, no threads and no command line.
-foreach(name pugixml::pugixml SQLiteCpp Threads::Threads CLI11::CLI11)
+foreach(name pugixml::pugixml SQLiteCpp Threads::Threads CLI11::CLI11 netsplit::file_libraries)
   add_library(${name} INTERFACE IMPORTED GLOBAL)
 endforeach()
 # Browsers that can unpack the simulator know exceptions of WebAssembly too: a sixth less code than with JavaScript's.

@@ -71,7 +71,7 @@ write_basic_package_version_file("${PROJECT_BINARY_DIR}/netsplitVersion.cmake" C
 install(FILES "${PROJECT_BINARY_DIR}/netsplitVersion.cmake" "${CMAKE_CURRENT_LIST_DIR}/netsplitConfigVersion.cmake"
         DESTINATION "${config_dir}" COMPONENT dev)
 install(FILES "${PROJECT_BINARY_DIR}/netsplitConfig.cmake"
-              "${CMAKE_CURRENT_LIST_DIR}/program.cmake" "${CMAKE_CURRENT_LIST_DIR}/registries.cmake"
+              "${CMAKE_CURRENT_LIST_DIR}/program.cmake" "${CMAKE_CURRENT_LIST_DIR}/registries.cmake" "${CMAKE_CURRENT_LIST_DIR}/file_libraries.cmake"
               "${CMAKE_CURRENT_LIST_DIR}/outside_words.cmake" "${CMAKE_CURRENT_LIST_DIR}/outside_words.awk" "${CMAKE_CURRENT_LIST_DIR}/own_build.cmake" DESTINATION "${config_dir}" COMPONENT dev)
 
 set(components program dev)

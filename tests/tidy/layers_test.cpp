@@ -33,6 +33,9 @@ const std::vector<Library>& libraries() {
       {"sqlite3", {"sim/batch/"}},
       {"boost/", {"sim/net/", "sim/base/encoding.cpp"}},
       {"pugixml", {"sim/net/", "sim/course/picture_check.cpp"}},
+      {"archive", {"sim/course/hand_ins.cpp"}},
+      {"utf8proc", {"sim/course/person.cpp"}},
+      {"yaml-cpp/", {"sim/config/yaml_values.cpp"}},
       {"Q", {"gui/"}},
   };
   return table;

@@ -1,0 +1,15 @@
+# netsplit::file_libraries: libarchive, yaml-cpp and utf8proc, which read users' files. Their CMake packages are missing or
+# differ between distributions.
+if(NOT TARGET netsplit::file_libraries)
+  add_library(netsplit::file_libraries INTERFACE IMPORTED GLOBAL)
+  foreach(header archive.h yaml-cpp/yaml.h utf8proc.h)
+    string(REGEX MATCH "^[^./]+" library "${header}")
+    find_library(NETSPLIT_${library}_LIBRARY ${library})
+    find_path(NETSPLIT_${library}_HEADERS ${header})
+    if(NOT NETSPLIT_${library}_LIBRARY OR NOT NETSPLIT_${library}_HEADERS)
+      message(FATAL_ERROR "netsplit needs the library ${library}. On Debian, install lib${library}-dev")
+    endif()
+    target_link_libraries(netsplit::file_libraries INTERFACE "${NETSPLIT_${library}_LIBRARY}")
+    target_include_directories(netsplit::file_libraries INTERFACE "${NETSPLIT_${library}_HEADERS}")
+  endforeach()
+endif()
