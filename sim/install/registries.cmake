@@ -1,10 +1,10 @@
 # Which protocols and strategies a program has is written down by its build: a function of each, in the order of their
 # names. No self-registering statics, because a linker drops them from a static library.
 
-# write_registry(FILE protocol… [LEFT_OUT name…]): make_registry() of these protocols, named as their folders are. A program
+# write_registry(FILE protocol… [OWN protocol…] [LEFT_OUT name…]): make_registry() of these protocols, named as their folders are. A program
 # that has only a part of the protocols knows the names of those that are left out.
 function(write_registry file)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "LEFT_OUT")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "OWN;LEFT_OUT")
   set(declarations "")
   set(additions "")
   foreach(name IN LISTS arg_LEFT_OUT)
@@ -13,6 +13,10 @@ function(write_registry file)
   foreach(protocol IN LISTS arg_UNPARSED_ARGUMENTS)
     string(APPEND declarations "ProtocolInfo ${protocol}();\n")
     string(APPEND additions "  registry.add(protocols::${protocol}());\n")
+  endforeach()
+  foreach(protocol IN LISTS arg_OWN)
+    string(APPEND declarations "ProtocolInfo ${protocol}();\n")
+    string(APPEND additions "  registry.add_own(protocols::${protocol}());\n")
   endforeach()
   file(CONFIGURE OUTPUT "${file}" @ONLY CONTENT [[
 #include "sim/node/registry.hpp"

@@ -14,6 +14,10 @@
 
 namespace netsplit {
 
+/// Its address identifies the type P.
+template <class P>
+inline constexpr char kProtocolTag = 0;
+
 struct ProtocolInfo;
 
 /// A reason why a model cannot work. Both texts begin in lower case and have no full stop.
@@ -36,6 +40,7 @@ class Deployment {
   /// The parameters of protocol P at that node. Null if the node does not run P.
   template <class P>
   const typename P::Config* config(NodeId node) const {
+    if (is_replaced(node, P::name, &kProtocolTag<P>)) return nullptr;
     return static_cast<const typename P::Config*>(parameters(node, P::name));
   }
   /// Whether a protocol at that node serves the port of that name.
@@ -62,6 +67,10 @@ class Deployment {
 
  protected:
   virtual const void* parameters(NodeId node, std::string_view protocol) const = 0;
+  /// Whether the node's protocol of that name has another tag, as a user's replacement has.
+  virtual bool is_replaced(NodeId /*node*/, std::string_view /*protocol*/, const void* /*tag*/) const {
+    return false;
+  }
   ~Deployment() = default;
 };
 

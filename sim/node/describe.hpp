@@ -255,6 +255,7 @@ template <class P>
     for (const std::string_view name : P::operations) detail::add(info.operations, name);
   if constexpr (requires { P::history; }) info.history = P::history;
   if constexpr (requires { P::usual_provider; }) info.usual_provider = P::usual_provider;
+  info.tag = &kProtocolTag<P>;
   if constexpr (requires { Appearance{P::appearance}; }) info.appearance = P::appearance;
   if constexpr (requires { P::synonyms; }) info.synonyms = P::synonyms;
   if constexpr (requires { P::spanish_history; }) info.spanish_history = P::spanish_history;

@@ -27,6 +27,11 @@ void Registry::add(ProtocolInfo info) {
   protocols_.push_back(std::make_shared<const ProtocolInfo>(std::move(info)));
 }
 
+void Registry::add_own(ProtocolInfo info) {
+  std::erase_if(protocols_, [&](const auto& protocol) { return protocol->name == info.name; });
+  add(std::move(info));
+}
+
 void Registry::add_loaded() {
   for (const LoadedProgram& program : loaded_programs()) {
     if (!program.protocol) continue;

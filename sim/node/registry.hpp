@@ -179,6 +179,8 @@ struct ProtocolInfo {
   std::vector<Invariant> invariants;
   /// Returns the remoting that these parameters turn on for the whole stack, if any. May be empty.
   ReadFunction<std::optional<RemotingSettings>> remoting;
+  /// The address of its kProtocolTag. Null for a program in another language.
+  const void* tag = nullptr;
 };
 
 /// Whether a list of ports or services has one of this name.
@@ -198,6 +200,8 @@ class Registry {
   using Protocols = std::vector<std::shared_ptr<const ProtocolInfo>>;
 
   void add(ProtocolInfo info);
+  /// Adds a user's protocol. It replaces a shipped one of the same name.
+  void add_own(ProtocolInfo info);
   /// Adds the protocols of loaded_programs(). Each replaces the protocol of its name.
   void add_loaded();
   /// There is a protocol of this name, and this program does not have it.

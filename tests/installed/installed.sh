@@ -65,9 +65,16 @@ grep -q 'write find_package(netsplit [0-9.]* REQUIRED)' said || fail "the remedy
 rm -r old
 # A project that was written for the first version still builds.
 sed -i 's/netsplit [0-9.]* REQUIRED/netsplit 0.1 REQUIRED/' CMakeLists.txt
+# A protocol may have the name of a shipped one, and of its type.
+for name in deployment pod; do
+  mkdir protocols/$name
+  rename="s/my[-_]raft/$name/g; s/MyRaft/${name^}/g; s/Deployment/Rollout/g"
+  for ending in hpp cpp; do sed "$rename" protocols/my_raft/my_raft.$ending >protocols/$name/$name.$ending; done
+  sed "$rename" scenarios/my-raft.json >scenarios/own-$name.json
+done
 cmake -S . -B build -G Ninja >"$there/log" 2>&1 || { cat "$there/log"; exit 1; }
 cmake --build build >"$there/log" || { cat "$there/log"; exit 1; }
-build/mine check scenarios/my-raft.json
+build/mine check scenarios/my-raft.json scenarios/own-*.json
 build/mine run arena/3-2 --set split-brain.strategy=my-rule --quiet || [[ $? == 1 ]]
 build/mine describe split-brain | grep my-rule >/dev/null || fail 'describe does not know the strategy'
 (cd build && ctest --output-on-failure)

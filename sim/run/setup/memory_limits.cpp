@@ -73,6 +73,12 @@ const void* ScenarioDeployment::parameters(NodeId node, std::string_view protoco
   return nullptr;
 }
 
+bool ScenarioDeployment::is_replaced(NodeId node, std::string_view protocol, const void* tag) const {
+  return std::ranges::any_of(group_of(node).stack, [&](const StackEntry& entry) {
+    return entry.protocol->name == protocol && entry.protocol->tag != tag;
+  });
+}
+
 const Group& ScenarioDeployment::group_of(NodeId node) const {
   return *std::partition_point(scenario_.groups.begin(), scenario_.groups.end(), [node](const Group& group) {
     return group.first.value + group.count <= node.value;

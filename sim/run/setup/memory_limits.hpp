@@ -35,6 +35,7 @@ class ScenarioDeployment final : public Deployment {
 
  private:
   const void* parameters(NodeId node, std::string_view protocol) const override;
+  bool is_replaced(NodeId node, std::string_view protocol, const void* tag) const override;
   const Group& group_of(NodeId node) const;
 
   const Scenario& scenario_;
