@@ -133,7 +133,7 @@ class Grouping {
     };
     if (!cluster.marks.empty() &&
         (each_mark_ || mark.time > cluster.first + near_ || would_be_backdated(mark.node, cluster) ||
-         comes_of_later(position, cluster) ||
+         comes_of_later(position, cluster) || is_effect_within(mark, cluster) ||
          std::any_of(cluster.marks.begin(), cluster.marks.end(), again))) {
       close(cluster);
       cluster = {};
@@ -149,6 +149,14 @@ class Grouping {
     const auto is_own = [&](std::uint32_t m) { return story_.marks()[m].node == node; };
     return last != last_line_.end() && last->second > cluster.first &&
            std::ranges::none_of(cluster.marks, is_own);
+  }
+
+  /// Whether the mark follows from a message that was sent with the cluster's only mark. A larger cluster is
+  /// a summary.
+  bool is_effect_within(const ToldMark& mark, const Cluster& cluster) const {
+    const auto& message = mark.reason.message;
+    return message && cluster.marks.size() == 1 && mark.time != cluster.first &&
+           message->sent == cluster.first && message->from == story_.marks()[cluster.marks.front()].node;
   }
 
   /// Whether a cause of the mark stands behind the cluster's line, where the mark would stand before it.
