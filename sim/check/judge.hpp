@@ -29,6 +29,7 @@ enum class Unreached : std::uint8_t {
   never_ended,           ///< the run ended before its window
   fault_without_effect,  ///< a fault that it is to stand up to did nothing; Judgement::fault
   nothing_measured,      ///< it rests on a statistic of no values
+  nothing_succeeded,     ///< it found no violation in a history without a successful operation
 };
 
 /// The verdict on one expectation, in the end.
@@ -36,7 +37,8 @@ struct Judgement {
   Verdict verdict = Verdict::not_reached;
   Unreached unreached = Unreached::never_began;
   FaultId fault = kNoFault;
-  /// It held, or it failed and was meant to. Never so if it was not reached.
+  /// It held, or it failed and was meant to. If it was not reached, this is true only for
+  /// Unreached::nothing_succeeded, so that such a run keeps the exit code of earlier releases.
   bool as_stated = false;
   /// Earned, and to be earned.
   std::int64_t points = 0, of = 0;
@@ -50,6 +52,9 @@ struct Judgement {
   /// The metrics whose inclusive metric (MetricInfo::part_of) was larger when the window closed, with its
   /// value.
   std::vector<std::pair<std::size_t, std::int64_t>> undercounts{};
+
+  /// It was tested, and is as stated.
+  bool is_confirmed() const { return as_stated && verdict != Verdict::not_reached; }
 
   /// From the opening of the window to the decision.
   std::optional<Duration> took() const {

@@ -19,6 +19,16 @@ bool is_violation_whatever_faults_did(const Expectation& expectation) {
          (expectation.despite.empty() && expectation.window.begin.fault == kNoFault);
 }
 
+bool checks_empty_history(const Claim& claim, const Measured& measured) {
+  bool is_found = false;
+  const auto look = [&](const Operand& operand, const facts::Quantified*) {
+    const auto* const value = std::get_if<operands::MetricValue>(&operand.source);
+    is_found = is_found || (value != nullptr && measured.checks_empty_history(value->metric));
+  };
+  walk(claim, look, [](const facts::Quantified&) {});
+  return is_found;
+}
+
 }  // namespace
 
 /// The moment of its opening; its claim is looked at after the event.
@@ -224,7 +234,12 @@ void Judge::judge_in_the_end(std::size_t e, SimTime end) {
   }
   j.of = expectation.points;
   j.as_stated = j.verdict == (expectation.meant_to_fail ? Verdict::failed : Verdict::held);
-  j.points = j.as_stated ? expectation.points : 0;
+  if (j.verdict == Verdict::held &&
+      checks_empty_history(plan_->watches[expectation.watch].claim, measured_)) {
+    j.verdict = Verdict::not_reached;
+    j.unreached = Unreached::nothing_succeeded;
+  }
+  j.points = j.is_confirmed() ? expectation.points : 0;
 }
 
 /// The first fault that this expectation is to stand up to and that did nothing, or kNoFault.

@@ -241,6 +241,14 @@ const HistoryFinding& Measured::finding(std::size_t metric) const {
   return findings_[metric] = plan_->vocabulary->declared(info).check(view, CheckLimits{});
 }
 
+bool Measured::checks_empty_history(std::size_t metric) const {
+  const MetricInfo& info = plan_->vocabulary->metrics()[metric];
+  if (info.kind != MetricInfo::Kind::finding && info.kind != MetricInfo::Kind::tally) return false;
+  const HistoryMetric& declared = plan_->vocabulary->declared(info);
+  return (declared.type == ValueType::flag || declared.better == Better::less) &&
+         histories_[info.of].all.ok == 0;
+}
+
 const Operation* Measured::first_offender(std::size_t metric) const {
   const MetricInfo& info = plan_->vocabulary->metrics()[metric];
   if (info.kind == MetricInfo::Kind::tally)

@@ -72,6 +72,8 @@ class Measured {
   }
 
   const Operations& operations() const { return operations_; }
+  /// Whether the metric looks for violations in a history in which no operation has succeeded.
+  bool checks_empty_history(std::size_t metric) const;
   /// The first operation that a tally counted, or that speaks against a finding. Null if there is none, and
   /// for every other metric.
   const Operation* first_offender(std::size_t metric) const;

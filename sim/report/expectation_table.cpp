@@ -9,6 +9,7 @@
 #include "sim/base/display.hpp"
 #include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
+#include "sim/report/report_text_sentences.hpp"
 #include "sim/words/sentences.hpp"
 
 namespace netsplit {
@@ -27,7 +28,7 @@ constexpr Text kRowsIntended{"Meant to fail in this scenario:",
                              "El escenario prevé que no se cumpla lo siguiente:"};
 constexpr Text kRowNone{"The scenario has no expectations.", "El escenario no tiene expectativas."};
 constexpr Text kRowTitleOfNone{"Expectations", "Expectativas"};
-constexpr Text kRowOk{"ok", "bien"}, kRowFailed{"FAILED", "FALLA"}, kRowUntested{"UNTESTED", "SIN PROBAR"};
+constexpr Text kRowOk{"ok", "bien"}, kRowFailed{"FAILED", "FALLA"};
 constexpr Text kRowHeldUnmeant{"holds, but was meant to fail: “{}”", "se cumple, y no debía cumplirse: «{}»"};
 constexpr Text kRowWhy{"Reason: {}", "Motivo: {}"};
 constexpr Text kRowMeanwhile{"Meanwhile: {}", "Entretanto: {}"};
@@ -44,9 +45,9 @@ class ExpectationTable {
     const std::size_t all = report_.expected.size();
     const auto intended = static_cast<std::size_t>(
         std::count_if(report_.expected.begin(), report_.expected.end(), is_intended));
-    std::string title = intended != 0 && report_.as_stated() == all
+    std::string title = intended != 0 && report_.confirmed() == all
                             ? in(kRowTitleWithIntended, all - intended, intended)
-                            : in(kRowTitle, report_.as_stated(), all);
+                            : in(kRowTitle, report_.confirmed(), all);
     if (options_.verbose && report_.points_of() != 0)
       title += in(kRowPoints, report_.points(), report_.points_of());
     const auto is_measured = [](const RunReport::Expected& e) { return e.is_amount && !e.measured.empty(); };
@@ -70,7 +71,7 @@ class ExpectationTable {
   }
 
   std::string sign_of(const RunReport::Expected& e) const {
-    if (e.judgement.verdict == Verdict::not_reached && !e.judgement.as_stated) return in(kRowUntested);
+    if (e.judgement.verdict == Verdict::not_reached) return in(sentence::verdict_untested);
     if (is_intended(e)) return in(kRowIntended);
     return in(e.judgement.as_stated ? kRowOk : kRowFailed);
   }
@@ -105,7 +106,7 @@ class ExpectationTable {
   void row(const RunReport::Expected& e) {
     const Judgement& j = e.judgement;
     page_.begin("  ");
-    page_.add(pad_right(sign_of(e), sign_width_), j.as_stated ? Ink::green : Ink::red);
+    page_.add(pad_right(sign_of(e), sign_width_), j.is_confirmed() ? Ink::green : Ink::red);
     page_.add(fmt::format("{:>3}  ", e.number));
     const std::size_t column = page_.width();
     const std::string measured = measured_of(e);

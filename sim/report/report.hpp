@@ -267,6 +267,8 @@ struct RunReport {
   std::shared_ptr<const netsplit::numbers::Readings> readings;
 
   std::size_t as_stated() const;
+  /// Leaves out those that were not tested.
+  std::size_t confirmed() const;
   std::int64_t points() const;
   std::int64_t points_of() const;
   /// A fault that touched nothing, or expectations that did not come as stated.

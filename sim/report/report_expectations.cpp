@@ -50,6 +50,8 @@ constexpr Text kUnreachedRuledOut{"not tested: «{}» has a probability, and doe
                                   "sin probar: «{}» tiene una probabilidad, y con esta semilla no ocurre"};
 constexpr Text kUnreachedFault{"not tested: «{}» had no effect", "sin probar: «{}» no tuvo efecto"};
 constexpr Text kUnreachedNothingMeasured{"not tested: nothing was measured", "sin probar: no se midió nada"};
+constexpr Text kUnreachedNothingSucceeded{"not tested: no operation succeeded",
+                                          "sin probar: ninguna operación tuvo éxito"};
 constexpr Text kMeasuredAlready{"already", "ya antes"};
 constexpr Text kExpectFirst{"first failure at {0}: {1}", "primer incumplimiento a los {0}: {1}"};
 constexpr Text kExpectNotYet{"still not true at {0}: {1}", "a los {0} aún no se cumple: {1}"};
@@ -142,6 +144,7 @@ UserText unreached_text(const Judgement& judgement, const Blueprint& blueprint) 
       return say(is_ruled_out(judgement.fault, blueprint) ? kUnreachedRuledOut : kUnreachedFault,
                  fault_title(judgement.fault, blueprint));
     case Unreached::nothing_measured: return say(kUnreachedNothingMeasured);
+    case Unreached::nothing_succeeded: return say(kUnreachedNothingSucceeded);
   }
   return {};
 }

@@ -62,6 +62,7 @@ const char* json_word(Unreached unreached) {
     case Unreached::never_ended: return "never-ended";
     case Unreached::fault_without_effect: return "fault-without-effect";
     case Unreached::nothing_measured: return "nothing-measured";
+    case Unreached::nothing_succeeded: return "nothing-succeeded";
   }
   return "";
 }

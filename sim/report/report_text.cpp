@@ -68,15 +68,17 @@ class Page {
   }
 
   void verdict() {
-    const bool good = report_.all_as_stated();
+    const bool good = report_.confirmed() == report_.expected.size();
     std::string name = in(report_.title);
     if (!report_.variant.empty()) name += " · " + in(report_.variant_title);
     if (report_.ending == RunReport::Ending::out_of_events)
       return out_.line(in(sentence::verdict_broken, name, count(report_.counters.events)), Ink::red);
-    const std::string sign = in(good ? sentence::verdict_ok : sentence::verdict_failed);
+    const std::string sign = in(good                      ? sentence::verdict_ok
+                                : report_.all_as_stated() ? sentence::verdict_untested
+                                                          : sentence::verdict_failed);
     out_.line(report_.expected.empty()
                   ? in(sentence::verdict_none, sign, name)
-                  : in(sentence::verdict_line, sign, name, report_.as_stated(), report_.expected.size()),
+                  : in(sentence::verdict_line, sign, name, report_.confirmed(), report_.expected.size()),
               good ? Ink::green : Ink::red);
   }
 
@@ -107,7 +109,7 @@ class Page {
     std::vector<std::string> parts;
     const auto add = [&](Verdict verdict, const Text& words) {
       const auto rows = std::ranges::count_if(report_.expected, [&](const auto& e) {
-        return !e.judgement.as_stated && e.judgement.verdict == verdict;
+        return !e.judgement.is_confirmed() && e.judgement.verdict == verdict;
       });
       if (rows != 0) parts.push_back(in(words, rows, report_.expected.size()));
     };
@@ -130,6 +132,9 @@ class Page {
     } else if (failed != 0) {
       text = in(sentence::result_unexpected, unexpected_verdicts());
       ink = Ink::red;
+    } else if (report_.confirmed() != report_.expected.size()) {
+      text = in(sentence::result_open, unexpected_verdicts());
+      ink = Ink::yellow;
     } else if (report_.expected.empty()) {
       text = in(sentence::result_none);
       ink = Ink::plain;

@@ -20,6 +20,8 @@ inline constexpr Text head_out_of_events{
     "Resultado: detenido a los {0}, tras {1} {1:evento|eventos}. Para seguir, aumente --max-events."};
 inline constexpr Text result_expected{"Result: as expected.", "Resultado: el previsto."};
 inline constexpr Text result_unexpected{"Result: NOT as expected: {}.", "Resultado: NO es el previsto: {}."};
+inline constexpr Text verdict_untested{"UNTESTED", "SIN PROBAR"};
+inline constexpr Text result_open{"Result: {}.", "Resultado: {}."};
 inline constexpr Text result_failed{"{0} of {1} {1:expectation|expectations} failed",
                                     "{0:falló|fallaron} {0} de {1} {1:expectativa|expectativas}"};
 inline constexpr Text result_untested{

@@ -27,6 +27,7 @@ std::string outcome(const Judgement& j) {
     case Unreached::never_ended: return "never ended";
     case Unreached::fault_without_effect: return "fault without effect";
     case Unreached::nothing_measured: return "nothing measured";
+    case Unreached::nothing_succeeded: return "nothing succeeded";
     case Unreached::no: break;
   }
   return "?";

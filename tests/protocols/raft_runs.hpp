@@ -35,7 +35,7 @@ struct RaftRun {
     const Simulation run = run_text(text());
     std::vector<std::string> failed;
     for (std::size_t e = 0; e < run.judge().judgements().size(); ++e)
-      if (run.judge().judgements()[e].verdict != Verdict::held)
+      if (!run.judge().judgements()[e].as_stated)
         failed.push_back(run.blueprint().scenario.expectations[e].claim.text);
     return failed;
   }

@@ -237,12 +237,22 @@ bool reads_state_of(const NodeSet& members, const Watch& watch) {
   return reads;
 }
 
+UserText untested_history(const Judge& judge) {
+  constexpr Text kNothingSucceeded{
+      "No operation succeeded, so expectation {} was not tested. Check that a server answers the clients.",
+      "Ninguna operación tuvo éxito, así que la expectativa {} quedó sin probar. Compruebe que algún servidor responde a los clientes."};
+  const std::vector<Judgement>& all = judge.judgements();
+  const auto untested = std::ranges::find(all, Unreached::nothing_succeeded, &Judgement::unreached);
+  return untested == all.end() ? UserText{} : say(kNothingSucceeded, untested - all.begin() + 1);
+}
+
 }  // namespace
 
 std::vector<UserText> run_warnings(const Simulation& simulation) {
   if (simulation.state() != Simulation::State::finished) return {};
   const Blueprint& blueprint = simulation.blueprint();
-  std::vector<UserText> warnings = {idle_link_rules(simulation), unformed_cluster(simulation)};
+  std::vector<UserText> warnings = {idle_link_rules(simulation), unformed_cluster(simulation),
+                                    untested_history(simulation.judge())};
   const Oddities& oddities = simulation.oddities();
   for (const auto& [drop, remedy] : kDropRemedies)
     warnings.push_back(undeliverable(simulation, drop, remedy));
