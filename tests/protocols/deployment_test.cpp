@@ -117,11 +117,11 @@ TEST_CASE("pre-stop covers the lag of the endpoints, and the grace period covers
 }
 
 TEST_CASE("the back-off between restarts doubles") {
-  // The probe ends each container after 20 s. They start at 1, 31, 71 and 131 s.
+  // The pod's third tick ends each container. They start at 1, 40, 90 and 160 s.
   const Web web{.pod = R"("start-up": "1h", "liveness-probe": "http-get")",
                 .timeline = R"({"at": "1s", "crash": "web1", "how": "process"})"};
-  web.check_at(150, {"web1.pod-restart-count == 4"});
-  web.check_at(152, {"web1.pod-restart-count == 5"});
+  web.check_at(189, {"web1.pod-restart-count == 4"});
+  web.check_at(191, {"web1.pod-restart-count == 5"});
 }
 
 TEST_CASE("the oldest member hands over its shards and its singleton after SIGTERM") {
@@ -158,10 +158,10 @@ TEST_CASE("a hung Erlang node ignores SIGTERM") {
       {"count(pod-killed) == 1"});
 }
 
-TEST_CASE("a failed look-up disconnects all peers with DNS, and none with the API") {
+TEST_CASE("a silent API server disconnects no peer") {
   constexpr const char* kNoApi = R"({"at": "20s", "crash": "k8s"})";
   check_finally(erlang_pods("kubernetes", kNoApi), {"count(nodedown) == 0", "a.connections == 2"});
-  check_finally(erlang_pods("dns", kNoApi), {"count(nodedown) > 0", "a.connections == 0"});
+  check_finally(erlang_pods("dns", kNoApi), {"count(nodedown) == 0", "a.connections == 2"});
 }
 
 }  // namespace deployment_test

@@ -99,8 +99,12 @@ TEST_CASE("three failed probes in a row restart a container, or keep requests aw
       REQUIRE(bench.messages_sent() == 0);
     }
     bench.request(ProbeAnswer{probe(), false});
-    REQUIRE(told(bench) == (is_liveness ? State::ending : State::unready));
-    if (is_liveness) continue;
+    if (is_liveness) {
+      REQUIRE(bench.marks<PodRestarts>().size() == 1);
+      REQUIRE(bench.messages_sent() == 0);
+      continue;
+    }
+    REQUIRE(told(bench) == State::unready);
     bench.request(ProbeAnswer{probe(), true});
     REQUIRE(told(bench) == State::ready);
   }

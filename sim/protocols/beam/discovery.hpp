@@ -20,9 +20,12 @@ class Discovery {
   void advance(Ctx& ctx, Distribution& distribution);
 
  private:
+  void follow_list(Ctx& ctx, Distribution& distribution, const NodeSet& listed);
+
   enum class Phase : std::uint8_t { idle, looking_up, connecting };
   Phase phase_ = Phase::idle;
-  NodeSet listed_;
+  /// libcluster's own list, and the last one from the API server.
+  NodeSet listed_, last_answer_;
   /// The number of listed peers that this poll has tried.
   std::size_t tried_ = 0;
   bool has_polled_ = false;

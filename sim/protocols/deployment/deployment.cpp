@@ -12,8 +12,7 @@ namespace {
 
 // Source: Kubernetes, "Nodes", and pkg/controller/nodelifecycle/node_lifecycle_controller.go.
 constexpr Duration kNodeMonitorPeriod = std::chrono::seconds{5};
-constexpr Duration kEvictionInterval = std::chrono::seconds{10},
-                   kSlowEvictionInterval = std::chrono::seconds{100};
+constexpr Duration kTaintInterval = std::chrono::seconds{10}, kSlowTaintInterval = std::chrono::seconds{100};
 constexpr std::size_t kUnhealthyZonePercent = 55, kLargeClusterHosts = 50;
 
 }  // namespace
@@ -51,6 +50,10 @@ void Controller::on_request(Ctx& ctx, const ScaleTo& request) {
 }
 
 void Controller::on_command(Ctx& ctx, const Rollout& rollout) {
+  std::vector<ReplicaSet>& sets = durable.replica_sets;
+  if (std::ranges::count(sets, durable.wanted.version, &ReplicaSet::version) == 0)
+    sets.push_back({durable.wanted.version});
+  for (ReplicaSet& set : sets) set.size = pods_of(set.version);
   durable.wanted.version = rollout.version != 0 ? rollout.version : durable.highest_version + 1;
   if (rollout.never_ready) durable.broken_versions.insert(durable.wanted.version);
   durable.wanted.never_starts = durable.broken_versions.contains(durable.wanted.version);
@@ -103,7 +106,9 @@ void Controller::on_message(Ctx& ctx, NodeId from, const NodeStatus& status) {
 void Controller::on_message(Ctx& ctx, NodeId from, const ListPods& question) const {
   PodList list;
   for (const PodRecord& pod : durable.pods)
-    if (pod.is_running && !pod.is_terminating && (pod.ready_since || !question.is_ready_only))
+    if (question.includes_all
+            ? pod.node != kNobody
+            : pod.is_running && !pod.is_terminating && (pod.ready_since || !question.is_ready_only))
       insert(list.pods, pod.node);
   ctx.send(from, list);
 }
@@ -118,6 +123,7 @@ void Controller::on_timer(Ctx& ctx, Timer timer, About) {
       return send_endpoints(ctx);
     case Timer::monitor:
       monitor_hosts(ctx);
+      taint_hosts(ctx);
       evict(ctx);
       reconcile(ctx);
       // A watcher that has missed a change gets it now.
@@ -197,27 +203,37 @@ void Controller::monitor_hosts(Ctx& ctx) {
   }
 }
 
-/// Evicts the pods of one host. All hosts count as one zone.
-void Controller::evict(Ctx& ctx) {
+/// Taints at most one host. All hosts count as one zone.
+void Controller::taint_hosts(Ctx& ctx) {
   std::set<std::size_t> lost;
   for (const auto& [node, place] : places_)
     if (place.lost_since && place.status && !place.status->leaves) lost.insert(place.host);
-  const bool is_disrupted = lost.size() > 2 && lost.size() * 100 >= kUnhealthyZonePercent * hosts_;
-  if (ctx.now() < next_eviction_ || lost.size() == hosts_ || (is_disrupted && hosts_ <= kLargeClusterHosts))
+  if (lost.size() == hosts_) {
+    for (auto& [node, place] : places_) place.tainted_since.reset();
     return;
+  }
+  const bool is_disrupted = lost.size() > 2 && lost.size() * 100 >= kUnhealthyZonePercent * hosts_;
+  if (ctx.now() < next_taint_ || (is_disrupted && hosts_ <= kLargeClusterHosts)) return;
   std::optional<std::size_t> host;
+  for (auto& [node, place] : places_) {
+    const bool is_in_cluster = lost.contains(place.host) || pod_on(node) != nullptr;
+    if (!place.lost_since || place.tainted_since || !is_in_cluster || host.value_or(place.host) != place.host)
+      continue;
+    host = place.host;
+    place.tainted_since = ctx.now();
+    next_taint_ = ctx.now() + (is_disrupted ? kSlowTaintInterval : kTaintInterval);
+  }
+}
+
+void Controller::evict(Ctx& ctx) {
   for (PodRecord& pod : durable.pods) {
     const auto found = places_.find(pod.node);
     if (pod.is_terminating || found == places_.end()) continue;
     const Place& place = found->second;
-    if (!place.lost_since || ctx.now() - *place.lost_since < ctx.config().toleration ||
-        host.value_or(place.host) != place.host)
-      continue;
-    host = place.host;
+    if (!place.tainted_since || ctx.now() - *place.tainted_since < ctx.config().toleration) continue;
     ctx.missing(pod.node, place.heard);
     ctx.mark(Evicted{pod.node});
     delete_pod(ctx, pod);
-    next_eviction_ = ctx.now() + (is_disrupted ? kSlowEvictionInterval : kEvictionInterval);
   }
 }
 

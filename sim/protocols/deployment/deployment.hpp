@@ -42,6 +42,11 @@ struct Controller : Scalable {
     std::uint32_t restarts = 0, deletion_cost = 0;
     bool is_running = false, is_terminating = false;
   };
+  struct ReplicaSet {
+    std::uint32_t version = 1;
+    /// The pods that it keeps while another version is wanted.
+    std::uint32_t size = 0;
+  };
   struct RolloutState {
     LocalTime began{};
     std::uint32_t fewest_ready = 0, most_updated = 0;
@@ -56,6 +61,8 @@ struct Controller : Scalable {
     /// An autoscaler makes the first differ from the parameter, which is the second.
     std::uint32_t replicas = 0, configured_replicas = 0;
     std::uint32_t highest_version = 1;
+    /// One for each version that a rollout has replaced, the oldest first.
+    std::vector<ReplicaSet> replica_sets;
     std::set<std::uint32_t> broken_versions;
     std::optional<RolloutState> rollout;
   };
@@ -107,7 +114,7 @@ struct Controller : Scalable {
     std::size_t host = 0;
     LocalTime heard{};
     std::optional<NodeStatus> status{};
-    std::optional<LocalTime> lost_since{};
+    std::optional<LocalTime> lost_since{}, tainted_since{};
     bool accepts_pods() const { return !lost_since && !(status && status->leaves); }
   };
   /// Counts the pods that are not terminating. "Fresh" pods have the wanted version.
@@ -123,6 +130,7 @@ struct Controller : Scalable {
   void assign(Ctx& ctx, NodeId node, const PodSpec& spec);
   PodRecord* pod_on(NodeId node);
   void monitor_hosts(Ctx& ctx);
+  void taint_hosts(Ctx& ctx);
   void evict(Ctx& ctx);
   NodeSet ready_pods() const;
   void send_endpoints(Ctx& ctx) const;
@@ -136,14 +144,20 @@ struct Controller : Scalable {
   void apply(Ctx& ctx, const RollingUpdate& update);
   void apply(Ctx& ctx, const Recreate&);
   void apply(Ctx& ctx, const StatefulSet& set);
-  /// The fresh or old pod that a ReplicaSet deletes first. Requires that there is one.
-  PodRecord& first_to_go(const Ctx& ctx, bool among_fresh);
+  /// Counts the pods of that version that are not terminating.
+  std::uint32_t pods_of(std::uint32_t version) const;
+  /// Creates or deletes pods of an old version.
+  void resize(Ctx& ctx, ReplicaSet& set, std::uint32_t size);
+  /// The oldest set with an unavailable pod, or else with any pod. Requires an old pod.
+  ReplicaSet& first_to_shrink(const Ctx& ctx);
+  /// The pod of that version that its ReplicaSet deletes first. Requires that there is one.
+  PodRecord& first_to_go(const Ctx& ctx, std::uint32_t version);
   void retire(Ctx& ctx, PodRecord& pod);
   void follow_rollout(Ctx& ctx);
 
   std::map<NodeId, Place> places_;
   std::size_t hosts_ = 0;
-  LocalTime next_eviction_{};
+  LocalTime next_taint_{};
   Endpoints published_;
   bool is_publishing_ = false, has_pending_ = false;
 };

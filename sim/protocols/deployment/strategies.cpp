@@ -33,33 +33,65 @@ void Controller::scale(Ctx& ctx, std::uint32_t replicas) {
   const Census now = census(ctx);
   if (update == nullptr || before == 0 || now.old == 0 || now.fresh == 0) return;
   const std::uint32_t most_before = before + update->surge(before), most = replicas + update->surge(replicas);
-  const std::uint32_t old = (now.old * most + most_before / 2) / most_before;
-  const PodSpec sample = first_to_go(ctx, false).spec;
-  for (std::uint32_t count = now.old; count < old; ++count) {
-    create_pod(ctx);
-    durable.pods.back().spec.version = sample.version;
-    durable.pods.back().spec.never_starts = sample.never_starts;
-  }
-  for (std::uint32_t count = now.old; count > old; --count) retire(ctx, first_to_go(ctx, false));
+  for (ReplicaSet& set : durable.replica_sets)
+    if (set.version != durable.wanted.version)
+      resize(ctx, set, (set.size * most + most_before / 2) / most_before);
+  const std::uint32_t old = census(ctx).old;
   for (std::uint32_t count = now.fresh; count > 0 && old + count > most; --count)
-    retire(ctx, first_to_go(ctx, true));
+    retire(ctx, first_to_go(ctx, durable.wanted.version));
+}
+
+std::uint32_t Controller::pods_of(std::uint32_t version) const {
+  return static_cast<std::uint32_t>(std::ranges::count_if(durable.pods, [&](const PodRecord& pod) {
+    return !pod.is_terminating && pod.spec.version == version;
+  }));
+}
+
+void Controller::resize(Ctx& ctx, ReplicaSet& set, std::uint32_t size) {
+  set.size = size;
+  std::uint32_t count = pods_of(set.version);
+  for (; count > size; --count) retire(ctx, first_to_go(ctx, set.version));
+  for (; count < size; ++count) {
+    create_pod(ctx);
+    durable.pods.back().spec.version = set.version;
+    durable.pods.back().spec.never_starts = durable.broken_versions.contains(set.version);
+  }
+}
+
+Controller::ReplicaSet& Controller::first_to_shrink(const Ctx& ctx) {
+  const auto rank = [&](const ReplicaSet& set) {
+    const bool is_idle = set.size == 0 || set.version == durable.wanted.version;
+    return std::pair(is_idle, is_idle || is_available(ctx, first_to_go(ctx, set.version)));
+  };
+  return *std::min_element(durable.replica_sets.begin(), durable.replica_sets.end(),
+                           [&](const ReplicaSet& a, const ReplicaSet& b) { return rank(a) < rank(b); });
 }
 
 /// A terminating pod counts nowhere, so the controller does not wait for its end.
 void Controller::apply(Ctx& ctx, const RollingUpdate& update) {
   const std::uint32_t replicas = durable.replicas, most = replicas + update.surge(replicas),
                       least = replicas - update.unavailable(replicas);
+  // An old ReplicaSet replaces its lost pods.
+  for (ReplicaSet& set : durable.replica_sets)
+    if (set.version != durable.wanted.version) resize(ctx, set, set.size);
   for (;;) {
     const Census now = census(ctx);
-    if (now.fresh > replicas) retire(ctx, first_to_go(ctx, true));
-    else if (now.fresh < replicas && now.old + now.fresh < most) create_pod(ctx);
-    // Unavailable old pods go first, so this also keeps `least` available.
-    else if (now.old > 0 && now.old + now.fresh_available > least) retire(ctx, first_to_go(ctx, false));
-    else return;
+    if (now.fresh > replicas) {
+      retire(ctx, first_to_go(ctx, durable.wanted.version));
+    } else if (now.fresh < replicas && now.old + now.fresh < most) {
+      create_pod(ctx);
+    } else if (now.old > 0 && now.old + now.fresh_available > least) {
+      // Unavailable old pods go first, so this also keeps `least` available.
+      ReplicaSet& set = first_to_shrink(ctx);
+      resize(ctx, set, set.size - 1);
+    } else {
+      return;
+    }
   }
 }
 
 void Controller::apply(Ctx& ctx, const Recreate&) {
+  for (ReplicaSet& set : durable.replica_sets) set.size = 0;
   bool has_old = false;
   for (PodRecord& pod : durable.pods) {
     if (is_fresh(pod)) continue;
@@ -72,6 +104,8 @@ void Controller::apply(Ctx& ctx, const Recreate&) {
 void Controller::apply(Ctx& ctx, const StatefulSet& set) {
   const bool is_ordered = set.pod_management_policy == StatefulSet::Policy::ordered_ready;
   std::vector<PodRecord>& all = durable.pods;
+  // A `set` step may select a rolling update later.
+  for (ReplicaSet& old : durable.replica_sets) old.size = pods_of(old.version);
   for (std::uint32_t ordinal = 0; ordinal < durable.replicas; ++ordinal) {
     const auto pod =
         std::find_if(all.begin(), all.end(), [&](const PodRecord& one) { return one.ordinal == ordinal; });
@@ -88,7 +122,7 @@ void Controller::apply(Ctx& ctx, const StatefulSet& set) {
   }
 }
 
-Controller::PodRecord& Controller::first_to_go(const Ctx& ctx, bool among_fresh) {
+Controller::PodRecord& Controller::first_to_go(const Ctx& ctx, std::uint32_t version) {
   std::vector<std::int32_t> on_host(hosts_ + 1);
   const auto host_of = [&](const PodRecord& pod) {
     return places_.contains(pod.node) ? places_.at(pod.node).host : hosts_;
@@ -97,7 +131,7 @@ Controller::PodRecord& Controller::first_to_go(const Ctx& ctx, bool among_fresh)
   const auto rank = [&](const PodRecord& pod) {
     // Since Kubernetes 1.22, ages compare by their logarithm, and the random uid decides within a class.
     const auto age = static_cast<std::uint64_t>((ctx.now() - pod.ready_since.value_or(pod.created)).count());
-    return std::tuple(pod.is_terminating || is_fresh(pod) != among_fresh, pod.node != kNobody, pod.is_running,
+    return std::tuple(pod.is_terminating || pod.spec.version != version, pod.node != kNobody, pod.is_running,
                       pod.ready_since.has_value(), is_available(ctx, pod), pod.deletion_cost,
                       -on_host[host_of(pod)], pod.ready_since ? 0 : -std::int64_t{pod.restarts},
                       std::bit_width(age), pod.uid);

@@ -61,7 +61,15 @@ std::vector<Mismatch> Orchestrator::mismatches(const Config&, const Surroundings
       "it runs only on the primary, so it fails with the node that it should replace",
       "solo se ejecuta en el primario, así que cae junto con el nodo al que debería sustituir"};
   constexpr Text kOwnNode{"give it a node of its own", "póngalo en un nodo aparte"};
+  constexpr Text kSeveral{
+      "{} nodes run it, but orchestrators do not vote, so they can undo each other's failovers for ever",
+      "lo ejecutan {} nodos, pero los orquestadores no votan, así que cada uno puede deshacer sin fin las conmutaciones de los demás"};
+  constexpr Text kOnlyOne{"run it on one node; it does not model a group of Redis Sentinels",
+                          "póngalo en un solo nodo; no modela un grupo de centinelas de Redis"};
   const Deployment& deployment = *around.deployment;
+  const auto has_one_too = [&](NodeId node) { return node > around.first && deployment.runs(node, name); };
+  if (around.nodes > 1 && std::ranges::none_of(deployment.groups(), has_one_too))
+    return {{say(kSeveral, around.nodes), say(kOnlyOne)}};
   for (const NodeId node : deployment.groups()) {
     if (!deployment.serves(node, failover::Port::name)) continue;
     if (around.nodes == 1 && node == around.first) return {{say(kOnPrimary), say(kOwnNode)}};

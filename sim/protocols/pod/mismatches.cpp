@@ -122,7 +122,7 @@ std::vector<Mismatch> contradicting_times(const Pod::Config& config) {
   const auto* const probe = startup != nullptr ? startup : std::get_if<HttpGetProbe>(&config.liveness_probe);
   if (probe == nullptr) return found;
   const Duration probed = draw(config.start_up, 0.0) - probe->initial_delay - Duration{1};
-  if (probed > Duration{0} && probed / probe->period + 1 >= std::int64_t{probe->failure_threshold})
+  if (probed > Duration{0} && probed / probe->period >= std::int64_t{probe->failure_threshold})
     found.push_back(
         {say(kNeverStarts, startup != nullptr ? "startup-probe" : "liveness-probe"), say(kMorePatience)});
   return found;

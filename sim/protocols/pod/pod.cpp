@@ -21,8 +21,8 @@ constexpr Duration kDrain = std::chrono::seconds{1};
 constexpr Duration kFirstRestartWait = std::chrono::seconds{10},
                    kLongestRestartWait = std::chrono::seconds{300},
                    kRestartWaitReset = std::chrono::minutes{10};
-/// The time from SIGTERM to SIGKILL if the preStop hook has used the whole grace period.
-constexpr Duration kGraceExtension = std::chrono::seconds{2};
+/// The least time from the end of the preStop hook to SIGKILL. Kubelet: minimumGracePeriodInSeconds.
+constexpr Duration kLeastGrace = std::chrono::seconds{2};
 constexpr Text kWellAgain{"its readiness probe succeeds again", "su readiness-probe vuelve a ir bien"};
 constexpr Text kNoReadinessProbe{"it has no readiness probe, although its process is still starting",
                                  "no tiene readiness-probe, aunque su proceso todavía está arrancando"};
@@ -126,7 +126,7 @@ void Pod::on_timer(Ctx& ctx, Timer timer, About subject) {
 void Pod::create(Ctx& ctx) {
   spec_ = durable.assigned.pod;
   durable.assigned.pod.runs_already = false;
-  ordered_ = container_started_ = ctx.now();
+  ordered_ = created_ = container_started_ = ctx.now();
   is_deleted_ = false;
   restarts_ = deletion_cost_ = 0;
   back_off_ = Duration{0};
@@ -171,6 +171,10 @@ void Pod::become_ready(Ctx& ctx, const Text* why) {
 
 void Pod::remove(Ctx& ctx, Duration least_wait) {
   is_deleted_ = true;
+  if (stage_ >= Stage::running && state_ != State::ending) {
+    disarm_probes(ctx);
+    become(ctx, State::ending);
+  }
   if (stage_ != Stage::none) stop_container(ctx, least_wait);
 }
 
@@ -178,11 +182,12 @@ void Pod::stop_container(Ctx& ctx, Duration least_wait) {
   if (stage_ == Stage::stopping) return;
   if (stage_ != Stage::running) return on_process_ended(ctx);
   stage_ = Stage::stopping;
-  disarm_probes(ctx);
-  become(ctx, State::ending);
+  // A container that is restarted stays ready until it ends or fails its readiness probe.
+  disarm_probe(ctx, ProbeKind::liveness);
+  disarm_probe(ctx, ProbeKind::startup);
   const Duration grace = ctx.config().termination_grace_period, hook = ctx.config().pre_stop;
   const Duration wait = std::min(std::max(hook, least_wait), grace);
-  ctx.arm(Timer::kill, hook > Duration{0} && hook >= grace ? grace + kGraceExtension : grace);
+  ctx.arm(Timer::kill, std::max(grace, std::min(hook, grace) + kLeastGrace));
   if (wait > Duration{0}) ctx.arm(Timer::sigterm, wait);
   else ctx.terminate_above();
 }

@@ -87,9 +87,9 @@ struct Pod : Container, k8s::OwnPod {
       "pod de Kubernetes: arranca, comprueba y reinicia los protocolos que tiene encima"};
   static constexpr Guarantee guarantees[] = {
       {"ready first",
-       {"A pod is reported as ready after its container has started, and as ending before its container stops.",
+       {"A pod is reported as ready after its container has started, and as ending before a deletion stops it.",
         "Un pod anuncia que está listo después de que arranque su contenedor, y que termina antes de que "
-        "el contenedor se pare."}}};
+        "su eliminación lo detenga."}}};
 
   struct Config {
     Law start_up = Constant{std::chrono::seconds{10}};
@@ -189,7 +189,8 @@ struct Pod : Container, k8s::OwnPod {
   static const HttpGetProbe* settings(Ctx& ctx, ProbeKind kind);
   /// Arms the startup probe if there is one, and otherwise the other two.
   void arm_probes(Ctx& ctx);
-  static void arm_probe(Ctx& ctx, ProbeKind kind);
+  void arm_probe(Ctx& ctx, ProbeKind kind) const;
+  void disarm_probe(Ctx& ctx, ProbeKind kind);
   void disarm_probes(Ctx& ctx);
   void probe(Ctx& ctx, ProbeKind kind);
   void judge(Ctx& ctx, ProbeKind kind, bool went_well);
@@ -201,7 +202,7 @@ struct Pod : Container, k8s::OwnPod {
   Stage stage_ = Stage::none;
   bool is_deleted_ = false, is_process_ready_ = true, leaves_ = false;
   std::uint32_t restarts_ = 0, deletion_cost_ = 0;
-  LocalTime container_started_{};
+  LocalTime created_{}, container_started_{};
   /// The wait before the next restart.
   Duration back_off_{0};
   /// Whether the container says what it does.

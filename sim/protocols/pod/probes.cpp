@@ -11,8 +11,8 @@ using pods::State;
 
 void HttpGetProbe::fields(Fields<HttpGetProbe>& f) {
   f("initial-delay", &HttpGetProbe::initial_delay,
-    {"time from the container's start to the first probe",
-     "tiempo desde que arranca el contenedor hasta la primera comprobación"});
+    {"time after the container's start in which probes are skipped",
+     "tiempo sin comprobaciones tras el arranque del contenedor"});
   f("period", &HttpGetProbe::period, {"time between two probes", "tiempo entre dos comprobaciones"})
       .at_least(std::chrono::microseconds{1});
   f("timeout", &HttpGetProbe::timeout,
@@ -44,17 +44,29 @@ void Pod::arm_probes(Ctx& ctx) {
     if ((kind == ProbeKind::startup) == awaits_startup_probe_) arm_probe(ctx, kind);
 }
 
-void Pod::arm_probe(Ctx& ctx, ProbeKind kind) {
-  if (const HttpGetProbe* probe = settings(ctx, kind))
-    ctx.arm_every(Timer::probe, probe->initial_delay + Duration{1}, probe->period, key(kind));
+/// Source: pkg/kubelet/prober/worker.go. A probe's ticker starts with the pod, just before its first
+/// container. Ticks within the container's initial delay are skipped. The kubelet restarts the ticker of a
+/// readiness probe as soon as the container has started.
+void Pod::arm_probe(Ctx& ctx, ProbeKind kind) const {
+  const HttpGetProbe* const probe = settings(ctx, kind);
+  if (probe == nullptr) return;
+  // The pods of time 0 have been running for some time.
+  const bool ticks_now = kind == ProbeKind::readiness || stage_ == Stage::none;
+  const LocalTime origin = ticks_now ? ctx.now() : created_;
+  const Duration skipped = std::max(ctx.now(), container_started_ + probe->initial_delay) - origin;
+  const std::int64_t tick = (skipped + probe->period - Duration{ticks_now ? 1 : 0}) / probe->period;
+  ctx.arm_every(Timer::probe, origin + tick * probe->period - ctx.now() + Duration{1}, probe->period,
+                key(kind));
+}
+
+void Pod::disarm_probe(Ctx& ctx, ProbeKind kind) {
+  probes_[static_cast<std::size_t>(kind)].asked = 0;
+  ctx.disarm(Timer::probe, key(kind));
+  ctx.disarm(Timer::probe_timeout, key(kind));
 }
 
 void Pod::disarm_probes(Ctx& ctx) {
-  for (const ProbeKind kind : kProbeKinds) {
-    probes_[static_cast<std::size_t>(kind)].asked = 0;
-    ctx.disarm(Timer::probe, key(kind));
-    ctx.disarm(Timer::probe_timeout, key(kind));
-  }
+  for (const ProbeKind kind : kProbeKinds) disarm_probe(ctx, kind);
 }
 
 /// One that has no answer yet is not followed by another one.
@@ -62,7 +74,7 @@ void Pod::probe(Ctx& ctx, ProbeKind kind) {
   Probing& probing = probes_[static_cast<std::size_t>(kind)];
   const HttpGetProbe* probe = settings(ctx, kind);
   if (probe == nullptr || probing.asked != 0) return;
-  if (stage_ != Stage::running) return judge(ctx, kind, false);
+  if (stage_ < Stage::running) return judge(ctx, kind, false);
   probing.asked = ++next_probe_;
   ctx.arm(Timer::probe_timeout, probe->timeout, key(kind));
   ctx.indicate(Probe{probing.asked});

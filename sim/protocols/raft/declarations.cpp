@@ -162,6 +162,9 @@ void Raft::Config::fields(Fields<Config>& f) {
      "el servidor que convoca de inmediato la primera elección"})
       .names_peers()
       .synonyms("leader");
+  f("initial-election-tick-advance", &Config::advances_ticks,
+    {"a server that starts and reaches two peers skips most of its first election timeout",
+     "un servidor que arranca y alcanza a otros dos se salta casi todo su primer plazo de elección"});
   f("batch", &Config::batch, {"most entries in one message", "máximo de entradas por mensaje"})
       .at_least(1)
       .at_most(1'000'000);

@@ -48,8 +48,22 @@ void Server::handle(Host& host, NodeId from, const RequestVote& request) {
   host.send(from, Vote{grants ? request.term : state_.term, grants, request.is_pre_vote});
 }
 
+/// As in etcd, a candidate follows as soon as it cannot win. In a joint configuration, one lost half is
+/// enough.
+void Server::count_refusal(Host& host, NodeId from, const Vote& vote) {
+  const auto loses = [&](auto* asking) {
+    if (asking == nullptr || vote.term != state_.term || contains(asking->granted, from)) return false;
+    insert(asking->refused, from);
+    return !configuration().has_quorum([&](NodeId voter) { return !contains(asking->refused, voter); });
+  };
+  if (!(vote.is_pre_vote ? loses(std::get_if<PreCandidate>(&role_)) : loses(std::get_if<Candidate>(&role_))))
+    return;
+  role_ = Follower{};
+  restart_election_timer(host);
+}
+
 void Server::handle(Host& host, NodeId from, const Vote& vote) {
-  if (!vote.is_granted) return;
+  if (!vote.is_granted) return count_refusal(host, from, vote);
   // Its own vote arrives when its term is on disk.
   const auto wins = [&](NodeSet& granted) {
     insert(granted, from);

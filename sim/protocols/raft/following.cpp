@@ -7,7 +7,9 @@ void Server::handle(Host& host, NodeId from, const Append& append) {
   if (is_leader()) return;
   follow(host, from);
   Index index = append.previous.index;
-  if (index < log().snapshot().last.index) return host.send(from, Appended{state_.term, true, state_.commit});
+  // A planted bug can commit a wrong entry, which the paper's rule then overwrites.
+  const Index settled = std::max(log().snapshot().last.index, has(Bug::none) ? state_.commit : 0);
+  if (index < settled) return host.send(from, Appended{state_.term, true, state_.commit});
   if (has(Bug::skips_log_check) ? !log().covers(index) : !log().has(append.previous))
     return host.send(from, Appended{state_.term, false, index, log().last_within(append.previous)});
 

@@ -137,7 +137,8 @@ void Server::handle(Host& host, NodeId from, const ReadRequest& request) {
   // Until then, its commit index may lack entries that the previous leader has committed.
   if (!has_committed_in_term() && !has(Bug::reads_at_once))
     return leading->early_reads.push_back({from, request.read});
-  const bool asks = rules_.reads == Reads::index;
+  const bool is_only_voter = configuration().has_quorum([&](NodeId voter) { return voter == self_; });
+  const bool asks = rules_.reads == Reads::index && !is_only_voter;
   leading->reads.push_back({from, request.read, state_.commit, asks ? ++leading->read_round : 0});
   if (asks) broadcast_heartbeat(host, *leading);
   answer_reads(host, *leading);

@@ -35,6 +35,9 @@ void Raft::on_connected(Ctx& ctx, NodeId peer, Lane) {
   links_[peer].state = Link::State::open;
   hear(ctx, peer);
   ctx.arm(Timer::link, kKeepAliveInterval, peer);
+  const auto is_open = [](const auto& link) { return link.second.state == Link::State::open; };
+  if (ctx.now() <= advances_until_ && std::ranges::count_if(links_, is_open) > 1)
+    step(ctx, [&](Host&) { advance_ticks(ctx, 2); });
 }
 
 void Raft::on_ended(Ctx& ctx, NodeId peer, Lane, ConnectionEnd) {

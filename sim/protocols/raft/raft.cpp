@@ -5,9 +5,10 @@
 namespace netsplit::raft {
 namespace {
 
-constexpr Duration kReadRetry = std::chrono::milliseconds{500};  // etcd: readIndexRetryTime
-constexpr Duration kLongestHandOver = std::chrono::seconds{7};   // etcd: ReqTimeout
-constexpr std::size_t kMostHeldProposals = 4096;                 // etcd: maxPendingProposals
+constexpr Duration kReadRetry = std::chrono::milliseconds{500};    // etcd: readIndexRetryTime
+constexpr Duration kLongestHandOver = std::chrono::seconds{7};     // etcd: ReqTimeout
+constexpr Duration kLongestAdvanceWait = std::chrono::seconds{5};  // etcd: adjustTicks
+constexpr std::size_t kMostHeldProposals = 4096;                   // etcd: maxPendingProposals
 
 constexpr Text kNoLeaderHeard{"the election timeout passed without a leader",
                               "venció el plazo de elección sin que hubiera líder"};
@@ -50,7 +51,13 @@ void Raft::on_start(Ctx& ctx) {
     ctx.wrote(kLeader);
     for (const NodeId member : server().log().configuration().members())
       if (member > ctx.self() || (member < ctx.self() && !is_new)) dial(ctx, member);
-    if (is_new && ctx.config().first_candidate == ctx.self()) durable.server.time_out(host);
+    if (is_new && ctx.config().first_candidate != kNobody) {
+      if (ctx.config().first_candidate == ctx.self()) durable.server.time_out(host);
+    } else if (server().log().configuration().members().size() == 1) {
+      advance_ticks(ctx, 1);
+    } else if (ctx.config().advances_ticks) {
+      advances_until_ = ctx.now() + kLongestAdvanceWait;
+    }
   });
 }
 
@@ -89,11 +96,19 @@ void Raft::on_timer(Ctx& ctx, Timer timer, About subject) {
 }
 
 void Raft::notice_pause(Ctx& ctx) {
-  if (ctx.now() - ctx.config().heartbeat > wakes_at_) proposes_from_ = ctx.now() + ctx.config().heartbeat;
+  if (ctx.now() - ctx.config().heartbeat <= wakes_at_) return;
+  proposes_from_ = ctx.now() + ctx.config().heartbeat;
+  durable.server.shift_election(ctx.now() - std::exchange(wakes_at_, ctx.now()));
+}
+
+/// Skips all but `left` ticks of the shortest election timeout. Source: etcd, adjustTicks.
+void Raft::advance_ticks(Ctx& ctx, std::int64_t left) {
+  advances_until_ = LocalTime::min();
+  durable.server.shift_election(
+      std::min(left * ctx.config().heartbeat - ctx.config().election_timeout, Duration{0}));
 }
 
 void Raft::wake(Ctx& ctx, Host& host) {
-  notice_pause(ctx);
   wakes_at_ = LocalTime::max();
   if (ctx.now() >= server().next_wake() && !server().is_leader()) explain_timeout(ctx);
   durable.server.wake(host);
@@ -137,10 +152,9 @@ void Raft::finish_step(Ctx& ctx, Host& host) {
   apply(ctx);
   if (!syncing_ && (has_unsynced_writes() || !outbox_.empty())) begin_sync(ctx);
   if (!reads_.empty() && !std::exchange(is_read_timer_armed_, true)) ctx.arm(Timer::reads, kReadRetry);
-  // Each message from the leader moves the election, so the timer is only armed again when it fires too
-  // early.
+  // The timer fires at least once in each tick, so that its delay measures a pause.
   if (server().next_wake() < wakes_at_) {
-    wakes_at_ = server().next_wake();
+    wakes_at_ = std::min(server().next_wake(), ctx.now() + ctx.config().heartbeat);
     ctx.arm(server().is_leader() ? Timer::heartbeat : Timer::election,
             std::max(wakes_at_ - ctx.now(), Duration{0}));
   }

@@ -44,7 +44,7 @@ struct Raft final : consensus::Service {
     Duration election_timeout = std::chrono::seconds{1};
     /// 0: one heartbeat less than twice the election timeout.
     Duration longest_timeout{0};
-    bool has_pre_vote = true, checks_quorum = true;
+    bool has_pre_vote = true, checks_quorum = true, advances_ticks = true;
     Reads reads = Reads::index;
     Duration sync = std::chrono::milliseconds{1};
     Transport transport = Transport::tcp;
@@ -172,11 +172,13 @@ struct Raft final : consensus::Service {
   template <class Action>
   void step(Ctx& ctx, Action action) {
     Runtime host(*this, ctx);
+    notice_pause(ctx);
     action(host);
     finish_step(ctx, host);
   }
   void finish_step(Ctx& ctx, Host& host);
   void notice_pause(Ctx& ctx);
+  void advance_ticks(Ctx& ctx, std::int64_t left);
   void wake(Ctx& ctx, Host& host);
   void explain_timeout(Ctx& ctx);
   void note_change(Ctx& ctx);
@@ -209,6 +211,8 @@ struct Raft final : consensus::Service {
   LocalTime wakes_at_ = LocalTime::max();
   /// After a pause, forwarded proposals wait until this time.
   LocalTime proposes_from_{};
+  /// Until this time after its start, a second connection shortens the election timeout.
+  LocalTime advances_until_ = LocalTime::min();
   NodeId known_leader_ = kNobody;
   bool is_leaving_ = false;
 

@@ -32,8 +32,7 @@ bool Server::accepts_term(Host& host, NodeId from, const Message& message, Term 
     return vote != nullptr && has(Bug::counts_late_votes);
   }
   // Thesis 4.2.3: a server that hears its leader lets no candidate disturb it.
-  const bool hears_leader =
-      is_leader() || (leader() != kNobody && host.now() - heard_leader_ < rules_.election_timeout);
+  const bool hears_leader = is_leader() || (leader() != kNobody && host.now() < trusts_leader_until_);
   if (request != nullptr && !request->is_transfer && rules_.checks_quorum && hears_leader) return false;
   // Thesis 9.6: the term of a pre-vote has not begun.
   if (request != nullptr ? request->is_pre_vote : vote != nullptr && vote->is_pre_vote && vote->is_granted)
@@ -60,6 +59,7 @@ void Server::answer_old_term(Host& host, NodeId from, const Message& message) co
 void Server::follow(Host& host, NodeId leader) {
   if (leader != kNobody || is_leader()) {
     heard_leader_ = host.now();
+    trusts_leader_until_ = heard_leader_ + rules_.election_timeout;
     restart_election_timer(host);
   }
   role_ = Follower{leader};

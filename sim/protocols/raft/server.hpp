@@ -93,11 +93,11 @@ struct Follower {
 };
 
 struct PreCandidate {
-  NodeSet granted{};
+  NodeSet granted{}, refused{};
 };
 
 struct Candidate {
-  NodeSet granted{};
+  NodeSet granted{}, refused{};
 };
 
 struct Leader {
@@ -142,6 +142,11 @@ class Server {
 
   void set_rules(const Rules& rules) { rules_ = rules; }
   void wake(Host& host);
+  /// etcd counts ticks. A pause makes a server miss them (`by` > 0), and a start skips some (`by` < 0).
+  void shift_election(Duration by) {
+    election_due_ += by;
+    trusts_leader_until_ += by;
+  }
   /// Acts as if the election timeout had passed.
   void time_out(Host& host);
   template <class M>
@@ -181,6 +186,7 @@ class Server {
   bool may_stand() const;
   void stand(Host& host, bool is_transfer);
   void ask_voters(Host& host, const RequestVote& request) const;
+  void count_refusal(Host& host, NodeId from, const Vote& vote);
   void become_leader(Host& host);
   void handle(Host& host, NodeId from, const RequestVote& request);
   void handle(Host& host, NodeId from, const Vote& vote);
@@ -219,7 +225,7 @@ class Server {
   Rules rules_;
   Persistent state_;
   Role role_;
-  LocalTime election_due_{}, heard_leader_{};
+  LocalTime election_due_{}, heard_leader_{}, trusts_leader_until_{};
 };
 
 }  // namespace netsplit::raft

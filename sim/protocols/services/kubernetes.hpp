@@ -61,6 +61,9 @@ struct ListPods {
   static constexpr std::string_view spanish =
       "una consulta de la lista de pods|consultas de la lista de pods";
   bool is_ready_only = false;
+  /// Asks for every pod that has a node, also a terminating one.
+  bool includes_all = false;
+  static std::size_t wire_bytes() { return 1; }
 };
 struct Api {
   static constexpr std::string_view name = "kubernetes-api";
