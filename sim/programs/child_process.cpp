@@ -104,8 +104,8 @@ int ChildProcess::end() {
   return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
 }
 
-void ChildProcess::write(std::string_view bytes, Duration patience) {
-  deadline_ = std::chrono::steady_clock::now() + patience;
+void ChildProcess::write(std::string_view bytes) {
+  since_write_ = OwnTime(child_);
   unsent_ += bytes;
   send_some();
 }
@@ -121,7 +121,7 @@ void ChildProcess::receive_errors() {
   if (errors_.size() > kMostErrorBytes) errors_.resize(kMostErrorBytes);
 }
 
-ChildProcess::Reading ChildProcess::read_line(std::string& line) {
+ChildProcess::Reading ChildProcess::read_line(std::string& line, Duration patience) {
   constexpr int kPollMilliseconds = 50;
   for (std::size_t searched = 0;;) {
     if (const std::size_t end = received_.find('\n', searched); end <= kLongestLine) {
@@ -131,14 +131,10 @@ ChildProcess::Reading ChildProcess::read_line(std::string& line) {
     }
     searched = received_.size();
     if (searched > kLongestLine) return Reading::too_long;
-    const auto before = std::chrono::steady_clock::now();
-    if (before > deadline_) return Reading::late;
+    if (since_write_.elapsed() > patience) return Reading::late;
     std::array<pollfd, 3> files{
         {{output_, POLLIN, 0}, {error_output_, POLLIN, 0}, {unsent_.empty() ? -1 : input_, POLLOUT, 0}}};
     poll(files.data(), files.size(), kPollMilliseconds);
-    // Time during which this process was suspended does not count.
-    if (const auto waited = std::chrono::steady_clock::now() - before; waited > std::chrono::seconds{1})
-      deadline_ += waited;
     if (files[2].revents != 0) send_some();
     if (files[1].revents != 0) receive_errors();
     if (files[0].revents != 0 && !receive_from(output_, received_)) return Reading::ended;

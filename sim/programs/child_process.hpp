@@ -4,7 +4,6 @@
 
 #include <sys/types.h>
 
-#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -12,6 +11,7 @@
 #include <utility>
 
 #include "sim/base/time.hpp"
+#include "sim/programs/own_time.hpp"
 
 namespace netsplit::programs {
 
@@ -29,9 +29,10 @@ class ChildProcess {
 
   /// False after a fork(). The new process must then only destroy this object.
   bool is_own() const;
-  /// Queues the bytes, and sets the deadline of the following reads.
-  void write(std::string_view bytes, Duration patience);
-  Reading read_line(std::string& line);
+  /// Queues the bytes.
+  void write(std::string_view bytes);
+  /// `patience` limits the child's OwnTime since the last write().
+  Reading read_line(std::string& line, Duration patience);
   /// Returns the start of what it has written to standard error since the last call.
   std::string take_errors() { return std::exchange(errors_, {}); }
   /// Kills it, and returns its exit code as a shell would.
@@ -45,7 +46,7 @@ class ChildProcess {
   /// Sockets. The child's group is killed when the lifeline closes.
   int input_ = -1, output_ = -1, error_output_ = -1, lifeline_ = -1;
   std::string unsent_, received_, errors_;
-  std::chrono::steady_clock::time_point deadline_;
+  OwnTime since_write_;
 };
 
 }  // namespace netsplit::programs

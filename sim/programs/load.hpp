@@ -21,7 +21,8 @@ enum class Remark : std::uint8_t { printed, warning };
 struct LoadOptions {
   /// Called on the thread that simulates, also in a worker process. It must not call a program.
   std::function<void(Remark, const UserText&)> tell{};
-  /// The longest wait for an answer. The declaration may take three times as long.
+  /// The longest time that a program may compute or sleep before it answers. The declaration may take three
+  /// times as long.
   Duration patience = std::chrono::seconds{10};
 };
 

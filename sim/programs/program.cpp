@@ -128,12 +128,13 @@ Line Program::start() {
   process_ = std::make_unique<ChildProcess>(command_, programs_folder() + "/modules");
   first_id_ = next_id_;
   drops_.clear();
-  process_->write("", 3 * options_.patience);
+  long_handler_.clear();
+  process_->write("");
   const bool is_first_start = declaration_.is_null();
   while (true) {
-    const std::string text = next_line();
+    const std::string text = next_line(3 * options_.patience);
     Line line = parse_line(text);
-    if (line.contains("timeout")) give_up(say(kStuck, excerpt(text_at(line, "timeout"))));
+    if (note_long_handler(line)) continue;
     if (pass_on_warning(line)) continue;
     if (!line.contains("netsplit")) {
       if (is_first_start) show(line.contains("print") ? text_at(line, "print") : text, text_at(line, "at"));
@@ -159,11 +160,18 @@ void Program::give_up(const UserText& why) {
   throw CheckFailed(why);
 }
 
-std::string Program::next_line() {
+/// The program's own watch counts real time, so its report alone proves no endless loop.
+bool Program::note_long_handler(const Line& line) {
+  if (line.contains("timeout")) long_handler_ = excerpt(text_at(line, "timeout"));
+  return line.contains("timeout");
+}
+
+std::string Program::next_line(Duration patience) {
   std::string line;
-  switch (process_->read_line(line)) {
+  switch (process_->read_line(line, long_handler_.empty() ? patience : patience / 2)) {
     case ChildProcess::Reading::line: return line;
-    case ChildProcess::Reading::late: give_up(say(kSilent));
+    case ChildProcess::Reading::late:
+      give_up(long_handler_.empty() ? say(kSilent) : say(kStuck, long_handler_));
     case ChildProcess::Reading::too_long: give_up(say(kHugeLine, kLongestLine >> 20U));
     case ChildProcess::Reading::ended: break;
   }
@@ -176,13 +184,13 @@ std::string Program::next_line() {
 std::string Program::ask(const Question& question) {
   ensure_process();
   ++asked_;
+  long_handler_.clear();
   process_->write(
-      fmt::format("{}{{\"id\":{},{}\n", std::exchange(drops_, {}), question.id, question.event.substr(1)),
-      options_.patience);
-  std::string answer = next_line();
-  for (; !answer.starts_with('['); answer = next_line()) {
+      fmt::format("{}{{\"id\":{},{}\n", std::exchange(drops_, {}), question.id, question.event.substr(1)));
+  std::string answer = next_line(options_.patience);
+  for (; !answer.starts_with('['); answer = next_line(options_.patience)) {
     const Line line = parse_line(answer);
-    if (line.contains("timeout")) give_up(say(kStuck, excerpt(text_at(line, "timeout"))));
+    if (note_long_handler(line)) continue;
     if (pass_on_warning(line)) continue;
     if (!line.contains("print")) give_up(say(kStrayLine, excerpt(answer)));
     if (question.shows_prints) show(text_at(line, "print"), text_at(line, "at"));

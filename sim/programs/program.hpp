@@ -63,7 +63,8 @@ class Program {
  private:
   Line start();
   void ensure_process();
-  std::string next_line();
+  bool note_long_handler(const Line& line);
+  std::string next_line(Duration patience);
   [[noreturn]] void give_up(const UserText& why);
   void show(std::string_view text, const std::string& place);
   /// False if the line is no warning.
@@ -73,6 +74,8 @@ class Program {
   std::string command_;
   LoadOptions options_;
   std::unique_ptr<ChildProcess> process_;
+  /// The place at which the program has reported a long handler since the last question. May be empty.
+  std::string long_handler_;
   Line declaration_;
   std::vector<std::string> files_;
   std::uint64_t hash_ = 0, first_id_ = 1, next_id_ = 1, asked_ = 0;

@@ -49,4 +49,24 @@ TEST_CASE("a program that never answers is given up, even if it keeps writing") 
         "the program did not answer in time. Look for an endless loop, or for output that is not flushed");
 }
 
+TEST_CASE("a program's own report of a long handler does not end it") {
+  const Program program(R"(echo '{"timeout": "a.py:1"}'; echo '{"netsplit": 1, "name": "slow"}'; cat)", {});
+  CHECK(program.declaration().at("name") == "slow");
+}
+
+TEST_CASE("waiting for a processor does not count against a program") {
+  // At this priority, it gets about a tenth of a processor that it shares.
+  constexpr const char* kOneProcessor =
+      "import os, time; os.sched_setaffinity(0, {min(os.sched_getaffinity(0))})";
+  const ChildProcess rival(fmt::format("python3 -c '{}\nwhile True: pass'", kOneProcessor), "");
+  ChildProcess starved(
+      fmt::format(
+          "python3 -c '{}; os.nice(10); end = time.time() + 3\nwhile time.time() < end: pass\nprint()'",
+          kOneProcessor),
+      "");
+  starved.write("");
+  std::string line;
+  CHECK(starved.read_line(line, std::chrono::seconds{2}) == ChildProcess::Reading::line);
+}
+
 }  // namespace remote_node_test
