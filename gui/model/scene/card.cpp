@@ -160,7 +160,7 @@ class CardContent {
 
   UserText word_below() const {
     if (condition_) return condition_->words;
-    if (!look_.state.empty()) return look_.state;
+    if (!look_.state.empty()) return cast_.shown(look_.state);
     const bool is_title =
         std::ranges::any_of(look_.titles, [&](const NodeTitle& t) { return t.word == look_.badge; });
     return !has_flag() || is_title ? say(kRoleWords[static_cast<std::size_t>(card_.role)]) : look_.badge;

@@ -345,7 +345,7 @@ int make_new(const Arguments& arguments, const Terminal& terminal) {
   const fs::path root = arguments.value("--dir").value_or(".");
   if (kind == "exercise" || arguments.has("--language")) {
     check_name(arguments.words()[1]);
-    const NewProgram made = new_program(arguments);
+    const NewProgram made = new_program(arguments, terminal.language);
     write_files(made.files, terminal);
     print(terminal, format(terminal.language, kNewNext, terminal.program, "run",
                            made.run_words + terminal.language_flag));

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <fstream>
 #include <iterator>
+#include <sstream>
 
 #include "sim/base/say.hpp"
 #include "sim/base/shell_word.hpp"
@@ -38,9 +39,16 @@ std::string program_template(const std::string& name) {
   return {std::istreambuf_iterator<char>(file), {}};
 }
 
+/// Each line of the table has a sentence of a skeleton, a tab and its translation.
+void translate_comments(std::string& skeleton) {
+  std::istringstream table(program_template("exercises/spanish.tsv"));
+  for (std::string english, spanish; std::getline(table, english, '\t') && std::getline(table, spanish);)
+    replace_all(skeleton, english, spanish);
+}
+
 }  // namespace
 
-NewProgram new_program(const Arguments& arguments) {
+NewProgram new_program(const Arguments& arguments, Language of_comments) {
   const std::string &kind = arguments.words()[0], &name = arguments.words()[1];
   const std::string wish = arguments.value("--language").value_or("python");
   const auto* const language =
@@ -62,6 +70,7 @@ NewProgram new_program(const Arguments& arguments) {
   NewProgram made;
   for (const std::string& extension : {std::string(language->extension), std::string(".json")}) {
     std::string text = program_template(stem + extension);
+    if (is_exercise && of_comments == Language::spanish && extension != ".json") translate_comments(text);
     if (!is_exercise) {
       replace_all(text, "my-" + kind, name);
       replace_all(text, camel_case("my-" + kind), camel_case(name));

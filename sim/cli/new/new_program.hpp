@@ -21,6 +21,6 @@ struct NewProgram {
 };
 
 /// Requires a valid name. Throws BadInput.
-NewProgram new_program(const Arguments& arguments);
+NewProgram new_program(const Arguments& arguments, Language of_comments);
 
 }  // namespace netsplit::cli
