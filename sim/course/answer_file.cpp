@@ -35,8 +35,6 @@ constexpr Text kBrokenRows{
 constexpr auto kAnswerColumns = answer_words::columns;
 /// Version 0.1.0 wrote no ids.
 constexpr std::size_t kRequiredColumns = 8;
-/// A lesson's table has about 1 kB.
-constexpr std::uintmax_t kLargestTable = 4'000'000;
 
 bool begins_with(const std::string& cell, const Text& words) {
   return cell.starts_with(words.en) || cell.starts_with(words.es);
@@ -153,12 +151,18 @@ std::string answer_table(const std::string& who, const Course& course, const Pro
 
 std::vector<SavedAnswer> read_answer_table(const std::string& file, Problems& problems) {
   std::error_code unreadable;
-  const std::uintmax_t size = std::filesystem::file_size(file, unreadable);
-  if (!unreadable && size > kLargestTable) {
+  return read_answer_text(
+      std::filesystem::is_regular_file(file, unreadable) ? saved_text(file, kLargestTable) : "", file,
+      problems);
+}
+
+std::vector<SavedAnswer> read_answer_text(const std::optional<std::string>& text, const std::string& file,
+                                          Problems& problems) {
+  if (!text) {
     problems.add({file, {}, {}, say(kLargeTable), say(kLargeTableHint), Severity::warning});
     return {};
   }
-  std::vector<Cells> rows = csv_rows(saved_text(file, kLargestTable).value_or(""));
+  std::vector<Cells> rows = csv_rows(*text);
   std::optional<ColumnPlaces> places;
   std::vector<SavedAnswer> answers;
   std::size_t broken = 0;

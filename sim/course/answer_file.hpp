@@ -33,10 +33,18 @@ struct SavedAnswer {
   bool is_late = false;
   /// The file marks it as given for an earlier version.
   bool is_earlier = false;
+
+  /// It answers a sheet, whose code is `given.run`.
+  bool is_exercise() const { return scenario.starts_with(kAssignmentPrefix); }
 };
 
 /// Reads a table in either language, also after a spreadsheet has saved it. Any other file gives a warning
 /// and no rows.
 std::vector<SavedAnswer> read_answer_table(const std::string& file, Problems& problems);
+/// The same for a text in UTF-8. No text means that the file is larger than kLargestTable.
+std::vector<SavedAnswer> read_answer_text(const std::optional<std::string>& text, const std::string& file,
+                                          Problems& problems);
+/// A lesson's table has about 1 kB. Unit: bytes.
+inline constexpr std::size_t kLargestTable = 4'000'000;
 
 }  // namespace netsplit::course

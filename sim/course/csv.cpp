@@ -18,13 +18,16 @@ std::string quoted_cell(std::string_view text) {
   return field.starts_with('"') ? field : '"' + field + '"';
 }
 
+}  // namespace
+
 std::vector<Cells> split_rows(std::string_view text, char separator) {
   std::vector<Cells> rows(1, Cells(1));
   bool is_quoted = false;
   for (std::size_t i = 0; i < text.size(); ++i) {
     const char c = text[i];
     if (c == '"' && is_quoted && text.substr(i + 1).starts_with('"')) rows.back().back() += text[i++];
-    else if (c == '"' && (is_quoted || rows.back().back().empty())) is_quoted = !is_quoted;
+    else if (c == '"' && (is_quoted || rows.back().back().empty() || rows.back().back() == " "))
+      is_quoted = !is_quoted;
     else if (!is_quoted && c == separator) rows.back().emplace_back();
     else if (!is_quoted && (c == '\n' || c == '\r')) rows.emplace_back(1);
     else rows.back().back() += c;
@@ -35,8 +38,6 @@ std::vector<Cells> split_rows(std::string_view text, char separator) {
   });
   return rows;
 }
-
-}  // namespace
 
 std::optional<std::string> saved_text(const std::string& file, std::size_t most_bytes) {
   if (std::error_code none; std::filesystem::file_size(file, none) > most_bytes) return {};

@@ -16,8 +16,9 @@ inline constexpr const char* kByteOrderMark = "\xEF\xBB\xBF";
 
 /// A file in UTF-8, UTF-16 or Windows-1252, as UTF-8. Nothing if it is no regular file, or has more bytes.
 std::optional<std::string> saved_text(const std::string& file, std::size_t most_bytes);
-/// RFC 4180, with any line end. The first comma, semicolon or tab of the text is the separator. Leaves out
-/// empty rows.
+/// RFC 4180, with any line end. Leaves out empty rows.
+std::vector<Cells> split_rows(std::string_view text, char separator);
+/// The same for a table that netsplit wrote. Its first comma, semicolon or tab is the separator.
 std::vector<Cells> csv_rows(std::string_view text);
 /// Without blanks around it, and without the apostrophe that keeps a spreadsheet from computing it.
 std::string plain_cell(const std::string& cell);

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <cmath>
 #include <filesystem>
+#include <sstream>
 
 #include "sim/base/ascii.hpp"
+#include "sim/base/encoding.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/answer_file.hpp"
@@ -79,6 +81,29 @@ bool lacks_answers(const LessonRun& part, const Progress& progress) try {
              [](const Bookmark& stop) { return stop.question.has_value(); });
 } catch (const BadInput&) {
   return true;
+}
+
+/// Whether the source loads a file from its own folder, which is not handed in.
+bool loads_neighbour(std::string_view source, const std::filesystem::path& file) {
+  const auto is_beside = [&](const std::string& name) {
+    std::error_code none;
+    return !name.starts_with("netsplit.") && name != file.filename() &&
+           std::filesystem::is_regular_file(file.parent_path() / name, none);
+  };
+  while (!source.empty()) {
+    std::string line(take_line(source));
+    std::ranges::replace_if(line, [](char c) { return c == ',' || c == '(' || c == '"'; }, ' ');
+    std::istringstream words(line.substr(0, line.find('#')));
+    std::string verb;
+    words >> verb;
+    const bool is_import = file.extension() != ".exs" && (verb == "import" || verb == "from");
+    for (std::string name; words >> name && name != "import";) {
+      if (verb.starts_with("Code.") && is_beside(name)) return true;
+      std::ranges::replace(name, '.', '/');
+      if (is_import && (is_beside(name + ".py") || is_beside(name + "/__init__.py"))) return true;
+    }
+  }
+  return false;
 }
 
 }  // namespace
@@ -193,24 +218,22 @@ GivenAnswer time_answer(Duration time) {
 }
 
 std::optional<std::size_t> option_by_words(const Handout::Field& field, const GivenAnswer& answer) {
-  const auto squeezed = [](const std::string& text) {
-    std::string letters = lower_case(text);
-    std::erase(letters, ' ');
-    return letters;
-  };
-  const std::string said = squeezed(answer.answer.en);
-  std::optional<std::size_t> found;
-  for (std::size_t i = 0; i < field.options.size(); ++i)
-    if ((said == squeezed(field.options[i].en) || said == squeezed(field.options[i].es)) &&
-        (!found || answer.option_id == fmt::to_string(i + 1)))
-      found = i;
-  return found;
+  std::vector<std::vector<std::string>> wordings;
+  for (const UserText& option : field.options) {
+    wordings.push_back({option.en, option.es});
+    // Two options may have the same words.
+    if (answer.option_id == fmt::to_string(wordings.size()) &&
+        std::ranges::count(wordings.back(), answer.answer.en) != 0)
+      return wordings.size() - 1;
+  }
+  return closest_option(answer.answer.en, wordings);
 }
 
 std::optional<GivenAnswer> program_answer(const std::string& file) {
   const std::string extension = lower_case(std::filesystem::path(file).extension().string());
   const std::string source = saved_text(file, kLargestProgram).value_or("");
-  if (source.empty() || (extension != ".py" && extension != ".exs")) return {};
+  if (source.empty() || (extension != ".py" && extension != ".exs") || loads_neighbour(source, file))
+    return {};
   return GivenAnswer{.option_id = extension, .answer = both(source)};
 }
 

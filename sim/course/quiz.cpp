@@ -6,8 +6,10 @@
 
 #include "sim/base/ascii.hpp"
 #include "sim/base/say.hpp"
+#include "sim/course/person.hpp"
 #include "sim/course/reader.hpp"
 #include "sim/report/typed_answer.hpp"
+#include "sim/scenario/latin_letters.hpp"
 #include "sim/scenario/title.hpp"
 #include "sim/words/words.hpp"
 
@@ -31,6 +33,20 @@ void fill_languages(Quiz::Item& item) {
   item.answer.right = in_both_languages(item.answer.right);
   if (auto* options = std::get_if<std::vector<Question::Option>>(&question.answer))
     for (Question::Option& option : *options) option.says = in_both_languages(option.says);
+}
+
+std::string without_blanks(std::string_view text) {
+  std::string letters = tidy_spaces(text);
+  std::erase(letters, ' ');
+  return letters;
+}
+
+std::vector<std::string> wordings_of(const UserText& text, const Scenario& scenario) {
+  std::vector<std::string> all;
+  for (const Language language : {Language::english, Language::spanish})
+    all.insert(all.end(),
+               {text.in(language), with_display_words(text.in(language), scenario.words, language)});
+  return all;
 }
 
 }  // namespace
@@ -70,30 +86,40 @@ bool is_near(std::int64_t number, const Value& truth, const Question::Number& qu
 }
 
 bool is_text_of(std::string_view text, const UserText& known, const Scenario& scenario) {
-  const std::string wanted = lower_case(text);
-  const auto fits = [&](Language language) {
-    const std::string& plain = known.in(language);
-    return wanted == lower_case(plain) ||
-           wanted == lower_case(with_display_words(plain, scenario.words, language));
-  };
-  return fits(Language::english) || fits(Language::spanish);
+  return closest_option(text, {wordings_of(known, scenario)}).has_value();
+}
+
+std::optional<std::size_t> closest_option(std::string_view text,
+                                          const std::vector<std::vector<std::string>>& options) {
+  using Folding = std::string (*)(std::string_view);
+  const Folding foldings[] = {
+      [](std::string_view words) { return std::string(words); }, without_blanks,
+      [](std::string_view words) { return without_blanks(strict_name(words)); },
+      [](std::string_view words) { return without_blanks(in_plain_letters(strict_name(words))); }};
+  for (const Folding fold : foldings) {
+    std::vector<std::size_t> found;
+    for (std::size_t i = 0; i < options.size(); ++i)
+      if (std::ranges::count(options[i], fold(text), fold) != 0) found.push_back(i);
+    if (!found.empty()) return found.size() == 1 ? std::optional(found.front()) : std::nullopt;
+  }
+  return {};
 }
 
 std::optional<Guess> read_guess(std::string_view text, const Question& question, const Scenario& scenario) {
+  std::vector<std::vector<std::string>> wordings;
   if (const auto* options = std::get_if<std::vector<Question::Option>>(&question.answer)) {
-    for (std::size_t i = 0; i < options->size(); ++i)
-      if (is_text_of(text, (*options)[i].says, scenario)) return i;
-    return {};
+    for (const Question::Option& option : *options) wordings.push_back(wordings_of(option.says, scenario));
+    return closest_option(text, wordings);
   }
   if (std::holds_alternative<Question::Number>(question.answer)) return std::string(text);
   const auto& names = scenario.node_names;
-  // Nodes "a" and "A" may both exist.
-  auto found = std::find(names.begin(), names.end(), text);
-  if (found == names.end())
-    found = std::find_if(names.begin(), names.end(),
-                         [&](const std::string& name) { return is_text_of(text, both(name), scenario); });
-  if (found == names.end()) return {};
-  return NodeId{static_cast<std::uint32_t>(found - names.begin())};
+  if (const auto exact = std::ranges::find(names, text); exact != names.end())
+    return NodeId{static_cast<std::uint32_t>(exact - names.begin())};
+  wordings.reserve(names.size());
+  for (const std::string& name : names) wordings.push_back(wordings_of(both(name), scenario));
+  const auto found = closest_option(text, wordings);
+  if (!found) return {};
+  return NodeId{static_cast<std::uint32_t>(*found)};
 }
 
 UserText words_of(const Guess& guess, const Question& question, const Scenario& scenario) {

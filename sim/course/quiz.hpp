@@ -39,6 +39,10 @@ UserText words_of(const Guess& guess, const Question& question, const Scenario& 
 /// Whether `text` is `known` in some language, with or without the scenario's display names. Case does not
 /// count.
 bool is_text_of(std::string_view text, const UserText& known, const Scenario& scenario);
+/// Finds the option that has this text among its wordings. An exact match comes first. Then it ignores
+/// blanks, case and accents, in this order. Nothing if several options fit equally well.
+std::optional<std::size_t> closest_option(std::string_view text,
+                                          const std::vector<std::vector<std::string>>& options);
 
 bool has_questions(const Scenario& scenario);
 

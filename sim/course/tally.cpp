@@ -1,16 +1,16 @@
 #include "sim/course/tally.hpp"
 
 #include <algorithm>
-#include <filesystem>
 #include <map>
 #include <set>
 #include <tuple>
 #include <utility>
 
-#include "sim/base/ascii.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/answer_file.hpp"
 #include "sim/course/display_names.hpp"
+#include "sim/course/hand_ins.hpp"
+#include "sim/course/person.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::course {
@@ -23,20 +23,43 @@ constexpr Text kReplacedFile{
 /// The rows of one file that name the same scenario and run.
 using RunRows = std::vector<SavedAnswer>;
 
+/// Tells namesakes apart, by Moodle's number and by the code of their sheet. Each may be unknown.
+struct Author {
+  std::string file;
+  Person submitter;
+  std::optional<std::uint64_t> sheet{};
+
+  bool may_be(const Author& other) const {
+    return !have_other_numbers(submitter, other.submitter) &&
+           (!sheet || !other.sheet || sheet == other.sheet);
+  }
+};
+
+Author author_of(const HandIn& file) {
+  Author author{file.path, submitter_of(file.path).value_or(Person{})};
+  for (const SavedAnswer& row : file.rows)
+    if (row.is_exercise()) author.sheet = row.given.run;
+  return author;
+}
+
+/// Returns the first file of that person. Adds the author if there is none.
+std::string first_file_of(const Author& author, std::vector<Author>& namesakes) {
+  const auto same =
+      std::ranges::find_if(namesakes, [&](const Author& other) { return author.may_be(other); });
+  return same != namesakes.end() ? same->file : namesakes.emplace_back(author).file;
+}
+
 /// The rows of all files, without those that a newer file of the same student replaces.
-std::vector<RunRows> counting_rows(std::vector<std::string> files, Problems& notes) {
-  std::map<std::string, std::filesystem::file_time_type> written;
-  std::error_code none;
-  for (const std::string& file : files) written[file] = std::filesystem::last_write_time(file, none);
-  std::sort(files.begin(), files.end(), [&](const std::string& a, const std::string& b) {
-    return std::tuple(written[a], a.size(), a) > std::tuple(written[b], b.size(), b);
-  });
-  files.erase(std::unique(files.begin(), files.end()), files.end());
+std::vector<RunRows> counting_rows(std::vector<HandIn> files, Problems& notes) {
+  std::ranges::reverse(files);
   std::vector<RunRows> counting;
-  std::map<std::tuple<std::string, std::string, std::optional<std::uint64_t>>, std::string> newest;
-  for (const std::string& file : files) {
-    std::vector<SavedAnswer> rows = read_answer_table(file, notes);
-    std::erase_if(rows, [](const SavedAnswer& row) { return row.scenario.starts_with(kAssignmentPrefix); });
+  std::map<std::tuple<std::string, std::string, std::optional<std::uint64_t>>, std::vector<Author>> newest;
+  for (HandIn& handed_in : files) {
+    const Author author = author_of(handed_in);
+    const std::string& file = handed_in.path;
+    std::vector<SavedAnswer>& rows = handed_in.rows;
+    notes.add(handed_in.problems);
+    std::erase_if(rows, [](const SavedAnswer& row) { return row.is_exercise(); });
     // Pages name the run only in the rows that have an answer.
     std::map<std::string, std::uint64_t> runs;
     for (const SavedAnswer& row : rows)
@@ -46,8 +69,8 @@ std::vector<RunRows> counting_rows(std::vector<std::string> files, Problems& not
     for (SavedAnswer& row : rows) {
       if (!row.given.run && !row.is_earlier && runs.contains(row.scenario))
         row.given.run = runs[row.scenario];
-      const std::string& other =
-          newest.try_emplace({lower_case(row.who), row.scenario, row.given.run}, file).first->second;
+      const std::string other =
+          first_file_of(author, newest[{identity_name(row.who), row.scenario, row.given.run}]);
       if (row.who.empty() || other == file) by_run[{row.scenario, row.given.run}].push_back(row);
       else if (!std::exchange(is_noted, true))
         notes.add(
@@ -152,8 +175,8 @@ std::size_t Tally::right() const {
   return students;
 }
 
-std::vector<Tally> tally(const Course& course, const std::vector<std::string>& files, Problems& notes) {
-  std::vector<RunRows> rows = counting_rows(files, notes);
+std::vector<Tally> tally(const Course& course, const std::vector<std::string>& places, Problems& notes) {
+  std::vector<RunRows> rows = counting_rows(read_hand_ins(places), notes);
   std::vector<Tally> tallies;
   // Lessons first: one lesson's run may be a further run of another.
   std::vector<std::vector<Tally>> by_lesson(course.lessons.size());

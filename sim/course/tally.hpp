@@ -34,7 +34,8 @@ struct Tally {
 };
 
 /// In the order of the course. Of a student's two files for the same run, the newer one counts. `notes` gets
-/// a warning for each file that does not count. Throws RunFailed.
-std::vector<Tally> tally(const Course& course, const std::vector<std::string>& files, Problems& notes);
+/// a warning for each file that does not count. `places` are those of read_hand_ins(). Throws BadInput and
+/// RunFailed.
+std::vector<Tally> tally(const Course& course, const std::vector<std::string>& places, Problems& notes);
 
 }  // namespace netsplit::course

@@ -31,8 +31,9 @@ inline constexpr Text no_handout{
 inline constexpr Text lessons_missing{
     "Your predictions count too. Answer all questions of these lessons before you save the file: {0}",
     "Sus predicciones también cuentan. Responda a todas las preguntas de estas lecciones antes de guardar el archivo: {0}"};
-inline constexpr Text no_program{"Choose a .py or .exs file of at most 30 kB.",
-                                 "Elija un archivo .py o .exs de 30 kB como máximo."};
+inline constexpr Text no_program{
+    "Choose a .py or .exs file of at most 30 kB. It must not import another file of yours.",
+    "Elija un archivo .py o .exs de 30 kB como máximo. No debe importar otro archivo suyo."};
 inline constexpr Text program_kept{
     "Your program is included. Lines: {0}. Choose it again after each edit.",
     "Su programa está incluido. Líneas: {0}. Vuelva a elegirlo tras cada cambio."};

@@ -15,6 +15,11 @@ namespace {
 constexpr Text kNoSolvableVersion{
     "none of {} random versions of the exercise has a solution; correct \"vary\"",
     "ninguna de {} versiones del ejercicio elegidas al azar tiene solución; corrija \"vary\""};
+constexpr Text kOtherName{"participant {0} is {1} in the list, but {2} in the key",
+                          "el participante {0} es {1} en la lista, pero {2} en la clave"};
+constexpr Text kOtherNameHint{
+    "if it is one person, correct the name in key.json; otherwise correct the number",
+    "si es la misma persona, corrija el nombre en key.json; si no, corrija el número"};
 constexpr int kMostVersions = 30, kMostDraws = 1000;
 
 /// One student's exercise before its run.
@@ -58,13 +63,15 @@ Json run_lot(Lot lot, const course::Lesson& lesson, const course::Exercise& patt
     course::Exercise exercise = course::version_of(pattern, lot.options);
     const auto least = least_solution(exercise);
     if (!least) continue;
-    // A student must be able to repeat the run of a puzzle, so its seed stays.
-    if (!std::holds_alternative<course::Puzzle>(exercise.kind)) exercise.run.overrides.seed = lot.seed;
+    if (std::holds_alternative<course::Mystery>(exercise.kind)) exercise.run.overrides.seed = lot.seed;
     const course::Case mystery =
         std::holds_alternative<course::Mystery>(exercise.kind) ? course::case_of(exercise) : course::Case{};
     Json result{{"task", course::to_json(course::task_of(lesson, exercise, mystery))},
                 {"set", exercise.run.overrides.sets},
                 {"least", static_cast<std::int64_t>(*least)}};
+    // Only the key gets the hidden seed of a program. A puzzle keeps its seed, because students repeat its
+    // run.
+    if (std::holds_alternative<course::Programming>(exercise.kind)) exercise.run.overrides.seed = lot.seed;
     if (const auto seed = exercise.run.overrides.seed) result.add("seed", *seed);
     return result;
   }
@@ -104,13 +111,36 @@ Key::Lesson assigned(const course::Lesson& lesson) {
   return result;
 }
 
+std::vector<std::optional<std::size_t>> find_students(const Key& key, const std::vector<Person>& listed) {
+  const course::Roster roster(key.people());
+  std::vector<std::optional<std::size_t>> found;
+  found.reserve(listed.size());
+  for (const Person& one : listed)
+    if (const auto known = found.emplace_back(roster.with_number(one.participant))) {
+      const std::string& name = key.students[*known].person.name;
+      // With anonymous submissions, the name is "Participant 417".
+      if (!course::Roster({Person{name}}).find(one, course::Likeness::rotated) &&
+          !name.ends_with(one.participant))
+        throw BadInput("--students", say(kOtherName, one.participant, shown(one.name), shown(name)),
+                       say(kOtherNameHint));
+    }
+  for (std::size_t i = 0; i < listed.size(); ++i)
+    for (const std::size_t namesake : roster.with_name(listed[i], course::Likeness::strict))
+      if (!found[i] && std::ranges::count(found, std::optional(namesake)) == 0) found[i] = namesake;
+  return found;
+}
+
 std::vector<std::string> deal(Key& key, const course::Course& course, const std::vector<Person>& people,
                               const std::function<std::uint64_t()>& random, const Crew& crew) {
   const std::size_t first = key.students.size();
   std::vector<Json> sheets;
-  for (const Person& person : people) {
+  for (const Person& person : people)
     key.students.push_back({person, random(), std::vector<Key::Version>(key.lessons.size())});
-    course::Handout handout{course.name, key.name, person.name, key.students.back().code};
+  const course::Roster roster(key.people());
+  for (std::size_t i = first; i < key.students.size(); ++i) {
+    course::Handout handout{course.name, key.name, key.students[i].person.name, key.students[i].code};
+    if (roster.with_name({handout.student}, course::Likeness::strict).size() > 1)
+      handout.student += fmt::format(" (#{})", i + 1);
     for (const Key::Lesson& lesson : key.lessons)
       if (!lesson.questions.empty()) handout.lessons.push_back(lesson.id);
     sheets.push_back(course::head_of(handout));

@@ -9,6 +9,10 @@ namespace netsplit::marks {
 /// Throws BadInput if a run of the lesson cannot be read.
 Key::Lesson assigned(const course::Lesson& lesson);
 
+/// For each listed person, the position in the key of the student with the same identity. Throws BadInput if
+/// one participant number has two names.
+std::vector<std::optional<std::size_t>> find_students(const Key& key, const std::vector<Person>& listed);
+
 /// Adds the people to the key, and returns the text of each one's sheet. Each version is run, and has a
 /// solution. Versions repeat only when the exercise has no others, or in place of one without a solution.
 /// `random` must be unknown to students. Throws BadInput.

@@ -3,236 +3,250 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <charconv>
-#include <filesystem>
 #include <set>
-#include <sstream>
 
 #include "sim/base/ascii.hpp"
-#include "sim/base/display.hpp"
 #include "sim/base/encoding.hpp"
 #include "sim/base/say.hpp"
-#include "sim/course/markup.hpp"
-#include "sim/scenario/latin_letters.hpp"
 #include "sim/scenario/problem.hpp"
 
 namespace netsplit::marks {
 namespace {
 
-constexpr Text kNoClassList{"this is not a text file of at most 4 MB",
-                            "esto no es un archivo de texto de hasta 4 MB"};
 constexpr Text kEmptyClass{"this file lists no students", "este archivo no contiene ningún estudiante"};
 constexpr Text kNoNameColumn{"{} is not a name, and no column has a known title",
                              "{} no es un nombre, y ninguna columna tiene un título conocido"};
-constexpr Text kNoNameColumnHint{"give the column of names the title Name",
-                                 "ponga el título Nombre a la columna de los nombres"};
+constexpr Text kNoNameColumnHint{
+    "write one name per line and nothing else, or give a table's column of names the title Name",
+    "escriba solo un nombre por línea o, en una tabla, titule Nombre la columna de los nombres"};
 constexpr Text kClassListHint{"save one name per line, or Moodle's grading worksheet as CSV",
                               "guarde un nombre por línea, o la hoja de calificaciones de Moodle como CSV"};
 constexpr Text kLargeClass{"a class has at most {} students", "una clase tiene como máximo {} estudiantes"};
 constexpr Text kNameTwice{"two students have the name {}", "dos estudiantes se llaman {}"};
 constexpr Text kNameTwiceHint{"add a number to one of them, or use Moodle's grading worksheet",
                               "añada un número a uno de ellos, o use la hoja de calificaciones de Moodle"};
-constexpr Text kNoWorksheet{
-    "this table lacks a column Identifier, Grade or Maximum grade",
-    "a esta tabla le falta la columna Identificador, Calificación o Calificación máxima"};
-constexpr Text kWorksheetHint{
-    "give the assignment a grade in points, and download its grading worksheet in English or Spanish",
-    "califique la tarea por puntuación y descargue su hoja de calificaciones en español o en inglés"};
-constexpr Text kNoMaximum{"row {} has no maximum grade", "la fila {} no tiene calificación máxima"};
+constexpr Text kNotAStudent{"{} does not look like the name of one student",
+                            "{} no parece el nombre de un estudiante"};
+constexpr Text kNotAStudentHint{
+    "delete headings and sums, and remove student numbers and remarks from the names",
+    "borre los encabezados y los totales, y quite de los nombres las matrículas y las observaciones"};
+constexpr Text kMayBeHeading{"{} could be a heading or a name", "{} podría ser un encabezado o un nombre"};
+constexpr Text kMayBeHeadingHint{
+    "delete it if it is a heading; otherwise add a first line with the word Name",
+    "bórrelo si es un encabezado; si no, añada una primera línea con la palabra Nombre"};
+constexpr Text kMayBeColumns{"{} could be one name or two columns", "{} podría ser un nombre o dos columnas"};
+constexpr Text kMayBeColumnsHint{"add a first line with titles, such as Surname,Name or Name,Group",
+                                 "añada una primera línea con títulos, como Apellidos,Nombre o Nombre,Grupo"};
+constexpr Text kTooManyCells{"the row {} has more cells than there are titles",
+                             "la fila {} tiene más celdas que títulos"};
+constexpr Text kTooManyCellsHint{
+    "give each column a title, and put a name with a comma in quotes",
+    "ponga un título a cada columna, y escriba entre comillas los nombres con coma"};
+constexpr Text kRowWithoutName{"the row {} has no name", "la fila {} no tiene nombre"};
+constexpr Text kRowWithoutNameHint{"fill in the name, or delete the row",
+                                   "escriba el nombre o borre la fila"};
+constexpr Text kWithdrawn{"the list says that {} is not enrolled", "según la lista, {} no tiene matrícula"};
+constexpr Text kWithdrawnHint{"delete that row, or its status", "borre esa fila o su estado"};
+constexpr Text kUnknownNames{"the column {} seems to have names, but its title is not known",
+                             "la columna {} parece contener nombres, pero su título es desconocido"};
+constexpr Text kUnknownNamesHint{"call it Full name, First name or Surname, or delete it",
+                                 "llámela Nombre completo, Nombre o Apellidos, o bórrela"};
+constexpr Text kSeveralRoles{"the column {} has several roles, so the list may include teachers",
+                             "la columna {} tiene varios roles, así que la lista puede incluir docentes"};
+constexpr Text kSeveralRolesHint{"delete their rows, or that column", "borre sus filas o esa columna"};
+constexpr Text kGarbledName{"the letters of {} are garbled", "{} tiene caracteres mal codificados"};
+constexpr Text kGarbledNameHint{"export the list again, as CSV in UTF-8",
+                                "vuelva a exportar la lista como CSV en UTF-8"};
 
-constexpr std::size_t kLargestList = 4'000'000;
-using Table = std::vector<course::Cells>;
+/// Words of headings, sums and remarks. Each has a blank on both sides.
+constexpr std::string_view kHeadingWords =
+    " group grupo grup total class clase course curso lista listado roster section seccion semester semestre cuatrimestre asignatura turno "
+    "students alumnos alumnas estudiantes matriculados profesor profesora professor teacher instructor lab laboratorio practicas pagina "
+    "name nombre surname apellidos average promedio and dropped withdrawn ";
 
-std::string text_of_list(const std::string& file) {
-  const auto text = course::saved_text(file, kLargestList);
-  if (!text || text->find('\0') != std::string::npos)
-    throw BadInput(printable(file), say(kNoClassList), say(kClassListHint));
-  if (course::csv_rows(*text).empty()) throw BadInput(printable(file), say(kEmptyClass), say(kClassListHint));
-  return *text;
+bool looks_like_name(const std::string& text) {
+  constexpr std::size_t kMostWords = 12, kMostBytes = 500;
+  if (text.size() > kMostBytes) return false;
+  const std::vector<std::string> words = course::name_words(text);
+  const auto is_heading = [](const std::string& word) {
+    return kHeadingWords.find(" " + word + " ") != std::string_view::npos;
+  };
+  return text.find_first_of(";@:|{[\\") == std::string::npos && std::ranges::count(text, ',') <= 1 &&
+         std::ranges::count_if(text, is_digit) <= 4 && words.size() <= kMostWords && !words.empty() &&
+         !is_digit(words[0][0]) && std::ranges::none_of(words, is_heading);
 }
 
-Table rectangular(Table rows) {
-  for (course::Cells& row : rows) row.resize(rows.front().size());
-  return rows;
+/// These signs appear if UTF-8, Mac Roman or a DOS code page is read as Windows-1252.
+bool is_garbled(const std::string& name) {
+  constexpr std::string_view kSigns[] = {"Ã\xC2", "\uFFFD", "?", "–", "—", "‡", "¤", "‚", "¢", "¡"};
+  return std::ranges::any_of(kSigns, [&](std::string_view sign) {
+    return name.find(sign) < name.find(" " + std::string(sign) + " ");
+  });
 }
 
-std::optional<std::size_t> column_called(const Table& table, std::initializer_list<std::string_view> titles) {
-  for (const std::string_view title : titles)
-    for (std::size_t column = 0; column < table.front().size(); ++column)
-      if (plain_name(table.front()[column]) == title) return column;
-  return {};
+/// Canvas and Blackboard add such rows to their gradebooks.
+bool is_platform_row(const std::string& plain_name, const course::Cells& row) {
+  return plain_name == "points-possible" || plain_name == "student-test" ||
+         plain_name.ends_with("-previewuser") ||
+         (plain_name.empty() && std::ranges::count(row, "Manual Posting") != 0);
 }
 
-std::optional<std::size_t> identifier_column(const Table& table) {
-  return column_called(table, {"identifier", "identificador"});
+bool says_withdrawn(const std::string& cell) {
+  constexpr std::string_view kWords[] = {"dropped", "withdrawn", "waitlisted", "baja", "anulada", "retirado"};
+  return std::ranges::count(kWords, lower_case(cell)) != 0;
 }
 
-/// The column of the full name, or else those of the given name and the surnames. With anonymous submissions,
-/// the identifier is the name.
-std::vector<std::size_t> name_columns(const Table& table) {
-  if (const auto full =
-          column_called(table, {"full-name", "student-name", "nombre-completo", "nombre-y-apellidos",
-                                "apellidos-y-nombre", "apellidos-nombre"}))
-    return {*full};
-  auto name = column_called(table, {"name", "first-name", "firstname", "given-name", "nombre", "nombres",
-                                    "student", "estudiante", "alumno", "alumno-a"});
-  if (!name) name = identifier_column(table);
-  if (!name) return {};
-  std::vector<std::size_t> columns{*name};
-  for (std::size_t column = 0; column < table.front().size(); ++column)
-    for (const char* word : {"apellido", "surname", "last-name", "lastname", "family-name"})
-      if (plain_name(table.front()[column]).find(word) != std::string::npos) columns.push_back(column);
-  return columns;
+/// Removes "12. ", "3) " or a bullet.
+std::string without_list_sign(const std::string& line) {
+  const std::size_t blank = line.find(' ');
+  const std::string sign = line.substr(0, blank);
+  const bool is_sign = sign == "•" || sign == "·" || sign == "\uF0B7" || sign == "–" ||
+                       (sign.size() <= 5 && sign.find_first_not_of("0123456789.)-*") == std::string::npos);
+  return is_sign && blank != std::string::npos ? without_list_sign(line.substr(blank + 1, 1000)) : line;
 }
 
-/// Drops the lines above the titles of the columns.
-Table table_in(std::string_view text) {
-  constexpr int kMostLinesAbove = 20;
-  std::string_view rest = text;
-  for (int line = 0; line < kMostLinesAbove; ++line) {
-    const std::string_view from_here = rest;
-    if (const Table head = course::csv_rows(take_line(rest)); !head.empty() && !name_columns(head).empty())
-      return rectangular(course::csv_rows(from_here));
+class ListReader {
+ public:
+  explicit ListReader(const std::string& file) : file_(file), table_(file) {}
+
+  std::vector<Person> read() const {
+    std::vector<Person> people = table_.rows().empty() ? read_lines() : read_rows();
+    if (people.empty()) throw BadInput(printable(file_), say(kEmptyClass), say(kClassListHint));
+    // An identifier such as "A1" and "B1" is not Moodle's.
+    std::set<std::string> numbers;
+    if (!std::ranges::all_of(people, [&](const Person& one) {
+          return one.participant.empty() || numbers.insert(one.participant).second;
+        }))
+      for (Person& one : people) one.participant.clear();
+    std::set<std::pair<std::string, std::string>> seen;
+    for (const Person& one : people) {
+      if (is_garbled(one.name) && one.participant.empty()) refuse(kGarbledName, one.name, kGarbledNameHint);
+      if (!seen.emplace(course::identity_name(one.name), one.participant).second)
+        refuse(kNameTwice, one.name, kNameTwiceHint);
+    }
+    return people;
   }
-  return rectangular(course::csv_rows(text));
-}
 
-/// Nothing if the first row has no known title.
-std::optional<std::vector<Person>> people_in(const Table& table) {
-  const auto identifier = identifier_column(table);
-  const std::vector<std::size_t> columns = name_columns(table);
-  if (columns.empty()) return {};
-  std::vector<Person> people;
-  for (auto row = table.begin() + 1; row != table.end(); ++row) {
-    const std::string id = identifier ? course::plain_cell((*row)[*identifier]) : "";
-    std::string name;
-    if (*row != table.front())
-      for (const std::size_t column : columns) name += " " + (*row)[column];
-    people.push_back({course::plain_cell(name), id.substr(id.find_last_not_of("0123456789") + 1)});
+ private:
+  [[noreturn]] void refuse(const Text& message, const std::string& text, const Text& hint) const {
+    throw BadInput(printable(file_), say(message, shown(text, 80)), say(hint));
   }
-  return people;
-}
 
-/// Refuses a table, because its other columns would become part of the sheets' public names.
-std::vector<Person> people_by_line(std::string text, const std::string& file) {
-  std::erase(text, '"');
-  std::ranges::replace(text, '\t', ' ');
-  std::vector<Person> people;
-  for (std::string_view rest = text; !rest.empty();) {
-    std::string line(take_line(rest));
-    line.erase(line.find_last_not_of(",; ") + 1);
-    if (line == "sep=" || line.starts_with('#')) continue;
-    if (line.find_first_of(";@") != std::string::npos || std::ranges::count(line, ',') > 1 ||
-        std::ranges::count_if(line, is_digit) > 4)
-      throw BadInput(printable(file), say(kNoNameColumn, shown(line)), say(kNoNameColumnHint));
-    people.push_back({course::plain_cell(line)});
+  void add(Person person, std::vector<Person>& people) const {
+    if (people.size() == kMostStudents) throw BadInput(printable(file_), say(kLargeClass, kMostStudents));
+    people.push_back(std::move(person));
   }
-  return people;
-}
 
-std::optional<double> decimal_in(const std::string& cell) {
-  std::string text = course::plain_cell(cell);
-  std::ranges::replace(text, ',', '.');
-  double number = 0;
-  return std::from_chars(text.data(), text.data() + text.size(), number).ec == std::errc{}
-             ? std::optional(number)
-             : std::nullopt;
-}
+  /// Refuses a table, because its other columns would become part of the sheets' public names.
+  std::vector<Person> read_lines() const {
+    std::vector<Person> people;
+    std::vector<std::size_t> gaps;
+    for (std::string_view rest = table_.text(); !rest.empty();) {
+      std::string line(take_line(rest));
+      line.erase(line.find_last_not_of(",; \t") + 1).erase(0, line.find_first_not_of(",; \t"));
+      std::erase(line, '"');
+      const std::string name = without_list_sign(course::plain_cell(course::tidy_spaces(line)));
+      if (name == "sep=" || name.starts_with('#')) continue;
+      if (course::plain_name(name).empty()) {
+        gaps.push_back(people.size());
+        continue;
+      }
+      if (line.find_first_of(";@\t|", line.find_first_not_of("0123456789.)-*•·\t")) != std::string::npos ||
+          std::ranges::count(name, ',') > 1)
+        refuse(kNoNameColumn, name, kNoNameColumnHint);
+      add({name}, people);
+    }
+    check_commas(people);
+    for (const Person& one : people)
+      if (!looks_like_name(one.name)) refuse(kNotAStudent, one.name, kNotAStudentHint);
+    if (people.size() > 2 && stands_apart(people, gaps))
+      refuse(kMayBeHeading, people[0].name, kMayBeHeadingHint);
+    return people;
+  }
 
-std::multiset<std::string> name_words(std::string_view name) {
-  std::multiset<std::string> words;
-  std::istringstream plain(plain_name(name));
-  for (std::string word; std::getline(plain, word, '-');) words.insert(word);
-  return words;
-}
+  /// Whether the first line differs from all others. `gaps` are the numbers of people above each empty line.
+  static bool stands_apart(const std::vector<Person>& people, const std::vector<std::size_t>& gaps) {
+    const auto is_unique = [&](auto has) {
+      return has(people[0].name) && std::ranges::count_if(people, has, &Person::name) == 1;
+    };
+    return (std::ranges::count(gaps, 1U) != 0 && std::ranges::count(gaps, 2U) == 0) ||
+           is_unique([](const std::string& name) { return name.find(' ') == std::string::npos; }) ||
+           is_unique([](const std::string& name) { return name.find(',') == std::string::npos; }) ||
+           is_unique([](const std::string& name) { return std::ranges::count_if(name, is_digit) > 2; });
+  }
+
+  /// A comma may only separate the surnames from the given name: "Muñoz, Ana".
+  void check_commas(const std::vector<Person>& people) const {
+    std::multiset<std::string> seconds;
+    for (const Person& one : people) {
+      const std::size_t comma = one.name.find(',');
+      if (comma == std::string::npos) continue;
+      const std::string second = one.name.substr(comma + 1),
+                        first_word = second.substr(0, second.find(' ', 1));
+      seconds.insert(second);
+      const bool repeats = seconds.count(second) > 2 && 3 * seconds.count(second) >= people.size();
+      if (!second.starts_with(' ') || second.size() < 3 || std::ranges::any_of(first_word, is_digit) ||
+          repeats)
+        refuse(kMayBeColumns, one.name, kMayBeColumnsHint);
+    }
+  }
+
+  std::vector<Person> read_rows() const {
+    const std::vector<course::Cells>& rows = table_.rows();
+    std::vector<Person> people;
+    for (const course::Cells& row : rows) {
+      const std::string whole = fmt::to_string(fmt::join(row, " | "));
+      Person one = table_.person_in(row);
+      const std::string plain = course::plain_name(one.name);
+      if (row == rows[0] || whole.starts_with("# ") || course::plain_name(whole).empty() ||
+          is_platform_row(plain, row))
+        continue;
+      if (row.size() > rows[0].size()) refuse(kTooManyCells, whole, kTooManyCellsHint);
+      if (plain.empty()) refuse(kRowWithoutName, whole, kRowWithoutNameHint);
+      if (std::ranges::any_of(row, says_withdrawn)) refuse(kWithdrawn, one.name, kWithdrawnHint);
+      one.name = without_list_sign(one.name);
+      if (one.participant.empty() && !looks_like_name(one.name))
+        refuse(kNotAStudent, one.name, kNotAStudentHint);
+      add(std::move(one), people);
+    }
+    if (rows[0].size() == 1) check_commas(people);
+    check_other_columns(people);
+    return people;
+  }
+
+  std::set<std::string> values_in(std::size_t column) const {
+    std::set<std::string> values;
+    for (const course::Cells& row : table_.rows())
+      if (row != table_.rows()[0] && !row[column].empty()) values.insert(course::tidy_spaces(row[column]));
+    return values;
+  }
+
+  void check_other_columns(const std::vector<Person>& people) const {
+    const course::Cells& titles = table_.rows()[0];
+    if (const auto role = table_.column({"role", "roles", "rol"}); role && values_in(*role).size() > 1)
+      refuse(kSeveralRoles, titles[*role], kSeveralRolesHint);
+    const std::size_t own = table_.name_columns()[0];
+    const auto is_one_word = [](const Person& one) { return one.name.find(' ') == std::string::npos; };
+    const bool lacks_names = own == table_.identifier_column() ||
+                             2 * std::ranges::count_if(people, is_one_word) > std::ssize(people);
+    const auto is_name = [](const std::string& cell) {
+      return cell.size() > 1 && (cell[0] < 'a' || cell[0] > 'z') && std::ranges::none_of(cell, is_digit) &&
+             looks_like_name(cell);
+    };
+    const auto status = table_.column({"status", "estado"});
+    for (std::size_t column = 0; column < titles.size() && lacks_names; ++column)
+      if (const std::set<std::string> values = values_in(column);
+          column != own && column != status && values.size() > std::max<std::size_t>(people.size() / 2, 1) &&
+          std::ranges::all_of(values, is_name))
+        refuse(kUnknownNames, titles[column], kUnknownNamesHint);
+  }
+
+  std::string file_;
+  ClassTable table_;
+};
 
 }  // namespace
 
-std::string plain_name(std::string_view name) {
-  const std::string letters = in_plain_letters(name);
-  std::string plain;
-  for (std::size_t at = 0; at < letters.size(); ++at) {
-    const char c = letters[at];
-    if (c == '\xCC') ++at;  // macOS writes an accent as a character of its own.
-    else if (is_letter(c) || is_digit(c) || static_cast<unsigned char>(c) > 127) plain += c;
-    // Moodle drops apostrophes from the names of files.
-    else if (c != '\'' && !plain.empty() && plain.back() != '-') plain += '-';
-  }
-  return plain.substr(0, plain.find_last_not_of('-') + 1);
-}
-
-std::optional<std::size_t> find_person(const std::vector<Person>& all, const Person& wanted) {
-  for (std::size_t i = 0; i < all.size() && !wanted.participant.empty(); ++i)
-    if (all[i].participant == wanted.participant) return i;
-  std::optional<std::size_t> found;
-  const auto words = name_words(wanted.name);
-  for (std::size_t i = 0; i < all.size(); ++i)
-    if (name_words(all[i].name) == words && std::exchange(found, i)) return {};
-  return found;
-}
-
-std::vector<Person> read_class_list(const std::string& file) {
-  const std::string text = text_of_list(file);
-  auto people = people_in(table_in(text));
-  if (!people) people = people_by_line(text, file);
-  std::erase_if(*people, [](const Person& one) { return plain_name(one.name).empty(); });
-  if (people->empty()) throw BadInput(printable(file), say(kEmptyClass), say(kClassListHint));
-  if (people->size() > kMostStudents) throw BadInput(printable(file), say(kLargeClass, kMostStudents));
-  std::set<std::pair<std::string, std::string>> seen;
-  for (const Person& one : *people)
-    if (!seen.emplace(plain_name(one.name), one.participant).second)
-      throw BadInput(printable(file), say(kNameTwice, shown(one.name)), say(kNameTwiceHint));
-  return *people;
-}
-
-std::optional<Person> submitter_of(const std::string& path) {
-  // The first such part is Moodle's. A student chooses the later ones.
-  for (const std::filesystem::path& part : std::filesystem::path(path)) {
-    const std::string word = part.string();
-    const std::size_t end = word.find("_assignsubmission_"), begin = word.substr(0, end).rfind('_');
-    if (end != std::string::npos && begin != std::string::npos)
-      return Person{word.substr(0, begin), word.substr(begin + 1, end - begin - 1)};
-  }
-  return {};
-}
-
-Worksheet::Worksheet(const std::string& file)
-    : rows_(table_in(text_of_list(file))),
-      people_(people_in(rows_).value_or(std::vector<Person>{})),
-      feedback_(column_called(rows_, {"feedback-comments", "comentarios-de-retroalimentacion"})) {
-  const auto grade = column_called(rows_, {"grade", "calificacion"}),
-             maximum = column_called(rows_, {"maximum-grade", "calificacion-maxima"});
-  if (!grade || !maximum || !identifier_column(rows_))
-    throw BadInput(printable(file), say(kNoWorksheet), say(kWorksheetHint));
-  grade_ = *grade;
-  for (std::size_t row = 1; row < rows_.size(); ++row) {
-    const auto number = decimal_in(rows_[row][*maximum]);
-    if (!number) throw BadInput(printable(file), say(kNoMaximum, row + 1), say(kWorksheetHint));
-    maxima_.push_back(*number);
-  }
-}
-
-bool Worksheet::fill(std::size_t person, double share, const std::vector<std::string>& feedback) {
-  course::Cells& row = rows_[person + 1];
-  // Moodle reads a decimal point in every language, and reads a comment as HTML.
-  const std::string grade = fmt::format("{:.2f}", share * maxima_[person]);
-  if (!course::plain_cell(row[grade_]).empty()) return decimal_in(row[grade_]) == decimal_in(grade);
-  row[grade_] = grade;
-  if (feedback_ && course::plain_cell(row[*feedback_]).empty())
-    for (const std::string& line : feedback) row[*feedback_] += "<p>" + course::html_escaped(line) + "</p>";
-  return true;
-}
-
-std::string Worksheet::text() const {
-  std::string text = course::kByteOrderMark;
-  // Moodle's own cells stay as they are. Its "-" for a missing date must not get an apostrophe.
-  for (const course::Cells& row : rows_)
-    for (const std::string& cell : row) {
-      text += '"';
-      for (const char c : cell) text.append(c == '"' ? 2 : 1, c);
-      text += &cell == &row.back() ? "\"\r\n" : "\",";
-    }
-  return text;
-}
+std::vector<Person> read_class_list(const std::string& file) { return ListReader(file).read(); }
 
 }  // namespace netsplit::marks

@@ -1,52 +1,43 @@
 #pragma once
-// The students of a class, and the files of Moodle's activity "Assignment".
+// Reads the students of a class from a list or a table. docs/teaching/grade.md has the rules.
 
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "sim/course/csv.hpp"
+#include "sim/course/person.hpp"
 
 namespace netsplit::marks {
 
+using course::Person;
+
 inline constexpr std::size_t kMostStudents = 2000;
 
-struct Person {
-  std::string name;
-  /// Moodle's number for this person in one assignment. May be empty.
-  std::string participant{};
-};
-
-/// Lower case without accents, with hyphens between the words: "ana-munoz". Other scripts stay.
-std::string plain_name(std::string_view name);
-/// The only person with that participant number, or else with that name. The order of a name's words does not
-/// count.
-std::optional<std::size_t> find_person(const std::vector<Person>& all, const Person& wanted);
-/// Reads one name per line, or a table with a column of names. Throws BadInput.
-std::vector<Person> read_class_list(const std::string& file);
-/// The person in a path of "Download all submissions": "Ana Ruiz_417_assignsubmission_file".
-std::optional<Person> submitter_of(const std::string& path);
-
-/// Moodle's offline grading worksheet, in English or Spanish.
-class Worksheet {
+/// A file's rows from its column titles on.
+class ClassTable {
  public:
-  /// Throws BadInput.
-  explicit Worksheet(const std::string& file);
+  /// Without a known title, the table has no rows. Throws BadInput if the file is no text.
+  explicit ClassTable(const std::string& file);
 
-  /// One for each row.
-  const std::vector<Person>& people() const { return people_; }
-  /// `share` of the maximum grade. Each line of `feedback` is plain text. A grade or a comment that is
-  /// already there stays. Returns false if that grade differs.
-  bool fill(std::size_t person, double share, const std::vector<std::string>& feedback);
-  /// UTF-8 with commas, which are the defaults of Moodle's upload.
-  std::string text() const;
+  const std::string& text() const { return text_; }
+  /// Each has at least as many cells as the first one.
+  const std::vector<course::Cells>& rows() const { return rows_; }
+  /// The titles are in the form of course::plain_name().
+  std::optional<std::size_t> column(std::initializer_list<std::string_view> titles) const;
+  std::optional<std::size_t> identifier_column() const { return column({"identifier", "identificador"}); }
+  /// The given name first. With anonymous submissions, the identifier is the name.
+  const std::vector<std::size_t>& name_columns() const { return name_columns_; }
+  Person person_in(const course::Cells& row) const;
 
  private:
+  std::string text_;
   std::vector<course::Cells> rows_;
-  std::vector<Person> people_;
-  std::vector<double> maxima_;
-  std::size_t grade_ = 0;
-  std::optional<std::size_t> feedback_;
+  std::vector<std::size_t> name_columns_;
 };
+
+/// Reads one name per line, or a table with a column of names. Throws BadInput if the file could mean
+/// anything else.
+std::vector<Person> read_class_list(const std::string& file);
 
 }  // namespace netsplit::marks

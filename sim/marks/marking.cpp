@@ -9,6 +9,7 @@
 #include "sim/course/puzzle.hpp"
 #include "sim/course/quiz.hpp"
 #include "sim/marks/assign.hpp"
+#include "sim/marks/predictions.hpp"
 #include "sim/scenario/shipped.hpp"
 #include "sim/words/words.hpp"
 
@@ -44,8 +45,9 @@ course::GivenAnswer answer_in(const course::Answers& answers, const SheetField& 
   auto found = std::ranges::find(answers, field.id, &course::GivenAnswer::question_id);
   // A program may have changed the encoding of an accent.
   if (found == answers.end())
-    found = std::ranges::find(answers, plain_name(field.id),
-                              [](const course::GivenAnswer& one) { return plain_name(one.question_id); });
+    found = std::ranges::find(answers, course::plain_name(field.id), [](const course::GivenAnswer& one) {
+      return course::plain_name(one.question_id);
+    });
   return found == answers.end() ? course::GivenAnswer{} : *found;
 }
 
@@ -136,15 +138,9 @@ std::vector<Mark> mark_exercise(const course::Lesson& lesson, const Key::Version
   return {program.answer.empty() ? without_value(program) : mark_program(exercise, program, rules)};
 }
 
-/// Two runs may ask the same question, so each run counts.
-Mark mark_predictions(const Key::Lesson& lesson, const Submission& submission) {
-  std::multiset<std::string> open(lesson.questions.begin(), lesson.questions.end());
-  std::set<std::pair<std::string, std::optional<std::uint64_t>>> seen;
-  for (const course::SavedAnswer& row : submission.predictions)
-    if (!row.given.answer.empty() && !row.is_late &&
-        seen.emplace(row.given.question_id, row.given.run).second)
-      open.extract(row.given.question_id);
-  const std::size_t all = lesson.questions.size(), answered = all - open.size();
+Mark mark_predictions(const Key::Lesson& lesson, const Submission& submission,
+                      const PredictionCounter& counter) {
+  const std::size_t all = lesson.questions.size(), answered = counter.answered(lesson, submission);
   return {static_cast<double>(answered) / static_cast<double>(all), say(kPredicted, answered, all),
           answered == 0 ? Mark::State::unanswered : Mark::State::marked};
 }
@@ -235,10 +231,12 @@ Marks mark_class(const Key& key, const course::Course& course, const Submissions
     const std::size_t student = first + task / lessons, lesson = task % lessons;
     if (key.lessons[lesson].digest.empty()) return Json::array();
     const course::Lesson& today = lesson_of(key.lessons[lesson], course);
-    Key::Version version = key.students[student].versions[lesson];
+    Key::Version version =
+        key.students[submissions.of_students[student].other_sheet.value_or(student)].versions[lesson];
     if (has_changed[lesson]) version.least = 0;
     return packed_marks(mark_exercise(today, version, submissions.of_students[student].exercises, rules));
   });
+  const PredictionCounter counter(key, course);
   for (std::size_t position = 0; position < lessons; ++position) {
     const Key::Lesson& assigned = key.lessons[position];
     const course::Lesson& lesson = lesson_of(assigned, course);
@@ -247,9 +245,9 @@ Marks mark_class(const Key& key, const course::Course& course, const Submissions
       const Key::Lesson today = marks::assigned(lesson);
       add_item(marks, {lesson.number, say(kItemPredictions), 1, false}, [&](std::size_t i) {
         const Submission& own = submissions.of_students[first + i];
-        return std::ranges::max(mark_predictions(assigned, own),
-                                mark_predictions(today.questions.empty() ? assigned : today, own), {},
-                                &Mark::share);
+        return std::ranges::max(mark_predictions(assigned, own, counter),
+                                mark_predictions(today.questions.empty() ? assigned : today, own, counter),
+                                {}, &Mark::share);
       });
     }
     if (assigned.digest.empty()) continue;

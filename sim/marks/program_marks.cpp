@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
+#include <set>
 
 #include "sim/base/escape.hpp"
 #include "sim/base/say.hpp"
@@ -23,7 +24,9 @@ constexpr Text kProgramSkipped{"not marked: add --programs to run it",
                                "sin calificar: añada --programs para ejecutarlo"};
 constexpr Text kProgramUnfit{"this is not a program in Python or Elixir of at most 30 kB",
                              "esto no es un programa en Python o Elixir de 30 kB como máximo"};
-constexpr Text kProgramSlow{"the program did not finish within {} s", "el programa no terminó en {} s"};
+constexpr Text kProgramSlow{
+    "not marked: the program did not finish within {} s. Grade again when the machine is idle, or mark it by hand",
+    "sin calificar: el programa no terminó en {} s. Repita la calificación con la máquina desocupada, o califíquelo a mano"};
 constexpr Text kProgramFails{"the program fails: {}", "el programa falla: {}"};
 constexpr Text kProgramStopped{"the program crashed or exceeded a limit, and earns no points",
                                "el programa falló o superó un límite, y no obtiene puntos"};
@@ -34,8 +37,8 @@ constexpr Text kNeeded{"{}; without it, there are no points", "{}; sin ella no h
 constexpr Text kNoInterpreter{"not even a shipped program in {0} starts: {1}",
                               "no arranca ni siquiera un programa incluido en {0}: {1}"};
 constexpr Text kNoInterpreterHint{
-    "install that language and bubblewrap. Where bwrap cannot run, --no-sandbox runs the programs with your rights",
-    "instale ese lenguaje y bubblewrap. Si bwrap no puede ejecutarse, --no-sandbox ejecuta los programas con sus permisos"};
+    "install that language and bubblewrap. Ubuntu 24.04 also needs an AppArmor profile for bwrap: see docs/teaching/grade.md. Use --no-sandbox only on a disposable machine",
+    "instale ese lenguaje y bubblewrap. Ubuntu 24.04 necesita además un perfil de AppArmor para bwrap: vea docs/es/calificar.md. Use --no-sandbox solo en una máquina desechable"};
 constexpr Text kNoScratchFolder{"no temporary folder can be made here",
                                 "no se puede crear una carpeta temporal aquí"};
 
@@ -66,6 +69,10 @@ const programs::ProgramLanguage* language_of(const std::string& extension) {
   return found == std::end(programs::kProgramLanguages) ? nullptr : found;
 }
 
+/// bubblewrap 0.6 of Ubuntu 22.04 cannot limit the size of a folder, so its /tmp is read-only.
+constexpr std::string_view kSmallTmp =
+    "$(bwrap --help | grep -q -e --size && echo --size 10000000 --tmpfs || echo --dir) /tmp";
+
 /// The sandbox has /usr, the modules and the program, all read-only, and a small /tmp. It has no network.
 std::string confined_command(const std::string& file, const programs::ProgramLanguage& language,
                              const ProgramRules& rules) {
@@ -80,17 +87,21 @@ std::string confined_command(const std::string& file, const programs::ProgramLan
     command += fmt::format(" --ro-bind-try {0} {0}", path);
   std::vector<std::string> secrets = rules.secrets;
   secrets.push_back(programs::programs_folder());
+  std::set<std::string> hidden;
   for (const std::string& secret : secrets)
-    if (const std::string path =
-            std::filesystem::weakly_canonical(std::filesystem::absolute(secret)).string();
-        path.starts_with("/usr/"))
-      command += " --size 4096 --tmpfs " + shell_word(path);
+    hidden.insert(std::filesystem::weakly_canonical(std::filesystem::absolute(secret)).string());
+  // Inner paths come first, because a hidden folder is read-only.
+  for (auto path = hidden.rbegin(); path != hidden.rend(); ++path)
+    if (path->starts_with("/usr/"))
+      command += std::filesystem::is_directory(*path)
+                     ? fmt::format(" --tmpfs {0} --remount-ro {0}", shell_word(*path))
+                     : " --ro-bind /dev/null " + shell_word(*path);
   return command +
          fmt::format(
-             " --dev /dev --remount-ro /dev --size 10000000 --tmpfs /tmp --ro-bind \"$NETSPLIT_MODULES\" /modules --ro-bind {0} /program{1} --remount-ro / --chdir /tmp"
+             " --dev /dev --remount-ro /dev {4} --ro-bind \"$NETSPLIT_MODULES\" /modules --ro-bind {0} /program{1} --remount-ro / --chdir /tmp"
              " --setenv PATH /usr/local/bin:/usr/bin:/bin --setenv HOME /tmp --setenv LANG C.UTF-8 --setenv NETSPLIT_MODULES /modules"
              " --setenv PYTHONPATH /modules --setenv PYTHONHASHSEED 0 --setenv ERL_FLAGS \"$ERL_FLAGS +SDcpu 1\" {2} --nproc=64 {3} /program{1}",
-             shell_word(file), language.extension, limits, language.interpreter);
+             shell_word(file), language.extension, limits, language.interpreter, kSmallTmp);
 }
 
 /// Requires a loaded program. Returns "earned", "all" and "reason".
@@ -102,7 +113,7 @@ Json judge_program(const course::Exercise& exercise) {
     Simulation simulation(course::prepare(run));
     course::play(simulation);
     for (std::size_t e = 0; e < stated.size(); ++e)
-      failures[e] += simulation.judge().judgements()[e].as_stated ? 0 : 1;
+      failures[e] += simulation.judge().judgements()[e].is_confirmed() ? 0 : 1;
   }
   if (!programs::unused_programs().empty()) throw BadInput("", say(kProgramUnused));
   std::int64_t earned = 0, all = 0;
@@ -167,7 +178,8 @@ Mark mark_program(const course::Exercise& exercise, const course::GivenAnswer& p
   };
   const auto result =
       isolated(work, [&, end = rules.clock() + kProgramSeconds] { return rules.clock() < end; });
-  if (!result) return {.reason = say(kProgramSlow, kProgramSeconds), .remark = say(kProgramStopped)};
+  if (!result)
+    return {0, say(kProgramSlow, kProgramSeconds), Mark::State::unmarked, say(kProgramSlow, kProgramSeconds)};
   if (const Json* error = result->find("error"))
     return {.reason = say(kProgramFails, short_failure(*error)), .remark = say(kProgramStopped)};
   return {static_cast<double>(result->find("earned")->integer()) /

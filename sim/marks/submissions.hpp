@@ -10,8 +10,10 @@ struct Submission {
   /// The file with the exercises. Empty if there is none.
   std::string file{};
   course::Answers exercises{};
-  /// From all of the student's files.
-  std::vector<course::SavedAnswer> predictions{};
+  /// The position of a namesake, if the exercises answer that student's sheet.
+  std::optional<std::size_t> other_sheet{};
+  /// The rows of each file that has some.
+  std::vector<std::vector<course::SavedAnswer>> predictions{};
   /// What the teacher should look at.
   std::vector<UserText> remarks{};
 };
@@ -24,8 +26,8 @@ struct Submissions {
 };
 
 /// A file belongs to the student of its Moodle folder, or else to the one that its path or its name column
-/// names, or else to the owner of its sheet. Of two answers, the later one counts. Follows no
-/// links. Throws BadInput if `folder` is none.
-Submissions find_submissions(const std::string& folder, const Key& key);
+/// names, or else to the owner of its sheet. Of two answers, the later one counts. `place` and the errors are
+/// those of course::read_hand_ins().
+Submissions find_submissions(const std::string& place, const Key& key);
 
 }  // namespace netsplit::marks

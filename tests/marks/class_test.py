@@ -11,6 +11,8 @@ import subprocess
 import sys
 import tempfile
 import unittest
+import unittest.mock
+import zipfile
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -146,6 +148,123 @@ class Forty(Assignment):
         self.assertIn("key of another assignment", refusal)
 
 
+class Identity(Assignment):
+    def deal(self, text, code=0, course=COURSE, lessons="1"):
+        (self.home / "list.csv").write_text(text)
+        return self.netsplit("assign", course, "--lessons", lessons, "--students", "list.csv", "-o", ".", "--secret", "x", code=code)
+
+    def test_similar_names_are_two_people_and_a_repetition_changes_nothing(self):
+        self.deal("María García López\nLuis Peña\n")
+        self.assertIn("2 new sheets", self.deal("María García López\nLuis Peña\nMaría López García\nLuis Pena\n"))
+        key = (self.home / "key.json").read_text()
+        self.deal("Pena, Luis\nMARÍA  LÓPEZ GARCÍA\nMaría García López\nLuis Pen\u0303a\n")
+        self.assertEqual((self.home / "key.json").read_text(), key)
+
+    def test_a_number_tells_namesakes_apart(self):
+        first = "Identifier,Full name\nParticipant 1,Wei Zhang\n"
+        self.deal(first)
+        for expected in "1 new sheet", "0 new sheets":
+            self.assertIn(expected, self.deal(first + "Participant 2,Wei Zhang\n"))
+        self.assertIn("Wei Zhang (#2)", (self.home / "sheets/02-wei-zhang.json").read_text())
+        self.assertIn("correct the name in key.json", self.deal(first.replace("Zhang", "Li"), code=2))
+
+    def test_namesakes_may_swap_their_sheets_and_both_are_counted(self):
+        self.assign("1", ["Wei Zhang", "Wei Zhang"])
+        self.sheets.reverse()
+        for student in 0, 1:
+            self.netsplit("course", COURSE, "1", typed="2\n50\n", student=student)
+            pause = float(re.search(r"pauses for ([\d.]+)", self.sheets[student].read_text())[1])
+            file = self.hand_in(student, "abcdefgh"[math.ceil(pause) - 1] + "\n")
+            file.write_text(re.sub(r" \(#.\)", "", file.read_text()))
+        self.assertIn("with the same name", self.netsplit("grade", "answers"))
+        self.assertEqual(self.points(), [4, 4])
+        self.assertIn("of 2 right", self.netsplit("course", COURSE, "--collect", "answers"))
+        shutil.copy(file, str(file).replace("_701_", "_700_"))
+        self.netsplit("grade", "answers")
+        self.assertEqual(self.points(), [4, 0])
+
+    def test_a_grade_goes_only_to_its_own_row(self):
+        self.names = ["Ana García López", "Ana López García", "Eva Ruiz Gil"]
+        self.deal("\n".join(self.names))
+        self.sheets = sorted((self.home / "sheets").iterdir())
+        for student, typed in enumerate(["2\n50\n", "2\n\n", "2\n50\n"]):
+            self.netsplit("course", COURSE, "1", typed=typed, student=student)
+            self.hand_in(student, "")
+        listed = ["Ana López García", "García López, Ana", "Eva Gil Ruiz"]
+        rows = [[f"Participant {i}", name, "Submitted - 2 hours late", "", "4"] for i, name in enumerate(listed)]
+        save(self.home / "class.csv", [["Identifier", "Full name", "Status", "Grade", "Maximum Grade"], *rows])
+        self.assertIn("handed in late", self.netsplit("grade", "answers", "--moodle", "class.csv"))
+        self.assertEqual([row[3] for row in rows_of(self.home / "moodle.csv")[1:]], ["0.50", "1.00", ""])
+
+    def test_a_zip_file_is_read_in_memory_and_within_limits(self):
+        self.assign("1", ["José Muñoz"])
+        self.netsplit("course", COURSE, "1", typed="2\n50\n")
+        file = self.hand_in(0, "")
+        with zipfile.ZipFile(self.home / "all.zip", "w") as packed:
+            packed.write(file, file.relative_to(self.home / "answers"))
+            packed.writestr(str(self.home / "año.txt"), "x")
+        self.assertIn("año.txt", self.netsplit("grade", "all.zip"))
+        self.assertEqual((self.points(), (self.home / "año.txt").exists()), ([1], False))
+        (self.home / "cut.zip").write_bytes((self.home / "all.zip").read_bytes()[:-100])
+        self.assertIn("damaged", self.netsplit("grade", "cut.zip", code=2))
+        with zipfile.ZipFile(self.home / "large.zip", "w", zipfile.ZIP_DEFLATED) as packed:
+            for number in range(26):
+                packed.writestr(f"{number}.csv", "a" * 4_000_000)
+        self.assertIn("more than 100 MB", self.netsplit("grade", "large.zip", code=2))
+
+    def test_an_unopened_lesson_earns_nothing_and_a_sheet_hides_the_seed(self):
+        lesson = {"title": "T", "scenario": "two-halves"}
+        exercise = {"program": "Write it.", "scenario": "two-halves"}
+        lessons = [{**lesson, "name": "a", "set": {"timeout": "4s"}}, {**lesson, "name": "b"}, {**lesson, "name": "c", "exercise": exercise}]
+        (self.home / "course.json").write_text(json.dumps({"format": 2, "name": "c", "title": "C", "lessons": lessons}))
+        self.deal("Ana\n", course="course.json", lessons="1..3")
+        self.assertNotIn("seed", (self.home / "sheets/01-ana.json").read_text())
+        self.netsplit("course", "b", typed="1\na\n" * 9)
+        (self.home / "helper.py").write_text("")
+        (self.home / "mine.py").write_text("import helper\n")
+        self.assertIn("must not import", self.netsplit("course", "--assignment", "sheets/01-ana.json", typed="mine.py\n"))
+        self.netsplit("grade", "01-ana.csv")
+        self.assertEqual(rows_of(self.home / "marks.csv")[1][4:7], ["0", "1", "0"])
+
+
+class Lists(Assignment):
+    def read(self, text, code):
+        (self.home / "list.csv").write_text(text)
+        (self.home / "key.json").unlink(missing_ok=True)
+        return self.netsplit("assign", COURSE, "--lessons", "1", "--students", "list.csv", "-o", ".", code=code)
+
+    def test_these_are_read(self):
+        for text in (
+            "Alumnos\nAna Muñoz\nLuis Peña",
+            "1. Ana Muñoz\n2. Luis\u00a0Peña",
+            "Nombre del alumno,Grupo\nAna Muñoz,A\nLuis Peña,B",
+            'Identificador,"Nom complet",Estat\nParticipant 1,Ana Muñoz,x\nParticipant 2,Luis Peña,x',
+            "•\tAna Muñoz\n•\tLuis Peña",
+            "Ap. Paterno,Ap. Materno,Nombre(s)\nMuñoz,,Ana\n,Peña,Luis",
+            "| Name of the student | Group |\n|---|---|\n| Ana Muñoz | A |\n| Luis Peña | B |",
+            "First Name,Last Name\nAna,Muñoz\nLuis,Peña\nAl,Kent_PreviewUser",
+            "Nom;Prénom\nMuñoz;Ana\nPeña;Luis",
+            "Name:,Networks\nLast name,First name,Username\nMuñoz,Ana,am\nPeña,Luis,lp",
+        ):
+            self.assertIn('2 students, from "Ana Muñoz" to "Luis Peña"', self.read(text, 0))
+        for text in "Name\nMuñoz, Ana\nPeña, Luis", "Apellidos, Nombre;Grupo\nMuñoz, Ana;A\nPeña, Luis;A":
+            self.assertIn('2 students, from "Muñoz, Ana" to "Peña, Luis"', self.read(text, 0))
+
+    def test_these_are_refused(self):
+        for text, cause in (
+            ("Ana Muñoz,A\nLuis Peña,B", "two columns"),
+            ("Ana Muñoz\tA\nLuis Peña\tB", "no column has a known title"),
+            ("Name,Group\nMuñoz, Ana,A", "more cells"),
+            ("Identifier,Izena\nP1,Ana Muñoz\nP2,Luis Peña", "title is not known"),
+            ("Redes II\n\nAna Muñoz\nLuis Peña", "heading"),
+            ("Ana Muñoz\nTotal: 1", "does not look like"),
+            ("Ana Muñoz, Luis Peña and Lin Tao", "does not look like"),
+            ("Name,Status\nAna Muñoz,Dropped", "not enrolled"),
+            ("Ana MuÃ±oz", "garbled"),
+        ):
+            self.assertIn(cause, self.read(text, 2))
+
+
 class Programs(Assignment):
     def hand_in_all(self, programs):
         self.assign("program", [f"Student {n}" for n in range(len(programs))])
@@ -180,6 +299,14 @@ class Programs(Assignment):
             self.netsplit("course", "--assignment", "sheets/01-ana.json", "--answers", "answers/ana.csv", typed=typed)
             self.assertNotIn("crashed", self.netsplit("grade", "answers", "--programs", "--no-sandbox"))
             self.assertEqual(self.points(), [points])
+
+    def test_an_old_bwrap_gets_no_size_and_a_refusal_names_apparmor(self):
+        self.hand_in_all([(".py", self.solution())])
+        (self.home / "bwrap").write_text(f'#!/bin/sh\necho "$@" >{self.home}/flags\nexit 1\n')
+        (self.home / "bwrap").chmod(0o755)
+        self.enterContext(unittest.mock.patch.dict(os.environ, PATH=f"{self.home}:{os.environ['PATH']}"))
+        self.assertIn("AppArmor", self.netsplit("grade", "answers", "--programs", code=2))
+        self.assertRegex((self.home / "flags").read_text(), "^--unshare-all(?!.*--size)")
 
     def test_the_sandbox_hides_the_key_and_the_network(self):
         server = self.enterContext(socket.create_server(("127.0.0.1", 0)))

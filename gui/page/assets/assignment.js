@@ -96,6 +96,16 @@ function handIn(sheet) {
   offerAnswers(sheet.assignment, sheet.student, joinedTable([...answerTables(sheet.predictions), { rows }]));
 }
 
+/**
+ * Whether a question of the lesson has no answer in the file to hand in.
+ * @param {any} one a lesson
+ */
+function lacksPredictions({ name, runs }) {
+  const ANSWER_COLUMN = 3;
+  const rowsOf = (/** @type {string} */ id) => progress.recall(JSON.stringify([name, id || 0]))?.table?.rows ?? [];
+  return runs.some(({ id, questions }) => rowsOf(id).filter((row) => row[ANSWER_COLUMN]).length < questions.length);
+}
+
 /** @param {any} sheet */
 function assignmentView(sheet) {
   const tasks = sheet.tasks.map((task) => {
@@ -103,9 +113,9 @@ function assignmentView(sheet) {
     return made("section", "panel assigned", made("h2", "", pick(pairOf(task.title))), made("p", "task lines", pick(pairOf(task.text))),
       made("div", task.curves ? "mystery" : "", ...fields.map(({ chart }) => chart), made("div", "", ...fields.map(({ label }) => label))));
   });
-  const missing = course.lessons.filter(({ name }) => sheet.predictions.includes(name) && !progress.isDone(name));
+  const missing = course.lessons.filter((one) => sheet.predictions.includes(one.name) && lacksPredictions(one));
   const save = Object.assign(made("button", "primary", text("handIn")), { id: "hand-in", type: "button", onclick: () => handIn(sheet) });
   return [made("h1", "", sheet.assignment + ": " + sheet.student), ...tasks,
-    missing.length > 0 && made("p", "task", text("lessonsMissing", missing.map(({ heading }) => pick(heading)).join("; "))),
+    missing.length > 0 && Object.assign(made("p", "task", text("lessonsMissing", missing.map(({ heading }) => pick(heading)).join("; "))), { id: "missing" }),
     made("p", "row", save, allLessonsLink())];
 }

@@ -37,8 +37,9 @@ constexpr Text kAssignClass{"The list has {0} {0:student|students}, from {1} to 
                             "La lista tiene {0} {0:estudiante|estudiantes}, de {1} a {2}."};
 constexpr Text kAssignNamesake{"Several students have the same name. {0} is for participant {1}.",
                                "Varios estudiantes se llaman igual. {0} es para el participante {1}."};
-constexpr Text kAssignUnlisted{"{0} is no longer in the list, but keeps the sheet {1}.",
-                               "{0} ya no figura en la lista, pero conserva la hoja {1}."};
+constexpr Text kAssignUnlisted{
+    "{0} is no longer in the list, but keeps the sheet {1}. If only the spelling has changed, correct it in key.json, and delete the new student there.",
+    "{0} ya no figura en la lista, pero conserva la hoja {1}. Si solo ha cambiado la grafía, corríjala en key.json y borre allí el estudiante nuevo."};
 constexpr Text kAssignPredictions{"1 point for {0} {0:prediction|predictions}",
                                   "1 punto por {0} {0:predicción|predicciones}"};
 constexpr Text kAssignExercise{
@@ -113,20 +114,20 @@ std::function<std::uint64_t()> secret_numbers(const Arguments& arguments, std::u
 
 std::string sheet_file(const marks::Key& key, std::size_t student) {
   // A file name has at most 255 bytes.
-  const std::string name = marks::plain_name(key.students[student].person.name);
+  const std::string name = course::plain_name(key.students[student].person.name);
   return fmt::format("{:02}-{}.json", student + 1, name.size() <= 200 ? name : "student");
 }
 
 /// Shows how the list was read, and which sheets need the teacher's attention.
 void print_class(const marks::Key& key, const std::vector<marks::Person>& listed, const Dialogue& dialogue) {
   dialogue.write(say(kAssignClass, listed.size(), shown(listed.front().name), shown(listed.back().name)));
-  std::multiset<std::string> names;
-  for (const marks::Person& one : listed) names.insert(marks::plain_name(one.name));
+  const course::Roster roster(key.people());
+  const auto positions = marks::find_students(key, listed);
   for (std::size_t i = 0; i < key.students.size(); ++i) {
     const marks::Person& one = key.students[i].person;
-    const std::size_t namesakes = names.count(marks::plain_name(one.name));
-    if (namesakes > 1) dialogue.write(say(kAssignNamesake, sheet_file(key, i), one.participant), Ink::yellow);
-    if (namesakes == 0 && !marks::find_person(listed, one))
+    if (roster.with_name({one.name}, course::Likeness::strict).size() > 1)
+      dialogue.write(say(kAssignNamesake, sheet_file(key, i), one.participant), Ink::yellow);
+    if (std::ranges::count(positions, std::optional(i)) == 0)
       dialogue.write(say(kAssignUnlisted, shown(one.name), sheet_file(key, i)), Ink::yellow);
   }
 }
@@ -136,11 +137,12 @@ int act_on_assign(const Arguments& arguments, const Terminal& terminal) {
   const course::Course course =
       course_called(arguments.words().empty() ? course::default_course() : arguments.words()[0]);
   marks::Key key = key_in(folder, course, arguments);
-  std::vector<marks::Person> people = marks::read_class_list(required_flag(arguments, "--students"));
-  const std::vector<marks::Person> listed = people;
-  std::erase_if(people, [known = key.people()](const marks::Person& one) {
-    return marks::find_person(known, one).has_value();
-  });
+  const std::vector<marks::Person> listed = marks::read_class_list(required_flag(arguments, "--students"));
+  const auto positions = marks::find_students(key, listed);
+  std::vector<marks::Person> people;
+  for (std::size_t i = 0; i < listed.size(); ++i)
+    if (const auto known = positions[i]; !known) people.push_back(listed[i]);
+    else if (!listed[i].participant.empty()) key.students[*known].person.participant = listed[i].participant;
 
   ProgressBar bar(terminal, false);
   const marks::Crew crew{jobs_of(arguments),

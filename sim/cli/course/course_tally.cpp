@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <filesystem>
 
 #include "sim/base/say.hpp"
 #include "sim/cli/course/course_parts.hpp"
@@ -14,7 +13,6 @@
 namespace netsplit::cli {
 namespace {
 
-constexpr Text kTallyNoPlace{"there is no such file or folder", "no existe ese archivo o carpeta"};
 constexpr Text kTallyNothing{"there are no answers here", "aquí no hay respuestas"};
 constexpr Text kTallyNothingHint{"name a folder with the .csv files that the students saved",
                                  "indique una carpeta con los archivos .csv que guardaron los estudiantes"};
@@ -30,25 +28,6 @@ constexpr Text kTallyLate{"{} answered after seeing the result",
                           "{0} {0:respondió|respondieron} después de ver el resultado"};
 
 constexpr std::size_t kTallyBar = 20, kTallyRows = 8;
-
-/// Without hidden files, which systems and spreadsheets leave behind.
-std::vector<std::string> files_in_places(const std::vector<std::string>& places) {
-  namespace fs = std::filesystem;
-  std::vector<std::string> files;
-  for (const std::string& place : places) {
-    std::error_code none;
-    if (!fs::exists(place, none)) throw BadInput(printable(place), say(kTallyNoPlace));
-    if (!fs::is_directory(place, none)) {
-      files.push_back(place);
-      continue;
-    }
-    for (const auto& entry :
-         fs::recursive_directory_iterator(place, fs::directory_options::skip_permission_denied))
-      if (entry.is_regular_file(none) && !entry.path().filename().string().starts_with('.'))
-        files.push_back(entry.path().string());
-  }
-  return files;
-}
 
 void print_headline(const std::vector<course::Tally>& tallies, const Dialogue& dialogue) {
   const course::Tally* worst = nullptr;
@@ -96,7 +75,7 @@ void print_question(const course::Tally& one, const Dialogue& dialogue) {
 void print_tally(const course::Course& course, const std::vector<std::string>& places,
                  const Dialogue& dialogue) {
   Problems notes;
-  const std::vector<course::Tally> tallies = course::tally(course, files_in_places(places), notes);
+  const std::vector<course::Tally> tallies = course::tally(course, places, notes);
   if (!notes.empty()) complain(dialogue.terminal(), notes);
   if (tallies.empty()) throw BadInput("--collect", say(kTallyNothing), say(kTallyNothingHint));
   print_headline(tallies, dialogue);

@@ -14,6 +14,7 @@
 #include "sim/base/has_words.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/markup.hpp"
+#include "sim/course/quiz.hpp"
 #include "sim/course/words.hpp"
 #include "sim/words/words.hpp"
 
@@ -126,14 +127,15 @@ std::string Dialogue::ask(const Text& prompt, const std::function<bool(const std
 std::optional<std::size_t> Dialogue::choose(const std::vector<UserText>& options, bool may_skip) const {
   const std::vector<std::string> labels = option_labels(options, terminal_.language);
   for (std::size_t i = 0; i < options.size(); ++i) write(options[i], Ink::plain, "  " + labels[i] + ") ");
+  std::vector<std::vector<std::string>> wordings;
+  wordings.reserve(options.size());
+  for (const UserText& option : options) wordings.push_back({in(option), option.in(terminal_.language)});
   std::optional<std::size_t> chosen;
   const auto accept = [&](const std::string& line) {
     const std::string typed = plain_letters(line);
     for (std::size_t i = 0; i < options.size() && !chosen; ++i)
       if (typed == labels[i] || typed == labels[i] + ")") chosen = i;
-    for (std::size_t i = 0; i < options.size() && !chosen; ++i)
-      if (typed == plain_letters(in(options[i])) || typed == plain_letters(options[i].in(terminal_.language)))
-        chosen = i;
+    if (!chosen) chosen = course::closest_option(line, wordings);
     return chosen || (may_skip && line.empty());
   };
   ask(may_skip ? kChooseOrSkipPrompt : kChoosePrompt, accept, kChooseAgain);

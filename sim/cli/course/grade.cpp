@@ -11,6 +11,7 @@
 #include "sim/cli/course/course_parts.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/marks/tables.hpp"
+#include "sim/marks/worksheet.hpp"
 #include "sim/trace/output_file.hpp"
 #include "sim/words/words.hpp"
 
@@ -23,12 +24,11 @@ constexpr Text kGradeNoKeyHint{"name the key that `netsplit assign` wrote",
                                "indique la clave que escribió `netsplit assign`"};
 constexpr Text kGradeNeedsPrograms{"this flag needs --programs", "esta opción necesita --programs"};
 constexpr Text kGradeNoStudent{"there is no single student {}", "no hay un único estudiante {}"};
-constexpr Text kGradeNoStudentHint{"write the full name, or a number from 1 to {}",
-                                   "escriba el nombre completo, o un número del 1 al {}"};
+constexpr Text kGradeNoStudentHint{"write a full name that only one student has, or a number from 1 to {}",
+                                   "escriba un nombre completo que no se repita, o un número del 1 al {}"};
 constexpr Text kGradeNoAnswers{"no file here has answers of this class",
                                "aquí ningún archivo tiene respuestas de esta clase"};
-constexpr Text kGradeNoAnswersHint{"check the folder and --key; unpack a ZIP file first",
-                                   "revise la carpeta y --key; si hay un ZIP, descomprímalo antes"};
+constexpr Text kGradeNoAnswersHint{"check the folder and --key", "revise la carpeta y --key"};
 constexpr Text kGradeSameFile{"the result would replace this file; rename it, or use -o",
                               "el resultado sustituiría a este archivo; cámbiele el nombre o use -o"};
 constexpr Text kGradeNotAssigned{"{} is in the worksheet, but got no sheet",
@@ -36,6 +36,8 @@ constexpr Text kGradeNotAssigned{"{} is in the worksheet, but got no sheet",
 constexpr Text kGradeNotListed{
     "is missing from the worksheet, or is in it twice; enter the grade by hand",
     "no figura en la hoja de calificaciones, o figura dos veces; introduzca su nota a mano"};
+constexpr Text kGradeLate{"handed in late, which costs no points here: {}",
+                          "entregó con retraso, lo que aquí no resta puntos: {}"};
 constexpr Text kGradeKept{
     "the worksheet already has another grade, which stays; empty that cell to replace it",
     "la hoja de calificaciones ya tiene otra nota, que se conserva; vacíe esa celda para sustituirla"};
@@ -72,7 +74,8 @@ std::optional<std::size_t> chosen_student(const Arguments& arguments, const mark
   if (!word) return {};
   for (std::size_t i = 0; i < key.students.size(); ++i)
     if (*word == fmt::to_string(i + 1) || *word == fmt::format("{:02}", i + 1)) return i;
-  if (const auto named = marks::find_person(key.people(), {*word})) return named;
+  if (const auto named = course::Roster(key.people()).find({*word}, course::Likeness::same_words))
+    return named;
   throw BadInput("--student", say(kGradeNoStudent, shown(*word)),
                  say(kGradeNoStudentHint, key.students.size()));
 }
@@ -90,13 +93,18 @@ marks::ProgramRules program_rules(const Arguments& arguments, const std::filesys
 
 void fill_worksheet(marks::Worksheet& worksheet, marks::Marks& all, Language language) {
   std::vector<bool> is_assigned(worksheet.people().size());
+  std::vector<marks::Person> people(all.students.size());
+  std::ranges::transform(all.students, people.begin(), &marks::Marks::Student::person);
+  const auto rows = worksheet.rows_of(std::move(people));
   for (marks::Marks::Student& student : all.students) {
-    const auto row = marks::find_person(worksheet.people(), student.person);
-    if (!row || is_assigned[*row]) {
+    const auto row = rows[student.number - 1];
+    if (!row) {
       student.remarks.push_back(say(kGradeNotListed));
       continue;
     }
     is_assigned[*row] = true;
+    if (const std::string status = worksheet.late_status(*row); !status.empty())
+      student.remarks.push_back(say(kGradeLate, shown(status, 120)));
     if (student.has_grade() &&
         !worksheet.fill(*row, student.points / all.most_points(), marks::reasons_of(all, student, language)))
       student.remarks.push_back(say(kGradeKept));
@@ -144,6 +152,12 @@ std::vector<std::string> write_marks(marks::Marks& all, std::optional<marks::Wor
   return paths;
 }
 
+UserText first_remark(const marks::Submissions& submissions) {
+  for (const marks::Submission& one : submissions.of_students)
+    if (!one.remarks.empty()) return one.remarks.front();
+  return say(kGradeNoAnswersHint);
+}
+
 int act_on_grade(const Arguments& arguments, const Terminal& terminal) {
   const std::string& answers = arguments.words()[0];
   const std::filesystem::path key_file = key_file_of(arguments),
@@ -161,7 +175,7 @@ int act_on_grade(const Arguments& arguments, const Terminal& terminal) {
   if (std::ranges::all_of(submissions.of_students, [](const marks::Submission& one) {
         return one.file.empty() && one.predictions.empty();
       }))
-    throw BadInput(printable(answers), say(kGradeNoAnswers), say(kGradeNoAnswersHint));
+    throw BadInput(printable(answers), say(kGradeNoAnswers), first_remark(submissions));
 
   ProgressBar bar(terminal, false);
   const marks::Crew crew{jobs_of(arguments),
@@ -195,8 +209,8 @@ Command grade_command() {
   command.about = {"Mark the answers to an assignment.", "Califica las respuestas a una tarea."};
   command.usage = "FOLDER [flags]";
   command.more = {
-      "FOLDER has the students' files, also in Moodle's folders. netsplit repeats each run, and trusts no verdict in a file. docs/teaching/grade.md is the guide.",
-      "FOLDER contiene los archivos de los estudiantes, también en las carpetas de Moodle. netsplit repite cada ejecución y no se fía de los veredictos de los archivos. La guía está en docs/es/calificar.md."};
+      "FOLDER has the students' files. It can also be Moodle's ZIP file. netsplit repeats each run, and trusts no verdict in a file. docs/teaching/grade.md is the guide.",
+      "FOLDER contiene los archivos de los estudiantes. También puede ser el archivo ZIP de Moodle. netsplit repite cada ejecución y no se fía de los veredictos de los archivos. La guía está en docs/es/calificar.md."};
   command.flags = {
       {"--key",
        "",

@@ -300,6 +300,8 @@ TEST_CASE("pages lead through all runs of a lesson, and save a sheet with the pr
   site.open();
   browser().type("#sheet-file", folder + "sheet.json");
   REQUIRE(shows("h1", "week-1: Ana Ruiz"));
+  // The question of the second run has no answer.
+  CHECK(shows("#missing", "1 "));
   browser().type("select", "6");
   const std::string saved = saved_by("#hand-in");
   for (const char* cells : {R"("timeout","6 s")", R"("yes","right")", "167c c83d"}) CHECK(has(saved, cells));
