@@ -35,6 +35,7 @@ declare_golden(gcc-debug.golden compilers gcc-debug MALLOC_PERTURB_=165 NETSPLIT
 
 # The first test tries the same inputs in every clone. The search writes new inputs into the first folder that it names.
 set(json_fuzz_corpus "${tests}/data/corpus")
+set(terms_fuzz_corpus "${tests}/data/terms")
 set(hocon_fuzz_corpus "${tests}/data/hocon")
 foreach(source IN LISTS fuzz_sources)
   get_filename_component(name "${source}" NAME_WE)

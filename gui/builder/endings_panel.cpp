@@ -199,8 +199,9 @@ void EndingsPanel::refresh() {
 
 void EndingsPanel::try_usual_faults() {
   const Tier members = main_choice(bench_.tree(), bench_.blueprint()->scenario)->layer.tier;
-  start_study(
-      [members, blueprint = bench_.blueprint()] { return usual_faults_plan(members, blueprint->scenario); });
+  start_study([tree = bench_.tree(), members, blueprint = bench_.blueprint()] {
+    return usual_faults_plan(tree, members, blueprint->scenario);
+  });
 }
 
 void EndingsPanel::show_progress(std::optional<int> percent) {

@@ -31,6 +31,9 @@ constexpr Text kClusterMembers{"&Members", "&Miembros"}, kClusterZones{"&Zones",
     kFitsList{"&Faults that fit", "&Fallos que encajan"}, kClusterReport{"Report", "Informe"},
     kClusterBusy{"netsplit is running faults with these files…",
                  "netsplit está probando fallos con estos archivos…"},
+    kAskMembers{
+        "How many members does your cluster have? Type the number under Members, and press Enter.\n\nThe risks depend on it, and a settings file does not give it.",
+        "¿Cuántos miembros tiene su clúster? Escriba el número en Miembros y pulse Intro.\n\nLos riesgos dependen de ese dato, que no figura en un archivo de ajustes."},
     kNoCommandLine{"The program {} gave no answer.", "El programa {} no dio ninguna respuesta."};
 
 /// In a checkout, ./netsplit first builds the command line. Otherwise it lies beside the window, or in PATH.
@@ -54,7 +57,7 @@ bool is_log_file(const QString& path) {
 
 bool is_cluster_path(const std::string& path) {
   const QString name = QString::fromStdString(path);
-  if (!QFileInfo(name).isDir()) return config::is_settings_name(path) || is_log_file(name);
+  if (!QFileInfo(name).isDir()) return config::is_settings_file(path) || is_log_file(name);
   QDirIterator files(name, QDir::Files, QDirIterator::Subdirectories);
   for (int looked_at = 0; looked_at < 100 && files.hasNext(); ++looked_at)
     if (is_log_file(files.next())) return true;
@@ -64,7 +67,7 @@ bool is_cluster_path(const std::string& path) {
 ClusterWindow::ClusterWindow(const Desk& desk, std::vector<std::string> paths)
     : desk_(desk),
       paths_(std::move(paths)),
-      is_review_(std::ranges::all_of(paths_, config::is_settings_name)),
+      is_review_(std::ranges::all_of(paths_, config::is_settings_file)),
       nodes_(new QSpinBox(this)),
       zones_(new QSpinBox(this)),
       progress_(new QProgressBar(this)),
@@ -72,9 +75,8 @@ ClusterWindow::ClusterWindow(const Desk& desk, std::vector<std::string> paths)
       runs_(new QListWidget(this)),
       watch_(new QPushButton(desk.text(kWatchChosen), this)) {
   setWindowTitle(QString::fromStdString(printable(paths_.front()) + " – netsplit"));
-  nodes_->setRange(is_review_ ? 2 : 1, static_cast<int>(clusters::kMostModelled));
-  if (is_review_) nodes_->setValue(3);
-  else nodes_->setSpecialValueText(desk.text(kFromLogs));
+  nodes_->setRange(1, static_cast<int>(clusters::kMostModelled));
+  nodes_->setSpecialValueText(is_review_ ? QStringLiteral("?") : desk.text(kFromLogs));
   zones_->setRange(1, nodes_->maximum());
   lay_out();
   // A group of its own, so that its workers end with it.
@@ -140,6 +142,12 @@ void ClusterWindow::start() {
   for (const std::string& word : words) arguments << QString::fromStdString(word);
   runs_->clear();
   watch_->setEnabled(false);
+  if (is_review_ && nodes_->value() == 1) {
+    progress_->hide();
+    nodes_->setFocus();
+    nodes_->selectAll();
+    return text_->setPlainText(desk_.text(kAskMembers));
+  }
   text_->setPlainText(desk_.text(kClusterBusy));
   progress_->show();
   is_busy_ = true;

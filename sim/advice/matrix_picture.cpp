@@ -85,6 +85,8 @@ class MatrixDrawing {
   }
 
   MatrixPicture draw() {
+    if (const std::string present = words_.present_verdict(); !present.empty())
+      paragraph(present, {.size = 18, .is_bold = true});
     paragraph(words_.headline(), {.size = 24, .is_bold = true});
     y_ += 4;
     if (!advice_.is_recommended()) paragraph(words_.explanation(), {14});
@@ -157,7 +159,9 @@ class MatrixDrawing {
       write(middle_of(0), y_, words_(kRecommendedTag), {12, kAccent, true, "middle"});
     for (std::size_t c = 0; c < columns_.size(); ++c) {
       const Candidate& candidate = advice_.rows[columns_[c]].candidate;
-      if (c >= strategies_)
+      if (columns_[c] == present_row(advice_) && (c != 0 || !advice_.is_recommended()))
+        write(middle_of(c), y_, words_(Text{"your settings", "sus ajustes"}), {12, kAccent, true, "middle"});
+      else if (c >= strategies_)
         write(middle_of(c), y_, shorten(candidate.strategy, kCellLetters), kFaintPen.at("middle"));
       else if (candidate.availability == Availability::historical)
         write(middle_of(c), y_, words_(kHistoricalTag), kFaintPen.at("middle"));

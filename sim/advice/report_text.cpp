@@ -176,7 +176,9 @@ std::string restart_table(const Advice& advice, const Wording& words) {
 std::string advice_text(const Advice& advice, const batch::Prepared& prepared, const std::string& program,
                         Language language) {
   const Wording words(advice, language);
-  std::string text = paragraph(advice.study.title.in(language)) + "\n" + paragraph(words.headline()) +
+  const std::string present = words.present_verdict();
+  std::string text = paragraph(advice.study.title.in(language)) + "\n" +
+                     (present.empty() ? "" : paragraph(present)) + paragraph(words.headline()) +
                      paragraph(words.explanation()) + "\n" + strategy_table(advice, words) +
                      timeout_table(advice, words) + risk_table(advice, words, language) +
                      transient_table(advice, words, language) + restart_table(advice, words);

@@ -70,6 +70,11 @@ void find_pause_limits(std::vector<Outcome> pauses, Assessment& row) {
     if (run.failover)
       row.pause_doubling = std::min(row.pause_doubling.value_or(*run.failover), *run.failover);
   }
+  // The successor may stop before the paused member wakes up. Longer pauses then refute the estimate.
+  const auto has_two = [](const Outcome& run) { return run.ending >= Ending::two_singletons; };
+  const auto is_longer = [&](const Outcome& run) { return run.failover && run.lasted > run.failover; };
+  if (std::ranges::none_of(pauses, has_two) && std::ranges::any_of(pauses, is_longer))
+    row.pause_doubling.reset();
 }
 
 /// The step of the rule at which a row fails. Less is better.
@@ -223,6 +228,17 @@ std::vector<std::size_t> same_strategy(const Advice& advice) {
   });
 }
 
+std::optional<std::size_t> present_row(const Advice& advice) {
+  const auto rows = rows_that(advice, [&](const Assessment& row) {
+    return std::ranges::all_of(advice.study.present, [&](const std::string& set) {
+      const auto own = row.candidate.settings.find(parameter_of(set));
+      return own != row.candidate.settings.end() && own->second == set.substr(set.find('=') + 1);
+    });
+  });
+  if (advice.study.present.empty() || rows.empty()) return {};
+  return rows.front();
+}
+
 std::vector<std::size_t> matrix_columns(const Advice& advice) {
   constexpr std::size_t kMostTimeouts = 8;
   std::vector<std::size_t> columns = other_strategies(advice), timeouts = same_strategy(advice);
@@ -230,6 +246,8 @@ std::vector<std::size_t> matrix_columns(const Advice& advice) {
   timeouts.resize(std::min(timeouts.size(), kMostTimeouts));
   columns.insert(columns.begin(), advice.focus);
   columns.insert(columns.end(), timeouts.begin(), timeouts.end());
+  if (const auto present = present_row(advice); present && std::ranges::count(columns, *present) == 0)
+    columns.push_back(*present);
   return columns;
 }
 

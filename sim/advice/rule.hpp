@@ -87,7 +87,9 @@ Advice advice_for(Study study, const batch::Prepared& prepared, const batch::Sto
 std::vector<std::size_t> other_strategies(const Advice& advice);
 /// Returns the rows with the strategy of the focus, in the order of the plan. The focus is among them.
 std::vector<std::size_t> same_strategy(const Advice& advice);
-/// Returns the focus, the other strategies, and up to eight other timeouts.
+/// Returns the row with the user's present settings, if there is one.
+std::optional<std::size_t> present_row(const Advice& advice);
+/// Returns the focus, the other strategies, up to eight other timeouts, and the present settings.
 std::vector<std::size_t> matrix_columns(const Advice& advice);
 
 }  // namespace netsplit::advice

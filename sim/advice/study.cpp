@@ -100,6 +100,7 @@ Json to_json(const Study& study) {
           {"repair-ms", ms(study.times.repair)},
           {"assumed", both_languages(study.assumed)},
           {"transport", both_languages(study.transport)},
+          {"present", study.present},
           {"not-run", study.not_run},
           {"faults", faults},
           {"trials", trials}};
@@ -124,6 +125,8 @@ std::optional<Study> study_of(const batch::Plan& plan) {
                  stored.has("own-full-restart") && stored.flag("own-full-restart")};
   for (const Json& text : stored.list("assumed")) study.assumed.push_back(text_in(&text));
   if (stored.has("transport")) study.transport = stored.text("transport");
+  if (stored.has("present"))
+    for (const Json& set : stored.list("present")) study.present.push_back(text_in(&set).en);
   for (const Json& text : stored.list("not-run")) study.not_run.push_back(text_in(&text).en);
   for (const Json& item : stored.list("faults")) {
     const StoredObject f(item);

@@ -99,6 +99,8 @@ struct Study {
   /// The assumption about the transport. Empty if the user has set it, or if an earlier release made the
   /// runs.
   UserText transport{};
+  /// The user's present values of the parameters that vary, as for --set. May be empty.
+  std::vector<std::string> present{};
 };
 
 Json to_json(const Study& study);

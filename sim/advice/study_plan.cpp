@@ -263,6 +263,31 @@ void add_study(const Campaign& campaign, const StudyOptions& options, batch::Pla
   plan.study = to_json(study);
 }
 
+void add_present_settings(const std::vector<std::string>& sets, const std::vector<std::string>& kept,
+                          batch::Plan& plan) {
+  std::vector<std::string> present;
+  bool is_overridden = false;
+  for (const std::string& set : sets) {
+    const std::string parameter = parameter_of(set), value = set.substr(set.find('=') + 1);
+    const auto axis = std::ranges::find(plan.axes, parameter,
+                                        [](const batch::Axis& one) { return parameter_of(one.name); });
+    if (axis == plan.axes.end()) {
+      if (mentions(plan, parameter)) is_overridden = true;
+      else plan.sets.push_back(set);
+      continue;
+    }
+    present.push_back(set);
+    if (std::ranges::count(kept, parameter, parameter_of) > 0 || std::ranges::count(axis->values, value) > 0)
+      continue;
+    axis->values.push_back(value);
+    std::ranges::stable_sort(axis->values, {}, batch::time_of_label);
+  }
+  if (auto study = study_of(plan); study && !is_overridden && present.size() == plan.axes.size()) {
+    study->present = std::move(present);
+    plan.study = to_json(*study);
+  }
+}
+
 std::optional<Json> named_scenario(const std::string& path) {
   std::string name = path;
   ClusterRequest request = take_flags(name);

@@ -35,6 +35,11 @@ struct StudyOptions {
 /// scenario gets no study.
 void add_study(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan);
 
+/// Adds the user's present settings. The value of a parameter that the study varies competes with the others.
+/// Any other applies to all rows. The plan's own settings, and the axes that `kept` names, stay as they are.
+void add_present_settings(const std::vector<std::string>& sets, const std::vector<std::string>& kept,
+                          batch::Plan& plan);
+
 /// Adds the scenarios and strategies as version 0.1.0 did, so that its batches continue.
 void add_former_plan(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan);
 

@@ -9,6 +9,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/config/akka_keys.hpp"
+#include "sim/config/formats.hpp"
 #include "sim/config/hocon_parser.hpp"
 #include "sim/scenario/system_keys.hpp"
 
@@ -94,13 +95,19 @@ constexpr Text kOtherStrategy{"the strategy is {}", "la estrategia es {}"};
 constexpr Text kAutoDownIgnored{"this version or the downing provider ignores it",
                                 "esta versión o el proveedor lo ignoran"};
 
-/// Collects the paths of the objects called akka or pekko. It does not look inside them.
-void find_roots(const Hocon& value, const std::string& path, std::vector<std::string>& roots) {
-  for (const auto& [key, member] : value.members) {
-    if (member.kind != Hocon::Kind::object || key.find('.') != std::string::npos) continue;
-    if (key == "akka" || key == "pekko") roots.push_back(path + key);
-    else find_roots(member, path + key + ".", roots);
-  }
+/// Adds a remark to each key that has another value in this file.
+void note_overridden(const SourceFile& file, const HoconOptions& options, Settings& settings) try {
+  constexpr Text kOverrides{"{}{}overrides {}:{}", "{}{}prevalece sobre {}:{}"};
+  Problems known;
+  const Hocon alone = read_hocon({file}, options, known);
+  for (KeyNote& note : settings.read)
+    if (const Hocon* const own = alone.find(settings.root + ".cluster." + note.key);
+        own != nullptr && own->kind == Hocon::Kind::text && own->origin.file != note.origin.file &&
+        own->text != note.value)
+      note.remark =
+          say(kOverrides, note.remark, note.remark.empty() ? "" : "; ", own->origin.file, own->origin.line);
+} catch (const BadInput&) {
+  return;  // It is valid only together with the other files.
 }
 
 class AkkaReader {
@@ -145,8 +152,7 @@ class AkkaReader {
   }
 
   void choose_root() {
-    std::vector<std::string> roots;
-    find_roots(all_, "", roots);
+    std::vector<std::string> roots = roots_in(all_);
     if (request_.product)
       std::erase_if(roots,
                     [&](const std::string& root) { return !root.ends_with(request_.product->root()); });
@@ -163,15 +169,23 @@ class AkkaReader {
     if (roots.size() > 1 || root_.find('.') != std::string::npos) assume(say(kOtherRoot, root_));
   }
 
+  /// The name of a file decides only if the settings fit both platforms.
+  bool is_for_dot_net() const {
+    const auto has = [&](const char* key) { return all_.find(root_ + key) != nullptr; };
+    const auto names_class = [](const SourceFile& file) {
+      return file.text.find("\"Akka.") != std::string::npos;
+    };
+    if (has(".remote.dot-netty") || std::ranges::any_of(files_, names_class)) return true;
+    if (has(".remote.artery") || has(".remote.netty") || text_of(kProviderKey).starts_with("akka."))
+      return false;
+    return std::ranges::any_of(files_, [](const SourceFile& file) {
+      return file.path.ends_with(".hocon") || file.path.ends_with(".config");
+    });
+  }
+
   void choose_product() {
     Product& product = settings_.product;
-    const bool is_net = std::ranges::any_of(files_,
-                                            [](const SourceFile& file) {
-                                              return file.path.ends_with(".hocon") ||
-                                                     file.path.ends_with(".config") ||
-                                                     file.text.find("\"Akka.") != std::string::npos;
-                                            }) ||
-                        all_.find(root_ + ".remote.dot-netty") != nullptr;
+    const bool is_net = is_for_dot_net();
     product = request_.product.value_or(Product{root_.ends_with("pekko") ? Family::pekko
                                                 : is_net                 ? Family::akka_net
                                                                          : Family::akka});
@@ -394,7 +408,9 @@ class AkkaReader {
 
 Settings akka_settings(const std::vector<SourceFile>& files, const SettingsRequest& request,
                        const HoconOptions& options) {
-  return AkkaReader(files, request, options).read();
+  Settings settings = AkkaReader(files, request, options).read();
+  for (std::size_t i = 1; i < files.size(); ++i) note_overridden(files[i], options, settings);
+  return settings;
 }
 
 }  // namespace netsplit::config

@@ -17,7 +17,9 @@
 namespace netsplit::config {
 
 struct SourceFile {
+  enum class Syntax : std::uint8_t { by_extension, hocon, properties };
   std::string path, text;
+  Syntax syntax = Syntax::by_extension;
 };
 
 struct Origin {

@@ -65,11 +65,15 @@ class HoconParser {
     const std::string utf8 = from_windows_1252(as_utf8(file.text));
     for (std::string_view rest = utf8; !rest.empty();) text_.append(take_line(rest)) += '\n';
     rest_ = text_;
+    // Typesafe Config goes by the extension too, but properties have no blocks.
+    has_properties_ = file.syntax == SourceFile::Syntax::properties ||
+                      (file.syntax == SourceFile::Syntax::by_extension &&
+                       file.path.ends_with(".properties") && text_.find("{\n") == std::string::npos);
   }
 
   void parse() {
     all_.open_files.push_back(std::filesystem::path(here_.file).lexically_normal().string());
-    if (here_.file.ends_with(".properties")) properties();
+    if (has_properties_) properties();
     skip_blank_lines();
     if (rest_.starts_with('{')) object(scope_);
     else fields(scope_);
@@ -340,6 +344,7 @@ class HoconParser {
   Origin here_;
   std::string scope_, text_;
   std::string_view rest_;
+  bool has_properties_ = false;
 };
 
 }  // namespace

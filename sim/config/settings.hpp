@@ -46,6 +46,13 @@ struct KeyNote {
   UserText remark{};
 };
 
+/// A file that the user has named.
+struct FileNote {
+  std::string path;
+  /// "HOCON in application.conf"
+  UserText read_as;
+};
+
 struct Settings {
   Product product;
   Parameters parameters{};
@@ -64,6 +71,9 @@ struct Settings {
   UserText assumed_transport{};
   /// The files choose TCP explicitly, so it overrides the transport of a scenario.
   bool chooses_tcp = false;
+  std::vector<FileNote> files{};
+  /// The files configure libcluster, whose settings are not read.
+  bool has_libcluster = false;
 };
 
 struct SettingsRequest {
@@ -71,6 +81,8 @@ struct SettingsRequest {
   std::vector<std::string> paths;
   std::optional<Product> product{};
   Values variables{};
+  /// Each is KEY=VALUE, as after -D.
+  std::vector<std::string> defines{};
 };
 
 /// Throws BadInput.
@@ -85,6 +97,8 @@ Settings erlang_settings(const std::vector<SourceFile>& files, const SettingsReq
 
 /// Whether a file has the name of a settings file: application.conf, App.config, vm.args.
 bool is_settings_name(std::string_view path);
+/// Whether `review` is the command for this file, by its name or by its content.
+bool is_settings_file(const std::string& path);
 
 /// "7s" or "1500ms". Scenarios and HOCON both read these.
 std::string time_value(Duration time);

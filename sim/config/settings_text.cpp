@@ -14,6 +14,23 @@ constexpr KeyList kKeyLists[] = {{&Settings::no_effect, "no-effect", {"Without e
                                  {&Settings::read, "read", {"Read", "Leído"}},
                                  {&Settings::not_modelled, "not-modelled", {"Not modelled", "Sin modelar"}}};
 
+constexpr Text kFilesHeading{"Files", "Archivos"};
+constexpr Text kFileLine{"{0}: {1}; {2} {2:key|keys} used", "{0}: {1}; {2} {2:clave usada|claves usadas}"};
+
+std::int64_t keys_from(const FileNote& file, const Settings& settings) {
+  return std::ranges::count_if(settings.read,
+                               [&](const KeyNote& note) { return note.origin.file == file.path; });
+}
+
+/// The named files, and the included ones that set a key.
+std::vector<FileNote> files_of(const Settings& settings) {
+  std::vector<FileNote> files = settings.files;
+  for (const KeyNote& note : settings.read)
+    if (std::ranges::count(files, note.origin.file, &FileNote::path) == 0)
+      files.push_back({note.origin.file, {"included", "incluido"}});
+  return files;
+}
+
 }  // namespace
 
 std::string place_text(const Origin& origin) {
@@ -28,6 +45,10 @@ void add_list(TextPage& page, std::string_view heading, const std::vector<std::s
 }
 
 void add_key_lists(TextPage& page, const Settings& settings, Language language) {
+  std::vector<std::string> files;
+  for (const FileNote& file : files_of(settings))
+    files.push_back(format(language, kFileLine, file.path, file.read_as, keys_from(file, settings)));
+  add_list(page, kFilesHeading.in(language), files);
   for (const KeyList& list : kKeyLists) {
     std::vector<std::string> items;
     for (const KeyNote& note : settings.*list.notes)
@@ -60,6 +81,10 @@ Json to_json(const Settings& settings, Language language) {
     }
     json.add(list.name, std::move(notes));
   }
+  for (const FileNote& file : files_of(settings))
+    json["files"].push({{"file", printable(file.path)},
+                        {"read-as", printable(file.read_as.in(language))},
+                        {"keys", keys_from(file, settings)}});
   return json;
 }
 

@@ -679,15 +679,17 @@ Ejemplos
 Halla los riesgos de los ajustes de un clúster de Akka, Pekko o Erlang.
 Uso: ./netsplit review ARCHIVO… --nodes N [opciones]
 
-ARCHIVO es un application.conf, App.config, vm.args o sys.config. Los primeros
-archivos prevalecen sobre los siguientes. netsplit prueba un catálogo de fallos
-con esos ajustes. Imprime cada riesgo, el cambio que lo evita y una orden para
-verlo (docs/guides/your-cluster.md).
+ARCHIVO es un application.conf, App.config, vm.args o sys.config, un archivo con
+opciones -D, o un YAML que los contenga. Los primeros archivos prevalecen sobre
+los siguientes. netsplit prueba un catálogo de fallos con esos ajustes. Imprime
+cada riesgo, el cambio que lo evita y una orden para verlo
+(docs/guides/your-cluster.md).
 
 Opciones
   --nodes N               el clúster tiene N miembros
   --members ARCHIVO       toma los miembros de una respuesta a GET
                           /cluster/members
+  -D, --define KEY=VALOR  sustituye una clave, como una opción de la JVM
   --details               imprime una orden para cada riesgo
   --json                  imprime la revisión como JSON
   --zones LISTA           sus zonas: 3, o este,oeste, o este=3,oeste=2
@@ -923,9 +925,9 @@ Código de salida: 0 hecho, 2 entrada errónea
 Califica las respuestas a una tarea.
 Uso: ./netsplit grade CARPETA [opciones]
 
-CARPETA contiene los archivos de los estudiantes, también en las carpetas de
-Moodle. netsplit repite cada ejecución y no se fía de los veredictos de los
-archivos. La guía está en docs/es/calificar.md.
+CARPETA contiene los archivos de los estudiantes. También puede ser el archivo
+ZIP de Moodle. netsplit repite cada ejecución y no se fía de los veredictos de
+los archivos. La guía está en docs/es/calificar.md.
 
 Opciones
   --key ARCHIVO           la clave de `assign`. Por defecto, key.json junto a

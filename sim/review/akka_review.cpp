@@ -109,6 +109,9 @@ class AkkaReviewer {
       add_hunt(campaign_, defaults_, alternatives_, registry_, options_, review_);
     }
     describe(own);
+    if (review_.finding >= Finding::single_point && review_.settings.read.empty() &&
+        review_.settings.not_modelled.empty())
+      review_.finding = Finding::not_read;
     std::ranges::stable_sort(review_.risks, {},
                              [](const Risk& risk) { return std::pair(!risk.is_unsafe, risk.is_usual); });
     return std::move(review_);
@@ -189,7 +192,7 @@ class AkkaReviewer {
     const advice::Assessment& row = own.row();
     Finding& finding = review_.finding;
     if (!row.candidate.warning.empty()) finding = std::min(finding, Finding::warned);
-    if (row.single_point)
+    if (row.single_point || own.parameters.strategy == "none")
       finding =
           std::min(finding, own.parameters.strategy == "none" ? Finding::no_resolver : Finding::single_point);
     if (finding == Finding::safe) return;
@@ -214,6 +217,7 @@ class AkkaReviewer {
     const advice::Assessment& row = own.row();
     const advice::Study& study = own.advice.study;
     review_.cluster = study.title;
+    review_.is_partial = study.is_partial;
     if (!row.candidate.warning.empty())
       review_.facts.insert(review_.facts.begin(), say(kWarnedOf, row.candidate.warning));
     if (row.failover && !row.single_point)

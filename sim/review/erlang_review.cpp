@@ -22,6 +22,9 @@ constexpr Text kOverlapsStay{
 constexpr Text kOverlapsPrevented{
     "prevent_overlapping_partitions is on. Keep it on if you use global, whose names it keeps consistent.",
     "prevent_overlapping_partitions está activado. No lo desactive si usa global, porque mantiene coherentes sus nombres."};
+constexpr Text kWithoutLibcluster{
+    "Not checked: libcluster. netsplit does not read its settings, and these runs have no discovery. Your nodes may reconnect where these stay apart.",
+    "Sin comprobar: libcluster. netsplit no lee sus ajustes, y estas ejecuciones no tienen descubrimiento. Sus nodos pueden reconectarse donde estos siguen separados."};
 constexpr Text kIdleMesh{
     "All nodes have these settings. They are connected to each other, and send only ticks.",
     "Todos los nodos tienen estos ajustes. Están conectados entre sí y solo envían ticks."};
@@ -51,9 +54,9 @@ SeedResults run_seeds(const Json& scenario, const config::Parameters& parameters
   return results;
 }
 
+/// Turning prevent_overlapping_partitions off is no remedy: it can make the names of global differ.
 std::vector<config::Parameters> erlang_changes_to(const config::Parameters& own, Duration pause) {
-  std::vector<config::Parameters> all{config::with_value(own, "beam.dist-auto-connect", "always"),
-                                      config::with_value(own, config::kPreventOverlap, "false")};
+  std::vector<config::Parameters> all{config::with_value(own, "beam.dist-auto-connect", "always")};
   const std::int64_t seconds = pause / std::chrono::seconds{1};
   for (const std::int64_t ticktime : std::set<std::int64_t>{60, 3 * seconds})
     if (static_cast<double>(ticktime) > own.seconds(config::kTickTime, 60))
@@ -94,6 +97,7 @@ Review review_erlang(config::Settings settings, const advice::Cluster& cluster, 
   std::ranges::stable_sort(review.risks, {}, &Risk::is_usual);
   review.facts.push_back(say(
       own == config::with_value(own, config::kPreventOverlap, "false") ? kOverlapsStay : kOverlapsPrevented));
+  if (review.settings.has_libcluster) review.facts.insert(review.facts.begin(), say(kWithoutLibcluster));
   review.assumed = review.settings.assumed;
   review.assumed.insert(review.assumed.end(), {say(kIdleMesh), say(kBriefFaults, pause)});
   return review;

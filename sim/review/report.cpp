@@ -41,7 +41,11 @@ constexpr FindingWords kFindingWords[] = {
       "Erlang no tiene resolutor: tras una partición siguen los dos lados. Su aplicación debe ocuparse de ello."}},
     {"rabbitmq",
      {"netsplit does not model how RabbitMQ handles partitions. This review covers only Erlang's connections.",
-      "netsplit no modela cómo trata RabbitMQ las particiones. Esta revisión solo cubre las conexiones de Erlang."}}};
+      "netsplit no modela cómo trata RabbitMQ las particiones. Esta revisión solo cubre las conexiones de Erlang."}},
+    {"not-read",
+     {"Not checked: netsplit did not read the settings that govern your cluster.",
+      "Sin comprobar: netsplit no ha leído los ajustes que rigen su clúster."}}};
+constexpr Text kTestedSize{"Tested with {}.", "Probado con {}."};
 constexpr Text kMayDiffer{
     "The files gave warnings, so your real cluster may behave differently.",
     "Los archivos han dado avisos, así que su clúster real puede comportarse de otro modo."};
@@ -61,8 +65,16 @@ constexpr Text kRestartsHeading{"If members restart by themselves (your discover
                                 "Si los miembros se reinician solos (no se revisó su descubrimiento)"};
 constexpr Text kHuntEffort{", and {} more with random cuts", ", y {} más con cortes al azar"};
 constexpr Text kEffortOf{
-    "{}. {} runs{}. Not tested: other sizes, and your application's data. A command for every risk: --details",
-    "{}. {} ejecuciones{}. Sin probar: otros tamaños y los datos de su aplicación. Una orden para cada riesgo: --details"};
+    "{} runs{}. Not tested: other sizes, and your application's data. A command for every risk: --details",
+    "{} ejecuciones{}. Sin probar: otros tamaños y los datos de su aplicación. Una orden para cada riesgo: --details"};
+
+Text verdict_of(const Review& review) {
+  constexpr Text kSafeInPart{
+      "These settings are safe in the faults of your catalogue. Other faults were not tested.",
+      "Estos ajustes son seguros con los fallos de su catálogo. No se probaron otros fallos."};
+  if (review.finding == Finding::safe && review.is_partial) return kSafeInPart;
+  return kFindingWords[static_cast<std::size_t>(review.finding)].sentence;
+}
 
 std::string watch_command(const Risk& risk, const std::string& program) {
   return program + " gui" +
@@ -115,7 +127,8 @@ void add_risks(TextPage& page, const Review& review, const std::string& program,
 std::string review_text(const Review& review, const std::string& program, bool has_details, Language language,
                         bool colour) {
   TextPage page(colour);
-  page.wrapped(kFindingWords[static_cast<std::size_t>(review.finding)].sentence.in(language), 0, Ink::bold);
+  page.wrapped(verdict_of(review).in(language), 0, Ink::bold);
+  page.wrapped(printable(format(language, kTestedSize, review.cluster)), 0, Ink::bold);
   if (!review.settings.warnings.empty()) page.wrapped(kMayDiffer.in(language), 0, Ink::yellow);
   if (review.settings.read.empty()) page.wrapped(kNothingRead.in(language), 0);
   for (const std::string& fact : config::texts_in(review.facts, language)) page.wrapped(fact, 0);
@@ -126,7 +139,7 @@ std::string review_text(const Review& review, const std::string& program, bool h
   config::add_key_lists(page, review.settings, language);
   config::add_list(page, config::kAssumedHeading.in(language), config::texts_in(review.assumed, language));
   page.line("");
-  page.wrapped(printable(format(language, kEffortOf, review.cluster, review.runs,
+  page.wrapped(printable(format(language, kEffortOf, review.runs,
                                 review.hunted == 0 ? UserText{} : say(kHuntEffort, review.hunted))),
                0);
   return page.text();
@@ -149,9 +162,9 @@ Json review_json(const Review& review, const std::string& program, Language lang
          {"set", risk.overrides.sets}});
   const FindingWords& words = kFindingWords[static_cast<std::size_t>(review.finding)];
   return {{"format", 1},
-          {"safe", review.settings.product.is_erlang() ? Json() : Json(review.is_safe())},
+          {"safe", review.finding > Finding::safe ? Json() : Json(review.is_safe())},
           {"finding", words.key},
-          {"answer", words.sentence.in(language)},
+          {"answer", verdict_of(review).in(language)},
           {"cluster", review.cluster.in(language)},
           {"facts", config::texts_in(review.facts, language)},
           {"fix", fix_lines(review)},

@@ -39,7 +39,8 @@ enum class Finding : std::uint8_t {
   single_point,
   safe,
   erlang,
-  rabbitmq
+  rabbitmq,
+  not_read
 };
 
 struct Review {
@@ -54,6 +55,8 @@ struct Review {
   std::optional<config::Parameters> fix{};
   std::vector<UserText> restarts{}, assumed{};
   std::uint64_t runs = 0, hunted = 0;
+  /// The user's catalogue lacks some of the shipped faults.
+  bool is_partial = false;
 
   bool is_safe() const { return finding > Finding::warned; }
 };

@@ -254,7 +254,10 @@ std::vector<std::string> Results::read_answer(const std::vector<batch::Table>& t
     advice_ = {matrix_picture(made, *prepared_, language_),
                advice_text(made, *prepared_, "./netsplit", language_)};
     best_ = made.rows[made.focus].candidate.configurations.front();
-    return {printable(advice::Wording(made, language_).headline())};
+    const advice::Wording words(made, language_);
+    std::vector lines{printable(words.present_verdict()), printable(words.headline())};
+    std::erase(lines, "");
+    return lines;
   }
   if (const auto former = advice::answer_to_former_splits(*prepared_)) return {former->in(language_)};
   if (const auto winner = batch::winner_of(tables, *prepared_)) best_ = winner->row;

@@ -1,22 +1,86 @@
 #include "gui/model/catalogue/studies.hpp"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include <algorithm>
 #include <map>
 #include <utility>
 #include <vector>
 
 #include "sim/advice/candidates.hpp"
 #include "sim/advice/study_plan.hpp"
+#include "sim/base/say.hpp"
 #include "sim/batch/prepare.hpp"
 #include "sim/batch/row.hpp"
 #include "sim/batch/store.hpp"
 
 namespace netsplit::gui::builder {
+namespace {
+
+constexpr Text kNotCarried{"These parts of your scenario change nothing. The runs left them out: {}.",
+                           "Estas partes de su escenario no influyen. Las ejecuciones las omitieron: {}."};
+
+/// The settings of a scenario, for the scenarios of a study.
+struct CarriedSettings {
+  std::vector<std::string> sets, left_out;
+};
+
+Json without_params(const Json& tree, const Path& path) {
+  const Json& value = *value_at(tree, path);
+  if (!value.is_object()) return value;
+  Json plain = Json::object();
+  for (const JsonMember& member : value.members())
+    plain.add(member.key, without_params(tree, below(path, member.key)));
+  return plain;
+}
+
+/// The study's scenarios have other groups, so parameters that name nodes stay behind.
+void carry_layer(const Json& tree, const Layer& layer, CarriedSettings& carried) {
+  for (Parameter parameter{layer}; parameter.field < layer.entry().protocol->parameters.size();
+       ++parameter.field) {
+    const Path path = parameter.paths().front();
+    if (value_at(tree, path) == nullptr) continue;
+    const Json value = without_params(tree, path);
+    const std::string name = layer.entry().protocol->name + "." + parameter.info().name;
+    if (parameter.info().type == FieldType::node || parameter.info().type == FieldType::nodes)
+      carried.left_out.push_back(name);
+    else carried.sets.push_back(name + "=" + field_text(&value));
+  }
+}
+
+void carry_network(const Json& tree, CarriedSettings& carried) {
+  const Json* const network = value_at(tree, {"network"});
+  if (network == nullptr || !network->is_object()) return;
+  for (const JsonMember& member : network->members())
+    if (member.key == "zones" || member.key == "links" || member.key == "topology")
+      carried.left_out.push_back("network." + member.key);
+    else
+      carried.sets.push_back(fmt::format("/network/{}={}", member.key,
+                                         to_json_text(without_params(tree, {"network", member.key}))));
+}
+
+/// `trial` is a scenario of the study.
+CarriedSettings carried_settings(const Json& tree, const Tier& members, const Json& trial) {
+  const std::vector<Json>& stack = trial.find("nodes")->members().front().value.find("stack")->items();
+  CarriedSettings carried;
+  for (Layer layer{members}; layer.position < members.stack.size(); ++layer.position) {
+    const std::string& protocol = layer.entry().protocol->name;
+    if (std::ranges::any_of(stack, [&](const Json& entry) { return word_in(&entry) == protocol; }))
+      carry_layer(tree, layer, carried);
+    else carried.left_out.push_back(protocol);
+  }
+  for (const JsonMember& usual : trial.find("params")->members())
+    if (std::ranges::count(carried.sets, advice::parameter_of(usual.key), advice::parameter_of) == 0)
+      carried.sets.push_back(usual.key + "=" + usual.value.text());
+  carry_network(tree, carried);
+  return carried;
+}
+
+}  // namespace
 
 bool is_strategy(const Parameter& choice) { return choice.setting() == advice::kStrategyParameter; }
 
-batch::Plan usual_faults_plan(const Tier& members, const Scenario& scenario) {
+batch::Plan usual_faults_plan(const Json& tree, const Tier& members, const Scenario& scenario) {
   advice::ClusterRequest request{"", {{"nodes", fmt::format("{}", members.nodes.size())}}};
   std::map<std::string, std::size_t> sizes;
   std::vector<std::string> order;
@@ -30,7 +94,13 @@ batch::Plan usual_faults_plan(const Tier& members, const Scenario& scenario) {
     zones += fmt::format("{}{}={}", zones.empty() ? "" : ",", zone, sizes[zone]);
   if (sizes.size() > 1 && !sizes.contains("")) request.flags.emplace_back("zones", zones);
   batch::Plan plan;
-  advice::add_study(advice::campaign_for(request, advice::read_cluster(request), {}), {}, plan);
+  advice::Campaign campaign = advice::campaign_for(request, advice::read_cluster(request), {});
+  const CarriedSettings carried =
+      carried_settings(tree, members, campaign.faults.front().trials.front().scenario);
+  if (!carried.left_out.empty())
+    campaign.cluster.assumed.push_back(say(kNotCarried, fmt::to_string(fmt::join(carried.left_out, ", "))));
+  advice::add_study(campaign, {}, plan);
+  advice::add_present_settings(carried.sets, {}, plan);
   return plan;
 }
 

@@ -11,8 +11,9 @@ namespace netsplit::gui::builder {
 
 /// Whether the choice is the strategy of a cluster.
 bool is_strategy(const Parameter& choice);
-/// The study of `compare --nodes N --zones LIST` for these members. Throws BadInput.
-batch::Plan usual_faults_plan(const Tier& members, const Scenario& scenario);
+/// The study of `compare --nodes N --zones LIST` for these members, with their settings and their network.
+/// Throws BadInput.
+batch::Plan usual_faults_plan(const Json& tree, const Tier& members, const Scenario& scenario);
 
 inline constexpr std::uint64_t kManySeeds = 100;
 /// Every alternative of the main choice, with seeds 1 to kManySeeds.

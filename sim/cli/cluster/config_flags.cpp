@@ -74,6 +74,9 @@ std::optional<config::Settings> settings_from(const std::vector<std::string>& pa
     if (equals == 0 || equals == std::string::npos) throw BadInput("--env", say(kEnvForm));
     request.variables[variable.substr(0, equals)] = variable.substr(equals + 1);
   }
+  request.defines = arguments.values("--define");
+  for (const std::string& define : request.defines)
+    if (define.find('=') == std::string::npos) throw BadInput("-D", say(kEnvForm));
   config::Settings settings = config::read_settings(request);
   if (!settings.warnings.empty()) complain(terminal, settings.warnings);
   return settings;
@@ -125,19 +128,9 @@ void add_config(const Arguments& arguments, const Terminal& terminal,
   }
   std::vector<std::string> varied = arguments.values("--over");
   if (arguments.has("--strategies")) varied.emplace_back(advice::kStrategyParameter);
-  for (const std::string& set : sets) {
-    const std::string parameter = advice::parameter_of(set), value = set.substr(set.find('=') + 1);
-    const auto is_in = [&](const std::vector<std::string>& all) {
-      return std::ranges::count(all, parameter, advice::parameter_of) > 0;
-    };
-    const auto axis = std::ranges::find(
-        plan.axes, parameter, [](const batch::Axis& one) { return advice::parameter_of(one.name); });
-    if (axis == plan.axes.end() && !is_in(plan.sets)) plan.sets.push_back(set);
-    if (axis == plan.axes.end() || !members || is_in(varied) || std::ranges::count(axis->values, value) > 0)
-      continue;
-    axis->values.push_back(value);
-    std::ranges::stable_sort(axis->values, {}, config::hocon_duration);
-  }
+  if (!members)
+    for (const batch::Axis& axis : plan.axes) varied.push_back(axis.name);
+  advice::add_present_settings(sets, varied, plan);
 }
 
 }  // namespace netsplit::cli

@@ -59,8 +59,8 @@ Command review_command() {
                    "Halla los riesgos de los ajustes de un clúster de Akka, Pekko o Erlang."};
   command.usage = "FILE… --nodes N [flags]";
   command.more = {
-      "FILE is an application.conf, App.config, vm.args or sys.config. Earlier files override later ones. netsplit runs a catalogue of faults with these settings. It prints each risk, the change that removes it, and a command to watch it (docs/guides/your-cluster.md).",
-      "FILE es un application.conf, App.config, vm.args o sys.config. Los primeros archivos prevalecen sobre los siguientes. netsplit prueba un catálogo de fallos con esos ajustes. Imprime cada riesgo, el cambio que lo evita y una orden para verlo (docs/guides/your-cluster.md)."};
+      "FILE is an application.conf, App.config, vm.args or sys.config, a file with -D flags, or YAML that contains these. Earlier files override later ones. netsplit runs a catalogue of faults with these settings. It prints each risk, the change that removes it, and a command to watch it (docs/guides/your-cluster.md).",
+      "FILE es un application.conf, App.config, vm.args o sys.config, un archivo con opciones -D, o un YAML que los contenga. Los primeros archivos prevalecen sobre los siguientes. netsplit prueba un catálogo de fallos con esos ajustes. Imprime cada riesgo, el cambio que lo evita y una orden para verlo (docs/guides/your-cluster.md)."};
   command.exit = {"0 safe, 1 unsafe, 2 wrong input or not modelled",
                   "0 seguro, 1 inseguro, 2 entrada incorrecta o sin modelar"};
   command.flags = {
@@ -70,6 +70,11 @@ Command review_command() {
        "FILE",
        {"take the members from an answer to GET /cluster/members",
         "toma los miembros de una respuesta a GET /cluster/members"}},
+      {"--define",
+       "-D",
+       "KEY=VALUE",
+       {"override a key, as a flag of the JVM does", "sustituye una clave, como una opción de la JVM"},
+       true},
       {"--details", "", "", {"print a command for every risk", "imprime una orden para cada riesgo"}},
       {"--json", "", "", {"print the review as JSON", "imprime la revisión como JSON"}}};
   constexpr std::string_view kAsInCompare[] = {"--zones",         "--zone",   "--surge",   "--lease-zone",

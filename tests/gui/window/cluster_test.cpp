@@ -1,7 +1,9 @@
 // Settings files and logs in the window.
 
+#include <QFileInfo>
 #include <QListWidget>
 #include <QPlainTextEdit>
+#include <QSpinBox>
 
 #include "gui/cluster/cluster_window.hpp"
 #include "tests/cli/program.hpp"
@@ -19,6 +21,11 @@ QString open_and_watch(Desk& desk, const std::string& path) {
   REQUIRE(is_cluster_path(path));
   MainWindow window(desk);
   const ClusterWindow* shown = window.open_cluster({path});
+  if (!QFileInfo(QString::fromStdString(path)).isDir()) {
+    // The review waits for the number of members.
+    CHECK(!shown->is_busy());
+    shown->findChild<QSpinBox*>()->setValue(3);
+  }
   REQUIRE(QTest::qWaitFor([&] { return !shown->is_busy(); }, netsplit::tests::kHangMs));
   QTest::keyClick(shown->findChild<QListWidget*>(), Qt::Key_Return);
   return shown->findChild<QPlainTextEdit*>()->toPlainText();
@@ -41,6 +48,7 @@ TEST_CASE("a settings file opens with its risks, and a wrong one with its error"
             .contains(u"Se evita con: net_ticktime = 60"));
   REQUIRE(desk.blueprint());
   CHECK(desk.blueprint()->scenario.name == "pause");
+  CHECK(is_cluster_path(folder.file("jvm.options", "-Dpekko.cluster.gossip-interval=2s")));
   CHECK(!is_cluster_path(folder.file("small.json", netsplit::tests::small_scenario())));
 }
 

@@ -296,7 +296,7 @@ TEST_CASE("two cuts make three lanes") {
 TEST_CASE("the usual faults give advice for the built members and zones") {
   Built built;
   built.resize({3, 2});
-  batch::Plan plan = usual_faults_plan(built.main(), built.blueprint()->scenario);
+  batch::Plan plan = usual_faults_plan(built.draft.tree(), built.main(), built.blueprint()->scenario);
   plan.seeds = {1, 1};
   for (batch::Axis& axis : plan.axes) axis.values.resize(2);
   const netsplit::tests::Folder folder;
@@ -304,6 +304,30 @@ TEST_CASE("the usual faults give advice for the built members and zones") {
   const auto results = Results::read(folder / "study.db", Language::english);
   REQUIRE(results->advice());
   CHECK(netsplit::tests::has(results->advice()->text, "3 members in 2 zones"));
+}
+
+TEST_CASE("the usual faults judge the settings of the form") {
+  Built built;
+  built.resize({3, 1});
+  built.draft.edit([&](Json& tree) {
+    put_value(tree, {"params", "strategy"}, "keep-oldest");
+    put_value(tree, {"params", "stable-after"}, "7s");
+    put_value(tree, {"network", "delay"}, "150ms");
+  });
+  batch::Plan plan = usual_faults_plan(built.draft.tree(), built.main(), built.blueprint()->scenario);
+  CHECK(std::ranges::count(plan.sets, R"(/network/delay="150ms")") == 1);
+  plan.seeds = {1, 1};
+  for (batch::Axis& axis : plan.axes)
+    std::erase_if(axis.values, [](const std::string& value) {
+      return !value.starts_with("keep-") && value != "7s" && value != "20s";
+    });
+  const netsplit::tests::Folder folder;
+  run_study(plan, folder / "study.db", [](double) { return true; });
+  const auto results = Results::read(folder / "study.db", Language::english);
+  REQUIRE(results->advice());
+  CHECK(netsplit::tests::has(results->advice()->text,
+                             "Your settings (keep-oldest with stable-after = 7s) are unsafe"));
+  CHECK(netsplit::tests::has(results->advice()->picture.svg, "your settings"));
 }
 
 }  // namespace builder_model_test
