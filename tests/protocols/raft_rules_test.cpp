@@ -62,6 +62,17 @@ TEST_CASE("etcd: in a joint configuration, the refusal of either majority is eno
   }
 }
 
+TEST_CASE("etcd: a follower that knows a leader ignores candidates for the ticks of one timeout") {
+  OneServer one({{kSelf, kB, kC}});
+  one.server.set_rules({.election_timeout = std::chrono::seconds{1}, .checks_quorum = true});
+  one.server.assume(one, raft::Follower{kB});
+  one.server.receive(one, kC, raft::RequestVote{.term = 1});
+  CHECK(one.sent.empty());
+  one.server.shift_election(-std::chrono::seconds{1});
+  one.server.receive(one, kC, raft::RequestVote{.term = 1});
+  CHECK(one.sent.size() == 1);
+}
+
 TEST_CASE("etcd: an append from before the commit index is answered with that index") {
   OneServer one({{kSelf, kB, kC}});
   raft::Log log = one.server.log();

@@ -56,10 +56,8 @@ void Server::count_refusal(Host& host, NodeId from, const Vote& vote) {
     insert(asking->refused, from);
     return !configuration().has_quorum([&](NodeId voter) { return !contains(asking->refused, voter); });
   };
-  if (!(vote.is_pre_vote ? loses(std::get_if<PreCandidate>(&role_)) : loses(std::get_if<Candidate>(&role_))))
-    return;
-  role_ = Follower{};
-  restart_election_timer(host);
+  if (vote.is_pre_vote ? loses(std::get_if<PreCandidate>(&role_)) : loses(std::get_if<Candidate>(&role_)))
+    follow(host, kNobody);
 }
 
 void Server::handle(Host& host, NodeId from, const Vote& vote) {

@@ -10,7 +10,11 @@ Progress* Leader::find(NodeId node) {
 }
 
 Server::Server(Host& host, NodeId self, const Rules& rules, Persistent persistent)
-    : self_(self), rules_(rules), state_(std::move(persistent)), heard_leader_(host.now()) {
+    : self_(self),
+      rules_(rules),
+      state_(std::move(persistent)),
+      heard_leader_(host.now()),
+      trusts_leader_until_(heard_leader_ + rules.election_timeout) {
   if (has(Bug::forgets_vote)) state_.vote = kNobody;
   restart_election_timer(host);
 }
