@@ -70,9 +70,9 @@ void find_pause_limits(std::vector<Outcome> pauses, Assessment& row) {
     if (run.failover)
       row.pause_doubling = std::min(row.pause_doubling.value_or(*run.failover), *run.failover);
   }
-  // The successor may stop before the paused member wakes up. Longer pauses then refute the estimate.
+  // In a longer pause, the others may stop instead of taking over. That refutes the estimate.
   const auto has_two = [](const Outcome& run) { return run.ending >= Ending::two_singletons; };
-  const auto is_longer = [&](const Outcome& run) { return run.failover && run.lasted > run.failover; };
+  const auto is_longer = [&](const Outcome& run) { return run.lasted > row.pause_doubling; };
   if (std::ranges::none_of(pauses, has_two) && std::ranges::any_of(pauses, is_longer))
     row.pause_doubling.reset();
 }
