@@ -114,6 +114,7 @@ int run_results(const Options& options, MainWindow& window) {
 int run_cluster(const Options& options, MainWindow& window) {
   ClusterWindow* shown = window.open_cluster({options.scenario});
   if (options.screenshot.empty()) return QApplication::exec();
+  shown->assume_members(3);
   while (shown->is_busy()) QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
   QCoreApplication::processEvents();
   return write_picture(options, shown);

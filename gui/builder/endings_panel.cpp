@@ -24,8 +24,9 @@ constexpr Text kEveryNoChoice{"These protocols have no alternatives to compare."
                               "Estos protocolos no tienen alternativas que comparar."};
 constexpr Text kEveryLegend{"● runs at the end    ○ shut down", "● funciona al final    ○ apagado"};
 constexpr Text kEveryUsual{"Try all usual faults", "Probar fallos típicos"};
-constexpr Text kEveryUsualHelp{"Uses your members and zones, with the standard protocols and network.",
-                               "Usa sus miembros y zonas, con los protocolos y la red estándar."};
+constexpr Text kEveryUsualHelp{
+    "Tests your members, zones, settings and network delay with a catalogue of faults.",
+    "Prueba sus miembros, zonas, ajustes y retardo de red con un catálogo de fallos."};
 constexpr Text kEverySeeds{"Run {} seeds", "{} semillas"};
 constexpr Text kEveryProgress{"Running: {} %. You can go on building.",
                               "Ejecutando: {} %. Puede seguir editando."};

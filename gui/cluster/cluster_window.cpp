@@ -94,6 +94,10 @@ ClusterWindow::ClusterWindow(const Desk& desk, std::vector<std::string> paths)
 
 ClusterWindow::~ClusterWindow() { stop(); }
 
+void ClusterWindow::assume_members(int members) {
+  if (is_review_) nodes_->setValue(members);
+}
+
 void ClusterWindow::lay_out() {
   auto* row = new QHBoxLayout(this);
   auto* side = new QVBoxLayout;

@@ -28,6 +28,8 @@ class ClusterWindow final : public QWidget {
   std::function<void(const Draft&)> watched;
 
   bool is_busy() const { return is_busy_; }
+  /// Answers a review's question for the number of members, where nobody can be asked.
+  void assume_members(int members);
 
  private:
   void lay_out();
