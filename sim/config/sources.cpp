@@ -9,6 +9,7 @@
 #include "sim/config/formats.hpp"
 #include "sim/config/hocon_parser.hpp"
 #include "sim/config/yaml_values.hpp"
+#include "sim/scenario/json.hpp"
 #include "sim/scenario/json_source.hpp"
 
 namespace netsplit::config {
@@ -111,9 +112,11 @@ SourceFile load_named(const std::string& path) {
   constexpr std::string_view kNoBreakSpace = "\u00a0";
   const std::string text = from_windows_1252(saved);
   for (std::string_view rest = text; !rest.empty(); file.text += '\n')
-    for (const char c : take_line(rest))
-      if ((file.text += c).ends_with(kNoBreakSpace))
+    for (const char c : take_line(rest)) {
+      file.text += c;
+      if (file.text.ends_with(kNoBreakSpace))
         file.text.replace(file.text.size() - kNoBreakSpace.size(), kNoBreakSpace.size(), " ");
+    }
   return file;
 }
 

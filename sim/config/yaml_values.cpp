@@ -50,7 +50,7 @@ class ValueCollector final : public YAML::EventHandler {
   struct Level {
     Expects expects = Expects::item;
     /// `name` is the value of the key "name".
-    std::string path{}, key{}, name{};
+    std::string path, key, name;
 
     std::string path_of_value() const {
       return (expects == Expects::item ? path : path + "." + key).substr(0, kLongestYamlPath);

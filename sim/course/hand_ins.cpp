@@ -79,9 +79,8 @@ class ZipReader {
     std::vector<HandIn> files;
     files.reserve(unpacked.size());
     for (auto& [file, bytes] : unpacked)
-      files.push_back(
-          with_rows(std::move(file),
-                    bytes ? std::optional(from_windows_1252(as_utf8(std::move(*bytes)))) : std::nullopt));
+      files.push_back(with_rows(std::move(file),
+                                bytes ? std::optional(from_windows_1252(as_utf8(*bytes))) : std::nullopt));
     return files;
   }
 

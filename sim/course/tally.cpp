@@ -27,7 +27,7 @@ using RunRows = std::vector<SavedAnswer>;
 struct Author {
   std::string file;
   Person submitter;
-  std::optional<std::uint64_t> sheet{};
+  std::optional<std::uint64_t> sheet;
 
   bool may_be(const Author& other) const {
     return !have_other_numbers(submitter, other.submitter) &&

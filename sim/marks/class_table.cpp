@@ -60,7 +60,7 @@ ColumnKind kind_of_column(const std::string& title) {
 struct NameColumns {
   /// Higher kinds are surer signs of a row of titles.
   ColumnKind kind = ColumnKind::other;
-  std::vector<std::size_t> columns{};
+  std::vector<std::size_t> columns;
 };
 
 NameColumns name_columns_in(const course::Cells& titles) {

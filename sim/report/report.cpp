@@ -159,7 +159,7 @@ RunReport make_report(const Simulation& simulation, const Story& story, const Re
 
 std::size_t RunReport::confirmed() const {
   return static_cast<std::size_t>(
-      std::ranges::count_if(expected, &Judgement::is_confirmed, &Expected::judgement));
+      std::ranges::count_if(expected, [](const Expected& e) { return e.judgement.is_confirmed(); }));
 }
 
 std::size_t RunReport::as_stated() const {

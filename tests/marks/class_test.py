@@ -151,7 +151,9 @@ class Forty(Assignment):
 class Identity(Assignment):
     def deal(self, text, code=0, course=COURSE, lessons="1"):
         (self.home / "list.csv").write_text(text)
-        return self.netsplit("assign", course, "--lessons", lessons, "--students", "list.csv", "-o", ".", "--secret", "x", code=code)
+        return self.netsplit(
+            "assign", course, "--lessons", lessons, "--students", "list.csv", "-o", ".", "--secret", "x", code=code
+        )
 
     def test_similar_names_are_two_people_and_a_repetition_changes_nothing(self):
         self.deal("María García López\nLuis Peña\n")
@@ -215,7 +217,11 @@ class Identity(Assignment):
     def test_an_unopened_lesson_earns_nothing_and_a_sheet_hides_the_seed(self):
         lesson = {"title": "T", "scenario": "two-halves"}
         exercise = {"program": "Write it.", "scenario": "two-halves"}
-        lessons = [{**lesson, "name": "a", "set": {"timeout": "4s"}}, {**lesson, "name": "b"}, {**lesson, "name": "c", "exercise": exercise}]
+        lessons = [
+            {**lesson, "name": "a", "set": {"timeout": "4s"}},
+            {**lesson, "name": "b"},
+            {**lesson, "name": "c", "exercise": exercise},
+        ]
         (self.home / "course.json").write_text(json.dumps({"format": 2, "name": "c", "title": "C", "lessons": lessons}))
         self.deal("Ana\n", course="course.json", lessons="1..3")
         self.assertNotIn("seed", (self.home / "sheets/01-ana.json").read_text())

@@ -89,7 +89,9 @@ class Exercises(unittest.TestCase):
         for exercise in "heartbeat", "tsae", "strategy":
             for language, extension in ("python", "py"), ("elixir", "exs"):
                 self.netsplit("new", "exercise", exercise, "--language", language, "--lang", "es", "--dir", language)
-                english, spanish = [(folder / f"{exercise}.{extension}").read_text() for folder in (EXERCISES, self.home / language)]
+                english, spanish = [
+                    (folder / f"{exercise}.{extension}").read_text() for folder in (EXERCISES, self.home / language)
+                ]
                 self.assertEqual(re.findall(r"Paso (\d)", spanish), re.findall(r"Step (\d)", english))
 
 
