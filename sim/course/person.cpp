@@ -21,7 +21,7 @@ utf8proc_int32_t plain_space(utf8proc_int32_t code, void*) {
 
 utf8proc_int32_t plain_apostrophe(utf8proc_int32_t code, void*) { return code == U'’' ? '\'' : code; }
 
-/// Returns the composed form without invisible characters. Invalid UTF-8 stays as it is.
+/// Returns the composed form without invisible characters. It does not change invalid UTF-8.
 std::string composed(std::string_view text, utf8proc_custom_func replace, int further_options = 0) {
   const std::vector<utf8proc_uint8_t> bytes(text.begin(), text.end());
   utf8proc_uint8_t* result = nullptr;

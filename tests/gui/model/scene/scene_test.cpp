@@ -75,6 +75,12 @@ TEST_CASE("a node stands behind its callers, and a crash moves no card") {
   CHECK(shop.count("down at 20 s", 27s) == 1);
 }
 
+TEST_CASE("the state on a card has the Spanish name that the scenario gives it") {
+  Shown raft("raft/leader-dies");
+  CHECK(std::ranges::any_of(raft.scene.value().shapes(raft.player.at(kStart + 3s)),
+                            [](const Shape& s) { return s.text.es == "seguidor"; }));
+}
+
 TEST_CASE("zones and machines are frames") {
   CHECK(Shown("scaling/countries").count("zone Chile", 1s) == 1);
   CHECK(Shown("beam/name-twice").count("machine h2", 1s) == 1);
