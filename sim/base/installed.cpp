@@ -2,13 +2,12 @@
 
 #include <system_error>
 
+#include "sim/base/platform.hpp"
+
 namespace netsplit {
 namespace fs = std::filesystem;
 
-fs::path program_file() {
-  std::error_code none;
-  return fs::read_symlink("/proc/self/exe", none);
-}
+fs::path program_file() { return platform::own_executable(); }
 
 fs::path installed(const fs::path& below) {
   const fs::path program = program_file();

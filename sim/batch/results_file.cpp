@@ -2,7 +2,6 @@
 
 #include <SQLiteCpp/SQLiteCpp.h>
 #include <sqlite3.h>
-#include <sys/vfs.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -12,6 +11,7 @@
 #include <fstream>
 #include <string_view>
 
+#include "sim/base/platform.hpp"
 #include "sim/base/say.hpp"
 #include "sim/batch/sentences.hpp"
 #include "sim/batch/store_schema.hpp"
@@ -140,16 +140,9 @@ bool begins_as_results(const std::string& path) {
 }
 
 bool is_on_network(const std::string& path) {
-  // As statfs() names them: NFS, SMB three times, 9P (also Windows' drives under WSL), Lustre, GPFS, Ceph,
-  // AFS twice, OCFS2, GFS2, and FUSE, of which nobody knows what is behind it.
-  constexpr std::array<std::uint32_t, 13> kShared = {
-      0x6969,     0x517B,     0xFF534D42, 0xFE534D42, 0x01021997, 0x0BD00BD0, 0x47504653,
-      0x00C36400, 0x5346414F, 0x6B414653, 0x7461636F, 0x01161970, 0x65735546};
-  const std::filesystem::path folder = std::filesystem::path(path).parent_path();
-  struct statfs facts = {};
-  if (statfs(path.c_str(), &facts) != 0 && statfs(folder.empty() ? "." : folder.c_str(), &facts) != 0)
-    return false;
-  return std::find(kShared.begin(), kShared.end(), static_cast<std::uint32_t>(facts.f_type)) != kShared.end();
+  std::error_code none;
+  const std::filesystem::path file = std::filesystem::absolute(path, none);
+  return platform::is_network_path(std::filesystem::exists(file, none) ? file : file.parent_path());
 }
 
 }  // namespace netsplit::batch::storing

@@ -5,10 +5,10 @@
 #include <unistd.h>
 
 #include <cstdlib>
-#include <fstream>
 #include <string>
 #include <vector>
 
+#include "sim/base/platform.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/cli/course/predict.hpp"
@@ -26,9 +26,7 @@ constexpr Text kWholeProgramHint{"build it: ./netsplit build", "compílelo: ./ne
 
 /// Gives the same command line to ./netsplit again, which then builds the whole program and starts it.
 [[noreturn]] void start_whole_program() {
-  std::ifstream file("/proc/self/cmdline", std::ios::binary);
-  std::vector<std::string> words;
-  for (std::string word; std::getline(file, word, '\0');) words.push_back(word);
+  std::vector<std::string> words = platform::command_line();
   std::vector<char*> pointers;
   pointers.reserve(words.size() + 1);
   for (std::string& word : words) pointers.push_back(word.data());

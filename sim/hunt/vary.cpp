@@ -148,7 +148,7 @@ Variation::Times Variation::draw_times(Stream& stream, Duration least) const {
   const std::int64_t most = std::max<std::int64_t>(room >> halvings, 1);
   std::int64_t lasts =
       most / 2 + 1 + static_cast<std::int64_t>(stream.below(static_cast<std::uint64_t>((most + 1) / 2)));
-  lasts = std::min(std::max(lasts, (least.count() + grain - 1) / grain), room);
+  lasts = std::min(std::max<std::int64_t>(lasts, (least.count() + grain - 1) / grain), room);
   const auto at = static_cast<std::int64_t>(stream.below(static_cast<std::uint64_t>(room - lasts) + 1));
   return {bounds.earliest + Duration{at * grain}, Duration{lasts * grain}};
 }

@@ -13,6 +13,7 @@
 #include <system_error>
 
 #include "sim/base/invariant.hpp"
+#include "sim/base/platform.hpp"
 #include "sim/base/say.hpp"
 
 namespace netsplit::programs {
@@ -37,7 +38,8 @@ int spawn_shell(pid_t& child, const std::array<int, 4>& ends, const std::string&
   for (std::size_t n = 0; n < ends.size(); ++n)
     posix_spawn_file_actions_adddup2(&actions, ends[n], static_cast<int>(n));
   // The child must not hold the lock of a results file, or the pipe of a worker.
-  posix_spawn_file_actions_addclosefrom_np(&actions, static_cast<int>(ends.size()));
+  for (const int other : platform::open_descriptors())
+    if (other >= std::ssize(ends)) posix_spawn_file_actions_addclose(&actions, other);
   posix_spawnattr_t attributes;
   posix_spawnattr_init(&attributes);
   sigset_t signals;
@@ -50,7 +52,8 @@ int spawn_shell(pid_t& child, const std::array<int, 4>& ends, const std::string&
   std::array<std::string, 6> words{"sh", "-c", kLauncher, "sh", command, modules};
   std::array<char*, 7> pointers{};
   for (std::size_t w = 0; w < words.size(); ++w) pointers[w] = words[w].data();
-  const int error = posix_spawn(&child, "/bin/sh", &actions, &attributes, pointers.data(), environ);
+  const int error =
+      posix_spawn(&child, "/bin/sh", &actions, &attributes, pointers.data(), platform::environment());
   posix_spawnattr_destroy(&attributes);
   posix_spawn_file_actions_destroy(&actions);
   return error;
@@ -72,8 +75,8 @@ ChildProcess::ChildProcess(const std::string& command, const std::string& module
   int error = 0;
   for (std::size_t n = 0; n < own.size(); ++n) {
     // Unlike a pipe, a socket can be written without the risk of SIGPIPE.
-    std::array pair{-1, -1};
-    if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, pair.data()) != 0) error = errno;
+    const std::array pair = platform::socket_pair();
+    if (pair[0] < 0) error = errno;
     *own[n] = pair[0];
     ends[n] = pair[1];
   }

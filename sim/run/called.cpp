@@ -1,7 +1,9 @@
 #include "sim/run/called.hpp"
 
-#include <cerrno>
+#include <filesystem>
 #include <string_view>
+
+#include "sim/base/platform.hpp"
 
 namespace netsplit {
 namespace {
@@ -16,12 +18,11 @@ std::string of_command_line(std::string_view name) {
 
 }  // namespace
 
-// glibc keeps both from before main().
-std::string program_as_called() { return of_command_line(program_invocation_name); }
+std::string program_as_called() { return of_command_line(platform::invocation_name()); }
 std::string program_in_reports() {
   const std::string called = program_as_called();
   return program_name() == "netsplit" && called != "netsplit" ? "./netsplit" : called;
 }
-std::string program_name() { return of_command_line(program_invocation_short_name); }
+std::string program_name() { return std::filesystem::path(program_as_called()).filename().string(); }
 
 }  // namespace netsplit

@@ -10,6 +10,7 @@
 #include <system_error>
 #include <utility>
 
+#include "sim/base/platform.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/trace/replacement.hpp"
@@ -36,7 +37,7 @@ std::string reason(int error) { return std::generic_category().message(error); }
 /// The stream that a path like "/dev/stdout" or "/dev/fd/3" names; -1 of any other.
 int own_stream(const fs::path& path) {
   std::error_code none;
-  const fs::path own = fs::canonical("/proc/self/fd", none);
+  const fs::path own = fs::canonical(platform::descriptor_folder(), none);
   if (own.empty() || fs::canonical(path.parent_path(), none) != own) return -1;
   const std::string name = path.filename().string();
   int stream = -1;

@@ -2,7 +2,6 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
-#include <sys/xattr.h>
 #include <unistd.h>
 
 #include <array>
@@ -10,6 +9,8 @@
 #include <cstdio>
 #include <system_error>
 #include <utility>
+
+#include "sim/base/platform.hpp"
 
 namespace netsplit {
 namespace {
@@ -35,7 +36,7 @@ std::pair<int, fs::path> with_free_name(const fs::path& folder, Make make) {
 /// A file without a name, or else with one.
 std::pair<int, fs::path> begin_in(const fs::path& folder) {
   constexpr mode_t kUsual = 0666;
-  const int file = open(folder.c_str(), O_TMPFILE | O_RDWR | O_CLOEXEC, kUsual);
+  const int file = platform::open_unnamed(folder, kUsual);
   if (file >= 0) return {file, {}};
   return with_free_name(
       folder, [](const char* name) { return open(name, O_CREAT | O_EXCL | O_RDWR | O_CLOEXEC, kUsual); });
@@ -79,7 +80,7 @@ void Replacement::take_place() {
 /// Gives it owner and permissions of the old file. False if it cannot have them, or if that has more names.
 bool Replacement::is_like_old() const {
   if (!has_old_) return true;
-  if (old_.st_nlink > 1 || getxattr(target_.c_str(), "system.posix_acl_access", nullptr, 0) > 0) return false;
+  if (old_.st_nlink > 1 || platform::has_access_list(target_)) return false;
   struct stat mine = {};
   if (fstat(file_, &mine) != 0) return false;
   const bool is_owned = mine.st_uid == old_.st_uid && mine.st_gid == old_.st_gid;
@@ -90,10 +91,7 @@ bool Replacement::is_like_old() const {
 /// False where that cannot be done: a file that is mounted by itself cannot be renamed.
 bool Replacement::move() {
   if (name_.empty()) {
-    const std::string self = fmt::format("/proc/self/fd/{}", file_);
-    const auto link = [&](const char* name) {
-      return linkat(AT_FDCWD, self.c_str(), AT_FDCWD, name, AT_SYMLINK_FOLLOW);
-    };
+    const auto link = [&](const char* name) { return platform::link_unnamed(file_, name); };
     if (!has_old_ && link(target_.c_str()) == 0) return true;
     const fs::path folder = target_.parent_path();
     name_ = with_free_name(folder.empty() ? "." : folder, link).second;
@@ -110,7 +108,7 @@ void Replacement::copy() const {
   const int into = open(target_.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0666);
   if (into < 0) fail();
   try {
-    const int error = mine.st_size > 0 ? posix_fallocate(into, 0, mine.st_size) : 0;
+    const int error = mine.st_size > 0 ? platform::reserve_space(into, mine.st_size) : 0;
     if (error != 0 && error != EOPNOTSUPP && error != EINVAL) {
       if (ftruncate(into, has_old_ ? old_.st_size : 0) != 0) fail();
       fail(error);

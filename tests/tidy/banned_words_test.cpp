@@ -60,7 +60,12 @@ const std::vector<Banned>& in_the_model() {
       {{"long double"}, "double", {}},
       {{"getenv", "this_thread::get_id"},
        "an option",
-       {"sim/cli/", "gui/", "sim/scenario/shipped.cpp", "sim/course/progress_file.cpp"}},
+       {"sim/cli/", "gui/", "sim/scenario/shipped.cpp", "sim/course/progress_file.cpp",
+        "sim/base/platform.cpp"}},
+      {{"__linux__", "O_TMPFILE", "SOCK_CLOEXEC", "prctl", "close_range", "pipe2", "epoll_create1", "statfs",
+        "getxattr", "posix_fallocate", "sched_getaffinity", "pthread_getattr_np", "program_invocation_name"},
+       "sim/base/platform.hpp",
+       {"sim/base/platform.cpp", "sim/base/large_pages.hpp"}},
   };
   return table;
 }

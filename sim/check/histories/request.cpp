@@ -14,7 +14,9 @@ constexpr KnownOperation kRequestCalls[] = {{"call"}, {"tell"}, {"page"}, {"log-
 std::vector<std::int64_t> served_per_second(const HistoryView& view) {
   // More seconds than this would take more memory than the history of a sparse run.
   constexpr std::int64_t kMostSeconds = 10'000'000;
-  const auto second_of = [](SimTime time) { return (time - kStart) / std::chrono::seconds{1}; };
+  const auto second_of = [](SimTime time) -> std::int64_t {
+    return (time - kStart) / std::chrono::seconds{1};
+  };
   std::map<std::int64_t, std::int64_t> served;
   std::optional<std::int64_t> first;
   std::int64_t last = 0;

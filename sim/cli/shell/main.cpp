@@ -6,6 +6,7 @@
 #include <new>
 
 #include "sim/base/invariant.hpp"
+#include "sim/base/platform.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
 #include "sim/base/text.hpp"
@@ -131,6 +132,7 @@ int guarded(const std::vector<std::string>& arguments) {
 }  // namespace netsplit::cli
 
 int main(int count, char** words) {
+  netsplit::platform::remember_command_line(count, words);
   netsplit::cli::prepare_streams();
   return netsplit::cli::guarded(std::vector<std::string>(words + std::min(count, 1), words + count));
 }

@@ -1,20 +1,18 @@
 #include "sim/run/process/crash_handler.hpp"
 
-#include <fcntl.h>
 #include <pthread.h>
 #include <sys/time.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <csignal>
 #include <cstddef>
 #include <cstdlib>
 #include <ctime>
-#include <fstream>
 #include <string>
 
+#include "sim/base/platform.hpp"
 #include "sim/run/run_briefly.hpp"
 #include "sim/run/simulation.hpp"
 
@@ -125,20 +123,6 @@ struct AtTheEnd {
 };
 AtTheEnd at_the_end;
 
-/// The memory that the process has taken. Unit: pages.
-long resident_pages() {
-  const int file = open("/proc/self/statm", O_RDONLY | O_CLOEXEC);
-  if (file < 0) return 0;
-  std::array<char, 100> text{};
-  const ssize_t size = ::read(file, text.data(), text.size());
-  ::close(file);
-  const char* const end = text.data() + std::max<ssize_t>(size, 0);
-  const char* const space = std::find(static_cast<const char*>(text.data()), end, ' ');
-  long pages = 0;
-  if (space != end) std::from_chars(space + 1, end, pages);
-  return pages;
-}
-
 /// Comes each time that the process has taken a quarter of a second of processor time.
 extern "C" void on_look(int) {
   static SameEvent handled, ending;
@@ -147,7 +131,7 @@ extern "C" void on_look(int) {
   const int looks =
       handled.looks(simulation != nullptr && simulation->busy().with_handler() ? now : EventSeen{});
   if (looks >= kMostLooks) tell(Mishap::Kind::endless);
-  if (looks > 0 && most_pages > 0 && resident_pages() > most_pages) tell(Mishap::Kind::memory);
+  if (looks > 0 && most_pages > 0 && platform::resident_pages() > most_pages) tell(Mishap::Kind::memory);
   if (ending.looks(asked_to_end != 0 ? now : EventSeen{}) >= kLooksAtTheEnd)
     tell(Mishap::Kind::ended, asked_to_end);
   end_brief_run();
@@ -195,32 +179,12 @@ void handle_faults() {
   for (const int signal : {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT}) sigaction(signal, &action, nullptr);
 }
 
-/// Where the stack of this thread can grow to.
-std::uintptr_t end_of_stack() {
-  pthread_attr_t attributes;
-  if (pthread_getattr_np(pthread_self(), &attributes) != 0) return 0;
-  void* lowest = nullptr;
-  std::size_t size = 0;
-  const int failed = pthread_attr_getstack(&attributes, &lowest, &size);
-  pthread_attr_destroy(&attributes);
-  return failed == 0 ? reinterpret_cast<std::uintptr_t>(lowest) : 0;
-}
-
 /// Has this thread take the signal by which handler calls are looked at, or leave it to others.
 void take_looks(int how) {
   sigset_t looks;
   sigemptyset(&looks);
   sigaddset(&looks, SIGPROF);
   pthread_sigmask(how, &looks, nullptr);
-}
-
-/// Of the machine, or of the container that the process runs in. Unit: pages.
-long pages_of_machine() {
-  const long all = sysconf(_SC_PHYS_PAGES), size = sysconf(_SC_PAGESIZE);
-  std::ifstream limit("/sys/fs/cgroup/memory.max");
-  long bytes = 0;
-  if (limit >> bytes && bytes > 0) return std::min(all, bytes / size);
-  return all;
 }
 
 }  // namespace
@@ -281,8 +245,8 @@ void watch_for_mishaps(void (*told)(const Mishap&), double share) {
   const bool first = teller == nullptr;
   teller = told;
   telling = 0;
-  stack_end = end_of_stack();
-  most_pages = static_cast<long>(static_cast<double>(pages_of_machine()) * share);
+  stack_end = platform::end_of_stack();
+  most_pages = static_cast<long>(static_cast<double>(platform::usable_pages()) * share);
   if (!kSanitized) handle_faults();
   handle(SIGPROF, on_look);
   handle(SIGALRM, on_long_wait);
@@ -292,7 +256,7 @@ void watch_for_mishaps(void (*told)(const Mishap&), double share) {
 }
 
 void watch_runs_of_this_thread() {
-  stack_end = end_of_stack();
+  stack_end = platform::end_of_stack();
   if (!kSanitized) use_own_stack();
   take_looks(SIG_UNBLOCK);
 }

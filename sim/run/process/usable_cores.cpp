@@ -1,7 +1,5 @@
 #include "sim/run/process/usable_cores.hpp"
 
-#include <sched.h>
-
 #include <algorithm>
 #include <charconv>
 #include <cstdint>
@@ -9,8 +7,8 @@
 #include <fstream>
 #include <optional>
 #include <string_view>
-#include <thread>
-#include <vector>
+
+#include "sim/base/platform.hpp"
 
 namespace netsplit {
 namespace {
@@ -23,17 +21,6 @@ std::optional<std::int64_t> positive(std::string_view text) {
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
   if (error != std::errc{} || end != text.data() + text.size() || number <= 0) return {};
   return number;
-}
-
-/// Those that the process is bound to.
-unsigned bound_cores() {
-  // More than any machine has: a set that is too small for the machine is an error.
-  constexpr int kMostCores = 1 << 16;
-  cpu_set_t* const set = CPU_ALLOC(kMostCores);
-  const std::size_t size = CPU_ALLOC_SIZE(kMostCores);
-  const int count = set != nullptr && sched_getaffinity(0, size, set) == 0 ? CPU_COUNT_S(size, set) : 0;
-  CPU_FREE(set);
-  return count > 0 ? static_cast<unsigned>(count) : std::max(1U, std::thread::hardware_concurrency());
 }
 
 /// The processor time that a group grants within a period, as cores; nothing where it is not bounded.
@@ -74,7 +61,7 @@ std::optional<unsigned> granted_cores(const CoresOf& of) {
 }  // namespace
 
 unsigned usable_cores(const CoresOf& of) {
-  unsigned cores = bound_cores();
+  unsigned cores = platform::bound_cores();
   if (const auto granted = granted_cores(of)) cores = std::min(cores, *granted);
   return std::max(1U, cores);
 }

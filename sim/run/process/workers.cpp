@@ -6,10 +6,6 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#ifdef __linux__
-#include <sys/prctl.h>
-#endif
-
 #include <algorithm>
 #include <array>
 #include <atomic>
@@ -21,6 +17,7 @@
 #include <utility>
 
 #include "sim/base/invariant.hpp"
+#include "sim/base/platform.hpp"
 
 namespace netsplit {
 namespace detail {
@@ -41,8 +38,6 @@ constexpr int kWait = 100;
 /// Once something has come, the parent lets more of it gather: waking it costs the children time. Unit:
 /// microseconds.
 constexpr useconds_t kGather = 25'000;
-/// Room for what gathers. Unit: bytes.
-constexpr int kPipe = 1 << 20;
 
 /// Goes before each result.
 struct Head {
@@ -77,14 +72,8 @@ detail::LastWord* last_word = nullptr;
 
 /// Closes what belongs to the parent: the lock of a results file, the pipes of others.
 void keep_only(int file) {
-  constexpr int kFirst = STDERR_FILENO + 1;
-#ifdef CLOSE_RANGE_CLOEXEC
-  if (file > kFirst) close_range(kFirst, static_cast<unsigned>(file) - 1, 0);
-  if (close_range(static_cast<unsigned>(file) + 1, ~0U, 0) == 0) return;
-#endif
-  constexpr int kMany = 1024;
-  for (int other = kFirst; other < kMany; ++other)
-    if (other != file) close(other);
+  for (const int other : platform::open_descriptors())
+    if (other > STDERR_FILENO && other != file) close(other);
 }
 
 }  // namespace
@@ -152,17 +141,13 @@ std::uint64_t Workers::next() const { return board_->next; }
 void Workers::fill(std::size_t seat, std::uint64_t first) {
   std::array<int, 2> ends{};
   if (pipe(ends.data()) != 0) fail("pipe");
-#ifdef F_SETPIPE_SZ
-  fcntl(ends[1], F_SETPIPE_SZ, kPipe);
-#endif
+  platform::enlarge_pipe(ends[1]);
   board_->seats()[seat].number = first;
   const pid_t parent = getpid();
   const pid_t process = fork();
   if (process < 0) fail("fork");
   if (process == 0) {
-#ifdef __linux__
-    prctl(PR_SET_PDEATHSIG, SIGKILL);
-#endif
+    platform::end_with_parent();
     if (getppid() != parent) _exit(0);
     sit(seat, ends[1], first);
   }
