@@ -7,6 +7,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <csignal>
@@ -68,6 +69,20 @@ bool receive_from(int socket, std::string& bytes) {
 }
 
 }  // namespace
+
+Duration OwnTime::elapsed() {
+  constexpr Duration kSampleInterval = std::chrono::milliseconds{250};
+  const auto now = std::chrono::steady_clock::now();
+  if (now - sampled_ < kSampleInterval) return sum_;
+  const platform::ProcessTree state = platform::process_tree(root_);
+  const Duration computed = std::max(state.computed - computed_.value_or(state.computed), Duration{0});
+  // A longer gap means that this process was suspended or starved.
+  const Duration passed = std::min<Duration>(now - sampled_, 2 * kSampleInterval);
+  sum_ += state.is_active ? std::min(computed, passed) : passed;
+  computed_ = state.computed;
+  sampled_ = std::chrono::steady_clock::now();
+  return sum_;
+}
 
 ChildProcess::ChildProcess(const std::string& command, const std::string& modules) : owner_(getpid()) {
   const std::array own{&input_, &output_, &error_output_, &lifeline_};

@@ -4,16 +4,35 @@
 
 #include <sys/types.h>
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 
 #include "sim/base/time.hpp"
-#include "sim/programs/own_time.hpp"
 
 namespace netsplit::programs {
+
+/// Measures the time that a process and its descendants compute or sleep. Waiting for a processor or a disk
+/// does not count, so the result does not depend on the load of the machine.
+class OwnTime {
+ public:
+  explicit OwnTime(pid_t root = -1) : root_(root) {}
+
+  /// The time since construction. Call it at least once a second. It samples the processes four times a
+  /// second at most, and counts all time on a system that does not report them.
+  Duration elapsed();
+
+ private:
+  pid_t root_;
+  std::chrono::steady_clock::time_point sampled_ = std::chrono::steady_clock::now();
+  Duration sum_{0};
+  /// The processor time at the last sample.
+  std::optional<Duration> computed_;
+};
 
 inline constexpr std::size_t kLongestLine = std::size_t{8} << 20U;
 

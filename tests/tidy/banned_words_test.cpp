@@ -32,7 +32,7 @@ const std::vector<Banned>& in_the_model() {
         "time(nullptr)", "time(NULL)"},
        "time is handed in",
        // The watchdog of handlers that never return reads the processor's time.
-       {"sim/cli/", "gui/", "sim/run/process/crash_handler.cpp", "sim/programs/own_time."}},
+       {"sim/cli/", "gui/", "sim/run/process/crash_handler.cpp", "sim/programs/child_process."}},
       {{"std::shuffle", "std::random_shuffle", "std::sample", "uniform_int_distribution",
         "uniform_real_distribution", "normal_distribution", "lognormal_distribution",
         "exponential_distribution", "bernoulli_distribution", "poisson_distribution",
