@@ -33,7 +33,7 @@ endfunction()
 # declare_cases(NAME TIER EXECUTABLE FILTER …): declares a test of the Catch2 cases that match FILTER. The other arguments are
 # those of declare_test.
 function(declare_cases name tier executable filter)
-  set(flags --warn NoAssertions)
+  set(flags --warn NoAssertions --order decl)
   if(Catch2_VERSION VERSION_GREATER_EQUAL 3)  # A folder need not have slow cases.
     list(APPEND flags --allow-running-no-tests)
   endif()

@@ -1,5 +1,5 @@
 #pragma once
-// Compares a measured mean with a closed form. Catch2's Approx has another name in each of its versions.
+// Compares a measured mean with a closed form.
 
 #include <cmath>
 

@@ -1,6 +1,7 @@
 // What an expectation says for people: how it is read, and that every shipped one says it.
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <filesystem>
 #include <string>
