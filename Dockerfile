@@ -1,4 +1,4 @@
-# The command line of netsplit, with its scenarios and web lessons. docs/docker.md explains the use.
+# The command line of netsplit, with its scenarios, web lessons, Python and Elixir. docs/docker.md explains the use.
 FROM debian:13 AS build
 # With git, the program records its commit in every result. ./netsplit installs the other packages.
 RUN apt-get update && apt-get install -y --no-install-recommends git
@@ -12,10 +12,12 @@ RUN cmake --install build/release --component program --prefix /installed --stri
 
 FROM debian:13
 RUN apt-get update && apt-get install -y --no-install-recommends libfmt10 libpugixml1v5 libsqlite3-0 \
-    libarchive13t64 libyaml-cpp0.8 libutf8proc3 \
+    libarchive13t64 libyaml-cpp0.8 libutf8proc3 python3 elixir \
     && rm -rf /var/lib/apt/lists/*
 COPY --from=build /installed /usr/local
 ENV LANG=C.UTF-8
+# Only the mounted folder outlives a container, so it keeps the progress in a course.
+ENV XDG_STATE_HOME=/data/.local/state
 WORKDIR /data
 ENTRYPOINT ["netsplit"]
 CMD ["--help"]

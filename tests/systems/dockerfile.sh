@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Runs the commands of docs/docker.md and the pods of docs/jobs/kubernetes.yaml, with fake_docker.py as `docker`.
+# It also replays the golden runs with the program and the simulator for browsers that Debian 13's compilers have built.
 # Usage: dockerfile.sh FOLDER. It keeps the build stage in FOLDER until the Dockerfile changes, so ninja compiles only changes.
 # Without root's rights, mount namespaces or a Debian mirror, it exits with 77, which ctest counts as skipped.
 set -euo pipefail
@@ -39,6 +40,15 @@ netsplit page netsplits/two-halves --recorded -o recorded.html
 engine_bytes=$(stat -c %s "$roots/image/usr/local/share/netsplit/netsplit-engine.js")
 (($(stat -c %s lesson.html) - $(stat -c %s recorded.html) > engine_bytes / 2))
 
+for language in python elixir; do netsplit new protocol heartbeat --language $language; done
+netsplit run two-halves --program 'python3 heartbeat.py' -q
+netsplit run two-halves --program 'elixir heartbeat.exs' -q
+
+# A second container sees the progress of the first.
+lessons=$(netsplit course)
+netsplit course 1 < <(yes 1) >/dev/null
+[[ -s .local/state/netsplit/courses/distributed-systems.json && $(netsplit course) != "$lessons" ]]
+
 eval "$(block 3)"
 script=$(sed -n '/^ *- |$/,/^ *resources:/s/^ \{14\}//p' "$manifest")
 volume=$(sed -n 's/.*mountPath: \([^}]*\).*/\1/p' "$manifest")
@@ -48,5 +58,6 @@ for ((index = 0; index < $(manifest_value completions); ++index)); do
 done
 eval "$(block 4)"  # Fails if a run is missing.
 
-docker run -e NETSPLIT_GOLDEN_SAMPLE=60000 -v "$roots/build/netsplit:/data" --entrypoint tests/golden/replay.sh netsplit \
+docker run -v "$roots/build/netsplit:/data" --entrypoint tests/golden/replay.sh netsplit \
   /usr/local/bin/netsplit tests/golden/scenarios.tsv
+chroot "$roots/build" node /netsplit/{gui/web/golden.js,build/web/gui/web/netsplit_wasm.js,tests/golden/scenarios.tsv} 1

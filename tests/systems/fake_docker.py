@@ -101,6 +101,10 @@ def build(options: argparse.Namespace) -> int:
 def run(options: argparse.Namespace) -> int:
     stage = Stage(**json.loads((ROOTS / f"{options.image}.json").read_text()))
     stage.workdir = options.workdir or stage.workdir
+    if not options.interactive:
+        os.dup2(os.open(os.devnull, os.O_RDONLY), sys.stdin.fileno())
+    if not options.user.startswith("0:"):
+        stage.environment.insert(0, "HOME=/")  # Docker's value for a user without an account.
     if options.entrypoint:
         stage.entrypoint, stage.command = [options.entrypoint], []
     return stage.execute(stage.entrypoint + (options.command or stage.command), options.env, options.user, options.volume)
@@ -115,6 +119,7 @@ def main() -> int:
     builder.add_argument("context", type=Path)
     runner = verbs.add_parser("run")
     runner.add_argument("--rm", "--init", action="store_true", help="no effect")
+    runner.add_argument("-i", "--interactive", action="store_true")
     runner.add_argument("-u", "--user", default="0:0")
     runner.add_argument("-v", "--volume", default="")
     runner.add_argument("-w", "--workdir")
