@@ -3,7 +3,7 @@
 # records/TIER in the build folder has the last run: "RESULT DIGEST". records/TIER.passed has the last pass: "COMMIT DATE TIME".
 
 source_digest() {  # Covers uncommitted files too, and needs no git.
-  (cd -- "$here" && find netsplit CMake* Dockerfile .dockerignore ./*.md docs gui notebooks scenarios sim tests -type f ! -name '*.pyc' \
+  (cd -- "$here" && find netsplit CMake* Dockerfile .dockerignore .github ./*.md docs gui notebooks scenarios sim tests -type f ! -name '*.pyc' \
     ! -name '*.swp' -print0 2>/dev/null | LC_ALL=C sort -z | xargs -0 sha1sum | sha1sum | cut -d ' ' -f 1)
 }
 

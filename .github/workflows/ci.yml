@@ -1,0 +1,31 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  ci:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    container:
+      image: debian:12
+      # The tests of `grade --programs` create namespaces with bubblewrap. --init reaps the processes that tests kill.
+      options: --privileged --init
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
+      - uses: actions/checkout@v5
+        with:
+          # The linters find the new files in the history.
+          fetch-depth: 0
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/cache@v5
+        with:
+          path: ~/.cache
+          key: ci-${{ github.sha }}
+          restore-keys: ci-
+      - run: .ci/run

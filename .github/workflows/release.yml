@@ -1,0 +1,47 @@
+name: Release
+
+on:
+  push:
+    tags: ["v*"]
+
+permissions:
+  contents: read
+
+jobs:
+  debian:
+    runs-on: ubuntu-24.04
+    container: debian:13
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
+      - uses: actions/checkout@v5
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - run: ./netsplit package
+      - uses: actions/upload-artifact@v6
+        with:
+          name: debian
+          path: |
+            build/package/*.deb
+            build/web/netsplit-engine.js
+
+  release:
+    needs: debian
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v7
+        with:
+          name: debian
+          path: build
+      - uses: mamba-org/setup-micromamba@v2
+        env:
+          CONDA_OVERRIDE_GLIBC: "2.28"
+        with:
+          environment-file: sim/install/environment.yml
+      - run: micromamba run -n netsplit ./netsplit package --portable --engine build/web/netsplit-engine.js
+      - run: gh release create "$GITHUB_REF_NAME" --verify-tag --notes "See CHANGELOG.md." build/package/*.deb build/package/*.tar.gz
+        env:
+          GH_TOKEN: ${{ github.token }}
