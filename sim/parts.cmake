@@ -7,22 +7,17 @@
 # The largest number of sources in a unit of tests, and in any unit if NETSPLIT_SMALL_UNITS is on.
 set(netsplit_small_unit 17 CACHE INTERNAL "")
 
-# unity(NAME source… [MOST N | SPLIT_AT path…]): puts the sources into the unit NAME_0, or into NAME_0, NAME_1, … With MOST, the
-# units have equal sizes of at most N sources. With SPLIT_AT, a unit begins at each path, in alphabetical order.
+# unity(NAME source… [MOST N]): puts the sources into the unit NAME_0. With MOST, they form the units NAME_0, NAME_1, …, which
+# have equal sizes of at most N sources.
 function(unity name)
-  cmake_parse_arguments(arg "" MOST SPLIT_AT ${ARGN})
-  if(NETSPLIT_SMALL_UNITS AND NOT arg_SPLIT_AT)
+  cmake_parse_arguments(arg "" MOST "" ${ARGN})
+  if(NETSPLIT_SMALL_UNITS)
     set(arg_MOST ${netsplit_small_unit})
   endif()
   set(count 0)
   list(LENGTH arg_UNPARSED_ARGUMENTS total)
   foreach(source IN LISTS arg_UNPARSED_ARGUMENTS)
     set(number 0)
-    foreach(start IN LISTS arg_SPLIT_AT)
-      if(source STRGREATER_EQUAL start)
-        math(EXPR number "${number} + 1")
-      endif()
-    endforeach()
     if(arg_MOST)
       math(EXPR number "${count} * ((${total} + ${arg_MOST} - 1) / ${arg_MOST}) / ${total}")
     endif()
@@ -36,33 +31,62 @@ function(use_units)
   set_target_properties(${ARGN} PROPERTIES UNITY_BUILD ${NETSPLIT_UNITY} UNITY_BUILD_MODE GROUP)
 endfunction()
 
-# add_unit(PART NAME pattern… [SPLIT_AT path…]): adds a unit to a part. It gets each source that no earlier unit has, and whose
+# objects_of(RESULT part…): the object files of these parts.
+function(objects_of result)
+  list(TRANSFORM ARGN REPLACE ".+" "$<TARGET_OBJECTS:netsplit_\\0>" OUTPUT_VARIABLE objects)
+  set(${result} ${objects} PARENT_SCOPE)
+endfunction()
+
+# add_unit(PART NAME pattern…): adds a unit to a part. It gets each source that no earlier unit has, and whose
 # path below sim/ begins with one of the regular expressions.
 function(add_unit part name)
-  cmake_parse_arguments(arg "" "" SPLIT_AT ${ARGN})
-  list(JOIN arg_UNPARSED_ARGUMENTS "|" patterns)
+  list(JOIN ARGN "|" patterns)
   set(sources ${unassigned})
   list(FILTER sources INCLUDE REGEX "^(${patterns})")
   list(FILTER unassigned EXCLUDE REGEX "^(${patterns})")
   set(unassigned ${unassigned} PARENT_SCOPE)
   set(${part}_sources ${${part}_sources} ${sources} PARENT_SCOPE)
-  unity(${name} ${sources} SPLIT_AT ${arg_SPLIT_AT})
+  unity(${name} ${sources})
 endfunction()
-set(unassigned "")
-foreach(source IN LISTS library_sources)
-  file(RELATIVE_PATH source "${CMAKE_CURRENT_SOURCE_DIR}" "${source}")
-  list(APPEND unassigned "${source}")
-endforeach()
 
-# An author waits for one unit after each edit, so the units of protocols are small by default. Their bounds are fixed, so that a
-# new protocol changes only one unit. If a unit grows slow, add a bound.
-set(bounds bank beam database lease membership net_ticks phi_accrual quorum_store raft read_back replicated_data server sharded_store shop
-           status_news)
-if(NETSPLIT_LARGE_UNITS)
-  set(bounds membership server)
+# relative_sources(RESULT source…): their paths below the current folder, as add_unit() expects them in `unassigned`.
+function(relative_sources result)
+  string(REPLACE "${CMAKE_CURRENT_SOURCE_DIR}/" "" sources "${ARGN}")
+  set(${result} ${sources} PARENT_SCOPE)
+endfunction()
+relative_sources(unassigned ${library_sources})
+
+# Each family of protocols is a part. It has the variables FAMILY_protocols and FAMILY_needs.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS install/families.txt)
+file(STRINGS install/families.txt lines REGEX "^[a-z]")
+set(families "")
+set(other_protocols ${shipped_protocols})
+foreach(line IN LISTS lines)
+  string(REGEX MATCHALL "[^ ]+" words "${line}")
+  list(POP_FRONT words family)
+  list(APPEND families ${family})
+  foreach(word IN LISTS words)
+    if(word MATCHES "^\\+(.*)")
+      list(APPEND ${family}_needs ${CMAKE_MATCH_1})
+      continue()
+    elseif(word IN_LIST shipped_protocols)
+      list(APPEND ${family}_protocols ${word})
+      list(REMOVE_ITEM other_protocols ${word})
+    endif()
+    list(APPEND ${family}_folders protocols/${word}/)
+  endforeach()
+  add_unit(${family}_family ${family}_family ${${family}_folders})
+endforeach()
+# The author of a new protocol waits only for its own sources.
+foreach(protocol IN LISTS other_protocols)
+  add_unit(other_family other_${protocol} protocols/${protocol}/)
+endforeach()
+add_unit(other_family other protocols/)
+if(other_family_sources)
+  set(other_needs ${families})
+  list(APPEND families other)
 endif()
-list(TRANSFORM bounds PREPEND protocols/)
-add_unit(protocols protocols protocols/ SPLIT_AT ${bounds})
+list(TRANSFORM families APPEND _family OUTPUT_VARIABLE protocol_parts)
 
 # Code that runs for each recorded event, or once for each node.
 add_unit(recorders recorders trace/ report/measures/ "report/numbers/numbers\\." story/ run/setup/
@@ -107,17 +131,16 @@ set_source_files_properties(net/layout.cpp PROPERTIES COMPILE_OPTIONS "$<$<CXX_C
 
 # A user's program replaces the registries, home.cpp and commit.cpp (install/program.cmake). The linker replaces only whole
 # object files, so these sources are in no unit.
-set(registries "${generated}/registry.cpp" "${generated}/strategies.cpp")
-list(APPEND protocols_sources ${registries})
-list(REMOVE_ITEM generated_sources ${registries} "${generated}/home.cpp")
+set(registry_sources "${generated}/registry.cpp")
+list(APPEND cluster_family_sources "${generated}/strategies.cpp")
+list(FILTER generated_sources EXCLUDE REGEX "/(registry|strategies|home)\\.cpp$")
 unity(generated ${generated_sources})
 set(build_sources ${generated_sources} "${commit_source}" "${generated}/home.cpp")
 
 precompile(simulation LEVEL ${least_optimised} HEADERS filesystem fstream sim/base/say.hpp sim/run/simulation.hpp)
-precompile(protocol HEADERS deque set sim/base/say.hpp sim/node/badge.hpp sim/node/protocol.hpp)
 
 # ninja starts targets in the order of their definition, so the part with the longest unit is first.
-set(parts kernel protocols recorders tools texts commands build)
+set(parts kernel recorders ${protocol_parts} tools texts commands registry build)
 foreach(part IN LISTS parts)
   add_library(netsplit_${part} OBJECT ${${part}_sources})
   target_link_libraries(netsplit_${part} PRIVATE netsplit_flags fmt::fmt nlohmann_json::nlohmann_json Boost::headers
@@ -129,8 +152,13 @@ target_compile_options(netsplit_recorders PRIVATE ${less_optimised})
 target_compile_options(netsplit_tools PRIVATE ${less_optimised})
 target_compile_options(netsplit_texts PRIVATE ${least_optimised})
 target_compile_options(netsplit_commands PRIVATE ${least_optimised})
-use_precompiled(protocol netsplit_protocols)
-use_precompiled(simulation netsplit_texts netsplit_commands)
+target_compile_options(netsplit_registry PRIVATE ${least_optimised})
+use_precompiled(simulation netsplit_texts netsplit_commands netsplit_registry)
+# For the few large units of the other families, precompiling costs about as much as it saves.
+if(other_family_sources)
+  precompile(protocol HEADERS deque set sim/base/say.hpp sim/node/badge.hpp sim/node/protocol.hpp)
+  use_precompiled(protocol netsplit_other_family)
+endif()
 # In these builds, the two lower optimisation levels are the same.
 if(EMSCRIPTEN OR CMAKE_BUILD_TYPE STREQUAL "Debug")
   use_precompiled(simulation netsplit_recorders netsplit_tools)

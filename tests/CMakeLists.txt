@@ -14,20 +14,20 @@ endfunction()
 
 add_library(netsplit_scenario_builder OBJECT EXCLUDE_FROM_ALL support/scenario_builder.cpp)
 target_link_libraries(netsplit_scenario_builder PRIVATE netsplit_flags fmt::fmt)
+compile_quickly(netsplit_scenario_builder)
 
 # Only this source contains absolute paths. A clone at another path finds all other objects in the compiler cache.
-foreach(target netsplit_paths netsplit_program_paths)
-  add_library(${target} STATIC EXCLUDE_FROM_ALL support/paths.cpp)
-  target_link_libraries(${target} PRIVATE netsplit_flags)
-  target_compile_definitions(${target} PRIVATE NETSPLIT_SOURCE_DIR="${PROJECT_SOURCE_DIR}" NETSPLIT_BUILD_DIR="${PROJECT_BINARY_DIR}")
-endforeach()
-target_compile_definitions(netsplit_program_paths PRIVATE NETSPLIT_STARTS_PROGRAMS NETSPLIT_HAS_WINDOW=$<BOOL:${NETSPLIT_GUI}>)
+add_library(netsplit_paths STATIC EXCLUDE_FROM_ALL support/paths.cpp)
+target_link_libraries(netsplit_paths PUBLIC netsplit_flags)
+target_compile_definitions(netsplit_paths PRIVATE NETSPLIT_SOURCE_DIR="${PROJECT_SOURCE_DIR}" NETSPLIT_BUILD_DIR="${PROJECT_BINARY_DIR}")
+add_library(netsplit_program_paths STATIC EXCLUDE_FROM_ALL support/program_paths.cpp)
+target_link_libraries(netsplit_program_paths PUBLIC netsplit_paths)
 
 if(NETSPLIT_BENCH AND bench_sources)
-  # A build with tests only checks that the benchmarks compile. `./netsplit bench` measures with the release build.
+  # A developer's build only checks that the benchmarks compile. `./netsplit bench` measures with the release build.
   add_executable(netsplit_bench ${bench_sources} ${netsplit_optimised_objects} $<TARGET_OBJECTS:netsplit_scenario_builder>)
-  if(NETSPLIT_TESTS)
-    compile_quickly(netsplit_bench netsplit_scenario_builder)
+  if(NETSPLIT_TESTS AND NOT NETSPLIT_TESTS_ON_DEMAND)
+    compile_quickly(netsplit_bench)
   else()
     set_target_properties(netsplit_bench PROPERTIES EXCLUDE_FROM_ALL ON)
   endif()
@@ -38,7 +38,7 @@ endif()
 
 if(NETSPLIT_BENCH AND NETSPLIT_GUI)
   find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets)
-  add_executable(netsplit_gui_bench bench/window/window_bench.cpp $<TARGET_OBJECTS:netsplit_gui_window>)
+  add_executable(netsplit_gui_bench bench/window/window_bench.cpp ${netsplit_window_objects})
   if(NOT NETSPLIT_TESTS)
     set_target_properties(netsplit_gui_bench PROPERTIES EXCLUDE_FROM_ALL ON)
   endif()
@@ -128,6 +128,9 @@ declare_test(reference_pages quick FOLDER scripts BUILDS netsplit
 # The scripts that select and run tests, and those that must fail CI.
 declare_test(scripts.runner quick FOLDER scripts COMMAND Python3::Interpreter "${tests}/scripts/runner_test.py")
 declare_test(scripts.transcript quick FOLDER scripts COMMAND Python3::Interpreter "${tests}/scripts/transcript_test.py")
+declare_test(scripts.one_build slow FOLDER scripts NEEDS window COMMAND Python3::Interpreter "${tests}/scripts/one_build_test.py")
+declare_test(scripts.performance_page slow FOLDER scripts BUILDS netsplit NEEDS time
+             COMMAND Python3::Interpreter "${tests}/scripts/performance_page_test.py" ${program})
 declare_test(scripts.caches slow FOLDER scripts NEEDS ccache clang-tidy-22 COMMAND Python3::Interpreter "${tests}/scripts/caches_test.py")
 
 # What somebody has who installed it. The target `all` also checks that the benchmarks compile.

@@ -7,7 +7,7 @@ target_link_libraries(netsplit_test_main PUBLIC netsplit_flags Catch2::Catch2 $<
 target_compile_options(netsplit_test_main PRIVATE ${least_optimised})
 
 file(GLOB support_sources CONFIGURE_DEPENDS "support/*.cpp")
-list(FILTER support_sources EXCLUDE REGEX "/(main|paths|scenario_builder)\\.cpp$")
+list(FILTER support_sources EXCLUDE REGEX "/(main|paths|program_paths|scenario_builder)\\.cpp$")
 add_library(netsplit_test_support STATIC ${support_sources} $<TARGET_OBJECTS:netsplit_scenario_builder>)
 target_link_libraries(netsplit_test_support PUBLIC netsplit_lib nlohmann_json::nlohmann_json Catch2::Catch2)
 compile_quickly(netsplit_test_support)
@@ -15,17 +15,19 @@ unity(support ${support_sources})
 use_units(netsplit_test_support)
 
 # The program with a protocol that fails: its own make_registry comes before the library's.
-add_executable(netsplit_failing $<TARGET_OBJECTS:netsplit_cli> cli/failing/registry.cpp)
-target_link_libraries(netsplit_failing PRIVATE netsplit_lib)
+add_executable(netsplit_failing cli/failing/registry.cpp)
+target_link_libraries(netsplit_failing PRIVATE netsplit_main)
 compile_quickly(netsplit_failing)
 
 # The programs that the tests of a folder start. Other folders cannot link program_path().
 set(advice_programs netsplit)
 set(batch_programs netsplit)
-set(cli_programs netsplit netsplit_first netsplit_page netsplit_failing)
+set(cli_programs netsplit netsplit_only_basic netsplit_page netsplit_failing)
 set(gui_programs netsplit)
 set(systems_programs netsplit)
 set(tidy_programs netsplit)
+set(cli_slow BUILDS netsplit_families)
+set(run_libraries rt)  # timer_create(), before glibc 2.34
 set(gui_libraries netsplit_gui_model)
 # The commands of the documentation write pages and take screenshots.
 set(tidy_slow BUILDS netsplit_page)
@@ -78,7 +80,7 @@ declare_cases(incidents.drawn sweeps incident_tests "[drawn-incidents]" FOLDER i
 if(NETSPLIT_GUI)
   find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
   file(GLOB window_tests CONFIGURE_DEPENDS "gui/window/*.cpp")
-  add_executable(netsplit_gui_tests ${window_tests} $<TARGET_OBJECTS:netsplit_gui_window>)
+  add_executable(netsplit_gui_tests ${window_tests} ${netsplit_window_objects})
   target_link_libraries(netsplit_gui_tests PRIVATE netsplit_gui_window netsplit_test_support netsplit_program_paths Qt6::Test)
   target_compile_options(netsplit_gui_tests PRIVATE ${least_optimised})
   add_dependencies(netsplit_gui_tests netsplit netsplit_gui)

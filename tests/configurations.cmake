@@ -15,7 +15,7 @@ function(declare_golden name group preset)
                PROPERTIES FIXTURES_REQUIRED ${preset})
 endfunction()
 
-# This build has small units and uses g++. It sees neither a name clash in a user's large units nor the limits of clang++.
+# CI's build has small units and uses g++. It sees neither a name clash in a user's large units nor the limits of clang++.
 declare_test(large_units slow FOLDER systems NEEDS clang window COMMAND "${tests}/systems/large_units.sh" "${build_root}/large-units"
              PROPERTIES COST 100)
 
@@ -28,6 +28,15 @@ declare_golden(asan.variants sanitizers asan NETSPLIT_GOLDEN_SEEDS=1 NETSPLIT_GO
 
 declare_build(clang compilers clang netsplit)
 declare_golden(clang.golden compilers clang)
+declare_test(libcxx compilers FOLDER systems NEEDS clang-22 libc++-22-dev window
+             COMMAND "${tests}/systems/large_units.sh" "${build_root}/libcxx" clang++-22
+             "-stdlib=libc++ -DBOOST_NO_CXX98_FUNCTION_BASE")  # Without the macro, Boost 1.74 uses std::unary_function.
+# The program with the POSIX fallbacks of sim/base/platform.cpp. The linker takes the first of two definitions.
+add_executable(netsplit_posix EXCLUDE_FROM_ALL "${PROJECT_SOURCE_DIR}/sim/base/platform.cpp")
+target_compile_definitions(netsplit_posix PRIVATE NETSPLIT_ONLY_POSIX)
+target_link_options(netsplit_posix PRIVATE LINKER:--allow-multiple-definition)
+target_link_libraries(netsplit_posix PRIVATE netsplit_main)
+declare_test(posix compilers FOLDER systems BUILDS netsplit_posix COMMAND "${tests}/systems/posix.sh" $<TARGET_FILE:netsplit_posix>)
 declare_build(gcc-debug compilers "" netsplit)
 # Fresh memory is not zero, freed memory is not what it was: a run that reads either shows it. Not optimised it is slow:
 # two seeds of each scenario.
@@ -51,13 +60,8 @@ foreach(source IN LISTS fuzz_sources)
 endforeach()
 
 # The systems that people have: the compiler and the libraries of Debian 13, in a root of its own.
-foreach(what root check golden web)
-  declare_test(debian13.${what} debian13 FOLDER systems NEEDS mmdebstrap debian-archive-keyring
-               COMMAND "${tests}/systems/debian13.sh" ${what} "${build_root}/debian13")
-endforeach()
-set_tests_properties(debian13.root PROPERTIES FIXTURES_SETUP debian13)
-# Each of them puts the sources there.
-set_tests_properties(debian13.check debian13.golden debian13.web PROPERTIES FIXTURES_REQUIRED debian13 RESOURCE_LOCK debian13)
+declare_test(debian13.check debian13 FOLDER systems NEEDS mmdebstrap debian-archive-keyring
+             COMMAND "${tests}/systems/debian13.sh" "${build_root}/debian13")
 # The Dockerfile starts from a minimal system, so that a missing package fails the test.
 declare_test(debian13.dockerfile debian13 FOLDER systems NEEDS mmdebstrap debian-archive-keyring
              COMMAND "${tests}/systems/dockerfile.sh" "${build_root}/dockerfile")
@@ -72,6 +76,14 @@ declare_test(web.firefox web NEEDS firefox-esr ${live_page} firefox)
 declare_test(web.webkit web NEEDS webkit2gtk-driver xvfb xauth ${live_page} webkit)
 set_tests_properties(web.golden web.page web.firefox web.webkit PROPERTIES FIXTURES_REQUIRED web
                      ENVIRONMENT "NETSPLIT_ENGINE=${build_root}/web/netsplit-engine.js;NETSPLIT_HOME=${PROJECT_SOURCE_DIR}")
+
+# One build in the conda-forge environment serves both tests.
+declare_test(installed.conda packages FOLDER installed COMMAND "${tests}/installed/conda.sh" build "${build_root}/without-root"
+             PROPERTIES FIXTURES_SETUP conda TIMEOUT 14400)
+declare_test(installed.portable packages FOLDER installed NEEDS mmdebstrap debian-archive-keyring
+             COMMAND "${tests}/installed/conda.sh" archive "${build_root}/without-root" "${build_root}/web/netsplit-engine.js")
+set_tests_properties(installed.portable PROPERTIES FIXTURES_REQUIRED "conda;web")
+declare_test(workflows packages FOLDER installed COMMAND "${tests}/installed/conda.sh" workflows "${build_root}/actionlint")
 
 # A job array of a real Slurm, which is started for it.
 declare_test(slurm tools FOLDER systems BUILDS netsplit NEEDS slurmctld slurmd slurm-client munge

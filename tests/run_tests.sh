@@ -5,8 +5,6 @@
 
 groups=(sanitizers sweeps web compilers debian13 packages tools)
 
-refuse() { tell "$@"; exit 2; }
-
 # read_test_arguments WORD…: sets mode, names (folders or groups), for_ctest, has_filter, only_lists and junit.
 read_test_arguments() {
   local word expects_value='' without_value='^(-(V|VV|N|Q|U|F|j[0-9]+)|--.*(=.*|verbose|quiet|failure|failed|progress|random|only))$'
@@ -54,7 +52,7 @@ announce_tests() {
     tell 'building the simulator and the quick tests, without the window, in' \
       'se compilarán el simulador y las pruebas rápidas, sin la ventana, en' "$test_dir"
   fi
-  [[ -f $test_dir/sim/libnetsplit_lib.a ]] ||
+  [[ -f $test_dir/tests/libnetsplit_test_main.a ]] ||
     tell 'the first build takes several minutes. Ctrl-C is safe: the next call continues the build.' \
       'la primera compilación tarda varios minutos. Si pulsa Ctrl-C, la próxima vez seguirá donde se quedó.'
   missing=$(missing_packages "${to_test[@]}")
@@ -137,10 +135,10 @@ report_omissions() {  # report_omissions TESTS
   local quick slow others
   read -r quick slow others < <(awk -F '\t' 'NR == FNR { ran[$0]; next } !($1 in ran) { ++left[$2]; ++all }
     END { print left["quick"] + 0, left["slow"] + 0, all - left["quick"] - left["slow"] }' - "$test_dir/tests.tsv" <<<"$1")
-  ((quick == 0)) || tell "left out: $quick of the quick tests (./netsplit $test_preset)" \
-    "sin ejecutar: $quick de las pruebas rápidas (./netsplit $test_preset)"
-  ((slow == 0)) || tell "left out: $slow of the slow tests (./netsplit $test_preset --slow)" \
-    "sin ejecutar: $slow de las pruebas lentas (./netsplit $test_preset --slow)"
+  ((quick == 0)) || tell "left out: $quick of the quick tests (./netsplit $command)" \
+    "sin ejecutar: $quick de las pruebas rápidas (./netsplit $command)"
+  ((slow == 0)) || tell "left out: $slow of the slow tests (./netsplit $command --slow)" \
+    "sin ejecutar: $slow de las pruebas lentas (./netsplit $command --slow)"
   ((others == 0)) || tell "left out: $others of the tests in the groups ${groups[*]} (./netsplit test --all)" \
     "sin ejecutar: $others de las pruebas de los grupos ${groups[*]} (./netsplit test --all)"
 }
@@ -205,7 +203,10 @@ run_groups() {
 }
 
 run_tests() {  # run_tests PRESET WORD…
-  local test_preset=$1 test_dir=$builds/$1 name folder label=''
+  local test_preset=$1 test_dir name folder label=''
+  # The tests share the user's build, unless a developer with ccache has made the build with small units.
+  [[ $1 != test ]] || { have ccache && [[ -f $builds/test/build.ninja ]]; } || test_preset=release
+  test_dir=$builds/$test_preset
   read_test_arguments "${@:2}"
   [[ $mode != all && $mode != status ]] || for name in "${names[@]}"; do
     [[ " quick slow ${groups[*]} " == *" $name "* ]] ||

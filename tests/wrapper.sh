@@ -12,6 +12,7 @@ mkdir -p "$there/bin" "$there/sim/install" "$there/sim/protocols/ping" "$there/g
 cp -- "$sources/netsplit" "$there"
 cp -- "$sources"/sim/install/{*.sh,*.awk,help.*,own_verbs.es} "$there/sim/install"
 cp -- "$sources/tests/bench/build_cost.py" "$there/tests/bench"
+printf '%s\n' 'basic heartbeat ping' 'commit two_phase' 'cluster +commit replicated_register' >"$there/sim/install/families.txt"
 touch -- "$there/CMakeLists.txt" "$there/CMakePresets.json" "$there/sim/one.cpp" "$there"/sim/protocols/ping/ping.{c,h}pp
 find "$there" -exec touch -d '1 minute ago' -- {} +
 cat >"$there/bin/cmake" <<'END'
@@ -38,14 +39,14 @@ END
 cat >"$there/bin/ninja" <<'END'
 #!/bin/sh
 echo "$3" >>"$(dirname "$0")/../ninja-calls"
-[ "$3" != -t ] || for file in sim/base/names.cpp sim/protocols/ping/ping.cpp unity_setup_0_cxx.cxx cmake_pch.hxx.cxx; do
+[ "$3" != -t ] || for file in sim/base/names.cpp unity_basic_family_0_cxx.cxx unity_setup_0_cxx.cxx cmake_pch.hxx.cxx; do
   echo "${CXX:-g++} -MD -MF x.d -o $file.o -c $(readlink -f "$(dirname "$0")/..")/$file"
 done
 END
 printf '#!/bin/sh\n' >"$there/bin/em++"
 chmod +x "$there"/bin/*
 export PATH=$there/bin:$PATH NETSPLIT_NO_APT=1 LC_ALL=C.UTF-8
-unset NETSPLIT_BUILD_DIR NETSPLIT_WERROR NETSPLIT_LARGE_UNITS NETSPLIT_PRECOMPILE GLIBC_TUNABLES
+unset NETSPLIT_BUILD_DIR NETSPLIT_WERROR CONDA_PREFIX NETSPLIT_PRECOMPILE GLIBC_TUNABLES
 cd -- "$there"
 netsplit() { ./netsplit "$@" 2>err; }
 calls() { [[ ! -f calls ]] || grep -c -- "${1:-}" calls || true; }
@@ -132,28 +133,22 @@ holds "$(<err)" 'continúa la compilación'
 holds "$(<err)" 'compilando (100 %)'
 [[ $(netsplit --version) == 'netsplit_first --version' ]] || fail '--version built the full program'
 
-echo '— another scenario adds its protocols, and an unfinished build of them delays no other run'
+echo '— another scenario adds its families, and an unfinished build of them delays no other run'
 touch netsplit_first.breaks
 netsplit run two-phase.json && fail 'a failed build ended well'
-holds "$(<err)" 'more protocols for this scenario: two-phase'
+holds "$(<err)" 'more families of protocols for this scenario: commit'
 [[ $(netsplit run ping.json) == 'netsplit_first run ping.json' && ! -s err ]] || fail 'a run waited for protocols that it does not need'
 rm netsplit_first.breaks
 netsplit run swim.json >out
-[[ $(calls 'PROTOCOLS=heartbeat;ping;swim$') == 1 ]] || fail "cmake was called like this: $(<calls)"
-rm -r sim/protocols/swim
+[[ $(calls 'FAMILIES=basic;other$') == 1 ]] || fail "cmake was called like this: $(<calls)"
 netsplit run two-phase.json >out
-grep -q '=heartbeat;ping;two_phase$' build/release/CMakeCache.txt || fail 'a deleted protocol is still built'
-
-echo '— a build folder from an earlier version keeps its protocols'
-rm build/release/.first-protocols
-netsplit run ping.json >out
-grep -q '=heartbeat;ping;two_phase$' build/release/CMakeCache.txt || fail 'a protocol was dropped'
+grep -q '=basic;commit;other$' build/release/CMakeCache.txt || fail 'a built family was dropped'
 
 echo "— a protocol's name can differ from its folder"
 cp -r -- "$sources/sim/protocols/replicated_register" sim/protocols
 echo '["register"]' >register.json
 netsplit run register.json >out
-grep -q ';replicated_register;' build/release/CMakeCache.txt || fail 'the protocol "register" was overlooked'
+grep -q ';cluster;' build/release/CMakeCache.txt || fail 'the protocol "register" was overlooked'
 
 echo '— the percentage grows before the first step ends'
 : >said
@@ -215,9 +210,9 @@ netsplit list && fail 'a failed build ended well'
 rm netsplit.breaks
 
 echo '— the processor time of a build'
-mkdir sim/base && touch sim/base/names.cpp unity_setup_0_cxx.cxx cmake_pch.hxx.cxx
+mkdir sim/base && touch sim/base/names.cpp unity_{setup,basic_family}_0_cxx.cxx cmake_pch.hxx.cxx
 spent=$(netsplit bench build)
-for row in '^base  *1  *[0-9.]*$' '^protocols  *1  *[0-9.]*$' '^setup  *1  *[0-9.]*$' '^headers  *1 ' '^all  *4  *[0-9.]*$'; do
+for row in '^base  *1  *[0-9.]*$' '^basic_family  *1  *[0-9.]*$' '^setup  *1  *[0-9.]*$' '^headers  *1 ' '^all  *4  *[0-9.]*$'; do
   grep -q "$row" <<<"$spent" || fail "no row «$row» in: $spent"
 done
 rm ninja-calls
@@ -241,5 +236,34 @@ GLIBC_TUNABLES=glibc.malloc.hugetlb=0 netsplit build
 [[ $(<tunables) == glibc.malloc.hugetlb=0 ]] || fail "the variable became $(<tunables)"
 
 echo '— an option in the environment changes a configured build, once'
-for value in ON ON OFF; do NETSPLIT_LARGE_UNITS=$value netsplit build; done
-[[ $(calls LARGE_UNITS=ON) == 1 && $(calls LARGE_UNITS=OFF) == 1 ]] || fail "cmake was called like this: $(<calls)"
+for value in ON ON OFF; do NETSPLIT_PRECOMPILE=$value netsplit build; done
+[[ $(calls PRECOMPILE=ON) == 1 && $(calls PRECOMPILE=OFF) == 1 ]] || fail "cmake was called like this: $(<calls)"
+
+echo '— a missing compiler or library names the command for conda-forge, and a conda environment never calls apt'
+printf '#!/bin/sh\ntouch "%s/apt-was-called"\nexit 1\n' "$there" | tee bin/sudo >bin/apt-get
+mkdir -p env/bin
+printf '#!/bin/sh\nexec "%s" "$@"\n' "$(command -v "${CXX:-g++}")" >env/bin/g++
+chmod +x bin/{sudo,apt-get} env/bin/g++
+in_conda() { CONDA_PREFIX=$there/env PATH=$there/env/bin:$PATH CXX='' NETSPLIT_NO_APT=0 netsplit "$@"; }
+in_conda build release netsplit_gui && fail "the system's Qt was taken for that of the environment"
+holds "$(<err)" 'Debian packages: qt6-base-dev qt6-svg-dev'
+holds "$(<err)" 'env create -f sim/install/environment.yml &&'
+for module in Qt6Widgets Qt6Svg; do mkdir -p env/lib/cmake/$module && touch env/lib/cmake/$module/${module}Config.cmake; done
+in_conda build release netsplit_gui
+[[ -x build/conda-env/release/netsplit_gui && ! -e apt-was-called ]] || fail 'the environment was not used'
+in_conda setup no-such-program && fail 'a missing program was accepted'
+[[ $(<err) != *environment.yml* ]] || fail 'the environment is suggested for a program that it lacks'
+CXX=no-such-compiler NETSPLIT_NO_APT=0 netsplit build && fail 'built without a compiler'
+holds "$(<err)" 'env create -f sim/install/environment.yml &&'
+CONDA_PREFIX=$there/unrelated netsplit build
+[[ ! -e build/conda-unrelated ]] || fail 'an environment without a compiler changed the build'
+
+echo '— package refuses wrong arguments before it builds'
+before=$(calls)
+netsplit package --portable && fail "packed with the system's glibc"
+holds "$(<err)" 'env create'
+netsplit package --portabel && fail 'a mistyped flag was accepted'
+in_conda package && fail "Debian packages were built with conda's libraries"
+[[ $(calls) == "$before" ]] || fail 'a build was started'
+netsplit clean
+[[ ! -e build ]] || fail "clean left: $(find build)"

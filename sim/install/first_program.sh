@@ -1,5 +1,5 @@
 # The first commands in a new clone, for ./netsplit. `run` and `why` build netsplit_first (sim/first_program.cmake), which has only
-# the protocols that they need. Needs $here, $builds, is_current and command_line.sh.
+# the families of protocols that they need. Needs $here, $builds, is_current and command_line.sh.
 
 # choose_program WORD…: sets program. netsplit_first cannot predict, and cannot read a live cluster's split (FILE#NAME).
 # If it lacks a protocol, it calls ./netsplit again with NETSPLIT_WHOLE.
@@ -42,33 +42,35 @@ announce_first_build() {  # announce_first_build PROGRAM
   { mkdir -p -- "$builds/release" && touch -- "$started"; } 2>/dev/null
 }
 
-# The next three functions print one protocol's folder per line.
-configured_protocols() {
-  sed -n 's/^NETSPLIT_FIRST_PROTOCOLS:[A-Z]*=//p' "$builds/release/CMakeCache.txt" 2>/dev/null | tr ';' '\n'
+# The next three functions print one family per line.
+configured_families() {
+  sed -n 's/^NETSPLIT_FIRST_FAMILIES:[A-Z]*=//p' "$builds/release/CMakeCache.txt" 2>/dev/null | tr ';' '\n'
 }
 
-built_protocols() {  # An earlier version may have built the program without recording its protocols.
-  [[ -x $builds/release/netsplit_first ]] || return 0
-  cat -- "$builds/release/.first-protocols" 2>/dev/null || configured_protocols
+built_families() { [[ ! -x $builds/release/netsplit_first ]] || cat -- "$builds/release/.first-families" 2>/dev/null; }
+
+needed_families() {  # needed_families WORD…: includes the built families, so that earlier scenarios need no new build.
+  { echo basic; built_families; names_in "$@" | protocol_folders | families_of; } | LC_ALL=C sort -u
 }
 
-needed_protocols() {  # needed_protocols WORD…: includes the built protocols, so that earlier scenarios need no new build.
-  { built_protocols; names_in "$@"; } | protocol_folders | LC_ALL=C sort
-}
-
-# can_skip_unfinished_build PROTOCOLS: succeeds if a build of other protocols was interrupted or failed, and the program from before
+# can_skip_unfinished_build FAMILIES: succeeds if a build of other families was interrupted or failed, and the program from before
 # that build is sufficient.
 can_skip_unfinished_build() {
-  [[ $1 != "$(configured_protocols)" && $1 == "$(built_protocols)" ]] && is_current release netsplit_first
+  [[ $1 != "$(configured_families)" && $1 == "$(built_families)" ]] && is_current release netsplit_first
 }
 
-announce_protocols() {  # announce_protocols PROTOCOLS
+announce_families() {  # announce_families FAMILIES
   local built added
-  built=$(built_protocols)
-  added=$(grep -vxF -- "$built" <<<"$1" | tr _ -)
+  built=$(built_families)
+  added=$(grep -vxF -- "$built" <<<"$1")
   [[ $built && $added ]] || return 0
-  tell "compiling more protocols for this scenario: ${added//$'\n'/, }" \
-    "compilando más protocolos para este escenario: ${added//$'\n'/, }"
+  tell "compiling more families of protocols for this scenario: ${added//$'\n'/, }" \
+    "compilando más familias de protocolos para este escenario: ${added//$'\n'/, }"
+}
+
+families_of() {  # Prints the family of each folder that is a line of standard input.
+  awk 'NR > FNR { print ($0 in family) ? family[$0] : "other"; next } /^[a-z]/ { for (i = 2; i <= NF; ++i) family[$i] = $1 }' \
+    "$here/sim/install/families.txt" -
 }
 
 protocol_folders() {  # Prints the folder of each protocol whose name or folder is a line of standard input.
@@ -76,8 +78,7 @@ protocol_folders() {  # Prints the folder of each protocol whose name or folder 
     <(awk -f "$here/sim/install/protocol_names.awk" "$here"/sim/protocols/*/*.hpp | tr - _)
 }
 
-# names_in WORD…: the words of this command line and of its scenarios that may name a protocol. It adds `heartbeat`, because an
-# empty list would mean all protocols.
+# names_in WORD…: the words of this command line and of its scenarios that may name a protocol.
 names_in() {
   local word file
   for word; do
@@ -88,5 +89,4 @@ names_in() {
       if [[ $file == - || -p $file ]]; then ls -- "$here/sim/protocols"; break; fi
     done
   done | tr -cs 'a-z0-9_-' '\n' | tr - _
-  echo heartbeat
 }

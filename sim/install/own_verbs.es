@@ -26,6 +26,9 @@ Instala los paquetes que faltan, recompila netsplit si hace falta y lo ejecuta.
                                   UndefinedBehaviorSanitizer
   ./netsplit bench [ARG…]         mide el rendimiento. ARG: --filter NOMBRE,
                                   --rounds N, --json ARCHIVO
+  ./netsplit bench --page [--write]
+                                  mide las ejecuciones de la página sobre
+                                  rendimiento. --write: guarda allí las medidas
   ./netsplit bench window         mide la ventana
   ./netsplit bench build [NOMBRE…]
                                   mide el tiempo de procesador de compilar todo
@@ -36,6 +39,9 @@ Instala los paquetes que faltan, recompila netsplit si hace falta y lo ejecuta.
   ./netsplit tidy --new           ejecuta el análisis estático de la integración
                                   continua
   ./netsplit package              crea paquetes Debian en build/package
+  ./netsplit package --portable [--engine ARCHIVO]
+                                  crea un paquete para cualquier Linux con glibc
+                                  2.28. ARCHIVO: un netsplit-engine.js compilado
   ./netsplit clean                borra todo lo compilado
 
   NETSPLIT_NO_APT=1               no instala nada; solo enumera lo que falta

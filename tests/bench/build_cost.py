@@ -81,10 +81,10 @@ def measure_program(build: Path) -> None:
     by_name: defaultdict[str, list[float]] = defaultdict(list)
     for unit, time in zip(units, times):
         by_name[name_of(unit)].append(time)
-    print(f"{'name':12}{'units':>6}{'seconds':>9}")
+    print(f"{'name':18}{'units':>6}{'seconds':>9}")
     for name, spent in sorted(by_name.items(), key=lambda row: -sum(row[1])):
-        print(f"{name:12}{len(spent):6}{sum(spent):9.1f}")
-    print(f"{'all':12}{len(times):6}{sum(times):9.1f}")
+        print(f"{name:18}{len(spent):6}{sum(spent):9.1f}")
+    print(f"{'all':18}{len(times):6}{sum(times):9.1f}")
 
 
 def measure_protocols(build: Path, names: list[str]) -> None:
@@ -96,7 +96,7 @@ def measure_protocols(build: Path, names: list[str]) -> None:
             hint = f"Did you mean {similar[0]}?" if similar else "A protocol NAME has the file sim/protocols/NAME/NAME.hpp."
             fail(f"there is no protocol {name}. {hint}")
     prepare(build)
-    command = next(command for unit, command in compilations(build).items() if name_of(unit) == "protocols")
+    command = next(command for unit, command in compilations(build).items() if name_of(unit) == "basic_family")
     with tempfile.TemporaryDirectory() as there:
         for name, folder in zip(names, folders):
             unit = Path(there, f"{folder.name}.cpp")

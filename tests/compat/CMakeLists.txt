@@ -11,8 +11,8 @@ target_include_directories(compat_checkout PUBLIC "${then}/checkout")
 target_link_libraries(compat_checkout PUBLIC netsplit_lib)
 
 # The program with them: its own make_registry comes before the library's.
-add_executable(compat_netsplit $<TARGET_OBJECTS:netsplit_cli> $<TARGET_OBJECTS:compat_checkout>)
-target_link_libraries(compat_netsplit PRIVATE netsplit_lib)
+add_executable(compat_netsplit $<TARGET_OBJECTS:compat_checkout>)
+target_link_libraries(compat_netsplit PRIVATE netsplit_main)
 
 add_executable(compat_protocol_tests ${protocol_tests} $<TARGET_OBJECTS:compat_checkout>)
 target_include_directories(compat_protocol_tests PRIVATE "${then}/checkout")

@@ -14,6 +14,7 @@ PROJECT = """
 cmake_minimum_required(VERSION 3.22)
 project(small NONE)
 option(NETSPLIT_GUI "" OFF)
+option(NETSPLIT_TESTS "" OFF)
 enable_testing()
 include(tests/tiers.cmake)
 function(small name tier)
@@ -36,6 +37,7 @@ class RunnerTest(unittest.TestCase):
         self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
         shutil.copytree(SOURCES / "sim/install", self.root / "sim/install")
         (self.root / "tests").mkdir()
+        (self.root / "gui").mkdir()
         for file in ("netsplit", "CMakePresets.json", "tests/run_tests.sh", "tests/test_records.sh", "tests/tiers.cmake"):
             shutil.copy(SOURCES / file, self.root / file)
         self.write("CMakeLists.txt", PROJECT)
@@ -43,7 +45,7 @@ class RunnerTest(unittest.TestCase):
     def write(self, name, text):
         (self.root / name).write_text(text)
 
-    def expect(self, words, tests, code=0):
+    def expect(self, words, tests, code=0, preset="release"):
         """Checks that exactly these tests are built and run."""
         environment = {"PATH": os.environ["PATH"], "NETSPLIT_NO_APT": "1", "LC_ALL": "C.UTF-8", "CXX": os.environ.get("CXX", "")}
         command = ["./netsplit", "test", *words.split()]
@@ -53,7 +55,7 @@ class RunnerTest(unittest.TestCase):
         self.output = done.stdout
         self.assertEqual(done.returncode, code, self.output)
         for ending in ("built", "ran"):
-            files = list(self.root.glob(f"build/test/*.{ending}"))
+            files = list(self.root.glob(f"build/{preset}/*.{ending}"))
             self.assertEqual({file.stem for file in files}, set(tests), self.output)
             for file in files:
                 file.unlink()
@@ -67,6 +69,10 @@ class RunnerTest(unittest.TestCase):
         )
         self.expect("--slow", [], code=2)
         self.assertIn("no-such-package", self.output)
+
+    def test_only_a_developer_with_ccache_has_a_separate_build(self):
+        subprocess.run(["cmake", "--preset", "test"], cwd=self.root, check=True, capture_output=True)
+        self.expect("net", ["net"], preset="test" if shutil.which("ccache") else "release")
 
     def test_a_folder_selects_its_lowest_tier(self):
         self.expect("tests/story/ --lang es", ["story"])

@@ -47,7 +47,7 @@ TEST_CASE("the program that a new clone builds first runs and says why as the wh
   const std::vector<std::vector<std::string>> lines{
       {"run", file, "--trace", "-"}, {"why", file, "1"}, {"why", file, "cut"}};
   for (const auto& words : lines) {
-    const Ended first = call(words, {.program = program_path("netsplit_first")});
+    const Ended first = call(words, {.program = program_path("netsplit_only_basic")});
     INFO(words[0] << first.err);
     CHECK(first.code == 0);
     CHECK(first.out == call(words).out);
@@ -61,7 +61,7 @@ TEST_CASE("the first program hands its command line on if it meets a protocol th
   const std::string file =
       folder.file("gossip.json", R"({"length": "1s", "nodes": {"n": {"count": 2, "stack": ["gossip"]}}})");
   const Calling first{.environment = {"NETSPLIT_HOME=" + folder.path()},
-                      .program = program_path("netsplit_first")};
+                      .program = program_path("netsplit_only_basic")};
   CHECK(call({"run", file, "--quiet"}, first).out == "whole: 1 run " + file + " --quiet\n");
   // An error that lists protocols: which of them provide a service.
   const std::string no_service =
@@ -80,7 +80,7 @@ TEST_CASE("the first program knows the name of every protocol") {
   std::filesystem::permissions(folder.file("netsplit", "#!/bin/sh\necho whole\n"),
                                std::filesystem::perms::owner_all);
   const Calling first{.environment = {"NETSPLIT_HOME=" + folder.path()},
-                      .program = program_path("netsplit_first")};
+                      .program = program_path("netsplit_only_basic")};
   for (const std::string& name : netsplit::make_registry().names()) {
     const std::string file =
         folder.file("one.json", R"({"length": "1s", "nodes": {"n": {"stack": [")" + name + R"("]}}})");

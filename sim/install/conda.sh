@@ -1,0 +1,45 @@
+# Builds in a conda environment, for ./netsplit. Needs $here, $builds, need, build and command_line.sh.
+
+# An environment counts only if it has the compiler. Many users have an active environment for other work.
+conda_prefix=''
+[[ ! ${CONDA_PREFIX:-} || $(command -v "${CXX:-g++}") != "$CONDA_PREFIX"/* ]] || conda_prefix=$CONDA_PREFIX
+system_builds=$builds
+if [[ $conda_prefix ]]; then
+  # The objects of two compilers must not share a folder.
+  [[ ${NETSPLIT_BUILD_DIR:-} ]] || builds+=/conda-${conda_prefix##*/}
+  export CMAKE_PREFIX_PATH=$conda_prefix${CMAKE_PREFIX_PATH:+:$CMAKE_PREFIX_PATH}
+fi
+
+conda_command() {  # conda_command create|update: prints the command that provides the environment.
+  local tool file=$here/sim/install/environment.yml
+  for tool in conda mamba micromamba conda; do ! command -v $tool >/dev/null || break; done
+  printf '%s env %s -f %q && %s activate netsplit' "$tool" "$1" "${file#"$PWD/"}" "$tool"
+}
+
+is_in_environment_file() { [[ " ${to_build_window[*]} ${to_test[*]} patchelf " == *" $1 "* ]]; }
+
+suggest_conda() {  # suggest_conda PACKAGE…: prints the command if it provides these Debian packages, and exits with 2.
+  local package verb=create
+  for package; do is_in_environment_file "$package" || exit 2; done
+  [[ ${conda_prefix##*/} != netsplit ]] || verb=update
+  tell 'conda-forge has the compiler and the libraries, and needs no root (docs/install.md):' \
+    'conda-forge tiene el compilador y las bibliotecas, y no necesita root (docs/install.md):' "$(conda_command $verb)"
+  exit 2
+}
+
+# The simulator for browsers needs Debian's emscripten and headers, also in a conda environment.
+with_system_tools() (
+  if [[ $conda_prefix ]]; then
+    export PATH=${PATH//"$conda_prefix/bin:"/} NETSPLIT_NO_APT=1
+    unset CXX CXXFLAGS LDFLAGS CMAKE_PREFIX_PATH
+    builds=$system_builds conda_prefix=''
+  fi
+  "$@"
+)
+
+can_build_engine() { [[ ! $conda_prefix ]] || with_system_tools need "${to_build[@]}" emscripten 2>/dev/null; }
+
+build_engine() {
+  with_system_tools need "${to_build[@]}" emscripten || exit
+  with_system_tools build web netsplit_engine || exit
+}
