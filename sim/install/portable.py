@@ -32,6 +32,9 @@ def copy_libraries(programs: list[Path], environment: Path, folder: Path) -> lis
     while waiting:
         file = waiting.pop()
         for name in output_of("patchelf", "--print-needed", file).split():
+            if "/" in name:  # SQLiteCpp names SQLite by its path in the environment.
+                path, name = name, output_of("patchelf", "--print-soname", name).strip() or Path(name).name
+                output_of("patchelf", "--replace-needed", path, name, file)
             if GLIBC.match(name) or (folder / name).exists():
                 continue
             if not (environment / "lib" / name).exists():

@@ -10,7 +10,7 @@ home=$(readlink -m -- "$2")
 prefix=$home/mamba/envs/netsplit
 skip() { echo "skipped: $*"; exit 77; }
 micromamba=$(command -v micromamba) || skip 'micromamba is not installed'
-trap 'echo "failed: $BASH_COMMAND"' ERR
+trap 'echo "failed: $BASH_COMMAND" >&2' ERR
 
 user=1234 as_user=()
 mkdir -p -- "$home"
@@ -56,7 +56,7 @@ archive() {  # archive ENGINE
 
   echo '— only glibc comes from the system, and version 2.28 is sufficient'
   in_bare_system ldd "$unpacked"/bin/netsplit{,-page} | grep -F '=>' >libraries
-  [[ $(grep -cvE "=> $unpacked/|lib(c|m|dl|pthread|rt)\.so" libraries) == 0 ]]
+  [[ $(grep -cvE "=> $unpacked/|lib(c|m|dl|pthread|rt)\.so" libraries || true) == 0 ]]
   [[ -f ${glibc[0]}/libc-2.28.so ]]
   LD_BIND_NOW=1 "${glibc[0]}"/ld-2.28.so --library-path "${glibc[0]}" "bare$unpacked/bin/netsplit" \
     run "$sources/scenarios/arena/3-2.json" -q
