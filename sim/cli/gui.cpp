@@ -10,8 +10,8 @@ namespace {
 constexpr Text kNoProgram{"there is no window beside this program",
                           "no hay ninguna ventana junto a este programa"};
 constexpr Text kNoProgramHint{
-    "Debian's package of it is netsplit-gui; netsplit_program(… WINDOW) builds one with protocols of your own",
-    "está en el paquete netsplit-gui; netsplit_program(… WINDOW) compila una con protocolos propios"};
+    "the command `page SCENARIO` writes the run for a browser. For the window, use a clone, the Debian package netsplit-gui or netsplit_program(… WINDOW)",
+    "el comando `page ESCENARIO` genera la ejecución para un navegador. Para tener la ventana, use un clon, el paquete Debian netsplit-gui o netsplit_program(… WINDOW)"};
 
 int open_window(const std::vector<std::string>& words, const Terminal&) {
   hand_on("gui", words, say(kNoProgram), say(kNoProgramHint));

@@ -10,6 +10,7 @@ import tarfile
 import tempfile
 from pathlib import Path
 
+SOURCES = Path(__file__).resolve().parents[2]
 OLDEST_GLIBC = (2, 28)
 # The libraries of glibc, which must come from the user's system.
 GLIBC = re.compile(r"ld-linux|lib(c|m|dl|pthread|rt|util|resolv)\.so")
@@ -72,6 +73,20 @@ def copy_licences(libraries: list[Path], environment: Path, folder: Path) -> Non
     (folder / "packages.tsv").write_text("".join(rows), encoding="utf-8")
 
 
+def add_paths_of_manual(root: Path) -> None:
+    """The manual's commands and links use the paths of a clone. They then work in the archive's folder too."""
+    manual = root / "share/doc/netsplit"
+    text = "".join(page.read_text(encoding="utf-8") for page in manual.rglob("*.md"))
+    for name in set(re.findall(r"tests/data/[\w-]+", text)):
+        if (SOURCES / name).is_dir():
+            shutil.copytree(SOURCES / name, root / "share/netsplit" / name, dirs_exist_ok=True)
+    shutil.copytree(SOURCES / "scenarios", manual / "scenarios", dirs_exist_ok=True)
+    for name in ("CHANGELOG.md", "CITATION.cff"):
+        shutil.copy(SOURCES / name, manual)
+    for target in ("bin/netsplit", "share/doc/netsplit/docs", "share/netsplit/sim", "share/netsplit/tests"):
+        (root / Path(target).name).symlink_to(target)
+
+
 def install(build: Path, environment: Path, engine: Path, root: Path) -> None:
     output_of("cmake", "--install", build, "--component", "program", "--prefix", root, "--strip")
     shutil.copy(engine, root / "share/netsplit/netsplit-engine.js")
@@ -82,7 +97,7 @@ def install(build: Path, environment: Path, engine: Path, root: Path) -> None:
     # conda's libraries already search their own folder. Unlike RUNPATH, RPATH comes before the user's LD_LIBRARY_PATH.
     output_of("patchelf", "--force-rpath", "--set-rpath", "$ORIGIN/../lib", *programs)
     copy_licences(libraries, environment, root / "share/doc/netsplit/libraries")
-    (root / "netsplit").symlink_to("bin/netsplit")
+    add_paths_of_manual(root)
 
 
 def for_any_user(entry: tarfile.TarInfo) -> tarfile.TarInfo:

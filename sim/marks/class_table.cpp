@@ -1,12 +1,14 @@
 // Finds the titles, the separator and the columns of names in a class list.
 
 #include <algorithm>
+#include <filesystem>
 #include <map>
 
 #include "sim/base/encoding.hpp"
 #include "sim/base/say.hpp"
 #include "sim/marks/class_list.hpp"
 #include "sim/scenario/problem.hpp"
+#include "sim/scenario/sentences.hpp"
 
 namespace netsplit::marks {
 namespace {
@@ -88,6 +90,8 @@ NameColumns name_columns_in(const course::Cells& titles) {
 ClassTable::ClassTable(const std::string& file) {
   constexpr int kMostLinesAbove = 20;
   constexpr std::size_t kLongestTitles = 100'000;
+  if (std::error_code error; !std::filesystem::exists(file, error) && !error)
+    throw BadInput(printable(file), say(sentence::file_missing));
   auto text = course::saved_text(file, kLargestList);
   if (!text || text->find('\0') != std::string::npos)
     throw BadInput(printable(file), say(kNoClassList), say(kNoClassListHint));

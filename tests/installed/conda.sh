@@ -63,7 +63,10 @@ archive() {  # archive ENGINE
 
   echo '— the commands run in another folder'
   local netsplit=(in_bare_system "$unpacked/netsplit")
-  "${netsplit[@]}" run netsplits/two-halves
+  "${netsplit[@]}" run netsplits/two-halves | grep -F "'$unpacked/netsplit' why"
+  "${netsplit[@]}" check "$unpacked/docs/tutorial.json"
+  "${netsplit[@]}" grade "$unpacked/tests/data/class/answers" --key "$unpacked/tests/data/class/key.json" -o marks
+  "${netsplit[@]}" new strategy mine | grep -e '--language python'
   "${netsplit[@]}" compare arena/3-2 --seeds 1..3
   echo 'pekko { actor.provider = cluster, cluster.downing-provider-class = "org.apache.pekko.cluster.sbr.SplitBrainResolverProvider" }' \
     >bare/course/application.conf

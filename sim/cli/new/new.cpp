@@ -45,6 +45,9 @@ constexpr Text kNewNameDeclared{"{0} would declare {1}, which {2} already declar
 constexpr Text kNewNameOther{"another name will do: my-{}", "sirve otro nombre: my-{}"};
 constexpr Text kNewNext{"next: {0} {1} {2}\n", "siguiente: {0} {1} {2}\n"};
 constexpr Text kNewNextBuild{"next: {}\n", "siguiente: {}\n"};
+constexpr Text kNewWithoutLibrary{
+    "This installation lacks the C++ library. Use a clone or the Debian package netsplit-dev.\nWith --language python or --language elixir, you need no build.\n",
+    "Esta instalación no incluye la biblioteca de C++. Use un clon o el paquete Debian netsplit-dev.\nCon --language python o --language elixir no hace falta compilar.\n"};
 constexpr Text kNewAddLines{
     "next: add to your CMakeLists.txt: find_package(netsplit REQUIRED), then netsplit_program(mine)\n",
     "siguiente: añada a su CMakeLists.txt: find_package(netsplit REQUIRED), y después netsplit_program(mine)\n"};
@@ -194,6 +197,10 @@ void say_next(const fs::path& root, std::string_view verb, const std::string& wo
               const Terminal& terminal) {
   if (is_checkout(root)) {
     print(terminal, format(terminal.language, kNewNext, terminal.program, verb, words));
+    return;
+  }
+  if (!installed("share/netsplit").empty() && installed("include/netsplit").empty()) {
+    print(terminal, kNewWithoutLibrary.in(terminal.language));
     return;
   }
   if (!has_whole_word(text_of(root / "CMakeLists.txt"), "netsplit_program")) {

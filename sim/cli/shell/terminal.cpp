@@ -14,6 +14,7 @@
 #include "sim/base/characters.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
+#include "sim/base/shell_word.hpp"
 #include "sim/base/text.hpp"
 #include "sim/cli/shell/sentences.hpp"
 #include "sim/run/process/crash_handler.hpp"
@@ -110,6 +111,7 @@ void write_all(int file, std::string_view text) {
 
 Terminal Terminal::of(const std::vector<std::string>& arguments) {
   Terminal terminal;
+  terminal.program = shell_word(terminal.program);
   terminal.language = language_of(arguments);
   if (const auto given = values_anywhere(arguments, "--lang"); !given.empty())
     terminal.language_flag = " --lang " + std::string(given.back());
