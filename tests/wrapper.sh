@@ -265,5 +265,7 @@ holds "$(<err)" 'env create'
 netsplit package --portabel && fail 'a mistyped flag was accepted'
 in_conda package && fail "Debian packages were built with conda's libraries"
 [[ $(calls) == "$before" ]] || fail 'a build was started'
+netsplit clean --dry-run && fail 'clean accepted an argument'
+[[ -e build/release ]] || fail 'clean --dry-run removed the build'
 netsplit clean
 [[ ! -e build ]] || fail "clean left: $(find build)"

@@ -20,7 +20,11 @@ is_in_environment_file() { [[ " ${to_build_window[*]} ${to_test[*]} patchelf " =
 
 suggest_conda() {  # suggest_conda PACKAGE…: prints the command if it provides these Debian packages, and exits with 2.
   local package verb=create
-  for package; do is_in_environment_file "$package" || exit 2; done
+  for package; do
+    ! is_in_environment_file "$package" || continue
+    [[ ! $conda_prefix ]] || tell 'run this command on Debian, outside the environment.' 'ejecute este comando en Debian, fuera del entorno.'
+    exit 2
+  done
   [[ ${conda_prefix##*/} != netsplit ]] || verb=update
   tell 'conda-forge has the compiler and the libraries, and needs no root (docs/install.md):' \
     'conda-forge tiene el compilador y las bibliotecas, y no necesita root (docs/install.md):' "$(conda_command $verb)"
@@ -39,7 +43,8 @@ with_system_tools() (
 
 can_build_engine() { [[ ! $conda_prefix ]] || with_system_tools need "${to_build[@]}" emscripten 2>/dev/null; }
 
-build_engine() {
+build_web() {  # build_web [TARGET…]
+  can_build_engine || suggest_conda emscripten
   with_system_tools need "${to_build[@]}" emscripten || exit
-  with_system_tools build web netsplit_engine || exit
+  with_system_tools build web "$@" || exit
 }

@@ -40,8 +40,8 @@ Instala los paquetes que faltan, recompila netsplit si hace falta y lo ejecuta.
                                   continua
   ./netsplit package              crea paquetes Debian en build/package
   ./netsplit package --portable [--engine ARCHIVO]
-                                  crea un paquete para cualquier Linux con glibc
-                                  2.28. ARCHIVO: un netsplit-engine.js compilado
+                                  crea un paquete para Linux con glibc 2.28 o
+                                  posterior. ARCHIVO: un netsplit-engine.js
   ./netsplit clean                borra todo lo compilado
 
   NETSPLIT_NO_APT=1               no instala nada; solo enumera lo que falta

@@ -4,7 +4,7 @@ package_for_debian() {
   [[ ! $conda_prefix ]] || refuse "Debian packages need Debian's libraries. Leave the conda environment, or add --portable." \
     'los paquetes Debian necesitan las bibliotecas de Debian. Salga del entorno de conda o añada --portable.'
   need "${to_build_window[@]}" dpkg-dev file emscripten
-  build_engine
+  build_web netsplit_engine
   # A packager may have configured a build with other options.
   local preset=release folder=$builds/package
   [[ ! -f $folder/CMakeCache.txt ]] || preset=package
@@ -19,17 +19,18 @@ package_portable() {  # package_portable [ENGINE]
   local engine=${1:-$NETSPLIT_ENGINE}
   if [[ ! $conda_prefix ]]; then
     tell 'the portable archive needs the compiler for glibc 2.28 from sim/install/environment.yml.' \
-      'el archivo portable necesita el compilador para glibc 2.28 de sim/install/environment.yml.'
+      'el paquete portable necesita el compilador para glibc 2.28 de sim/install/environment.yml.'
     suggest_conda
   fi
   need "${to_build[@]}" python3 patchelf
   if (($#)); then
-    [[ -f $1 && -s $1 ]] || refuse '--engine: this file is missing or empty:' '--engine: este archivo no existe o está vacío:' "$1"
+    [[ -f $1 ]] && grep -q '^const netsplitEngine = ' -- "$1" ||
+      refuse '--engine needs the path of a built netsplit-engine.js.' '--engine necesita la ruta de un netsplit-engine.js compilado.'
   elif can_build_engine; then
-    build_engine
+    build_web netsplit_engine
   else
     refuse 'the archive needs the simulator for browsers. Run `./netsplit build web netsplit_engine` on Debian, outside the environment. Then pass its netsplit-engine.js with --engine FILE.' \
-      'el archivo necesita el simulador para navegadores. Ejecute `./netsplit build web netsplit_engine` en Debian, fuera del entorno. Después indique su netsplit-engine.js con --engine ARCHIVO.'
+      'el paquete necesita el simulador para navegadores. Ejecute `./netsplit build web netsplit_engine` en Debian, fuera del entorno. Después indique su netsplit-engine.js con --engine ARCHIVO.'
   fi
   build release netsplit netsplit_page netsplit_pages netsplit_news netsplit_changelog
   python3 "$here/sim/install/portable.py" "$builds/release" "$conda_prefix" "$engine" "$system_builds/package"
