@@ -40,7 +40,7 @@ netsplit page netsplits/two-halves --recorded -o recorded.html
 engine_bytes=$(stat -c %s "$roots/image/usr/local/share/netsplit/netsplit-engine.js")
 (($(stat -c %s lesson.html) - $(stat -c %s recorded.html) > engine_bytes / 2))
 
-for language in python elixir; do netsplit new protocol heartbeat --language $language; done
+for language in python elixir; do netsplit new protocol heartbeat --language $language; rm heartbeat.json; done
 netsplit run two-halves --program 'python3 heartbeat.py' -q
 netsplit run two-halves --program 'elixir heartbeat.exs' -q
 
