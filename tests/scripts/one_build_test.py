@@ -1,6 +1,5 @@
 """Configures a user's build as ./netsplit does for run, test and gui, and compares the compile commands. It compiles nothing."""
 
-import os
 import re
 import shlex
 import subprocess
@@ -16,9 +15,9 @@ class OneBuildTest(unittest.TestCase):
     def setUp(self):
         self.build = Path(self.enterContext(tempfile.TemporaryDirectory()))
 
-    def configure(self, *options):
+    def configure(self, *options, ccache="OFF"):
         command = ["cmake", "-S", SOURCES, "-B", self.build, "--preset", "release", *(f"-DNETSPLIT_{o}" for o in options)]
-        subprocess.run(command, check=True, stdout=subprocess.DEVNULL, env={**os.environ, "CCACHE_DISABLE": "1"})
+        subprocess.run([*command, f"-DCCACHE={ccache}"], check=True, stdout=subprocess.DEVNULL)
 
     def compilations(self, *targets):
         """Returns pairs of a source and the command that compiles it."""
@@ -44,7 +43,7 @@ class OneBuildTest(unittest.TestCase):
         rows = [line.split("\t") for line in (self.build / "tests.tsv").read_text().splitlines()]
         quick = {target for row in rows if row[1] == "quick" for target in row[3].split()}
         compiled |= program | self.compilations(*quick)
-        self.configure("GUI=ON")
+        self.configure("GUI=ON", ccache="/installed/later/ccache")
         compiled |= self.compilations("netsplit_first", "netsplit_gui", *quick)
 
         counts = Counter(source for source, _ in compiled if Path(source).is_relative_to(SOURCES))
