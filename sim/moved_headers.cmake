@@ -135,6 +135,18 @@ set(moved_headers
   "trace/observer.hpp trace/record.hpp"
 )
 
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${CMAKE_CURRENT_LIST_DIR}/install/headers.txt")
+file(STRINGS "${CMAKE_CURRENT_LIST_DIR}/install/headers.txt" installed_headers REGEX "^[a-z]")
+
+# Whole folders that moved.
+foreach(header IN LISTS installed_headers)
+  if(header MATCHES "^clusters/((advice|config|incident|logs|review)/.*)")
+    list(APPEND moved_headers "${CMAKE_MATCH_1} ${header}")
+  elseif(header MATCHES "^grading/(.*)")
+    list(APPEND moved_headers "marks/${CMAKE_MATCH_1} ${header}")
+  endif()
+endforeach()
+
 function(write_moved_headers folder)
   foreach(pair IN LISTS moved_headers)
     separate_arguments(paths UNIX_COMMAND "${pair}")
@@ -145,6 +157,8 @@ function(write_moved_headers folder)
     # These headers also declared why_text() and its relatives, directly or through story/why.hpp.
     if(new MATCHES "^(causes|report|explain)/")
       set(names "#include \"sim/explain/why_text.hpp\"\n")
+    elseif(old MATCHES "^marks/")
+      set(names "namespace netsplit { namespace marks = grading; }\n")
     endif()
     foreach(name IN LISTS paths)
       string(REGEX REPLACE "(.*)=(.*)" "namespace netsplit { using \\1 = \\2; }\n" name "${name}")

@@ -104,14 +104,14 @@ add_unit(texts setup run/process/
 add_unit(tools batch batch/)
 add_unit(tools validate validate/)
 add_unit(tools layout "net/layout\\.")
-add_unit(tools logs logs/)
+add_unit(tools logs clusters/logs/)
 add_unit(tools programs programs/)
-add_unit(commands incident incident/)
-add_unit(commands config config/ review/)
-add_unit(commands advice advice/)
+add_unit(commands incident clusters/incident/)
+add_unit(commands config clusters/config/ clusters/review/)
+add_unit(commands advice clusters/advice/)
 add_unit(commands clusters clusters/ conformance/)
 add_unit(commands course course/)
-add_unit(commands marks marks/)
+add_unit(commands grading grading/)
 add_unit(commands hunt hunt/)
 
 # Code that runs for each event. It includes every new file of engine/, net/, node/, run/ and check/.
@@ -124,7 +124,8 @@ endif()
 add_unit(kernel run .)
 
 # These sources read every line of a log.
-set_source_files_properties(logs/messages.cpp logs/streams.cpp logs/timestamp.cpp PROPERTIES COMPILE_OPTIONS "$<$<NOT:$<CONFIG:Debug>>:-O2>")
+set_source_files_properties(clusters/logs/messages.cpp clusters/logs/streams.cpp clusters/logs/timestamp.cpp
+                            PROPERTIES COMPILE_OPTIONS "$<$<NOT:$<CONFIG:Debug>>:-O2>")
 
 # g++ 12 reports an iterator in the shortest paths of Boost.Graph as uninitialised.
 set_source_files_properties(net/layout.cpp PROPERTIES COMPILE_OPTIONS "$<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>")

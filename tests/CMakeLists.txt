@@ -51,7 +51,7 @@ if(NETSPLIT_FUZZ)
   # and of settings files, and what they stand on.
   file(GLOB fuzzed_sources CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/sim/base/*.cpp" "${PROJECT_SOURCE_DIR}/sim/scenario/json*.cpp"
        "${PROJECT_SOURCE_DIR}/sim/scenario/problem.cpp" "${PROJECT_SOURCE_DIR}/sim/scenario/system_keys.cpp"
-       "${PROJECT_SOURCE_DIR}/sim/config/*.cpp")
+       "${PROJECT_SOURCE_DIR}/sim/clusters/config/*.cpp")
   list(FILTER fuzzed_sources EXCLUDE REGEX "/settings_text\\.cpp$")
   add_library(netsplit_fuzzed STATIC EXCLUDE_FROM_ALL ${fuzzed_sources})
   target_link_libraries(netsplit_fuzzed PUBLIC netsplit_flags fmt::fmt PRIVATE nlohmann_json::nlohmann_json netsplit::file_libraries)
@@ -90,9 +90,9 @@ set(languages Python3::Interpreter "${tests}/programs/languages_test.py" ${progr
 declare_test(programs.python slow FOLDER programs BUILDS netsplit COMMAND ${languages} Python)
 declare_test(programs.elixir slow FOLDER programs BUILDS netsplit NEEDS elixir COMMAND ${languages} Elixir)
 declare_test(programs.exercises slow FOLDER programs BUILDS netsplit COMMAND Python3::Interpreter "${tests}/programs/exercises_test.py" ${program})
-set(class Python3::Interpreter "${tests}/marks/class_test.py" ${program})
-declare_test(marks.class quick FOLDER marks BUILDS netsplit COMMAND ${class} Forty Identity Lists)
-declare_test(marks.programs slow FOLDER marks BUILDS netsplit NEEDS elixir bubblewrap COMMAND ${class} Programs)
+set(class Python3::Interpreter "${tests}/grading/class_test.py" ${program})
+declare_test(grading.class quick FOLDER grading BUILDS netsplit COMMAND ${class} Forty Identity Lists)
+declare_test(grading.programs slow FOLDER grading BUILDS netsplit NEEDS elixir bubblewrap COMMAND ${class} Programs)
 declare_test(run.modified_build slow FOLDER run NEEDS git COMMAND "${tests}/run/modified_build.sh" "${PROJECT_SOURCE_DIR}/sim/commit.cmake")
 # No run of a shipped scenario ends with a warning. report/warnings/advice_test.cpp checks the warnings before a run.
 declare_test(report.warnings sweeps FOLDER report BUILDS netsplit COMMAND netsplit check "${PROJECT_SOURCE_DIR}/scenarios"

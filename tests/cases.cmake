@@ -20,9 +20,9 @@ target_link_libraries(netsplit_failing PRIVATE netsplit_main)
 compile_quickly(netsplit_failing)
 
 # The programs that the tests of a folder start. Other folders cannot link program_path().
-set(advice_programs netsplit)
 set(batch_programs netsplit)
 set(cli_programs netsplit netsplit_only_basic netsplit_page netsplit_failing)
+set(clusters_programs netsplit)
 set(gui_programs netsplit)
 set(systems_programs netsplit)
 set(tidy_programs netsplit)
@@ -74,7 +74,7 @@ set(all_scenarios PROPERTIES ENVIRONMENT NETSPLIT_SWEEP=all)
 declare_cases(sweep.layers sweeps netsplit_tests "[sweep]" ${all_scenarios})
 # Whether reasons name the right faults, in 1000 drawn scenarios.
 declare_cases(reasons.search sweeps causes_tests "[blame-search]" FOLDER causes)
-declare_cases(incidents.drawn sweeps incident_tests "[drawn-incidents]" FOLDER incident)
+declare_cases(incidents.drawn sweeps clusters_tests "[drawn-incidents]" FOLDER clusters)
 
 # The window itself, on Qt's offscreen platform.
 if(NETSPLIT_GUI)

@@ -19,7 +19,7 @@
 #include "gui/page_dialog.hpp"
 #include "sim/base/installed.hpp"
 
-#include "sim/config/settings.hpp"
+#include "sim/clusters/config/settings.hpp"
 #include "sim/scenario/json_source.hpp"
 
 namespace netsplit::gui {

@@ -7,7 +7,7 @@
 #include <functional>
 #include <optional>
 
-#include "sim/advice/matrix_picture.hpp"
+#include "sim/clusters/advice/matrix_picture.hpp"
 
 class QFrame;
 class QSvgWidget;

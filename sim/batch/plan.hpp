@@ -47,8 +47,8 @@ struct Plan {
   std::map<std::string, std::uint64_t> written_for;
   /// Of a plan from a results file: the netsplit that ran it, "0.1.0".
   std::string version;
-  /// Describes the cluster and the faults that the scenarios stand for (sim/advice/study.hpp). It does not
-  /// affect the runs. Null in any other plan.
+  /// Describes the cluster and the faults that the scenarios stand for (sim/clusters/advice/study.hpp). It
+  /// does not affect the runs. Null in any other plan.
   Json study{};
   /// The hashes of the user's programs, by name. A plan never has their commands.
   std::map<std::string, std::uint64_t> programs{};

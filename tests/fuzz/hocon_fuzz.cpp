@@ -5,7 +5,7 @@
 #include <cstdlib>
 #include <string>
 
-#include "sim/config/settings.hpp"
+#include "sim/clusters/config/settings.hpp"
 
 // NOLINTNEXTLINE(readability-identifier-naming): libFuzzer's name
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

@@ -6,8 +6,8 @@
 #include <cstdlib>
 #include <string>
 
-#include "sim/config/erlang_terms.hpp"
-#include "sim/config/settings.hpp"
+#include "sim/clusters/config/erlang_terms.hpp"
+#include "sim/clusters/config/settings.hpp"
 
 namespace {
 

@@ -1,11 +1,11 @@
 #include "sim/course/given_answer.hpp"
-#include "sim/marks/marking.hpp"
+#include "sim/grading/marking.hpp"
 #include "tests/support/catch.hpp"
 
 namespace time_limit_test {
 
 using namespace netsplit;
-using namespace netsplit::marks;
+using namespace netsplit::grading;
 
 TEST_CASE("a program that exceeds the time limit of grade stays unmarked") {
   const course::GivenAnswer program{.option_id = ".py", .answer = UserText("import sys; sys.stdin.read()")};

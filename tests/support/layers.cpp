@@ -44,7 +44,9 @@ std::vector<Layer> read_layers() {
 
 bool Layer::may_include(std::string_view path) const {
   path = without_sim(path);
+  const Layer* const owner = layer_with(path);
   return std::any_of(lower.begin(), lower.end(), [&](const std::string& allowed) {
+    if (layer_with(allowed) != owner) return false;
     return path == allowed || (path.starts_with(allowed) && path[allowed.size()] == '/');
   });
 }
@@ -52,6 +54,13 @@ bool Layer::may_include(std::string_view path) const {
 const std::vector<Layer>& layers() {
   static const std::vector<Layer> rows = read_layers();
   return rows;
+}
+
+const Layer* layer_with(std::string_view path) {
+  path = without_sim(path);
+  while (find_layer(path) == nullptr && path.find('/') != std::string_view::npos)
+    path = path.substr(0, path.rfind('/'));
+  return find_layer(path);
 }
 
 const Layer* find_layer(std::string_view name) {

@@ -21,5 +21,7 @@ struct Layer {
 const std::vector<Layer>& layers();
 /// Null: the table has no such folder.
 const Layer* find_layer(std::string_view name);
+/// The innermost layer that contains this file or folder. Null if there is none.
+const Layer* layer_with(std::string_view path);
 
 }  // namespace netsplit::tests

@@ -24,7 +24,7 @@ constexpr int kWidth = 860, kMargin = 20, kGap = 12, kBox = 52;
 std::size_t floor_of(const Layer& layer) {
   std::size_t floor = 0;
   for (const std::string& lower : layer.lower)
-    if (const Layer* below = find_layer(lower.substr(0, lower.find('/'))); below != nullptr)
+    if (const Layer* below = layer_with(lower); below != nullptr)
       floor = std::max(floor, floor_of(*below) + 1);
   return floor;
 }

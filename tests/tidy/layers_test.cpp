@@ -35,7 +35,7 @@ const std::vector<Library>& libraries() {
       {"pugixml", {"sim/net/", "sim/course/picture_check.cpp"}},
       {"archive", {"sim/course/hand_ins.cpp"}},
       {"utf8proc", {"sim/course/person.cpp"}},
-      {"yaml-cpp/", {"sim/config/yaml_values.cpp"}},
+      {"yaml-cpp/", {"sim/clusters/config/yaml_values.cpp"}},
       {"Q", {"gui/"}},
   };
   return table;
@@ -49,6 +49,7 @@ bool begins(std::string_view text, std::string_view prefix) {
 std::string layer_of(std::string_view path) {
   if (begins(path, "gui/")) return "gui";
   if (!begins(path, "sim/")) return "";
+  if (const Layer* layer = layer_with(path)) return layer->name;
   path.remove_prefix(4);
   return std::string(path.substr(0, path.find('/')));
 }
@@ -148,6 +149,8 @@ TEST_CASE("the layer rule finds each kind of bad include") {
   CHECK(wrong("sim/run/session.cpp", "#include \"sim/batch/plan.hpp\""));
   CHECK(wrong("sim/run/session.cpp", "#include \"sim/story/story.hpp\""));
   CHECK(wrong("sim/causes/why.cpp", "#include \"sim/hunt/target.hpp\""));
+  CHECK(wrong("sim/clusters/decide.cpp", "#include \"sim/clusters/advice/rule.hpp\""));
+  CHECK(wrong("sim/conformance/cases.cpp", "#include \"sim/clusters/advice/rule.hpp\""));
   CHECK(wrong("sim/hunt/search.cpp", "#include \"sim/cli/shell/progress_bar.hpp\""));
 }
 

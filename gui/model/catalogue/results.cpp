@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/advice/report.hpp"
-#include "sim/advice/wording.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
@@ -12,6 +10,8 @@
 #include "sim/batch/figure.hpp"
 #include "sim/batch/replay.hpp"
 #include "sim/batch/table_words.hpp"
+#include "sim/clusters/advice/report.hpp"
+#include "sim/clusters/advice/wording.hpp"
 
 namespace netsplit::gui {
 namespace {

@@ -12,10 +12,10 @@
 
 #include "gui/model/edit/draft.hpp"
 #include "gui/model/recording/recording.hpp"
-#include "sim/advice/matrix_picture.hpp"
 #include "sim/batch/prepare.hpp"
 #include "sim/batch/store.hpp"
 #include "sim/batch/table.hpp"
+#include "sim/clusters/advice/matrix_picture.hpp"
 
 namespace netsplit::gui {
 

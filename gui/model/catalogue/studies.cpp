@@ -7,12 +7,12 @@
 #include <utility>
 #include <vector>
 
-#include "sim/advice/candidates.hpp"
-#include "sim/advice/study_plan.hpp"
 #include "sim/base/say.hpp"
 #include "sim/batch/prepare.hpp"
 #include "sim/batch/row.hpp"
 #include "sim/batch/store.hpp"
+#include "sim/clusters/advice/candidates.hpp"
+#include "sim/clusters/advice/study_plan.hpp"
 
 namespace netsplit::gui::builder {
 namespace {

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "gui/model/edit/draft.hpp"
-#include "sim/advice/study_plan.hpp"
+#include "sim/clusters/advice/study_plan.hpp"
 
 namespace netsplit::gui {
 

@@ -5,14 +5,14 @@
 
 #include <algorithm>
 
-#include "sim/advice/matrix_picture.hpp"
-#include "sim/advice/report.hpp"
-#include "sim/advice/wording.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/escape.hpp"
 #include "sim/base/say.hpp"
 #include "sim/batch/replay.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
+#include "sim/clusters/advice/matrix_picture.hpp"
+#include "sim/clusters/advice/report.hpp"
+#include "sim/clusters/advice/wording.hpp"
 #include "sim/scenario/overrides.hpp"
 #include "sim/trace/output_file.hpp"
 

@@ -6,11 +6,11 @@
 #include <utility>
 #include <vector>
 
-#include "sim/advice/rule.hpp"
 #include "sim/batch/answer.hpp"
 #include "sim/batch/figure.hpp"
 #include "sim/batch/overview.hpp"
 #include "sim/cli/shell/terminal.hpp"
+#include "sim/clusters/advice/rule.hpp"
 
 namespace netsplit::cli {
 

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "sim/advice/study_plan.hpp"
 #include "sim/batch/prepare.hpp"
 #include "sim/cli/shell/command.hpp"
+#include "sim/clusters/advice/study_plan.hpp"
 #include "sim/run/library.hpp"
 
 namespace netsplit::cli {

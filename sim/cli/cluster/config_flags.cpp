@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "sim/advice/candidates.hpp"
 #include "sim/base/say.hpp"
 #include "sim/cli/scenario_files.hpp"
-#include "sim/config/hocon_parser.hpp"
-#include "sim/review/review.hpp"
+#include "sim/clusters/advice/candidates.hpp"
+#include "sim/clusters/config/hocon_parser.hpp"
+#include "sim/clusters/review/review.hpp"
 #include "sim/scenario/shipped.hpp"
 
 namespace netsplit::cli {

@@ -7,7 +7,7 @@
 
 #include "sim/batch/plan.hpp"
 #include "sim/cli/batch/members_plan.hpp"
-#include "sim/config/settings.hpp"
+#include "sim/clusters/config/settings.hpp"
 
 namespace netsplit::cli {
 

@@ -5,7 +5,7 @@
 #include "sim/base/encoding.hpp"
 #include "sim/base/say.hpp"
 #include "sim/cli/cluster/config_flags.hpp"
-#include "sim/logs/decision_view.hpp"
+#include "sim/clusters/logs/decision_view.hpp"
 #include "sim/scenario/json_source.hpp"
 #include "sim/scenario/shipped.hpp"
 

@@ -1,6 +1,6 @@
 // netsplit replay FILE…: a timeline from a cluster's logs, and the faults that fit it.
 
-#include "sim/incident/replay.hpp"
+#include "sim/clusters/incident/replay.hpp"
 
 #include <fmt/ranges.h>
 
@@ -10,7 +10,7 @@
 #include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
-#include "sim/logs/read_logs.hpp"
+#include "sim/clusters/logs/read_logs.hpp"
 #include "sim/trace/output_file.hpp"
 
 namespace netsplit::cli {

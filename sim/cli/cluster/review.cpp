@@ -1,13 +1,13 @@
 // netsplit review FILE --nodes N: the risks of a cluster's settings.
 
-#include "sim/review/review.hpp"
+#include "sim/clusters/review/review.hpp"
 
 #include "sim/base/say.hpp"
 #include "sim/cli/batch/batch_flags.hpp"
 #include "sim/cli/cluster/config_flags.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
-#include "sim/config/settings_text.hpp"
+#include "sim/clusters/config/settings_text.hpp"
 
 namespace netsplit::cli {
 namespace {

@@ -1,6 +1,6 @@
 // netsplit assign: writes a sheet for each student, and the teacher's key.
 
-#include "sim/marks/assign.hpp"
+#include "sim/grading/assign.hpp"
 
 #include <unistd.h>
 
@@ -55,7 +55,7 @@ std::string required_flag(const Arguments& arguments, const std::string& flag) {
   return *value;
 }
 
-std::vector<marks::Key::Lesson> assigned_lessons(const std::string& list, const course::Course& course) {
+std::vector<grading::Key::Lesson> assigned_lessons(const std::string& list, const course::Course& course) {
   const auto number_of = [&](const std::string& word) {
     if (const course::Lesson* named = course.find(word)) return named->number;
     for (const course::Lesson& lesson : course.lessons)
@@ -72,9 +72,9 @@ std::vector<marks::Key::Lesson> assigned_lessons(const std::string& list, const 
     for (std::size_t number = std::min(first, last); number <= std::max(first, last); ++number)
       numbers.insert(number);
   }
-  std::vector<marks::Key::Lesson> lessons;
+  std::vector<grading::Key::Lesson> lessons;
   for (const std::size_t number : numbers)
-    if (marks::Key::Lesson lesson = marks::assigned(course.lessons[number - 1]);
+    if (grading::Key::Lesson lesson = grading::assigned(course.lessons[number - 1]);
         !lesson.questions.empty() || !lesson.digest.empty())
       lessons.push_back(std::move(lesson));
   if (lessons.empty()) throw BadInput("--lessons", say(kAssignNothing));
@@ -82,20 +82,20 @@ std::vector<marks::Key::Lesson> assigned_lessons(const std::string& list, const 
 }
 
 /// An existing key stays, so that a student can join later.
-marks::Key key_in(const std::filesystem::path& folder, const course::Course& course,
-                  const Arguments& arguments) {
+grading::Key key_in(const std::filesystem::path& folder, const course::Course& course,
+                    const Arguments& arguments) {
   namespace fs = std::filesystem;
   const fs::path file = fs::weakly_canonical(fs::absolute(folder / "key.json"));
   std::error_code none;
   const bool is_shipped =
       !fs::exists(course.name, none) && fs::equivalent(course::find_course(course.name), course.file, none);
-  marks::Key key{file.parent_path().filename().string(),
-                 is_shipped ? course.name : fs::relative(course.file, file.parent_path()).string(),
-                 assigned_lessons(required_flag(arguments, "--lessons"), course)};
+  grading::Key key{file.parent_path().filename().string(),
+                   is_shipped ? course.name : fs::relative(course.file, file.parent_path()).string(),
+                   assigned_lessons(required_flag(arguments, "--lessons"), course)};
   if (!fs::exists(file, none)) return key;
-  marks::Key old = marks::read_key(file.string());
+  grading::Key old = grading::read_key(file.string());
   if (old.course != key.course ||
-      !std::ranges::equal(old.lessons, key.lessons, {}, &marks::Key::Lesson::id, &marks::Key::Lesson::id))
+      !std::ranges::equal(old.lessons, key.lessons, {}, &grading::Key::Lesson::id, &grading::Key::Lesson::id))
     throw BadInput(printable(file.string()), say(kAssignOtherKey), say(kAssignOtherKeyHint));
   return old;
 }
@@ -112,19 +112,20 @@ std::function<std::uint64_t()> secret_numbers(const Arguments& arguments, std::u
   };
 }
 
-std::string sheet_file(const marks::Key& key, std::size_t student) {
+std::string sheet_file(const grading::Key& key, std::size_t student) {
   // A file name has at most 255 bytes.
   const std::string name = course::plain_name(key.students[student].person.name);
   return fmt::format("{:02}-{}.json", student + 1, name.size() <= 200 ? name : "student");
 }
 
 /// Shows how the list was read, and which sheets need the teacher's attention.
-void print_class(const marks::Key& key, const std::vector<marks::Person>& listed, const Dialogue& dialogue) {
+void print_class(const grading::Key& key, const std::vector<grading::Person>& listed,
+                 const Dialogue& dialogue) {
   dialogue.write(say(kAssignClass, listed.size(), shown(listed.front().name), shown(listed.back().name)));
   const course::Roster roster(key.people());
-  const auto positions = marks::find_students(key, listed);
+  const auto positions = grading::find_students(key, listed);
   for (std::size_t i = 0; i < key.students.size(); ++i) {
-    const marks::Person& one = key.students[i].person;
+    const grading::Person& one = key.students[i].person;
     if (roster.with_name({one.name}, course::Likeness::strict).size() > 1)
       dialogue.write(say(kAssignNamesake, sheet_file(key, i), one.participant), Ink::yellow);
     if (std::ranges::count(positions, std::optional(i)) == 0)
@@ -136,20 +137,21 @@ int act_on_assign(const Arguments& arguments, const Terminal& terminal) {
   const std::filesystem::path folder = required_flag(arguments, "--output");
   const course::Course course =
       course_called(arguments.words().empty() ? course::default_course() : arguments.words()[0]);
-  marks::Key key = key_in(folder, course, arguments);
-  const std::vector<marks::Person> listed = marks::read_class_list(required_flag(arguments, "--students"));
-  const auto positions = marks::find_students(key, listed);
-  std::vector<marks::Person> people;
+  grading::Key key = key_in(folder, course, arguments);
+  const std::vector<grading::Person> listed =
+      grading::read_class_list(required_flag(arguments, "--students"));
+  const auto positions = grading::find_students(key, listed);
+  std::vector<grading::Person> people;
   for (std::size_t i = 0; i < listed.size(); ++i)
     if (const auto known = positions[i]; !known) people.push_back(listed[i]);
     else if (!listed[i].participant.empty()) key.students[*known].person.participant = listed[i].participant;
 
   ProgressBar bar(terminal, false);
-  const marks::Crew crew{jobs_of(arguments),
-                         [&](std::size_t done, std::size_t all) { bar.show({done, all, done}); }};
+  const grading::Crew crew{jobs_of(arguments),
+                           [&](std::size_t done, std::size_t all) { bar.show({done, all, done}); }};
   const std::size_t first = key.students.size();
   const std::vector<std::string> sheets =
-      marks::deal(key, course, people, secret_numbers(arguments, first), crew);
+      grading::deal(key, course, people, secret_numbers(arguments, first), crew);
   bar.clear();
   // write_file() reports a folder that could not be made.
   std::error_code ignored;
@@ -157,17 +159,17 @@ int act_on_assign(const Arguments& arguments, const Terminal& terminal) {
   for (std::size_t i = 0; i < sheets.size(); ++i)
     write_file((folder / "sheets" / sheet_file(key, first + i)).string(), sheets[i]);
   const std::string key_file = (folder / "key.json").string();
-  write_file(key_file, marks::key_text(key));
+  write_file(key_file, grading::key_text(key));
 
   const Dialogue dialogue(terminal);
   print_class(key, listed, dialogue);
   for (std::size_t i = 0; i < key.lessons.size(); ++i) {
-    const course::Lesson& lesson = marks::lesson_of(key.lessons[i], course);
+    const course::Lesson& lesson = grading::lesson_of(key.lessons[i], course);
     dialogue.write(course::heading_of(lesson), Ink::bold);
     if (!key.lessons[i].questions.empty())
       dialogue.write(say(kAssignPredictions, key.lessons[i].questions.size()), Ink::plain, "  ");
     if (lesson.exercise)
-      dialogue.write(say(kAssignExercise, lesson.exercise->points, marks::versions_in(key, i)), Ink::plain,
+      dialogue.write(say(kAssignExercise, lesson.exercise->points, grading::versions_in(key, i)), Ink::plain,
                      "  ");
   }
   dialogue.paragraph(say(kAssignWritten, sheets.size(), (folder / "sheets").string(), key_file));

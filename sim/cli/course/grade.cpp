@@ -10,8 +10,8 @@
 #include "sim/cli/batch/batch_flags.hpp"
 #include "sim/cli/course/course_parts.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
-#include "sim/marks/tables.hpp"
-#include "sim/marks/worksheet.hpp"
+#include "sim/grading/tables.hpp"
+#include "sim/grading/worksheet.hpp"
 #include "sim/trace/output_file.hpp"
 #include "sim/words/words.hpp"
 
@@ -60,7 +60,7 @@ std::filesystem::path key_file_of(const Arguments& arguments) {
   throw BadInput("--key", say(kGradeNoKey), say(kGradeNoKeyHint));
 }
 
-course::Course course_of_key(const marks::Key& key, const std::filesystem::path& key_file) {
+course::Course course_of_key(const grading::Key& key, const std::filesystem::path& key_file) {
   if (!key.course.ends_with(".json")) return course_called(key.course);
   const std::string file = (key_file.parent_path() / key.course).string();
   if (std::error_code none; !std::filesystem::exists(file, none))
@@ -69,7 +69,7 @@ course::Course course_of_key(const marks::Key& key, const std::filesystem::path&
   return course_called(file);
 }
 
-std::optional<std::size_t> chosen_student(const Arguments& arguments, const marks::Key& key) {
+std::optional<std::size_t> chosen_student(const Arguments& arguments, const grading::Key& key) {
   const auto word = arguments.value("--student");
   if (!word) return {};
   for (std::size_t i = 0; i < key.students.size(); ++i)
@@ -80,8 +80,8 @@ std::optional<std::size_t> chosen_student(const Arguments& arguments, const mark
                  say(kGradeNoStudentHint, key.students.size()));
 }
 
-marks::ProgramRules program_rules(const Arguments& arguments, const std::filesystem::path& key_file) {
-  using Mode = marks::ProgramRules::Mode;
+grading::ProgramRules program_rules(const Arguments& arguments, const std::filesystem::path& key_file) {
+  using Mode = grading::ProgramRules::Mode;
   if (arguments.has("--no-sandbox") && !arguments.has("--programs"))
     throw BadInput("--no-sandbox", say(kGradeNeedsPrograms));
   return {!arguments.has("--programs")    ? Mode::skip
@@ -91,12 +91,12 @@ marks::ProgramRules program_rules(const Arguments& arguments, const std::filesys
           wall_seconds};
 }
 
-void fill_worksheet(marks::Worksheet& worksheet, marks::Marks& all, Language language) {
+void fill_worksheet(grading::Worksheet& worksheet, grading::Marks& all, Language language) {
   std::vector<bool> is_assigned(worksheet.people().size());
-  std::vector<marks::Person> people(all.students.size());
-  std::ranges::transform(all.students, people.begin(), &marks::Marks::Student::person);
+  std::vector<grading::Person> people(all.students.size());
+  std::ranges::transform(all.students, people.begin(), &grading::Marks::Student::person);
   const auto rows = worksheet.rows_of(std::move(people));
-  for (marks::Marks::Student& student : all.students) {
+  for (grading::Marks::Student& student : all.students) {
     const auto row = rows[student.number - 1];
     if (!row) {
       student.remarks.push_back(say(kGradeNotListed));
@@ -105,8 +105,8 @@ void fill_worksheet(marks::Worksheet& worksheet, marks::Marks& all, Language lan
     is_assigned[*row] = true;
     if (const std::string status = worksheet.late_status(*row); !status.empty())
       student.remarks.push_back(say(kGradeLate, shown(status, 120)));
-    if (student.has_grade() &&
-        !worksheet.fill(*row, student.points / all.most_points(), marks::reasons_of(all, student, language)))
+    if (student.has_grade() && !worksheet.fill(*row, student.points / all.most_points(),
+                                               grading::reasons_of(all, student, language)))
       student.remarks.push_back(say(kGradeKept));
   }
   for (std::size_t row = 0; row < is_assigned.size(); ++row)
@@ -114,15 +114,15 @@ void fill_worksheet(marks::Worksheet& worksheet, marks::Marks& all, Language lan
 }
 
 void print_remarks(const std::vector<UserText>& remarks, const Dialogue& dialogue) {
-  if (!remarks.empty()) dialogue.paragraph(say(marks::kNeedsALook), Ink::bold);
+  if (!remarks.empty()) dialogue.paragraph(say(grading::kNeedsALook), Ink::bold);
   for (const UserText& remark : remarks) dialogue.write(remark, Ink::plain, "- ");
 }
 
-void print_student(const marks::Marks& all, const Dialogue& dialogue) {
+void print_student(const grading::Marks& all, const Dialogue& dialogue) {
   const Terminal& terminal = dialogue.terminal();
-  const marks::Marks::Student& student = all.students.front();
-  dialogue.write(marks::total_of(all, student), Ink::bold);
-  const std::vector<std::string> reasons = marks::reasons_of(all, student, terminal.language);
+  const grading::Marks::Student& student = all.students.front();
+  dialogue.write(grading::total_of(all, student), Ink::bold);
+  const std::vector<std::string> reasons = grading::reasons_of(all, student, terminal.language);
   for (std::size_t i = 0; i < reasons.size(); ++i) {
     dialogue.write(both(reasons[i]), Ink::plain, "- ");
     if (!student.marks[i].run.empty())
@@ -133,10 +133,10 @@ void print_student(const marks::Marks& all, const Dialogue& dialogue) {
 }
 
 /// Returns the paths.
-std::vector<std::string> write_marks(marks::Marks& all, std::optional<marks::Worksheet>& worksheet,
+std::vector<std::string> write_marks(grading::Marks& all, std::optional<grading::Worksheet>& worksheet,
                                      const std::filesystem::path& folder, Language language) {
-  const auto unmarked = std::ranges::count_if(all.students, [](const marks::Marks::Student& student) {
-    return std::ranges::count(student.marks, marks::Mark::State::unmarked, &marks::Mark::state) != 0;
+  const auto unmarked = std::ranges::count_if(all.students, [](const grading::Marks::Student& student) {
+    return std::ranges::count(student.marks, grading::Mark::State::unmarked, &grading::Mark::state) != 0;
   });
   if (unmarked != 0) all.remarks.push_back(say(kGradeUnmarked, unmarked));
   if (worksheet) fill_worksheet(*worksheet, all, language);
@@ -146,14 +146,14 @@ std::vector<std::string> write_marks(marks::Marks& all, std::optional<marks::Wor
   const auto write = [&](const char* name, const std::string& text) {
     write_file(paths.emplace_back((folder / name).string()), text);
   };
-  write("marks.html", marks::marks_page(all, language, worksheet.has_value()));
-  write("marks.csv", marks::marks_csv(all, language));
+  write("marks.html", grading::marks_page(all, language, worksheet.has_value()));
+  write("marks.csv", grading::marks_csv(all, language));
   if (worksheet) write("moodle.csv", worksheet->text());
   return paths;
 }
 
-UserText first_remark(const marks::Submissions& submissions) {
-  for (const marks::Submission& one : submissions.of_students)
+UserText first_remark(const grading::Submissions& submissions) {
+  for (const grading::Submission& one : submissions.of_students)
     if (!one.remarks.empty()) return one.remarks.front();
   return say(kGradeNoAnswersHint);
 }
@@ -162,36 +162,36 @@ int act_on_grade(const Arguments& arguments, const Terminal& terminal) {
   const std::string& answers = arguments.words()[0];
   const std::filesystem::path key_file = key_file_of(arguments),
                               output = arguments.value("--output").value_or(key_file.parent_path().string());
-  const marks::Key key = marks::read_key(key_file.string());
+  const grading::Key key = grading::read_key(key_file.string());
   const course::Course course = course_of_key(key, key_file);
-  std::optional<marks::Worksheet> worksheet;
+  std::optional<grading::Worksheet> worksheet;
   if (const auto file = arguments.value("--moodle")) {
     worksheet.emplace(*file);
     for (const char* name : {"moodle.csv", "marks.csv"})
       if (std::error_code none; std::filesystem::equivalent(*file, output / name, none))
         throw BadInput(printable(*file), say(kGradeSameFile));
   }
-  const marks::Submissions submissions = marks::find_submissions(answers, key);
-  if (std::ranges::all_of(submissions.of_students, [](const marks::Submission& one) {
+  const grading::Submissions submissions = grading::find_submissions(answers, key);
+  if (std::ranges::all_of(submissions.of_students, [](const grading::Submission& one) {
         return one.file.empty() && one.predictions.empty();
       }))
     throw BadInput(printable(answers), say(kGradeNoAnswers), first_remark(submissions));
 
   ProgressBar bar(terminal, false);
-  const marks::Crew crew{jobs_of(arguments),
-                         [&](std::size_t done, std::size_t all) { bar.show({done, all, done}); }};
-  marks::Marks all = marks::mark_class(key, course, submissions, program_rules(arguments, key_file), crew,
-                                       chosen_student(arguments, key));
+  const grading::Crew crew{jobs_of(arguments),
+                           [&](std::size_t done, std::size_t all) { bar.show({done, all, done}); }};
+  grading::Marks all = grading::mark_class(key, course, submissions, program_rules(arguments, key_file), crew,
+                                           chosen_student(arguments, key));
   bar.clear();
   const Dialogue dialogue(terminal);
   if (arguments.has("--student")) return print_student(all, dialogue), exit_code::as_stated;
 
   const std::vector<std::string> written = write_marks(all, worksheet, output, terminal.language);
-  if (const UserText talk = marks::headline(all); !talk.empty()) dialogue.write(talk, Ink::bold);
-  print(terminal, marks::marks_grid(all, terminal.language, terminal.ascii));
+  if (const UserText talk = grading::headline(all); !talk.empty()) dialogue.write(talk, Ink::bold);
+  print(terminal, grading::marks_grid(all, terminal.language, terminal.ascii));
   print(terminal, "\n");
-  for (const marks::Marks::Student& student : all.students) dialogue.write(marks::total_of(all, student));
-  print_remarks(marks::remarks_of(all), dialogue);
+  for (const grading::Marks::Student& student : all.students) dialogue.write(grading::total_of(all, student));
+  print_remarks(grading::remarks_of(all), dialogue);
   dialogue.paragraph(say(kGradeWritten, fmt::format("{}", fmt::join(written, ", "))));
   std::string again = fmt::format("{} grade {} --key {}", terminal.program, shell_file(answers),
                                   shell_file(key_file.string()));

@@ -16,7 +16,7 @@
 #include "gui/results/result_grid.hpp"
 #include "gui/results/results_window.hpp"
 #include "gui/results/run_rows.hpp"
-#include "sim/advice/study_plan.hpp"
+#include "sim/clusters/advice/study_plan.hpp"
 #include "tests/gui/small_batch.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"

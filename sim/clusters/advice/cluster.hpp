@@ -1,0 +1,53 @@
+#pragma once
+// The user's cluster: its members, zones and lease service, from a members file or from flags alone.
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "sim/clusters/advice/study.hpp"
+#include "sim/clusters/modelled_cluster.hpp"
+
+namespace netsplit::advice {
+
+/// The flags that change the scenarios, without their dashes.
+inline constexpr std::string_view kClusterFlags[] = {"nodes",      "zones",         "zone",  "surge",
+                                                     "lease-zone", "longest-pause", "faults"};
+
+/// A cluster as the command line describes it.
+struct ClusterRequest {
+  /// The path of a node's answer to GET /cluster/members. Empty if "nodes" is given.
+  std::string members;
+  /// Some of kClusterFlags with their values.
+  std::vector<std::pair<std::string, std::string>> flags;
+
+  std::optional<std::string> value(std::string_view flag) const;
+};
+
+struct Zone {
+  std::string name;
+  NodeSet members;
+};
+
+struct Cluster {
+  clusters::ModelledCluster model;
+  /// The name of the actor system, which may be empty, and "pekko" or "akka".
+  std::string name{}, system = "pekko";
+  /// At least one. Each member is in exactly one.
+  std::vector<Zone> zones{};
+  /// The further members during a rollout.
+  std::size_t surge = 0;
+  /// Position in `zones`. Nothing if the lease service is outside of all zones.
+  std::optional<std::size_t> lease_zone{};
+  Duration longest_pause = kUsualLongestPause;
+  std::vector<UserText> assumed{};
+
+  std::size_t size() const { return model.members.size(); }
+};
+
+/// Throws BadInput, with the remedy.
+Cluster read_cluster(const ClusterRequest& request);
+
+}  // namespace netsplit::advice

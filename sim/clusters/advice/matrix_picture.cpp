@@ -1,0 +1,250 @@
+#include "sim/clusters/advice/matrix_picture.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "sim/base/display.hpp"
+#include "sim/base/escape.hpp"
+#include "sim/batch/replay.hpp"
+#include "sim/batch/table_words.hpp"
+#include "sim/clusters/advice/wording.hpp"
+
+namespace netsplit::advice {
+namespace {
+
+constexpr Text kCaption{
+    "{}. Each cell shows the worst run. A percentage says how often the fault ends that way.",
+    "{}. Cada celda muestra la peor ejecución. Un porcentaje indica con qué frecuencia el fallo acaba así."};
+constexpr Text kRecommendedTag{"recommended", "recomendada"};
+constexpr Text kHistoricalTag{"historical", "histórica"};
+constexpr Text kPerYear{"per year", "al año"};
+constexpr Text kIsAssumed{"(assumed)", "(supuesto)"};
+constexpr Text kMinutesRow{"Minutes a year without the singleton", "Minutos al año sin la instancia única"};
+constexpr Text kStopsRow{"Full stops a year", "Paradas totales al año"};
+constexpr Text kWhyNotRow{"Why not", "Por qué no"};
+constexpr Text kFootnote{"{0} A full stop counts as {1}, and a partition as {2}.",
+                         "{0} Una parada total cuenta como {1}, y una partición, como {2}."};
+/// By FaultKind.
+constexpr Text kKindTitles[] = {{"Crashes", "Caídas"},
+                                {"Pauses", "Pausas"},
+                                {"Network", "Red"},
+                                {"Rollouts", "Despliegue"},
+                                {"In pods", "En pods"}};
+
+struct Shade {
+  /// The worst ending that has this shade.
+  Ending up_to;
+  std::string_view fill, ink;
+  Text meaning;
+};
+constexpr Shade kShades[] = {
+    {Ending::all_stay, "#f0f2f4", "#59636e", {"no member is lost", "no se pierde ningún miembro"}},
+    {Ending::some_left,
+     "#d4e6f5",
+     "#123a5c",
+     {"members left · failover time", "miembros que quedan · tiempo de relevo"}},
+    {Ending::undecided,
+     "#fbe2a2",
+     "#553f00",
+     {"few are left, cut off or undecided", "quedan pocos, aislados o sin decidir"}},
+    {Ending::all_stop, "#3a4048", "#ffffff", {"the whole cluster stops", "se detiene todo el clúster"}},
+    {Ending::two_clusters, "#c9301f", "#ffffff", {"split brain", "cerebro dividido"}}};
+
+struct Pen {
+  double size = 13;
+  std::string_view colour = "#1f2328";
+  bool is_bold = false;
+  std::string_view anchor = "start";
+
+  Pen at(std::string_view where) const { return {size, colour, is_bold, where}; }
+};
+constexpr Pen kPlainPen{}, kBoldPen{.is_bold = true}, kFaintPen{12, "#59636e"};
+constexpr std::string_view kAccent = "#0b6fb3";
+
+// Lengths in pixels. A letter's width is a share of its size, with room for wide fonts.
+constexpr double kEdge = 28, kKindWidth = 84, kRateWidth = 64, kCellWidth = 144, kCellHeight = 23,
+                 kRowPitch = 26, kColumnPitch = 154, kSectionGap = 12, kLetter = 0.56;
+constexpr std::size_t kLongestTitle = 48, kCellLetters = 21;
+
+class MatrixDrawing {
+ public:
+  MatrixDrawing(const Advice& advice, const batch::Prepared& prepared, Language language)
+      : advice_(advice),
+        prepared_(prepared),
+        language_(language),
+        words_(advice, language),
+        columns_(matrix_columns(advice)),
+        strategies_(other_strategies(advice).size() + 1) {
+    std::size_t longest = 24;
+    for (std::size_t f = 0; f < advice.study.faults.size(); ++f)
+      longest = std::max(longest, display_width(words_.title(f)));
+    left_ = kEdge + kKindWidth +
+            static_cast<double>(std::min(longest, kLongestTitle)) * kPlainPen.size * kLetter + kRateWidth;
+    width_ = std::max(x_of(columns_.size() - 1) + kCellWidth + kEdge, 760.0);
+  }
+
+  MatrixPicture draw() {
+    if (const std::string present = words_.present_verdict(); !present.empty())
+      paragraph(present, {.size = 18, .is_bold = true});
+    paragraph(words_.headline(), {.size = 24, .is_bold = true});
+    y_ += 4;
+    if (!advice_.is_recommended()) paragraph(words_.explanation(), {14});
+    paragraph(words_(kCaption, advice_.study.title), {14, kFaintPen.colour});
+    const double top = y_ += 16;
+    headings();
+    for (std::size_t kind = 0; kind < std::size(kKindTitles); ++kind) section(static_cast<FaultKind>(kind));
+    sums();
+    if (advice_.is_recommended())
+      body_ += fmt::format(
+          R"(<rect x="{:.0f}" y="{}" width="{}" height="{}" rx="6" fill="none" stroke="{}" stroke-width="2"/>)",
+          left_ - 5, top, kCellWidth + 10, y_ - top, kAccent);
+    legend();
+    paragraph(words_(kFootnote, words_.effort(), duration_text(advice_.study.times.full_restart),
+                     duration_text(advice_.study.times.repair)),
+              kFaintPen);
+    return {
+        fmt::format(
+            "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{0:.0f}\" height=\"{1:.0f}\" viewBox=\"0 0 {0:.0f} {1:.0f}\" "
+            "font-family=\"sans-serif\">\n<rect width=\"{0:.0f}\" height=\"{1:.0f}\" fill=\"#fff\"/>\n{2}</svg>\n",
+            width_, y_ + 20, body_),
+        std::move(cells_), columns_.size()};
+  }
+
+ private:
+  double x_of(std::size_t column) const {
+    return left_ + static_cast<double>(column) * kColumnPitch + (column >= strategies_ ? kSectionGap : 0);
+  }
+  double middle_of(std::size_t column) const { return x_of(column) + kCellWidth / 2; }
+
+  void write(double x, double y, const std::string& text, const Pen& pen) {
+    body_ += fmt::format(
+        "<text x=\"{:.0f}\" y=\"{:.0f}\" font-size=\"{}\" fill=\"{}\" text-anchor=\"{}\"{}>{}</text>\n", x, y,
+        pen.size, pen.colour, pen.anchor, pen.is_bold ? " font-weight=\"bold\"" : "",
+        xml_escaped(printable(text)));
+  }
+
+  void box(double x, double width, std::string_view fill) {
+    body_ += fmt::format(R"(<rect x="{:.0f}" y="{:.0f}" width="{}" height="{}" rx="4" fill="{}"/>)", x, y_,
+                         width, kCellHeight, fill);
+  }
+
+  void paragraph(const std::string& text, const Pen& pen) {
+    const double letter = pen.size * kLetter * (pen.is_bold ? 1.15 : 1);
+    for (const std::string& line :
+         lines_within(text, static_cast<std::size_t>((width_ - 2 * kEdge) / letter)))
+      write(kEdge, y_ += pen.size + 6, line, pen);
+  }
+
+  /// Writes a text into each column, and moves down by the longest one.
+  template <class Of>
+  void wrapped_row(Of text_of, const Pen& pen) {
+    std::size_t most = 1;
+    for (std::size_t c = 0; c < columns_.size(); ++c) {
+      const std::size_t letters = kCellLetters - (pen.is_bold ? 2 : 0);
+      const auto lines = batch::heading_lines(text_of(columns_[c]), letters);
+      for (std::size_t l = 0; l < lines.size(); ++l)
+        write(middle_of(c), y_ + 16 * static_cast<double>(l + 1), shorten(lines[l], letters),
+              pen.at("middle"));
+      most = std::max(most, lines.size());
+    }
+    y_ += 16 * static_cast<double>(most) + 10;
+  }
+
+  void headings() {
+    y_ += 17;
+    write(left_ - 14, y_, words_(kPerYear), kFaintPen.at("end"));
+    write(left_ - 14, y_ + 16, words_(kIsAssumed), kFaintPen.at("end"));
+    if (advice_.is_recommended())
+      write(middle_of(0), y_, words_(kRecommendedTag), {12, kAccent, true, "middle"});
+    for (std::size_t c = 0; c < columns_.size(); ++c) {
+      const Candidate& candidate = advice_.rows[columns_[c]].candidate;
+      if (columns_[c] == present_row(advice_) && (c != 0 || !advice_.is_recommended()))
+        write(middle_of(c), y_, words_(Text{"your settings", "sus ajustes"}), {12, kAccent, true, "middle"});
+      else if (c >= strategies_)
+        write(middle_of(c), y_, shorten(candidate.strategy, kCellLetters), kFaintPen.at("middle"));
+      else if (candidate.availability == Availability::historical)
+        write(middle_of(c), y_, words_(kHistoricalTag), kFaintPen.at("middle"));
+    }
+    wrapped_row([&](std::size_t row) { return words_.difference(row); }, kBoldPen);
+  }
+
+  void section(FaultKind kind) {
+    const std::vector<Fault>& faults = advice_.study.faults;
+    if (std::ranges::count(faults, kind, &Fault::kind) == 0) return;
+    write(kEdge, y_ + 16, words_(kKindTitles[static_cast<std::size_t>(kind)]), {12, kFaintPen.colour, true});
+    for (std::size_t f = 0; f < faults.size(); ++f) {
+      if (faults[f].kind != kind) continue;
+      write(kEdge + kKindWidth, y_ + 16, shorten(words_.title(f), kLongestTitle), kPlainPen);
+      write(left_ - 14, y_ + 16, number_text(faults[f].per_year, 3, language_), kFaintPen.at("end"));
+      for (std::size_t c = 0; c < columns_.size(); ++c) cell(f, c);
+      y_ += kRowPitch;
+    }
+    y_ += kSectionGap;
+  }
+
+  void cell(std::size_t fault, std::size_t column) {
+    const Assessment& row = advice_.rows[columns_[column]];
+    const std::optional<Outcome>& worst = row.cells[fault].worst;
+    const std::string text = words_.cell(row.cells[fault]);
+    const Shade& shade =
+        *std::ranges::find_if(kShades, [&](const Shade& s) { return !worst || worst->ending <= s.up_to; });
+    cells_.push_back({x_of(column), y_, kCellWidth, kCellHeight,
+                      worst ? std::optional(worst->run) : std::nullopt,
+                      fmt::format("{}, {}: {}", words_.title(fault), printable(row.candidate.label), text)});
+    body_ += fmt::format(
+        "<g><title>{}</title>",
+        worst ? xml_escaped(printable(batch::replay_line("./netsplit", prepared_, worst->run))) : "");
+    box(x_of(column), kCellWidth, shade.fill);
+    write(middle_of(column), y_ + 16, text, {12, shade.ink, false, "middle"});
+    body_ += "</g>";
+  }
+
+  void sums() {
+    body_ +=
+        fmt::format("<path d=\"M{} {:.0f}H{:.0f}\" stroke=\"#c8ccd1\"/>\n", kEdge, y_ - 4, width_ - kEdge);
+    y_ += 4;
+    write(kEdge + kKindWidth, y_ + 16, words_(kMinutesRow), kBoldPen);
+    wrapped_row([&](std::size_t row) { return words_.amount(advice_.rows[row].minutes_a_year); },
+                {.size = 16, .is_bold = true});
+    write(kEdge + kKindWidth, y_ + 16, words_(kStopsRow), kPlainPen);
+    wrapped_row([&](std::size_t row) { return words_.amount(advice_.rows[row].stops_a_year); }, kPlainPen);
+    write(kEdge + kKindWidth, y_ + 16, words_(kWhyNotRow), kPlainPen);
+    wrapped_row([&](std::size_t row) { return words_.objection(row); }, kFaintPen);
+  }
+
+  void legend() {
+    y_ += 16;
+    double x = kEdge;
+    for (const Shade& shade : kShades) {
+      const double width = 52 + static_cast<double>(display_width(words_(shade.meaning))) * 12 * kLetter;
+      if (x + width > width_) {
+        x = kEdge;
+        y_ += kRowPitch;
+      }
+      box(x, kCellHeight, shade.fill);
+      write(x + 30, y_ + 16, words_(shade.meaning), {12});
+      x += width;
+    }
+    y_ += kRowPitch;
+  }
+
+  const Advice& advice_;
+  const batch::Prepared& prepared_;
+  Language language_;
+  Wording words_;
+  std::vector<std::size_t> columns_;
+  /// The first columns show strategies, and the others timeouts.
+  std::size_t strategies_;
+  double left_ = 0, width_ = 0, y_ = 12;
+  std::string body_;
+  std::vector<PictureCell> cells_;
+};
+
+}  // namespace
+
+MatrixPicture matrix_picture(const Advice& advice, const batch::Prepared& prepared, Language language) {
+  return MatrixDrawing(advice, prepared, language).draw();
+}
+
+}  // namespace netsplit::advice

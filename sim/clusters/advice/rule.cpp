@@ -1,0 +1,254 @@
+#include "sim/clusters/advice/rule.hpp"
+
+#include <algorithm>
+#include <numeric>
+#include <tuple>
+
+#include "sim/base/math.hpp"
+#include "sim/base/random.hpp"
+
+namespace netsplit::advice {
+namespace {
+
+/// A change of a default must save more than this share of the outage, and more than so many standard errors.
+constexpr double kLeastGain = 0.1, kStandardErrors = 3;
+constexpr int kRateDraws = 1000;
+
+bool is_worse(const Outcome& a, const Outcome& b) {
+  return std::tuple(a.ending, b.left, a.outage) > std::tuple(b.ending, a.left, b.outage);
+}
+
+/// Requires at least one run, and a cell that has its worst run.
+void add_trial(const std::vector<Outcome>& runs, double share, Cell& cell) {
+  const auto count = static_cast<double>(runs.size());
+  double mean = 0, squares = 0;
+  for (const Outcome& run : runs) {
+    mean += run.outage / count;
+    cell.share += run.ending == cell.worst->ending ? share / count : 0;
+    cell.stops += run.has_stopped ? share / count : 0;
+    cell.all_stay += run.ending == Ending::all_stay ? share / count : 0;
+  }
+  for (const Outcome& run : runs) squares += (run.outage - mean) * (run.outage - mean);
+  cell.outage += share * mean;
+  if (count > 1) cell.variance += share * share * squares / (count - 1) / count;
+}
+
+/// With one seed, a trial has no variance of its own. The difference from the previous draw stands in for it.
+void add_spread_of_draws(const std::vector<std::vector<Outcome>>& runs, const Study& study, Assessment& row) {
+  for (std::size_t t = 1; t < runs.size(); ++t) {
+    const Trial &trial = study.trials[t], &before = study.trials[t - 1];
+    if (runs[t].size() != 1 || runs[t - 1].empty() || trial.fault != before.fault ||
+        trial.hits_oldest != before.hits_oldest)
+      continue;
+    const double difference = trial.share * (runs[t].front().outage - runs[t - 1].front().outage);
+    row.cells[trial.fault].variance += difference * difference;
+  }
+}
+
+void note_run(const Outcome& run, std::size_t f, const Study& study, Assessment& row) {
+  const Fault& fault = study.faults[f];
+  if (!row.cells[f].worst || is_worse(run, *row.cells[f].worst)) row.cells[f].worst = run;
+  if (fault.kind == FaultKind::restart) return;
+  const bool is_excused =
+      fault.kind == FaultKind::pause && run.lasted > in_seconds(safe_pause(study.longest_pause));
+  if (run.ending >= Ending::two_singletons && !is_excused) {
+    row.cells[f].is_unsafe = true;
+    if (!row.unsafe || run.ending > row.unsafe->outcome.ending) row.unsafe = {f, run};
+  }
+  if (!fault.must_survive) return;
+  if ((run.has_stopped || run.ending == Ending::undecided) && !row.single_point) row.single_point = {f, run};
+  row.failover = std::max(row.failover, run.failover);
+}
+
+void find_pause_limits(std::vector<Outcome> pauses, Assessment& row) {
+  std::ranges::sort(
+      pauses, {}, [](const Outcome& run) { return std::pair(*run.lasted, run.ending == Ending::all_stay); });
+  for (const Outcome& run : pauses) {
+    if (!row.pause_fatal)
+      (run.ending == Ending::all_stay ? row.pause_survived : row.pause_fatal) = run.lasted;
+    // A member that is still paused when its successor starts wakes up with a second singleton.
+    if (run.failover)
+      row.pause_doubling = std::min(row.pause_doubling.value_or(*run.failover), *run.failover);
+  }
+  // In a longer pause, the others may stop instead of taking over. That refutes the estimate.
+  const auto has_two = [](const Outcome& run) { return run.ending >= Ending::two_singletons; };
+  const auto is_longer = [&](const Outcome& run) { return run.lasted > row.pause_doubling; };
+  if (std::ranges::none_of(pauses, has_two) && std::ranges::any_of(pauses, is_longer))
+    row.pause_doubling.reset();
+}
+
+/// The step of the rule at which a row fails. Less is better.
+auto failed_step(const Assessment& row) {
+  return std::tuple(!row.is_available(), !row.is_safe(),
+                    row.unsafe ? row.unsafe->outcome.ending : Ending::all_stay, row.single_point.has_value());
+}
+
+/// Returns the row that is nearest to the defaults, among those that no other row is clearly cheaper than.
+std::size_t cheapest(const std::vector<Assessment>& rows, const std::vector<std::size_t>& among,
+                     const std::vector<double>& rates) {
+  std::vector<double> cost(rows.size()), variance(rows.size());
+  for (const std::size_t r : among)
+    for (std::size_t f = 0; f < rates.size(); ++f) {
+      cost[r] += rates[f] * rows[r].cells[f].outage;
+      variance[r] += rates[f] * rates[f] * rows[r].cells[f].variance;
+    }
+  return std::ranges::min(among, {}, [&](std::size_t r) {
+    const bool is_beaten = std::ranges::any_of(among, [&](std::size_t other) {
+      const double gain = cost[r] - cost[other];
+      return gain > kLeastGain * cost[r] &&
+             gain > kStandardErrors * math::sqrt(variance[r] + variance[other]);
+    });
+    return std::tuple(is_beaten, rows[r].candidate.changes, cost[r],
+                      std::string_view(rows[r].candidate.label));
+  });
+}
+
+/// Multiplies each rate by a factor from 0.1 to 10, whose logarithm is uniform, and counts the winners.
+std::vector<double> wins_under_other_rates(const std::vector<Assessment>& rows,
+                                           const std::vector<std::size_t>& among,
+                                           const std::vector<double>& rates) {
+  std::vector<double> wins(rows.size());
+  Stream random(1);
+  for (int draw = 0; draw < kRateDraws; ++draw) {
+    std::vector<double> varied = rates;
+    for (double& rate : varied) rate *= math::exp((2 * random.unit() - 1) * math::log(10));
+    ++wins[cheapest(rows, among, varied)];
+  }
+  for (double& share : wins) share /= kRateDraws;
+  return wins;
+}
+
+Finding finding_of(const Advice& advice) {
+  const Assessment& best = advice.rows[advice.focus];
+  if (!std::ranges::all_of(advice.rows, &Assessment::is_complete)) return Finding::incomplete;
+  if (!best.is_available()) return Finding::unavailable;
+  if (!best.is_safe()) return Finding::unsafe;
+  if (best.single_point) return Finding::single_point;
+  const bool is_about_timeouts = advice.rows.size() > 1 && other_strategies(advice).empty();
+  return (advice.has_crash && advice.has_partition) || is_about_timeouts ? Finding::recommended
+                                                                         : Finding::untested;
+}
+
+/// Sets the duration of a full stop to the mean of its runs, unless the user has set it. Returns whether it
+/// did.
+bool measure_full_stop(const std::vector<std::vector<Outcome>>& outcomes, const batch::Prepared& prepared,
+                       Study& study) {
+  double sum = 0, count = 0;
+  for (std::size_t c = 0; c < outcomes.size(); ++c) {
+    if (study.faults[study.trials[prepared.configurations[c].scenario].fault].name != kFullStop) continue;
+    for (const Outcome& run : outcomes[c]) sum += run.outage;
+    count += static_cast<double>(outcomes[c].size());
+  }
+  if (count == 0 || study.times.is_restart_given) return false;
+  study.times.full_restart = std::chrono::seconds{static_cast<std::int64_t>(sum / count)};
+  return study.times.is_restart_measured = true;
+}
+
+template <class Is>
+std::vector<std::size_t> rows_that(const Advice& advice, Is is) {
+  std::vector<std::size_t> found;
+  for (std::size_t r = 0; r < advice.rows.size(); ++r)
+    if (is(advice.rows[r])) found.push_back(r);
+  return found;
+}
+
+}  // namespace
+
+Assessment assess(Candidate candidate, const std::vector<std::vector<Outcome>>& runs, const Study& study) {
+  Assessment row{std::move(candidate), std::vector<Cell>(study.faults.size())};
+  std::vector<Outcome> pauses;
+  for (std::size_t t = 0; t < runs.size(); ++t)
+    for (const Outcome& run : runs[t]) {
+      note_run(run, study.trials[t].fault, study, row);
+      if (study.faults[study.trials[t].fault].kind == FaultKind::pause && run.lasted) pauses.push_back(run);
+    }
+  for (std::size_t t = 0; t < runs.size(); ++t)
+    if (runs[t].empty()) row.is_complete = false;
+    else add_trial(runs[t], study.trials[t].share, row.cells[study.trials[t].fault]);
+  for (std::size_t f = 0; f < study.faults.size(); ++f) {
+    row.minutes_a_year += study.faults[f].per_year * row.cells[f].outage / 60;
+    row.stops_a_year += study.faults[f].per_year * row.cells[f].stops;
+  }
+  add_spread_of_draws(runs, study, row);
+  find_pause_limits(std::move(pauses), row);
+  return row;
+}
+
+void apply_rule(Advice& advice) {
+  const auto furthest = failed_step(*std::ranges::min_element(advice.rows, {}, failed_step));
+  const auto among = rows_that(advice, [&](const Assessment& row) { return failed_step(row) == furthest; });
+  std::vector<double> rates;
+  rates.reserve(advice.study.faults.size());
+  for (const Fault& fault : advice.study.faults) rates.push_back(fault.per_year);
+  advice.focus = cheapest(advice.rows, among, rates);
+  advice.finding = finding_of(advice);
+  if (advice.is_recommended()) advice.wins = wins_under_other_rates(advice.rows, among, rates);
+}
+
+Advice advice_for(Study study, const batch::Prepared& prepared, const batch::Store& store) {
+  Advice advice{std::move(study)};
+  auto outcomes = read_outcomes(advice.study, prepared, store);
+  if (measure_full_stop(outcomes, prepared, advice.study))
+    outcomes = read_outcomes(advice.study, prepared, store);
+  for (Candidate& candidate : candidates_of(advice.study, prepared)) {
+    std::vector<std::vector<Outcome>> runs(advice.study.trials.size());
+    for (std::size_t t = 0; t < runs.size(); ++t) {
+      for (const std::size_t c : candidate.configurations)
+        std::ranges::copy(outcomes[t * prepared.configurations_each() + c], std::back_inserter(runs[t]));
+      advice.runs += runs[t].size();
+    }
+    advice.rows.push_back(assess(std::move(candidate), runs, advice.study));
+  }
+  for (const batch::Configuration& c : prepared.configurations) {
+    if (advice.study.faults[advice.study.trials[c.scenario].fault].kind == FaultKind::restart) continue;
+    advice.has_crash = advice.has_crash || c.contestant.has_crash;
+    advice.has_partition = advice.has_partition || c.contestant.has_partition;
+  }
+  advice.planned = prepared.rows();
+  apply_rule(advice);
+  return advice;
+}
+
+std::vector<std::size_t> other_strategies(const Advice& advice) {
+  const Candidate& focus = advice.rows[advice.focus].candidate;
+  auto rows = rows_that(advice, [&](const Assessment& row) {
+    return row.candidate.timeouts == focus.timeouts && row.candidate.strategy != focus.strategy;
+  });
+  std::ranges::sort(rows, {}, [&](std::size_t r) {
+    const Assessment& row = advice.rows[r];
+    return std::tuple(row.candidate.availability > Availability::needs_lease, !row.passes(),
+                      row.minutes_a_year, row.candidate.label);
+  });
+  return rows;
+}
+
+std::vector<std::size_t> same_strategy(const Advice& advice) {
+  return rows_that(advice, [&](const Assessment& row) {
+    return row.candidate.strategy == advice.rows[advice.focus].candidate.strategy;
+  });
+}
+
+std::optional<std::size_t> present_row(const Advice& advice) {
+  const auto rows = rows_that(advice, [&](const Assessment& row) {
+    return std::ranges::all_of(advice.study.present, [&](const std::string& set) {
+      const auto own = row.candidate.settings.find(parameter_of(set));
+      return own != row.candidate.settings.end() && own->second == set.substr(set.find('=') + 1);
+    });
+  });
+  if (advice.study.present.empty() || rows.empty()) return {};
+  return rows.front();
+}
+
+std::vector<std::size_t> matrix_columns(const Advice& advice) {
+  constexpr std::size_t kMostTimeouts = 8;
+  std::vector<std::size_t> columns = other_strategies(advice), timeouts = same_strategy(advice);
+  std::erase(timeouts, advice.focus);
+  timeouts.resize(std::min(timeouts.size(), kMostTimeouts));
+  columns.insert(columns.begin(), advice.focus);
+  columns.insert(columns.end(), timeouts.begin(), timeouts.end());
+  if (const auto present = present_row(advice); present && std::ranges::count(columns, *present) == 0)
+    columns.push_back(*present);
+  return columns;
+}
+
+}  // namespace netsplit::advice

@@ -1,0 +1,50 @@
+#pragma once
+// Plans the batch that gives advice for a cluster, and finds its scenarios again by their names.
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/batch/plan.hpp"
+#include "sim/clusters/advice/trials.hpp"
+
+namespace netsplit::advice {
+
+/// A cluster with the faults that were chosen for it.
+struct Campaign {
+  ClusterRequest request;
+  Cluster cluster;
+  RepairTimes times{};
+  std::vector<PlacedFault> faults{};
+  /// Those among the faults that are fixed splits.
+  std::vector<clusters::UsualSplit> splits{};
+};
+
+/// `names` are faults of the catalogue or fixed splits. No names choose the whole catalogue. Throws BadInput.
+Campaign campaign_for(const ClusterRequest& request, const Cluster& cluster,
+                      const std::vector<std::string>& names);
+
+struct StudyOptions {
+  /// The scenarios will be files in this folder. If it is empty, named_scenario() finds them.
+  std::string folder;
+  /// The user has chosen the seeds.
+  bool keeps_seeds = false;
+};
+
+/// Adds the scenarios and the study. Also adds strategies and timeouts, unless the plan sets them. A single
+/// scenario gets no study.
+void add_study(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan);
+
+/// Adds the user's present settings. The value of a parameter that the study varies competes with the others.
+/// Any other applies to all rows. The plan's own settings, and the axes that `kept` names, stay as they are.
+void add_present_settings(const std::vector<std::string>& sets, const std::vector<std::string>& kept,
+                          batch::Plan& plan);
+
+/// Adds the scenarios and strategies as version 0.1.0 did, so that its batches continue.
+void add_former_plan(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan);
+
+/// Returns the scenario for "members.json#halves" or "cluster#crash.oldest&nodes=9". Nothing for any other
+/// path, and if such a file exists. Throws BadInput.
+std::optional<Json> named_scenario(const std::string& path);
+
+}  // namespace netsplit::advice

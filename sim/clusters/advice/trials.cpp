@@ -1,0 +1,254 @@
+#include "sim/clusters/advice/trials.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "sim/base/display.hpp"
+#include "sim/base/node_names.hpp"
+#include "sim/base/quantity.hpp"
+#include "sim/base/say.hpp"
+#include "sim/batch/ranking.hpp"
+#include "sim/clusters/advice/placements.hpp"
+#include "sim/clusters/split_scenario.hpp"
+
+namespace netsplit::advice {
+namespace {
+
+constexpr Text kAZone{"a zone", "una zona"};
+constexpr Text kAMinority{"a minority", "una minoría"};
+constexpr Text kTrialAbout{"{0}. The fault hits {1}. The oldest member is {2}.",
+                           "{0}. El fallo afecta a «{1}». El miembro más antiguo es «{2}»."};
+constexpr std::string_view kFirstStep = "fault";
+/// The fault begins within this time. The run has as much time to spare at its end, twice.
+constexpr Duration kStartWindow = std::chrono::seconds{5};
+
+std::string with_value(std::string text, std::string_view placeholder, std::string_view value) {
+  for (std::size_t at = text.find(placeholder); at != std::string::npos;
+       at = text.find(placeholder, at + value.size()))
+    text.replace(at, placeholder.size(), value);
+  return text;
+}
+
+std::string time_word(Duration time) { return to_text(to_quantity(time)); }
+
+struct TimeRange {
+  Duration low{0}, high{0};
+
+  Duration middle() const { return (low + high) / 2; }
+  Json law() const {
+    if (low == high) return time_word(low);
+    return {{"uniform", Json::array({time_word(low), time_word(high)})}};
+  }
+};
+
+/// Writes one scenario.
+class TrialWriter {
+ public:
+  TrialWriter(const CatalogueEntry& entry, const Cluster& cluster, const Placement& placement,
+              std::size_t draw)
+      : entry_(entry), cluster_(cluster), placement_(placement), draw_(draw) {}
+
+  TrialScenario write(const UserText& title) const {
+    const std::string name =
+        entry_.fault.name + "." + placement_.name + (entry_.draws > 1 ? fmt::format(".{}", draw_ + 1) : "");
+    clusters::FormingCluster parts = entry_.fault.kind == FaultKind::restart ? forming_in_pods() : forming();
+    // Each draw meets the members' timers in another phase.
+    const Duration start = parts.formed + std::chrono::milliseconds{370} * static_cast<std::int64_t>(draw_);
+    Duration longest{0};
+    for (std::size_t i = 0; i < entry_.steps.size(); ++i)
+      longest = std::max(longest, add_step(i, start, parts.timeline));
+    const NodeSet& hit = placement_.sets.front();
+    const UserText about = say(kTrialAbout, title, names(hit), names({placement_.oldest}));
+    const Json delay{{"lognormal", {{"median", "1ms"}, {"p99", "5ms"}}}};
+    Json scenario{
+        {"name", name},
+        {"about", {{"en", about.en}, {"es", about.es}}},
+        {"length", time_word(std::chrono::ceil<std::chrono::seconds>(start + longest + 3 * kStartWindow))},
+        {"settle", true},
+        {"params", {{"strategy", "keep-majority"}, {"stable-after", "20s"}}},
+        {"nodes", parts.nodes},
+        {"network", {{"delay", delay}}},
+        {"timeline", parts.timeline},
+        {"expect", Json::array({Json{{"name", "one cluster"}, {"never", "two-clusters"}},
+                                Json{{"name", "one authority"}, {"never", "double-authority"}}})}};
+    return {name,
+            {0, std::string(kFirstStep), placement_.share / static_cast<double>(entry_.draws), members(),
+             set_difference(hit, placement_.sets.back()).size(), contains(hit, placement_.oldest)},
+            std::move(scenario)};
+  }
+
+ private:
+  std::size_t members() const { return placement_.sets.back().front().index(); }
+
+  std::string names(const NodeSet& nodes) const {
+    std::vector<std::string> all;
+    all.reserve(nodes.size());
+    for (const NodeId node : nodes)
+      all.push_back(node.index() < cluster_.size() ? cluster_.model.members[node.index()].name
+                    : node.index() < members() ? fmt::format("newcomer{}", node.index() - cluster_.size() + 1)
+                                               : "lease1");
+    return text_of_names(all);
+  }
+
+  clusters::FormingCluster forming() const {
+    clusters::ModelledCluster model = cluster_.model;
+    model.members[placement_.oldest.index()].age_rank = 0;
+    const Json stack = Json::array(
+        {Json{{"phi-accrual", {{"phase", "random"}}}},
+         Json{{"membership", {{"seed-nodes", names({placement_.oldest})}}}},
+         Json{{"split-brain", {{"strategy", "$strategy"}, {"stable-after", "$stable-after"}}}}, "singleton"});
+    clusters::FormingCluster parts = clusters::forming_cluster(model, stack);
+    if (members() > cluster_.size()) {
+      constexpr Duration kJoining = std::chrono::seconds{15};
+      parts.nodes.add("newcomer", {{"count", cluster_.surge}, {"absent", true}, {"stack", stack}});
+      parts.timeline.push(
+          {{"name", "rollout"}, {"at", time_word(parts.formed - kJoining)}, {"join", "newcomer"}});
+      parts.formed += kJoining;
+    }
+    parts.nodes.add("lease", {{"names", "lease1"}, {"stack", Json::array({"lease"})}});
+    return parts;
+  }
+
+  std::size_t surge() const { return std::max<std::size_t>(cluster_.surge, 1); }
+
+  /// The node of the lease is also the API server. Each member has a spare node for its replacement.
+  clusters::FormingCluster forming_in_pods() const {
+    clusters::ModelledCluster model = cluster_.model;
+    for (clusters::ModelledMember& member : model.members) member.age_rank = 1;
+    const Json probe{{"http-get", Json::object()}};
+    const Json stack = Json::array(
+        {Json{{"pod", {{"readiness-probe", probe}}}}, Json{{"phi-accrual", {{"phase", "random"}}}},
+         Json{{"membership", {{"discovery", entry_.discovery}, {"seed-nodes", names(model.everybody())}}}},
+         Json{{"split-brain", {{"strategy", "$strategy"}, {"stable-after", "$stable-after"}}}}, "singleton"});
+    clusters::FormingCluster parts = clusters::forming_cluster(model, stack);
+    parts.nodes.add("newcomer", {{"names", fmt::format("newcomer0001..newcomer{:04}", cluster_.size())},
+                                 {"stack", stack}});
+    const Json update{{"rolling-update", {{"max-surge", cluster_.surge}, {"max-unavailable", 0}}}};
+    const Json deployment{{"deployment", {{"replicas", cluster_.size()}, {"strategy", update}}}};
+    parts.nodes.add("lease", {{"names", "lease1"}, {"stack", Json::array({"lease", deployment})}});
+    return parts;
+  }
+
+  /// The time that the step needs beyond its own: for the waves of a rollout, or to evict one host after the
+  /// other.
+  Duration time_in_pods(const Json& step) const {
+    if (entry_.fault.kind != FaultKind::restart) return Duration{0};
+    const auto members = static_cast<std::int64_t>(cluster_.size());
+    if (step.find("do") != nullptr)
+      return std::chrono::seconds{30} * (members / static_cast<std::int64_t>(surge()) + 1);
+    return step.find("split") != nullptr ? std::chrono::seconds{5} * members : Duration{0};
+  }
+
+  /// Returns this draw's part of a range. Requires a value that the catalogue's reader has accepted, or null.
+  TimeRange range_of(const Json* value) const {
+    if (value == nullptr) return {};
+    const auto time = [&](const Json& text) {
+      if (text == Json(kSafePausePlaceholder)) return safe_pause(cluster_.longest_pause);
+      return text.is_string() ? batch::time_of_label(text.text()).value_or(Duration{0}) : Duration{0};
+    };
+    if (!value->is_array()) return {time(*value), time(*value)};
+    const Duration low = time(value->items().front());
+    const Duration width = std::chrono::floor<std::chrono::milliseconds>(
+        (time(value->items().back()) - low) / static_cast<std::int64_t>(entry_.draws));
+    return {low + width * static_cast<std::int64_t>(draw_),
+            low + width * static_cast<std::int64_t>(draw_ + 1)};
+  }
+
+  /// Returns the longest time from the start of the fault to the end of this step.
+  Duration add_step(std::size_t position, Duration start, Json& timeline) const {
+    const Json& given = entry_.steps[position];
+    // A step's name selects its random numbers, so each placement and draw gets other times.
+    const std::string suffix = fmt::format("{}-{}{}", position + 1, placement_.name, draw_ + 1);
+    const std::string name = position == 0 ? std::string(kFirstStep) : "fault" + suffix;
+    const TimeRange lasts = range_of(given.find("for")), every = range_of(given.find("every")),
+                    delay = range_of(given.find("delay"));
+    Json step{{"name", name}};
+    if (position == 0)
+      step.add("title", {{"es", "fallo"}}).add("at", TimeRange{start, start + kStartWindow}.law());
+    else
+      step.add("title",
+               {{"en", fmt::format("fault {}", position + 1)}, {"es", fmt::format("fallo {}", position + 1)}})
+          .add("after", kFirstStep);
+    for (const JsonMember& member : given.members()) {
+      if (std::ranges::count(kRangeKeys, member.key) > 0) continue;
+      step.add(member.key, member.value);
+      for (std::size_t p = 0; member.value.is_string() && p < placement_.sets.size(); ++p)
+        step.add(member.key,
+                 with_value(step[member.key].text(), kNodePlaceholders[p], names(placement_.sets[p])));
+    }
+    if (given.find("delay") != nullptr) step.add("delay", delay.law());
+    if (given.find("every") != nullptr) step.add("every", time_word(every.middle()));
+    // "for" takes no distribution, so a step of its own ends the fault where a verb can do that.
+    const bool is_pause = given.find("pause") != nullptr,
+               is_cut = given.find("split") != nullptr || given.find("cut") != nullptr;
+    const bool has_end = (is_pause || is_cut) && lasts.low < lasts.high && given.find("every") == nullptr;
+    if (given.find("for") != nullptr && !has_end)
+      step.add("for", time_word(lasts.middle() + time_in_pods(given)));
+    timeline.push(step);
+    if (has_end)
+      timeline.push({{"name", "end" + suffix},
+                     {"title", {{"en", "end"}, {"es", "fin"}}},
+                     {"after", name},
+                     {"delay", lasts.law()},
+                     {is_pause ? "resume" : "heal", is_pause ? step["pause"] : Json(name)}});
+    const Json* const times = given.find("times");
+    return time_in_pods(given) + delay.high + lasts.high +
+           every.middle() * (times != nullptr ? times->integer() - 1 : 0);
+  }
+
+  const CatalogueEntry& entry_;
+  const Cluster& cluster_;
+  const Placement& placement_;
+  std::size_t draw_;
+};
+
+Fault fault_in(const CatalogueEntry& entry, const Cluster& cluster) {
+  Fault fault = entry.fault;
+  if (entry.is_per_member) fault.per_year *= static_cast<double>(cluster.size());
+  const auto title = [&](Language language) {
+    return with_value(with_value(entry.fault.title.in(language), "{part}",
+                                 (cluster.zones.size() > 1 ? kAZone : kAMinority).in(language)),
+                      kSafePausePlaceholder, duration_text(safe_pause(cluster.longest_pause), language));
+  };
+  fault.title = {title(Language::english), title(Language::spanish)};
+  return fault;
+}
+
+/// Fixed splits, and the shipped faults that they resemble. All others resemble half-cut.
+constexpr std::pair<std::string_view, std::string_view> kSimilarFaults[] = {
+    {"one-crashes", "crash"},       {"oldest-crashes", "crash"},    {"half-crash", "majority-crash"},
+    {"zone-dies", "zone-crash"},    {"short-pause", "pause"},       {"long-pause", "stall"},
+    {"oldest-alone", "member-cut"}, {"lowest-alone", "member-cut"}, {"thirds", "three-sides"},
+    {"one-way", "cannot-send"},     {"bridge", "zone-link"},        {"indirect-pair", "member-link"},
+    {"flapping", "flaps"}};
+
+}  // namespace
+
+PlacedFault place_fault(const CatalogueEntry& entry, const Cluster& cluster) {
+  PlacedFault placed{fault_in(entry, cluster), {}};
+  for (const Placement& placement : placements_of(entry, cluster))
+    for (std::size_t draw = 0; draw < entry.draws; ++draw)
+      placed.trials.push_back(TrialWriter(entry, cluster, placement, draw).write(placed.fault.title));
+  return placed;
+}
+
+PlacedFault place_fault(const clusters::UsualSplit& split, const Cluster& cluster) {
+  std::string_view similar = "half-cut";
+  for (const auto& [name, fault] : kSimilarFaults)
+    if (name == split.name) similar = fault;
+  // Without zones, that split crashes the larger half.
+  if (similar == "zone-crash" && cluster.zones.size() == 1) similar = "majority-crash";
+  Fault fault;
+  for (const CatalogueEntry& entry : read_catalogue("").entries)
+    if (entry.fault.name == similar) fault = fault_in(entry, cluster);
+  fault.name = split.name;
+  fault.title = {split.name, split.spanish};
+  const bool hits_oldest = split.name.starts_with("oldest-") || split.name == "long-pause";
+  if (hits_oldest || split.name == "lowest-alone") fault.per_year /= static_cast<double>(cluster.size());
+  // These partitions have clients on each side.
+  if (!hits_oldest) fault.cuts_off = CutOff::nobody;
+  return {fault, {{split.name, {0, split.name, 1, cluster.size(), 1, hits_oldest}, split.scenario}}};
+}
+
+}  // namespace netsplit::advice

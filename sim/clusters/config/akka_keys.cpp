@@ -1,0 +1,207 @@
+#include "sim/clusters/config/akka_keys.hpp"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <charconv>
+#include <cmath>
+
+#include "sim/base/say.hpp"
+#include "sim/base/suggest.hpp"
+#include "sim/clusters/config/hocon_parser.hpp"
+
+namespace netsplit::config {
+namespace {
+
+constexpr Text kRightKey{"the right key is {}", "la clave correcta es {}"};
+constexpr Text kOtherDetector{"the cluster uses cluster.failure-detector instead",
+                              "el clúster usa cluster.failure-detector en su lugar"};
+constexpr Text kUndefined{"{0} needs the undefined {2:variable|variables} {1}",
+                          "{0} necesita {2:una variable|variables} sin definir: {1}"};
+constexpr Text kUndefinedHint{"add --env NAME=VALUE, or name the file with the definition",
+                              "añada --env NOMBRE=VALOR, o indique el archivo con la definición"};
+
+/// Source: apache/pekko, reference.conf of the modules cluster and cluster-tools.
+constexpr AkkaKey kAkkaKeys[] = {
+    {kProviderKey, ValueKind::word, ""},
+    {kAutoDownKey, ValueKind::time_or_off, "off"},
+    {kStrategyKey, ValueKind::word, "keep-majority"},
+    {"split-brain-resolver.stable-after", ValueKind::time, "20s"},
+    {"split-brain-resolver.down-all-when-unstable", ValueKind::time_or_switch, "on"},
+    {"split-brain-resolver.keep-majority.role", ValueKind::word, ""},
+    {"split-brain-resolver.static-quorum.quorum-size", ValueKind::count, ""},
+    {"split-brain-resolver.static-quorum.role", ValueKind::word, ""},
+    {"split-brain-resolver.keep-oldest.down-if-alone", ValueKind::boolean, "on"},
+    {"split-brain-resolver.keep-oldest.role", ValueKind::word, ""},
+    {"split-brain-resolver.keep-referee.address", ValueKind::word, ""},
+    {"split-brain-resolver.keep-referee.down-all-if-less-than-nodes", ValueKind::count, "1"},
+    {"split-brain-resolver.lease-majority.lease-implementation", ValueKind::word, ""},
+    {"split-brain-resolver.lease-majority.acquire-lease-delay-for-minority", ValueKind::time, "2s"},
+    {"split-brain-resolver.lease-majority.release-after", ValueKind::time, "40s"},
+    {"split-brain-resolver.lease-majority.role", ValueKind::word, ""},
+    {"down-removal-margin", ValueKind::time_or_off, "off"},
+    {"failure-detector.heartbeat-interval", ValueKind::time, "1s"},
+    {"failure-detector.threshold", ValueKind::number, "8"},
+    {"failure-detector.max-sample-size", ValueKind::count, "1000"},
+    {"failure-detector.min-std-deviation", ValueKind::time, "100ms"},
+    {"failure-detector.acceptable-heartbeat-pause", ValueKind::time, "3s"},
+    {"failure-detector.expected-response-after", ValueKind::time, "1s"},
+    {"failure-detector.monitored-by-nr-of-members", ValueKind::count, "9"},
+    {"unreachable-nodes-reaper-interval", ValueKind::time, "1s"},
+    {"seed-node-timeout", ValueKind::time, "5s"},
+    {"retry-unsuccessful-join-after", ValueKind::time_or_off, "10s"},
+    {"shutdown-after-unsuccessful-join-seed-nodes", ValueKind::time_or_off, "off"},
+    {"periodic-tasks-initial-delay", ValueKind::time, "1s"},
+    {"gossip-interval", ValueKind::time, "1s"},
+    {"leader-actions-interval", ValueKind::time, "1s"},
+    {"allow-weakly-up-members", ValueKind::time_or_switch, "7s"},
+    {"min-nr-of-members", ValueKind::count, "1"},
+    {"quarantine-removed-node-after", ValueKind::time, "5s"},
+    {"prune-gossip-tombstones-after", ValueKind::time, "86400s"},
+    {"singleton.hand-over-retry-interval", ValueKind::time, "1s"},
+    {"singleton.min-number-of-hand-over-retries", ValueKind::count, "15"}};
+
+std::string_view last_key(std::string_view path) { return path.substr(path.rfind('.') + 1); }
+
+/// Whether a key of this name is meant for the cluster wherever it stands. Other modules have the other names
+/// too.
+bool is_distinctive(std::string_view name) {
+  constexpr std::string_view kNames[] = {
+      kProviderKey,  kAutoDownKey,    "active-strategy",    "stable-after", "down-all-when-unstable",
+      "quorum-size", "down-if-alone", "down-removal-margin"};
+  return std::ranges::count(kNames, name) > 0;
+}
+
+/// Returns the modelled key that a path below the root was probably meant to be. Empty if there is none.
+std::string meant_key(std::string_view path) {
+  const bool is_in_cluster = path.starts_with("cluster.");
+  if (is_in_cluster) path.remove_prefix(path.find('.') + 1);
+  const std::string_view name = last_key(path), parent = path.substr(0, path.size() - name.size());
+  for (const AkkaKey& known : kAkkaKeys) {
+    const std::string_view own[] = {last_key(known.key)};
+    const bool is_beside = known.key.substr(0, known.key.size() - own[0].size()) == parent;
+    const bool is_moved = name == own[0] && name != "role" &&
+                          (is_distinctive(name) || is_beside || parent.empty() || parent == kResolverKeys);
+    const bool is_misspelt = is_in_cluster && is_beside &&
+                             std::abs(std::ssize(name) - std::ssize(own[0])) <= 3 && nearest(name, own);
+    const std::string whole[] = {fmt::format("{}{}", is_in_cluster ? "" : "cluster.",
+                                             known.key.substr(0, known.key.size() - own[0].size()))};
+    const bool has_misspelt_parent = name == own[0] && name != "role" &&
+                                     std::abs(std::ssize(parent) - std::ssize(whole[0])) <= 1 &&
+                                     !parent.starts_with("remote.") && nearest(parent, whole);
+    if (is_moved || is_misspelt || has_misspelt_parent ||
+        path.ends_with(fmt::format(".cluster.{}", known.key)))
+      return std::string(known.key);
+  }
+  return {};
+}
+
+class OtherKeys {
+ public:
+  OtherKeys(const std::string& root, const std::set<std::string>& handled, Settings& settings)
+      : root_(root + "."), handled_(handled), settings_(settings) {}
+
+  void walk(const Hocon& value, const std::string& path) {
+    if (!value.missing.empty() && (handled_.contains(path) || (root_ + "cluster").starts_with(path) ||
+                                   path.starts_with(root_ + "cluster.")))
+      settings_.warnings.add(
+          warning_at(value.origin,
+                     say(kUndefined, printable(last_key(path)),
+                         printable(fmt::format("{}", fmt::join(value.missing, ", "))), value.missing.size()),
+                     say(kUndefinedHint)));
+    // A quoted key with dots is one key.
+    for (const auto& [key, member] : value.members)
+      walk(member, fmt::format("{0}{1}{2}{3}{2}", path, path.empty() ? "" : ".",
+                               key.find('.') == std::string::npos ? "" : "\"", key));
+    if (value.kind != Hocon::Kind::object && value.kind != Hocon::Kind::absent && !handled_.contains(path))
+      note(path, value.origin);
+  }
+
+ private:
+  void note(const std::string& path, const Origin& origin) {
+    std::string plain = path;
+    std::erase(plain, '"');
+    const std::string right = right_path(plain);
+    // An application may define a value elsewhere, and substitute it.
+    if (!right.empty() && (plain.starts_with(root_) || !handled_.contains(right)))
+      settings_.no_effect.push_back({path, origin, "", say(kRightKey, right)});
+    else if (path.starts_with(root_)) note_unmodelled(path.substr(root_.size()), origin);
+  }
+
+  std::string right_path(const std::string& path) const {
+    const std::string below = path.starts_with(root_) ? path.substr(root_.size()) : path;
+    for (const std::string_view repeated : {"akka.", "pekko.", "cluster.akka.", "cluster.pekko.", "cluster."})
+      if (const std::string rest = below.starts_with(repeated) ? below.substr(repeated.size()) : "";
+          rest.starts_with("cluster.") || rest.starts_with("coordinated-shutdown."))
+        return root_ + rest;
+    if (!path.starts_with(root_) && !below.starts_with("cluster.") && !below.starts_with(kResolverKeys) &&
+        below != kProviderKey)
+      return "";
+    const std::string key = settings_.unsupported ? "" : meant_key(below);
+    return key.empty() ? "" : root_ + "cluster." + key;
+  }
+
+  /// Lists a whole module as one entry, because its keys can be the user's own words.
+  void note_unmodelled(std::string key, const Origin& origin) {
+    const bool is_detector =
+        key.starts_with("remote.") && key.find("-failure-detector.") != std::string::npos;
+    std::size_t end = std::string::npos;
+    if (key.starts_with("cluster.")) {
+      key.erase(0, key.find('.') + 1);
+      if (!key.starts_with(kResolverKeys) && !key.starts_with("failure-detector.") &&
+          !key.ends_with("use-lease"))
+        end = key.find('.');
+    } else if (key.starts_with("management.cluster.bootstrap.")) {
+      end = key.find('.', key.find("bootstrap"));
+    } else if (is_detector || key.starts_with("coordinated-shutdown.")) {
+      end = key.find('.', is_detector ? key.find("-failure") : key.find('.') + 1);
+    } else if (key.starts_with("remote.artery.advanced.")) {
+      end = key.find('.', std::string_view("remote.artery.advanced.").size());
+    } else {
+      return;
+    }
+    if (end != std::string::npos) key = key.substr(0, end) + ".*";
+    if (listed_.insert(key).second)
+      settings_.not_modelled.push_back({key, origin, "", is_detector ? say(kOtherDetector) : UserText{}});
+  }
+
+  std::string root_;
+  const std::set<std::string>& handled_;
+  Settings& settings_;
+  std::set<std::string> listed_;
+};
+
+}  // namespace
+
+std::span<const AkkaKey> akka_keys() { return kAkkaKeys; }
+
+const AkkaKey* find_akka_key(std::string_view key) {
+  const auto* const found = std::ranges::find(kAkkaKeys, key, &AkkaKey::key);
+  return found == std::end(kAkkaKeys) ? nullptr : found;
+}
+
+std::optional<std::string> normal_value(const std::string& text, ValueKind kind) {
+  if (kind == ValueKind::word) return text;
+  if (const auto is_on = hocon_boolean(text)) {
+    if (kind == ValueKind::boolean || kind == ValueKind::time_or_switch ||
+        (kind == ValueKind::time_or_off && !*is_on))
+      return *is_on ? "on" : "off";
+    return {};
+  }
+  if (const auto time = hocon_duration(text); time && kind <= ValueKind::time_or_switch)
+    return time_value(*time);
+  double number = 0;
+  const bool is_number =
+      std::from_chars(text.data(), text.data() + text.size(), number).ptr == text.data() + text.size() &&
+      number > 0 && number <= 1e6;
+  if (is_number && (kind == ValueKind::number || (kind == ValueKind::count && number == std::floor(number))))
+    return fmt::to_string(number);
+  return {};
+}
+
+void note_other_keys(const Hocon& all, const std::string& root, const std::set<std::string>& handled,
+                     Settings& settings) {
+  OtherKeys(root, handled, settings).walk(all, "");
+}
+
+}  // namespace netsplit::config

@@ -1,0 +1,99 @@
+#include "sim/clusters/config/changes.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "sim/clusters/config/akka_keys.hpp"
+#include "sim/scenario/system_keys.hpp"
+
+namespace netsplit::config {
+namespace {
+
+std::string value_in(const Values& values, std::string_view name, std::string_view by_default) {
+  const auto found = values.find(name);
+  return found == values.end() ? std::string(by_default) : found->second;
+}
+
+std::vector<Change> erlang_changes(const Parameters& to, const Parameters& from) {
+  std::vector<Change> changes;
+  for (const auto& [parameter, value] : to.values) {
+    if (value_in(from.values, parameter, "") == value) continue;
+    changes.push_back({parameter.substr(parameter.find('.') + 1),
+                       parameter == kTickTime ? value.substr(0, value.size() - 1) : value});
+    std::ranges::replace(changes.back().key, '-', '_');
+  }
+  return changes;
+}
+
+}  // namespace
+
+std::string Change::text() const {
+  // Erlang documents no value for the default.
+  if (key == "dist_auto_connect") return key + " (unset)";
+  return fmt::format("{} = {}", key.substr(key.rfind('.') + 1), value);
+}
+
+Parameters with_value(Parameters parameters, const std::string& parameter, const std::string& value) {
+  const AkkaKey* const known = find_akka_key(cluster_key_of(parameter).value_or(""));
+  if (known != nullptr && known->by_default == value) parameters.values.erase(parameter);
+  else parameters.values[parameter] = value;
+  return parameters;
+}
+
+Parameters with_strategy(Parameters parameters, const std::string& strategy) {
+  if (parameters.strategy != strategy) parameters.of_strategy.clear();
+  parameters.strategy = strategy;
+  return parameters;
+}
+
+std::vector<Parameters> single_resets(const Parameters& parameters, std::size_t members) {
+  std::vector<Parameters> all;
+  if (!parameters.has_resolver()) return all;
+  for (const auto& [name, value] : parameters.of_strategy) {
+    if (name == "address") continue;
+    all.emplace_back(parameters).of_strategy.erase(name);
+    if (name == "quorum-size") all.back().of_strategy[name] = fmt::to_string(members / 2 + 1);
+  }
+  for (const auto& [parameter, value] : parameters.values)
+    if (cluster_key_of(parameter) &&
+        (!parameter.starts_with("membership.") || parameter.ends_with("-interval")))
+      all.emplace_back(parameters).values.erase(parameter);
+  std::erase(all, parameters);
+  return all;
+}
+
+std::vector<Change> changes_to(const Parameters& to, const Settings& from) {
+  const Parameters& now = from.parameters;
+  if (from.product.is_erlang()) return erlang_changes(to, now);
+  std::vector<Change> changes;
+  if (!now.has_resolver() && to.has_resolver())
+    changes.push_back({std::string(kProviderKey), fmt::format("\"{}\"", from.product.resolver_class())});
+  if (now.strategy != to.strategy) changes.push_back({std::string(kStrategyKey), to.strategy});
+  const std::string of_strategy = fmt::format("{}{}.", kResolverKeys, to.strategy);
+  for (const AkkaKey& known : akka_keys()) {
+    const auto value = [&](const Parameters& of) {
+      return known.key.starts_with(of_strategy)
+                 ? value_in(of.of_strategy, known.key.substr(of_strategy.size()), known.by_default)
+                 : value_in(of.values, with_parameter_name(fmt::format("akka.cluster.{}", known.key)),
+                            known.by_default);
+    };
+    // A key that has no effect now would act once the resolver or the strategy is on.
+    const bool wakes_up =
+        known.kind != ValueKind::word && std::ranges::count(from.no_effect, known.key, &KeyNote::key) > 0 &&
+        to.has_resolver() && (known.key.starts_with(of_strategy) || std::ranges::count(known.key, '.') == 1);
+    if (value(to) != value(now) || wakes_up)
+      changes.push_back({std::string(known.key), value(to).empty() ? "\"\"" : value(to)});
+  }
+  return changes;
+}
+
+std::string changes_text(const Parameters& to, const Settings& from) {
+  std::string text;
+  for (const Change& change : changes_to(to, from))
+    if (change.key != kProviderKey)
+      text += (text.empty() ? "" : ", ") + (change.key == kStrategyKey ? change.value : change.text());
+  return text;
+}
+
+}  // namespace netsplit::config

@@ -1,0 +1,31 @@
+#pragma once
+// Proposes changes to a cluster's settings, and words them as lines of its settings file.
+
+#include <string>
+#include <vector>
+
+#include "sim/clusters/config/settings.hpp"
+
+namespace netsplit::config {
+
+struct Change {
+  /// As in KeyNote.
+  std::string key, value;
+
+  /// "stable-after = 20s"
+  std::string text() const;
+};
+
+Parameters with_value(Parameters parameters, const std::string& parameter, const std::string& value);
+Parameters with_strategy(Parameters parameters, const std::string& strategy);
+
+/// Returns the settings with one key back at its default, for each key that affects partitions. A quorum
+/// becomes a majority of the members.
+std::vector<Parameters> single_resets(const Parameters& parameters, std::size_t members);
+
+/// Returns the keys that turn the settings into `to`.
+std::vector<Change> changes_to(const Parameters& to, const Settings& from);
+/// The same in a few words, for a table.
+std::string changes_text(const Parameters& to, const Settings& from);
+
+}  // namespace netsplit::config

@@ -1,0 +1,102 @@
+#include "sim/clusters/config/settings.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "sim/base/say.hpp"
+#include "sim/clusters/config/hocon_parser.hpp"
+#include "sim/clusters/config/sources.hpp"
+
+namespace netsplit::config {
+namespace {
+
+constexpr Text kUnsupported{"netsplit does not model this {}, so it cannot predict which nodes survive",
+                            "netsplit no modela este {}, así que no puede predecir qué nodos sobreviven"};
+constexpr Text kTwoSystems{"these are settings of Erlang, but {} has settings of Akka or Pekko",
+                           "estos ajustes son de Erlang, pero {} tiene ajustes de Akka o Pekko"};
+constexpr Text kTwoSystemsHint{"name the files of one cluster, or choose one with --product",
+                               "indique los archivos de un solo clúster, o elija uno con --product"};
+
+}  // namespace
+
+std::string Parameters::strategy_value(std::string_view referee) const {
+  Values own = of_strategy;
+  if (strategy == "keep-referee") own.emplace("address", referee);
+  std::string list;
+  for (const auto& [name, value] : own) list += fmt::format("{}{}={}", list.empty() ? "" : ",", name, value);
+  return list.empty() ? strategy : fmt::format("{}({})", strategy, list);
+}
+
+std::vector<std::string> Parameters::sets(std::string_view referee) const {
+  std::vector<std::string> all;
+  Values others = values;
+  if (!strategy.empty()) {
+    all.push_back("split-brain.strategy=" + strategy_value(referee));
+    others.emplace(kStableAfter, "20s");
+  }
+  for (const auto& [parameter, value] : others) all.push_back(fmt::format("{}={}", parameter, value));
+  return all;
+}
+
+double Parameters::seconds(std::string_view parameter, double by_default) const {
+  for (const Values* among : {&values, &of_strategy})
+    if (const auto found = among->find(parameter); found != among->end())
+      if (const auto time = hocon_duration(found->second))
+        return std::chrono::duration<double>(*time).count();
+  return by_default;
+}
+
+Settings read_settings(const SettingsRequest& request) {
+  Sources sources = load_sources(request);
+  bool is_erlang = !sources.erlang.empty();
+  if (is_erlang && !sources.akka_file.empty()) {
+    if (!request.product)
+      refuse_at({sources.erlang.front().path}, say(kTwoSystems, printable(sources.akka_file)),
+                say(kTwoSystemsHint));
+    is_erlang = request.product->is_erlang();
+  }
+  if (sources.hocon.empty() && !sources.files.empty())
+    sources.hocon.push_back({sources.files.front().path, ""});
+  Settings settings = is_erlang
+                          ? erlang_settings(sources.erlang, {{}, request.product, sources.options.variables})
+                          : akka_settings(sources.hocon, request, sources.options);
+  settings.files = std::move(sources.files);
+  settings.warnings.add(sources.warnings);
+  constexpr Text kOtherProduct{"these are not settings of {}", "estos ajustes no son de {}"};
+  if (settings.product.is_erlang() != is_erlang)
+    throw BadInput("--product", say(kOtherProduct, settings.product.name()));
+  for (std::vector<KeyNote>* notes : {&settings.read, &settings.not_modelled, &settings.no_effect})
+    std::ranges::stable_sort(
+        *notes, {}, [](const KeyNote& note) { return std::tie(note.origin.file, note.origin.line); });
+  return settings;
+}
+
+void require_supported(const Settings& settings) {
+  if (const auto& note = settings.unsupported)
+    refuse_at(note->origin, say(kUnsupported, note->key), note->remark);
+}
+
+bool is_settings_name(std::string_view path) {
+  return path.ends_with(".conf") || path.ends_with(".hocon") || path.ends_with(".config") ||
+         path.ends_with(".args");
+}
+
+bool is_settings_file(const std::string& path) try {
+  const std::filesystem::path extension = std::filesystem::path(path).extension();
+  if (is_settings_name(path) || extension == ".yaml" || extension == ".yml") return true;
+  std::error_code none;
+  if (extension == ".json" || extension == ".log" ||
+      std::filesystem::file_size(path, none) > kMostConfigBytes)
+    return false;
+  const Settings settings = read_settings({{path}});
+  return !settings.read.empty() || !settings.not_modelled.empty();
+} catch (const BadInput&) {
+  return false;
+}
+
+std::string time_value(Duration time) {
+  const std::int64_t ms = std::chrono::round<std::chrono::milliseconds>(time).count();
+  return ms % 1000 == 0 ? fmt::format("{}s", ms / 1000) : fmt::format("{}ms", ms);
+}
+
+}  // namespace netsplit::config

@@ -1,0 +1,106 @@
+#pragma once
+// Translates an operator's settings files into the parameters of protocols. The result has the values of
+// modelled keys only, so it can be printed.
+
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/clusters/config/hocon.hpp"
+#include "sim/clusters/config/product.hpp"
+
+namespace netsplit::config {
+
+using Values = std::map<std::string, std::string, std::less<>>;
+
+inline constexpr const char *kStableAfter = "split-brain.stable-after", *kTickTime = "beam.net-ticktime",
+                            *kPreventOverlap = "beam.prevent-overlapping-partitions";
+
+/// The parameters that model a cluster. Those that are left out have their defaults.
+struct Parameters {
+  /// Empty for Erlang.
+  std::string strategy{};
+  /// The strategy's own: {"quorum-size", "3"}.
+  Values of_strategy{};
+  /// {"phi-accrual.threshold", "12"}
+  Values values{};
+
+  /// "static-quorum(quorum-size=3)". `referee` is the node for keep-referee.
+  std::string strategy_value(std::string_view referee) const;
+  /// All of them as for --set.
+  std::vector<std::string> sets(std::string_view referee) const;
+  /// Returns a parameter that is a time, in seconds.
+  double seconds(std::string_view parameter, double by_default) const;
+  bool has_resolver() const { return !strategy.empty() && strategy != "none" && strategy != "auto-down"; }
+  friend bool operator==(const Parameters&, const Parameters&) = default;
+};
+
+struct KeyNote {
+  /// Without "akka.cluster." in front, unless the key is misplaced.
+  std::string key;
+  Origin origin;
+  /// Only for a key that was read.
+  std::string value{};
+  UserText remark{};
+};
+
+/// A file that the user has named.
+struct FileNote {
+  std::string path;
+  /// "HOCON in application.conf"
+  UserText read_as;
+};
+
+struct Settings {
+  Product product;
+  Parameters parameters{};
+  /// The path of the product's keys: "akka".
+  std::string root{};
+  /// The role that the strategy counts, and the address of its referee. They may be empty.
+  std::string role{}, referee{};
+  std::vector<KeyNote> read{}, not_modelled{}, no_effect{};
+  std::vector<UserText> assumed{};
+
+  /// Missing includes and variables.
+  Problems warnings{};
+  /// The key that selects a handling of partitions that netsplit lacks.
+  std::optional<KeyNote> unsupported{};
+  /// The entry of `assumed` about a transport other than Artery TCP. May be empty.
+  UserText assumed_transport{};
+  /// The files choose TCP explicitly, so it overrides the transport of a scenario.
+  bool chooses_tcp = false;
+  std::vector<FileNote> files{};
+  /// The files configure libcluster, whose settings are not read.
+  bool has_libcluster = false;
+};
+
+struct SettingsRequest {
+  /// Earlier files override later ones. "-" is standard input.
+  std::vector<std::string> paths;
+  std::optional<Product> product{};
+  Values variables{};
+  /// Each is KEY=VALUE, as after -D.
+  std::vector<std::string> defines{};
+};
+
+/// Throws BadInput.
+Settings read_settings(const SettingsRequest& request);
+/// Throws BadInput if `unsupported` is set.
+void require_supported(const Settings& settings);
+
+/// The two readers behind read_settings().
+Settings akka_settings(const std::vector<SourceFile>& files, const SettingsRequest& request,
+                       const HoconOptions& options);
+Settings erlang_settings(const std::vector<SourceFile>& files, const SettingsRequest& request);
+
+/// Whether a file has the name of a settings file: application.conf, App.config, vm.args.
+bool is_settings_name(std::string_view path);
+/// Whether `review` is the command for this file, by its name or by its content.
+bool is_settings_file(const std::string& path);
+
+/// "7s" or "1500ms". Scenarios and HOCON both read these.
+std::string time_value(Duration time);
+
+}  // namespace netsplit::config

@@ -1,0 +1,91 @@
+#include "sim/clusters/config/settings_text.hpp"
+
+#include "sim/base/say.hpp"
+
+namespace netsplit::config {
+namespace {
+
+struct KeyList {
+  std::vector<KeyNote> Settings::* notes;
+  const char* name;
+  Text heading;
+};
+constexpr KeyList kKeyLists[] = {{&Settings::no_effect, "no-effect", {"Without effect", "Sin efecto"}},
+                                 {&Settings::read, "read", {"Read", "Leído"}},
+                                 {&Settings::not_modelled, "not-modelled", {"Not modelled", "Sin modelar"}}};
+
+constexpr Text kFilesHeading{"Files", "Archivos"};
+constexpr Text kFileLine{"{0}: {1}; {2} {2:key|keys} used", "{0}: {1}; {2} {2:clave usada|claves usadas}"};
+
+std::int64_t keys_from(const FileNote& file, const Settings& settings) {
+  return std::ranges::count_if(settings.read,
+                               [&](const KeyNote& note) { return note.origin.file == file.path; });
+}
+
+/// The named files, and the included ones that set a key.
+std::vector<FileNote> files_of(const Settings& settings) {
+  std::vector<FileNote> files = settings.files;
+  for (const KeyNote& note : settings.read)
+    if (std::ranges::count(files, note.origin.file, &FileNote::path) == 0)
+      files.push_back({note.origin.file, {"included", "incluido"}});
+  return files;
+}
+
+}  // namespace
+
+std::string place_text(const Origin& origin) {
+  return fmt::format("{}:{}", origin.file.substr(origin.file.rfind('/') + 1), origin.line);
+}
+
+void add_list(TextPage& page, std::string_view heading, const std::vector<std::string>& items) {
+  if (items.empty()) return;
+  page.line("");
+  page.wrapped(printable(heading), 0, Ink::bold);
+  for (const std::string& item : items) page.wrapped("- " + printable(item), 2);
+}
+
+void add_key_lists(TextPage& page, const Settings& settings, Language language) {
+  std::vector<std::string> files;
+  for (const FileNote& file : files_of(settings))
+    files.push_back(format(language, kFileLine, file.path, file.read_as, keys_from(file, settings)));
+  add_list(page, kFilesHeading.in(language), files);
+  for (const KeyList& list : kKeyLists) {
+    std::vector<std::string> items;
+    for (const KeyNote& note : settings.*list.notes)
+      items.push_back(fmt::format("{}{}{} ({}){}{}", note.key, note.value.empty() ? "" : " = ",
+                                  cut_short(note.value, 100), place_text(note.origin),
+                                  note.remark.empty() ? "" : ": ", note.remark.in(language)));
+    add_list(page, list.heading.in(language), items);
+  }
+}
+
+std::vector<std::string> texts_in(const std::vector<UserText>& texts, Language language) {
+  std::vector<std::string> all;
+  all.reserve(texts.size());
+  for (const UserText& text : texts) all.push_back(printable(text.in(language)));
+  return all;
+}
+
+Json to_json(const Settings& settings, Language language) {
+  Json json{{"product", settings.product.name()},
+            {"parameters", settings.parameters.sets("a")},
+            {"warnings", Json::array()}};
+  for (const Problem& warning : settings.warnings.sorted()) json["warnings"].push(warning.to_text(language));
+  for (const KeyList& list : kKeyLists) {
+    Json notes = Json::array();
+    for (const KeyNote& note : settings.*list.notes) {
+      Json entry{{"key", note.key}, {"file", printable(note.origin.file)}, {"line", note.origin.line}};
+      if (!note.value.empty()) entry.add("value", printable(note.value));
+      if (!note.remark.empty()) entry.add("remark", note.remark.in(language));
+      notes.push(std::move(entry));
+    }
+    json.add(list.name, std::move(notes));
+  }
+  for (const FileNote& file : files_of(settings))
+    json["files"].push({{"file", printable(file.path)},
+                        {"read-as", printable(file.read_as.in(language))},
+                        {"keys", keys_from(file, settings)}});
+  return json;
+}
+
+}  // namespace netsplit::config

@@ -1,0 +1,26 @@
+#pragma once
+// Lists what netsplit has read from settings files, and what it has left out.
+
+#include <string>
+#include <vector>
+
+#include "sim/clusters/config/settings.hpp"
+#include "sim/scenario/json.hpp"
+#include "sim/words/text_page.hpp"
+
+namespace netsplit::config {
+
+/// "application.conf:12"
+std::string place_text(const Origin& origin);
+
+/// Adds an empty line, a heading and a list. Adds nothing for an empty list.
+void add_list(TextPage& page, std::string_view heading, const std::vector<std::string>& items);
+/// Adds the lists "Files", "Without effect", "Read" and "Not modelled".
+void add_key_lists(TextPage& page, const Settings& settings, Language language);
+
+std::vector<std::string> texts_in(const std::vector<UserText>& texts, Language language);
+inline constexpr Text kAssumedHeading{"Assumed", "Supuestos"};
+
+Json to_json(const Settings& settings, Language language);
+
+}  // namespace netsplit::config

@@ -1,0 +1,62 @@
+#include "sim/clusters/incident/fault.hpp"
+
+#include "sim/base/say.hpp"
+#include "sim/clusters/logs/event_text.hpp"
+#include "sim/clusters/logs/timestamp.hpp"
+
+namespace netsplit::incident {
+namespace {
+
+/// By FaultKind. The gaps: 0 these, 1 their number, 2 those.
+constexpr Text kFaultSentences[] = {
+    {"{0} {1:crashes|crash}", "{1:cae|caen} {0}"},
+    {"the process of {0} ends", "termina el proceso de {0}"},
+    {"{0} {1:is|are} cut off from {2}", "{0} {1:pierde|pierden} el contacto con {2}"},
+    {"{0} {1:stands|stand} still", "{0} se {1:queda|quedan} en pausa"},
+    {"{0} {1:is|are} cut off from {2} only", "{0} {1:pierde|pierden} el contacto solo con {2}"},
+    {"messages from {0} to {2} are lost", "se pierden los mensajes de {0} hacia {2}"},
+    {"{0} {1:stalls|stall}, as under overload", "{0} se {1:atasca|atascan}, como en una sobrecarga"},
+    {"links between {0} and {2} lose packets", "los enlaces entre {0} y {2} pierden paquetes"},
+    {"{0} {1:begins|begin} a planned leave", "{0} {1:inicia|inician} una salida prevista"}};
+constexpr Text kAllLossy{"the whole network loses packets", "toda la red pierde paquetes"};
+constexpr Text kAnyDirection{"{} (the direction is unknown)", "{} (no se sabe en qué sentido)"};
+constexpr Text kAtAbout{"at about {}", "hacia las {}"}, kForSpan{"{} for {}", "{} durante {}"},
+    kSeveralTimes{"{} times between {} and {}", "{} veces entre las {} y las {}"},
+    kInPeriod{"between {1} and {2}", "entre las {1} y las {2}"},
+    kUnknownLength{"an unknown time", "un tiempo desconocido"},
+    kEndUnknown{"{}, with no end in the logs", "{}, sin final en los registros"};
+
+}  // namespace
+
+bool Fault::hits(NodeId from, NodeId to) const {
+  return (contains(these, from) && contains(those, to)) ||
+         (kind != FaultKind::one_way && contains(these, to) && contains(those, from));
+}
+
+UserText fault_text(const Fault& fault, const std::vector<std::string>& names, bool has_direction) {
+  if (fault.kind == FaultKind::loss && fault.these == fault.those) return say(kAllLossy);
+  const bool is_open = fault.is_cut() && !has_direction;
+  const FaultKind kind =
+      !is_open ? fault.kind
+      : fault.kind == FaultKind::split || fault.these.size() + fault.those.size() == names.size()
+          ? FaultKind::split
+          : FaultKind::link;
+  const UserText text =
+      say(kFaultSentences[static_cast<std::size_t>(kind)], logs::nodes_text(fault.these, names),
+          fault.these.size(), logs::nodes_text(fault.those, names));
+  return is_open ? say(kAnyDirection, text) : text;
+}
+
+UserText spans_text(const Fault& fault) {
+  const Span& last = fault.spans.back();
+  UserText text = say(kAtAbout, logs::clock_text(last.start));
+  if (fault.spans.size() > 1)
+    text = say(last.node == kNobody || fault.these.size() == 1 ? kSeveralTimes : kInPeriod,
+               fault.spans.size(), logs::clock_text(fault.spans.front().start), logs::clock_text(last.start));
+  else if (last.end && !last.is_end_guessed)
+    text = say(kForSpan, text, logs::span_text(*last.end - last.start));
+  else if (last.end) text = say(kForSpan, text, kUnknownLength);
+  return fault.has_open_end() ? say(kEndUnknown, text) : text;
+}
+
+}  // namespace netsplit::incident

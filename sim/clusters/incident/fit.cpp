@@ -1,0 +1,192 @@
+#include "sim/clusters/incident/fit.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "sim/base/math.hpp"
+
+namespace netsplit::incident {
+namespace {
+
+/// In the last seconds of its tolerance, a line costs a part of its weight.
+constexpr double kFading = 2;
+constexpr double kLeastAgreement = 0.8;
+
+double weight_of(const Observation& o) {
+  switch (o.kind) {
+    case Kind::delayed:
+    case Kind::starts: return 3;
+    case Kind::decision:
+    case Kind::timeout: return 2;
+    case Kind::removes:
+    case Kind::removes_leaver:
+    case Kind::exits:
+    case Kind::expels:
+    case Kind::node_up: return 0.5;
+    default: return 1;
+  }
+}
+
+bool is_same_fact(const Observation& line, const Observation& event) {
+  // A node that wakes up may close a connection just before it would find it closed.
+  const bool is_same_end = line.kind == Kind::closed && event.kind == Kind::node_down;
+  return (line.kind == event.kind || is_same_end) && (line.node == kNobody || line.node == event.node) &&
+         line.peer == event.peer && line.down == event.down &&
+         (!line.decision || line.decision == event.decision);
+}
+
+/// Whether the node's log would have a line for this event of a run.
+bool would_be_logged(const Observation& event, const Incident& incident, const Model& model) {
+  const IncidentMember& member = incident.members[event.node.index()];
+  if (!member.has_log || event.time > incident.period.until) return false;
+  const auto is_given_up = [&](const Observation& o) {
+    return o.is_suspicion() && o.peer == event.node && o.time + model.slack() >= member.active.back();
+  };
+  // A log that ends before its node falls silent is evidence. Any other log was cut off by the user.
+  if (event.time > member.active.back() + 30 && std::ranges::none_of(incident.seen, is_given_up))
+    return false;
+  if (event.time < member.active.front() - model.slack() && member.has_info) return false;
+  // If a node wakes up and shuts down at once, it is open what else it had time for.
+  if (std::ranges::any_of(incident.seen, [&](const Observation& woken) {
+        return woken.kind == Kind::delayed && woken.node == event.node &&
+               event.time > woken.time - model.slack() &&
+               std::ranges::any_of(incident.seen, [&](const Observation& end) {
+                 return end.kind == Kind::shuts_down && end.node == event.node &&
+                        std::abs(end.time - woken.time) < model.detection();
+               });
+      }))
+    return false;
+  // A member that no line names may have had a lower address, and led.
+  const bool is_of_leader = event.kind == Kind::decision || event.kind == Kind::auto_downs ||
+                            event.kind == Kind::removes || event.kind == Kind::removes_leaver;
+  if (is_of_leader && incident.members.back().address.empty()) return false;
+  switch (event.kind) {
+    // In a large cluster, only some members watch each node.
+    case Kind::unreachable: return incident.members.size() <= (incident.is_classic ? 6U : 10U);
+    case Kind::reachable:
+      return member.has_info && incident.members.size() <= (incident.is_classic ? 6U : 10U);
+    case Kind::delayed: return !incident.is_classic && !incident.is_erlang;
+    case Kind::decision:
+    case Kind::timeout:
+    case Kind::expels: return true;
+    case Kind::closed: return incident.has(Kind::closed);
+    case Kind::starts:
+    case Kind::node_up:
+    case Kind::node_down: return false;
+    default: return member.has_info;
+  }
+}
+
+void judge_fit(const Incident& incident, Fit& fit) {
+  const auto sum = [](const std::vector<Observation>& all) {
+    double total = 0;
+    for (const Observation& o : all) total += std::min(weight_of(o), 2.0);
+    return total;
+  };
+  const auto has_decision = [](const std::vector<Observation>& all) {
+    return std::ranges::count(all, Kind::decision, &Observation::kind) > 0;
+  };
+  fit.is_good =
+      sum(incident.seen) - sum(fit.missed) >= kLeastAgreement * (sum(incident.seen) + sum(fit.extra)) &&
+      !has_decision(fit.missed);
+}
+
+Fit compare_loosely(const Run& run, const Incident& incident, const Model& model, const Fault& loss) {
+  constexpr double kCostOfChance = 0.2;
+  Fit fit{.is_loose = true};
+  double logged = 1, simulated = 1;
+  for (const Observation& line : incident.seen) {
+    const bool is_on_link = line.is_suspicion() || line.kind == Kind::reachable;
+    const bool occurs = (!is_on_link || loss.hits(line.node, line.peer)) &&
+                        std::ranges::any_of(run.events, [&](const Observation& e) {
+                          return e.kind == line.kind && e.decision == line.decision;
+                        });
+    if (!occurs) fit.missed.push_back(line);
+    fit.cost += weight_of(line) * (occurs ? kCostOfChance : 1);
+    logged += line.is_suspicion() && !line.is_record ? 1 : 0;
+  }
+  for (const Observation& event : run.events) {
+    simulated += event.is_suspicion() && incident.members[event.node.index()].has_log &&
+                         event.time <= incident.period.until
+                     ? 1
+                     : 0;
+    if (event.kind == Kind::decision && !incident.has(Kind::decision) &&
+        would_be_logged(event, incident, model))
+      fit.cost += weight_of(event);
+  }
+  fit.cost += 2 * std::abs(math::log(logged / simulated));
+  judge_fit(incident, fit);
+  return fit;
+}
+
+}  // namespace
+
+double tolerance(const Observation& observation, const Model& model) {
+  switch (observation.kind) {
+    case Kind::decision:
+    case Kind::auto_downs: return model.slack() + kFading + 1;
+    case Kind::removes:
+    case Kind::shuts_down: return model.slack() + kFading + 3;
+    // The application's shutdown takes a time that netsplit does not know.
+    case Kind::exits:
+    case Kind::removes_leaver: return 20;
+    default: return model.slack() + kFading;
+  }
+}
+
+Fit compare(const Run& run, const Incident& incident, const Model& model, const Faults& faults) {
+  if (const auto loss = std::ranges::find(faults, FaultKind::loss, &Fault::kind); loss != faults.end())
+    return compare_loosely(run, incident, model, *loss);
+  Fit fit;
+  std::vector<bool> is_taken(run.events.size());
+  for (const Observation& line : incident.seen) {
+    double nearest = tolerance(line, model);
+    std::optional<std::size_t> match;
+    for (std::size_t e = 0; e < run.events.size() && run.events[e].time < line.time + nearest; ++e) {
+      const double apart = line.is_record ? std::max(0.0, run.events[e].time - line.time)
+                                          : std::abs(run.events[e].time - line.time);
+      if (apart >= nearest || is_taken[e] || !is_same_fact(line, run.events[e])) continue;
+      nearest = apart;
+      match = e;
+    }
+    if (match) is_taken[*match] = true;
+    else fit.missed.push_back(line);
+    fit.cost += match ? std::max(0.0, 1 - (tolerance(line, model) - nearest) / kFading) *
+                            std::min(weight_of(line), 1.0)
+                      : weight_of(line);
+  }
+  double unlogged = 0;
+  for (std::size_t e = 0; e < run.events.size(); ++e) {
+    if (is_taken[e] || !would_be_logged(run.events[e], incident, model)) continue;
+    unlogged += weight_of(run.events[e]);
+    if (!incident.is_excerpt) fit.extra.push_back(run.events[e]);
+  }
+  // In an excerpt, missing lines only order the ties.
+  fit.cost += incident.is_excerpt ? std::min(unlogged / 8, 0.5) : unlogged;
+  judge_fit(incident, fit);
+  return fit;
+}
+
+bool is_refuted(const Fault& fault, const Incident& incident, const Model& model) {
+  // A process logs for some time before its cluster starts.
+  const double margin = model.slack() + 1, before_end = fault.is_crash() ? 60 : margin;
+  const auto is_during = [&](double time) {
+    return std::ranges::any_of(fault.spans, [&](const Span& span) {
+      return time > span.start + margin &&
+             time < span.end.value_or(incident.period.until + before_end + 1) - before_end;
+    });
+  };
+  if (fault.spans.front().start < incident.last_contact - margin) return true;
+  const bool stops_nodes = fault.those.empty();
+  if (stops_nodes && std::ranges::any_of(fault.these, [&](NodeId n) {
+        return std::ranges::any_of(incident.members[n.index()].active, is_during);
+      }))
+    return true;
+  return fault.kind != FaultKind::loss && std::ranges::any_of(incident.events, [&](const logs::Event& event) {
+           return event.kind == Kind::ignores_gossip && is_during(event.time) &&
+                  (stops_nodes ? contains(fault.these, event.peers.front())
+                               : fault.hits(event.peers.front(), event.node));
+         });
+}
+
+}  // namespace netsplit::incident

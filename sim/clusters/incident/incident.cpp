@@ -1,0 +1,266 @@
+#include "sim/clusters/incident/incident.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "sim/clusters/address.hpp"
+#include "sim/clusters/modelled_cluster.hpp"
+
+namespace netsplit::incident {
+namespace {
+
+using logs::Event;
+
+bool is_among(Kind kind, std::initializer_list<Kind> kinds) { return std::ranges::count(kinds, kind) > 0; }
+
+/// The usual seconds from the start of a planned leave to each of its lines.
+constexpr std::pair<Kind, double> kLeaveDelays[] = {{Kind::leaving, 0},
+                                                    {Kind::exiting, 1.5},
+                                                    {Kind::exits, 2},
+                                                    {Kind::removes_leaver, 3},
+                                                    {Kind::exiting_unreachable, 7}};
+
+bool is_trouble(const Event& event) {
+  return is_among(event.kind, {Kind::unreachable, Kind::delayed, Kind::decision, Kind::instability,
+                               Kind::auto_downs, Kind::downs, Kind::removes, Kind::shuts_down,
+                               Kind::new_incarnation, Kind::quarantined, Kind::leaving, Kind::exiting,
+                               Kind::exits, Kind::removes_leaver, Kind::exiting_unreachable}) ||
+         !event.records.empty() || (logs::is_erlang(event.kind) && event.kind != Kind::node_up);
+}
+
+bool is_info(Kind kind) {
+  return is_among(kind, {Kind::reachable, Kind::ignores_gossip, Kind::resolver_starts, Kind::resolver_waits,
+                         Kind::downs, Kind::removes, Kind::shuts_down, Kind::starts, Kind::welcomed, Kind::up,
+                         Kind::stuck, Kind::leaving, Kind::exits, Kind::closed, Kind::node_up});
+}
+
+/// Calls `visit` with a reference to each node of an event.
+void for_each_node(auto& event, auto visit) {
+  if (event.node != kNobody) visit(event.node);
+  for (auto& peer : event.peers) visit(peer);
+  for (auto& member : event.members) visit(member.node);
+  for (auto& record : event.records) {
+    visit(record.first);
+    visit(record.second);
+  }
+}
+
+/// These lines can be about any address, such as a client's.
+bool is_about_transport(const Event& event) {
+  return is_among(event.kind, {Kind::link_fails, Kind::refused, Kind::quarantines, Kind::near_miss});
+}
+
+/// Follows the members through the lines before the incident, and adds all that it names.
+NodeSet members_of(const logs::Logs& logs, const Period& period) {
+  std::set<NodeId> members, listed;
+  bool has_list = false;
+  for (const Event& event : logs.events) {
+    if (event.time > period.until) break;
+    if (is_about_transport(event)) continue;
+    const bool is_before = event.time < period.from;
+    for_each_node(event, [&](NodeId node) { (is_before ? members : listed).insert(node); });
+    has_list = has_list || (!is_before && !event.members.empty() &&
+                            event.members.size() >= event.member_count && event.kind != Kind::unreachable);
+    if (!is_before) continue;
+    if (is_among(event.kind, {Kind::shuts_down, Kind::exits})) members.erase(event.node);
+    if (is_among(event.kind, {Kind::removes, Kind::removes_leaver, Kind::exiting_unreachable, Kind::decision,
+                              Kind::downs}))
+      for (const NodeId peer : event.peers) members.erase(peer);
+  }
+  if (!has_list) listed.merge(members);
+  return {listed.begin(), listed.end()};
+}
+
+std::vector<double> activity_of(const logs::LogNode& node, const Period& period) {
+  auto first =
+      std::ranges::lower_bound(node.active, period.from - kQuietBetween + node.ahead, std::less<double>{});
+  if (first != node.active.begin()) --first;
+  std::vector<double> seconds;
+  for (; first != node.active.end() && (seconds.empty() || seconds.back() < period.until + kQuietBetween);
+       ++first)
+    seconds.push_back(*first - node.ahead);
+  return seconds;
+}
+
+std::optional<NodeId> oldest_of(const logs::Logs& logs, const Period& period) {
+  std::optional<NodeId> oldest;
+  for (const Event& event : logs.events) {
+    if (event.time < period.from && is_among(event.kind, {Kind::founds, Kind::singleton_starts}))
+      oldest = event.node;
+    if (event.time < period.from && event.kind == Kind::up && event.peers.front() == event.node && !oldest)
+      oldest = event.node;
+    if (event.time >= period.from && event.time <= period.until && event.kind == Kind::decision &&
+        !event.members.empty())
+      if (const auto first = std::ranges::min(event.members, {}, &logs::LoggedMember::up_number);
+          first.up_number > 0)
+        return first.node;
+  }
+  return oldest;
+}
+
+void add_observations(std::size_t position, Incident& incident) {
+  const Event& event = incident.events[position];
+  const auto add = [&](Kind kind, NodeId node, NodeId peer) -> Observation& {
+    return incident.seen.emplace_back(
+        Observation{.kind = kind, .time = event.time, .node = node, .peer = peer, .event = position});
+  };
+  const auto was_seen = [&](NodeId node, NodeId peer) {
+    return std::ranges::any_of(incident.seen, [&](const Observation& o) {
+      return o.is_suspicion() && o.node == node && o.peer == peer;
+    });
+  };
+  for (const auto& [observer, subject] : event.records)
+    if (!was_seen(observer, subject)) add(Kind::unreachable, observer, subject).is_record = true;
+  if (event.kind == Kind::decision && !event.peers.empty()) {
+    add(event.kind, event.node, kNobody).down = event.peers;
+    incident.seen.back().decision = event.decision;
+  } else if (is_among(event.kind, {Kind::delayed, Kind::shuts_down, Kind::starts, Kind::exits})) {
+    add(event.kind, event.node, kNobody);
+  } else if (event.kind == Kind::disconnects) {
+    // The peer has asked for it.
+    const bool is_logged = std::ranges::any_of(incident.events, [&](const Event& e) {
+      return e.kind == Kind::expels && e.node == event.peers.front() && contains(e.peers, event.node);
+    });
+    if (!is_logged) add(Kind::expels, event.peers.front(), event.node).is_record = true;
+  } else if (is_among(event.kind,
+                      {Kind::unreachable, Kind::reachable, Kind::auto_downs, Kind::removes,
+                       Kind::removes_leaver, Kind::timeout, Kind::closed, Kind::expels, Kind::node_up})) {
+    for (const NodeId peer : event.peers)
+      if (event.kind != Kind::node_up || was_seen(event.node, peer)) add(event.kind, event.node, peer);
+  }
+}
+
+void add_logged_faults(Incident& incident) {
+  Fault pauses{FaultKind::pause}, leaves{FaultKind::leave};
+  NodeSet leaving;
+  const auto add = [](Fault& fault, const Span& span) {
+    if (span.node == kNobody) return;
+    insert(fault.these, span.node);
+    insert(fault.spans, span);
+  };
+  for (const Event& event : incident.events) {
+    // The last heartbeat was sent up to a second before the pause.
+    if (event.kind == Kind::delayed && event.seconds > 1)
+      add(pauses, {event.onset() + 0.5, event.time, false, event.node});
+    const NodeId subject = event.peers.empty() ? event.node : event.peers.front();
+    if (is_among(event.kind, {Kind::starts, Kind::joining})) erase(leaving, subject);
+    for (const auto& [kind, delay] : kLeaveDelays)
+      if (event.kind == kind && !contains(leaving, subject)) {
+        add(leaves, {.start = event.time - delay, .node = subject});
+        insert(leaving, subject);
+      }
+  }
+  if (pauses.spans.size() > 1) pauses.kind = FaultKind::overload;
+  for (const Fault& fault : {leaves, pauses})
+    if (!fault.spans.empty()) incident.logged.push_back(fault);
+}
+
+/// A node is a newcomer if the first line that names it is about its start.
+void find_newcomers(const logs::Logs& logs, const std::map<NodeId, NodeId>& numbers, Incident& incident) {
+  std::set<NodeId> named;
+  for (const Event& event : logs.events) {
+    if (is_about_transport(event)) continue;
+    const NodeId subject = is_among(event.kind, {Kind::starts, Kind::welcomed}) ? event.node
+                           : is_among(event.kind, {Kind::joining, Kind::weakly_up, Kind::up})
+                               ? event.peers.front()
+                               : kNobody;
+    if (event.time > incident.period.from && numbers.contains(subject) && !named.contains(subject))
+      incident.members[numbers.at(subject).index()].joins = event.time - (event.kind == Kind::weakly_up ? 8
+                                                                          : event.kind == Kind::up      ? 2
+                                                                                                        : 0);
+    for_each_node(event, [&](NodeId node) { named.insert(node); });
+    if (is_info(event.kind) && numbers.contains(event.node))
+      incident.members[numbers.at(event.node).index()].has_info = true;
+  }
+}
+
+}  // namespace
+
+bool Incident::has(Kind kind) const { return std::ranges::count(events, kind, &Event::kind) > 0; }
+
+NodeSet Incident::present(double time) const {
+  NodeSet nodes;
+  for (std::uint32_t n = 0; n < members.size(); ++n)
+    if (members[n].joins.value_or(time) <= time) nodes.push_back(NodeId{n});
+  for (const Observation& o : seen) {
+    if (o.time < time && o.kind == Kind::removes_leaver) erase(nodes, o.peer);
+    if (o.time < time && o.kind == Kind::starts && o.node != kNobody) insert(nodes, o.node);
+  }
+  return nodes;
+}
+
+std::vector<Period> troubled_periods(const std::vector<Event>& events) {
+  std::vector<Period> periods;
+  for (const Event& event : events) {
+    if (!event.has_time || is_about_transport(event)) continue;
+    // A late reunion belongs to the trouble before it.
+    const double patience = is_among(event.kind, {Kind::reachable, Kind::node_up, Kind::partitioned,
+                                                  Kind::auto_downs, Kind::downs})
+                                ? kLongestIncident
+                                : kQuietBetween;
+    if (!periods.empty() && event.onset() < periods.back().until + patience)
+      periods.back() = {std::min(periods.back().from, event.onset()), event.time};
+    else if (is_trouble(event)) periods.push_back({event.onset(), event.time});
+  }
+  return periods;
+}
+
+std::vector<Event> events_in(const std::vector<Event>& events, const Period& period) {
+  return {std::ranges::lower_bound(events, period.from, {}, &Event::time),
+          std::ranges::upper_bound(events, std::max(period.from, period.until), {}, &Event::time)};
+}
+
+Incident incident_in(const logs::Logs& logs, Period period, std::size_t least_members) {
+  constexpr double kLinesBefore = 10, kLinesAfter = 90;  // seconds
+  Incident incident{.period = period,
+                    .is_erlang = config::Product{logs.family}.is_erlang(),
+                    .is_classic = logs.is_classic,
+                    .is_excerpt = true,
+                    .knows_size = least_members > 0};
+  NodeSet members = members_of(logs, period);
+  std::ranges::sort(members, {}, [&](NodeId n) {
+    const logs::LogNode& node = logs.nodes[n.index()];
+    return clusters::parse_address(node.address).value_or(clusters::HostPort{node.address + node.name});
+  });
+  std::map<NodeId, NodeId> numbers;
+  for (const NodeId n : members) {
+    const logs::LogNode& node = logs.nodes[n.index()];
+    numbers[n] = NodeId{static_cast<std::uint32_t>(incident.members.size())};
+    incident.names.push_back(node.name);
+    const std::vector<double> active = activity_of(node, period);
+    incident.members.push_back({node.address, !active.empty(), false, active});
+    if (active.empty()) continue;
+    incident.is_excerpt = incident.is_excerpt && active.front() > period.from - kLinesBefore;
+    incident.period.until = std::clamp(active.back(), incident.period.until, period.until + kLinesAfter);
+  }
+  for (Event& event : events_in(logs.events, period)) {
+    if (is_about_transport(event)) continue;
+    for_each_node(event, [&](NodeId& node) { node = numbers.at(node); });
+    std::ranges::sort(event.peers);
+    least_members = std::max<std::size_t>(least_members, event.member_count);
+    incident.knows_size = incident.knows_size || event.member_count > 0 ||
+                          (event.kind == Kind::stuck && !event.members.empty());
+    incident.events.push_back(std::move(event));
+  }
+  while (incident.members.size() < std::clamp<std::size_t>(least_members, 2, clusters::kMostModelled + 1)) {
+    incident.members.emplace_back();
+    incident.names.push_back(fmt::format("unnamed-{}", incident.members.size() - members.size()));
+  }
+  if (const auto oldest = oldest_of(logs, period); oldest && numbers.contains(*oldest))
+    incident.oldest = numbers.at(*oldest);
+  find_newcomers(logs, numbers, incident);
+  // Only a contact with the node that is lost first limits the start of the fault.
+  for (const Event& event : logs.events)
+    if (event.kind == Kind::node_up && event.time < period.from && !incident.events.empty() &&
+        numbers.contains(event.peers.front()) &&
+        contains(incident.events.front().peers, numbers.at(event.peers.front())))
+      incident.last_contact = event.time;
+  for (std::size_t e = 0; e < incident.events.size(); ++e) add_observations(e, incident);
+  add_logged_faults(incident);
+  return incident;
+}
+
+}  // namespace netsplit::incident

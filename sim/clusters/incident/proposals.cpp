@@ -1,0 +1,269 @@
+#include "sim/clusters/incident/proposals.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <set>
+
+#include "sim/clusters/incident/fit.hpp"
+#include "sim/clusters/incident/scenario.hpp"
+
+namespace netsplit::incident {
+namespace {
+
+using Wave = std::vector<Observation>;
+
+/// Returns the suspicions, each with the probable start of its fault as its time.
+Wave onsets_of(const std::vector<Observation>& observations, const Incident& incident, const Model& model) {
+  Wave onsets;
+  for (Observation o : observations) {
+    if (!o.is_suspicion()) continue;
+    // The peer has closed this connection because of an earlier fault.
+    if (o.kind == Kind::closed && std::ranges::any_of(incident.seen, [&](const Observation& own) {
+          return own.time <= o.time &&
+                 ((own.kind == Kind::timeout && own.node == o.peer && own.peer == o.node) ||
+                  (own.kind == Kind::expels &&
+                   std::minmax(own.node, own.peer) == std::minmax(o.node, o.peer)));
+        }))
+      continue;
+    if (o.is_record) {
+      const auto related = std::ranges::find_if(observations, [&](const Observation& own) {
+        return own.is_suspicion() && !own.is_record &&
+               (own.peer == o.peer || (own.peer == o.node && own.node == o.peer));
+      });
+      o.time = related != observations.end()
+                   ? related->time
+                   : o.time - (incident.events[o.event].kind == Kind::stuck ? 20 : model.patience()) - 0.5;
+    }
+    if (o.kind != Kind::closed) o.time -= model.detection();
+    onsets.push_back(o);
+  }
+  // Without any suspicion, a downing shows who was lost.
+  const bool has_suspicions = !onsets.empty();
+  for (const Observation& o : observations) {
+    if (has_suspicions || (o.kind != Kind::decision && o.kind != Kind::auto_downs)) continue;
+    for (const NodeId peer : o.kind == Kind::decision ? o.down : NodeSet{o.peer})
+      onsets.push_back(
+          {Kind::unreachable, o.time - model.detection() - model.patience() - 0.5, kNobody, peer});
+  }
+  std::ranges::stable_sort(onsets, {}, &Observation::time);
+  return onsets;
+}
+
+std::vector<Wave> waves_of(const Wave& onsets, const Model& model) {
+  std::vector<Wave> waves;
+  for (const Observation& o : onsets) {
+    if (waves.empty() || o.time > waves.back().front().time + 1.8 * model.slack()) waves.emplace_back();
+    waves.back().push_back(o);
+  }
+  return waves;
+}
+
+class Proposer {
+ public:
+  Proposer(const Incident& incident, const Model& model) : incident_(incident), model_(model) {}
+
+  void add_wave(const Wave& wave) {
+    std::map<NodeId, NodeSet> by_observer;
+    double start = 0;
+    for (const Observation& o : wave) {
+      insert(by_observer[o.node], o.peer);
+      insert(by_observer[kNobody], o.peer);
+      start += o.time / static_cast<double>(wave.size());
+    }
+    std::set<NodeSet> choices;
+    for (const auto& [observer, lost] : by_observer) choices.insert(lost);
+    for (const NodeSet& lost : choices) {
+      const NodeSet rest = set_difference(incident_.present(start), lost);
+      if (rest.empty()) continue;
+      NodeSet watchers;
+      for (const Observation& o : wave)
+        if (contains(lost, o.peer) && contains(rest, o.node)) insert(watchers, o.node);
+      add_stops(lost, rest, start);
+      add_cuts(FaultKind::split, lost, rest, start);
+      if (watchers != rest && !watchers.empty()) add_cuts(FaultKind::link, lost, watchers, start);
+      if (watchers.empty() && lost.size() == 2)
+        add_cuts(FaultKind::link, {lost.front()}, {lost.back()}, start);
+      for (const NodeId other : watchers.empty() && lost.size() == 1 && rest.size() > 1 ? rest : NodeSet{})
+        add_cuts(FaultKind::link, lost, {other}, start);
+      if (watchers.size() != 1) continue;
+      add_own_pause(watchers.front(), start, wave.front().kind);
+      add_cuts(FaultKind::split, watchers, set_difference(set_union(lost, rest), watchers), start);
+    }
+  }
+
+  /// A node that restarts within the detection time is never suspected.
+  void add_restart(NodeId node, double time) {
+    for (const FaultKind kind : {FaultKind::crash, FaultKind::kill})
+      add({kind, {node}, {}, {{time - model_.detection() / 2, time}}});
+  }
+
+  Faults take() const { return {all_.begin(), all_.end()}; }
+
+ private:
+  void add(Fault fault) {
+    if (fault.kind == FaultKind::pause && fault.spans.size() > 1) fault.kind = FaultKind::overload;
+    if (!is_refuted(fault, incident_, model_)) all_.insert(std::move(fault));
+  }
+
+  /// Follows the suspicions between two sides from the start on. Returns the spans in which they were apart.
+  std::vector<Span> spans_between(const Fault& sides, double start) const {
+    std::vector<Span> spans{{start}};
+    std::set<std::pair<NodeId, NodeId>> open;
+    for (const Observation& o : incident_.seen) {
+      if (o.is_record || o.time < start || !sides.hits(o.node, o.peer)) continue;
+      Span& last = spans.back();
+      const double onset = o.time - (o.kind == Kind::closed ? 0 : model_.detection());
+      if ((o.kind == Kind::reachable || o.kind == Kind::node_up) && open.contains({o.node, o.peer}) &&
+          !last.end)
+        last = {last.start, o.time - 0.6, incident_.is_erlang};
+      if (!o.is_suspicion()) continue;
+      const bool is_repeated = !open.emplace(o.node, o.peer).second;
+      if (is_repeated && !last.end)
+        last = {last.start,
+                std::max(last.start + 1, std::min(onset - 2, last.start + model_.detection() + 3)), true};
+      if (!last.end || (!is_repeated && onset < *last.end - model_.slack())) continue;
+      spans.push_back({std::max(onset + 0.4, *last.end + 0.5)});
+      open = {{o.node, o.peer}};
+    }
+    return spans;
+  }
+
+  std::set<std::vector<Span>> timings(const NodeSet& these, const NodeSet& those, double start) const {
+    std::vector<Span> spans = spans_between({FaultKind::split, these, those}, start);
+    std::set<std::vector<Span>> all{spans, {spans.front()}};
+    // A message has crossed, so the fault may have ended.
+    const auto crossed = std::ranges::find_if(incident_.events, [&](const logs::Event& e) {
+      return e.kind == Kind::ignores_gossip && e.time > start + model_.slack() &&
+             Fault{FaultKind::split, these, those}.hits(e.peers.front(), e.node);
+    });
+    if (crossed != incident_.events.end() && !spans.front().end)
+      all.insert(std::vector{Span{start, crossed->time}});
+    // Only lines of the level INFO show the end.
+    if (!spans.back().end && !incident_.is_erlang &&
+        std::ranges::none_of(incident_.members, &IncidentMember::has_info)) {
+      spans.back() = {spans.back().start, spans.back().start + model_.detection() + 3, true};
+      all.insert(spans);
+    }
+    return all;
+  }
+
+  void add_cuts(FaultKind kind, NodeSet these, NodeSet those, double start) {
+    if (std::pair(those.size(), those) < std::pair(these.size(), these)) std::swap(these, those);
+    for (const std::vector<Span>& spans : timings(these, those, start)) {
+      add({kind, these, those, spans});
+      add({FaultKind::one_way, these, those, spans});
+      add({FaultKind::one_way, those, these, spans});
+    }
+  }
+
+  void add_stops(const NodeSet& lost, const NodeSet& rest, double start) {
+    for (const std::vector<Span>& spans : timings(lost, rest, start))
+      add({FaultKind::pause, lost, {}, spans});
+    const std::vector<double>& active = incident_.members[lost.front().index()].active;
+    if (const auto next = std::ranges::upper_bound(active, start + model_.slack() + 1);
+        next != active.end() && *next > start + model_.detection() + model_.slack())
+      add({FaultKind::pause, lost, {}, {{start, *next + 0.2}}});
+    Span crash{start};
+    if (incident_.is_erlang) crash = spans_between({FaultKind::split, lost, rest}, start).front();
+    for (const NodeId node : lost)
+      for (const double time : restarts_of(node, incident_))
+        if (time > start) crash.end = std::min(time, crash.end.value_or(time));
+    add({FaultKind::crash, lost, {}, {crash}});
+    // A restarted process is heard sooner than a rebooted host, to which the connections have backed off.
+    if (incident_.is_erlang || crash.end) add({FaultKind::kill, lost, {}, {crash}});
+  }
+
+  /// A node that wakes up suspects all others, or finds its connections closed.
+  void add_own_pause(NodeId node, double onset, Kind sign) {
+    const double end = onset + (sign == Kind::closed ? 0 : model_.detection());
+    add({FaultKind::pause, {node}, {}, {{end - model_.detection() - 2 * model_.slack(), end, true}}});
+  }
+
+  const Incident& incident_;
+  const Model& model_;
+  std::set<Fault> all_;
+};
+
+}  // namespace
+
+Faults proposals_for(const std::vector<Observation>& unexplained, const Incident& incident,
+                     const Model& model) {
+  Proposer proposer(incident, model);
+  const std::vector<Wave> waves = waves_of(onsets_of(unexplained, incident, model), model);
+  for (std::size_t w = 0; w < std::min<std::size_t>(waves.size(), 2); ++w) proposer.add_wave(waves[w]);
+  // Clocks that differ can tear one wave in two.
+  if (waves.size() > 1 && waves[1].back().time < waves[0].front().time + 4 * model.slack()) {
+    Wave both = waves[0];
+    both.insert(both.end(), waves[1].begin(), waves[1].end());
+    proposer.add_wave(both);
+  }
+  for (const Observation& o : unexplained)
+    if (const NodeId node = o.kind == Kind::starts    ? o.node
+                            : o.kind == Kind::removes ? o.peer
+                                                      : kNobody;
+        node != kNobody)
+      for (const double time : restarts_of(node, incident)) proposer.add_restart(node, time);
+  return proposer.take();
+}
+
+Faults rivals_of(const Fault& fault, const Incident& incident, const Model& model) {
+  Wave wave = onsets_of(incident.seen, incident, model);
+  std::erase_if(wave, [&](const Observation& o) {
+    return std::abs(o.time - fault.spans.front().start) > 1.3 * model.slack();
+  });
+  Proposer proposer(incident, model);
+  proposer.add_wave(wave);
+  return proposer.take();
+}
+
+Faults loss_proposals(const Incident& incident, const Model& model) {
+  Wave onsets = onsets_of(incident.seen, incident, model);
+  std::erase_if(onsets, [](const Observation& o) { return o.is_record || o.node == kNobody; });
+  std::set<std::pair<NodeId, NodeId>> pairs;
+  for (const Observation& o : onsets) pairs.emplace(o.node, o.peer);
+  const auto recoveries = std::max(std::ranges::count(incident.seen, Kind::reachable, &Observation::kind),
+                                   2 * (std::ssize(onsets) - std::ssize(pairs)));
+  if (incident.is_erlang || waves_of(onsets, model).size() < 3 || 2 * recoveries < std::ssize(onsets))
+    return {};
+  Span span{onsets.front().time - 1, onsets.back().time + model.detection(), true};
+  const NodeSet all = incident.present(span.start);
+  const auto is_hub = [&](NodeId node) {
+    return 5 * std::ranges::count_if(
+                   onsets, [&](const Observation& o) { return o.node == node || o.peer == node; }) >=
+           4 * std::ssize(onsets);
+  };
+  const NodeSet hubs = [&] {
+    NodeSet nodes;
+    std::ranges::copy_if(all, std::back_inserter(nodes), is_hub);
+    return nodes;
+  }();
+  // One log cannot tell its own links from the whole network.
+  const bool has_one_log = std::ranges::count(incident.members, true, &IncidentMember::has_log) == 1;
+  Faults faults;
+  for (const int percent : {20, 35, 50, 65}) {
+    for (const NodeId hub : hubs)
+      faults.push_back({FaultKind::loss, {hub}, set_difference(all, {hub}), {span}, percent});
+    if (hubs.size() == 2) faults.push_back({FaultKind::loss, {hubs.front()}, {hubs.back()}, {span}, percent});
+    if (hubs.empty() || has_one_log) faults.push_back({FaultKind::loss, all, all, {span}, percent});
+  }
+  return faults;
+}
+
+Faults variations_of(const Fault& fault, const std::vector<Observation>& unexplained, const Model& model) {
+  constexpr std::size_t kMostEnds = 3;
+  Faults all;
+  for (const double shift : {-model.slack() / 2, model.slack() / 2}) {
+    for (Span& span : all.emplace_back(fault).spans) span.start += shift;
+    if (!fault.spans.front().end || fault.is_crash()) continue;
+    for (Span& span : all.emplace_back(fault).spans)
+      if (span.end) *span.end += shift;
+  }
+  // News of a downing can cross a cut only after its end.
+  for (std::size_t o = 0; fault.has_open_end() && o < std::min(unexplained.size(), kMostEnds); ++o)
+    if (const double start = fault.spans.back().start; unexplained[o].time > start + model.detection() + 2)
+      all.emplace_back(fault).spans.back() = {start, unexplained[o].time - 1, true};
+  return all;
+}
+
+}  // namespace netsplit::incident

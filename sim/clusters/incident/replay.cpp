@@ -1,0 +1,243 @@
+#include "sim/clusters/incident/replay.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "sim/base/say.hpp"
+#include "sim/clusters/logs/clocks.hpp"
+#include "sim/clusters/logs/event_text.hpp"
+#include "sim/clusters/logs/timestamp.hpp"
+#include "sim/clusters/modelled_cluster.hpp"
+
+namespace netsplit::incident {
+namespace {
+
+constexpr Text kNotATime{"{} is not a time", "{} no es una hora"};
+constexpr Text kNotATimeHint{
+    "write 02:10, 02:10:38 or 2026-03-14T02:10:38, by the clock of the timeline",
+    "escriba 02:10, 02:10:38 o 2026-03-14T02:10:38, según el reloj de la cronología"};
+constexpr Text kNoSuchLog{"there is no log of {}. The nodes with a log are {}",
+                          "no hay ningún registro de {}. Los nodos con registro son {}"};
+constexpr Text kEndedEarly{"the incident begins only at {}", "el incidente no empieza hasta las {}"};
+constexpr Text kOtherSystem{"these settings are for another product than the logs",
+                            "estos ajustes son de un producto distinto al de los registros"};
+constexpr Text kSkewed{
+    "The clock of {} is {} {}. Simpler faults fit then, so its times were corrected (--clock).",
+    "El reloj de «{}» va {} {}. Así encajan fallos más sencillos, y sus horas se han corregido (--clock)."};
+constexpr Text kFast{"ahead", "adelantado"}, kSlow{"behind", "atrasado"};
+constexpr Text kIsExcerpt{"The logs are excerpts, so a missing line proves nothing.",
+                          "Los registros son extractos, así que la falta de una línea no prueba nada."};
+constexpr Text kIsComplete{"Each given log is complete. If lines are missing, add --excerpt.",
+                           "Cada registro aportado está completo. Si faltan líneas, añada --excerpt."};
+constexpr Text kLinesState{"The logs show that {} {}.", "Los registros muestran que {} {}."};
+constexpr Text kOnlyNamed{"At the start, the cluster had only these {} members: {} (--nodes).",
+                          "Al principio, el clúster solo tenía estos {} miembros: {} (--nodes)."};
+constexpr Text kTickUncertain{
+    "A silent fault may have begun up to {} earlier or later, because of the ticks. It may have ended long before the nodes connected again.",
+    "Un fallo silencioso pudo empezar hasta {} antes o después, debido a los ticks. Pudo terminar mucho antes de que los nodos se reconectaran."};
+constexpr Text kNoRabbit{
+    "The runs have only Erlang's connections, without RabbitMQ's reaction.",
+    "Las ejecuciones solo incluyen las conexiones de Erlang, sin la reacción de RabbitMQ."};
+constexpr Text kOnlyUntil{
+    "The incident is long, so only the lines until {} were compared (--from).",
+    "El incidente es largo, así que solo se compararon las líneas hasta las {} (--from)."};
+constexpr Text kCutShort{
+    "The search reached its limit, so it may have missed faults that fit.",
+    "La búsqueda alcanzó su límite, así que puede haber pasado por alto fallos que encajan."};
+
+/// A time without a date is the nearest one to `near`.
+std::optional<double> typed_time(const std::string& flag, const std::string& text, double near,
+                                 bool has_dates) {
+  if (text.empty()) return {};
+  const auto stamp = logs::first_timestamp(std::ranges::count(text, ':') == 1 ? text + ":00" : text);
+  if (!stamp) throw BadInput(flag, say(kNotATime, shown(text)), say(kNotATimeHint));
+  const double time = stamp->seconds - stamp->zone.value_or(0);
+  return time + logs::kDay * (stamp->day && has_dates ? *stamp->day : std::round((near - time) / logs::kDay));
+}
+
+logs::ClockOffsets given_clocks(const ReplayRequest& request, const logs::Logs& logs) {
+  logs::ClockOffsets offsets;
+  for (const auto& [name, ahead] : request.clocks) {
+    std::string known;
+    std::optional<NodeId> found;
+    for (std::uint32_t n = 0; n < logs.nodes.size(); ++n) {
+      if (!logs.nodes[n].has_log) continue;
+      known += (known.empty() ? "" : ", ") + printable(logs.nodes[n].name);
+      if (logs.nodes[n].name == name || logs.nodes[n].address == name) found = NodeId{n};
+    }
+    if (!found) throw BadInput("--clock", say(kNoSuchLog, shown(name), known));
+    offsets[*found] = ahead;
+  }
+  return offsets;
+}
+
+class Replayer {
+ public:
+  Replayer(logs::Logs logs, const ReplayRequest& request, Runner& runner)
+      : logs_(std::move(logs)), request_(request), runner_(runner) {}
+
+  Replay run() {
+    if (request_.settings &&
+        request_.settings->product.is_erlang() != config::Product{logs_.family}.is_erlang() &&
+        !logs_.events.empty())
+      throw BadInput("--config", say(kOtherSystem));
+    logs::align_zones(given_clocks(request_, logs_), logs_);
+    // Times without a date lie in the first years after 1970.
+    replay_.has_dates = !logs_.events.empty() && logs_.events.back().time > 3000 * logs::kDay;
+    replay_.is_utc = std::ranges::any_of(logs_.nodes, &logs::LogNode::has_zone);
+    replay_.assumed = logs_.assumed;
+    for (const logs::Event& event : logs_.events) insert(replay_.sources, logs_.files[event.file]);
+    const auto period = choose_period();
+    const auto ended =
+        typed_time("--ended", request_.ended, period.value_or(Period{}).until, replay_.has_dates);
+    if (period && ended && *ended < period->from)
+      throw BadInput("--ended", say(kEndedEarly, logs::clock_text(period->from)));
+    if (period) infer(*period, ended);
+    else if (std::ranges::any_of(logs_.events, [](const logs::Event& e) {
+               return !e.has_time || logs::is_repetitive(e.kind) || e.kind == Kind::quarantines;
+             }))
+      replay_.finding = Finding::too_little;
+    write_timeline();
+    replay_.lines = logs_.lines;
+    replay_.runs = runner_.runs();
+    return std::move(replay_);
+  }
+
+ private:
+  /// Chooses the last incident in which a member was lost, or else the last one. --from chooses the first
+  /// one.
+  std::optional<Period> choose_period() {
+    const double last = logs_.events.empty() ? 0 : logs_.events.back().time;
+    const auto from = typed_time("--from", request_.from, last - logs::kDay / 3, replay_.has_dates);
+    const auto until =
+        typed_time("--until", request_.until, from ? *from + logs::kDay / 2 : last, replay_.has_dates);
+    shown_ = {from.value_or(1), until ? *until + 1 : last + kQuietBetween};
+    std::vector<Period> periods = troubled_periods(events_in(logs_.events, shown_));
+    if (periods.empty()) return {};
+    const auto chosen = from ? periods.begin() : std::ranges::max_element(periods, {}, [&](const Period& p) {
+      const std::vector<logs::Event> events = events_in(logs_.events, p);
+      return std::tuple(!logged_outcome(events, logs_).empty(),
+                        std::ranges::any_of(events,
+                                            [](const logs::Event& e) {
+                                              return e.kind == Kind::unreachable || e.kind == Kind::timeout;
+                                            }),
+                        p.from);
+    });
+    const Period period = *chosen;
+    if (!request_.has_details)
+      shown_ = {std::max(shown_.from, period.from - kQuietBetween),
+                std::min(shown_.until, period.until + kQuietBetween)};
+    replay_.outcome = logged_outcome(events_in(logs_.events, period), logs_);
+    periods.erase(chosen);
+    replay_.others = std::move(periods);
+    return period;
+  }
+
+  Incident incident_for(const Period& period) const {
+    Incident incident = incident_in(logs_, period, request_.nodes);
+    incident.is_excerpt = incident.is_excerpt || request_.is_excerpt;
+    incident.period.until = std::min(incident.period.until, shown_.until);
+    return incident;
+  }
+  Found search_in(const Incident& incident) {
+    return search(incident, models_for(incident, logs_, request_.settings), runner_);
+  }
+
+  void infer(Period period, std::optional<double> ended) {
+    constexpr std::size_t kMostComparedEvents = 2000;
+    const std::vector<logs::Event> events =
+        events_in(logs_.events, {period.from, std::min(period.until, period.from + kLongestIncident)});
+    if (const double until =
+            events.empty() ? period.from : events[std::min(events.size(), kMostComparedEvents) - 1].time;
+        until < period.until) {
+      period.until = until;
+      replay_.assumed.push_back(say(kOnlyUntil, logs::clock_text(until)));
+    }
+    replay_.finding = Finding::too_large;
+    if (events_in(events, period).size() > 2 * kMostComparedEvents) return;
+    Incident& incident = replay_.incident = incident_for(period);
+    if (incident.members.size() > clusters::kMostModelled) return;
+    replay_.finding = Finding::too_little;
+    if (incident.logged.empty() && std::ranges::all_of(incident.seen, [](const Observation& o) {
+          return o.kind == Kind::shuts_down || o.kind == Kind::expels || o.kind == Kind::removes;
+        }))
+      return;
+    Found found = search_in(incident);
+    if (!found.is_plain() && !incident.is_erlang) try_skewed_clocks(period, found);
+    replay_.explanations = explain_ties(found.ties, incident, logs_, runner_);
+    replay_.finding = found.ties.empty()                     ? Finding::nothing_fits
+                      : replay_.explanations.all.size() == 1 ? Finding::fits
+                                                             : Finding::ties;
+    const bool has_harm = incident.is_erlang || !replay_.outcome.empty() || incident.has(Kind::stuck);
+    // If neither a file nor a line shows who downs members, there are no settings to compare with.
+    const bool knows_downing = incident.is_erlang || (request_.settings && !request_.settings->unsupported) ||
+                               incident.has(Kind::decision) || incident.has(Kind::auto_downs) ||
+                               incident.has(Kind::resolver_waits);
+    if (!found.ties.empty() && knows_downing &&
+        (has_harm || std::ranges::any_of(incident.seen, &Observation::is_suspicion)))
+      replay_.what_if = what_if(incident, found.ties, ended, runner_);
+    for (const Fault& fault : found.ties.empty() ? incident.logged : Faults{})
+      replay_.outcome.push_back(say(kLinesState, fault_text(fault, incident.names), spans_text(fault)));
+    add_assumptions(found);
+  }
+
+  /// Keeps corrected clocks if they give a clearly simpler answer.
+  void try_skewed_clocks(const Period& period, Found& found) {
+    logs::ClockOffsets skews = logs::suspected_skews(events_in(logs_.events, period));
+    for (const auto& given : given_clocks(request_, logs_)) skews.erase(given.first);
+    if (skews.empty()) return;
+    logs::shift_clocks(skews, logs_);
+    const auto periods = troubled_periods(
+        events_in(logs_.events, {period.from - kQuietBetween / 2, period.until + kQuietBetween / 2}));
+    Incident incident = incident_for(periods.empty() ? period : periods.front());
+    Found other = search_in(incident);
+    if (other.ties.empty() || other.ties.front().fit.is_loose || other.ties.front().fit.cost > 2 ||
+        (!found.ties.empty() && other.ties.front().cost + 2 > found.ties.front().cost)) {
+      for (auto& skew : skews) skew.second = -skew.second;
+      return logs::shift_clocks(skews, logs_);
+    }
+    for (const auto& [node, ahead] : skews)
+      replay_.assumed.push_back(say(kSkewed, logs_.nodes[node.index()].name, logs::span_text(std::abs(ahead)),
+                                    ahead > 0 ? kFast : kSlow));
+    replay_.incident = std::move(incident);
+    found = std::move(other);
+  }
+
+  void add_assumptions(const Found& found) {
+    const Incident& incident = replay_.incident;
+    std::vector<UserText>& assumed = replay_.assumed;
+    assumed.push_back(say(incident.is_excerpt ? kIsExcerpt : kIsComplete));
+    if (const NodeSet first = incident.present(incident.period.from); !incident.knows_size)
+      assumed.push_back(say(kOnlyNamed, first.size(), logs::nodes_text(first, incident.names)));
+    if (found.is_cut_short) assumed.push_back(say(kCutShort));
+    if (logs_.family == config::Family::rabbitmq) assumed.push_back(say(kNoRabbit));
+    if (found.ties.empty()) return;
+    const Model& model = found.ties.front().model;
+    assumed.insert(assumed.end(), model.assumed.begin(), model.assumed.end());
+    if (incident.is_erlang) assumed.push_back(say(kTickUncertain, logs::span_text(model.slack() - 1)));
+  }
+
+  void write_timeline() {
+    std::erase_if(logs_.events, [&](const logs::Event& e) {
+      return e.has_time && (e.time < shown_.from || e.time > shown_.until);
+    });
+    replay_.timeline = timeline_of(logs_.events, logs_, !request_.has_details);
+    replay_.timeline.insert(replay_.timeline.begin(), replay_.explanations.inferred.begin(),
+                            replay_.explanations.inferred.end());
+    std::ranges::stable_sort(replay_.timeline, {}, &TimelineRow::time);
+  }
+
+  logs::Logs logs_;
+  const ReplayRequest& request_;
+  Runner& runner_;
+  Replay replay_;
+  Period shown_;
+};
+
+}  // namespace
+
+Replay replay(logs::Logs logs, const ReplayRequest& request, Runner& runner) {
+  return Replayer(std::move(logs), request, runner).run();
+}
+
+}  // namespace netsplit::incident

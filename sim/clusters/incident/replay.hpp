@@ -1,0 +1,52 @@
+#pragma once
+// Turns logs into the answer of `replay`: a timeline, the faults that fit it, and the effect of other
+// settings.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/clusters/incident/explanations.hpp"
+#include "sim/clusters/incident/what_if.hpp"
+
+namespace netsplit::incident {
+
+struct ReplayRequest {
+  std::optional<config::Settings> settings{};
+  /// The number of members, or 0.
+  std::size_t nodes = 0;
+  bool is_excerpt = false, has_details = false;
+  /// As the user typed them: "02:10", "2026-03-14 02:10:38". They may be empty.
+  std::string from{}, until{}, ended{};
+  /// Names of nodes, with the seconds by which their clocks are ahead.
+  std::vector<std::pair<std::string, double>> clocks{};
+};
+
+enum class Finding : std::uint8_t { fits, ties, nothing_fits, no_fault, too_little, too_large };
+
+struct Replay {
+  Finding finding = Finding::no_fault;
+  std::vector<TimelineRow> timeline{};
+  bool has_dates = false, is_utc = false;
+  std::vector<UserText> outcome{};
+  Incident incident{};
+  Explanations explanations{};
+  std::vector<WhatIfTable> what_if{};
+  /// The other incidents in the logs.
+  std::vector<Period> others{};
+  std::vector<UserText> assumed{};
+  /// The files that have events.
+  std::vector<std::string> sources{};
+  std::uint64_t lines = 0, runs = 0;
+};
+
+/// Requires logs whose clocks are not aligned yet. Throws BadInput for a wrong time or node in the request.
+Replay replay(logs::Logs logs, const ReplayRequest& request, Runner& runner);
+
+std::string replay_text(const Replay& replay, bool has_details, Language language, bool colour);
+/// docs/reference/replay.md lists the keys.
+Json replay_json(const Replay& replay, Language language);
+
+}  // namespace netsplit::incident

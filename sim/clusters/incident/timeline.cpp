@@ -1,0 +1,125 @@
+#include "sim/clusters/incident/timeline.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "sim/base/say.hpp"
+#include "sim/clusters/logs/event_text.hpp"
+#include "sim/clusters/logs/timestamp.hpp"
+
+namespace netsplit::incident {
+namespace {
+
+constexpr Text kRepeats{"{} (again until {})", "{} (se repite hasta las {})"};
+constexpr Text kWereDowned{"The logs show that {0} {1:was|were} downed.",
+                           "Los registros muestran la baja de {0}."};
+constexpr Text kRemovedEachOther{"The logs show a split brain: {} removed each other.",
+                                 "Los registros muestran un cerebro dividido: {} se expulsaron mutuamente."};
+constexpr Text kRanApart{"The logs show that two sides ran apart and met again.",
+                         "Los registros muestran que dos lados funcionaron por separado y se reencontraron."};
+
+struct EventGroup {
+  logs::Event event;
+  NodeSet writers;
+  std::vector<std::string> places;
+  double last = 0;
+};
+
+std::vector<std::string> names_in(const logs::Logs& logs) {
+  std::vector<std::string> names;
+  names.reserve(logs.nodes.size());
+  for (const logs::LogNode& node : logs.nodes) names.push_back(node.name);
+  return names;
+}
+
+/// Adds each group to the first recent one that it `joins`.
+template <class Joins>
+std::vector<EventGroup> merged(std::vector<EventGroup> groups, Joins joins) {
+  constexpr std::ptrdiff_t kRecent = 100;
+  std::vector<EventGroup> all;
+  for (EventGroup& group : groups) {
+    const auto earlier =
+        std::find_if(all.end() - std::min(std::ssize(all), kRecent), all.end(), [&](const EventGroup& other) {
+          return other.event.kind == group.event.kind && other.event.decision == group.event.decision &&
+                 other.event.seconds == group.event.seconds &&
+                 other.event.is_about_leaver() == group.event.is_about_leaver() && group.event.has_time &&
+                 joins(other, group);
+        });
+    if (earlier == all.end()) {
+      all.push_back(std::move(group));
+      continue;
+    }
+    earlier->writers = set_union(earlier->writers, group.writers);
+    earlier->event.peers = set_union(earlier->event.peers, group.event.peers);
+    earlier->places.insert(earlier->places.end(), group.places.begin(), group.places.end());
+    earlier->last = std::max(earlier->last, group.last);
+  }
+  return all;
+}
+
+}  // namespace
+
+std::string place_of(const logs::Event& event, const logs::Logs& logs) {
+  const auto [first, last] = std::ranges::minmax_element(logs.files);
+  const std::string common(first->begin(), std::ranges::mismatch(*first, *last).in1);
+  return fmt::format("{}:{}", printable(logs.files[event.file].substr(common.rfind('/') + 1)), event.line);
+}
+
+std::vector<TimelineRow> timeline_of(const std::vector<logs::Event>& events, const logs::Logs& logs,
+                                     bool merges) {
+  constexpr double kTogether = 2, kRepeating = 70;  // seconds
+  std::vector<EventGroup> groups;
+  groups.reserve(events.size());
+  for (const logs::Event& event : events)
+    groups.push_back({event, {event.node}, {place_of(event, logs)}, event.time});
+  if (merges) {
+    groups = merged(std::move(groups), [](const EventGroup& a, const EventGroup& b) {
+      const bool repeats = logs::is_repetitive(a.event.kind) && a.event.peers == b.event.peers &&
+                           a.event.records == b.event.records && b.last < a.last + kRepeating;
+      return a.writers == b.writers &&
+             (repeats || (a.event.kind != Kind::decision && b.last <= a.event.time + 1.1));
+    });
+    groups = merged(std::move(groups), [](const EventGroup& a, const EventGroup& b) {
+      return a.event.peers == b.event.peers && a.writers != b.writers &&
+             b.event.time <= a.event.time + kTogether &&
+             (a.event.kind != Kind::stuck || a.event.records == b.event.records);
+    });
+  }
+  const std::vector<std::string> names = names_in(logs);
+  std::vector<TimelineRow> rows;
+  for (EventGroup& group : groups) {
+    UserText text = logs::event_text(group.event, group.writers, names);
+    if (group.last > group.event.time + 2 * kTogether)
+      text = say(kRepeats, text, logs::clock_text(group.last));
+    rows.push_back({group.event.has_time ? std::optional(group.event.time) : std::nullopt,
+                    logs::kind_key(group.event.kind), text, std::move(group.places)});
+  }
+  return rows;
+}
+
+std::vector<UserText> logged_outcome(const std::vector<logs::Event>& events, const logs::Logs& logs) {
+  NodeSet downed, rivals;
+  std::set<std::pair<NodeId, NodeId>> removals;
+  for (const logs::Event& event : events) {
+    if (event.kind == Kind::partitioned || event.kind == Kind::name_conflict) return {say(kRanApart)};
+    if (event.kind == Kind::shuts_down && event.node != kNobody) insert(downed, event.node);
+    // A side that downs all members cannot stop those that it does not reach.
+    if (event.kind == Kind::decision && event.downs_itself && event.node != kNobody)
+      insert(downed, event.node);
+    if (event.kind == Kind::removes || event.kind == Kind::auto_downs ||
+        (event.kind == Kind::decision && (!event.downs_itself || event.decision == Decision::down_reachable)))
+      downed = set_union(downed, event.peers);
+    for (const logs::LoggedMember& member : event.members)
+      if (member.status == MemberStatus::down) insert(downed, member.node);
+    if (event.kind == Kind::starts || event.kind == Kind::welcomed)
+      std::erase_if(removals, [&](const auto& removal) { return removal.second == event.node; });
+    if (event.kind != Kind::removes || event.node == event.peers.front()) continue;
+    removals.emplace(event.node, event.peers.front());
+    if (removals.contains({event.peers.front(), event.node})) rivals = set_union(event.peers, {event.node});
+  }
+  if (!rivals.empty()) return {say(kRemovedEachOther, logs::nodes_text(rivals, names_in(logs)))};
+  if (downed.empty()) return {};
+  return {say(kWereDowned, logs::nodes_text(downed, names_in(logs)), downed.size())};
+}
+
+}  // namespace netsplit::incident

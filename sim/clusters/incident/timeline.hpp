@@ -1,0 +1,32 @@
+#pragma once
+// Merges the events of all logs and the inferred faults into rows.
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/clusters/incident/search.hpp"
+
+namespace netsplit::incident {
+
+struct TimelineRow {
+  /// Nothing for a line without a time.
+  std::optional<double> time;
+  /// The kind of event, or "inferred".
+  std::string_view kind;
+  UserText text;
+  /// "shop-0.log:13". Empty if the row is inferred.
+  std::vector<std::string> places{};
+};
+
+/// Returns a line's place, without the folders that all files share.
+std::string place_of(const logs::Event& event, const logs::Logs& logs);
+
+/// With `merges`, equal events within two seconds share a row, and so do lines that only repeat.
+std::vector<TimelineRow> timeline_of(const std::vector<logs::Event>& events, const logs::Logs& logs,
+                                     bool merges);
+
+/// Returns the downings and the signs of a split brain that the lines state.
+std::vector<UserText> logged_outcome(const std::vector<logs::Event>& events, const logs::Logs& logs);
+
+}  // namespace netsplit::incident

@@ -1,0 +1,151 @@
+#include "sim/clusters/incident/what_if.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+
+#include "sim/clusters/config/changes.hpp"
+#include "sim/clusters/incident/scenario.hpp"
+
+namespace netsplit::incident {
+namespace {
+
+using config::Parameters;
+
+/// Returns the longest span that has an end, in seconds.
+double longest_span(const std::vector<Hypothesis>& ties) {
+  double longest = 0;
+  for (const Hypothesis& one : ties)
+    for (const Fault& fault : one.faults)
+      for (const Span& span : fault.spans)
+        if (span.end && !fault.is_crash()) longest = std::max(longest, *span.end - span.start);
+  return longest;
+}
+
+/// The first ones are those of the incident.
+std::vector<Parameters> settings_to_try(const Incident& incident, const Model& model, double longest) {
+  constexpr double kLongestTimeout = 180, kLongestHeartbeatPause = 15;  // seconds
+  const Parameters& own = model.parameters;
+  std::vector<Parameters> all{own};
+  const auto add = [&](const Parameters& other) {
+    if (std::ranges::count(all, other) == 0) all.push_back(other);
+  };
+  const auto add_longer = [&](const char* parameter, double now, double seconds) {
+    if (seconds > now && seconds <= kLongestTimeout)
+      add(config::with_value(own, parameter, fmt::format("{}s", 5 * std::ceil(seconds / 5))));
+  };
+  if (incident.is_erlang) {
+    for (const double seconds : std::set{2 * model.detection(), 2.5 * longest})
+      add_longer(config::kTickTime, model.detection(), seconds);
+    if (incident.has(Kind::expels) || incident.has(Kind::disconnects))
+      add(config::with_value(own, config::kPreventOverlap, "false"));
+    return all;
+  }
+  // TCP can stay silent for as long again as a cut has lasted.
+  if (own.has_resolver())
+    for (const double seconds : std::set{20.0, 2 * model.patience(), longest, 2 * longest})
+      add_longer(config::kStableAfter, model.patience(), seconds);
+  if (const char* pause = "phi-accrual.acceptable-heartbeat-pause"; longest <= kLongestHeartbeatPause)
+    add_longer(pause, own.seconds(pause, 3), longest);
+  for (const Parameters& reset : config::single_resets(own, incident.members.size()))
+    if (reset.of_strategy != own.of_strategy) add(reset);
+  if (own.has_resolver() && std::ranges::count(incident.seen, Decision::down_all, &Observation::decision) > 0)
+    add(config::with_value(own, "split-brain.down-all-when-unstable", "off"));
+  for (const char* strategy : {"keep-majority", "lease-majority"}) add(config::with_strategy(own, strategy));
+  if (incident.oldest) add(config::with_strategy(own, "keep-oldest"));
+  return all;
+}
+
+Ending ending_of(const Run& run, std::size_t members) {
+  std::set<std::pair<NodeId, NodeId>> lost;
+  for (const Observation& event : run.events) {
+    if (event.kind == Kind::shuts_down) lost.emplace(event.node, kNobody);
+    if (event.kind == Kind::removes) lost.emplace(event.peer, kNobody);
+    if (event.kind == Kind::timeout || event.kind == Kind::closed)
+      lost.insert(std::minmax(event.node, event.peer));
+  }
+  if (run.failed.empty()) return {.lost = lost.size()};
+  if (run.failed[0]) return {.has_two_clusters = true};
+  return {false, run.failed[1], run.failed[2] ? members : lost.size()};
+}
+
+WhatIf try_settings(const Parameters& parameters, const Incident& incident,
+                    const std::vector<Hypothesis>& ties, bool varies_end, Runner& runner) {
+  const std::size_t runs = incident.members.size() <= 12 ? std::clamp<std::size_t>(ties.size(), 10, 20) : 4;
+  const config::Product product{incident.is_erlang ? config::Family::erlang : config::Family::pekko};
+  WhatIf row{config::changes_text(parameters, {product, ties.front().model.parameters}), {}};
+  for (std::size_t r = 0; r < runs; ++r) {
+    const Hypothesis& one = ties[r % ties.size()];
+    Model model = one.model;
+    model.parameters = parameters;
+    if (!incident.is_classic) model.parameters.values.emplace(kQuarantineNotice, "true");
+    // Advice must not depend on a retransmission that falls right after the end of a cut.
+    Faults faults = one.faults;
+    for (Fault& fault : faults)
+      if (varies_end && fault.is_cut() && fault.spans.back().end)
+        *fault.spans.back().end += static_cast<double>(r % 3);
+    const ScenarioWriter writer(incident, model, faults);
+    Json scenario = writer.scenario(one.seed + r / ties.size(), 2 * (model.detection() + model.patience()));
+    if (!incident.is_erlang)
+      scenario.add("expect",
+                   Json::array({Json{{"finally", "not two-clusters"}}, Json{{"finally", "not blocked"}},
+                                Json{{"finally", "not nobody-serves"}}}));
+    if (const auto run = runner.run(scenario, writer.zero()))
+      ++row.endings[ending_of(*run, incident.members.size())];
+  }
+  return row;
+}
+
+/// A fault must have lasted until the last line that it caused.
+double earliest_end(const Incident& incident) {
+  double last = incident.period.from;
+  for (const Observation& o : incident.seen)
+    if (o.is_suspicion() || o.kind == Kind::decision || o.kind == Kind::auto_downs) last = o.time;
+  return std::ceil(last) + 1;
+}
+
+}  // namespace
+
+std::vector<WhatIfTable> what_if(const Incident& incident, const std::vector<Hypothesis>& ties,
+                                 std::optional<double> ended, Runner& runner) {
+  using Condition = WhatIfTable::Condition;
+  // With other settings, a member that was not downed would not have been restarted or replaced.
+  Incident bare = incident;
+  const auto downing = std::ranges::find_if(incident.seen, [](const Observation& o) {
+    return o.kind == Kind::decision || o.kind == Kind::auto_downs;
+  });
+  std::erase_if(bare.events, [&](const logs::Event& e) {
+    return e.kind == Kind::downs || (downing != incident.seen.end() && e.time > downing->time);
+  });
+  const auto is_guessed = [](const Fault& fault) {
+    return fault.spans.back().is_end_guessed && !fault.is_crash();
+  };
+  const auto is_open = [&](const Fault& fault) { return fault.has_open_end() || is_guessed(fault); };
+  const auto guessed = std::ranges::find_if(ties.front().faults, is_guessed);
+  const double end = ended.value_or(guessed != ties.front().faults.end() ? *guessed->spans.back().end
+                                                                         : earliest_end(incident));
+  std::vector<Hypothesis> healed, lasting;
+  for (Hypothesis one : ties) {
+    if (std::ranges::none_of(one.faults, is_guessed)) lasting.push_back(one);
+    if (std::ranges::none_of(one.faults, is_open)) continue;
+    for (Fault& fault : one.faults)
+      if (is_open(fault)) fault.spans.back().end = std::max(end, fault.spans.back().start + 1);
+    healed.push_back(std::move(one));
+  }
+  bare.period.until = std::clamp(end, bare.period.until, bare.period.until + kLongestIncident);
+  std::vector<WhatIfTable> tables;
+  if (!healed.empty()) tables.push_back({Condition::ended, end});
+  if (healed.empty() || (!ended && !lasting.empty()))
+    tables.push_back({healed.empty() ? Condition::none : Condition::lasted});
+  for (const Parameters& parameters :
+       settings_to_try(incident, ties.front().model, longest_span(healed.empty() ? ties : healed)))
+    for (WhatIfTable& table : tables)
+      table.rows.push_back(try_settings(parameters, bare,
+                                        table.condition == Condition::ended ? healed : lasting,
+                                        table.condition == Condition::ended && !incident.is_erlang, runner));
+  return tables;
+}
+
+}  // namespace netsplit::incident

@@ -1,0 +1,43 @@
+#pragma once
+// Repeats an incident with other settings.
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/clusters/incident/search.hpp"
+
+namespace netsplit::incident {
+
+struct Ending {
+  /// At the end. A downed member may need a few seconds to hear of it.
+  bool has_two_clusters = false;
+  /// A member is still unreachable at the end.
+  bool is_undecided = false;
+  /// The members that were downed. For Erlang: the connections that were lost.
+  std::size_t lost = 0;
+  friend auto operator<=>(const Ending&, const Ending&) = default;
+};
+
+struct WhatIf {
+  /// The change. Empty for the settings of the incident.
+  std::string change;
+  /// The number of runs for each ending.
+  std::map<Ending, std::size_t> endings;
+};
+
+/// The answers under one assumption about the faults whose end is unknown.
+struct WhatIfTable {
+  enum class Condition : std::uint8_t { none, lasted, ended };
+  Condition condition = Condition::none;
+  double ended = 0;
+  std::vector<WhatIf> rows{};
+};
+
+/// Runs all ties. Returns two tables if the end of a fault is unknown, and `ended` does not give it.
+std::vector<WhatIfTable> what_if(const Incident& incident, const std::vector<Hypothesis>& ties,
+                                 std::optional<double> ended, Runner& runner);
+
+}  // namespace netsplit::incident

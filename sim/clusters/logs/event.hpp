@@ -1,0 +1,142 @@
+#pragma once
+// The events that clusters write into their logs. An event keeps no text of its line.
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/base/node_set.hpp"
+#include "sim/base/text.hpp"
+#include "sim/clusters/config/product.hpp"
+#include "sim/protocols/split_brain/decision.hpp"
+
+namespace netsplit::logs {
+
+/// event_text.cpp has the sentence for each kind.
+enum class Kind : std::uint8_t {
+  // Akka, Pekko and Akka.NET
+  unreachable,
+  exiting_unreachable,
+  reachable,
+  delayed,
+  near_miss,
+  ignores_gossip,
+  resolver_starts,
+  resolver_waits,
+  resolver_restarts,
+  resolver_rests,
+  decision,
+  instability,
+  lease_won,
+  lease_lost,
+  auto_downs,
+  downs,
+  removes,
+  removes_leaver,
+  stuck,
+  shuts_down,
+  starts,
+  founds,
+  welcomed,
+  joining,
+  weakly_up,
+  up,
+  new_incarnation,
+  leaving,
+  exiting,
+  exits,
+  terminates,
+  quarantines,
+  quarantined,
+  link_fails,
+  refused,
+  singleton_starts,
+  singleton_stops,
+  // Erlang and RabbitMQ
+  timeout,
+  closed,
+  node_down,
+  node_up,
+  expels,
+  disconnects,
+  name_conflict,
+  partitioned,
+  partial_partition,
+  minority,
+  autoheal,
+};
+
+constexpr bool is_erlang(Kind kind) { return kind >= Kind::timeout; }
+/// Such a line repeats for as long as its cause lasts.
+constexpr bool is_repetitive(Kind kind) {
+  return kind == Kind::ignores_gossip || kind == Kind::link_fails || kind == Kind::refused ||
+         kind == Kind::stuck || kind == Kind::near_miss;
+}
+
+struct LoggedMember {
+  NodeId node;
+  MemberStatus status = MemberStatus::up;
+  /// Akka.NET logs it. Smaller is older, and 0 is unknown.
+  std::uint32_t up_number = 0;
+};
+
+struct Event {
+  Kind kind = Kind::unreachable;
+  /// Seconds since 1970, or since some midnight if no log has a date.
+  double time = 0;
+  /// The writer, or kNobody if the log does not show it.
+  NodeId node = kNobody;
+  /// The nodes that it is about.
+  NodeSet peers{};
+  /// delayed, near_miss: the gap. resolver_starts, resolver_waits: stable-after. Unit: seconds.
+  double seconds = 0;
+  std::optional<Decision> decision{};
+  bool downs_itself = false, has_time = true;
+  /// The writer's view: the members, their number, and each observer with a node that it cannot reach.
+  std::vector<LoggedMember> members{};
+  std::uint32_t member_count = 0;
+  std::vector<std::pair<NodeId, NodeId>> records{};
+  /// The settings that the line shows, by their parameters.
+  std::map<std::string, std::string> settings{};
+  /// Position in Logs::files, and the line from 1.
+  std::uint32_t file = 0;
+  std::uint64_t line = 0;
+
+  bool is_about_leaver() const {
+    return kind == Kind::unreachable && members.size() == 1 &&
+           members.front().status == MemberStatus::leaving;
+  }
+  /// The time at which its cause began at the latest.
+  double onset() const { return kind == Kind::delayed ? time - seconds : time; }
+};
+
+struct LogNode {
+  /// "host:port" or "name@host". Empty if no line has it.
+  std::string address;
+  /// The shortest part that tells it from the others.
+  std::string name{};
+  bool has_log = false, has_date = false, has_zone = false;
+  /// The seconds in which it wrote any line, ascending and by its own clock.
+  std::deque<std::uint32_t> active{};
+  /// Seconds by which its clock is ahead. The times of its events are already corrected.
+  double ahead = 0;
+};
+
+struct Logs {
+  std::vector<std::string> files;
+  /// By NodeId.
+  std::vector<LogNode> nodes;
+  /// In the order of time.
+  std::vector<Event> events;
+  config::Family family = config::Family::akka;
+  /// Addresses begin with akka.tcp. Such versions may not log a delayed heartbeat.
+  bool is_classic = false;
+  std::uint64_t lines = 0;
+  std::vector<UserText> assumed;
+};
+
+}  // namespace netsplit::logs

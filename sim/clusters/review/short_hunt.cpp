@@ -1,0 +1,158 @@
+#include "sim/clusters/review/short_hunt.hpp"
+
+#include <algorithm>
+
+#include "sim/base/say.hpp"
+#include "sim/hunt/search.hpp"
+#include "sim/hunt/vary.hpp"
+
+namespace netsplit::review {
+namespace {
+
+constexpr Text kHunted{"{0} {0:cut|cuts} that the hunt found",
+                       "{0} {0:corte hallado|cortes hallados} en la búsqueda"};
+constexpr Text kHuntedHarm{"two clusters", "dos clústeres"};
+constexpr std::uint64_t kConfirmingSeeds = 20;
+
+/// Returns the cuts with `extra` more time after each of the moments. Requires that no gap becomes negative.
+hunt::Candidate stretched(hunt::Candidate cuts, const std::vector<Duration>& moments, Duration extra) {
+  const auto moved = [&](Duration time) {
+    return time + extra * std::ranges::count_if(moments, [&](Duration moment) { return moment < time; });
+  };
+  for (Json& step : cuts.tree["timeline"].items())
+    if (const auto at = hunt::time_in(step, "at"), lasts = hunt::time_in(step, "for"); at && lasts)
+      step.add("at", hunt::text_of_time(moved(*at)))
+          .add("for", hunt::text_of_time(moved(*at + *lasts) - moved(*at)));
+  cuts.tree.add("length", hunt::text_of_time(moved(*hunt::time_in(cuts.tree, "length"))));
+  return cuts;
+}
+
+/// Returns the cuts, and the same cuts in the rhythm of a stable-after that is longer by `extra`.
+std::vector<hunt::Candidate> retimings(const hunt::Candidate& cuts, Duration extra) {
+  std::vector<Duration> moments;
+  for (const Json& step : cuts.tree.find("timeline")->items())
+    if (const auto at = hunt::time_in(step, "at"), lasts = hunt::time_in(step, "for"); at && lasts)
+      moments = set_union(moments, {*at, *at + *lasts});
+  std::vector<std::vector<Duration>> choices{{}};
+  for (std::size_t m = 0; m + 1 < moments.size() && extra != Duration{0}; ++m)
+    for (std::size_t c = choices.size(); c-- > 0 && moments[m + 1] + extra > moments[m];)
+      choices.push_back(set_union(choices[c], {moments[m]}));
+  std::vector<hunt::Candidate> all;
+  all.reserve(choices.size());
+  for (const std::vector<Duration>& choice : choices) all.push_back(stretched(cuts, choice, extra));
+  return all;
+}
+
+class ShortHunt {
+ public:
+  ShortHunt(const advice::Campaign& campaign, const Registry& registry, const ReviewOptions& options,
+            Review& review)
+      : registry_(registry),
+        options_(options),
+        review_(review),
+        trials_("cluster", registry, {}),
+        runs_(std::clamp<std::uint64_t>(25'000 / (campaign.cluster.size() * campaign.cluster.size()), 20,
+                                        1000)) {
+    advice::ClusterRequest request = campaign.request;
+    std::erase_if(request.flags, [](const auto& flag) { return flag.first == "faults"; });
+    batch::Plan plan;
+    advice::add_former_plan(advice::campaign_for(request, campaign.cluster, {"crash"}), {}, plan);
+    path_ = plan.scenarios.front().path;
+    tree_ = json_or_text(plan.scenarios.front().text);
+    tree_["timeline"].items().pop_back();
+  }
+
+  /// Returns the first failing scenario, without the cuts that it does not need.
+  std::optional<hunt::Candidate> find(const config::Parameters& parameters) {
+    const hunt::Quarry quarry = quarry_for(parameters);
+    const hunt::Variation variation(quarry, trials_.blueprint({quarry.tree, 1}), {hunt::Kind::split});
+    const auto go_on = [&](const hunt::Tally& tally) {
+      options_.progress(review_.runs + review_.hunted + tally.runs);
+      return true;
+    };
+    const auto number = hunt::search([&](std::uint64_t n) { return variation.draw(n); }, trials_,
+                                     {1, runs_, options_.jobs, go_on})
+                            .found;
+    review_.hunted += number.value_or(runs_);
+    if (!number) return {};
+    hunt::Candidate found = variation.draw(*number);
+    for (std::size_t step = found.tree["timeline"].items().size(); step-- > tree_["timeline"].items().size();)
+      if (hunt::Candidate fewer{hunt::without_step(found.tree, step), found.seed};
+          trials_.run(fewer).broken())
+        found = std::move(fewer);
+    return found;
+  }
+
+  /// Returns the share of seeds in which these cuts leave two clusters.
+  double share(hunt::Candidate cuts, const config::Parameters& parameters) const {
+    cuts.tree["nodes"] = *quarry_for(parameters).tree.find("nodes");
+    double broken = 0;
+    for (std::uint64_t n = 0; n < kConfirmingSeeds; ++n, ++cuts.seed)
+      broken += trials_.run(cuts).broken() ? 1 : 0;
+    return broken / kConfirmingSeeds;
+  }
+
+  const std::string& path() const { return path_; }
+
+ private:
+  hunt::Quarry quarry_for(const config::Parameters& parameters) const {
+    using std::chrono::seconds;
+    // The cuts begin when the cluster has formed, and can outlast two decisions.
+    const Duration earliest = seconds{35} + seconds{5} * std::ssize(tree_.find("timeline")->items());
+    const Duration latest =
+        earliest + seconds{20 + 3 * static_cast<std::int64_t>(parameters.seconds(config::kStableAfter, 20))};
+    Json tree = tree_;
+    tree.add("length", config::time_value(latest + seconds{10}));
+    Problems problems;
+    auto quarry = hunt::read_quarry(tree, path_, "1", {.sets = parameters.sets("")}, registry_, {}, problems);
+    if (!quarry) throw BadInput(std::move(problems));
+    quarry->bounds.earliest = earliest;
+    quarry->bounds.latest = latest;
+    return std::move(*quarry);
+  }
+
+  const Registry& registry_;
+  const ReviewOptions& options_;
+  Review& review_;
+  hunt::Trials trials_;
+  std::uint64_t runs_;
+  std::string path_;
+  Json tree_;
+};
+
+}  // namespace
+
+void add_hunt(const advice::Campaign& campaign, const config::Parameters& defaults,
+              const std::vector<config::Parameters>& remedies, const Registry& registry,
+              const ReviewOptions& options, Review& review) {
+  const config::Parameters& own = review.settings.parameters;
+  ShortHunt search(campaign, registry, options, review);
+  auto cuts = search.find(own);
+  if (!cuts) return;
+  Risk risk{"hunt", say(kHunted, hunt::fault_count(cuts->tree)), say(kHuntedHarm), search.share(*cuts, own)};
+  // Another timeout may only move the bad moment, so settings also get retimed cuts and a hunt of their own.
+  const auto withstands = [&](const config::Parameters& other) {
+    const std::chrono::duration<double> extra{other.seconds(config::kStableAfter, 20) -
+                                              own.seconds(config::kStableAfter, 20)};
+    return std::ranges::all_of(retimings(*cuts, std::chrono::round<std::chrono::milliseconds>(extra)),
+                               [&](const hunt::Candidate& one) { return search.share(one, other) == 0; }) &&
+           !search.find(other);
+  };
+  risk.is_unsafe = withstands(defaults);
+  risk.is_usual = !risk.is_unsafe;
+  if (const auto remedy = std::ranges::find_if(remedies, withstands); remedy != remedies.end())
+    risk.remedy = *remedy;
+  risk.scenario = search.path();
+  risk.overrides = {cuts->seed, own.sets(""), ""};
+  risk.overrides.sets.insert(
+      risk.overrides.sets.end(),
+      {"/name=hunt", "/about=" + risk.title.en, "/length=" + cuts->tree["length"].text(),
+       "/timeline=" + to_json_text(cuts->tree["timeline"])});
+  if (risk.is_unsafe) {
+    review.finding = Finding::two_clusters;
+    if (!review.fix || !withstands(*review.fix)) review.fix = risk.remedy;
+  }
+  review.risks.insert(review.risks.begin(), std::move(risk));
+}
+
+}  // namespace netsplit::review

@@ -1,0 +1,74 @@
+#pragma once
+// The points of a class, with their reasons. Each verdict comes from a new run, never from a student's file.
+
+#include "sim/grading/crew.hpp"
+#include "sim/grading/submissions.hpp"
+
+namespace netsplit::grading {
+
+/// One student's result in one item.
+struct Mark {
+  enum class State : std::uint8_t { marked, unanswered, unmarked };
+  /// The share of the item's points. Range [0, 1].
+  double share = 0;
+  UserText reason{};
+  State state = State::marked;
+  /// What the teacher should look at. Usually empty.
+  UserText remark{};
+  /// For a puzzle: the words after `netsplit run` that repeat the marked run.
+  std::string run{};
+};
+
+struct Marks {
+  /// The predictions of a lesson, its exercise, or one of the three parts of its mystery.
+  struct Item {
+    std::size_t lesson = 0;
+    UserText title;
+    double points = 1;
+    bool is_exercise = true;
+  };
+  struct Student {
+    /// The position in the key, from 1.
+    std::size_t number = 0;
+    Person person;
+    /// One for each item.
+    std::vector<Mark> marks{};
+    std::vector<UserText> remarks{};
+    double points = 0;
+
+    /// The student has handed something in, and all of it is marked.
+    bool has_grade() const;
+  };
+  std::string name;
+  std::vector<Item> items{};
+  std::vector<Student> students{};
+  /// Those that concern no single student.
+  std::vector<UserText> remarks{};
+
+  double most_points() const;
+};
+
+struct ProgramRules {
+  enum class Mode : std::uint8_t { skip, sandbox, unconfined };
+  Mode mode = Mode::skip;
+  /// Folders that a program must not see, even if they are below /usr.
+  std::vector<std::string> secrets{};
+  /// A clock for the time limit. Unit: seconds.
+  std::function<double()> clock{};
+};
+
+/// Marks all students, or only the one at that position. Throws BadInput if the course no longer fits, or if
+/// no program can start.
+Marks mark_class(const Key& key, const course::Course& course, const Submissions& submissions,
+                 const ProgramRules& rules, const Crew& crew, std::optional<std::size_t> only = {});
+
+// program_marks.cpp
+
+/// Starts a shipped program with that extension. Throws BadInput if it fails, because no student is to blame
+/// for that.
+void check_interpreter(const std::string& extension, const ProgramRules& rules);
+/// An expectation earns its points if it holds with each of several seeds, from the run's seed on.
+Mark mark_program(const course::Exercise& exercise, const course::GivenAnswer& program,
+                  const ProgramRules& rules);
+
+}  // namespace netsplit::grading

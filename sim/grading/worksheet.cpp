@@ -1,0 +1,96 @@
+#include "sim/grading/worksheet.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+#include "sim/base/say.hpp"
+#include "sim/course/markup.hpp"
+#include "sim/scenario/problem.hpp"
+
+namespace netsplit::grading {
+namespace {
+
+constexpr Text kNoWorksheet{
+    "this table lacks a column Identifier, Grade or Maximum grade",
+    "a esta tabla le falta la columna Identificador, Calificación o Calificación máxima"};
+constexpr Text kWorksheetHint{
+    "give the assignment a grade in points, and download its grading worksheet in English or Spanish",
+    "califique la tarea por puntuación y descargue su hoja de calificaciones en español o en inglés"};
+constexpr Text kNoMaximum{"row {} has no maximum grade", "la fila {} no tiene calificación máxima"};
+
+std::optional<double> decimal_in(const std::string& cell) {
+  std::string text = course::plain_cell(cell);
+  std::ranges::replace(text, ',', '.');
+  double number = 0;
+  const char* const last = text.data() + text.size();
+  const auto [end, error] = std::from_chars(text.data(), last, number);
+  return error == std::errc{} && end == last ? std::optional(number) : std::nullopt;
+}
+
+}  // namespace
+
+Worksheet::Worksheet(const std::string& file) {
+  const ClassTable table(file);
+  const auto grade = table.column({"grade", "calificacion"}),
+             maximum = table.column({"maximum-grade", "calificacion-maxima"});
+  if (!grade || !maximum || !table.identifier_column())
+    throw BadInput(printable(file), say(kNoWorksheet), say(kWorksheetHint));
+  rows_ = table.rows();
+  grade_ = *grade;
+  feedback_ = table.column({"feedback-comments", "comentarios-de-retroalimentacion"});
+  status_ = table.column({"status", "estado"});
+  for (std::size_t row = 1; row < rows_.size(); ++row) {
+    const auto number = decimal_in(rows_[row][*maximum]);
+    if (!number) throw BadInput(printable(file), say(kNoMaximum, row + 1), say(kWorksheetHint));
+    maxima_.push_back(*number);
+    people_.push_back(table.person_in(rows_[row]));
+  }
+}
+
+std::vector<std::optional<std::size_t>> Worksheet::rows_of(std::vector<Person> students) const {
+  const course::Roster listed(people_);
+  // The class list may have been the worksheet of another assignment, which has other numbers.
+  if (std::ranges::none_of(
+          students, [&](const Person& one) { return listed.with_number(one.participant).has_value(); }))
+    for (Person& one : students) one.participant.clear();
+  const course::Roster assigned(students);
+  std::vector<std::optional<std::size_t>> rows(students.size());
+  for (std::size_t i = 0; i < students.size(); ++i)
+    if (const auto row = listed.find(students[i], course::Likeness::rotated);
+        row && assigned.find(people_[*row], course::Likeness::rotated) == i)
+      rows[i] = row;
+  return rows;
+}
+
+std::string Worksheet::late_status(std::size_t person) const {
+  // The worksheet has no column for it.
+  constexpr std::string_view kLate[] = {"late", "tarde", "despues", "retraso"};
+  const std::string status = status_ ? rows_[person + 1][*status_] : "";
+  const std::vector<std::string> words = course::name_words(status);
+  return std::ranges::find_first_of(words, kLate) == words.end() ? "" : status;
+}
+
+bool Worksheet::fill(std::size_t person, double share, const std::vector<std::string>& feedback) {
+  course::Cells& row = rows_[person + 1];
+  // Moodle reads a decimal point in every language, and reads a comment as HTML.
+  const std::string grade = fmt::format("{:.2f}", share * maxima_[person]);
+  if (!course::plain_cell(row[grade_]).empty()) return decimal_in(row[grade_]) == decimal_in(grade);
+  row[grade_] = grade;
+  if (feedback_ && course::plain_cell(row[*feedback_]).empty())
+    for (const std::string& line : feedback) row[*feedback_] += "<p>" + course::html_escaped(line) + "</p>";
+  return true;
+}
+
+std::string Worksheet::text() const {
+  std::string text = course::kByteOrderMark;
+  // Moodle's own cells stay as they are. Its "-" for a missing date must not get an apostrophe.
+  for (const course::Cells& row : rows_)
+    for (const std::string& cell : row) {
+      text += '"';
+      for (const char c : cell) text.append(c == '"' ? 2 : 1, c);
+      text += &cell == &row.back() ? "\"\r\n" : "\",";
+    }
+  return text;
+}
+
+}  // namespace netsplit::grading

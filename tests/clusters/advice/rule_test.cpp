@@ -1,0 +1,110 @@
+// The rule, applied to outcomes that the test makes up.
+
+#include "sim/clusters/advice/rule.hpp"
+
+#include <algorithm>
+
+#include "sim/base/random.hpp"
+#include "tests/support/catch.hpp"
+
+namespace netsplit::advice::rule_test {
+
+/// Twelve crashes a year, a quarter of them of the oldest member, and two pauses.
+Study small_study() {
+  Study study;
+  study.longest_pause = std::chrono::seconds{20};
+  study.faults = {{"crash", {}, FaultKind::crash, 12, true}, {"pause", {}, FaultKind::pause, 2}};
+  study.trials = {{0, "", 0.25, 4, 1, true}, {0, "", 0.75, 4, 1, false}, {1, "", 1, 4, 1, true}};
+  return study;
+}
+
+Outcome crash(double outage) { return {.ending = Ending::some_left, .outage = outage, .failover = outage}; }
+Outcome paused(double seconds, Ending ending) { return {.ending = ending, .lasted = seconds}; }
+
+Assessment row(const char* name, std::size_t changes, const std::vector<Outcome>& crashes,
+               const std::vector<Outcome>& pauses = {paused(10, Ending::all_stay)}) {
+  Candidate candidate;
+  candidate.label = candidate.strategy = name;
+  candidate.changes = changes;
+  return assess(candidate, {crashes, {crash(0)}, pauses}, small_study());
+}
+
+Advice judged(const std::vector<Assessment>& rows, bool has_partition = true) {
+  Advice advice{.study = small_study(), .rows = rows, .has_crash = true, .has_partition = has_partition};
+  apply_rule(advice);
+  return advice;
+}
+
+std::string winner(const std::vector<Assessment>& rows) {
+  const Advice advice = judged(rows);
+  return advice.is_recommended() ? advice.rows[advice.focus].candidate.label : "";
+}
+
+TEST_CASE("the cost is the rate times the mean outage, weighted by placement") {
+  const Assessment one = row("a", 0, {crash(30), crash(50)});
+  CHECK(one.minutes_a_year == 2);  // three crashes of 40 s
+  CHECK(one.failover == 50);
+}
+
+TEST_CASE("a split brain rejects a setting, unless a pause beyond the limit caused it") {
+  const auto fast = [](double pause) {
+    return row("fast", 1, {crash(20)}, {paused(pause, Ending::two_singletons)});
+  };
+  CHECK(winner({fast(30), row("usual", 0, {crash(45)})}) == "usual");
+  CHECK(winner({fast(31), row("usual", 0, {crash(45)})}) == "fast");
+  CHECK(judged({fast(30)}).finding == Finding::unsafe);
+}
+
+TEST_CASE("a full stop after one crash rejects a setting, however cheap it is") {
+  const Assessment stops = row("stops", 0, {{.ending = Ending::all_stop, .has_stopped = true, .outage = 1}});
+  CHECK(winner({stops, row("slow", 2, {crash(500)})}) == "slow");
+  CHECK(judged({stops}).finding == Finding::single_point);
+  CHECK(stops.stops_a_year == 3);
+}
+
+TEST_CASE("a default gives way only to a gain of more than 10 % that is beyond chance") {
+  const Assessment usual = row("usual", 0, {crash(100), crash(100)});
+  CHECK(winner({usual, row("other", 1, {crash(91), crash(91)})}) == "usual");
+  CHECK(winner({usual, row("other", 1, {crash(89), crash(89)})}) == "other");
+  CHECK(winner({usual, row("other", 1, {crash(20), crash(120)})}) == "usual");
+}
+
+TEST_CASE("nothing is recommended that the system lacks, or that has not been run") {
+  Assessment old = row("old", 0, {crash(1)});
+  old.candidate.availability = Availability::historical;
+  const Assessment usual = row("usual", 0, {crash(45)});
+  CHECK(winner({old, usual}) == "usual");
+  CHECK(judged({old}).finding == Finding::unavailable);
+  CHECK(judged({old, usual}, false).finding == Finding::untested);
+  CHECK(judged({usual, row("waiting", 1, {})}).finding == Finding::incomplete);
+}
+
+TEST_CASE("a member survives the pauses below the shortest one that cost a member") {
+  const Assessment one =
+      row("a", 0, {crash(1)},
+          {paused(24, Ending::all_stay), paused(21, Ending::all_stay), paused(23, Ending::some_left)});
+  CHECK(one.pause_survived == 21);
+}
+
+TEST_CASE("two settings that are equally costly in different faults each win half of the varied rates") {
+  const Advice advice =
+      judged({row("a", 0, {crash(40)}), row("b", 0, {crash(0)}, {{.outage = 60, .lasted = 1}})});
+  CHECK(advice.wins[0] > 0.45);
+  CHECK(advice.wins[1] > 0.45);
+}
+
+TEST_CASE("the order of the candidates never changes the advice") {
+  Stream random(7);
+  for (int round = 0; round < 20; ++round) {
+    std::vector<Assessment> rows;
+    for (const char* name : {"a", "b", "c", "d"}) {
+      const double outage = 40 + 3 * static_cast<double>(random.below(4));
+      rows.push_back(row(name, random.below(2), {crash(outage)}));
+    }
+    const std::string first = winner(rows);
+    std::ranges::reverse(rows);
+    CHECK(winner(rows) == first);
+  }
+}
+
+}  // namespace netsplit::advice::rule_test
