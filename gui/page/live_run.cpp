@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <chrono>
 #include <exception>
 #include <filesystem>
@@ -21,6 +20,7 @@
 #include "gui/page/replay_json.hpp"
 #include "gui/page/replay_page.hpp"
 #include "sim/base/pace.hpp"
+#include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/hunt/edit/node_text.hpp"
 #include "sim/run/replay_line.hpp"
@@ -76,11 +76,8 @@ Overrides overrides_in(const Json& question) {
   overrides.variant = text_in(question, "variant");
   // As a text: JavaScript's numbers end at 2^53.
   if (const std::string seed = text_in(question, "seed"); !seed.empty()) {
-    std::uint64_t number = 0;
-    const char* const last = seed.data() + seed.size();
-    const auto [end, error] = std::from_chars(seed.data(), last, number);
-    if (error != std::errc{} || end != last) throw BadInput("seed", say(kSeedIsNumber, shown(seed)));
-    overrides.seed = number;
+    overrides.seed = parse_number<std::uint64_t>(seed);
+    if (!overrides.seed) throw BadInput("seed", say(kSeedIsNumber, shown(seed)));
   }
   if (const Json* sets = question.find("sets"); sets != nullptr && sets->is_array())
     for (const Json& set : sets->items()) overrides.sets.push_back(set.text());

@@ -1,9 +1,10 @@
 #include "sim/base/characters.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include <fmt/format.h>
+
+#include "sim/base/parse_number.hpp"
 
 namespace netsplit {
 namespace {
@@ -61,11 +62,9 @@ std::string path_of_text(std::string_view text) {
   std::string path;
   path.reserve(text.size());
   while (!text.empty()) {
-    unsigned byte = 0;
-    const char* const end = text.data() + std::min(text.size(), kEscape);
-    const bool is_escape = text.starts_with("\\x") && text.size() >= kEscape &&
-                           std::from_chars(text.data() + 2, end, byte, 16).ptr == end &&
-                           (byte >= 0x80 || byte == '\\');
+    const bool has_prefix = text.starts_with("\\x") && text.size() >= kEscape;
+    const unsigned byte = has_prefix ? parse_number<unsigned>(text.substr(2, 2), 16).value_or(0) : 0;
+    const bool is_escape = byte >= 0x80 || byte == '\\';
     path += is_escape ? static_cast<char>(byte) : text.front();
     text.remove_prefix(is_escape ? kEscape : 1);
   }

@@ -1,11 +1,11 @@
 #include "sim/base/display.hpp"
 
 #include <array>
-#include <charconv>
 
 #include <fmt/format.h>
 
 #include "sim/base/invariant.hpp"
+#include "sim/base/parse_number.hpp"
 
 namespace netsplit {
 namespace {
@@ -221,9 +221,8 @@ std::string number_text(double value, int digits, Language language) {
     if (c != '.') mantissa += c;
   }
   while (mantissa.size() > 1 && mantissa.back() == '0') mantissa.pop_back();
-  int exponent = 0;
   const std::size_t first = scientific[e + 1] == '+' ? e + 2 : e + 1;
-  std::from_chars(scientific.data() + first, scientific.data() + scientific.size(), exponent);
+  const int exponent = parse_number<int>(scientific.substr(first)).value_or(0);
 
   const auto with_point = [&](std::string_view whole, std::string_view fraction) {
     std::string text = sign + group_digits(whole);

@@ -4,10 +4,10 @@
 
 #include <algorithm>
 #include <cctype>
-#include <charconv>
 #include <system_error>
 
 #include "sim/base/characters.hpp"
+#include "sim/base/parse_number.hpp"
 
 namespace netsplit {
 
@@ -100,9 +100,7 @@ std::string latex_escaped(std::string_view text) {
 }
 
 std::string csv_field(std::string_view text) {
-  double number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  const bool is_number = error == std::errc{} && end == text.data() + text.size();
+  const bool is_number = parse_number<double>(text).has_value();
   const bool is_formula =
       !text.empty() && std::string_view("=+-@\t\r").find(text[0]) != std::string_view::npos;
   std::string out = is_formula && !is_number ? "'" : "";

@@ -7,8 +7,9 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <iterator>
+
+#include "sim/base/parse_number.hpp"
 
 namespace netsplit {
 namespace {
@@ -29,11 +30,7 @@ std::size_t digits_begin(std::string_view name) {
   return begin;
 }
 
-std::uint64_t number(std::string_view digits) {
-  std::uint64_t value = 0;
-  std::from_chars(digits.data(), digits.data() + digits.size(), value);
-  return value;
-}
+std::uint64_t number(std::string_view digits) { return parse_number<std::uint64_t>(digits).value_or(0); }
 
 /// n01..n12: one run for each count of leading zeros.
 std::vector<NameRun> fixed_width(std::string_view stem, std::size_t width, std::uint64_t low,

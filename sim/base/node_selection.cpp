@@ -9,8 +9,9 @@
 #include "sim/base/typed_signs.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
+
+#include "sim/base/parse_number.hpp"
 
 namespace netsplit {
 namespace {
@@ -334,9 +335,8 @@ class Parser {
     term.kind = Term::Kind::any;
     if (pieces_.here().is("of")) return true;
     const Piece number = pieces_.take();
-    const auto end = number.text.data() + number.text.size();
-    const auto result = std::from_chars(number.text.data(), end, term.count);
-    if (number.is_number() && result.ec == std::errc{} && result.ptr == end && term.count > 0) return true;
+    term.count = parse_number<decltype(term.count)>(number.text).value_or(0);
+    if (number.is_number() && term.count > 0) return true;
     fail(number,
          say(kNodesExpected, kNodesWantNumber,
              number.text.empty() ? say(kNodesFoundEnd) : say(Text{"{}", "{}"}, in_quotes(number.text))));

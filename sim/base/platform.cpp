@@ -7,7 +7,6 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <charconv>
 #include <csignal>
 #include <cstdlib>
 #include <fstream>
@@ -16,6 +15,7 @@
 #include <thread>
 
 #include "sim/base/ascii.hpp"
+#include "sim/base/parse_number.hpp"
 
 // A test defines NETSPLIT_ONLY_POSIX, to run the fallbacks on Linux.
 #if defined(__linux__) && !defined(NETSPLIT_ONLY_POSIX)
@@ -103,7 +103,8 @@ std::vector<TaskState> tasks_in(const std::filesystem::path& folder) {
     fields >> state;
     for (std::size_t field = 4; field < values.size(); ++field) fields >> values.at(field);
     const Duration tick = Duration{std::chrono::seconds{1}} / sysconf(_SC_CLK_TCK);
-    tasks.push_back({std::stoi(line), static_cast<pid_t>(values[4]), state == 'R' || state == 'D',
+    tasks.push_back({parse_leading_number<int>(line).value(), static_cast<pid_t>(values[4]),
+                     state == 'R' || state == 'D',
                      tick * (values[14] + values[15] + values[16] + values[17])});
   }
   return tasks;
@@ -145,9 +146,7 @@ long resident_pages() {
   ::close(file);
   const char* const end = text.data() + std::max<ssize_t>(size, 0);
   const char* const space = std::find(static_cast<const char*>(text.data()), end, ' ');
-  long pages = 0;
-  if (space != end) std::from_chars(space + 1, end, pages);
-  return pages;
+  return space == end ? 0 : parse_leading_number<long>({space + 1, end}).value_or(0);
 }
 
 std::uintptr_t end_of_stack() {
@@ -184,7 +183,7 @@ std::vector<int> open_descriptors() {
   std::vector<int> found;
   std::error_code no_proc;
   for (const auto& entry : std::filesystem::directory_iterator(descriptor_folder(), no_proc))
-    found.push_back(std::stoi(entry.path().filename().string()));
+    found.push_back(parse_number<int>(entry.path().filename().string()).value());
   // The list includes the descriptor that read the folder.
   std::erase_if(found, [](int descriptor) { return !is_open(descriptor); });
   return no_proc ? probe_descriptors() : found;

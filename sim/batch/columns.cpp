@@ -1,13 +1,13 @@
 #include "sim/batch/columns.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <map>
 #include <numeric>
 #include <set>
 #include <span>
 
 #include "sim/base/comma_list.hpp"
+#include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
 #include "sim/base/text.hpp"
@@ -50,9 +50,7 @@ const ExpectationEntry* find_expectation(const Prepared& prepared, std::size_t n
 
 /// "took(NAME)" may name an expectation or have its number.
 std::size_t expectation_number(const Prepared& prepared, std::string_view text) {
-  std::size_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error == std::errc{} && end == text.data() + text.size()) return number;
+  if (const auto number = parse_number<std::size_t>(text)) return *number;
   for (const Configuration& c : prepared.configurations)
     for (std::size_t e = 0; e < c.expectations.size(); ++e)
       if (c.expectations[e].name == text) return e + 1;

@@ -1,11 +1,11 @@
 #include "sim/batch/values.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <limits>
 #include <utility>
 #include <variant>
 
+#include "sim/base/parse_number.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
@@ -40,13 +40,6 @@ void add_problem(const std::string& where, UserText message, UserText hint, Prob
   problems.add(std::move(problem));
 }
 
-std::optional<std::uint64_t> whole(std::string_view text) {
-  std::uint64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (text.empty() || error != std::errc{} || end != text.data() + text.size()) return {};
-  return number;
-}
-
 /// The parts between commas; one inside brackets or quotes belongs to its part.
 std::vector<std::string_view> parts_of(std::string_view text) {
   std::vector<std::string_view> parts;
@@ -72,7 +65,7 @@ std::vector<std::string_view> parts_of(std::string_view text) {
 bool is_rest_of_number(std::string_view before, std::string_view part) {
   const auto rest = parse_quantity(part);
   const auto* quantity = std::get_if<Quantity>(&rest);
-  return whole(before) && quantity != nullptr && quantity->unit != Unit::proportion &&
+  return parse_number<std::uint64_t>(before) && quantity != nullptr && quantity->unit != Unit::proportion &&
          probable_quantities(fmt::format("{},{}", before, part), {}).size() > 1;
 }
 
@@ -94,10 +87,9 @@ std::optional<RangeNumber> plain_number(std::string_view text) {
     digits.erase(point, 1);
     if (number.decimals == 0 || number.decimals > kMostDecimals) return {};
   }
-  const char* begin = digits.data();
-  const char* const end = begin + digits.size();
-  const auto read = std::from_chars(begin, end, number.value);
-  if (digits.empty() || read.ec != std::errc{} || read.ptr != end) return {};
+  const auto value = parse_number<decltype(number.value)>(digits);
+  if (!value) return {};
+  number.value = *value;
   return number;
 }
 
@@ -176,8 +168,9 @@ std::variant<std::vector<std::string>, UserText> expand(const RangeText& text, s
 std::optional<SeedRange> read_seeds(std::string_view text, const std::string& where, Problems& problems) {
   constexpr std::uint64_t kMost = std::numeric_limits<std::int64_t>::max();
   const auto dots = text.find("..");
-  const auto first = whole(trimmed(text.substr(0, dots)));
-  const auto last = dots == std::string_view::npos ? first : whole(trimmed(text.substr(dots + 2)));
+  const auto first = parse_number<std::uint64_t>(trimmed(text.substr(0, dots)));
+  const auto last =
+      dots == std::string_view::npos ? first : parse_number<std::uint64_t>(trimmed(text.substr(dots + 2)));
   if (!first || !last || *first > kMost || *last > kMost) {
     add_problem(where, say(kSeedsNone, shown(text)), say(sentence::seeds_hint), problems);
     return {};

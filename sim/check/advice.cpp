@@ -4,9 +4,9 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <optional>
 
+#include "sim/base/parse_number.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
 #include "sim/check/lexer.hpp"
@@ -42,10 +42,8 @@ bool names_nodes(std::string_view text, const NodeNames& names) {
 }
 
 std::optional<std::uint32_t> whole(std::string_view text) {
-  std::uint32_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  const bool is_whole = error == std::errc{} && end == text.data() + text.size() && number < 1'000'000'000;
-  return is_whole ? std::optional(number) : std::nullopt;
+  const auto number = parse_number<std::uint32_t>(text);
+  return number < 1'000'000'000U ? number : std::nullopt;
 }
 
 /// "at least 6" for "> 5"; empty for what no count says.

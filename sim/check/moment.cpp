@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 
+#include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
 #include "sim/base/text.hpp"
@@ -99,9 +99,8 @@ std::variant<WindowMoment, ClaimError> parse_moment(std::string_view text, const
   const std::string_view tail = text.substr(hash + 1);
   const bool end_behind = ends_with_end(tail);
   const std::string_view digits = end_behind ? tail.substr(0, tail.size() - kEnd.size()) : tail;
-  std::uint32_t occurrence = 0;
-  const auto [stopped, error] = std::from_chars(digits.data(), digits.data() + digits.size(), occurrence);
-  if (error != std::errc{} || stopped != digits.data() + digits.size() || occurrence == 0) {
+  const std::uint32_t occurrence = parse_number<std::uint32_t>(digits).value_or(0);
+  if (occurrence == 0) {
     return ClaimError{hash, say(kWindowNoOccurrence), {}};
   }
   const std::string name = fmt::format("{}{}", text.substr(0, hash), end_behind ? kEnd : std::string_view{});

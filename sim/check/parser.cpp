@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
+#include "sim/base/parse_number.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
@@ -206,9 +206,9 @@ class ClaimParser : private ValueParser {
       q.count = count;
       share = share_of_nodes(count);
       if (share) return;
-      const auto [end, error] =
-          std::from_chars(token_.text.data(), token_.text.data() + token_.text.size(), q.number);
-      if (!is(Kind::number) || error != std::errc{} || end != token_.text.data() + token_.text.size()) {
+      const auto number = parse_number<decltype(q.number)>(token_.text);
+      q.number = number.value_or(0);
+      if (!is(Kind::number) || !number) {
         const std::string percentage = percentage_of(token_.text);
         stop_at(token_.offset, say(kClaimExpectedCount, after),
                 percentage.empty()

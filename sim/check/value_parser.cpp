@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
+#include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/check/advice.hpp"
@@ -201,11 +201,7 @@ ValueParser::Side ValueParser::constant(const ClaimToken& token, Value value) {
 
 ValueParser::Side ValueParser::number() {
   const ClaimToken token = take();
-  const char* end = token.text.data() + token.text.size();
-  const char* begin = token.text.data() + (token.text.front() == '+' ? 1 : 0);
-  std::int64_t whole = 0;
-  const auto [stopped, error] = std::from_chars(begin, end, whole);
-  if (error == std::errc{} && stopped == end) {
+  if (const auto whole = parse_number<std::int64_t>(token.text.substr(token.text.front() == '+' ? 1 : 0))) {
     const ClaimToken unit = token_;
     if (is(Kind::word)) {
       const std::string together = fmt::format("{}{}", token.text, unit.text);
@@ -214,7 +210,7 @@ ValueParser::Side ValueParser::number() {
                 say(sentence::claim_write, in_quotes(together)));
       }
     }
-    return constant(token, Value::count(whole));
+    return constant(token, Value::count(*whole));
   }
   if (token.text.find_first_not_of("+-.0123456789") == std::string_view::npos) {
     const bool is_whole = token.text.find('.') == std::string_view::npos;

@@ -1,7 +1,8 @@
 #include "sim/clusters/address.hpp"
 
 #include <algorithm>
-#include <charconv>
+
+#include "sim/base/parse_number.hpp"
 
 namespace netsplit::clusters {
 
@@ -9,12 +10,9 @@ std::optional<HostPort> parse_address(std::string_view text) {
   if (const auto at = text.find('@'); at != std::string_view::npos) text.remove_prefix(at + 1);
   const auto colon = text.rfind(':');
   if (colon == std::string_view::npos || colon == 0) return {};
-  HostPort address{std::string(text.substr(0, colon))};
-  const std::string_view port = text.substr(colon + 1);
-  const auto [end, error] = std::from_chars(port.data(), port.data() + port.size(), address.port);
-  if (error != std::errc{} || end != port.data() + port.size() || address.port < 0 || address.port > 65'535)
-    return {};
-  return address;
+  const auto port = parse_number<std::uint16_t>(text.substr(colon + 1));
+  if (!port) return {};
+  return HostPort{std::string(text.substr(0, colon)), *port};
 }
 
 void NodeNumbers::add(const std::string& name, const HostPort& address) {

@@ -1,7 +1,6 @@
 #include "sim/clusters/decide.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <set>
 #include <utility>
 
@@ -9,6 +8,7 @@
 
 #include "sim/base/ascii.hpp"
 #include "sim/base/display.hpp"
+#include "sim/base/parse_number.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
@@ -47,11 +47,9 @@ NodeSet nodes_of_set(const AddressSet& ids) {
 }
 
 std::optional<FieldValue> read_whole(const std::string& text, const FieldInfo& field) {
-  std::int64_t value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (error != std::errc{} || end != text.data() + text.size()) return {};
-  if ((field.least && value < *field.least) || (field.most && value > *field.most)) return {};
-  return FieldValue{value};
+  const auto value = parse_number<std::int64_t>(text);
+  if (!value || (field.least && value < field.least) || (field.most && value > field.most)) return {};
+  return FieldValue{*value};
 }
 
 /// The value that a text stands for; nothing if it is none.

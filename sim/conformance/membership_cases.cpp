@@ -1,11 +1,11 @@
 // Cases of gossip, of membership's view of it, and of the order of members.
 
 #include <algorithm>
-#include <charconv>
 
 #include <fmt/format.h>
 
 #include "sim/base/display.hpp"
+#include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/clusters/sentences.hpp"
 #include "sim/conformance/case_members.hpp"
@@ -219,9 +219,9 @@ Member entry_of(const CaseJson& json, NodeNumbers& numbers) {
   const auto hash = text.find('#');
   Member member{.id = {.node = numbers.node(text.substr(0, hash))}, .status = MemberStatus::up};
   if (hash == std::string::npos) return member;
-  const auto [end, error] = std::from_chars(text.data() + hash + 1, text.data() + text.size(), member.id.uid);
-  if (error != std::errc{} || end != text.data() + text.size())
-    json.fail(say(sentence::case_address, shown(text)));
+  const auto uid = parse_number<decltype(member.id.uid)>(text.substr(hash + 1));
+  if (!uid) json.fail(say(sentence::case_address, shown(text)));
+  member.id.uid = uid.value_or(0);
   return member;
 }
 

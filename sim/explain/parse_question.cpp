@@ -4,13 +4,13 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 #include <span>
 #include <string_view>
 #include <vector>
 
 #include "sim/base/display.hpp"
+#include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
 #include "sim/base/text.hpp"
@@ -150,8 +150,7 @@ std::vector<std::string> expectation_names(const RunReport::Expected& row) {
 
 /// Throws BadInput if the scenario has no expectation with that number.
 std::size_t expectation_number(const std::string& digits, const Blueprint& blueprint) {
-  std::size_t number = 0;
-  std::from_chars(digits.data(), digits.data() + digits.size(), number);
+  const std::size_t number = parse_number<std::size_t>(digits).value_or(0);
   const std::size_t stated = blueprint.scenario.expectations.size();
   if (number == 0 || number > stated)
     throw BadInput(

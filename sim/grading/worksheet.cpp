@@ -1,8 +1,8 @@
 #include "sim/grading/worksheet.hpp"
 
 #include <algorithm>
-#include <charconv>
 
+#include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/markup.hpp"
 #include "sim/scenario/problem.hpp"
@@ -21,10 +21,7 @@ constexpr Text kNoMaximum{"row {} has no maximum grade", "la fila {} no tiene ca
 std::optional<double> decimal_in(const std::string& cell) {
   std::string text = course::plain_cell(cell);
   std::ranges::replace(text, ',', '.');
-  double number = 0;
-  const char* const last = text.data() + text.size();
-  const auto [end, error] = std::from_chars(text.data(), last, number);
-  return error == std::errc{} && end == last ? std::optional(number) : std::nullopt;
+  return parse_number<double>(text);
 }
 
 }  // namespace

@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 
+#include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
 #include "sim/base/text.hpp"
@@ -93,11 +93,9 @@ std::optional<std::size_t> find_stated(const std::string& text, const std::vecto
                                        Problems& problems) {
   for (std::size_t i = 0; i < stated.size(); ++i)
     if (stated[i].name == text) return i;
-  std::size_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  const bool is_number = !text.empty() && end == text.data() + text.size();
-  if (!is_number) return {};
-  if (error == std::errc{} && number >= 1 && number <= stated.size()) return number - 1;
+  if (text.empty() || text.find_first_not_of("0123456789") != std::string::npos) return {};
+  const std::size_t number = parse_number<std::size_t>(text).value_or(0);
+  if (number >= 1 && number <= stated.size()) return number - 1;
   problems.add(problem_of(say(kBreakNoNumber, text),
                           stated.empty() ? say(kBreakNone) : say(kBreakThereAre, list_of(stated))));
   return {};

@@ -1,7 +1,6 @@
 #include "sim/net/gml.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <iterator>
 #include <map>
 #include <optional>
@@ -12,6 +11,7 @@
 
 #include "sim/base/ascii.hpp"
 #include "sim/base/encoding.hpp"
+#include "sim/base/parse_number.hpp"
 #include "sim/net/graph_builder.hpp"
 
 namespace netsplit {
@@ -53,10 +53,9 @@ std::optional<std::uint32_t> character_called(std::string_view name) {
   if (name.substr(0, 1) == "#") {
     const bool is_hex = name.substr(1, 1) == "x";
     name.remove_prefix(is_hex ? 2 : 1);
-    std::uint32_t code = 0;
-    const auto read = std::from_chars(name.data(), name.data() + name.size(), code, is_hex ? 16 : 10);
+    const std::uint32_t code = parse_number<std::uint32_t>(name, is_hex ? 16 : 10).value_or(0);
     const bool is_character = code > 0 && code < 0x110000 && (code < 0xd800 || code > 0xdfff);
-    if (read.ec != std::errc{} || read.ptr != name.data() + name.size() || !is_character) return {};
+    if (!is_character) return {};
     return code;
   }
   constexpr std::pair<std::string_view, char> kMarkup[] = {

@@ -1,12 +1,12 @@
 #include "sim/net/graphml_values.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <iterator>
 #include <utility>
 
 #include "sim/base/ascii.hpp"
+#include "sim/base/parse_number.hpp"
 #include "sim/base/quantity_units.hpp"
 
 namespace netsplit {
@@ -169,11 +169,11 @@ QuantityOrError read_outside_quantity(std::string_view text, Unit unit, std::str
     return QuantityError{QuantityError::Kind::out_of_range, std::string(text), {}, unit};
   };
   if (const auto* quantity = std::get_if<Quantity>(&exactly)) return in_range(*quantity);
-  double number = 0;
-  const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
-  const bool is_number = read.ec == std::errc{} && number >= 0 && number - number == 0.0;
+  std::string_view rest = text;
+  const double number = take_number<double>(rest).value_or(-1);
+  const bool is_number = number >= 0 && number - number == 0.0;
   if (!is_number) return exactly;
-  const auto word = without_blanks_around(text.substr(static_cast<std::size_t>(read.ptr - text.data())));
+  const auto word = without_blanks_around(rest);
   if (word.empty() && number == 0) return Quantity{unit, 0};
   if (word.empty() && counts.empty() && unit == Unit::proportion) return from_number(number, unit);
   const auto factor = factor_of(word.empty() ? counts : word, unit);

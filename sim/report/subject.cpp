@@ -2,8 +2,9 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
 #include <utility>
+
+#include "sim/base/parse_number.hpp"
 
 namespace netsplit {
 
@@ -22,13 +23,11 @@ std::string subject_key(const WhySubject& subject) {
 std::optional<WhySubject> read_subject_key(std::string_view key) {
   const std::string_view kind = key.substr(0, key.find(':'));
   std::vector<std::uint32_t> positions;
-  const char* const last = key.data() + key.size();
-  for (const char* separator = key.data() + kind.size(); separator != last;) {
-    std::uint32_t number = 0;
-    const auto [end, error] = std::from_chars(separator + 1, last, number);
-    if (error != std::errc{} || number == 0 || (end != last && *end != ',')) return {};
+  for (std::string_view rest = key.substr(kind.size()); !rest.empty();) {
+    rest.remove_prefix(1);
+    const std::uint32_t number = take_number<std::uint32_t>(rest).value_or(0);
+    if (number == 0 || (!rest.empty() && rest.front() != ',')) return {};
     positions.push_back(number - 1);
-    separator = end;
   }
   if (kind == "marks" && !positions.empty()) return MarkLine{std::move(positions)};
   if (positions.size() != 1) return {};

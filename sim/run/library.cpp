@@ -1,9 +1,9 @@
 #include "sim/run/library.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <iterator>
 
+#include "sim/base/parse_number.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/scenario/identity.hpp"
 #include "sim/scenario/reader.hpp"
@@ -119,10 +119,7 @@ std::optional<std::uint64_t> read_fingerprint(std::string_view text) {
   std::string digits;
   for (const char c : text)
     if (c != ' ') digits += c;
-  std::uint64_t value = 0;
-  const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), value, 16);
-  if (digits.size() != 16 || error != std::errc{} || end != digits.data() + digits.size()) return {};
-  return value;
+  return digits.size() == 16 ? parse_number<std::uint64_t>(digits, 16) : std::nullopt;
 }
 
 }  // namespace netsplit

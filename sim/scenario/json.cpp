@@ -5,8 +5,9 @@
 #include "sim/base/text.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
+
+#include "sim/base/parse_number.hpp"
 
 namespace netsplit {
 namespace {
@@ -29,10 +30,7 @@ constexpr Text kPointerIntoValue{"{0} does not exist: it would be inside {1}, wh
 std::optional<std::size_t> list_index(std::string_view token, std::size_t items) {
   if (token == "-") return items;
   if (token.empty() || (token.size() > 1 && token[0] == '0')) return std::nullopt;
-  std::size_t index = 0;
-  const auto [end, error] = std::from_chars(token.data(), token.data() + token.size(), index);
-  if (error != std::errc{} || end != token.data() + token.size()) return std::nullopt;
-  return index;
+  return parse_number<std::size_t>(token);
 }
 
 /// The steps of a pointer, unescaped; nothing when it is none.
@@ -129,11 +127,7 @@ std::string_view Json::number_text() const {
 namespace {
 
 std::optional<std::int64_t> whole_number(std::string_view number) {
-  const std::string digits = canonical_number(number);
-  std::int64_t value = 0;
-  const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), value);
-  if (error != std::errc{} || end != digits.data() + digits.size()) return std::nullopt;
-  return value;
+  return parse_number<std::int64_t>(canonical_number(number));
 }
 
 }  // namespace
@@ -146,12 +140,7 @@ std::int64_t Json::integer() const {
   return *value;
 }
 
-double Json::number() const {
-  const std::string_view digits = number_text();
-  double value = 0;
-  std::from_chars(digits.data(), digits.data() + digits.size(), value);
-  return value;
-}
+double Json::number() const { return parse_number<double>(number_text()).value_or(0); }
 
 const std::vector<Json>& Json::items() const {
   INVARIANT(is_array(), "not a list");

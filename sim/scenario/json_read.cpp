@@ -13,10 +13,11 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
-#include <charconv>
 #include <numeric>
 #include <system_error>
 #include <utility>
+
+#include "sim/base/parse_number.hpp"
 
 namespace netsplit {
 namespace {
@@ -138,12 +139,9 @@ class JsonBuilder {
     INVARIANT(!text.empty(), "the reader's two views of the text differ");
     take(text.size());
     const bool whole = text.find_first_of(".eE") == std::string_view::npos;
-    double value = 0;
-    std::int64_t integer = 0;
-    const char* const end = text.data() + text.size();
-    if (whole && std::from_chars(text.data(), end, integer).ec != std::errc{}) {
+    if (whole && !parse_number<std::int64_t>(text)) {
       complain(last_.place(), pointer_here(), say(kJsonTooLargeInteger, cut_short(text, 40)));
-    } else if (std::from_chars(text.data(), end, value).ec != std::errc{}) {
+    } else if (!parse_number<double>(text)) {
       complain(last_.place(), pointer_here(), say(kJsonTooSmallNumber, cut_short(text, 40)));
     }
     return put(Json::of_number(std::string(text)));

@@ -7,7 +7,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
+
+#include "sim/base/parse_number.hpp"
 
 namespace netsplit {
 namespace {
@@ -143,9 +144,7 @@ constexpr std::int64_t kDigitsOfInteger = 19;
 
 /// Digits that are larger would not be read again as a whole number.
 bool fits_integer(bool negative, const std::string& digits) {
-  const std::string text = negative ? '-' + digits : digits;
-  std::int64_t value = 0;
-  return std::from_chars(text.data(), text.data() + text.size(), value).ec == std::errc{};
+  return parse_number<std::int64_t>(negative ? '-' + digits : digits).has_value();
 }
 
 std::int64_t decimal_exponent(std::string_view digits) {

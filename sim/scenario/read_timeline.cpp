@@ -16,10 +16,11 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <charconv>
 #include <limits>
 #include <map>
 #include <utility>
+
+#include "sim/base/parse_number.hpp"
 
 namespace netsplit {
 namespace {
@@ -197,8 +198,8 @@ void read_after(Reading& reading, const Spot& spot, Moment& moment) {
     }
   } else if (hash != std::string::npos) {
     const std::string_view digits = std::string_view(*text).substr(hash + 1);
-    const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), moment.occurrence);
-    if (read.ec != std::errc{} || read.ptr != digits.data() + digits.size() || moment.occurrence == 0) {
+    moment.occurrence = parse_number<std::uint32_t>(digits).value_or(0);
+    if (moment.occurrence == 0) {
       return reading.error(spot, say(kStepBadOccurrence, shown(*text)), say(kStepBadOccurrenceHint, name));
     }
   }

@@ -5,11 +5,11 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <charconv>
 #include <filesystem>
 #include <system_error>
 #include <utility>
 
+#include "sim/base/parse_number.hpp"
 #include "sim/base/platform.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
@@ -39,10 +39,7 @@ int own_stream(const fs::path& path) {
   std::error_code none;
   const fs::path own = fs::canonical(platform::descriptor_folder(), none);
   if (own.empty() || fs::canonical(path.parent_path(), none) != own) return -1;
-  const std::string name = path.filename().string();
-  int stream = -1;
-  const auto [end, error] = std::from_chars(name.data(), name.data() + name.size(), stream);
-  return error == std::errc{} && end == name.data() + name.size() ? stream : -1;
+  return parse_number<int>(path.filename().string()).value_or(-1);
 }
 
 /// Follows links to the file that would be written through them, or to one of the program's own streams.

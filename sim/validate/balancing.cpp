@@ -2,8 +2,7 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
-
+#include "sim/base/parse_number.hpp"
 #include "sim/validate/experiment.hpp"
 #include "sim/validate/sentences.hpp"
 
@@ -64,8 +63,7 @@ Samples balls_into_bins(const Paper& paper, std::uint64_t seed, Laboratory& labo
   const double most = trial->most("server.found") + 1;
   Samples shares;
   for (const Figure& figure : paper.figures) {
-    int load = 0;
-    std::from_chars(figure.name.data(), figure.name.data() + figure.name.size(), load);
+    const int load = parse_leading_number<int>(figure.name).value_or(0);
     shares.push_back(Sample::share(most == load ? 1 : 0, 1));
   }
   return shares;

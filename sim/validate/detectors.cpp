@@ -2,10 +2,10 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
 #include <cmath>
 
 #include "sim/base/invariant.hpp"
+#include "sim/base/parse_number.hpp"
 #include "sim/base/text.hpp"
 #include "sim/validate/experiment.hpp"
 #include "sim/validate/sentences.hpp"
@@ -79,9 +79,8 @@ std::optional<Text> fractional_phi(const Paper& paper, Laboratory&) {
 std::optional<std::string> delay_law(const std::string& text) {
   const auto seconds = [&](std::string_view words) -> std::optional<double> {
     if (text.substr(0, words.size()) != words) return {};
-    double value = 0;
-    const auto [end, error] = std::from_chars(text.data() + words.size(), text.data() + text.size(), value);
-    if (error != std::errc{} || end != text.data() + text.size() || !(value > 0) || value > 1e6) return {};
+    const double value = parse_number<double>(text.substr(words.size())).value_or(0);
+    if (!(value > 0) || value > 1e6) return {};
     return value;
   };
   if (const auto mean = seconds("exponential mean "))

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <optional>
 #include <string_view>
 #include <system_error>
 
 #include "sim/base/invariant.hpp"
+#include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/scenario/spot.hpp"
@@ -80,12 +80,10 @@ std::string note(const Json& entry, std::string_view name) {
 
 /// The entry in which a problem of the text lies; nothing if it concerns them all.
 std::optional<std::size_t> entry_of(const Problem& problem, std::size_t entries) {
-  std::size_t entry = 0;
   const std::string_view pointer = problem.pointer;
   if (problem.show_column || pointer.empty()) return {};  // Not JSON at all.
-  const auto [end, error] = std::from_chars(pointer.data() + 1, pointer.data() + pointer.size(), entry);
-  if (error != std::errc{} || entry >= entries) return {};
-  return entry;
+  const auto entry = parse_leading_number<std::size_t>(pointer.substr(1));
+  return entry < entries ? entry : std::nullopt;
 }
 
 std::vector<Paper> PaperReader::read(const Json& root, const Problems& reading) {

@@ -1,7 +1,6 @@
 // Partitioners: how even a ring is, how many keys move when nodes come, and where jump hash puts known keys.
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <limits>
 #include <string>
@@ -10,6 +9,7 @@
 #include <vector>
 
 #include "sim/base/math.hpp"
+#include "sim/base/parse_number.hpp"
 #include "sim/protocols/partitioner/jump_hash.hpp"
 #include "sim/protocols/partitioner/placement.hpp"
 #include "sim/protocols/partitioner/ring.hpp"
@@ -139,11 +139,8 @@ std::optional<std::uint64_t> key_of(const Json& json) {
   if (is_hex) digits.remove_prefix(2);
   const bool is_negative = !is_hex && digits.starts_with('-');
   if (is_negative) digits.remove_prefix(1);
-  std::uint64_t key = 0;
-  const auto [end, error] =
-      std::from_chars(digits.data(), digits.data() + digits.size(), key, is_hex ? 16 : 10);
-  if (!digits.empty() && error == std::errc{} && end == digits.data() + digits.size())
-    return is_negative ? 0 - key : key;
+  if (const auto key = parse_number<std::uint64_t>(digits, is_hex ? 16 : 10))
+    return is_negative ? 0 - *key : *key;
   if (json.is_integer()) return static_cast<std::uint64_t>(json.integer());  // 3.0, 2e3
   return {};
 }

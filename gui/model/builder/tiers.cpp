@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <cctype>
-#include <charconv>
 #include <map>
 #include <set>
 #include <utility>
@@ -13,6 +12,7 @@
 #include "gui/model/builder/stacks.hpp"
 #include "gui/model/builder/values.hpp"
 #include "sim/base/node_names.hpp"
+#include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/hunt/edit/tree.hpp"
 
@@ -214,10 +214,8 @@ std::vector<std::string> names_of(const NodeSet& nodes, const Scenario& scenario
 }
 
 std::size_t typed_count(const std::string& text, std::size_t most) {
-  std::size_t count = 0;
-  const char* const last = text.data() + text.size();
-  if (std::from_chars(text.data(), last, count).ptr != last || count < 1 || count > most)
-    throw BadInput("--nodes", say(kTierCountRange, most));
+  const std::size_t count = parse_number<std::size_t>(text).value_or(0);
+  if (count < 1 || count > most) throw BadInput("--nodes", say(kTierCountRange, most));
   return count;
 }
 

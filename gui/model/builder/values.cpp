@@ -3,10 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 #include "sim/base/comma_list.hpp"
+#include "sim/base/parse_number.hpp"
 #include "sim/hunt/edit/tree.hpp"
 #include "sim/scenario/overrides.hpp"
 
@@ -24,8 +24,7 @@ Tree* through_param(Tree& tree, Tree* value) {
 template <class Tree>
 Tree* child_at(Tree& parent, const std::string& key) {
   if (!parent.is_array()) return parent.find(key);
-  std::size_t position = parent.items().size();
-  std::from_chars(key.data(), key.data() + key.size(), position);
+  const std::size_t position = parse_number<std::size_t>(key).value_or(parent.items().size());
   return position < parent.items().size() ? &parent.items()[position] : nullptr;
 }
 
@@ -92,12 +91,12 @@ Json typed_value(const std::string& text) {
 }
 
 std::string stepped(std::string_view text, int by) {
-  std::uint32_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  const std::string unit(end, text.data() + text.size());
-  if (error != std::errc{} || unit.find_first_of("., ") != std::string::npos) return {};
+  std::string_view rest = text;
+  const auto number = take_number<std::uint32_t>(rest);
+  const std::string unit(rest);
+  if (!number || unit.find_first_of("., ") != std::string::npos) return {};
   // Steps of 1 up to 10, of 5 up to 100, of 50 up to 1000, and so on.
-  const std::int64_t from = std::max<std::int64_t>(0, std::int64_t{number} - (by < 0 ? 1 : 0));
+  const std::int64_t from = std::max<std::int64_t>(0, std::int64_t{*number} - (by < 0 ? 1 : 0));
   std::int64_t step = 1;
   for (std::int64_t limit = 10; limit <= from; limit *= 10) step = limit / 2;
   return fmt::format("{}{}", (from / step + (by < 0 ? 0 : 1)) * step, unit);

@@ -3,13 +3,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <fstream>
 #include <iterator>
 #include <map>
 
 #include "sim/base/encoding.hpp"
 #include "sim/base/fingerprint.hpp"
+#include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/cli/scenario_files.hpp"
@@ -49,8 +49,9 @@ std::vector<std::string_view> split_at_tabs(std::string_view line) {
 }
 
 bool read_number(std::string_view text, std::uint64_t& number, int base) {
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number, base);
-  return error == std::errc{} && end == text.data() + text.size();
+  const auto read = parse_number<std::uint64_t>(text, base);
+  number = read.value_or(0);
+  return read.has_value();
 }
 
 bool read_row(std::string_view line, GoldenRow& row) {

@@ -3,10 +3,10 @@
 #include <CLI/CLI.hpp>
 
 #include <algorithm>
-#include <charconv>
 #include <deque>
 #include <iterator>
 
+#include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
 #include "sim/base/text.hpp"
@@ -158,11 +158,9 @@ Arguments parse(const Command& command, const std::vector<std::string>& rest) {
 }
 
 std::uint64_t whole_number(std::string_view flag, const std::string& text, std::uint64_t most) {
-  std::uint64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error != std::errc{} || end != text.data() + text.size() || text.empty() || number > most)
-    throw BadInput(std::string(flag), say(kFlagWholeNumber, shown(text), most));
-  return number;
+  const auto number = parse_number<std::uint64_t>(text);
+  if (!number || *number > most) throw BadInput(std::string(flag), say(kFlagWholeNumber, shown(text), most));
+  return *number;
 }
 
 }  // namespace netsplit::cli

@@ -4,10 +4,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <charconv>
 #include <numeric>
 
 #include "sim/base/comma_list.hpp"
+#include "sim/base/parse_number.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
 #include "sim/scenario/shipped.hpp"
@@ -54,12 +54,10 @@ constexpr Text kUsualSurge{"A rollout adds {0} {0:member|members} (--surge).",
                            "Un despliegue añade {0} {0:miembro|miembros} (--surge)."};
 
 std::size_t count_in(const std::string& flag, std::string_view text, std::size_t least, std::size_t most) {
-  std::size_t count = 0;
-  const auto [end, error] =
-      std::from_chars(std::to_address(text.begin()), std::to_address(text.end()), count);
-  if (error != std::errc{} || end != std::to_address(text.end()) || count < least || count > most)
+  const auto count = parse_number<std::size_t>(text);
+  if (!count || *count < least || *count > most)
     throw BadInput(flag, say(kNotInRange, shown(text), least, most));
-  return count;
+  return *count;
 }
 
 /// Reads --zones, and gives the zones their members in the order of the addresses.

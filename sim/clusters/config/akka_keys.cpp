@@ -3,9 +3,9 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 
+#include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
 #include "sim/clusters/config/hocon_parser.hpp"
@@ -190,10 +190,8 @@ std::optional<std::string> normal_value(const std::string& text, ValueKind kind)
   }
   if (const auto time = hocon_duration(text); time && kind <= ValueKind::time_or_switch)
     return time_value(*time);
-  double number = 0;
-  const bool is_number =
-      std::from_chars(text.data(), text.data() + text.size(), number).ptr == text.data() + text.size() &&
-      number > 0 && number <= 1e6;
+  const double number = parse_number<double>(text).value_or(0);
+  const bool is_number = number > 0 && number <= 1e6;
   if (is_number && (kind == ValueKind::number || (kind == ValueKind::count && number == std::floor(number))))
     return fmt::to_string(number);
   return {};

@@ -3,10 +3,10 @@
 #include "sim/clusters/config/hocon.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <utility>
 
+#include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/clusters/config/hocon_parser.hpp"
 
@@ -197,14 +197,11 @@ std::optional<Duration> hocon_duration(std::string_view text) {
       {" d day days ", 86'400e9}};
   constexpr double kCentury = 3.15e18;  // nanoseconds
   text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
-  double number = 0;
-  const auto [end, error] =
-      std::from_chars(std::to_address(text.begin()), std::to_address(text.end()), number);
-  std::string unit(end, std::to_address(text.end()));
+  const double number = take_number<double>(text).value_or(-1);
+  std::string unit(text);
   std::erase_if(unit, [](char c) { return c == ' ' || c == '\t'; });
   for (const auto& [names, factor] : kUnits)
-    if (error == std::errc{} && names.find(" " + unit + " ") != std::string_view::npos && number >= 0 &&
-        number * factor < kCentury)
+    if (names.find(" " + unit + " ") != std::string_view::npos && number >= 0 && number * factor < kCentury)
       return Duration{std::llround(number * factor)};
   return {};
 }

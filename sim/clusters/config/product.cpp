@@ -1,9 +1,9 @@
 #include "sim/clusters/config/product.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include "sim/base/ascii.hpp"
+#include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/scenario/problem.hpp"
 
@@ -38,10 +38,13 @@ Product read_product(std::string_view text) {
   const std::string name = lower_case(text.substr(0, end));
   const auto* const known = std::ranges::find(kFamilies, name == "erlang" ? "otp" : name);
   Product product;
-  const char *at = std::to_address(text.begin()) + end, *last = std::to_address(text.end());
-  for (int& part : product.version)
-    if (last - at > 1) at = std::from_chars(at + 1, last, part).ptr;
-  if (known == std::end(kFamilies) || at != last)
+  std::string_view rest = std::string_view(text).substr(end);
+  for (int& part : product.version) {
+    if (rest.size() < 2) break;
+    rest.remove_prefix(1);
+    part = take_number<int>(rest).value_or(part);
+  }
+  if (known == std::end(kFamilies) || !rest.empty())
     throw BadInput("--product", say(kNoProduct, shown(text)), say(kNoProductHint));
   product.family = static_cast<Family>(known - std::begin(kFamilies));
   return product;

@@ -1,10 +1,10 @@
 #include "sim/clusters/incident/model.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 
 #include "sim/base/math.hpp"
+#include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/clusters/config/akka_keys.hpp"
 #include "sim/clusters/config/changes.hpp"
@@ -144,9 +144,8 @@ std::vector<Model> erlang_models(Model model, const Incident& incident, const lo
 }
 
 double number_in(const config::Parameters& parameters, std::string_view name, double number) {
-  if (const auto found = parameters.values.find(name); found != parameters.values.end())
-    std::from_chars(found->second.data(), found->second.data() + found->second.size(), number);
-  return number;
+  const auto found = parameters.values.find(name);
+  return found == parameters.values.end() ? number : parse_number<double>(found->second).value_or(number);
 }
 
 }  // namespace

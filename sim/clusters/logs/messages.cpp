@@ -1,10 +1,10 @@
 #include "sim/clusters/logs/messages.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <cstring>
 
 #include "sim/base/ascii.hpp"
+#include "sim/base/parse_number.hpp"
 #include "sim/clusters/config/settings.hpp"
 #include "sim/clusters/logs/timestamp.hpp"
 
@@ -118,9 +118,7 @@ std::string_view bracketed(std::string_view text) {
 }
 
 std::uint32_t leading_number(std::string_view text) {
-  std::uint32_t number = 0;
-  std::from_chars(std::to_address(text.begin()), std::to_address(text.end()), number);
-  return number;
+  return parse_leading_number<std::uint32_t>(text).value_or(0);
 }
 
 /// Turns the first word, such as "Akka.Cluster.SBR.DownAll", into "down-all".

@@ -3,11 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <chrono>
 #include <cmath>
 
 #include "sim/base/ascii.hpp"
+#include "sim/base/parse_number.hpp"
 
 namespace netsplit::logs {
 namespace {
@@ -90,9 +90,8 @@ void read_zone(std::string_view text, Timestamp& stamp) {
 
 /// Reads seconds, milliseconds, microseconds or nanoseconds since 1970.
 std::optional<Timestamp> epoch_timestamp(std::string_view text) {
-  double time = 0;
   if (!has_shape(text, 0, "9999999999")) return {};
-  std::from_chars(std::to_address(text.begin()), std::to_address(text.end()), time);
+  double time = parse_leading_number<double>(text).value_or(0);
   while (time > 4e9) time /= 1000;
   if (time < 1e9) return {};
   return Timestamp{.seconds = std::fmod(time, kDay),

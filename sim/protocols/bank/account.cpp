@@ -2,8 +2,9 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
 #include <string>
+
+#include "sim/base/parse_number.hpp"
 
 namespace netsplit::banking {
 
@@ -14,11 +15,7 @@ Label account_label(std::uint32_t account) { return Label(fmt::format("{}{}", kA
 std::optional<std::uint32_t> account_of(const Label& entity) {
   const std::string text = entity.text();
   if (text.rfind(kAccountPrefix, 0) != 0) return {};
-  std::uint32_t account = 0;
-  const char* const end = text.data() + text.size();
-  const auto read = std::from_chars(text.data() + kAccountPrefix.size(), end, account);
-  if (read.ec != std::errc{} || read.ptr != end) return {};
-  return account;
+  return parse_number<std::uint32_t>(std::string_view(text).substr(kAccountPrefix.size()));
 }
 
 Step Account::wake(const Rules& rules) const {

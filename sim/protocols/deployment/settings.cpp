@@ -1,9 +1,9 @@
 #include "sim/protocols/deployment/settings.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <string>
 
+#include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/node/registry.hpp"
 #include "sim/protocols/deployment/deployment.hpp"
@@ -16,8 +16,7 @@ constexpr Text kNodeOfPod{"the node of the pod", "el nodo del pod"};
 /// The pods that "2" or "25%" stands for, in hundredths.
 std::uint64_t hundredths_of(const Label& amount, std::uint32_t replicas) {
   const std::string text = amount.text();
-  std::uint64_t number = 0;
-  std::from_chars(text.data(), text.data() + text.size(), number);
+  const std::uint64_t number = parse_leading_number<std::uint64_t>(text).value_or(0);
   return number * (text.ends_with('%') ? replicas : 100);
 }
 

@@ -2,13 +2,13 @@
 // Lanes such as "sql12", for protocols that have many connections with one peer.
 
 #include <array>
-#include <charconv>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
 
 #include "sim/base/lane.hpp"
+#include "sim/base/parse_number.hpp"
 
 namespace netsplit {
 
@@ -23,11 +23,8 @@ inline Lane numbered_lane(std::string_view prefix, std::uint32_t number) {
 /// The number in the name of such a lane. Nothing for another lane.
 inline std::optional<std::uint32_t> lane_number(std::string_view prefix, Lane lane) {
   const std::string name = lane.name();
-  std::uint32_t number = 0;
-  if (!name.starts_with(prefix) ||
-      std::from_chars(name.data() + prefix.size(), name.data() + name.size(), number).ec != std::errc{})
-    return {};
-  return number;
+  if (!name.starts_with(prefix)) return {};
+  return parse_leading_number<std::uint32_t>(std::string_view(name).substr(prefix.size()));
 }
 
 }  // namespace netsplit

@@ -6,7 +6,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <chrono>
 #include <optional>
 #include <set>
@@ -15,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/protocols/sharding/sharding.hpp"
 
@@ -64,10 +64,7 @@ Label journal_of(Shard shard) { return Label(fmt::format("{}{}", kShardJournal, 
 std::optional<Shard> shard_of_journal(const Label& journal) {
   const std::string name = journal.text();
   if (!name.starts_with(kShardJournal)) return {};
-  Shard shard = 0;
-  const char* const end = name.data() + name.size();
-  const auto read = std::from_chars(name.data() + kShardJournal.size(), end, shard);
-  return read.ec == std::errc{} && read.ptr == end ? std::optional(shard) : std::nullopt;
+  return parse_number<Shard>(std::string_view(name).substr(kShardJournal.size()));
 }
 
 /// Why one coordinator cannot have made this change of that table; nothing if it can.

@@ -9,6 +9,7 @@
 #include <string>
 #include <utility>
 
+#include "sim/base/parse_number.hpp"
 #include "sim/protocols/sharding/sharding.hpp"
 
 namespace netsplit::sharding {
@@ -190,8 +191,7 @@ void Sharding::shards_were_read(Ctx& ctx, const DataRead& result) {
   if (!result.is_enough) return ctx.arm(Timer::recall, coordinator_->recall.left(timeout, ctx.now()));
   std::vector<Shard> shards;
   shards.reserve(result.elements.size());
-  for (const Label& element : result.elements)
-    shards.push_back(static_cast<Shard>(std::stol(element.text())));
+  for (const Label& element : result.elements) shards.push_back(parse_number<Shard>(element.text()).value());
   remembered(ctx, shards);
 }
 

@@ -1,13 +1,13 @@
 #include "sim/run/process/usable_cores.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <cstdint>
 #include <filesystem>
 #include <fstream>
 #include <optional>
 #include <string_view>
 
+#include "sim/base/parse_number.hpp"
 #include "sim/base/platform.hpp"
 
 namespace netsplit {
@@ -17,10 +17,8 @@ namespace fs = std::filesystem;
 
 /// Nothing for other texts, as "max" and "-1".
 std::optional<std::int64_t> positive(std::string_view text) {
-  std::int64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error != std::errc{} || end != text.data() + text.size() || number <= 0) return {};
-  return number;
+  const auto number = parse_number<std::int64_t>(text);
+  return number > 0 ? number : std::nullopt;
 }
 
 /// The processor time that a group grants within a period, as cores; nothing where it is not bounded.
