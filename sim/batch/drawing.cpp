@@ -1,21 +1,17 @@
 #include "sim/batch/drawing.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
-#include "sim/base/escape.hpp"
+#include "sim/base/svg.hpp"
 #include "sim/batch/table_words.hpp"
 
 namespace netsplit::batch {
 namespace {
 
-/// As attributes: small readers of SVG know no fonts in a style sheet.
-std::string_view font_of(std::string_view style) {
-  if (style == "title") return "font-size=\"15\" font-weight=\"bold\" fill=\"#222\"";
-  if (style == "head") return "font-size=\"12\" font-weight=\"bold\" fill=\"#222\"";
-  if (style == "tick") return "font-size=\"10\" fill=\"#666\"";
-  return "font-size=\"12\" fill=\"#222\"";
+svg::Font font_of(std::string_view style) {
+  if (style == "title") return {15, "#222", true};
+  if (style == "tick") return {10, "#666"};
+  return {12, "#222", style == "head"};
 }
 
 /// 1, 2 or 5 times a power of ten, at least `least`.
@@ -32,9 +28,7 @@ double round_step(double least) {
 
 std::string words(double x, double y, std::string_view anchor, std::string_view style,
                   std::string_view text) {
-  return fmt::format(
-      "<text x=\"{:.1f}\" y=\"{:.1f}\" text-anchor=\"{}\" font-family=\"sans-serif\" {}>{}</text>\n", x, y,
-      anchor, font_of(style), xml_escaped(text));
+  return svg::text({x, y}, text, font_of(style).at(anchor));
 }
 
 Span span_of(const Table& table, std::size_t c) {

@@ -7,6 +7,7 @@
 #include "sim/base/display.hpp"
 #include "sim/base/escape.hpp"
 #include "sim/base/say.hpp"
+#include "sim/base/svg.hpp"
 #include "sim/base/text.hpp"
 #include "sim/batch/drawing.hpp"
 #include "sim/batch/sentences.hpp"
@@ -27,11 +28,9 @@ constexpr double kPanel = 250, kGap = 52, kLine = 22, kHead = 40, kAxis = 30, kM
 constexpr std::size_t kPanelsInARow = 3, kLongestLabel = 60, kTitleWidth = 100;
 
 std::string dot(double x, double y, const TableCell& cell) {
-  if (cell.is_best)
-    return fmt::format("<circle cx=\"{:.1f}\" cy=\"{:.1f}\" r=\"4.5\" class=\"best\"/>\n", x, y);
-  if (cell.is_worst)
-    return fmt::format("<path d=\"M{:.1f} {:.1f} l5 8 h-10 z\" class=\"worst\"/>\n", x, y - 5);
-  return fmt::format("<circle cx=\"{:.1f}\" cy=\"{:.1f}\" r=\"4\" class=\"dot\"/>\n", x, y);
+  if (cell.is_best) return svg::circle({x, y}, 4.5, {.fill = "#15803d"});
+  if (cell.is_worst) return svg::path("M0 -5l5 8h-10z", {.fill = "#b91c1c"}, {x, y});
+  return svg::circle({x, y}, 4, {.fill = "#555"});
 }
 
 std::string panel(const Table& table, std::size_t c, double left, double top, double labels, bool with_labels,
@@ -43,8 +42,7 @@ std::string panel(const Table& table, std::size_t c, double left, double top, do
   std::string svg = words(begin, top + 24, "start", "head", column.heading.in(language));
   for (double at = span.low; at <= span.high + span.step / 2; at += span.step) {
     const double x = x_of(at);
-    svg += fmt::format("<line x1=\"{0:.1f}\" y1=\"{1:.1f}\" x2=\"{0:.1f}\" y2=\"{2:.1f}\" class=\"grid\"/>\n",
-                       x, top + kHead - 6, bottom);
+    svg += svg::line({x, top + kHead - 6}, {x, bottom}, {.stroke = "#ddd"});
     svg += words(x, bottom + 15, "middle", "tick", step_text(at, span, column, language));
   }
   for (std::size_t r = 0; r < table.rows.size(); ++r) {
@@ -57,8 +55,8 @@ std::string panel(const Table& table, std::size_t c, double left, double top, do
     }
     if (cell.estimate) {
       const double mean = cell.estimate->mean, half = cell.estimate->half_width;
-      svg += fmt::format("<line x1=\"{:.1f}\" y1=\"{:.1f}\" x2=\"{:.1f}\" y2=\"{:.1f}\" class=\"bar\"/>\n",
-                         std::max(begin, x_of(mean - half)), y, x_of(mean + half), y);
+      svg += svg::line({std::max(begin, x_of(mean - half)), y}, {x_of(mean + half), y},
+                       {.stroke = "#555", .stroke_width = 2});
       svg += dot(x_of(mean), y, cell);
     }
     if (const std::string left_out = left_out_text(cell, column, language); !left_out.empty())
@@ -77,10 +75,6 @@ std::string escaped_lines(std::string_view text) {
   }
   return all;
 }
-
-constexpr std::string_view kStyle =
-    ".grid{stroke:#ddd}.bar{stroke:#555;stroke-width:2}.dot{fill:#555}.best{fill:#15803d}.worst{"
-    "fill:#b91c1c}";
 
 }  // namespace
 
@@ -117,11 +111,8 @@ std::string figure(const std::vector<Table>& tables, const Prepared& prepared, L
     }
     y += height + kMargin;
   }
-  return fmt::format(
-      "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{0:.0f}\" height=\"{1:.0f}\" viewBox=\"0 0 {0:.0f} "
-      "{1:.0f}\">\n"
-      "<style>{2}</style>\n<rect width=\"100%\" height=\"100%\" fill=\"#fff\"/>\n{3}{4}</svg>\n",
-      width, y + 24, kStyle, body, words(kMargin, y + 8, "start", "tick", kReportCaption.in(language)));
+  return svg::picture({{width, y + 24}},
+                      body + words(kMargin, y + 8, "start", "tick", kReportCaption.in(language)));
 }
 
 std::string page(const std::vector<Table>& tables, const Prepared& prepared, const Page& page,

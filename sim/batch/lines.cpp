@@ -11,6 +11,7 @@
 #include "sim/base/math.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
+#include "sim/base/svg.hpp"
 #include "sim/batch/drawing.hpp"
 #include "sim/batch/sentences.hpp"
 #include "sim/batch/table_words.hpp"
@@ -63,15 +64,13 @@ struct Line {
 };
 
 std::string stroke(double x1, double y1, double x2, double y2, std::string_view colour, double width) {
-  return fmt::format(
-      "<line x1=\"{:.1f}\" y1=\"{:.1f}\" x2=\"{:.1f}\" y2=\"{:.1f}\" stroke=\"{}\" stroke-width=\"{}\"/>\n",
-      x1, y1, x2, y2, colour, width);
+  return svg::line({x1, y1}, {x2, y2}, {.stroke = colour, .stroke_width = width});
 }
 
 std::string mark(double x, double y, const Style& style, bool is_hollow) {
-  return fmt::format(
-      "<path transform=\"translate({:.1f} {:.1f})\" d=\"{}\" fill=\"{}\" stroke=\"{}\" stroke-width=\"1.2\"/>\n",
-      x, y, style.mark, is_hollow ? "#fff" : style.colour, style.colour);
+  return svg::path(style.mark,
+                   {.fill = is_hollow ? "#fff" : style.colour, .stroke = style.colour, .stroke_width = 1.2},
+                   {x, y});
 }
 
 class LinePicture {
@@ -144,9 +143,7 @@ class LinePicture {
           marks += stroke(x - 3, y_of(end), x + 3, y_of(end), style.colour, 1.2);
         marks += mark(x, y, style, cell.never + cell.already > 0);
       }
-      svg += fmt::format(
-          "<path d=\"{}\" fill=\"none\" stroke=\"{}\" stroke-width=\"1.6\" stroke-dasharray=\"{}\"/>\n", way,
-          style.colour, style.dashes);
+      svg += svg::path(way, {.stroke = style.colour, .stroke_width = 1.6, .dashes = style.dashes});
       svg += marks;
     }
     return svg;
@@ -183,9 +180,8 @@ class LinePicture {
       const Style style = style_of(l);
       const double wide = 44 + static_cast<double>(display_width(lines_[l].label)) * kLetter;
       if (l > 0 && x + wide > width) x = begin, top += 20;
-      svg += fmt::format(
-          "<path d=\"M{:.1f} {:.1f}h28\" stroke=\"{}\" stroke-width=\"1.6\" stroke-dasharray=\"{}\"/>\n", x,
-          top + 8, style.colour, style.dashes);
+      svg += svg::line({x, top + 8}, {x + 28, top + 8},
+                       {.stroke = style.colour, .stroke_width = 1.6, .dashes = style.dashes});
       svg += mark(x + 14, top + 8, style, false) + words(x + 34, top + 12, "start", "label", lines_[l].label);
       x += wide + 2 * kLetter;
     }
@@ -262,10 +258,7 @@ std::string lines(const std::vector<Table>& tables, const Prepared& prepared, co
   }
   std::string caption = format(language, kLinesCaption, prepared.plan.seeds.count());
   if (any_hollow) caption += " · " + std::string(kLinesHollow.in(language));
-  return fmt::format(
-      "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{0:.0f}\" height=\"{1:.0f}\" viewBox=\"0 0 {0:.0f} "
-      "{1:.0f}\">\n<rect width=\"100%\" height=\"100%\" fill=\"#fff\"/>\n{2}{3}</svg>\n",
-      width, y + 24, body, words(kEdge, y + 8, "start", "tick", caption));
+  return svg::picture({{width, y + 24}}, body + words(kEdge, y + 8, "start", "tick", caption));
 }
 
 }  // namespace netsplit::batch

@@ -9,8 +9,8 @@
 #include <string_view>
 
 #include "sim/base/display.hpp"
-#include "sim/base/escape.hpp"
 #include "sim/base/say.hpp"
+#include "sim/base/svg.hpp"
 #include "sim/base/text.hpp"
 #include "sim/trace/svg.hpp"
 
@@ -65,19 +65,16 @@ class Drawing {
     ghosts();
     marks();
     legend();
-    return std::move(out_) + "</svg>\n";
+    return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n" +
+           svg::picture({.size = {width_, bottom() + kLegend + 26},
+                         .fonts = "Helvetica, Arial, 'DejaVu Sans', sans-serif"},
+                        out_);
   }
 
  private:
-  template <class... A>
-  void put(fmt::format_string<A...> text, A&&... arguments) {
-    out_ += fmt::format(text, std::forward<A>(arguments)...);
-    out_ += '\n';
-  }
   void label(double at_x, double at_y, double size, std::string_view colour, std::string_view anchor,
              std::string_view text, bool bold = false) {
-    put(R"(<text x="{:.1f}" y="{:.1f}" font-size="{:.0f}" fill="{}" text-anchor="{}"{}>{}</text>)", at_x,
-        at_y, size, colour, anchor, bold ? R"( font-weight="bold")" : "", xml_escaped(text));
+    out_ += svg::text({at_x, at_y}, text, {size, colour, bold, anchor});
   }
 
   std::string time_text(SimTime t) const {
@@ -135,11 +132,6 @@ class Drawing {
   }
 
   void head() {
-    const double height = bottom() + kLegend + 26;
-    put(R"(<?xml version="1.0" encoding="UTF-8"?>)");
-    put(R"(<svg xmlns="http://www.w3.org/2000/svg" width="{0:.0f}" height="{1:.0f}" viewBox="0 0 {0:.0f} {1:.0f}" font-family="Helvetica, Arial, 'DejaVu Sans', sans-serif">)",
-        width_, height);
-    put(R"(<rect width="100%" height="100%" fill="#ffffff"/>)");
     label(18, 26, 17, kInk, "start", seen_.options().title, true);
     std::string about = format(language_, kSvgWindow, time_text(begin_), time_text(end_));
     if (seen_.is_part())
@@ -177,10 +169,10 @@ class Drawing {
   void bands() {
     for (const Band& band : bands_) {
       const double y_name = 66 + kBandRow * static_cast<double>(band.row);
-      put(R"(<rect x="{:.1f}" y="{:.1f}" width="{:.1f}" height="{:.1f}" fill="{}" fill-opacity="0.10"/>)",
-          band.from, y_name + 5, std::max(band.to - band.from, 0.5), bottom() - y_name - 5, kBand);
-      put(R"(<path d="M{0:.1f} {1:.1f}V{2:.1f}" stroke="{3}" stroke-opacity="0.6"/>)", band.from, y_name + 5,
-          bottom(), kBand);
+      out_ +=
+          svg::rectangle({band.from, y_name + 5}, {std::max(band.to - band.from, 0.5), bottom() - y_name - 5},
+                         {.fill = kBand, .opacity = 0.1});
+      out_ += svg::line({band.from, y_name + 5}, {band.from, bottom()}, {.stroke = kBand, .opacity = 0.6});
       label(band.from + 2, y_name, 12, kBand, "start", band.name, true);
     }
   }
@@ -190,7 +182,7 @@ class Drawing {
     const Duration step = axis_step(span, std::max(4, static_cast<int>(width_ / 130)));
     SimTime tick = kStart + ((begin_ - kStart + step - Duration{1}) / step) * step;
     for (; tick <= end_; tick += step) {
-      put(R"(<path d="M{0:.1f} {1:.1f}V{2:.1f}" stroke="#e4e4e4"/>)", x(tick), top_, bottom());
+      out_ += svg::line({x(tick), top_}, {x(tick), bottom()}, {.stroke = "#e4e4e4"});
       label(x(tick), bottom() + 16, 12, kFaint, "middle",
             axis_label(tick - kStart, end_ - kStart, language_));
     }
@@ -198,21 +190,22 @@ class Drawing {
 
   void lanes() {
     for (const auto& [node, row] : row_) {
-      put(R"(<path d="M{0:.1f} {1:.1f}H{2:.1f}" stroke="{3}" stroke-width="1.4"/>)", left_, y(node),
-          width_ - kMarginRight, kInk);
+      out_ += svg::line({left_, y(node)}, {width_ - kMarginRight, y(node)},
+                        {.stroke = kInk, .stroke_width = 1.4});
       label(left_ - 12, y(node) + 5, 14, kInk, "end", seen_.names().node(node), true);
     }
     for (const auto& state : seen_.states()) {
       if (!drawn(state.node) || state.begin > end_ || state.end < begin_) continue;
       const double from = x(std::max(state.begin, begin_)), to = x(std::min(state.end, end_));
       if (state.paused) {
-        put(R"(<rect x="{:.1f}" y="{:.1f}" width="{:.1f}" height="10" fill="#b0b0b0"><title>{}</title></rect>)",
-            from, y(state.node) - 5, std::max(to - from, 1.0), xml_escaped(kSvgPaused.in(language_)));
+        out_ += svg::rectangle({from, y(state.node) - 5}, {std::max(to - from, 1.0), 10},
+                               {.fill = "#b0b0b0", .title = format(language_, kSvgPaused)});
       } else {
-        put(R"(<path d="M{0:.1f} {1:.1f}H{2:.1f}" stroke="#ffffff" stroke-width="5"/>)", from, y(state.node),
-            to);
-        put(R"(<path d="M{0:.1f} {1:.1f}H{2:.1f}" stroke="{3}" stroke-width="1.4" stroke-dasharray="1.5 5"><title>{4}</title></path>)",
-            from, y(state.node), to, kLost, xml_escaped(kSvgDown.in(language_)));
+        const svg::Point first{from, y(state.node)}, last{to, first.y};
+        out_ += svg::line(first, last, {.stroke = "#fff", .stroke_width = 5});
+        out_ += svg::line(
+            first, last,
+            {.stroke = kLost, .stroke_width = 1.4, .dashes = "1.5 5", .title = format(language_, kSvgDown)});
       }
     }
   }
@@ -238,9 +231,7 @@ class Drawing {
   }
 
   void messages() {
-    put(R"(<clipPath id="window"><rect x="{:.1f}" y="0" width="{:.1f}" height="{:.1f}"/></clipPath>)",
-        left_ - 4, width_ - kMarginRight - left_ + 8, bottom());
-    out_ += "<g fill=\"none\" stroke-width=\"1.1\" clip-path=\"url(#window)\">\n";
+    std::string lines;
     for (const auto& m : seen_.messages()) {
       if (!drawn(m.from) || !drawn(m.to) || m.from == m.to) continue;
       const bool lost = m.drop != Drop::none;
@@ -253,13 +244,13 @@ class Drawing {
       const double far = lost ? progress(m) : 1;
       const double xe = x1 + (x2 - x1) * far, ye = y1 + (y2 - y1) * far;
       const std::string_view line = colour(m.layer);
-      put(R"(<path d="M{:.1f} {:.1f}L{:.1f} {:.1f}" stroke="{}" stroke-opacity="{}"><title>{}</title></path>)",
-          x1, y1, xe, ye, line, lost ? "0.55" : "0.8", xml_escaped(title(m)));
+      lines +=
+          svg::line({x1, y1}, {xe, ye},
+                    {.stroke = line, .stroke_width = 1.1, .opacity = lost ? 0.55 : 0.8, .title = title(m)});
       if (lost)
-        put(R"(<path d="M{0:.1f} {1:.1f}l7 7m0 -7l-7 7" stroke="{2}" stroke-width="1.7"/>)", xe - 3.5,
-            ye - 3.5, kLost);
+        lines += svg::path("M-3.5 -3.5l7 7m0 -7l-7 7", {.stroke = kLost, .stroke_width = 1.7}, {xe, ye});
     }
-    out_ += "</g>\n";
+    out_ += svg::clipped(lines, {left_ - 4, 0}, {width_ - kMarginRight - left_ + 8, bottom()});
   }
 
   std::string title(const SpaceTime::Message& m) const {
@@ -280,11 +271,11 @@ class Drawing {
         continue;
       const double x2 = x(ghost.time), y2 = y(ghost.node);
       const double x1 = std::max(x(ghost.time - typical_), left_), y1 = y(ghost.other);
-      put(R"(<g stroke="{}" fill="#ffffff" stroke-width="1.2"><title>{}</title><path d="M{:.1f} {:.1f}L{:.1f} {:.1f}" stroke-dasharray="4 4"/><circle cx="{:.1f}" cy="{:.1f}" r="3.2"/></g>)",
-          kFaint,
-          xml_escaped(format(language_, kSvgMissingTitle, time_text(ghost.time),
-                             seen_.names().node(ghost.node), seen_.names().node(ghost.other))),
-          x1, y1, x2, y2, x2, y2);
+      out_ +=
+          svg::group(svg::line({x1, y1}, {x2, y2}, {.stroke = kFaint, .stroke_width = 1.2, .dashes = "4 4"}) +
+                         svg::circle({x2, y2}, 3.2, {.fill = "#fff", .stroke = kFaint, .stroke_width = 1.2}),
+                     format(language_, kSvgMissingTitle, time_text(ghost.time),
+                            seen_.names().node(ghost.node), seen_.names().node(ghost.other)));
     }
   }
 
@@ -300,8 +291,8 @@ class Drawing {
     for (const auto& mark : seen_.marks()) {
       if (!inside(mark.time) || !drawn(mark.node)) continue;
       const double at_x = x(mark.time);
-      put(R"(<circle cx="{:.1f}" cy="{:.1f}" r="4.2" fill="{}"><title>{}</title></circle>)", at_x,
-          y(mark.node), kInk, xml_escaped(time_text(mark.time) + " " + mark.sentence));
+      out_ += svg::circle({at_x, y(mark.node)}, 4.2,
+                          {.fill = kInk, .title = time_text(mark.time) + " " + mark.sentence});
       auto& own = labels[mark.node];
       const auto same = std::find_if(own.rbegin(), own.rend(),
                                      [&](const Label& l) { return l.end < at_x || l.name == mark.name; });
@@ -316,9 +307,8 @@ class Drawing {
         // The name goes before the dot near the right edge.
         const bool before = l.end > width_;
         const std::string text = l.count == 1 ? l.name : fmt::format("{} ×{}", l.name, l.count);
-        put(R"(<text x="{:.1f}" y="{:.1f}" font-size="11" fill="{}" text-anchor="{}" stroke="#ffffff" stroke-width="3" paint-order="stroke">{}</text>)",
-            before ? l.at - 3 : l.at + 3, &row == &above ? y(node) - 8 : y(node) + 17, kInk,
-            before ? "end" : "start", xml_escaped(text));
+        out_ += svg::text({before ? l.at - 3 : l.at + 3, &row == &above ? y(node) - 8 : y(node) + 17}, text,
+                          {.size = 11, .colour = kInk, .anchor = before ? "end" : "start", .has_halo = true});
         row = l.end;
       }
     }
@@ -332,8 +322,8 @@ class Drawing {
       at_x += text_width(text, 12) + 22;
     };
     const auto line = [&](std::string_view stroke, std::string_view dash) {
-      put(R"(<path d="M{:.1f} {:.1f}h22" stroke="{}" stroke-width="2" stroke-dasharray="{}"/>)", at_x, at_y,
-          stroke, dash);
+      out_ +=
+          svg::line({at_x, at_y}, {at_x + 22, at_y}, {.stroke = stroke, .stroke_width = 2, .dashes = dash});
       at_x += 28;
     };
     for (const auto& [name, number] : colours_) {
@@ -341,20 +331,18 @@ class Drawing {
       words(name);
     }
     line(kFaint, "none");
-    put(R"(<path d="M{:.1f} {:.1f}l8 8m0 -8l-8 8" stroke="{}" stroke-width="1.8"/>)", at_x - 8, at_y - 4,
-        kLost);
+    out_ += svg::path("M-8 -4l8 8m0 -8l-8 8", {.stroke = kLost, .stroke_width = 1.8}, {at_x, at_y});
     at_x += 4;
     words(kSvgLost.in(language_));
     line(kFaint, "4 4");
     words(kSvgMissing.in(language_));
-    put(R"(<circle cx="{:.1f}" cy="{:.1f}" r="4.2" fill="{}"/>)", at_x + 4, at_y, kInk);
+    out_ += svg::circle({at_x + 4, at_y}, 4.2, {.fill = kInk});
     at_x += 13;
     words(kSvgMark.in(language_));
-    put(R"(<rect x="{:.1f}" y="{:.1f}" width="22" height="12" fill="{}" fill-opacity="0.25"/>)", at_x,
-        at_y - 6, kBand);
+    out_ += svg::rectangle({at_x, at_y - 6}, {22, 12}, {.fill = kBand, .opacity = 0.25});
     at_x += 28;
     words(kSvgFault.in(language_));
-    put(R"(<rect x="{:.1f}" y="{:.1f}" width="22" height="10" fill="#b0b0b0"/>)", at_x, at_y - 5);
+    out_ += svg::rectangle({at_x, at_y - 5}, {22, 10}, {.fill = "#b0b0b0"});
     at_x += 28;
     words(kSvgPaused.in(language_));
     line(kLost, "1.5 5");

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "sim/base/display.hpp"
-#include "sim/base/escape.hpp"
+#include "sim/base/svg.hpp"
 #include "sim/batch/replay.hpp"
 #include "sim/batch/table_words.hpp"
 #include "sim/clusters/advice/wording.hpp"
@@ -51,14 +51,7 @@ constexpr Shade kShades[] = {
     {Ending::all_stop, "#3a4048", "#ffffff", {"the whole cluster stops", "se detiene todo el clúster"}},
     {Ending::two_clusters, "#c9301f", "#ffffff", {"split brain", "cerebro dividido"}}};
 
-struct Pen {
-  double size = 13;
-  std::string_view colour = "#1f2328";
-  bool is_bold = false;
-  std::string_view anchor = "start";
-
-  Pen at(std::string_view where) const { return {size, colour, is_bold, where}; }
-};
+using Pen = svg::Font;
 constexpr Pen kPlainPen{}, kBoldPen{.is_bold = true}, kFaintPen{12, "#59636e"};
 constexpr std::string_view kAccent = "#0b6fb3";
 
@@ -96,19 +89,13 @@ class MatrixDrawing {
     for (std::size_t kind = 0; kind < std::size(kKindTitles); ++kind) section(static_cast<FaultKind>(kind));
     sums();
     if (advice_.is_recommended())
-      body_ += fmt::format(
-          R"(<rect x="{:.0f}" y="{}" width="{}" height="{}" rx="6" fill="none" stroke="{}" stroke-width="2"/>)",
-          left_ - 5, top, kCellWidth + 10, y_ - top, kAccent);
+      body_ += svg::rectangle({left_ - 5, top}, {kCellWidth + 10, y_ - top},
+                              {.stroke = kAccent, .stroke_width = 2}, 6);
     legend();
     paragraph(words_(kFootnote, words_.effort(), duration_text(advice_.study.times.full_restart),
                      duration_text(advice_.study.times.repair)),
               kFaintPen);
-    return {
-        fmt::format(
-            "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{0:.0f}\" height=\"{1:.0f}\" viewBox=\"0 0 {0:.0f} {1:.0f}\" "
-            "font-family=\"sans-serif\">\n<rect width=\"{0:.0f}\" height=\"{1:.0f}\" fill=\"#fff\"/>\n{2}</svg>\n",
-            width_, y_ + 20, body_),
-        std::move(cells_), columns_.size()};
+    return {svg::picture({{width_, y_ + 20}}, body_), std::move(cells_), columns_.size()};
   }
 
  private:
@@ -118,15 +105,11 @@ class MatrixDrawing {
   double middle_of(std::size_t column) const { return x_of(column) + kCellWidth / 2; }
 
   void write(double x, double y, const std::string& text, const Pen& pen) {
-    body_ += fmt::format(
-        "<text x=\"{:.0f}\" y=\"{:.0f}\" font-size=\"{}\" fill=\"{}\" text-anchor=\"{}\"{}>{}</text>\n", x, y,
-        pen.size, pen.colour, pen.anchor, pen.is_bold ? " font-weight=\"bold\"" : "",
-        xml_escaped(printable(text)));
+    body_ += svg::text({x, y}, printable(text), pen);
   }
 
-  void box(double x, double width, std::string_view fill) {
-    body_ += fmt::format(R"(<rect x="{:.0f}" y="{:.0f}" width="{}" height="{}" rx="4" fill="{}"/>)", x, y_,
-                         width, kCellHeight, fill);
+  std::string box(double x, double width, std::string_view fill) const {
+    return svg::rectangle({x, y_}, {width, kCellHeight}, {.fill = fill}, 4);
   }
 
   void paragraph(const std::string& text, const Pen& pen) {
@@ -192,17 +175,14 @@ class MatrixDrawing {
     cells_.push_back({x_of(column), y_, kCellWidth, kCellHeight,
                       worst ? std::optional(worst->run) : std::nullopt,
                       fmt::format("{}, {}: {}", words_.title(fault), printable(row.candidate.label), text)});
-    body_ += fmt::format(
-        "<g><title>{}</title>",
-        worst ? xml_escaped(printable(batch::replay_line("./netsplit", prepared_, worst->run))) : "");
-    box(x_of(column), kCellWidth, shade.fill);
-    write(middle_of(column), y_ + 16, text, {12, shade.ink, false, "middle"});
-    body_ += "</g>";
+    body_ += svg::group(
+        box(x_of(column), kCellWidth, shade.fill) +
+            svg::text({middle_of(column), y_ + 16}, printable(text), {12, shade.ink, false, "middle"}),
+        worst ? printable(batch::replay_line("./netsplit", prepared_, worst->run)) : "");
   }
 
   void sums() {
-    body_ +=
-        fmt::format("<path d=\"M{} {:.0f}H{:.0f}\" stroke=\"#c8ccd1\"/>\n", kEdge, y_ - 4, width_ - kEdge);
+    body_ += svg::line({kEdge, y_ - 4}, {width_ - kEdge, y_ - 4}, {.stroke = "#c8ccd1"});
     y_ += 4;
     write(kEdge + kKindWidth, y_ + 16, words_(kMinutesRow), kBoldPen);
     wrapped_row([&](std::size_t row) { return words_.amount(advice_.rows[row].minutes_a_year); },
@@ -222,7 +202,7 @@ class MatrixDrawing {
         x = kEdge;
         y_ += kRowPitch;
       }
-      box(x, kCellHeight, shade.fill);
+      body_ += box(x, kCellHeight, shade.fill);
       write(x + 30, y_ + 16, words_(shade.meaning), {12});
       x += width;
     }

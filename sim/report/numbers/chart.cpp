@@ -6,11 +6,11 @@
 #include <vector>
 
 #include "sim/base/display.hpp"
-#include "sim/base/escape.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/math.hpp"
 #include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
+#include "sim/base/svg.hpp"
 #include "sim/report/numbers/numbers_text.hpp"
 #include "sim/words/words.hpp"
 
@@ -215,10 +215,10 @@ class Plot {
       draw_panel(panel, axis);
     }
     foot(y);
-    return fmt::format(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{0}\" height=\"{1}\" viewBox=\"0 0 {0} {1}\" role=\"img\" "
-        "font-family=\"sans-serif\">\n<title>{2}</title>\n<rect width=\"{0}\" height=\"{1}\" fill=\"{3}\"/>\n{4}</svg>\n",
-        options_.width, height, xml_escaped(plain_names(headline())), colour(Pen::paper), body_);
+    return svg::picture({.size = {static_cast<double>(options_.width), static_cast<double>(height)},
+                         .background = colour(Pen::paper),
+                         .title = plain_names(headline())},
+                        body_);
   }
 
  private:
@@ -249,10 +249,8 @@ class Plot {
 
   void text(std::string_view words, const Lettering& at) {
     const std::string plain = plain_names(words);
-    body_ += fmt::format(
-        "<text x=\"{:.0f}\" y=\"{:.0f}\" fill=\"{}\" font-size=\"{}\" text-anchor=\"{}\"{}>{}</text>\n", at.x,
-        at.y, colour(at.pen), at.size, at.anchor, at.is_bold ? " font-weight=\"bold\"" : "",
-        xml_escaped(at.anchor == "start" ? shorten(plain, room(at)) : plain));
+    body_ += svg::text({at.x, at.y}, at.anchor == "start" ? shorten(plain, room(at)) : plain,
+                       {static_cast<double>(at.size), colour(at.pen), at.is_bold, at.anchor});
   }
 
   /// At most two lines. text() shortens the second one.
@@ -333,7 +331,7 @@ class Plot {
       path += fmt::format("M{0:.1f} {1:.0f}H{2:.1f}V{3:.0f}H{0:.1f}Z", from, axis.top, until, axis.bottom);
       drawn = until;
     }
-    if (!path.empty()) body_ += fmt::format("<path d=\"{}\" fill=\"{}\"/>\n", path, colour(Pen::band));
+    if (!path.empty()) body_ += svg::path(path, {.fill = colour(Pen::band)});
   }
 
   std::string tick_text(PlotPanel::Scale scale, double value) const {
@@ -347,8 +345,7 @@ class Plot {
   void draw_panel(const PlotPanel& panel, const PlotAxis& axis) {
     bands(axis);
     for (const double tick : axis.ticks) {
-      body_ += fmt::format("<path d=\"M{:.0f} {:.1f}H{:.0f}\" fill=\"none\" stroke=\"{}\"/>\n", kLeft,
-                           axis.y(tick), right_, colour(Pen::grid));
+      body_ += svg::line({kLeft, axis.y(tick)}, {right_, axis.y(tick)}, {.stroke = colour(Pen::grid)});
       text(tick_text(panel.scale, tick), {.x = kLeft - 8, .y = axis.y(tick) + 4, .anchor = "end"});
     }
     for (const PlotLine& line : panel.lines) draw_line(line, axis);
@@ -366,9 +363,9 @@ class Plot {
       if (i + 1 == line.values.size() || line.values[i + 1] != value)
         path += fmt::format("H{:.1f}", x_of(time + line.step));
     }
-    body_ +=
-        fmt::format("<path d=\"{}\" fill=\"none\" stroke=\"{}\" stroke-linejoin=\"round\" {}/>\n", path,
-                    colour(line.pen), line.is_dashed ? "stroke-dasharray=\"5 4\"" : "stroke-width=\"1.7\"");
+    body_ += svg::path(path, {.stroke = colour(line.pen),
+                              .stroke_width = line.is_dashed ? 1 : 1.7,
+                              .dashes = line.is_dashed ? "5 4" : ""});
   }
 
   /// Puts each name beside the end of its line, and moves names apart.
