@@ -148,7 +148,7 @@ class Analyst {
     const auto next = std::find_if(std::upper_bound(rows.begin(), rows.end(), decision), rows.end(),
                                    [&](RowId id) { return at(id).kind == Row::Kind::wrote; });
     const RowId mark = next == rows.end() ? kNoRow : walker_.mark_before(*next);
-    return mark != kNoRow && story_.marks()[at(mark).number].reason.absence ? mark : kNoRow;
+    return mark != kNoRow && story_.marks()[at(mark).mark()].reason.absence ? mark : kNoRow;
   }
 
   /// A node that asks several peers depends on a slow one only because the others do not answer. Adds the
@@ -180,12 +180,12 @@ class Analyst {
       const Row& row = at(id);
       add_fault(steps, row.fault);
       if (row.kind == Row::Kind::invoked && row.parent != kNoRow) add_fault(steps, at(row.parent).fault);
-      if (row.kind == Row::Kind::mark && row.number < story_.marks().size())
-        add_faults(steps, story_.marks()[row.number].faults);
+      if (row.kind == Row::Kind::mark && row.mark() < story_.marks().size())
+        add_faults(steps, story_.marks()[row.mark()].faults);
       std::map<FaultId, RowId> beside;
       if (row.kind == Row::Kind::sent && row.parent != kNoRow) add_stopped_copies(id, beside);
       if (const RowId end = row.kind == Row::Kind::decide ? mark_ending(id) : kNoRow; end != kNoRow)
-        for (const FaultId step : story_.faults_of(*story_.marks()[at(end).number].reason.absence))
+        for (const FaultId step : story_.faults_of(*story_.marks()[at(end).mark()].reason.absence))
           beside.emplace(step, end);
       for (const auto& [step, shown] : beside) {
         add_fault(steps, step);
@@ -224,7 +224,7 @@ class Analyst {
                                row.node == kNobody ? "" : blueprint_.node_name(row.node),
                                std::string(walker_.item_name(id)),
                                row.fault == kNoFault ? "" : fault_name(row.fault, blueprint_)});
-      if (row.kind == Row::Kind::mark) result_.marks.push_back(row.number);
+      if (row.kind == Row::Kind::mark) result_.marks.push_back(row.mark());
     }
   }
 
@@ -251,7 +251,7 @@ class Analyst {
                                  {.span = {.row = marks[step], .from = at(marks[step]).time}});
     for (const Stage& stage : told.cause.stages)
       if (const Row& row = at(stage.span.row); row.kind == Row::Kind::mark)
-        result_.marks.push_back(row.number);
+        result_.marks.push_back(row.mark());
     group.events = text_.events(told, shown);
     group.took = path.took;
     for (const TimePart& part : path.parts) group.parts.push_back({part.time, text_.place(part)});

@@ -157,7 +157,7 @@ UserText PathText::clause(const Cause& cause, const PathGroup& group, const Grou
     case End::circle: return say(kEndCircle, resource(cause.row, nodes));
     case End::condition: return say(kEndTime, place(Span{Span::Kind::condition, cause.row}));
     case End::lost:
-      if (row.detail == 0) text = say(kEndTime, place(Span{Span::Kind::stalled, cause.row}));
+      if (row.drop() == Drop::none) text = say(kEndTime, place(Span{Span::Kind::stalled, cause.row}));
       else text = say(row.kind == Row::Kind::dropped ? kEndLost : kEndStalled, nodes, fate(cause.row, 2, {}));
       break;
     case End::down:
@@ -192,7 +192,7 @@ UserText PathText::clause(const Cause& cause, const PathGroup& group, const Grou
                        cause.fault);
     case End::source:
       if (!groups.is_about_origins) return say(kEndOrdinary);
-      text = say(kEndTraffic, names_.subject(record_of(cause.row)), rounded_size(Bytes{row.number}), nodes,
+      text = say(kEndTraffic, names_.subject(record_of(cause.row)), rounded_size(Bytes{row.bytes()}), nodes,
                  blueprint_.scenario.groups[blueprint_.group_of[row.other.index()].index()].name);
       break;
     case End::gap: return say(kEndGap, nodes);
@@ -224,7 +224,7 @@ UserText PathText::users(RowId row, SimTime from, SimTime until) const {
          id = at(id).parent) {
       if (at(id).layer != kNoLayer) layer = at(id).layer;
       is_retry = is_retry || at(id).kind == Row::Kind::refuse ||
-                 (at(id).kind == Row::Kind::fired && at(id).detail == Row::kDeadline);
+                 (at(id).kind == Row::Kind::fired && at(id).timer_use() == Row::kDeadline);
     }
     if (layer != kNoLayer) ++by_layer[layer];
     retries += is_retry ? 1 : 0;
@@ -261,7 +261,7 @@ UserText PathText::load(const Cause& cause) const {
       const Row& row = at(one);
       // The burst with which a queue begins is no rate.
       if (row.time <= from || row.time >= until) continue;
-      const double rate = (is_link ? row.number : 1.0) / std::chrono::duration<double>(until - from).count();
+      const double rate = (is_link ? row.bytes() : 1.0) / std::chrono::duration<double>(until - from).count();
       const bool has_waited =
           row.parent != kNoRow && at(row.parent).item == row.item && at(row.parent).kind == Row::Kind::wait;
       if (!has_waited) {

@@ -39,7 +39,7 @@ std::vector<Lever> levers_of(const Cause& cause, const Walker& walker, const Blu
           if (i != row.layer.index() && layers[i].group == layers[row.layer.index()].group &&
               other.name == stored->name)
             add({Lever::Kind::lower, LayerId{static_cast<std::uint16_t>(i)}, std::string(other.setting)});
-    } else if (row.kind == Row::Kind::fired && row.detail == Row::kDeadline) {
+    } else if (row.kind == Row::Kind::fired && row.timer_use() == Row::kDeadline) {
       // More patience only hides a queue, and does not bring back a lost message.
       if (cause.resource != kNoRow || cause.end < Cause::End::transit || cause.end > Cause::End::timer)
         continue;

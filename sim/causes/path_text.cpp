@@ -126,13 +126,14 @@ UserText PathText::with_step(const UserText& text, FaultId fault) const {
 
 UserText PathText::filled(const Text& sentence, RowId row, const UserText& who) const {
   const Which& which = walker_.graph().items[at(row).item].which;
+  const Row::Quorum quorum = at(row).has_quorum() ? at(row).quorum() : Row::Quorum{};
   const auto in = [&](Language language) {
     return fill(sentence.in(language), who.in(language),
                 {{"key", Value::count(which.key)},
                  {"label", Value::text(which.label.text())},
                  {"peer", Value::text(name(which.peer).in(language))},
-                 {"has", Value::count(at(row).number >> 16)},
-                 {"needs", Value::count(at(row).number & 0xffffU)}},
+                 {"has", Value::count(quorum.has)},
+                 {"needs", Value::count(quorum.needs)}},
                 blueprint_, language);
   };
   return {in(Language::english), in(Language::spanish)};
@@ -206,7 +207,7 @@ UserText PathText::message(RowId row) const {
 
 UserText PathText::fate(RowId id, std::uint64_t count, const UserText& target) const {
   const Row& row = at(id);
-  return drop_text(static_cast<Drop>(row.detail), count,
+  return drop_text(row.drop(), count,
                    row.fault == kNoFault ? UserText{} : fault_in_sentence(row.fault, blueprint_), target);
 }
 
@@ -231,8 +232,9 @@ UserText PathText::place(const Span& span) const {
     case Span::Kind::stalled:
       if (row.record == RecordKind::parked)
         return with_step(say(row.layer == kNoLayer ? kAtPaused : kAtBlocked, node), row.fault);
-      return with_step(row.detail == 0 ? say(kOnHold, node) : say(kResending, fate(span.row, 1, node)),
-                       row.fault);
+      return with_step(
+          row.drop() == Drop::none ? say(kOnHold, node) : say(kResending, fate(span.row, 1, node)),
+          row.fault);
     case Span::Kind::timer:
       return row.kind == Row::Kind::armed ? say(kOnTimer, names_.subject(record_of(span.row)), node)
                                           : say(kPutAside, node);
@@ -276,10 +278,10 @@ UserText PathText::sentence(RowId id) const {
   switch (row.kind) {
     case Row::Kind::dropped: return say(kIsLost, message(id), fate(id, 1, node));
     case Row::Kind::stalled:
-      return row.detail == 0 ? record_text(record_of(id), names_)
-                             : say(kPacketLost, message(id), fate(id, 1, node));
-    case Row::Kind::tampered: return say(kTamperings[row.detail], message(id), node);
-    case Row::Kind::mark: return says_of(story_.marks()[row.number], blueprint_);
+      return row.drop() == Drop::none ? record_text(record_of(id), names_)
+                                      : say(kPacketLost, message(id), fate(id, 1, node));
+    case Row::Kind::tampered: return say(kTamperings[row.tampering()], message(id), node);
+    case Row::Kind::mark: return says_of(story_.marks()[row.mark()], blueprint_);
     case Row::Kind::invoked:
       return say(kBegins, node, blueprint_.protocols[row.layer.index()]->operations[row.index]);
     case Row::Kind::refuse: return with_remark(say(kNoRoom, message(id), resource(id, node)), limits(id));
@@ -287,8 +289,8 @@ UserText PathText::sentence(RowId id) const {
       return say(kTakes, walker_.sending_of(id) == kNoRow ? node : name(at(walker_.sending_of(id)).node),
                  resource(id, node));
     case Row::Kind::fired:
-      return row.detail == Row::kDeadline && row.link != kNoRow ? deadline(id)
-                                                                : record_text(record_of(id), names_);
+      return row.timer_use() == Row::kDeadline && row.link != kNoRow ? deadline(id)
+                                                                     : record_text(record_of(id), names_);
     case Row::Kind::node:
       // A node that begins without its upper protocols has stopped nothing.
       if (row.record == RecordKind::stopped_above && row.time == kStart) return {};
@@ -344,7 +346,7 @@ std::vector<Analysis::Event> PathText::events(const Path& path, const std::vecto
       }
       awaited = row;
     } else if (at(row).kind == Row::Kind::mark && &stage == &path.cause.stages.back()) {
-      const auto reasons = events_of(why_mark(simulation_, story_, at(row).number), story_, blueprint_);
+      const auto reasons = events_of(why_mark(simulation_, story_, at(row).mark()), story_, blueprint_);
       all.insert(all.end(), reasons.rbegin(), reasons.rend());
     } else {
       all.push_back({stage.span.from, sentence(stage), {}, at(row).fault});

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/base/cause_note.hpp"
+#include "sim/base/invariant.hpp"
 #include "sim/base/random.hpp"
 #include "sim/check/world.hpp"
 #include "sim/trace/record.hpp"
@@ -69,6 +70,7 @@ struct Row {
   /// The step behind it.
   FaultId fault = kNoFault;
   ItemId item = kNoItem;
+  /// Its meaning depends on the kind, as that of `detail` does. Read both through the functions below.
   std::uint32_t number = 0;
   /// Always earlier rows.
   RowId parent = kNoRow, link = kNoRow;
@@ -76,6 +78,61 @@ struct Row {
   std::int32_t event = 0;
   /// A queue that computes its times ahead adds rows of the future, so rows are only roughly sorted by time.
   SimTime time{}, until = kForever;
+
+  struct Quorum {
+    std::uint32_t has = 0, needs = 0;
+  };
+  /// Whether the row is about a resource or a decision.
+  bool has_quorum() const {
+    return is(Kind::wait, Kind::take, Kind::refuse, Kind::resumed, Kind::read, Kind::decide);
+  }
+  Quorum quorum() const {
+    INVARIANT(has_quorum(), "only resources and decisions count answers");
+    return {.has = number >> 16U, .needs = number & 0xffffU};
+  }
+  std::uint32_t bytes() const {
+    INVARIANT(is(Kind::sent, Kind::wait, Kind::take, Kind::refuse),
+              "only a message or the use of a link has a size");
+    return number;
+  }
+  /// The position in Story::marks().
+  std::uint32_t mark() const {
+    INVARIANT(is(Kind::mark), "this row is no mark");
+    return number;
+  }
+  /// See lane_number().
+  std::uint32_t lane() const {
+    INVARIANT(is(Kind::connection, Kind::closed), "only a connection has a lane");
+    return number;
+  }
+  /// See Which::part.
+  std::uint32_t part() const {
+    INVARIANT(is(Kind::wrote, Kind::copied), "only a write has a part");
+    return number;
+  }
+  Drop drop() const {
+    INVARIANT(is(Kind::dropped, Kind::stalled), "this row has lost no packet");
+    return static_cast<Drop>(detail);
+  }
+  Outcome outcome() const {
+    INVARIANT(is(Kind::ended), "only the end of an operation has an outcome");
+    return static_cast<Outcome>(detail);
+  }
+  TimerUse timer_use() const {
+    INVARIANT(is(Kind::armed, Kind::fired), "this row is no timer");
+    return static_cast<TimerUse>(detail);
+  }
+  Tampering tampering() const {
+    INVARIANT(is(Kind::tampered), "nobody has tampered with this row's message");
+    return static_cast<Tampering>(detail);
+  }
+  bool is_fragment() const { return is(Kind::wait, Kind::take, Kind::refuse) && detail == kFragment; }
+
+ private:
+  template <class... Kinds>
+  bool is(Kinds... kinds) const {
+    return ((kind == kinds) || ...);
+  }
 };
 
 inline std::uint32_t lane_number(const Label& lane) {

@@ -83,7 +83,7 @@ Groups Selection::of_too_few(const OperationTest& counts, std::int64_t lacking) 
     is_closed_loop = true;
     // The think time before an operation limits their number as its own time does.
     if (const Row& timer = at(walker_.handler_of(before));
-        timer.kind == Row::Kind::fired && timer.detail == Row::kPlain && timer.link != kNoRow) {
+        timer.kind == Row::Kind::fired && timer.timer_use() == Row::kPlain && timer.link != kNoRow) {
       const Span pause{Span::Kind::timer, timer.link, at(timer.link).time, timer.time};
       grouping_.add({{Cause::End::timer, pause.row, kNoFault, kNoRow, {{Stage::Role::span, pause}}},
                      pause.length().count(),

@@ -15,7 +15,7 @@ constexpr int kLongestPath = 1000;
 
 bool begins_path(const Row& row) {
   return row.parent == kNoRow || row.kind == Row::Kind::invoked ||
-         (row.kind == Row::Kind::fired && row.detail == Row::kRepeats);
+         (row.kind == Row::Kind::fired && row.timer_use() == Row::kRepeats);
 }
 
 bool begins_handler(const Row& row) {
@@ -48,7 +48,7 @@ Walker::Walker(const Simulation& simulation, const Story& story)
   for (RowId id = 0; id < graph_.rows.size(); ++id) {
     const Row& row = at(id);
     if (row.item != kNoItem) of_item_[row.item].push_back(id);
-    if (row.kind == Row::Kind::closed) closings_[row.number].push_back(id);
+    if (row.kind == Row::Kind::closed) closings_[row.lane()].push_back(id);
     if (row.kind == Row::Kind::sent && !graph_.versions.empty()) sent_to_[row.other.index()].push_back(id);
   }
 }
@@ -74,7 +74,7 @@ std::string_view Walker::item_name(RowId row) const {
 RowId Walker::sending_of(RowId row) const {
   for (; row != kNoRow && at(row).kind != Row::Kind::sent; row = at(row).parent)
     if (at(row).kind == Row::Kind::invoked ||
-        (at(row).kind == Row::Kind::armed && at(row).detail != Row::kPlain))
+        (at(row).kind == Row::Kind::armed && at(row).timer_use() != Row::kPlain))
       return kNoRow;
   return row;
 }
@@ -129,8 +129,10 @@ Cause Walker::cause_of(RowId row, RowId origin) {
         origin == kNoRow ? begins_path(at(row)) : at(row).parent == kNoRow || at(row).parent < origin;
     if (is_last || ++steps == kLongestPath) break;
   }
-  const bool is_cut = at(row).parent == kNoRow && at(row).kind != Row::Kind::step &&
-                      at(row).detail != Row::kRepeats && graph_.from != kStart;
+  const bool is_timer = at(row).kind == Row::Kind::armed || at(row).kind == Row::Kind::fired;
+  const bool repeats = is_timer && at(row).timer_use() == Row::kRepeats;
+  const bool is_cut =
+      at(row).parent == kNoRow && at(row).kind != Row::Kind::step && !repeats && graph_.from != kStart;
   return is_cut ? Cause{} : ending(Cause::End::source, row);
 }
 
@@ -145,7 +147,7 @@ std::optional<Cause> Walker::trouble_at(RowId id) {
       if (row.record != RecordKind::connected) return cause_of_connection(id);
       break;
     case Row::Kind::fired:
-      if (row.detail == Row::kDeadline) return cause_of_deadline(id);
+      if (row.timer_use() == Row::kDeadline) return cause_of_deadline(id);
       break;
     case Row::Kind::node:
       if (is_stop(row.record) || row.record == RecordKind::sigterm) return cause_of_stop(id);
@@ -168,7 +170,7 @@ RowId Walker::mark_before(RowId id) const {
        child = std::exchange(row, at(row).parent)) {
     RowId last = kNoRow;
     for (RowId next = first_child_[row]; next < child; next = next_sibling_[next])
-      if (at(next).kind == Row::Kind::mark && at(next).number < story_.marks().size() &&
+      if (at(next).kind == Row::Kind::mark && at(next).mark() < story_.marks().size() &&
           at(next).time == at(id).time)
         last = next;
     if (last != kNoRow) return last;
@@ -186,7 +188,7 @@ Cause Walker::cause_of_change(RowId row) {
   if (const RowId mark = mark_before(row); mark != kNoRow && cause.is_found()) {
     cause = after(event(mark), std::move(cause));
   } else if (mark != kNoRow) {
-    const std::vector<FaultId>& faults = story_.marks()[at(mark).number].faults;
+    const std::vector<FaultId>& faults = story_.marks()[at(mark).mark()].faults;
     cause = ending(Cause::End::mark, mark);
     cause.fault = faults.size() == 1 ? faults.front() : kNoFault;
   }
@@ -238,7 +240,7 @@ Cause Walker::cause_of_stop(RowId stop) {
 
 Cause Walker::cause_of_loss(RowId id) {
   const Row& row = at(id);
-  const auto drop = static_cast<Drop>(row.detail);
+  const auto drop = row.drop();
   if (row.parent != kNoRow) {
     const Row& before = at(row.parent);
     if (drop == Drop::queue_full && before.kind == Row::Kind::refuse)
@@ -274,7 +276,7 @@ Cause Walker::cause_of_connection(RowId id) {
     return after(event(id), cause_of_stop(stop));
   if (row.parent != kNoRow && at(row.parent).kind == Row::Kind::stalled)
     return after(event(id), cause_of_loss(row.parent));
-  if (auto closing = cause_of_closing(id, row.number, row.parent == kNoRow ? 0 : row.parent))
+  if (auto closing = cause_of_closing(id, row.lane(), row.parent == kNoRow ? 0 : row.parent))
     return after(event(id), std::move(*closing));
   return ending(row.fault == kNoFault ? Cause::End::gap : Cause::End::connection, id);
 }

@@ -19,11 +19,11 @@ bool is_beside(const Row& row) {
     case Row::Kind::closed:
     case Row::Kind::ended:
     case Row::Kind::copied: return true;
-    case Row::Kind::armed: return row.detail == Row::kRepeats;
-    case Row::Kind::tampered: return row.detail == Row::kOverheard;
+    case Row::Kind::armed: return row.timer_use() == Row::kRepeats;
+    case Row::Kind::tampered: return row.tampering() == Row::kOverheard;
     case Row::Kind::wait:
     case Row::Kind::take:
-    case Row::Kind::refuse: return row.detail == Row::kFragment;
+    case Row::Kind::refuse: return row.is_fragment();
     default: return false;
   }
 }
@@ -35,7 +35,7 @@ void Walker::add_spans(RowId id, RowId next, SimTime until, std::vector<Span>& s
   const Row& row = at(id);
   const auto add = [&](Span::Kind kind) { spans.push_back({kind, id, row.time, until}); };
   if (next != kNoRow && (at(next).kind == Row::Kind::connection ||
-                         (at(next).kind == Row::Kind::fired && at(next).detail == Row::kDeadline)))
+                         (at(next).kind == Row::Kind::fired && at(next).timer_use() == Row::kDeadline)))
     return spans.push_back({Span::Kind::deadline, next, row.time, until});
   switch (row.kind) {
     case Row::Kind::sent:
@@ -153,7 +153,7 @@ Span Walker::locate(RowId from, SimTime time, NodeId peer) const {
       if (id == from && row.kind == Row::Kind::armed && at(id).kind == Row::Kind::fired &&
           at(id).layer == row.layer && at(id).index == row.index)
         continue;
-      if (row.kind == Row::Kind::armed && row.detail == Row::kDeadline &&
+      if (row.kind == Row::Kind::armed && row.timer_use() == Row::kDeadline &&
           (row.until >= time || first_child_[child] == kNoRow))
         continue;
       if (id != from || peer == kNobody || row.kind != Row::Kind::sent || row.other == peer)

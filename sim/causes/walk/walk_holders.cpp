@@ -82,7 +82,7 @@ Span Walker::holder_span(RowId take, SimTime time) const {
   if (row.layer != kNoLayer || span.row != take) return span;
   // A message holds its lane while its fragments cross a link.
   for (const RowId fragment : children(take))
-    if (at(fragment).detail == Row::kFragment && at(fragment).item != kNoItem &&
+    if (at(fragment).is_fragment() && at(fragment).item != kNoItem &&
         at(fragment).kind != Row::Kind::refuse && at(fragment).time < time && at(fragment).until >= time)
       return {Span::Kind::wait, fragment, at(fragment).time, time};
   return span;
@@ -194,7 +194,7 @@ Cause Walker::cause_of_condition(const Span& wait) {
        {wait.row, oldest != rows.end() && at(*oldest).until >= middle ? *oldest : wait.row}) {
     // The messages of a repeating timer serve no single job.
     if (!is_condition || at(job).parent == kNoRow ||
-        (at(handler_of(job)).kind == Row::Kind::fired && at(handler_of(job)).detail == Row::kRepeats))
+        (at(handler_of(job)).kind == Row::Kind::fired && at(handler_of(job)).timer_use() == Row::kRepeats))
       continue;
     const std::vector<RowId> siblings = children(at(job).parent);
     for (auto sent = siblings.rbegin(); sent != siblings.rend(); ++sent) {

@@ -136,11 +136,11 @@ std::optional<Cause> Walker::concurrent_writes(ItemId item, SimTime time) {
   std::vector<std::uint32_t> parts;
   for (auto later = writes.begin(); later != writes.end(); ++later) {
     // Only the last write of a part counts, because it has replaced those that it knew.
-    if (std::ranges::count(parts, at(*later).number) != 0) continue;
-    parts.push_back(at(*later).number);
+    if (std::ranges::count(parts, at(*later).part()) != 0) continue;
+    parts.push_back(at(*later).part());
     for (auto earlier = later + 1; earlier != writes.end(); ++earlier) {
       const RowId ruling = stored_of(*later)->conflict.en.empty() ? *earlier : *later;
-      if (at(*earlier).number != at(*later).number || stored_of(ruling)->conflict.en.empty()) continue;
+      if (at(*earlier).part() != at(*later).part() || stored_of(ruling)->conflict.en.empty()) continue;
       auto cause = cause_of_lack(*earlier, at(*later).node, at(*later).time);
       if (!cause) continue;
       cause->end = Cause::End::concurrent;
