@@ -10,7 +10,6 @@
 #include "sim/base/display.hpp"
 #include "sim/base/shell_word.hpp"
 #include "sim/base/text.hpp"
-#include "sim/node/loaded_programs.hpp"
 #include "sim/scenario/title.hpp"
 
 namespace netsplit::gui {
@@ -93,6 +92,7 @@ Problems Desk::open(const std::string& path, const Overrides& overrides) {
 }
 
 Problems Desk::open(Draft draft) {
+  draft.use_programs(programs_);
   play(false);
   if (draft.path() != draft_.path()) select({});
   const Place before = std::exchange(place_, {});
@@ -194,7 +194,7 @@ void Desk::save(const std::string& path) {
 
 std::string Desk::command() const {
   const Overrides& overrides = draft_.overrides();
-  std::string line = "./netsplit gui " + shell_word(draft_.path()) + program_flags();
+  std::string line = "./netsplit gui " + shell_word(draft_.path()) + program_flags(draft_.programs());
   if (overrides.seed) line += fmt::format(" --seed {}", *overrides.seed);
   if (!overrides.variant.empty()) line += " --variant " + shell_word(overrides.variant);
   for (const std::string& set : overrides.sets) line += " --set " + shell_word(set);

@@ -86,6 +86,9 @@ class Desk : public QObject {
 
   // State. Recording and moment may be null; a moment may still be one of the run before.
   const Draft& draft() const { return draft_; }
+  const LoadedPrograms& programs() const { return programs_; }
+  /// They apply from the next open() on. The open run keeps its own.
+  void use_programs(LoadedPrograms programs) { programs_ = std::move(programs); }
   const std::shared_ptr<const Blueprint>& blueprint() const { return blueprint_; }
   const std::shared_ptr<const Recording>& recording() const { return recording_; }
   const std::shared_ptr<const Moment>& moment() const { return moment_; }
@@ -268,6 +271,7 @@ class Desk : public QObject {
   const Bookmark* next_halt() const;
 
   Draft draft_;
+  LoadedPrograms programs_;
   std::shared_ptr<const Blueprint> blueprint_;
   std::vector<Bookmark> bookmarks_;
   std::shared_ptr<const Recording> recording_;

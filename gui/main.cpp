@@ -78,12 +78,13 @@ int write_picture(const Options& options, QWidget* shown) {
 /// The page of a scenario's run.
 void write_page(const Options& options) {
   watch_runs_of_this_thread();
-  programs::load_programs(options.programs,
-                          {[language = options.language](programs::Remark, const UserText& text) {
-                            complain(text.in(language));
-                          }});
   Problems problems;
-  const auto blueprint = read_draft(options.scenario, options.overrides, problems).blueprint(problems);
+  Draft draft = read_draft(options.scenario, options.overrides, problems);
+  draft.use_programs(programs::start_programs(
+      options.programs, {[language = options.language](programs::Remark, const UserText& text) {
+        complain(text.in(language));
+      }}));
+  const auto blueprint = draft.blueprint(problems);
   if (!blueprint) throw BadInput(problems);
   if (options.at) check_at(*options.at, blueprint->end());
   ReplayOptions replay;
@@ -101,8 +102,8 @@ int draw(const Options& options, const Desk& desk, MainWindow& window) {
 }
 
 /// A results file has a window of its own; the other one comes when a run is chosen.
-int run_results(const Options& options, MainWindow& window) {
-  auto results = Results::read(options.scenario, options.language);
+int run_results(const Options& options, const Desk& desk, MainWindow& window) {
+  auto results = Results::read(options.scenario, options.language, desk.programs());
   ResultsWindow* shown = window.results_window();
   shown->resize(options.size);
   shown->view().show_results(std::move(results));
@@ -150,7 +151,7 @@ int run(const Options& options) {
   if (!options.programs.empty())
     if (const Problems problems = window.use_programs(options.programs); problems.has_errors())
       throw BadInput(problems);
-  if (batch::is_results_file(options.scenario)) return run_results(options, window);
+  if (batch::is_results_file(options.scenario)) return run_results(options, desk, window);
   window.show_lesson(!options.panes && options.pane.empty());
   if (is_cluster_path(options.scenario)) return run_cluster(options, window);
   window.show();

@@ -20,7 +20,6 @@
 #include "gui/panes/space_time_pane.hpp"
 #include "gui/sentences.hpp"
 #include "sim/base/text.hpp"
-#include "sim/node/loaded_programs.hpp"
 #include "sim/story/run_export.hpp"
 #include "sim/trace/output_file.hpp"
 
@@ -128,12 +127,13 @@ void MainWindow::build_export_menu(QMenu* file) {
 void MainWindow::ask_page() {
   const auto ask_where = [this] {
     const QString name = QFileInfo(QString::fromStdString(desk_.draft().path())).completeBaseName();
-    const Text& kind = shipped_engine().empty() ? kRecordedPage : kLivePage;
+    const Text& kind = shipped_engine(desk_.draft().programs()).empty() ? kRecordedPage : kLivePage;
     const QString path = ask_path(this, name + QStringLiteral(".html"), desk_.text(kPagesFilter),
                                   QStringLiteral("html"), desk_.text(kind));
     if (!path.isEmpty()) export_page(path);
   };
-  if (!shipped_engine().empty() || !loaded_programs().empty()) return ask_where();
+  if (!shipped_engine(desk_.draft().programs()).empty() || !desk_.draft().programs().empty())
+    return ask_where();
   auto* dialog = new PageDialog(desk_, script_of_checkout(), this);
   dialog->chosen = ask_where;
   dialog->show();
@@ -184,7 +184,7 @@ void MainWindow::export_page(const QString& path) {
   options.language = desk_.language();
   options.alternatives = alternative_params(desk_.draft(), *desk_.blueprint());
   options.command = run_command(desk_.draft(), *desk_.blueprint());
-  if (std::string engine = shipped_engine(); !engine.empty()) {
+  if (std::string engine = shipped_engine(desk_.draft().programs()); !engine.empty()) {
     const Draft& draft = desk_.draft();
     options.live = LiveSource{QFileInfo(QString::fromStdString(draft.path())).fileName().toStdString(),
                               to_pretty_json(draft.tree()),

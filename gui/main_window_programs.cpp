@@ -5,9 +5,9 @@
 #include <QMessageBox>
 #include <QStatusBar>
 
+#include "gui/course/student.hpp"
 #include "gui/main_window.hpp"
 #include "gui/program_watcher.hpp"
-#include "sim/node/loaded_programs.hpp"
 #include "sim/programs/load.hpp"
 
 namespace netsplit::gui {
@@ -23,10 +23,6 @@ constexpr Text kProgramInUse{"Your program provides {}. Save its file to run it 
                              "Su programa aporta {}. Guarde el archivo para volver a ejecutarlo."};
 constexpr Text kEarlierRun{"The window still shows the earlier run.",
                            "La ventana sigue mostrando la ejecución anterior."};
-
-bool has_strategy(const std::vector<LoadedProgram>& all) {
-  return std::ranges::any_of(all, [](const LoadedProgram& program) { return program.strategy != nullptr; });
-}
 
 }  // namespace
 
@@ -60,14 +56,13 @@ void MainWindow::show_program_trouble(const QString& text) {
 
 Problems MainWindow::use_programs(const std::vector<std::string>& commands) {
   if (program_box_ != nullptr) program_box_->hide();
-  const std::vector<LoadedProgram> before = loaded_programs();
   Problems problems = programs_->load(commands, desk_.language());
+  desk_.use_programs(programs_->programs());
+  student_->use_programs(desk_.programs());
   if (!problems.has_errors() && desk_.blueprint()) {
     const SimTime at = desk_.now();
     problems = desk_.open(desk_.draft());
     if (!problems.has_errors()) desk_.seek(at);
-    // The open run names its strategy by position, so the list of strategies must not change under it.
-    else if (has_strategy(before) || has_strategy(loaded_programs())) set_loaded_programs(before);
   }
   if (!problems.has_errors()) {
     statusBar()->clearMessage();
@@ -81,11 +76,11 @@ Problems MainWindow::use_programs(const std::vector<std::string>& commands) {
 
 void MainWindow::name_programs() {
   std::string names;
-  for (const LoadedProgram& program : loaded_programs()) names += (names.empty() ? "" : ", ") + program.name;
+  for (const LoadedProgram& program : desk_.programs()) names += (names.empty() ? "" : ", ") + program.name;
   if (names.empty()) return;
   // The bar appears only when its message changes.
   statusBar()->clearMessage();
-  const std::vector<UserText> unused = programs::unused_programs();
+  const std::vector<UserText> unused = programs::unused_programs(desk_.programs());
   statusBar()->showMessage(unused.empty() || !desk_.blueprint() ? desk_.text(kProgramInUse, names)
                                                                 : desk_.text(unused.front()));
 }

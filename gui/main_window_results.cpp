@@ -16,7 +16,8 @@ ResultsWindow* MainWindow::results_window() {
   auto* results = new ResultsWindow(desk_);
   results->setAttribute(Qt::WA_DeleteOnClose);
   const auto open_stored = [this, results](const Draft& run, bool plays) {
-    const Problems problems = batch::check_programs(results->view().results()->prepared().plan);
+    const Problems problems =
+        batch::check_programs(results->view().results()->prepared().plan, desk_.programs());
     if (!problems.has_errors()) open_run(run, plays);
     if (problems.empty()) return;
     show();

@@ -7,7 +7,6 @@
 #include <cstdio>
 
 #include "sim/base/shell_word.hpp"
-#include "sim/node/loaded_programs.hpp"
 #include "sim/programs/load.hpp"
 
 namespace netsplit::gui {
@@ -18,8 +17,6 @@ ProgramWatcher::ProgramWatcher(QObject* parent) : QObject(parent) {
   connect(&files_, &QFileSystemWatcher::fileChanged, this, [this] { settled_.start(); });
   connect(&settled_, &QTimer::timeout, this, [this] { saved(); });
 }
-
-ProgramWatcher::~ProgramWatcher() { set_loaded_programs({}); }
 
 Problems ProgramWatcher::load(std::vector<std::string> commands, Language language) {
   commands_ = std::move(commands);
@@ -37,7 +34,7 @@ Problems ProgramWatcher::load(std::vector<std::string> commands, Language langua
   };
   Problems problems;
   try {
-    programs::load_programs(commands_, {tell});
+    programs_ = programs::start_programs(commands_, {tell});
   } catch (const BadInput& error) {
     problems = error.problems();
   }
@@ -49,7 +46,7 @@ Problems ProgramWatcher::load(std::vector<std::string> commands, Language langua
         files_.addPath(file.canonicalFilePath());
   };
   for (const std::string& command : commands_) watch(words_of_line(command));
-  for (const LoadedProgram& program : loaded_programs()) watch(program.files);
+  for (const LoadedProgram& program : programs_) watch(program.files);
   return problems;
 }
 

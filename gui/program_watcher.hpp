@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "sim/base/text.hpp"
+#include "sim/node/registry.hpp"
 #include "sim/scenario/problem.hpp"
 
 namespace netsplit::gui {
@@ -17,14 +18,12 @@ namespace netsplit::gui {
 class ProgramWatcher final : public QObject {
  public:
   explicit ProgramWatcher(QObject* parent);
-  ProgramWatcher(const ProgramWatcher&) = delete;
-  ProgramWatcher& operator=(const ProgramWatcher&) = delete;
-  ~ProgramWatcher() override;
 
   /// After an error, the former programs stay loaded, and the new files are watched. Prints go to standard
   /// error.
   Problems load(std::vector<std::string> commands, Language language);
   const std::vector<std::string>& commands() const { return commands_; }
+  const LoadedPrograms& programs() const { return programs_; }
 
   std::function<void()> saved;
   /// Gets a warning about a program.
@@ -32,6 +31,7 @@ class ProgramWatcher final : public QObject {
 
  private:
   std::vector<std::string> commands_;
+  LoadedPrograms programs_;
   QFileSystemWatcher files_;
   /// An editor may save a file in several steps.
   QTimer settled_;

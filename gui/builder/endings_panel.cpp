@@ -214,14 +214,18 @@ void EndingsPanel::start_study(const std::function<batch::Plan()>& plan) {
   if (!folder_->isValid())
     return bench_.tell({.says = both(folder_->errorString().toStdString()), .is_error = true});
   show_progress(0);
-  study_.start([this, plan, path = folder_->filePath(QStringLiteral("study-%1.db").arg(++studies_))](
+  study_.start([this, plan, programs = bench_.desk().programs(),
+                path = folder_->filePath(QStringLiteral("study-%1.db").arg(++studies_))](
                    const LatestTask::Ticket& ticket) {
     UserText reason;
     try {
-      run_study(plan(), path.toStdString(), [&](double done) {
-        ticket.post([this, done] { show_progress(static_cast<int>(done * 100)); });
-        return ticket.is_wanted();
-      });
+      run_study(
+          plan(), path.toStdString(),
+          [&](double done) {
+            ticket.post([this, done] { show_progress(static_cast<int>(done * 100)); });
+            return ticket.is_wanted();
+          },
+          programs);
     } catch (const BadInput& error) {
       reason = first_reason(error.problems());
     } catch (const std::exception& error) {

@@ -167,7 +167,7 @@ void SystemPanel::add_main_choice() {
 }
 
 void SystemPanel::add_groups(const std::vector<Tier>& tiers) {
-  const std::vector<std::string> protocols = make_registry().names();
+  const std::vector<std::string> protocols = registry_with(bench_.blueprint()->scenario.programs).names();
   const auto before = bench_.blueprint();
   for (const Tier& tier : tiers) {
     rows_.push_back({FormRow::Kind::heading, tier.name + ":heading", say(kPanelGroup, tier.name)});
@@ -191,7 +191,7 @@ void SystemPanel::add_layer_rows(const Layer& layer) {
   const auto before = bench_.blueprint();
   rows_.push_back(
       {FormRow::Kind::note, id + ":about", {std::string(protocol.about.en), std::string(protocol.about.es)}});
-  if (const auto others = substitutes_of(protocol); others.size() > 1)
+  if (const auto others = substitutes_of(protocol, bench_.blueprint()->scenario); others.size() > 1)
     add_edit(
         {FormRow::Kind::list, id + ":protocol", say(kPanelProtocol), protocol.name, {}, others},
         [before, layer](Json& tree, const std::string& name) { replace_layer(tree, *before, layer, name); });

@@ -19,6 +19,8 @@ class Student final : public QObject {
 
   /// With errors, the course that was open stays.
   Problems open(const std::string& file);
+  /// They also apply to courses that are opened later.
+  void use_programs(const LoadedPrograms& programs);
   /// Null until a course is open.
   const course::Course* course() const { return course_ ? &*course_ : nullptr; }
   const course::Progress& progress() const { return file_.progress(); }
@@ -32,6 +34,7 @@ class Student final : public QObject {
   void warned(const netsplit::UserText& warning);
 
  private:
+  LoadedPrograms programs_;
   std::optional<course::Course> course_;
   course::ProgressFile file_;
   UserText warning_;

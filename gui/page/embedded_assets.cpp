@@ -8,7 +8,6 @@
 
 #include "gui/model/style/colours.hpp"
 #include "sim/base/installed.hpp"
-#include "sim/node/loaded_programs.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -47,9 +46,9 @@ std::string with_paints(std::string_view style) {
       light, dark, kPaintAliases, forced, style);
 }
 
-std::string shipped_engine() {
+std::string shipped_engine(const LoadedPrograms& programs) {
   // A browser cannot start a program.
-  if (!loaded_programs().empty()) return {};
+  if (!programs.empty()) return {};
   const char* named = std::getenv("NETSPLIT_ENGINE");
   const auto file = named != nullptr ? std::filesystem::path(named)
                                      : installed("share/netsplit/" + std::string(kEngineFile));

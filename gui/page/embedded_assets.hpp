@@ -4,6 +4,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include "sim/node/registry.hpp"
 
 namespace netsplit::gui {
 
@@ -31,7 +32,7 @@ inline constexpr std::string_view kStyleFile = "netsplit-page.css", kScriptFile 
 
 /// Returns the simulator's script from the file $NETSPLIT_ENGINE, or else from the installation. Empty if
 /// there is none.
-std::string shipped_engine();
+std::string shipped_engine(const LoadedPrograms& programs);
 
 /// Fills the placeholders in one pass, so inserted text is never expanded. Requires a text for each
 /// placeholder.

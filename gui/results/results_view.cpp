@@ -153,11 +153,11 @@ void ResultsView::read(const std::string& path) {
   is_reading_ = true;
   path_ = path;
   fill_runs();
-  reader_ = std::thread([this, path, language = desk().language()] {
+  reader_ = std::thread([this, path, language = desk().language(), programs = desk().programs()] {
     std::shared_ptr<const Results> results;
     Problems problems;
     try {
-      results = Results::read(path, language);
+      results = Results::read(path, language, programs);
     } catch (const BadInput& error) {
       problems = error.problems();
     }

@@ -25,7 +25,6 @@
 #include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/course/course.hpp"
-#include "sim/node/loaded_programs.hpp"
 #include "sim/run/replay_line.hpp"
 #include "sim/scenario/shipped.hpp"
 #include "sim/trace/output_file.hpp"
@@ -80,7 +79,7 @@ std::string engine_for(const Arguments& arguments, const Terminal& terminal) {
   if (const auto named = arguments.value("--engine")) return read_whole(*named);
   // Protocols of one's own are in no simulator of pages.
   if (!scenarios_of_the_build().empty()) return {};
-  std::string shipped = gui::shipped_engine();
+  std::string shipped = gui::shipped_engine(terminal.programs);
   if (shipped.empty()) complain(terminal, kNoEngine.in(terminal.language));
   return shipped;
 }
@@ -115,6 +114,7 @@ class Writer {
     auto tree = read_json_file(file, problems);
     if (!tree || problems.has_errors()) throw BadInput(std::move(problems));
     Scenario scenario{gui::Draft(file, std::move(*tree), overrides, limits_), nullptr};
+    scenario.draft.use_programs(terminal_.programs);
     scenario.blueprint = scenario.draft.blueprint(problems);
     if (!scenario.blueprint) throw BadInput(std::move(problems));
     if (at_) gui::check_at(*at_, scenario.blueprint->end());
@@ -131,7 +131,7 @@ class Writer {
     options.course = course_data;
     options.alternatives = gui::alternative_params(draft, *blueprint);
     options.command = netsplit::replay_line("./netsplit", name_of(file), draft.overrides(), blueprint->seed) +
-                      program_flags();
+                      program_flags(draft.programs());
     if (!script.empty() || !address.empty())
       options.live = gui::LiveSource{path_text(fs::path(file).filename().string()),
                                      to_pretty_json(draft.tree()), draft.overrides(), script, address};
@@ -319,7 +319,8 @@ int write_course(const std::string& file, const Arguments& arguments, const Term
   for (const char* flag : {"--variant", "--set", "--seed", "--at"})
     if (arguments.has(flag)) throw BadInput(flag, say(kNotForCourse), say(kNotForCourseHint));
   Problems notes;
-  const auto course = course::read_course(file, notes);
+  auto course = course::read_course(file, notes);
+  if (course) course::use_programs(*course, terminal.programs);
   if (!course) throw BadInput(std::move(notes));
   const fs::path folder = folder_for(*course, arguments);
   const Writer writer(arguments, terminal);

@@ -13,7 +13,6 @@
 #include "sim/base/suggest.hpp"
 #include "sim/base/text.hpp"
 #include "sim/batch/sentences.hpp"
-#include "sim/node/loaded_programs.hpp"
 #include "sim/run/library.hpp"
 #include "sim/scenario/identity.hpp"
 
@@ -259,14 +258,13 @@ std::string to_json(const Plan& plan) {
   return to_pretty_json(tree) + "\n";
 }
 
-Problems check_programs(const Plan& plan) {
+Problems check_programs(const Plan& plan, const LoadedPrograms& loaded) {
   constexpr Text kMissing{"these runs need the program {}", "estas ejecuciones necesitan el programa {}"};
   constexpr Text kMissingHint{
       "to repeat them, give its command. netsplit never takes a command from a file",
       "para repetirlas, indique su orden. netsplit nunca toma una orden de un archivo"};
   constexpr Text kChanged{"the program {} has changed since this file was written",
                           "el programa {} ha cambiado desde que se escribió este archivo"};
-  const std::vector<LoadedProgram> loaded = loaded_programs();
   Problems problems;
   for (const auto& [name, hash] : plan.programs) {
     const auto program = std::ranges::find(loaded, name, &LoadedProgram::name);

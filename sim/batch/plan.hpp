@@ -55,7 +55,7 @@ struct Plan {
 };
 
 /// Returns an error for each program of the plan that is not loaded, and a warning for each that has changed.
-Problems check_programs(const Plan& plan);
+Problems check_programs(const Plan& plan, const LoadedPrograms& loaded);
 
 /// Most runs of one plan.
 inline constexpr std::uint64_t kMostRows = 100'000'000;

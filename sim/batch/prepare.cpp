@@ -13,7 +13,6 @@
 #include "sim/batch/alternatives.hpp"
 #include "sim/batch/scenario_names.hpp"
 #include "sim/batch/sentences.hpp"
-#include "sim/node/loaded_programs.hpp"
 #include "sim/report/warnings/advice.hpp"
 #include "sim/run/library.hpp"
 #include "sim/run/version.hpp"
@@ -98,9 +97,9 @@ class Preparation {
 
   std::optional<Prepared> prepare() {
     const std::size_t errors = problems_.errors();
-    problems_.add(check_programs(plan()));
+    problems_.add(check_programs(plan(), registry_.programs()));
     if (problems_.errors() != errors) return {};
-    for (const LoadedProgram& program : loaded_programs()) plan().programs[program.name] = program.hash;
+    for (const LoadedProgram& program : registry_.programs()) plan().programs[program.name] = program.hash;
     read_scenarios();
     examples_ = examples_of(plan(), prepared_.scenarios, registry_);
     expand_alternatives(plan(), prepared_.scenarios, examples_, registry_, problems_);

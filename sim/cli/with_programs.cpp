@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "sim/cli/shell/command.hpp"
-#include "sim/node/loaded_programs.hpp"
 #include "sim/programs/load.hpp"
 #include "sim/run/library.hpp"
 
@@ -24,12 +23,12 @@ int act_with_programs(const Command& command, const Arguments& arguments, const 
     complain(terminal,
              is_warning ? format(terminal.language, kProgramWarning, text) : text.in(terminal.language));
   };
-  programs::load_programs(arguments.values("--program"), {tell});
-  for (const LoadedProgram& program : loaded_programs())
+  Terminal with_flags = terminal;
+  with_flags.programs = programs::start_programs(arguments.values("--program"), {tell});
+  for (const LoadedProgram& program : with_flags.programs)
     if (program.replaces_shipped && !arguments.has("--quiet"))
       complain(terminal, format(terminal.language, kReplacesShipped, program.name));
-  Terminal with_flags = terminal;
-  with_flags.program += program_flags();
+  with_flags.program += program_flags(with_flags.programs);
   int code = exit_code::check_failed;
   try {
     code = command.act(arguments, with_flags);
@@ -41,7 +40,8 @@ int act_with_programs(const Command& command, const Arguments& arguments, const 
   }
   constexpr std::string_view kRunScenarios[] = {"run", "why", "check", "audit", "hunt", "batch", "page"};
   if (code <= exit_code::not_as_stated && std::ranges::count(kRunScenarios, command.word) > 0)
-    for (const UserText& warning : programs::unused_programs()) tell(programs::Remark::warning, warning);
+    for (const UserText& warning : programs::unused_programs(with_flags.programs))
+      tell(programs::Remark::warning, warning);
   return code == exit_code::as_stated && *has_warned && arguments.has("--strict") ? exit_code::not_as_stated
                                                                                   : code;
 }

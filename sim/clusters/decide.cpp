@@ -297,16 +297,21 @@ std::vector<std::string> names_of(const std::vector<AnyStrategy>& strategies) {
 }
 }  // namespace
 
-std::vector<std::string> strategy_names() { return names_of(make_strategies()); }
+std::vector<std::string> strategy_names(const LoadedPrograms& programs) {
+  return names_of(strategies_with(programs));
+}
 
-std::vector<std::string> strategy_choices() { return names_of(AnyStrategy::alternatives()); }
+std::vector<std::string> strategy_choices(const LoadedPrograms& programs) {
+  return names_of(resolver_choices(programs));
+}
 
 std::optional<ChosenStrategy> choose_strategy(std::string_view name,
                                               const std::vector<StrategySetting>& settings,
-                                              const LiveCluster& cluster, Problems& problems) {
-  for (const AnyStrategy& strategy : make_strategies())
+                                              const LiveCluster& cluster, Problems& problems,
+                                              const LoadedPrograms& programs) {
+  for (const AnyStrategy& strategy : strategies_with(programs))
     if (strategy.name() == name) return make_strategy(strategy, settings, cluster, problems);
-  const auto names = strategy_names();
+  const auto names = strategy_names(programs);
   const auto near = nearest(std::string(name), std::span<const std::string>(names));
   problems.add({"--strategy",
                 {},

@@ -10,6 +10,7 @@
 
 #include "sim/base/text.hpp"
 #include "sim/clusters/members_json.hpp"
+#include "sim/node/registry.hpp"
 #include "sim/protocols/split_brain/any_strategy.hpp"
 #include "sim/protocols/split_brain/decision.hpp"
 
@@ -121,15 +122,16 @@ struct ChosenStrategy {
   Decide decide;
 };
 
-std::vector<std::string> strategy_names();
+std::vector<std::string> strategy_names(const LoadedPrograms& programs = {});
 /// All that a resolver can be set to: the strategies, and what is none of them (auto-down, an operator,
 /// nobody).
-std::vector<std::string> strategy_choices();
+std::vector<std::string> strategy_choices(const LoadedPrograms& programs = {});
 /// A strategy with these settings. What it needs and nobody gave is filled in. Adds problems: a name that
 /// does not exist, a setting that it does not have, a value that is none.
 std::optional<ChosenStrategy> choose_strategy(std::string_view name,
                                               const std::vector<StrategySetting>& settings,
-                                              const LiveCluster& cluster, Problems& problems);
+                                              const LiveCluster& cluster, Problems& problems,
+                                              const LoadedPrograms& programs = {});
 
 /// The decision of one side.
 struct SideRuling {

@@ -103,13 +103,36 @@ Problem missing_scenario(const Run& run) {
                     near ? say(sentence::read_did_you_mean, shown(*near)) : say(kWhereScenariosAre));
 }
 
+void use_programs(Course& course, const LoadedPrograms& programs) {
+  const auto give_each = [&](auto& owners) {
+    for (auto& owner : owners) owner.run.programs = programs;
+  };
+  give_each(course.lessons);
+  for (Lesson& lesson : course.lessons) {
+    give_each(lesson.runs);
+    give_each(lesson.tries);
+    for (LessonRun& part : lesson.runs) {
+      give_each(part.measurements);
+      if (part.control) part.control->run.programs = programs;
+    }
+    if (lesson.exercise) lesson.exercise->run.programs = programs;
+    if (lesson.picture) give_each(lesson.picture->measurements);
+    if (lesson.summary) give_each(lesson.summary->measurements);
+  }
+  for (Claim& claim : course.claims) {
+    give_each(claim.measurements);
+    if (claim.run) claim.run->programs = programs;
+  }
+}
+
 std::shared_ptr<const Blueprint> prepare(const Run& run) {
   Problems all, of_scenario;
   if (run.path.empty()) {
     all.add(missing_scenario(run));
     throw BadInput(std::move(all));
   }
-  if (auto blueprint = ScenarioFile(run.path).blueprint(make_registry(), run.overrides, {}, of_scenario))
+  if (auto blueprint =
+          ScenarioFile(run.path).blueprint(registry_with(run.programs), run.overrides, {}, of_scenario))
     return blueprint;
   all.add(problem_of(run, say(kRunRefused, shown(run.scenario, 100)), say(kRunRefusedHint)));
   all.add(of_scenario);

@@ -31,6 +31,7 @@ struct Run {
   Problem origin;
   /// False if the key "stops" has replaced the bookmarks. They are too long for a command.
   bool shows_stops = true;
+  LoadedPrograms programs{};
 };
 
 /// Begins the setting that replaces the bookmarks of a scenario.
@@ -227,6 +228,8 @@ std::vector<std::string> shipped_courses();
 /// Reads a course and its claims, but no scenario. Nothing if there was an error. A missing scenario is only
 /// a warning, so that the other lessons still work.
 std::optional<Course> read_course(const std::string& file, Problems& problems);
+/// Gives these programs to every run of the course.
+void use_programs(Course& course, const LoadedPrograms& programs);
 
 /// An error at the place of the run, which begins with its lesson or claim.
 Problem problem_of(const Run& run, const UserText& message, const UserText& hint = {});

@@ -41,7 +41,8 @@ class RunsWithSettings {
     Overrides changed = overrides_;
     changed.sets.insert(changed.sets.end(), sets.begin(), sets.end());
     Problems ignored;
-    const auto blueprint = file_.blueprint(make_registry(), changed, original_.blueprint().limits, ignored);
+    const auto blueprint = file_.blueprint(registry_with(original_.blueprint().scenario.programs), changed,
+                                           original_.blueprint().limits, ignored);
     if (!blueprint) return {};
     try {
       WatchedRun run(blueprint, false, {.rows = 0});

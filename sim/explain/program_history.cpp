@@ -8,7 +8,6 @@
 #include "sim/causes/mark_reason.hpp"
 #include "sim/causes/silence_text.hpp"
 #include "sim/causes/state_paths.hpp"
-#include "sim/node/loaded_programs.hpp"
 #include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/words/message_text.hpp"
@@ -22,7 +21,8 @@ constexpr Text kSentInVain{"{0} from {1} does not reach {2}: {3}", "{0} de {1} n
 
 struct ProgramHistory {
   bool is_program(LayerId layer) const {
-    return std::ranges::count(programs, blueprint.protocols[layer.index()], &LoadedProgram::protocol) > 0;
+    return std::ranges::count(blueprint.scenario.programs, blueprint.protocols[layer.index()],
+                              &LoadedProgram::protocol) > 0;
   }
 
   /// A node that has restarted may have forgotten a promise, so it matters too.
@@ -73,7 +73,6 @@ struct ProgramHistory {
   const Blueprint& blueprint;
   SimTime until;
   NodeSet nodes;
-  std::vector<LoadedProgram> programs = loaded_programs();
   std::map<NodeId, SimTime> crashes;
   std::vector<causes::Analysis::Event> events;
 };
@@ -88,7 +87,7 @@ std::optional<std::vector<causes::Analysis::Event>> program_history(const Simula
   ProgramHistory history{story, simulation.blueprint(), judgement.witness->time,
                          causes::concerned_in(*judgement.witness)};
   const Expectations& all = *simulation.blueprint().expectations;
-  if (history.programs.empty() || (history.nodes.size() < 2 && analysis.gaps.empty()) ||
+  if (history.blueprint.scenario.programs.empty() || (history.nodes.size() < 2 && analysis.gaps.empty()) ||
       std::ranges::none_of(causes::layers_of(all.watches[all.expectations[index].watch].claim),
                            [&](LayerId layer) { return history.is_program(layer); }))
     return {};

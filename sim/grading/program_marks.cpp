@@ -104,9 +104,10 @@ std::string confined_command(const std::string& file, const programs::ProgramLan
              shell_word(file), language.extension, limits, language.interpreter, kSmallTmp);
 }
 
-/// Requires a loaded program. Returns "earned", "all" and "reason".
-Json judge_program(const course::Exercise& exercise) {
+/// Returns "earned", "all" and "reason".
+Json judge_program(const course::Exercise& exercise, const std::string& command) {
   course::Run run = exercise.run;
+  run.programs = programs::start_programs({command}, {});
   const std::vector<ExpectationSpec> stated = course::prepare(run)->scenario.expectations;
   std::vector<int> failures(stated.size());
   for (int seed = 0; seed < kHiddenSeeds; ++seed, run.overrides.seed = run.overrides.seed.value_or(1) + 1) {
@@ -115,7 +116,7 @@ Json judge_program(const course::Exercise& exercise) {
     for (std::size_t e = 0; e < stated.size(); ++e)
       failures[e] += simulation.judge().judgements()[e].is_confirmed() ? 0 : 1;
   }
-  if (!programs::unused_programs().empty()) throw BadInput("", say(kProgramUnused));
+  if (!programs::unused_programs(run.programs).empty()) throw BadInput("", say(kProgramUnused));
   std::int64_t earned = 0, all = 0;
   bool lacks_needed = false;
   UserText reason;
@@ -151,7 +152,7 @@ void check_interpreter(const std::string& extension, const ProgramRules& rules) 
   const programs::ProgramLanguage* const language = language_of(extension);
   if (language == nullptr || rules.mode == ProgramRules::Mode::skip) return;
   const auto result = isolated([&] {
-    programs::load_programs(
+    programs::start_programs(
         {confined_command(programs::programs_folder() + "/templates/my_protocol" + extension, *language,
                           rules)},
         {});
@@ -172,10 +173,7 @@ Mark mark_program(const course::Exercise& exercise, const course::GivenAnswer& p
   const ScratchFolder folder;
   const std::string file = folder.path() + "/program" + program.option_id;
   write_file(file, program.answer.en);
-  const auto work = [&] {
-    programs::load_programs({confined_command(file, *language, rules)}, {});
-    return judge_program(exercise);
-  };
+  const auto work = [&] { return judge_program(exercise, confined_command(file, *language, rules)); };
   const auto result =
       isolated(work, [&, end = rules.clock() + kProgramSeconds] { return rules.clock() < end; });
   if (!result)

@@ -1,7 +1,6 @@
 #include "sim/hunt/trial.hpp"
 
 #include "sim/base/bytes.hpp"
-#include "sim/node/loaded_programs.hpp"
 #include "sim/run/library.hpp"
 #include "sim/run/run_briefly.hpp"
 #include "sim/run/simulation.hpp"
@@ -110,7 +109,7 @@ std::optional<Json> Trials::inspect(const Candidate& candidate, Observer* observ
     }
   };
   std::string text;
-  if (!loaded_programs().empty()) text = work();
+  if (!registry_.programs().empty()) text = work();
   else if (const auto done = apart(work); done && !done->mishap) text = done->result;
   Problems problems;
   return text.empty() ? std::nullopt : read_json(text, file_, problems);
@@ -118,7 +117,7 @@ std::optional<Json> Trials::inspect(const Candidate& candidate, Observer* observ
 
 Outcome Trials::run_apart(const Candidate& candidate, const std::function<bool()>& go_on) const {
   // A program already has its own process, and each child would have to start it again.
-  if (!loaded_programs().empty()) return run(candidate, go_on);
+  if (!registry_.programs().empty()) return run(candidate, go_on);
   if (const auto done = apart([&] { return to_bytes(run(candidate)); }, go_on)) return outcome_of(*done);
   Outcome stopped;
   stopped.kind = Outcome::Kind::stopped;

@@ -158,6 +158,7 @@ FieldRefinement FieldList::add_choice(std::vector<ChoiceInfo> choices, ChoiceAcc
   const auto known = std::make_shared<const std::vector<ChoiceInfo>>(info.choices);
   info.set = [known, access, offset](void* c, const FieldValue& v, std::uint64_t seed) {
     const ChosenValue& chosen = *std::get<std::shared_ptr<const ChosenValue>>(v);
+    if (chosen.setter) return (*chosen.setter)(c, chosen, seed);
     void* const settings = access.choose(static_cast<std::byte*>(c) + offset, chosen.alternative);
     set_fields(settings, known->at(chosen.alternative).fields, chosen.fields, seed);
   };

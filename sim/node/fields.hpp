@@ -75,6 +75,9 @@ struct UsualValue {
   UserText why;
 };
 
+/// Writes an alternative that is only known at run time into the struct that has the choice.
+using ChoiceSetter = std::function<void(void* owner, const ChosenValue&, std::uint64_t seed)>;
+
 /// One alternative of a choice: the bare word, or an object of that one key with these fields.
 struct ChoiceInfo {
   std::string name;
@@ -82,6 +85,8 @@ struct ChoiceInfo {
   std::vector<FieldInfo> fields;
   /// The modelled system no longer has it, so no comparison recommends it.
   bool is_historical = false;
+  /// Null if the struct declares all alternatives of this choice.
+  std::shared_ptr<const ChoiceSetter> setter{};
 };
 
 struct FieldInfo {
@@ -142,6 +147,8 @@ struct FieldInfo {
 struct ChosenValue {
   std::size_t alternative = 0;
   std::vector<std::pair<std::size_t, FieldValue>> fields;
+  /// A copy of ChoiceInfo::setter.
+  std::shared_ptr<const ChoiceSetter> setter{};
 };
 
 /// Values given for a struct: field position and value, in the order of the file.

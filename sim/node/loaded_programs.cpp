@@ -2,8 +2,6 @@
 
 #include <mutex>
 
-#include "sim/base/shell_word.hpp"
-
 namespace netsplit {
 namespace {
 
@@ -22,10 +20,8 @@ void set_loaded_programs(std::vector<LoadedProgram> programs) {
   current_programs.swap(programs);
 }
 
-std::string program_flags() {
-  std::string flags;
-  for (const LoadedProgram& program : loaded_programs()) flags += " --program " + shell_word(program.command);
-  return flags;
-}
+std::string program_flags() { return program_flags(loaded_programs()); }
+
+void Registry::add_loaded() { add_programs(loaded_programs()); }
 
 }  // namespace netsplit

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <utility>
+#include "sim/base/shell_word.hpp"
 #include "sim/base/suggest.hpp"
-#include "sim/node/loaded_programs.hpp"
 #include "sim/node/setting.hpp"
 
 namespace netsplit {
@@ -32,12 +32,28 @@ void Registry::add_own(ProtocolInfo info) {
   add(std::move(info));
 }
 
-void Registry::add_loaded() {
-  for (const LoadedProgram& program : loaded_programs()) {
+void Registry::add_programs(const LoadedPrograms& programs) {
+  for (const LoadedProgram& program : programs) {
+    std::erase_if(programs_, [&](const LoadedProgram& known) { return known.name == program.name; });
+    programs_.push_back(program);
+    for (auto& protocol : protocols_)
+      if (program.resolver && protocol->tag == program.resolver->tag) protocol = program.resolver;
     if (!program.protocol) continue;
     std::erase_if(protocols_, [&](const auto& protocol) { return protocol->name == program.name; });
     protocols_.push_back(program.protocol);
   }
+}
+
+Registry registry_with(const LoadedPrograms& programs) {
+  Registry registry = make_registry();
+  registry.add_programs(programs);
+  return registry;
+}
+
+std::string program_flags(const LoadedPrograms& programs) {
+  std::string flags;
+  for (const LoadedProgram& program : programs) flags += " --program " + shell_word(program.command);
+  return flags;
 }
 
 void Registry::leave_out(std::string name) { left_out_.push_back(std::move(name)); }

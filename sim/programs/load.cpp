@@ -27,25 +27,21 @@ LoadedProgram start_program(const std::string& command, const LoadOptions& optio
   const auto program = std::make_shared<Program>(command, options);
   LoadedProgram loaded{checked_name(program->declaration().at("name")), command, program->files(),
                        program->hash(), [program] { return program->is_used(); }};
-  const std::vector<LoadedProgram> before = loaded_programs();
-  const auto former = std::ranges::find(before, loaded.name, &LoadedProgram::name);
   if (program->declaration().value("kind", "protocol") == "strategy") {
-    if (former == before.end() &&
-        std::ranges::count(AnyStrategy::alternatives(), loaded.name, &AnyStrategy::name) > 0)
+    if (std::ranges::count(AnyStrategy::alternatives(), loaded.name, &AnyStrategy::name) > 0)
       reject(kShippedStrategy, shown(loaded.name));
     loaded.strategy = std::make_shared<const AnyStrategy>(declared_strategy(program));
     return loaded;
   }
   const Registry registry = make_registry();
-  loaded.replaces_shipped =
-      former != before.end() ? former->replaces_shipped : registry.find(loaded.name) != nullptr;
+  loaded.replaces_shipped = registry.find(loaded.name) != nullptr;
   loaded.protocol = std::make_shared<const ProtocolInfo>(declared_protocol(program, registry));
   return loaded;
 }
 
 }  // namespace
 
-void load_programs(const std::vector<std::string>& commands, const LoadOptions& options) {
+LoadedPrograms start_programs(const std::vector<std::string>& commands, const LoadOptions& options) {
   std::vector<LoadedProgram> all;
   for (const std::string& command : commands) {
     const std::string flag = printable("--program " + shell_word(command));
@@ -59,12 +55,28 @@ void load_programs(const std::vector<std::string>& commands, const LoadOptions& 
       throw BadInput(flag, say(kBadDeclaration, reason_of(error)));
     }
   }
-  set_loaded_programs(std::move(all));
+  for (LoadedProgram& program : all)
+    if (program.strategy) program.resolver = std::make_shared<const ProtocolInfo>(resolver_with(all));
+  return all;
 }
 
-std::vector<UserText> unused_programs() {
+void load_programs(const std::vector<std::string>& commands, const LoadOptions& options) {
+  // The former programs must not count as shipped ones.
+  const LoadedPrograms before = loaded_programs();
+  set_loaded_programs({});
+  try {
+    set_loaded_programs(start_programs(commands, options));
+  } catch (...) {
+    set_loaded_programs(before);
+    throw;
+  }
+}
+
+std::vector<UserText> unused_programs() { return unused_programs(loaded_programs()); }
+
+std::vector<UserText> unused_programs(const LoadedPrograms& programs) {
   std::vector<UserText> warnings;
-  for (const LoadedProgram& program : loaded_programs())
+  for (const LoadedProgram& program : programs)
     if (!program.is_used())
       warnings.push_back(say(program.protocol ? kUnusedProtocol : kUnusedStrategy, program.name));
   return warnings;

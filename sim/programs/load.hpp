@@ -13,6 +13,7 @@
 
 #include "sim/base/text.hpp"
 #include "sim/base/time.hpp"
+#include "sim/node/registry.hpp"
 
 namespace netsplit::programs {
 
@@ -26,10 +27,13 @@ struct LoadOptions {
   Duration patience = std::chrono::seconds{10};
 };
 
-/// Replaces loaded_programs(). Throws BadInput, and then changes nothing.
-void load_programs(const std::vector<std::string>& commands, const LoadOptions& options);
+/// Pass the result to registry_with(). Throws BadInput.
+LoadedPrograms start_programs(const std::vector<std::string>& commands, const LoadOptions& options);
+/// Returns a warning for each program that no scenario has used.
+std::vector<UserText> unused_programs(const LoadedPrograms& programs);
 
-/// Returns a warning for each loaded program that no scenario has used.
+/// The same two, for the process-wide list of sim/node/loaded_programs.hpp. An error changes nothing.
+void load_programs(const std::vector<std::string>& commands, const LoadOptions& options);
 std::vector<UserText> unused_programs();
 
 /// Returns the folder with modules/, templates/ and exercises/. Empty if netsplit's files are not found.

@@ -102,6 +102,8 @@ RunReport make_report(const Simulation& simulation, const Story& story, const Re
     report.groups.push_back({group.name, group.count, {}});
     for (const StackEntry& entry : group.stack) report.groups.back().stack.push_back(entry.name);
   }
+  for (const LoadedProgram& program : scenario.programs)
+    report.programs.emplace_back(program.name, program.hash);
   report.node_names = scenario.node_names;
   report.network = network_text(scenario.network);
   report.seed = blueprint.seed;

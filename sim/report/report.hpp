@@ -265,6 +265,8 @@ struct RunReport {
   std::shared_ptr<const netsplit::numbers::Numbers> numbers;
   /// Metrics and samples. Null without ReportOptions::with_metrics or with_details.
   std::shared_ptr<const netsplit::numbers::Readings> readings;
+  /// The names and hashes of the user's programs.
+  std::vector<std::pair<std::string, std::uint64_t>> programs;
 
   std::size_t as_stated() const;
   /// Leaves out those that were not tested.

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include "sim/base/characters.hpp"
-#include "sim/node/loaded_programs.hpp"
 #include "sim/report/numbers/numbers_json.hpp"
 #include "sim/report/numbers/readings.hpp"
 #include "sim/scenario/json.hpp"
@@ -242,8 +241,7 @@ std::string to_json(const RunReport& report) {
   json["scenario-hash"] = hex(report.scenario_hash);
   json["fingerprint"] = hex(report.fingerprint);
   json["replay"] = report.replay;
-  for (const LoadedProgram& program : loaded_programs())
-    json["programs"][program.name] = hex_groups(program.hash);
+  for (const auto& [name, hash] : report.programs) json["programs"][name] = hex_groups(hash);
   json["watch"] = report.watch;
   json["ending"] = json_word(report.ending);
   json["length"] = report.length.count();

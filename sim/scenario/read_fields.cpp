@@ -165,6 +165,7 @@ std::optional<FieldValue> read_choice(Reading& reading, const Spot& spot, const 
   } else {
     return reading.wrong_kind(spot, kKindOfChoice), std::nullopt;
   }
+  chosen.setter = field.choices[chosen.alternative].setter;
   return FieldValue{std::make_shared<const ChosenValue>(std::move(chosen))};
 }
 

@@ -148,6 +148,7 @@ std::optional<Scenario> read_despite_errors(const Json& root, const std::string&
   const auto effective = apply(root, file, overrides, problems);
   if (!effective) return {};
   Reading reading(file, registry, effective->flags, problems);
+  reading.scenario.programs = registry.programs();
   const Spot spot(effective->tree);
   const ObjectReader object(reading, spot, keys_of("scenario"));
   read_head(reading, object, file);

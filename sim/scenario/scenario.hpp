@@ -494,6 +494,8 @@ struct Scenario {
   UserText headline;
   /// The protocols whose state the scene shows, and the messages that it draws. An empty list means all.
   std::vector<std::string> shown_protocols, shown_messages;
+  /// The programs of the registry that it was read with.
+  LoadedPrograms programs;
 
   std::uint32_t node_count() const { return static_cast<std::uint32_t>(node_names.size()); }
   /// Its title, and its name in a language that has none.

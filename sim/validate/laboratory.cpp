@@ -104,7 +104,8 @@ std::optional<SimTime> MarkWatch::wait_for_first(Duration step) {
   return seen[0].time;
 }
 
-Laboratory::Laboratory(Trial::GoOn go_on) : registry_(make_registry()), go_on_(std::move(go_on)) {}
+Laboratory::Laboratory(Trial::GoOn go_on, const LoadedPrograms& programs)
+    : registry_(registry_with(programs)), go_on_(std::move(go_on)) {}
 
 std::optional<Scenario> Laboratory::read(const std::string& text, Problems& problems) const {
   const auto json = read_json(text, "experiment", problems);

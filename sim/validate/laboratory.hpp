@@ -91,7 +91,7 @@ class MarkWatch final : public Observer {
 class Laboratory {
  public:
   /// `go_on` is asked every few thousand events; false ends the work with Interrupted.
-  explicit Laboratory(Trial::GoOn go_on = [] { return true; });
+  explicit Laboratory(Trial::GoOn go_on = [] { return true; }, const LoadedPrograms& programs = {});
 
   /// The scenario of that text under a seed, not yet run. Fails a CHECK when it does not read: the text is
   /// ours.

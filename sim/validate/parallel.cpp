@@ -42,14 +42,14 @@ Result result_in(const std::string& text, const Paper& paper) {
 
 void run_experiments(std::span<const Paper* const> papers, unsigned jobs,
                      const std::function<bool(std::size_t)>& go_on,
-                     const std::function<void(const Result&)>& take) {
+                     const std::function<void(const Result&)>& take, const LoadedPrograms& programs) {
   const auto run = [&](std::size_t entry, Laboratory laboratory) {
     return run_experiment(*papers[entry], experiment_for(*papers[entry], experiments()), laboratory);
   };
   // An entry that is skipped or crashes gets no text. It is repeated here, where its reason can be reported.
   Workers workers(0, papers.size(), jobs, [&](std::uint64_t entry, const Workers&) -> std::string {
     try {
-      const Result result = run(entry, Laboratory());
+      const Result result = run(entry, Laboratory([] { return true; }, programs));
       return result.reason.empty() ? result_text(result) : "";
     } catch (...) {
       return "";
@@ -64,7 +64,8 @@ void run_experiments(std::span<const Paper* const> papers, unsigned jobs,
     has_more = workers.collect(done);
     for (Workers::Done& one : done) texts[one.number] = std::move(one.result);
     for (; texts.contains(next); ++next)
-      take(texts[next].empty() ? run(next, Laboratory(is_wanted)) : result_in(texts[next], *papers[next]));
+      take(texts[next].empty() ? run(next, Laboratory(is_wanted, programs))
+                               : result_in(texts[next], *papers[next]));
   }
 }
 

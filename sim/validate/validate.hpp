@@ -78,6 +78,6 @@ Result run_experiment(const Paper& paper, const Experiment* experiment, Laborato
 /// false.
 void run_experiments(std::span<const Paper* const> papers, unsigned jobs,
                      const std::function<bool(std::size_t)>& go_on,
-                     const std::function<void(const Result&)>& take);
+                     const std::function<void(const Result&)>& take, const LoadedPrograms& programs = {});
 
 }  // namespace netsplit::validation

@@ -69,7 +69,8 @@ bool drop_broken_items(Json& tree, const std::string& pointer, const std::vector
 }  // namespace
 
 std::shared_ptr<const Blueprint> read_edited(const Json& tree, const Blueprint& before, Problems& problems) {
-  return blueprint_of(tree, before.scenario.file, make_registry(), {}, before.limits, problems, before.seed);
+  return blueprint_of(tree, before.scenario.file, registry_with(before.scenario.programs), {}, before.limits,
+                      problems, before.seed);
 }
 
 void drop_broken(Json& tree, const Blueprint& before) {

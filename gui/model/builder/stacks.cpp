@@ -108,7 +108,7 @@ std::vector<Path> Parameter::paths() const {
 }
 
 void add_layer(Json& tree, const Blueprint& before, const Tier& tier, const std::string& protocol) {
-  const Registry registry = make_registry();
+  const Registry registry = registry_with(before.scenario.programs);
   Registry::Protocols all;
   for (const StackEntry& entry : tier.stack) all.push_back(entry.protocol);
   push_with_providers(all, registry.find(protocol), registry);
@@ -123,16 +123,17 @@ void replace_layer(Json& tree, const Blueprint& before, const Layer& layer, cons
   const auto entry = stack.items().begin() + static_cast<std::ptrdiff_t>(layer.position);
   if (protocol.empty()) stack.items().erase(entry);
   else
-    *entry = with_required_fields(protocol, make_registry().find(protocol)->parameters,
-                                  before.scenario.node_names);
+    *entry =
+        with_required_fields(protocol, registry_with(before.scenario.programs).find(protocol)->parameters,
+                             before.scenario.node_names);
   put_stack(tree, layer.tier, stack);
   drop_broken(tree, before);
 }
 
-std::vector<std::string> substitutes_of(const ProtocolInfo& protocol) {
+std::vector<std::string> substitutes_of(const ProtocolInfo& protocol, const Scenario& scenario) {
   if (protocol.provides.empty()) return {protocol.name};
   std::vector<std::string> names;
-  const Registry registry = make_registry();
+  const Registry registry = registry_with(scenario.programs);
   for (const auto& other : registry.all())
     if (has_name(other->provides, protocol.provides.front().name)) names.push_back(other->name);
   return names;

@@ -31,7 +31,7 @@ void add_layer(Json& tree, const Blueprint& before, const Tier& tier, const std:
 /// An empty name removes the layer.
 void replace_layer(Json& tree, const Blueprint& before, const Layer& layer, const std::string& protocol);
 /// The protocols that provide the same service, including this one.
-std::vector<std::string> substitutes_of(const ProtocolInfo& protocol);
+std::vector<std::string> substitutes_of(const ProtocolInfo& protocol, const Scenario& scenario);
 
 /// The choice with the most alternatives: a cluster's strategy, or a balancer's policy.
 std::optional<Parameter> main_choice(const Json& tree, const Scenario& scenario);

@@ -258,7 +258,7 @@ void add_tier(Json& tree, const Blueprint& before, const std::string& protocol) 
   std::string name = protocol;
   for (int number = 2; tree["nodes"].find(name) != nullptr; ++number)
     name = fmt::format("{}-{}", protocol, number);
-  const NodeRole role = make_registry().find(protocol)->appearance.role;
+  const NodeRole role = registry_with(before.scenario.programs).find(protocol)->appearance.role;
   const bool has_peers = role == NodeRole::none || role == NodeRole::member || role == NodeRole::runtime;
   tree["nodes"].add(name, Json{{"count", has_peers ? 3 : 1}, {"stack", Json::array()}});
   add_layer(tree, before, {name, {name}, {}, {}}, protocol);

@@ -28,7 +28,7 @@ std::optional<batch::Prepared> prepare_alternatives(const Draft& draft, const De
 
 std::vector<AlternativeRun> alternative_runs(const Draft& draft, const DeclaredParam& param) {
   Problems problems;
-  const auto prepared = prepare_alternatives(draft, param, make_registry(), problems);
+  const auto prepared = prepare_alternatives(draft, param, registry_with(draft.programs()), problems);
   if (!prepared) return {};
   std::vector<AlternativeRun> runs;
   for (const batch::Configuration& configuration : prepared->configurations) {
@@ -45,7 +45,7 @@ std::vector<AlternativeRun> alternative_runs(const Draft& draft, const DeclaredP
 std::optional<AlternativesTable> compare_alternatives(const Draft& draft, const DeclaredParam& param,
                                                       Language language,
                                                       const std::function<bool(double)>& go_on) {
-  const Registry registry = make_registry();
+  const Registry registry = registry_with(draft.programs());
   Problems problems;
   const auto prepared = prepare_alternatives(draft, param, registry, problems);
   if (!prepared) throw BadInput(std::move(problems));

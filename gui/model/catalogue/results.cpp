@@ -213,11 +213,13 @@ ResultTable shown(const batch::Matrix& matrix, const batch::Prepared& prepared, 
 
 }  // namespace
 
-std::shared_ptr<const Results> Results::read(const std::string& path, Language language) {
+std::shared_ptr<const Results> Results::read(const std::string& path, Language language,
+                                             const LoadedPrograms& programs) {
   const std::shared_ptr<Results> results(new Results);
   results->path_ = path;
   results->language_ = language;
-  results->prepared_ = std::make_unique<const batch::Prepared>(batch::stored_batch(path, make_registry()));
+  results->prepared_ =
+      std::make_unique<const batch::Prepared>(batch::stored_batch(path, registry_with(programs)));
   const batch::Store store(path, *results->prepared_, {.read_only = true});
   results->read_tables(store);
   results->read_runs(store);

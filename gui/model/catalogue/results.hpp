@@ -86,7 +86,8 @@ class Results {
  public:
   /// Reads what is there now, of every version; also while a batch writes. Throws BadInput: it is no results
   /// file, or damaged.
-  static std::shared_ptr<const Results> read(const std::string& path, Language language);
+  static std::shared_ptr<const Results> read(const std::string& path, Language language,
+                                             const LoadedPrograms& programs = {});
 
   const std::string& path() const { return path_; }
   Language language() const { return language_; }

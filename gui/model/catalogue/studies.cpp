@@ -95,6 +95,7 @@ batch::Plan usual_faults_plan(const Json& tree, const Tier& members, const Scena
   if (sizes.size() > 1 && !sizes.contains("")) request.flags.emplace_back("zones", zones);
   batch::Plan plan;
   advice::Campaign campaign = advice::campaign_for(request, advice::read_cluster(request), {});
+  campaign.cluster.programs = scenario.programs;
   const CarriedSettings carried =
       carried_settings(tree, members, campaign.faults.front().trials.front().scenario);
   if (!carried.left_out.empty())
@@ -115,9 +116,10 @@ batch::Plan many_seeds_plan(Json tree, const Blueprint& blueprint) {
   return plan;
 }
 
-void run_study(batch::Plan plan, const std::string& path, const std::function<bool(double)>& go_on) {
+void run_study(batch::Plan plan, const std::string& path, const std::function<bool(double)>& go_on,
+               const LoadedPrograms& programs) {
   constexpr std::size_t kRowsInWrite = 100;
-  const Registry registry = make_registry();
+  const Registry registry = registry_with(programs);
   Problems problems;
   const auto prepared = batch::prepare(std::move(plan), registry, problems);
   if (!prepared) throw BadInput(std::move(problems));

@@ -21,6 +21,7 @@ batch::Plan many_seeds_plan(Json tree, const Blueprint& blueprint);
 
 /// Writes a new results file. `go_on` receives the progress, in [0, 1], and cancels by returning false.
 /// Throws BadInput and OutputError.
-void run_study(batch::Plan plan, const std::string& path, const std::function<bool(double)>& go_on);
+void run_study(batch::Plan plan, const std::string& path, const std::function<bool(double)>& go_on,
+               const LoadedPrograms& programs = {});
 
 }  // namespace netsplit::gui::builder

@@ -100,7 +100,8 @@ std::shared_ptr<const Blueprint> Draft::blueprint(Problems& problems) const {
   if (!has_tree()) return nullptr;
   const Version& version = versions_[at_];
   const std::string name = path_ == "-" ? "stdin" : path_;
-  return ScenarioFile(name, version.tree).blueprint(make_registry(), version.overrides, limits_, problems);
+  return ScenarioFile(name, version.tree)
+      .blueprint(registry_with(programs_), version.overrides, limits_, problems);
 }
 
 UserText Draft::variant_title() const {

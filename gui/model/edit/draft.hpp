@@ -64,6 +64,9 @@ class Draft {
   void undo() { at_ -= can_undo() ? 1 : 0; }
   void redo() { at_ += can_redo() ? 1 : 0; }
 
+  const LoadedPrograms& programs() const { return programs_; }
+  void use_programs(LoadedPrograms programs) { programs_ = std::move(programs); }
+
   /// The same tree with other overrides.
   Draft with(Overrides overrides) const;
 
@@ -93,6 +96,7 @@ class Draft {
   std::string path_;
   std::vector<FileComment> comments_;
   RunLimits limits_;
+  LoadedPrograms programs_;
   std::vector<Version> versions_;
   std::size_t at_ = 0, saved_ = 0, edits_ = 0;
 };

@@ -1,7 +1,6 @@
 #include "gui/model/edit/setup.hpp"
 
 #include "sim/base/say.hpp"
-#include "sim/node/loaded_programs.hpp"
 #include "sim/run/replay_line.hpp"
 #include "sim/scenario/problem_text.hpp"
 
@@ -77,7 +76,7 @@ std::string run_command(const Draft& draft, const Blueprint& blueprint) {
   Overrides overrides;
   overrides.variant = setup.variant;
   overrides.sets = setup.sets;
-  return replay_line("./netsplit", draft.path(), overrides, setup.seed) + program_flags();
+  return replay_line("./netsplit", draft.path(), overrides, setup.seed) + program_flags(draft.programs());
 }
 
 UserText first_reason(const Problems& problems) {

@@ -49,11 +49,11 @@ std::string closing_line(const std::string& path, const std::optional<batch::Par
 }
 
 int run_a_batch(const Arguments& arguments, const Terminal& terminal) {
-  const Registry registry = make_registry();
+  const Registry registry = registry_with(terminal.programs);
   const auto results = results_word(arguments);
   const auto output = arguments.value("--output");
   if (!results && !output) throw BadInput("batch", say(kBatchNeedsOutput), say(kBatchNeedsOutputHint));
-  auto members = members_plan(arguments);
+  auto members = members_plan(arguments, terminal);
   const batch::Prepared prepared = prepare_with_members(
       members, arguments, terminal, [&] { return prepared_of(arguments, registry, terminal, {}, members); });
   if (members) print(terminal, preface(*members, prepared.plan, terminal.language));

@@ -318,7 +318,7 @@ std::unique_ptr<batch::Store> open_store(const std::string& path, const batch::P
     return batch::replay_line(terminal.program, prepared, row);
   };
   auto store = std::make_unique<batch::Store>(path, prepared, std::move(options));
-  const Problems of_programs = batch::check_programs(prepared.plan);
+  const Problems of_programs = batch::check_programs(prepared.plan, terminal.programs);
   for (const Problem& problem : of_programs.sorted())
     warn(terminal, problem.file, problem.message, problem.hint);
   if (!read_only && store->version() != version())

@@ -189,12 +189,12 @@ int compare(const Arguments& arguments, const Terminal& terminal) {
     print_bytes(advice::shipped_faults());
     return exit_code::as_stated;
   }
-  const Registry registry = make_registry();
+  const Registry registry = registry_with(terminal.programs);
   const auto results = results_word(arguments);
   const std::string path = results ? *results : arguments.value("--output").value_or("");
   std::string keys;
   const auto out = arguments.value("--out");
-  auto members = members_plan(arguments);
+  auto members = members_plan(arguments, terminal);
   const std::string folder = out ? *out + "/splits" : "";
   const batch::Prepared prepared = prepare_with_members(members, arguments, terminal, [&] {
     return prepare(arguments, registry, terminal, members, folder, keys);

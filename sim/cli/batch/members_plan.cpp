@@ -168,7 +168,7 @@ advice::ClusterRequest cluster_request(const Arguments& arguments) {
   return request;
 }
 
-std::optional<MembersPlan> members_plan(const Arguments& arguments) {
+std::optional<MembersPlan> members_plan(const Arguments& arguments, const Terminal& terminal) {
   const advice::ClusterRequest request = cluster_request(arguments);
   const bool has_file = arguments.has("--members"), has_nodes = arguments.has("--nodes");
   if (!has_file && !has_nodes) {
@@ -181,7 +181,8 @@ std::optional<MembersPlan> members_plan(const Arguments& arguments) {
     throw BadInput(
         has_file ? "--members" : "--nodes",
         say(has_file ? sentence::members_with_files : kNodesWithFiles, shown(arguments.words().front())));
-  const advice::Cluster cluster = advice::read_cluster(request);
+  advice::Cluster cluster = advice::read_cluster(request);
+  cluster.programs = terminal.programs;
   const bool is_former = continues_former_batch(arguments);
   std::vector<std::string> names;
   if (const auto chosen = arguments.value("--splits")) {

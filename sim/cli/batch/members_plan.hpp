@@ -25,7 +25,7 @@ struct MembersPlan {
 };
 
 /// Nothing without --members and --nodes. Throws BadInput.
-std::optional<MembersPlan> members_plan(const Arguments& arguments);
+std::optional<MembersPlan> members_plan(const Arguments& arguments, const Terminal& terminal);
 
 /// Calls `prepare`. If the flags name a part that only the fixed splits have, such as their register, changes
 /// `members` to these splits and calls it again.

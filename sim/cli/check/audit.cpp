@@ -33,11 +33,11 @@ int run_audit(const Arguments& arguments, const Terminal& terminal) {
   const RunLimits limits = limits_of(arguments);
   const ScenarioFile file = scenario_file(path);
   Problems problems;
-  const auto first = file.blueprint(make_registry(), overrides, limits, problems);
+  const auto first = file.blueprint(registry_with(terminal.programs), overrides, limits, problems);
   if (!first) throw BadInput(std::move(problems));
   if (!problems.empty()) complain(terminal, problems);
   Problems said_already;
-  const auto second = file.blueprint(make_registry(), overrides, limits, said_already);
+  const auto second = file.blueprint(registry_with(terminal.programs), overrides, limits, said_already);
   INVARIANT(second != nullptr, "a scenario that was read is read again");
 
   const Language language = terminal.language;

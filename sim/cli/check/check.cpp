@@ -344,7 +344,7 @@ class Checker {
   }
 
   const Terminal& terminal_;
-  Registry registry_ = make_registry();
+  Registry registry_ = registry_with(terminal_.programs);
   RunLimits limits_;
   Overrides overrides_;
   bool is_static_, strict_, shows_answers_;

@@ -125,7 +125,7 @@ class Replay {
   }
 
   const Terminal& terminal_;
-  Registry registry_ = make_registry();
+  Registry registry_ = registry_with(terminal_.programs);
 };
 
 /// The rows of one variant, one for each seed.
@@ -199,7 +199,7 @@ int replay_golden(const std::string& table, std::uint64_t seeds, const Terminal&
 
 int write_golden(const std::string& table, std::uint64_t seeds, const Terminal& terminal) {
   const fs::path root = golden_root(table);
-  const Registry registry = make_registry();
+  const Registry registry = registry_with(terminal.programs);
   std::string text(kTableHeader);
   text += '\n';
   std::size_t rows = 0;

@@ -297,7 +297,7 @@ class Hunt {
 };
 
 int act(const Arguments& arguments, const Terminal& terminal) {
-  const Registry registry = make_registry();
+  const Registry registry = registry_with(terminal.programs);
   Problems problems;
   HuntOrder order = read_hunt_order(arguments, problems);
   const hunt::Quarry quarry = quarry_of(arguments, order, registry, terminal, problems);

@@ -126,11 +126,12 @@ int validate_entries(const Arguments& arguments, const Terminal& terminal) {
     return Interrupts::signal() == 0;
   };
   try {
-    validation::run_experiments(chosen, jobs, go_on, [&](const validation::Result& result) {
+    const auto take = [&](const validation::Result& result) {
       bar.clear();
       tally.add(result.verdict);
       print(terminal, table.rows(results.emplace_back(result), terminal.colour));
-    });
+    };
+    validation::run_experiments(chosen, jobs, go_on, take, terminal.programs);
   } catch (const validation::Interrupted&) {
     bar.clear();
   }

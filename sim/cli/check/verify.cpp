@@ -76,7 +76,7 @@ std::string bytes_of(const std::string& path) {
 }
 
 /// A report of `run --json` says how to repeat its run.
-Claimed read_report(const std::string& path) {
+Claimed read_report(const std::string& path, const Terminal& terminal) {
   Problems problems;
   const std::string bytes = bytes_of(path), text = json_with_path_texts(bytes);
   const bool has_bytes_as_names = text != bytes;
@@ -94,7 +94,7 @@ Claimed read_report(const std::string& path) {
     batch::Plan plan;
     std::vector<std::string> none;
     batch::read_plan({{"programs", *programs}}, path, plan, none, problems);
-    problems.add(batch::check_programs(plan));
+    problems.add(batch::check_programs(plan, terminal.programs));
     if (problems.has_errors()) throw BadInput(std::move(problems));
   }
   std::vector<std::string> replay = words_of_line(text_at("replay"));
@@ -146,7 +146,7 @@ int verify_run(const Claimed& claimed, const Overrides& further, const Terminal&
   const auto blueprint = load(file, claimed.overrides, claimed.limits, terminal);
   const Overrides overrides = with_further(claimed.overrides, further);
   Problems problems;
-  const auto changed = file.blueprint(make_registry(), overrides, claimed.limits, problems);
+  const auto changed = file.blueprint(registry_with(terminal.programs), overrides, claimed.limits, problems);
   if (!changed) throw BadInput(std::move(problems));
   Simulation simulation(changed);
   if (const int signal = repeat_run(simulation, claimed, terminal); signal != 0)
@@ -172,8 +172,8 @@ int verify_run(const Claimed& claimed, const Overrides& further, const Terminal&
                  count_text(static_cast<std::int64_t>(simulation.counters().events))));
   const auto restores = [&](const std::vector<std::string>& sets) {
     Problems ignored;
-    const auto former =
-        file.blueprint(make_registry(), with_further(overrides, {{}, sets, {}}), claimed.limits, ignored);
+    const auto former = file.blueprint(registry_with(terminal.programs),
+                                       with_further(overrides, {{}, sets, {}}), claimed.limits, ignored);
     if (!former) return false;
     Simulation again(former);
     return repeat_run(again, claimed, terminal) == 0 && again.fingerprint() == claimed.fingerprint;
@@ -200,7 +200,7 @@ int verify(const Arguments& arguments, const Terminal& terminal) {
   if (arguments.words().empty()) throw BadInput("verify", say(kVerifyWhat));
   if (batch::is_results_file(arguments.words()[0])) return verify_results(arguments, terminal);
   if (arguments.has("--fingerprint")) return verify_run(read_flags(arguments), {}, terminal);
-  return verify_run(read_report(arguments.words()[0]), overrides_of(arguments), terminal);
+  return verify_run(read_report(arguments.words()[0], terminal), overrides_of(arguments), terminal);
 }
 
 }  // namespace

@@ -81,7 +81,7 @@ batch::Progress run_again(const batch::Prepared& prepared, const Registry& regis
 
 std::string changes_of_row(const batch::Prepared& prepared, const batch::RunFacts& run,
                            const FileWriter& writer, const Arguments& arguments, const Terminal& terminal) {
-  const Registry registry = make_registry();
+  const Registry registry = registry_with(terminal.programs);
   const auto restores = [&](const std::vector<std::string>& sets) {
     batch::Plan plan = prepared.plan;
     plan.sets.insert(plan.sets.end(), sets.begin(), sets.end());
@@ -105,13 +105,14 @@ std::string changes_of_row(const batch::Prepared& prepared, const batch::RunFact
 int verify_results(const Arguments& arguments, const Terminal& terminal) {
   const std::string& path = arguments.words()[0];
   check_stands_alone(arguments, "--set");
-  const Registry registry = make_registry();
+  const Registry registry = registry_with(terminal.programs);
   Problems problems;
   batch::Plan plan = batch::stored_plan(path);
   for (const std::string& set : arguments.values("--set")) plan.sets.push_back(set);
   const auto prepared = batch::prepare(plan, registry, problems);
   if (!prepared || problems.has_errors()) throw BadInput(std::move(problems));
-  if (const Problems changed = batch::check_programs(plan); !changed.empty()) complain(terminal, changed);
+  if (const Problems changed = batch::check_programs(plan, terminal.programs); !changed.empty())
+    complain(terminal, changed);
   std::vector<batch::RunFacts> stored;
   FileWriter writer;
   {

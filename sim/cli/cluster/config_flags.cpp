@@ -37,7 +37,7 @@ std::vector<std::string> config_sets(const ScenarioFile& file, const Arguments& 
   auto settings = configured(arguments, terminal);
   if (!settings) return {};
   Problems problems;
-  const auto blueprint = file.blueprint(make_registry(), {}, {}, problems);
+  const auto blueprint = file.blueprint(registry_with(terminal.programs), {}, {}, problems);
   if (!blueprint) throw BadInput(std::move(problems));
   const Scenario& scenario = blueprint->scenario;
   const char* const protocol = settings->product.is_erlang() ? "beam" : "split-brain";

@@ -321,12 +321,13 @@ int decide(const Arguments& arguments, const Terminal& terminal) {
   const Language language = terminal.language;
   const auto [cluster, logged, chosen, settings, stable_after] = read_decide_input(arguments, terminal);
   const bool all = chosen.empty();
-  const std::vector<std::string> asked = all ? clusters::strategy_names() : std::vector{chosen};
+  const std::vector<std::string> asked =
+      all ? clusters::strategy_names(terminal.programs) : std::vector{chosen};
   std::vector<ChosenStrategy> strategies;
   Problems problems, left_out;
   for (const std::string& name : asked) {
     Problems own;
-    auto strategy = clusters::choose_strategy(name, settings, cluster, own);
+    auto strategy = clusters::choose_strategy(name, settings, cluster, own, terminal.programs);
     // Of all strategies, those that need to be told more are not a mistake.
     if (own.has_errors()) (all ? left_out : problems).add(own);
     else if (strategy) strategies.push_back(std::move(*strategy));

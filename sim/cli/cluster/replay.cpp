@@ -81,7 +81,7 @@ incident::Replay replay_files(const logs::LogFiles& files, const Arguments& argu
   if (request.settings)
     logs.assumed.push_back(say(kReplaySettings, fmt::format("{}", fmt::join(files.settings, ", "))));
   if (request.settings && request.settings->unsupported) logs.assumed.push_back(say(kReplayOwnProvider));
-  const Registry registry = make_registry();
+  const Registry registry = registry_with(terminal.programs);
   incident::Runner runner(registry, [&](std::uint64_t runs) {
     bar.show_line(format(terminal.language, kReplaySearching, runs));
   });

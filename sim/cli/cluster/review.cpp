@@ -31,8 +31,9 @@ int review_settings(const Arguments& arguments, const Terminal& terminal) {
   if (arguments.has("--nodes") == arguments.has("--members"))
     throw BadInput("review", say(kReviewNeedsSize), say(kReviewNeedsSizeHint));
   const advice::ClusterRequest request = cluster_request(arguments);
-  const advice::Cluster cluster = advice::read_cluster(request);
-  const Registry registry = make_registry();
+  advice::Cluster cluster = advice::read_cluster(request);
+  cluster.programs = terminal.programs;
+  const Registry registry = registry_with(terminal.programs);
   ProgressBar bar(terminal, arguments.has("--quiet"));
   const review::ReviewOptions options{jobs_of(arguments), [&](std::uint64_t runs) {
                                         bar.show_line(format(language, kReviewProgress, runs));

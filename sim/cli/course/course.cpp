@@ -326,7 +326,8 @@ int act_on_course(const Arguments& arguments, const Terminal& terminal) {
   const bool is_named = !words.empty() && (file == words[0] || !course::find_course(words[0]).empty());
   const bool has_lesson = words.size() > (is_named ? 1U : 0U);
   Problems problems;
-  const auto course = course::read_course(file, problems);
+  auto course = course::read_course(file, problems);
+  if (course) course::use_programs(*course, terminal.programs);
   if (!course) throw BadInput(std::move(problems));
   const Dialogue dialogue(terminal);
   Student student(*course, is_named ? words[0] : "", dialogue);

@@ -23,7 +23,8 @@ std::string example_of(const ProtocolInfo& p, const FieldInfo& field, const Choi
 }  // namespace
 
 FieldValue with_defaults(const ProtocolInfo& p, std::size_t field, std::size_t alternative) {
-  const auto value = std::make_shared<const ChosenValue>(ChosenValue{alternative, {}});
+  const auto value = std::make_shared<const ChosenValue>(
+      ChosenValue{alternative, {}, p.parameters[field].choices[alternative].setter});
   return p.parameters[field].get(p.make({1, p.name, NodeId{0}, 1, {{field, value}}})->config(0));
 }
 

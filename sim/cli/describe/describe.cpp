@@ -256,7 +256,7 @@ int describe_name(const Arguments& arguments, const Terminal& terminal) {
   };
   const Overrides overrides{{}, {}, arguments.value("--variant").value_or("")};
   if (looks_like_a_file(name)) return done(file_page(*load(name, overrides, {}, terminal), language));
-  const Registry registry = make_registry();
+  const Registry registry = registry_with(terminal.programs);
   if (const auto protocol = registry.find(name)) return done(protocol_page(*protocol, language));
   if (const VerbInfo* verb = find_verb(name)) return done(verb_page(*verb, language));
   std::vector<std::string_view> known;

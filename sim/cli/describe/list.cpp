@@ -352,7 +352,7 @@ std::string everything(const Registry& registry, Language language, const std::s
 }
 
 int list(const Arguments& arguments, const Terminal& terminal) {
-  const Registry registry = make_registry();
+  const Registry registry = registry_with(terminal.programs);
   const Language language = terminal.language;
   const auto& words = arguments.words();
   const bool names = arguments.has("--names");

@@ -7,8 +7,8 @@
 namespace netsplit::cli {
 namespace {
 
-int print_schema(const Arguments&, const Terminal&) {
-  std::string schema = json_schema(make_registry());
+int print_schema(const Arguments&, const Terminal& terminal) {
+  std::string schema = json_schema(registry_with(terminal.programs));
   if (schema.empty() || schema.back() != '\n') schema += '\n';
   print_bytes(schema);
   return exit_code::as_stated;

@@ -170,7 +170,7 @@ std::vector<std::string> given_overrides(const Overrides& overrides) {
 std::shared_ptr<const Blueprint> load(const ScenarioFile& file, const Overrides& overrides,
                                       const RunLimits& limits, const Terminal& terminal) {
   Problems problems;
-  auto blueprint = file.blueprint(make_registry(), overrides, limits, problems);
+  auto blueprint = file.blueprint(registry_with(terminal.programs), overrides, limits, problems);
   if (!blueprint) throw BadInput(std::move(problems));
   if (!problems.empty()) complain(terminal, problems);
   return blueprint;

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/base/text.hpp"
+#include "sim/node/registry.hpp"
 #include "sim/run/called.hpp"
 #include "sim/scenario/problem.hpp"
 
@@ -22,6 +23,8 @@ struct Terminal {
   std::string program = program_as_called();
   /// For the end of such a line: " --lang es" if the language was given as a flag.
   std::string language_flag{};
+  /// What --program has started.
+  LoadedPrograms programs{};
 
   /// From the environment (LC_ALL, LC_MESSAGES, LANG, NO_COLOR, TERM) and, wherever they stand among the
   /// arguments, --lang, --color and --ascii. Throws BadInput for values they do not have.

@@ -43,6 +43,8 @@ struct Cluster {
   std::optional<std::size_t> lease_zone{};
   Duration longest_pause = kUsualLongestPause;
   std::vector<UserText> assumed{};
+  /// Their strategies compete with the shipped ones.
+  LoadedPrograms programs{};
 
   std::size_t size() const { return model.members.size(); }
 };

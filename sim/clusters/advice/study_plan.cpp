@@ -61,10 +61,10 @@ std::vector<std::string> strategy_values(const Cluster& cluster, const std::vect
       values.push_back(with_role_set(value, cluster));
       continue;
     }
-    for (const std::string& name : clusters::strategy_choices()) {
+    for (const std::string& name : clusters::strategy_choices(cluster.programs)) {
       Problems needs;
-      if (std::ranges::count(clusters::strategy_names(), name) > 0)
-        clusters::choose_strategy(name, {}, cluster.model.live, needs);
+      if (std::ranges::count(clusters::strategy_names(cluster.programs), name) > 0)
+        clusters::choose_strategy(name, {}, cluster.model.live, needs, cluster.programs);
       if (!needs.has_errors()) values.push_back(name);
     }
   }
@@ -84,7 +84,7 @@ bool is_spread(const NodeSet& members, const Cluster& cluster) {
 /// The strategies of Pekko, and the program's own ones. If a zone is too large, a role may be spread better.
 std::vector<std::string> current_strategies(const Cluster& cluster) {
   std::vector<std::string> values = strategy_values(cluster, {"all"});
-  for (const AnyStrategy& strategy : AnyStrategy::alternatives())
+  for (const AnyStrategy& strategy : resolver_choices(cluster.programs))
     if (strategy.about().is_historical || !strategy.decide())
       std::erase_if(values, [&](const std::string& value) {
         return value.substr(0, value.find('(')) == strategy.name();

@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/node/registry.hpp"
 #include "sim/protocols/split_brain/strategy.hpp"
 
 namespace netsplit {
@@ -105,7 +106,13 @@ Duration least_stable_after(std::uint32_t members);
 /// The rules of this program, in the order of their names. The build makes it from the headers in
 /// strategies/, and those of a program's own.
 std::vector<AnyStrategy> make_strategies();
-/// Appends the strategies of loaded_programs().
+/// The same, and the strategies of these programs.
+std::vector<AnyStrategy> strategies_with(const LoadedPrograms& programs);
+/// The same, and the settings of a resolver that are no rule: a timer, an operator or nobody decides.
+std::vector<AnyStrategy> resolver_choices(const LoadedPrograms& programs);
+/// The protocol `split-brain` with these choices.
+ProtocolInfo resolver_with(const LoadedPrograms& programs);
+/// Appends the strategies of sim/node/loaded_programs.hpp.
 std::vector<AnyStrategy> with_loaded_strategies(std::vector<AnyStrategy> strategies);
 
 }  // namespace netsplit

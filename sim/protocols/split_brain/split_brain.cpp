@@ -5,7 +5,6 @@
 
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
-#include "sim/node/loaded_programs.hpp"
 
 namespace netsplit {
 
@@ -129,18 +128,6 @@ Reachability reachability_for(const MembershipState& state) {
 }
 
 }  // namespace
-
-std::vector<AnyStrategy> with_loaded_strategies(std::vector<AnyStrategy> strategies) {
-  for (const LoadedProgram& program : loaded_programs())
-    if (program.strategy) strategies.push_back(*program.strategy);
-  return strategies;
-}
-
-std::vector<AnyStrategy> AnyStrategy::alternatives() {
-  std::vector<AnyStrategy> all = make_strategies();
-  all.insert(all.end(), {AutoDown{}, Manual{}, NoResolver{}});
-  return all;
-}
 
 void SplitBrainDecision::fields(Fields<SplitBrainDecision>& f) {
   f.word("decision", &SplitBrainDecision::decision, kDecisions, {"the decision", "la decisión"})
