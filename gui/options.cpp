@@ -11,11 +11,11 @@
 #include "gui/sentences.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
+#include "sim/clusters/config/system_keys.hpp"
 #include "sim/course/course.hpp"
 #include "sim/run/version.hpp"
 #include "sim/scenario/problem.hpp"
 #include "sim/scenario/shipped.hpp"
-#include "sim/scenario/system_keys.hpp"
 #include "sim/trace/file_kind.hpp"
 #include "sim/trace/output_file.hpp"
 

@@ -94,6 +94,7 @@ set(moved_headers
   "run/workers.hpp run/process/workers.hpp"
   "run/zones_text.hpp words/zones_text.hpp"
   "scenario/language_wire.hpp scenario/language.hpp"
+  "scenario/system_keys.hpp clusters/config/system_keys.hpp"
   "story/advice.hpp report/warnings/advice.hpp"
   "story/answers.hpp report/quiz_answers.hpp"
   "story/cost_text.hpp report/cost_text.hpp"

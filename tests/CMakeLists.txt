@@ -50,7 +50,7 @@ if(NETSPLIT_FUZZ)
   # What is fuzzed is compiled once more, with the fuzzer's coverage, or it would be fuzzed blindly: the readers of JSON
   # and of settings files, and what they stand on.
   file(GLOB fuzzed_sources CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/sim/base/*.cpp" "${PROJECT_SOURCE_DIR}/sim/scenario/json*.cpp"
-       "${PROJECT_SOURCE_DIR}/sim/scenario/problem.cpp" "${PROJECT_SOURCE_DIR}/sim/scenario/system_keys.cpp"
+       "${PROJECT_SOURCE_DIR}/sim/scenario/problem.cpp"
        "${PROJECT_SOURCE_DIR}/sim/clusters/config/*.cpp")
   list(FILTER fuzzed_sources EXCLUDE REGEX "/settings_text\\.cpp$")
   add_library(netsplit_fuzzed STATIC EXCLUDE_FROM_ALL ${fuzzed_sources})

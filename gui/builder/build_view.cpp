@@ -244,8 +244,8 @@ void BuildView::show_summary() {
   time_->setText(desk.text(both(to_three_digits(desk.now() - kStart))));
   if (!bench_.is_current()) return summary_->setText(QStringLiteral("…"));
   const Ending& ending = bench_.ending();
-  UserText words = ending.detail.en.starts_with(ending.brief.en) ? ending.detail
-                                                                 : joined(ending.brief, " · ", ending.detail);
+  UserText words =
+      ending.run && !ending.run->harms.empty() ? ending.detail : joined(ending.brief, " · ", ending.detail);
   if (const auto run = desk.recording(); run && run->is_over && !run->expected.empty())
     words =
         joined(words, " · ",

@@ -159,7 +159,7 @@ void SystemPanel::add_main_choice() {
   rows_.push_back({FormRow::Kind::note, "main:help", fields.front().help});
   fields.erase(fields.begin());
   for (const auto& [position, value] : choice->layer.entry().parameters)
-    if (std::holds_alternative<std::int64_t>(value))
+    if (std::holds_alternative<std::int64_t>(value) && position != choice->field)
       fields.push_back(
           parameter_fields(bench_.tree(), bench_.blueprint(), {choice->layer, position}).front());
   std::erase_if(fields, [](const Field& field) { return !field.is_main; });

@@ -15,6 +15,29 @@ enum class Harm : std::uint8_t {
   violation,  ///< must never happen: two primaries, money that vanishes
 };
 
+/// What a metric means to reports and comparisons. They ask for a role, never for a name.
+enum class MetricRole : std::uint8_t {
+  none,
+  // States.
+  split_cluster,  ///< two clusters serve
+  two_holders,    ///< two nodes have what only one may have
+  no_holder,      ///< no node has it
+  stopped,        ///< no node serves
+  decided,        ///< a resolver of split brains has decided
+  routine,        ///< it is part of normal work, so pictures leave it out
+  // Counts.
+  members,         ///< members of a cluster that run
+  killed_members,  ///< running members that the cluster shut down
+  lost_writes,     ///< acknowledged writes that a server discarded
+  missing_writes,  ///< the same, and those that the primary lacks at the end
+  second_writer,   ///< writes that a replaced primary acknowledged
+  effects,         ///< operations that only log an effect, and are no requests
+  // Times.
+  outage,         ///< no client got an answer
+  write_outage,   ///< no client got a write acknowledged
+  response_time,  ///< from a client's request to its answer
+};
+
 /// Harm implies that less is better.
 constexpr Better direction_of(Better declared, Harm harm) {
   return harm == Harm::lost_data || harm == Harm::violation ? Better::less : declared;

@@ -66,8 +66,8 @@ constexpr Text kEndedBadly{"ended badly in some runs", "alguna ejecución acabó
 constexpr Text kHarmOrBadEnd{"did harm or ended badly", "hubo daños o un mal final"};
 constexpr Text kAllEqual{"These runs show no clear difference.",
                          "En estas ejecuciones no hay diferencias claras."};
-constexpr Text kTradeOff{"{0} is better in “{1}”, but {2} is better in “{3}”.",
-                         "{0} es mejor en «{1}», pero {2} es mejor en «{3}»."};
+constexpr Text kTradeOff{"{0} is better in “{1}”{4}, but {2} is better in “{3}”{5}.",
+                         "{0} es mejor en «{1}»{4}, pero {2} es mejor en «{3}»{5}."};
 constexpr Text kOnlyChance{
     "Only rare failures separate the rows. Run more seeds to rule out chance.",
     "Las filas solo se distinguen por fallos poco frecuentes. Use más semillas para descartar el azar."};
@@ -119,7 +119,9 @@ class Recommending : AnswerParts {
     return {};
   }
 
-  const Text& noun() const { return choices_.size() == 1 && varies("strategy") ? kAStrategy : kASetting; }
+  const Text& noun() const {
+    return choices_.size() == 1 && is_strategy(choices_.front()) ? kAStrategy : kASetting;
+  }
 
   std::string condition_names() const {
     std::vector<std::string> names;
@@ -213,7 +215,9 @@ class Recommending : AnswerParts {
              words(kSurvivedCrash, listed(distinct_names(stopped, choices_)));
     std::vector<std::string> clauses;
     for (const std::uint32_t harm : main_harms(tables_, s.order, prepared_))
-      if (clauses.size() < 2) clauses.push_back(harm_clause(harm, false));
+      if (std::string clause = harm_clause(harm, false);
+          clauses.size() < 2 && std::ranges::count(clauses, clause) == 0)
+        clauses.push_back(std::move(clause));
     if (!rivals_that([&](const Failures& f) { return f.harms == 0 && f.bad_ends > own.bad_ends; }).empty())
       clauses.push_back(words(own.bad_ends == 0 ? kNeverEndedBadly : kEndedBadlyLess));
     if (!own.is_left_to_operator && !rows_with(&Failures::is_left_to_operator).empty())
@@ -273,7 +277,8 @@ class Recommending : AnswerParts {
       const auto behind = first_lead(r, s.leaders, false);
       if (!behind) break;
       if (const auto ahead = first_lead(r, {r, behind->better}, true))
-        return words(kTradeOff, name(r), heading(*ahead), name(behind->better), heading(*behind)) +
+        return words(kTradeOff, name(r), heading(*ahead), name(behind->better), heading(*behind),
+                     where(*ahead->table), where(*behind->table)) +
                (std::ranges::none_of(s.order, meets_all) ? words(kNoneMeets) : "");
     }
     for (const RankedColumn& in : first_.ranked)

@@ -45,6 +45,7 @@ constexpr Text kNoteOneSeed{"One seed is only an example. Add more: --seeds 1..2
                             "Una semilla es solo un ejemplo. Añada más: --seeds 1..20"};
 constexpr Text kNoteStrategies{"Another strategy may do better: --strategies all",
                                "Otra estrategia podría ser mejor: --strategies all"};
+constexpr Text kNoteWorth{"These settings are worth comparing:", "Merece la pena comparar estos ajustes:"};
 constexpr Text kNoteWorstIn{"{0} is the worst in: {1}.", "{0} es la peor opción en: {1}."};
 constexpr Text kNoteCluster{"For advice that weighs all faults by their rates, describe your cluster:",
                             "Para ponderar todos los fallos por su frecuencia, describa su clúster:"};
@@ -76,11 +77,13 @@ class Noting : AnswerParts {
       add(warned.size() == first_.rows.size()
               ? words(kNoteAllWarned)
               : words(kNoteWarned, rows_text(warned, labels_of(first_), language_)));
+    if (const auto& compared = prepared_.configurations.front().contestant.compared;
+        first_.rows.size() == 1 && !compared.empty())
+      notes.push_back({words(kNoteWorth), fmt::format("--over {}", fmt::join(compared, " --over "))});
     if (choices_.empty()) return notes;
     if (const Rows old = rows_with(&Failures::is_historical); !old.empty() && compares_strategies(prepared_))
       add(words(kNoteHistorical, strategies(old)));
-    if (prepared_.measure_by_name.contains(kLostWrites) && !counts_lost_writes(prepared_))
-      add(words(kNoteWrites));
+    if (has_register() && !counts_lost_writes(prepared_)) add(words(kNoteWrites));
     if (standings_.size() == 1)
       for (std::string& text : about_leader(standings_.front())) add(std::move(text));
     if (!left_out_.empty()) add(words(kNoteLeftOut, listed(distinct_names(left_out_, {0}))));
@@ -90,7 +93,7 @@ class Noting : AnswerParts {
       add(words(kNoteOperator, strategies(waiting)));
     if (prepared_.plan.seeds.count() == 1) add(words(kNoteOneSeed));
     const bool has_strategies = compares_strategies(prepared_);
-    if (prepared_.measure_by_name.contains(kDecides) && !has_strategies) add(words(kNoteStrategies));
+    if (has_resolver() && !has_strategies) add(words(kNoteStrategies));
     notes.resize(std::min(notes.size(), kMostAnswerNotes - (has_strategies ? 1 : 0)));
     if (has_strategies)
       notes.push_back({words(kNoteCluster), fmt::format("{} compare --nodes 5 --zones 3", program)});
@@ -100,10 +103,7 @@ class Noting : AnswerParts {
  private:
   /// Names each strategy of these rows once, or the rows if no strategies are compared.
   std::string strategies(const Rows& rows) const {
-    Rows labels = choices_;
-    if (varies("strategy"))
-      std::erase_if(labels, [&](std::size_t l) { return first_.label_names[l].en != "strategy"; });
-    return listed(distinct_names(rows, labels));
+    return listed(distinct_names(rows, strategies_.empty() ? choices_ : strategies_));
   }
 
   /// Returns the notes about the leader: its own failures, close rivals, and its price. Some may be empty.
@@ -214,7 +214,7 @@ class Noting : AnswerParts {
 
   /// Explains why a row that has lost no write so far is dangerous.
   std::string lasting_note() const {
-    if (!prepared_.measure_by_name.contains(kLostWrites)) return "";
+    if (!has_register()) return "";
     for (std::size_t r = 0; r < first_.rows.size(); ++r)
       if (const MeasureEntry* state = lasting_violation(first_.rows[r], prepared_))
         return words(kNoteLasting, name(r), plain_name(*state),

@@ -43,6 +43,9 @@ class AnswerParts {
       if (std::any_of(first_.rows.begin(), first_.rows.end(), differs))
         (first_.conditions[l] || contest == groups.end() ? conditions_ : choices_).push_back(l);
     }
+    const std::size_t first_axis = prepared.plan.variants.size() > 1 ? 1 : 0;
+    for (const std::size_t l : choices_)
+      if (l >= first_axis && is_strategy_axis(prepared, l - first_axis)) strategies_.push_back(l);
   }
 
  protected:
@@ -58,8 +61,6 @@ class AnswerParts {
   static constexpr Text kHad{"had {}", "hubo {}"};
   static constexpr Text kLostSome{"lost confirmed writes", "se perdieron escrituras confirmadas"};
   static constexpr Text kAboveZero{"had “{}” above 0", "«{}» fue mayor que 0"};
-  /// Scenarios with a resolver of split brains have this measure.
-  static constexpr std::string_view kDecides = "decided.after";
   /// A sentence names this many rows, conditions or scenarios, and counts the others.
   static constexpr std::size_t kMostNamed = 3;
 
@@ -82,17 +83,18 @@ class AnswerParts {
   }
 
   const std::string& label_name(std::size_t label) const { return first_.label_names[label].in(language_); }
-  bool varies(std::string_view axis) const {
-    return std::any_of(choices_.begin(), choices_.end(),
-                       [&](std::size_t l) { return first_.label_names[l].en == axis; });
-  }
+  bool has_resolver() const { return with_role(prepared_.measures, MetricRole::decided) != nullptr; }
+  bool has_register() const { return with_role(prepared_.measures, MetricRole::lost_writes) != nullptr; }
+  bool is_strategy(std::size_t label) const { return contains_row(strategies_, label); }
   /// "keep-oldest", "timeout=4s", "stable-after=7s with keep-oldest".
   std::string name(std::size_t row, const Rows& labels) const {
     std::vector<std::string> parts;
     for (const std::size_t l : labels) {
       const std::string& value = first_.rows[row].labels[l];
       if (l == 0 && prepared_.plan.variants.size() > 1) parts.push_back(words(kVariantNamed, value));
-      else parts.push_back(first_.label_names[l].en == "strategy" ? value : label_name(l) + "=" + value);
+      else
+        parts.push_back(is_strategy(l) && !json_or_text(value).is_number() ? value
+                                                                           : label_name(l) + "=" + value);
     }
     return fmt::format("{}", fmt::join(parts, kWith.in(language_)));
   }
@@ -120,9 +122,7 @@ class AnswerParts {
   /// A strategy needs several faults, with a crash and a partition among them, and must exist in the real
   /// system.
   bool may_recommend(std::size_t row) const {
-    if (!compares_strategies(prepared_) &&
-        !(varies("strategy") && prepared_.measure_by_name.contains(kDecides)))
-      return true;
+    if (!compares_strategies(prepared_) && strategies_.empty()) return true;
     return tables_.size() > 1 && has_run(&Contestant::has_crash) && has_run(&Contestant::has_partition) &&
            !failures_of(tables_, row).is_historical;
   }
@@ -157,9 +157,9 @@ class AnswerParts {
   /// "had two primaries" or, if it did not occur, "never had two primaries".
   std::string harm_clause(std::uint32_t measure, bool occurred) const {
     const MeasureEntry& entry = prepared_.measures[measure];
-    if (entry.name == kLostWrites) return words(occurred ? kLostSome : kLostNoWrite);
+    if (entry.meaning.counts_lost_writes()) return words(occurred ? kLostSome : kLostNoWrite);
     const bool is_duplicate =
-        is_doubling(entry) && (entry.name.starts_with("two-") || entry.name.starts_with("double-"));
+        entry.meaning.role == MetricRole::split_cluster || entry.meaning.role == MetricRole::two_holders;
     return words(is_duplicate ? (occurred ? kHad : kNeverHad) : (occurred ? kAboveZero : kKeptAtZero),
                  plain_name(entry));
   }
@@ -210,6 +210,8 @@ class AnswerParts {
   Rows left_out_;
   /// The labels that differ between rows.
   std::vector<std::size_t> choices_, conditions_;
+  /// The choices that set the strategy against split brains.
+  std::vector<std::size_t> strategies_;
 };
 
 }  // namespace netsplit::batch

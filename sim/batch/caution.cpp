@@ -1,18 +1,43 @@
 #include "sim/batch/caution.hpp"
+#include "sim/batch/stored_runs.hpp"
 
 #include <algorithm>
 
 namespace netsplit::batch {
 namespace {
 
-/// As a scenario says that nobody has to go: {"finally": "members.killed == 0"}.
-constexpr std::string_view kKilled = "members.killed";
-constexpr std::string_view kNobodyKilled = "members.killed == 0";
+/// Whether the scenario says that no member has to go: {"finally": "members.killed == 0"}.
+bool says_nobody_goes(const Configuration& configuration, const Prepared& prepared) {
+  const MeasureEntry* const killed = with_role(prepared.measures, MetricRole::killed_members);
+  return killed != nullptr && std::ranges::any_of(configuration.expectations, [&](const ExpectationEntry& e) {
+           std::string claim = e.claim;
+           std::erase(claim, ' ');
+           return e.mode == "finally" && claim == killed->name + "==0";
+         });
+}
 
-bool says_nobody_goes(const Configuration& configuration) {
-  return std::any_of(
-      configuration.expectations.begin(), configuration.expectations.end(),
-      [](const ExpectationEntry& e) { return e.mode == "finally" && e.claim == kNobodyKilled; });
+void add_ending(const RunEnding& ending, std::size_t seed, Caution& caution) {
+  ++caution.runs;
+  caution.met_constraints[seed] = 1;
+  caution.ended_well[seed] = ending.bad_states.empty() ? 1 : 0;
+  caution.went_well[seed] = ending.kind() <= RunEnding::Kind::degraded ? 1 : 0;
+  for (const RunEnding::Amount& harm : ending.harms)
+    if (!caution.has_harm(harm.measure)) caution.harms.push_back(harm.measure);
+  for (const RunEnding::Amount& state : ending.bad_states) {
+    const auto known = std::ranges::find(caution.ends, state.measure, &BadEnd::measure);
+    if (known == caution.ends.end()) caution.ends.push_back({state.measure, 1});
+    else ++known->runs;
+  }
+}
+
+void sum_up(const Prepared& prepared, Caution& caution) {
+  std::ranges::sort(caution.harms);
+  std::ranges::sort(caution.ends, [](const BadEnd& a, const BadEnd& b) {
+    return a.runs != b.runs ? a.runs > b.runs : a.measure < b.measure;
+  });
+  const auto losses = std::ranges::count_if(
+      caution.harms, [&](std::uint32_t m) { return prepared.measures[m].meaning.counts_lost_writes(); });
+  caution.kinds_of_harm = caution.harms.size() - (losses > 1 ? 1 : 0);
 }
 
 /// Calls `at(configuration of the scenario, seed, value)` for each of its runs in which the measure is not 0.
@@ -63,8 +88,10 @@ bool counts_lost_writes(const Prepared& prepared) {
   if (prepared.scenarios.size() < 2 || !compares_strategies(prepared)) return true;
   for (const Configuration& c : prepared.configurations)
     for (const ExpectationEntry& e : c.expectations)
-      if (e.claim.find(kLostWrites) != std::string::npos && is_constraint(e, prepared.scenarios[c.scenario]))
-        return true;
+      for (const MeasureEntry& entry : prepared.measures)
+        if (entry.meaning.counts_lost_writes() && e.claim.find(entry.name) != std::string::npos &&
+            is_constraint(e, prepared.scenarios[c.scenario]))
+          return true;
   return false;
 }
 
@@ -90,37 +117,22 @@ std::vector<Caution> cautions_of(const Prepared& prepared, const Store& store, s
     cautions[i].is_left_to_operator = c.is_left_to_operator;
     cautions[i].contestant = c.contestant;
     cautions[i].went_well.resize(static_cast<std::size_t>(seeds_so_far));
+    cautions[i].met_constraints = cautions[i].ended_well = cautions[i].went_well;
   }
+  const bool counts_writes = counts_lost_writes(prepared);
+  const bool must_keep_all = says_nobody_goes(prepared.configurations[scenario * each], prepared);
+  StoredRuns stored(prepared, store);
   for (const RunFacts& run : runs) {
-    const std::uint64_t configuration = run.id / seeds;
-    if (!tells(run.ending) || configuration / each != scenario) continue;
-    cautions[configuration % each].went_well[run.id % seeds] = 1;
-    ++cautions[configuration % each].runs;
+    if (!tells(run.ending) || run.id / seeds / each != scenario) continue;
+    RunEnding ending = stored.ending(run.id);
+    if (!counts_writes)
+      std::erase_if(ending.harms,
+                    [&](const auto& harm) { return ending.entry(harm).meaning.counts_lost_writes(); });
+    if (must_keep_all && ending.killed_members) ending.bad_states.push_back(*ending.killed_members);
+    add_ending(ending, run.id % seeds, cautions[run.id / seeds % each]);
   }
-  for (Caution& caution : cautions) caution.met_constraints = caution.ended_well = caution.went_well;
   add_constraints(prepared, store, scenario, cautions);
-  for (std::uint32_t m = 0; m < prepared.measures.size(); ++m) {
-    const MeasureEntry& entry = prepared.measures[m];
-    if (entry.name == kLostWrites && !counts_lost_writes(prepared)) continue;
-    const Failing failing = failing_of(entry, prepared.measure_by_name.contains(entry.name + ".seconds"));
-    const bool harm = failing == Failing::harm || failing == Failing::lost_writes;
-    const bool needless = entry.name == kKilled && says_nobody_goes(prepared.configurations[scenario * each]);
-    if (!needless && failing == Failing::none) continue;
-    std::vector<std::size_t> times(each);
-    wherever(prepared, store, scenario, entry.name, [&](std::size_t i, std::size_t seed, double) {
-      if (seed >= seeds_so_far) return;  // A running batch has stored it in the meantime.
-      cautions[i].went_well[seed] = 0;
-      if (!harm) cautions[i].ended_well[seed] = 0;
-      ++times[i];
-    });
-    for (std::size_t i = 0; i < each; ++i)
-      if (harm && times[i] > 0) cautions[i].harms.push_back(m);
-      else if (times[i] > 0) cautions[i].ends.push_back({m, times[i]});
-  }
-  for (Caution& caution : cautions)
-    std::sort(caution.ends.begin(), caution.ends.end(), [](const BadEnd& a, const BadEnd& b) {
-      return a.runs != b.runs ? a.runs > b.runs : a.measure < b.measure;
-    });
+  for (Caution& caution : cautions) sum_up(prepared, caution);
   return cautions;
 }
 

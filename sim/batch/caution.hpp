@@ -40,6 +40,8 @@ struct Caution {
   /// The constraints that failed against the author's intention. `measure` is the expectation's position.
   std::vector<BadEnd> unmet{};
   Contestant contestant{};
+  /// Lost and missing writes are one kind.
+  std::size_t kinds_of_harm = 0;
 
   std::size_t bad_ends() const;
   bool has_harm(std::uint32_t measure) const;

@@ -37,10 +37,6 @@ constexpr Text kColumnHint{
     "una métrica, points, as-stated, events, took(N), held(N) o failed(HISTORIAL); un campo de "
     "un nodo va en el \"sample\" del escenario, y batch lo guarda por cada semilla"};
 
-bool ends_with(std::string_view text, std::string_view end) {
-  return text.size() >= end.size() && text.substr(text.size() - end.size()) == end;
-}
-
 /// The expectation of that number, in the first configuration of the plan that has it.
 const ExpectationEntry* find_expectation(const Prepared& prepared, std::size_t number) {
   for (const Configuration& c : prepared.configurations)
@@ -63,7 +59,11 @@ Column measure_column(const MeasureEntry& entry) {
   column.heading = heading_of(entry);
   column.unit = entry.unit;
   // To decide late, or never, is no harm by itself: what it costs stands in other columns.
-  column.better = ends_with(entry.name, ".after") ? Better::neutral : entry.better;
+  column.better = entry.meaning.kind == MeasureKind::time_until ? Better::neutral : entry.better;
+  // A response time covers only successful requests. The column of the latency ranks it where that is fair.
+  if (column.better == Better::neutral && entry.meaning.role != MetricRole::response_time)
+    column.better = entry.meaning.main.value_or(Better::neutral);
+  column.meaning = entry.meaning;
   column.is_flag = entry.type == ValueType::flag;
   if (column.is_flag) column.heading = say(kColumnInTheEnd, column.heading);
   return column;
@@ -72,7 +72,7 @@ Column measure_column(const MeasureEntry& entry) {
 /// A resolver should keep as many members as it can. Other protocols may stop nodes to save money.
 Column directed_column(const MeasureEntry& entry, const Prepared& prepared) {
   Column column = measure_column(entry);
-  if (entry.name.starts_with("up(") && prepared.measure_by_name.contains("members.killed"))
+  if (entry.meaning.counts_nodes() && with_role(prepared.measures, MetricRole::killed_members) != nullptr)
     column.better = Better::more;
   return column;
 }
@@ -149,6 +149,12 @@ bool varies(const MeasureEntry& entry, const Store& store, std::size_t first, st
     if (stored.value) before = stored.value;
   }
   return false;
+}
+
+/// These columns do not take the place of others.
+bool is_seen_by_clients(const MeasureMeaning& meaning) {
+  return meaning.is_outage() || meaning.role == MetricRole::missing_writes ||
+         meaning.role == MetricRole::second_writer;
 }
 
 /// Statistics that expectations hold against a limit, as "p99(paying.outcome) < 100ms": less of them is good.
@@ -232,6 +238,13 @@ bool is_loss(const MeasureEntry& entry) {
   return has_such_name || harm_of(entry) == Harm::lost_data;
 }
 
+bool repeats_lost_writes(const MeasureEntry& entry, const Prepared& prepared, const Store& store) {
+  if (entry.meaning.role != MetricRole::missing_writes) return false;
+  const MeasureEntry* const lost = with_role(prepared.measures, MetricRole::lost_writes);
+  return lost != nullptr && std::ranges::equal(store.measured(entry.name), store.measured(lost->name), {},
+                                               &StoredValue::value, &StoredValue::value);
+}
+
 bool is_column_of_verdicts(std::string_view key) {
   return key == "as-stated" || key == "points" || key == "events" || key.starts_with("took(") ||
          key.starts_with("held(") || key.starts_with("failed(");
@@ -281,7 +294,9 @@ std::vector<Column> default_columns(const Prepared& prepared, const Store& store
   };
   std::vector<Column> columns;
   const auto add = [&](Column column, bool always = false) {
-    if (columns.size() < most && (always || is_there(column))) columns.push_back(std::move(column));
+    if (std::ranges::count(columns, column.key, &Column::key) > 0 || !(always || is_there(column))) return;
+    most += is_seen_by_clients(column.meaning) ? 1U : 0U;
+    if (columns.size() < most || column.meaning.main) columns.push_back(std::move(column));
   };
   const Configuration& base = prepared.configurations[scenario * each];
   // Properties that should come true have how long that took, or, if it was true all the time, whether it
@@ -289,9 +304,12 @@ std::vector<Column> default_columns(const Prepared& prepared, const Store& store
   std::vector<Column> wished;
   for (const MeasureEntry& entry : prepared.measures) {
     if (entry.type != ValueType::flag || entry.better != Better::more) continue;
-    const auto after = prepared.measure_by_name.find(entry.name + ".after");
-    if (after == prepared.measure_by_name.end()) continue;
-    const Column column = measure_column(prepared.measures[after->second]);
+    const MeasureEntry* const after =
+        entry.meaning.is(MeasureKind::state)
+            ? sibling_of(prepared.measures, entry.meaning, MeasureKind::time_until)
+            : nullptr;
+    if (after == nullptr) continue;
+    const Column column = measure_column(*after);
     wished.push_back(is_there(column) ? column : measure_column(entry));
   }
   if (!base.expectations.empty() && (wished.empty() || prepared.plan.variants.size() > 1))
@@ -307,9 +325,9 @@ std::vector<Column> default_columns(const Prepared& prepared, const Store& store
   // Where groups share roles they are parts of something: the roles say more.
   const bool has_roles =
       std::any_of(prepared.measures.begin(), prepared.measures.end(),
-                  [](const MeasureEntry& entry) { return entry.name.rfind("up(role ", 0) == 0; });
+                  [](const MeasureEntry& entry) { return entry.meaning.is(MeasureKind::up_with_role); });
   for (const MeasureEntry& entry : prepared.measures)
-    if (entry.name.rfind(has_roles ? "up(role " : "up(", 0) == 0 &&
+    if (entry.meaning.is(has_roles ? MeasureKind::up_with_role : MeasureKind::up_in_group) &&
         varies(entry, store, scenario * each * seeds, each * seeds))
       add(directed_column(entry, prepared));
   for (Column& column : wished) add(std::move(column), true);
@@ -322,33 +340,30 @@ std::vector<Column> default_columns(const Prepared& prepared, const Store& store
     if (is_harm(entry) && !is_doubling(entry)) add(measure_column(entry), entry.unit == Unit::money);
   // What was lost may decide, and nothing else shows it.
   for (const MeasureEntry& entry : prepared.measures)
-    if (is_loss(entry) && !is_harm(entry)) add(measure_column(entry));
+    if (is_loss(entry) && !is_harm(entry) && !repeats_lost_writes(entry, prepared, store))
+      add(measure_column(entry));
   // Then who was served.
   for (const MeasureEntry& entry : prepared.measures)
-    if (ends_with(entry.name, ".invoked") && std::count(entry.name.begin(), entry.name.end(), '.') == 1) {
-      const std::string history = entry.name.substr(0, entry.name.find('.'));
-      add(failed_column(history));
-    }
-  for (const MeasureEntry& entry : prepared.measures) {
-    const auto is = [&](std::string_view kind) { return ends_with(entry.name, kind); };
-    const bool is_statistic = is(")"), is_operation = is(".failed") || is(".unknown") || is(".not-ok");
-    if (entry.better == Better::less && entry.type == ValueType::number && !is_statistic && !is_operation &&
-        !is_loss(entry) && !is_harm(entry) && !stem_of_seconds(entry.name) &&
-        !ends_with(entry.name, ".after") && entry.name != kFalseSuspicions)
-      add(measure_column(entry));
-  }
-  for (const MeasureEntry& entry : prepared.measures)
-    if (stem_of_seconds(entry.name) && (twice == prepared.measures.end() || entry.name != twice->name))
-      add(measure_column(entry));
+    if (entry.meaning.is(MeasureKind::invoked)) add(failed_column(entry.meaning.subject));
   std::vector<Column> limited = limited_statistics(base, prepared);
   for (const MeasureEntry& entry : prepared.measures)
-    if (limited.empty() && entry.name.rfind("p99(", 0) == 0 && ends_with(entry.name, ".latency)") &&
-        entry.better == Better::less) {
+    if (entry.meaning.main && entry.meaning.role != MetricRole::response_time &&
+        std::ranges::count(limited, entry.name, &Column::key) == 0)
+      add(measure_column(entry));
+  for (const MeasureEntry& entry : prepared.measures)
+    if (entry.better == Better::less && entry.type == ValueType::number &&
+        entry.meaning.is(MeasureKind::amount) && !is_loss(entry) && !is_harm(entry))
+      add(measure_column(entry));
+  for (const MeasureEntry& entry : prepared.measures)
+    if (entry.meaning.is(MeasureKind::state_time) && entry.meaning.role != MetricRole::routine)
+      add(measure_column(entry));
+  for (const MeasureEntry& entry : prepared.measures)
+    if (limited.empty() && entry.meaning.kind == MeasureKind::latency && entry.name.starts_with("p99(")) {
       Column column = measure_column(entry);
       // The latency of a history counts once, and not again for each kind of its operations. It covers only
       // successful operations, so it does not count if the rows fail at different rates.
-      const std::string operations = entry.name.substr(4, entry.name.rfind('.') - 4);
-      if (operations.find('.') != std::string::npos || failures_differ(operations, prepared, store, scenario))
+      if (!entry.meaning.operation.empty() ||
+          failures_differ(entry.meaning.subject, prepared, store, scenario))
         column.better = Better::neutral;
       add(std::move(column));
     }
@@ -362,7 +377,7 @@ std::vector<Column> default_columns(const Prepared& prepared, const Store& store
     add(std::move(column), true);
     ++taken;
   }
-  if (columns.size() < 2)
+  if (std::ranges::count_if(columns, [](const Column& column) { return !column.meaning.main; }) < 2)
     for (const MeasureEntry& entry : prepared.measures)
       if (entry.name == "messages.sent" || entry.name == "messages.delivered") add(measure_column(entry));
   return columns;
@@ -372,7 +387,7 @@ Column default_cell(const Prepared& prepared, const Store& store) {
   const std::size_t rows =
       prepared.configurations_each() * static_cast<std::size_t>(prepared.plan.seeds.count());
   for (const MeasureEntry& entry : prepared.measures) {
-    if (entry.name.rfind("up(", 0) != 0) continue;
+    if (!entry.meaning.counts_nodes()) continue;
     for (std::size_t s = 0; s < prepared.scenarios.size(); ++s)
       if (varies(entry, store, s * rows, rows)) return measure_column(entry);
   }

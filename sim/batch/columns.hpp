@@ -37,6 +37,8 @@ struct Column {
   Better better = Better::neutral;
   /// A value is 0 or 1, and the table counts.
   bool is_flag = false;
+  /// That of its measure.
+  MeasureMeaning meaning{};
 
   /// Whether the column counts the runs that met expectations, or the requests that failed.
   bool counts_failures() const {
@@ -49,6 +51,8 @@ std::string name_or_number(const ExpectationEntry& entry, std::size_t number);
 
 /// Whether a measure counts something lost: it declares Harm::lost_data, or its name ends in "lost".
 bool is_loss(const MeasureEntry& entry);
+/// Whether it counts the missing writes, and these are the discarded ones in every run.
+bool repeats_lost_writes(const MeasureEntry& entry, const Prepared& prepared, const Store& store);
 
 /// Stored values are whole numbers of parts of a column's unit: how many make one of it.
 double scale_of(Unit unit);

@@ -34,6 +34,9 @@ void add_layer(const StackEntry& entry, std::set<std::string>& changed, Contesta
     const FieldValue& value = given == entry.parameters.end() ? usual : given->second;
     const std::string name = entry.name + "." + field.name;
     const auto* chosen = std::get_if<Chosen>(&value);
+    if (field.is_compared)
+      contestant.compared.insert(
+          fmt::format("{}={}", name, field.compared_values.empty() ? "all" : field.compared_values));
     if (is_detector) contestant.detectors += " " + value_key(value);
     if (value_key(value) != value_key(usual) && changed.insert(name).second)
       contestant.changes += chosen != nullptr ? 2 : 1;
@@ -42,7 +45,10 @@ void add_layer(const StackEntry& entry, std::set<std::string>& changed, Contesta
       ++contestant.changes;
     const ChoiceInfo& choice = field.choices[(*chosen)->alternative];
     contestant.is_historical = contestant.is_historical || choice.is_historical;
-    if (field.name == "strategy" && has_name(protocol.provides, "downing")) contestant.strategy = choice.name;
+    if (!field.is_compared || !has_name(protocol.provides, "downing")) continue;
+    contestant.strategy = contestant.strategy_setting = choice.name;
+    for (const auto& [position, own] : (*chosen)->fields)
+      contestant.strategy_setting += fmt::format(" {}={}", position, value_key(own));
   }
 }
 

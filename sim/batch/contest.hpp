@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <set>
 #include <string>
 
 #include "sim/scenario/scenario.hpp"
@@ -23,6 +24,10 @@ struct Contestant {
   bool has_crash = false, has_partition = false;
   /// The only step is a crash of fewer than half of these nodes.
   bool is_minority_crash = false;
+  /// Equal for configurations whose strategies have the same name and parameters.
+  std::string strategy_setting;
+  /// The settings that its protocols offer for a comparison, as values of --over.
+  std::set<std::string> compared;
 };
 
 /// `seed` draws the nodes of the steps.

@@ -9,6 +9,9 @@
 namespace netsplit::batch {
 namespace {
 
+/// A difference of less than 1 % can be certain, but it decides nothing.
+constexpr double kLeastRelevant = 0.01;
+
 /// What two cells are compared by.
 enum class By : std::uint8_t {
   never,  ///< in how many runs it never came: that is later than any time
@@ -40,8 +43,6 @@ Paired paired_by_seed(const Readings& first, const Readings& second, std::uint64
 bool cells_differ(const Table& table, const RankedColumn& in, std::pair<std::size_t, std::size_t> pair, By by,
                   double level) {
   const Paired p = paired_by_seed(in.readings[pair.first], in.readings[pair.second], table.seeds, by);
-  // A difference of less than 1 % can be certain, but it decides nothing.
-  constexpr double kLeastRelevant = 0.01;
   const auto& own = in.cells[pair.first].estimate;
   if (by == By::value && !in.column.is_flag && own &&
       std::fabs(p.difference.mean) < kLeastRelevant * std::fabs(own->mean))
@@ -60,6 +61,13 @@ std::optional<double> badness(const RankedColumn& in, std::size_t row, By by) {
   if (by == By::never && timed > 0) return static_cast<double>(cell.never) / static_cast<double>(timed);
   if (by == By::never || !cell.estimate) return {};
   return in.column.better == Better::more ? -cell.estimate->mean : cell.estimate->mean;
+}
+
+/// Whether the lead of cell `a` remains if both rows have one length.
+bool leads_at_one_length(const TableCell& a, const TableCell& b, Better better) {
+  if (!a.levelled || !b.levelled) return true;
+  const double lead = better == Better::more ? *a.levelled - *b.levelled : *b.levelled - *a.levelled;
+  return lead > kLeastRelevant * std::fabs(*a.levelled);
 }
 
 bool is_constant(const TableCell& cell) {
@@ -97,7 +105,7 @@ bool Differences::beats(std::size_t a, std::size_t b, std::size_t column) const 
   for (const By by : {By::never, By::value}) {
     const auto first = badness(in, a, by), second = badness(in, b, by);
     if (first && second && first != second && (is_proven || cells_differ(*table_, in, {a, b}, by, level_)))
-      return first < second;
+      return first < second && leads_at_one_length(in.cells[a], in.cells[b], in.column.better);
   }
   return false;
 }

@@ -71,9 +71,7 @@ struct Survey {
 
 std::string measures_of(SQLite::Database& db) {
   std::string all;
-  // Parts of 0.1.0 lack the last measure. Its value is unknown for their runs.
-  SQLite::Statement rows(db, "SELECT id, name FROM measure WHERE name <> ? ORDER BY id");
-  rows.bind(1, std::string(kFalseSuspicions));
+  SQLite::Statement rows(db, "SELECT id, name FROM measure ORDER BY id");
   while (rows.executeStep())
     all += rows.getColumn(0).getString() + " " + rows.getColumn(1).getString() + "\n";
   return all;
@@ -99,7 +97,9 @@ void compare_with_first(const std::string& path, const storing::Found& found, SQ
   if (!may_share_results(found.version, survey.plan.version) || found.format != survey.plan.format)
     storing::refuse(path, say(kMergeOtherVersion, found.version, survey.plan.version, first),
                     say(kMergeOtherVersionHint));
-  if (measures_of(db) != survey.measures)
+  // Parts of earlier releases lack the last measures. Their values are unknown for those runs.
+  if (const std::string own = measures_of(db);
+      !own.starts_with(survey.measures) && !survey.measures.starts_with(own))
     storing::refuse(path, say(kMergeOtherMeasures, first), say(kMergeOtherVersionHint));
   if (found.commit != survey.plan.commit && survey.merged.other_build.empty())
     survey.merged.other_build = path;

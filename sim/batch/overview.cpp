@@ -101,7 +101,8 @@ class Shortening {
     for (const RankedColumn& in : table_.ranked) {
       columns.push_back(column_of(in.column, in.cells));
       // These cells have no unit.
-      if (stem_of_seconds(in.column.key)) columns.back().heading = in.column.heading.in(language_);
+      if (in.column.meaning.is(MeasureKind::state_time))
+        columns.back().heading = in.column.heading.in(language_);
       for (std::size_t r = 0; r < in.cells.size(); ++r)
         columns.back().cells[r] = cell_text(in.cells[r], in.column, language_);
     }
@@ -185,8 +186,8 @@ class Shortening {
       const bool is_told =
           in.column.kind == Column::Kind::held ||
           (entry != nullptr && (harm_of(*entry) != Harm::none || (has_bad_ends && in.column.is_flag)));
-      const bool is_of_one_operation = in.column.key.ends_with(".latency)") &&
-                                       std::count(in.column.key.begin(), in.column.key.end(), '.') > 1;
+      const bool is_of_one_operation =
+          in.column.meaning.kind == MeasureKind::latency && !in.column.meaning.operation.empty();
       const bool is_for_details =
           is_of_one_operation || (in.column.kind == Column::Kind::as_stated &&
                                   (has_expectations || in.column.better == Better::neutral));
@@ -229,7 +230,8 @@ class Shortening {
         text = format(language_, kShortInSome, short_cell(affected, column, language_), cell.not_zero,
                       cell.runs);
       }
-      if (harm == Harm::lost_data && lasting_violation(table_.rows[r], prepared_) != nullptr) {
+      if (harm == Harm::lost_data && column.meaning.role != MetricRole::missing_writes &&
+          lasting_violation(table_.rows[r], prepared_) != nullptr) {
         text = format(language_, kShortSoFar, text);
         sign = '!';
       }
@@ -331,7 +333,7 @@ bool rows_differ(const RankedColumn& in) {
 }
 
 const RankedColumn* nodes_left(const Table& table) {
-  const auto is_of_nodes = [](const RankedColumn& in) { return in.column.key.starts_with("up("); };
+  const auto is_of_nodes = [](const RankedColumn& in) { return in.column.meaning.counts_nodes(); };
   if (std::count_if(table.ranked.begin(), table.ranked.end(), is_of_nodes) != 1) return nullptr;
   return &*std::find_if(table.ranked.begin(), table.ranked.end(), is_of_nodes);
 }
@@ -346,13 +348,13 @@ UserText short_heading(const Column& column, const Table& table, const Prepared&
     return column.key == "up(member)" || column.key == "up(role member)"
                ? say(kShortLeft)
                : say(kShortLeftOf, column.key.substr(3, column.key.size() - 4));
-  if (column.key == kLostWrites) return say(kShortLost);
+  if (column.meaning.role == MetricRole::lost_writes) return say(kShortLost);
   const auto& expectations = prepared.configurations[table.rows.front().configuration].expectations;
   if (column.kind == Column::Kind::took && column.number <= expectations.size())
     return say(kShortTook, UserText{name_or_number(expectations[column.number - 1], column.number),
                                     fmt::to_string(column.number)});
   const MeasureEntry* const entry = entry_of(column, prepared);
-  return entry != nullptr && stem_of_seconds(entry->name) ? plain_name(*entry) : column.heading;
+  return entry != nullptr && entry->meaning.is(MeasureKind::state_time) ? plain_name(*entry) : column.heading;
 }
 
 std::string short_cell(const TableCell& cell, const Column& column, Language language) {

@@ -223,7 +223,7 @@ bool read_plan(const Json& tree, const std::string& file, Plan& plan,
     } else if (member.key == "over") {
       reader.read_over(member, plan);
     } else if (member.key == "strategies") {
-      reader.read_axis({"split-brain.strategy", {}, member.value}, pointer_to("", member.key), plan);
+      reader.read_axis({std::string(kStrategiesAxis), {}, member.value}, pointer_to("", member.key), plan);
     } else if (member.key == "seeds") {
       reader.read_seed_range(member, plan);
     } else if (member.key == "max-events") {

@@ -17,6 +17,9 @@
 
 namespace netsplit::batch {
 
+/// The axis of --strategies, and of the key "strategies" of a plan.
+inline constexpr std::string_view kStrategiesAxis = "split-brain.strategy";
+
 struct PlannedScenario {
   /// As it was named; for errors and for the commands that replay.
   std::string path;

@@ -13,6 +13,7 @@
 #include "sim/batch/alternatives.hpp"
 #include "sim/batch/scenario_names.hpp"
 #include "sim/batch/sentences.hpp"
+#include "sim/batch/stored_meanings.hpp"
 #include "sim/report/warnings/advice.hpp"
 #include "sim/run/library.hpp"
 #include "sim/run/version.hpp"
@@ -109,6 +110,9 @@ class Preparation {
     for (std::size_t s = 0; s < prepared_.scenarios.size(); ++s) configure(s);
     tell_scenarios_apart(prepared_);
     add_false_suspicions();
+    storing::put_recent_last(prepared_.measures);
+    for (std::uint32_t m = 0; m < prepared_.measures.size(); ++m)
+      prepared_.measure_by_name[prepared_.measures[m].name] = m;
     check_measures();
     if (problems_.errors() != errors) return {};
     return std::move(prepared_);
@@ -250,18 +254,19 @@ class Preparation {
       for (const auto& source : read.sample->of) c.sampled.push_back(source.text);
     for (const MeasureSource& source : measure_sources(*blueprint, plan().measures)) {
       const auto id = static_cast<std::uint32_t>(prepared_.measures.size());
-      if (prepared_.measure_by_name.emplace(source.entry.name, id).second)
-        prepared_.measures.push_back(source.entry);
+      const auto [known, is_new] = prepared_.measure_by_name.emplace(source.entry.name, id);
+      if (is_new) prepared_.measures.push_back(source.entry);
+      else if (source.entry.meaning.main)
+        prepared_.measures[known->second].meaning.main = source.entry.meaning.main;
     }
   }
 
-  /// It is the last measure, so that the others keep their numbers.
+  /// It follows the older measures, so that they keep their numbers.
   void add_false_suspicions() {
     if (!differs_in(prepared_, &Contestant::detectors) &&
         std::ranges::count(plan().measures, kFalseSuspicions) == 0)
       return;
-    prepared_.measure_by_name.emplace(kFalseSuspicions,
-                                      static_cast<std::uint32_t>(prepared_.measures.size()));
+
     prepared_.measures.push_back(false_suspicions_source().entry);
   }
 
@@ -296,6 +301,18 @@ Overrides Prepared::overrides_of(std::uint64_t row) const {
 }
 
 bool compares_strategies(const Prepared& prepared) { return differs_in(prepared, &Contestant::strategy); }
+
+bool is_strategy_axis(const Prepared& prepared, std::size_t axis) {
+  const std::vector<Axis>& axes = prepared.plan.axes;
+  if (axes[axis].name == kStrategiesAxis) return true;
+  std::size_t stride = 1;
+  for (std::size_t a = axis + 1; a < axes.size(); ++a) stride *= axes[a].values.size();
+  const auto& all = prepared.configurations;
+  for (std::size_t value = 1; value < axes[axis].values.size(); ++value)
+    if (all[value * stride].contestant.strategy_setting != all.front().contestant.strategy_setting)
+      return true;
+  return false;
+}
 
 bool is_constraint(const ExpectationEntry& expectation, const ScenarioEntry& scenario) {
   const Json* const names = scenario.tree.at("/compare/constraints");

@@ -74,6 +74,8 @@ struct Prepared {
 
 /// Whether the rows of a scenario differ in their strategy against split brains.
 bool compares_strategies(const Prepared& prepared);
+/// Whether the axis at that position changes that strategy, or its parameters.
+bool is_strategy_axis(const Prepared& prepared, std::size_t axis);
 
 /// Whether every row of the scenario should meet this expectation. The scenario's "constraints" can exclude
 /// it.

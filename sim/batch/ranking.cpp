@@ -5,6 +5,8 @@
 #include <map>
 #include <tuple>
 
+#include "sim/batch/shortlist.hpp"
+
 namespace netsplit::batch {
 namespace {
 
@@ -27,15 +29,6 @@ Rows rows_where(const Rows& rows, Is is) {
   Rows found;
   std::copy_if(rows.begin(), rows.end(), std::back_inserter(found), is);
   return found;
-}
-
-/// Returns the rows with the smallest key.
-template <class Key>
-Rows least_by(const Rows& rows, Key key) {
-  if (rows.empty()) return {};
-  auto least = key(rows.front());
-  for (const std::size_t r : rows) least = std::min(least, key(r));
-  return rows_where(rows, [&](std::size_t r) { return key(r) == least; });
 }
 
 /// A column of an earlier kind decides before any column of a later kind.
@@ -99,7 +92,7 @@ class Judging {
         measured_, [&](std::size_t r) { return std::pair(of(r).is_left_to_operator, of(r).is_historical); });
     s.candidates = rows_where(deciding, [&](std::size_t r) { return !of(r).is_warned; });
     s.finalists = fewest_bad_ends(least_by(s.candidates, [&](std::size_t r) {
-      return std::tuple(harm(r), of(r).breaks_constraint, of(r).stops_after_crash);
+      return Objections{of(r).is_historical, harm(r), of(r).breaks_constraint, of(r).stops_after_crash};
     }));
     const bool is_decided = choose_leaders(s);
     s.unlucky = rows_where(s.candidates, [&](std::size_t r) {
@@ -308,8 +301,8 @@ void mark_group(const Rows& group, Table& table) {
     for (std::size_t i = 0; i < group.size(); ++i) {
       TableRow& row = table.rows[group[i]];
       // Two clusters lose their writes only when somebody joins them.
-      const bool is_pending =
-          table.columns[c].key == kLostWrites && !row.caution.harms.empty() && !row.caution.ends.empty();
+      const bool is_pending = table.columns[c].meaning.role == MetricRole::lost_writes &&
+                              !row.caution.harms.empty() && !row.caution.ends.empty();
       row.cells[c].is_best = table.ranked[c].cells[group[i]].is_best = places[i] > 0 && !is_pending;
       row.cells[c].is_worst = table.ranked[c].cells[group[i]].is_worst = places[i] < 0;
       row.score += places[i];
@@ -329,7 +322,7 @@ Failures failures_of(std::span<const Table> tables, std::size_t row) {
   for (const Table& table : tables) {
     const Caution& c = table.rows[row].caution;
     all.harmed_scenarios += c.harms.empty() ? 0U : 1U;
-    all.harms += c.harms.size();
+    all.harms += c.kinds_of_harm;
     all.runs += c.runs;
     all.bad_ends += c.bad_ends();
     all.went_well += static_cast<std::size_t>(

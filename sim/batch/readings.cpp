@@ -32,7 +32,7 @@ std::vector<Reading> read_verdicts(const Column& column, const Store& store) {
 }
 
 std::vector<Reading> read_measure(const Column& column, const Store& store) {
-  const bool may_never_come = column.of.ends_with(".after");
+  const bool may_never_come = column.meaning.kind == MeasureKind::time_until;
   std::vector<Reading> readings;
   for (const StoredValue& stored : store.measured(column.of)) {
     Reading reading{stored.run, {}, may_never_come && !stored.value};

@@ -75,7 +75,7 @@ void RowMaker::measure_run(const Simulation& simulation, Row& row) {
   }
   for (const auto& [id, source] : sources_) {
     const auto value = measure(source, simulation);
-    const bool is_usual = source.entry.is_zero_if_absent ? value == std::int64_t{0} : !value;
+    const bool is_usual = prepared_.measures[id].is_zero_if_absent ? value == std::int64_t{0} : !value;
     if (!is_usual) row.values.emplace_back(id, value);
   }
 }

@@ -11,6 +11,7 @@
 #include "sim/batch/scenario_names.hpp"
 #include "sim/batch/sentences.hpp"
 #include "sim/batch/store_parts.hpp"
+#include "sim/batch/stored_meanings.hpp"
 #include "sim/run/library.hpp"
 #include "sim/scenario/reader.hpp"
 #include "sim/scenario/title.hpp"
@@ -141,6 +142,7 @@ void read_measures(SQLite::Database& db, int format, Prepared& prepared) {
     prepared.measure_by_name.emplace(entry.name, static_cast<std::uint32_t>(prepared.measures.size()));
     prepared.measures.push_back(std::move(entry));
   }
+  storing::read_meanings(db, !prepared.plan.study.is_null(), prepared.measures);
   // In files without this table, the names of the measures say what is harm.
   if (!db.tableExists("harm")) return;
   constexpr Harm kHarms[] = {Harm::by_name, Harm::none, Harm::lost_data, Harm::violation};

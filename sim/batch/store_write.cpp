@@ -4,6 +4,7 @@
 
 #include "sim/base/characters.hpp"
 #include "sim/base/fingerprint.hpp"
+#include "sim/batch/stored_meanings.hpp"
 
 namespace netsplit::batch::storing {
 std::string_view word_of(Row::Ending ending) {
@@ -102,6 +103,7 @@ void write_head(SQLite::Database& db, const Prepared& prepared) {
     if (entry.harm != Harm::by_name)
       insert(harm, static_cast<std::int64_t>(m), std::string(word_of(entry.harm)));
   }
+  write_meanings(db, prepared.measures);
 }
 
 void write_configurations(SQLite::Database& db, const Prepared& prepared) {

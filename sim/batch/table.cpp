@@ -9,6 +9,7 @@
 #include "sim/base/text.hpp"
 #include "sim/batch/conditions.hpp"
 #include "sim/batch/ranking.hpp"
+#include "sim/batch/run_lengths.hpp"
 #include "sim/batch/sentences.hpp"
 #include "sim/scenario/title.hpp"
 
@@ -86,51 +87,43 @@ std::vector<Label> labels_in(const Prepared& prepared, const Configuration& c, L
   return labels;
 }
 
-/// Calls `at(scenario, configuration)` for each run in which the measure is not 0.
-template <class At>
-void wherever(const Prepared& prepared, const Store& store, const std::string& measure, At at) {
-  const std::size_t each = prepared.configurations_each();
-  for (const StoredValue& stored : store.measured(measure)) {
-    if (stored.value.value_or(0) == 0) continue;
-    const auto configuration = static_cast<std::size_t>(stored.run / prepared.plan.seeds.count());
-    at(configuration / each, configuration % each);
+/// `cautions` are by scenario and configuration.
+void mark_cells(const Prepared& prepared, const std::vector<std::vector<Caution>>& cautions, Matrix& matrix) {
+  std::map<std::uint32_t, std::vector<bool>> harms;
+  std::set<std::uint32_t> stuck;
+  const bool counts_writes = counts_lost_writes(prepared);
+  for (std::uint32_t m = 0; m < prepared.measures.size(); ++m) {
+    const MeasureEntry& entry = prepared.measures[m];
+    const bool is_left_out = entry.meaning.role == MetricRole::missing_writes ||
+                             (entry.meaning.counts_lost_writes() && !counts_writes);
+    if ((is_harm(entry) || harm_of(entry) == Harm::lost_data) && !is_left_out)
+      harms[m].resize(matrix.labels.size());
   }
+  for (std::size_t s = 0; s < cautions.size(); ++s)
+    for (std::size_t c = 0; c < cautions[s].size(); ++c) {
+      const Caution& caution = cautions[s][c];
+      for (const std::uint32_t m : caution.harms)
+        harms.try_emplace(m, matrix.labels.size()).first->second[c] = true;
+      matrix.rows[s][c].is_bad = !caution.harms.empty();
+      matrix.rows[s][c].is_stuck = caution.harms.empty() && !caution.ends.empty();
+      if (caution.harms.empty())
+        for (const BadEnd& end : caution.ends) stuck.insert(end.measure);
+    }
+  for (auto& [m, under] : harms)
+    matrix.doubled.push_back({plain_name(prepared.measures[m]), std::move(under)});
+  for (const std::uint32_t m : stuck) matrix.stuck.push_back(plain_name(prepared.measures[m]));
 }
 
-void mark_cells(const Prepared& prepared, const Store& store, Matrix& matrix) {
-  for (const MeasureEntry& entry : prepared.measures) {
-    if (!is_harm(entry) && harm_of(entry) != Harm::lost_data) continue;
-    if (entry.name == kLostWrites && !counts_lost_writes(prepared)) continue;
-    Doubled doubled{plain_name(entry), std::vector<bool>(matrix.labels.size())};
-    wherever(prepared, store, entry.name,
-             [&](std::size_t s, std::size_t c) { matrix.rows[s][c].is_bad = doubled.under[c] = true; });
-    matrix.doubled.push_back(std::move(doubled));
-  }
-  for (const MeasureEntry& entry : prepared.measures) {
-    const auto seconds = prepared.measure_by_name.find(entry.name + ".seconds");
-    if (entry.better != Better::less || seconds == prepared.measure_by_name.end()) continue;
-    bool anywhere = false;
-    wherever(prepared, store, entry.name, [&](std::size_t s, std::size_t c) {
-      MatrixCell& cell = matrix.rows[s][c];
-      // Harm has a sign of its own.
-      if (!cell.is_bad) cell.is_stuck = anywhere = true;
-    });
-    if (anywhere) matrix.stuck.push_back(plain_name(entry));
-  }
-}
-
-void count_ends(const Prepared& prepared, const Store& store, Matrix& matrix) {
+void count_ends(const std::vector<std::vector<Caution>>& cautions, Matrix& matrix) {
   if (matrix.doubled.empty()) return;
   matrix.runs.resize(matrix.labels.size());
   matrix.well.resize(matrix.labels.size());
-  for (std::size_t s = 0; s < prepared.scenarios.size(); ++s) {
-    const std::vector<Caution> cautions = cautions_of(prepared, store, s);
-    for (std::size_t i = 0; i < cautions.size(); ++i)
-      for (const std::optional<double>& well : cautions[i].went_well) {
+  for (const std::vector<Caution>& of_scenario : cautions)
+    for (std::size_t i = 0; i < of_scenario.size(); ++i)
+      for (const std::optional<double>& well : of_scenario[i].went_well) {
         matrix.runs[i] += well ? 1 : 0;
         matrix.well[i] += well == 1 ? 1 : 0;
       }
-  }
 }
 
 void look_beside(const Prepared& prepared, const Store& store, Table& table) {
@@ -139,8 +132,8 @@ void look_beside(const Prepared& prepared, const Store& store, Table& table) {
                                       [&](const Column& c) { return c.key == entry.name; }) ||
                           std::any_of(table.beside.begin(), table.beside.end(),
                                       [&](const Beside& b) { return b.column.key == entry.name; });
-    if (is_there || entry.better != Better::less ||
-        (!stem_of_seconds(entry.name) && !is_loss(entry) && !is_harm(entry)))
+    if (is_there || entry.better != Better::less || repeats_lost_writes(entry, prepared, store) ||
+        (!entry.meaning.is(MeasureKind::state_time) && !is_loss(entry) && !is_harm(entry)))
       continue;
     Problems none;
     Beside beside{columns_of(entry.name, prepared, none).front(), {}};
@@ -154,26 +147,17 @@ void look_beside(const Prepared& prepared, const Store& store, Table& table) {
   }
 }
 
-/// "bank.transfer" of "p95(bank.transfer.latency)"; empty for a column without a latency.
-std::string timed_in(const Column& column) {
-  constexpr std::string_view kEnd = ".latency)";
-  const std::size_t open = column.key.find('(');
-  if (column.kind != Column::Kind::measure || open == std::string::npos || !column.key.ends_with(kEnd))
-    return {};
-  return column.key.substr(open + 1, column.key.size() - kEnd.size() - open - 1);
-}
-
 /// A strategy under which hardly anybody gets an answer may look quick.
 void count_not_ok(const Store& store, const Prepared& prepared, std::size_t column, Table& table) {
-  const std::string operations = timed_in(table.columns[column]);
+  const MeasureMeaning& meaning = table.columns[column].meaning;
   const auto is_told = [&](const Column& c) {
-    return c.kind == Column::Kind::failed && (operations + ".").starts_with(c.of + ".");
+    return c.kind == Column::Kind::failed && c.of == meaning.subject;
   };
-  if (operations.empty() || !prepared.measure_by_name.contains(operations + ".ok") ||
-      std::any_of(table.columns.begin(), table.columns.end(), is_told))
-    return;
-  const std::vector<StoredValue> all = store.measured(operations + ".invoked"),
-                                 well = store.measured(operations + ".ok");
+  if (meaning.kind != MeasureKind::latency || std::ranges::any_of(table.columns, is_told)) return;
+  const MeasureEntry* const invoked = sibling_of(prepared.measures, meaning, MeasureKind::invoked);
+  const MeasureEntry* const ok = sibling_of(prepared.measures, meaning, MeasureKind::ok);
+  if (invoked == nullptr || ok == nullptr) return;
+  const std::vector<StoredValue> all = store.measured(invoked->name), well = store.measured(ok->name);
   for (TableRow& row : table.rows) {
     double begun = 0, ended_well = 0;
     for (std::size_t i = 0; i < std::min(all.size(), well.size()); ++i) {
@@ -246,6 +230,7 @@ Table table_of_columns(const Prepared& prepared, const Store& store, std::size_t
     if (!of_row) of_row = run.fingerprint;
     table.is_drawn = table.is_drawn || *of_row != run.fingerprint;
   }
+  level_lengths(prepared, store, table);
   rank(std::move(readings), seeds, table);
   return table;
 }
@@ -335,8 +320,12 @@ Matrix make_matrix(const Prepared& prepared, const Store& store, Column column, 
     if (c % each == 0) matrix.rows.emplace_back();
     matrix.rows.back().push_back(cell);
   }
-  mark_cells(prepared, store, matrix);
-  count_ends(prepared, store, matrix);
+  std::vector<std::vector<Caution>> cautions;
+  cautions.reserve(prepared.scenarios.size());
+  for (std::size_t s = 0; s < prepared.scenarios.size(); ++s)
+    cautions.push_back(cautions_of(prepared, store, s));
+  mark_cells(prepared, cautions, matrix);
+  count_ends(cautions, matrix);
   matrix.column = std::move(column);
   return matrix;
 }

@@ -29,6 +29,9 @@ struct TableCell {
   bool is_best = false, is_worst = false;
   /// Runs in which the value is not 0.
   std::size_t not_zero = 0;
+  /// For a value that grows or shrinks with the length of a run: the same without that effect. Nothing if all
+  /// rows have one length.
+  std::optional<double> levelled{};
 };
 
 enum class Mark : std::uint8_t { none, best, worst };

@@ -103,7 +103,7 @@ struct Scale {
 Scale scale_for(double value, const Column& column) {
   switch (column.unit) {
     case Unit::duration:
-      if (stem_of_seconds(column.key)) return {1, ""};
+      if (column.meaning.kind == MeasureKind::state_time) return {1, ""};
       return value < 0.1 && value > -0.1 && value != 0 ? Scale{1e3, " ms"} : Scale{1, " s"};
     case Unit::proportion: return {100, " %"};
     case Unit::money: return {1, " USD"};

@@ -28,8 +28,12 @@ struct CheckLimits {
 class HistoryView {
  public:
   /// `history` as in Operation. Findings count that concern operations begun at `counted_from` or later.
-  explicit HistoryView(const Operations& all, std::size_t history = 0, SimTime counted_from = kStart)
-      : all_(&all), history_(history), counted_from_(counted_from) {}
+  explicit HistoryView(const Operations& all, std::size_t history = 0, SimTime counted_from = kStart,
+                       SimTime end = kStart)
+      : all_(&all), history_(history), counted_from_(counted_from), end_(end) {}
+
+  /// The end of the run. kStart if it is not known.
+  SimTime end() const { return end_; }
 
   /// Calls f(const Operation&) for each, in the order of their ids.
   template <class F>
@@ -47,7 +51,7 @@ class HistoryView {
  private:
   const Operations* all_;
   std::size_t history_;
-  SimTime counted_from_;
+  SimTime counted_from_, end_;
 };
 
 struct HistoryFinding {
@@ -57,6 +61,8 @@ struct HistoryFinding {
   std::vector<OperationId> offenders{};
   /// The fewest operations that show why the first of them does, itself among them; may be empty.
   std::vector<OperationId> shown{};
+  /// By offender: its part of the value. Empty if each counts 1.
+  std::vector<std::int64_t> amounts{};
 };
 
 /// Something that claims may read of such a history, by its bare name. It has one of the three functions.
@@ -83,6 +89,9 @@ struct HistoryMetric {
   Harm harm = Harm::by_name;
   /// Each value of `measure` is the number of operations that succeeded in one second.
   bool is_throughput = false;
+  /// A check with a role runs after every run, so it must be quick.
+  MetricRole role = MetricRole::none;
+  Unit unit = Unit::none;
 };
 
 /// The type of what an operation carries. Flags and quantities are numbers too.
@@ -108,6 +117,8 @@ struct HistoryKind {
   /// Operations of other names, and ends of what never began, are left out of what is found out. Else they
   /// are an error where a claim reads it.
   bool leaves_out_others = false;
+  /// The role of the metrics that count its operations.
+  MetricRole role = MetricRole::none;
 
   bool refuses_others() const { return !operations.empty() && !leaves_out_others; }
 };

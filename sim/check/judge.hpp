@@ -111,6 +111,9 @@ class Judge {
   void on_rank(const OperationRecord& write, const WriteRank& rank) {
     if (plan_) measured_.rank(write, rank);
   }
+  void on_acknowledged(OperationId write, const PrimaryTerm& by) {
+    if (plan_) measured_.acknowledge(write, by);
+  }
   /// Returns the write if it has just lost its last copy, otherwise null.
   const Operation* on_copies(OperationId write, std::int32_t change) {
     return plan_ ? measured_.count_copies(write, change) : nullptr;

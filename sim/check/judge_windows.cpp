@@ -197,6 +197,7 @@ void Judge::finish(const World& world, SimTime end) {
   INVARIANT(plan_ != nullptr && !finished_, "a run is judged once");
   finished_ = true;
   now_ = end;
+  measured_.finish(world, end);
   act_until(world, detail::just_after(end));
   for (std::size_t e = 0; e < states_.size(); ++e) {
     State& s = states_[e];

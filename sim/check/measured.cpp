@@ -5,6 +5,7 @@
 
 #include "sim/base/invariant.hpp"
 #include "sim/base/say.hpp"
+#include "sim/check/clients.hpp"
 
 namespace netsplit {
 namespace {
@@ -162,6 +163,13 @@ void Measured::tally(const Operation& before, const Operation& after) {
   }
 }
 
+void Measured::finish(const World& world, SimTime end) {
+  end_ = end;
+  findings_.clear();
+  for (const OperationId write : absent_writes(operations_, *plan_->vocabulary, world))
+    operations_.set_absent(write);
+}
+
 void Measured::add_total(std::size_t slot, std::int64_t amount) {
   std::int64_t& total = totals_[slot];
   using Limits = std::numeric_limits<std::int64_t>;
@@ -237,7 +245,7 @@ const HistoryFinding& Measured::finding(std::size_t metric) const {
   if (known != findings_.end()) return known->second;
   const MetricInfo& info = plan_->vocabulary->metrics()[metric];
   if (histories_[info.of].is_beyond_judgement) return findings_[metric] = {};
-  const HistoryView view(operations_, info.of, plan_->measure_from);
+  const HistoryView view(operations_, info.of, plan_->measure_from, end_);
   return findings_[metric] = plan_->vocabulary->declared(info).check(view, CheckLimits{});
 }
 

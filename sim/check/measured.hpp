@@ -42,6 +42,12 @@ class Measured {
   const Operation* count_copies(OperationId write, std::int32_t change) {
     return operations_.count_copies(write, change);
   }
+  void acknowledge(OperationId write, PrimaryTerm by) {
+    by.store = plan_->vocabulary->first_namesake(by.store);
+    operations_.acknowledge(write, by);
+  }
+  /// The run is over. Asks the primaries for their writes.
+  void finish(const World& world, SimTime end);
   /// A value of measure number `slot` of the vocabulary.
   void add_measure(std::size_t slot, std::int64_t value) { measures_[slot].add(value); }
   /// The same for the statistics whose period includes `now`.
@@ -77,6 +83,8 @@ class Measured {
   /// The first operation that a tally counted, or that speaks against a finding. Null if there is none, and
   /// for every other metric.
   const Operation* first_offender(std::size_t metric) const;
+  /// Requires a metric of the kind `finding`.
+  const HistoryFinding& finding(std::size_t metric) const;
   /// The operations that speak against a finding; none for every other metric.
   std::span<const OperationId> offenders(std::size_t metric) const;
   /// The operations that show why the first offender of a finding is one; none for every other metric.
@@ -128,7 +136,6 @@ class Measured {
   void add_latency_to_periods(const Operation& operation);
   Duration held(std::size_t property, SimTime now) const;
   void note_first_time(Property& property, SimTime now) const;
-  const HistoryFinding& finding(std::size_t metric) const;
   const Distribution& spread(std::size_t metric) const;
   const Distribution& distribution(std::size_t metric) const;
   const Totals& totals(const MetricInfo& metric) const;
@@ -142,6 +149,7 @@ class Measured {
   std::vector<Property> properties_;
   /// When the first fault began; the start of a run that has none.
   std::optional<SimTime> first_fault_;
+  SimTime end_{};
   std::vector<History> histories_;
   /// By Vocabulary::measures().
   std::vector<Distribution> measures_;

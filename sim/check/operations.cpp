@@ -89,6 +89,18 @@ const Operation* Operations::count_copies(OperationId write, std::int32_t change
   return change < 0 && entry.copies == 0 ? &entry : nullptr;
 }
 
+void Operations::acknowledge(OperationId write, const PrimaryTerm& by) {
+  const Operation* const known = find(write);
+  if (known == nullptr || known->outcome != Outcome::invoke) return;
+  const auto [own, is_new] = replaced_at_.try_emplace(by, Operation::kOpen);
+  if (is_new)
+    for (auto& [other, place] : replaced_at_)
+      if (other.store == by.store && other != by) place = std::min(place, next_place_);
+  Operation& entry = table_.edit(write.index());
+  entry.store = by.store;
+  entry.is_by_replaced_primary = own->second <= entry.invoked_at;
+}
+
 Operations::Carried& Operations::carried_by(Operation& operation) {
   if (operation.carried == 0) {
     operation.carried = static_cast<std::uint32_t>(std::max<std::size_t>(carried_.size(), 1));

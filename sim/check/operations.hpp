@@ -15,6 +15,14 @@
 
 namespace netsplit {
 
+/// One period in which a node is the primary of a store.
+struct PrimaryTerm {
+  LayerId store = kNoLayer;
+  NodeId node = kNobody;
+  std::int64_t term = 0;
+  friend auto operator<=>(const PrimaryTerm&, const PrimaryTerm&) = default;
+};
+
 /// One operation of a client, from its invocation to its end, if it came.
 struct Operation {
   static constexpr std::uint64_t kOpen = 0xffffffffffffffffULL;
@@ -49,6 +57,12 @@ struct Operation {
   NodeId discarded_by = kNobody;
   SimTime discarded_time = kForever;
   EventId discarded_event = kNoEvent;
+  /// The store whose primary acknowledged it, as Vocabulary::first_namesake() gives it.
+  LayerId store = kNoLayer;
+  /// A later primary had acknowledged a write before this one began.
+  bool is_by_replaced_primary = false;
+  /// The primary lacks it. Known only when the run is over.
+  bool is_absent = false;
 
   /// For the enum with which a kind of history names its operations.
   template <class E>
@@ -77,6 +91,9 @@ class Operations {
   void rank(const OperationRecord& write, const WriteRank& rank);
   /// Returns the write if it has just lost its last copy, otherwise null.
   const Operation* count_copies(OperationId write, std::int32_t change);
+  /// Ignores a write that has already ended.
+  void acknowledge(OperationId write, const PrimaryTerm& by);
+  void set_absent(OperationId write) { table_.edit(write.index()).is_absent = true; }
 
   /// What it began with, and what it ended with, where that is more than a whole number; else null.
   const OperationValue* argument(const Operation& operation) const {
@@ -112,6 +129,8 @@ class Operations {
   /// Of open operations: the highest rank of their key when they began, and the rank that they have
   /// themselves.
   std::map<OperationId, WriteRank> floors_, ranks_;
+  /// For each term: the place in the history at which the next term first acknowledged, or Operation::kOpen.
+  std::map<PrimaryTerm, std::uint64_t> replaced_at_;
 };
 
 }  // namespace netsplit

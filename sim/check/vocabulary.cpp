@@ -168,15 +168,17 @@ Vocabulary::Vocabulary(NodeNames names, std::uint64_t seed) : names_(std::move(n
 void Vocabulary::add_group(std::string name, NodeRange nodes, std::vector<LayerEntry> bottom_first) {
   for (const LayerEntry& layer : bottom_first) {
     const ProtocolInfo& protocol = *layer.protocol;
+    if (namesakes_.size() <= layer.id.index()) namesakes_.resize(layer.id.index() + 1);
+    namesakes_[layer.id.index()] = first_layers_.emplace(layer.name, layer.id).first->second;
     for (std::size_t i = 0; i < protocol.marks.size(); ++i) {
       const MarkRef mark{layer.id, static_cast<std::uint8_t>(i)};
       marks_.push_back({protocol.marks[i].name, layer.name, mark, &protocol});
     }
     for (const Property& p : protocol.properties)
       add_property({std::string(p.name), std::string(p.claim), p.says, p.better, &protocol, nullptr,
-                    std::string(p.spanish), p.harm});
+                    std::string(p.spanish), p.harm, p.role});
     for (const PairPropertyInfo& p : protocol.pair_properties)
-      add_property({p.name, "", p.says, p.better, &protocol, &p, p.spanish, p.harm});
+      add_property({p.name, "", p.says, p.better, &protocol, &p, p.spanish, p.harm, p.role});
     if (!protocol.history.empty()) add_history(layer);
     if (!protocol.measures.empty()) add_measures(layer);
     if (!protocol.totals.empty()) add_totals(layer);
@@ -193,7 +195,7 @@ void Vocabulary::add_property(PropertyInfo property) {
     if (known.home == property.home && same_name) return;
   }
   if (metric(property.name) != metrics_.size()) property.name = property.home->name + "." + property.name;
-  const std::size_t position = properties_.size();
+  const std::size_t position = properties_.size(), first_metric = metrics_.size();
   property.better = direction_of(property.better, property.harm);
   const auto spanish = [&](std::string_view suffix) {
     return property.spanish.empty() ? std::string() : property.spanish + std::string(suffix);
@@ -206,6 +208,7 @@ void Vocabulary::add_property(PropertyInfo property) {
   add_metric({property.name + ".after", MetricInfo::Kind::property_after, ValueType::number, Unit::duration,
               position, 0, kMetricAfter, property.better == Better::more ? Better::less : Better::neutral,
               spanish(" tras")});
+  for (std::size_t m = first_metric; m < metrics_.size(); ++m) metrics_[m].role = property.role;
   properties_.push_back(std::move(property));
 }
 
@@ -248,9 +251,9 @@ void Vocabulary::add_kind(const std::string& kind, const std::string& spanish) {
     const auto found = metrics[m].check != nullptr     ? MetricInfo::Kind::finding
                        : metrics[m].measure != nullptr ? MetricInfo::Kind::spread
                                                        : MetricInfo::Kind::tally;
-    add_metric({std::string(metrics[m].name), found, metrics[m].type, Unit::none, history, m, metrics[m].says,
-                direction_of(metrics[m].better, metrics[m].harm), std::string(metrics[m].spanish),
-                metrics[m].harm});
+    add_metric({std::string(metrics[m].name), found, metrics[m].type, metrics[m].unit, history, m,
+                metrics[m].says, direction_of(metrics[m].better, metrics[m].harm),
+                std::string(metrics[m].spanish), metrics[m].harm, "", "", metrics[m].role});
   }
 }
 
@@ -267,7 +270,7 @@ std::size_t Vocabulary::add_measure(std::string_view owner, const Measure& measu
   if (known != metrics_.size() && metrics_[known].kind == MetricInfo::Kind::measure)
     return metrics_[known].of;
   add_metric({name, MetricInfo::Kind::measure, ValueType::number, measure.unit, measures_, 0, measure.says,
-              Better::neutral, std::string(measure.spanish)});
+              Better::neutral, std::string(measure.spanish), Harm::by_name, "", "", measure.role});
   return measures_++;
 }
 
@@ -284,7 +287,7 @@ void Vocabulary::add_totals(const LayerEntry& layer) {
     if (metric(name) != metrics_.size()) name = protocol.name + "." + name;
     add_metric({name, MetricInfo::Kind::total, ValueType::number, total.unit, totals_++, 0, total.says,
                 direction_of(total.better, total.harm), std::string(total.spanish), total.harm,
-                std::string(total.mark)});
+                std::string(total.mark), "", total.role});
   }
 }
 

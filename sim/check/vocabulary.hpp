@@ -56,6 +56,7 @@ struct MetricInfo {
   std::string mark{};
   /// The inclusive metric that a reader may take this one for. May be empty.
   std::string part_of{};
+  MetricRole role = MetricRole::none;
 
   static constexpr std::size_t kEveryOperation = ~std::size_t{0};
   /// Has statistics (p99 …), no single value.
@@ -90,6 +91,7 @@ struct PropertyInfo {
   const PairPropertyInfo* pairs = nullptr;
   std::string spanish{};
   Harm harm = Harm::by_name;
+  MetricRole role = MetricRole::none;
 };
 
 struct LayerEntry {
@@ -163,6 +165,8 @@ class Vocabulary {
   const ObservationInfo* observation(FieldRef field) const;
   /// Null for a layer without a history.
   const LayerHistory* history_of(LayerId layer) const;
+  /// The first layer of the same name. Such layers form one system, whatever their groups.
+  LayerId first_namesake(LayerId layer) const { return namesakes_[layer.index()]; }
 
  private:
   void add_property(PropertyInfo property);
@@ -194,6 +198,9 @@ class Vocabulary {
   std::vector<std::vector<std::size_t>> total_slots_;
   /// Slot of the first total of a protocol, by its name.
   std::map<std::string, std::size_t, std::less<>> totals_of_protocol_;
+  std::map<std::string, LayerId> first_layers_;
+  /// By layer.
+  std::vector<LayerId> namesakes_;
 };
 
 /// A value in words: "7", "3.41s", "{a, b}", "primary", "true". Names by NodeId.

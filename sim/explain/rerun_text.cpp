@@ -114,8 +114,7 @@ bool helps_requests(const OtherRuns::One& one, bool is_of_requests, const Bluepr
 
 /// A command without a name, such as the first request of a run.
 bool sets_the_scene(FaultId step, const Blueprint& blueprint) {
-  return std::holds_alternative<verbs::Do>(blueprint.step(step).verb) &&
-         !fault_in_sentence(step, blueprint).en.starts_with("«");
+  return std::holds_alternative<verbs::Do>(blueprint.step(step).verb) && !blueprint.step(step).named;
 }
 
 UserText listed_faults(const std::vector<UserText>& faults) {

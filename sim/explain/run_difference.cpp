@@ -56,8 +56,8 @@ ExplanationLine difference_row(UserText what, UserText with, UserText without) {
 
 /// A state and lost writes in words; other measures by the names that claims use.
 UserText label_of(const batch::MeasureEntry& entry) {
-  if (entry.name == batch::kLostWrites) return say(kRowOfLostWrites);
-  if (!batch::stem_of_seconds(entry.name)) return {entry.name, batch::heading_of(entry).es};
+  if (entry.meaning.role == MetricRole::lost_writes) return say(kRowOfLostWrites);
+  if (entry.meaning.kind != batch::MeasureKind::state_time) return {entry.name, batch::heading_of(entry).es};
   const UserText state = batch::state_name(entry);
   return pictured_name(state.en, state.es);
 }

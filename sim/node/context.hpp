@@ -263,6 +263,12 @@ class Context : public causes::CauseContext {
     frame_->effects->add({.kind = Effect::Kind::rank, .a = rank.time, .b = rank.tie, .about = About{write}});
   }
 
+  /// The primary acknowledges a client's write. `term` must change each time this node becomes primary.
+  /// `writes.missing` and `writes.second-primary` need this call.
+  void acknowledge(OperationId write, std::int64_t term) {
+    frame_->effects->add({.kind = Effect::Kind::acknowledge, .a = term, .about = About{write}});
+  }
+
   /// A replica has stored (+1) or lost (-1) a copy of a client's write. The write is discarded with its last
   /// copy.
   void count_copies(OperationId write, std::int32_t change) {

@@ -183,6 +183,7 @@ void add_pair_properties(std::vector<PairPropertyInfo>& all) {
                        return holds({a, service(of_a)}, {b, service(of_b)}, connected);
                      },
                      std::string(property.spanish)});
+      all.back().role = property.role;
       all.back().harm = property.harm;
       all.back().includes_stopped = property.includes_stopped;
       if constexpr (requires(const S& s) { s.listed(); })
@@ -286,6 +287,12 @@ template <class P>
     };
   if constexpr (requires { requires std::is_same_v<decltype(P::formed), const FormedWhen>; })
     info.formed = P::formed;
+  if constexpr (requires { requires std::is_same_v<decltype(P::main_result), const MainResult>; })
+    info.main_result = P::main_result;
+  if constexpr (requires(const P& p) {
+                  requires std::is_same_v<decltype(p.kept_writes()), std::optional<KeptWrites>>;
+                })
+    info.kept_writes = [](const void* p) { return static_cast<const P*>(p)->kept_writes(); };
   if constexpr (requires { info.model_limits = P::model_limits; }) info.model_limits = P::model_limits;
   if constexpr (requires { info.resources = P::resources; }) info.resources = P::resources;
   if constexpr (requires { info.stored = P::stored; }) info.stored = P::stored;

@@ -69,10 +69,11 @@ struct Effect {
     allow_exit,
     terminate_above,
     kill_above,
-    copies,      // a how many more copies of the write exist, about operation
-    note,        // a its position among the notes
-    digest,      // about a hash that the fingerprint must cover
-    quarantine,  // node peer, a its uid
+    copies,       // a how many more copies of the write exist, about operation
+    note,         // a its position among the notes
+    digest,       // about a hash that the fingerprint must cover
+    quarantine,   // node peer, a its uid
+    acknowledge,  // a the term, about operation
   };
   Kind kind = Kind::send;
   std::uint8_t index = 0;

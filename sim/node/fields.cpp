@@ -1,4 +1,5 @@
 #include "sim/node/fields.hpp"
+#include "sim/base/comma_list.hpp"
 
 #include <cmath>
 #include <cstring>
@@ -149,6 +150,17 @@ FieldRefinement FieldList::add_word(IntegerShape shape, std::string_view name, s
   info.words.assign(words.begin(), words.end());
   bind_integer<std::size_t>(info, offset, shape.bytes, shape.is_signed);
   return FieldRefinement(info);
+}
+
+std::vector<std::string> FieldInfo::values_to_compare() const {
+  if (!compared_values.empty()) {
+    const auto parts = split_at_commas(compared_values);
+    return {parts.begin(), parts.end()};
+  }
+  if (type == FieldType::flag) return {"true", "false"};
+  std::vector<std::string> names = words;
+  for (const ChoiceInfo& choice : choices) names.push_back(choice.name);
+  return names;
 }
 
 FieldRefinement FieldList::add_choice(std::vector<ChoiceInfo> choices, ChoiceAccess access,

@@ -138,7 +138,12 @@ struct FieldInfo {
   std::string_view synonyms;
   /// A label of any length. Only programs declare such fields.
   bool is_text = false;
+  /// See FieldRefinement::compared().
+  bool is_compared = false;
+  std::string_view compared_values;
 
+  /// Its `compared_values`, or else its words, its choices, or "true" and "false". May be empty.
+  std::vector<std::string> values_to_compare() const;
   /// Whether this is a list that a file writes as an object.
   bool has_named_items() const { return item_fields.size() > 1; }
 };
@@ -198,6 +203,10 @@ class FieldRefinement {
   FieldRefinement& restarts(std::string_view timer) { return info_->restarted_timer = timer, *this; }
   /// Other words that people try, separated by commas. An error then names this field.
   FieldRefinement& synonyms(std::string_view words) { return info_->synonyms = words, *this; }
+  /// The setting is worth comparing. A number needs `values`, separated by commas: "15s,60s".
+  FieldRefinement& compared(std::string_view values = {}) {
+    return info_->is_compared = true, info_->compared_values = values, *this;
+  }
   FieldRefinement& on_means(Duration time) { return info_->if_on = time, *this; }
   FieldRefinement& off_means(Duration time) { return info_->if_off = time, *this; }
   /// A time in place of the choice is the first field of this alternative.

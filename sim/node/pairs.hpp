@@ -49,6 +49,7 @@ struct PairProperty {
   std::uint64_t (*stamp)(const T&) = nullptr;
   /// Also compares nodes that are paused or down, in their last state. `connected` is then always true.
   bool includes_stopped = false;
+  MetricRole role = MetricRole::none;
 };
 
 /// The same for whoever does not know the type: objects are those that a population hands out for a node.
@@ -63,6 +64,7 @@ struct PairPropertyInfo {
   std::function<const NodeSet*(const void*)> listed{};
   Harm harm = Harm::by_name;
   bool includes_stopped = false;
+  MetricRole role = MetricRole::none;
 };
 
 }  // namespace netsplit

@@ -2,11 +2,27 @@
 
 #include <algorithm>
 #include <utility>
+#include "sim/base/invariant.hpp"
+#include "sim/base/say.hpp"
 #include "sim/base/shell_word.hpp"
 #include "sim/base/suggest.hpp"
 #include "sim/node/setting.hpp"
 
 namespace netsplit {
+namespace {
+
+bool has_subject(const ProtocolInfo& protocol, const MainResult& result) {
+  switch (result.kind) {
+    case MainResult::Kind::time_in:
+      return has_name(protocol.properties, result.of) || has_name(protocol.pair_properties, result.of);
+    case MainResult::Kind::total: return has_name(protocol.totals, result.of);
+    case MainResult::Kind::p99: return has_name(protocol.measures, result.of);
+    case MainResult::Kind::spread: break;
+  }
+  return has_name(protocol.marks, result.of) && has_name(protocol.observations, result.field);
+}
+
+}  // namespace
 
 FieldInfo::FieldInfo() = default;
 FieldInfo::FieldInfo(const FieldInfo&) = default;
@@ -23,6 +39,11 @@ ProtocolInfo& ProtocolInfo::operator=(ProtocolInfo&&) noexcept = default;
 ProtocolInfo::~ProtocolInfo() = default;
 
 void Registry::add(ProtocolInfo info) {
+  constexpr Text kNoSubject{
+      "the main_result of {0} names \"{1}\". Check that name, the kind and the field against what {0} declares",
+      "el main_result de {0} nombra \"{1}\". Compruebe que {0} declara ese nombre con ese tipo, y también el campo"};
+  if (info.main_result && !has_subject(info, *info.main_result))
+    throw CheckFailed(say(kNoSubject, info.name, info.main_result->of));
   causes::check_settings(info);
   protocols_.push_back(std::make_shared<const ProtocolInfo>(std::move(info)));
 }

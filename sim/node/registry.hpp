@@ -182,6 +182,10 @@ struct ProtocolInfo {
   ReadFunction<std::optional<RemotingSettings>> remoting;
   /// The address of its kProtocolTag. Null for a program in another language.
   const void* tag = nullptr;
+  std::optional<MainResult> main_result;
+  /// Reads the object that `observations` read. Returns nothing for a node that is not a primary. May be
+  /// null.
+  std::optional<KeptWrites> (*kept_writes)(const void*) = nullptr;
 };
 
 /// Whether a list of ports or services has one of this name.

@@ -3,8 +3,10 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <string_view>
 #include <type_traits>
+#include <vector>
 
 #include "sim/base/better.hpp"
 #include "sim/base/ids.hpp"
@@ -39,6 +41,7 @@ struct Property {
   std::string_view spanish{};
   /// Whether `compare` counts it as harm.
   Harm harm = Harm::by_name;
+  MetricRole role = MetricRole::none;
 };
 
 /// A promise that holds under any fault. Every scenario with the protocol judges it as an expectation.
@@ -57,6 +60,7 @@ struct Measure {
   Text says;
   /// Its heading in Spanish; in English that is its name. Empty: the name there too.
   std::string_view spanish{};
+  MetricRole role = MetricRole::none;
 };
 
 /// Something that a protocol adds up over all nodes and the whole run: a metric under this name alone
@@ -74,20 +78,53 @@ struct Total {
   /// The mark that the protocol makes when the total first changes: `why` starts there. Default: the mark
   /// with the total's name, and hyphens for its dots.
   std::string_view mark{};
+  MetricRole role = MetricRole::none;
+};
+
+/// The number that sums up a run of a protocol. The highest layer that declares one decides.
+struct MainResult {
+  enum class Kind : std::uint8_t {
+    time_in,  ///< how long the property `of` held
+    total,    ///< the total `of`
+    p99,      ///< the 99th percentile of the measure `of`
+    spread,   ///< from the first to the last mark `of`, if all running nodes end with the same `field`
+  };
+  Kind kind = Kind::time_in;
+  /// One of the protocol's own names.
+  std::string_view of{};
+  /// "no leader for {}"
+  Text says{};
+  /// The words for a run without a value. May be empty.
+  Text otherwise{};
+  /// The direction in comparisons, for a metric that has none itself.
+  Better better = Better::less;
+  /// A count that follows the result if it is above 0: any metric, by its full name. May be empty.
+  std::string_view beside{};
+  /// An observed number, which is 0 while the node has nothing.
+  std::string_view field{};
+};
+
+/// The writes of clients that a primary has. See `writes.missing`.
+struct KeptWrites {
+  std::vector<OperationId> listed;
+  /// By client: its older writes count as kept unless they were discarded. For a log that was compacted.
+  std::map<NodeId, OperationId> unlisted_before{};
 };
 
 /// Another protocol that a protocol depends on, on any node. `run`, `check` and `compare` warn if it is not
 /// met.
 struct Need {
   enum class Kind : std::uint8_t {
-    runs,     ///< some node runs `protocol`. With `parameter`: only if that has the value `alternative`
-    as_many,  ///< `parameter` is at most that of `protocol`. In `says`, {0} is the own value and {1} the
-              ///< other
-    same,     ///< `parameter` equals that of `protocol`, in the first group that also runs `beside`
-    served,   ///< some node serves `port`
-    peers,    ///< another node runs this protocol too
-    used,     ///< a layer above uses a service of this protocol
-    sole,     ///< no other protocol has this need of the same provider of `service`
+    runs,        ///< some node runs `protocol`. With `parameter`: only if that has the value `alternative`
+    as_many,     ///< `parameter` is at most that of `protocol`. In `says`, {0} is the own value and {1} the
+                 ///< other
+    same,        ///< `parameter` equals that of `protocol`, in the first group that also runs `beside`
+    served,      ///< some node serves `port`
+    peers,       ///< another node runs this protocol too
+    used,        ///< a layer above uses a service of this protocol
+    sole,        ///< no other protocol has this need of the same provider of `service`
+    everywhere,  ///< each group with `protocol` runs this protocol too. In `says`, {0} lacks it and {1} has
+                 ///< it
   };
   std::string_view protocol;
   Kind kind = Kind::runs;

@@ -96,10 +96,8 @@ class ExpectationTable {
 
   std::string measured_of(const RunReport::Expected& e) const {
     if (!e.is_amount) return {};
-    const auto& witness = e.judgement.witness;
-    const bool counts_lost_writes = !e.measured.empty() && witness != nullptr && !witness->readings.empty() &&
-                                    witness->readings.front().text == "writes.acknowledged-lost" &&
-                                    e.judgement.verdict == Verdict::failed;
+    const bool counts_lost_writes =
+        !e.measured.empty() && e.role == MetricRole::lost_writes && e.judgement.verdict == Verdict::failed;
     return counts_lost_writes ? in(kRowLost, e.measured) : in(e.measured);
   }
 

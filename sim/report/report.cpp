@@ -8,6 +8,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/shell_word.hpp"
 #include "sim/base/text.hpp"
+#include "sim/report/ending_text.hpp"
 #include "sim/report/measures/harm.hpp"
 #include "sim/report/numbers/numbers.hpp"
 #include "sim/report/numbers/readings.hpp"
@@ -79,6 +80,14 @@ std::vector<RunReport::Fault> fault_rows(const Simulation& simulation, const Sto
   return rows;
 }
 
+void add_ending(const Simulation& simulation, const Story& story, RunReport& report) {
+  RunEnding ending = ending_of(simulation);
+  report.harm = batch::harm_in(ending, simulation.blueprint(), story);
+  if (report.ending != RunReport::Ending::finished) return;
+  report.outcome_words = ending_text(ending, simulation.blueprint());
+  report.outcome = std::make_shared<const RunEnding>(std::move(ending));
+}
+
 }  // namespace
 
 RunReport make_report(const Simulation& simulation, const Story& story, const ReportOptions& options) {
@@ -131,7 +140,7 @@ RunReport make_report(const Simulation& simulation, const Story& story, const Re
   report.happened = make_happenings(simulation, story);
   add_reasons(report.happened, simulation, story);
   if (options.with_details) report.details = make_happenings(simulation, story, false, true);
-  if (simulation.judge().is_finished()) report.harm = batch::harm_in(simulation, story);
+  if (simulation.judge().is_finished()) add_ending(simulation, story, report);
   report.marks_unkept = story.marks_told() - story.marks().size();
   report.faults = fault_rows(simulation, story);
   report.expected = make_expected(

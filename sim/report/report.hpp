@@ -30,6 +30,8 @@ struct Numbers;
 struct Readings;
 }  // namespace numbers
 
+struct RunEnding;
+
 struct ReportOptions {
   /// How the program was called: for the lines "Replay" and "see".
   std::string program = "./netsplit";
@@ -227,6 +229,8 @@ struct RunReport {
     std::vector<std::uint32_t> marks{};
     /// The cause graph was too small. Explainer::report() then repeats the run with a larger one.
     bool lacks_rows = false;
+    /// The role of the metric, if the condition reads exactly one.
+    MetricRole role = MetricRole::none;
     WhySubject subject() const { return ExpectationIndex{number - 1}; }
   };
   std::vector<Expected> expected;
@@ -265,6 +269,10 @@ struct RunReport {
   std::shared_ptr<const netsplit::numbers::Numbers> numbers;
   /// Metrics and samples. Null without ReportOptions::with_metrics or with_details.
   std::shared_ptr<const netsplit::numbers::Readings> readings;
+  /// Null unless the run reached its end.
+  std::shared_ptr<const RunEnding> outcome;
+  /// The same in words, without the harm. May be empty.
+  UserText outcome_words;
   /// The names and hashes of the user's programs.
   std::vector<std::pair<std::string, std::uint64_t>> programs;
 

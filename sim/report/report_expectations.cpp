@@ -265,6 +265,9 @@ std::vector<RunReport::Expected> judged_expectations(const Simulation& simulatio
     row.measured = measured_text(row.judgement, blueprint.scenario.expectations[i].mode, blueprint);
     row.notes = claim_notes(simulation, i);
     row.is_amount = has_amount(row.judgement, blueprint.scenario.expectations[i].mode);
+    const Expectations& plan = simulation.judge().plan();
+    if (const auto& read = plan.watches[plan.expectations[i].watch].metrics; read.size() == 1)
+      row.role = plan.vocabulary->metrics()[read.front()].role;
     row.is_explained = row.judgement.verdict == Verdict::failed && blueprint.scenario.is_as_written &&
                        has_own_reason(blueprint.scenario, i);
     if (row.judgement.verdict != Verdict::held) describe_failure(simulation, i, row);

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "sim/base/characters.hpp"
+#include "sim/report/ending_text.hpp"
 #include "sim/report/numbers/numbers_json.hpp"
 #include "sim/report/numbers/readings.hpp"
 #include "sim/scenario/json.hpp"
@@ -256,6 +257,8 @@ std::string to_json(const RunReport& report) {
   json["lanes"] = json_list(report.lanes);
   json["picture"] =
       Json{{"column", report.picture.column.count()}, {"lanes", json_list(report.picture.lanes)}};
+  json["outcome"] =
+      report.outcome ? ending_json(*report.outcome).add("words", json_of(report.outcome_words)) : Json();
   json["harm"] = json_list(report.harm);
   json["happened"] = json_list(report.happened);
   if (!report.details.empty()) json["details"] = json_list(report.details);

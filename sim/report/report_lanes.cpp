@@ -383,7 +383,9 @@ class LanePainter {
       for (std::size_t i = 0; i < changes.size(); ++i)
         if (changes[i].to == LaneState::on)
           held += (i + 1 < changes.size() ? changes[i + 1].at : end_) - changes[i].at;
-      if (held == Duration{0} || held >= end_ - kStart || all[p].better == Better::more) continue;
+      if (held == Duration{0} || held >= end_ - kStart || all[p].better == Better::more ||
+          all[p].role == MetricRole::routine)
+        continue;
       UserText name = shown_name(all[p].name, all[p].spanish);
       if (canvas_.is_picture()) std::replace(name.en.begin(), name.en.end(), '-', ' ');
       Lane lane{Lane::Kind::property, name, cells(changes), {}};

@@ -92,6 +92,7 @@ class Page {
     }
     if (options_.verbose) groups();
     result();
+    if (!report_.outcome_words.empty()) out_.wrapped(in(sentence::result_outcome, report_.outcome_words), 2);
     for (const UserText& warning : report_.warnings)
       out_.wrapped(in(sentence::run_warning, in(warning)), 2, Ink::yellow);
   }

@@ -32,6 +32,7 @@ inline constexpr Text result_held{
     "se {0:cumplió|cumplieron} {0} de {1} {1:expectativa|expectativas}, aunque {0:debía|debían} fallar"};
 inline constexpr Text result_none{"Result: the scenario has no expectations.",
                                   "Resultado: el escenario no tiene expectativas."};
+inline constexpr Text result_outcome{"Outcome: {}.", "Desenlace: {}."};
 inline constexpr Text result_harm{"Harm: {}.", "Daños: {}."};
 inline constexpr Text happened_title{"What happened", "Qué pasó"};
 inline constexpr Text shown_title{"At the marked times", "En los momentos señalados"};

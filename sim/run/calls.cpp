@@ -185,6 +185,9 @@ void Calls::apply(const Parts& parts, const std::vector<Effect>& effects, NodeId
       case Effect::Kind::allow_exit:
       case Effect::Kind::terminate_above:
       case Effect::Kind::kill_above: apply_signal(parts, e, node, layer); break;
+      case Effect::Kind::acknowledge:
+        run.judge.on_acknowledged(e.about.operation(), {layer, node, e.a});
+        break;
       case Effect::Kind::copies: apply_copies(run, e, node, layer); break;
       case Effect::Kind::work: slowed_by = parts.processors.touch_slow(run, node); break;
       case Effect::Kind::hold: holdings_.hold(run, node, layer, e.index, e.a); break;

@@ -7,14 +7,13 @@
 #include <map>
 #include <utility>
 
-#include "gui/model/builder/expectations.hpp"
 #include "gui/model/builder/forms.hpp"
 #include "gui/model/builder/repair.hpp"
 #include "gui/model/edit/setup.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
+#include "sim/report/ending_text.hpp"
 #include "sim/report/measures/harm.hpp"
-#include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/words/words.hpp"
 
@@ -24,8 +23,7 @@ namespace {
 constexpr Text kEndAllRun{"all run", "todos activos"};
 constexpr Text kEndAllStop{"all stop", "paran todos"};
 constexpr Text kEndLeft{"{} left", "{0:queda|quedan} {0}"};
-constexpr Text kEndLasted{"{} for {}", "{} durante {}"};
-constexpr Text kEndState{"at the end: {}", "al final: {}"};
+constexpr Text kEndDataLost{"data lost", "datos perdidos"};
 constexpr Text kEndFailed{"{} fail", "falla el {}"};
 constexpr Text kEndRange{"{}–{} % fail", "{}–{} % fallos"};
 constexpr Text kEndSplitBrain{"split brain", "cerebro dividido"};
@@ -39,7 +37,6 @@ constexpr Text kEndTooShort{
 constexpr Text kEndLonger{"The run now lasts {}, so that the protocols can react.",
                           "La ejecución dura ahora {}, para que los protocolos reaccionen."};
 constexpr Text kEndNoneFail{"none fail", "sin errores"};
-constexpr Text kEndRequests{"{} of {} requests fail", "fallan {} de {} peticiones"};
 constexpr Text kEndNoRun{"cannot run", "no se ejecuta"};
 /// Events between two checks for cancellation: a few milliseconds.
 constexpr std::uint64_t kEndingSlice = 5000;
@@ -66,62 +63,49 @@ Ending survivors_in(const Simulation& run, const Tier& tier) {
   return ending;
 }
 
-void add_failed_requests(Ending& ending, const std::map<std::string, std::int64_t>& values) {
-  for (const auto& [name, failed] : values) {
-    const auto ok = values.find(name.substr(0, name.rfind('.')) + ".ok");
-    if (!name.ends_with(".not-ok") || ok == values.end() || ok->second + failed == 0) continue;
-    // As in the report of `run`, requests that are still open do not count.
-    const std::int64_t finished = ok->second + failed;
-    const double share = static_cast<double>(failed) / static_cast<double>(finished);
-    ending.failed = share;
-    ending.brief = failed == 0 ? say(kEndNoneFail) : say(kEndFailed, both_percent(share));
-    ending.tone = failed == 0 ? Paint::accent : share > kEndingManyFailures ? Paint::harm : Paint::wait;
-    ending.detail = say(kEndRequests, count_text(failed), count_text(finished));
-  }
-}
-
-/// The property two-clusters also holds for three or more.
-UserText ending_name(const batch::MeasureEntry& entry) {
-  return entry.name == "two-clusters" || entry.name == "two-clusters.seconds" ? say(kEndSplitBrain)
-                                                                              : batch::plain_name(entry);
-}
-
-UserText amount_text(const batch::MeasureEntry& entry, std::int64_t value, const Blueprint& blueprint) {
-  if (entry.unit == Unit::duration)
-    return say(kEndLasted, ending_name(entry), both(to_three_digits(Duration{value})));
-  const Value amount = Value::quantity(entry.unit, value);
-  return joined(
-      {words_of(amount, blueprint, Language::english), words_of(amount, blueprint, Language::spanish)}, " ",
-      batch::plain_name(entry));
-}
-
 bool forms_cluster(const Tier& tier) {
   return std::ranges::any_of(tier.stack,
                              [](const StackEntry& entry) { return !entry.protocol->formed.field.empty(); });
 }
 
-Ending summed_up(const Simulation& run, const Tier& tier) {
-  Ending ending = survivors_in(run, tier);
-  UserText worse;
-  std::map<std::string, std::int64_t> values;
-  for (const batch::MeasureSource& source : measures_with_failures(run.blueprint())) {
-    if (source.kind != batch::MeasureSource::Kind::metric) continue;
-    const batch::MeasureEntry& entry = source.entry;
-    const std::int64_t value = values[entry.name] = batch::measure(source, run).value_or(0);
-    if (value <= 0 || entry.better != Better::less) continue;
-    const UserText amount = amount_text(entry, value, run.blueprint());
-    if (batch::is_harm(entry)) return {ending_name(entry), amount, Paint::harm, ending.running};
-    if (batch::harm_of(entry) == Harm::lost_data && worse.empty()) worse = amount;
-    const auto state = batch::stem_of_seconds(entry.name);
-    if (!state) continue;
-    // Higher layers come later, and their states matter more to users. Short ones come from the start.
-    if (Duration{value} > run.blueprint().scenario.length / 100) ending.detail = amount;
-    if (values[*state] == 0 || !worse.empty()) continue;
-    worse = say(kEndState, batch::plain_name(entry));
-    if (ending.tone != Paint::text) ending.tone = Paint::wait;
+void show_harm(Ending& ending, const Blueprint& blueprint) {
+  const RunEnding::Amount& harm = *ending.run->worst_harm();
+  const batch::MeasureEntry& entry = ending.run->entry(harm);
+  ending.brief = entry.meaning.role == MetricRole::split_cluster ? say(kEndSplitBrain)
+                 : is_harm(entry)                                ? plain_name(entry)
+                                                                 : say(kEndDataLost);
+  ending.detail = amount_text(*ending.run, harm, blueprint);
+  ending.tone = Paint::harm;
+}
+
+void show_requests(Ending& ending) {
+  const RunEnding::Requests& requests = ending.run->requests;
+  const double share = ending.failed.emplace(requests.failed_share());
+  ending.brief = share == 0 ? say(kEndNoneFail) : say(kEndFailed, both_percent(share));
+  ending.tone = share == 0 ? Paint::accent : share > kEndingManyFailures ? Paint::harm : Paint::wait;
+  if (share > 0 || ending.detail.empty())
+    ending.detail = joined(requests_text(requests), "; ", ending.detail);
+}
+
+Ending summed_up(const Simulation& simulation, const Tier& tier) {
+  Ending ending = survivors_in(simulation, tier);
+  const RunEnding& run = ending.run.emplace(netsplit::ending_of(simulation));
+  const Blueprint& blueprint = simulation.blueprint();
+  if (!run.harms.empty()) {
+    show_harm(ending, blueprint);
+    return ending;
   }
-  if (!forms_cluster(tier)) add_failed_requests(ending, values);
-  if (!worse.empty()) ending.detail = worse;
+  const bool has_clients = std::ranges::any_of(blueprint.protocols, [](const auto& protocol) {
+    return protocol->appearance.role == NodeRole::client;
+  });
+  ending.detail = run.bad_states.empty() ? main_result_text(run, blueprint) : bad_state_text(run);
+  if (forms_cluster(tier)) {
+    if (run.requests.not_ok > 0) ending.detail = joined(ending.detail, "; ", requests_text(run.requests));
+  } else if (run.requests.not_ok > 0 || (has_clients && run.requests.ok > 0)) {
+    show_requests(ending);
+  }
+  if (!run.bad_states.empty() && (ending.tone == Paint::dim || ending.tone == Paint::accent))
+    ending.tone = Paint::wait;
   return ending;
 }
 
@@ -139,16 +123,33 @@ std::optional<SimTime> last_fault_start(const Blueprint& blueprint) {
   return last;
 }
 
-bool end_alike(const Ending& a, const Ending& b) {
-  constexpr double kRelativeGap = 0.1;
-  if (a.running.empty() || a.running != b.running || a.tone != b.tone) return false;
-  if (a.failed && b.failed)
-    return std::abs(*a.failed - *b.failed) <= kRelativeGap * std::max(*a.failed, *b.failed);
-  return a.brief.en == b.brief.en && a.detail.en == b.detail.en;
+std::size_t nodes_left(const Ending& ending) {
+  std::size_t left = 0;
+  for (const auto& zone : ending.running) left += static_cast<std::size_t>(std::ranges::count(zone, true));
+  return left;
 }
 
 bool is_same_kind_of_ending(const Ending& a, const Ending& b) {
-  return a.tone == b.tone && ((a.failed && b.failed) || a.brief.en == b.brief.en);
+  if (!a.run || !b.run) return !a.run && !b.run;
+  const RunEnding::Amount *first = a.run->worst_harm(), *second = b.run->worst_harm();
+  if (first != nullptr && second != nullptr) return a.run->entry(*first).name == b.run->entry(*second).name;
+  if (first != second || a.tone != b.tone || a.failed.has_value() != b.failed.has_value()) return false;
+  return a.failed || nodes_left(a) == nodes_left(b);
+}
+
+/// The numbers that a row can show. One without a value is -1.
+std::vector<std::int64_t> shown_numbers(const RunEnding& run) {
+  if (const RunEnding::Amount* harm = run.worst_harm()) return {harm->value};
+  if (!run.main) return {run.requests.not_ok};
+  return {run.requests.not_ok, run.main->value.value_or(-1), run.main->beside ? run.main->beside->value : 0};
+}
+
+bool end_alike(const Ending& a, const Ending& b) {
+  const auto is_within_a_tenth = [](std::int64_t x, std::int64_t y) {
+    return std::abs(x - y) <= std::max(x, y) / 10;
+  };
+  return a.run && is_same_kind_of_ending(a, b) && a.running == b.running && a.run->kind() == b.run->kind() &&
+         std::ranges::equal(shown_numbers(*a.run), shown_numbers(*b.run), is_within_a_tenth);
 }
 
 /// Joins the intervals between samples. A range of failures covers the samples at both of its ends, and stops
@@ -199,9 +200,10 @@ std::vector<Alternative> every_alternative(const Json& tree,
                                            const GoOn& go_on) {
   const auto parameter = main_choice(tree, blueprint->scenario);
   if (!parameter) return {};
-  const std::string chosen = parameter_fields(tree, blueprint, *parameter).front().value;
+  const Field shown = parameter_fields(tree, blueprint, *parameter).front();
+  const std::string& chosen = shown.value.empty() ? shown.usual : shown.value;
   std::vector<Alternative> all;
-  for (const ChoiceInfo& choice : parameter->info().choices) {
+  for (const ChoiceInfo& choice : parameter->alternatives(chosen)) {
     Json other = tree;
     if (choice.name != chosen) choose(other, *blueprint, *parameter, choice.name);
     std::string label = choice.name;
@@ -223,7 +225,7 @@ std::optional<Duration> length_to_react(const Json& tree, const Blueprint& befor
   if (!start || field_text(value_at(tree, {"settle"})) == "true") return {};
   std::vector<Json> trees{tree};
   if (const auto parameter = main_choice(tree, blueprint->scenario))
-    for (const ChoiceInfo& choice : parameter->info().choices)
+    for (const ChoiceInfo& choice : parameter->alternatives())
       choose(trees.emplace_back(tree), *blueprint, *parameter, choice.name);
   Duration needed{0};
   for (Json& other : trees) {

@@ -10,6 +10,7 @@
 
 #include "gui/model/builder/faults.hpp"
 #include "gui/model/style/colours.hpp"
+#include "sim/report/measures/run_ending.hpp"
 
 namespace netsplit::gui::builder {
 
@@ -26,6 +27,8 @@ struct Ending {
   std::vector<std::vector<bool>> running{};
   /// The share of the finished requests that failed, if `brief` is about requests.
   std::optional<double> failed{};
+  /// Nothing if the scenario cannot run.
+  std::optional<RunEnding> run{};
 };
 /// Runs an edit of `before`. An error of the tree or of a protocol becomes the detail.
 Ending ending_of(const Json& tree, const Blueprint& before, const GoOn& go_on);

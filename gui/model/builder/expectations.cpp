@@ -24,15 +24,16 @@ std::vector<OfferedExpectation> derived_expectations(const Blueprint& blueprint)
   const auto add = [&](const UserText& says, const char* mode, const std::string& claim) {
     all.push_back({says, Json::object().add(mode, claim)});
   };
-  for (const batch::MeasureSource& source : measures_with_failures(blueprint)) {
+  for (const batch::MeasureSource& source : batch::measure_sources(blueprint, {})) {
     const batch::MeasureEntry& entry = source.entry;
     const UserText name = batch::plain_name(entry);
-    if (const auto state = batch::stem_of_seconds(entry.name)) {
-      if (batch::is_harm(entry)) add(say(kOfferNever, name), "never", *state);
-      else if (entry.better == Better::more) add(say(kOfferFinally, name), "finally", *state);
-      else if (entry.better == Better::less) add(say(kOfferNotFinally, name), "finally", "not " + *state);
-    } else if (entry.name.ends_with(".not-ok")) {
-      add(say(kOfferNoFailure), "finally", entry.name + " == 0");
+    const std::string& subject = entry.meaning.subject;
+    if (entry.meaning.is(batch::MeasureKind::state_time)) {
+      if (batch::is_harm(entry)) add(say(kOfferNever, name), "never", subject);
+      else if (entry.better == Better::more) add(say(kOfferFinally, name), "finally", subject);
+      else if (entry.better == Better::less) add(say(kOfferNotFinally, name), "finally", "not " + subject);
+    } else if (entry.meaning.is(batch::MeasureKind::failed)) {
+      add(say(kOfferNoFailure), "finally", subject + ".not-ok == 0");
     } else if (batch::failing_of(entry, false) != batch::Failing::none && entry.unit == Unit::none) {
       add(say(kOfferNever, name), "finally", entry.name + " == 0");
     }
@@ -48,13 +49,6 @@ void erase_expectation(Json& tree, std::size_t position) {
 }
 
 }  // namespace
-
-std::vector<batch::MeasureSource> measures_with_failures(const Blueprint& blueprint) {
-  std::vector<std::string> wanted;
-  for (const auto& protocol : blueprint.protocols)
-    if (!protocol->history.empty()) wanted.push_back(protocol->history + ".not-ok");
-  return batch::measure_sources(blueprint, wanted);
-}
 
 std::vector<OfferedExpectation> offered_expectations(const Json& tree, const Blueprint& blueprint) {
   std::vector<OfferedExpectation> all = derived_expectations(blueprint);

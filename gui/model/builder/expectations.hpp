@@ -11,9 +11,6 @@
 
 namespace netsplit::gui::builder {
 
-/// The measures of a batch, and the number of failed requests of each history.
-std::vector<batch::MeasureSource> measures_with_failures(const Blueprint& blueprint);
-
 struct OfferedExpectation {
   UserText says;
   Json written;

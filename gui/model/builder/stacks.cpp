@@ -91,7 +91,8 @@ std::vector<Parameter> choices_in(const Tier& tier) {
   for (std::size_t position = 0; position < tier.stack.size(); ++position) {
     const auto& fields = tier.stack[position].protocol->parameters;
     for (std::size_t field = 0; field < fields.size(); ++field)
-      if (!fields[field].choices.empty()) found.push_back({{tier, position}, field});
+      if (fields[field].is_compared || !fields[field].choices.empty())
+        found.push_back({{tier, position}, field});
   }
   return found;
 }
@@ -104,6 +105,20 @@ std::vector<Path> Parameter::paths() const {
   for (const std::string& group : layer.tier.groups)
     all.push_back({"nodes", group, "stack", fmt::format("{}", layer.position), layer.entry().protocol->name,
                    info().name});
+  return all;
+}
+
+std::vector<ChoiceInfo> Parameter::alternatives(const std::string& chosen) const {
+  if (!info().choices.empty()) return info().choices;
+  // "60s" and "1min" are one value.
+  const auto normal = [](const std::string& text) {
+    const auto read = parse_quantity(text);
+    return std::holds_alternative<Quantity>(read) ? to_text(std::get<Quantity>(read)) : text;
+  };
+  std::vector<ChoiceInfo> all;
+  for (const std::string& value : info().values_to_compare())
+    all.push_back({normal(value) == normal(chosen) ? chosen : value, {}, {}});
+  if (!chosen.empty() && !has_name(all, chosen)) all.push_back({chosen, {}, {}});
   return all;
 }
 
@@ -142,7 +157,7 @@ std::vector<std::string> substitutes_of(const ProtocolInfo& protocol, const Scen
 std::optional<Parameter> main_choice(const Json& tree, const Scenario& scenario) {
   std::optional<Parameter> best;
   const auto rank = [](const Parameter& one) {
-    return std::pair(!one.layer.tier.is_client, one.info().choices.size());
+    return std::tuple(one.info().is_compared, !one.layer.tier.is_client, one.alternatives().size());
   };
   for (const Tier& tier : tiers_of(tree, scenario))
     for (const Parameter& parameter : choices_in(tier))

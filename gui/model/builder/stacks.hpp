@@ -24,6 +24,8 @@ struct Parameter {
   std::string setting() const { return layer.entry().name + "." + info().name; }
   /// One for each group of the tier.
   std::vector<Path> paths() const;
+  /// The values to compare. They include `chosen`, unless that is empty.
+  std::vector<ChoiceInfo> alternatives(const std::string& chosen = "") const;
 };
 
 /// Puts a protocol on top of the stack, above providers of the services that it needs. Requires a known name.
@@ -33,7 +35,8 @@ void replace_layer(Json& tree, const Blueprint& before, const Layer& layer, cons
 /// The protocols that provide the same service, including this one.
 std::vector<std::string> substitutes_of(const ProtocolInfo& protocol, const Scenario& scenario);
 
-/// The choice with the most alternatives: a cluster's strategy, or a balancer's policy.
+/// The setting that a protocol declares as worth comparing, or else any choice. Of several, the one with the
+/// most alternatives.
 std::optional<Parameter> main_choice(const Json& tree, const Scenario& scenario);
 /// Sets an alternative with the usual values of its required fields. Adds a node for a service that it needs,
 /// and removes the one that was added for another alternative.

@@ -11,6 +11,7 @@
 #include "sim/batch/replay.hpp"
 #include "sim/batch/table_words.hpp"
 #include "sim/clusters/advice/report.hpp"
+#include "sim/clusters/advice/results_answer.hpp"
 #include "sim/clusters/advice/wording.hpp"
 
 namespace netsplit::gui {
@@ -251,8 +252,10 @@ void Results::read_tables(const batch::Store& store) {
 
 std::vector<std::string> Results::read_answer(const std::vector<batch::Table>& tables,
                                               const batch::Store& store) {
-  if (auto study = advice::study_of(prepared_->plan)) {
-    const advice::Advice made = advice::advice_for(std::move(*study), *prepared_, store);
+  const advice::ResultsAnswer answer =
+      advice::answer_results(*prepared_, store, tables, language_, "./netsplit");
+  if (answer.advice) {
+    const advice::Advice& made = *answer.advice;
     advice_ = {matrix_picture(made, *prepared_, language_),
                advice_text(made, *prepared_, "./netsplit", language_)};
     best_ = made.rows[made.focus].candidate.configurations.front();
@@ -261,13 +264,10 @@ std::vector<std::string> Results::read_answer(const std::vector<batch::Table>& t
     std::erase(lines, "");
     return lines;
   }
-  if (const auto former = advice::answer_to_former_splits(*prepared_)) return {former->in(language_)};
-  if (const auto winner = batch::winner_of(tables, *prepared_)) best_ = winner->row;
+  if (answer.winner) best_ = answer.winner->row;
   std::vector<std::string> lines;
-  if (const std::string answer = batch::answer_of(tables, *prepared_, language_); !answer.empty())
-    lines.push_back(printable(answer));
-  for (const batch::AnswerNote& note : batch::answer_notes(tables, *prepared_, language_, "./netsplit"))
-    lines.push_back(printable(note.line()));
+  if (!answer.text.empty()) lines.push_back(printable(answer.text));
+  for (const batch::AnswerNote& note : answer.notes) lines.push_back(printable(note.line()));
   return lines;
 }
 

@@ -110,6 +110,7 @@ batch::Plan many_seeds_plan(Json tree, const Blueprint& blueprint) {
   if (const auto choice = main_choice(tree, blueprint.scenario)) {
     add_services(tree, blueprint, *choice);
     plan.axes = {{choice->setting(), {std::string(batch::kAllAlternatives)}}};
+    if (choice->info().choices.empty()) plan.axes.front().values = choice->info().values_to_compare();
   }
   plan.scenarios = {{blueprint.scenario.file, to_json_text(tree)}};
   plan.seeds = {1, kManySeeds};

@@ -104,7 +104,7 @@ std::vector<Lesson::Condition> conditions_of(const Simulation& run, const Story&
   const SimTime end = run.now();
   const bool is_about_replicas = has_badges(run.blueprint()) && are_equals(look(run));
   for (std::size_t p = 0; p < story.lanes().properties(); ++p) {
-    if (properties[p].better == Better::more) continue;
+    if (properties[p].better == Better::more || properties[p].role == MetricRole::routine) continue;
     const bool is_harm = batch::is_harm({.name = std::string(properties[p].name) + ".seconds",
                                          .better = properties[p].better,
                                          .harm = properties[p].harm});

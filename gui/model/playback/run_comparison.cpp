@@ -53,13 +53,6 @@ bool are_close(std::int64_t a, std::int64_t b) {
   return std::abs(static_cast<double>(a) - static_cast<double>(b)) * 1000 < std::abs(static_cast<double>(a));
 }
 
-/// The values beside it have their units.
-std::string without_unit(std::string title) {
-  for (const std::string_view unit : {" seconds", ", segundos", ".seconds"})
-    if (title.size() > unit.size() && title.ends_with(unit)) title.resize(title.size() - unit.size());
-  return title;
-}
-
 /// By what is said of it, when it came about and in which entry.
 using Happened = std::map<std::string, std::vector<std::pair<SimTime, std::uint32_t>>>;
 
@@ -113,12 +106,11 @@ Outcome outcome_of(Player& player, const std::vector<std::string>& names) {
   const std::vector<batch::MeasureSource> sources = batch::measure_sources(*player.recording().blueprint, {});
   for (const batch::MeasureSource& source : sources) {
     const batch::MeasureEntry& entry = source.entry;
-    const bool is_timed = std::any_of(sources.begin(), sources.end(), [&](const batch::MeasureSource& other) {
-      return other.entry.name == entry.name + ".seconds";
-    });
-    outcome.measures.push_back({entry.name, entry.unit, entry.type == ValueType::flag, entry.better,
-                                batch::measure(source, player.simulation()), batch::heading_of(entry),
-                                batch::failing_of(entry, is_timed)});
+    outcome.measures.push_back(
+        {entry.name, entry.unit, entry.type == ValueType::flag, entry.better,
+         batch::measure(source, player.simulation()),
+         entry.meaning.is(batch::MeasureKind::state_time) ? plain_name(entry) : heading_of(entry),
+         batch::failing_of(entry), entry.meaning.is(batch::MeasureKind::state)});
   }
   return outcome;
 }
@@ -175,13 +167,11 @@ std::vector<Delta> deltas(const Outcome& first, const Outcome& second, Language 
                                 [&](const Measured& other) { return other.name == a.name; });
     if (b == second.measures.end() || a.value == b->value) continue;
     // That it holds in the end says less than for how long it did.
-    const bool has_length = std::any_of(first.measures.begin(), first.measures.end(),
-                                        [&](const Measured& m) { return m.name == a.name + ".seconds"; });
     const bool is_graver = a.failing < gravest && (a.value.value_or(0) == 0) != (b->value.value_or(0) == 0);
-    if (a.is_flag && has_length && !is_graver) continue;
+    if (a.is_state && !is_graver) continue;
     const std::string& title = a.title.in(language);
-    const std::string name = without_unit(title.empty() ? a.name : title);
-    Delta delta{a.is_flag && has_length ? format(language, kInTheEnd, name) : name,
+    const std::string name = title.empty() ? a.name : title;
+    Delta delta{a.is_state ? format(language, kInTheEnd, name) : name,
                 text_of(a, *first.recording->blueprint, language),
                 text_of(*b, *second.recording->blueprint, language), 0};
     if (a.value && b->value && a.better != Better::neutral && !are_close(*a.value, *b->value))
@@ -189,7 +179,7 @@ std::vector<Delta> deltas(const Outcome& first, const Outcome& second, Language 
     // Apart by less than people are shown.
     if (delta.first == delta.second) continue;
     if (is_graver) gravest = a.failing, against = delta;
-    if (a.is_flag && has_length) continue;
+    if (a.is_state) continue;
     (delta.better != 0 ? found : neither).push_back(std::move(delta));
   }
   found.insert(found.end(), neither.begin(), neither.end());

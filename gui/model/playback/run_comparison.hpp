@@ -28,6 +28,8 @@ struct Measured {
   UserText title{};
   /// The kind of failure that a non-zero value means, as in `compare`.
   batch::Failing failing = batch::Failing::none;
+  /// It says whether a property holds at the end.
+  bool is_state = false;
 };
 
 /// A completely recorded run and its measures.

@@ -101,7 +101,11 @@ Groups Selection::of_offenders(std::size_t position) {
   const MetricInfo& info = metric(position);
   const auto counts = simulation_.judge().plan().vocabulary->declared(info).counts;
   const std::span<const OperationId> named = measured_.offenders(position);
-  const std::set<OperationId> offenders(named.begin(), named.end());
+  std::map<OperationId, std::int64_t> offenders;
+  for (std::size_t i = 0; i < named.size(); ++i) {
+    const std::vector<std::int64_t>& amounts = measured_.finding(position).amounts;
+    offenders[named[i]] += amounts.empty() ? 1 : amounts[i];
+  }
   std::map<std::uint64_t, RowId> write_of;
   for (const auto& [row, version] : graph_.versions)
     if (at(row).kind == Row::Kind::wrote) write_of.emplace(version, row);
@@ -117,7 +121,7 @@ Groups Selection::of_offenders(std::size_t position) {
     if (const auto write = write_of.find(o.id.value);
         write != write_of.end() && word != kNoRow && at(word).kind == Row::Kind::delivered && !o.outranked)
       cause = walker_.cause_of_lack(write->second, at(word).other, at(word).time).value_or(cause);
-    grouping_.add({std::move(cause), 1, row, time});
+    grouping_.add({std::move(cause), counts != nullptr ? 1 : offenders[o.id], row, time});
   });
   return result(Counted::value);
 }

@@ -55,7 +55,7 @@ constexpr HistoryMetric kEffectMetrics[] = {
 }  // namespace
 
 namespace histories {
-HistoryKind effect_history() { return {"effect", kEffectCalls, kEffectMetrics}; }
+HistoryKind effect_history() { return {"effect", kEffectCalls, kEffectMetrics, false, MetricRole::effects}; }
 }  // namespace histories
 
 }  // namespace netsplit

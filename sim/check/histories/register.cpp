@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/check/clients.hpp"
 #include "sim/check/measured.hpp"
 #include "sim/check/registers/keys.hpp"
 #include "sim/check/registers/sequential.hpp"
@@ -28,6 +29,21 @@ bool is_acknowledged_put(const Operation& o) {
   return o.is(RegisterOperation::Kind::put) && o.acknowledged();
 }
 bool is_lost_put(const Operation& o) { return is_acknowledged_put(o) && o.discarded; }
+bool is_put_of_replaced_primary(const Operation& o) {
+  return o.is_by_replaced_primary && is_acknowledged_put(o);
+}
+
+HistoryFinding find_missing_writes(const HistoryView& view, const CheckLimits&) {
+  std::vector<OperationId> missing;
+  view.for_each([&](const Operation& o) {
+    if ((o.is_absent || is_lost_put(o)) && view.counts(o.id)) missing.push_back(o.id);
+  });
+  return {std::ssize(missing), missing};
+}
+
+HistoryFinding find_write_outage(const HistoryView& view, const CheckLimits&) {
+  return find_outage(view, [](const Operation& o) { return o.is(RegisterOperation::Kind::put); });
+}
 
 /// Leaves out what the run does not count, and shows the first that is left.
 template <class Offence>
@@ -130,7 +146,39 @@ constexpr HistoryMetric kMetricsOfRegister[] = {
      .counts = is_lost_put,
      .offence = {"{0} drops a confirmed write from client {1} (value {3} for key {2})",
                  "{0} descarta una escritura confirmada del cliente {1} (valor {3}, clave {2})"},
-     .harm = Harm::lost_data},
+     .harm = Harm::lost_data,
+     .role = MetricRole::lost_writes},
+    {.name = "writes.missing",
+     .spanish = "escrituras que faltan",
+     .says = {"confirmed writes that were discarded or that the primary lacks, at the end",
+              "escrituras confirmadas que se descartaron o que le faltan al primario, al final"},
+     .better = Better::less,
+     .check = find_missing_writes,
+     .offence = {"a confirmed write from client {1} is missing at the end (value {3} for key {2})",
+                 "al final falta una escritura confirmada del cliente {1} (valor {3}, clave {2})"},
+     .harm = Harm::lost_data,
+     .role = MetricRole::missing_writes},
+    {.name = "writes.second-primary",
+     .spanish = "escrituras en otro primario",
+     .says = {"writes that a primary confirmed after its successor had confirmed one",
+              "escrituras que confirmó un primario cuando su sucesor ya había confirmado alguna"},
+     .better = Better::less,
+     .counts = is_put_of_replaced_primary,
+     .offence = {"a replaced primary confirms a write from client {1} (value {3} for key {2})",
+                 "un primario ya sustituido confirma una escritura del cliente {1} (valor {3}, clave {2})"},
+     .harm = Harm::violation,
+     .role = MetricRole::second_writer},
+    {.name = "writes.outage",
+     .spanish = "tiempo sin escrituras",
+     .says = {"time in which writes waited or failed and none succeeded, at the end",
+              "tiempo en que las escrituras esperaron o fallaron sin que ninguna tuviera éxito, al final"},
+     .better = Better::less,
+     .check = find_write_outage,
+     .offence = {"an outage begins with a write from client {1}",
+                 "la interrupción empieza con una escritura del cliente {1}"},
+     .harm = Harm::none,
+     .role = MetricRole::write_outage,
+     .unit = Unit::duration},
     {.name = "reads.stale",
      .spanish = "lecturas antiguas",
      .says = {"reads that certainly returned an old value, at the end",

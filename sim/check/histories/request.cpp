@@ -1,8 +1,10 @@
-// Histories of kind "request": calls that are served or not. Their only checker measures the throughput.
+// Histories of kind "request": calls that are served or not. Their checkers measure the throughput and the
+// outage.
 
 #include <algorithm>
 #include <map>
 
+#include "sim/check/clients.hpp"
 #include "sim/check/history_kind.hpp"
 
 namespace netsplit {
@@ -36,6 +38,10 @@ std::vector<std::int64_t> served_per_second(const HistoryView& view) {
   return counts;
 }
 
+HistoryFinding find_request_outage(const HistoryView& view, const CheckLimits&) {
+  return find_outage(view, [](const Operation&) { return true; });
+}
+
 constexpr HistoryMetric kRequestMetrics[] = {
     {.name = "request.per-second",
      .spanish = "respuestas por segundo",
@@ -43,7 +49,18 @@ constexpr HistoryMetric kRequestMetrics[] = {
               "peticiones atendidas en cada segundo de la ejecución"},
      .better = Better::more,
      .measure = served_per_second,
-     .is_throughput = true}};
+     .is_throughput = true},
+    {.name = "request.outage",
+     .spanish = "tiempo sin respuesta",
+     .says = {"time in which requests waited or failed and none succeeded, at the end",
+              "tiempo en que las peticiones esperaron o fallaron sin que ninguna tuviera éxito, al final"},
+     .better = Better::less,
+     .check = find_request_outage,
+     .offence = {"an outage begins with a request from client {1}",
+                 "la interrupción empieza con una petición del cliente {1}"},
+     .harm = Harm::none,
+     .role = MetricRole::outage,
+     .unit = Unit::duration}};
 
 }  // namespace
 

@@ -18,10 +18,10 @@
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/cli/shell/sentences.hpp"
+#include "sim/clusters/config/system_keys.hpp"
 #include "sim/run/process/usable_cores.hpp"
 #include "sim/run/version.hpp"
 #include "sim/scenario/reader.hpp"
-#include "sim/scenario/system_keys.hpp"
 
 namespace netsplit::cli {
 namespace {
@@ -128,7 +128,7 @@ void read_flags(const Arguments& arguments, batch::Plan& plan, Problems& problem
   for (const std::string& over : arguments.values("--over"))
     read_over(with_parameter_name(over), plan, problems);
   if (const auto strategies = arguments.value("--strategies"))
-    read_over("split-brain.strategy=" + *strategies, plan, problems);
+    read_over(std::string(batch::kStrategiesAxis) + "=" + *strategies, plan, problems);
   if (const auto seeds = arguments.value("--seeds"))
     if (const auto range = batch::read_seeds(*seeds, "--seeds", problems)) {
       plan.seeds = *range;

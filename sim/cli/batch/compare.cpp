@@ -180,7 +180,7 @@ std::optional<batch::Abscissa> abscissa(const Arguments& arguments, const batch:
 /// column even if there is only one strategy.
 std::string members_left(const batch::Prepared& prepared) {
   const auto found = std::find_if(prepared.measures.begin(), prepared.measures.end(),
-                                  [](const auto& entry) { return entry.name.rfind("up(", 0) == 0; });
+                                  [](const auto& entry) { return entry.meaning.counts_nodes(); });
   return found == prepared.measures.end() ? "" : found->name;
 }
 

@@ -12,7 +12,7 @@
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/clusters/advice/matrix_picture.hpp"
 #include "sim/clusters/advice/report.hpp"
-#include "sim/clusters/advice/wording.hpp"
+#include "sim/clusters/advice/results_answer.hpp"
 #include "sim/scenario/overrides.hpp"
 #include "sim/trace/output_file.hpp"
 
@@ -105,10 +105,7 @@ Json row_json(const batch::Table& table, std::size_t r, const batch::Prepared& p
 
 Comparison::Comparison(const batch::Prepared& prepared, const batch::Store& store, const Terminal& terminal,
                        std::string head)
-    : prepared_(prepared), store_(store), terminal_(terminal), head_(std::move(head)) {
-  if (auto study = advice::study_of(prepared.plan))
-    advice_ = advice::advice_for(std::move(*study), prepared, store);
-}
+    : prepared_(prepared), store_(store), terminal_(terminal), head_(std::move(head)) {}
 
 std::vector<batch::Table> Comparison::tables_with(const std::vector<batch::Column>& chosen,
                                                   bool with_constraints) const {
@@ -157,27 +154,24 @@ void Comparison::make_tables(const std::string& keys, const ComparisonSpec& own)
       if (!own.columns[c].second.empty()) column.heading = own.columns[c].second;
       chosen.push_back(std::move(column));
     }
-  if (advice_ && keys.empty()) return;
   // The author's table shows what each variant gives and costs. Such variants are not rivals.
   const bool is_unranked = keys.empty() && !own.columns.empty() && prepared_.plan.axes.empty();
-  tables_ = tables_with(chosen, !is_unranked);
-  if (advice_) return;
-  if (!own.base.empty() && prepared_.plan.variants.size() > 1)
+  if (!keys.empty() || !advice::study_of(prepared_.plan)) tables_ = tables_with(chosen, !is_unranked);
+  if (!tables_.empty() && !own.base.empty() && prepared_.plan.variants.size() > 1)
     for (batch::TableRow& row : tables_.front().rows)
       if (!row.labels.empty() && row.labels.front() == kBaseVariant)
         row.labels.front() = own.base.in(language);
-  if (is_unranked) {
+  if (is_unranked && !tables_.empty()) {
     overview_ = batch::unranked_overview(tables_.front(), prepared_, language);
     return;
   }
-  if (const auto former = advice::answer_to_former_splits(prepared_)) {
-    answer_ = former->in(language);
-    return;
-  }
-  winner_ = batch::winner_of(tables_, prepared_);
-  answer_ = batch::answer_of(tables_, prepared_, language);
-  answer_notes_ = batch::answer_notes(tables_, prepared_, language, terminal_.program);
-  if (tables_.size() == 1)
+  advice::ResultsAnswer answer =
+      advice::answer_results(prepared_, store_, tables_, language, terminal_.program);
+  advice_ = std::move(answer.advice);
+  winner_ = std::move(answer.winner);
+  answer_ = std::move(answer.text);
+  answer_notes_ = std::move(answer.notes);
+  if (tables_.size() == 1 && !advice_)
     overview_ = batch::overview_of(tables_.front(), prepared_, language, !chosen.empty());
 }
 

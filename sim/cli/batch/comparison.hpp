@@ -20,7 +20,8 @@ class Comparison {
   Comparison(const batch::Prepared& prepared, const batch::Store& store, const Terminal& terminal,
              std::string head);
 
-  /// Whether the plan describes a cluster. The advice for it then replaces the usual answer.
+  /// Whether the plan describes a cluster. The advice for it then replaces the usual answer. Requires
+  /// make_tables().
   bool has_advice() const { return advice_.has_value(); }
 
   /// An empty list of keys chooses the scenario's `own` columns, or the default ones if it has none.

@@ -57,6 +57,17 @@ std::string port_rows(const std::vector<PortInfo>& ports, Language language) {
   });
 }
 
+std::string comparison_sections(const ProtocolInfo& protocol, Language language) {
+  constexpr Text kMainResult{"Main result", "Resultado principal"},
+      kWorthComparing{"Worth comparing", "Merece la pena comparar"};
+  std::string result, settings;
+  if (const auto& main = protocol.main_result)
+    result = fmt::format("  {}: {}\n", main->of, format(language, main->says, "…"));
+  for (const FieldInfo& field : protocol.parameters)
+    if (field.is_compared) settings += "  " + field.name + "\n";
+  return section(kMainResult, result, language) + section(kWorthComparing, settings, language);
+}
+
 }  // namespace
 
 std::string protocol_page(const ProtocolInfo& p, Language language) {
@@ -137,6 +148,7 @@ std::string protocol_page(const ProtocolInfo& p, Language language) {
                                                             std::string(t.says.in(language))};
                           }),
                   language);
+  page += comparison_sections(p, language);
   if (!p.operations.empty())
     page += section(kDescribeOperations, "  " + p.history + ": " + names_of(p.operations) + "\n", language);
   return page;

@@ -8,10 +8,10 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/cli/scenario_files.hpp"
+#include "sim/clusters/config/system_keys.hpp"
 #include "sim/run/process/crash_message.hpp"
 #include "sim/run/run_briefly.hpp"
 #include "sim/scenario/shipped.hpp"
-#include "sim/scenario/system_keys.hpp"
 
 namespace netsplit::cli {
 namespace {

@@ -7,7 +7,7 @@
 #include "sim/batch/conditions.hpp"
 #include "sim/batch/ranking.hpp"
 #include "sim/clusters/config/product.hpp"
-#include "sim/scenario/system_keys.hpp"
+#include "sim/clusters/config/system_keys.hpp"
 
 namespace netsplit::advice {
 namespace {

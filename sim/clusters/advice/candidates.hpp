@@ -12,7 +12,7 @@
 
 namespace netsplit::advice {
 
-inline constexpr std::string_view kStrategyParameter = "split-brain.strategy",
+inline constexpr std::string_view kStrategyParameter = batch::kStrategiesAxis,
                                   kStableAfterParameter = "split-brain.stable-after";
 
 /// Returns the parameter that a setting or an axis changes: "stable-after=7s" changes kStableAfterParameter.

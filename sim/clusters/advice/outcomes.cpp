@@ -1,31 +1,58 @@
 #include "sim/clusters/advice/outcomes.hpp"
 
 #include <algorithm>
-#include <map>
+
+#include "sim/batch/stored_runs.hpp"
 
 namespace netsplit::advice {
 namespace {
 
 constexpr const char *kFirstStart = "first(singleton.starts)", *kLastStart = "last(singleton.starts)";
+/// The state that the scenarios of a study forbid beside two clusters.
+constexpr std::string_view kTwoSingletons = "double-authority";
 
 std::string began_of(const Trial& trial) { return "began(" + trial.step + ")"; }
 std::string ended_of(const Trial& trial) { return "ended(" + trial.step + ")"; }
 
+/// Refines the ending of a run by the size of the cluster, and by the side on which its clients are.
+Ending cell_ending(const RunEnding& ending, const Outcome& outcome, bool is_stranded) {
+  switch (ending.kind()) {
+    case RunEnding::Kind::violation:
+      return ending.has_harm(MetricRole::split_cluster) ? Ending::two_clusters : Ending::two_singletons;
+    case RunEnding::Kind::stopped: return Ending::all_stop;
+    case RunEnding::Kind::bad_state: return Ending::undecided;
+    case RunEnding::Kind::data_lost:
+    case RunEnding::Kind::degraded:
+    case RunEnding::Kind::well: break;
+  }
+  if (is_stranded) return Ending::cut_off;
+  if (2 * outcome.left < outcome.members && ending.killed_members) return Ending::few_left;
+  return outcome.left < outcome.members ? Ending::some_left : Ending::all_stay;
+}
+
 class OutcomeReader {
  public:
   OutcomeReader(const Study& study, const batch::Prepared& prepared, const batch::Store& store)
-      : study_(study), prepared_(prepared), store_(store) {}
+      : study_(study), prepared_(prepared), runs_(prepared, store) {}
 
   Outcome read(std::uint64_t run) {
     run_ = run;
     const Trial& trial = study_.trials[prepared_.configuration_of(run).scenario];
     const CutOff cuts_off = study_.faults[trial.fault].cuts_off;
-    Outcome outcome{.run = run, .members = trial.members, .has_stopped = is("nobody-serves")};
-    for (const batch::MeasureEntry& entry : prepared_.measures)
-      if (entry.name.starts_with("up(member") || entry.name == "up(newcomer)")
-        outcome.left += static_cast<std::size_t>(value(entry.name).value_or(0));
+    RunEnding ending = runs_.ending(run);
+    // The advice is about the cluster and its singleton. The register of the fixed splits stands for an
+    // application.
+    std::erase_if(ending.harms, [&](const RunEnding::Amount& harm) {
+      const batch::MeasureMeaning& meaning = ending.entry(harm).meaning;
+      return meaning.role != MetricRole::split_cluster && meaning.subject != kTwoSingletons;
+    });
+
+    Outcome outcome{.run = run,
+                    .left = static_cast<std::size_t>(ending.running_members),
+                    .members = trial.members,
+                    .has_stopped = ending.ends_in(MetricRole::stopped)};
     const Duration began = time(began_of(trial));
-    if (value(ended_of(trial))) outcome.lasted = in_seconds(time(ended_of(trial)) - began);
+    if (runs_.value(run, ended_of(trial))) outcome.lasted = in_seconds(time(ended_of(trial)) - began);
     if (time(kLastStart) > began && !outcome.has_stopped)
       outcome.failover = in_seconds(time(kLastStart) - began);
     // The time before the first start is no outage.
@@ -33,7 +60,7 @@ class OutcomeReader {
     if (study_.faults[trial.fault].kind == FaultKind::restart) {
       outcome.is_in_pods = true;
       outcome.left = outcome.has_stopped ? 0 : outcome.members;
-      outcome.ending = ending_of(outcome, false);
+      outcome.ending = cell_ending(ending, outcome, false);
       outcome.outage = absent;
       return outcome;
     }
@@ -42,10 +69,10 @@ class OutcomeReader {
         trial.hits_oldest ? !outcome.failover : outcome.failover && outcome.left <= trial.hit;
     const bool is_stranded =
         !outcome.lasted && (cuts_off == CutOff::all || (cuts_off == CutOff::hit && is_on_hit_side));
-    outcome.ending = ending_of(outcome, is_stranded);
+    outcome.ending = cell_ending(ending, outcome, is_stranded);
     const double repair = in_seconds(study_.times.repair);
     if (outcome.has_stopped) outcome.outage = in_seconds(study_.times.full_restart);
-    else if (is_stranded || is("no-instance")) outcome.outage = repair;
+    else if (is_stranded || ending.ends_in(MetricRole::no_holder)) outcome.outage = repair;
     else if (cuts_off == CutOff::nobody || !trial.hits_oldest) outcome.outage = absent;
     else
       outcome.outage = std::min(outcome.failover.value_or(kNever), outcome.lasted.value_or(kNever) + absent);
@@ -56,31 +83,11 @@ class OutcomeReader {
  private:
   static constexpr double kNever = 1e18;
 
-  Ending ending_of(const Outcome& outcome, bool is_stranded) {
-    if (is("two-clusters.seconds")) return Ending::two_clusters;
-    if (is("double-authority.seconds")) return Ending::two_singletons;
-    if (outcome.has_stopped) return Ending::all_stop;
-    if (is("blocked") || is("no-instance")) return Ending::undecided;
-    if (is_stranded) return Ending::cut_off;
-    if (2 * outcome.left < outcome.members && is("members.killed")) return Ending::few_left;
-    return outcome.left < outcome.members ? Ending::some_left : Ending::all_stay;
-  }
-
-  std::optional<double> value(const std::string& measure) {
-    const auto [known, is_new] = values_.try_emplace(measure);
-    if (is_new && prepared_.measure_by_name.contains(measure)) known->second = store_.measured(measure);
-    const auto found = std::ranges::lower_bound(known->second, run_, {}, &batch::StoredValue::run);
-    return found != known->second.end() && found->run == run_ ? found->value : std::nullopt;
-  }
-  bool is(const std::string& measure) { return value(measure).value_or(0) != 0; }
-  Duration time(const std::string& measure) {
-    return Duration{static_cast<std::int64_t>(value(measure).value_or(0))};
-  }
+  Duration time(std::string_view measure) { return Duration{runs_.value(run_, measure).value_or(0)}; }
 
   const Study& study_;
   const batch::Prepared& prepared_;
-  const batch::Store& store_;
-  std::map<std::string, std::vector<batch::StoredValue>> values_;
+  batch::StoredRuns runs_;
   std::uint64_t run_ = 0;
 };
 

@@ -6,6 +6,7 @@
 
 #include "sim/base/math.hpp"
 #include "sim/base/random.hpp"
+#include "sim/batch/shortlist.hpp"
 
 namespace netsplit::advice {
 namespace {
@@ -77,10 +78,11 @@ void find_pause_limits(std::vector<Outcome> pauses, Assessment& row) {
     row.pause_doubling.reset();
 }
 
-/// The step of the rule at which a row fails. Less is better.
-auto failed_step(const Assessment& row) {
-  return std::tuple(!row.is_available(), !row.is_safe(),
-                    row.unsafe ? row.unsafe->outcome.ending : Ending::all_stay, row.single_point.has_value());
+batch::Objections objections_to(const Assessment& row) {
+  const Ending worst = row.unsafe ? row.unsafe->outcome.ending : Ending::all_stay;
+  return {.is_unavailable = !row.is_available(),
+          .harm = {row.is_safe() ? 0 : 1, static_cast<std::size_t>(worst)},
+          .has_single_point = row.single_point.has_value()};
 }
 
 /// Returns the row that is nearest to the defaults, among those that no other row is clearly cheaper than.
@@ -175,8 +177,9 @@ Assessment assess(Candidate candidate, const std::vector<std::vector<Outcome>>& 
 }
 
 void apply_rule(Advice& advice) {
-  const auto furthest = failed_step(*std::ranges::min_element(advice.rows, {}, failed_step));
-  const auto among = rows_that(advice, [&](const Assessment& row) { return failed_step(row) == furthest; });
+  std::vector<std::size_t> all(advice.rows.size());
+  std::iota(all.begin(), all.end(), 0);
+  const auto among = batch::least_by(all, [&](std::size_t r) { return objections_to(advice.rows[r]); });
   std::vector<double> rates;
   rates.reserve(advice.study.faults.size());
   for (const Fault& fault : advice.study.faults) rates.push_back(fault.per_year);

@@ -405,6 +405,7 @@ std::string Wording::effort() const {
 }
 
 std::optional<UserText> answer_to_former_splits(const batch::Prepared& prepared) {
+  if (prepared.version != "0.1.0" || with_role(prepared.measures, MetricRole::decided) == nullptr) return {};
   // The last step of a fixed split has the name of its scenario.
   const auto is_fixed_split = [](const batch::ScenarioEntry& scenario) {
     const Json* const steps = scenario.tree.find("timeline");

@@ -11,7 +11,7 @@
 #include "sim/clusters/config/akka_keys.hpp"
 #include "sim/clusters/config/formats.hpp"
 #include "sim/clusters/config/hocon_parser.hpp"
-#include "sim/scenario/system_keys.hpp"
+#include "sim/clusters/config/system_keys.hpp"
 
 namespace netsplit::config {
 namespace {

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "sim/clusters/config/akka_keys.hpp"
-#include "sim/scenario/system_keys.hpp"
+#include "sim/clusters/config/system_keys.hpp"
 
 namespace netsplit::config {
 namespace {

@@ -36,6 +36,8 @@ struct ActorClient {
   static constexpr Text about{
       "sends messages to actors, at most once or at least once, and records the history",
       "envía mensajes a los actores, como mucho o al menos una vez, y registra el historial"};
+  static constexpr MainResult main_result{
+      .kind = MainResult::Kind::p99, .of = "response", .says = {"p99 of {}", "p99 de {}"}};
   static constexpr Guarantee guarantees[] = {
       {"at least once",
        {"With `at-least-once`, every message is eventually handled, possibly more than once. The actors "
@@ -93,7 +95,8 @@ struct ActorClient {
       {"response",
        Unit::duration,
        {"response time of successful messages", "tiempo de respuesta de los mensajes atendidos con éxito"},
-       "tiempo de respuesta"},
+       "tiempo de respuesta",
+       MetricRole::response_time},
       {"outcome",
        Unit::duration,
        {"time until the client sees a message succeed or fail, or abandons it",

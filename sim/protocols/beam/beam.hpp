@@ -24,6 +24,17 @@ struct Beam {
   static constexpr std::string_view synonyms = "Erlang, Elixir, OTP, global, net_kernel";
   static constexpr Text about{"an Erlang or Elixir node: connections, ticks, processes and global names",
                               "un nodo de Erlang o Elixir: conexiones, tics, procesos y nombres globales"};
+  static constexpr Property properties[] = {
+      {.name = "nodes-disconnected",
+       .claim = "some of all: not lost == {}",
+       .says = {"a node has lost a connection, and has not opened it again",
+                "un nodo ha perdido una conexión y no la ha vuelto a abrir"},
+       .spanish = "nodos desconectados",
+       .role = MetricRole::routine}};
+  static constexpr MainResult main_result{.kind = MainResult::Kind::time_in,
+                                          .of = "nodes-disconnected",
+                                          .says = {"disconnected for {}", "desconectados durante {}"},
+                                          .better = Better::neutral};
   static constexpr Guarantee guarantees[] = {
       {"order",
        {"Messages from one process to another arrive in order and at most once. The sender gets no error for a lost message.",

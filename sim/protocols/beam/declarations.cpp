@@ -13,7 +13,8 @@ void Beam::Config::fields(Fields<Config>& f) {
   f("net-ticktime", &Config::net_ticktime,
     {"silence after which a connection is lost", "silencio tras el que se da por perdida una conexión"})
       .synonyms("tick-time")
-      .at_least(std::chrono::milliseconds{1});
+      .at_least(std::chrono::milliseconds{1})
+      .compared("15s,60s,4min");
   f("net-tickintensity", &Config::net_tickintensity,
     {"number of ticks per `net-ticktime`", "número de tics por cada `net-ticktime`"})
       .at_least(4)

@@ -30,7 +30,8 @@ void Bulk::Config::fields(Fields<Config>& f) {
   f.word("arrivals", &Config::arrivals, kArrivals,
          {"when messages are sent: at random times or at regular intervals",
           "cuándo se envían los mensajes: en instantes aleatorios o a intervalos regulares"})
-      .restarts("next");
+      .restarts("next")
+      .compared();
   f("size", &Config::size, {"mean message size in bytes", "tamaño medio de un mensaje, en bytes"})
       .at_least(1)
       .at_most(kLargestParcel);

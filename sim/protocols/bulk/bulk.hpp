@@ -77,6 +77,11 @@ struct Bulk {
   static constexpr Text about{
       "sends messages of any size, on command and in the background",
       "envía mensajes de cualquier tamaño, al recibir una orden o como tráfico de fondo"};
+  static constexpr MainResult main_result{.kind = MainResult::Kind::p99,
+                                          .of = "delay",
+                                          .says = {"p99 delay of {}", "retardo p99 de {}"},
+                                          .better = Better::neutral,
+                                          .beside = "messages.dropped"};
   static constexpr Guarantee guarantees[] = {
       {"in order",
        {"Messages sent at the same instant leave in file order. A lane keeps that order, and so does a "

@@ -29,7 +29,8 @@ void Gossiper::Config::fields(Fields<Config>& f) {
           "todas sus noticias"});
   f.word("way", &Config::way, ways,
          {"the calling node sends news (push), fetches news (pull), or does both",
-          "el nodo que llama envía noticias (push), las pide (pull) o hace las dos cosas"});
+          "el nodo que llama envía noticias (push), las pide (pull) o hace las dos cosas"})
+      .compared();
   f("period", &Config::period, {"time between two rounds of a node", "tiempo entre dos rondas de un nodo"})
       .synonyms("interval, every")
       .at_least(std::chrono::microseconds{1});
@@ -82,6 +83,9 @@ void Gossiper::observe(Observed<Gossiper>& o) {
            {"news items that the node has", "noticias que tiene el nodo"});
   o.number("telling", [](const Gossiper& g) { return static_cast<std::int64_t>(g.news_.hot()); },
            {"news items that the node is still spreading", "noticias que el nodo aún difunde"});
+  o.number("news-digest", [](const Gossiper& g) { return static_cast<std::int64_t>(g.news_.digest() >> 1); },
+           {"a digest of its news; equal news give equal digests",
+            "un resumen (hash) de sus noticias; si las noticias coinciden, el resumen también"});
 }
 
 void Gossiper::on_start(Context<Gossiper>& ctx) {

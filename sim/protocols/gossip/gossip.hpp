@@ -19,6 +19,12 @@ struct Gossiper : Broadcasting {
   static constexpr std::string_view synonyms = "epidemic, rumor, rumour";
   static constexpr Text about{"spreads news like an epidemic, by rumors or by anti-entropy",
                               "propaga noticias como una epidemia, por rumores o por antientropía"};
+  static constexpr MainResult main_result{
+      .kind = MainResult::Kind::spread,
+      .of = "learns",
+      .says = {"all know after {}", "todos enterados tras {}"},
+      .otherwise = {"not all nodes know", "no se enteran todos los nodos"},
+      .field = "news-digest"};
   static constexpr Guarantee guarantees[] = {
       {"anti-entropy: everybody in the end",
        {"As long as some route connects the nodes, every node eventually gets all news. The rounds never stop.",

@@ -34,4 +34,11 @@ std::uint32_t NewsStore::hot() const {
   return hot;
 }
 
+std::uint64_t NewsStore::digest() const {
+  std::uint64_t sum = empty() ? 0 : combine(0, first_.number);
+  if (aside() != nullptr)
+    for (const News& news : aside()->more) sum += combine(0, news.number);
+  return sum;
+}
+
 }  // namespace netsplit::gossip

@@ -63,6 +63,8 @@ class NewsStore {
   bool any_hot() const { return first_.is_hot || (aside_.get() != nullptr && hot() != 0); }
   /// How many it still tells.
   std::uint32_t hot() const;
+  /// Does not depend on the order in which the news came.
+  std::uint64_t digest() const;
 
   /// All, by number.
   template <class F>

@@ -30,6 +30,8 @@ struct Load {
       "sends requests, at random times or from users who wait for each answer, and records the history",
       "envía peticiones, en instantes aleatorios o desde usuarios que esperan cada respuesta, y "
       "registra el historial"};
+  static constexpr MainResult main_result{
+      .kind = MainResult::Kind::p99, .of = "response", .says = {"p99 of {}", "p99 de {}"}};
   static constexpr Guarantee guarantees[] = {
       {"honest history",
        {"A request ends as ok if it was served, as fail if the answer was a refusal or an error, and as "
@@ -111,7 +113,8 @@ struct Load {
       {"response",
        Unit::duration,
        {"response time of successful requests", "tiempo de respuesta de las peticiones atendidas con éxito"},
-       "tiempo de respuesta"}};
+       "tiempo de respuesta",
+       MetricRole::response_time}};
 
   void on_start(Context<Load>& ctx);
   void on_configured(Context<Load>& ctx);

@@ -66,7 +66,8 @@ void LoadBalancer::Config::fields(Fields<Config>& f) {
       .synonyms("backends, servers, upstreams")
       .forwards_to(serving::Port::name);
   f("policy", &Config::policy, {"how a target is chosen", "cómo se elige un destino"})
-      .synonyms("algorithm, strategy");
+      .synonyms("algorithm, strategy")
+      .compared();
   f("health", &Config::health,
     {"how the balancer detects which targets are healthy",
      "cómo detecta el balanceador qué destinos están sanos"})

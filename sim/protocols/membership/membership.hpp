@@ -50,6 +50,8 @@ struct ClusterMembership : Membership, ClusterView {
   static constexpr Text about{
       "cluster membership as in Akka and Pekko: gossip, convergence, a leader chosen by address",
       "pertenencia a un clúster como en Akka y Pekko: rumores, convergencia, líder elegido por su dirección"};
+  static constexpr MainResult main_result{
+      .kind = MainResult::Kind::time_in, .of = "blocked", .says = {"blocked for {}", "bloqueado durante {}"}};
   static constexpr Guarantee guarantees[] = {
       {"one list",
        {"While all members can reach each other, they converge on the same member list.",
@@ -65,7 +67,9 @@ struct ClusterMembership : Membership, ClusterView {
        "none of all: serves",
        {"no node takes part in a cluster", "ningún nodo participa en un clúster"},
        Better::less,
-       "nadie en servicio"},
+       "nadie en servicio",
+       Harm::none,
+       MetricRole::stopped},
       {"one-cluster",
        "some of all: serves and not apart",
        {"some nodes are serving, and all of them list each other as members",
@@ -85,7 +89,10 @@ struct ClusterMembership : Membership, ClusterView {
        {"members that were running, and shut down because they had been downed",
         "miembros que estaban en marcha y se apagaron porque se les había dado de baja"},
        Better::less,
-       "miembros apagados"}};
+       "miembros apagados",
+       Harm::none,
+       "",
+       MetricRole::killed_members}};
 
   static constexpr Text model_limits[] = {
       {"the transport and its settings cannot change during a run, so the step has no effect on them",

@@ -135,7 +135,7 @@ void PrimaryBackup::advance(Ctx& ctx) {
   }
   log.commit(everywhere);
   log.compact(stable());
-  waiting_.answer(ctx, log);
+  waiting_.answer(ctx, log, durable.epoch.number);
 }
 
 void PrimaryBackup::join(Ctx& ctx, const Removed& removed) {

@@ -30,6 +30,9 @@ struct PrimaryBackup {
   static constexpr Text about{
       "replicated register: one primary, backups that take over when they suspect it",
       "registro replicado: un primario y réplicas de respaldo que lo relevan cuando sospechan de él"};
+  static constexpr MainResult main_result{.kind = MainResult::Kind::time_in,
+                                          .of = "no-primary",
+                                          .says = {"no primary for {}", "sin primario durante {}"}};
   static constexpr Guarantee guarantees[] = {
       {"one primary",
        {"At most one node is primary, as long as no live node is suspected. A split breaks this condition.",
@@ -49,12 +52,15 @@ struct PrimaryBackup {
        {"two nodes are primary at once", "dos nodos son primarios a la vez"},
        Better::less,
        "dos primarios",
-       Harm::violation},
+       Harm::violation,
+       MetricRole::two_holders},
       {"no-primary",
        "none of all: primary",
        {"no node is primary", "ningún nodo es primario"},
        Better::less,
-       "sin primario"}};
+       "sin primario",
+       Harm::none,
+       MetricRole::no_holder}};
 
   struct Config {
     Replication replication = Replication::sync;
@@ -107,6 +113,9 @@ struct PrimaryBackup {
   void on_message(Context<PrimaryBackup>& ctx, NodeId from, const EpochIs& answer);
   void on_message(Context<PrimaryBackup>& ctx, NodeId from, const Vacant& vacant);
 
+  std::optional<KeptWrites> kept_writes() const {
+    return leading_ ? std::optional(durable.log.writes()) : std::nullopt;
+  }
   static void observe(Observed<PrimaryBackup>& o);
   static void badge(const PrimaryBackup& self, Badge& b);
   static void views(Views<PrimaryBackup>& v);

@@ -31,13 +31,15 @@ class WaitingClients {
     waiting_.push_back({log.last(), client, get.operation, RegisterCall::get, get.key});
   }
 
-  /// Answers the operations that the committed part of the log covers.
+  /// Answers the operations that the committed part of the log covers. For `term`, see
+  /// Context::acknowledge().
   template <class Ctx>
-  void answer(Ctx& ctx, const ReplicatedLog& log) {
+  void answer(Ctx& ctx, const ReplicatedLog& log, std::optional<std::int64_t> term = {}) {
     const auto& values = log.registers().values;
     for (; !waiting_.empty() && waiting_.front().index <= log.committed(); waiting_.pop_front()) {
       const Waiting& first = waiting_.front();
       if (first.kind == RegisterCall::put) {
+        if (term) ctx.acknowledge(first.operation, *term);
         ctx.send(first.client, PutOk{first.operation});
         continue;
       }

@@ -48,6 +48,16 @@ std::vector<Entry> ReplicatedLog::after(Index index) const {
   return {tail_.begin() + static_cast<std::ptrdiff_t>(index.value - base_.value), tail_.end()};
 }
 
+KeptWrites ReplicatedLog::writes() const {
+  KeptWrites kept;
+  for (const Entry& entry : tail_) kept.listed.push_back(entry.operation);
+  for (const auto& [client, session] : at_base_.sessions) {
+    kept.unlisted_before[client] = session.oldest;
+    kept.listed.insert(kept.listed.end(), session.done.begin(), session.done.end());
+  }
+  return kept;
+}
+
 void ReplicatedLog::commit(Index index) {
   const Index end = std::min(index, last());
   while (committed_ < end) {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "sim/base/ids.hpp"
+#include "sim/node/traits.hpp"
 
 namespace netsplit::primary_backup {
 
@@ -90,6 +91,7 @@ class ReplicatedLog {
   bool holds(NodeId client, OperationId operation) const;
   /// The entries after `index`. Requires base() <= index.
   std::vector<Entry> after(Index index) const;
+  KeptWrites writes() const;
 
   void append(const Entry& entry) { tail_.push_back(entry); }
   /// Applies entries up to `index`, or to the last; never goes back.

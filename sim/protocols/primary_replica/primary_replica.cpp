@@ -119,6 +119,7 @@ void PrimaryReplica::acknowledge(Ctx& ctx, const Waiting& waiting) const {
     return replica.second.received >= waiting.index;
   });
   if (is_alone) ctx.add(0, 1);
+  ctx.acknowledge(waiting.operation, durable.epoch.number);
   if (waiting.by == kNobody) ctx.send(waiting.client, PutOk{waiting.operation});
   else ctx.send(waiting.by, Passed{waiting.client, waiting.operation, waiting.index});
 }

@@ -31,6 +31,9 @@ struct PrimaryReplica {
   static constexpr Text about{
       "database with a primary and replicas: synchronous or asynchronous log shipping",
       "base de datos con un primario y réplicas: el registro se envía de forma síncrona o asíncrona"};
+  static constexpr MainResult main_result{.kind = MainResult::Kind::time_in,
+                                          .of = "no-primary",
+                                          .says = {"no primary for {}", "sin primario durante {}"}};
   static constexpr Guarantee guarantees[] = {
       {"what is confirmed stays",
        {"A write that replicas have confirmed survives a crash of the primary, if one of those replicas "
@@ -51,12 +54,15 @@ struct PrimaryReplica {
        {"two nodes accept writes at once", "dos nodos aceptan escrituras a la vez"},
        Better::less,
        "dos primarios",
-       Harm::violation},
+       Harm::violation,
+       MetricRole::two_holders},
       {"no-primary",
        "none of all: primary",
        {"no node accepts writes", "ningún nodo acepta escrituras"},
        Better::less,
-       "sin primario"}};
+       "sin primario",
+       Harm::none,
+       MetricRole::no_holder}};
 
   struct Config {
     Replication replication;
@@ -172,6 +178,9 @@ struct PrimaryReplica {
 
   static std::vector<UserText> advise(const Config& config, const Surroundings& around);
   static std::vector<UserText> refuse(const Config& config, const Surroundings& around);
+  std::optional<KeptWrites> kept_writes() const {
+    return takes_writes() ? std::optional(durable.log.writes()) : std::nullopt;
+  }
   static void observe(Observed<PrimaryReplica>& o);
   static void badge(const PrimaryReplica& self, Badge& b);
   static void views(Views<PrimaryReplica>& v);

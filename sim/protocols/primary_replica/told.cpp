@@ -33,7 +33,8 @@ void PrimaryReplica::Config::fields(Fields<Config>& f) {
   static constexpr std::string_view kReads[] = {"any", "own-writes", "primary"};
   f("replication", &Config::replication,
     {"when a write is acknowledged to the client", "cuándo se confirma una escritura al cliente"})
-      .synonyms("mode");
+      .synonyms("mode")
+      .compared();
   f("flush-delay", &Config::flush_delay,
     {"maximum delay from the acknowledgement of a write until it is on the primary's disk; 0s: it is "
      "on disk first",

@@ -32,7 +32,9 @@ const Property Raft::properties[] = {
      "none of all: leader",
      {"no server is leader", "ningún servidor es líder"},
      Better::less,
-     "sin líder"},
+     "sin líder",
+     Harm::none,
+     MetricRole::no_holder},
     {"stale-leader",
      "at least 2 of all: leader",
      {"a former leader has not yet heard of its successor", "un antiguo líder aún no sabe que tiene sucesor"},
@@ -136,7 +138,8 @@ void Raft::Config::fields(Fields<Config>& f) {
       .at_most(kLongest);
   f("pre-vote", &Config::has_pre_vote,
     {"a server raises its term only if a majority would vote for it",
-     "un servidor solo aumenta su mandato si una mayoría lo votaría"});
+     "un servidor solo aumenta su mandato si una mayoría lo votaría"})
+      .compared();
   f("check-quorum", &Config::checks_quorum,
     {"a leader without a majority steps down, and a server that hears a leader ignores candidates",
      "un líder sin mayoría deja de serlo, y un servidor que oye a un líder ignora a los candidatos"});

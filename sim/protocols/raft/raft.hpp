@@ -28,6 +28,9 @@ struct Raft final : consensus::Service {
       "etcd, consensus, leader election, Consul, KRaft, consenso, elección de líder";
   static constexpr Text about{"a replicated log with a leader that a majority elects, as in etcd",
                               "un registro replicado con un líder elegido por mayoría, como en etcd"};
+  static constexpr MainResult main_result{.kind = MainResult::Kind::time_in,
+                                          .of = "no-leader",
+                                          .says = {"no leader for {}", "sin líder durante {}"}};
   static constexpr Guarantee guarantees[] = {
       {"progress",
        {"Writes are committed while a majority of the voters runs and is connected.",

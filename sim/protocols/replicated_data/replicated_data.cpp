@@ -79,7 +79,8 @@ void ReplicatedData::Config::fields(Fields<Config>& f) {
   using std::chrono::milliseconds;
   f("write-level", &Config::write_level,
     {"how many replicas must have a change before it is confirmed",
-     "cuántas réplicas deben tener un cambio para confirmarlo"});
+     "cuántas réplicas deben tener un cambio para confirmarlo"})
+      .compared();
   f("read-level", &Config::read_level,
     {"how many replicas a read merges", "cuántas réplicas fusiona una lectura"});
   f("timeout", &Config::timeout,
@@ -178,6 +179,13 @@ void ReplicatedData::observe(Observed<ReplicatedData>& o) {
   o.number("coordinates",
            [](const ReplicatedData& d) { return static_cast<std::int64_t>(d.operations_.size()); },
            {"operations that wait for replicas", "operaciones que esperan a réplicas"});
+  o.number("replica-digest",
+           [](const ReplicatedData& d) {
+             const bool has_replica = !d.replicators_.empty() && d.replicators_.front().is_on(d.self_.node);
+             return has_replica ? static_cast<std::int64_t>(d.digest_ >> 1) : -1;
+           },
+           {"the digest, or -1 on a node outside `role`",
+            "el resumen, o -1 en un nodo que no pertenece a `role`"});
 }
 
 void ReplicatedData::views(Views<ReplicatedData>& v) {

@@ -26,6 +26,18 @@ struct ReplicatedData : DistributedData {
   static constexpr Text about{
       "replicated data types of Akka and Pekko: every member stores all values and merges their copies",
       "tipos de datos replicados de Akka y Pekko: cada miembro guarda todos los valores y fusiona sus copias"};
+  static constexpr Property properties[] = {
+      {.name = "replicas-differ",
+       .claim = "distinct(replica-digest of all) > 2 or "
+                "(distinct(replica-digest of all) == 2 and none of all: replica-digest < 0)",
+       .says = {"two running replicas have different values",
+                "dos réplicas en marcha tienen valores distintos"},
+       .spanish = "réplicas distintas",
+       .role = MetricRole::routine}};
+  static constexpr MainResult main_result{.kind = MainResult::Kind::time_in,
+                                          .of = "replicas-differ",
+                                          .says = {"replicas differ for {}", "réplicas distintas durante {}"},
+                                          .beside = "quorums.missed"};
   static constexpr Guarantee guarantees[] = {
       {"one value in the end",
        {"Once changes stop and all members reach each other, directly or through other members, all hold "

@@ -14,7 +14,8 @@ void Register::Config::fields(Fields<Config>& f) {
          {"when a write is acknowledged: once all reachable members have it, once a majority of all "
           "members has it, or immediately",
           "cuándo se confirma una escritura: cuando la tienen todos los miembros alcanzables, cuando la "
-          "tiene la mayoría del total, o de inmediato"});
+          "tiene la mayoría del total, o de inmediato"})
+      .compared();
   f("announce-every", &Config::announce_every,
     {"how often the primary announces its role to the members",
      "cada cuánto anuncia el primario su papel a los miembros"})
@@ -261,7 +262,9 @@ Index Register::enough(Ctx& ctx) {
 
 void Register::advance(Ctx& ctx) {
   log_.commit(enough(ctx));
-  waiting_.answer(ctx, log_);
+  // A restarted cluster counts its epochs from 1 again.
+  waiting_.answer(ctx, log_,
+                  static_cast<std::int64_t>(combine(static_cast<std::uint64_t>(ctx.uid()), epoch_.number)));
 }
 
 // Lost writes.

@@ -103,6 +103,9 @@ struct Register {
   static constexpr std::string_view name = "register";
   static constexpr Text about{"replicated register above a membership: the oldest member is the primary",
                               "registro replicado sobre un clúster: el miembro más antiguo es el primario"};
+  static constexpr MainResult main_result{.kind = MainResult::Kind::time_in,
+                                          .of = "no-primary",
+                                          .says = {"no primary for {}", "sin primario durante {}"}};
   static constexpr Guarantee guarantees[] = {
       {"no loss",
        {"A write that all reachable members have survives any crash, except the loss of their whole side.",
@@ -123,12 +126,15 @@ struct Register {
        {"two nodes are primary at once", "dos nodos son primarios a la vez"},
        Better::less,
        "dos primarios",
-       Harm::violation},
+       Harm::violation,
+       MetricRole::two_holders},
       {"no-primary",
        "none of all: primary",
        {"no node is primary", "ningún nodo es primario"},
        Better::less,
-       "sin primario"}};
+       "sin primario",
+       Harm::none,
+       MetricRole::no_holder}};
 
   struct Config {
     Acknowledge acknowledge = Acknowledge::reached;
@@ -173,6 +179,9 @@ struct Register {
   void on_message(Context<Register>& ctx, NodeId from, const Inquire& inquiry);
   void on_message(Context<Register>& ctx, NodeId from, const Copy& copy);
 
+  std::optional<KeptWrites> kept_writes() const {
+    return leading_ ? std::optional(log_.writes()) : std::nullopt;
+  }
   static void observe(Observed<Register>& o);
   static void badge(const Register& self, Badge& b);
   static void views(Views<Register>& v);

@@ -36,6 +36,9 @@ struct Sharding : Entities {
   static constexpr Text about{
       "cluster sharding of Akka and Pekko: each entity lives on one member, and any member finds it",
       "sharding de clúster de Akka y Pekko: cada entidad vive en un miembro, y cualquiera la encuentra"};
+  static constexpr MainResult main_result{.kind = MainResult::Kind::time_in,
+                                          .of = "no-coordinator",
+                                          .says = {"no coordinator for {}", "sin coordinador durante {}"}};
   static constexpr Guarantee guarantees[] = {
       {"one place",
        {"Within one cluster an entity lives on one node at a time, if all nodes have the same "

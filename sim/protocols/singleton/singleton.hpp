@@ -68,6 +68,9 @@ struct Singleton : Single, OrderlyStop {
   static constexpr std::string_view synonyms = "cluster singleton, instancia única";
   static constexpr Text about{"cluster singleton of Akka and Pekko: one instance, on the oldest member",
                               "instancia única de Akka y Pekko: una sola, en el miembro más antiguo"};
+  static constexpr MainResult main_result{.kind = MainResult::Kind::time_in,
+                                          .of = "no-instance",
+                                          .says = {"no instance for {}", "sin instancia durante {}"}};
   static constexpr Guarantee guarantees[] = {
       {"one instance",
        {"Within one cluster at most one instance runs. The next oldest member starts it after a "
@@ -81,12 +84,15 @@ struct Singleton : Single, OrderlyStop {
        {"the singleton runs on two nodes", "la instancia única se ejecuta en dos nodos"},
        Better::less,
        "dos instancias",
-       Harm::violation},
+       Harm::violation,
+       MetricRole::two_holders},
       {"no-instance",
        "none of all: instance",
        {"the singleton runs nowhere", "la instancia única no se ejecuta en ningún nodo"},
        Better::less,
-       "sin instancia"}};
+       "sin instancia",
+       Harm::none,
+       MetricRole::no_holder}};
 
   /// Named as under pekko.cluster.singleton; reference.conf has the same defaults. `stopping` is the
   /// instance's own.

@@ -144,7 +144,8 @@ void SplitBrain::Config::fields(Fields<Config>& f) {
   using std::chrono::milliseconds;
   f("strategy", &Config::strategy,
     {"how the surviving side is chosen", "cómo se elige el lado que sobrevive"})
-      .synonyms("downing, active-strategy");
+      .synonyms("downing, active-strategy")
+      .compared();
   f("stable-after", &Config::stable_after,
     {"time without changes that is required before a decision",
      "tiempo sin cambios necesario antes de decidir"});

@@ -126,6 +126,13 @@ struct SplitBrain : Downing {
             "ningún nodo ejecuta lease, así que nadie puede conseguir la concesión: en un corte se apagan todos los lados"},
        .remedy = {"add a node whose stack has lease, or choose another strategy",
                   "añada un nodo con lease en su pila, o elija otra estrategia"}},
+      {.protocol = "membership",
+       .kind = Need::Kind::everywhere,
+       .says = {"the members of {0} have no split-brain, and those of {1} have one",
+                "los miembros de {0} no tienen split-brain, y los de {1} sí"},
+       .remedy =
+           {"put one above their membership too: when they are cut off they decide nothing, and stay up",
+            "ponga también uno sobre su membership: si quedan aislados, no deciden nada y siguen activos"}},
       {.protocol = "split-brain",
        .kind = Need::Kind::same,
        .parameter = "strategy",
@@ -150,7 +157,9 @@ struct SplitBrain : Downing {
        "some of all: has-decided",
        {"a node has decided which nodes to down", "un nodo ha decidido qué nodos dar de baja"},
        Better::more,
-       "decidido"}};
+       "decidido",
+       Harm::none,
+       MetricRole::decided}};
 
   using Strategy = AnyStrategy;
   using WhenUnstable = std::variant<UnstableOn, UnstableOff, UnstableAfter>;

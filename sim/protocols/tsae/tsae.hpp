@@ -20,6 +20,10 @@ struct Tsae : Broadcasting {
   static constexpr Text about{
       "timestamped anti-entropy: sites compare their logs in pairs",
       "antientropía con marcas de tiempo: los sitios comparan sus registros de dos en dos"};
+  static constexpr MainResult main_result{.kind = MainResult::Kind::p99,
+                                          .of = "delay",
+                                          .says = {"p99 delay of {}", "retardo p99 de {}"},
+                                          .better = Better::neutral};
   static constexpr Guarantee guarantees[] = {
       {"everybody in the end",
        {"Every entry reaches every site once and in its author's order, as long as successful sessions "

@@ -50,6 +50,8 @@ struct Visitors {
   static constexpr Text about{
       "people who log in to a site, look at pages, and log in again when they must",
       "gente que inicia sesión en un sitio, mira páginas y vuelve a iniciarla cuando se lo piden"};
+  static constexpr MainResult main_result{
+      .kind = MainResult::Kind::p99, .of = "response", .says = {"p99 of {}", "p99 de {}"}};
   static constexpr Guarantee guarantees[] = {
       {"honest history",
        {"A visit ends as ok if its page arrived, as fail if the site refused it or required a log-in, "
@@ -80,7 +82,8 @@ struct Visitors {
   static constexpr Measure measures[] = {{"response",
                                           Unit::duration,
                                           {"time until a page arrives", "tiempo hasta que llega una página"},
-                                          "tiempo hasta la página"}};
+                                          "tiempo hasta la página",
+                                          MetricRole::response_time}};
   static constexpr Total totals[] = {
       {"log-ins.lost",
        Unit::none,

@@ -73,6 +73,15 @@ std::optional<MeasureSource> event_source(std::string_view name, const Blueprint
   return {};
 }
 
+MarkTally tally_of(const std::vector<MarkRef>& marks, const Simulation& simulation) {
+  MarkTally all;
+  for (const MarkRef mark : marks)
+    if (const auto found = simulation.tallies().find(mark); found != simulation.tallies().end())
+      all = {all.count + found->second.count, std::min(all.first, found->second.first),
+             std::max(all.last, found->second.last)};
+  return all;
+}
+
 std::optional<std::int64_t> measure_event(const MeasureSource& source, const Simulation& simulation) {
   using Kind = MeasureSource::Kind;
   if (is_of_step(source.kind)) {
@@ -80,11 +89,7 @@ std::optional<std::int64_t> measure_event(const MeasureSource& source, const Sim
     const SimTime time = source.kind == Kind::began ? receipt.first_begin : receipt.last_end;
     return time == kForever ? std::nullopt : std::optional((time - kStart).count());
   }
-  MarkTally all;
-  for (const MarkRef mark : source.marks)
-    if (const auto found = simulation.tallies().find(mark); found != simulation.tallies().end())
-      all = {all.count + found->second.count, std::min(all.first, found->second.first),
-             std::max(all.last, found->second.last)};
+  const MarkTally all = tally_of(source.marks, simulation);
   if (source.kind == Kind::marks) return all.count;
   if (all.count == 0) return {};
   return ((source.kind == Kind::first_mark ? all.first : all.last) - kStart).count();

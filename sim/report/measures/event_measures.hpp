@@ -16,4 +16,7 @@ std::optional<MeasureSource> event_source(std::string_view name, const Blueprint
 /// Returns nothing for the time of an event that never happened. Requires a source from event_source().
 std::optional<std::int64_t> measure_event(const MeasureSource& source, const Simulation& simulation);
 
+/// Counts these marks as one.
+MarkTally tally_of(const std::vector<MarkRef>& marks, const Simulation& simulation);
+
 }  // namespace netsplit::batch

@@ -4,17 +4,11 @@
 #include <string>
 
 #include "sim/base/say.hpp"
-#include "sim/run/setup/field_text.hpp"
+#include "sim/report/ending_text.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/words/words.hpp"
 
 namespace netsplit::batch {
 namespace {
-
-constexpr Text kHarmLasted{"{0} for {1}", "{0} durante {1}"};
-constexpr Text kWritesLost{"{} confirmed {0:write|writes} lost",
-                           "{} {0:escritura confirmada perdida|escrituras confirmadas perdidas}"};
-constexpr Text kHarmMeasured{"{0}: {1}", "{0}: {1}"};
 
 /// The last mark of the event, or else of the instant, in which a harmful state began; kNoMark if there is
 /// none.
@@ -42,24 +36,18 @@ Failing failing_of(const MeasureEntry& entry, bool is_timed) {
 }
 
 std::vector<RunReport::Harm> harm_in(const Simulation& simulation, const Story& story) {
-  const Blueprint& blueprint = simulation.blueprint();
-  const Vocabulary& vocabulary = *simulation.judge().plan().vocabulary;
+  return harm_in(ending_of(simulation), simulation.blueprint(), story);
+}
+
+std::vector<RunReport::Harm> harm_in(const RunEnding& ending, const Blueprint& blueprint,
+                                     const Story& story) {
+  const Vocabulary& vocabulary = *blueprint.expectations->vocabulary;
   std::vector<RunReport::Harm> found;
-  for (const MeasureSource& source : measure_sources(blueprint, {})) {
-    const MeasureEntry& entry = source.entry;
-    const bool is_lost = entry.name == kLostWrites;
-    const auto value =
-        harm_of(entry) == Harm::lost_data || is_harm(entry) ? measure(source, simulation) : std::nullopt;
-    if (!value || *value <= 0) continue;
-    const Value read{entry.type, entry.unit, *value, {}, {}};
-    const UserText shown{words_of(read, blueprint, Language::english),
-                         words_of(read, blueprint, Language::spanish)};
-    RunReport::Harm harm{
-        is_lost ? say(kWritesLost, shown) : say(kHarmMeasured, heading_of(entry), shown), {}, kForever};
-    if (stem_of_seconds(entry.name)) {
-      const UserText state = plain_name(entry);
-      harm.words = say(kHarmLasted, state, shown);
-      const std::size_t property = vocabulary.metrics()[source.of].of;
+  for (const RunEnding::Amount& amount : ending.harms) {
+    const MeasureEntry& entry = ending.entry(amount);
+    RunReport::Harm harm{amount_text(ending, amount, blueprint), {}, kForever};
+    if (entry.meaning.kind == MeasureKind::state_time) {
+      const std::size_t property = vocabulary.metrics()[vocabulary.metric(entry.name)].of;
       if (property < story.lanes().properties())
         for (const LaneLog::Change& change : story.lanes().property(property))
           if (change.to == LaneState::on && change.at < harm.first) {
@@ -69,7 +57,7 @@ std::vector<RunReport::Harm> harm_in(const Simulation& simulation, const Story& 
       harm.says = say(vocabulary.properties()[property].says);
     }
     harm.measure = entry.name;
-    harm.value = *value;
+    harm.value = amount.value;
     if (const std::uint32_t mark = mark_of_harm(harm, story); mark != SentMessage::kNoMark)
       harm.subject = MarkLine{{mark}};
     found.push_back(std::move(harm));

@@ -9,6 +9,7 @@
 #include "sim/base/shown_name.hpp"
 #include "sim/check/vocabulary.hpp"
 #include "sim/report/measures/event_measures.hpp"
+#include "sim/report/measures/main_result.hpp"
 
 namespace netsplit::batch {
 namespace {
@@ -52,6 +53,34 @@ Better direction(const MetricInfo& metric, const Expectations& plan) {
       return says == Better::neutral ? metric.better : says;
     }
     default: return metric.better;
+  }
+}
+
+MeasureMeaning meaning_of(const MetricInfo& metric, const Vocabulary& vocabulary) {
+  using Kind = MetricInfo::Kind;
+  const auto of_state = [&](MeasureKind kind) {
+    return MeasureMeaning{kind, vocabulary.properties()[metric.of].name, "", metric.role};
+  };
+  const auto of_history = [&](MeasureKind kind) {
+    const HistoryInfo& history = vocabulary.histories()[metric.of];
+    return MeasureMeaning{
+        kind, history.kind,
+        metric.operation == MetricInfo::kEveryOperation ? "" : history.operations[metric.operation],
+        history.declared.role};
+  };
+  switch (metric.kind) {
+    case Kind::property: return of_state(MeasureKind::state);
+    case Kind::property_seconds: return of_state(MeasureKind::state_time);
+    case Kind::property_after: return of_state(MeasureKind::time_until);
+    case Kind::invoked: return of_history(MeasureKind::invoked);
+    case Kind::ok: return of_history(MeasureKind::ok);
+    case Kind::failed: return of_history(MeasureKind::failed);
+    case Kind::unknown: return of_history(MeasureKind::unknown);
+    case Kind::not_ok: return of_history(MeasureKind::not_ok);
+    case Kind::latency: return of_history(MeasureKind::latency);
+    default:
+      return {.kind = metric.is_distribution() ? MeasureKind::statistic : MeasureKind::amount,
+              .role = metric.role};
   }
 }
 
@@ -100,6 +129,22 @@ MeasureSource source_of_up(std::string_view whose, std::string_view spanish, std
   return source;
 }
 
+void add_nodes_up(const Scenario& scenario, std::vector<MeasureSource>& sources) {
+  for (const std::string& role : roles_over_groups(scenario)) {
+    sources.push_back(source_of_up(fmt::format("role {}", role), fmt::format("rol {}", role),
+                                   groups_with(role, scenario), kUpWithRole));
+    sources.back().entry.meaning = {MeasureKind::up_with_role, role};
+  }
+  for (std::size_t g = 0; g < scenario.groups.size(); ++g) {
+    const Group& group = scenario.groups[g];
+    const bool has_members = std::ranges::any_of(
+        group.stack, [](const StackEntry& layer) { return !layer.protocol->formed.field.empty(); });
+    sources.push_back(source_of_up(group.name, group.name, {g}, kUpInTheEnd));
+    sources.back().entry.meaning = {MeasureKind::up_in_group, group.name, "",
+                                    has_members ? MetricRole::members : MetricRole::none};
+  }
+}
+
 /// The values of a distribution that has some: what protocols measured, or what operations tell.
 Distribution counts_of(const MeasureSource& source, const Simulation& simulation) {
   const Measured& measured = simulation.judge().measured();
@@ -114,9 +159,24 @@ Distribution counts_of(const MeasureSource& source, const Simulation& simulation
 
 }  // namespace
 
+const MeasureEntry* with_role(std::span<const MeasureEntry> measures, MetricRole role) {
+  for (const MeasureEntry& entry : measures)
+    if (entry.meaning.role == role) return &entry;
+  return nullptr;
+}
+
+const MeasureEntry* sibling_of(std::span<const MeasureEntry> measures, const MeasureMeaning& meaning,
+                               MeasureKind kind) {
+  for (const MeasureEntry& entry : measures)
+    if (entry.meaning.kind == kind && entry.meaning.subject == meaning.subject &&
+        entry.meaning.operation == meaning.operation)
+      return &entry;
+  return nullptr;
+}
+
 UserText heading_of(const MeasureEntry& entry) {
   if (entry.name == kFalseSuspicions) return {"false suspicions", entry.spanish};
-  std::string name = entry.name == kLostWrites ? "confirmed writes lost" : entry.name;
+  std::string name = entry.meaning.role == MetricRole::lost_writes ? "confirmed writes lost" : entry.name;
   const auto open = name.find('(');
   if (open != std::string::npos && name.back() == ')')
     name = name.substr(open + 1, name.size() - open - 2) + " " + name.substr(0, open);
@@ -158,7 +218,7 @@ Harm harm_of(const MeasureEntry& entry) {
 }
 
 bool is_doubling(const MeasureEntry& entry) {
-  return harm_of(entry) == Harm::violation && stem_of_seconds(entry.name);
+  return harm_of(entry) == Harm::violation && entry.meaning.kind == MeasureKind::state_time;
 }
 
 std::int64_t parts_of(const MeasureEntry& entry) {
@@ -177,8 +237,10 @@ std::vector<MeasureSource> measure_sources(const Blueprint& blueprint, std::span
     const bool asked_for = is_asked_for(metric.name, plan, wanted);
     // Older results files lack these metrics, and their batches must still continue.
     const bool is_recent = metric.name == "cost.hourly" || metric.kind == MetricInfo::Kind::not_ok;
-    if ((metric.at_end_only() || is_recent) && !asked_for) continue;
+    const bool is_slow = metric.at_end_only() && metric.role == MetricRole::none;
+    if ((is_slow || is_recent) && !asked_for) continue;
     const Better better = direction(metric, plan);
+    const MeasureMeaning meaning = meaning_of(metric, *plan.vocabulary);
     if (!metric.is_distribution()) {
       const bool always_known =
           metric.kind != MetricInfo::Kind::property && metric.kind != MetricInfo::Kind::property_after &&
@@ -188,10 +250,11 @@ std::vector<MeasureSource> measure_sources(const Blueprint& blueprint, std::span
                          {},
                          Statistic::mean,
                          {metric.name, metric.type, metric.unit, always_known, better, owned(metric.help),
-                          metric.spanish, metric.harm}});
+                          metric.spanish, metric.harm, meaning}});
       continue;
     }
-    const bool is_of_network = begins_with(metric.name, "network.") || begins_with(metric.name, "cpu.");
+    const bool is_of_network = metric.kind == MetricInfo::Kind::measure &&
+                               metric.of <= static_cast<std::size_t>(NetworkMeasure::cpu_wait);
     for (const auto& [statistic, name, spanish] : kStatistics) {
       if (is_of_network && !asked_for && statistic != Statistic::mean) continue;
       sources.push_back(
@@ -201,15 +264,12 @@ std::vector<MeasureSource> measure_sources(const Blueprint& blueprint, std::span
            statistic,
            {fmt::format("{}({})", name, metric.name), metric.type, metric.unit, false, better,
             owned(metric.help),
-            metric.spanish.empty() ? std::string() : fmt::format("{}, {}", metric.spanish, spanish)}});
+            metric.spanish.empty() ? std::string() : fmt::format("{}, {}", metric.spanish, spanish),
+            Harm::by_name, meaning}});
     }
   }
-  const Scenario& scenario = blueprint.scenario;
-  for (const std::string& role : roles_over_groups(scenario))
-    sources.push_back(source_of_up(fmt::format("role {}", role), fmt::format("rol {}", role),
-                                   groups_with(role, scenario), kUpWithRole));
-  for (std::size_t g = 0; g < scenario.groups.size(); ++g)
-    sources.push_back(source_of_up(scenario.groups[g].name, scenario.groups[g].name, {g}, kUpInTheEnd));
+  add_nodes_up(blueprint.scenario, sources);
+  mark_main_result(*plan.vocabulary, sources);
   for (const std::string& name : wanted) {
     const auto is_it = [&](const MeasureSource& source) { return source.entry.name == name; };
     if (auto source = event_source(name, blueprint); source && std::ranges::none_of(sources, is_it))
@@ -249,6 +309,7 @@ std::optional<std::int64_t> measure(const MeasureSource& source, const Simulatio
       const double mean = counts_of(source, simulation).exact_mean();
       return std::llround(mean * static_cast<double>(parts));
     }
+    case MeasureSource::Kind::spread: return measure_spread(source, simulation);
     case MeasureSource::Kind::up: break;
     case MeasureSource::Kind::false_suspicions:
       return static_cast<std::int64_t>(simulation.counters().false_suspicions);

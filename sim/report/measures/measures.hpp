@@ -17,10 +17,45 @@
 
 namespace netsplit::batch {
 
-/// The register's count of lost writes. Sentences have words of their own for it.
+/// The register's count of lost writes. To recognise it, ask for its role.
 inline constexpr std::string_view kLostWrites = "writes.acknowledged-lost";
 
 inline constexpr std::string_view kFalseSuspicions = "suspicions.false";
+
+enum class MeasureKind : std::uint8_t {
+  amount,
+  state,       ///< whether a property holds at the end
+  state_time,  ///< how long it held
+  time_until,  ///< has no value if the moment never came
+  invoked,
+  ok,
+  failed,
+  unknown,
+  not_ok,
+  latency,    ///< a statistic of successful operations
+  statistic,  ///< any other statistic
+  up_in_group,
+  up_with_role,
+};
+
+/// What the declarations say about a measure. Results files store it.
+struct MeasureMeaning {
+  MeasureKind kind = MeasureKind::amount;
+  /// The name of its property, history, group or role of nodes. Otherwise empty.
+  std::string subject{};
+  /// Empty unless it covers only one operation of its history.
+  std::string operation{};
+  MetricRole role = MetricRole::none;
+  /// For a main result: its direction, in case the measure has none.
+  std::optional<Better> main{};
+
+  bool is(MeasureKind wanted) const { return kind == wanted && operation.empty(); }
+  bool counts_nodes() const { return kind == MeasureKind::up_in_group || kind == MeasureKind::up_with_role; }
+  bool counts_lost_writes() const {
+    return role == MetricRole::lost_writes || role == MetricRole::missing_writes;
+  }
+  bool is_outage() const { return role == MetricRole::outage || role == MetricRole::write_outage; }
+};
 
 struct MeasureEntry {
   /// As a claim names it: "writes.acknowledged-lost", "p99(register.latency)"; or "up(GROUP)",
@@ -36,7 +71,14 @@ struct MeasureEntry {
   std::string spanish{};
   /// As declared. harm_of() also applies the rules for names.
   Harm harm = Harm::by_name;
+  MeasureMeaning meaning{};
 };
+
+/// Null if none of the measures has that role.
+const MeasureEntry* with_role(std::span<const MeasureEntry> measures, MetricRole role);
+/// The measure of another kind that has the same subject and operation. May be null.
+const MeasureEntry* sibling_of(std::span<const MeasureEntry> measures, const MeasureMeaning& meaning,
+                               MeasureKind kind);
 
 /// How many make one of it, of those in which a row has its value: the mean of counts has a fraction.
 std::int64_t parts_of(const MeasureEntry& entry);
@@ -73,7 +115,8 @@ struct MeasureSource {
     first_mark,
     last_mark,
     began,
-    ended
+    ended,
+    spread
   };
   Kind kind = Kind::metric;
   /// Position of the metric in the vocabulary, or of the step in the timeline.
@@ -83,6 +126,8 @@ struct MeasureSource {
   Statistic statistic = Statistic::mean;
   MeasureEntry entry;
   std::vector<MarkRef> marks{};
+  /// With `spread`: MainResult::field at the nodes of each group.
+  std::vector<std::pair<NodeRange, FieldRef>> fields{};
 };
 
 /// Counts the suspicions of living nodes. A batch stores it if its failure detectors differ, or on request.

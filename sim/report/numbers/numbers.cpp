@@ -293,10 +293,9 @@ class Collector {
       return;
     if (statistic->statistic != Statistic::p99 && statistic->statistic != Statistic::p50) return;
     const MetricInfo& metric = plan.vocabulary->metrics()[statistic->metric];
-    const bool is_response =
-        metric.kind == MetricInfo::Kind::latency
-            ? metric.operation == MetricInfo::kEveryOperation
-            : metric.kind == MetricInfo::Kind::measure && metric.name.ends_with(".response");
+    const bool is_response = metric.kind == MetricInfo::Kind::latency
+                                 ? metric.operation == MetricInfo::kEveryOperation
+                                 : metric.role == MetricRole::response_time;
     if (is_response && plan.vocabulary->is_measured_at(metric, {requests_.front()->client}))
       out_.limits.push_back({expectation + 1, Duration{limit->value.number}});
   }

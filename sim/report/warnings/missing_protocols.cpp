@@ -19,19 +19,6 @@ constexpr Text kOfLayer{"{0} of {1}: {2}", "{0} de {1}: {2}"};
 constexpr Text kOfAnyLayer{"{0}: {1}", "{0}: {1}"};
 constexpr Text kDiffer{"{0} of {1} has the {2} {3}, and {4} of {5} has {6}",
                        "{0} de {1} tiene {2} {3}, y {4} de {5} tiene {6}"};
-constexpr Text kNoResolver{"the members of {0} have no split-brain, and those of {1} have one",
-                           "los miembros de {0} no tienen split-brain, y los de {1} sí"};
-constexpr Text kNoResolverHint{
-    "put one above their membership too: when they are cut off they decide nothing, and stay up",
-    "ponga también uno sobre su membership: si quedan aislados, no deciden nada y siguen activos"};
-
-/// Calls f(group, entry) for each layer of that protocol.
-template <class F>
-void for_each_layer(const Scenario& scenario, std::string_view protocol, F&& f) {
-  for (const Group& group : scenario.groups)
-    for (const StackEntry& entry : group.stack)
-      if (entry.protocol->name == protocol) f(group, entry);
-}
 
 Problem warning_at(const Blueprint& blueprint, const StackEntry& entry, UserText what, UserText remedy) {
   return {.file = blueprint.scenario.file,
@@ -67,6 +54,11 @@ std::optional<std::pair<Value, Layers::value_type>> wanted_value(const Blueprint
 /// Warns about each of these layers that does not get what its protocol needs.
 void check_need(const Blueprint& blueprint, const Need& need, const Layers& layers, const Layers& others,
                 Problems& problems) {
+  if (need.kind == Need::Kind::everywhere)
+    for (const auto& [group, entry] : others)
+      if (layer_of(*group, layers.front().second->protocol->name) == nullptr)
+        problems.add(warning_at(blueprint, *entry, say(need.says, group->name, layers.front().first->name),
+                                say(need.remedy)));
   if (need.kind != Need::Kind::as_many && need.kind != Need::Kind::same) return;
   const auto wanted = wanted_value(blueprint, need, others);
   if (!wanted) return;
@@ -85,19 +77,6 @@ void check_need(const Blueprint& blueprint, const Need& need, const Layers& laye
                      say(need.remedy)));
     }
   }
-}
-
-void look_for_resolvers(const Blueprint& blueprint, Problems& problems) {
-  const auto& groups = blueprint.scenario.groups;
-  const auto resolved = std::find_if(groups.begin(), groups.end(), [](const Group& group) {
-    return layer_of(group, "split-brain") != nullptr;
-  });
-  if (resolved == groups.end()) return;
-  for_each_layer(blueprint.scenario, "membership", [&](const Group& group, const StackEntry& entry) {
-    if (layer_of(group, "split-brain") == nullptr)
-      problems.add(
-          warning_at(blueprint, entry, say(kNoResolver, group.name, resolved->name), say(kNoResolverHint)));
-  });
 }
 
 }  // namespace
@@ -130,7 +109,6 @@ void advise_counterparts(const Blueprint& blueprint, Problems& problems) {
       const auto others = by_protocol.find(need.protocol);
       check_need(blueprint, need, layers, others == by_protocol.end() ? Layers{} : others->second, problems);
     }
-  look_for_resolvers(blueprint, problems);
 }
 
 }  // namespace netsplit

@@ -1,4 +1,4 @@
-#include "sim/scenario/system_keys.hpp"
+#include "sim/clusters/config/system_keys.hpp"
 
 namespace netsplit {
 namespace {

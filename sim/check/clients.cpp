@@ -1,0 +1,93 @@
+#include "sim/check/clients.hpp"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+namespace netsplit {
+namespace {
+
+/// The time between two successes, and the part of it in which clients were trying.
+struct AnswerGap {
+  SimTime begin, end;
+  SimTime first_try = kForever, last_try{};
+  OperationId first = kNoOperation;
+};
+
+std::vector<AnswerGap> long_gaps_between(std::vector<SimTime> successes) {
+  if (!std::ranges::is_sorted(successes)) std::ranges::sort(successes);
+  std::vector<AnswerGap> gaps;
+  SimTime before = kStart;
+  for (const SimTime success : successes) {
+    if (success - before >= kShortestOutage) gaps.push_back({before, success});
+    before = success;
+  }
+  gaps.push_back({before, kForever});
+  return gaps;
+}
+
+std::vector<OperationId> writes_not_in(const KeptWrites& kept, LayerId store, const Operations& operations) {
+  std::vector<bool> is_listed(operations.size() + 1);
+  for (const OperationId write : kept.listed)
+    if (write.index() < is_listed.size()) is_listed[write.index()] = true;
+  std::vector<OperationId> absent;
+  operations.for_each([&](const Operation& write) {
+    if (write.store != store || !write.acknowledged() || write.discarded || is_listed[write.id.index()])
+      return;
+    const auto limit = kept.unlisted_before.find(write.client);
+    if (limit == kept.unlisted_before.end() || write.id >= limit->second) absent.push_back(write.id);
+  });
+  return absent;
+}
+
+}  // namespace
+
+HistoryFinding find_outage(const HistoryView& view, bool (*is_wanted)(const Operation&)) {
+  std::vector<SimTime> successes;
+  std::vector<const Operation*> troubled;
+  const auto end_of = [&](const Operation& o) { return o.outcome == Outcome::invoke ? view.end() : o.ended; };
+  view.for_each([&](const Operation& o) {
+    if (!is_wanted(o)) return;
+    if (o.acknowledged()) successes.push_back(o.ended);
+    const bool has_failed = o.outcome == Outcome::fail || o.outcome == Outcome::info;
+    if ((has_failed || end_of(o) - o.invoked >= kShortestOutage) && view.counts(o.id)) troubled.push_back(&o);
+  });
+  if (troubled.empty()) return {0};
+  std::vector<AnswerGap> gaps = long_gaps_between(std::move(successes));
+  for (const Operation* o : troubled)
+    for (auto gap = std::ranges::upper_bound(gaps, o->invoked, {}, &AnswerGap::end);
+         gap != gaps.end() && gap->begin < end_of(*o); ++gap) {
+      if (gap->first == kNoOperation) gap->first = o->id;
+      gap->first_try = std::min(gap->first_try, std::max(gap->begin, o->invoked));
+      gap->last_try = std::max(gap->last_try, std::min(gap->end, end_of(*o)));
+    }
+  HistoryFinding outage{0};
+  for (const AnswerGap& gap : gaps) {
+    if (gap.first == kNoOperation || gap.last_try - gap.first_try < kShortestOutage) continue;
+    *outage.value += outage.amounts.emplace_back((gap.last_try - gap.first_try).count());
+    outage.offenders.push_back(gap.first);
+  }
+  return outage;
+}
+
+std::vector<OperationId> absent_writes(const Operations& operations, const Vocabulary& vocabulary,
+                                       const World& world) {
+  std::map<LayerId, std::vector<OperationId>> fewest;
+  const auto ask = [&](NodeId node, const LayerEntry& layer) {
+    const void* const object = world.is_up(node) ? world.last_object(node, layer.id) : nullptr;
+    const auto kept = object == nullptr ? std::nullopt : layer.protocol->kept_writes(object);
+    if (!kept) return;
+    const LayerId store = vocabulary.first_namesake(layer.id);
+    std::vector<OperationId> absent = writes_not_in(*kept, store, operations);
+    if (!fewest.contains(store) || absent.size() < fewest[store].size()) fewest[store] = std::move(absent);
+  };
+  for (const GroupEntry& group : vocabulary.groups())
+    for (const LayerEntry& layer : group.layers)
+      if (layer.protocol->kept_writes != nullptr)
+        for (const NodeId node : nodes_of({group.nodes})) ask(node, layer);
+  std::vector<OperationId> all;
+  for (const auto& [store, absent] : fewest) all.insert(all.end(), absent.begin(), absent.end());
+  return all;
+}
+
+}  // namespace netsplit

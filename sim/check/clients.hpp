@@ -1,0 +1,25 @@
+#pragma once
+// Measures a system from its clients' side: the time without an answer, and acknowledged writes that are
+// gone.
+
+#include <vector>
+
+#include "sim/check/history_kind.hpp"
+#include "sim/check/vocabulary.hpp"
+#include "sim/check/world.hpp"
+
+namespace netsplit {
+
+/// A shorter wait counts as latency.
+inline constexpr Duration kShortestOutage = std::chrono::seconds{1};
+
+/// Sums the periods in which operations waited or failed, and none succeeded. The value is in nanoseconds.
+/// `is_wanted` selects the operations. The offenders are the first operation of each period. O(n log n).
+HistoryFinding find_outage(const HistoryView& view, bool (*is_wanted)(const Operation&));
+
+/// Returns the acknowledged writes that the primary of their store lacks, without the discarded ones. Of
+/// several primaries, the one that lacks the fewest counts. A store without a primary has none.
+std::vector<OperationId> absent_writes(const Operations& operations, const Vocabulary& vocabulary,
+                                       const World& world);
+
+}  // namespace netsplit

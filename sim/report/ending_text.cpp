@@ -1,0 +1,113 @@
+#include "sim/report/ending_text.hpp"
+
+#include "sim/base/display.hpp"
+#include "sim/base/say.hpp"
+#include "sim/run/setup/field_text.hpp"
+#include "sim/words/words.hpp"
+
+namespace netsplit {
+namespace {
+
+constexpr Text kAmountLasted{"{0} for {1}", "{0} durante {1}"};
+constexpr Text kAmountPlain{"{0}: {1}", "{0}: {1}"};
+constexpr Text kMainUntilEnd{"{}, until the end", "{}, hasta el final"};
+constexpr Text kEndsInState{"at the end: {}", "al final: {}"};
+constexpr Text kRequestsFail{"{} of {} {1:request|requests} {0:fails|fail}",
+                             "{0:falla|fallan} {0} de {1} {1:petición|peticiones}"};
+
+constexpr std::pair<MetricRole, Text> kAmountsByRole[] = {
+    {MetricRole::lost_writes,
+     {"{} confirmed {0:write|writes} lost",
+      "{} {0:escritura confirmada perdida|escrituras confirmadas perdidas}"}},
+    {MetricRole::missing_writes,
+     {"{} confirmed {0:write|writes} missing at the end",
+      "al final {0:falta|faltan} {0} {0:escritura confirmada|escrituras confirmadas}"}},
+    {MetricRole::second_writer,
+     {"{} {0:write|writes} on a replaced primary",
+      "{} {0:escritura|escrituras} en un primario ya sustituido"}},
+    {MetricRole::killed_members,
+     {"{} {0:member|members} shut down", "{} {0:miembro apagado|miembros apagados}"}},
+    {MetricRole::outage, {"no answer for {}", "sin respuesta durante {}"}},
+    {MetricRole::write_outage, {"no write confirmed for {}", "sin confirmar escrituras durante {}"}}};
+
+/// By RunEnding::Kind.
+constexpr std::string_view kEndingKinds[] = {"well",    "degraded",  "bad-state",
+                                             "stopped", "data-lost", "violation"};
+
+UserText measured_text(const batch::MeasureEntry& entry, std::int64_t number, const Blueprint& blueprint) {
+  const Value value{entry.type, entry.unit, number, {}, {}};
+  return {words_of(value, blueprint, Language::english), words_of(value, blueprint, Language::spanish)};
+}
+
+/// The bad state that says most: a full stop, a violation, or else that of the highest layer.
+const batch::MeasureEntry* leading_state(const RunEnding& ending) {
+  for (const RunEnding::Amount& state : ending.bad_states)
+    if (const auto& entry = ending.entry(state);
+        entry.meaning.role == MetricRole::stopped || harm_of(entry) == Harm::violation)
+      return &entry;
+  return ending.bad_states.empty() ? nullptr : &ending.entry(ending.bad_states.back());
+}
+
+}  // namespace
+
+UserText amount_text(const RunEnding& ending, const RunEnding::Amount& amount, const Blueprint& blueprint) {
+  const batch::MeasureEntry& entry = ending.entry(amount);
+  const UserText value = entry.meaning.is_outage() ? both(to_three_digits(Duration{amount.value}))
+                                                   : measured_text(entry, amount.value, blueprint);
+  if (entry.meaning.kind == batch::MeasureKind::state_time)
+    return say(kAmountLasted, plain_name(entry), value);
+  for (const auto& [role, sentence] : kAmountsByRole)
+    if (entry.meaning.role == role) return say(sentence, value);
+  return say(kAmountPlain, heading_of(entry), value);
+}
+
+UserText main_result_text(const RunEnding& ending, const Blueprint& blueprint) {
+  if (!ending.main) return {};
+  const RunEnding::Main& main = *ending.main;
+  const batch::MeasureEntry& entry = (*ending.measures)[main.measure];
+  UserText text;
+  if (!main.value) text = say(main.declared.otherwise);
+  else if (entry.unit != Unit::duration)
+    text = say(main.declared.says, measured_text(entry, *main.value, blueprint));
+  else if (*main.value > 0) text = say(main.declared.says, both(to_three_digits(Duration{*main.value})));
+  if (main.still_holds && !text.empty()) text = say(kMainUntilEnd, text);
+  return main.beside ? joined(text, "; ", amount_text(ending, *main.beside, blueprint)) : text;
+}
+
+UserText bad_state_text(const RunEnding& ending) {
+  const batch::MeasureEntry* const state = leading_state(ending);
+  return state == nullptr ? UserText{} : say(kEndsInState, plain_name(*state));
+}
+
+UserText requests_text(const RunEnding::Requests& requests) {
+  return say(kRequestsFail, count_text(requests.not_ok), count_text(requests.ended()));
+}
+
+UserText ending_text(const RunEnding& ending, const Blueprint& blueprint) {
+  UserText text = main_result_text(ending, blueprint);
+  for (const auto& amount : {ending.outage, ending.killed_members})
+    if (amount) text = joined(text, "; ", amount_text(ending, *amount, blueprint));
+  if (ending.requests.not_ok > 0) text = joined(text, "; ", requests_text(ending.requests));
+  const batch::MeasureEntry* const state = leading_state(ending);
+  const bool is_said = state != nullptr && ending.main &&
+                       (*ending.measures)[ending.main->measure].meaning.subject == state->name;
+  return is_said ? text : joined(text, "; ", bad_state_text(ending));
+}
+
+Json ending_json(const RunEnding& ending) {
+  Json states = Json::array(), main;
+  for (const RunEnding::Amount& state : ending.bad_states) states.push(ending.entry(state).name);
+  if (ending.main)
+    main = Json{{"measure", (*ending.measures)[ending.main->measure].name},
+                {"value", ending.main->value ? Json(*ending.main->value) : Json()}};
+  return {{"kind", kEndingKinds[static_cast<std::size_t>(ending.kind())]},
+          {"main", main},
+          {"bad-states", states},
+          {"ok", ending.requests.ok},
+          {"not-ok", ending.requests.not_ok},
+          {"outage", ending.outage.value_or(RunEnding::Amount{}).value},
+          {"running-members", ending.running_members},
+          {"killed-members", ending.killed_members.value_or(RunEnding::Amount{}).value}};
+}
+
+}  // namespace netsplit

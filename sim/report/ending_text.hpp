@@ -1,0 +1,23 @@
+#pragma once
+// The words and the JSON for the ending of a run. The words begin in lower case and have no full stop.
+
+#include "sim/report/measures/run_ending.hpp"
+#include "sim/scenario/json.hpp"
+
+namespace netsplit {
+
+/// "two clusters for 58 s", "249 confirmed writes lost".
+UserText amount_text(const RunEnding& ending, const RunEnding::Amount& amount, const Blueprint& blueprint);
+/// "no leader for 1.58 s". Empty without a main result, and for a time of 0.
+UserText main_result_text(const RunEnding& ending, const Blueprint& blueprint);
+/// "at the end: blocked". Empty without a bad state.
+UserText bad_state_text(const RunEnding& ending);
+/// "3 of 397 requests fail"
+UserText requests_text(const RunEnding::Requests& requests);
+/// Everything except the harm. May be empty.
+UserText ending_text(const RunEnding& ending, const Blueprint& blueprint);
+
+/// The key "outcome" of a report.
+Json ending_json(const RunEnding& ending);
+
+}  // namespace netsplit

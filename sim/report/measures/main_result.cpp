@@ -1,0 +1,110 @@
+#include "sim/report/measures/main_result.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+#include "sim/base/say.hpp"
+#include "sim/report/measures/event_measures.hpp"
+
+namespace netsplit::batch {
+namespace {
+
+template <class Named>
+std::uint8_t position_named(const std::vector<Named>& all, std::string_view name) {
+  return static_cast<std::uint8_t>(std::ranges::find(all, name, &Named::name) - all.begin());
+}
+
+bool reports_response_time(const ProtocolInfo& protocol) {
+  return protocol.main_result->kind == MainResult::Kind::p99 &&
+         protocol.measures[position_named(protocol.measures, protocol.main_result->of)].role ==
+             MetricRole::response_time;
+}
+
+bool is_main_source(const MeasureSource& source, const LayerEntry& layer, const Vocabulary& vocabulary) {
+  if (source.kind != MeasureSource::Kind::metric && source.kind != MeasureSource::Kind::statistic)
+    return false;
+  const ProtocolInfo& protocol = *layer.protocol;
+  const MainResult& result = *protocol.main_result;
+  const MetricInfo& metric = vocabulary.metrics()[source.of];
+  if (result.kind == MainResult::Kind::total)
+    return metric.kind == MetricInfo::Kind::total &&
+           metric.of == vocabulary.total_of(layer.id, position_named(protocol.totals, result.of));
+  if (result.kind == MainResult::Kind::p99)
+    return metric.kind == MetricInfo::Kind::measure && source.statistic == Statistic::p99 &&
+           metric.of == vocabulary.measure_of(layer.id, position_named(protocol.measures, result.of));
+  if (metric.kind != MetricInfo::Kind::property_seconds) return false;
+  // The vocabulary adds the protocol's name if another metric has the property's.
+  const PropertyInfo& property = vocabulary.properties()[metric.of];
+  return property.home == &protocol &&
+         (property.name == result.of || property.name == fmt::format("{}.{}", protocol.name, result.of));
+}
+
+MeasureSource spread_source(const LayerEntry& first, const Vocabulary& vocabulary) {
+  constexpr Text kHelp{
+      "time from the first to the last mark {}, if all running nodes agree at the end",
+      "tiempo entre la primera y la última marca {}, si al final coinciden todos los nodos en marcha"};
+  const ProtocolInfo& protocol = *first.protocol;
+  const MainResult& result = *protocol.main_result;
+  MeasureSource source;
+  source.kind = MeasureSource::Kind::spread;
+  source.entry = {first.name + ".spread-time",
+                  ValueType::number,
+                  Unit::duration,
+                  false,
+                  Better::neutral,
+                  say(kHelp, result.of),
+                  "tiempo de difusión",
+                  Harm::none,
+                  {.kind = MeasureKind::time_until, .main = result.better}};
+  for (const GroupEntry& group : vocabulary.groups())
+    for (const LayerEntry& layer : group.layers) {
+      if (layer.name != first.name || layer.protocol != first.protocol) continue;
+      source.marks.push_back({layer.id, position_named(protocol.marks, result.of)});
+      source.fields.emplace_back(group.nodes,
+                                 FieldRef{layer.id, position_named(protocol.observations, result.field)});
+    }
+  return source;
+}
+
+}  // namespace
+
+const LayerEntry* main_layer(const Vocabulary& vocabulary) {
+  const LayerEntry* best = nullptr;
+  std::tuple<bool, std::ptrdiff_t, std::string_view> least;
+  for (const GroupEntry& group : vocabulary.groups())
+    for (auto layer = group.layers.begin(); layer != group.layers.end(); ++layer) {
+      if (!layer->protocol->main_result) continue;
+      const decltype(least) rank{!reports_response_time(*layer->protocol), layer - group.layers.end(),
+                                 layer->protocol->name};
+      if (best != nullptr && least <= rank) continue;
+      best = &*layer;
+      least = rank;
+    }
+  return best;
+}
+
+void mark_main_result(const Vocabulary& vocabulary, std::vector<MeasureSource>& sources) {
+  const LayerEntry* const layer = main_layer(vocabulary);
+  if (layer == nullptr) return;
+  const MainResult& result = *layer->protocol->main_result;
+  if (result.kind == MainResult::Kind::spread) return sources.push_back(spread_source(*layer, vocabulary));
+  for (MeasureSource& source : sources)
+    if (is_main_source(source, *layer, vocabulary)) source.entry.meaning.main = result.better;
+}
+
+std::optional<std::int64_t> measure_spread(const MeasureSource& source, const Simulation& simulation) {
+  const MarkTally marks = tally_of(source.marks, simulation);
+  if (marks.count == 0) return 0;
+  std::optional<std::int64_t> common;
+  for (const auto& [nodes, field] : source.fields)
+    for (NodeId node = nodes.first; node.value < nodes.end(); ++node.value) {
+      if (!simulation.is_up(node)) continue;
+      const std::int64_t own = simulation.number(node, field);
+      if (common.value_or(own) != own) return {};
+      common = own;
+    }
+  if (common.value_or(0) == 0) return {};
+  return (marks.last - marks.first).count();
+}
+
+}  // namespace netsplit::batch

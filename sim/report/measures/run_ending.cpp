@@ -1,0 +1,119 @@
+#include "sim/report/measures/run_ending.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/base/invariant.hpp"
+#include "sim/report/measures/harm.hpp"
+#include "sim/report/measures/main_result.hpp"
+
+namespace netsplit {
+namespace {
+
+std::optional<RunEnding::Amount> amount_above_zero(std::uint32_t measure,
+                                                   const EndingReader::Values& values) {
+  const std::int64_t value = values(measure).value_or(0);
+  return value > 0 ? std::optional(RunEnding::Amount{measure, value}) : std::nullopt;
+}
+
+const RunEnding::Amount* amount_with(MetricRole role, const std::vector<RunEnding::Amount>& all,
+                                     const RunEnding& ending) {
+  for (const RunEnding::Amount& amount : all)
+    if (ending.entry(amount).meaning.role == role) return &amount;
+  return nullptr;
+}
+
+/// The missing writes include the discarded ones, so they are a further harm only if they are more.
+void drop_repeated_writes(RunEnding& ending) {
+  const auto* const lost = amount_with(MetricRole::lost_writes, ending.harms, ending);
+  const auto* const missing = amount_with(MetricRole::missing_writes, ending.harms, ending);
+  if (lost != nullptr && missing != nullptr && missing->value <= lost->value)
+    std::erase(ending.harms, RunEnding::Amount(*missing));
+}
+
+RunEnding::Main main_result_at(std::uint32_t position, const std::vector<batch::MeasureEntry>& measures,
+                               const EndingReader::Values& values) {
+  RunEnding::Main main{position, values(position)};
+  if (const auto* state = sibling_of(measures, measures[position].meaning, batch::MeasureKind::state))
+    main.still_holds = values(static_cast<std::uint32_t>(state - measures.data())) > 0;
+  return main;
+}
+
+void add_counts(std::uint32_t measure, const EndingReader::Values& values, RunEnding& ending) {
+  using batch::MeasureKind;
+  const batch::MeasureMeaning& meaning = (*ending.measures)[measure].meaning;
+  if (meaning.role == MetricRole::effects) return;
+  if (meaning.is(MeasureKind::ok)) ending.requests.ok += values(measure).value_or(0);
+  if (meaning.is(MeasureKind::failed) || meaning.is(MeasureKind::unknown))
+    ending.requests.not_ok += values(measure).value_or(0);
+  if (meaning.role == MetricRole::members) ending.running_members += values(measure).value_or(0);
+  if (meaning.role == MetricRole::killed_members) ending.killed_members = amount_above_zero(measure, values);
+  if (meaning.is_outage() && values(measure) > (ending.outage ? ending.outage->value : 0))
+    ending.outage = amount_above_zero(measure, values);
+}
+
+}  // namespace
+
+double RunEnding::Requests::failed_share() const {
+  INVARIANT(ended() > 0, "a run without requests has no share of failed ones");
+  return static_cast<double>(not_ok) / static_cast<double>(ended());
+}
+
+RunEnding::Kind RunEnding::kind() const {
+  if (const Amount* harm = worst_harm()) return is_harm(entry(*harm)) ? Kind::violation : Kind::data_lost;
+  if (ends_in(MetricRole::stopped)) return Kind::stopped;
+  if (!bad_states.empty()) return Kind::bad_state;
+  return requests.not_ok > 0 || outage || killed_members ? Kind::degraded : Kind::well;
+}
+
+bool RunEnding::has_harm(MetricRole role) const { return amount_with(role, harms, *this) != nullptr; }
+
+bool RunEnding::ends_in(MetricRole role) const { return amount_with(role, bad_states, *this) != nullptr; }
+
+const RunEnding::Amount* RunEnding::worst_harm() const {
+  if (const Amount* split = amount_with(MetricRole::split_cluster, harms, *this)) return split;
+  if (const Amount* two = amount_with(MetricRole::two_holders, harms, *this)) return two;
+  for (const Amount& harm : harms)
+    if (is_harm(entry(harm))) return &harm;
+  return harms.empty() ? nullptr : &harms.back();
+}
+
+EndingReader::EndingReader(std::vector<batch::MeasureEntry> measures)
+    : measures_(std::make_shared<const std::vector<batch::MeasureEntry>>(std::move(measures))) {
+  for (std::uint32_t m = 0; m < measures_->size(); ++m) {
+    const batch::Failing failing = failing_of((*measures_)[m]);
+    if (failing != batch::Failing::none)
+      (failing == batch::Failing::bad_end ? bad_states_ : harms_).push_back(m);
+  }
+}
+
+RunEnding EndingReader::read(const Values& values) const {
+  RunEnding ending{measures_};
+  for (const std::uint32_t m : harms_)
+    if (const auto harm = amount_above_zero(m, values)) ending.harms.push_back(*harm);
+  drop_repeated_writes(ending);
+  for (const std::uint32_t m : bad_states_)
+    if (const auto state = amount_above_zero(m, values)) ending.bad_states.push_back(*state);
+  for (std::uint32_t m = 0; m < measures_->size(); ++m) {
+    add_counts(m, values, ending);
+    if ((*measures_)[m].meaning.main && !ending.main) ending.main = main_result_at(m, *measures_, values);
+  }
+  return ending;
+}
+
+RunEnding ending_of(const Simulation& simulation) {
+  const std::vector<batch::MeasureSource> sources = batch::measure_sources(simulation.blueprint(), {});
+  std::vector<batch::MeasureEntry> entries;
+  entries.reserve(sources.size());
+  for (const batch::MeasureSource& source : sources) entries.push_back(source.entry);
+  const EndingReader::Values values = [&](std::uint32_t m) { return measure(sources[m], simulation); };
+  RunEnding ending = EndingReader(std::move(entries)).read(values);
+  if (!ending.main) return ending;
+  ending.main->declared = *batch::main_layer(*simulation.judge().plan().vocabulary)->protocol->main_result;
+  for (std::uint32_t m = 0; m < sources.size(); ++m)
+    if (sources[m].entry.name == ending.main->declared.beside)
+      ending.main->beside = amount_above_zero(m, values);
+  return ending;
+}
+
+}  // namespace netsplit

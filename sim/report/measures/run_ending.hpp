@@ -1,0 +1,87 @@
+#pragma once
+// How a run ended, as a value. Reports, comparisons, the advice, the builder and pages all read it.
+// It comes from measures alone, so a stored run has the same ending as a live one.
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "sim/report/measures/measures.hpp"
+
+namespace netsplit {
+
+struct RunEnding {
+  /// From the best to the worst.
+  enum class Kind : std::uint8_t {
+    well,
+    degraded,  ///< requests failed, clients had an outage, or the cluster shut members down
+    bad_state,
+    stopped,  ///< no member serves
+    data_lost,
+    violation,
+  };
+  struct Amount {
+    /// Position in `measures`.
+    std::uint32_t measure = 0;
+    /// In the base unit of the measure.
+    std::int64_t value = 0;
+    friend bool operator==(const Amount&, const Amount&) = default;
+  };
+  /// Summed over all histories, without the requests that are still open.
+  struct Requests {
+    std::int64_t ok = 0, not_ok = 0;
+
+    std::int64_t ended() const { return ok + not_ok; }
+    /// Requires ended() > 0.
+    double failed_share() const;
+  };
+  struct Main {
+    std::uint32_t measure = 0;
+    std::optional<std::int64_t> value;
+    /// It is the time in a state that still holds at the end.
+    bool still_holds = false;
+    /// Only a live run has these two.
+    MainResult declared{};
+    std::optional<Amount> beside{};
+  };
+
+  std::shared_ptr<const std::vector<batch::MeasureEntry>> measures;
+  /// Violations and losses of data at any time of the run.
+  std::vector<Amount> harms{};
+  /// The bad states that hold at the end, from the lowest layer up.
+  std::vector<Amount> bad_states{};
+  std::int64_t running_members = 0;
+  /// These two are empty if they are 0. Of several histories, the longest outage counts.
+  std::optional<Amount> killed_members{}, outage{};
+  Requests requests{};
+  std::optional<Main> main{};
+
+  Kind kind() const;
+  const batch::MeasureEntry& entry(const Amount& amount) const { return (*measures)[amount.measure]; }
+  bool has_harm(MetricRole role) const;
+  bool ends_in(MetricRole role) const;
+  /// A violation if there is one, or else a loss of data. Null without harm.
+  const Amount* worst_harm() const;
+};
+
+/// Reads the endings of runs that have the same measures.
+class EndingReader {
+ public:
+  explicit EndingReader(std::vector<batch::MeasureEntry> measures);
+
+  /// Returns a run's value of the measure at that position. Nothing if it is not known.
+  using Values = std::function<std::optional<std::int64_t>(std::uint32_t)>;
+  /// Asks only for the measures that it needs. O(measures).
+  RunEnding read(const Values& values) const;
+
+ private:
+  std::shared_ptr<const std::vector<batch::MeasureEntry>> measures_;
+  std::vector<std::uint32_t> harms_, bad_states_;
+};
+
+/// Requires a run that is over.
+RunEnding ending_of(const Simulation& simulation);
+
+}  // namespace netsplit
