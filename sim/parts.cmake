@@ -145,9 +145,11 @@ set(parts kernel recorders ${protocol_parts} tools texts commands registry build
 foreach(part IN LISTS parts)
   add_library(netsplit_${part} OBJECT ${${part}_sources})
   target_link_libraries(netsplit_${part} PRIVATE netsplit_flags fmt::fmt nlohmann_json::nlohmann_json Boost::headers
-                                                 pugixml::pugixml SQLiteCpp)
+                                                 pugixml::pugixml)
   use_units(netsplit_${part})
 endforeach()
+# SQLiteCpp may add -pthread, which would disable the precompiled header of other parts.
+target_link_libraries(netsplit_tools PRIVATE SQLiteCpp)
 target_link_libraries(netsplit_commands PRIVATE netsplit::file_libraries)
 target_compile_options(netsplit_recorders PRIVATE ${less_optimised})
 target_compile_options(netsplit_tools PRIVATE ${less_optimised})
