@@ -24,6 +24,7 @@
 #include "sim/cli/shell/command.hpp"
 #include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
+#include "sim/clusters/advice/study_plan.hpp"
 #include "sim/course/course.hpp"
 #include "sim/run/replay_line.hpp"
 #include "sim/scenario/shipped.hpp"
@@ -111,7 +112,8 @@ class Writer {
   Scenario read(const std::string& file) const { return read(file, overrides_); }
   Scenario read(const std::string& file, const Overrides& overrides) const {
     Problems problems;
-    auto tree = read_json_file(file, problems);
+    auto tree = advice::named_scenario(file);
+    if (!tree) tree = read_json_file(file, problems);
     if (!tree || problems.has_errors()) throw BadInput(std::move(problems));
     Scenario scenario{gui::Draft(file, std::move(*tree), overrides, limits_), nullptr};
     scenario.draft.use_programs(terminal_.programs);

@@ -48,7 +48,7 @@ install(DIRECTORY "${PROJECT_SOURCE_DIR}/docs" DESTINATION "${CMAKE_INSTALL_DOCD
 # The pages that the docs lead to, where they lead.
 file(GLOB linked CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/sim/protocols/*/README.md"
      "${PROJECT_SOURCE_DIR}/scenarios/*/*/README.md")
-foreach(page ${linked} LICENSE tests/data/papers.json)
+foreach(page ${linked} LICENSE tests/data/papers.json sim/clusters/advice/faults.json)
   get_filename_component(folder "${page}" DIRECTORY)
   install(FILES "${PROJECT_SOURCE_DIR}/${page}" DESTINATION "${CMAKE_INSTALL_DOCDIR}/${folder}" COMPONENT program)
 endforeach()

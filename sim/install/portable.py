@@ -79,11 +79,12 @@ def add_paths_of_manual(root: Path) -> None:
     text = "".join(page.read_text(encoding="utf-8") for page in manual.rglob("*.md"))
     for name in set(re.findall(r"tests/data/[\w-]+", text)):
         if (SOURCES / name).is_dir():
-            shutil.copytree(SOURCES / name, root / "share/netsplit" / name, dirs_exist_ok=True)
+            for folder in (root / "share/netsplit", manual):
+                shutil.copytree(SOURCES / name, folder / name, dirs_exist_ok=True)
     shutil.copytree(SOURCES / "scenarios", manual / "scenarios", dirs_exist_ok=True)
     for name in ("CHANGELOG.md", "CITATION.cff"):
         shutil.copy(SOURCES / name, manual)
-    for target in ("bin/netsplit", "share/doc/netsplit/docs", "share/netsplit/sim", "share/netsplit/tests"):
+    for target in ("bin/netsplit", "share/doc/netsplit/README.md", "share/doc/netsplit/docs", "share/netsplit/sim", "share/netsplit/tests"):
         (root / Path(target).name).symlink_to(target)
 
 
