@@ -93,6 +93,9 @@ declare_test(programs.exercises slow FOLDER programs BUILDS netsplit COMMAND Pyt
 set(class Python3::Interpreter "${tests}/grading/class_test.py" ${program})
 declare_test(grading.class quick FOLDER grading BUILDS netsplit COMMAND ${class} Forty Identity Lists)
 declare_test(grading.programs slow FOLDER grading BUILDS netsplit NEEDS elixir bubblewrap COMMAND ${class} Programs)
+declare_test(tidy.declared_facts quick FOLDER tidy COMMAND Python3::Interpreter "${tests}/tidy/declared_facts_test.py")
+declare_test(report.endings quick FOLDER report BUILDS netsplit COMMAND Python3::Interpreter "${tests}/report/endings_test.py" ${program})
+declare_test(batch.invariance slow FOLDER batch BUILDS netsplit COMMAND Python3::Interpreter "${tests}/batch/invariance_test.py" ${program})
 declare_test(run.modified_build slow FOLDER run NEEDS git COMMAND "${tests}/run/modified_build.sh" "${PROJECT_SOURCE_DIR}/sim/commit.cmake")
 # No run of a shipped scenario ends with a warning. report/warnings/advice_test.cpp checks the warnings before a run.
 declare_test(report.warnings sweeps FOLDER report BUILDS netsplit COMMAND netsplit check "${PROJECT_SOURCE_DIR}/scenarios"

@@ -97,6 +97,10 @@ cmake -S . -B build -G Ninja >"$there/log" 2>&1 || { cat "$there/log"; exit 1; }
 cmake --build build >"$there/log" || { cat "$there/log"; exit 1; }
 build/story | tee said
 [[ $(grep -c '^seed' said) == 10 ]] || fail 'ten seeds have ten lines'
+while read -r header; do
+  [[ -f $there/usr/include/netsplit/$header ]] || fail "the released header $header is not installed"
+done < <(cat "$sources"/tests/compat/*/headers.list)
+[[ ! -e $there/usr/include/netsplit/sim/base/svg.hpp ]] || fail 'a private header is installed'
 # Each header that the page names compiles alone, and so does the one that earlier pages named for Observer.
 for header in $(grep -o 'sim/[a-z_/]*\.hpp' "$sources/docs/extending/library.md" | sort -u) sim/trace/observer.hpp; do
   printf '#include "%s"\n' "$header" >header.cpp

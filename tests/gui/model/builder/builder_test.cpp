@@ -284,7 +284,36 @@ TEST_CASE("a range of failed requests holds between its samples") {
     CHECK(percent <= std::stoi(range.substr(range.find("–") + std::string("–").size())));
   }
   built.draw("slow", {NodeId{1}});
-  CHECK(ending_of(built.draft.tree(), *blueprint, always).detail.en == "0 of 12 002 requests fail");
+  const Ending calm = ending_of(built.draft.tree(), *blueprint, always);
+  CHECK(calm.brief.en == "none fail");
+  CHECK(calm.run.value().requests.ok == 12'002);
+}
+
+TEST_CASE("the builder counts the failed requests of all histories") {
+  const Draft draft("two.json", json_or_text(R"({"length": "20s", "nodes": {
+      "user": {"stack": [{"load": {"targets": "web", "rate": "2/s"}}]},
+      "web": {"stack": [{"server": {"service": "2ms"}}]},
+      "writer": {"count": 3, "stack": ["register-client"]}, "store": {"count": 3, "stack": ["quorum-store"]}},
+      "timeline": [{"name": "outage", "at": "2s", "crash": "store"}]})"),
+                    {});
+  const Ending ending = ending_of(draft.tree(), *gui::tests::blueprint_of(draft), [] { return true; });
+  CHECK(ending.detail.en.starts_with("198 of 256 requests fail"));
+  CHECK(ending.tone == Paint::harm);
+}
+
+TEST_CASE("every recipe opens with a declared setting and a main result") {
+  for (const Recipe& recipe : recipes()) {
+    INFO(recipe.name);
+    const Built built(recipe);
+    CHECK(main_choice(built.draft.tree(), built.blueprint()->scenario).value().info().is_compared);
+    const auto rows = every_alternative(built.draft.tree(), built.blueprint(), [] { return true; });
+    CHECK(rows.size() > 1);
+    CHECK(std::ranges::count(rows, true, &Alternative::is_chosen) == 1);
+    for (const Alternative& row : rows) {
+      INFO(row.name << ": " << row.ending.detail.en);
+      CHECK((row.ending.run && row.ending.run->main && !row.ending.detail.empty()));
+    }
+  }
 }
 
 TEST_CASE("two cuts make three lanes") {

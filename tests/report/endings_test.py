@@ -1,0 +1,98 @@
+#!/usr/bin/env python3
+"""The ending of a run, and what the clients measure. Usage: endings_test.py PROGRAM"""
+
+import json
+import sqlite3
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+PROGRAM = str(Path(sys.argv.pop(1)).resolve())
+ROOT = Path(__file__).resolve().parents[2]
+PROMOTE = {"at": "10s", "do": "primary-replica.promote", "on": "b"}
+CUT = {"at": "5s", "cut": "a - b", "for": "10s"}
+
+
+def database(timeline, **settings):
+    nodes = {"db": {"names": "a, b", "stack": [{"primary-replica": settings}]}}
+    nodes.update({name: {"stack": [{"register-client": {"rate": "20/s", "write-share": "100%"}}]} for name in "xy"})
+    return {"length": "100s", "nodes": nodes, "timeline": timeline}
+
+
+def web(timeline):
+    nodes = {"user": {"stack": [{"load": {"targets": "web", "rate": "100/s", "patience": "200ms"}}]}, "web": {"stack": [{"server": {"service": "1ms"}}]}}
+    return {"length": "20s", "nodes": nodes, "timeline": timeline}
+
+
+class Endings(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
+
+    def netsplit(self, *words):
+        done = subprocess.run([PROGRAM, *words], cwd=self.folder, capture_output=True, text=True, check=False)
+        self.assertLess(done.returncode, 2, done.stderr)
+        return done.stdout
+
+    def report(self, scenario):
+        (self.folder / "s.json").write_text(json.dumps(scenario))
+        return json.loads(self.netsplit("run", "s.json", "--json"))
+
+    def harm(self, scenario):
+        return {harm["measure"]: harm["value"] for harm in self.report(scenario)["harm"]}
+
+    def test_each_recipe_has_a_main_result_that_its_fault_makes_worse(self):
+        recipes = sorted((ROOT / "sim/scenario/recipes").glob("*.json"))
+        self.assertEqual(len(recipes), 7)
+        for recipe in recipes:
+            with self.subTest(recipe.name):
+                scenario = json.loads(recipe.read_text())
+                del scenario["expect"]
+                faulty = self.report(scenario)["outcome"]["main"]
+                scenario["timeline"] = [step for step in scenario["timeline"] if "do" in step]
+                calm = self.report(scenario)["outcome"]["main"]
+                self.assertEqual(faulty["measure"], calm["measure"])
+                self.assertGreater(faulty["value"], 2 * calm["value"])
+
+    def test_two_sides_with_one_news_item_each_do_not_all_know(self):
+        steps = [{"at": "0s", "split": "a, b | rest"}] + [{"at": "1s", "do": "gossip.tell", "on": on, "news": news} for on, news in (("a", 1), ("c", 2))]
+        nodes = {"n": {"names": "a..d", "stack": [{"gossip": {"style": "anti-entropy"}}]}}
+        self.assertIsNone(self.report({"length": "60s", "nodes": nodes, "timeline": steps})["outcome"]["main"]["value"])
+
+    def test_writes_are_missing_whether_or_not_the_old_primary_discards_them(self):
+        steps = [CUT, {"at": "9s", "do": "primary-replica.follow", "on": "a", "primary": "b"}, PROMOTE]
+        discarded = self.harm(database(steps))
+        self.assertEqual(list(discarded), ["writes.acknowledged-lost"])
+        self.assertAlmostEqual(discarded["writes.acknowledged-lost"], 4 * 40, delta=40)
+        self.assertEqual(self.harm(database(steps, rewinds=False)), {"writes.missing": discarded["writes.acknowledged-lost"]})
+
+    def test_a_second_primary_counts_only_if_it_acknowledges(self):
+        split = self.harm(database([{"at": "5s", "split": "a, x | b, y"}, PROMOTE]))
+        self.assertAlmostEqual(split["writes.second-primary"], 90 * 20, delta=150)
+        self.assertNotIn("writes.second-primary", self.harm(database([{"at": "5s", "split": "a | rest"}, PROMOTE])))
+
+    def test_an_outage_lasts_as_long_as_the_only_server_is_down(self):
+        for steps, seconds in (
+            ([], 0),
+            ([{"at": "5s", "crash": "web", "for": "500ms"}], 0),
+            ([{"at": "5s", "crash": "web", "for": "3s"}, {"at": "16s", "crash": "web"}], 7),
+            ([{"at": "5s", "crash": "web"}, {"at": "9s", "set": "load.rate", "on": "user", "to": "0/s"}], 4.2),
+        ):
+            self.assertAlmostEqual(self.report(web(steps))["outcome"]["outage"] / 1e9, seconds, delta=0.1)
+
+    def test_a_file_without_meanings_gives_the_same_answer(self):
+        self.netsplit("batch", "arena/3-2", "--strategies", "keep-majority,down-all", "--seeds", "1..2", "-o", "r.db")
+        database_file = sqlite3.connect(self.folder / "r.db", isolation_level=None)
+        self.addCleanup(database_file.close)
+        first_recent = "SELECT id FROM measure WHERE name = 'writes.missing'"
+        database_file.executescript(f"DELETE FROM measure WHERE id >= ({first_recent}); UPDATE meaning SET main = NULL")
+        with_meanings = self.netsplit("compare", "r.db", "--json")
+        database_file.execute("DROP TABLE meaning")
+        self.assertEqual(self.netsplit("compare", "r.db", "--json"), with_meanings)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,97 @@
+#!/usr/bin/env python3
+"""The sources read facts from declarations, keep one mechanism for small jobs, and install a closed list of headers."""
+
+import re
+import unittest
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+SOURCES = {str(p.relative_to(ROOT)): p.read_text(encoding="utf-8") for top in ("sim", "gui") for p in (ROOT / top).rglob("*.[ch]pp")}
+LAYERS = "base engine trace net node check scenario run words story causes report explain batch hunt"
+CORE = ("gui/", *(f"sim/{layer}/" for layer in LAYERS.split()))
+
+# These files list what earlier releases did, or what the start page and the search show.
+CATALOGUES = {
+    "sim/run/changed_results.cpp",
+    "sim/batch/stored_meanings.cpp",
+    "sim/scenario/subjects.cpp",
+    "gui/model/builder/recipes.cpp",
+    "gui/model/catalogue/shelves.cpp",
+}
+OTHER_MEANINGS = {
+    ("sim/batch/plan.hpp", "split-brain"),  # the axis of --strategies
+    ("sim/check/histories/bank.cpp", "bank"),  # a kind of history, as are the next two
+    ("sim/check/histories/register.cpp", "register"),
+    ("gui/model/badges/state_badge_reads.cpp", "register"),
+    ("gui/model/scene/card.cpp", "service"),  # a noun for a node
+}
+
+TOKEN = re.compile(r"""//.*|#include.*|R"(\w*)\((?s:.*?)\)\1"|'(?:[^'\\]|\\.)'|"((?:[^"\\\n]|\\.)*)\"""")
+ENGLISH = r"(?:(?:\.|->)en\b|\.in\(Language::english\))"
+COMPARISON = re.compile(
+    rf"{ENGLISH}\)?\s*(?:[=!]=|\.(?:r?find\w*|starts_with|ends_with|contains|compare)\()|[=!]=\s*[\w.>()\[\]-]*{ENGLISH}(?!\.(?:size|empty))"
+)
+
+
+def declared_names():
+    """The names of the protocols, and those of their states and totals that are no plain word."""
+    names = set()
+    for path, text in SOURCES.items():
+        if path.startswith("sim/protocols/"):
+            if Path(path).stem == Path(path).parent.name:
+                names.update(re.findall(r'string_view name = "([\w-]+)";(?:(?!string_view name).)*?Text about', text, re.S))
+            for table in re.findall(r"(?:properties|totals)\[\] = (.*?\});\n", text, re.S):
+                names.update(re.findall(r'\{(?:\.name = )?"(\w+[.-][\w.-]+)"', table))
+    return names
+
+
+def names_in(text, names):
+    """A literal with a blank is a sentence or a help text."""
+    literals = {match[2] for match in TOKEN.finditer(text) if match[2] and " " not in match[2]}
+    return {literal[: end.start()] for literal in literals for end in re.finditer(r"[.=]|$", literal)} & names
+
+
+def english_comparisons(text):
+    return sum(1 for statement in TOKEN.sub("", text).split(";") if COMPARISON.search(statement))
+
+
+class Sources(unittest.TestCase):
+    maxDiff = None
+
+    def test_the_core_names_no_protocol(self):
+        names = declared_names()
+        self.assertLess({"raft", "split-brain", "register", "two-clusters", "members.killed"}, names)
+        core = [path for path in SOURCES if path.startswith(CORE) and path not in CATALOGUES]
+        found = {(path, name) for path in core for name in names_in(SOURCES[path], names)}
+        self.assertEqual(found, OTHER_MEANINGS, "declare the fact in the protocol, for example as a MetricRole")
+
+    def test_no_new_statement_compares_english_text(self):
+        rows = (ROOT / "tests/tidy/english_comparisons.tsv").read_text(encoding="utf-8").splitlines()
+        known = {path: int(count) for path, count in (row.split() for row in rows if not row.startswith("#"))}
+        found = {path: count for path, text in SOURCES.items() if (count := english_comparisons(text))}
+        self.assertEqual(found, known, "compare values instead. Only lower the counts in english_comparisons.tsv")
+
+    def test_both_rules_find_their_faults(self):
+        self.assertEqual(names_in('f("raft.pre-vote"); // "pod"\ng("a pod", \'"\', "drafts");', {"raft", "pod"}), {"raft"})
+        for code in ("a.en == b;", "x != y->en;", 'text.en.starts_with("a");', 'a.in(Language::english) == "b";'):
+            self.assertEqual(english_comparisons(code), 1, code)
+        self.assertEqual(english_comparisons("a.en = b.en; a.end == b; n == a.en.size(); // a.en == b.en"), 0)
+
+    def test_small_jobs_have_one_place(self):
+        for pattern, homes in {
+            r"from_chars|std::sto[dil]": {"sim/base/parse_number.hpp", "gui/web/older_libcxx.hpp"},
+            r"<svg xmlns|<text ": {"sim/base/svg.cpp"},
+            r"\b(set_loaded|load)_programs\(": {f"sim/{stem}.{kind}pp" for stem in ("node/loaded_programs", "programs/load") for kind in "ch"},
+        }.items():
+            self.assertEqual({path for path, text in SOURCES.items() if re.search(pattern, text)}, homes)
+
+    def test_installed_headers_need_no_private_one(self):
+        listed = set(re.findall(r"^\w.*", (ROOT / "sim/install/headers.txt").read_text(encoding="utf-8"), re.M))
+        texts = [SOURCES[f"sim/{header}"] for header in listed] + [(ROOT / "tests/support/handler_bench.hpp").read_text(encoding="utf-8")]
+        needed = {name for text in texts for name in re.findall(r'#include "sim/(.*)"', text)}
+        needed.update(re.findall(r"sim/([\w/]+\.hpp)", (ROOT / "docs/extending/library.md").read_text(encoding="utf-8")))
+        self.assertEqual(needed - listed, set())
+
+
+if __name__ == "__main__":
+    unittest.main()
