@@ -30,7 +30,7 @@ enum class MetricRole : std::uint8_t {
   killed_members,  ///< running members that the cluster shut down
   lost_writes,     ///< acknowledged writes that a server discarded
   missing_writes,  ///< the same, and those that the primary lacks at the end
-  second_writer,   ///< writes that a replaced primary acknowledged
+  second_writer,   ///< writes that a replaced primary acknowledged. A state is harm only with them
   effects,         ///< operations that only log an effect, and are no requests
   // Times.
   outage,         ///< no client got an answer

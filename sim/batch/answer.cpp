@@ -76,8 +76,8 @@ constexpr Text kFewSeeds{
     "Una fila con mejores valores falló en algunas ejecuciones, quizá por azar. Use más semillas."};
 constexpr Text kUnmet{"Even the best row fails {}.", "Incluso la mejor fila incumple {}."};
 constexpr Text kNoneMeets{" No row meets all expectations.", " Ninguna fila cumple todas las expectativas."};
-constexpr Text kNoDirection{"The rows differ in “{}”, where neither more nor less counts as better.",
-                            "Las filas difieren en «{}», donde ni más ni menos cuenta como mejor."};
+constexpr Text kNoDirection{"The rows differ in “{}”, but that column does not count for the ranking.",
+                            "Las filas difieren en «{}», pero esa columna no cuenta para la clasificación."};
 constexpr Text kOnlyConditions{
     "The rows ran under different conditions ({}). The table shows the effect.",
     "Cada fila se ejecutó en condiciones distintas ({}). La tabla muestra el efecto."};
@@ -215,9 +215,7 @@ class Recommending : AnswerParts {
              words(kSurvivedCrash, listed(distinct_names(stopped, choices_)));
     std::vector<std::string> clauses;
     for (const std::uint32_t harm : main_harms(tables_, s.order, prepared_))
-      if (std::string clause = harm_clause(harm, false);
-          clauses.size() < 2 && std::ranges::count(clauses, clause) == 0)
-        clauses.push_back(std::move(clause));
+      if (clauses.size() < 2) clauses.push_back(harm_clause(harm, false));
     if (!rivals_that([&](const Failures& f) { return f.harms == 0 && f.bad_ends > own.bad_ends; }).empty())
       clauses.push_back(words(own.bad_ends == 0 ? kNeverEndedBadly : kEndedBadlyLess));
     if (!own.is_left_to_operator && !rows_with(&Failures::is_left_to_operator).empty())
@@ -290,9 +288,14 @@ class Recommending : AnswerParts {
   /// Names a harm that each of these rows did in some scenario. Without such a harm, returns "did harm".
   std::string common_harm(const Rows& rows) const {
     for (const std::uint32_t m : main_harms(tables_, rows, prepared_)) {
+      const auto is_it = [&](std::uint32_t own) {
+        return own == m || (prepared_.measures[own].meaning.counts_lost_writes() &&
+                            prepared_.measures[m].meaning.counts_lost_writes());
+      };
       const auto did_it = [&](std::size_t r) {
-        return std::any_of(tables_.begin(), tables_.end(),
-                           [&](const Table& table) { return table.rows[r].caution.has_harm(m); });
+        return std::any_of(tables_.begin(), tables_.end(), [&](const Table& table) {
+          return std::ranges::any_of(table.rows[r].caution.harms, is_it);
+        });
       };
       if (std::all_of(rows.begin(), rows.end(), did_it)) return harm_clause(m, true);
     }

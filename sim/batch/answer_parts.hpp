@@ -158,8 +158,9 @@ class AnswerParts {
   std::string harm_clause(std::uint32_t measure, bool occurred) const {
     const MeasureEntry& entry = prepared_.measures[measure];
     if (entry.meaning.counts_lost_writes()) return words(occurred ? kLostSome : kLostNoWrite);
-    const bool is_duplicate =
-        entry.meaning.role == MetricRole::split_cluster || entry.meaning.role == MetricRole::two_holders;
+    const bool is_duplicate = entry.meaning.role == MetricRole::split_cluster ||
+                              entry.meaning.role == MetricRole::two_holders ||
+                              (is_doubling(entry) && entry.meaning.role == MetricRole::second_writer);
     return words(is_duplicate ? (occurred ? kHad : kNeverHad) : (occurred ? kAboveZero : kKeptAtZero),
                  plain_name(entry));
   }

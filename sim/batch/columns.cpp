@@ -1,6 +1,7 @@
 #include "sim/batch/columns.hpp"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <numeric>
 #include <set>
@@ -155,6 +156,26 @@ bool varies(const MeasureEntry& entry, const Store& store, std::size_t first, st
 bool is_seen_by_clients(const MeasureMeaning& meaning) {
   return meaning.is_outage() || meaning.role == MetricRole::missing_writes ||
          meaning.role == MetricRole::second_writer;
+}
+
+/// A leader that is cut off or paused keeps its role, so the slowest detector has the least time without one.
+/// The column then does not count, and neither if the clients have measured an outage. Under a resolver, the
+/// columns of the membership show such a delay.
+Column main_column(const MeasureEntry& entry, const Prepared& prepared, std::size_t scenario,
+                   bool has_outage) {
+  Column column = measure_column(entry);
+  if (entry.meaning.role != MetricRole::no_holder ||
+      with_role(prepared.measures, MetricRole::decided) != nullptr)
+    return column;
+  const auto only_crashes = [](const Json& step) {
+    return std::ranges::none_of(std::array{"split", "cut", "pause"},
+                                [&](const char* verb) { return step.find(verb) != nullptr; });
+  };
+  const Json* const steps = prepared.scenarios[scenario].tree.find("timeline");
+  if (has_outage ||
+      (steps != nullptr && steps->is_array() && !std::ranges::all_of(steps->items(), only_crashes)))
+    column.better = Better::neutral;
+  return column;
 }
 
 /// Statistics that expectations hold against a limit, as "p99(paying.outcome) < 100ms": less of them is good.
@@ -345,11 +366,12 @@ std::vector<Column> default_columns(const Prepared& prepared, const Store& store
   // Then who was served.
   for (const MeasureEntry& entry : prepared.measures)
     if (entry.meaning.is(MeasureKind::invoked)) add(failed_column(entry.meaning.subject));
+  const MeasureEntry* const outage = with_role(prepared.measures, MetricRole::write_outage);
   std::vector<Column> limited = limited_statistics(base, prepared);
   for (const MeasureEntry& entry : prepared.measures)
     if (entry.meaning.main && entry.meaning.role != MetricRole::response_time &&
         std::ranges::count(limited, entry.name, &Column::key) == 0)
-      add(measure_column(entry));
+      add(main_column(entry, prepared, scenario, outage != nullptr && is_there(measure_column(*outage))));
   for (const MeasureEntry& entry : prepared.measures)
     if (entry.better == Better::less && entry.type == ValueType::number &&
         entry.meaning.is(MeasureKind::amount) && !is_loss(entry) && !is_harm(entry))

@@ -192,7 +192,11 @@ class Shortening {
           is_of_one_operation || (in.column.kind == Column::Kind::as_stated &&
                                   (has_expectations || in.column.better == Better::neutral));
       if (!is_told && !is_for_details)
-        (rows_differ(in) || in.column.key == kFalseSuspicions ? rest : alike).push_back(&in);
+        (rows_differ(in) || (in.column.meaning.main && in.cells.front().never > 0) ||
+                 in.column.key == kFalseSuspicions
+             ? rest
+             : alike)
+            .push_back(&in);
     }
     std::stable_partition(rest.begin(), rest.end(),
                           [](const RankedColumn* in) { return in->column.counts_failures(); });
@@ -309,6 +313,10 @@ std::vector<std::uint32_t> main_harms(std::span<const Table> tables, const Rows&
     violations.push_back(widest);
     std::erase_if(open, [&](const TableRow* row) { return row->caution.has_harm(widest); });
   }
+  // The missing writes include the lost ones.
+  const auto role_of = [&](std::uint32_t m) { return prepared.measures[m].meaning.role; };
+  if (std::ranges::count(losses, MetricRole::missing_writes, role_of) > 0)
+    std::erase_if(losses, [&](std::uint32_t m) { return role_of(m) == MetricRole::lost_writes; });
   violations.insert(violations.end(), losses.begin(), losses.end());
   return violations;
 }

@@ -79,7 +79,8 @@ bool is_recent_measure(const MeasureEntry& entry) {
   const MeasureMeaning& meaning = entry.meaning;
   const bool is_spread = meaning.kind == MeasureKind::time_until && meaning.subject.empty();
   return is_spread || meaning.is_outage() || meaning.role == MetricRole::routine ||
-         meaning.role == MetricRole::missing_writes || meaning.role == MetricRole::second_writer;
+         meaning.role == MetricRole::missing_writes ||
+         (meaning.role == MetricRole::second_writer && meaning.kind == MeasureKind::amount);
 }
 
 }  // namespace

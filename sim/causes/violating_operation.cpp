@@ -56,9 +56,14 @@ Offence offence_in(const Simulation& simulation, std::size_t expectation) {
   // No node notices such a loss, so none has discarded the write.
   if (o.outranked) return {&o, say(kOutranked, name_in_sentence(o.client, blueprint), o.key, o.argument)};
   const UserText who = o.discarded ? name_in_sentence(o.discarded_by, blueprint) : UserText{};
-  return {&o, say(vocabulary.declared(vocabulary.metrics()[metric]).offence, who,
-                  name_in_sentence(o.client, blueprint), o.key, o.argument, time_text(o.ended, blueprint),
-                  o.result)};
+  Offence offence{&o, say(vocabulary.declared(vocabulary.metrics()[metric]).offence, who,
+                          name_in_sentence(o.client, blueprint), o.key, o.argument,
+                          time_text(o.ended, blueprint), o.result)};
+  const MetricRole role = vocabulary.metrics()[metric].role;
+  if (role == MetricRole::outage || role == MetricRole::write_outage) offence.at = o.invoked;
+  if (role == MetricRole::second_writer) offence.at = o.ended;
+  if (role == MetricRole::missing_writes && o.is_absent) offence.at = simulation.now();
+  return offence;
 }
 
 std::vector<ClientOperation> operations_behind(const Simulation& simulation, std::size_t expectation) {

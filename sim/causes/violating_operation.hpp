@@ -20,7 +20,11 @@ struct Offence {
   const Operation* operation = nullptr;
   /// The sentence that the kind of history declares: "b reads 14 under key 3, which had been replaced".
   UserText says;
-  SimTime time() const { return operation->discarded ? operation->discarded_time : operation->ended; }
+  /// Set if neither the end nor the discard of the operation is the moment of the violation.
+  std::optional<SimTime> at{};
+  SimTime time() const {
+    return at.value_or(operation->discarded ? operation->discarded_time : operation->ended);
+  }
 };
 
 /// Returns the first violation of the expectation at that position. Requires a finished run.

@@ -12,6 +12,8 @@ struct AnswerGap {
   SimTime begin, end;
   SimTime first_try = kForever, last_try{};
   OperationId first = kNoOperation;
+
+  Duration tried() const { return first == kNoOperation ? Duration{0} : last_try - first_try; }
 };
 
 std::vector<AnswerGap> long_gaps_between(std::vector<SimTime> successes) {
@@ -31,18 +33,23 @@ std::vector<OperationId> writes_not_in(const KeptWrites& kept, LayerId store, co
   for (const OperationId write : kept.listed)
     if (write.index() < is_listed.size()) is_listed[write.index()] = true;
   std::vector<OperationId> absent;
+  NodeSet has_listed;
   operations.for_each([&](const Operation& write) {
-    if (write.store != store || !write.acknowledged() || write.discarded || is_listed[write.id.index()])
+    if (is_listed[write.id.index()]) {
+      insert(has_listed, write.client);
       return;
+    }
+    if (write.store != store || !write.acknowledged() || write.discarded) return;
     const auto limit = kept.unlisted_before.find(write.client);
-    if (limit == kept.unlisted_before.end() || write.id >= limit->second) absent.push_back(write.id);
+    const bool is_compacted =
+        limit != kept.unlisted_before.end() && write.id < limit->second && contains(has_listed, write.client);
+    if (!is_compacted) absent.push_back(write.id);
   });
   return absent;
 }
 
-}  // namespace
-
-HistoryFinding find_outage(const HistoryView& view, bool (*is_wanted)(const Operation&)) {
+/// The last gap has no end.
+std::vector<AnswerGap> gaps_in(const HistoryView& view, bool (*is_wanted)(const Operation&)) {
   std::vector<SimTime> successes;
   std::vector<const Operation*> troubled;
   const auto end_of = [&](const Operation& o) { return o.outcome == Outcome::invoke ? view.end() : o.ended; };
@@ -52,7 +59,7 @@ HistoryFinding find_outage(const HistoryView& view, bool (*is_wanted)(const Oper
     const bool has_failed = o.outcome == Outcome::fail || o.outcome == Outcome::info;
     if ((has_failed || end_of(o) - o.invoked >= kShortestOutage) && view.counts(o.id)) troubled.push_back(&o);
   });
-  if (troubled.empty()) return {0};
+  if (troubled.empty()) return {};
   std::vector<AnswerGap> gaps = long_gaps_between(std::move(successes));
   for (const Operation* o : troubled)
     for (auto gap = std::ranges::upper_bound(gaps, o->invoked, {}, &AnswerGap::end);
@@ -61,33 +68,44 @@ HistoryFinding find_outage(const HistoryView& view, bool (*is_wanted)(const Oper
       gap->first_try = std::min(gap->first_try, std::max(gap->begin, o->invoked));
       gap->last_try = std::max(gap->last_try, std::min(gap->end, end_of(*o)));
     }
+  return gaps;
+}
+
+}  // namespace
+
+HistoryFinding find_stall(const HistoryView& view, bool (*is_wanted)(const Operation&)) {
+  const std::vector<AnswerGap> gaps = gaps_in(view, is_wanted);
+  if (gaps.empty() || gaps.back().tried() < kShortestStall) return {0};
+  return {1, {gaps.back().first}};
+}
+
+HistoryFinding find_outage(const HistoryView& view, bool (*is_wanted)(const Operation&)) {
   HistoryFinding outage{0};
-  for (const AnswerGap& gap : gaps) {
-    if (gap.first == kNoOperation || gap.last_try - gap.first_try < kShortestOutage) continue;
-    *outage.value += outage.amounts.emplace_back((gap.last_try - gap.first_try).count());
+  for (const AnswerGap& gap : gaps_in(view, is_wanted)) {
+    if (gap.tried() < kShortestOutage) continue;
+    *outage.value += outage.amounts.emplace_back(gap.tried().count());
     outage.offenders.push_back(gap.first);
   }
   return outage;
 }
 
-std::vector<OperationId> absent_writes(const Operations& operations, const Vocabulary& vocabulary,
-                                       const World& world) {
-  std::map<LayerId, std::vector<OperationId>> fewest;
+std::map<LayerId, AbsentWrites> absent_writes(const Operations& operations, const Vocabulary& vocabulary,
+                                              const World& world) {
+  std::map<LayerId, AbsentWrites> fewest;
   const auto ask = [&](NodeId node, const LayerEntry& layer) {
     const void* const object = world.is_up(node) ? world.last_object(node, layer.id) : nullptr;
     const auto kept = object == nullptr ? std::nullopt : layer.protocol->kept_writes(object);
     if (!kept) return;
     const LayerId store = vocabulary.first_namesake(layer.id);
     std::vector<OperationId> absent = writes_not_in(*kept, store, operations);
-    if (!fewest.contains(store) || absent.size() < fewest[store].size()) fewest[store] = std::move(absent);
+    if (!fewest.contains(store) || absent.size() < fewest[store].writes.size())
+      fewest[store] = {node, std::move(absent)};
   };
   for (const GroupEntry& group : vocabulary.groups())
     for (const LayerEntry& layer : group.layers)
       if (layer.protocol->kept_writes != nullptr)
         for (const NodeId node : nodes_of({group.nodes})) ask(node, layer);
-  std::vector<OperationId> all;
-  for (const auto& [store, absent] : fewest) all.insert(all.end(), absent.begin(), absent.end());
-  return all;
+  return fewest;
 }
 
 }  // namespace netsplit

@@ -2,6 +2,7 @@
 // Measures a system from its clients' side: the time without an answer, and acknowledged writes that are
 // gone.
 
+#include <map>
 #include <vector>
 
 #include "sim/check/history_kind.hpp"
@@ -12,14 +13,22 @@ namespace netsplit {
 
 /// A shorter wait counts as latency.
 inline constexpr Duration kShortestOutage = std::chrono::seconds{1};
+/// One unlucky last request must not make a bad end.
+inline constexpr Duration kShortestStall = std::chrono::seconds{5};
 
 /// Sums the periods in which operations waited or failed, and none succeeded. The value is in nanoseconds.
 /// `is_wanted` selects the operations. The offenders are the first operation of each period. O(n log n).
 HistoryFinding find_outage(const HistoryView& view, bool (*is_wanted)(const Operation&));
+/// Whether the last such period lasted for kShortestStall, and no success followed it.
+HistoryFinding find_stall(const HistoryView& view, bool (*is_wanted)(const Operation&));
 
+struct AbsentWrites {
+  NodeId primary;
+  std::vector<OperationId> writes;
+};
 /// Returns the acknowledged writes that the primary of their store lacks, without the discarded ones. Of
 /// several primaries, the one that lacks the fewest counts. A store without a primary has none.
-std::vector<OperationId> absent_writes(const Operations& operations, const Vocabulary& vocabulary,
-                                       const World& world);
+std::map<LayerId, AbsentWrites> absent_writes(const Operations& operations, const Vocabulary& vocabulary,
+                                              const World& world);
 
 }  // namespace netsplit

@@ -219,8 +219,19 @@ class ExpectationsMaker {
       if (claim) wanted_.insert(wanted_.end(), claim->properties.begin(), claim->properties.end());
     visited_.assign(vocabulary_.properties().size(), Visit::not_yet);
     if (setup_.all_properties)
-      for (std::size_t p = 0; p < visited_.size(); ++p) wanted_.push_back(p);
+      for (std::size_t p = 0; p < visited_.size(); ++p)
+        if (!is_unread_routine(vocabulary_.properties()[p])) wanted_.push_back(p);
     for (const std::size_t p : wanted_) visit(p);
+  }
+
+  /// A routine state serves a main result. It is not worth its time if a higher layer always has one too.
+  bool is_unread_routine(const PropertyInfo& property) const {
+    if (property.role != MetricRole::routine || !property.home->main_result) return false;
+    return std::ranges::none_of(vocabulary_.groups(), [&](const GroupEntry& group) {
+      const auto highest = std::ranges::find_if(
+          group.layers, [](const LayerEntry& layer) { return layer.protocol->main_result.has_value(); });
+      return highest != group.layers.end() && highest->protocol.get() == property.home;
+    });
   }
 
   /// Adds a property after those that it reads.

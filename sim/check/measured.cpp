@@ -166,8 +166,8 @@ void Measured::tally(const Operation& before, const Operation& after) {
 void Measured::finish(const World& world, SimTime end) {
   end_ = end;
   findings_.clear();
-  for (const OperationId write : absent_writes(operations_, *plan_->vocabulary, world))
-    operations_.set_absent(write);
+  for (const auto& [store, absent] : absent_writes(operations_, *plan_->vocabulary, world))
+    for (const OperationId write : absent.writes) operations_.set_absent(write);
 }
 
 void Measured::add_total(std::size_t slot, std::int64_t amount) {
@@ -215,7 +215,9 @@ std::optional<Value> Measured::metric(std::size_t metric, const World& world, Si
     case Kind::property:
       if (properties_[info.of].truth == Truth::unknown) return {};
       return Value::flag(properties_[info.of].truth == Truth::yes);
-    case Kind::property_seconds: return Value::quantity(Unit::duration, held(info.of, now).count());
+    case Kind::property_seconds:
+      if (info.role == MetricRole::routine && properties_[info.of].truth == Truth::unknown) return {};
+      return Value::quantity(Unit::duration, held(info.of, now).count());
     case Kind::property_after: {
       const auto after = properties_[info.of].after;
       if (!after) return {};

@@ -107,7 +107,7 @@ struct MainResult {
 /// The writes of clients that a primary has. See `writes.missing`.
 struct KeptWrites {
   std::vector<OperationId> listed;
-  /// By client: its older writes count as kept unless they were discarded. For a log that was compacted.
+  /// For a compacted log, by client: the writes between its first listed one and this one count as kept.
   std::map<NodeId, OperationId> unlisted_before{};
 };
 

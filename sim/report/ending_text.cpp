@@ -39,13 +39,13 @@ UserText measured_text(const batch::MeasureEntry& entry, std::int64_t number, co
   return {words_of(value, blueprint, Language::english), words_of(value, blueprint, Language::spanish)};
 }
 
-/// The bad state that says most: a full stop, a violation, or else that of the highest layer.
+/// The bad state that says most: a full stop, a violation, or else that of the lowest layer.
 const batch::MeasureEntry* leading_state(const RunEnding& ending) {
   for (const RunEnding::Amount& state : ending.bad_states)
     if (const auto& entry = ending.entry(state);
         entry.meaning.role == MetricRole::stopped || harm_of(entry) == Harm::violation)
       return &entry;
-  return ending.bad_states.empty() ? nullptr : &ending.entry(ending.bad_states.back());
+  return ending.bad_states.empty() ? nullptr : &ending.entry(ending.bad_states.front());
 }
 
 }  // namespace
@@ -85,12 +85,18 @@ UserText requests_text(const RunEnding::Requests& requests) {
 
 UserText ending_text(const RunEnding& ending, const Blueprint& blueprint) {
   UserText text = main_result_text(ending, blueprint);
-  for (const auto& amount : {ending.outage, ending.killed_members})
-    if (amount) text = joined(text, "; ", amount_text(ending, *amount, blueprint));
+  if (ending.outage) {
+    const UserText outage = amount_text(ending, *ending.outage, blueprint);
+    text = joined(
+        text, "; ",
+        ending.ends_in(ending.entry(*ending.outage).meaning.role) ? say(kMainUntilEnd, outage) : outage);
+  }
+  if (ending.killed_members)
+    text = joined(text, "; ", amount_text(ending, *ending.killed_members, blueprint));
   if (ending.requests.not_ok > 0) text = joined(text, "; ", requests_text(ending.requests));
   const batch::MeasureEntry* const state = leading_state(ending);
-  const bool is_said = state != nullptr && ending.main &&
-                       (*ending.measures)[ending.main->measure].meaning.subject == state->name;
+  if (state == nullptr || state->meaning.is_outage()) return text;
+  const bool is_said = ending.main && (*ending.measures)[ending.main->measure].meaning.subject == state->name;
   return is_said ? text : joined(text, "; ", bad_state_text(ending));
 }
 

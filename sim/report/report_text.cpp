@@ -146,7 +146,7 @@ class Page {
     harm = in(sentence::result_harm, harm);
     if (display_width(text + " " + harm) <= kPageWidth) return out_.line(text + " " + harm, ink);
     out_.wrapped(text, 0, ink);
-    out_.wrapped(harm, 0, ink);
+    out_.wrapped(harm, 2, ink);
   }
 
   std::string glyphs(const RunReport::Lane& lane) const {

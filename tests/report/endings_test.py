@@ -72,7 +72,22 @@ class Endings(unittest.TestCase):
     def test_a_second_primary_counts_only_if_it_acknowledges(self):
         split = self.harm(database([{"at": "5s", "split": "a, x | b, y"}, PROMOTE]))
         self.assertAlmostEqual(split["writes.second-primary"], 90 * 20, delta=150)
-        self.assertNotIn("writes.second-primary", self.harm(database([{"at": "5s", "split": "a | rest"}, PROMOTE])))
+        self.assertIn("two-primaries.seconds", split)
+        self.assertEqual(self.harm(database([{"at": "5s", "pause": "a"}, PROMOTE])), {})
+
+    def test_a_compacted_log_that_was_erased_lacks_its_writes(self):
+        scenario = database([])
+        scenario["nodes"]["db"]["stack"] = ["heartbeat", {"primary-backup": {"durable": False}}]
+        self.assertEqual(self.harm(scenario), {})
+        scenario["timeline"] = [{"at": "10s", "crash": "db", "for": "2s"}]
+        self.assertAlmostEqual(self.harm(scenario)["writes.missing"], 10 * 40, delta=60)
+
+    def test_a_leader_without_a_majority_ends_badly_and_wins_nothing(self):
+        nodes = {"s": {"count": 3, "stack": [{"raft": {"first-candidate": "s1"}}, "raft-store"]}, "user": {"stack": ["register-client"]}}
+        self.report({"length": "25s", "nodes": nodes, "timeline": [{"at": "10s", "crash": "s2..s3"}]})
+        answer = json.loads(self.netsplit("compare", "s.json", "--over", "raft.election-timeout=1s,20s", "--seeds", "1..5", "--json"))
+        self.assertEqual([row["bad-ends"] for row in answer["rows"]], [5, 5])
+        self.assertIsNone(answer["recommended"])
 
     def test_an_outage_lasts_as_long_as_the_only_server_is_down(self):
         for steps, seconds in (

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/causes/walk/selection.hpp"
+#include "sim/check/clients.hpp"
 
 namespace netsplit::causes {
 
@@ -101,11 +102,12 @@ Groups Selection::of_offenders(std::size_t position) {
   const MetricInfo& info = metric(position);
   const auto counts = simulation_.judge().plan().vocabulary->declared(info).counts;
   const std::span<const OperationId> named = measured_.offenders(position);
-  std::map<OperationId, std::int64_t> offenders;
-  for (std::size_t i = 0; i < named.size(); ++i) {
-    const std::vector<std::int64_t>& amounts = measured_.finding(position).amounts;
-    offenders[named[i]] += amounts.empty() ? 1 : amounts[i];
-  }
+  const std::set<OperationId> offenders(named.begin(), named.end());
+  const auto absent =
+      absent_writes(measured_.operations(), *simulation_.judge().plan().vocabulary, simulation_);
+  // The path of such a write's answer does not say why the write did harm.
+  const bool is_about_primaries =
+      info.role == MetricRole::missing_writes || info.role == MetricRole::second_writer;
   std::map<std::uint64_t, RowId> write_of;
   for (const auto& [row, version] : graph_.versions)
     if (at(row).kind == Row::Kind::wrote) write_of.emplace(version, row);
@@ -113,17 +115,34 @@ Groups Selection::of_offenders(std::size_t position) {
     const SimTime time = o.discarded ? std::max(o.discarded_time, o.ended) : o.ended;
     if (time > until_ || !(counts != nullptr ? counts(o) : offenders.contains(o.id))) return;
     const RowId row = graph_.row_of(o.id);
-    Cause cause = row == kNoRow ? Cause{}
-                  : o.discarded ? Cause{Cause::End::source, invocation_of(row)}
-                                : walker_.cause_of(row, invocation_of(row));
+    Cause cause = row == kNoRow                       ? Cause{}
+                  : o.discarded || is_about_primaries ? Cause{Cause::End::source, invocation_of(row)}
+                                                      : walker_.cause_of(row, invocation_of(row));
     // A write is discarded on the word of a node that never had it.
     const RowId word = o.discarded ? graph_.row_of(o.discarded_event) : kNoRow;
     if (const auto write = write_of.find(o.id.value);
         write != write_of.end() && word != kNoRow && at(word).kind == Row::Kind::delivered && !o.outranked)
       cause = walker_.cause_of_lack(write->second, at(word).other, at(word).time).value_or(cause);
-    grouping_.add({std::move(cause), counts != nullptr ? 1 : offenders[o.id], row, time});
+    else if (write != write_of.end() && o.is_absent && absent.contains(o.store))
+      cause =
+          walker_.cause_of_lack(write->second, absent.at(o.store).primary, simulation_.now()).value_or(cause);
+    grouping_.add({std::move(cause), 1, row, time});
   });
   return result(Counted::value);
+}
+
+Groups Selection::of_outages(std::size_t position) {
+  const HistoryFinding& outages = measured_.finding(position);
+  for (std::size_t i = 0; i < outages.amounts.size(); ++i) {
+    const Operation& first = *measured_.operations().find(outages.offenders[i]);
+    const RowId row = graph_.row_of(first.id);
+    const SimTime time = std::min(first.ended, first.invoked + kShortestOutage);
+    Cause cause;
+    if (row != kNoRow)
+      cause = first.acknowledged() ? cause_of_open(invocation_of(row), time) : cause_of_failure(row);
+    grouping_.add({std::move(cause), outages.amounts[i], row, time});
+  }
+  return result(Counted::value, Unit::duration);
 }
 
 Groups Selection::of_metric(std::size_t position) {
@@ -140,6 +159,7 @@ Groups Selection::of_metric(std::size_t position) {
   if (!shortfall_.is_too_high)
     return info.kind == Kind::ok ? of_too_few(operations_of(info), shortfall_.limit - shortfall_.value)
                                  : Groups{};
+  if (info.kind == Kind::finding && info.unit == Unit::duration) return of_outages(position);
   if (info.kind == Kind::tally || info.kind == Kind::finding) return of_offenders(position);
   if (info.kind != Kind::failed && info.kind != Kind::unknown && info.kind != Kind::not_ok) return {};
   for_each_operation(operations_of(info), [&](const Operation& o) {

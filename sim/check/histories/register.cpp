@@ -41,8 +41,14 @@ HistoryFinding find_missing_writes(const HistoryView& view, const CheckLimits&) 
   return {std::ssize(missing), missing};
 }
 
+bool is_register_put(const Operation& o) { return o.is(RegisterOperation::Kind::put); }
+
 HistoryFinding find_write_outage(const HistoryView& view, const CheckLimits&) {
-  return find_outage(view, [](const Operation& o) { return o.is(RegisterOperation::Kind::put); });
+  return find_outage(view, is_register_put);
+}
+
+HistoryFinding find_write_stall(const HistoryView& view, const CheckLimits&) {
+  return find_stall(view, is_register_put);
 }
 
 /// Leaves out what the run does not count, and shows the first that is left.
@@ -179,6 +185,18 @@ constexpr HistoryMetric kMetricsOfRegister[] = {
      .harm = Harm::none,
      .role = MetricRole::write_outage,
      .unit = Unit::duration},
+    {.name = "writes.stalled",
+     .spanish = "escrituras detenidas",
+     .says =
+         {"whether writes waited or failed for 5 s or more and none succeeded afterwards, at the end",
+          "si las escrituras esperaron o fallaron durante 5 s o más y después ninguna tuvo éxito, al final"},
+     .better = Better::less,
+     .type = ValueType::flag,
+     .check = find_write_stall,
+     .offence = {"no write succeeds after one from client {1} begins",
+                 "ninguna escritura tiene éxito desde que empieza una del cliente {1}"},
+     .harm = Harm::none,
+     .role = MetricRole::write_outage},
     {.name = "reads.stale",
      .spanish = "lecturas antiguas",
      .says = {"reads that certainly returned an old value, at the end",

@@ -38,8 +38,14 @@ std::vector<std::int64_t> served_per_second(const HistoryView& view) {
   return counts;
 }
 
+bool is_any_request(const Operation&) { return true; }
+
 HistoryFinding find_request_outage(const HistoryView& view, const CheckLimits&) {
-  return find_outage(view, [](const Operation&) { return true; });
+  return find_outage(view, is_any_request);
+}
+
+HistoryFinding find_request_stall(const HistoryView& view, const CheckLimits&) {
+  return find_stall(view, is_any_request);
 }
 
 constexpr HistoryMetric kRequestMetrics[] = {
@@ -60,7 +66,19 @@ constexpr HistoryMetric kRequestMetrics[] = {
                  "la interrupción empieza con una petición del cliente {1}"},
      .harm = Harm::none,
      .role = MetricRole::outage,
-     .unit = Unit::duration}};
+     .unit = Unit::duration},
+    {.name = "request.stalled",
+     .spanish = "peticiones sin respuesta",
+     .says =
+         {"whether requests waited or failed for 5 s or more and none succeeded afterwards, at the end",
+          "si las peticiones esperaron o fallaron durante 5 s o más y después ninguna tuvo éxito, al final"},
+     .better = Better::less,
+     .type = ValueType::flag,
+     .check = find_request_stall,
+     .offence = {"no request succeeds after one from client {1} begins",
+                 "ninguna petición tiene éxito desde que empieza una del cliente {1}"},
+     .harm = Harm::none,
+     .role = MetricRole::outage}};
 
 }  // namespace
 

@@ -52,6 +52,7 @@ KeptWrites ReplicatedLog::writes() const {
   KeptWrites kept;
   for (const Entry& entry : tail_) kept.listed.push_back(entry.operation);
   for (const auto& [client, session] : at_base_.sessions) {
+    kept.listed.push_back(first_at_base_.at(client));
     kept.unlisted_before[client] = session.oldest;
     kept.listed.insert(kept.listed.end(), session.done.begin(), session.done.end());
   }
@@ -82,7 +83,11 @@ void ReplicatedLog::compact(Index index) {
   const Index end = std::min(index, committed_);
   if (end <= base_) return;
   const auto count = static_cast<std::ptrdiff_t>(end.value - base_.value);
-  for (auto entry = tail_.begin(); entry != tail_.begin() + count; ++entry) at_base_.apply(*entry);
+  for (auto entry = tail_.begin(); entry != tail_.begin() + count; ++entry) {
+    at_base_.apply(*entry);
+    OperationId& first = first_at_base_.try_emplace(entry->client, entry->operation).first->second;
+    first = std::min(first, entry->operation);
+  }
   base_epoch_ = epoch_at(end);
   tail_.erase(tail_.begin(), tail_.begin() + count);
   base_ = end;

@@ -110,6 +110,8 @@ class ReplicatedLog {
   Index base_;
   Epoch base_epoch_;
   Registers at_base_;
+  /// By client: its oldest write in the base. A log that was erased lacks the earlier ones.
+  std::map<NodeId, OperationId> first_at_base_;
   std::vector<Entry> tail_;
   Index committed_;
   Registers registers_;

@@ -55,7 +55,7 @@ struct PrimaryReplica {
        Better::less,
        "dos primarios",
        Harm::violation,
-       MetricRole::two_holders},
+       MetricRole::second_writer},
       {"no-primary",
        "none of all: primary",
        {"no node accepts writes", "ningún nodo acepta escrituras"},

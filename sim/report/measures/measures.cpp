@@ -78,10 +78,13 @@ MeasureMeaning meaning_of(const MetricInfo& metric, const Vocabulary& vocabulary
     case Kind::unknown: return of_history(MeasureKind::unknown);
     case Kind::not_ok: return of_history(MeasureKind::not_ok);
     case Kind::latency: return of_history(MeasureKind::latency);
-    default:
-      return {.kind = metric.is_distribution() ? MeasureKind::statistic : MeasureKind::amount,
-              .role = metric.role};
+    default: break;
   }
+  // A flag with a role, such as a stall, describes the end of the run.
+  if (metric.type == ValueType::flag && metric.role != MetricRole::none)
+    return {MeasureKind::state, metric.name, "", metric.role};
+  return {.kind = metric.is_distribution() ? MeasureKind::statistic : MeasureKind::amount,
+          .role = metric.role};
 }
 
 /// A claim of the scenario reads it, or somebody asks for it.

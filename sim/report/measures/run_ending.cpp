@@ -31,6 +31,18 @@ void drop_repeated_writes(RunEnding& ending) {
     std::erase(ending.harms, RunEnding::Amount(*missing));
 }
 
+/// A second primary that is paused or fenced keeps its role, but clients get nothing acknowledged by it.
+void drop_idle_primary(const EndingReader::Values& values, RunEnding& ending) {
+  if (ending.requests.ok == 0 || !ending.has_harm(MetricRole::second_writer)) return;
+  for (std::uint32_t m = 0; m < ending.measures->size(); ++m) {
+    const batch::MeasureMeaning& meaning = (*ending.measures)[m].meaning;
+    if (meaning.role == MetricRole::second_writer && meaning.is(batch::MeasureKind::amount) && values(m) == 0)
+      std::erase_if(ending.harms, [&](const RunEnding::Amount& harm) {
+        return ending.entry(harm).meaning.role == meaning.role;
+      });
+  }
+}
+
 RunEnding::Main main_result_at(std::uint32_t position, const std::vector<batch::MeasureEntry>& measures,
                                const EndingReader::Values& values) {
   RunEnding::Main main{position, values(position)};
@@ -48,7 +60,8 @@ void add_counts(std::uint32_t measure, const EndingReader::Values& values, RunEn
     ending.requests.not_ok += values(measure).value_or(0);
   if (meaning.role == MetricRole::members) ending.running_members += values(measure).value_or(0);
   if (meaning.role == MetricRole::killed_members) ending.killed_members = amount_above_zero(measure, values);
-  if (meaning.is_outage() && values(measure) > (ending.outage ? ending.outage->value : 0))
+  if (meaning.is_outage() && meaning.is(MeasureKind::amount) &&
+      values(measure) > (ending.outage ? ending.outage->value : 0))
     ending.outage = amount_above_zero(measure, values);
 }
 
@@ -98,6 +111,7 @@ RunEnding EndingReader::read(const Values& values) const {
     add_counts(m, values, ending);
     if ((*measures_)[m].meaning.main && !ending.main) ending.main = main_result_at(m, *measures_, values);
   }
+  drop_idle_primary(values, ending);
   return ending;
 }
 
