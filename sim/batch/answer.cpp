@@ -63,6 +63,7 @@ constexpr Text kWithoutWarning{" without a warning", " sin avisos"};
 constexpr Text kHasWarning{"has a warning", "hay algún aviso"};
 constexpr Text kDidHarm{"did harm", "hubo algún daño"};
 constexpr Text kEndedBadly{"ended badly in some runs", "alguna ejecución acabó mal"};
+constexpr Text kAlwaysBad{"ended badly in every run", "todas las ejecuciones acabaron mal"};
 constexpr Text kHarmOrBadEnd{"did harm or ended badly", "hubo daños o un mal final"};
 constexpr Text kAllEqual{"These runs show no clear difference.",
                          "En estas ejecuciones no hay diferencias claras."};
@@ -279,6 +280,8 @@ class Recommending : AnswerParts {
                      where(*ahead->table), where(*behind->table)) +
                (std::ranges::none_of(s.order, meets_all) ? words(kNoneMeets) : "");
     }
+    if (std::ranges::all_of(s.order, [&](std::size_t r) { return failures_of(tables_, r).went_well == 0; }))
+      return every(words(kAlwaysBad));
     for (const RankedColumn& in : first_.ranked)
       if (in.column.better == Better::neutral && standings_.size() == 1 && rows_differ(in))
         return words(kNoDirection, short_heading(in.column, first_, prepared_));

@@ -46,6 +46,9 @@ constexpr Text kNoteOneSeed{"One seed is only an example. Add more: --seeds 1..2
 constexpr Text kNoteStrategies{"Another strategy may do better: --strategies all",
                                "Otra estrategia podría ser mejor: --strategies all"};
 constexpr Text kNoteWorth{"These settings are worth comparing:", "Merece la pena comparar estos ajustes:"};
+constexpr Text kNoteUnmeasured{
+    "These runs did not measure missing writes or outages. Repeat the batch in a new file.",
+    "Estas ejecuciones no midieron las escrituras que faltan ni las interrupciones. Repita el lote en un archivo nuevo."};
 constexpr Text kNoteWorstIn{"{0} is the worst in: {1}.", "{0} es la peor opción en: {1}."};
 constexpr Text kNoteCluster{"For advice that weighs all faults by their rates, describe your cluster:",
                             "Para ponderar todos los fallos por su frecuencia, describa su clúster:"};
@@ -81,6 +84,8 @@ class Noting : AnswerParts {
         first_.rows.size() == 1 && !compared.empty())
       notes.push_back({words(kNoteWorth), fmt::format("--over {}", fmt::join(compared, " --over "))});
     if (choices_.empty()) return notes;
+    if (has_register() && with_role(prepared_.measures, MetricRole::missing_writes) == nullptr)
+      add(words(kNoteUnmeasured));
     if (const Rows old = rows_with(&Failures::is_historical); !old.empty() && compares_strategies(prepared_))
       add(words(kNoteHistorical, strategies(old)));
     if (has_register() && !counts_lost_writes(prepared_)) add(words(kNoteWrites));

@@ -57,6 +57,8 @@ class AnswerParts {
   static constexpr Text kNoteMore{"{} and {} more", "{} y {} más"};
   static constexpr Text kNeverHad{"never had {}", "nunca hubo {}"};
   static constexpr Text kLostNoWrite{"lost no confirmed write", "no se perdió ninguna escritura confirmada"};
+  static constexpr Text kNoSecondWriter{"had no write on a replaced primary",
+                                        "ningún primario sustituido confirmó escrituras"};
   static constexpr Text kKeptAtZero{"kept “{}” at 0", "«{}» se quedó en 0"};
   static constexpr Text kHad{"had {}", "hubo {}"};
   static constexpr Text kLostSome{"lost confirmed writes", "se perdieron escrituras confirmadas"};
@@ -158,6 +160,7 @@ class AnswerParts {
   std::string harm_clause(std::uint32_t measure, bool occurred) const {
     const MeasureEntry& entry = prepared_.measures[measure];
     if (entry.meaning.counts_lost_writes()) return words(occurred ? kLostSome : kLostNoWrite);
+    if (entry.meaning.role == MetricRole::second_writer && !occurred) return words(kNoSecondWriter);
     const bool is_duplicate = entry.meaning.role == MetricRole::split_cluster ||
                               entry.meaning.role == MetricRole::two_holders ||
                               (is_doubling(entry) && entry.meaning.role == MetricRole::second_writer);

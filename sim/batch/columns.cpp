@@ -413,6 +413,10 @@ Column default_cell(const Prepared& prepared, const Store& store) {
     for (std::size_t s = 0; s < prepared.scenarios.size(); ++s)
       if (varies(entry, store, s * rows, rows)) return measure_column(entry);
   }
+  const bool has_points = std::ranges::any_of(prepared.configurations,
+                                              [](const Configuration& c) { return !c.expectations.empty(); });
+  for (const MeasureEntry& entry : prepared.measures)
+    if (entry.meaning.main && !has_points) return measure_column(entry);
   return simple_column(Column::Kind::points, "points", kColumnPoints, Better::more, false);
 }
 

@@ -97,7 +97,7 @@ void compare_with_first(const std::string& path, const storing::Found& found, SQ
   if (!may_share_results(found.version, survey.plan.version) || found.format != survey.plan.format)
     storing::refuse(path, say(kMergeOtherVersion, found.version, survey.plan.version, first),
                     say(kMergeOtherVersionHint));
-  // Parts of earlier releases lack the last measures. Their values are unknown for those runs.
+  // Parts of earlier releases lack the last measures. The merged file then lacks them too.
   if (const std::string own = measures_of(db);
       !own.starts_with(survey.measures) && !survey.measures.starts_with(own))
     storing::refuse(path, say(kMergeOtherMeasures, first), say(kMergeOtherVersionHint));

@@ -76,7 +76,7 @@ class Attached {
   std::vector<std::deque<SQLite::Statement>> copies_;
 };
 
-/// Tables and views as the first file has them, and all that is known of the plan.
+/// Tables and views as this file has them, and all that is known of the plan.
 void copy_plan(SQLite::Database& db, const std::string& file) {
   const Attached first(db, {file}, 0);
   for (const char* pragma : {"application_id", "user_version"})
@@ -118,7 +118,11 @@ bool gather(const std::string& path, const std::vector<std::string>& files,
   if (most_bytes > 0)
     db.exec(fmt::format("PRAGMA max_page_count = {}",
                         most_bytes / static_cast<std::uint64_t>(db.execAndGet("PRAGMA page_size").getInt())));
-  copy_plan(db, files.front());
+  // A part of an earlier release has fewer measures. The others would be unknown for its runs.
+  const auto measures_in = [](const std::string& file) {
+    return open_to_read(file)->execAndGet("SELECT count(*) FROM measure").getInt();
+  };
+  copy_plan(db, *std::ranges::min_element(files, {}, measures_in));
   std::uint64_t copied = 0;
   for (std::uint64_t begin = 0; begin < owners.size(); begin += kBlock)
     for (std::size_t first = 0; first < files.size(); first += kMostAttached) {

@@ -309,7 +309,12 @@ std::vector<RunFacts> Store::runs() const {
 std::vector<StoredValue> Store::measured(const std::string& measure) const {
   const auto known = prepared_.measure_by_name.find(measure);
   if (known == prepared_.measure_by_name.end()) return {};
-  return reading([&](SQLite::Database&) { return open_->cached_values(known->second, prepared_); });
+  return reading([&](SQLite::Database&) {
+    // A time without a value means "never". That must not be said of a file that has not measured it.
+    const bool is_unmeasured = !open_->measures[known->second] &&
+                               prepared_.measures[known->second].meaning.is(MeasureKind::time_until);
+    return is_unmeasured ? std::vector<StoredValue>{} : open_->cached_values(known->second, prepared_);
+  });
 }
 
 std::vector<std::optional<std::int64_t>> Store::values(const std::string& measure) const {

@@ -169,6 +169,18 @@ void count_not_ok(const Store& store, const Prepared& prepared, std::size_t colu
   }
 }
 
+/// If the service never returns, its failures only reflect the length of a run and the patience of clients.
+void unrank_dead_service(const Prepared& prepared, Table& table) {
+  const auto always_stalls = [&](const TableRow& row) {
+    return std::ranges::any_of(row.caution.ends, [&](const BadEnd& end) {
+      return end.runs == row.caution.runs && prepared.measures[end.measure].meaning.is_outage();
+    });
+  };
+  if (!std::ranges::all_of(table.rows, always_stalls)) return;
+  for (Column& column : table.columns)
+    if (column.kind == Column::Kind::failed || column.meaning.is_outage()) column.better = Better::neutral;
+}
+
 void find_harm(const Prepared& prepared, const Store& store, Table& table) {
   const auto harm = greatest_harm(prepared, store, table.scenario);
   if (!harm) return;
@@ -230,6 +242,7 @@ Table table_of_columns(const Prepared& prepared, const Store& store, std::size_t
     if (!of_row) of_row = run.fingerprint;
     table.is_drawn = table.is_drawn || *of_row != run.fingerprint;
   }
+  unrank_dead_service(prepared, table);
   level_lengths(prepared, store, table);
   rank(std::move(readings), seeds, table);
   return table;

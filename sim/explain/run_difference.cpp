@@ -83,7 +83,9 @@ std::vector<ExplanationLine> other_measures(const Simulation& was, const Simulat
   std::vector<std::pair<double, ExplanationLine>> changes;
   std::set<std::pair<std::int64_t, std::int64_t>> known;
   for (const batch::MeasureSource& source : batch::measure_sources(blueprint, {})) {
-    if (source.entry.better == Better::neutral || source.entry.type == ValueType::flag) continue;
+    if ((source.entry.better == Better::neutral && !source.entry.meaning.main) ||
+        source.entry.type == ValueType::flag)
+      continue;
     const auto before = batch::measure(source, was), now = batch::measure(source, is);
     // "request.call.unknown" says nothing new where there are no other requests.
     if (!before || !now || *before == *now || !known.emplace(*before, *now).second) continue;

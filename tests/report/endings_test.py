@@ -7,6 +7,7 @@ import subprocess
 import sys
 import tempfile
 import unittest
+from contextlib import closing
 from pathlib import Path
 
 PROGRAM = str(Path(sys.argv.pop(1)).resolve())
@@ -97,6 +98,22 @@ class Endings(unittest.TestCase):
             ([{"at": "5s", "crash": "web"}, {"at": "9s", "set": "load.rate", "on": "user", "to": "0/s"}], 4.2),
         ):
             self.assertAlmostEqual(self.report(web(steps))["outcome"]["outage"] / 1e9, seconds, delta=0.1)
+
+    def test_patient_clients_do_not_make_a_dead_service_better(self):
+        self.report(web([{"at": "5s", "crash": "web"}]))
+        answer = json.loads(self.netsplit("compare", "s.json", "--over", "load.patience=2s,40s", "--seeds", "1..5", "--json"))
+        self.assertEqual(answer["answer"], "No recommendation. Every setting ended badly in every run.")
+
+    def test_a_merge_keeps_the_measures_that_all_parts_have(self):
+        self.report(web([]))
+        for part in "01":
+            self.netsplit("batch", "s.json", "--seeds", "1..2", "--part", f"{part}/2", "-o", f"{part}.db")
+        with closing(sqlite3.connect(self.folder / "1.db")) as old:
+            old.executescript("DELETE FROM measure WHERE name IN ('request.outage', 'request.stalled'); DROP TABLE meaning")
+            names = old.execute("SELECT name FROM measure").fetchall()
+        self.netsplit("batch", "merge", "0.db", "1.db", "-o", "all.db")
+        with closing(sqlite3.connect(self.folder / "all.db")) as merged:
+            self.assertEqual(merged.execute("SELECT name FROM measure").fetchall(), names)
 
     def test_a_file_without_meanings_gives_the_same_answer(self):
         self.netsplit("batch", "arena/3-2", "--strategies", "keep-majority,down-all", "--seeds", "1..2", "-o", "r.db")
