@@ -176,8 +176,9 @@ bool is_whole(const Prepared& prepared) {
   return true;
 }
 
-/// Metrics that this program still has under their names tell what they are called in Spanish.
-void add_spanish(const Registry& registry, Prepared& prepared) {
+/// Takes what an older file lacks from today's metrics of the same names: the main result, and in format 1
+/// Spanish.
+void add_declarations(const Registry& registry, int format, Prepared& prepared) {
   for (std::size_t s = 0; s < prepared.scenarios.size(); ++s) {
     const Configuration& first = prepared.configurations[s * prepared.configurations_each()];
     Problems ignored;
@@ -189,6 +190,8 @@ void add_spanish(const Registry& registry, Prepared& prepared) {
       const auto known = prepared.measure_by_name.find(source.entry.name);
       if (known == prepared.measure_by_name.end()) continue;
       MeasureEntry& entry = prepared.measures[known->second];
+      if (source.entry.meaning.main) entry.meaning.main = source.entry.meaning.main;
+      if (format > 1) continue;
       entry.spanish = std::move(source.entry.spanish);
       entry.help.es = std::move(source.entry.help.es);
     }
@@ -249,7 +252,7 @@ Prepared stored_batch(const std::string& path, const Registry& registry) {
     read_measures(db, found.format, prepared);
     read_filled(db, found.format, prepared);
     if (!is_whole(prepared)) refuse(path, say(sentence::store_damaged, say(kStoredNotWhole)));
-    if (found.format == 1) add_spanish(registry, prepared);
+    if (!db.tableExists("meaning")) add_declarations(registry, found.format, prepared);
     add_contestants(registry, prepared);
     return prepared;
   });

@@ -17,7 +17,7 @@ struct AnswerGap {
 };
 
 std::vector<AnswerGap> long_gaps_between(std::vector<SimTime> successes) {
-  if (!std::ranges::is_sorted(successes)) std::ranges::sort(successes);
+  if (!std::is_sorted(successes.begin(), successes.end())) std::ranges::sort(successes);
   std::vector<AnswerGap> gaps;
   SimTime before = kStart;
   for (const SimTime success : successes) {
@@ -61,9 +61,12 @@ std::vector<AnswerGap> gaps_in(const HistoryView& view, bool (*is_wanted)(const 
   });
   if (troubled.empty()) return {};
   std::vector<AnswerGap> gaps = long_gaps_between(std::move(successes));
+  const auto first_after = [&](SimTime time) {
+    return std::partition_point(gaps.begin(), gaps.end(),
+                                [&](const AnswerGap& gap) { return gap.end <= time; });
+  };
   for (const Operation* o : troubled)
-    for (auto gap = std::ranges::upper_bound(gaps, o->invoked, {}, &AnswerGap::end);
-         gap != gaps.end() && gap->begin < end_of(*o); ++gap) {
+    for (auto gap = first_after(o->invoked); gap != gaps.end() && gap->begin < end_of(*o); ++gap) {
       if (gap->first == kNoOperation) gap->first = o->id;
       gap->first_try = std::min(gap->first_try, std::max(gap->begin, o->invoked));
       gap->last_try = std::max(gap->last_try, std::min(gap->end, end_of(*o)));

@@ -69,7 +69,8 @@ UserText main_result_text(const RunEnding& ending, const Blueprint& blueprint) {
   if (!main.value) text = say(main.declared.otherwise);
   else if (entry.unit != Unit::duration)
     text = say(main.declared.says, measured_text(entry, *main.value, blueprint));
-  else if (*main.value > 0) text = say(main.declared.says, both(to_three_digits(Duration{*main.value})));
+  else if (*main.value > 0 || entry.meaning.kind == batch::MeasureKind::state_time)
+    text = say(main.declared.says, both(to_three_digits(Duration{*main.value})));
   if (main.still_holds && !text.empty()) text = say(kMainUntilEnd, text);
   return main.beside ? joined(text, "; ", amount_text(ending, *main.beside, blueprint)) : text;
 }
@@ -84,7 +85,9 @@ UserText requests_text(const RunEnding::Requests& requests) {
 }
 
 UserText ending_text(const RunEnding& ending, const Blueprint& blueprint) {
-  UserText text = main_result_text(ending, blueprint);
+  const bool is_uneventful = ending.main && ending.main->declared.kind == MainResult::Kind::time_in &&
+                             ending.main->value == 0 && !ending.main->beside;
+  UserText text = is_uneventful ? UserText{} : main_result_text(ending, blueprint);
   if (ending.outage) {
     const UserText outage = amount_text(ending, *ending.outage, blueprint);
     text = joined(

@@ -184,7 +184,10 @@ Group read_group(Reading& reading, const Spot& spot, const ObjectReader& object)
 /// Protocols of membership choose by address, and addresses sort as text there: n10 comes before n2.
 bool sorts_addresses(const Group& group) {
   return std::any_of(group.stack.begin(), group.stack.end(), [](const StackEntry& entry) {
-    return entry.protocol != nullptr && !entry.protocol->formed.field.empty();
+    if (entry.protocol == nullptr) return false;
+    const auto& provided = entry.protocol->provides;
+    return std::any_of(provided.begin(), provided.end(),
+                       [](const ServiceInfo& s) { return s.name == "membership"; });
   });
 }
 

@@ -120,7 +120,7 @@ class Endings(unittest.TestCase):
         database_file = sqlite3.connect(self.folder / "r.db", isolation_level=None)
         self.addCleanup(database_file.close)
         first_recent = "SELECT id FROM measure WHERE name = 'writes.missing'"
-        database_file.executescript(f"DELETE FROM measure WHERE id >= ({first_recent}); UPDATE meaning SET main = NULL")
+        database_file.executescript(f"DELETE FROM measure WHERE id >= ({first_recent})")
         with_meanings = self.netsplit("compare", "r.db", "--json")
         database_file.execute("DROP TABLE meaning")
         self.assertEqual(self.netsplit("compare", "r.db", "--json"), with_meanings)

@@ -20,6 +20,7 @@ CATALOGUES = {
 }
 OTHER_MEANINGS = {
     ("sim/batch/plan.hpp", "split-brain"),  # the axis of --strategies
+    ("sim/scenario/read_nodes.cpp", "membership"),  # the service that a protocol provides
     ("sim/check/histories/bank.cpp", "bank"),  # a kind of history, as are the next two
     ("sim/check/histories/register.cpp", "register"),
     ("gui/model/badges/state_badge_reads.cpp", "register"),

@@ -25,6 +25,8 @@ constexpr std::size_t kTinyHeader = 40, kTinyPair = 80;
 const std::map<std::string, std::string> kOneJob = {
     {"gui/main_window.cpp", "assembles the main window"},
     {"sim/base/node_selection.cpp", "parses a set of nodes"},
+    {"sim/check/expectations.cpp", "plans what the judge follows"},
+    {"sim/install/headers.txt", "lists the installed headers"},
     {"sim/scenario/language.cpp", "lists the keys of a scenario"},
     {"sim/scenario/scenario.hpp", "declares a scenario as a value"}};
 

@@ -148,8 +148,10 @@ bool end_alike(const Ending& a, const Ending& b) {
   const auto is_within_a_tenth = [](std::int64_t x, std::int64_t y) {
     return std::abs(x - y) <= std::max(x, y) / 10;
   };
-  return a.run && is_same_kind_of_ending(a, b) && a.running == b.running && a.run->kind() == b.run->kind() &&
-         std::ranges::equal(shown_numbers(*a.run), shown_numbers(*b.run), is_within_a_tenth);
+  if (!a.run || !is_same_kind_of_ending(a, b) || a.running != b.running || a.run->kind() != b.run->kind())
+    return false;
+  const auto first = shown_numbers(*a.run), second = shown_numbers(*b.run);
+  return std::equal(first.begin(), first.end(), second.begin(), second.end(), is_within_a_tenth);
 }
 
 /// Joins the intervals between samples. A range of failures covers the samples at both of its ends, and stops

@@ -115,8 +115,10 @@ TEST_CASE("every shipped scenario has forms, and an empty edit keeps its hash") 
     built.draft.edit([](Json&) {});
     CHECK(built.blueprint()->scenario.hash == before->scenario.hash);
     const Json& tree = built.draft.tree();
-    if (const auto choice = main_choice(tree, before->scenario))
-      CHECK_FALSE(parameter_fields(tree, before, *choice).front().value.empty());
+    if (const auto choice = main_choice(tree, before->scenario)) {
+      const Field field = parameter_fields(tree, before, *choice).front();
+      CHECK(field.value.empty() != field.usual.empty());
+    }
     CHECK(offered_expectations(tree, *before).size() >= before->scenario.expectations.size());
     for (const Track& track : step_tracks(*before, nullptr))
       for (const Track::Bar& bar : track.bars)
