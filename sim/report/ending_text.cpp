@@ -52,8 +52,9 @@ const batch::MeasureEntry* leading_state(const RunEnding& ending) {
 
 UserText amount_text(const RunEnding& ending, const RunEnding::Amount& amount, const Blueprint& blueprint) {
   const batch::MeasureEntry& entry = ending.entry(amount);
-  const UserText value = entry.meaning.is_outage() ? both(to_three_digits(Duration{amount.value}))
-                                                   : measured_text(entry, amount.value, blueprint);
+  const UserText value = entry.unit == Unit::duration && harm_of(entry) == Harm::none
+                             ? both(to_three_digits(Duration{amount.value}))
+                             : measured_text(entry, amount.value, blueprint);
   if (entry.meaning.kind == batch::MeasureKind::state_time)
     return say(kAmountLasted, plain_name(entry), value);
   for (const auto& [role, sentence] : kAmountsByRole)
@@ -64,6 +65,8 @@ UserText amount_text(const RunEnding& ending, const RunEnding::Amount& amount, c
 UserText main_result_text(const RunEnding& ending, const Blueprint& blueprint) {
   if (!ending.main) return {};
   const RunEnding::Main& main = *ending.main;
+  if (main.is_only_start)
+    return ending.longest_trouble ? amount_text(ending, *ending.longest_trouble, blueprint) : UserText{};
   const batch::MeasureEntry& entry = (*ending.measures)[main.measure];
   UserText text;
   if (!main.value) text = say(main.declared.otherwise);
@@ -86,7 +89,7 @@ UserText requests_text(const RunEnding::Requests& requests) {
 
 UserText ending_text(const RunEnding& ending, const Blueprint& blueprint) {
   const bool is_uneventful = ending.main && ending.main->declared.kind == MainResult::Kind::time_in &&
-                             ending.main->value == 0 && !ending.main->beside;
+                             ending.main->value == 0 && !ending.main->is_only_start && !ending.main->beside;
   UserText text = is_uneventful ? UserText{} : main_result_text(ending, blueprint);
   if (ending.outage) {
     const UserText outage = amount_text(ending, *ending.outage, blueprint);

@@ -8,7 +8,7 @@ namespace netsplit {
 
 /// "two clusters for 58 s", "249 confirmed writes lost".
 UserText amount_text(const RunEnding& ending, const RunEnding::Amount& amount, const Blueprint& blueprint);
-/// "no leader for 1.58 s". Empty without a main result.
+/// "no leader for 1.58 s". If that is only the start of the run, the longest bad state instead. May be empty.
 UserText main_result_text(const RunEnding& ending, const Blueprint& blueprint);
 /// "at the end: blocked". Empty without a bad state.
 UserText bad_state_text(const RunEnding& ending);

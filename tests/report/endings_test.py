@@ -58,6 +58,11 @@ class Endings(unittest.TestCase):
                 self.assertEqual(faulty["measure"], calm["measure"])
                 self.assertGreater(faulty["value"], 2 * calm["value"])
 
+    def test_the_first_start_of_a_singleton_is_not_shown_as_a_failover(self):
+        scenario = json.loads((ROOT / "sim/scenario/recipes/akka.json").read_text())
+        scenario["params"]["strategy"] = "none"
+        self.assertRegex(self.report(scenario)["outcome"]["words"]["en"], "^blocked for ")
+
     def test_two_sides_with_one_news_item_each_do_not_all_know(self):
         steps = [{"at": "0s", "split": "a, b | rest"}] + [{"at": "1s", "do": "gossip.tell", "on": on, "news": news} for on, news in (("a", 1), ("c", 2))]
         nodes = {"n": {"names": "a..d", "stack": [{"gossip": {"style": "anti-entropy"}}]}}

@@ -141,6 +141,8 @@ bool is_same_kind_of_ending(const Ending& a, const Ending& b) {
 std::vector<std::int64_t> shown_numbers(const RunEnding& run) {
   if (const RunEnding::Amount* harm = run.worst_harm()) return {harm->value};
   if (!run.main) return {run.requests.not_ok};
+  if (run.main->is_only_start)
+    return {run.requests.not_ok, run.longest_trouble ? run.longest_trouble->value : 0};
   return {run.requests.not_ok, run.main->value.value_or(-1), run.main->beside ? run.main->beside->value : 0};
 }
 

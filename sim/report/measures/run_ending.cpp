@@ -97,6 +97,12 @@ EndingReader::EndingReader(std::vector<batch::MeasureEntry> measures)
     const batch::Failing failing = failing_of((*measures_)[m]);
     if (failing != batch::Failing::none)
       (failing == batch::Failing::bad_end ? bad_states_ : harms_).push_back(m);
+    const batch::MeasureEntry& entry = (*measures_)[m];
+    if (failing != batch::Failing::none || entry.better != Better::less ||
+        !entry.meaning.is(batch::MeasureKind::state_time))
+      continue;
+    if (const auto* first = sibling_of(*measures_, entry.meaning, batch::MeasureKind::time_until))
+      troubles_.emplace_back(m, static_cast<std::uint32_t>(first - measures_->data()));
   }
 }
 
@@ -110,6 +116,14 @@ RunEnding EndingReader::read(const Values& values) const {
   for (std::uint32_t m = 0; m < measures_->size(); ++m) {
     add_counts(m, values, ending);
     if ((*measures_)[m].meaning.main && !ending.main) ending.main = main_result_at(m, *measures_, values);
+  }
+  for (const auto& [time, first] : troubles_) {
+    const bool follows_fault = values(first).has_value();
+    if (follows_fault && values(time) > (ending.longest_trouble ? ending.longest_trouble->value : 0))
+      ending.longest_trouble = amount_above_zero(time, values);
+    if (ending.main && ending.main->measure == time &&
+        (*measures_)[time].meaning.role == MetricRole::no_holder)
+      ending.main->is_only_start = !follows_fault && !ending.main->still_holds;
   }
   drop_idle_primary(values, ending);
   return ending;

@@ -42,6 +42,8 @@ struct RunEnding {
     std::optional<std::int64_t> value;
     /// It is the time in a state that still holds at the end.
     bool still_holds = false;
+    /// It is the time until the first leader or holder, and no fault has added to it.
+    bool is_only_start = false;
     /// Only a live run has these two.
     MainResult declared{};
     std::optional<Amount> beside{};
@@ -52,6 +54,8 @@ struct RunEnding {
   std::vector<Amount> harms{};
   /// The bad states that hold at the end, from the lowest layer up.
   std::vector<Amount> bad_states{};
+  /// The time of the longest bad state that is no harm, and that held after the first fault.
+  std::optional<Amount> longest_trouble{};
   std::int64_t running_members = 0;
   /// These two are empty if they are 0. Of several histories, the longest outage counts.
   std::optional<Amount> killed_members{}, outage{};
@@ -79,6 +83,8 @@ class EndingReader {
  private:
   std::shared_ptr<const std::vector<batch::MeasureEntry>> measures_;
   std::vector<std::uint32_t> harms_, bad_states_;
+  /// For each bad state that is no harm: the positions of its time, and of the time until it first held.
+  std::vector<std::pair<std::uint32_t, std::uint32_t>> troubles_;
 };
 
 /// Requires a run that is over.
