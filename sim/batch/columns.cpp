@@ -153,8 +153,8 @@ bool varies(const MeasureEntry& entry, const Store& store, std::size_t first, st
 }
 
 /// These columns do not take the place of others.
-bool is_seen_by_clients(const MeasureMeaning& meaning) {
-  return meaning.is_outage() || meaning.role == MetricRole::missing_writes ||
+bool is_extra(const MeasureMeaning& meaning) {
+  return meaning.main || meaning.is_outage() || meaning.role == MetricRole::missing_writes ||
          meaning.role == MetricRole::second_writer;
 }
 
@@ -316,8 +316,8 @@ std::vector<Column> default_columns(const Prepared& prepared, const Store& store
   std::vector<Column> columns;
   const auto add = [&](Column column, bool always = false) {
     if (std::ranges::count(columns, column.key, &Column::key) > 0 || !(always || is_there(column))) return;
-    most += is_seen_by_clients(column.meaning) ? 1U : 0U;
-    if (columns.size() < most || column.meaning.main) columns.push_back(std::move(column));
+    most += is_extra(column.meaning) ? 1U : 0U;
+    if (columns.size() < most) columns.push_back(std::move(column));
   };
   const Configuration& base = prepared.configurations[scenario * each];
   // Properties that should come true have how long that took, or, if it was true all the time, whether it

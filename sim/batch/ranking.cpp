@@ -37,6 +37,8 @@ enum class Priority : std::uint8_t { expectation, loss, speed_or_cost };
 Priority priority_of(const Column& column) {
   if (column.kind == Column::Kind::held || column.kind == Column::Kind::as_stated)
     return Priority::expectation;
+  // Fewer messages must not outrank the time until all know.
+  if (column.meaning.main && column.meaning.is(MeasureKind::time_until)) return Priority::loss;
   return column.kind == Column::Kind::failed || column.unit == Unit::none ? Priority::loss
                                                                           : Priority::speed_or_cost;
 }
