@@ -73,10 +73,18 @@ def verdicts(case, disguise, folder):
         names = [*noise.sample([step for step in STEPS if step != name], len(steps) - 1), name]
         timeline = [{"at": f"{length - 3}s", "set": load[0], "on": load[1], "to": "0/s"}] if load else []
         timeline += [{"name": own, **step} for own, step in zip(names, steps)]
-        scenario = {"name": name, "length": f"{length * (1 + disguise)}s", "settle": disguise == 1, "nodes": nodes, "timeline": timeline}
+        scenario = {
+            "name": name,
+            "length": f"{length * (1 + disguise)}s",
+            "settle": disguise == 1,
+            "nodes": nodes,
+            "timeline": timeline,
+        }
         files.append(folder / f"{name}.json")
         files[-1].write_text(json.dumps(scenario))
-    endings = [netsplit("run", file, "--set", f"{setting}={value}", *flags)["outcome"]["kind"] for file in files for value in values]
+    endings = [
+        netsplit("run", file, "--set", f"{setting}={value}", *flags)["outcome"]["kind"] for file in files for value in values
+    ]
     noise.shuffle(values)
     noise.shuffle(files)
     answer = netsplit("compare", *files, "--over", f"{setting}={','.join(values)}", "--seeds", "1..5", *flags)
@@ -97,7 +105,9 @@ class Invariance(unittest.TestCase):
     def test_a_longer_run_does_not_win(self):
         with tempfile.TemporaryDirectory() as folder:
             strategies = ["--strategies", "keep-majority,lease-majority", "--seeds", "1..5"]
-            netsplit("compare", "--nodes", "3", "--splits", "crash", "--strategies", "down-all", "--seeds", "1..1", "--out", folder)
+            netsplit(
+                "compare", "--nodes", "3", "--splits", "crash", "--strategies", "down-all", "--seeds", "1..1", "--out", folder
+            )
             answer = netsplit("compare", f"{folder}/splits/crash.other.json", *strategies)
         first, second = (row["columns"]["one-cluster.seconds"]["mean"] for row in answer["rows"])
         self.assertGreater(second, 1.01 * first)

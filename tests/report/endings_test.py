@@ -23,7 +23,10 @@ def database(timeline, **settings):
 
 
 def web(timeline):
-    nodes = {"user": {"stack": [{"load": {"targets": "web", "rate": "100/s", "patience": "200ms"}}]}, "web": {"stack": [{"server": {"service": "1ms"}}]}}
+    nodes = {
+        "user": {"stack": [{"load": {"targets": "web", "rate": "100/s", "patience": "200ms"}}]},
+        "web": {"stack": [{"server": {"service": "1ms"}}]},
+    }
     return {"length": "20s", "nodes": nodes, "timeline": timeline}
 
 
@@ -64,7 +67,9 @@ class Endings(unittest.TestCase):
         self.assertRegex(self.report(scenario)["outcome"]["words"]["en"], "^blocked for ")
 
     def test_two_sides_with_one_news_item_each_do_not_all_know(self):
-        steps = [{"at": "0s", "split": "a, b | rest"}] + [{"at": "1s", "do": "gossip.tell", "on": on, "news": news} for on, news in (("a", 1), ("c", 2))]
+        steps = [{"at": "0s", "split": "a, b | rest"}] + [
+            {"at": "1s", "do": "gossip.tell", "on": on, "news": news} for on, news in (("a", 1), ("c", 2))
+        ]
         nodes = {"n": {"names": "a..d", "stack": [{"gossip": {"style": "anti-entropy"}}]}}
         self.assertIsNone(self.report({"length": "60s", "nodes": nodes, "timeline": steps})["outcome"]["main"]["value"])
 
@@ -89,9 +94,14 @@ class Endings(unittest.TestCase):
         self.assertAlmostEqual(self.harm(scenario)["writes.missing"], 10 * 40, delta=60)
 
     def test_a_leader_without_a_majority_ends_badly_and_wins_nothing(self):
-        nodes = {"s": {"count": 3, "stack": [{"raft": {"first-candidate": "s1"}}, "raft-store"]}, "user": {"stack": ["register-client"]}}
+        nodes = {
+            "s": {"count": 3, "stack": [{"raft": {"first-candidate": "s1"}}, "raft-store"]},
+            "user": {"stack": ["register-client"]},
+        }
         self.report({"length": "25s", "nodes": nodes, "timeline": [{"at": "10s", "crash": "s2..s3"}]})
-        answer = json.loads(self.netsplit("compare", "s.json", "--over", "raft.election-timeout=1s,20s", "--seeds", "1..5", "--json"))
+        answer = json.loads(
+            self.netsplit("compare", "s.json", "--over", "raft.election-timeout=1s,20s", "--seeds", "1..5", "--json")
+        )
         self.assertEqual([row["bad-ends"] for row in answer["rows"]], [5, 5])
         self.assertIsNone(answer["recommended"])
 

@@ -6,7 +6,9 @@ import unittest
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-SOURCES = {str(p.relative_to(ROOT)): p.read_text(encoding="utf-8") for top in ("sim", "gui") for p in (ROOT / top).rglob("*.[ch]pp")}
+SOURCES = {
+    str(p.relative_to(ROOT)): p.read_text(encoding="utf-8") for top in ("sim", "gui") for p in (ROOT / top).rglob("*.[ch]pp")
+}
 LAYERS = "base engine trace net node check scenario run words story causes report explain batch hunt"
 CORE = ("gui/", *(f"sim/{layer}/" for layer in LAYERS.split()))
 
@@ -82,13 +84,17 @@ class Sources(unittest.TestCase):
         for pattern, homes in {
             r"from_chars|std::sto[dil]": {"sim/base/parse_number.hpp", "gui/web/older_libcxx.hpp"},
             r"<svg xmlns|<text ": {"sim/base/svg.cpp"},
-            r"\b(set_loaded|load)_programs\(": {f"sim/{stem}.{kind}pp" for stem in ("node/loaded_programs", "programs/load") for kind in "ch"},
+            r"\b(set_loaded|load)_programs\(": {
+                f"sim/{stem}.{kind}pp" for stem in ("node/loaded_programs", "programs/load") for kind in "ch"
+            },
         }.items():
             self.assertEqual({path for path, text in SOURCES.items() if re.search(pattern, text)}, homes)
 
     def test_installed_headers_need_no_private_one(self):
         listed = set(re.findall(r"^\w.*", (ROOT / "sim/install/headers.txt").read_text(encoding="utf-8"), re.M))
-        texts = [SOURCES[f"sim/{header}"] for header in listed] + [(ROOT / "tests/support/handler_bench.hpp").read_text(encoding="utf-8")]
+        texts = [SOURCES[f"sim/{header}"] for header in listed] + [
+            (ROOT / "tests/support/handler_bench.hpp").read_text(encoding="utf-8")
+        ]
         needed = {name for text in texts for name in re.findall(r'#include "sim/(.*)"', text)}
         needed.update(re.findall(r"sim/([\w/]+\.hpp)", (ROOT / "docs/extending/library.md").read_text(encoding="utf-8")))
         self.assertEqual(needed - listed, set())
