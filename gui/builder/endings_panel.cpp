@@ -16,7 +16,7 @@ namespace netsplit::gui::builder {
 namespace {
 
 constexpr Text kEveryStrategy{"Every strategy, this fault", "Cada estrategia, con este fallo"};
-constexpr Text kEveryChoice{"Every {}, this fault", "Cada «{}», con este fallo"};
+constexpr Text kEveryChoice{"Every value of {}", "Cada valor de «{}»"};
 constexpr Text kEveryNothing{"More runs", "Más ejecuciones"};
 constexpr Text kEveryAbout{"One run each. Click a row to watch it.",
                            "Una ejecución por fila. Pulse una para verla."};

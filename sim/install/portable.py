@@ -84,7 +84,13 @@ def add_paths_of_manual(root: Path) -> None:
     shutil.copytree(SOURCES / "scenarios", manual / "scenarios", dirs_exist_ok=True)
     for name in ("CHANGELOG.md", "CITATION.cff"):
         shutil.copy(SOURCES / name, manual)
-    for target in ("bin/netsplit", "share/doc/netsplit/README.md", "share/doc/netsplit/docs", "share/netsplit/sim", "share/netsplit/tests"):
+    for target in (
+        "bin/netsplit",
+        "share/doc/netsplit/README.md",
+        "share/doc/netsplit/docs",
+        "share/netsplit/sim",
+        "share/netsplit/tests",
+    ):
         (root / Path(target).name).symlink_to(target)
 
 

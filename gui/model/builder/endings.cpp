@@ -174,7 +174,7 @@ std::vector<EndingSpan> spans_between(const std::map<SimTime, Ending>& samples, 
     if (!ending.failed) continue;
     least = std::min(least, second);
     most = std::max(most, second);
-    if (most > 0)
+    if (most > 0 && least < 1)
       spans.back().ending.brief =
           say(kEndRange, static_cast<int>(std::floor(100 * least)), static_cast<int>(std::ceil(100 * most)));
   }

@@ -14,7 +14,7 @@ void Beam::Config::fields(Fields<Config>& f) {
     {"silence after which a connection is lost", "silencio tras el que se da por perdida una conexión"})
       .synonyms("tick-time")
       .at_least(std::chrono::milliseconds{1})
-      .compared("15s,60s,4min");
+      .compared("15s,30s,60s");
   f("net-tickintensity", &Config::net_tickintensity,
     {"number of ticks per `net-ticktime`", "número de tics por cada `net-ticktime`"})
       .at_least(4)
