@@ -62,11 +62,8 @@ std::optional<NamedParameter> find_parameter(const Scenario& scenario, std::stri
 }
 
 std::vector<std::string> alternatives_of(const FieldInfo& field) {
-  if (field.type == FieldType::flag) return {"true", "false"};
-  if (field.type == FieldType::word) return field.words;
-  std::vector<std::string> names;
-  for (const ChoiceInfo& choice : field.choices) names.push_back(choice.name);
-  return names;
+  // The values that a number offers for a comparison are not all of its values.
+  return field.compared_values.empty() ? field.values_to_compare() : std::vector<std::string>{};
 }
 
 std::string completed(const std::string& value, const NamedParameter& parameter, std::size_t scenario,

@@ -10,7 +10,7 @@ namespace {
 /// The time between two successes, and the part of it in which clients were trying.
 struct AnswerGap {
   SimTime begin, end;
-  SimTime first_try = kForever, last_try{};
+  SimTime first_try = kForever, last_try = kStart;
   OperationId first = kNoOperation;
 
   Duration tried() const { return first == kNoOperation ? Duration{0} : last_try - first_try; }

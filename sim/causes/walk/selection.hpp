@@ -53,7 +53,7 @@ class Selection {
   /// Too few operations succeeded: they failed, or else they were slow.
   Groups of_too_few(const OperationTest& counts, std::int64_t lacking);
   Groups of_offenders(std::size_t position);
-  /// The first operation of each outage stands for it.
+  /// Explains each outage by its first unanswered operation.
   Groups of_outages(std::size_t position);
   Groups of_metric(std::size_t position);
 
