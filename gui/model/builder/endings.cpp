@@ -68,6 +68,13 @@ bool forms_cluster(const Tier& tier) {
                              [](const StackEntry& entry) { return !entry.protocol->formed.field.empty(); });
 }
 
+/// A response time covers only the successful requests, so it misleads if many fail.
+bool shows_main_result(const RunEnding& run) {
+  if (!run.main) return false;
+  const bool many_fail = run.requests.not_ok > 0 && run.requests.failed_share() > kEndingManyFailures;
+  return !many_fail || (*run.measures)[run.main->measure].meaning.role != MetricRole::response_time;
+}
+
 void show_harm(Ending& ending, const Blueprint& blueprint) {
   const RunEnding::Amount& harm = *ending.run->worst_harm();
   const batch::MeasureEntry& entry = ending.run->entry(harm);
@@ -98,7 +105,8 @@ Ending summed_up(const Simulation& simulation, const Tier& tier) {
   const bool has_clients = std::ranges::any_of(blueprint.protocols, [](const auto& protocol) {
     return protocol->appearance.role == NodeRole::client;
   });
-  ending.detail = run.bad_states.empty() ? main_result_text(run, blueprint) : bad_state_text(run);
+  if (!run.bad_states.empty()) ending.detail = bad_state_text(run);
+  else if (shows_main_result(run)) ending.detail = main_result_text(run, blueprint);
   if (forms_cluster(tier)) {
     if (run.requests.not_ok > 0) ending.detail = joined(ending.detail, "; ", requests_text(run.requests));
   } else if (run.requests.not_ok > 0 || (has_clients && run.requests.ok > 0)) {
@@ -140,7 +148,7 @@ bool is_same_kind_of_ending(const Ending& a, const Ending& b) {
 /// The numbers that a row can show. One without a value is -1.
 std::vector<std::int64_t> shown_numbers(const RunEnding& run) {
   if (const RunEnding::Amount* harm = run.worst_harm()) return {harm->value};
-  if (!run.main) return {run.requests.not_ok};
+  if (!shows_main_result(run)) return {run.requests.not_ok};
   if (run.main->is_only_start)
     return {run.requests.not_ok, run.longest_trouble ? run.longest_trouble->value : 0};
   return {run.requests.not_ok, run.main->value.value_or(-1), run.main->beside ? run.main->beside->value : 0};
