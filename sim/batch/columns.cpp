@@ -380,7 +380,8 @@ std::vector<Column> default_columns(const Prepared& prepared, const Store& store
     if (entry.meaning.is(MeasureKind::state_time) && entry.meaning.role != MetricRole::routine)
       add(measure_column(entry));
   for (const MeasureEntry& entry : prepared.measures)
-    if (limited.empty() && entry.meaning.kind == MeasureKind::latency && entry.name.starts_with("p99(")) {
+    if (limited.empty() && entry.meaning.kind == MeasureKind::latency &&
+        entry.meaning.statistic == Statistic::p99) {
       Column column = measure_column(entry);
       // The latency of a history counts once, and not again for each kind of its operations. It covers only
       // successful operations, so it does not count if the rows fail at different rates.

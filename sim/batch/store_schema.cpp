@@ -98,7 +98,7 @@ CREATE TABLE measure (id INTEGER PRIMARY KEY, name TEXT NOT NULL, unit TEXT NOT 
   help TEXT NOT NULL, is_flag INTEGER NOT NULL, heading_es TEXT NOT NULL, help_es TEXT NOT NULL);
 CREATE TABLE harm (measure INTEGER PRIMARY KEY REFERENCES measure, kind TEXT NOT NULL);
 CREATE TABLE meaning (measure INTEGER PRIMARY KEY REFERENCES measure, kind TEXT NOT NULL, subject TEXT NOT NULL,
-  operation TEXT NOT NULL, role TEXT NOT NULL, main TEXT);
+  operation TEXT NOT NULL, role TEXT NOT NULL, main TEXT, statistic TEXT);
 CREATE TABLE expectation (configuration INTEGER NOT NULL REFERENCES configuration, number INTEGER NOT NULL,
   name TEXT NOT NULL, mode TEXT NOT NULL, claim TEXT NOT NULL, points INTEGER NOT NULL, meant_to_fail INTEGER NOT NULL,
   PRIMARY KEY (configuration, number)) WITHOUT ROWID;

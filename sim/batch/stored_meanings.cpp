@@ -8,7 +8,7 @@
 namespace netsplit::batch::storing {
 namespace {
 
-/// In the order of MeasureKind, MetricRole and Better. A word never changes.
+/// In the order of MeasureKind, MetricRole, Better and Statistic. A word never changes.
 constexpr const char* kStoredKinds[] = {"amount",    "state",       "state time",  "time until", "invoked",
                                         "ok",        "failed",      "unknown",     "not ok",     "latency",
                                         "statistic", "up in group", "up with role"};
@@ -17,6 +17,7 @@ constexpr const char* kStoredRoles[] = {
     "routine", "members",       "killed members", "lost writes",  "missing writes", "second writer",
     "effects", "outage",        "write outage",   "response time"};
 constexpr const char* kStoredDirections[] = {"neutral", "more", "less"};
+constexpr const char* kStoredStatistics[] = {"min", "max", "mean", "p50", "p95", "p99"};
 static_assert(std::size(kStoredKinds) == static_cast<std::size_t>(MeasureKind::up_with_role) + 1);
 static_assert(std::size(kStoredRoles) == static_cast<std::size_t>(MetricRole::response_time) + 1);
 
@@ -69,12 +70,16 @@ void restore_meanings(bool is_study, std::vector<MeasureEntry>& measures) {
     MeasureMeaning& meaning = entry.meaning = former_meaning(entry.name, names);
     if (is_study && (entry.name.starts_with("up(member") || entry.name == "up(newcomer)"))
       meaning.role = MetricRole::members;
+    for (const std::string word : kStoredStatistics)
+      if (entry.name.starts_with(word + "("))
+        meaning.statistic = stored_value<Statistic>(word, kStoredStatistics);
     if (meaning.counts_nodes()) continue;
     for (const auto& [name, role] : kFormerRoles)
       if (name == entry.name || name == meaning.subject) meaning.role = role;
   }
 }
 
+/// No protocol of release 0.2.0 could declare these roles, whether it was shipped or a user's.
 bool is_recent_measure(const MeasureEntry& entry) {
   const MeasureMeaning& meaning = entry.meaning;
   const bool is_spread = meaning.kind == MeasureKind::time_until && meaning.subject.empty();
@@ -86,7 +91,7 @@ bool is_recent_measure(const MeasureEntry& entry) {
 }  // namespace
 
 void write_meanings(SQLite::Database& db, const std::vector<MeasureEntry>& measures) {
-  SQLite::Statement row(db, "INSERT INTO meaning VALUES (?, ?, ?, ?, ?, NULLIF(?, ''))");
+  SQLite::Statement row(db, "INSERT INTO meaning VALUES (?, ?, ?, ?, ?, NULLIF(?, ''), NULLIF(?, ''))");
   for (std::size_t m = 0; m < measures.size(); ++m) {
     const MeasureMeaning& meaning = measures[m].meaning;
     row.bind(1, static_cast<std::int64_t>(m));
@@ -95,6 +100,7 @@ void write_meanings(SQLite::Database& db, const std::vector<MeasureEntry>& measu
     row.bind(4, meaning.operation);
     row.bind(5, kStoredRoles[static_cast<std::size_t>(meaning.role)]);
     row.bind(6, meaning.main ? kStoredDirections[static_cast<std::size_t>(*meaning.main)] : "");
+    row.bind(7, meaning.statistic ? kStoredStatistics[static_cast<std::size_t>(*meaning.statistic)] : "");
     row.exec();
     row.reset();
   }
@@ -102,14 +108,17 @@ void write_meanings(SQLite::Database& db, const std::vector<MeasureEntry>& measu
 
 void read_meanings(SQLite::Database& db, bool is_study, std::vector<MeasureEntry>& measures) {
   if (!db.tableExists("meaning")) return restore_meanings(is_study, measures);
-  SQLite::Statement rows(db, "SELECT measure, kind, subject, operation, role, main FROM meaning");
-  const auto text = [&](int column) { return rows.getColumn(column).getString(); };
+  SQLite::Statement rows(db, "SELECT * FROM meaning");
+  const auto text = [&](int column) {
+    return column < rows.getColumnCount() ? rows.getColumn(column).getString() : "";
+  };
   while (rows.executeStep()) {
     const auto m = static_cast<std::size_t>(rows.getColumn(0).getInt64());
     if (m >= measures.size()) continue;
     measures[m].meaning = {stored_value<MeasureKind>(text(1), kStoredKinds), text(2), text(3),
                            stored_value<MetricRole>(text(4), kStoredRoles)};
     if (!text(5).empty()) measures[m].meaning.main = stored_value<Better>(text(5), kStoredDirections);
+    if (!text(6).empty()) measures[m].meaning.statistic = stored_value<Statistic>(text(6), kStoredStatistics);
   }
 }
 

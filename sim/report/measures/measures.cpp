@@ -269,6 +269,7 @@ std::vector<MeasureSource> measure_sources(const Blueprint& blueprint, std::span
             owned(metric.help),
             metric.spanish.empty() ? std::string() : fmt::format("{}, {}", metric.spanish, spanish),
             Harm::by_name, meaning}});
+      sources.back().entry.meaning.statistic = statistic;
     }
   }
   add_nodes_up(blueprint.scenario, sources);

@@ -48,6 +48,7 @@ struct MeasureMeaning {
   MetricRole role = MetricRole::none;
   /// For a main result: its direction, in case the measure has none.
   std::optional<Better> main{};
+  std::optional<Statistic> statistic{};
 
   bool is(MeasureKind wanted) const { return kind == wanted && operation.empty(); }
   bool counts_nodes() const { return kind == MeasureKind::up_in_group || kind == MeasureKind::up_with_role; }
