@@ -61,7 +61,9 @@ void Lease::answer(Context<Lease>& ctx, const Question& question) {
   if (granted && durable.owner == kNobody) ctx.mark(LeaseGranted{question.asker});
   else if (granted && durable.owner != question.asker)
     ctx.mark(LeaseGranted{question.asker}, {.says = say(kLeaseExpired), .causes = {ctx.cause()}});
-  if (granted) durable = {question.asker, ctx.now(), durable.fence + 1};
+  if (granted)
+    durable = {question.asker, ctx.now(), durable.fence + 1, durable.singleton_owner,
+               durable.singleton_heard};
   else if (!question.is_repeated) ctx.mark(LeaseRefused{question.asker, durable.owner});
   if (granted) ctx.wrote(kOwner, {.peer = durable.owner});
   else ctx.decide(kOwner, {.peer = durable.owner});
@@ -71,6 +73,17 @@ void Lease::answer(Context<Lease>& ctx, const Question& question) {
 void Lease::on_message(Context<Lease>&, NodeId from, const leasing::Release& release) {
   if (durable.owner == from && (release.fence == 0 || release.fence == durable.fence))
     durable.owner = kNobody;
+}
+
+void Lease::on_message(Context<Lease>& ctx, NodeId from, const leasing::AcquireForSingleton& acquire) {
+  if (durable.singleton_owner == kNobody || ctx.now() - durable.singleton_heard >= acquire.heartbeat_timeout)
+    durable.singleton_owner = from;
+  if (durable.singleton_owner == from) durable.singleton_heard = ctx.now();
+  ctx.send(from, leasing::AnswerForSingleton{acquire.number, durable.singleton_owner == from});
+}
+
+void Lease::on_message(Context<Lease>&, NodeId from, const leasing::ReleaseForSingleton&) {
+  if (durable.singleton_owner == from) durable.singleton_owner = kNobody;
 }
 
 }  // namespace netsplit

@@ -60,11 +60,13 @@ struct Lease {
     LocalTime heard{};
     /// The last fencing number that was given out.
     std::uint32_t fence = 0;
+    NodeId singleton_owner = kNobody;
+    LocalTime singleton_heard{};
   };
   Durable durable;
 
-  using Serves = List<leasing::Port>;
-  using Calls = List<leasing::Replies>;
+  using Serves = List<leasing::Port, leasing::SingletonRequests>;
+  using Calls = List<leasing::Replies, leasing::SingletonReplies>;
   using Marks = List<LeaseGranted, LeaseRefused>;
   enum class Timer : std::uint8_t { answer };
   static constexpr std::string_view timer_names[] = {"answer"};
@@ -74,6 +76,8 @@ struct Lease {
 
   void on_message(Context<Lease>& ctx, NodeId from, const leasing::Acquire& acquire);
   void on_message(Context<Lease>& ctx, NodeId from, const leasing::Release& release);
+  void on_message(Context<Lease>& ctx, NodeId from, const leasing::AcquireForSingleton& acquire);
+  void on_message(Context<Lease>& ctx, NodeId from, const leasing::ReleaseForSingleton&);
   void on_timer(Context<Lease>& ctx, Timer);
   static void observe(Observed<Lease>& o);
   static void views(Views<Lease>& v);

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "sim/base/ids.hpp"
+#include "sim/base/time.hpp"
 #include "sim/node/fields.hpp"
 #include "sim/node/list.hpp"
 
@@ -55,6 +56,38 @@ struct Answer {
 struct Replies {
   static constexpr std::string_view name = "lease-replies";
   using Messages = List<Answer>;
+};
+
+// A cluster singleton has a lease of its own, which is independent of the one above.
+
+struct AcquireForSingleton {
+  static constexpr std::string_view name = "acquire-for-singleton";
+  static constexpr std::string_view spanish =
+      "una petición de concesión para la instancia|peticiones de concesión para la instancia";
+  std::uint64_t number = 0;
+  /// A holder that has been silent for this long loses the lease.
+  Duration heartbeat_timeout{0};
+};
+struct ReleaseForSingleton {
+  static constexpr std::string_view name = "release-for-singleton";
+  static constexpr std::string_view spanish =
+      "una renuncia a la concesión de la instancia|renuncias a la concesión de la instancia";
+};
+struct SingletonRequests {
+  static constexpr std::string_view name = "singleton-lease";
+  using Messages = List<AcquireForSingleton, ReleaseForSingleton>;
+};
+
+struct AnswerForSingleton {
+  static constexpr std::string_view name = "answer-for-singleton";
+  static constexpr std::string_view spanish = "una respuesta para la instancia|respuestas para la instancia";
+  static constexpr std::string_view answers = "acquire-for-singleton";
+  std::uint64_t number = 0;
+  bool granted = false;
+};
+struct SingletonReplies {
+  static constexpr std::string_view name = "singleton-lease-replies";
+  using Messages = List<AnswerForSingleton>;
 };
 
 }  // namespace netsplit::leasing

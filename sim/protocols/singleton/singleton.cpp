@@ -39,6 +39,22 @@ void Singleton::Config::fields(Fields<Config>& f) {
     {"only on these nodes; by default on those of the `role` of `sharding` above it, or on all",
      "solo en estos nodos; por defecto, en los del `role` de `sharding` por encima, o en todos"})
       .filters_peers();
+  f("use-lease", &Config::use_lease,
+    {"the instance runs only while its node holds a lease",
+     "la instancia solo se ejecuta mientras su nodo tiene una concesión"});
+  f("lease-retry-interval", &Config::lease_retry_interval,
+    {"time from a refusal until the next request", "tiempo desde un rechazo hasta la siguiente petición"})
+      .at_least(milliseconds{1});
+  f("lease-heartbeat-timeout", &Config::lease_heartbeat_timeout,
+    {"time without a renewal until another node can take the lease",
+     "tiempo sin renovación hasta que otro nodo puede tomar la concesión"})
+      .at_least(milliseconds{1});
+  f("lease-heartbeat-interval", &Config::lease_heartbeat_interval,
+    {"how often the holder renews its lease", "cada cuánto renueva el titular su concesión"})
+      .at_least(milliseconds{1});
+  f("lease-operation-timeout", &Config::lease_operation_timeout,
+    {"time without an answer that counts as a refusal", "tiempo sin respuesta que cuenta como rechazo"})
+      .at_least(milliseconds{1});
 }
 
 void Singleton::views(Views<Singleton>& v) {
@@ -65,6 +81,7 @@ std::uint32_t Singleton::most_hand_over_retries(Ctx& ctx) const {
 }
 
 void Singleton::go_to(Ctx& ctx, State state) {
+  if (state_ == State::oldest && state != State::oldest && ctx.config().use_lease) release_lease(ctx);
   state_ = state;
   retries_ = 0;
   if (state == State::becoming_oldest || state == State::was_oldest)
@@ -74,6 +91,10 @@ void Singleton::go_to(Ctx& ctx, State state) {
 }
 
 void Singleton::start_instance(Ctx& ctx, const UserText& why, EventId cause) {
+  if (ctx.config().use_lease && state_ != State::oldest) {
+    ask_for_lease(ctx);
+    return go_to(ctx, State::oldest);
+  }
   runs_ = true;
   const InstanceStarted started{previous_.empty() ? kNobody : previous_.front().node};
   if (cause != kNoEvent) ctx.mark(started, {why, {cause}});
@@ -217,6 +238,9 @@ void Singleton::on_timer(Ctx& ctx, Timer timer, About subject) {
   switch (timer) {
     case Timer::retry: return retry(ctx);
     case Timer::stopped: return instance_stopped(ctx);
+    case Timer::ask_lease: return ask_for_lease(ctx);
+    case Timer::resend_lease: return send_lease_request(ctx);
+    case Timer::lease_silent: return lease_answered(ctx, false);
     case Timer::margin: break;
   }
   const auto gone = std::find_if(leaving_.begin(), leaving_.end(), [&](const Elder& e) {

@@ -8,6 +8,7 @@
 
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/services/downing.hpp"
+#include "sim/protocols/services/lease.hpp"
 #include "sim/protocols/services/membership.hpp"
 #include "sim/protocols/services/single.hpp"
 
@@ -94,6 +95,10 @@ struct Singleton : Single, OrderlyStop {
        Harm::none,
        MetricRole::no_holder}};
 
+  static constexpr Text model_limits[] = {
+      {"use-lease is on, but no node runs lease, so the singleton never starts. Add a node whose stack has lease",
+       "use-lease está activado, pero ningún nodo ejecuta lease, así que la instancia nunca arranca. Añada un nodo con lease en su pila"}};
+
   /// Named as under pekko.cluster.singleton; reference.conf has the same defaults. `stopping` is the
   /// instance's own.
   struct Config {
@@ -102,20 +107,29 @@ struct Singleton : Single, OrderlyStop {
     Duration removal_margin{0};
     Duration stopping{0};
     NodeSet role;
+    bool use_lease = false;
+    Duration lease_retry_interval = std::chrono::seconds{5};
+    Duration lease_heartbeat_timeout = std::chrono::seconds{120};
+    Duration lease_heartbeat_interval = std::chrono::seconds{12};
+    Duration lease_operation_timeout = std::chrono::seconds{5};
     static void fields(Fields<Config>& f);
   };
 
-  using Serves = List<SingletonPort>;
+  using Serves = List<SingletonPort, leasing::SingletonReplies>;
+  using Calls = List<leasing::SingletonRequests>;
   using Uses = List<Membership>;
   using MayUse = List<Downing>;
   using Provides = List<Single, OrderlyStop>;
   using Marks = List<InstanceStarted, InstanceStopped>;
-  enum class Timer : std::uint8_t { retry, margin, stopped };
-  static constexpr std::string_view timer_names[] = {"retry", "margin", "stopped"};
+  enum class Timer : std::uint8_t { retry, margin, stopped, ask_lease, resend_lease, lease_silent };
+  static constexpr std::string_view timer_names[] = {"retry",     "margin",       "stopped",
+                                                     "ask-lease", "resend-lease", "lease-silent"};
   using Ctx = Context<Singleton>;
 
   static Reaction reaction(const Config& config) {
-    return {.shown = {}, .afterwards = config.removal_margin + config.hand_over_retry_interval};
+    const Duration lease =
+        config.use_lease ? config.lease_heartbeat_timeout + config.lease_retry_interval : Duration{0};
+    return {.shown = {}, .afterwards = config.removal_margin + config.hand_over_retry_interval + lease};
   }
 
   void on_start(Ctx& ctx) { role_ = ctx.config().role; }
@@ -126,6 +140,7 @@ struct Singleton : Single, OrderlyStop {
   void on_message(Ctx& ctx, NodeId from, const HandOverInProgress&);
   void on_message(Ctx& ctx, NodeId from, const HandOverDone&);
   void on_message(Ctx& ctx, NodeId from, const TakeOverFromMe&);
+  void on_message(Ctx& ctx, NodeId from, const leasing::AnswerForSingleton& answer);
   void on_request(Ctx& ctx, const ReadyToStop&);
   void ask_before_stop() override { asks_before_stop_ = true; }
 
@@ -139,11 +154,11 @@ struct Singleton : Single, OrderlyStop {
     start,            ///< not up yet
     younger,          ///< somebody else is the oldest
     becoming_oldest,  ///< waits for those who were
-    oldest,
-    was_oldest,    ///< has the instance, and somebody else ought to
-    handing_over,  ///< stops it
-    end,           ///< has handed over
-    stopping,      ///< stops it, for nobody
+    oldest,           ///< has the instance, or waits for its lease
+    was_oldest,       ///< has the instance, and somebody else ought to
+    handing_over,     ///< stops it
+    end,              ///< has handed over
+    stopping,         ///< stops it, for nobody
     stopped,
   };
   /// A member that has been up, in one of its lives.
@@ -183,6 +198,15 @@ struct Singleton : Single, OrderlyStop {
   Duration margin(Ctx& ctx) const;
   std::uint32_t most_hand_over_retries(Ctx& ctx) const;
 
+  // The optional lease: leasing.cpp.
+  void ask_for_lease(Ctx& ctx);
+  void send_lease_request(Ctx& ctx) const;
+  void lease_answered(Ctx& ctx, bool is_granted);
+  void end_lease_request(Ctx& ctx);
+  void release_lease(Ctx& ctx);
+
+  /// The number of the open request for the lease.
+  std::uint32_t lease_request_ = 0;
   /// Its own, and that of the layer above that it serves.
   NodeSet role_, role_above_;
   State state_ = State::start;
