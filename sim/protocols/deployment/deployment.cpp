@@ -159,6 +159,10 @@ void Controller::schedule(Ctx& ctx) {
     if (place.accepts_pods() && (place.status || durable.wanted.runs_already)) free.push_back(node);
   for (const PodRecord& pod : durable.pods) erase(free, pod.node);
   const NodeSet& all = published_.all;
+  const auto was_used = [&](NodeId node) {
+    const auto assigned = durable.assigned.find(node);
+    return assigned != durable.assigned.end() && assigned->second.generation > 0;
+  };
   bool has_pending = false;
   for (PodRecord& pod : durable.pods) {
     if (pod.node != kNobody) continue;
@@ -169,6 +173,8 @@ void Controller::schedule(Ctx& ctx) {
       std::erase_if(fitting, [&](NodeId node) {
         return durable.replicas >= all.size() || node < all[durable.replicas];
       });
+    else if (ctx.config().new_addresses && !std::ranges::all_of(fitting, was_used))
+      std::erase_if(fitting, was_used);
     has_pending = has_pending || fitting.empty();
     if (fitting.empty()) continue;
     pod.node =

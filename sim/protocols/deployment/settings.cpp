@@ -74,6 +74,9 @@ void ControllerSettings::fields(Fields<ControllerSettings>& f) {
   f("endpoints-lag", &ControllerSettings::endpoints_lag,
     {"time until balancers learn that a pod is ready or gone",
      "tiempo hasta que los balanceadores saben que un pod está listo o ya no está"});
+  f("new-addresses", &ControllerSettings::new_addresses,
+    {"a new pod prefers a node that has had no pod, so its address is new",
+     "un pod nuevo prefiere un nodo que no haya tenido ninguno, así que su dirección es nueva"});
 }
 
 void Rollout::fields(Fields<Rollout>& f) {

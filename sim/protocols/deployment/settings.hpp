@@ -47,6 +47,7 @@ struct ControllerSettings {
   Duration toleration = std::chrono::seconds{300};
   /// An assumption: minSyncPeriod of kube-proxy.
   Duration endpoints_lag = std::chrono::seconds{1};
+  bool new_addresses = false;
   static void fields(Fields<ControllerSettings>& f);
 };
 
