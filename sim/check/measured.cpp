@@ -174,6 +174,12 @@ void Measured::add_total(std::size_t slot, std::int64_t amount) {
   std::int64_t& total = totals_[slot];
   using Limits = std::numeric_limits<std::int64_t>;
   if (__builtin_add_overflow(total, amount, &total)) total = amount > 0 ? Limits::max() : Limits::min();
+  if (total >= 0 || plan_->measure_from == kStart) return;
+  // A count of open requests also loses those that began before measure-from.
+  for (const MetricInfo& metric : plan_->vocabulary->metrics())
+    if (metric.kind == MetricInfo::Kind::total && metric.of == slot && metric.unit == Unit::none &&
+        metric.better == Better::less)
+      total = 0;
 }
 
 void Measured::set_property(std::size_t property, Truth truth, SimTime now) {
