@@ -128,6 +128,8 @@ constexpr CounterName kCounterNames[] = {
      Unit::proportion},
     {"cost.hourly", "coste por hora", MessageCounter::cost_hourly, kMetricCostHourly, Unit::money,
      Better::less},
+    {"suspicions.false", "sospechas falsas", MessageCounter::false_suspicions, kFalseSuspicionsHelp,
+     Unit::none, Better::less},
 };
 
 struct MeasureOf {

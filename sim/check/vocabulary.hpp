@@ -94,6 +94,10 @@ struct PropertyInfo {
   MetricRole role = MetricRole::none;
 };
 
+inline constexpr Text kFalseSuspicionsHelp{
+    "how often a failure detector suspected a node that was up and not cut off from it",
+    "cuántas veces un detector de fallos sospechó de un nodo en marcha del que no lo separaba ningún corte"};
+
 struct LayerEntry {
   LayerId id;
   /// The name in the scenario: `as`, or the protocol's own.

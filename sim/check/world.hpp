@@ -53,8 +53,10 @@ enum class MessageCounter : std::uint8_t {
   busiest,
   cpu_busiest,
   cost_hourly,
+  false_suspicions,
 };
-inline constexpr std::size_t kMessageCounters = static_cast<std::size_t>(MessageCounter::cost_hourly) + 1;
+inline constexpr std::size_t kMessageCounters =
+    static_cast<std::size_t>(MessageCounter::false_suspicions) + 1;
 constexpr bool is_gauge(MessageCounter c) { return c >= MessageCounter::in_flight; }
 
 /// Measures of the links' transmitters that every run has; slots 0, 1, … of Vocabulary::measures().

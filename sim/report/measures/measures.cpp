@@ -237,6 +237,10 @@ std::vector<MeasureSource> measure_sources(const Blueprint& blueprint, std::span
   const auto& metrics = plan.vocabulary->metrics();
   for (std::size_t m = 0; m < metrics.size(); ++m) {
     const MetricInfo& metric = metrics[m];
+    // A batch decides whether it stores these: see false_suspicions_source().
+    if (metric.kind == MetricInfo::Kind::gauge &&
+        metric.of == static_cast<std::size_t>(MessageCounter::false_suspicions))
+      continue;
     const bool asked_for = is_asked_for(metric.name, plan, wanted);
     // Older results files lack these metrics, and their batches must still continue.
     const bool is_recent = metric.name == "cost.hourly" || metric.kind == MetricInfo::Kind::not_ok;
@@ -283,18 +287,10 @@ std::vector<MeasureSource> measure_sources(const Blueprint& blueprint, std::span
 }
 
 MeasureSource false_suspicions_source() {
-  constexpr Text kHelp{
-      "how often a failure detector suspected a node that was up and not cut off from it",
-      "cuántas veces un detector de fallos sospechó de un nodo en marcha del que no lo separaba ningún corte"};
   MeasureSource source;
   source.kind = MeasureSource::Kind::false_suspicions;
-  source.entry = {std::string(kFalseSuspicions),
-                  ValueType::number,
-                  Unit::none,
-                  false,
-                  Better::less,
-                  owned(kHelp),
-                  "sospechas falsas"};
+  source.entry = {std::string(kFalseSuspicions), ValueType::number, Unit::none, false, Better::less,
+                  owned(kFalseSuspicionsHelp),   "sospechas falsas"};
   return source;
 }
 
