@@ -224,14 +224,10 @@ class ExpectationsMaker {
     for (const std::size_t p : wanted_) visit(p);
   }
 
-  /// A routine state serves a main result. It is not worth its time if a higher layer always has one too.
+  /// A routine state serves a main result. It is not worth its time if another protocol's result counts.
   bool is_unread_routine(const PropertyInfo& property) const {
-    if (property.role != MetricRole::routine || !property.home->main_result) return false;
-    return std::ranges::none_of(vocabulary_.groups(), [&](const GroupEntry& group) {
-      const auto highest = std::ranges::find_if(
-          group.layers, [](const LayerEntry& layer) { return layer.protocol->main_result.has_value(); });
-      return highest != group.layers.end() && highest->protocol.get() == property.home;
-    });
+    return property.role == MetricRole::routine && property.home->main_result &&
+           main_layer(vocabulary_)->protocol.get() != property.home;
   }
 
   /// Adds a property after those that it reads.

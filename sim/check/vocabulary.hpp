@@ -210,4 +210,8 @@ class Vocabulary {
 /// A value in words: "7", "3.41s", "{a, b}", "primary", "true". Names by NodeId.
 std::string show(const Value& value, std::span<const std::string> node_names);
 
+/// The layer whose MainResult counts. A response time comes first, then the highest layer of all stacks, then
+/// the first protocol in the alphabet. Null if no layer declares one.
+const LayerEntry* main_layer(const Vocabulary& vocabulary);
+
 }  // namespace netsplit

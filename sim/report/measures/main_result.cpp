@@ -14,12 +14,6 @@ std::uint8_t position_named(const std::vector<Named>& all, std::string_view name
   return static_cast<std::uint8_t>(std::ranges::find(all, name, &Named::name) - all.begin());
 }
 
-bool reports_response_time(const ProtocolInfo& protocol) {
-  return protocol.main_result->kind == MainResult::Kind::p99 &&
-         protocol.measures[position_named(protocol.measures, protocol.main_result->of)].role ==
-             MetricRole::response_time;
-}
-
 bool is_main_source(const MeasureSource& source, const LayerEntry& layer, const Vocabulary& vocabulary) {
   if (source.kind != MeasureSource::Kind::metric && source.kind != MeasureSource::Kind::statistic)
     return false;
@@ -67,21 +61,6 @@ MeasureSource spread_source(const LayerEntry& first, const Vocabulary& vocabular
 }
 
 }  // namespace
-
-const LayerEntry* main_layer(const Vocabulary& vocabulary) {
-  const LayerEntry* best = nullptr;
-  std::tuple<bool, std::ptrdiff_t, std::string_view> least;
-  for (const GroupEntry& group : vocabulary.groups())
-    for (auto layer = group.layers.begin(); layer != group.layers.end(); ++layer) {
-      if (!layer->protocol->main_result) continue;
-      const decltype(least) rank{!reports_response_time(*layer->protocol), layer - group.layers.end(),
-                                 layer->protocol->name};
-      if (best != nullptr && least <= rank) continue;
-      best = &*layer;
-      least = rank;
-    }
-  return best;
-}
 
 void mark_main_result(const Vocabulary& vocabulary, std::vector<MeasureSource>& sources) {
   const LayerEntry* const layer = main_layer(vocabulary);

@@ -8,10 +8,6 @@
 
 namespace netsplit::batch {
 
-/// The layer whose MainResult counts. A response time comes first, then the highest layer of all stacks, then
-/// the first protocol in the alphabet. Null if no layer declares one.
-const LayerEntry* main_layer(const Vocabulary& vocabulary);
-
 /// Sets MeasureMeaning::main of that measure. Adds the source of a spread.
 void mark_main_result(const Vocabulary& vocabulary, std::vector<MeasureSource>& sources);
 

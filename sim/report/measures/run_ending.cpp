@@ -137,7 +137,7 @@ RunEnding ending_of(const Simulation& simulation) {
   const EndingReader::Values values = [&](std::uint32_t m) { return measure(sources[m], simulation); };
   RunEnding ending = EndingReader(std::move(entries)).read(values);
   if (!ending.main) return ending;
-  ending.main->declared = *batch::main_layer(*simulation.judge().plan().vocabulary)->protocol->main_result;
+  ending.main->declared = *main_layer(*simulation.judge().plan().vocabulary)->protocol->main_result;
   for (std::uint32_t m = 0; m < sources.size(); ++m)
     if (sources[m].entry.name == ending.main->declared.beside)
       ending.main->beside = amount_above_zero(m, values);
