@@ -173,19 +173,34 @@ struct Store::Open {
 
   /// The tables of many scenarios read the same measures again and again.
   std::vector<StoredValue> cached_values(std::uint32_t measure, const Prepared& prepared) {
-    constexpr std::uint64_t kMostCachedRows = 100'000;
     const auto read = [&] {
       return storing::read_values(*db, measures[measure], prepared.measures[measure].is_zero_if_absent,
                                   prepared.rows());
     };
-    if (prepared.scenarios.size() == 1 || prepared.rows() > kMostCachedRows) return read();
-    // The first number changes when another process writes, and the second one when this process does.
-    const std::pair now(db->execAndGet("PRAGMA data_version").getInt(), db->getTotalChanges());
-    if (std::exchange(cached_at, now) != now) cache.clear();
+    if (!renew_caches(prepared)) return read();
     if (!cache.contains(measure)) cache.emplace(measure, read());
     return cache.at(measure);
   }
 
+  std::vector<RunFacts> cached_runs(const Prepared& prepared) {
+    if (!renew_caches(prepared)) return storing::read_runs(*db, prepared.rows());
+    if (known_runs.empty()) known_runs = storing::read_runs(*db, prepared.rows());
+    return known_runs;
+  }
+
+  /// Empties the caches if the file has changed. Returns whether they are worth using.
+  bool renew_caches(const Prepared& prepared) {
+    constexpr std::uint64_t kMostCachedRows = 100'000;
+    if (prepared.scenarios.size() == 1 || prepared.rows() > kMostCachedRows) return false;
+    // The first number changes when another process writes, and the second one when this process does.
+    const std::pair now(db->execAndGet("PRAGMA data_version").getInt(), db->getTotalChanges());
+    if (std::exchange(cached_at, now) == now) return true;
+    cache.clear();
+    known_runs.clear();
+    return true;
+  }
+
+  std::vector<RunFacts> known_runs;
   std::map<std::uint32_t, std::vector<StoredValue>> cache;
   std::pair<int, int> cached_at;
   std::string path;
@@ -303,7 +318,7 @@ void Store::write(std::span<const Row> rows) {
 }
 
 std::vector<RunFacts> Store::runs() const {
-  return reading([&](SQLite::Database& db) { return storing::read_runs(db, prepared_.rows()); });
+  return reading([&](SQLite::Database&) { return open_->cached_runs(prepared_); });
 }
 
 std::vector<StoredValue> Store::measured(const std::string& measure) const {
