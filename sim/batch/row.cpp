@@ -81,10 +81,21 @@ void RowMaker::measure_run(const Simulation& simulation, Row& row) {
 }
 
 Row RowMaker::make(std::uint64_t id) {
+  turn_to(id / prepared_.plan.seeds.count());
+  return run(id, prepared_.seed_of(id), [](Simulation& simulation) { simulation.run(); });
+}
+
+Row RowMaker::make(Scenario scenario, std::uint64_t seed, const Driver& drive) {
+  configuration_ = ~std::uint64_t{0};
+  sources_.clear();
+  before_ = nullptr;
+  scenario_ = std::move(scenario);
+  return run(0, seed, drive);
+}
+
+Row RowMaker::run(std::uint64_t id, std::uint64_t seed, const Driver& drive) {
   Row row;
   row.id = id;
-  turn_to(id / prepared_.plan.seeds.count());
-  const std::uint64_t seed = prepared_.seed_of(id);
   Problems problems;
   std::shared_ptr<const Blueprint> blueprint;
   if (scenario_) {
@@ -101,7 +112,8 @@ Row RowMaker::make(std::uint64_t id) {
   std::optional<Simulation> made;
   try {
     Simulation& simulation = made.emplace(std::move(blueprint));
-    if (simulation.run() == Simulation::State::out_of_events) row.ending = Row::Ending::out_of_events;
+    drive(simulation);
+    if (simulation.state() == Simulation::State::out_of_events) row.ending = Row::Ending::out_of_events;
     if (simulation.state() != Simulation::State::finished) simulation.finish();
     row.fingerprint = simulation.fingerprint();
     row.events = simulation.counters().events;

@@ -2,6 +2,7 @@
 // A row of a batch's results: what came of one run.
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -76,7 +77,13 @@ class RowMaker {
   /// Runs that row of the plan. The same row whoever makes it.
   Row make(std::uint64_t id);
 
+  /// Runs a simulation until its end, or less far.
+  using Driver = std::function<void(Simulation&)>;
+  /// Runs a scenario that need not be in the plan, and takes the plan's measures. The row's id is 0.
+  Row make(Scenario scenario, std::uint64_t seed, const Driver& drive);
+
  private:
+  Row run(std::uint64_t id, std::uint64_t seed, const Driver& drive);
   void turn_to(std::uint64_t configuration);
   void measure_run(const Simulation& simulation, Row& row);
 
