@@ -6,6 +6,7 @@
 #include "sim/base/math.hpp"
 #include "sim/base/say.hpp"
 #include "sim/batch/answer_parts.hpp"
+#include "sim/batch/goal.hpp"
 
 namespace netsplit::batch {
 namespace {
@@ -92,6 +93,12 @@ class Recommending : AnswerParts {
   using AnswerParts::AnswerParts;
 
   std::string answer() const {
+    std::string threshold = threshold_text(tables_, prepared_, language_);
+    if (threshold.empty()) return choice();
+    return choices_.empty() ? threshold : choice() + " " + threshold;
+  }
+
+  std::string choice() const {
     if (choices_.empty())
       return words(kNone, conditions_.empty() ? words(kAllEqual) : words(kOnlyConditions, condition_names()));
     if (standings_.size() > 1) return by_conditions();
@@ -153,7 +160,8 @@ class Recommending : AnswerParts {
     std::erase(others, chosen);
     if (!others.empty()) text += words(kDidAsWell, listed(others));
     for (const std::size_t l : unimportant) text += words(kAxisIsFree, label_name(l), chosen);
-    return text + limits(s.order.front(), named) + hidden_failures(s);
+    return text + traffic_text(s.order.front(), tables_, prepared_, language_) +
+           limits(s.order.front(), named) + hidden_failures(s);
   }
 
   /// If failures depend on the seed, states the 95 % upper bound for a leader that had none.

@@ -98,7 +98,11 @@ class Noting : AnswerParts {
       add(words(kNoteOperator, strategies(waiting)));
     if (prepared_.plan.seeds.count() == 1) add(words(kNoteOneSeed));
     const bool has_strategies = compares_strategies(prepared_);
-    if (has_resolver() && !has_strategies) add(words(kNoteStrategies));
+    const auto has_steps = [](const ScenarioEntry& scenario) {
+      return scenario.tree.at("/timeline/0") != nullptr;
+    };
+    if (has_resolver() && !has_strategies && std::ranges::any_of(prepared_.scenarios, has_steps))
+      add(words(kNoteStrategies));
     notes.resize(std::min(notes.size(), kMostAnswerNotes - (has_strategies ? 1 : 0)));
     if (has_strategies)
       notes.push_back({words(kNoteCluster), fmt::format("{} compare --nodes 5 --zones 3", program)});

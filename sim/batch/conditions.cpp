@@ -21,12 +21,15 @@ std::string_view pointer_part(std::string_view pointer, std::size_t n) {
 /// Counts the places of a scenario that a setting changes. Expectations and texts are neither kind.
 struct ChangedPlaces {
   std::size_t conditions = 0, choices = 0;
+  /// The conditions that are numbers of nodes.
+  std::size_t sizes = 0;
 
   void add_pointer(std::string_view pointer) {
     const std::string_view top = pointer_part(pointer, 0), key = pointer_part(pointer, 2);
     const std::string_view of_network = pointer_part(pointer, 1);
     const bool is_built = of_network == "protection" || of_network == "gateway" || of_network == "streams" ||
                           of_network == "unknown-format";
+    if (top == "nodes" && (key == "count" || key == "names")) ++sizes;
     if (top == "network") ++(is_built ? choices : conditions);
     else if (top == "timeline" || top == "length") ++conditions;
     else if (top == "nodes") ++(key == "count" || key == "names" || key == "clock" ? conditions : choices);
@@ -94,6 +97,12 @@ std::vector<bool> conditions_of(const Prepared& prepared) {
     conditions.push_back(places.are_conditions());
   }
   return conditions;
+}
+
+bool is_number_of_nodes(const Axis& axis, const Prepared& prepared) {
+  ChangedPlaces places;
+  for (const ScenarioEntry& scenario : prepared.scenarios) places.add_setting(axis.name, scenario.tree);
+  return places.sizes > 0;
 }
 
 }  // namespace netsplit::batch

@@ -16,4 +16,6 @@ std::vector<bool> conditions_of(const Prepared& prepared);
 /// Returns a key that is equal for variants that set the same conditions. It is empty if a variant sets none.
 std::string conditions_of_variant(const Json& scenario, const std::string& variant);
 
+bool is_number_of_nodes(const Axis& axis, const Prepared& prepared);
+
 }  // namespace netsplit::batch

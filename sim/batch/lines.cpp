@@ -4,7 +4,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cmath>
+#include <functional>
 #include <numeric>
+#include <sstream>
 #include <utility>
 
 #include "sim/base/display.hpp"
@@ -13,6 +16,7 @@
 #include "sim/base/suggest.hpp"
 #include "sim/base/svg.hpp"
 #include "sim/batch/drawing.hpp"
+#include "sim/batch/goal.hpp"
 #include "sim/batch/sentences.hpp"
 #include "sim/batch/table_words.hpp"
 
@@ -24,8 +28,8 @@ constexpr Text kLinesCaption{"means and 95 % intervals over {0} {0:seed|seeds}",
 constexpr Text kLinesHollow{"hollow: in some runs it never came, or was true already",
                             "hueco: en algunas ejecuciones nunca llegó, o ya se cumplía"};
 constexpr Text kXUnknown{"nothing here varies {}", "aquí nada varía {}"};
-constexpr Text kXHint{"name what --over varies, or the plan: {}",
-                      "indique lo que varía --over, o el plan: {}"};
+constexpr Text kXHint{"name a column, or what --over varies: {}",
+                      "indique una columna, o lo que varía --over: {}"};
 constexpr Text kXNoNumbers{"{} is not a row of different numbers with one unit",
                            "{} no es una serie de números distintos con una misma unidad"};
 constexpr Text kXNoNumbersHint{"without --x the picture has a line for each value",
@@ -73,18 +77,35 @@ std::string mark(double x, double y, const Style& style, bool is_hollow) {
                    {x, y});
 }
 
+bool is_number_word(const std::string& word) { return number_of(word).has_value(); }
+
+template <class Is>
+std::string words_where(std::string label, Is is) {
+  std::erase(label, ',');
+  std::istringstream words(label);
+  std::string kept;
+  for (std::string word; words >> word;)
+    if (is(word)) kept += (kept.empty() ? "" : " ") + word;
+  return kept;
+}
+
 class LinePicture {
  public:
   LinePicture(const Table& table, const Prepared& prepared, const Abscissa& x, Language language)
       : table_(table), plan_(prepared.plan), x_(x), language_(language) {
-    const std::size_t before = prepared.plan.variants.size() > 1 ? 1 : 0;
+    const std::size_t along =
+        x.measure.empty() ? x.axis + (plan_.variants.size() > 1 ? 1 : 0) : table.label_names.size();
     for (std::size_t l = 0; l < table.label_names.size(); ++l)
-      if (l == x.axis + before) x_label_ = table.label_names[l].in(language);
+      if (l == along) x_label_ = table.label_names[l].in(language);
       else others_ += (others_.empty() ? "" : " · ") + table.label_names[l].in(language);
+    if (!x.measure.empty()) use_measure();
     for (std::size_t r = 0; r < table.rows.size(); ++r) {
+      if (x_column_ && !table.rows[r].cells[*x_column_].estimate) continue;
       std::vector<std::string> others = table.rows[r].labels;
-      others.erase(others.begin() + static_cast<std::ptrdiff_t>(x.axis + before));
-      const std::string label = fmt::format("{}", fmt::join(others, " "));
+      if (!x_column_) others.erase(others.begin() + static_cast<std::ptrdiff_t>(along));
+      else others[tuned_] = words_where(others[tuned_], std::not_fn(is_number_word));
+      std::erase(others, "");
+      const std::string label = fmt::format("{}", fmt::join(others, x_column_ ? " · " : " "));
       auto line = std::find_if(lines_.begin(), lines_.end(), [&](const Line& l) { return l.label == label; });
       if (line == lines_.end()) line = lines_.insert(line, Line{label, {}});
       line->rows.push_back(r);
@@ -99,7 +120,7 @@ class LinePicture {
   double draw(double top, double& width, std::string& svg) const {
     std::size_t drawn = 0;
     for (std::size_t c = 0; c < table_.columns.size(); ++c) {
-      if (!has_values(table_, c)) continue;
+      if (!has_values(table_, c) || c == x_column_) continue;
       const std::size_t place = drawn++ % kInARow;
       if (drawn > 1 && place == 0) top += kTop + kHigh + kBottom;
       const double left = kEdge + kLeft + static_cast<double>(place) * (kWide + kLeft);
@@ -115,7 +136,45 @@ class LinePicture {
     for (std::size_t a = x_.axis + 1; a < plan_.axes.size(); ++a) after *= plan_.axes[a].values.size();
     return row / after % plan_.axes[x_.axis].values.size();
   }
-  double place_of(std::size_t row) const { return x_.places[value_of(row)]; }
+  double place_of(std::size_t row) const {
+    return x_column_ ? x_span_.share(table_.rows[row].cells[*x_column_].estimate->mean)
+                     : x_.places[value_of(row)];
+  }
+
+  /// A line then joins the rows that differ only in the numbers of one label. That label is a choice if
+  /// possible.
+  void use_measure() {
+    x_column_ = std::ranges::find(table_.columns, x_.measure, &Column::key) - table_.columns.begin();
+    x_span_ = span_of(table_, *x_column_);
+    x_label_ = table_.columns[*x_column_].heading.in(language_);
+    for (std::size_t l = 0; l < table_.conditions.size(); ++l)
+      if (!table_.conditions[l] && !words_where(table_.rows.front().labels[l], is_number_word).empty())
+        tuned_ = l;
+  }
+
+  /// The numbers that tell a row from the others of its line.
+  std::string point_label(std::size_t row, const Line& line) const {
+    return words_where(table_.rows[row].labels[tuned_], [&](const std::string& word) {
+      return is_number_word(word) &&
+             (line.rows.size() == 1 || std::ranges::any_of(line.rows, [&](std::size_t other) {
+                return words_where(table_.rows[other].labels[tuned_],
+                                   [&](const std::string& own) { return own == word; })
+                    .empty();
+              }));
+    });
+  }
+
+  std::string measure_ticks(double left, double bottom) const {
+    std::string svg = stroke(left, bottom, left + kWide, bottom, "#555", 1);
+    for (int step = 0; x_span_.low + (step - 0.5) * x_span_.step < x_span_.high; ++step) {
+      const double at = x_span_.low + step * x_span_.step, x = x_of(left, x_span_.share(at));
+      svg += stroke(x, bottom, x, bottom + 4, "#555", 1) +
+             words(x, bottom + 16, "middle", "tick",
+                   step_text(at, x_span_, table_.columns[*x_column_], language_));
+    }
+    return svg;
+  }
+
   static double x_of(double left, double place) { return left + kInset + place * (kWide - 2 * kInset); }
 
   std::string panel(std::size_t c, double left, double top) const {
@@ -128,7 +187,9 @@ class LinePicture {
       svg += stroke(left, y_of(at), left + kWide, y_of(at), "#ddd", 1);
       svg += words(left - 6, y_of(at) + 3.5, "end", "tick", step_text(at, span, column, language_));
     }
-    svg += ticks(left, bottom) + words(left + kWide / 2, bottom + 32, "middle", "label", x_label_);
+    std::vector<svg::Point> labelled;
+    svg += (x_column_ ? measure_ticks(left, bottom) : ticks(left, bottom)) +
+           words(left + kWide / 2, bottom + 32, "middle", "label", x_label_);
     for (std::size_t l = 0; l < lines_.size(); ++l) {
       const Style style = style_of(l);
       std::string way, marks;
@@ -141,7 +202,14 @@ class LinePicture {
         marks += stroke(x, y_of(mean - half), x, y_of(mean + half), style.colour, 1.2);
         for (const double end : {mean - half, mean + half})
           marks += stroke(x - 3, y_of(end), x + 3, y_of(end), style.colour, 1.2);
-        marks += mark(x, y, style, cell.never + cell.already > 0);
+        const bool lacks_x = x_column_ && table_.rows[r].cells[*x_column_].never > 0;
+        marks += mark(x, y, style, cell.never + cell.already > 0 || lacks_x);
+        const auto is_near = [&](svg::Point other) {
+          return std::fabs(other.x - x) < 42 && std::fabs(other.y - y) < 12;
+        };
+        if (!x_column_ || column.is_flag || std::ranges::any_of(labelled, is_near)) continue;
+        labelled.push_back({x, y});
+        marks += svg::text({x + 6, y - 6}, point_label(r, lines_[l]), {10, style.colour});
       }
       svg += svg::path(way, {.stroke = style.colour, .stroke_width = 1.6, .dashes = style.dashes});
       svg += marks;
@@ -171,7 +239,7 @@ class LinePicture {
   }
 
   /// What the lines differ in, and as many of them side by side as fit; nothing for a single one.
-  double legend(double top, double width, std::string& svg) const {
+  double legend(double top, double& width, std::string& svg) const {
     if (lines_.size() == 1 && lines_.front().label.empty()) return top;
     svg += words(kEdge + kLeft, top + 12, "start", "head", others_);
     const double begin = kEdge + kLeft + static_cast<double>(display_width(others_) + 3) * kLetter;
@@ -183,6 +251,7 @@ class LinePicture {
       svg += svg::line({x, top + 8}, {x + 28, top + 8},
                        {.stroke = style.colour, .stroke_width = 1.6, .dashes = style.dashes});
       svg += mark(x + 14, top + 8, style, false) + words(x + 34, top + 12, "start", "label", lines_[l].label);
+      width = std::max(width, x + wide);
       x += wide + 2 * kLetter;
     }
     return top + 28;
@@ -194,6 +263,10 @@ class LinePicture {
   Language language_;
   std::string x_label_, others_;
   std::vector<Line> lines_;
+  /// These three apply if a measure lies along the bottom.
+  std::optional<std::size_t> x_column_;
+  Span x_span_;
+  std::size_t tuned_ = 0;
 };
 
 }  // namespace
@@ -204,17 +277,15 @@ std::optional<Abscissa> abscissa_of(std::string_view name, const Plan& plan, Pro
   std::vector<std::string> names;
   names.reserve(plan.axes.size());
   for (const Axis& axis : plan.axes) names.push_back(axis.name);
-  const auto found = std::find_if(names.begin(), names.end(), [&](const std::string& axis) {
-    return axis == name || axis.substr(axis.find_last_of("./") + 1) == name;
-  });
-  if (found == names.end()) {
+  const auto axis = axis_called(name, plan);
+  if (!axis) {
     problem.message = say(kXUnknown, shown(name));
     if (const auto near = nearest(name, names)) problem.hint = say(sentence::did_you_mean, *near);
     else if (!names.empty()) problem.hint = say(kXHint, fmt::format("{}", fmt::join(names, ", ")));
     problems.add(std::move(problem));
     return {};
   }
-  Abscissa x{static_cast<std::size_t>(found - names.begin()), {}};
+  Abscissa x{*axis, {}};
   std::vector<double> numbers;
   std::optional<Unit> unit;
   bool are_alike = true;
@@ -228,7 +299,7 @@ std::optional<Abscissa> abscissa_of(std::string_view name, const Plan& plan, Pro
   std::vector<double> sorted = numbers;
   std::sort(sorted.begin(), sorted.end());
   if (!are_alike || sorted.empty() || sorted.front() == sorted.back()) {
-    problem.message = say(kXNoNumbers, shown(*found));
+    problem.message = say(kXNoNumbers, shown(names[*axis]));
     problem.hint = say(kXNoNumbersHint);
     problems.add(std::move(problem));
     return {};

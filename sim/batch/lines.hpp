@@ -17,6 +17,8 @@ struct Abscissa {
   std::size_t axis = 0;
   /// Where each of its values lies: 0 is the left end, 1 the right one.
   std::vector<double> places;
+  /// The key of a column that takes the place of the axis. The tables must have it. Otherwise empty.
+  std::string measure{};
 };
 
 /// The axis that is called `name`, whole or without its layer. Its places are those of its values, or of

@@ -188,9 +188,9 @@ class Shortening {
           (entry != nullptr && (harm_of(*entry) != Harm::none || (has_bad_ends && in.column.is_flag)));
       const bool is_of_one_operation =
           in.column.meaning.kind == MeasureKind::latency && !in.column.meaning.operation.empty();
-      const bool is_for_details =
-          is_of_one_operation || (in.column.kind == Column::Kind::as_stated &&
-                                  (has_expectations || in.column.better == Better::neutral));
+      const bool is_for_details = is_of_one_operation || repeats_label(in) ||
+                                  (in.column.kind == Column::Kind::as_stated &&
+                                   (has_expectations || in.column.better == Better::neutral));
       if (!is_told && !is_for_details)
         (rows_differ(in) || (in.column.meaning.main && in.cells.front().never > 0) ||
                  in.column.key == kFalseSuspicions
@@ -200,9 +200,21 @@ class Shortening {
     }
     std::stable_partition(rest.begin(), rest.end(),
                           [](const RankedColumn* in) { return in->column.counts_failures(); });
-    for (const RankedColumn* in : rest.empty() ? alike : rest)
+    for (const RankedColumn* in : rest.empty() && !has_expectations ? alike : rest)
       columns.push_back(column_of(in->column, in->cells));
     return columns;
+  }
+
+  /// Whether the column only counts the nodes that a label sets.
+  bool repeats_label(const RankedColumn& in) const {
+    for (std::size_t l = 0; l < table_.label_names.size() && in.column.meaning.counts_nodes(); ++l) {
+      const auto is_label = [&](std::size_t r) {
+        const auto count = number_of(table_.rows[r].labels[l]);
+        return count && in.cells[r].estimate && in.cells[r].estimate->mean == count->number;
+      };
+      if (std::ranges::all_of(order_, is_label)) return true;
+    }
+    return false;
   }
 
   /// Whether an expectation only forbids a violation. The columns of harm then show its result.

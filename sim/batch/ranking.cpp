@@ -247,6 +247,7 @@ class Judging {
     Rows worst = least_by(measured_, [&](std::size_t r) { return goodness.at(r); });
     if (worst.size() == measured_.size()) return {};
     std::erase_if(worst, [&](std::size_t r) { return is_among(s.leaders, r); });
+    worst = least_by(worst, [&](std::size_t r) { return !of(r).breaks_constraint; });
     // The sort also uses differences that may be chance. A mark above other rows would contradict it.
     const auto last = s.order.end() - static_cast<std::ptrdiff_t>(worst.size());
     return std::is_permutation(worst.begin(), worst.end(), last) ? worst : Rows{};

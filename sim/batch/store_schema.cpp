@@ -3,11 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
+#include <map>
 #include <set>
 #include <string_view>
 #include <vector>
 
 #include "sim/base/ascii.hpp"
+#include "sim/batch/columns.hpp"
 
 namespace netsplit::batch {
 namespace {
@@ -79,6 +82,51 @@ std::vector<MeasureColumns> measure_columns(const Prepared& prepared, ColumnName
   return parts;
 }
 
+/// The parts of an axis' value as SQL, by the ends of their columns' names. Times are in seconds.
+std::map<std::string, std::string> parts_of_value(std::string_view text) {
+  const auto literal = [](const std::string& value) {
+    const auto number = number_of(value);
+    if (!number || !std::isfinite(number->number)) return sql_text(value);
+    return fmt::format("{:.12g}", number->unit == Unit::rate ? number->number * 1e9
+                                                             : number->number / scale_of(number->unit));
+  };
+  if (number_of(text)) return {{"number", literal(std::string(text))}};
+  const Json value = value_of_setting(named_value(text).value);
+  if (!value.is_object() || value.members().size() != 1 || !value.members().front().value.is_object())
+    return {};
+  std::map<std::string, std::string> parts{{"name", sql_text(value.members().front().key)}};
+  for (const JsonMember& field : value.members().front().value.members())
+    parts.emplace(field.key, literal(setting_of(field.value)));
+  return parts;
+}
+
+/// Columns for the times of expectations, and for the numbers within settings.
+std::string study_columns(const Prepared& prepared, ColumnNames& names) {
+  constexpr std::size_t kMostValues = 100, kMostAdded = 50;
+  std::map<std::string, std::string> columns;
+  for (const Configuration& c : prepared.configurations)
+    for (std::size_t e = 0; e < c.expectations.size(); ++e)
+      if (c.expectations[e].mode == "eventually")
+        columns[fmt::format("took({})", e + 1)] = fmt::format(
+            "(SELECT took_ns / 1e9 FROM verdict WHERE verdict.run = run.id AND number = {})", e + 1);
+  std::size_t stride = prepared.configurations_each() / prepared.plan.variants.size();
+  for (const Axis& axis : prepared.plan.axes) {
+    stride /= axis.values.size();
+    std::map<std::string, std::string> cases;
+    for (std::size_t v = 0; v < axis.values.size() && axis.values.size() <= kMostValues; ++v)
+      for (const auto& [part, value] : parts_of_value(axis.values[v]))
+        cases[part] += fmt::format(" WHEN {} THEN {}", v, value);
+    for (const auto& [part, when] : cases)
+      columns[axis.name + ":" + part] =
+          fmt::format("CASE configuration.id / {} % {}{} END", stride, axis.values.size(), when);
+  }
+  std::string sql;
+  if (columns.size() <= kMostAdded)
+    for (const auto& [name, value] : columns)
+      sql += fmt::format(",\n  {} AS {}", value, sql_name(names.take(name, "derived")));
+  return sql;
+}
+
 }  // namespace
 
 std::string sql_text(const std::string& text) { return doubled(text, '\''); }
@@ -131,6 +179,8 @@ std::string views(const Prepared& prepared) {
         ",\n  (SELECT value FROM setting WHERE setting.configuration = configuration.id AND name = {}) AS {}",
         sql_text(axis.name), name);
   }
+  constexpr std::size_t kRoomyView = 1000;
+  const std::string derived = prepared.measures.size() <= kRoomyView ? study_columns(prepared, names) : "";
   std::string more;
   for (std::size_t part = 1; part < measures.size(); ++part)
     more += fmt::format(R"sql(
@@ -161,7 +211,7 @@ CREATE VIEW failures AS SELECT run.id AS id, scenario.name AS scenario, configur
 FROM failure JOIN run ON run.id = failure.run JOIN configuration ON configuration.id = run.configuration
 JOIN scenario ON scenario.id = configuration.scenario ORDER BY run.id;
 )sql",
-                     values_of_axes, measures.front().values, axes, measures.front().means) +
+                     values_of_axes, measures.front().values + derived, axes, measures.front().means) +
          more;
 }
 

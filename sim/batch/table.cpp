@@ -181,6 +181,16 @@ void unrank_dead_service(const Prepared& prepared, Table& table) {
     if (column.kind == Column::Kind::failed || column.meaning.is_outage()) column.better = Better::neutral;
 }
 
+void count_messages(const Prepared& prepared, const Store& store, Table& table) {
+  Problems none;
+  for (const Column& sent : columns_of("messages.sent", prepared, none)) {
+    const std::vector<Reading> all = batch::readings_of(sent, store);
+    for (const TableRow& row : table.rows)
+      table.messages.push_back(
+          cell_of(readings_of(row.configuration, all, prepared)).estimate.value_or(Estimate{}).mean);
+  }
+}
+
 void find_harm(const Prepared& prepared, const Store& store, Table& table) {
   const auto harm = greatest_harm(prepared, store, table.scenario);
   if (!harm) return;
@@ -229,6 +239,7 @@ Table table_of_columns(const Prepared& prepared, const Store& store, std::size_t
     count_not_ok(store, prepared, c, table);
   }
   find_harm(prepared, store, table);
+  if (table.tables == 1) count_messages(prepared, store, table);
   table.planned = each * seeds;
   std::vector<std::optional<std::uint64_t>> first(each);  // fingerprints
   for (const RunFacts& run : store.runs()) {
@@ -312,6 +323,16 @@ Table make_table(const Prepared& prepared, const Store& store, std::size_t scena
     if (last.column.better != Better::neutral) table.beside.insert(table.beside.begin(), std::move(last));
   }
   look_beside(prepared, store, table);
+  return table;
+}
+
+Table with_all_columns(Table table) {
+  for (std::size_t c = table.columns.size(); c < table.ranked.size(); ++c) {
+    const RankedColumn& in = table.ranked[c];
+    table.columns.push_back(in.column);
+    for (std::size_t r = 0; r < table.rows.size(); ++r) table.rows[r].cells.push_back(in.cells[r]);
+    std::erase_if(table.beside, [&](const Beside& beside) { return beside.column.key == in.column.key; });
+  }
   return table;
 }
 

@@ -104,7 +104,12 @@ struct Table {
   std::uint64_t seeds = 1;
   /// The tables of the plan. They share the chance of error.
   std::size_t tables = 1;
+  /// By row: the mean number of messages. Empty if the plan has several scenarios.
+  std::vector<double> messages{};
 };
+
+/// Returns the table with the columns that did not fit a terminal.
+Table with_all_columns(Table table);
 
 /// Rows in the order of the plan. A column tells rows apart by the differences paired by seed; times that
 /// never came count as later than all others. At most 5 % of the tables with equal rows have a best cell.
