@@ -52,6 +52,11 @@ std::vector<std::string> config_sets(const ScenarioFile& file, const Arguments& 
     settings->parameters.of_strategy["role"] = "role " + settings->role;
   else if (!settings->role.empty()) is_unused("role=" + settings->role);
   if (settings->chooses_tcp) settings->parameters.values.emplace(advice::kTransportParameter, "tcp");
+  // Without restarts, the discovery would only change which member founds the cluster.
+  if (!settings->discovery.empty() && group_with(scenario, "pod") != nullptr)
+    settings->parameters.values.emplace("membership.discovery", settings->discovery);
+  if (group_with(scenario, "lease") == nullptr && settings->parameters.values.erase(config::kUseLease) > 0)
+    is_unused(config::kUseLease);
   std::vector<std::string> sets;
   for (const std::string& set : settings->parameters.sets(scenario.node_names[members->first.index()]))
     if (group_with(scenario, set.substr(0, set.find('.'))) == nullptr) is_unused(set);

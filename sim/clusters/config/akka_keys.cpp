@@ -151,13 +151,11 @@ class OtherKeys {
       if (!key.starts_with(kResolverKeys) && !key.starts_with("failure-detector.") &&
           !key.ends_with("use-lease"))
         end = key.find('.');
-    } else if (key.starts_with("management.cluster.bootstrap.")) {
-      end = key.find('.', key.find("bootstrap"));
     } else if (is_detector || key.starts_with("coordinated-shutdown.")) {
       end = key.find('.', is_detector ? key.find("-failure") : key.find('.') + 1);
     } else if (key.starts_with("remote.artery.advanced.")) {
       end = key.find('.', std::string_view("remote.artery.advanced.").size());
-    } else {
+    } else if (!key.starts_with("management.cluster.bootstrap.")) {
       return;
     }
     if (end != std::string::npos) key = key.substr(0, end) + ".*";

@@ -9,6 +9,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/clusters/config/akka_keys.hpp"
+#include "sim/clusters/config/discovery.hpp"
 #include "sim/clusters/config/formats.hpp"
 #include "sim/clusters/config/hocon_parser.hpp"
 #include "sim/clusters/config/system_keys.hpp"
@@ -71,9 +72,6 @@ constexpr Text kOtherRoot{"The actor system takes its settings from {}.",
 constexpr Text kOneCentre{
     "All members are in one data centre. Each data centre resolves its own partitions.",
     "Todos los miembros están en un centro de datos. Cada centro resuelve sus propias particiones."};
-constexpr Text kNoSingletonLease{
-    "The singleton has no lease. Its use-lease can prevent the two singletons of these runs.",
-    "La instancia única no usa concesión. Su use-lease puede evitar las dos instancias de estas ejecuciones."};
 constexpr Text kClassicTransport{
     "{} behaves like Artery TCP on Linux. It really has one connection for all messages, and its own timeouts.",
     "{} se comporta como Artery TCP en Linux. En realidad usa una sola conexión para todo, y tiene sus propios plazos."};
@@ -119,11 +117,15 @@ class AkkaReader {
   Settings read() {
     try {
       choose_root();
+      settings_.root = root_;
       choose_product();
       set_version_defaults();
       choose_strategy();
       for (const AkkaKey& known : akka_keys()) read_parameter(known);
       read_transport();
+      const TakeKey take_key = std::bind_front(&AkkaReader::take_leniently, this);
+      read_discovery(all_, take_key, handled_, settings_);
+      read_singleton_lease(all_, take_key, settings_);
       note_other_keys(all_, root_, handled_, settings_);
       require_key("static-quorum", "quorum-size");
       require_key("lease-majority", "lease-implementation");
@@ -136,8 +138,6 @@ class AkkaReader {
         actors != nullptr && (actors->text == "local" || actors->text == "remote"))
       warn(*actors, kNoCluster);
     if (find("multi-data-center") != nullptr) assume(say(kOneCentre));
-    if (!text_of("singleton.use-lease").empty()) assume(say(kNoSingletonLease));
-    settings_.root = root_;
     return std::move(settings_);
   }
 
@@ -330,8 +330,7 @@ class AkkaReader {
   }
 
   /// Like take(), but a wrong value is only a warning: earlier releases accepted any value of these keys.
-  std::optional<std::string> take_artery(std::string_view name, ValueKind kind) {
-    const std::string key = fmt::format("remote.artery.{}", name), path = root_ + "." + key;
+  std::optional<std::string> take_leniently(const std::string& path, std::string_view key, ValueKind kind) {
     const Hocon* const value = all_.find(path);
     if (value == nullptr) return {};
     const auto time = kind == ValueKind::time ? hocon_duration(value->text) : std::nullopt;
@@ -340,9 +339,15 @@ class AkkaReader {
         (!time || (*time >= std::chrono::milliseconds{1} && *time <= std::chrono::days{365}));
     if (is_usable || value->kind == Hocon::Kind::absent || value->kind == Hocon::Kind::unresolved)
       return take(path, key, kind);
-    settings_.warnings.add(warning_at(value->origin, say(kUnusableValue, key),
-                                      say(kWrongValue, name, kValueKinds[static_cast<std::size_t>(kind)])));
+    settings_.warnings.add(warning_at(
+        value->origin, say(kUnusableValue, key),
+        say(kWrongValue, key.substr(key.rfind('.') + 1), kValueKinds[static_cast<std::size_t>(kind)])));
     return {};
+  }
+
+  std::optional<std::string> take_artery(std::string_view name, ValueKind kind) {
+    const std::string key = fmt::format("remote.artery.{}", name);
+    return take_leniently(root_ + "." + key, key, kind);
   }
 
   void assume_transport(const UserText& text) { assume(settings_.assumed_transport = text); }

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/clusters/config/akka_keys.hpp"
+#include "sim/clusters/config/discovery.hpp"
 #include "sim/clusters/config/system_keys.hpp"
 
 namespace netsplit::config {
@@ -13,6 +14,13 @@ namespace {
 std::string value_in(const Values& values, std::string_view name, std::string_view by_default) {
   const auto found = values.find(name);
   return found == values.end() ? std::string(by_default) : found->second;
+}
+
+/// A role is the node set "role NAME" in a scenario.
+std::string hocon_text(const std::string& value) {
+  constexpr std::string_view kRoleSet = "role ";
+  if (value.starts_with(kRoleSet)) return fmt::format("\"{}\"", value.substr(kRoleSet.size()));
+  return value.empty() ? "\"\"" : value;
 }
 
 std::vector<Change> erlang_changes(const Parameters& to, const Parameters& from) {
@@ -26,9 +34,36 @@ std::vector<Change> erlang_changes(const Parameters& to, const Parameters& from)
   return changes;
 }
 
+constexpr const char *kLeaseImplementation = "split-brain-resolver.lease-majority.lease-implementation",
+                     *kMinReadyKey = "minReadySeconds";
+
+void add_restart_changes(const Parameters& to, const Settings& from, std::vector<Change>& changes) {
+  const std::string present = value_in(from.parameters.values, kDiscovery, from.discovery);
+  const Parameters now = split_choice(present),
+                   wanted = split_choice(value_in(to.values, kDiscovery, present));
+  if (now.strategy == kSeedNodes && wanted.strategy != kSeedNodes) changes.push_back({kSeedNodes, "[]"});
+  for (const AkkaKey& known : kBootstrapKeys) {
+    const std::string_view name = known.key.substr(known.key.rfind('.') + 1);
+    const std::string value = value_in(wanted.of_strategy, name, known.by_default);
+    const bool wakes_up =
+        now.strategy != wanted.strategy && std::ranges::count(from.no_effect, known.key, &KeyNote::key) > 0;
+    if (wakes_up || value != value_in(now.of_strategy, name, known.by_default))
+      changes.push_back({std::string(known.key), value});
+  }
+  if (to.values.contains(kMinReady))
+    changes.push_back({kMinReadyKey, fmt::to_string(to.seconds(kMinReady, 0))});
+}
+
 }  // namespace
 
+std::string Change::line(std::string_view root) const {
+  if (key == kMinReadyKey) return fmt::format("# StatefulSet: {}: {}", key, value);
+  const bool is_of_bootstrap = std::ranges::count(kBootstrapKeys, key, &AkkaKey::key) > 0;
+  return fmt::format("{}.{}{} = {}", root, is_of_bootstrap ? "" : "cluster.", key, value);
+}
+
 std::string Change::text() const {
+  if (key == kSeedNodes) return "Cluster Bootstrap";
   // Erlang documents no value for the default.
   if (key == "dist_auto_connect") return key + " (unset)";
   return fmt::format("{} = {}", key.substr(key.rfind('.') + 1), value);
@@ -83,15 +118,19 @@ std::vector<Change> changes_to(const Parameters& to, const Settings& from) {
         known.kind != ValueKind::word && std::ranges::count(from.no_effect, known.key, &KeyNote::key) > 0 &&
         to.has_resolver() && (known.key.starts_with(of_strategy) || std::ranges::count(known.key, '.') == 1);
     if (value(to) != value(now) || wakes_up)
-      changes.push_back({std::string(known.key), value(to).empty() ? "\"\"" : value(to)});
+      changes.push_back({std::string(known.key), hocon_text(value(to))});
   }
+  if (to.strategy == "lease-majority" && now.strategy != to.strategy)
+    changes.push_back(
+        {kLeaseImplementation, fmt::format("\"{}.coordination.lease.kubernetes\"", from.product.root())});
+  add_restart_changes(to, from, changes);
   return changes;
 }
 
 std::string changes_text(const Parameters& to, const Settings& from) {
   std::string text;
   for (const Change& change : changes_to(to, from))
-    if (change.key != kProviderKey)
+    if (change.key != kProviderKey && change.key != kLeaseImplementation)
       text += (text.empty() ? "" : ", ") + (change.key == kStrategyKey ? change.value : change.text());
   return text;
 }

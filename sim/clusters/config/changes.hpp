@@ -14,6 +14,8 @@ struct Change {
 
   /// "stable-after = 20s"
   std::string text() const;
+  /// The line for a file of Akka or Pekko. `root` is as in Settings.
+  std::string line(std::string_view root) const;
 };
 
 Parameters with_value(Parameters parameters, const std::string& parameter, const std::string& value);

@@ -18,6 +18,10 @@ using Values = std::map<std::string, std::string, std::less<>>;
 inline constexpr const char *kStableAfter = "split-brain.stable-after", *kTickTime = "beam.net-ticktime",
                             *kPreventOverlap = "beam.prevent-overlapping-partitions";
 
+inline constexpr const char* kUseLease = "singleton.use-lease";
+/// A proposed change can have these two. They apply only to members in pods.
+inline constexpr const char *kDiscovery = "restarts.discovery", *kMinReady = "restarts.min-ready";
+
 /// The parameters that model a cluster. Those that are left out have their defaults.
 struct Parameters {
   /// Empty for Erlang.
@@ -74,6 +78,11 @@ struct Settings {
   std::vector<FileNote> files{};
   /// The files configure libcluster, whose settings are not read.
   bool has_libcluster = false;
+  /// The value of membership.discovery. Empty if the files have neither seed nodes nor keys of Cluster
+  /// Bootstrap.
+  std::string discovery{};
+  /// 0 if their number is not known.
+  std::size_t seed_nodes = 0;
 };
 
 struct SettingsRequest {

@@ -26,6 +26,9 @@ constexpr Text kDefaultSettings{
     "Los ajustes que no aparecen en los registros tienen su valor por defecto. Las horas deducidas dependen de ellos (--config)."};
 constexpr Text kGuessedOldest{"{} is the oldest member, or the referee. No line states it.",
                               "«{}» es el miembro más antiguo, o el árbitro. Ninguna línea lo indica."};
+constexpr Text kNoSingletonLease{
+    "The singleton has no lease. Its use-lease can prevent the two singletons of these runs.",
+    "La instancia única no usa concesión. Su use-lease puede evitar las dos instancias de estas ejecuciones."};
 constexpr Text kAllHaveRole{"All members have the role of the strategy.",
                             "Todos los miembros tienen el rol de la estrategia."};
 constexpr Text kOverlapOff{"prevent_overlapping_partitions is false.",
@@ -175,6 +178,7 @@ std::vector<Model> models_for(const Incident& incident, const logs::Logs& logs,
                               const std::optional<config::Settings>& settings) {
   Model known{settings ? settings->parameters : config::Parameters{}};
   if (!settings) known.assumed.push_back(say(kDefaultSettings));
+  if (known.parameters.values.erase(config::kUseLease) > 0) known.assumed.push_back(say(kNoSingletonLease));
   if (incident.is_erlang) return erlang_models(known, incident, logs);
   if (settings && !settings->role.empty()) known.assumed.push_back(say(kAllHaveRole));
   for (std::uint32_t n = 0; settings && n < incident.members.size(); ++n)
