@@ -29,6 +29,8 @@ struct AnswerNote {
   std::string text;
   /// A command that follows the text. May be empty.
   std::string command{};
+  /// It applies only to the winner of the usual ranking.
+  bool is_about_leader = false;
 
   std::string line() const { return command.empty() ? text : text + " " + command; }
 };

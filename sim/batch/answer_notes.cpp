@@ -90,7 +90,8 @@ class Noting : AnswerParts {
       add(words(kNoteHistorical, strategies(old)));
     if (has_register() && !counts_lost_writes(prepared_)) add(words(kNoteWrites));
     if (standings_.size() == 1)
-      for (std::string& text : about_leader(standings_.front())) add(std::move(text));
+      for (std::string& text : about_leader(standings_.front()))
+        if (!text.empty()) notes.push_back({std::move(text), "", true});
     if (!left_out_.empty()) add(words(kNoteLeftOut, listed(distinct_names(left_out_, {0}))));
     if (tables_.size() == 1) add(lasting_note());
     if (const Rows waiting = rows_with(&Failures::is_left_to_operator);

@@ -92,8 +92,12 @@ class Shortening {
  public:
   Shortening(const Table& table, const Prepared& prepared, Language language)
       : table_(table), prepared_(prepared), language_(language) {
-    for (const Rows& group : groups_of(table))
-      for (const std::size_t r : standings_of({&table, 1}, group).order) order_.push_back(r);
+    for (const Rows& group : groups_of(table)) {
+      Rows order = standings_of({&table, 1}, group).order;
+      std::stable_partition(order.begin(), order.end(),
+                            [&](std::size_t r) { return table.rows[r].mark == Mark::best; });
+      order_.insert(order_.end(), order.begin(), order.end());
+    }
   }
 
   Grid of_own_columns() const {

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <limits>
 
+#include "sim/base/comma_list.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
@@ -141,6 +142,16 @@ void read_flags(const Arguments& arguments, batch::Plan& plan, Problems& problem
   for (std::string& variant : plan.variants)
     if (variant == "base") variant.clear();
   if (arguments.has("--max-events")) collect(problems, [&] { plan.limits = limits_of(arguments); });
+}
+
+/// Adds a hint if a value of --set is wrong, and looks like a list.
+void suggest_over(const Arguments& arguments, Problems& problems) {
+  constexpr Text kUseOver{"--set takes one value. To compare several, write --over {}",
+                          "--set admite un solo valor. Para comparar varios, escriba --over {}"};
+  for (const std::string& set : arguments.values("--set"))
+    if (split_at_commas(set).size() > 1 &&
+        std::ranges::count(problems.sorted(), "--set " + set, &Problem::file) > 0)
+      problems.add({"--set", {}, "", say(kUseOver, printable(set)), {}});
 }
 
 std::optional<batch::PlannedScenario> read_scenario_text(const std::string& path, Problems& problems) {
@@ -300,6 +311,7 @@ batch::Prepared prepared_of(const Arguments& arguments, const Registry& registry
   if (plan.scenarios.empty() && problems.has_errors()) throw BadInput(std::move(problems));
   // Look into the files even if the flags are wrong: all problems are told at once.
   auto prepared = batch::prepare(std::move(plan), registry, problems);
+  if (!prepared) suggest_over(arguments, problems);
   if (!prepared || problems.has_errors()) throw BadInput(std::move(problems));
   if (!problems.empty()) complain(terminal, problems);
   return std::move(*prepared);

@@ -11,8 +11,11 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/batch/figure.hpp"
+#include "sim/batch/goal.hpp"
 #include "sim/cli/batch/batch_flags.hpp"
+#include "sim/cli/batch/cluster_search.hpp"
 #include "sim/cli/batch/comparison.hpp"
+#include "sim/cli/batch/out_folder.hpp"
 #include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/cli/shell/sentences.hpp"
@@ -22,7 +25,6 @@
 namespace netsplit::cli {
 namespace {
 
-constexpr Text kCompareOutIsFile{"it is a file", "es un archivo"};
 constexpr Text kCompareOtherFile{"this folder has a {} that does not belong to a comparison",
                                  "esta carpeta tiene un {} que no pertenece a una comparación"};
 constexpr Text kCompareOtherFileHint{"choose another folder, or move the file",
@@ -50,6 +52,23 @@ std::vector<std::string> unmeasured(std::string_view keys, const batch::Prepared
   return missing;
 }
 
+/// Returns the flag's value, unless it names an axis.
+std::string measure_in(std::string_view flag, const Arguments& arguments, const batch::Prepared& prepared) {
+  const std::string name = arguments.value(flag).value_or("");
+  return batch::axis_called(name, prepared.plan) ? "" : name;
+}
+
+/// The same as the key of a column. Throws BadInput if it is not exactly one.
+std::string column_in(const std::string& flag, const Arguments& arguments, const batch::Prepared& prepared) {
+  constexpr Text kOneMeasure{"name one measure, such as messages.sent",
+                             "indique una sola medida, como messages.sent"};
+  if (!arguments.has(flag) || batch::axis_called(*arguments.value(flag), prepared.plan)) return "";
+  Problems known;
+  const auto columns = batch::columns_of(*arguments.value(flag), prepared, known);
+  if (columns.size() != 1) throw BadInput(flag, say(kOneMeasure));
+  return columns.front().key;
+}
+
 /// Prepares the batch of a comparison, including the metrics that its columns need.
 batch::Prepared prepare(const Arguments& arguments, const Registry& registry, const Terminal& terminal,
                         const std::optional<MembersPlan>& members, const std::string& folder,
@@ -60,8 +79,9 @@ batch::Prepared prepare(const Arguments& arguments, const Registry& registry, co
                                      : prepared_of(arguments, registry, terminal, {}, members, folder);
   if (results) revise_study(arguments, prepared.plan);
   keys = arguments.value("--columns").value_or("");
-  const std::string cell = arguments.value("--cell").value_or("");
-  const std::string wanted = keys + (keys.empty() || cell.empty() ? "" : ",") + cell;
+  const std::string wanted =
+      fmt::format("{},{},{},{}", keys, arguments.value("--cell").value_or(""),
+                  measure_in("--x", arguments, prepared), measure_in("--minimize", arguments, prepared));
   auto missing = unmeasured(wanted, prepared);
   if (missing.empty()) return prepared;
   if (!results) {
@@ -75,28 +95,16 @@ batch::Prepared prepare(const Arguments& arguments, const Registry& registry, co
     }
   }
   Problems problems;
-  for (const std::string& key : missing) batch::columns_of(key, prepared, problems);
+  for (const std::string& key : missing) {
+    Problems unknown;
+    if (key == arguments.value("--x")) batch::abscissa_of(key, prepared.plan, unknown);
+    else batch::columns_of(key, prepared, unknown);
+    for (Problem problem : unknown.sorted()) {
+      if (key == arguments.value("--minimize")) problem.file = "--minimize";
+      problems.add(std::move(problem));
+    }
+  }
   throw BadInput(std::move(problems));
-}
-
-/// Creates the folder if it does not exist. Throws BadInput if that fails.
-void make_folder(const std::string& folder) {
-  std::error_code error;
-  if (std::filesystem::exists(folder, error) && !std::filesystem::is_directory(folder, error))
-    throw BadInput("--out " + printable(folder), say(kCompareOutIsFile));
-  std::filesystem::create_directories(folder, error);
-  if (error) throw BadInput("--out " + printable(folder), say(sentence::file_not_writable, error.message()));
-}
-
-/// Checks that make_folder() would succeed. Leaves no empty folder, because the batch may be interrupted.
-void check_folder(const std::string& folder) {
-  namespace fs = std::filesystem;
-  std::error_code none;
-  std::vector<fs::path> made;
-  for (fs::path path = folder; !path.empty() && !fs::exists(path, none); path = path.parent_path())
-    made.push_back(path);
-  make_folder(folder);
-  for (const fs::path& path : made) fs::remove(path, none);
 }
 
 /// Throws BadInput if --out would replace a file of the user's. A comparison's folder contains a plan.
@@ -152,13 +160,15 @@ std::string again(const Arguments& arguments, const Terminal& terminal, const st
   };
   if (path.empty()) {
     for (const std::string& word : arguments.words()) line += " " + shell_file(word);
-    add({"--members", "--nodes", "--zones", "--zone", "--surge", "--lease-zone", "--longest-pause",
-         "--faults", "--splits", "--over", "--strategies", "--seeds", "--set", "--variant", "--plan",
-         "--max-events", "--config", "--product"});
+    add({"--members"});
+    for (const std::string_view flag : advice::kClusterFlags) add({fmt::format("--{}", flag)});
+    if (arguments.has("--exhaustive")) line += " --exhaustive";
+    add({"--splits", "--over", "--strategies", "--seeds", "--set", "--variant", "--plan", "--max-events",
+         "--config", "--product"});
   } else {
     line += " " + shell_file(path);
   }
-  add({"--rates", "--columns", "--cell", "--lang"});
+  add({"--rates", "--columns", "--cell", "--minimize", "--lang"});
   if (arguments.has("--lease")) line += " --lease";
   // --x needs the folder of its picture.
   if (arguments.has("--x")) add({"--x", "--out"});
@@ -170,6 +180,8 @@ std::optional<batch::Abscissa> abscissa(const Arguments& arguments, const batch:
   const auto name = arguments.value("--x");
   if (!name) return {};
   if (!arguments.has("--out")) throw BadInput("--x", say(kCompareXNeedsOut), say(kCompareXNeedsOutHint));
+  if (std::string key = column_in("--x", arguments, prepared); !key.empty())
+    return batch::Abscissa{0, {}, std::move(key)};
   Problems problems;
   auto x = batch::abscissa_of(*name, prepared.plan, problems);
   if (!x) throw BadInput(std::move(problems));
@@ -182,6 +194,41 @@ std::string members_left(const batch::Prepared& prepared) {
   const auto found = std::find_if(prepared.measures.begin(), prepared.measures.end(),
                                   [](const auto& entry) { return entry.meaning.counts_nodes(); });
   return found == prepared.measures.end() ? "" : found->name;
+}
+
+ComparisonGoal goal_of(const Arguments& arguments, const batch::Prepared& prepared) {
+  constexpr Text kNotForCluster{
+      "a cluster has other goals: --failover, --longest-pause and --longest-cut",
+      "un clúster tiene otros objetivos: --failover, --longest-pause y --longest-cut"};
+  if (arguments.has("--minimize") && !prepared.plan.study.is_null())
+    throw BadInput("--minimize", say(kNotForCluster));
+  const std::string cost = column_in("--minimize", arguments, prepared);
+  return {cost.empty() ? arguments.value("--minimize").value_or("") : cost,
+          cost + "," + column_in("--x", arguments, prepared)};
+}
+
+struct ComparedRuns {
+  BatchEnd end{};
+  std::optional<advice::Advice> advice{};
+};
+
+/// If a run of the search breaks off, the batch repeats it and reports the failure.
+ComparedRuns make_runs(const batch::Prepared& prepared, const Registry& registry, batch::Store& store,
+                       const Arguments& arguments, const Terminal& terminal) {
+  ComparedRuns made;
+  const bool is_study = advice::study_of(prepared.plan).has_value(),
+             is_stored = results_word(arguments).has_value();
+  const auto search = [&] {
+    made.advice = search_with_progress(prepared, registry, store, arguments, terminal);
+    made.end.signal = Interrupts::signal();
+  };
+  if (is_study && !is_stored && !wants_whole_grid(arguments)) search();
+  if (made.advice || made.end.signal != 0) return made;
+  if (!is_stored)
+    made.end = run_with_progress(prepared, registry, store, arguments, terminal,
+                                 arguments.value("--output").value_or(""));
+  if (is_study && can_add_runs(prepared, store, terminal)) search();
+  return made;
 }
 
 int compare(const Arguments& arguments, const Terminal& terminal) {
@@ -200,6 +247,7 @@ int compare(const Arguments& arguments, const Terminal& terminal) {
     return prepare(arguments, registry, terminal, members, folder, keys);
   });
   const auto x = abscissa(arguments, prepared);
+  const ComparisonGoal goal = goal_of(arguments, prepared);
   const bool has_plan = out && keeps_plan(arguments, prepared, *out);
   if (out) check_folder(*out);
   if (out && members) write_scenarios(prepared.plan, folder);
@@ -208,22 +256,22 @@ int compare(const Arguments& arguments, const Terminal& terminal) {
   if (!is_json && (prepared.plan.study.is_null() || arguments.has("--details"))) print(terminal, head);
 
   const auto store = open_store(path, prepared, arguments, terminal, results.has_value());
-  BatchEnd end;
-  if (!results) end = run_with_progress(prepared, registry, *store, arguments, terminal, path);
+  auto [end, advice] = make_runs(prepared, registry, *store, arguments, terminal);
   if (end.signal != 0 && end.progress.done() == 0) return exit_code::interrupted(end.signal);
 
   Comparison comparison(prepared, *store, terminal, head);
-  comparison.make_tables(keys, own_comparison(prepared.plan, registry));
+  if (advice) comparison.set_advice(std::move(*advice));
+  comparison.make_tables(keys, own_comparison(prepared.plan, registry), goal);
   if ((prepared.scenarios.size() > 1 && !comparison.has_advice()) || arguments.has("--cell"))
     comparison.make_matrix(arguments.value("--cell").value_or(members ? members_left(prepared) : ""));
   const auto runs = store->runs();
   const auto as_stated =
       std::count_if(runs.begin(), runs.end(), [](const auto& run) { return run.as_stated; });
   std::string closing = filled_line(prepared, terminal);
-  if (!results) closing += closing_lines(end, static_cast<std::uint64_t>(as_stated), terminal);
+  if (end.progress.total > 0) closing += closing_lines(end, static_cast<std::uint64_t>(as_stated), terminal);
   const std::string command = again(arguments, terminal, path);
   if (is_json) print_bytes(to_report_json(comparison.json()));
-  else comparison.show();
+  else comparison.show(arguments.has("--details"));
   if (arguments.has("--details") && !is_json) {
     comparison.show_details();
     print(terminal, closing + format(terminal.language, kComparePlan, hex_groups(prepared.hash),
@@ -248,11 +296,11 @@ Command compare_command() {
   command.more = {
       "Prints a recommendation, and a table with the best setting first. Harm decides first, then your expectations, bad ends "
       "and the other columns (docs/guides/compare.md). With --members or --nodes, it chooses a split-brain strategy for your cluster "
-      "(docs/guides/clusters.md). RESULTS is a file of `batch`: it is compared without new runs. Without -o no results are kept.",
+      "(docs/guides/clusters.md). RESULTS is a file of `batch`: its runs are not repeated. Without -o no results are kept.",
       "Imprime una recomendación y una tabla que empieza por el mejor ajuste. Decide primero el daño, y luego sus expectativas, "
       "los finales malos y las demás columnas (docs/guides/compare.md). Con --members o --nodes elige una estrategia contra el cerebro "
-      "dividido para su clúster (docs/guides/clusters.md). RESULTS es un archivo de `batch`: se compara sin volver a ejecutar "
-      "nada. Sin -o no se guardan los resultados."};
+      "dividido para su clúster (docs/guides/clusters.md). RESULTS es un archivo de `batch`: sus ejecuciones no se "
+      "repiten. Sin -o no se guardan los resultados."};
   command.exit = {"0 compared, 2 wrong input, 4 protocol crashed",
                   "0 comparado, 2 entrada incorrecta, 4 falló un protocolo"};
   command.flags = plan_flags();
@@ -266,6 +314,16 @@ Command compare_command() {
        "",
        "",
        {"print the answer and the table as JSON", "imprime la respuesta y la tabla como JSON"}},
+      {"--minimize",
+       "",
+       "MEASURE",
+       {"name the row with the least of this that meets the expectations",
+        "indica la fila con el menor valor entre las que cumplen las expectativas"}},
+      {"--exhaustive",
+       "",
+       "",
+       {"for a cluster: run every fault under every setting",
+        "para un clúster: prueba todos los fallos con todos los ajustes"}},
       {"--print-faults",
        "",
        "",
@@ -284,8 +342,8 @@ Command compare_command() {
       {"--x",
        "",
        "NAME",
-       {"with --out: draw lines over this setting, whose values must be numbers",
-        "con --out: dibuja líneas según este ajuste, cuyos valores deben ser números"}},
+       {"with --out: draw lines over this measure, or over a setting with numbers",
+        "con --out: dibuja líneas según esta medida, o según un ajuste numérico"}},
       {"--out",
        "",
        "DIR",

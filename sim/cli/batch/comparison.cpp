@@ -8,9 +8,11 @@
 #include "sim/base/display.hpp"
 #include "sim/base/escape.hpp"
 #include "sim/base/say.hpp"
+#include "sim/batch/goal.hpp"
 #include "sim/batch/replay.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/clusters/advice/matrix_picture.hpp"
+#include "sim/clusters/advice/page/page.hpp"
 #include "sim/clusters/advice/report.hpp"
 #include "sim/clusters/advice/results_answer.hpp"
 #include "sim/scenario/overrides.hpp"
@@ -116,7 +118,14 @@ std::vector<batch::Table> Comparison::tables_with(const std::vector<batch::Colum
       for (batch::Column& column : batch::constraint_columns(prepared_, store_, s))
         if (std::ranges::count(chosen, column.key, &batch::Column::key) == 0)
           columns.push_back(std::move(column));
-    tables.push_back(chosen.empty()
+    if (chosen.empty() && !required_.empty()) columns = batch::default_columns(prepared_, store_, s);
+    // These come early, so that the short table has them.
+    for (const batch::Column& column : required_) {
+      if (std::ranges::count(columns, column.key, &batch::Column::key) == 0) columns.push_back(column);
+      std::ranges::stable_partition(columns,
+                                    [&](const batch::Column& other) { return other.key == column.key; });
+    }
+    tables.push_back(columns.empty()
                          ? batch::make_default_table(prepared_, store_, s, terminal_.language, kTableWidth)
                          : batch::make_table(prepared_, store_, s, columns, terminal_.language));
   }
@@ -129,6 +138,13 @@ Json Comparison::json() const {
            {"runs", store_.runs().size()},
            {"planned-runs", prepared_.rows()}};
   if (advice_) {
+    // The store of a search has only runs that the search has counted.
+    const bool has_batch = advice_->runs > 0 || !advice_->is_searched;
+    std::uint64_t events = advice_->search_events;
+    for (const batch::RunFacts& run : store_.runs())
+      events += has_batch ? static_cast<std::uint64_t>(run.events) : 0;
+    if (!has_batch) all.add("runs", advice_->search_runs);
+    all.add("further-runs", has_batch ? advice_->search_runs : 0).add("events", events);
     const Json own = advice::advice_json(*advice_, prepared_, terminal_.program, terminal_.language);
     for (const JsonMember& member : own.members()) all.add(member.key, member.value);
     return all;
@@ -145,9 +161,10 @@ Json Comparison::json() const {
   return all;
 }
 
-void Comparison::make_tables(const std::string& keys, const ComparisonSpec& own) {
+void Comparison::make_tables(const std::string& keys, const ComparisonSpec& own, const ComparisonGoal& goal) {
   const Language language = terminal_.language;
   Problems problems;
+  required_ = batch::columns_of(goal.columns, prepared_, problems);
   auto chosen = batch::columns_of(keys, prepared_, problems);
   for (std::size_t c = 0; keys.empty() && c < own.columns.size(); ++c)
     for (batch::Column& column : batch::columns_of(own.columns[c].first, prepared_, problems)) {
@@ -155,7 +172,8 @@ void Comparison::make_tables(const std::string& keys, const ComparisonSpec& own)
       chosen.push_back(std::move(column));
     }
   // The author's table shows what each variant gives and costs. Such variants are not rivals.
-  const bool is_unranked = keys.empty() && !own.columns.empty() && prepared_.plan.axes.empty();
+  const bool is_unranked =
+      keys.empty() && goal.cost.empty() && !own.columns.empty() && prepared_.plan.axes.empty();
   if (!keys.empty() || !advice::study_of(prepared_.plan)) tables_ = tables_with(chosen, !is_unranked);
   if (!tables_.empty() && !own.base.empty() && prepared_.plan.variants.size() > 1)
     for (batch::TableRow& row : tables_.front().rows)
@@ -165,14 +183,26 @@ void Comparison::make_tables(const std::string& keys, const ComparisonSpec& own)
     overview_ = batch::unranked_overview(tables_.front(), prepared_, language);
     return;
   }
+  if (advice_) return;
   advice::ResultsAnswer answer =
       advice::answer_results(prepared_, store_, tables_, language, terminal_.program);
   advice_ = std::move(answer.advice);
   winner_ = std::move(answer.winner);
   answer_ = std::move(answer.text);
   answer_notes_ = std::move(answer.notes);
+  if (!goal.cost.empty()) choose_cheapest(goal.cost);
   if (tables_.size() == 1 && !advice_)
     overview_ = batch::overview_of(tables_.front(), prepared_, language, !chosen.empty());
+}
+
+void Comparison::choose_cheapest(const std::string& cost) {
+  batch::Cheapest cheapest = batch::cheapest_row(cost, tables_, prepared_, terminal_.language);
+  answer_ = std::move(cheapest.answer);
+  winner_ = std::move(cheapest.winner);
+  std::erase_if(answer_notes_, [](const batch::AnswerNote& note) { return note.is_about_leader; });
+  for (batch::Table& table : tables_)
+    for (std::size_t r = 0; r < table.rows.size(); ++r)
+      table.rows[r].mark = std::ranges::count(cheapest.rows, r) > 0 ? batch::Mark::best : batch::Mark::none;
 }
 
 void Comparison::make_matrix(const std::string& key) {
@@ -189,10 +219,11 @@ void Comparison::make_matrix(const std::string& key) {
   overview_.reset();
 }
 
-void Comparison::show() const {
+void Comparison::show(bool is_whole) const {
   const Language language = terminal_.language;
   if (advice_)
-    return print(terminal_, advice::advice_text(*advice_, prepared_, terminal_.program, language) +
+    return print(terminal_, advice::to_text(advice::page_of(*advice_, prepared_, terminal_.program, language),
+                                            is_whole, terminal_.colour) +
                                 (matrix_.empty() ? "" : "\n") + matrix_);
   if (!answer_.empty()) print(terminal_, page_lines(answer_, "") + "\n");
   if (overview_) {
@@ -240,8 +271,6 @@ void Comparison::write(const std::string& folder, const std::string& command, co
   if (!head_.empty()) markdown += "```\n" + head_ + "```\n\n";
   if (advice_) {
     const std::string text = advice::advice_text(*advice_, prepared_, terminal_.program, language);
-    page.picture = advice::matrix_picture(*advice_, prepared_, language).svg;
-    page.matrix = text + "\n" + page.matrix;
     // No line of the user's can end an indented block of code.
     markdown += "    ";
     for (const char c : text) markdown.append(1, c).append(c == '\n' ? 4 : 0, ' ');
@@ -253,7 +282,9 @@ void Comparison::write(const std::string& folder, const std::string& command, co
   markdown += batch::to_markdown(top) + "\n";
   for (const std::string& remark : page.remarks) markdown += in_markdown(remark) + "\n\n";
   if (!overview_) latex += batch::to_latex(top) + "\n";
-  for (const batch::Table& table : tables_) {
+  std::vector<batch::Table> wide = tables_;
+  std::ranges::transform(wide, wide.begin(), batch::with_all_columns);
+  for (const batch::Table& table : wide) {
     batch::Grid grid = batch::grid_of(table, language);
     markdown += "## " + in_markdown(batch::title_of(prepared_, table.scenario, language, " · ")) + "\n\n" +
                 batch::to_markdown(grid) + "\n";
@@ -266,13 +297,15 @@ void Comparison::write(const std::string& folder, const std::string& command, co
     grid.marks.assign(grid.marks.size(), "");
     latex += "% " + printable(prepared_.scenarios[table.scenario].name) + "\n" + batch::to_latex(grid);
   }
-  const std::vector<batch::Table> all = tables_.empty() ? tables_with({}, true) : tables_;
+  const std::vector<batch::Table> all = tables_.empty() ? tables_with({}, true) : wide;
   write_file(folder + "/table.csv", batch::to_csv(all, prepared_));
   write_file(folder + "/table.md", markdown);
   write_file(folder + "/table.tex", latex);
-  write_file(folder + "/figure.svg",
-             advice_ && !x ? page.picture : batch::figure(all, prepared_, language, x));
-  write_file(folder + "/report.html", batch::page(tables_, prepared_, page, language));
+  write_file(folder + "/figure.svg", advice_ && !x ? advice::matrix_picture(*advice_, prepared_, language).svg
+                                                   : batch::figure(all, prepared_, language, x));
+  write_file(folder + "/report.html",
+             advice_ ? advice::to_html(advice::page_of(*advice_, prepared_, terminal_.program, language))
+                     : batch::page(wide, prepared_, page, language));
   if (with_plan) write_file(folder + "/plan.json", batch::to_json(prepared_.plan));
 }
 

@@ -14,6 +14,13 @@
 
 namespace netsplit::cli {
 
+struct ComparisonGoal {
+  /// The column or the axis of --minimize. May be empty.
+  std::string cost{};
+  /// The keys of columns that every table must have, separated by commas.
+  std::string columns{};
+};
+
 class Comparison {
  public:
   /// `head` precedes the tables in the written files.
@@ -24,12 +31,15 @@ class Comparison {
   /// make_tables().
   bool has_advice() const { return advice_.has_value(); }
 
+  /// Takes the advice of a search, instead of deriving it from the store. Call it before make_tables().
+  void set_advice(advice::Advice advice) { advice_ = std::move(advice); }
+
   /// An empty list of keys chooses the scenario's `own` columns, or the default ones if it has none.
-  void make_tables(const std::string& keys, const ComparisonSpec& own);
+  void make_tables(const std::string& keys, const ComparisonSpec& own, const ComparisonGoal& goal = {});
   /// Replaces the short table by a matrix. An empty key chooses the default column.
   void make_matrix(const std::string& key);
   /// Prints the answer, the short table or the matrix, and the notes.
-  void show() const;
+  void show(bool is_whole = false) const;
   /// Returns the answer and the rows.
   Json json() const;
   /// Prints all measures with their intervals, and the method.
@@ -43,6 +53,7 @@ class Comparison {
                                         bool with_constraints) const;
   /// Returns the lines that files have below the short table or the matrix.
   std::vector<std::string> remarks() const;
+  void choose_cheapest(const std::string& cost);
   std::string replay_of(std::uint64_t row) const;
   std::vector<std::string> notes(const batch::Table& table) const;
 
@@ -50,6 +61,7 @@ class Comparison {
   const batch::Store& store_;
   const Terminal& terminal_;
   std::string head_;
+  std::vector<batch::Column> required_;
   std::optional<advice::Advice> advice_;
   std::optional<batch::Winner> winner_;
   std::vector<batch::Table> tables_;

@@ -12,6 +12,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/batch/store.hpp"
+#include "sim/cli/cluster/config_flags.hpp"
 #include "sim/cli/describe/field_words.hpp"
 #include "sim/cli/scenario_files.hpp"
 #include "sim/cli/shell/output_paths.hpp"
@@ -113,8 +114,8 @@ std::vector<Flag> members_flags() {
       {"--nodes",
        "",
        "N",
-       {"the same for a cluster of N members, without a file",
-        "lo mismo para un clúster de N miembros, sin archivo"}},
+       {"the same for a cluster of N members, or of 2..6, without a file",
+        "lo mismo para un clúster de N miembros, o de 2..6, sin archivo"}},
       {"--zones",
        "",
        "LIST",
@@ -142,8 +143,43 @@ std::vector<Flag> members_flags() {
       {"--longest-pause",
        "",
        "TIME",
-       {"the longest pause that you expect. Default: 25s",
-        "la pausa más larga que espera. Por defecto, 25s"}},
+       {"a member must survive a pause of this length. Without it, pauses of 25s must be safe",
+        "un miembro debe resistir una pausa así de larga. Si falta, deben ser seguras las de 25s"}},
+      {"--longest-cut",
+       "",
+       "TIME",
+       {"all members must survive a cut of this length",
+        "todos los miembros deben resistir un corte así de largo"}},
+      {"--failover",
+       "",
+       "TIME",
+       {"the singleton must run again within this time",
+        "la instancia única debe volver a funcionar en este tiempo"}},
+      {"--roles",
+       "",
+       "LIST",
+       {"with --nodes: the roles, as in core=3,spot=4", "con --nodes: los roles, como en core=3,spot=4"}},
+      {"--expendable",
+       "",
+       "ROLES",
+       {"all members with these roles may go at once",
+        "todos los miembros con estos roles pueden irse a la vez"}},
+      {"--discovery",
+       "",
+       "KIND",
+       {"how members find the cluster: bootstrap (default) or seed-nodes",
+        "cómo encuentran los miembros el clúster: bootstrap (por defecto) o seed-nodes"}},
+      {"--seed-nodes", "", "N", {"N members are seed nodes", "N miembros son nodos semilla"}},
+      {"--workload",
+       "",
+       "KIND",
+       {"deployment gives new addresses, and stateful-set keeps them",
+        "deployment da direcciones nuevas, y stateful-set las conserva"}},
+      {"--min-ready",
+       "",
+       "TIME",
+       {"a rollout waits this long after each ready pod",
+        "un despliegue espera este tiempo tras cada pod listo"}},
       {"--rates",
        "",
        "FILE",
@@ -169,7 +205,7 @@ advice::ClusterRequest cluster_request(const Arguments& arguments) {
 }
 
 std::optional<MembersPlan> members_plan(const Arguments& arguments, const Terminal& terminal) {
-  const advice::ClusterRequest request = cluster_request(arguments);
+  advice::ClusterRequest request = cluster_request(arguments);
   const bool has_file = arguments.has("--members"), has_nodes = arguments.has("--nodes");
   if (!has_file && !has_nodes) {
     if (arguments.has("--splits")) throw BadInput("--splits", say(kMembersNeeded));
@@ -181,6 +217,8 @@ std::optional<MembersPlan> members_plan(const Arguments& arguments, const Termin
     throw BadInput(
         has_file ? "--members" : "--nodes",
         say(has_file ? sentence::members_with_files : kNodesWithFiles, shown(arguments.words().front())));
+  const auto settings = configured(arguments, terminal);
+  if (settings) request.add_discovery(*settings);
   advice::Cluster cluster = advice::read_cluster(request);
   cluster.programs = terminal.programs;
   const bool is_former = continues_former_batch(arguments);
@@ -192,7 +230,7 @@ std::optional<MembersPlan> members_plan(const Arguments& arguments, const Termin
   } else if (is_former) {
     names = fixed_split_names(cluster);
   }
-  return MembersPlan{advice::campaign_for(request, cluster, names), is_former};
+  return MembersPlan{advice::campaign_for(request, cluster, names), is_former, settings};
 }
 
 batch::Prepared prepare_with_members(std::optional<MembersPlan>& members, const Arguments& arguments,
@@ -201,7 +239,7 @@ batch::Prepared prepare_with_members(std::optional<MembersPlan>& members, const 
   try {
     return prepare();
   } catch (const BadInput& error) {
-    if (!members || arguments.has("--splits") || !members->campaign.request.flags.empty()) throw;
+    if (!members || arguments.has("--splits") || !cluster_request(arguments).flags.empty()) throw;
     advice::Campaign& campaign = members->campaign;
     campaign = advice::campaign_for(campaign.request, campaign.cluster, fixed_split_names(campaign.cluster));
     try {

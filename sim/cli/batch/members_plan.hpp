@@ -22,6 +22,8 @@ struct MembersPlan {
   advice::Campaign campaign;
   /// The output is a results file of version 0.1.0, which keeps its plan.
   bool is_former = false;
+  /// The files of --config.
+  std::optional<config::Settings> settings{};
 };
 
 /// Nothing without --members and --nodes. Throws BadInput.

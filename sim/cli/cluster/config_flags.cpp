@@ -118,7 +118,7 @@ void add_config(const Arguments& arguments, const Terminal& terminal,
   std::vector<std::string> sets;
   Problems told_later;
   if (members || !arguments.has("--config")) {
-    auto settings = configured(arguments, terminal);
+    auto settings = members ? members->settings : configured(arguments, terminal);
     if (!settings) return;
     if (settings->product.is_erlang()) throw BadInput("--config", say(kLacksProtocol, "beam"));
     sets = review::parameters_in(members->campaign.cluster, *settings).sets("");

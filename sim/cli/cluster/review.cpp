@@ -4,6 +4,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/cli/batch/batch_flags.hpp"
+#include "sim/cli/batch/out_folder.hpp"
 #include "sim/cli/cluster/config_flags.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
@@ -16,6 +17,8 @@ constexpr Text kReviewNeedsSize{"a settings file does not give the size of the c
                                 "un archivo de ajustes no indica el tamaño del clúster"};
 constexpr Text kReviewNeedsSizeHint{"add either --nodes N or --members FILE",
                                     "añada --nodes N o bien --members ARCHIVO"};
+constexpr Text kOnlyForAkka{"this flag applies only to Akka and Pekko",
+                            "esta opción solo vale para Akka y Pekko"};
 constexpr Text kReviewProgress{"testing the settings and changes to them: {} runs",
                                "probando los ajustes y posibles cambios: {} ejecuciones"};
 
@@ -30,14 +33,19 @@ int review_settings(const Arguments& arguments, const Terminal& terminal) {
   config::require_supported(settings);
   if (arguments.has("--nodes") == arguments.has("--members"))
     throw BadInput("review", say(kReviewNeedsSize), say(kReviewNeedsSizeHint));
-  const advice::ClusterRequest request = cluster_request(arguments);
+  const auto out = arguments.value("--out");
+  if (out) check_report_folder(*out);
+  for (const char* flag : {"--failover", "--longest-cut", "--discovery", "--seed-nodes", "--expendable"})
+    if (settings.product.is_erlang() && arguments.has(flag)) throw BadInput(flag, say(kOnlyForAkka));
+  advice::ClusterRequest request = cluster_request(arguments);
+  request.add_discovery(settings);
   advice::Cluster cluster = advice::read_cluster(request);
   cluster.programs = terminal.programs;
   const Registry registry = registry_with(terminal.programs);
   ProgressBar bar(terminal, arguments.has("--quiet"));
-  const review::ReviewOptions options{jobs_of(arguments), [&](std::uint64_t runs) {
-                                        bar.show_line(format(language, kReviewProgress, runs));
-                                      }};
+  const review::ReviewOptions options{
+      jobs_of(arguments), [&](std::uint64_t runs) { bar.show_line(format(language, kReviewProgress, runs)); },
+      arguments.has("--lease"), arguments.has("--exhaustive")};
   const review::Review found =
       settings.product.is_erlang()
           ? review::review_erlang(settings, cluster, registry, options)
@@ -48,7 +56,9 @@ int review_settings(const Arguments& arguments, const Terminal& terminal) {
       review_text(found, terminal.program, arguments.has("--details"), language, terminal.colour && !is_json);
   if (is_json) print_bytes(to_report_json(review_json(found, terminal.program, language).add("text", text)));
   else print(terminal, text);
-  return found.is_safe() ? exit_code::as_stated : exit_code::not_as_stated;
+  if (out) write_report(*out, review_html(found, terminal.program, language));
+  return found.is_safe() && !(arguments.has("--strict") && found.fails_strictly) ? exit_code::as_stated
+                                                                                 : exit_code::not_as_stated;
 }
 
 }  // namespace
@@ -60,12 +70,12 @@ Command review_command() {
                    "Halla los riesgos de los ajustes de un clúster de Akka, Pekko o Erlang."};
   command.usage = "FILE… --nodes N [flags]";
   command.more = {
-      "FILE is an application.conf, App.config, vm.args or sys.config, a file with -D flags, or YAML that contains these. Earlier files override later ones. netsplit runs a catalogue of faults with these settings. It prints each risk, the change that removes it, and a command to watch it (docs/guides/your-cluster.md).",
-      "FILE es un application.conf, App.config, vm.args o sys.config, un archivo con opciones -D, o un YAML que los contenga. Los primeros archivos prevalecen sobre los siguientes. netsplit prueba un catálogo de fallos con esos ajustes. Imprime cada riesgo, el cambio que lo evita y una orden para verlo (docs/guides/your-cluster.md)."};
+      "FILE is an application.conf, App.config, vm.args or sys.config, a file with -D flags, or YAML that contains these. Earlier files override later ones. netsplit runs a catalogue of faults with these settings. It prints a verdict, the lines to change, and what gets better and worse (docs/guides/your-cluster.md).",
+      "FILE es un application.conf, App.config, vm.args o sys.config, un archivo con opciones -D, o un YAML que los contenga. Los primeros archivos prevalecen sobre los siguientes. netsplit prueba un catálogo de fallos con esos ajustes. Imprime un veredicto, las líneas que cambiar, y qué mejora y qué empeora (docs/guides/your-cluster.md)."};
   command.exit = {"0 safe, 1 unsafe, 2 wrong input or not modelled",
                   "0 seguro, 1 inseguro, 2 entrada incorrecta o sin modelar"};
   command.flags = {
-      {"--nodes", "", "N", {"the cluster has N members", "el clúster tiene N miembros"}},
+      {"--nodes", "", "N", {"the cluster has N members, or 2..6", "el clúster tiene N miembros, o 2..6"}},
       {"--members",
        "",
        "FILE",
@@ -76,11 +86,27 @@ Command review_command() {
        "KEY=VALUE",
        {"override a key, as a flag of the JVM does", "sustituye una clave, como una opción de la JVM"},
        true},
-      {"--details", "", "", {"print a command for every risk", "imprime una orden para cada riesgo"}},
+      {"--details",
+       "",
+       "",
+       {"print every risk with its command, and every key",
+        "imprime cada riesgo con su orden, y cada clave"}},
+      {"--strict",
+       "",
+       "",
+       {"also exit with 1 for a risk of restarts, a missing resolver or a missed goal",
+        "sale con 1 también por un riesgo de los reinicios, por falta de resolutor o por un objetivo incumplido"}},
+      {"--exhaustive",
+       "",
+       "",
+       {"run every fault under every change", "prueba todos los fallos con todos los cambios"}},
+      {"--out", "", "DIR", {"write report.html into this folder", "escribe report.html en esta carpeta"}},
       {"--json", "", "", {"print the review as JSON", "imprime la revisión como JSON"}}};
-  constexpr std::string_view kAsInCompare[] = {"--zones",         "--zone",   "--surge",   "--lease-zone",
-                                               "--longest-pause", "--faults", "--product", "--env",
-                                               "--jobs",          "--quiet"};
+  constexpr std::string_view kAsInCompare[] = {
+      "--zones",     "--zone",        "--surge",    "--lease-zone", "--longest-pause",
+      "--faults",    "--product",     "--env",      "--jobs",       "--quiet",
+      "--lease",     "--longest-cut", "--failover", "--roles",      "--expendable",
+      "--discovery", "--seed-nodes",  "--workload", "--min-ready"};
   for (const Flag& flag : plan_flags())
     if (std::ranges::count(kAsInCompare, flag.name) > 0) command.flags.push_back(flag);
   command.examples = {{"review tests/data/night/application.conf --nodes 3",

@@ -18,6 +18,9 @@ inline constexpr std::string_view kStrategyParameter = batch::kStrategiesAxis,
 /// Returns the parameter that a setting or an axis changes: "stable-after=7s" changes kStableAfterParameter.
 std::string parameter_of(std::string_view setting);
 
+/// Whether the plan sets or varies the parameter.
+bool mentions(const batch::Plan& plan, std::string_view parameter);
+
 enum class Availability : std::uint8_t {
   available,
   needs_lease,  ///< the user has not said that there is a lease service
@@ -25,6 +28,9 @@ enum class Availability : std::uint8_t {
   needs_operator,
   own,  ///< a strategy of this program, which Akka and Pekko lack
 };
+
+/// Values by their parameters, as for --set.
+using Settings = std::map<std::string, std::string, std::less<>>;
 
 struct Candidate {
   /// "static-quorum 5"
@@ -34,14 +40,17 @@ struct Candidate {
   /// Tells it from the other candidates: "keep-majority", "keep-majority 45s".
   std::string label;
   /// All its settings by their parameters.
-  std::map<std::string, std::string, std::less<>> settings;
+  Settings settings;
   Availability availability = Availability::available;
   /// The distance from the defaults.
   std::size_t changes = 0;
   /// The first warning about its settings. May be empty.
   UserText warning;
-  /// Positions among the configurations of a scenario. There are several if a condition varies.
+  /// Positions among the configurations of a scenario. There are several if a condition varies, and none
+  /// if the plan lacks the candidate.
   std::vector<std::size_t> configurations;
+  /// A search has added it. It does not compete in the rule.
+  bool is_variation = false;
 };
 
 /// In the order of the plan.

@@ -154,6 +154,7 @@ CatalogueEntry read_entry(Reading& reading, const Spot& spot) {
   entry.least_members = whole("least-members", 1000);
   entry.draws = whole("draws", kMostDraws);
   if (const auto discovery = object.find("discovery")) entry.discovery = discovery->json();
+  fault.is_aside = fault.kind == FaultKind::restart && object.find("discovery");
   const auto steps = object.find("steps");
   if (!steps) return entry;
   if ((*steps)->is_array() && (*steps)->items().size() <= kMostFaultSteps) entry.steps = (*steps)->items();

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/base/node_set.hpp"
 #include "sim/clusters/advice/study.hpp"
 
 namespace netsplit::advice {
@@ -30,8 +31,10 @@ struct CatalogueEntry {
   std::size_t draws = 1;
   /// Steps of a timeline, with placeholders and without a start. At least one.
   std::vector<Json> steps;
-  /// For the kind `restart`: the parameter `discovery` of membership.
+  /// For the kind `restart`: the parameter `discovery` of membership, if Fault::is_aside.
   Json discovery = "bootstrap";
+  /// The fault hits exactly these members, unless the set is empty.
+  NodeSet victims{};
 };
 
 struct Catalogue {

@@ -6,10 +6,12 @@
 #include <algorithm>
 #include <numeric>
 
+#include "sim/base/ascii.hpp"
 #include "sim/base/comma_list.hpp"
 #include "sim/base/parse_number.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
+#include "sim/clusters/config/discovery.hpp"
 #include "sim/scenario/shipped.hpp"
 
 namespace netsplit::advice {
@@ -53,6 +55,25 @@ constexpr Text kSingleZone{"All members are in one zone (--zones).",
 constexpr Text kUsualSurge{"A rollout adds {0} {0:member|members} (--surge).",
                            "Un despliegue añade {0} {0:miembro|miembros} (--surge)."};
 
+constexpr Text kRangeOfZones{"with a range of sizes, give only the number of zones",
+                             "con un intervalo de tamaños, indique solo el número de zonas"};
+constexpr Text kRolesForm{
+    "write each role with its number of members, as in --nodes 7 --roles core=3,spot=4",
+    "escriba cada rol con su número de miembros, como en --nodes 7 --roles core=3,spot=4"};
+constexpr Text kNoSuchRole{"no part of the members has the role {}",
+                           "ninguna parte de los miembros tiene el rol {}"};
+constexpr Text kRolesHint{"take the roles from --members FILE, or give them as in --roles core=3,spot=4",
+                          "tome los roles de --members ARCHIVO, o indíquelos como en --roles core=3,spot=4"};
+constexpr Text kRolesAre{"the roles are {}", "los roles son {}"};
+constexpr Text kNobodyStays{"no member would remain", "no quedaría ningún miembro"};
+constexpr Text kDiscoveryForm{
+    "write seed-nodes, bootstrap, or bootstrap with settings, as in 'bootstrap(required-contact-point-nr=3)'",
+    "escriba seed-nodes, bootstrap, o bootstrap con sus ajustes, como en 'bootstrap(required-contact-point-nr=3)'"};
+constexpr Text kWorkloadForm{"write deployment or stateful-set", "escriba deployment o stateful-set"};
+constexpr Text kSeedsNeedAddresses{
+    "seed nodes need fixed addresses, which a Deployment does not give",
+    "los nodos semilla necesitan direcciones fijas, y un Deployment no las da"};
+
 std::size_t count_in(const std::string& flag, std::string_view text, std::size_t least, std::size_t most) {
   const auto count = parse_number<std::size_t>(text);
   if (!count || *count < least || *count > most)
@@ -92,6 +113,25 @@ std::vector<Zone> zones_in_order(const std::string& text, std::size_t members) {
   return zones;
 }
 
+/// Deals the roles out to the zones in turn. A role without a number takes the remaining members.
+void deal_roles(const std::string& text, const std::vector<Zone>& zones, clusters::MembersAnswer& answer) {
+  std::vector<std::size_t> order;
+  for (std::size_t turn = 0; order.size() < answer.members.size(); ++turn)
+    for (const Zone& zone : zones)
+      if (turn < zone.members.size()) order.push_back(zone.members[turn].index());
+  std::size_t next = 0;
+  for (const std::string_view part : split_at_commas(text)) {
+    const std::size_t equals = part.find('=');
+    const std::size_t count = equals == std::string_view::npos
+                                  ? order.size() - next
+                                  : count_in("--roles", part.substr(equals + 1), 1, order.size());
+    if (equals == 0 || part.empty() || next + count > order.size())
+      throw BadInput("--roles", say(kRolesForm));
+    for (std::size_t n = 0; n < count; ++n)
+      answer.members[order[next++]].roles.emplace_back(part.substr(0, equals));
+  }
+}
+
 /// Gives each zone a /24 network. The lowest address is the oldest member.
 clusters::MembersAnswer invented_answer(const ClusterRequest& request) {
   const std::string nodes = request.value("nodes").value_or("");
@@ -105,6 +145,7 @@ clusters::MembersAnswer invented_answer(const ClusterRequest& request) {
       const std::string host = fmt::format("10.0.{}.{}", 101 + z, 101 + node.value);
       answer.members.push_back({"pekko://@" + host, {host, 7355}, MemberStatus::up, {}});
     }
+  if (const auto roles = request.value("roles")) deal_roles(*roles, zones, answer);
   answer.oldest = answer.self = answer.members.front().node;
   return answer;
 }
@@ -193,17 +234,83 @@ std::size_t zone_called(const std::string& name, const std::vector<Zone>& zones)
   throw BadInput("--lease-zone", say(kNoSuchZone, shown(name), fmt::format("{}", fmt::join(names, ", "))));
 }
 
-Duration pause_in(const std::string& text) {
+Duration time_in(std::string_view name, const std::string& text) {
+  const std::string flag = fmt::format("--{}", name);
   const auto read = parse_quantity(text, {Unit::duration, false});
-  if (const auto* error = std::get_if<QuantityError>(&read))
-    throw BadInput("--longest-pause", describe(*error));
+  if (const auto* error = std::get_if<QuantityError>(&read)) throw BadInput(flag, describe(*error));
   const Duration time = duration_of(std::get<Quantity>(read));
   if (time < std::chrono::seconds{1} || time > std::chrono::minutes{10})
-    throw BadInput("--longest-pause", say(kPauseRange));
+    throw BadInput(flag, say(kPauseRange));
   return std::chrono::ceil<std::chrono::milliseconds>(time);
 }
 
+void read_restarts(const ClusterRequest& request, Cluster& cluster) {
+  const auto seeds = request.value("seed-nodes"), workload = request.value("workload"),
+             given = request.value("discovery");
+  config::Parameters discovery =
+      config::split_choice(given.value_or(seeds ? config::kSeedNodes : config::kBootstrap));
+  discovery.strategy = lower_case(discovery.strategy);
+  const bool has_seeds = discovery.strategy == config::kSeedNodes;
+  const auto is_valid = [&](const auto& setting) {
+    return !has_seeds && std::ranges::any_of(config::kBootstrapKeys, [&](const config::AkkaKey& known) {
+      return known.key.ends_with("." + setting.first) && config::normal_value(setting.second, known.kind);
+    });
+  };
+  if ((!has_seeds && discovery.strategy != config::kBootstrap) ||
+      !std::ranges::all_of(discovery.of_strategy, is_valid))
+    throw BadInput("--discovery", say(kDiscoveryForm));
+  if (given || seeds) cluster.restarts.discovery = discovery.strategy_value("");
+  std::string kind = lower_case(workload.value_or(has_seeds ? "stateful-set" : "deployment"));
+  std::erase(kind, '-');
+  cluster.restarts.keeps_addresses = kind == "statefulset";
+  cluster.restarts.is_workload_assumed = !workload;
+  if (!cluster.restarts.keeps_addresses && kind != "deployment")
+    throw BadInput("--workload", say(kWorkloadForm));
+  if (has_seeds && !cluster.restarts.keeps_addresses) throw BadInput("--workload", say(kSeedsNeedAddresses));
+  if (seeds) cluster.seed_nodes = count_in("--seed-nodes", *seeds, 1, clusters::kMostModelled);
+  if (const auto time = request.value("min-ready")) cluster.min_ready = time_in("min-ready", *time);
+}
+
+void read_expendable(const std::string& text, Cluster& cluster) {
+  const std::vector<std::string> roles = cluster.model.telling_roles();
+  NodeSet going;
+  for (const std::string_view role : split_at_commas(text)) {
+    if (std::ranges::count(roles, role) == 0)
+      throw BadInput("--expendable", say(kNoSuchRole, shown(role)),
+                     say(roles.empty() ? kRolesHint : kRolesAre, fmt::to_string(fmt::join(roles, ", "))));
+    cluster.expendable.emplace_back(role);
+    going = set_union(going, cluster.model.with_role(role));
+  }
+  if (going.size() == cluster.size()) throw BadInput("--expendable", say(kNobodyStays));
+}
+
 }  // namespace
+
+void ClusterRequest::add_discovery(const config::Settings& settings) {
+  if (settings.discovery.empty() || value("discovery") || value("seed-nodes")) return;
+  if (settings.seed_nodes == 0) flags.emplace_back("discovery", settings.discovery);
+  else
+    flags.emplace_back("seed-nodes", fmt::to_string(std::min(settings.seed_nodes, clusters::kMostModelled)));
+}
+
+std::vector<ClusterRequest> requests_by_size(const ClusterRequest& request) {
+  const std::string nodes = request.value("nodes").value_or("");
+  const std::size_t dots = nodes.find("..");
+  if (dots == std::string::npos) return {request};
+  const std::size_t least = count_in("--nodes", nodes.substr(0, dots), 2, clusters::kMostModelled);
+  const std::size_t most = count_in("--nodes", nodes.substr(dots + 2), least, clusters::kMostModelled);
+  const std::string zones = request.value("zones").value_or("1");
+  if (zones.find('=') != std::string::npos) throw BadInput("--zones", say(kRangeOfZones));
+  std::vector<ClusterRequest> all;
+  for (std::size_t size = most; size >= least; --size) {
+    // Majorities are closest in small clusters, and times are longest in the largest.
+    if (size > least + 3 && size < most) continue;
+    for (auto& [flag, text] : all.emplace_back(request).flags)
+      if (flag == "nodes" || (flag == "zones" && size < most && parse_number<std::size_t>(zones) > size))
+        text = fmt::to_string(size);
+  }
+  return all;
+}
 
 std::optional<std::string> ClusterRequest::value(std::string_view flag) const {
   for (const auto& [name, text] : flags)
@@ -212,6 +319,9 @@ std::optional<std::string> ClusterRequest::value(std::string_view flag) const {
 }
 
 Cluster read_cluster(const ClusterRequest& request) {
+  if (const ClusterRequest largest = requests_by_size(request).front(); largest.flags != request.flags)
+    return read_cluster(largest);
+  if (request.value("roles") && !request.members.empty()) throw BadInput("--roles", say(kRolesHint));
   Problems problems;
   const auto answer = request.value("nodes")
                           ? invented_answer(request)
@@ -231,7 +341,12 @@ Cluster read_cluster(const ClusterRequest& request) {
   cluster.surge = surge ? count_in("--surge", *surge, 0, clusters::kMostModelled) : (cluster.size() + 3) / 4;
   if (!surge) cluster.assumed.push_back(say(kUsualSurge, cluster.surge));
   if (const auto zone = request.value("lease-zone")) cluster.lease_zone = zone_called(*zone, cluster.zones);
-  if (const auto pause = request.value("longest-pause")) cluster.longest_pause = pause_in(*pause);
+  for (std::size_t d = 0; d < std::size(kDemandFlags); ++d)
+    if (const auto time = request.value(kDemandFlags[d]))
+      cluster.goal[static_cast<Demand>(d)] = time_in(kDemandFlags[d], *time);
+  if (cluster.goal.contains(Demand::pause)) cluster.longest_pause = cluster.goal[Demand::pause];
+  read_restarts(request, cluster);
+  if (const auto roles = request.value("expendable")) read_expendable(*roles, cluster);
   return cluster;
 }
 

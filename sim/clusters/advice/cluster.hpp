@@ -8,13 +8,16 @@
 #include <vector>
 
 #include "sim/clusters/advice/study.hpp"
+#include "sim/clusters/config/settings.hpp"
 #include "sim/clusters/modelled_cluster.hpp"
 
 namespace netsplit::advice {
 
-/// The flags that change the scenarios, without their dashes.
-inline constexpr std::string_view kClusterFlags[] = {"nodes",      "zones",         "zone",  "surge",
-                                                     "lease-zone", "longest-pause", "faults"};
+/// The flags that change the plan, without their dashes.
+inline constexpr std::string_view kClusterFlags[] = {
+    "nodes",         "zones",    "zone",        "surge",    "lease-zone",
+    "longest-pause", "faults",   "longest-cut", "failover", "discovery",
+    "seed-nodes",    "workload", "min-ready",   "roles",    "expendable"};
 
 /// A cluster as the command line describes it.
 struct ClusterRequest {
@@ -24,6 +27,8 @@ struct ClusterRequest {
   std::vector<std::pair<std::string, std::string>> flags;
 
   std::optional<std::string> value(std::string_view flag) const;
+  /// Adds the discovery of a settings file, unless a flag gives it.
+  void add_discovery(const config::Settings& settings);
 };
 
 struct Zone {
@@ -45,11 +50,22 @@ struct Cluster {
   std::vector<UserText> assumed{};
   /// Their strategies compete with the shipped ones.
   LoadedPrograms programs{};
+  Goal goal{};
+  Restarts restarts{};
+  /// So many members with the lowest addresses are seed nodes.
+  std::size_t seed_nodes = clusters::kMostModelled;
+  Duration min_ready{0};
+  /// The members with these roles may all go at once.
+  std::vector<std::string> expendable{};
 
   std::size_t size() const { return model.members.size(); }
 };
 
-/// Throws BadInput, with the remedy.
+/// Returns a request for each size of "nodes=2..6" that is tested, the largest first. Any other request stays
+/// as it is. Throws BadInput.
+std::vector<ClusterRequest> requests_by_size(const ClusterRequest& request);
+
+/// Returns the largest cluster of a range. Throws BadInput, with the remedy.
 Cluster read_cluster(const ClusterRequest& request);
 
 }  // namespace netsplit::advice

@@ -6,21 +6,19 @@
 
 #include "sim/base/display.hpp"
 #include "sim/base/svg.hpp"
-#include "sim/batch/replay.hpp"
 #include "sim/batch/table_words.hpp"
+#include "sim/clusters/advice/subject.hpp"
 #include "sim/clusters/advice/wording.hpp"
 
 namespace netsplit::advice {
 namespace {
 
-constexpr Text kCaption{
-    "{}. Each cell shows the worst run. A percentage says how often the fault ends that way.",
-    "{}. Cada celda muestra la peor ejecución. Un porcentaje indica con qué frecuencia el fallo acaba así."};
+constexpr Text kCaption{"{}. Each cell shows the worst run. A count says how many runs ended that way.",
+                        "{}. Cada celda muestra la peor ejecución. Un recuento indica cuántas acabaron así."};
 constexpr Text kRecommendedTag{"recommended", "recomendada"};
 constexpr Text kHistoricalTag{"historical", "histórica"};
 constexpr Text kPerYear{"per year", "al año"};
 constexpr Text kIsAssumed{"(assumed)", "(supuesto)"};
-constexpr Text kMinutesRow{"Minutes a year without the singleton", "Minutos al año sin la instancia única"};
 constexpr Text kStopsRow{"Full stops a year", "Paradas totales al año"};
 constexpr Text kWhyNotRow{"Why not", "Por qué no"};
 constexpr Text kFootnote{"{0} A full stop counts as {1}, and a partition as {2}.",
@@ -159,7 +157,8 @@ class MatrixDrawing {
     for (std::size_t f = 0; f < faults.size(); ++f) {
       if (faults[f].kind != kind) continue;
       write(kEdge + kKindWidth, y_ + 16, shorten(words_.title(f), kLongestTitle), kPlainPen);
-      write(left_ - 14, y_ + 16, number_text(faults[f].per_year, 3, language_), kFaintPen.at("end"));
+      if (faults[f].per_year > 0)
+        write(left_ - 14, y_ + 16, number_text(faults[f].per_year, 3, language_), kFaintPen.at("end"));
       for (std::size_t c = 0; c < columns_.size(); ++c) cell(f, c);
       y_ += kRowPitch;
     }
@@ -178,13 +177,14 @@ class MatrixDrawing {
     body_ += svg::group(
         box(x_of(column), kCellWidth, shade.fill) +
             svg::text({middle_of(column), y_ + 16}, printable(text), {12, shade.ink, false, "middle"}),
-        worst ? printable(batch::replay_line("./netsplit", prepared_, worst->run)) : "");
+        worst ? printable(command_for("./netsplit run", *worst, advice_, prepared_)) : "");
   }
 
   void sums() {
     body_ += svg::line({kEdge, y_ - 4}, {width_ - kEdge, y_ - 4}, {.stroke = "#c8ccd1"});
     y_ += 4;
-    write(kEdge + kKindWidth, y_ + 16, words_(kMinutesRow), kBoldPen);
+    write(kEdge + kKindWidth, y_ + 16, words_(subject_of(advice_.study.system).terms().minutes_a_year),
+          kBoldPen);
     wrapped_row([&](std::size_t row) { return words_.amount(advice_.rows[row].minutes_a_year); },
                 {.size = 16, .is_bold = true});
     write(kEdge + kKindWidth, y_ + 16, words_(kStopsRow), kPlainPen);

@@ -25,7 +25,7 @@ enum class Ending : std::uint8_t {
 
 /// Times are in seconds.
 struct Outcome {
-  /// Row of the plan.
+  /// Row of the plan. The numbers after the last row are those of Advice::further.
   std::uint64_t run = 0;
   Ending ending = Ending::all_stay;
   std::size_t left = 0, members = 0;
@@ -39,6 +39,8 @@ struct Outcome {
   /// The members ran in pods, so the stopped ones were restarted. `outage` is then the time without a
   /// singleton.
   bool is_in_pods = false;
+  /// With `undecided`: the members agree, but none of them takes over.
+  bool lacks_only_holder = false;
 };
 
 /// The measures that the plan must ask for.

@@ -23,6 +23,11 @@ NodeSet first_of(NodeSet nodes, std::size_t count) {
   return nodes;
 }
 
+/// 0 is the placement that hits the oldest member.
+std::string placement_name(std::size_t number) {
+  return number == 0 ? "oldest" : number == 1 ? "other" : fmt::format("other{}", number);
+}
+
 class Placing {
  public:
   Placing(const CatalogueEntry& entry, const Cluster& cluster)
@@ -38,16 +43,16 @@ class Placing {
     std::vector<Placement> placements;
     std::size_t others = 0;
     for (const Victims& victims : distinct(possible)) {
-      const std::string name = contains(victims.nodes, oldest_) ? "oldest"
-                               : ++others == 1                  ? "other"
-                                                                : fmt::format("other{}", others);
+      const std::string name = placement_name(contains(victims.nodes, oldest_) ? 0 : ++others);
       placements.push_back(place(name, victims, oldest_, possible));
     }
     // After restarts, the oldest member can be in any zone. keep-oldest treats a lone oldest member
     // differently.
     const Victims& largest =
         *std::ranges::max_element(possible, {}, [&](const Victims& v) { return members_in(v); });
-    if (entry_.fault.must_survive && members_in(possible.front()) == 1 && members_in(largest) > 1)
+    const bool spares_oldest = !contains(possible.front().nodes, oldest_);
+    if (entry_.fault.must_survive && (spares_oldest || members_in(possible.front()) == 1) &&
+        members_in(largest) > 1)
       placements.push_back(place("later-oldest", {largest.nodes, 0}, largest.nodes.front(), possible));
     return placements;
   }
@@ -75,6 +80,7 @@ class Placing {
 
   /// The set with the oldest member is first.
   std::vector<Victims> member_sets() const {
+    if (!entry_.victims.empty()) return {{entry_.victims, 1}};
     const std::size_t n = members_.size();
     const std::size_t count = entry_.hits == Hits::member     ? 1
                               : entry_.hits == Hits::majority ? n / 2 + 1
@@ -135,15 +141,41 @@ class Placing {
   bool is_by_zone_;
 };
 
-/// The fault hits the lowest addresses. The first is the first seed node, and the founder under Bootstrap.
-Placement placement_in_pods(const CatalogueEntry& entry, const Cluster& cluster) {
-  const std::size_t n = cluster.size();
+/// The lowest address is the first seed node, and the founder under Bootstrap. The set with it is first.
+std::vector<Victims> victims_in_pods(const CatalogueEntry& entry, const Cluster& cluster) {
+  const NodeSet all = cluster.model.everybody();
+  std::vector<Victims> sets;
+  if (entry.hits == Hits::zone || (entry.hits == Hits::part && cluster.zones.size() > 1)) {
+    for (const Zone& zone : cluster.zones)
+      sets.push_back({zone.members, 1 / static_cast<double>(cluster.zones.size())});
+    std::ranges::sort(sets, {}, &Victims::nodes);
+    return sets;
+  }
+  const std::size_t n = all.size();
   std::size_t count = entry.hits == Hits::member ? 1 : (n - 1) / 2;
   if (entry.hits == Hits::half || entry.hits == Hits::majority)
     count = n / 2 + (entry.hits == Hits::majority ? 1 : 0);
-  const NodeSet all = cluster.model.everybody(), hit = first_of(all, count), rest = set_difference(all, hit),
-                next = first_of(rest, 1);
-  return {"oldest", 1, all.front(), {hit, next, set_difference(rest, next), rest, NodeSet{node_at(n)}}};
+  const std::string steps = to_json_text(Json(entry.steps));
+  const bool names_members =
+      std::any_of(std::begin(kNodePlaceholders), std::end(kNodePlaceholders) - 1,
+                  [&](std::string_view set) { return steps.find(set) != std::string::npos; });
+  if (!names_members || count == 0 || count == n) return {{first_of(all, count), 1}};
+  const double share = static_cast<double>(count) / static_cast<double>(n);
+  return {{first_of(all, count), share}, {set_difference(all, first_of(all, n - count)), 1 - share}};
+}
+
+std::vector<Placement> placements_in_pods(const CatalogueEntry& entry, const Cluster& cluster) {
+  const NodeSet all = cluster.model.everybody();
+  std::vector<Placement> placements;
+  for (const Victims& victims : victims_in_pods(entry, cluster)) {
+    const NodeSet rest = set_difference(all, victims.nodes), next = first_of(rest, 1);
+    placements.push_back(
+        {placement_name(placements.size()),
+         victims.share,
+         all.front(),
+         {victims.nodes, next, set_difference(rest, next), rest, NodeSet{node_at(all.size())}}});
+  }
+  return placements;
 }
 
 }  // namespace
@@ -153,7 +185,7 @@ std::vector<Placement> placements_of(const CatalogueEntry& entry, const Cluster&
       (entry.fault.kind == FaultKind::rollout && cluster.surge == 0))
     return {};
   std::vector<Placement> placements = entry.fault.kind == FaultKind::restart
-                                          ? std::vector{placement_in_pods(entry, cluster)}
+                                          ? placements_in_pods(entry, cluster)
                                           : Placing(entry, cluster).all();
   const std::string steps = to_json_text(Json(entry.steps));
   for (const Placement& placement : placements)

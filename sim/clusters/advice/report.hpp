@@ -8,11 +8,11 @@
 
 namespace netsplit::advice {
 
-/// The answer, in lines of at most 80 columns except for commands. `program` begins the commands.
+/// The answer, in at most 30 lines. `program` begins the commands.
 std::string advice_text(const Advice& advice, const batch::Prepared& prepared, const std::string& program,
                         Language language);
 
-/// Every fault under every candidate, with the command for the run that rejects it.
+/// The yearly figures, and every fault under every candidate, with the command for the run that rejects it.
 std::string details_text(const Advice& advice, const batch::Prepared& prepared, const std::string& program,
                          Language language);
 

@@ -4,8 +4,8 @@
 
 #include <cmath>
 
-#include "sim/batch/replay.hpp"
 #include "sim/clusters/advice/report.hpp"
+#include "sim/clusters/advice/subject.hpp"
 #include "sim/clusters/advice/wording.hpp"
 
 namespace netsplit::advice {
@@ -14,12 +14,26 @@ namespace {
 // By Ending, Finding and Availability.
 constexpr std::string_view kEndingKeys[] = {"all-stay",  "some-left", "few-left",       "cut-off",
                                             "undecided", "all-stop",  "two-singletons", "two-clusters"};
-constexpr std::string_view kFindingKeys[] = {"recommended", "incomplete", "untested",
-                                             "unavailable", "unsafe",     "single-point-of-failure"};
+constexpr std::string_view kFindingKeys[] = {
+    "recommended", "incomplete", "untested", "unavailable", "unsafe", "single-point-of-failure", "conflict"};
 constexpr std::string_view kAvailabilityKeys[] = {"available", "needs-lease", "historical", "needs-operator",
                                                   "own"};
 
 Json rounded(std::optional<double> value) { return value ? Json(std::round(*value * 1e4) / 1e4) : Json(); }
+
+Json cut_survived(const Assessment& row) {
+  return row.limits.cut && row.limits.cut->failure ? Json(row.limits.cut->passes) : Json();
+}
+
+Json remedy_json(const Advice& advice, const Risk& risk, const Wording& words) {
+  if (!risk.remedy) return {};
+  const Assessment& by = advice.rows[*risk.remedy];
+  return {{"lines", subject_of(advice.study.system)
+                        .changed_lines(by.candidate, advice.rows[advice.focus].candidate, advice.study)},
+          {"runs", by.cells[risk.fault].runs},
+          {"worst", kEndingKeys[static_cast<std::size_t>(by.cells[risk.fault].ending())]},
+          {"price", words.price(advice.focus, *risk.remedy, advice.study.faults.size())}};
+}
 
 Json row_json(const Advice& advice, std::size_t r, const batch::Prepared& prepared,
               const std::string& program, const Wording& words) {
@@ -35,22 +49,29 @@ Json row_json(const Advice& advice, std::size_t r, const batch::Prepared& prepar
       cells.add(advice.study.faults[f].name,
                 {{"worst", kEndingKeys[static_cast<std::size_t>(cell.worst->ending)]},
                  {"share", rounded(cell.share)},
+                 {"runs", cell.runs},
+                 {"runs-like-worst", cell.like_worst},
+                 {"unsafe", cell.is_unsafe},
                  {"all-stay", rounded(cell.all_stay)},
                  {"members-left", cell.worst->left},
                  {"failover-seconds", rounded(cell.worst->failover)},
                  {"mean-outage-seconds", rounded(cell.outage)},
-                 {"replay", batch::replay_line(program, prepared, cell.worst->run)}});
+                 {"replay", command_for(program + " run", *cell.worst, advice, prepared)}});
+  Json missed = Json::array();
+  for (const Demand demand : row.missed) missed.push(kDemandFlags[static_cast<std::size_t>(demand)]);
   return {{"label", row.candidate.label},
           {"settings", settings},
           {"availability", kAvailabilityKeys[static_cast<std::size_t>(row.candidate.availability)]},
           {"unsafe-in", fault_of(row.unsafe)},
           {"single-point-of-failure", fault_of(row.single_point)},
           {"why-not", words.objection(r)},
-          {"minutes-a-year", rounded(row.minutes_a_year)},
-          {"full-stops-a-year", rounded(row.stops_a_year)},
+          {"minutes-a-year", row.has_cost ? rounded(row.minutes_a_year) : Json()},
+          {"full-stops-a-year", row.has_cost ? rounded(row.stops_a_year) : Json()},
           {"failover-seconds", rounded(row.failover)},
           {"pause-survived-seconds", rounded(row.pause_survived)},
           {"two-singletons-pause-seconds", rounded(row.pause_doubling)},
+          {"cut-survived-seconds", cut_survived(row)},
+          {"missed", missed},
           {"wins", advice.wins.empty() ? Json() : rounded(advice.wins[r])},
           {"faults", cells}};
 }
@@ -61,9 +82,13 @@ Json advice_json(const Advice& advice, const batch::Prepared& prepared, const st
                  Language language) {
   const Wording words(advice, language);
   const Assessment& focus = advice.rows[advice.focus];
+  const auto label_of = [&](std::size_t r) {
+    return advice.rows[r].candidate.is_variation ? words.difference(r) : advice.rows[r].candidate.label;
+  };
   Json rows = Json::array(), faults = Json::array(), risks = Json::array();
   for (std::size_t r = 0; r < advice.rows.size(); ++r)
-    rows.push(row_json(advice, r, prepared, program, words));
+    if (!advice.rows[r].candidate.is_variation || r == advice.focus)
+      rows.push(row_json(advice, r, prepared, program, words));
   for (const Fault& fault : advice.study.faults)
     faults.push({{"name", fault.name},
                  {"title", fault.title.in(language)},
@@ -75,7 +100,8 @@ Json advice_json(const Advice& advice, const batch::Prepared& prepared, const st
     risks.push({{"fault", advice.study.faults[risk.fault].name},
                 {"worst", kEndingKeys[static_cast<std::size_t>(focus.cells[risk.fault].worst->ending)]},
                 {"per-year", rounded(risk.per_year)},
-                {"helps", risk.remedy ? Json(advice.rows[*risk.remedy].candidate.label) : Json()}});
+                {"helps", risk.remedy ? Json(label_of(*risk.remedy)) : Json()},
+                {"remedy", remedy_json(advice, risk, words)}});
   const std::string conf =
       fmt::format("{}\n", fmt::join(configuration_lines(focus.candidate, advice.study), "\n"));
   return {{"recommended", advice.is_recommended() ? Json(focus.candidate.label) : Json()},
@@ -85,6 +111,8 @@ Json advice_json(const Advice& advice, const batch::Prepared& prepared, const st
           {"cluster", advice.study.title.in(language)},
           {"failover-seconds", rounded(focus.failover)},
           {"pause-survived-seconds", rounded(focus.pause_survived)},
+          {"cut-survived-seconds", cut_survived(focus)},
+          {"two-singletons-pause-seconds", rounded(focus.pause_doubling)},
           {"minutes-a-year", rounded(focus.minutes_a_year)},
           {"application.conf", advice.is_recommended() ? Json(conf) : Json()},
           {"risks", risks},

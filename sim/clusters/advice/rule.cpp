@@ -25,6 +25,10 @@ void add_trial(const std::vector<Outcome>& runs, double share, Cell& cell) {
   double mean = 0, squares = 0;
   for (const Outcome& run : runs) {
     mean += run.outage / count;
+    ++cell.runs;
+    cell.whole += run.ending == Ending::all_stay ? 1U : 0U;
+    cell.like_worst += run.ending == cell.worst->ending ? 1U : 0U;
+    cell.varies = cell.varies || (run.ending != runs.front().ending && cell.ending() >= Ending::few_left);
     cell.share += run.ending == cell.worst->ending ? share / count : 0;
     cell.stops += run.has_stopped ? share / count : 0;
     cell.all_stay += run.ending == Ending::all_stay ? share / count : 0;
@@ -46,7 +50,8 @@ void add_spread_of_draws(const std::vector<std::vector<Outcome>>& runs, const St
   }
 }
 
-void note_run(const Outcome& run, std::size_t f, const Study& study, Assessment& row) {
+void note_run(const Outcome& run, const Trial& trial, const Study& study, Assessment& row) {
+  const std::size_t f = trial.fault;
   const Fault& fault = study.faults[f];
   if (!row.cells[f].worst || is_worse(run, *row.cells[f].worst)) row.cells[f].worst = run;
   if (fault.kind == FaultKind::restart) return;
@@ -54,10 +59,20 @@ void note_run(const Outcome& run, std::size_t f, const Study& study, Assessment&
       fault.kind == FaultKind::pause && run.lasted > in_seconds(safe_pause(study.longest_pause));
   if (run.ending >= Ending::two_singletons && !is_excused) {
     row.cells[f].is_unsafe = true;
-    if (!row.unsafe || run.ending > row.unsafe->outcome.ending) row.unsafe = {f, run};
+    // Of several pauses, the safety test is the evidence. It does not depend on a drawn duration.
+    if (!row.unsafe || run.ending > row.unsafe->outcome.ending ||
+        (run.ending == row.unsafe->outcome.ending && fault.kind == FaultKind::pause &&
+         fault.longest == safe_pause(study.longest_pause)))
+      row.unsafe = {f, run};
   }
+  if (fault.demand && run.ending != Ending::all_stay) row.missed.insert(*fault.demand);
   if (!fault.must_survive) return;
-  if ((run.has_stopped || run.ending == Ending::undecided) && !row.single_point) row.single_point = {f, run};
+  if (run.has_stopped || run.ending == Ending::undecided) {
+    if (!row.single_point) row.single_point = {f, run};
+    row.fragile_sizes.insert(trial.size);
+  }
+  if (study.goal.contains(Demand::failover) && run.failover > in_seconds(study.goal.at(Demand::failover)))
+    row.missed.insert(Demand::failover);
   row.failover = std::max(row.failover, run.failover);
 }
 
@@ -68,14 +83,9 @@ void find_pause_limits(std::vector<Outcome> pauses, Assessment& row) {
     if (!row.pause_fatal)
       (run.ending == Ending::all_stay ? row.pause_survived : row.pause_fatal) = run.lasted;
     // A member that is still paused when its successor starts wakes up with a second singleton.
-    if (run.failover)
+    if (run.failover && run.ending >= Ending::two_singletons)
       row.pause_doubling = std::min(row.pause_doubling.value_or(*run.failover), *run.failover);
   }
-  // In a longer pause, the others may stop instead of taking over. That refutes the estimate.
-  const auto has_two = [](const Outcome& run) { return run.ending >= Ending::two_singletons; };
-  const auto is_longer = [&](const Outcome& run) { return run.lasted > row.pause_doubling; };
-  if (std::ranges::none_of(pauses, has_two) && std::ranges::any_of(pauses, is_longer))
-    row.pause_doubling.reset();
 }
 
 batch::Objections objections_to(const Assessment& row) {
@@ -120,37 +130,19 @@ std::vector<double> wins_under_other_rates(const std::vector<Assessment>& rows,
   return wins;
 }
 
-Finding finding_of(const Advice& advice) {
-  const Assessment& best = advice.rows[advice.focus];
-  if (!std::ranges::all_of(advice.rows, &Assessment::is_complete)) return Finding::incomplete;
-  if (!best.is_available()) return Finding::unavailable;
-  if (!best.is_safe()) return Finding::unsafe;
-  if (best.single_point) return Finding::single_point;
-  const bool is_about_timeouts = advice.rows.size() > 1 && other_strategies(advice).empty();
-  return (advice.has_crash && advice.has_partition) || is_about_timeouts ? Finding::recommended
-                                                                         : Finding::untested;
-}
-
-/// Sets the duration of a full stop to the mean of its runs, unless the user has set it. Returns whether it
-/// did.
-bool measure_full_stop(const std::vector<std::vector<Outcome>>& outcomes, const batch::Prepared& prepared,
-                       Study& study) {
-  double sum = 0, count = 0;
-  for (std::size_t c = 0; c < outcomes.size(); ++c) {
-    if (study.faults[study.trials[prepared.configurations[c].scenario].fault].name != kFullStop) continue;
-    for (const Outcome& run : outcomes[c]) sum += run.outage;
-    count += static_cast<double>(outcomes[c].size());
-  }
-  if (count == 0 || study.times.is_restart_given) return false;
-  study.times.full_restart = std::chrono::seconds{static_cast<std::int64_t>(sum / count)};
-  return study.times.is_restart_measured = true;
+std::vector<double> rates_of(const Study& study) {
+  std::vector<double> rates;
+  rates.reserve(study.faults.size());
+  for (const Fault& fault : study.faults) rates.push_back(fault.per_year);
+  return rates;
 }
 
 template <class Is>
 std::vector<std::size_t> rows_that(const Advice& advice, Is is) {
   std::vector<std::size_t> found;
   for (std::size_t r = 0; r < advice.rows.size(); ++r)
-    if (is(advice.rows[r])) found.push_back(r);
+    if ((r == advice.focus || !advice.rows[r].candidate.is_variation) && is(advice.rows[r]))
+      found.push_back(r);
   return found;
 }
 
@@ -161,13 +153,18 @@ Assessment assess(Candidate candidate, const std::vector<std::vector<Outcome>>& 
   std::vector<Outcome> pauses;
   for (std::size_t t = 0; t < runs.size(); ++t)
     for (const Outcome& run : runs[t]) {
-      note_run(run, study.trials[t].fault, study, row);
+      note_run(run, study.trials[t], study, row);
       if (study.faults[study.trials[t].fault].kind == FaultKind::pause && run.lasted) pauses.push_back(run);
     }
-  for (std::size_t t = 0; t < runs.size(); ++t)
+  for (std::size_t t = 0; t < runs.size(); ++t) {
     if (runs[t].empty()) row.is_complete = false;
     else add_trial(runs[t], study.trials[t].share, row.cells[study.trials[t].fault]);
+    if (runs[t].empty() && study.faults[study.trials[t].fault].per_year > 0) row.has_cost = false;
+  }
   for (std::size_t f = 0; f < study.faults.size(); ++f) {
+    if (study.faults[f].kind == FaultKind::restart && !study.faults[f].is_aside &&
+        row.cells[f].has_split_brain())
+      ++row.restart_splits;
     row.minutes_a_year += study.faults[f].per_year * row.cells[f].outage / 60;
     row.stops_a_year += study.faults[f].per_year * row.cells[f].stops;
   }
@@ -176,30 +173,89 @@ Assessment assess(Candidate candidate, const std::vector<std::vector<Outcome>>& 
   return row;
 }
 
-void apply_rule(Advice& advice) {
-  std::vector<std::size_t> all(advice.rows.size());
-  std::iota(all.begin(), all.end(), 0);
-  const auto among = batch::least_by(all, [&](std::size_t r) { return objections_to(advice.rows[r]); });
-  std::vector<double> rates;
-  rates.reserve(advice.study.faults.size());
-  for (const Fault& fault : advice.study.faults) rates.push_back(fault.per_year);
-  advice.focus = cheapest(advice.rows, among, rates);
-  advice.finding = finding_of(advice);
-  if (advice.is_recommended()) advice.wins = wins_under_other_rates(advice.rows, among, rates);
+void apply_limits(const Limits& limits, const Study& study, Assessment& row) {
+  row.limits = limits;
+  if (limits.pause && limits.pause->failure) {
+    row.pause_survived = limits.pause->passes;
+    row.pause_fatal = limits.pause->failure->lasted;
+  }
+  if (limits.doubling && limits.doubling->failure) row.pause_doubling = limits.doubling->passes;
+  for (const auto& [demand, limit] :
+       {std::pair(Demand::pause, limits.pause), std::pair(Demand::cut, limits.cut)})
+    if (study.goal.contains(demand) && limit && limit->failure &&
+        limit->failure->lasted <= in_seconds(study.goal.at(demand)))
+      row.missed.insert(demand);
 }
 
-Advice advice_for(Study study, const batch::Prepared& prepared, const batch::Store& store) {
-  Advice advice{std::move(study)};
-  auto outcomes = read_outcomes(advice.study, prepared, store);
-  if (measure_full_stop(outcomes, prepared, advice.study))
-    outcomes = read_outcomes(advice.study, prepared, store);
-  for (Candidate& candidate : candidates_of(advice.study, prepared)) {
-    std::vector<std::vector<Outcome>> runs(advice.study.trials.size());
-    for (std::size_t t = 0; t < runs.size(); ++t) {
+std::vector<std::size_t> shortlist(const Advice& advice) {
+  return batch::least_by(rows_that(advice, [](const Assessment& row) { return !row.candidate.is_variation; }),
+                         [&](std::size_t r) {
+                           const Assessment& row = advice.rows[r];
+                           // A slow failover is the lesser evil, because it costs no member.
+                           const std::size_t is_slow = row.missed.count(Demand::failover);
+                           return std::tuple(objections_to(row), row.fragile_sizes.size(),
+                                             row.missed.size() - is_slow, is_slow,
+                                             row.passes() && !advice.usual ? row.restart_splits : 0);
+                         });
+}
+
+std::size_t leading_row(const Advice& advice) {
+  return advice.usual ? shortlist(advice).front()
+                      : cheapest(advice.rows, shortlist(advice), rates_of(advice.study));
+}
+
+Finding finding_of(const Advice& advice) {
+  const Assessment& best = advice.rows[advice.focus];
+  if (!advice.is_searched && !std::ranges::all_of(advice.rows, &Assessment::is_complete))
+    return Finding::incomplete;
+  if (!best.is_available()) return Finding::unavailable;
+  if (!best.is_safe()) return Finding::unsafe;
+  if (best.single_point) return Finding::single_point;
+  if (!best.missed.empty()) return Finding::conflict;
+  const bool is_about_timeouts = same_strategy(advice).size() > 1 && other_strategies(advice).empty();
+  return (advice.has_crash && advice.has_partition) || is_about_timeouts ? Finding::recommended
+                                                                         : Finding::untested;
+}
+
+void apply_rule(Advice& advice) {
+  advice.focus = leading_row(advice);
+  advice.finding = finding_of(advice);
+  if (advice.is_recommended() && !advice.usual)
+    advice.wins = wins_under_other_rates(advice.rows, shortlist(advice), rates_of(advice.study));
+}
+
+void measure_full_stop(const std::vector<Outcome>& runs, Study& study) {
+  if (runs.empty() || study.times.is_restart_given) return;
+  double sum = 0;
+  for (const Outcome& run : runs) sum += run.outage;
+  study.times.full_restart = std::chrono::seconds{static_cast<std::int64_t>(sum) / std::ssize(runs)};
+  study.times.is_restart_measured = true;
+}
+
+GridRuns stored_grid(Study& study, const batch::Prepared& prepared, const batch::Store& store) {
+  auto outcomes = read_outcomes(study, prepared, store);
+  std::vector<Outcome> stops;
+  for (std::size_t c = 0; c < outcomes.size(); ++c)
+    if (study.faults[study.trials[prepared.configurations[c].scenario].fault].name == kFullStop)
+      std::ranges::copy(outcomes[c], std::back_inserter(stops));
+  measure_full_stop(stops, study);
+  if (study.times.is_restart_measured) outcomes = read_outcomes(study, prepared, store);
+  GridRuns grid;
+  for (const Candidate& candidate : candidates_of(study, prepared)) {
+    auto& runs = grid.emplace_back(study.trials.size());
+    for (std::size_t t = 0; t < runs.size(); ++t)
       for (const std::size_t c : candidate.configurations)
         std::ranges::copy(outcomes[t * prepared.configurations_each() + c], std::back_inserter(runs[t]));
-      advice.runs += runs[t].size();
-    }
+  }
+  return grid;
+}
+
+Advice assess_all(Study study, const batch::Prepared& prepared, const GridRuns& grid) {
+  Advice advice{std::move(study)};
+  const std::vector<std::vector<Outcome>> none(advice.study.trials.size());
+  for (Candidate& candidate : candidates_of(advice.study, prepared)) {
+    const auto& runs = grid.empty() ? none : grid[advice.rows.size()];
+    for (const std::vector<Outcome>& of_trial : runs) advice.runs += of_trial.size();
     advice.rows.push_back(assess(std::move(candidate), runs, advice.study));
   }
   for (const batch::Configuration& c : prepared.configurations) {
@@ -208,6 +264,12 @@ Advice advice_for(Study study, const batch::Prepared& prepared, const batch::Sto
     advice.has_partition = advice.has_partition || c.contestant.has_partition;
   }
   advice.planned = prepared.rows();
+  return advice;
+}
+
+Advice advice_for(Study study, const batch::Prepared& prepared, const batch::Store& store) {
+  const GridRuns grid = stored_grid(study, prepared, store);
+  Advice advice = assess_all(std::move(study), prepared, grid);
   apply_rule(advice);
   return advice;
 }
@@ -227,11 +289,14 @@ std::vector<std::size_t> other_strategies(const Advice& advice) {
 
 std::vector<std::size_t> same_strategy(const Advice& advice) {
   return rows_that(advice, [&](const Assessment& row) {
-    return row.candidate.strategy == advice.rows[advice.focus].candidate.strategy;
+    const Assessment& focus = advice.rows[advice.focus];
+    return &row == &focus || (row.candidate.strategy == focus.candidate.strategy &&
+                              row.candidate.label != focus.candidate.label);
   });
 }
 
 std::optional<std::size_t> present_row(const Advice& advice) {
+  if (advice.usual) return 0;
   const auto rows = rows_that(advice, [&](const Assessment& row) {
     return std::ranges::all_of(advice.study.present, [&](const std::string& set) {
       const auto own = row.candidate.settings.find(parameter_of(set));
@@ -240,6 +305,15 @@ std::optional<std::size_t> present_row(const Advice& advice) {
   });
   if (advice.study.present.empty() || rows.empty()) return {};
   return rows.front();
+}
+
+std::optional<std::size_t> fast_row(const Advice& advice) {
+  if (!advice.rows[advice.focus].missed.contains(Demand::failover)) return {};
+  return std::ranges::min(same_strategy(advice), {}, [&](std::size_t r) {
+    const Assessment& row = advice.rows[r];
+    const bool is_slow = row.missed.contains(Demand::failover);
+    return std::tuple(!row.failover, is_slow, row.failover.value_or(0) * (is_slow ? 1 : -1));
+  });
 }
 
 std::vector<std::size_t> matrix_columns(const Advice& advice) {

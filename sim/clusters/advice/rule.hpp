@@ -1,9 +1,10 @@
 #pragma once
-// The rule that chooses a setting for a cluster: safety, no single point of failure, the least outage, and
-// defaults in a near tie. docs/reference/cluster-advice.md defines it.
+// The rule that chooses a setting for a cluster: safety, no single point of failure, the goal, restarts, the
+// least outage, and defaults in a near tie. docs/reference/cluster-advice.md defines it.
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "sim/clusters/advice/candidates.hpp"
@@ -23,6 +24,13 @@ struct Cell {
   bool is_unsafe = false;
   /// The share of the fault's occurrences after which all members remain.
   double all_stay = 0;
+  /// All its runs, those that end like the worst one, and those that lose no member.
+  std::size_t runs = 0, like_worst = 0, whole = 0;
+  /// With one placement and draw, some seeds end badly and others differently.
+  bool varies = false;
+
+  Ending ending() const { return worst ? worst->ending : Ending::all_stay; }
+  bool has_split_brain() const { return ending() >= Ending::two_singletons; }
 };
 
 /// A run that speaks against a candidate.
@@ -30,6 +38,19 @@ struct Evidence {
   /// Position in Study::faults.
   std::size_t fault = 0;
   Outcome outcome;
+};
+
+/// The duration from which a fault does some harm.
+struct Limit {
+  /// In whole seconds. No run with this duration had the harm.
+  int passes = 0;
+  /// A longer one that had it. Nothing if the search found none.
+  std::optional<Outcome> failure{};
+};
+/// A limit is missing if no search has looked for it.
+struct Limits {
+  /// A pause or a cut costs a member. A pause gives a split brain.
+  std::optional<Limit> pause{}, cut{}, doubling{};
 };
 
 /// Times are in seconds.
@@ -45,6 +66,14 @@ struct Assessment {
   /// two singletons.
   std::optional<double> pause_survived{}, pause_fatal{}, pause_doubling{};
   std::optional<Evidence> unsafe{}, single_point{};
+  /// Each fault that has a rate was run, so the yearly figures are whole.
+  bool has_cost = true;
+  std::set<Demand> missed{};
+  /// The values of Trial::size that have a single point of failure.
+  std::set<std::size_t> fragile_sizes{};
+  /// The faults of the kind `restart` that give a split brain.
+  std::size_t restart_splits = 0;
+  Limits limits{};
 
   bool is_safe() const { return !unsafe && candidate.warning.empty(); }
   bool is_available() const { return candidate.availability == Availability::available; }
@@ -58,6 +87,18 @@ enum class Finding : std::uint8_t {
   unavailable,   ///< the user's system has none of the candidates
   unsafe,        ///< each available candidate is unsafe or has a warning
   single_point,  ///< each safe one has a single point of failure
+  conflict,      ///< each one that passes misses a demand of the goal
+};
+
+/// Row `by` has none of the harm that row `of` has in a fault, also with new seeds.
+struct Remedy {
+  std::size_t of = 0, fault = 0, by = 0;
+};
+
+/// A run that is no row of the plan.
+struct FurtherRun {
+  std::size_t scenario = 0;
+  Overrides overrides;
 };
 
 struct Advice {
@@ -70,6 +111,14 @@ struct Advice {
   std::vector<double> wins{};
   bool has_crash = false, has_partition = false;
   std::uint64_t runs = 0, planned = 0;
+  /// Only a search fills the fields from here on. It leaves out runs that cannot change the answer.
+  bool is_searched = false;
+  std::vector<Remedy> remedies{};
+  std::vector<FurtherRun> further{};
+  /// The simulations that the search has made, and their events.
+  std::uint64_t search_runs = 0, search_events = 0;
+  /// In a review: the row with the system's defaults. The user's settings are then the first row.
+  std::optional<std::size_t> usual{};
 
   bool is_recommended() const { return finding == Finding::recommended; }
 };
@@ -77,8 +126,26 @@ struct Advice {
 /// Sums up the runs of a candidate. `runs` are by trial.
 Assessment assess(Candidate candidate, const std::vector<std::vector<Outcome>>& runs, const Study& study);
 
+/// Replaces the limits that the catalogue's runs suggest with measured ones.
+void apply_limits(const Limits& limits, const Study& study, Assessment& row);
+
+/// Returns the rows with the fewest objections.
+std::vector<std::size_t> shortlist(const Advice& advice);
+/// Returns the cheapest of them. In a review it is the first one, which needs the smallest change.
+std::size_t leading_row(const Advice& advice);
+Finding finding_of(const Advice& advice);
+
 /// Applies the rule to the rows, and sets `finding`, `focus` and `wins`. Requires at least one row.
 void apply_rule(Advice& advice);
+
+/// By candidate and trial.
+using GridRuns = std::vector<std::vector<std::vector<Outcome>>>;
+/// Also sets the study's duration of a full stop.
+GridRuns stored_grid(Study& study, const batch::Prepared& prepared, const batch::Store& store);
+/// Sets the duration of a full stop to the mean of its runs, unless the user has set it.
+void measure_full_stop(const std::vector<Outcome>& runs, Study& study);
+/// Assesses the candidates of the plan. `grid` may be empty.
+Advice assess_all(Study study, const batch::Prepared& prepared, const GridRuns& grid);
 
 /// Reads the runs that are there, and applies the rule.
 Advice advice_for(Study study, const batch::Prepared& prepared, const batch::Store& store);
@@ -89,6 +156,9 @@ std::vector<std::size_t> other_strategies(const Advice& advice);
 std::vector<std::size_t> same_strategy(const Advice& advice);
 /// Returns the row with the user's present settings, if there is one.
 std::optional<std::size_t> present_row(const Advice& advice);
+/// If the focus fails over too slowly: the slowest row of its strategy that is fast enough, or else the
+/// fastest.
+std::optional<std::size_t> fast_row(const Advice& advice);
 /// Returns the focus, the other strategies, up to eight other timeouts, and the present settings.
 std::vector<std::size_t> matrix_columns(const Advice& advice);
 

@@ -64,6 +64,32 @@ class StoredObject {
   const Json& object_;
 };
 
+Fault stored_fault(const StoredObject& f) {
+  Fault fault{f.word("name"),
+              f.text("title"),
+              f.one_of<FaultKind>("kind", kFaultKinds),
+              f.number("per-year"),
+              f.flag("must-survive"),
+              f.one_of<CutOff>("cuts-off", kCutOffs),
+              f.flag("own-rate"),
+              f.has("transient") && f.flag("transient")};
+  // Release 0.2.0 ran restarts in only one placement, so they cannot count.
+  fault.is_aside = f.has("aside") ? f.flag("aside") : fault.kind == FaultKind::restart;
+  if (!f.has("aside")) return fault;
+  if (!f.word("demand").empty()) fault.demand = f.one_of<Demand>("demand", kDemandFlags);
+  fault.longest = f.time("longest-ms");
+  fault.role = f.word("role");
+  return fault;
+}
+
+void read_stored_goal(const StoredObject& stored, Study& study) {
+  for (const Json& item : stored.list("goal"))
+    study.goal[StoredObject(item).one_of<Demand>("demand", kDemandFlags)] = StoredObject(item).time("ms");
+  study.restarts = {stored.word("discovery"), stored.flag("keeps-addresses"),
+                    stored.flag("assumed-workload")};
+  for (const Json& role : stored.list("lasting-roles")) study.lasting_roles.push_back(text_in(&role).en);
+}
+
 }  // namespace
 
 Json to_json(const Study& study) {
@@ -78,14 +104,22 @@ Json to_json(const Study& study) {
                  {"must-survive", f.must_survive},
                  {"cuts-off", kCutOffs[static_cast<std::size_t>(f.cuts_off)]},
                  {"own-rate", f.has_own_rate},
-                 {"transient", f.is_transient}});
+                 {"transient", f.is_transient},
+                 {"aside", f.is_aside},
+                 {"demand", f.demand ? kDemandFlags[static_cast<std::size_t>(*f.demand)] : ""},
+                 {"longest-ms", ms(f.longest)},
+                 {"role", f.role}});
   for (const Trial& t : study.trials)
     trials.push({{"fault", t.fault},
                  {"step", t.step},
                  {"share", t.share},
                  {"members", t.members},
                  {"hit", t.hit},
-                 {"oldest", t.hits_oldest}});
+                 {"oldest", t.hits_oldest},
+                 {"size", t.size}});
+  Json goal = Json::array();
+  for (const auto& [demand, time] : study.goal)
+    goal.push({{"demand", kDemandFlags[static_cast<std::size_t>(demand)]}, {"ms", ms(time)}});
   return {{"format", kStudyFormat},
           {"title", both_languages(study.title)},
           {"system", study.system},
@@ -101,6 +135,11 @@ Json to_json(const Study& study) {
           {"assumed", both_languages(study.assumed)},
           {"transport", both_languages(study.transport)},
           {"present", study.present},
+          {"goal", goal},
+          {"discovery", study.restarts.discovery},
+          {"keeps-addresses", study.restarts.keeps_addresses},
+          {"assumed-workload", study.restarts.is_workload_assumed},
+          {"lasting-roles", study.lasting_roles},
           {"not-run", study.not_run},
           {"faults", faults},
           {"trials", trials}};
@@ -128,19 +167,18 @@ std::optional<Study> study_of(const batch::Plan& plan) {
   if (stored.has("present"))
     for (const Json& set : stored.list("present")) study.present.push_back(text_in(&set).en);
   for (const Json& text : stored.list("not-run")) study.not_run.push_back(text_in(&text).en);
-  for (const Json& item : stored.list("faults")) {
-    const StoredObject f(item);
-    study.faults.push_back({f.word("name"), f.text("title"), f.one_of<FaultKind>("kind", kFaultKinds),
-                            f.number("per-year"), f.flag("must-survive"),
-                            f.one_of<CutOff>("cuts-off", kCutOffs), f.flag("own-rate"),
-                            f.has("transient") && f.flag("transient")});
-  }
+  if (stored.has("goal")) read_stored_goal(stored, study);
+  for (const Json& item : stored.list("faults")) study.faults.push_back(stored_fault(StoredObject(item)));
+  for (const Fault& fault : study.faults)
+    if (fault.demand && !study.goal.contains(*fault.demand)) refuse_study("goal");
   for (const Json& item : stored.list("trials")) {
     const StoredObject t(item);
     if (t.count("fault") >= study.faults.size()) refuse_study("fault");
     study.trials.push_back({t.count("fault"), t.word("step"), t.number("share"), t.count("members"),
-                            t.count("hit"), t.flag("oldest")});
+                            t.count("hit"), t.flag("oldest"), t.has("size") ? t.count("size") : 0});
   }
+  for (std::size_t f = 0; f < study.faults.size(); ++f)
+    if (std::ranges::count(study.trials, f, &Trial::fault) == 0) refuse_study("trials");
   return study;
 }
 

@@ -4,6 +4,8 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
+#include <numeric>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -16,13 +18,28 @@
 
 namespace netsplit::advice {
 
-/// `restart`: the members run in pods. These faults test the discovery, and do not count against a strategy.
+/// `restart`: the members run in pods. These faults do not count in the safety step.
 enum class FaultKind : std::uint8_t { crash, pause, network, rollout, restart };
 inline constexpr std::string_view kFaultKinds[] = {"crash", "pause", "network", "rollout", "restart"};
 
 /// The members that cannot serve clients while a fault lasts.
 enum class CutOff : std::uint8_t { nobody, hit, all };
 inline constexpr std::string_view kCutOffs[] = {"nobody", "hit", "all"};
+
+/// The parts of the user's goal.
+enum class Demand : std::uint8_t { failover, pause, cut };
+inline constexpr std::string_view kDemandFlags[] = {"failover", "longest-pause", "longest-cut"};
+/// The longest failover that the user accepts, and the pause and the cut that all members must survive.
+using Goal = std::map<Demand, Duration>;
+
+/// How members come back after they have stopped.
+struct Restarts {
+  /// A value of membership.discovery. Empty if Cluster Bootstrap is only assumed.
+  std::string discovery{};
+  /// A new process has the address of the one that it replaces.
+  bool keeps_addresses = false;
+  bool is_workload_assumed = true;
+};
 
 struct Fault {
   std::string name;
@@ -37,6 +54,14 @@ struct Fault {
   bool has_own_rate = false;
   /// A fault of the network whose steps all end by themselves.
   bool is_transient = false;
+  /// It has another discovery than the user's cluster, so it is no risk of that cluster.
+  bool is_aside = false;
+  /// A setting misses this demand if it loses a member here.
+  std::optional<Demand> demand{};
+  /// For a single pause or split that ends: its longest duration. Otherwise 0.
+  Duration longest{0};
+  /// It crashes all members with this role. May be empty.
+  std::string role{};
 };
 
 /// One scenario: a fault at one place, with a part of its range of durations.
@@ -50,6 +75,8 @@ struct Trial {
   /// All members, and those that the fault hits.
   std::size_t members = 0, hit = 0;
   bool hits_oldest = false;
+  /// The members without the newcomers, if the study has several sizes. Otherwise 0.
+  std::size_t size = 0;
 };
 
 /// Outages that last beyond the end of their run.
@@ -101,6 +128,13 @@ struct Study {
   UserText transport{};
   /// The user's present values of the parameters that vary, as for --set. May be empty.
   std::vector<std::string> present{};
+  Goal goal{};
+  Restarts restarts{};
+  /// The roles whose members remain when those of another role go.
+  std::vector<std::string> lasting_roles{};
+
+  /// In the largest cluster, without the newcomers.
+  std::size_t members() const { return std::reduce(zones.begin(), zones.end()); }
 };
 
 Json to_json(const Study& study);

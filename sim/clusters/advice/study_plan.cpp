@@ -8,11 +8,13 @@
 #include <set>
 
 #include "sim/base/say.hpp"
+#include "sim/batch/ranking.hpp"
+#include "sim/clusters/advice/akka/akka.hpp"
 #include "sim/clusters/advice/candidates.hpp"
 #include "sim/clusters/advice/erlang_faults.hpp"
+#include "sim/clusters/advice/goal_faults.hpp"
 #include "sim/clusters/advice/outcomes.hpp"
 #include "sim/clusters/advice/placements.hpp"
-#include "sim/protocols/split_brain/any_strategy.hpp"
 
 namespace netsplit::advice {
 namespace {
@@ -22,7 +24,11 @@ constexpr Text kNoFaultFits{"none of these faults can happen in this cluster",
                             "ninguno de estos fallos puede darse en este clúster"};
 constexpr Text kNoFaultFitsHint{"check \"hits\" and \"least-members\", or add --zones",
                                 "revise \"hits\" y \"least-members\", o añada --zones"};
+constexpr Text kSplitsHaveOneSize{"a fixed split needs one size, not a range",
+                                  "un corte fijo necesita un solo tamaño, no un intervalo"};
 constexpr Text kOfMembers{"{0}{1} members", "{0}{1} miembros"};
+constexpr Text kOfSizes{"{} or {} members", "{} o {} miembros"},
+    kInSomeZones{"{} in {} zones", "{} en {} zonas"};
 constexpr Text kInItsZones{"{0} in {1} zones ({2})", "{0} en {1} zonas ({2})"};
 constexpr Text kInRollout{"{0}, {1} during a rollout", "{0}, {1} durante un despliegue"};
 constexpr Text kLeaseOutside{
@@ -36,84 +42,14 @@ constexpr Text kOfFile{"Members: {}.", "Miembros: {}."};
 /// "cluster#crash.oldest&nodes=9" has this in place of a file.
 constexpr std::string_view kNoFile = "cluster";
 
-bool mentions(const batch::Plan& plan, std::string_view parameter) {
-  return std::ranges::any_of(plan.sets,
-                             [&](const std::string& set) { return parameter_of(set) == parameter; }) ||
-         std::ranges::any_of(plan.axes,
-                             [&](const batch::Axis& axis) { return parameter_of(axis.name) == parameter; });
-}
-
-/// application.conf has "role=core" where a scenario has the node set "role core".
-std::string with_role_set(std::string strategy, const Cluster& cluster) {
-  constexpr std::string_view kRole = "role=";
-  if (strategy.find(kRole) == std::string::npos) return strategy;
-  const std::size_t at = strategy.find(kRole) + kRole.size();
-  if (!cluster.model.with_role(strategy.substr(at, strategy.find_first_of(",)", at) - at)).empty())
-    strategy.insert(at, "role ");
-  return strategy;
-}
-
-/// Expands "all" to the strategies that need no further settings, and makes the oldest member the referee.
-std::vector<std::string> strategy_values(const Cluster& cluster, const std::vector<std::string>& asked) {
-  std::vector<std::string> values;
-  for (const std::string& value : asked) {
-    if (value != batch::kAllAlternativesWord && value != batch::kAllAlternatives) {
-      values.push_back(with_role_set(value, cluster));
-      continue;
-    }
-    for (const std::string& name : clusters::strategy_choices(cluster.programs)) {
-      Problems needs;
-      if (std::ranges::count(clusters::strategy_names(cluster.programs), name) > 0)
-        clusters::choose_strategy(name, {}, cluster.model.live, needs, cluster.programs);
-      if (!needs.has_errors()) values.push_back(name);
-    }
-  }
-  std::ranges::replace(
-      values, std::string("keep-referee"),
-      fmt::format("keep-referee(address={})", cluster.model.members[cluster.model.oldest].name));
-  return values;
-}
-
-/// Whether every zone has fewer than half of these members.
-bool is_spread(const NodeSet& members, const Cluster& cluster) {
-  return std::ranges::all_of(cluster.zones, [&](const Zone& zone) {
-    return 2 * set_difference(members, zone.members).size() > members.size();
-  });
-}
-
-/// The strategies of Pekko, and the program's own ones. If a zone is too large, a role may be spread better.
-std::vector<std::string> current_strategies(const Cluster& cluster) {
-  std::vector<std::string> values = strategy_values(cluster, {"all"});
-  for (const AnyStrategy& strategy : resolver_choices(cluster.programs))
-    if (strategy.about().is_historical || !strategy.decide())
-      std::erase_if(values, [&](const std::string& value) {
-        return value.substr(0, value.find('(')) == strategy.name();
-      });
-  const std::vector<std::string> roles = cluster.model.telling_roles();
-  const auto spread = std::ranges::find_if(
-      roles, [&](const std::string& role) { return is_spread(cluster.model.with_role(role), cluster); });
-  if (spread != roles.end() && !is_spread(cluster.model.everybody(), cluster))
-    values.push_back(fmt::format("keep-majority(role=role {})", *spread));
-  return values;
-}
-
-/// The default, a longer value, and the shortest one that the manual and the pauses allow.
-std::vector<std::string> stable_after_values(const Cluster& cluster) {
-  using std::chrono::seconds;
-  const std::int64_t least =
-      least_stable_after(static_cast<std::uint32_t>(cluster.size() + cluster.surge)) / seconds{1};
-  // A second singleton starts after detection, stable-after and an equal margin. Detection takes 3 s or more.
-  const std::int64_t for_pause = (safe_pause(cluster.longest_pause) / seconds{1} - 3 + 9) / 10 * 5;
-  std::set<std::int64_t> times{for_pause > 20 ? std::max(for_pause, least) : least, 20, 45};
-  // One value is long enough to keep the paused member.
-  if (cluster.longest_pause > seconds{45}) times.insert((cluster.longest_pause / seconds{1} + 4) / 5 * 5);
-  std::vector<std::string> values;
-  values.reserve(times.size());
-  for (const std::int64_t time : times) values.push_back(fmt::format("{}s", time));
-  return values;
-}
-
 UserText cluster_title(const Cluster& cluster, const Study& study) {
+  std::set<std::size_t> sizes;
+  for (const Trial& trial : study.trials) sizes.insert(trial.size);
+  if (sizes.size() > 1) {
+    const UserText range =
+        say(kOfSizes, fmt::to_string(fmt::join(sizes.begin(), std::prev(sizes.end()), ", ")), cluster.size());
+    return study.zones.size() > 1 ? say(kInSomeZones, range, study.zones.size()) : range;
+  }
   UserText title =
       say(kOfMembers, cluster.name.empty() ? "" : cut_short(cluster.name, 40) + ": ", cluster.size());
   if (study.zones.size() > 1)
@@ -132,7 +68,8 @@ Study describe_study(const Campaign& campaign) {
     study.faults.push_back(placed.fault);
   }
   for (const CatalogueEntry& entry : read_catalogue("").entries) {
-    if (std::ranges::count(study.faults, entry.fault.name, &Fault::name) > 0) continue;
+    if (std::ranges::count(study.faults, entry.fault.name, &Fault::name) > 0 || entry.fault.is_aside)
+      continue;
     const bool can_happen = !placements_of(entry, cluster).empty();
     study.is_partial = study.is_partial || can_happen;
     if (can_happen || entry.hits == Hits::zone || entry.fault.kind == FaultKind::rollout)
@@ -143,6 +80,9 @@ Study describe_study(const Campaign& campaign) {
   study.system = cluster.system;
   study.has_lease = study.is_lease_in_zone = cluster.lease_zone.has_value();
   study.times = campaign.times;
+  study.goal = cluster.goal;
+  study.restarts = cluster.restarts;
+  study.lasting_roles = lasting_roles(cluster);
   // The user who chooses the pause of 45 s wants to be safe in it.
   const bool has_long_pause = clusters::find_split(campaign.splits, "long-pause") != nullptr &&
                               !campaign.request.value("longest-pause");
@@ -156,22 +96,16 @@ Study describe_study(const Campaign& campaign) {
 
 void add_scenarios(const Campaign& campaign, const std::string& folder, batch::Plan& plan) {
   const ClusterRequest& request = campaign.request;
-  std::string flags;
-  for (const auto& [flag, value] : request.flags) flags += fmt::format("&{}={}", flag, value);
   for (const PlacedFault& placed : campaign.faults)
-    for (const TrialScenario& one : placed.trials)
-      plan.scenarios.push_back(
-          {folder.empty()
-               ? fmt::format("{}#{}{}", request.members.empty() ? kNoFile : request.members, one.name, flags)
-               : fmt::format("{}/{}.json", folder, one.name),
-           to_pretty_json(one.scenario) + "\n"});
-}
-
-void add_strategies(const Cluster& cluster, const std::vector<std::string>& unless_given, batch::Plan& plan) {
-  if (!mentions(plan, kStrategyParameter))
-    plan.axes.push_back({std::string(kStrategyParameter), unless_given});
-  for (batch::Axis& axis : plan.axes)
-    if (axis.name == kStrategyParameter) axis.values = strategy_values(cluster, axis.values);
+    for (const TrialScenario& one : placed.trials) {
+      std::string path = fmt::format("{}#{}", request.members.empty() ? kNoFile : request.members, one.name);
+      for (const auto& [flag, value] : one.flags.empty() ? request.flags : one.flags)
+        if (flag != "failover") path += fmt::format("&{}={}", flag, value);
+      if (!folder.empty())
+        path = fmt::format("{}/{}{}.json", folder, one.name,
+                           one.flags.empty() ? "" : fmt::format(".of-{}", one.trial.size));
+      plan.scenarios.push_back({path, to_pretty_json(one.scenario) + "\n"});
+    }
 }
 
 /// A fixed split has one scenario, so it needs more seeds than a fault of the catalogue.
@@ -193,24 +127,67 @@ ClusterRequest take_flags(std::string& name) {
   return request;
 }
 
+/// The faults that can happen in the cluster, and whether each is tested whatever the user has chosen.
+std::vector<std::pair<PlacedFault, bool>> possible_faults(Catalogue catalogue, const Cluster& cluster,
+                                                          bool is_shipped) {
+  if (is_shipped) fit_shipped_faults(cluster, catalogue);
+  std::vector<CatalogueEntry> required = goal_faults(cluster);
+  for (const CatalogueEntry& entry : read_catalogue("").entries)
+    if (entry.fault.name == kSafetyPause && !cluster.goal.empty()) required.insert(required.begin(), entry);
+  const auto name_of = [](const CatalogueEntry& entry) { return std::string_view(entry.fault.name); };
+  for (const CatalogueEntry& entry : required)
+    if (std::ranges::count(catalogue.entries, entry.fault.name, name_of) == 0)
+      catalogue.entries.push_back(entry);
+  std::vector<std::pair<PlacedFault, bool>> faults;
+  for (const CatalogueEntry& entry : catalogue.entries)
+    if (PlacedFault placed = place_fault(entry, cluster); !placed.trials.empty())
+      faults.emplace_back(std::move(placed), std::ranges::count(required, entry.fault.name, name_of) > 0);
+  return faults;
+}
+
+/// Adds the trials of the smaller sizes of a range. Each size that has a fault gets an equal share of it.
+void add_smaller_sizes(const Catalogue& catalogue, Campaign& campaign) {
+  const std::vector<ClusterRequest> sizes = requests_by_size(campaign.request);
+  if (sizes.size() == 1) return;
+  if (!campaign.splits.empty()) throw BadInput("--splits", say(kSplitsHaveOneSize));
+  for (PlacedFault& placed : campaign.faults) {
+    placed.trials.clear();
+    placed.fault.per_year = 0;
+  }
+  for (const ClusterRequest& request : sizes) {
+    const Cluster cluster = read_cluster(request);
+    for (auto& [own, is_required] : possible_faults(catalogue, cluster, !request.value("faults"))) {
+      const auto all = std::ranges::find(campaign.faults, own.fault.name,
+                                         [](const PlacedFault& placed) { return placed.fault.name; });
+      if (all == campaign.faults.end()) continue;
+      all->fault.per_year += own.fault.per_year / static_cast<double>(sizes.size());
+      for (TrialScenario& one : own.trials) {
+        one.flags = request.flags;
+        one.trial.size = cluster.size();
+        all->trials.push_back(std::move(one));
+      }
+    }
+  }
+  for (PlacedFault& placed : campaign.faults) {
+    double sum = 0;
+    for (const TrialScenario& one : placed.trials) sum += one.trial.share;
+    for (TrialScenario& one : placed.trials) one.trial.share /= sum;
+  }
+}
+
 }  // namespace
 
 Campaign campaign_for(const ClusterRequest& request, const Cluster& cluster,
                       const std::vector<std::string>& names) {
-  Catalogue catalogue = read_catalogue(request.value("faults").value_or(""));
-  // A user who names the longest pause gets it tested, whatever the other faults are.
-  const auto tests_pause = [&](const CatalogueEntry& entry) {
-    return entry.fault.name == kSafetyPause && request.value("longest-pause");
-  };
-  if (std::ranges::none_of(catalogue.entries, tests_pause))
-    std::ranges::copy_if(read_catalogue("").entries, std::back_inserter(catalogue.entries), tests_pause);
+  const Catalogue catalogue = read_catalogue(request.value("faults").value_or(""));
+  const bool is_shipped = !request.value("faults");
   Campaign campaign{request, cluster, catalogue.times};
   std::vector<std::string> known;
-  for (const CatalogueEntry& entry : catalogue.entries) {
-    PlacedFault placed = place_fault(entry, cluster);
-    if (placed.trials.empty()) continue;
-    known.push_back(entry.fault.name);
-    if (names.empty() || std::ranges::count(names, entry.fault.name) > 0 || tests_pause(entry))
+  for (auto& [placed, is_required] : possible_faults(catalogue, cluster, is_shipped)) {
+    known.push_back(placed.fault.name);
+    // Other discoveries are of interest only while that of the cluster is unknown.
+    const bool is_usual = !is_shipped || !placed.fault.is_aside || cluster.restarts.discovery.empty();
+    if (is_required || (names.empty() ? is_usual : std::ranges::count(names, placed.fault.name) > 0))
       campaign.faults.push_back(std::move(placed));
   }
   const std::vector<clusters::UsualSplit> splits = clusters::usual_splits(cluster.model);
@@ -229,6 +206,7 @@ Campaign campaign_for(const ClusterRequest& request, const Cluster& cluster,
     campaign.faults.push_back(place_fault(*split, cluster));
   }
   if (campaign.faults.empty()) throw BadInput("--faults", say(kNoFaultFits), say(kNoFaultFitsHint));
+  add_smaller_sizes(catalogue, campaign);
   return campaign;
 }
 
@@ -241,24 +219,14 @@ void add_former_plan(const Campaign& campaign, const StudyOptions& options, batc
 void add_study(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan) {
   const Cluster& cluster = campaign.cluster;
   Study study = describe_study(campaign);
-  if (!mentions(plan, kTransportParameter) && !mentions(plan, "membership.lane"))
-    study.transport = say(kAssumedTransport);
-  // Without the pause, the shortest timeout would win untested.
-  study.has_own_timeouts = std::ranges::count(study.faults, kSafetyPause, &Fault::name) > 0 &&
-                           !mentions(plan, kStableAfterParameter);
   // The length of a fixed split suits only the default timeouts.
   if (!campaign.splits.empty() &&
       plan.sets.size() + plan.axes.size() > (mentions(plan, kStrategyParameter) ? 1U : 0U))
     plan.sets.insert(plan.sets.begin(), "/settle=true");
-  add_strategies(cluster, current_strategies(cluster), plan);
-  add_former_plan(campaign, options, plan);
+  add_scenarios(campaign, options.folder, plan);
+  if (!options.keeps_seeds) plan.seeds = {1, seeds_for(campaign)};
+  subject_of(study.system).add_axes(cluster, study, plan);
   if (plan.scenarios.size() == 1) return;
-  // The quorum does not grow in a rollout.
-  for (batch::Axis& axis : plan.axes)
-    if (parameter_of(axis.name) == kStrategyParameter)
-      std::ranges::replace(axis.values, std::string("static-quorum"),
-                           fmt::format("static-quorum(quorum-size={})", cluster.size() / 2 + 1));
-  if (study.has_own_timeouts) plan.axes.push_back({"stable-after", stable_after_values(cluster)});
   for (const std::string& measure : measures_of(study)) plan.measures.push_back(measure);
   plan.study = to_json(study);
 }
@@ -301,12 +269,13 @@ std::optional<Json> named_scenario(const std::string& path) {
       return erlang_scenario(fault, cluster.size(), cluster.longest_pause);
     }
   name.erase(0, hash + 1);
-  Campaign campaign = campaign_for(request, read_cluster(request), {name.substr(0, name.find('.'))});
-  if (campaign.faults.size() > 1)
-    std::erase_if(campaign.faults,
-                  [](const PlacedFault& placed) { return placed.fault.name == kSafetyPause; });
+  const std::string fault = name.substr(0, name.find('.'));
+  Campaign campaign = campaign_for(request, read_cluster(request), {fault});
+  // A fixed split comes last, and may have another name.
+  if (campaign.splits.empty())
+    std::erase_if(campaign.faults, [&](const PlacedFault& placed) { return placed.fault.name != fault; });
   std::vector<std::string> known;
-  for (const TrialScenario& one : campaign.faults.front().trials) {
+  for (const TrialScenario& one : campaign.faults.back().trials) {
     // "pause" and "pause.other" name the first scenario that begins so.
     if (name.find('.') == std::string::npos || (one.name + ".").starts_with(name + ".")) return one.scenario;
     known.push_back(one.name);

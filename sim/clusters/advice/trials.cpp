@@ -10,7 +10,7 @@
 #include "sim/base/say.hpp"
 #include "sim/batch/ranking.hpp"
 #include "sim/clusters/advice/placements.hpp"
-#include "sim/clusters/split_scenario.hpp"
+#include "sim/clusters/advice/subject.hpp"
 
 namespace netsplit::advice {
 namespace {
@@ -20,7 +20,7 @@ constexpr Text kAMinority{"a minority", "una minoría"};
 constexpr Text kTrialAbout{"{0}. The fault hits {1}. The oldest member is {2}.",
                            "{0}. El fallo afecta a «{1}». El miembro más antiguo es «{2}»."};
 constexpr std::string_view kFirstStep = "fault";
-/// The fault begins within this time. The run has as much time to spare at its end, twice.
+/// The fault begins within this time.
 constexpr Duration kStartWindow = std::chrono::seconds{5};
 
 std::string with_value(std::string text, std::string_view placeholder, std::string_view value) {
@@ -52,7 +52,7 @@ class TrialWriter {
   TrialScenario write(const UserText& title) const {
     const std::string name =
         entry_.fault.name + "." + placement_.name + (entry_.draws > 1 ? fmt::format(".{}", draw_ + 1) : "");
-    clusters::FormingCluster parts = entry_.fault.kind == FaultKind::restart ? forming_in_pods() : forming();
+    HealthyCluster parts = subject_of(cluster_.system).healthy(entry_, cluster_, placement_);
     // Each draw meets the members' timers in another phase.
     const Duration start = parts.formed + std::chrono::milliseconds{370} * static_cast<std::int64_t>(draw_);
     Duration longest{0};
@@ -61,21 +61,29 @@ class TrialWriter {
     const NodeSet& hit = placement_.sets.front();
     const UserText about = say(kTrialAbout, title, names(hit), names({placement_.oldest}));
     const Json delay{{"lognormal", {{"median", "1ms"}, {"p99", "5ms"}}}};
-    Json scenario{
-        {"name", name},
-        {"about", {{"en", about.en}, {"es", about.es}}},
-        {"length", time_word(std::chrono::ceil<std::chrono::seconds>(start + longest + 3 * kStartWindow))},
-        {"settle", true},
-        {"params", {{"strategy", "keep-majority"}, {"stable-after", "20s"}}},
-        {"nodes", parts.nodes},
-        {"network", {{"delay", delay}}},
-        {"timeline", parts.timeline},
-        {"expect", Json::array({Json{{"name", "one cluster"}, {"never", "two-clusters"}},
-                                Json{{"name", "one authority"}, {"never", "double-authority"}}})}};
+    Json scenario{{"name", name},
+                  {"about", {{"en", about.en}, {"es", about.es}}},
+                  {"length", time_word(std::chrono::ceil<std::chrono::seconds>(start + longest +
+                                                                               kStartWindow + kSpareTime))},
+                  {"settle", true},
+                  {"params", parts.params},
+                  {"nodes", parts.nodes},
+                  {"network", {{"delay", delay}}},
+                  {"timeline", parts.timeline},
+                  {"expect", parts.expectations}};
     return {name,
             {0, std::string(kFirstStep), placement_.share / static_cast<double>(entry_.draws), members(),
              set_difference(hit, placement_.sets.back()).size(), contains(hit, placement_.oldest)},
             std::move(scenario)};
+  }
+
+  /// Fault::longest, if this is the last draw.
+  Duration longest() const {
+    const Json& step = entry_.steps.front();
+    const bool is_plain = entry_.steps.size() == 1 && step.find("every") == nullptr &&
+                          ((entry_.fault.kind == FaultKind::pause && step.find("pause") != nullptr) ||
+                           (entry_.fault.kind == FaultKind::network && step.find("split") != nullptr));
+    return is_plain ? range_of(step.find("for")).high : Duration{0};
   }
 
  private:
@@ -91,52 +99,15 @@ class TrialWriter {
     return text_of_names(all);
   }
 
-  clusters::FormingCluster forming() const {
-    clusters::ModelledCluster model = cluster_.model;
-    model.members[placement_.oldest.index()].age_rank = 0;
-    const Json stack = Json::array(
-        {Json{{"phi-accrual", {{"phase", "random"}}}},
-         Json{{"membership", {{"seed-nodes", names({placement_.oldest})}}}},
-         Json{{"split-brain", {{"strategy", "$strategy"}, {"stable-after", "$stable-after"}}}}, "singleton"});
-    clusters::FormingCluster parts = clusters::forming_cluster(model, stack);
-    if (members() > cluster_.size()) {
-      constexpr Duration kJoining = std::chrono::seconds{15};
-      parts.nodes.add("newcomer", {{"count", cluster_.surge}, {"absent", true}, {"stack", stack}});
-      parts.timeline.push(
-          {{"name", "rollout"}, {"at", time_word(parts.formed - kJoining)}, {"join", "newcomer"}});
-      parts.formed += kJoining;
-    }
-    parts.nodes.add("lease", {{"names", "lease1"}, {"stack", Json::array({"lease"})}});
-    return parts;
-  }
-
-  std::size_t surge() const { return std::max<std::size_t>(cluster_.surge, 1); }
-
-  /// The node of the lease is also the API server. Each member has a spare node for its replacement.
-  clusters::FormingCluster forming_in_pods() const {
-    clusters::ModelledCluster model = cluster_.model;
-    for (clusters::ModelledMember& member : model.members) member.age_rank = 1;
-    const Json probe{{"http-get", Json::object()}};
-    const Json stack = Json::array(
-        {Json{{"pod", {{"readiness-probe", probe}}}}, Json{{"phi-accrual", {{"phase", "random"}}}},
-         Json{{"membership", {{"discovery", entry_.discovery}, {"seed-nodes", names(model.everybody())}}}},
-         Json{{"split-brain", {{"strategy", "$strategy"}, {"stable-after", "$stable-after"}}}}, "singleton"});
-    clusters::FormingCluster parts = clusters::forming_cluster(model, stack);
-    parts.nodes.add("newcomer", {{"names", fmt::format("newcomer0001..newcomer{:04}", cluster_.size())},
-                                 {"stack", stack}});
-    const Json update{{"rolling-update", {{"max-surge", cluster_.surge}, {"max-unavailable", 0}}}};
-    const Json deployment{{"deployment", {{"replicas", cluster_.size()}, {"strategy", update}}}};
-    parts.nodes.add("lease", {{"names", "lease1"}, {"stack", Json::array({"lease", deployment})}});
-    return parts;
-  }
-
   /// The time that the step needs beyond its own: for the waves of a rollout, or to evict one host after the
   /// other.
   Duration time_in_pods(const Json& step) const {
     if (entry_.fault.kind != FaultKind::restart) return Duration{0};
     const auto members = static_cast<std::int64_t>(cluster_.size());
+    const auto at_once = static_cast<std::int64_t>(
+        cluster_.restarts.keeps_addresses ? 1 : std::max<std::size_t>(cluster_.surge, 1));
     if (step.find("do") != nullptr)
-      return std::chrono::seconds{30} * (members / static_cast<std::int64_t>(surge()) + 1);
+      return (std::chrono::seconds{30} + cluster_.min_ready) * (members / at_once + 1);
     return step.find("split") != nullptr ? std::chrono::seconds{5} * members : Duration{0};
   }
 
@@ -228,8 +199,11 @@ constexpr std::pair<std::string_view, std::string_view> kSimilarFaults[] = {
 PlacedFault place_fault(const CatalogueEntry& entry, const Cluster& cluster) {
   PlacedFault placed{fault_in(entry, cluster), {}};
   for (const Placement& placement : placements_of(entry, cluster))
-    for (std::size_t draw = 0; draw < entry.draws; ++draw)
-      placed.trials.push_back(TrialWriter(entry, cluster, placement, draw).write(placed.fault.title));
+    for (std::size_t draw = 0; draw < entry.draws; ++draw) {
+      const TrialWriter writer(entry, cluster, placement, draw);
+      placed.trials.push_back(writer.write(placed.fault.title));
+      placed.fault.longest = writer.longest();
+    }
   return placed;
 }
 
@@ -249,6 +223,21 @@ PlacedFault place_fault(const clusters::UsualSplit& split, const Cluster& cluste
   // These partitions have clients on each side.
   if (!hits_oldest) fault.cuts_off = CutOff::nobody;
   return {fault, {{split.name, {0, split.name, 1, cluster.size(), 1, hits_oldest}, split.scenario}}};
+}
+
+std::string longer_by(const Json& scenario, Duration more) {
+  const Json* const length = scenario.find("length");
+  const auto time =
+      length != nullptr && length->is_string() ? batch::time_of_label(length->text()) : std::nullopt;
+  return "/length=" + time_word(time.value_or(Duration{0}) + more);
+}
+
+std::vector<std::string> lasting(const Json& scenario, const Fault& fault, Duration time) {
+  const Json* const steps = scenario.find("timeline");
+  if (steps == nullptr || !steps->is_array() || steps->items().empty()) return {};
+  const char* const key = steps->items().back().find("for") != nullptr ? "for" : "delay";
+  return {fmt::format("/timeline/{}/{}={}", steps->items().size() - 1, key, time_word(time)),
+          longer_by(scenario, time - fault.longest)};
 }
 
 }  // namespace netsplit::advice

@@ -10,11 +10,16 @@
 
 namespace netsplit::advice {
 
+/// No step of a trial acts within this time before the scenario's `length`.
+inline constexpr Duration kSpareTime = std::chrono::seconds{10};
+
 struct TrialScenario {
   /// "crash.oldest", "pause.other.3", "halves".
   std::string name;
   Trial trial;
   Json scenario;
+  /// In a range of sizes: the flags of this size. Otherwise empty.
+  std::vector<std::pair<std::string, std::string>> flags{};
 };
 
 /// A fault in one cluster. Its title has no placeholders, and its rate is that of the whole cluster.
@@ -28,5 +33,11 @@ PlacedFault place_fault(const CatalogueEntry& entry, const Cluster& cluster);
 
 /// The same for a fixed split. It has one scenario, and the rate of the most similar shipped fault.
 PlacedFault place_fault(const clusters::UsualSplit& split, const Cluster& cluster);
+
+/// Returns the value of --set that lengthens a trial's scenario.
+std::string longer_by(const Json& scenario, Duration more);
+/// Returns the values of --set that make the fault last for that time. Requires Fault::longest, and the
+/// scenario of its last draw.
+std::vector<std::string> lasting(const Json& scenario, const Fault& fault, Duration time);
 
 }  // namespace netsplit::advice

@@ -7,20 +7,9 @@
 #include <vector>
 
 #include "sim/base/say.hpp"
-#include "sim/clusters/advice/rule.hpp"
+#include "sim/clusters/advice/risks.hpp"
 
 namespace netsplit::advice {
-
-/// A fault that the focus does not handle well.
-struct Risk {
-  /// Position in Study::faults.
-  std::size_t fault = 0;
-  double per_year = 0;
-  /// A safe row that handles it.
-  std::optional<std::size_t> remedy{};
-};
-/// The worst first.
-std::vector<Risk> risks_of(const Advice& advice);
 
 class Wording {
  public:
@@ -40,11 +29,25 @@ class Wording {
   std::string difference(std::size_t row) const;
   /// "all stop", "3 of 9 left".
   std::string ending(const Outcome& outcome) const;
-  /// "8 left · 48 s", "all stop · 33 %".
+  /// "8 left · 48 s", "all stop · 3 in 9".
   std::string cell(const Cell& cell) const;
+  /// "3 in 9". Empty if all runs end alike, or if none ends badly.
+  std::string count(const Cell& cell) const;
+  /// "all stop (3 in 9)"
+  std::string harm(const Cell& cell) const;
+  /// "keep-majority with stable-after = 20s"
+  std::string setting(const Candidate& candidate) const;
+  /// "all stop: a zone dies"
+  std::string shown_by(const Evidence& evidence) const;
+  /// The failover of a row, and the pause and the cut that its members survive.
+  std::string times(std::size_t row) const;
+  /// Names the first demand that the row misses. May be empty.
+  std::string missed(std::size_t row) const;
+  /// Says what gets worse on the way from one row to another. It names so many faults, and counts the others.
+  std::string price(std::size_t from, std::size_t to, std::size_t named = 1) const;
   /// Says how often each row wins under other rates. Empty without a winner.
   std::string firmness() const;
-  /// The settings of the discovery that the faults of the kind `restart` speak for.
+  /// The split brains after restarts, with their remedies.
   std::vector<std::string> discovery_advice() const;
   std::vector<std::string> assumed() const;
   std::vector<std::string> not_tested() const;
@@ -65,10 +68,9 @@ class Wording {
   }
 
  private:
-  std::string setting(const Candidate& candidate) const;
   std::string achievements() const;
   std::string needs() const;
-  std::string shown_by(const Evidence& evidence) const;
+  std::string conflict() const;
 
   const Advice& advice_;
   const Assessment& focus_;

@@ -45,18 +45,23 @@ void add_list(TextPage& page, std::string_view heading, const std::vector<std::s
 }
 
 void add_key_lists(TextPage& page, const Settings& settings, Language language) {
+  for (const auto& [heading, items] : key_lists(settings, language)) add_list(page, heading, items);
+}
+
+KeyLists key_lists(const Settings& settings, Language language) {
   std::vector<std::string> files;
   for (const FileNote& file : files_of(settings))
     files.push_back(format(language, kFileLine, file.path, file.read_as, keys_from(file, settings)));
-  add_list(page, kFilesHeading.in(language), files);
+  KeyLists lists{{format(language, kFilesHeading), files}};
   for (const KeyList& list : kKeyLists) {
     std::vector<std::string> items;
     for (const KeyNote& note : settings.*list.notes)
       items.push_back(fmt::format("{}{}{} ({}){}{}", note.key, note.value.empty() ? "" : " = ",
                                   cut_short(note.value, 100), place_text(note.origin),
                                   note.remark.empty() ? "" : ": ", note.remark.in(language)));
-    add_list(page, list.heading.in(language), items);
+    lists.emplace_back(list.heading.in(language), items);
   }
+  return lists;
 }
 
 std::vector<std::string> texts_in(const std::vector<UserText>& texts, Language language) {

@@ -17,6 +17,9 @@ std::string place_text(const Origin& origin);
 void add_list(TextPage& page, std::string_view heading, const std::vector<std::string>& items);
 /// Adds the lists "Files", "Without effect", "Read" and "Not modelled".
 void add_key_lists(TextPage& page, const Settings& settings, Language language);
+/// The same as headings with their items.
+using KeyLists = std::vector<std::pair<std::string, std::vector<std::string>>>;
+KeyLists key_lists(const Settings& settings, Language language);
 
 std::vector<std::string> texts_in(const std::vector<UserText>& texts, Language language);
 inline constexpr Text kAssumedHeading{"Assumed", "Supuestos"};

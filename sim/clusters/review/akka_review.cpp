@@ -2,12 +2,15 @@
 
 #include <algorithm>
 #include <cmath>
-#include <deque>
 
 #include "sim/base/display.hpp"
-#include "sim/batch/runner.hpp"
+#include "sim/clusters/advice/akka/akka.hpp"
+#include "sim/clusters/advice/page/verdict.hpp"
+#include "sim/clusters/advice/search/processes.hpp"
 #include "sim/clusters/advice/wording.hpp"
 #include "sim/clusters/config/changes.hpp"
+#include "sim/clusters/config/discovery.hpp"
+#include "sim/clusters/config/system_keys.hpp"
 #include "sim/clusters/review/short_hunt.hpp"
 
 namespace netsplit::review {
@@ -25,36 +28,16 @@ constexpr Text kTooFewMembers{"min-nr-of-members is {}, so a cluster of {} membe
                               "min-nr-of-members vale {}, así que un clúster de {} miembros nunca arranca"};
 constexpr Text kUnfinished{"some runs with these settings did not finish",
                            "algunas ejecuciones con estos ajustes no terminaron"};
-constexpr Text kFailover{"After a crash, the singleton runs again within {}.",
-                         "Tras una caída, la instancia única vuelve a funcionar en {} como máximo."};
-constexpr Text kPauseSurvived{"No member was downed in pauses of up to {}.",
-                              "No hubo ninguna baja con pausas de hasta {}."};
-constexpr Text kPauseDoubles{"A pause of the oldest member gives two singletons from {} on.",
-                             "Una pausa del miembro más antiguo da dos instancias a partir de {}."};
-constexpr Text kNeedsUpgrade{
-    "{} does not include the resolver, so the change below needs a newer version.",
-    "{} no incluye el resolutor, así que el cambio de abajo necesita una versión más reciente."};
+constexpr Text kPauseDoubles{"A pause of the oldest member can give two singletons if it exceeds {}.",
+                             "Una pausa del miembro más antiguo puede dar dos instancias si supera los {}."};
 constexpr Text kWarnedOf{"Warning: {}.", "Aviso: {}."};
 constexpr Text kSafePause{
     "Pauses last up to {}, and one of {} must not give two singletons (--longest-pause).",
     "Las pausas duran hasta {}, y una de {} no debe dar dos instancias (--longest-pause)."};
-constexpr Text kNeedsThird{
-    "No tested setting without a lease survives the loss of any member or zone. That takes at least three members, in one zone or in three.",
-    "Ningún ajuste probado sin concesión resiste la pérdida de cualquier miembro o zona. Hacen falta al menos tres miembros, en una zona o en tres."};
-
-/// The runs of one setting.
-struct Tested {
-  Parameters parameters;
-  batch::Prepared prepared;
-  advice::Advice advice;
-
-  const advice::Assessment& row() const { return advice.rows.front(); }
-  Ending ending(std::size_t fault) const { return row().cells[fault].worst->ending; }
-};
 
 /// Returns the changes to try, the smallest first.
-std::vector<Parameters> alternatives_to(const Parameters& own, const Parameters& defaults,
-                                        const advice::Cluster& cluster) {
+std::vector<Parameters> alternatives_to(const Parameters& own, Parameters defaults,
+                                        const advice::Study& study, const advice::Cluster& cluster) {
   const double now = own.seconds(config::kStableAfter, 20);
   const double enough = std::max(
       {now, 20.0, 5 * std::ceil(advice::in_seconds(advice::safe_pause(cluster.longest_pause)) / 10)});
@@ -64,6 +47,12 @@ std::vector<Parameters> alternatives_to(const Parameters& own, const Parameters&
   std::vector<Parameters> singles = config::single_resets(own, cluster.size()), all;
   singles.push_back(config::with_strategy(own, "keep-majority"));
   if (own.has_resolver()) singles.push_back(waiting(own, enough));
+  for (const std::string& role : study.lasting_roles)
+    if (!cluster.expendable.empty())
+      singles.push_back({"keep-majority", {{"role", "role " + role}}, own.values});
+  // A change cannot name these keys, so they stay.
+  for (const auto& [parameter, value] : own.values)
+    if (!cluster_key_of(parameter)) defaults.values[parameter] = value;
   const auto add = [&](const Parameters& one) {
     if (one != own && std::ranges::count(all, one) == 0) all.push_back(one);
   };
@@ -71,6 +60,12 @@ std::vector<Parameters> alternatives_to(const Parameters& own, const Parameters&
   for (const Parameters& one : singles) add(waiting(one, enough));
   add(waiting(defaults, enough));
   if (own.has_resolver()) add(waiting(own, std::max(45.0, enough)));
+  std::vector<std::int64_t> times = advice::stable_after_seconds(cluster);
+  std::ranges::stable_sort(
+      times, {}, [&](std::int64_t seconds) { return std::fabs(static_cast<double>(seconds) - now); });
+  for (const Parameters& base : {own, singles.back(), config::with_strategy(own, "keep-majority"), defaults})
+    for (const std::int64_t seconds : times)
+      if (!cluster.goal.empty() && base.has_resolver()) add(waiting(base, static_cast<double>(seconds)));
   add(waiting(config::with_strategy(own, "lease-majority"), enough));
   return all;
 }
@@ -85,152 +80,167 @@ class AkkaReviewer {
         options_(options) {}
 
   Review run() {
-    review_.settings.parameters = parameters_in(campaign_.cluster, review_.settings);
-    // Restarts do not count in the rule, so only the user's settings meet them.
-    const auto is_restart = [](const auto& placed) {
-      return placed.fault.kind == advice::FaultKind::restart;
-    };
-    std::ranges::stable_sort(campaign_.faults, {}, is_restart);
-    const Tested& own = test(review_.settings.parameters);
-    if (!std::ranges::all_of(campaign_.faults, is_restart)) std::erase_if(campaign_.faults, is_restart);
+    const Parameters own = review_.settings.parameters = parameters_in(campaign_.cluster, review_.settings);
     // The settings for joining do not affect these faults.
-    for (const auto& [parameter, value] : own.parameters.values)
+    for (const auto& [parameter, value] : own.values)
       if (parameter.starts_with("membership.") && !parameter.ends_with("-interval"))
         defaults_.values[parameter] = value;
-    alternatives_ = alternatives_to(own.parameters, defaults_, campaign_.cluster);
-    for (const advice::Risk& risk : advice::risks_of(own.advice))
-      // Without a lease, that fault is an ordinary crash.
-      if (own.parameters.strategy == "lease-majority" ||
-          own.advice.study.faults[risk.fault].name != "crash-without-lease")
-        add_risk(own, risk.fault);
-    conclude(own);
-    if (own.parameters.has_resolver() && review_.finding != Finding::two_clusters) {
-      std::erase_if(alternatives_, [&](const Parameters& other) { return !test(other).row().passes(); });
-      add_hunt(campaign_, defaults_, alternatives_, registry_, options_, review_);
-    }
-    describe(own);
-    if (review_.finding >= Finding::single_point && review_.settings.read.empty() &&
-        review_.settings.not_modelled.empty())
-      review_.finding = Finding::not_read;
-    std::ranges::stable_sort(review_.risks, {},
-                             [](const Risk& risk) { return std::pair(!risk.is_unsafe, risk.is_usual); });
+    const auto examination = std::make_shared<Examination>(Examination{prepare(own)});
+    auto study = advice::study_of(examination->prepared.plan);
+    if (!study) throw BadInput("review", say(kUnfinished));
+    study->system = review_.settings.product.name();
+    study->has_lease = study->has_lease || options_.has_lease || own.strategy == "lease-majority";
+    if (!review_.settings.assumed_transport.empty()) study->transport = {};
+    review_.settings.discovery = study->restarts.discovery;
+    advice::Search search(*study, examination->prepared, registry_, search_options(own, *study));
+    finish(search);
+    conclude(search.advice());
+    // A hunt cannot reject the defaults, so it would change neither the exit code nor the fix.
+    const bool is_settled = own == defaults_ || (!review_.is_safe() && review_.fix == defaults_);
+    if (own.has_resolver() && review_.finding != Finding::two_clusters &&
+        (!is_settled || options_.is_exhaustive))
+      hunt(search);
+    examination->advice = search.advice();
+    review_.examination = examination;
+    describe(*examination);
     return std::move(review_);
   }
 
  private:
-  const Tested& test(const Parameters& parameters) {
-    if (const auto known = std::ranges::find(tested_, parameters, &Tested::parameters);
-        known != tested_.end())
-      return *known;
+  batch::Prepared prepare(const Parameters& own) const {
+    // The smallest cluster of a range must come up too.
+    if (const auto sizes = advice::requests_by_size(campaign_.request); sizes.size() > 1) {
+      config::Settings copy = review_.settings;
+      parameters_in(advice::read_cluster(sizes.back()), copy);
+    }
     batch::Plan plan;
-    plan.sets = parameters.sets("");
+    plan.sets = own.sets("");
     advice::add_study(campaign_, {}, plan);
-    auto study = advice::study_of(plan);
     Problems problems;
     auto prepared = batch::prepare(std::move(plan), registry_, problems);
     if (!prepared)
       throw BadInput("review", problems.sorted().front().message, problems.sorted().front().hint);
-    batch::Store store("", *prepared);
-    const auto go_on = [&](const batch::Progress& progress) {
-      options_.progress(review_.runs + progress.done());
+    return std::move(*prepared);
+  }
+
+  advice::SearchOptions search_options(const Parameters& own, const advice::Study& study) const {
+    advice::SearchOptions options{.keeps_rows = options_.is_exhaustive,
+                                  .is_exhaustive = options_.is_exhaustive,
+                                  .defaults = advice::settings_of(defaults_)};
+    if (!study.restarts.discovery.empty() && study.restarts.discovery != config::kBootstrap)
+      options.defaults->emplace(config::kDiscovery, config::kBootstrap);
+    // Fixed addresses are no default, so their risk in a rollout is not a usual one.
+    if (study.restarts.keeps_addresses) options.defaults->emplace(config::kMinReady, "20s");
+    for (const Parameters& other : alternatives_to(own, defaults_, study, campaign_.cluster))
+      options.changes.push_back(advice::settings_of(other));
+    return options;
+  }
+
+  void finish(advice::Search& search) {
+    const auto go_on = [&](std::uint64_t runs) {
+      review_.runs = runs;
+      options_.progress(runs + review_.hunted);
       return true;
     };
-    review_.runs += batch::run_batch(*prepared, registry_, store, {options_.jobs, {}, go_on}).done();
-    advice::Advice advice =
-        study ? advice::advice_for(std::move(*study), *prepared, store) : advice::Advice{};
-    if (advice.finding == advice::Finding::incomplete) throw BadInput("review", say(kUnfinished));
-    return tested_.emplace_back(Tested{parameters, std::move(*prepared), std::move(advice)});
+    if (!advice::run_search(search, options_.jobs, go_on)) throw BadInput("review", say(kUnfinished));
   }
 
-  /// Whether `other` has no failure of the rule that `own` lacks.
-  static bool adds_no_failure(const Tested& other, const Tested& own) {
-    const advice::Assessment &row = other.row(), &before = own.row();
-    for (std::size_t f = 0; f < row.cells.size(); ++f)
-      if (row.cells[f].is_unsafe && (!before.cells[f].is_unsafe || other.ending(f) > own.ending(f)))
-        return false;
-    return (row.candidate.warning.empty() || !before.candidate.warning.empty()) &&
-           (!row.single_point || !before.passes());
+  void conclude(const advice::Advice& advice) {
+    const advice::Assessment& own = advice.rows.front();
+    const auto note = [&](Finding finding) { review_.finding = std::min(review_.finding, finding); };
+    for (std::size_t f = 0; f < own.cells.size(); ++f)
+      if (advice::counts_as_unsafe(advice, 0, f))
+        note(own.cells[f].ending() == Ending::two_clusters ? Finding::two_clusters : Finding::two_singletons);
+    if (!own.candidate.warning.empty()) note(Finding::warned);
+    if (review_.settings.parameters.strategy == "none") note(Finding::no_resolver);
+    if (own.single_point) note(Finding::single_point);
+    review_.fails_strictly =
+        review_.finding == Finding::no_resolver || advice::has_restart_risk(advice, 0) || !own.missed.empty();
+    review_.fix.reset();
+    if (advice.focus != 0) review_.fix = advice::parameters_of(advice.rows[advice.focus].candidate.settings);
   }
 
-  void add_risk(const Tested& own, std::size_t fault) {
-    const advice::Cell& cell = own.row().cells[fault];
-    const advice::Fault& about = own.advice.study.faults[fault];
-    const Tested& usual = test(defaults_);
-    const auto harm = [&](Language language) {
-      return advice::Wording(own.advice, language).ending(*cell.worst);
-    };
-    Risk risk{about.name, about.title, {harm(Language::english), harm(Language::spanish)}, cell.share};
-    // A pause that the user has named must be safe, whatever the defaults do.
-    const bool is_required =
-        about.kind == advice::FaultKind::pause && campaign_.request.value("longest-pause");
-    const bool is_shared = usual.ending(fault) == own.ending(fault);
-    risk.is_unsafe = cell.is_unsafe && (is_required || !is_shared || !usual.row().cells[fault].is_unsafe);
-    risk.is_usual = is_shared && !risk.is_unsafe;
-    const auto removes = [&](const Parameters& other) {
-      const Tested& tested = test(other);
-      const bool is_better = risk.is_unsafe
-                                 ? !tested.row().cells[fault].is_unsafe
-                                 : tested.ending(fault) < std::min(own.ending(fault), Ending::cut_off);
-      const bool is_united = own.ending(fault) == Ending::two_clusters && !risk.is_unsafe &&
-                             tested.ending(fault) < Ending::two_clusters;
-      return (is_better || is_united) && adds_no_failure(tested, own);
-    };
-    if (const auto remedy = std::ranges::find_if(alternatives_, removes); remedy != alternatives_.end())
-      risk.remedy = *remedy;
-    risk.scenario = own.prepared.plan.scenarios[own.prepared.configuration_of(cell.worst->run).scenario].path;
-    risk.overrides = own.prepared.overrides_of(cell.worst->run);
-    if (own.ending(fault) == Ending::all_stop)
-      risk.overrides.sets.emplace_back(R"(/expect/-={"finally":"not nobody-serves"})");
-    if (risk.is_unsafe)
-      review_.finding =
-          std::min(review_.finding, own.ending(fault) == Ending::two_clusters ? Finding::two_clusters
-                                                                              : Finding::two_singletons);
-    review_.risks.push_back(std::move(risk));
-  }
-
-  void conclude(const Tested& own) {
-    const advice::Assessment& row = own.row();
-    Finding& finding = review_.finding;
-    if (!row.candidate.warning.empty()) finding = std::min(finding, Finding::warned);
-    if (row.single_point || own.parameters.strategy == "none")
-      finding =
-          std::min(finding, own.parameters.strategy == "none" ? Finding::no_resolver : Finding::single_point);
-    if (finding == Finding::safe) return;
-    // A lease needs a service that the user may not have.
-    const auto is_at_hand = [&](const Parameters& other) {
-      return other.strategy != "lease-majority" || other.strategy == own.parameters.strategy;
-    };
-    auto fix = std::ranges::find_if(alternatives_, [&](const Parameters& other) {
-      return is_at_hand(other) && test(other).row().passes();
-    });
-    if (fix == alternatives_.end()) {
-      if (test(defaults_).row().single_point) review_.facts.push_back(say(kNeedsThird));
-      if (finding != Finding::single_point)
-        fix = std::ranges::find_if(alternatives_, [&](const Parameters& other) {
-          return is_at_hand(other) && test(other).row().is_safe();
-        });
+  /// A change that withstands the hunt becomes the fix, unless the catalogue rejects it.
+  void hunt(advice::Search& search) {
+    std::vector<Parameters> remedies;
+    std::vector<std::size_t> rows;
+    for (std::size_t r = 1; r < search.advice().rows.size(); ++r) {
+      const advice::Assessment& row = search.advice().rows[r];
+      if (row.candidate.is_variation || !row.is_available() || !row.passes()) continue;
+      remedies.push_back(advice::parameters_of(row.candidate.settings));
+      rows.push_back(r);
     }
-    if (fix != alternatives_.end()) review_.fix = *fix;
+    if (review_.fix) review_.fix->values.erase(config::kDiscovery);
+    add_hunt(campaign_, defaults_, remedies, registry_, options_, review_);
+    if (!review_.risks.empty()) review_.risks.front().remedy.reset();
+    if (review_.finding == Finding::two_clusters) {
+      const auto fix = std::ranges::find(remedies, review_.fix.value_or(Parameters{}));
+      const std::size_t row =
+          fix == remedies.end() ? 0 : rows[static_cast<std::size_t>(fix - remedies.begin())];
+      search.choose(row);
+      finish(search);
+      if (row != 0 && search.advice().rows[row].passes())
+        set_remedy(search.advice(), search.advice().focus, review_.risks.front());
+      else search.choose(0);
+      finish(search);
+    }
+    conclude(search.advice());
   }
 
-  void describe(const Tested& own) {
-    const advice::Assessment& row = own.row();
-    const advice::Study& study = own.advice.study;
+  template <class Say>
+  static UserText in_both(const advice::Advice& advice, Say say_with) {
+    return {say_with(advice::Wording(advice, Language::english)),
+            say_with(advice::Wording(advice, Language::spanish))};
+  }
+
+  static void set_remedy(const advice::Advice& advice, std::size_t row, Risk& risk) {
+    risk.remedy = advice::parameters_of(advice.rows[row].candidate.settings);
+    risk.price = in_both(advice, [&](const advice::Wording& words) {
+      return words.price(0, row, advice.study.faults.size());
+    });
+  }
+
+  static Risk risk_of(const Examination& examination, const advice::Risk& found) {
+    const advice::Advice& advice = examination.advice;
+    const advice::Cell& cell = advice.rows.front().cells[found.fault];
+    const advice::Fault& about = advice.study.faults[found.fault];
+    Risk risk{about.name, about.title,
+              in_both(advice, [&](const advice::Wording& words) { return words.ending(*cell.worst); }),
+              cell.share};
+    risk.is_unsafe = advice::counts_as_unsafe(advice, 0, found.fault);
+    risk.is_usual = advice::is_usual(advice, 0, found.fault) && !risk.is_unsafe;
+    risk.runs = cell.runs;
+    risk.harmed = cell.like_worst;
+    if (found.remedy) set_remedy(advice, *found.remedy, risk);
+    const advice::FurtherRun source = advice::source_of(*cell.worst, advice, examination.prepared);
+    risk.scenario = examination.prepared.plan.scenarios[source.scenario].path;
+    risk.overrides = source.overrides;
+    if (cell.ending() == Ending::all_stop)
+      risk.overrides.sets.emplace_back(R"(/expect/-={"finally":"not nobody-serves"})");
+    return risk;
+  }
+
+  void describe(const Examination& examination) {
+    const advice::Advice& advice = examination.advice;
+    const advice::Assessment& row = advice.rows.front();
+    const advice::Study& study = advice.study;
+    for (const advice::Risk& risk : advice::risks_of(advice, 0))
+      review_.risks.push_back(risk_of(examination, risk));
+    std::ranges::stable_sort(review_.risks, {},
+                             [](const Risk& risk) { return std::pair(!risk.is_unsafe, risk.is_usual); });
+    if (review_.finding >= Finding::single_point && review_.settings.read.empty() &&
+        review_.settings.not_modelled.empty())
+      review_.finding = Finding::not_read;
     review_.cluster = study.title;
     review_.is_partial = study.is_partial;
-    if (!row.candidate.warning.empty())
-      review_.facts.insert(review_.facts.begin(), say(kWarnedOf, row.candidate.warning));
-    if (row.failover && !row.single_point)
-      review_.facts.push_back(say(kFailover, advice::Wording::at_most(row.failover)));
-    if (row.pause_survived && own.parameters.strategy != "none")
-      review_.facts.push_back(say(kPauseSurvived, advice::Wording::at_least(row.pause_survived)));
+    if (!row.candidate.warning.empty()) review_.facts.push_back(say(kWarnedOf, row.candidate.warning));
+    if (UserText times = in_both(advice, [](const advice::Wording& words) { return words.times(0); });
+        !times.empty())
+      review_.facts.push_back(std::move(times));
     if (row.pause_doubling)
       review_.facts.push_back(say(kPauseDoubles, advice::Wording::at_least(row.pause_doubling)));
-    if (const config::Product& product = review_.settings.product;
-        review_.fix && !product.has_resolver() && !own.parameters.has_resolver())
-      review_.facts.push_back(say(kNeedsUpgrade, product.name()));
-    const auto english = advice::Wording(own.advice, Language::english).discovery_advice(),
-               spanish = advice::Wording(own.advice, Language::spanish).discovery_advice();
+    const auto english = advice::Wording(advice, Language::english).discovery_advice(),
+               spanish = advice::Wording(advice, Language::spanish).discovery_advice();
     for (std::size_t i = 0; i < english.size(); ++i) review_.restarts.push_back({english[i], spanish[i]});
     review_.assumed = review_.settings.assumed;
     if (review_.settings.assumed_transport.empty()) review_.assumed.push_back(say(advice::kAssumedTransport));
@@ -244,8 +254,6 @@ class AkkaReviewer {
   const Registry& registry_;
   const ReviewOptions& options_;
   Parameters defaults_{"keep-majority"};
-  std::vector<Parameters> alternatives_;
-  std::deque<Tested> tested_;
 };
 
 }  // namespace

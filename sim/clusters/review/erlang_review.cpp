@@ -64,6 +64,15 @@ std::vector<config::Parameters> erlang_changes_to(const config::Parameters& own,
   return all;
 }
 
+UserText erlang_price(const config::Parameters& remedy, const advice::Cluster& cluster, std::uint64_t seeds,
+                      const Registry& registry) {
+  constexpr Text kNoticesWithin{"a crash is noticed after up to {}", "una caída tarda hasta {} en notarse"};
+  const Json crash =
+      advice::erlang_scenario(advice::erlang_faults().front(), cluster.size(), cluster.longest_pause);
+  return say(kNoticesWithin,
+             advice::Wording::at_most(std::ranges::max(run_seeds(crash, remedy, seeds, registry).took)));
+}
+
 }  // namespace
 
 Review review_erlang(config::Settings settings, const advice::Cluster& cluster, const Registry& registry,
@@ -75,9 +84,9 @@ Review review_erlang(config::Settings settings, const advice::Cluster& cluster, 
   const UserText pause = duration_text(cluster.longest_pause);
   for (const advice::ErlangFault& fault : advice::erlang_faults()) {
     const Json scenario = advice::erlang_scenario(fault, cluster.size(), cluster.longest_pause);
-    const auto run = [&](const config::Parameters& parameters) {
-      options.progress(review.runs += seeds);
-      return run_seeds(scenario, parameters, seeds, registry);
+    const auto run = [&](const config::Parameters& parameters, std::uint64_t times = 1) {
+      options.progress(review.runs += times * seeds);
+      return run_seeds(scenario, parameters, times * seeds, registry);
     };
     const SeedResults results = run(own);
     if (review.facts.empty())
@@ -88,7 +97,10 @@ Review review_erlang(config::Settings settings, const advice::Cluster& cluster, 
               static_cast<double>(results.failed.size()) / static_cast<double>(seeds)};
     risk.is_usual = !run({}).failed.empty();
     for (const config::Parameters& other : erlang_changes_to(own, cluster.longest_pause))
-      if (!risk.remedy && run(other).failed.empty()) risk.remedy = other;
+      if (!risk.remedy && run(other).failed.empty() && run(other, 2).failed.empty()) risk.remedy = other;
+    if (risk.remedy) risk.price = erlang_price(*risk.remedy, cluster, seeds, registry);
+    risk.runs = seeds;
+    risk.harmed = results.failed.size();
     risk.scenario = fmt::format("{}#{}&nodes={}&longest-pause={}", advice::kErlangFile, fault.name,
                                 cluster.size(), config::time_value(cluster.longest_pause));
     risk.overrides = {results.failed.front(), own.sets(""), ""};

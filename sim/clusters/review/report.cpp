@@ -1,51 +1,44 @@
-// Lays a review out as text and as JSON.
+// Turns a review into a page, into its details, and into JSON.
 
+#include <fmt/ranges.h>
 #include <algorithm>
 #include <cmath>
 
 #include "sim/base/say.hpp"
+#include "sim/clusters/advice/page/page.hpp"
+#include "sim/clusters/advice/report.hpp"
 #include "sim/clusters/config/changes.hpp"
 #include "sim/clusters/config/settings_text.hpp"
 #include "sim/clusters/review/review.hpp"
-#include "sim/run/replay_line.hpp"
 
 namespace netsplit::review {
 namespace {
 
-struct FindingWords {
-  std::string_view key;
-  Text sentence;
-};
 /// By Finding.
-constexpr FindingWords kFindingWords[] = {
-    {"two-clusters",
-     {"Unsafe: these settings can split your cluster in two.",
-      "Inseguro: estos ajustes pueden partir su clúster en dos."}},
-    {"two-singletons",
-     {"Unsafe: with these settings, a singleton can run twice.",
-      "Inseguro: con estos ajustes puede haber dos copias de una instancia única."}},
-    {"warning",
-     {"Unsafe: these settings go against the resolver's manual.",
-      "Inseguro: estos ajustes contradicen el manual del resolutor."}},
-    {"no-resolver",
-     {"No resolver is turned on. A crashed member stays unreachable until an operator downs it or it restarts at the same address. Its singleton does not move until then.",
-      "No hay ningún resolutor activado. Un miembro caído sigue inalcanzable hasta que un operador lo da de baja o se reinicia en la misma dirección. Hasta entonces, su instancia única no se traslada."}},
-    {"single-point-of-failure",
-     {"These settings pass the safety test, but the loss of one member or zone can stop the whole cluster.",
-      "Estos ajustes superan la prueba de seguridad, pero perder un solo miembro o una zona puede parar todo el clúster."}},
-    {"safe",
-     {"These settings pass the safety test, and survive the loss of any one member.",
-      "Estos ajustes superan la prueba de seguridad y resisten la pérdida de cualquier miembro."}},
-    {"erlang",
-     {"Erlang has no resolver: after a partition, both sides continue. Your application must handle that.",
-      "Erlang no tiene resolutor: tras una partición siguen los dos lados. Su aplicación debe ocuparse de ello."}},
-    {"rabbitmq",
-     {"netsplit does not model how RabbitMQ handles partitions. This review covers only Erlang's connections.",
-      "netsplit no modela cómo trata RabbitMQ las particiones. Esta revisión solo cubre las conexiones de Erlang."}},
-    {"not-read",
-     {"Not checked: netsplit did not read the settings that govern your cluster.",
-      "Sin comprobar: netsplit no ha leído los ajustes que rigen su clúster."}}};
-constexpr Text kTestedSize{"Tested with {}.", "Probado con {}."};
+constexpr std::string_view kReviewFindings[] = {
+    "two-clusters", "two-singletons", "warning",  "no-resolver", "single-point-of-failure",
+    "safe",         "erlang",         "rabbitmq", "not-read"};
+constexpr Text kErlangVerdict{
+    "Erlang has no resolver: after a partition, both sides continue. Your application must handle that.",
+    "Erlang no tiene resolutor: tras una partición siguen los dos lados. Su aplicación debe ocuparse de ello."};
+constexpr Text kRabbitVerdict{
+    "netsplit does not model how RabbitMQ handles partitions. This review covers only Erlang's connections.",
+    "netsplit no modela cómo trata RabbitMQ las particiones. Esta revisión solo cubre las conexiones de Erlang."};
+constexpr Text kNotReadVerdict{"Not checked: netsplit did not read the settings that govern your cluster.",
+                               "Sin comprobar: netsplit no ha leído los ajustes que rigen su clúster."};
+constexpr Text kNeedsUpgrade{
+    "{} does not include the resolver, so the change below needs a newer version.",
+    "{} no incluye el resolutor, así que el cambio de abajo necesita una versión más reciente."};
+constexpr Text kHuntVerdict{"Your settings can give {}: {}.", "Sus ajustes pueden dar {}: {}."};
+constexpr Text kReviewKind{"Review of a cluster's settings", "Revisión de los ajustes de un clúster"},
+    kChangeKeys{"Add or change {0} {0:key|keys}{1}", "Añada o cambie {0} {0:clave|claves}{1}"},
+    kNoneFound{"nothing found", "nada hallado"};
+constexpr Text kReadKeys{"Read: {0} {0:key|keys} from {1}.", "Leído: {0} {0:clave|claves} de {1}."},
+    kIdleKeys{" Without effect: {}.", " Sin efecto: {}."},
+    kUnmodelledKeys{" Not modelled: {}.", " Sin modelar: {}."}, kAndMore{"{} and {} more", "{} y {} más"},
+    kStrictFails{" With --strict, the exit code is 1.", " Con --strict, el código de salida es 1."};
+constexpr Text kTestedSize{"Tested: {}. More: --details, --out DIR",
+                           "Probado: {}. Más: --details, --out DIR"};
 constexpr Text kMayDiffer{
     "The files gave warnings, so your real cluster may behave differently.",
     "Los archivos han dado avisos, así que su clúster real puede comportarse de otro modo."};
@@ -56,43 +49,137 @@ constexpr Text kUnsafeHeading{"Risks that fail the safety test",
                               "Riesgos que no superan la prueba de seguridad"},
     kOwnHeading{"Risks of these settings", "Riesgos de estos ajustes"},
     kUsualHeading{"Risks that the defaults have too", "Riesgos que también tienen los valores por defecto"};
-constexpr Text kRemovedBy{"Removed by: {}", "Se evita con: {}"},
+constexpr Text kRemovedBy{"Removed by: {}. Price: {}.", "Se evita con: {}. Precio: {}."},
     kNotRemoved{"No tested change removes this.", "Ningún cambio probado lo evita."},
-    kInCases{"{} ({} of the cases)", "{} ({} de los casos)"};
-constexpr Text kFixHeading{"The smallest tested change that fixes this",
-                           "El menor cambio probado que lo corrige"};
-constexpr Text kRestartsHeading{"If members restart by themselves (your discovery was not checked)",
-                                "Si los miembros se reinician solos (no se revisó su descubrimiento)"};
+    kInCases{"{} ({} in {})", "{} ({} de {})"};
+constexpr Text kRestartsHeading{"Restarts", "Reinicios"};
 constexpr Text kHuntEffort{", and {} more with random cuts", ", y {} más con cortes al azar"};
-constexpr Text kEffortOf{
-    "{} runs{}. Not tested: other sizes, and your application's data. A command for every risk: --details",
-    "{} ejecuciones{}. Sin probar: otros tamaños y los datos de su aplicación. Una orden para cada riesgo: --details"};
-
-Text verdict_of(const Review& review) {
-  constexpr Text kSafeInPart{
-      "These settings are safe in the faults of your catalogue. Other faults were not tested.",
-      "Estos ajustes son seguros con los fallos de su catálogo. No se probaron otros fallos."};
-  if (review.finding == Finding::safe && review.is_partial) return kSafeInPart;
-  return kFindingWords[static_cast<std::size_t>(review.finding)].sentence;
-}
+constexpr Text kEffortOf{"{} runs{}.", "{} ejecuciones{}."};
 
 std::string watch_command(const Risk& risk, const std::string& program) {
-  return program + " gui" +
-         replay_line("", risk.scenario, risk.overrides, risk.overrides.seed.value_or(1))
-             .substr(std::string_view(" run").size());
+  return advice::command_for(program + " gui", risk.scenario, risk.overrides);
 }
 
-std::vector<std::string> fix_lines(const Review& review) {
+std::vector<std::string> lines_to(const std::optional<config::Parameters>& to, const config::Settings& from) {
   std::vector<std::string> lines;
-  if (!review.fix) return lines;
-  for (const config::Change& change : config::changes_to(*review.fix, review.settings))
-    lines.push_back(fmt::format("{}.cluster.{} = {}", review.settings.root, change.key, change.value));
+  if (!to) return lines;
+  for (const config::Change& change : config::changes_to(*to, from))
+    lines.push_back(from.product.is_erlang() ? change.text() : change.line(from.root));
   return lines;
 }
 
+/// Puts neighbouring keys with the same path into a block, so that the lines fit a terminal.
+std::vector<std::string> in_blocks(const std::vector<std::string>& flat) {
+  std::vector<std::string> lines;
+  std::string open;
+  for (const std::string& line : flat) {
+    const std::size_t value = line.find(" = ") + 2;
+    if (open.empty() || !line.starts_with(open + ".")) {
+      if (!open.empty()) lines.emplace_back("}");
+      open = line.substr(0, line.rfind('.', value));
+      lines.push_back(open + " {");
+    }
+    const std::string key = "  " + line.substr(open.size() + 1, value - open.size() - 1);
+    if (key.size() + line.size() - value + 2 <= kPageWidth) lines.push_back(key + line.substr(value));
+    else lines.insert(lines.end(), {key, "   " + line.substr(value)});
+  }
+  lines.emplace_back("}");
+  return lines;
+}
+
+std::string first_two(const std::vector<std::string>& names, Language language) {
+  if (names.size() <= 2) return fmt::to_string(fmt::join(names, ", "));
+  return format(language, kAndMore, names[0] + ", " + names[1], names.size() - 2);
+}
+
+advice::Page::Fix fix_of(const Review& review, Language language) {
+  if (!review.fix) return {};
+  const std::vector<config::Change> changes = config::changes_to(*review.fix, review.settings);
+  std::vector<std::string> places;
+  for (const config::KeyNote& note : review.settings.read)
+    if (std::ranges::count(changes, note.key, &config::Change::key) > 0)
+      places.push_back(config::place_text(note.origin));
+  return {format(language, kChangeKeys, changes.size(),
+                 places.empty() ? "" : " (" + first_two(places, language) + ")"),
+          in_blocks(lines_to(review.fix, review.settings))};
+}
+
+std::string with_count(const std::string& text, const Risk& risk, Language language) {
+  return risk.harmed < risk.runs ? format(language, kInCases, text, risk.harmed, risk.runs) : text;
+}
+
+advice::Page erlang_page(const Review& review, const std::string& program, Language language) {
+  advice::Page page{language};
+  page.verdict.push_back(
+      {format(language, review.finding == Finding::rabbitmq ? kRabbitVerdict : kErlangVerdict)});
+  page.summary = fmt::to_string(fmt::join(config::texts_in(review.facts, language), " "));
+  for (const Risk& risk : review.risks) {
+    page.dangers.push_back({advice::Rank::few_left, with_count(risk.harm.in(language), risk, language),
+                            risk.title.in(language), format(language, kNoneFound)});
+    if (page.watch.empty() && !risk.is_usual) page.watch = watch_command(risk, program);
+    if (!risk.remedy) continue;
+    const std::string name = page.dangers.back().remedy = config::changes_text(*risk.remedy, review.settings);
+    if (page.remedies.empty() || page.remedies.back().name != name)
+      page.remedies.push_back({name, risk.price.in(language)});
+    page.dangers.back().price = page.remedies.size() - 1;
+  }
+  page.closing.push_back(format(language, kTestedSize, review.cluster));
+  return page;
+}
+
+advice::Page akka_page(const Review& review, const std::string& program, Language language) {
+  const Examination& examination = *review.examination;
+  advice::Page page = advice::page_of(examination.advice, examination.prepared, program, language);
+  page.fix = fix_of(review, language);
+  for (const Risk& risk : review.risks) {
+    if (!risk.is_hunted) continue;
+    if (!review.fix)
+      page.dangers.insert(page.dangers.begin(), {advice::Rank::split_brain, risk.harm.in(language),
+                                                 risk.title.in(language), format(language, kNoneFound)});
+    if (!risk.is_unsafe) continue;
+    page.verdict = {{format(language, kHuntVerdict, risk.harm, risk.title)}};
+    page.lead.clear();
+    page.watch = watch_command(risk, program);
+  }
+  if (review.finding == Finding::not_read) page.verdict = {{format(language, kNotReadVerdict)}};
+  if (const config::Product& product = review.settings.product;
+      review.fix && !product.has_resolver() && !review.settings.parameters.has_resolver())
+    page.lead += format(language, kNeedsUpgrade, product.name());
+  return page;
+}
+
+advice::Page page_of(const Review& review, const std::string& program, Language language) {
+  const config::Settings& settings = review.settings;
+  advice::Page page = (review.examination ? akka_page : erlang_page)(review, program, language);
+  if (!page.lead.empty() && page.lead.back() != ' ') page.lead += ' ';
+  if (!settings.warnings.empty()) page.lead += format(language, kMayDiffer) + " ";
+  if (settings.read.empty()) page.lead += format(language, kNothingRead);
+  std::vector<std::string> files;
+  files.reserve(settings.files.size());
+  for (const config::FileNote& file : settings.files)
+    files.push_back(file.path.substr(file.path.rfind('/') + 1));
+  page.kind = format(language, kReviewKind);
+  page.title = first_two(files, language);
+  std::string read = format(language, kReadKeys, settings.read.size(), page.title);
+  for (const auto& [text, notes] :
+       {std::pair(kIdleKeys, &settings.no_effect), std::pair(kUnmodelledKeys, &settings.not_modelled)}) {
+    std::vector<std::string> keys;
+    for (const config::KeyNote& note : *notes) keys.push_back(shorten(note.key, kPageWidth - 2));
+    if (!keys.empty()) read += format(language, text, first_two(keys, language));
+  }
+  if (review.fails_strictly && review.is_safe()) read += format(language, kStrictFails);
+  page.closing.insert(page.closing.begin(), read);
+  std::vector<advice::Page::Fold> folds;
+  for (auto& [heading, items] : config::key_lists(settings, language))
+    folds.push_back({heading, std::move(items)});
+  folds.push_back({format(language, config::kAssumedHeading),
+                   config::texts_in(review.examination ? settings.assumed : review.assumed, language)});
+  page.folds.insert(page.folds.begin(), folds.begin(), folds.end());
+  return page;
+}
+
 /// Prints the risks with the same harm and remedy together.
-void add_risks(TextPage& page, const Review& review, const std::string& program, bool has_details,
-               Language language) {
+void add_risks(TextPage& page, const Review& review, const std::string& program, Language language) {
   const auto group_of = [](const Risk& risk) {
     return std::tie(risk.is_unsafe, risk.is_usual, risk.harm.en, risk.remedy);
   };
@@ -106,19 +193,14 @@ void add_risks(TextPage& page, const Review& review, const std::string& program,
     page.line("  " + first->harm.in(language) + ":", first->is_unsafe ? Ink::red : Ink::yellow);
     for (const Risk& risk : review.risks) {
       if (group_of(risk) != group_of(*first)) continue;
-      const std::string title = printable(risk.title.in(language));
-      page.wrapped("  - " + (risk.share > 0 && risk.share < 0.995
-                                 ? format(language, kInCases, title, percent_text(risk.share, language))
-                                 : title),
-                   4);
-      if (has_details) page.line("    " + printable(watch_command(risk, program)), Ink::dim);
+      page.wrapped("  - " + printable(with_count(risk.title.in(language), risk, language)), 4);
+      page.line("    " + printable(watch_command(risk, program)), Ink::dim);
     }
     page.wrapped("    " + (first->remedy ? format(language, kRemovedBy,
-                                                  config::changes_text(*first->remedy, review.settings))
+                                                  config::changes_text(*first->remedy, review.settings),
+                                                  printable(first->price.in(language)))
                                          : format(language, kNotRemoved)),
                  6);
-    if (!has_details && (!first->is_usual || first == review.risks.begin()))
-      page.line("    " + printable(watch_command(*first, program)), Ink::dim);
   }
 }
 
@@ -126,15 +208,10 @@ void add_risks(TextPage& page, const Review& review, const std::string& program,
 
 std::string review_text(const Review& review, const std::string& program, bool has_details, Language language,
                         bool colour) {
+  std::string answer = advice::to_text(page_of(review, program, language), has_details, colour);
+  if (!has_details) return answer;
   TextPage page(colour);
-  page.wrapped(verdict_of(review).in(language), 0, Ink::bold);
-  page.wrapped(printable(format(language, kTestedSize, review.cluster)), 0, Ink::bold);
-  if (!review.settings.warnings.empty()) page.wrapped(kMayDiffer.in(language), 0, Ink::yellow);
-  if (review.settings.read.empty()) page.wrapped(kNothingRead.in(language), 0);
-  for (const std::string& fact : config::texts_in(review.facts, language)) page.wrapped(fact, 0);
-  if (review.fix) page.title(kFixHeading.in(language), "");
-  for (const std::string& line : fix_lines(review)) page.line("  " + printable(line));
-  add_risks(page, review, program, has_details, language);
+  add_risks(page, review, program, language);
   config::add_list(page, kRestartsHeading.in(language), config::texts_in(review.restarts, language));
   config::add_key_lists(page, review.settings, language);
   config::add_list(page, config::kAssumedHeading.in(language), config::texts_in(review.assumed, language));
@@ -142,7 +219,11 @@ std::string review_text(const Review& review, const std::string& program, bool h
   page.wrapped(printable(format(language, kEffortOf, review.runs,
                                 review.hunted == 0 ? UserText{} : say(kHuntEffort, review.hunted))),
                0);
-  return page.text();
+  return answer + page.text();
+}
+
+std::string review_html(const Review& review, const std::string& program, Language language) {
+  return advice::to_html(page_of(review, program, language));
 }
 
 Json review_json(const Review& review, const std::string& program, Language language) {
@@ -156,23 +237,31 @@ Json review_json(const Review& review, const std::string& program, Language lang
          {"unsafe", risk.is_unsafe},
          {"also-with-defaults", risk.is_usual},
          {"removed-by", risk.remedy ? Json(config::changes_text(*risk.remedy, review.settings)) : Json()},
+         {"remedy-lines", lines_to(risk.remedy, review.settings)},
+         {"price", risk.remedy ? Json(risk.price.in(language)) : Json()},
+         {"runs", risk.runs},
+         {"runs-with-harm", risk.harmed},
          {"watch", watch_command(risk, program)},
          {"scenario", risk.scenario},
          {"seed", risk.overrides.seed.value_or(1)},
          {"set", risk.overrides.sets}});
-  const FindingWords& words = kFindingWords[static_cast<std::size_t>(review.finding)];
+  const Examination* const examined = review.examination.get();
   return {{"format", 1},
           {"safe", review.finding > Finding::safe ? Json() : Json(review.is_safe())},
-          {"finding", words.key},
-          {"answer", verdict_of(review).in(language)},
+          {"passes-strict", review.is_safe() && !review.fails_strictly},
+          {"finding", kReviewFindings[static_cast<std::size_t>(review.finding)]},
+          {"answer", page_of(review, program, language).verdict_text()},
           {"cluster", review.cluster.in(language)},
           {"facts", config::texts_in(review.facts, language)},
-          {"fix", fix_lines(review)},
+          {"fix", lines_to(review.fix, review.settings)},
           {"risks", risks},
           {"restarts", config::texts_in(review.restarts, language)},
           {"settings", to_json(review.settings, language)},
           {"assumed", config::texts_in(review.assumed, language)},
-          {"runs", review.runs + review.hunted}};
+          {"runs", review.runs + review.hunted},
+          {"advice", examined != nullptr
+                         ? advice::advice_json(examined->advice, examined->prepared, program, language)
+                         : Json()}};
 }
 
 }  // namespace netsplit::review

@@ -4,11 +4,12 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "sim/clusters/advice/outcomes.hpp"
+#include "sim/clusters/advice/rule.hpp"
 #include "sim/clusters/advice/study_plan.hpp"
 #include "sim/clusters/config/settings.hpp"
 
@@ -29,6 +30,12 @@ struct Risk {
   /// The run that shows it.
   std::string scenario{};
   Overrides overrides{};
+  /// All its runs, and those with that harm.
+  std::size_t runs = 0, harmed = 0;
+  /// What gets worse with the remedy.
+  UserText price{};
+  /// The hunt has found it, and not the catalogue.
+  bool is_hunted = false;
 };
 
 enum class Finding : std::uint8_t {
@@ -41,6 +48,12 @@ enum class Finding : std::uint8_t {
   erlang,
   rabbitmq,
   not_read
+};
+
+/// The runs behind a review of Akka or Pekko.
+struct Examination {
+  batch::Prepared prepared;
+  advice::Advice advice{};
 };
 
 struct Review {
@@ -57,6 +70,10 @@ struct Review {
   std::uint64_t runs = 0, hunted = 0;
   /// The user's catalogue lacks some of the shipped faults.
   bool is_partial = false;
+  /// Null for Erlang.
+  std::shared_ptr<const Examination> examination{};
+  /// There is no resolver, a restart gives a split brain that the defaults avoid, or the goal is missed.
+  bool fails_strictly = false;
 
   bool is_safe() const { return finding > Finding::warned; }
 };
@@ -65,6 +82,10 @@ struct ReviewOptions {
   unsigned jobs = 1;
   /// Gets the number of runs so far.
   std::function<void(std::uint64_t)> progress = [](std::uint64_t) {};
+  /// The user has a lease service.
+  bool has_lease = false;
+  /// Every change runs the whole catalogue, and the hunt also tests the defaults.
+  bool is_exhaustive = false;
 };
 
 /// For a process without other threads. Throws BadInput.
@@ -79,6 +100,7 @@ config::Parameters parameters_in(const advice::Cluster& cluster, config::Setting
 /// `program` begins the commands.
 std::string review_text(const Review& review, const std::string& program, bool has_details, Language language,
                         bool colour);
+std::string review_html(const Review& review, const std::string& program, Language language);
 /// docs/reference/review.md lists the keys.
 Json review_json(const Review& review, const std::string& program, Language language);
 

@@ -1,6 +1,7 @@
 #include "sim/clusters/review/short_hunt.hpp"
 
 #include <algorithm>
+#include <cmath>
 
 #include "sim/base/say.hpp"
 #include "sim/hunt/search.hpp"
@@ -130,6 +131,9 @@ void add_hunt(const advice::Campaign& campaign, const config::Parameters& defaul
   auto cuts = search.find(own);
   if (!cuts) return;
   Risk risk{"hunt", say(kHunted, hunt::fault_count(cuts->tree)), say(kHuntedHarm), search.share(*cuts, own)};
+  risk.is_hunted = true;
+  risk.runs = kConfirmingSeeds;
+  risk.harmed = static_cast<std::size_t>(std::lround(risk.share * kConfirmingSeeds));
   // Another timeout may only move the bad moment, so settings also get retimed cuts and a hunt of their own.
   const auto withstands = [&](const config::Parameters& other) {
     const std::chrono::duration<double> extra{other.seconds(config::kStableAfter, 20) -

@@ -1,0 +1,40 @@
+#pragma once
+// Akka, Pekko and Akka.NET as the subject of a study: a split brain resolver, and a cluster singleton above
+// it.
+
+#include "sim/clusters/advice/subject.hpp"
+#include "sim/clusters/config/settings.hpp"
+
+namespace netsplit::advice {
+
+class Akka final : public Subject {
+ public:
+  const Terms& terms() const override;
+  HealthyCluster healthy(const CatalogueEntry& entry, const Cluster& cluster,
+                         const Placement& placement) const override;
+  void add_axes(const Cluster& cluster, Study& study, batch::Plan& plan) const override;
+  Candidate candidate(const batch::Configuration& configuration, const std::vector<std::string>& labels,
+                      const Study& study, const batch::Plan& plan) const override;
+  std::vector<Variation> variations(const Candidate& candidate, const Study& study) const override;
+  std::vector<std::string> sets_for(const Settings& settings, const Fault& fault, const Trial& trial,
+                                    const Json& scenario) const override;
+  std::vector<std::string> lines(const Candidate& candidate, const Study& study) const override;
+  std::vector<std::string> changed_lines(const Candidate& to, const Candidate& from,
+                                         const Study& study) const override;
+  std::string change(const Candidate& to, const Candidate& from, const Study& study) const override;
+  std::vector<std::string> measures(const Study& study) const override;
+  Outcome outcome(const MeasuredRun& run, const Trial& trial, const Study& study) const override;
+  Duration quiet_time(const Blueprint& blueprint) const override;
+  std::shared_ptr<const std::vector<bool>> consult(Scenario& own, std::span<const Scenario> rivals,
+                                                   std::uint64_t seed) const override;
+};
+
+/// Adds the axis of the strategies, unless the plan sets one, and expands "all" in it.
+void add_strategies(const Cluster& cluster, const std::vector<std::string>& unless_given, batch::Plan& plan);
+/// The values of stable-after that are worth a test, in seconds and ascending.
+std::vector<std::int64_t> stable_after_seconds(const Cluster& cluster);
+
+config::Parameters parameters_of(const Settings& settings);
+Settings settings_of(const config::Parameters& parameters);
+
+}  // namespace netsplit::advice

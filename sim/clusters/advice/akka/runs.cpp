@@ -1,0 +1,167 @@
+// Reads the outcome of an Akka cluster's run, and lets strategies share a run.
+
+#include <algorithm>
+
+#include "sim/clusters/advice/akka/akka.hpp"
+#include "sim/protocols/singleton/singleton.hpp"
+#include "sim/protocols/split_brain/split_brain.hpp"
+
+namespace netsplit::advice {
+namespace {
+
+constexpr const char *kFirstStart = "first(singleton.starts)", *kLastStart = "last(singleton.starts)";
+/// The state that the scenarios of a study forbid beside two clusters.
+constexpr std::string_view kTwoSingletons = "double-authority";
+
+std::string began_of(const Trial& trial) { return "began(" + trial.step + ")"; }
+std::string ended_of(const Trial& trial) { return "ended(" + trial.step + ")"; }
+
+/// Refines the ending of a run by the size of the cluster, and by the side on which its clients are.
+Ending cell_ending(const RunEnding& ending, const Outcome& outcome, bool is_stranded) {
+  switch (ending.kind()) {
+    case RunEnding::Kind::violation:
+      return ending.has_harm(MetricRole::split_cluster) ? Ending::two_clusters : Ending::two_singletons;
+    case RunEnding::Kind::stopped: return Ending::all_stop;
+    case RunEnding::Kind::bad_state: return Ending::undecided;
+    case RunEnding::Kind::data_lost:
+    case RunEnding::Kind::degraded:
+    case RunEnding::Kind::well: break;
+  }
+  if (is_stranded) return Ending::cut_off;
+  if (2 * outcome.left < outcome.members && ending.killed_members) return Ending::few_left;
+  return outcome.left < outcome.members ? Ending::some_left : Ending::all_stay;
+}
+
+template <class P>
+typename P::Config config_in(const StackEntry& entry, const Group& group, std::uint64_t seed) {
+  return *static_cast<const typename P::Config*>(
+      entry.protocol->make({seed, entry.name, group.first, 1, entry.parameters})->config(0));
+}
+
+/// Decides like its own strategy, and notes which rivals would decide otherwise.
+struct Consulting final : AnyStrategy::Held {
+  AnyStrategy own = KeepMajority{};
+  std::vector<Decide> rivals;
+  std::shared_ptr<std::vector<bool>> agrees;
+
+  std::shared_ptr<Held> copy() const override { return std::make_shared<Consulting>(*this); }
+  ChoiceInfo about() const override { return own.about(); }
+  std::string_view name() const override { return own.name(); }
+  void* settings() override { return own.settings(); }
+  const void* settings() const override { return own.settings(); }
+  std::vector<UserText> advise(const Surroundings& around) const override { return own.advise(around); }
+  std::optional<LeaseTimes> lease_times() const override { return own.lease_times(); }
+
+  Decide decide(const FactsOfMember& facts_of) const override {
+    return [rule = own.decide(facts_of), others = rivals, alike = agrees](const ResolverView& view) {
+      Ruling ruling = rule(view);
+      // Two strategies that ask for the lease can still differ in their times.
+      for (std::size_t r = 0; r < others.size(); ++r)
+        if ((*alike)[r] && (wants_lease(ruling.decision) || others[r](view).decision != ruling.decision))
+          (*alike)[r] = false;
+      return ruling;
+    };
+  }
+};
+
+void replace_strategy(StackEntry& entry, const AnyStrategy& strategy) {
+  for (auto& [field, value] : entry.parameters) {
+    if (entry.protocol->parameters[field].name != "strategy") continue;
+    ChosenValue chosen = *std::get<std::shared_ptr<const ChosenValue>>(value);
+    chosen.setter =
+        std::make_shared<const ChoiceSetter>([strategy](void* config, const ChosenValue&, std::uint64_t) {
+          static_cast<SplitBrain::Config*>(config)->strategy = strategy;
+        });
+    value = std::make_shared<const ChosenValue>(std::move(chosen));
+  }
+}
+
+}  // namespace
+
+std::vector<std::string> Akka::measures(const Study& study) const {
+  std::vector<std::string> measures{kFirstStart, kLastStart};
+  for (const Trial& trial : study.trials)
+    if (std::ranges::count(measures, began_of(trial)) == 0)
+      measures.insert(measures.end(), {began_of(trial), ended_of(trial)});
+  return measures;
+}
+
+Outcome Akka::outcome(const MeasuredRun& run, const Trial& trial, const Study& study) const {
+  constexpr double kNever = 1e18;
+  const auto time = [&](std::string_view measure) { return Duration{run.value(measure).value_or(0)}; };
+  const CutOff cuts_off = study.faults[trial.fault].cuts_off;
+  RunEnding ending = run.ending;
+  // The advice is about the cluster and its singleton. The register of the fixed splits stands for an
+  // application.
+  std::erase_if(ending.harms, [&](const RunEnding::Amount& harm) {
+    const batch::MeasureMeaning& meaning = ending.entry(harm).meaning;
+    return meaning.role != MetricRole::split_cluster && meaning.subject != kTwoSingletons;
+  });
+
+  Outcome outcome{.left = static_cast<std::size_t>(ending.running_members),
+                  .members = trial.members,
+                  .has_stopped = ending.ends_in(MetricRole::stopped)};
+  outcome.lacks_only_holder = ending.bad_states.size() == 1 && ending.ends_in(MetricRole::no_holder);
+  const Duration began = time(began_of(trial));
+  if (run.value(ended_of(trial))) outcome.lasted = in_seconds(time(ended_of(trial)) - began);
+  if (time(kLastStart) > began && !outcome.has_stopped)
+    outcome.failover = in_seconds(time(kLastStart) - began);
+  // The time before the first start is no outage.
+  const double absent = std::max(0.0, in_seconds(time("no-instance.seconds") - time(kFirstStart)));
+  if (study.faults[trial.fault].kind == FaultKind::restart) {
+    outcome.is_in_pods = true;
+    outcome.left = outcome.has_stopped ? 0 : outcome.members;
+    outcome.ending = cell_ending(ending, outcome, false);
+    outcome.outage = absent;
+    return outcome;
+  }
+  // The singleton stayed on the side that was hit, or moved there.
+  const bool is_on_hit_side =
+      trial.hits_oldest ? !outcome.failover : outcome.failover && outcome.left <= trial.hit;
+  const bool is_stranded =
+      !outcome.lasted && (cuts_off == CutOff::all || (cuts_off == CutOff::hit && is_on_hit_side));
+  outcome.ending = cell_ending(ending, outcome, is_stranded);
+  const double repair = in_seconds(study.times.repair);
+  if (outcome.has_stopped) outcome.outage = in_seconds(study.times.full_restart);
+  else if (is_stranded || ending.ends_in(MetricRole::no_holder)) outcome.outage = repair;
+  else if (cuts_off == CutOff::nobody || !trial.hits_oldest) outcome.outage = absent;
+  else outcome.outage = std::min(outcome.failover.value_or(kNever), outcome.lasted.value_or(kNever) + absent);
+  if (cuts_off == CutOff::all) outcome.outage = std::max(outcome.outage, outcome.lasted.value_or(repair));
+  return outcome;
+}
+
+Duration Akka::quiet_time(const Blueprint& blueprint) const {
+  // A downed member exits within this time.
+  Duration quiet = std::chrono::seconds{6};
+  const Group& members = blueprint.scenario.groups.front();
+  for (const StackEntry& entry : members.stack) {
+    if (const auto reaction = reaction_of(entry, members, blueprint.seed);
+        reaction && has_name(entry.protocol->provides, "failure-detector"))
+      quiet = std::max(quiet, reaction->within * 3 / 2);
+    if (entry.protocol->name != Singleton::name) continue;
+    if (const auto config = config_in<Singleton>(entry, members, blueprint.seed); config.use_lease)
+      quiet += config.lease_heartbeat_interval + config.lease_operation_timeout;
+  }
+  return quiet;
+}
+
+std::shared_ptr<const std::vector<bool>> Akka::consult(Scenario& own, std::span<const Scenario> rivals,
+                                                       std::uint64_t seed) const {
+  auto agrees = std::make_shared<std::vector<bool>>(rivals.size(), true);
+  for (std::size_t g = 0; g < own.groups.size() && !rivals.empty(); ++g)
+    for (std::size_t layer = 0; layer < own.groups[g].stack.size(); ++layer) {
+      if (own.groups[g].stack[layer].protocol->name != SplitBrain::name) continue;
+      const auto strategy_in = [&](const Scenario& scenario) {
+        return config_in<SplitBrain>(scenario.groups[g].stack[layer], scenario.groups[g], seed).strategy;
+      };
+      const auto consulting = std::make_shared<Consulting>();
+      consulting->own = strategy_in(own);
+      consulting->agrees = agrees;
+      for (const Scenario& rival : rivals) consulting->rivals.push_back(strategy_in(rival).decide());
+      replace_strategy(own.groups[g].stack[layer],
+                       AnyStrategy(std::shared_ptr<AnyStrategy::Held>(consulting)));
+    }
+  return agrees;
+}
+
+}  // namespace netsplit::advice

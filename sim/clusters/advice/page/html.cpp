@@ -1,0 +1,224 @@
+// Lays a page out as HTML.
+
+#include <algorithm>
+
+#include "sim/base/say.hpp"
+#include "sim/clusters/advice/page/page.hpp"
+#include "sim/clusters/report_page.hpp"
+
+namespace netsplit::advice {
+namespace {
+
+using clusters::html_element;
+using clusters::html_text;
+
+constexpr Text kAssumedTag{"assumed", "supuesto"}, kCopyLines{"Copy the lines", "Copiar las líneas"},
+    kMoreEntries{"{} more", "{} más"}, kRemedyIs{"Remedy: {}", "Remedio: {}"},
+    kNothingChanges{"No tested fault.", "Ningún fallo probado."},
+    kSideBySide{"{0} {0:fault|faults}, side by side", "{0} {0:fallo|fallos}, en paralelo"},
+    kAboutCells{
+        "A cell shows the worst ending, and in how many runs. Open it for the command that repeats it.",
+        "Cada celda muestra el peor final y en cuántas ejecuciones ocurrió. Ábrala para ver la orden que lo repite."};
+
+std::string with_class(std::string_view tag, std::string_view classes, std::string_view content) {
+  return content.empty() ? "" : html_element(fmt::format("{} class=\"{}\"", tag, classes), content) + "\n";
+}
+
+std::string card_head(const std::string& title, const std::string& about) {
+  return with_class("div", "head",
+                    html_element("h2", html_text(title)) + with_class("span", "dim", html_text(about)));
+}
+
+std::string column_name(const Page::Column& column) {
+  return html_element("b", html_text(column.role)) + html_element("small", html_text(column.setting));
+}
+
+class PageHtml {
+ public:
+  explicit PageHtml(const Page& page) : page_(page) {}
+
+  std::string body() const {
+    const bool has_changes = page_.main_columns > 1;
+    const std::string remaining = dangers() + options();
+    std::string html =
+        top() + with_class("section", "card panels",
+                           fix() + (has_changes ? changes("better", kGetsBetter, page_.better) +
+                                                      changes("worse", kGetsWorse, page_.worse)
+                                                : remaining));
+    for (const Page::Bars& limit : page_.limits) html += bars(limit);
+    html += matrix() + with_class("section", "card panels", has_changes ? remaining : "");
+    std::string folds;
+    for (const Page::Fold& fold : page_.folds) folds += clusters::html_fold(fold.title, fold.items);
+    return html + with_class("section", "card folds", folds);
+  }
+
+ private:
+  template <class... A>
+  std::string words(const Text& text, const A&... arguments) const {
+    return html_text(format(page_.language, text, arguments...));
+  }
+
+  std::string top() const {
+    std::string verdict, fields;
+    for (const Page::Span& span : page_.verdict)
+      verdict += span.is_harm ? html_element("em", html_text(span.text)) : html_text(span.text);
+    for (const Page::Field& field : page_.fields) {
+      const std::string text = html_text(field.label) + " " + html_element("b", html_text(field.value));
+      fields += field.assumption.empty()
+                    ? with_class("span", "field", text)
+                    : with_class("span", "field assumed", text + " " + html_element("i", words(kAssumedTag)));
+    }
+    return html_element("section", html_element("h1", verdict) +
+                                       with_class("p", "lead", html_text(page_.lead)) +
+                                       with_class("p", "lead", html_text(page_.summary)) +
+                                       with_class("div", "fields", fields));
+  }
+
+  std::string fix() const {
+    if (page_.fix.lines.empty()) return "";
+    std::string lines = "\n";
+    for (const std::string& line : page_.fix.lines) lines += html_text(line) + "\n";
+    return with_class(
+        "div", "fix",
+        html_element("h2", html_text(page_.fix.heading)) + html_element("pre", lines) +
+            html_element(
+                "button onclick=\"navigator.clipboard.writeText(this.previousElementSibling.textContent)\"",
+                words(kCopyLines)) +
+            (page_.watch.empty() ? "" : clusters::html_fold(kWatchYours.in(page_.language), {page_.watch})));
+  }
+
+  /// Shows four entries, and folds the others.
+  std::string panel(std::string_view classes, const Text& title,
+                    const std::vector<std::string>& entries) const {
+    constexpr std::size_t kShown = 4;
+    if (entries.empty()) return "";
+    std::string html = html_element("h2", words(title)), folded;
+    for (std::size_t e = 0; e < entries.size(); ++e)
+      (e < kShown ? html : folded) += with_class("div", "entry", entries[e]);
+    if (!folded.empty())
+      html += html_element("details",
+                           html_element("summary", words(kMoreEntries, entries.size() - kShown)) + folded);
+    return with_class("div", classes, html);
+  }
+
+  std::string changes(std::string_view classes, const Text& title,
+                      const std::vector<Page::Change>& list) const {
+    std::vector<std::string> entries;
+    if (list.empty()) entries.push_back(words(kNothingChanges));
+    for (const Page::Change& change : list)
+      entries.push_back(
+          with_class("p", "fault", html_text(change.title)) +
+          with_class("p", "dim",
+                     html_text(change.before) + " → " + html_element("b", html_text(change.after))));
+    return panel(classes, title, entries);
+  }
+
+  std::string dangers() const {
+    std::vector<std::string> entries;
+    entries.reserve(page_.dangers.size());
+    for (const Page::Danger& danger : page_.dangers)
+      entries.push_back(with_class("p", "fault", html_text(danger.title)) +
+                        with_class("p", "dim",
+                                   html_element("b", html_text(danger.harm)) +
+                                       (danger.price ? " · " + words(kRemedyIs, danger.remedy) : "")));
+    return panel("worse", kStillWrong, entries);
+  }
+
+  std::string options() const {
+    std::vector<std::string> entries;
+    entries.reserve(page_.remedies.size() + page_.rejected.size());
+    const auto add = [&](const Page::Option& option) {
+      entries.push_back(html_element("p", html_text(option.name)) +
+                        with_class("p", "dim", html_text(option.price)));
+    };
+    std::ranges::for_each(page_.remedies, add);
+    for (const Page::Option& option : page_.rejected)
+      if (std::ranges::count(page_.remedies, option.name, &Page::Option::name) == 0) add(option);
+    return panel("options", kOtherSettings, entries);
+  }
+
+  std::string bars(const Page::Bars& limit) const {
+    constexpr int kAxisSteps = 5;
+    const double percent = 100.0 / limit.end_seconds;
+    std::string html, axis;
+    for (std::size_t b = 0; b < limit.bars.size(); ++b) {
+      std::string bar;
+      int from = 0;
+      for (const Page::Stretch& stretch : limit.bars[b])
+        bar += fmt::format(R"(<div class="cell rank{}" style="width:{:.1f}%">{}<span>{}</span></div>)",
+                           static_cast<int>(stretch.rank),
+                           percent * (stretch.until_seconds - std::exchange(from, stretch.until_seconds)),
+                           html_text(stretch.label), html_text(stretch.range));
+      if (bar.empty()) continue;
+      if (limit.pin_seconds)
+        bar += fmt::format(R"(<div class="pin" style="left:{:.1f}%">{}</div>)", percent * *limit.pin_seconds,
+                           html.empty() ? html_element("b", html_text(limit.pin)) : "");
+      html += html_element("div", column_name(page_.columns[b])) + with_class("div", "bar", bar);
+    }
+    for (int step = 0; step <= kAxisSteps; ++step)
+      axis += fmt::format("<span>{} s</span>", limit.end_seconds * step / kAxisSteps);
+    return with_class("section", "card",
+                      card_head(limit.title, limit.about) +
+                          with_class("div", "bars", html + with_class("div", "axis", axis)));
+  }
+
+  /// `content(c)` is the markup for column c.
+  template <class Content>
+  std::string table_row(std::string html, std::string_view tag, Content content) const {
+    for (std::size_t c = 0; c < page_.columns.size(); ++c)
+      html += with_class(tag,
+                         c >= page_.main_columns       ? "other"
+                         : c + 1 == page_.main_columns ? "chosen"
+                                                       : "own",
+                         content(c));
+    return html_element("tr", html);
+  }
+
+  std::string table(const std::string& rows) const {
+    const std::string head =
+        table_row("<td></td>", "th", [&](std::size_t c) { return column_name(page_.columns[c]); });
+    return html_element("table", html_element("thead", head) + html_element("tbody", rows));
+  }
+
+  static std::string matrix_cell(const Page::MatrixCell& cell) {
+    const std::string classes = fmt::format("cell rank{}", static_cast<int>(cell.rank));
+    const std::string text =
+        html_text(cell.ending) +
+        (cell.count.empty() ? "" : " " + html_element("span", "· " + html_text(cell.count)));
+    if (cell.command.empty()) return with_class("div", classes, text);
+    return html_element("details",
+                        with_class("summary", classes, text) + html_element("code", html_text(cell.command)));
+  }
+
+  std::string matrix() const {
+    std::string open, folded;
+    std::size_t faults = 0;
+    for (const Page::MatrixGroup& group : page_.matrix) {
+      std::string rows;
+      for (const Page::MatrixRow& row : group.rows)
+        rows += table_row(with_class("td", "fault", html_text(row.title)), "td",
+                          [&](std::size_t c) { return matrix_cell(row.cells[c]); });
+      faults += group.rows.size();
+      if (group.is_folded)
+        folded += html_element("details", html_element("summary", html_text(group.title)) + table(rows));
+      else
+        open += table_row(html_element("th", html_text(group.title)), "td", [](std::size_t) { return " "; }) +
+                rows;
+    }
+    if (faults == 0) return "";
+    return with_class(
+        "section", "card",
+        card_head(format(page_.language, kSideBySide, faults), format(page_.language, kAboutCells)) +
+            table(open) + folded);
+  }
+
+  const Page& page_;
+};
+
+}  // namespace
+
+std::string to_html(const Page& page) {
+  return clusters::html_report(page.kind, page.title, PageHtml(page).body(), page.language);
+}
+
+}  // namespace netsplit::advice

@@ -1,0 +1,351 @@
+#include "sim/clusters/advice/page/page.hpp"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "sim/base/display.hpp"
+#include "sim/clusters/advice/page/verdict.hpp"
+#include "sim/clusters/advice/subject.hpp"
+#include "sim/clusters/advice/wording.hpp"
+
+namespace netsplit::advice {
+namespace {
+
+constexpr Text kAdviceKind{"Advice for a cluster", "Consejo para un clúster"},
+    kPasteInto{"Lines for {}", "Líneas para {}"};
+constexpr Text kYours{"Your settings", "Sus ajustes"}, kRecommendedRole{"Recommended", "Recomendados"},
+    kClosestRole{"Closest", "Los más cercanos"}, kAlternativeRole{"Alternative", "Alternativa"};
+constexpr Text kUpTo{"up to {}", "hasta {}"}, kOver{"over {}", "más de {}"},
+    kPauseOver{"a pause over {}", "una pausa de más de {}"},
+    kPauseGivesHarm{"a pause gives {}", "una pausa da {}"},
+    kPauseKept{"all survive a pause of", "todos resisten una pausa de"},
+    kCutKept{"all survive a cut of", "todos resisten un corte de"}, kNever{"never", "nunca"},
+    kRemedyUpTo{"{} (to {})", "{} (hasta {})"}, kRemedyEnds{"{} (then: {})", "{} (entonces: {})"},
+    kNoRemedy{"nothing found", "nada hallado"}, kNotRun{"not run", "sin probar"},
+    kOutageOf{"outage: {}", "sin servicio: {}"};
+constexpr Text kPauseQuestion{"How long may a member pause?", "¿Cuánto puede detenerse un miembro?"},
+    kPauseCauses{"Garbage collection, CPU throttling or a frozen machine",
+                 "El recolector de basura, un límite de CPU o una máquina congelada"},
+    kCutQuestion{"How long may a cut last?", "¿Cuánto puede durar un corte?"},
+    kCutCauses{"Over TCP, a cut lasts until the next retransmission",
+               "Con TCP, un corte dura hasta la siguiente retransmisión"},
+    kPinned{"your longest: {}", "su máximo: {}"}, kPinAssumed{"assumed: {}", "supuesto: {}"},
+    kMembersLost{"members are lost", "se pierden miembros"};
+constexpr Text kGroupBetter{"{0} {0:gets|get} better", "{0} {0:mejora|mejoran}"},
+    kGroupWorse{"{0} {0:gets|get} worse", "{0} {0:empeora|empeoran}"},
+    kGroupHarmful{"{0} {0:stays|stay} harmful", "{0} {0:sigue|siguen} causando daño"},
+    kGroupWell{"{0} {0:ends|end} well", "{0} {0:acaba|acaban} bien"};
+constexpr Text kFoldRestarts{"Restarts, also with other discoveries",
+                             "Reinicios, también con otros descubrimientos"},
+    kFoldRates{"{}, from assumed rates", "{}, con frecuencias supuestas"},
+    kFoldMethod{"Method and assumptions", "Método y supuestos"}, kFoldUntested{"Not tested", "Sin probar"};
+constexpr Text kTestedOn{"Tested: {}.", "Probado: {}."}, kAssumedList{" Assumed: {}.", " Supuestos: {}."},
+    kUntestedList{"Not tested: {}. See --details, --out DIR", "Sin probar: {}. Véase --details, --out DIR"},
+    kUnconfirmed{"Remedies need new runs, and none were made for these results.",
+                 "Los remedios exigen ejecuciones nuevas, y no se ha hecho ninguna para estos resultados."};
+
+std::optional<double> seconds_of(const std::optional<Limit>& limit) {
+  return limit && limit->failure ? std::optional<double>(limit->passes) : std::nullopt;
+}
+
+std::vector<Page::Field> fields_of(const Study& study, const Wording& words, Language language) {
+  std::vector<Page::Field> fields;
+  const auto add = [&](const Text& label, const std::string& value, bool is_assumed = false,
+                       const Text& assumption = {}) {
+    fields.push_back({words(label), value, is_assumed ? words(assumption, value) : ""});
+  };
+  const std::size_t least = std::ranges::min(study.trials, {}, &Trial::size).size;
+  add({"Members", "Miembros"},
+      (least > 0 ? fmt::format("{}–", least) : "") + fmt::to_string(study.members()));
+  add({"Zones", "Zonas"}, fmt::to_string(study.zones.size()), study.zones.size() == 1,
+      {"one zone (--zones)", "una zona (--zones)"});
+  add({"Lease", "Concesión"}, words(study.has_lease ? Text{"yes", "sí"} : Text{"none", "no"}),
+      !study.has_lease, {"no lease", "sin concesión"});
+  add({"Longest pause", "Pausa más larga"}, duration_text(study.longest_pause, language),
+      !study.goal.contains(Demand::pause),
+      {"pauses to {} (--longest-pause)", "pausas de hasta {} (--longest-pause)"});
+  if (study.goal.contains(Demand::cut))
+    add({"Longest cut", "Corte más largo"}, duration_text(study.goal.at(Demand::cut), language));
+  if (study.goal.contains(Demand::failover))
+    add({"Failover", "Relevo"}, duration_text(study.goal.at(Demand::failover), language));
+  if (std::ranges::count(study.faults, FaultKind::restart, &Fault::kind) == 0) return fields;
+  const std::string& discovery = study.restarts.discovery;
+  add({"Discovery", "Descubrimiento"},
+      discovery.empty() ? "Bootstrap" : discovery.substr(0, discovery.find('(')), discovery.empty(),
+      {"{} (--discovery)", "{} (--discovery)"});
+  add({"Pods", "Pods"}, study.restarts.keeps_addresses ? "StatefulSet" : "Deployment",
+      study.restarts.is_workload_assumed, {"a {} (--workload)", "un {} (--workload)"});
+  return fields;
+}
+
+class PageMaker {
+ public:
+  PageMaker(const Advice& advice, const batch::Prepared& prepared, const std::string& program,
+            Language language)
+      : advice_(advice),
+        study_(advice.study),
+        prepared_(prepared),
+        program_(program),
+        words_(advice, language),
+        terms_(subject_of(study_.system).terms()),
+        focus_(advice.rows[advice.focus]),
+        present_(present_row(advice)),
+        page_{language} {
+    if (advice.finding == Finding::incomplete) present_.reset();
+    if (differs()) columns_.push_back(*present_);
+    columns_.push_back(advice.focus);
+    page_.main_columns = columns_.size();
+  }
+
+  Page make() {
+    page_.kind = words_(kAdviceKind);
+    page_.title = study_.title.in(page_.language);
+    page_.fields = fields_of(study_, words_, page_.language);
+    add_answer();
+    if (differs()) add_changes(advice_.rows[*present_]);
+    add_dangers();
+    add_alternatives();
+    add_bars({words_(kPauseQuestion), words_(kPauseCauses)}, Demand::pause);
+    add_bars({words_(kCutQuestion), words_(kCutCauses)}, Demand::cut);
+    add_matrix();
+    add_closing();
+    return std::move(page_);
+  }
+
+ private:
+  bool differs() const { return present_ && *present_ != advice_.focus; }
+
+  void add_answer() {
+    if (!present_) page_.verdict.push_back({words_.headline()});
+    else if (const auto run = add_verdict(advice_, *present_, page_))
+      page_.watch = command_for(program_ + " gui", *run, advice_, prepared_);
+    if (present_ && !advice_.usual) page_.lead += words_.headline() + " ";
+    if (advice_.is_recommended())
+      page_.fix = {words_(kPasteInto, terms_.settings_file), configuration_lines(focus_.candidate, study_)};
+    else if (!advice_.usual || advice_.finding != Finding::untested) page_.lead += words_.explanation();
+    if (!differs())
+      page_.summary =
+          advice_.is_recommended() && !present_ ? words_.explanation() : words_.times(advice_.focus);
+  }
+
+  /// A missing limit is the best one.
+  void add_limit(const std::string& title, const Text& form, std::optional<double> before,
+                 std::optional<double> after) {
+    constexpr double kEndless = 1e9;
+    const auto text = [&](std::optional<double> seconds) {
+      return seconds ? words_(form, Wording::at_least(seconds)) : words_(kNever);
+    };
+    if (const double gain = after.value_or(kEndless) - before.value_or(kEndless); std::fabs(gain) > 1)
+      (gain > 0 ? page_.better : page_.worse).push_back({title, text(before), text(after)});
+  }
+
+  void add_changes(const Assessment& own) {
+    constexpr double kLeastRestartSeconds = 60;
+    if (own.pause_doubling)
+      add_limit(words_(kPauseGivesHarm, words_.ending({.ending = Ending::two_singletons})), kOver,
+                own.pause_doubling, focus_.pause_doubling);
+    if (own.failover && focus_.failover && std::fabs(*own.failover - *focus_.failover) > 3)
+      (own.failover > focus_.failover ? page_.better : page_.worse)
+          .push_back({words_(terms_.failover), words_(kUpTo, Wording::at_most(own.failover)),
+                      words_(kUpTo, Wording::at_most(focus_.failover))});
+    const auto add = [&](const std::vector<std::size_t>& faults, std::vector<Page::Change>& changes) {
+      for (const std::size_t f : faults)
+        // The limits speak for these pauses.
+        if (study_.faults[f].kind != FaultKind::pause || !own.pause_doubling)
+          changes.push_back({words_.title(f), words_.harm(own.cells[f]), words_.harm(focus_.cells[f])});
+    };
+    add(worse_faults(focus_, own, study_), page_.better);
+    add(worse_faults(own, focus_, study_), page_.worse);
+    for (const auto& [title, limit] :
+         {std::pair(kPauseKept, &Limits::pause), std::pair(kCutKept, &Limits::cut)})
+      if (seconds_of(own.limits.*limit) && seconds_of(focus_.limits.*limit))
+        add_limit(words_(title), kUpTo, seconds_of(own.limits.*limit), seconds_of(focus_.limits.*limit));
+    for (std::size_t f = 0; f < study_.faults.size(); ++f)
+      if (study_.faults[f].kind == FaultKind::restart && own.cells[f].worst &&
+          focus_.cells[f].outage > own.cells[f].outage + kLeastRestartSeconds)
+        page_.worse.push_back({words_(kOutageOf, words_.title(f)), Wording::at_most(own.cells[f].outage),
+                               Wording::at_most(focus_.cells[f].outage)});
+  }
+
+  /// Returns its position in Page::remedies.
+  std::size_t add_remedy(std::size_t row) {
+    const auto position = static_cast<std::size_t>(std::ranges::find(columns_, row) - columns_.begin());
+    const std::string name = words_.difference(row);
+    if (position == columns_.size()) columns_.push_back(row);
+    if (std::ranges::count(page_.remedies, name, &Page::Option::name) == 0)
+      page_.remedies.push_back(
+          {name, words_.price(advice_.focus, row), words_.price(advice_.focus, row, study_.faults.size())});
+    return static_cast<std::size_t>(std::ranges::find(page_.remedies, name, &Page::Option::name) -
+                                    page_.remedies.begin());
+  }
+
+  /// All pauses with a split brain share one entry.
+  void add_dangers() {
+    bool has_pause = false;
+    for (const Risk& risk : risks_of(advice_)) {
+      const Cell& cell = focus_.cells[risk.fault];
+      const bool is_pause = study_.faults[risk.fault].kind == FaultKind::pause && cell.has_split_brain() &&
+                            focus_.pause_doubling;
+      if (is_pause && std::exchange(has_pause, true)) continue;
+      Page::Danger danger{
+          rank_of(cell.ending()), is_pause ? words_.ending(*cell.worst) : words_.harm(cell),
+          is_pause ? words_(kPauseOver, Wording::at_least(focus_.pause_doubling)) : words_.title(risk.fault),
+          advice_.is_searched ? words_(kNoRemedy) : ""};
+      if (risk.remedy) {
+        const Assessment& by = advice_.rows[*risk.remedy];
+        danger.price = add_remedy(*risk.remedy);
+        danger.remedy = page_.remedies[*danger.price].name;
+        if (is_pause && by.pause_doubling)
+          danger.remedy = words_(kRemedyUpTo, danger.remedy, Wording::at_least(by.pause_doubling));
+        else if (by.cells[risk.fault].ending() >= Ending::few_left)
+          danger.remedy = words_(kRemedyEnds, danger.remedy, words_.ending(*by.cells[risk.fault].worst));
+      }
+      page_.dangers.push_back(std::move(danger));
+    }
+  }
+
+  void add_alternatives() {
+    constexpr std::size_t kMostColumns = 5;
+    std::vector<std::size_t> others = same_strategy(advice_);
+    std::ranges::copy(other_strategies(advice_), std::back_inserter(others));
+    for (const std::size_t r : others) {
+      if (advice_.usual || r == advice_.focus || words_.objection(r).empty()) continue;
+      page_.rejected.push_back({words_.difference(r), words_.objection(r)});
+      if (std::ranges::count(columns_, r) == 0) columns_.push_back(r);
+    }
+    columns_.resize(std::min(columns_.size(), kMostColumns));
+    for (const std::size_t r : columns_) {
+      const Candidate& candidate = advice_.rows[r].candidate;
+      const Text& role = r == present_                              ? kYours
+                         : r != advice_.focus                       ? kAlternativeRole
+                         : focus_.passes() && focus_.missed.empty() ? kRecommendedRole
+                                                                    : kClosestRole;
+      const bool is_main = page_.columns.size() < page_.main_columns;
+      page_.columns.push_back(
+          {words_(role),
+           is_main ? candidate.strategy + ", " + candidate.timeouts.front().second : words_.difference(r)});
+    }
+  }
+
+  /// The last stretch has no end yet.
+  std::vector<Page::Stretch> bar_of(const Limits& limits, Demand demand) const {
+    const std::optional<Limit>& kept = demand == Demand::pause ? limits.pause : limits.cut;
+    if (!seconds_of(kept)) return {};
+    const auto beyond = [&](const Limit& limit) {
+      const Rank rank = std::max(rank_of(limit.failure->ending), Rank::few_left);
+      return Page::Stretch{rank, 0,
+                           rank > Rank::few_left ? words_.ending(*limit.failure) : words_(kMembersLost),
+                           words_(kOver, Wording::at_least(limit.passes))};
+    };
+    std::vector<Page::Stretch> bar{
+        {Rank::all_stay, kept->passes, words_.ending({}), words_(kUpTo, Wording::at_least(kept->passes))},
+        beyond(*kept)};
+    if (demand == Demand::cut || seconds_of(limits.doubling) <= seconds_of(kept)) return bar;
+    bar.back().until_seconds = limits.doubling->passes;
+    bar.back().range = fmt::format("{}–{} s", kept->passes, limits.doubling->passes);
+    bar.push_back(beyond(*limits.doubling));
+    return bar;
+  }
+
+  void add_bars(Page::Bars bars, Demand demand) {
+    const bool is_given = study_.goal.contains(demand);
+    if (is_given || demand == Demand::pause) {
+      const Duration pin = is_given ? study_.goal.at(demand) : study_.longest_pause;
+      bars.pin_seconds = in_seconds(pin);
+      bars.pin = words_(is_given ? kPinned : kPinAssumed, duration_text(pin));
+    }
+    int last = 0;
+    for (std::size_t c = 0; c < page_.main_columns; ++c)
+      for (const Page::Stretch& stretch :
+           bars.bars.emplace_back(bar_of(advice_.rows[columns_[c]].limits, demand)))
+        last = std::max(last, stretch.until_seconds);
+    // The scale ends 30 % after the last limit, at a multiple of 10 s.
+    bars.end_seconds =
+        10 * static_cast<int>(std::ceil(0.13 * std::max<double>(last, bars.pin_seconds.value_or(0))));
+    for (auto& bar : bars.bars)
+      if (!bar.empty()) bar.back().until_seconds = bars.end_seconds;
+    if (last > 0) page_.limits.push_back(std::move(bars));
+  }
+
+  void add_group(const Text& title, const std::vector<std::size_t>& faults, bool is_folded) {
+    if (faults.empty()) return;
+    page_.matrix.push_back({words_(title, faults.size()), is_folded});
+    for (const std::size_t f : faults) {
+      Page::MatrixRow row{words_.title(f)};
+      for (const std::size_t r : columns_) {
+        const Cell& cell = advice_.rows[r].cells[f];
+        if (!cell.worst) row.cells.push_back({.ending = words_(kNotRun)});
+        else
+          row.cells.push_back({rank_of(cell.ending()), words_.ending(*cell.worst), words_.count(cell),
+                               command_for(program_ + " run", *cell.worst, advice_, prepared_)});
+      }
+      page_.matrix.back().rows.push_back(std::move(row));
+    }
+  }
+
+  void add_matrix() {
+    const Assessment& own = advice_.rows[columns_.front()];
+    const std::vector<std::size_t> better = worse_faults(focus_, own, study_),
+                                   worse = worse_faults(own, focus_, study_);
+    std::vector<std::size_t> harmful, well;
+    for (std::size_t f = 0; f < study_.faults.size(); ++f)
+      if (!study_.faults[f].is_aside && focus_.cells[f].worst &&
+          std::ranges::count(better, f) + std::ranges::count(worse, f) == 0)
+        (focus_.cells[f].ending() >= Ending::few_left ? harmful : well).push_back(f);
+    std::ranges::stable_sort(harmful, std::greater{},
+                             [&](std::size_t f) { return focus_.cells[f].ending(); });
+    add_group(kGroupBetter, better, false);
+    add_group(kGroupWorse, worse, false);
+    add_group(kGroupHarmful, harmful, !page_.matrix.empty());
+    add_group(kGroupWell, well, !page_.matrix.empty());
+  }
+
+  void add_closing() {
+    std::vector<std::string> minutes, assumptions, method = words_.assumed();
+    for (std::size_t c = 0; c < columns_.size(); ++c)
+      if (const Assessment& row = advice_.rows[columns_[c]]; row.has_cost)
+        minutes.push_back(fmt::format("{} ({}): {}", page_.columns[c].role, page_.columns[c].setting,
+                                      words_.amount(row.minutes_a_year)));
+    method.insert(method.begin(), words_.effort());
+    page_.folds = {{words_(kFoldRestarts), words_.discovery_advice()},
+                   {words_(kFoldRates, terms_.minutes_a_year), minutes},
+                   {words_(kFoldUntested), words_.not_tested()},
+                   {words_(kFoldMethod), method}};
+    for (const Page::Field& field : page_.fields)
+      if (!field.assumption.empty()) assumptions.push_back(field.assumption);
+    if (!advice_.is_searched && !page_.dangers.empty()) page_.closing.push_back(words_(kUnconfirmed));
+    page_.closing.push_back(
+        words_(kTestedOn, page_.title) +
+        (assumptions.empty() ? "" : words_(kAssumedList, fmt::to_string(fmt::join(assumptions, ", ")))) +
+        " " + words_(kUntestedList, terms_.untested));
+  }
+
+  const Advice& advice_;
+  const Study& study_;
+  const batch::Prepared& prepared_;
+  const std::string& program_;
+  Wording words_;
+  const Terms& terms_;
+  const Assessment& focus_;
+  std::optional<std::size_t> present_;
+  /// The rows of Page::columns.
+  std::vector<std::size_t> columns_;
+  Page page_;
+};
+
+}  // namespace
+
+std::string Page::verdict_text() const {
+  std::string text;
+  for (const Span& span : verdict) text += span.text;
+  return text;
+}
+
+Page page_of(const Advice& advice, const batch::Prepared& prepared, const std::string& program,
+             Language language) {
+  return PageMaker(advice, prepared, program, language).make();
+}
+
+}  // namespace netsplit::advice

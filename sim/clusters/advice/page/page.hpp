@@ -1,0 +1,116 @@
+#pragma once
+// The answer of `compare --nodes` or `review` as a value, in one language. It has no markup. A terminal, a
+// file of HTML and a window each lay it out.
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/clusters/advice/risks.hpp"
+
+namespace netsplit::advice {
+
+struct Page {
+  struct Span {
+    std::string text;
+    bool is_harm = false;
+  };
+  struct Field {
+    std::string label, value;
+    /// Names the assumption and its flag. Empty if the user or a file gave the value.
+    std::string assumption{};
+  };
+  struct Fix {
+    std::string heading;
+    std::vector<std::string> lines;
+  };
+  /// From the user's settings to the recommended ones.
+  struct Change {
+    std::string title, before, after;
+  };
+  /// A setting, and what speaks against it: in short, and in full.
+  struct Option {
+    std::string name, price, whole_price{};
+  };
+  struct Danger {
+    Rank rank = Rank::all_stay;
+    std::string harm, title, remedy{};
+    /// Position in `remedies`.
+    std::optional<std::size_t> price{};
+  };
+  struct Column {
+    std::string role, setting;
+  };
+  /// It begins where the previous one ends.
+  struct Stretch {
+    Rank rank = Rank::all_stay;
+    int until_seconds = 0;
+    std::string label, range;
+  };
+  struct Bars {
+    std::string title, about;
+    /// One for each of the main columns. It may be empty.
+    std::vector<std::vector<Stretch>> bars{};
+    int end_seconds = 0;
+    std::optional<double> pin_seconds{};
+    std::string pin{};
+  };
+  struct MatrixCell {
+    Rank rank = Rank::all_stay;
+    std::string ending{}, count{}, command{};
+  };
+  struct MatrixRow {
+    std::string title;
+    std::vector<MatrixCell> cells{};
+  };
+  struct MatrixGroup {
+    std::string title;
+    bool is_folded = false;
+    std::vector<MatrixRow> rows{};
+  };
+  struct Fold {
+    std::string title;
+    std::vector<std::string> items;
+  };
+
+  Language language = Language::english;
+  std::string kind{}, title{};
+  std::vector<Span> verdict{};
+  /// Paragraphs before the lines to paste, and after them.
+  std::string lead{}, summary{};
+  std::vector<Field> fields{};
+  Fix fix{};
+  std::vector<Change> better{}, worse{};
+  /// The risks that remain with the recommendation, the worst first.
+  std::vector<Danger> dangers{};
+  std::vector<Option> remedies{}, rejected{};
+  /// The main ones come first: the user's settings if they differ, and then the recommended ones.
+  std::vector<Column> columns{};
+  std::size_t main_columns = 0;
+  std::vector<Bars> limits{};
+  std::vector<MatrixGroup> matrix{};
+  std::vector<Fold> folds{};
+  /// Short paragraphs for the end of the text.
+  std::vector<std::string> closing{};
+  /// The command that shows the user's settings fail. May be empty.
+  std::string watch{};
+
+  std::string verdict_text() const;
+};
+
+// Headings that all layouts share.
+inline constexpr Text kGetsBetter{"What gets better", "Qué mejora"},
+    kGetsWorse{"What gets worse", "Qué empeora"}, kStillWrong{"What still goes wrong", "Qué sigue fallando"},
+    kOtherSettings{"What other settings cost", "Qué cuestan otros ajustes"},
+    kWatchYours{"Watch yours fail:", "Vea cómo fallan los suyos:"};
+
+/// `program` begins the commands.
+Page page_of(const Advice& advice, const batch::Prepared& prepared, const std::string& program,
+             Language language);
+
+/// At most 30 lines of 80 columns. Long lists are cut, unless `is_whole`.
+std::string to_text(const Page& page, bool is_whole = false, bool colour = false);
+/// A file that opens without a network.
+std::string to_html(const Page& page);
+
+}  // namespace netsplit::advice

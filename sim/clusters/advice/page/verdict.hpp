@@ -1,0 +1,14 @@
+#pragma once
+// The verdict on the user's present settings.
+
+#include "sim/clusters/advice/page/page.hpp"
+
+namespace netsplit::advice {
+
+/// Sets the page's verdict, and adds to its lead. Returns the run that shows the first harm, if there is one.
+std::optional<Outcome> add_verdict(const Advice& advice, std::size_t row, Page& page);
+
+/// Whether the row has a split brain after a restart that the defaults do not have.
+bool has_restart_risk(const Advice& advice, std::size_t row);
+
+}  // namespace netsplit::advice

@@ -1,0 +1,89 @@
+#include "sim/clusters/advice/risks.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+#include "sim/run/replay_line.hpp"
+
+namespace netsplit::advice {
+namespace {
+
+bool ends_worse(const Cell& to, const Cell& from) {
+  constexpr std::size_t kLeastRuns = 20, kLeastPoints = 15;
+  if (!to.worst || !from.worst) return false;
+  if (to.ending() != from.ending())
+    return to.ending() == Ending::two_clusters || rank_of(to.ending()) > rank_of(from.ending());
+  if (to.ending() < Ending::few_left ||
+      ((to.varies || from.varies) && std::min(to.runs, from.runs) < kLeastRuns))
+    return false;
+  return 100 * to.like_worst / to.runs >= 100 * from.like_worst / from.runs + kLeastPoints;
+}
+
+}  // namespace
+
+Rank rank_of(Ending ending) {
+  if (ending >= Ending::two_singletons) return Rank::split_brain;
+  if (ending == Ending::all_stop) return Rank::all_stop;
+  if (ending >= Ending::few_left) return Rank::few_left;
+  return ending == Ending::some_left ? Rank::most_left : Rank::all_stay;
+}
+
+std::vector<Risk> risks_of(const Advice& advice, std::size_t row) {
+  const std::vector<Cell>& cells = advice.rows[row].cells;
+  const std::vector<Fault>& faults = advice.study.faults;
+  std::vector<Risk> risks;
+  for (std::size_t f = 0; f < cells.size(); ++f) {
+    if (cells[f].ending() < Ending::few_left || faults[f].is_aside) continue;
+    risks.push_back({f, faults[f].per_year * cells[f].share});
+    for (const Remedy& remedy : advice.remedies)
+      if (remedy.of == row && remedy.fault == f) risks.back().remedy = remedy.by;
+  }
+  std::ranges::stable_sort(risks, std::greater{}, [&](const Risk& risk) {
+    const Outcome& worst = *cells[risk.fault].worst;
+    return std::tuple(worst.ending, faults[risk.fault].must_survive, !faults[risk.fault].role.empty(),
+                      worst.ending > Ending::cut_off ? 0 : worst.left, risk.per_year);
+  });
+  return risks;
+}
+
+bool is_usual(const Advice& advice, std::size_t row, std::size_t fault) {
+  return advice.usual &&
+         advice.rows[*advice.usual].cells[fault].ending() == advice.rows[row].cells[fault].ending();
+}
+
+bool counts_as_unsafe(const Advice& advice, std::size_t row, std::size_t fault) {
+  const bool is_required =
+      advice.study.faults[fault].kind == FaultKind::pause && advice.study.goal.contains(Demand::pause);
+  return advice.rows[row].cells[fault].is_unsafe &&
+         (is_required || !is_usual(advice, row, fault) || !advice.rows[*advice.usual].cells[fault].is_unsafe);
+}
+
+std::vector<std::size_t> worse_faults(const Assessment& from, const Assessment& to, const Study& study) {
+  std::vector<std::size_t> faults;
+  for (std::size_t f = 0; f < study.faults.size(); ++f)
+    if (!study.faults[f].is_aside && ends_worse(to.cells[f], from.cells[f])) faults.push_back(f);
+  std::ranges::stable_sort(faults, std::greater{}, [&](std::size_t f) {
+    return std::tuple(to.cells[f].ending(), study.faults[f].must_survive,
+                      to.cells[f].ending() != from.cells[f].ending());
+  });
+  return faults;
+}
+
+FurtherRun source_of(const Outcome& outcome, const Advice& advice, const batch::Prepared& prepared) {
+  if (outcome.run >= prepared.rows())
+    return advice.further[static_cast<std::size_t>(outcome.run - prepared.rows())];
+  return {prepared.configuration_of(outcome.run).scenario, prepared.overrides_of(outcome.run)};
+}
+
+std::string command_for(const std::string& command, const std::string& scenario, const Overrides& overrides) {
+  return command + replay_line("", scenario, overrides, overrides.seed.value_or(1))
+                       .substr(std::string_view(" run").size());
+}
+
+std::string command_for(const std::string& command, const Outcome& outcome, const Advice& advice,
+                        const batch::Prepared& prepared) {
+  const FurtherRun source = source_of(outcome, advice, prepared);
+  return command_for(command, prepared.plan.scenarios[source.scenario].path, source.overrides);
+}
+
+}  // namespace netsplit::advice

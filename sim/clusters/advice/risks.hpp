@@ -1,0 +1,46 @@
+#pragma once
+// What goes wrong with a setting, and what gets better or worse with another one.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/clusters/advice/rule.hpp"
+
+namespace netsplit::advice {
+
+/// Groups the endings. Each rank has one look in all reports.
+enum class Rank : std::uint8_t { all_stay, most_left, few_left, all_stop, split_brain };
+Rank rank_of(Ending ending);
+
+/// A fault that a row does not handle well.
+struct Risk {
+  /// Position in Study::faults.
+  std::size_t fault = 0;
+  double per_year = 0;
+  /// A row that handles it, as new runs have confirmed.
+  std::optional<std::size_t> remedy{};
+};
+/// The worst first.
+std::vector<Risk> risks_of(const Advice& advice, std::size_t row);
+inline std::vector<Risk> risks_of(const Advice& advice) { return risks_of(advice, advice.focus); }
+
+/// Whether the defaults end as badly in this fault. Always false outside of a review.
+bool is_usual(const Advice& advice, std::size_t row, std::size_t fault);
+/// Whether the fault fails the safety step. In a review, one that the defaults fail too does not count,
+/// except for a pause that the user has named.
+bool counts_as_unsafe(const Advice& advice, std::size_t row, std::size_t fault);
+
+/// The faults that end worse with `to` than with `from`, the worst first. Their rank is higher, or a harm is
+/// more frequent by 15 points in at least 20 runs.
+std::vector<std::size_t> worse_faults(const Assessment& from, const Assessment& to, const Study& study);
+
+/// The scenario and the settings of Outcome::run.
+FurtherRun source_of(const Outcome& outcome, const Advice& advice, const batch::Prepared& prepared);
+/// "./netsplit gui FILE --seed 3 --set …". `command` is the program and its verb.
+std::string command_for(const std::string& command, const std::string& scenario, const Overrides& overrides);
+std::string command_for(const std::string& command, const Outcome& outcome, const Advice& advice,
+                        const batch::Prepared& prepared);
+
+}  // namespace netsplit::advice

@@ -1,0 +1,198 @@
+#include "sim/clusters/advice/search/lab.hpp"
+
+#include <algorithm>
+
+#include "sim/clusters/advice/risks.hpp"
+#include "sim/clusters/advice/subject.hpp"
+#include "sim/clusters/advice/trials.hpp"
+
+namespace netsplit::advice {
+
+Lab::Lab(Study study, const batch::Prepared& prepared, const Registry& registry, const GridRuns& grid)
+    : prepared_(prepared),
+      registry_(registry),
+      endings_(prepared.measures),
+      advice_(assess_all(std::move(study), prepared, grid)),
+      rows_(advice_.rows.size(), {std::vector<std::vector<Outcome>>(advice_.study.trials.size())}),
+      trials_(advice_.study.faults.size()) {
+  advice_.is_searched = true;
+  for (std::size_t t = 0; t < advice_.study.trials.size(); ++t) {
+    trials_[advice_.study.trials[t].fault].push_back(t);
+    for (std::size_t r = 0; r < grid.size(); ++r) {
+      rows_[r].runs[t] = grid[r][t];
+      for (RunKey key = key_of(r, t); key.seed < seeds(); ++key.seed) results_[key] = grid[r][t][key.seed];
+    }
+  }
+}
+
+Advice& Lab::advice() {
+  for (std::size_t r = 0; r < rows_.size(); ++r) {
+    if (!std::exchange(rows_[r].is_stale, false)) continue;
+    advice_.rows[r] = assess(advice_.rows[r].candidate, rows_[r].runs, study());
+    apply_limits(rows_[r].limits, study(), advice_.rows[r]);
+  }
+  return advice_;
+}
+
+std::optional<std::size_t> Lab::add(const Settings& settings) {
+  for (std::size_t r = 0; r < rows_.size(); ++r)
+    if (advice_.rows[r].candidate.settings == settings) return r;
+  // Warnings depend on the number of members, so one scenario of each size shows them all.
+  Study sample = study();
+  sample.trials.clear();
+  batch::Plan plan;
+  for (std::size_t t = 0; t < study().trials.size(); ++t) {
+    if (std::ranges::count(sample.trials, study().trials[t].members, &Trial::members) > 0) continue;
+    sample.trials.push_back(study().trials[t]);
+    plan.scenarios.push_back(prepared_.plan.scenarios[t]);
+  }
+  plan.sets = sets_of(settings, 0);
+  Problems problems;
+  const auto prepared = batch::prepare(std::move(plan), registry_, problems);
+  if (!prepared) return {};
+  Candidate candidate = candidates_of(sample, *prepared).front();
+  candidate.settings = settings;
+  candidate.configurations.clear();
+  candidate.is_variation = true;
+  rows_.push_back({std::vector<std::vector<Outcome>>(study().trials.size())});
+  advice_.rows.push_back(assess(std::move(candidate), rows_.back().runs, study()));
+  return rows_.size() - 1;
+}
+
+void Lab::set_limits(std::size_t row, const Limits& limits) {
+  rows_[row].limits = limits;
+  apply_limits(limits, study(), advice_.rows[row]);
+}
+
+std::size_t Lab::seeds_for(std::size_t runs, std::size_t trials) const {
+  const std::size_t each = trials * (study().members() <= 12 ? 1 : study().members() <= 24 ? 2 : 4);
+  return (runs + each - 1) / std::max<std::size_t>(each, 1);
+}
+
+std::size_t Lab::conditions(std::size_t row) const {
+  return std::max<std::size_t>(advice_.rows[row].candidate.configurations.size(), 1);
+}
+
+std::vector<std::string> Lab::sets_of(const Settings& settings, std::size_t trial) const {
+  const Trial& own = study().trials[trial];
+  return subject_of(study().system)
+      .sets_for(settings, study().faults[own.fault], own, prepared_.scenarios[trial].tree);
+}
+
+Lab::RunKey Lab::key_of(std::size_t row, std::size_t trial) {
+  const auto [known, is_new] = rows_[row].keys.emplace(trial, RunKey{trial});
+  if (!is_new) return known->second;
+  const auto number_of = [&](const Settings& settings) {
+    return known_sets_.emplace(sets_of(settings, trial), known_sets_.size()).first->second;
+  };
+  const Candidate& candidate = advice_.rows[row].candidate;
+  Settings shared = candidate.settings;
+  // A timer, an operator or a user's program cannot be asked beside another strategy.
+  if (candidate.availability <= Availability::needs_lease) shared.erase(std::string(kStrategyParameter));
+  known->second.family = number_of(shared);
+  known->second.sets = number_of(candidate.settings);
+  return known->second;
+}
+
+const Outcome* Lab::find(std::size_t row, std::size_t trial, std::size_t number, Duration lasts) {
+  RunKey key = key_of(row, trial);
+  key.seed = number / conditions(row);
+  key.condition = number % conditions(row);
+  key.lasts_ns = lasts.count();
+  if (const auto found = results_.find(key); found != results_.end()) return &found->second;
+  missing_.emplace(key, row);
+  return nullptr;
+}
+
+bool Lab::need(std::size_t row, const FaultList& faults, std::size_t seeds) {
+  bool has_all = true;
+  for (const std::size_t fault : faults)
+    for (const std::size_t trial : trials_[fault]) {
+      std::vector<Outcome>& runs = rows_[row].runs[trial];
+      for (std::size_t number = runs.size(); number < seeds * conditions(row); ++number) {
+        const Outcome* const found = find(row, trial, number, Duration{0});
+        has_all = has_all && found != nullptr;
+        if (found == nullptr || number != runs.size()) continue;
+        runs.push_back(*found);
+        rows_[row].is_stale = true;
+        ++revision_;
+      }
+    }
+  return has_all;
+}
+
+bool Lab::need_runs(std::size_t row, std::size_t fault, std::size_t runs) {
+  return need(row, {fault}, std::max(seeds(), seeds_for(runs, trials_[fault].size())));
+}
+
+std::optional<std::vector<Outcome>> Lab::probe(std::size_t row, const std::vector<std::size_t>& trials,
+                                               Duration lasts, std::size_t seeds) {
+  std::vector<Outcome> runs;
+  for (const std::size_t trial : trials)
+    for (std::size_t number = 0; number < seeds * conditions(row); ++number)
+      if (const Outcome* const found = find(row, trial, number, lasts)) runs.push_back(*found);
+  if (runs.size() < trials.size() * seeds * conditions(row)) return {};
+  return runs;
+}
+
+std::uint64_t Lab::number_run(const RunKey& key, std::size_t row) {
+  const Candidate& candidate = advice_.rows[row].candidate;
+  Overrides overrides{prepared_.plan.seeds.first + key.seed, {}, ""};
+  if (candidate.configurations.empty()) {
+    overrides.sets = sets_of(candidate.settings, key.trial);
+  } else {
+    const std::size_t configuration =
+        key.trial * prepared_.configurations_each() + candidate.configurations[key.condition];
+    if (key.seed < seeds() && key.lasts_ns == 0) return configuration * seeds() + key.seed;
+    overrides.sets = prepared_.configurations[configuration].overrides.sets;
+  }
+  if (key.lasts_ns != 0)
+    std::ranges::copy(lasting(prepared_.scenarios[key.trial].tree,
+                              study().faults[study().trials[key.trial].fault], Duration{key.lasts_ns}),
+                      std::back_inserter(overrides.sets));
+  advice_.further.push_back({key.trial, std::move(overrides)});
+  return prepared_.rows() + advice_.further.size() - 1;
+}
+
+std::vector<RunOrder> Lab::orders(bool keeps_rows) {
+  std::vector<RunOrder> orders;
+  ordered_.clear();
+  for (const auto& [key, row] : std::exchange(missing_, {})) {
+    const std::uint64_t run = number_run(key, row);
+    const bool is_kept = keeps_rows && run < prepared_.rows();
+    RunKey before = ordered_.empty() ? key : ordered_.back().back().key;
+    before.sets = key.sets;
+    if (orders.empty() || before != key || is_kept || orders.back().is_whole) {
+      orders.push_back({key.trial, prepared_.plan.seeds.first + key.seed, {}, is_kept});
+      ordered_.emplace_back();
+    }
+    orders.back().settings.push_back(source_of({.run = run}, advice_, prepared_).overrides.sets);
+    ordered_.back().push_back({key, run, is_kept});
+  }
+  return orders;
+}
+
+void Lab::take(std::size_t order, const RunResult& result) {
+  advice_.search_runs += result.simulations;
+  advice_.search_events += result.events;
+  for (std::size_t s = 0; s < result.rows.size(); ++s) {
+    const Ordered& ordered = ordered_[order][s];
+    const auto value_at = [&](std::uint32_t measure) -> std::optional<std::int64_t> {
+      for (const auto& [own, value] : result.rows[s].values)
+        if (own == measure) return value;
+      if (prepared_.measures[measure].is_zero_if_absent) return 0;
+      return {};
+    };
+    const auto value = [&](std::string_view name) {
+      const auto known = prepared_.measure_by_name.find(name);
+      return known == prepared_.measure_by_name.end() ? std::nullopt : value_at(known->second);
+    };
+    Outcome& outcome = results_[ordered.key] =
+        subject_of(study().system)
+            .outcome({endings_.read(value_at), value}, study().trials[ordered.key.trial], study());
+    outcome.run = ordered.run;
+    if (ordered.is_kept) plan_rows_.emplace_back(result.rows[s]).id = ordered.run;
+  }
+}
+
+}  // namespace netsplit::advice

@@ -1,0 +1,111 @@
+#pragma once
+// Keeps the runs of a search. A question about runs that are missing orders them, and gets no answer. The
+// search asks again when their results are in, so its steps are plain functions that never wait.
+
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "sim/clusters/advice/rule.hpp"
+#include "sim/clusters/advice/search/orders.hpp"
+#include "sim/report/measures/run_ending.hpp"
+
+namespace netsplit::advice {
+
+/// Positions in Study::faults.
+using FaultList = std::vector<std::size_t>;
+
+class Lab {
+ public:
+  /// `grid` has all runs of the plan, or is empty. `prepared` and `registry` must outlive the object.
+  Lab(Study study, const batch::Prepared& prepared, const Registry& registry, const GridRuns& grid);
+
+  /// Its rows sum up the runs that need() has found. add() invalidates references to them.
+  Advice& advice();
+  const Assessment& row(std::size_t row) { return advice().rows[row]; }
+  const Study& study() const { return advice_.study; }
+  /// Returns the row with these settings, and adds a variation if there is none. Nothing if they cannot run.
+  std::optional<std::size_t> add(const Settings& settings);
+  void set_limits(std::size_t row, const Limits& limits);
+
+  template <class Is>
+  FaultList faults_that(Is is) const {
+    FaultList found;
+    for (std::size_t f = 0; f < study().faults.size(); ++f)
+      if (is(study().faults[f])) found.push_back(f);
+    return found;
+  }
+  const std::vector<std::size_t>& trials_of(std::size_t fault) const { return trials_[fault]; }
+  /// The seeds of the plan.
+  std::size_t seeds() const { return static_cast<std::size_t>(prepared_.plan.seeds.count()); }
+  /// The seeds that give each of so many trials its part of `runs`. Large clusters get fewer.
+  std::size_t seeds_for(std::size_t runs, std::size_t trials) const;
+
+  /// Whether the row has the first `seeds` seeds of every trial of these faults.
+  bool need(std::size_t row, const FaultList& faults, std::size_t seeds);
+  /// The same for about that many runs of one fault, and at least the seeds of the plan.
+  bool need_runs(std::size_t row, std::size_t fault, std::size_t runs);
+  const std::vector<Outcome>& runs(std::size_t row, std::size_t trial) const {
+    return rows_[row].runs[trial];
+  }
+  /// Runs trials with another duration of their fault. These runs do not count for the row. Requires
+  /// Fault::longest.
+  std::optional<std::vector<Outcome>> probe(std::size_t row, const std::vector<std::size_t>& trials,
+                                            Duration lasts, std::size_t seeds);
+  /// Grows whenever a row gets runs.
+  std::uint64_t revision() const { return revision_; }
+
+  /// Hands out the missing runs. `keeps_rows`: those of the plan are whole and unshared, and go into
+  /// plan_rows().
+  std::vector<RunOrder> orders(bool keeps_rows);
+  /// `order` is a position in the last orders(). Requires rows that have finished.
+  void take(std::size_t order, const RunResult& result);
+  const std::vector<batch::Row>& plan_rows() const { return plan_rows_; }
+
+ private:
+  /// Rows whose settings differ only in ways that do not affect a trial have the same key for it.
+  struct RunKey {
+    std::size_t trial = 0, seed = 0, condition = 0;
+    std::int64_t lasts_ns = 0;
+    /// Positions in `known_sets_`: all values of --set without the strategy, and with it.
+    std::size_t family = 0, sets = 0;
+    friend auto operator<=>(const RunKey&, const RunKey&) = default;
+  };
+  struct RowRuns {
+    /// By trial.
+    std::vector<std::vector<Outcome>> runs;
+    std::map<std::size_t, RunKey> keys{};
+    Limits limits{};
+    bool is_stale = false;
+  };
+  struct Ordered {
+    RunKey key;
+    /// As in Outcome.
+    std::uint64_t run = 0;
+    bool is_kept = false;
+  };
+
+  std::size_t conditions(std::size_t row) const;
+  std::vector<std::string> sets_of(const Settings& settings, std::size_t trial) const;
+  RunKey key_of(std::size_t row, std::size_t trial);
+  /// `number` counts through the conditions first, and then through the seeds. Null if the run is missing.
+  const Outcome* find(std::size_t row, std::size_t trial, std::size_t number, Duration lasts);
+  std::uint64_t number_run(const RunKey& key, std::size_t row);
+
+  const batch::Prepared& prepared_;
+  const Registry& registry_;
+  EndingReader endings_;
+  Advice advice_;
+  std::vector<RowRuns> rows_;
+  /// By fault.
+  std::vector<std::vector<std::size_t>> trials_;
+  std::map<std::vector<std::string>, std::size_t> known_sets_;
+  std::map<RunKey, Outcome> results_;
+  /// With the first row that has asked for each.
+  std::map<RunKey, std::size_t> missing_;
+  std::vector<std::vector<Ordered>> ordered_;
+  std::vector<batch::Row> plan_rows_;
+  std::uint64_t revision_ = 0;
+};
+
+}  // namespace netsplit::advice

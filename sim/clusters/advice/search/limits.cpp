@@ -1,0 +1,117 @@
+#include "sim/clusters/advice/search/limits.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+namespace netsplit::advice {
+namespace {
+
+/// So many runs confirm the lower side of a limit.
+constexpr std::size_t kLimitRuns = 20;
+constexpr int kFirstProbeSeconds = 40, kLongestProbeSeconds = 1280;
+
+/// Bisects over whole seconds: first with one run for each duration, and then with more.
+class LimitSearch {
+ public:
+  /// A run fails if its ending is `harm` or worse. Requires at least one fault.
+  LimitSearch(Lab& lab, std::size_t row, const FaultList& faults, Ending harm)
+      : lab_(lab), row_(row), harm_(harm), trials_(last_draws(lab, faults.front())) {
+    // Only a pause of its holder can double the singleton.
+    if (harm >= Ending::two_singletons)
+      trials_.erase(std::remove_if(trials_.begin() + 1, trials_.end(),
+                                   [&](std::size_t t) { return !lab.study().trials[t].hits_oldest; }),
+                    trials_.end());
+    for (const std::size_t fault : faults)
+      for (const std::size_t trial : lab.trials_of(fault)) note(lab.runs(row, trial));
+  }
+
+  /// Nothing while runs are missing.
+  std::optional<Limit> run() {
+    int low = 0;
+    for (int seconds = kFirstProbeSeconds; !failure_ && seconds <= kLongestProbeSeconds; seconds *= 2)
+      if (passes(seconds, 1)) low = seconds;
+    for (const std::size_t runs : {std::size_t{1}, std::size_t{4}, kLimitRuns}) {
+      if (!failure_) break;
+      low = std::min(low, high_ - 1);
+      for (int step = 1; low > 0 && !passes(low, runs); step *= 2) low = std::max(0, high_ - step);
+      while (high_ - low > 1)
+        if (const int middle = (low + high_) / 2; passes(middle, runs)) low = middle;
+    }
+    if (is_waiting_) return {};
+    return Limit{std::min(low, high_ - 1), failure_};
+  }
+
+ private:
+  /// Returns whether none of the runs fails.
+  bool note(const std::vector<Outcome>& runs) {
+    bool all_pass = true;
+    for (const Outcome& run : runs) {
+      if (run.ending < harm_ || !run.lasted) continue;
+      all_pass = false;
+      if (!failure_ || run.lasted < failure_->lasted) failure_ = run;
+      // This pause was too long as soon as the successor had started.
+      const double harmful = harm_ >= Ending::two_singletons
+                                 ? std::min(*run.lasted, run.failover.value_or(*run.lasted))
+                                 : *run.lasted;
+      high_ = std::min(high_, std::max(1, static_cast<int>(std::ceil(harmful))));
+    }
+    return all_pass;
+  }
+
+  /// Once runs are missing, it orders no more and lets the loops run out.
+  bool passes(int seconds, std::size_t runs) {
+    if (is_waiting_) return true;
+    const std::vector<std::size_t> trials = runs == 1 ? std::vector{trials_.front()} : trials_;
+    const auto outcomes =
+        lab_.probe(row_, trials, std::chrono::seconds{seconds}, lab_.seeds_for(runs, trials.size()));
+    is_waiting_ = !outcomes;
+    if (is_waiting_ || note(*outcomes)) return true;
+    high_ = std::min(high_, seconds);
+    return false;
+  }
+
+  Lab& lab_;
+  std::size_t row_;
+  Ending harm_;
+  std::vector<std::size_t> trials_;
+  /// The shortest run that failed, and the shortest whole duration that is known to fail.
+  std::optional<Outcome> failure_;
+  int high_ = kLongestProbeSeconds + 1;
+  bool is_waiting_ = false;
+};
+
+bool find_limit(Lab& lab, std::size_t row, std::optional<Limit> Limits::* which, FaultKind kind,
+                Ending harm) {
+  const FaultList faults =
+      lab.faults_that([&](const Fault& fault) { return fault.kind == kind && fault.longest > Duration{0}; });
+  // Nothing happens until the operator acts.
+  if (faults.empty() || lab.row(row).candidate.availability == Availability::needs_operator) return true;
+  Limits limits = lab.row(row).limits;
+  limits.*which = LimitSearch(lab, row, faults, harm).run();
+  lab.set_limits(row, limits);
+  return (limits.*which).has_value();
+}
+
+}  // namespace
+
+std::vector<std::size_t> last_draws(const Lab& lab, std::size_t fault) {
+  const std::vector<Trial>& all = lab.study().trials;
+  std::vector<std::size_t> trials = lab.trials_of(fault);
+  std::erase_if(trials, [&](std::size_t t) {
+    return t + 1 < all.size() && all[t + 1].fault == fault && all[t + 1].hits_oldest == all[t].hits_oldest &&
+           all[t + 1].size == all[t].size;
+  });
+  return trials;
+}
+
+bool find_doubling(Lab& lab, std::size_t row) {
+  return find_limit(lab, row, &Limits::doubling, FaultKind::pause, Ending::two_singletons);
+}
+
+bool find_limits(Lab& lab, std::size_t row) {
+  const bool has_pause = find_limit(lab, row, &Limits::pause, FaultKind::pause, Ending::some_left);
+  const bool has_cut = find_limit(lab, row, &Limits::cut, FaultKind::network, Ending::some_left);
+  return find_doubling(lab, row) && has_pause && has_cut;
+}
+
+}  // namespace netsplit::advice

@@ -1,0 +1,93 @@
+#include "sim/clusters/advice/search/orders.hpp"
+
+#include <algorithm>
+
+#include "sim/clusters/advice/subject.hpp"
+#include "sim/clusters/advice/trials.hpp"
+#include "sim/run/simulation.hpp"
+#include "sim/scenario/reader.hpp"
+
+namespace netsplit::advice {
+namespace {
+
+/// Whether the step has no random effect after its end, as lasting loss would.
+bool comes_to_rest(const Step& step) {
+  const Verb& verb = step.verb;
+  return step.lasts || std::holds_alternative<verbs::Crash>(verb) ||
+         std::holds_alternative<verbs::Split>(verb) || std::holds_alternative<verbs::Cut>(verb) ||
+         std::holds_alternative<verbs::Heal>(verb) || std::holds_alternative<verbs::Pause>(verb) ||
+         std::holds_alternative<verbs::Resume>(verb) || std::holds_alternative<verbs::Join>(verb);
+}
+
+/// Whether all members have stopped, or no bad state is left that a timer could end.
+bool is_at_rest(const Simulation& simulation) {
+  const auto& properties = simulation.judge().plan().vocabulary->properties();
+  bool is_well = true;
+  for (std::size_t p = 0; p < properties.size(); ++p) {
+    if (properties[p].better != Better::less || simulation.judge().measured().property(p) != Truth::yes)
+      continue;
+    if (properties[p].role == MetricRole::stopped) return true;
+    is_well = false;
+  }
+  return is_well;
+}
+
+void run_until_rest(Simulation& simulation, SimTime last_step, Duration quiet) {
+  SimTime look = last_step + quiet;
+  while (simulation.run(~std::uint64_t{0}, look) == Simulation::State::running) {
+    const auto is_recent = [&](const auto& mark) { return mark.second.last + quiet > look; };
+    if (std::ranges::none_of(simulation.tallies(), is_recent) && is_at_rest(simulation)) return;
+    look += std::chrono::seconds{1};
+  }
+}
+
+batch::Row simulate(Scenario scenario, const RunOrder& order, const Study& study, batch::RowMaker& maker) {
+  const Fault& fault = study.faults[study.trials[order.scenario].fault];
+  // Pods come back after minutes without a mark.
+  const bool may_end = !order.is_whole && fault.kind != FaultKind::restart && scenario.settles &&
+                       std::ranges::all_of(scenario.timeline, comes_to_rest);
+  const SimTime last_step{scenario.length - kSpareTime};
+  return maker.make(std::move(scenario), order.seed, [&](Simulation& simulation) {
+    if (may_end)
+      run_until_rest(simulation, last_step, subject_of(study.system).quiet_time(simulation.blueprint()));
+    else simulation.run();
+  });
+}
+
+}  // namespace
+
+RunResult carry_out(const RunOrder& order, const batch::Prepared& prepared, const Study& study,
+                    const Registry& registry) {
+  RunResult result{std::vector<batch::Row>(order.settings.size())};
+  std::vector<Scenario> open;
+  std::vector<std::size_t> positions;
+  for (std::size_t s = 0; s < order.settings.size(); ++s) {
+    Problems problems;
+    auto scenario =
+        read_scenario(prepared.scenarios[order.scenario].tree, prepared.plan.scenarios[order.scenario].path,
+                      registry, {order.seed, order.settings[s], ""}, problems);
+    if (!scenario) {
+      result.rows[s] = batch::broken_row(0, {{}, 0, "", order.seed, problems.to_text(Language::english)});
+      continue;
+    }
+    open.push_back(std::move(*scenario));
+    positions.push_back(s);
+  }
+  batch::RowMaker maker(prepared, registry);
+  while (!open.empty()) {
+    const auto agrees =
+        subject_of(study.system).consult(open.back(), {open.data(), open.size() - 1}, order.seed);
+    const batch::Row row = simulate(std::move(open.back()), order, study, maker);
+    ++result.simulations;
+    result.events += row.events;
+    for (std::size_t s = open.size(); s-- > 0;) {
+      if (s < agrees->size() && !(*agrees)[s]) continue;
+      result.rows[positions[s]] = row;
+      open.erase(open.begin() + static_cast<std::ptrdiff_t>(s));
+      positions.erase(positions.begin() + static_cast<std::ptrdiff_t>(s));
+    }
+  }
+  return result;
+}
+
+}  // namespace netsplit::advice

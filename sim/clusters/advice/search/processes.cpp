@@ -1,0 +1,55 @@
+#include "sim/clusters/advice/search/processes.hpp"
+
+#include <algorithm>
+
+#include "sim/base/bytes.hpp"
+#include "sim/batch/row_bytes.hpp"
+#include "sim/run/process/workers.hpp"
+
+namespace netsplit::advice {
+namespace {
+
+std::string result_bytes(const RunResult& result) {
+  ByteWriter bytes;
+  bytes.put(result.simulations);
+  bytes.put(result.events);
+  for (const batch::Row& row : result.rows) bytes.put(batch::to_bytes(row));
+  return bytes.take();
+}
+
+RunResult result_in(std::string_view text, const RunOrder& order) {
+  RunResult result;
+  ByteReader bytes(text);
+  bytes.get(result.simulations);
+  bytes.get(result.events);
+  for (std::string row; result.rows.size() < order.settings.size();) {
+    bytes.get(row);
+    result.rows.push_back(batch::row_of(row));
+  }
+  return result;
+}
+
+}  // namespace
+
+bool run_search(Search& search, unsigned jobs, const std::function<bool(std::uint64_t)>& go_on) {
+  for (std::vector<RunOrder> orders = search.next(); !orders.empty(); orders = search.next()) {
+    Workers workers(0, orders.size(), jobs,
+                    [&](std::uint64_t o, const Workers&) { return result_bytes(search.run(orders[o])); });
+    for (bool more = true; more;) {
+      std::vector<Workers::Done> done;
+      more = workers.collect(done);
+      for (const Workers::Done& one : done) {
+        if (one.mishap) return false;
+        const RunResult result = result_in(one.result, orders[one.number]);
+        if (std::ranges::count(result.rows, batch::Row::Ending::finished, &batch::Row::ending) <
+            std::ssize(result.rows))
+          return false;
+        search.take(one.number, result);
+      }
+      if (!go_on(search.advice().search_runs)) return false;
+    }
+  }
+  return true;
+}
+
+}  // namespace netsplit::advice

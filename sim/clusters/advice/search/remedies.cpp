@@ -1,0 +1,137 @@
+#include "sim/clusters/advice/search/remedies.hpp"
+
+#include <algorithm>
+
+#include "sim/clusters/advice/risks.hpp"
+#include "sim/clusters/advice/search/limits.hpp"
+#include "sim/clusters/advice/subject.hpp"
+
+namespace netsplit::advice {
+namespace {
+
+enum class Answer : std::uint8_t { waiting, no, yes };
+
+/// The rows that may help, the preferred one first.
+std::vector<std::size_t> rivals_of(Lab& lab, std::size_t row) {
+  const Advice& advice = lab.advice();
+  std::vector<std::size_t> rivals{advice.focus};
+  const Candidate own = advice.rows[row].candidate;
+  for (std::size_t r = 0; r < advice.rows.size(); ++r) {
+    const Candidate& other = advice.rows[r].candidate;
+    const bool is_near = advice.usual ? row == 0
+                                      : !own.is_variation && (other.strategy == own.strategy ||
+                                                              other.timeouts == own.timeouts);
+    if (is_near && !other.is_variation) rivals.push_back(r);
+  }
+  // A variation would run under only one of several conditions.
+  if (own.configurations.size() <= 1)
+    for (const Variation& variation : subject_of(lab.study().system).variations(own, lab.study()))
+      if (const auto added = lab.add(variation.settings)) rivals.push_back(*added);
+  std::erase(rivals, row);
+  std::ranges::stable_sort(rivals, {}, [&](std::size_t r) {
+    const Candidate& other = advice.rows[r].candidate;
+    return std::tuple(r != advice.focus, other.availability, other.strategy != own.strategy,
+                      other.timeouts != own.timeouts);
+  });
+  return rivals;
+}
+
+/// Whether `other` fails no step of the rule that `own` passes.
+bool adds_no_failure(const Assessment& other, const Assessment& own) {
+  for (std::size_t f = 0; f < other.cells.size(); ++f)
+    if (other.cells[f].is_unsafe &&
+        (!own.cells[f].is_unsafe || other.cells[f].ending() > own.cells[f].ending()))
+      return false;
+  return other.candidate.availability <= Availability::needs_lease &&
+         (other.candidate.warning.empty() || !own.candidate.warning.empty()) &&
+         (!other.single_point || !own.passes()) &&
+         (!own.passes() || std::ranges::includes(own.missed, other.missed));
+}
+
+/// The runs that must be free of a harm. Nothing if the harm is so rare that they could be free of it by
+/// chance.
+std::optional<std::size_t> confirming_runs(const Cell& harmed, const Fault& fault) {
+  constexpr std::size_t kMostRuns = 60, kLeastExpected = 6;
+  if (!harmed.varies || fault.kind == FaultKind::pause)
+    return fault.kind == FaultKind::network ? kVaryingRuns : kVaryingRuns / 2;
+  if (kMostRuns * harmed.like_worst < kLeastExpected * harmed.runs) return {};
+  return kMostRuns;
+}
+
+/// Tests whether every run of `remedy.by` ends better than `bound`. The cheapest test comes first.
+Answer confirm(Lab& lab, const Remedy& remedy, Ending bound) {
+  const Fault& fault = lab.study().faults[remedy.fault];
+  const auto runs = confirming_runs(lab.row(remedy.of).cells[remedy.fault], fault);
+  const auto fails = [&] {
+    return lab.row(remedy.by).cells[remedy.fault].ending() >= bound ||
+           !adds_no_failure(lab.row(remedy.by), lab.row(remedy.of));
+  };
+  if (!runs || fails()) return Answer::no;
+  const std::size_t trials = lab.trials_of(remedy.fault).size();
+  const std::size_t seen = lab.seeds(), all = seen + lab.seeds_for(*runs, trials);
+  const std::pair<FaultList, std::size_t> steps[] = {
+      {{remedy.fault}, 1},
+      {lab.faults_that([](const Fault& other) { return other.must_survive || other.demand; }), 1},
+      {{remedy.fault}, seen},
+      {{remedy.fault}, (2 * seen + all) / 3},
+      {{remedy.fault}, all}};
+  for (const auto& [faults, seeds] : steps) {
+    if (!lab.need(remedy.by, faults, seeds)) return Answer::waiting;
+    if (fails()) return Answer::no;
+  }
+  // Drawn durations rarely come close to the end of their range.
+  if (fault.longest > Duration{0}) {
+    const auto longest = lab.probe(remedy.by, last_draws(lab, remedy.fault), fault.longest, seen);
+    if (!longest) return Answer::waiting;
+    if (std::ranges::any_of(*longest, [&](const Outcome& run) { return run.ending >= bound; }))
+      return Answer::no;
+  }
+  if (!find_price(lab, remedy.of, remedy.by) ||
+      (fault.kind == FaultKind::pause && !find_doubling(lab, remedy.by)))
+    return Answer::waiting;
+  return fails() ? Answer::no : Answer::yes;
+}
+
+bool find_remedy(Lab& lab, std::size_t row, std::size_t fault, const std::vector<std::size_t>& rivals) {
+  const Ending harm = lab.row(row).cells[fault].ending();
+  // Where chance decides, a run with few survivors is close to a full stop.
+  const Ending good = lab.row(row).cells[fault].varies ? Ending::few_left : std::min(harm, Ending::cut_off);
+  // If nothing else helps, even a full stop is better than a split brain.
+  for (const Ending bound : {good, Ending::two_singletons})
+    for (const std::size_t rival : rivals) {
+      const Answer answer = bound > harm ? Answer::no : confirm(lab, {row, fault, rival}, bound);
+      if (answer == Answer::yes) lab.advice().remedies.push_back({row, fault, rival});
+      if (answer != Answer::no) return answer == Answer::yes;
+    }
+  return true;
+}
+
+}  // namespace
+
+bool find_remedies(Lab& lab, std::size_t row) {
+  const std::vector<std::size_t> rivals = rivals_of(lab, row);
+  bool is_done = true;
+  for (const Risk& risk : risks_of(lab.advice(), row))
+    is_done = find_remedy(lab, row, risk.fault, rivals) && is_done;
+  return is_done;
+}
+
+bool find_price(Lab& lab, std::size_t from, std::size_t to) {
+  const FaultList faults = lab.faults_that([](const Fault& fault) { return !fault.is_aside; });
+  if (!lab.need(to, faults, 1)) return false;
+  const auto compare = [&](std::size_t f) {
+    const auto seems_worse = [&] {
+      const Cell &before = lab.row(from).cells[f], &after = lab.row(to).cells[f];
+      return after.ending() > before.ending() ||
+             (after.ending() == before.ending() && after.ending() >= Ending::few_left &&
+              after.like_worst * before.runs > before.like_worst * after.runs);
+    };
+    if ((seems_worse() || lab.row(from).cells[f].varies) && !lab.need(to, {f}, lab.seeds())) return false;
+    if (!seems_worse() || (!lab.row(from).cells[f].varies && !lab.row(to).cells[f].varies)) return true;
+    const bool has_before = lab.need_runs(from, f, kVaryingRuns);
+    return lab.need_runs(to, f, kVaryingRuns) && has_before;
+  };
+  return std::ranges::count_if(faults, compare) == std::ssize(faults);
+}
+
+}  // namespace netsplit::advice

@@ -1,0 +1,19 @@
+#pragma once
+// Finds the changes that remove the risks of a setting, confirms them with new seeds, and measures their
+// price.
+
+#include "sim/clusters/advice/search/lab.hpp"
+
+namespace netsplit::advice {
+
+/// A fault whose endings vary gets this many runs.
+inline constexpr std::size_t kVaryingRuns = 20;
+
+// These return false while runs are missing.
+
+/// Adds to Advice::remedies. Requires that the row has run the catalogue.
+bool find_remedies(Lab& lab, std::size_t row);
+/// Makes the runs that worse_faults() needs to compare two rows.
+bool find_price(Lab& lab, std::size_t from, std::size_t to);
+
+}  // namespace netsplit::advice

@@ -1,0 +1,192 @@
+#include "sim/clusters/advice/search/search.hpp"
+
+#include <algorithm>
+
+#include "sim/clusters/advice/risks.hpp"
+#include "sim/clusters/advice/search/limits.hpp"
+#include "sim/clusters/advice/search/remedies.hpp"
+#include "sim/clusters/advice/subject.hpp"
+
+namespace netsplit::advice {
+namespace {
+
+/// Unlike all_of, it asks about every item, so that all their runs are ordered at once.
+template <class Ask>
+bool all_done(const std::vector<std::size_t>& items, Ask ask) {
+  return std::ranges::count_if(items, ask) == std::ssize(items);
+}
+
+}  // namespace
+
+Search::Search(Study study, const batch::Prepared& prepared, const Registry& registry,
+               const SearchOptions& options)
+    : prepared_(prepared),
+      registry_(registry),
+      lab_(std::move(study), prepared, registry, options.grid),
+      keeps_rows_(options.keeps_rows),
+      is_exhaustive_(options.is_exhaustive),
+      gate_(lab_.faults_that([&](const Fault& fault) {
+        return fault.must_survive || fault.demand || fault.longest == safe_pause(lab_.study().longest_pause);
+      })),
+      priced_(lab_.faults_that(
+          [](const Fault& fault) { return fault.kind != FaultKind::restart || fault.per_year > 0; })),
+      counted_(lab_.faults_that([](const Fault& fault) { return !fault.is_aside; })) {
+  for (const Settings& settings : options.changes)
+    if (const auto row = lab_.add(settings)) lab_.advice().rows[*row].candidate.is_variation = false;
+  if (options.defaults) lab_.advice().usual = lab_.add(*options.defaults);
+}
+
+std::vector<RunOrder> Search::next() {
+  while (stage_ != Stage::done)
+    if (!advance()) return lab_.orders(keeps_rows_);
+  return {};
+}
+
+void Search::choose(std::size_t row) {
+  chosen_ = row;
+  stage_ = Stage::rank;
+}
+
+/// A stage is over when it has all its runs, and a further pass has asked for none.
+bool Search::advance() {
+  const std::uint64_t revision = lab_.revision();
+  const auto examine_all = [&] {
+    return all_done(described(), [&](std::size_t row) { return examine(row); });
+  };
+  if (stage_ == Stage::full_stop && !time_full_stop()) return false;
+  if (stage_ == Stage::rank && !rank()) return false;
+  if (stage_ >= Stage::examine && !(repair() && examine_all())) return false;
+  if (stage_ == Stage::remedies && !add_remedies()) return false;
+  if (lab_.revision() != revision) return true;
+  if (stage_ == Stage::rank) ranked_ = lab_.advice();
+  const bool is_refuted =
+      stage_ > Stage::rank && !chosen_ && std::ranges::count(shortlist(lab_.advice()), ranked_.focus) == 0;
+  stage_ = is_refuted ? Stage::rank : static_cast<Stage>(static_cast<int>(stage_) + 1);
+  if (stage_ == Stage::done) finish();
+  return true;
+}
+
+/// The outage of every other full stop depends on it.
+bool Search::time_full_stop() {
+  const FaultList faults = lab_.faults_that([](const Fault& fault) { return fault.name == kFullStop; });
+  if (faults.empty() || lab_.study().times.is_restart_measured) return true;
+  const std::size_t row = leading_row(lab_.advice());
+  if (!lab_.need(row, faults, 1)) return false;
+  std::vector<Outcome> runs;
+  for (const std::size_t trial : lab_.trials_of(faults.front()))
+    runs.push_back(lab_.runs(row, trial).front());
+  measure_full_stop(runs, lab_.advice().study);
+  return true;
+}
+
+/// A review takes the first change that passes, so it tests one at a time.
+std::vector<std::size_t> Search::contenders() {
+  const Advice& advice = lab_.advice();
+  return advice.usual ? std::vector{advice.focus} : shortlist(advice);
+}
+
+/// The contenders that more seeds could make the winner.
+std::vector<std::size_t> Search::finalists() {
+  // A row with more changes must save 10 %, and one with fewer may cost more. The rest is room for chance.
+  constexpr double kWithMoreChanges = 1.05, kWithFewerChanges = 2;
+  const Advice& advice = lab_.advice();
+  const Assessment& leader = advice.rows[advice.focus];
+  std::vector<std::size_t> rows = contenders();
+  std::erase_if(rows, [&](std::size_t r) {
+    const Assessment& row = advice.rows[r];
+    return row.minutes_a_year >
+           leader.minutes_a_year *
+               (row.candidate.changes > leader.candidate.changes ? kWithMoreChanges : kWithFewerChanges);
+  });
+  return rows;
+}
+
+/// Runs can only add objections to a row. So a row that has too many after a few runs cannot win.
+bool Search::rank() {
+  Advice& advice = lab_.advice();
+  advice.focus = chosen_.value_or(leading_row(advice));
+  std::vector<std::size_t> all, shown = contenders(), passing = contenders();
+  for (std::size_t r = 0; r < advice.rows.size(); ++r)
+    if (!advice.rows[r].candidate.is_variation) all.push_back(r);
+  if (!advice.usual) std::ranges::copy(matrix_columns(advice), std::back_inserter(shown));
+  std::erase_if(passing, [&](std::size_t r) { return !advice.rows[r].passes(); });
+  const std::tuple<std::vector<std::size_t>, FaultList, std::size_t> steps[] = {
+      {all, counted_, is_exhaustive_ ? lab_.seeds() : 0},
+      {advice.usual ? contenders() : all, gate_, 1},
+      {shown, priced_, 1},
+      {passing, counted_, 1},
+      {finalists(), priced_, lab_.seeds()},
+      {{advice.focus}, counted_, lab_.seeds()}};
+  const std::uint64_t revision = lab_.revision();
+  for (const auto& step : steps) {
+    if (!all_done(std::get<0>(step),
+                  [&](std::size_t r) { return lab_.need(r, std::get<1>(step), std::get<2>(step)); }))
+      return false;
+    if (lab_.revision() != revision) break;
+  }
+  return true;
+}
+
+/// Moves the focus to a variation of the winner that has fewer split brains after restarts.
+bool Search::repair() {
+  const Candidate winner = lab_.row(ranked_.focus).candidate;
+  if (winner.configurations.size() > 1) return true;
+  for (const Variation& variation : subject_of(lab_.study().system).variations(winner, lab_.study())) {
+    const auto row = variation.is_repair ? lab_.add(variation.settings) : std::nullopt;
+    if (!row) continue;
+    if (!lab_.need(*row, counted_, lab_.seeds())) return false;
+    if (lab_.row(*row).restart_splits >= lab_.row(ranked_.focus).restart_splits) continue;
+    Advice& advice = lab_.advice();
+    advice.focus = *row;
+    advice.rows[*row].candidate.label = winner.label;
+    advice.rows[*row].candidate.timeouts = winner.timeouts;
+  }
+  return true;
+}
+
+std::vector<std::size_t> Search::described() {
+  const Advice& advice = lab_.advice();
+  std::vector<std::size_t> rows{advice.focus};
+  for (const std::optional<std::size_t>& row : {present_row(advice), fast_row(advice)})
+    if (row && std::ranges::count(rows, *row) == 0) rows.push_back(*row);
+  return rows;
+}
+
+bool Search::examine(std::size_t row) {
+  const FaultList aside = lab_.faults_that([](const Fault& fault) { return fault.is_aside; });
+  if (!lab_.need(row, counted_, lab_.seeds()) || (row == lab_.advice().focus && !lab_.need(row, aside, 1)))
+    return false;
+  const auto deepen = [&](std::size_t f) {
+    const bool times_failover =
+        lab_.study().faults[f].must_survive && lab_.study().goal.contains(Demand::failover);
+    return !(lab_.row(row).cells[f].varies || times_failover) || lab_.need_runs(row, f, kVaryingRuns);
+  };
+  return all_done(counted_, deepen) && find_limits(lab_, row);
+}
+
+bool Search::add_remedies() {
+  lab_.advice().remedies.clear();
+  const std::size_t focus = lab_.advice().focus, present = present_row(lab_.advice()).value_or(focus);
+  if (present != focus && !(find_price(lab_, present, focus) && find_price(lab_, focus, present)))
+    return false;
+  const bool has_focus = find_remedies(lab_, focus);
+  const std::optional<std::size_t> usual = lab_.advice().usual;
+  if (!usual) return has_focus;
+  const auto run_defaults = [&](std::size_t f) {
+    return lab_.row(present).cells[f].ending() < Ending::few_left ||
+           lab_.need(*usual, {f}, lab_.runs(present, lab_.trials_of(f).front()).size());
+  };
+  return all_done(counted_, run_defaults) && (present == focus || find_remedies(lab_, present)) && has_focus;
+}
+
+void Search::finish() {
+  Advice& advice = lab_.advice();
+  advice.finding = finding_of(advice);
+  if (advice.usual || !advice.is_recommended()) return;
+  apply_rule(ranked_);
+  advice.wins = ranked_.wins;
+  advice.wins.resize(advice.rows.size());
+  std::swap(advice.wins[ranked_.focus], advice.wins[advice.focus]);
+}
+
+}  // namespace netsplit::advice

@@ -1,0 +1,71 @@
+#pragma once
+// Finds the advice for a study in stages, without running its whole grid. It hands out runs and takes their
+// results. It starts no process and opens no file. docs/reference/cluster-advice.md describes the stages.
+
+#include "sim/clusters/advice/search/lab.hpp"
+
+namespace netsplit::advice {
+
+struct SearchOptions {
+  /// All runs of the plan, if a batch has made them.
+  GridRuns grid{};
+  /// Runs of the plan are whole, and are kept for its tables.
+  bool keeps_rows = false;
+  /// Every competing row runs all faults with all seeds of the plan.
+  bool is_exhaustive = false;
+  /// These make it a review of the plan's only setting: the system's defaults, and changes with the smallest
+  /// first.
+  std::optional<Settings> defaults{};
+  std::vector<Settings> changes{};
+};
+
+class Search {
+ public:
+  /// `prepared` and `registry` must outlive the object.
+  Search(Study study, const batch::Prepared& prepared, const Registry& registry,
+         const SearchOptions& options);
+
+  /// Returns the runs to make now, in any order. Requires the results of the previous call. Empty at the end.
+  std::vector<RunOrder> next();
+  /// Makes one of them. It changes nothing, so any thread or a forked process can call it.
+  RunResult run(const RunOrder& order) const { return carry_out(order, prepared_, lab_.study(), registry_); }
+  /// `order` is a position in the result of next(). Requires rows that have finished.
+  void take(std::size_t order, const RunResult& result) { lab_.take(order, result); }
+
+  /// Continues a search that has ended, with that row as its choice.
+  void choose(std::size_t row);
+  /// Before the end, its rows have the runs so far.
+  const Advice& advice() { return lab_.advice(); }
+  const std::vector<batch::Row>& plan_rows() const { return lab_.plan_rows(); }
+
+ private:
+  enum class Stage : std::uint8_t { full_stop, rank, examine, remedies, done };
+
+  // These return false while runs are missing.
+  bool advance();
+  bool time_full_stop();
+  bool rank();
+  bool repair();
+  bool examine(std::size_t row);
+  bool add_remedies();
+
+  std::vector<std::size_t> contenders();
+  std::vector<std::size_t> finalists();
+  /// The rows that the answer describes in full.
+  std::vector<std::size_t> described();
+  void finish();
+
+  const batch::Prepared& prepared_;
+  const Registry& registry_;
+  Lab lab_;
+  bool keeps_rows_, is_exhaustive_;
+  /// The faults that reject most settings, those that the cost needs, and all that can be a risk.
+  FaultList gate_, priced_, counted_;
+  Stage stage_ = Stage::full_stop;
+  std::optional<std::size_t> chosen_;
+  /// The advice when the winner was chosen. Later runs favour the winner's faults, so they do not count for
+  /// the cost.
+  Advice ranked_;
+};
+
+}  // namespace netsplit::advice

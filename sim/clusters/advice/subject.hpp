@@ -1,0 +1,90 @@
+#pragma once
+// The system that a study gives advice on. The catalogue, the rule, the search and the reports know it only
+// through this interface.
+
+#include <functional>
+#include <memory>
+#include <span>
+
+#include "sim/clusters/advice/candidates.hpp"
+#include "sim/clusters/advice/outcomes.hpp"
+#include "sim/clusters/advice/placements.hpp"
+#include "sim/report/measures/run_ending.hpp"
+
+namespace netsplit::advice {
+
+/// The parts of a scenario without its fault.
+struct HealthyCluster {
+  Json params, nodes, timeline, expectations;
+  /// A fault can begin then.
+  Duration formed{0};
+};
+
+struct MeasuredRun {
+  RunEnding ending;
+  /// Returns a measure of the plan in its base unit. Nothing if the run has no value.
+  std::function<std::optional<std::int64_t>(std::string_view)> value;
+};
+
+/// A change of one setting that may remove a risk.
+struct Variation {
+  Settings settings;
+  /// It only returns to a default, so it becomes a part of the recommendation if it prevents a split brain.
+  bool is_repair = false;
+};
+
+/// The words that differ between systems.
+struct Terms {
+  /// By Ending. The gaps are the members that are left, and all members.
+  std::span<const Text> endings;
+  Text no_holder, failover, minutes_a_year, untested;
+  /// Objections, by Availability.
+  std::span<const Text> unavailable;
+  /// The verdict on settings that leave every decision to an operator.
+  Text needs_operator;
+  Text try_longer, lease_passes;
+  std::string_view default_strategy, timeout, settings_file;
+};
+
+class Subject {
+ public:
+  virtual ~Subject() = default;
+
+  virtual const Terms& terms() const = 0;
+  virtual HealthyCluster healthy(const CatalogueEntry& entry, const Cluster& cluster,
+                                 const Placement& placement) const = 0;
+
+  /// Adds the axes of the competing settings, unless the plan sets them. Requires the plan's scenarios.
+  virtual void add_axes(const Cluster& cluster, Study& study, batch::Plan& plan) const = 0;
+  /// `labels` has an entry for each axis. That of a condition is empty.
+  virtual Candidate candidate(const batch::Configuration& configuration,
+                              const std::vector<std::string>& labels, const Study& study,
+                              const batch::Plan& plan) const = 0;
+  /// The preferred one is first.
+  virtual std::vector<Variation> variations(const Candidate& candidate, const Study& study) const = 0;
+  /// Turns settings into values of --set for one scenario. Leaves out those that do not affect its fault.
+  virtual std::vector<std::string> sets_for(const Settings& settings, const Fault& fault, const Trial& trial,
+                                            const Json& scenario) const = 0;
+
+  /// The lines of the system's settings file: all of them, or only those that differ from `from`.
+  virtual std::vector<std::string> lines(const Candidate& candidate, const Study& study) const = 0;
+  virtual std::vector<std::string> changed_lines(const Candidate& to, const Candidate& from,
+                                                 const Study& study) const = 0;
+  /// The same change in a few words.
+  virtual std::string change(const Candidate& to, const Candidate& from, const Study& study) const = 0;
+
+  /// The measures that outcome() reads, beyond the usual ones.
+  virtual std::vector<std::string> measures(const Study& study) const = 0;
+  virtual Outcome outcome(const MeasuredRun& run, const Trial& trial, const Study& study) const = 0;
+  /// A healthy cluster that has set no mark for this long has noticed all faults.
+  virtual Duration quiet_time(const Blueprint& blueprint) const = 0;
+  /// Changes `own` so that its run also asks the strategies of the rivals, which differ from it in nothing
+  /// else. After the run, the result says by rival whether it has always decided alike.
+  virtual std::shared_ptr<const std::vector<bool>> consult(Scenario& own, std::span<const Scenario> rivals,
+                                                           std::uint64_t seed) const = 0;
+};
+
+/// `system` is as in Study.
+const Subject& subject_of(std::string_view system);
+
+}  // namespace netsplit::advice

@@ -1,0 +1,143 @@
+// The sentences about limits, prices and demands that conflict.
+
+#include <fmt/ranges.h>
+
+#include "sim/base/display.hpp"
+#include "sim/clusters/advice/subject.hpp"
+#include "sim/clusters/advice/wording.hpp"
+
+namespace netsplit::advice {
+namespace {
+
+constexpr Text kInRuns{"{} in {}", "{} de {}"};
+constexpr Text kFailoverTakes{"Failover takes up to {}.", "El relevo tarda hasta {}."};
+constexpr Text kAllSurvivePause{"All members survive a pause of {0}.",
+                                "Ningún miembro se pierde con una pausa de {0}."},
+    kAllSurviveCut{"All members survive a cut of {1}.", "Ningún miembro se pierde con un corte de {1}."},
+    kAllSurviveBoth{"All members survive a pause of {0}, or a cut of {1}.",
+                    "Ningún miembro se pierde con una pausa de {0} ni con un corte de {1}."};
+/// By Demand.
+constexpr Text kMissed[] = {{"failover takes up to {}", "el relevo tarda hasta {}"},
+                            {"a pause of {} can cost a member", "una pausa de {} puede costar un miembro"},
+                            {"a cut of {} can cost members", "un corte de {} puede costar miembros"}};
+constexpr Text kMoreOften{"{} more often: {}", "{} más a menudo: {}"},
+    kWorseInMore{"worse in {0} more {0:fault|faults}", "peor en {0} {0:fallo|fallos} más"},
+    kNoPrice{"no tested fault ends worse", "ningún fallo probado acaba peor"},
+    kLongerRestart{"{} s more outage: {}", "{} s más sin servicio: {}"},
+    kShorterLimit{"{} after a pause over {}", "{} tras una pausa de más de {}"};
+constexpr Text kConflicts{"{} conflicts with {}. ", "{} es incompatible con {}. "};
+constexpr Text kTheAssumedPause{"the assumed pauses of {} (--longest-pause)",
+                                "las pausas supuestas, de {} (--longest-pause)"},
+    kTheMinimum{"the shortest {} that the manual allows for this size",
+                "el menor {} que el manual admite para este tamaño"},
+    kTheGivenSettings{"the settings that you gave", "los ajustes que ha indicado"},
+    kTheSafety{"safety", "la seguridad"};
+constexpr Text kWithSetting{"With {}, {}.", "Con {}, {}."},
+    kIsFastEnough{" With {}, it takes {}", " Con {} tarda {}"},
+    kButThen{", but this fails: {}", ", pero falla esto: {}"}, kButLoses{", but {}", ", pero {}"},
+    kButDoubles{", but that is safe only if no pause exceeds {}",
+                ", pero solo es seguro si ninguna pausa supera los {}"},
+    kMeetsPause{" It keeps its members in pauses of up to {}.",
+                " Conserva a sus miembros con pausas de hasta {}."};
+
+}  // namespace
+
+std::string Wording::count(const Cell& cell) const {
+  return cell.ending() < Ending::few_left || cell.like_worst == cell.runs
+             ? ""
+             : format(language_, kInRuns, cell.like_worst, cell.runs);
+}
+
+std::string Wording::harm(const Cell& cell) const {
+  if (!cell.worst) return "-";
+  return ending(*cell.worst) + (count(cell).empty() ? "" : " (" + count(cell) + ")");
+}
+
+std::string Wording::times(std::size_t row) const {
+  const Assessment& own = advice_.rows[row];
+  if (own.candidate.availability == Availability::needs_operator) return "";
+  std::vector<std::string> sentences;
+  if (own.failover) sentences.push_back(format(language_, kFailoverTakes, at_most(own.failover)));
+  const bool has_cut = own.limits.cut && own.limits.cut->failure;
+  if (own.pause_survived || has_cut)
+    sentences.push_back(format(language_,
+                               !has_cut             ? kAllSurvivePause
+                               : own.pause_survived ? kAllSurviveBoth
+                                                    : kAllSurviveCut,
+                               at_least(own.pause_survived),
+                               at_least(own.limits.cut.value_or(Limit{}).passes)));
+  return fmt::to_string(fmt::join(sentences, " "));
+}
+
+std::string Wording::missed(std::size_t row) const {
+  const Assessment& own = advice_.rows[row];
+  if (own.missed.empty()) return "";
+  const Demand demand = *own.missed.rbegin();
+  return format(language_, kMissed[static_cast<std::size_t>(demand)],
+                demand == Demand::failover ? at_most(own.failover)
+                                           : duration_text(advice_.study.goal.at(demand), language_));
+}
+
+std::string Wording::price(std::size_t from, std::size_t to, std::size_t named) const {
+  // In seconds. Smaller differences can come from the seeds.
+  constexpr double kLeastDelay = 3, kLeastRestartDelay = 30;
+  const Assessment &before = advice_.rows[from], &after = advice_.rows[to];
+  const Terms& terms = subject_of(advice_.study.system).terms();
+  std::vector<std::string> parts;
+  if (!after.is_available())
+    parts.push_back(
+        format(language_, terms.unavailable[static_cast<std::size_t>(after.candidate.availability)]));
+  if (before.failover && after.failover > *before.failover + kLeastDelay)
+    parts.push_back(format(language_, kMissed[0], at_most(after.failover)));
+  if (after.pause_doubling && before.pause_doubling > *after.pause_doubling + kLeastDelay)
+    parts.push_back(format(language_, kShorterLimit, ending({.ending = Ending::two_singletons}),
+                           at_least(after.pause_doubling)));
+  const std::vector<std::size_t> worse = worse_faults(before, after, advice_.study);
+  for (std::size_t w = 0; w < std::min(named, worse.size()); ++w) {
+    const Cell& cell = after.cells[worse[w]];
+    parts.push_back(cell.ending() == before.cells[worse[w]].ending()
+                        ? format(language_, kMoreOften, ending(*cell.worst), title(worse[w]))
+                        : ending(*cell.worst) + ": " + title(worse[w]));
+  }
+  if (worse.size() > named) parts.push_back(format(language_, kWorseInMore, worse.size() - named));
+  for (std::size_t f = 0; f < after.cells.size() && parts.empty(); ++f)
+    if (const double more = after.cells[f].outage - before.cells[f].outage;
+        advice_.study.faults[f].kind == FaultKind::restart && before.cells[f].worst &&
+        more > kLeastRestartDelay)
+      parts.push_back(format(language_, kLongerRestart, static_cast<int>(more), title(f)));
+  return parts.empty() ? format(language_, kNoPrice) : fmt::to_string(fmt::join(parts, "; "));
+}
+
+std::string Wording::conflict() const {
+  const Study& study = advice_.study;
+  const auto flag = [&](Demand demand) {
+    return fmt::format("--{} {}", kDemandFlags[static_cast<std::size_t>(demand)],
+                       config::time_value(study.goal.at(demand)));
+  };
+  const std::string closest =
+      format(language_, kWithSetting, setting(focus_.candidate), missed(advice_.focus));
+  if (*focus_.missed.rbegin() != Demand::failover)
+    return format(language_, kConflicts, flag(*focus_.missed.rbegin()), kTheGivenSettings) + closest;
+  const std::size_t row = *fast_row(advice_);
+  const Assessment& fast = advice_.rows[row];
+  std::string other = format(language_, kTheSafety), flaw = format(language_, kButThen, objection(row));
+  if (fast.missed.contains(Demand::failover)) {
+    other = format(language_, study.has_own_timeouts ? kTheMinimum : kTheGivenSettings,
+                   subject_of(study.system).terms().timeout);
+    flaw.clear();
+  } else if (!fast.missed.empty()) {
+    other = flag(*fast.missed.rbegin());
+    flaw = format(language_, kButLoses, missed(row));
+  } else if (fast.unsafe && study.faults[fast.unsafe->fault].kind == FaultKind::pause) {
+    other = study.goal.contains(Demand::pause)
+                ? flag(Demand::pause)
+                : format(language_, kTheAssumedPause, duration_text(study.longest_pause));
+    flaw = format(language_, kButDoubles, at_least(fast.pause_doubling));
+  }
+  std::string text = format(language_, kConflicts, flag(Demand::failover), other) + closest;
+  if (row == advice_.focus) return text;
+  text += format(language_, kIsFastEnough, difference(row), at_most(fast.failover)) + flaw + ".";
+  return fast.pause_survived ? text + format(language_, kMeetsPause, at_least(fast.pause_survived)) : text;
+}
+
+}  // namespace netsplit::advice
