@@ -120,14 +120,14 @@ class LinePicture {
   double draw(double top, double& width, std::string& svg) const {
     std::size_t drawn = 0;
     for (std::size_t c = 0; c < table_.columns.size(); ++c) {
-      if (!has_values(table_, c) || c == x_column_) continue;
+      if (!has_values(table_, c) || (x_column_ && !is_trade_off(c))) continue;
       const std::size_t place = drawn++ % kInARow;
-      if (drawn > 1 && place == 0) top += kTop + kHigh + kBottom;
-      const double left = kEdge + kLeft + static_cast<double>(place) * (kWide + kLeft);
+      if (drawn > 1 && place == 0) top += kTop + high_ + kBottom;
+      const double left = kEdge + kLeft + static_cast<double>(place) * (wide_ + kLeft);
       svg += panel(c, left, top + kTop);
-      width = std::max(width, left + kWide + 2 * kEdge);
+      width = std::max(width, left + wide_ + 2 * kEdge);
     }
-    return legend(top + kTop + kHigh + kBottom, width, svg);
+    return legend(top + kTop + high_ + kBottom, width, svg);
   }
 
  private:
@@ -145,11 +145,23 @@ class LinePicture {
   /// possible.
   void use_measure() {
     x_column_ = std::ranges::find(table_.columns, x_.measure, &Column::key) - table_.columns.begin();
+    // Its points have labels.
+    wide_ *= 2;
+    high_ *= 2;
     x_span_ = span_of(table_, *x_column_);
     x_label_ = table_.columns[*x_column_].heading.in(language_);
     for (std::size_t l = 0; l < table_.conditions.size(); ++l)
       if (!table_.conditions[l] && !words_where(table_.rows.front().labels[l], is_number_word).empty())
         tuned_ = l;
+  }
+
+  /// Verdicts and numbers of nodes are drawn against a measure only if there is nothing else.
+  bool is_trade_off(std::size_t c) const {
+    const auto is_amount = [&](const Column& column) {
+      return !column.is_flag && !column.meaning.counts_nodes() && column.key != x_.measure;
+    };
+    return c != x_column_ &&
+           (is_amount(table_.columns[c]) || std::ranges::none_of(table_.columns, is_amount));
   }
 
   /// The numbers that tell a row from the others of its line.
@@ -165,7 +177,7 @@ class LinePicture {
   }
 
   std::string measure_ticks(double left, double bottom) const {
-    std::string svg = stroke(left, bottom, left + kWide, bottom, "#555", 1);
+    std::string svg = stroke(left, bottom, left + wide_, bottom, "#555", 1);
     for (int step = 0; x_span_.low + (step - 0.5) * x_span_.step < x_span_.high; ++step) {
       const double at = x_span_.low + step * x_span_.step, x = x_of(left, x_span_.share(at));
       svg += stroke(x, bottom, x, bottom + 4, "#555", 1) +
@@ -175,21 +187,21 @@ class LinePicture {
     return svg;
   }
 
-  static double x_of(double left, double place) { return left + kInset + place * (kWide - 2 * kInset); }
+  double x_of(double left, double place) const { return left + kInset + place * (wide_ - 2 * kInset); }
 
   std::string panel(std::size_t c, double left, double top) const {
     const Column& column = table_.columns[c];
     const Span span = span_of(table_, c);
-    const double bottom = top + kHigh;
-    const auto y_of = [&](double value) { return bottom - std::clamp(span.share(value), 0.0, 1.0) * kHigh; };
+    const double bottom = top + high_;
+    const auto y_of = [&](double value) { return bottom - std::clamp(span.share(value), 0.0, 1.0) * high_; };
     std::string svg = words(left, top - 12, "start", "head", column.heading.in(language_));
     for (double at = span.low; at <= span.high + span.step / 2; at += span.step) {
-      svg += stroke(left, y_of(at), left + kWide, y_of(at), "#ddd", 1);
+      svg += stroke(left, y_of(at), left + wide_, y_of(at), "#ddd", 1);
       svg += words(left - 6, y_of(at) + 3.5, "end", "tick", step_text(at, span, column, language_));
     }
     std::vector<svg::Point> labelled;
     svg += (x_column_ ? measure_ticks(left, bottom) : ticks(left, bottom)) +
-           words(left + kWide / 2, bottom + 32, "middle", "label", x_label_);
+           words(left + wide_ / 2, bottom + 32, "middle", "label", x_label_);
     for (std::size_t l = 0; l < lines_.size(); ++l) {
       const Style style = style_of(l);
       std::string way, marks;
@@ -225,7 +237,7 @@ class LinePicture {
     std::sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) {
       return std::pair(x_.places[a], a) < std::pair(x_.places[b], b);
     });
-    std::string svg = stroke(left, bottom, left + kWide, bottom, "#555", 1);
+    std::string svg = stroke(left, bottom, left + wide_, bottom, "#555", 1);
     double free_from = 0;
     for (const std::size_t value : order) {
       const double x = x_of(left, x_.places[value]);
@@ -263,6 +275,7 @@ class LinePicture {
   Language language_;
   std::string x_label_, others_;
   std::vector<Line> lines_;
+  double wide_ = kWide, high_ = kHigh;
   /// These three apply if a measure lies along the bottom.
   std::optional<std::size_t> x_column_;
   Span x_span_;

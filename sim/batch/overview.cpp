@@ -404,6 +404,7 @@ Overview unranked_overview(const Table& table, const Prepared& prepared, Languag
 Overview overview_of(const Table& table, const Prepared& prepared, Language language, bool keeps_columns) {
   const Shortening shortening(table, prepared, language);
   Overview overview{keeps_columns ? shortening.of_own_columns() : shortening.of_chosen_columns(), {}};
+  overview.grid.keeps_labels_apart = true;
   const std::string signs =
       std::accumulate(overview.grid.signs.begin(), overview.grid.signs.end(), std::string());
   if (signs.find('!') != std::string::npos) overview.legend = kLegendAgainst.in(language);

@@ -1,6 +1,7 @@
 // The grid as a terminal, Markdown, LaTeX and spreadsheets want it.
 
 #include <algorithm>
+#include <set>
 
 #include "sim/base/display.hpp"
 #include "sim/base/escape.hpp"
@@ -90,7 +91,12 @@ std::string to_text(const Grid& grid, bool colour, Language language, std::size_
   const std::size_t most = width - std::min(width, kMarkWidth);
   for (std::size_t c = 0; c < grid.labels && total > most; ++c) {
     const std::size_t shorter = std::max(kShortestLabel, widths[c] - std::min(widths[c], total - most));
-    if (shorter >= widths[c]) continue;
+    std::set<std::string> whole, cut;
+    for (const auto& row : cells) {
+      whole.insert(row[c]);
+      cut.insert(shorten(row[c], shorter));
+    }
+    if (shorter >= widths[c] || (grid.keeps_labels_apart && cut.size() < whole.size())) continue;
     total -= widths[c] - shorter;
     widths[c] = shorter;
     for (auto& row : rows) row[c] = shorten(row[c], shorter);

@@ -29,6 +29,8 @@ struct Grid {
   std::size_t heading_width = 8;
   /// Headings end above the numbers, not above their signs.
   bool pads_headings = true;
+  /// A terminal does not shorten labels if different ones would then look alike.
+  bool keeps_labels_apart = false;
 
   char sign(std::size_t row, std::size_t column) const { return signs.empty() ? ' ' : signs[row][column]; }
   std::string signed_cell(std::size_t row, std::size_t column) const {

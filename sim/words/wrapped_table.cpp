@@ -5,6 +5,9 @@
 namespace netsplit {
 namespace {
 
+/// A shorter cell, such as a name and its value, stays on one line.
+constexpr std::size_t kNarrowestWrapped = 20;
+
 /// Returns a row for each line.
 TextRows wrapped_cells(const TextRows& rows, const std::vector<std::size_t>& widths) {
   TextRows lines;
@@ -31,7 +34,7 @@ std::string wrapped_table(const TextRows& rows, bool has_numbers) {
   while (std::reduce(widths.begin(), widths.end()) + kColumnGap * widths.size() > kPageWidth + kColumnGap) {
     std::size_t best = widths.size(), fewest = 0;
     for (std::size_t c = 0; c < widths.size(); ++c) {
-      if (widths[c] < 2) continue;
+      if (widths[c] <= kNarrowestWrapped) continue;
       std::vector<std::size_t> narrower = widths;
       --narrower[c];
       const TextRows lines = wrapped_cells(rows, narrower);

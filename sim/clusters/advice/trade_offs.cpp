@@ -32,13 +32,12 @@ constexpr Text kTheAssumedPause{"the assumed pauses of {} (--longest-pause)",
                 "el menor {} que el manual admite para este tamaño"},
     kTheGivenSettings{"the settings that you gave", "los ajustes que ha indicado"},
     kTheSafety{"safety", "la seguridad"};
-constexpr Text kWithSetting{"With {}, {}.", "Con {}, {}."},
+constexpr Text kWithSetting{"The closest setting is {}: {}.", "El ajuste más cercano es {}: {}."},
     kIsFastEnough{" With {}, it takes {}", " Con {} tarda {}"},
     kButThen{", but this fails: {}", ", pero falla esto: {}"}, kButLoses{", but {}", ", pero {}"},
-    kButDoubles{", but that is safe only if no pause exceeds {}",
-                ", pero solo es seguro si ninguna pausa supera los {}"},
-    kMeetsPause{" It keeps its members in pauses of up to {}.",
-                " Conserva a sus miembros con pausas de hasta {}."};
+    kButDoubles{", but that is safe only if no pause exceeds {}, and the test has a margin: {}",
+                ", pero solo es seguro si ninguna pausa supera los {}, y la prueba lleva un margen: {}"},
+    kMeetsPause{" It meets --longest-pause {}s.", " Cumple --longest-pause {}s."};
 
 }  // namespace
 
@@ -132,12 +131,17 @@ std::string Wording::conflict() const {
     other = study.goal.contains(Demand::pause)
                 ? flag(Demand::pause)
                 : format(language_, kTheAssumedPause, duration_text(study.longest_pause));
-    flaw = format(language_, kButDoubles, at_least(fast.pause_doubling));
+    flaw = format(language_, kButDoubles, at_least(fast.pause_doubling),
+                  duration_text(safe_pause(study.longest_pause)));
   }
   std::string text = format(language_, kConflicts, flag(Demand::failover), other) + closest;
   if (row == advice_.focus) return text;
   text += format(language_, kIsFastEnough, difference(row), at_most(fast.failover)) + flaw + ".";
-  return fast.pause_survived ? text + format(language_, kMeetsPause, at_least(fast.pause_survived)) : text;
+  if (!fast.pause_survived || (fast.is_safe() && !fast.missed.contains(Demand::pause))) return text;
+  const double margin = in_seconds(safe_pause(std::chrono::seconds{1}));
+  return text +
+         format(language_, kMeetsPause,
+                static_cast<int>(std::min(*fast.pause_survived, fast.pause_doubling.value_or(1e9) / margin)));
 }
 
 }  // namespace netsplit::advice

@@ -104,10 +104,11 @@ class TrialWriter {
   Duration time_in_pods(const Json& step) const {
     if (entry_.fault.kind != FaultKind::restart) return Duration{0};
     const auto members = static_cast<std::int64_t>(cluster_.size());
-    const auto at_once = static_cast<std::int64_t>(
-        cluster_.restarts.keeps_addresses ? 1 : std::max<std::size_t>(cluster_.surge, 1));
-    if (step.find("do") != nullptr)
-      return (std::chrono::seconds{30} + cluster_.min_ready) * (members / at_once + 1);
+    const std::int64_t waves =
+        cluster_.restarts.keeps_addresses
+            ? 2 * members
+            : members / std::max<std::int64_t>(static_cast<std::int64_t>(cluster_.surge), 1);
+    if (step.find("do") != nullptr) return (std::chrono::seconds{30} + cluster_.min_ready) * (waves + 1);
     return step.find("split") != nullptr ? std::chrono::seconds{5} * members : Duration{0};
   }
 

@@ -32,6 +32,8 @@ constexpr Text kSurvivesZone{"The cluster survives the loss of any one member or
 constexpr Text kSurvivesMember{"The cluster survives the loss of any one member. ",
                                "El clúster sobrevive a la pérdida de cualquier miembro. "};
 constexpr Text kSafeUpTo{"It is safe if no pause exceeds {}. ", "Es seguro si ninguna pausa supera los {}. "};
+constexpr Text kSafeBesideRestarts{"Restarts aside, it is safe if no pause exceeds {}. ",
+                                   "Reinicios aparte, es seguro si ninguna pausa supera los {}. "};
 constexpr Text kNameRole{
     " If all members with the role {0} can go at once, use another setting: add --expendable {0}.",
     " Si todos los miembros con el rol {0} pueden irse a la vez, hace falta otro ajuste: añada --expendable {0}."};
@@ -70,6 +72,8 @@ constexpr Text kMoveLease{
     " El servicio de concesiones cae con su zona. Para probarlo en una sede aparte, use --lease en vez de --lease-zone."};
 
 constexpr Text kWhyCost{"more outage", "más tiempo sin servicio"};
+constexpr Text kWhyNotFaster{"failover in {} (--failover), but no clear gain a year",
+                             "relevo en {} (--failover), sin ventaja clara al año"};
 constexpr Text kWhyTie{"no clear gain", "sin ventaja clara"};
 constexpr Text kAPauseOf{"a pause of {}", "pausa de {}"};
 
@@ -189,7 +193,9 @@ std::string Wording::achievements() const {
   };
   std::string text(study.is_partial ? kOnlySome.in(language_) : "");
   if (survives("crash")) text += (survives("zone-crash") ? kSurvivesZone : kSurvivesMember).in(language_);
-  if (focus_.pause_doubling) text += format(language_, kSafeUpTo, at_least(focus_.pause_doubling));
+  if (focus_.pause_doubling)
+    text += format(language_, focus_.restart_splits > 0 ? kSafeBesideRestarts : kSafeUpTo,
+                   at_least(focus_.pause_doubling));
   text += times(advice_.focus);
   for (const Risk& risk : risks_of(advice_))
     if (const std::string& role = study.faults[risk.fault].role; !role.empty() && risk.remedy)
@@ -257,6 +263,8 @@ std::string Wording::objection(std::size_t row) const {
   for (const std::size_t f : worse)
     if (own.restart_splits > focus_.restart_splits && own.cells[f].worst->is_in_pods)
       return shown_by({f, *own.cells[f].worst});
+  if (own.failover && focus_.failover > 1.2 * *own.failover)
+    return format(language_, kWhyNotFaster, at_most(own.failover));
   if (own.minutes_a_year <= 1.1 * focus_.minutes_a_year) return format(language_, kWhyTie);
   return worse.empty() ? format(language_, kWhyCost) : price(advice_.focus, row);
 }

@@ -65,6 +65,12 @@ clusters::FormingCluster in_pods(const CatalogueEntry& entry, const Cluster& clu
   if (const std::string& own = cluster.restarts.discovery;
       !entry.fault.is_aside && !own.empty() && own != config::kBootstrap)
     parts.timeline.push(discovery_step(own));
+  // A StatefulSet replaces its last pod first. So from its second rollout on, it begins with the oldest
+  // members.
+  if (cluster.restarts.keeps_addresses &&
+      std::ranges::count(entry.steps, Json{{"do", "deployment.rollout"}, {"on", "{lease}"}}) > 0)
+    parts.timeline.push(
+        {{"after", "rolled-out"}, {"delay", "1s"}, {"do", "deployment.rollout"}, {"on", "lease1"}});
   return parts;
 }
 
@@ -96,7 +102,7 @@ std::vector<std::string> Akka::sets_for(const Settings& settings, const Fault& f
   if (const auto ready = settings.find(config::kMinReady); ready != settings.end()) {
     sets.push_back("deployment.min-ready=" + ready->second);
     sets.push_back(longer_by(scenario, batch::time_of_label(ready->second).value_or(Duration{0}) *
-                                           static_cast<std::int64_t>(trial.members + 1)));
+                                           static_cast<std::int64_t>(2 * trial.members + 1)));
   }
   return sets;
 }

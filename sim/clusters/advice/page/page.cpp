@@ -25,6 +25,8 @@ constexpr Text kUpTo{"up to {}", "hasta {}"}, kOver{"over {}", "más de {}"},
     kRemedyUpTo{"{} (to {})", "{} (hasta {})"}, kRemedyEnds{"{} (then: {})", "{} (entonces: {})"},
     kNoRemedy{"nothing found", "nada hallado"}, kNotRun{"not run", "sin probar"},
     kOutageOf{"outage: {}", "sin servicio: {}"};
+constexpr Text kAlsoUse{"To prevent {} after a restart, use {}. Price: {}. ",
+                        "Para evitar {} tras un reinicio, use {}. Precio: {}. "};
 constexpr Text kPauseQuestion{"How long may a member pause?", "¿Cuánto puede detenerse un miembro?"},
     kPauseCauses{"Garbage collection, CPU throttling or a frozen machine",
                  "El recolector de basura, un límite de CPU o una máquina congelada"},
@@ -183,7 +185,7 @@ class PageMaker {
 
   /// All pauses with a split brain share one entry.
   void add_dangers() {
-    bool has_pause = false;
+    bool has_pause = false, has_restart = false;
     for (const Risk& risk : risks_of(advice_)) {
       const Cell& cell = focus_.cells[risk.fault];
       const bool is_pause = study_.faults[risk.fault].kind == FaultKind::pause && cell.has_split_brain() &&
@@ -197,6 +199,11 @@ class PageMaker {
         const Assessment& by = advice_.rows[*risk.remedy];
         danger.price = add_remedy(*risk.remedy);
         danger.remedy = page_.remedies[*danger.price].name;
+        if (cell.worst->is_in_pods && cell.has_split_brain() && by.is_available() &&
+            by.cells[risk.fault].ending() < Ending::few_left && !std::exchange(has_restart, true))
+          page_.lead += (page_.lead.ends_with('.') ? " " : "") + words_(kAlsoUse, words_.ending(*cell.worst),
+                                                                        danger.remedy,
+                                                                        page_.remedies[*danger.price].price);
         if (is_pause && by.pause_doubling)
           danger.remedy = words_(kRemedyUpTo, danger.remedy, Wording::at_least(by.pause_doubling));
         else if (by.cells[risk.fault].ending() >= Ending::few_left)
@@ -212,6 +219,10 @@ class PageMaker {
     std::ranges::copy(other_strategies(advice_), std::back_inserter(others));
     for (const std::size_t r : others) {
       if (advice_.usual || r == advice_.focus || words_.objection(r).empty()) continue;
+      // Of several timeouts with one flaw, the last is the closest to the answer.
+      if (!page_.rejected.empty() && advice_.rows[r].candidate.strategy == focus_.candidate.strategy &&
+          page_.rejected.back().price == words_.objection(r))
+        page_.rejected.pop_back();
       page_.rejected.push_back({words_.difference(r), words_.objection(r)});
       if (std::ranges::count(columns_, r) == 0) columns_.push_back(r);
     }

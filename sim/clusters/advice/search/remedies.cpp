@@ -37,15 +37,19 @@ std::vector<std::size_t> rivals_of(Lab& lab, std::size_t row) {
 }
 
 /// Whether `other` fails no step of the rule that `own` passes.
-bool adds_no_failure(const Assessment& other, const Assessment& own) {
-  for (std::size_t f = 0; f < other.cells.size(); ++f)
-    if (other.cells[f].is_unsafe &&
-        (!own.cells[f].is_unsafe || other.cells[f].ending() > own.cells[f].ending()))
+bool adds_no_failure(const Assessment& other, const Assessment& own, const Study& study) {
+  for (std::size_t f = 0; f < other.cells.size(); ++f) {
+    const Cell &after = other.cells[f], &before = own.cells[f];
+    if (after.is_unsafe && (!before.is_unsafe || after.ending() > before.ending())) return false;
+    if (study.faults[f].must_survive && after.ending() >= Ending::undecided &&
+        before.ending() < Ending::undecided)
       return false;
-  return other.candidate.availability <= Availability::needs_lease &&
-         (other.candidate.warning.empty() || !own.candidate.warning.empty()) &&
-         (!other.single_point || !own.passes()) &&
-         (!own.passes() || std::ranges::includes(own.missed, other.missed));
+  }
+  if (other.candidate.availability > Availability::needs_lease ||
+      (!other.candidate.warning.empty() && own.candidate.warning.empty()))
+    return false;
+  return !own.passes() ||
+         (std::ranges::includes(own.missed, other.missed) && other.restart_splits <= own.restart_splits);
 }
 
 /// The runs that must be free of a harm. Nothing if the harm is so rare that they could be free of it by
@@ -64,7 +68,7 @@ Answer confirm(Lab& lab, const Remedy& remedy, Ending bound) {
   const auto runs = confirming_runs(lab.row(remedy.of).cells[remedy.fault], fault);
   const auto fails = [&] {
     return lab.row(remedy.by).cells[remedy.fault].ending() >= bound ||
-           !adds_no_failure(lab.row(remedy.by), lab.row(remedy.of));
+           !adds_no_failure(lab.row(remedy.by), lab.row(remedy.of), lab.study());
   };
   if (!runs || fails()) return Answer::no;
   const std::size_t trials = lab.trials_of(remedy.fault).size();

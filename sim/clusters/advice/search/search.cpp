@@ -16,6 +16,23 @@ bool all_done(const std::vector<std::size_t>& items, Ask ask) {
   return std::ranges::count_if(items, ask) == std::ssize(items);
 }
 
+/// If only the doubt about its mean keeps a cheaper finalist from winning: the faults that cause this doubt.
+FaultList uncertain_faults(const Advice& advice, const std::vector<std::size_t>& finalists) {
+  constexpr double kCheaper = 0.9, kNotableError = 0.02;
+  const Assessment &leader = advice.rows[advice.focus],
+                   &rival = advice.rows[std::ranges::min(
+                       finalists, {}, [&](std::size_t r) { return advice.rows[r].minutes_a_year; })];
+  const double notable_seconds = kNotableError * 60 * leader.minutes_a_year;
+  FaultList faults;
+  for (std::size_t f = 0; f < leader.cells.size() && rival.minutes_a_year < kCheaper * leader.minutes_a_year;
+       ++f)
+    if (const double rate = advice.study.faults[f].per_year;
+        rate * rate * (leader.cells[f].variance + rival.cells[f].variance) >
+        notable_seconds * notable_seconds)
+      faults.push_back(f);
+  return faults;
+}
+
 }  // namespace
 
 Search::Search(Study study, const batch::Prepared& prepared, const Registry& registry,
@@ -116,6 +133,7 @@ bool Search::rank() {
       {shown, priced_, 1},
       {passing, counted_, 1},
       {finalists(), priced_, lab_.seeds()},
+      {finalists(), uncertain_faults(advice, finalists()), 4 * lab_.seeds()},
       {{advice.focus}, counted_, lab_.seeds()}};
   const std::uint64_t revision = lab_.revision();
   for (const auto& step : steps) {
