@@ -96,6 +96,10 @@ declare_test(grading.programs slow FOLDER grading BUILDS netsplit NEEDS elixir b
 declare_test(tidy.declared_facts quick FOLDER tidy COMMAND Python3::Interpreter "${tests}/tidy/declared_facts_test.py")
 declare_test(report.endings quick FOLDER report BUILDS netsplit COMMAND Python3::Interpreter "${tests}/report/endings_test.py" ${program})
 declare_test(batch.invariance slow FOLDER batch BUILDS netsplit COMMAND Python3::Interpreter "${tests}/batch/invariance_test.py" ${program})
+set(search FOLDER clusters BUILDS netsplit COMMAND Python3::Interpreter "${tests}/clusters/advice/search_test.py" ${program})
+declare_test(advice.shortcuts slow ${search} Shortcuts)
+declare_test(advice.grid sweeps ${search} Grid)
+declare_test(advice.remedies sweeps ${search} Remedies)
 declare_test(run.modified_build slow FOLDER run NEEDS git COMMAND "${tests}/run/modified_build.sh" "${PROJECT_SOURCE_DIR}/sim/commit.cmake")
 # No run of a shipped scenario ends with a warning. report/warnings/advice_test.cpp checks the warnings before a run.
 declare_test(report.warnings sweeps FOLDER report BUILDS netsplit COMMAND netsplit check "${PROJECT_SOURCE_DIR}/scenarios"

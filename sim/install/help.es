@@ -314,7 +314,8 @@ Opciones
                           un clúster de Akka o Pekko. ARCHIVO es la respuesta de
                           un nodo a GET /cluster/members (- es la entrada
                           estándar)
-  --nodes N               lo mismo para un clúster de N miembros, sin archivo
+  --nodes N               lo mismo para un clúster de N miembros, o de 2..6, sin
+                          archivo
   --zones LISTA           sus zonas: 3, o este,oeste, o este=3,oeste=2
   --zone NOMBRE=LISTA     con --members: una zona y sus máquinas (se puede
                           repetir)
@@ -323,7 +324,21 @@ Opciones
   --lease                 hay un servicio de concesiones fuera de las zonas
   --lease-zone NOMBRE     hay un servicio de concesiones en esta zona
   --longest-pause MOMENTO
-                          la pausa más larga que espera. Por defecto, 25s
+                          un miembro debe resistir una pausa así de larga. Si
+                          falta, deben ser seguras las de 25s
+  --longest-cut MOMENTO   todos los miembros deben resistir un corte así de
+                          largo
+  --failover MOMENTO      la instancia única debe volver a funcionar en este
+                          tiempo
+  --roles LISTA           con --nodes: los roles, como en core=3,spot=4
+  --expendable ROLES      todos los miembros con estos roles pueden irse a la
+                          vez
+  --discovery TIPO        cómo encuentran los miembros el clúster: bootstrap
+                          (por defecto) o seed-nodes
+  --seed-nodes N          N miembros son nodos semilla
+  --workload TIPO         deployment da direcciones nuevas, y stateful-set las
+                          conserva
+  --min-ready MOMENTO     un despliegue espera este tiempo tras cada pod listo
   --rates ARCHIVO         fallos al año, como en {"crash": 24}
   --faults ARCHIVO        su propio catálogo; véase compare --print-faults
   --splits LISTA          prueba solo estos fallos, como en
@@ -377,15 +392,16 @@ Imprime una recomendación y una tabla que empieza por el mejor ajuste. Decide
 primero el daño, y luego sus expectativas, los finales malos y las demás
 columnas (docs/guides/compare.md). Con --members o --nodes elige una estrategia
 contra el cerebro dividido para su clúster (docs/guides/clusters.md). RESULTADOS
-es un archivo de `batch`: se compara sin volver a ejecutar nada. Sin -o no se
-guardan los resultados.
+es un archivo de `batch`: sus ejecuciones no se repiten. Sin -o no se guardan
+los resultados.
 
 Opciones
   --members ARCHIVO       en vez de escenarios, prueba un catálogo de fallos en
                           un clúster de Akka o Pekko. ARCHIVO es la respuesta de
                           un nodo a GET /cluster/members (- es la entrada
                           estándar)
-  --nodes N               lo mismo para un clúster de N miembros, sin archivo
+  --nodes N               lo mismo para un clúster de N miembros, o de 2..6, sin
+                          archivo
   --zones LISTA           sus zonas: 3, o este,oeste, o este=3,oeste=2
   --zone NOMBRE=LISTA     con --members: una zona y sus máquinas (se puede
                           repetir)
@@ -394,7 +410,21 @@ Opciones
   --lease                 hay un servicio de concesiones fuera de las zonas
   --lease-zone NOMBRE     hay un servicio de concesiones en esta zona
   --longest-pause MOMENTO
-                          la pausa más larga que espera. Por defecto, 25s
+                          un miembro debe resistir una pausa así de larga. Si
+                          falta, deben ser seguras las de 25s
+  --longest-cut MOMENTO   todos los miembros deben resistir un corte así de
+                          largo
+  --failover MOMENTO      la instancia única debe volver a funcionar en este
+                          tiempo
+  --roles LISTA           con --nodes: los roles, como en core=3,spot=4
+  --expendable ROLES      todos los miembros con estos roles pueden irse a la
+                          vez
+  --discovery TIPO        cómo encuentran los miembros el clúster: bootstrap
+                          (por defecto) o seed-nodes
+  --seed-nodes N          N miembros son nodos semilla
+  --workload TIPO         deployment da direcciones nuevas, y stateful-set las
+                          conserva
+  --min-ready MOMENTO     un despliegue espera este tiempo tras cada pod listo
   --rates ARCHIVO         fallos al año, como en {"crash": 24}
   --faults ARCHIVO        su propio catálogo; véase compare --print-faults
   --splits LISTA          prueba solo estos fallos, como en
@@ -425,13 +455,17 @@ Opciones
   --details               imprime también todas las medidas, sus intervalos, los
                           avisos y el método
   --json                  imprime la respuesta y la tabla como JSON
+  --minimize MEASURE      indica la fila con el menor valor entre las que
+                          cumplen las expectativas
+  --exhaustive            para un clúster: prueba todos los fallos con todos los
+                          ajustes
   --print-faults          imprime el catálogo de fallos, sin ejecutar nada
   --columns LISTA         las columnas, separadas por comas: métricas,
                           as-stated, points, took(N), held(N), failed(HISTORIAL)
   --cell MÉTRICA          imprime una matriz de escenarios y ajustes con esta
                           columna en sus celdas
-  --x NOMBRE              con --out: dibuja líneas según este ajuste, cuyos
-                          valores deben ser números
+  --x NOMBRE              con --out: dibuja líneas según esta medida, o según un
+                          ajuste numérico
   --out CARPETA           escribe en esta carpeta table.csv, table.md,
                           table.tex, figure.svg, report.html y plan.json
   --program CMD           añade su protocolo o estrategia: 'python3 mine.py'
@@ -682,24 +716,43 @@ Uso: ./netsplit review ARCHIVO… --nodes N [opciones]
 ARCHIVO es un application.conf, App.config, vm.args o sys.config, un archivo con
 opciones -D, o un YAML que los contenga. Los primeros archivos prevalecen sobre
 los siguientes. netsplit prueba un catálogo de fallos con esos ajustes. Imprime
-cada riesgo, el cambio que lo evita y una orden para verlo
+un veredicto, las líneas que cambiar, y qué mejora y qué empeora
 (docs/guides/your-cluster.md).
 
 Opciones
-  --nodes N               el clúster tiene N miembros
+  --nodes N               el clúster tiene N miembros, o 2..6
   --members ARCHIVO       toma los miembros de una respuesta a GET
                           /cluster/members
   -D, --define KEY=VALOR  sustituye una clave, como una opción de la JVM
-  --details               imprime una orden para cada riesgo
+  --details               imprime cada riesgo con su orden, y cada clave
+  --strict                sale con 1 también por un riesgo de los reinicios, por
+                          falta de resolutor o por un objetivo incumplido
+  --exhaustive            prueba todos los fallos con todos los cambios
+  --out CARPETA           escribe report.html en esta carpeta
   --json                  imprime la revisión como JSON
   --zones LISTA           sus zonas: 3, o este,oeste, o este=3,oeste=2
   --zone NOMBRE=LISTA     con --members: una zona y sus máquinas (se puede
                           repetir)
   --surge N               un despliegue añade N miembros. Por defecto, la cuarta
                           parte
+  --lease                 hay un servicio de concesiones fuera de las zonas
   --lease-zone NOMBRE     hay un servicio de concesiones en esta zona
   --longest-pause MOMENTO
-                          la pausa más larga que espera. Por defecto, 25s
+                          un miembro debe resistir una pausa así de larga. Si
+                          falta, deben ser seguras las de 25s
+  --longest-cut MOMENTO   todos los miembros deben resistir un corte así de
+                          largo
+  --failover MOMENTO      la instancia única debe volver a funcionar en este
+                          tiempo
+  --roles LISTA           con --nodes: los roles, como en core=3,spot=4
+  --expendable ROLES      todos los miembros con estos roles pueden irse a la
+                          vez
+  --discovery TIPO        cómo encuentran los miembros el clúster: bootstrap
+                          (por defecto) o seed-nodes
+  --seed-nodes N          N miembros son nodos semilla
+  --workload TIPO         deployment da direcciones nuevas, y stateful-set las
+                          conserva
+  --min-ready MOMENTO     un despliegue espera este tiempo tras cada pod listo
   --faults ARCHIVO        su propio catálogo; véase compare --print-faults
   --product NOMBRE        la versión de los ajustes: akka-2.5, otp-24
   --env NOMBRE=VALOR      una variable del archivo de ajustes (repetible)
