@@ -55,13 +55,15 @@ constexpr Text kSingleZone{"All members are in one zone (--zones).",
 constexpr Text kUsualSurge{"A rollout adds {0} {0:member|members} (--surge).",
                            "Un despliegue añade {0} {0:miembro|miembros} (--surge)."};
 
+constexpr Text kRangeForm{"write a number, or a range such as 3..5",
+                          "escriba un número, o un intervalo como 3..5"};
 constexpr Text kRangeOfZones{"with a range of sizes, give only the number of zones",
                              "con un intervalo de tamaños, indique solo el número de zonas"};
 constexpr Text kRolesForm{
     "write each role with its number of members, as in --nodes 7 --roles core=3,spot=4",
     "escriba cada rol con su número de miembros, como en --nodes 7 --roles core=3,spot=4"};
-constexpr Text kNoSuchRole{"no part of the members has the role {}",
-                           "ninguna parte de los miembros tiene el rol {}"};
+constexpr Text kNoSuchRole{"either no member or every member has the role {}",
+                           "el rol {} no lo tiene ningún miembro, o lo tienen todos"};
 constexpr Text kRolesHint{"take the roles from --members FILE, or give them as in --roles core=3,spot=4",
                           "tome los roles de --members ARCHIVO, o indíquelos como en --roles core=3,spot=4"};
 constexpr Text kRolesAre{"the roles are {}", "los roles son {}"};
@@ -296,9 +298,11 @@ void ClusterRequest::add_discovery(const config::Settings& settings) {
 std::vector<ClusterRequest> requests_by_size(const ClusterRequest& request) {
   const std::string nodes = request.value("nodes").value_or("");
   const std::size_t dots = nodes.find("..");
+  if (nodes.find_first_of("-,", 1) != std::string::npos) throw BadInput("--nodes", say(kRangeForm));
   if (dots == std::string::npos) return {request};
   const std::size_t least = count_in("--nodes", nodes.substr(0, dots), 2, clusters::kMostModelled);
-  const std::size_t most = count_in("--nodes", nodes.substr(dots + 2), least, clusters::kMostModelled);
+  const std::size_t most = count_in("--nodes", nodes.substr(dots + 2), 2, clusters::kMostModelled);
+  if (most < least) throw BadInput("--nodes", say(kRangeForm));
   const std::string zones = request.value("zones").value_or("1");
   if (zones.find('=') != std::string::npos) throw BadInput("--zones", say(kRangeOfZones));
   std::vector<ClusterRequest> all;
@@ -339,13 +343,15 @@ Cluster read_cluster(const ClusterRequest& request) {
   // Kubernetes' default for maxSurge is 25 %, rounded up.
   const auto surge = request.value("surge");
   cluster.surge = surge ? count_in("--surge", *surge, 0, clusters::kMostModelled) : (cluster.size() + 3) / 4;
-  if (!surge) cluster.assumed.push_back(say(kUsualSurge, cluster.surge));
+  read_restarts(request, cluster);
+  // A StatefulSet has no surge.
+  if (!surge && cluster.restarts.keeps_addresses && !cluster.restarts.is_workload_assumed) cluster.surge = 0;
+  else if (!surge) cluster.assumed.push_back(say(kUsualSurge, cluster.surge));
   if (const auto zone = request.value("lease-zone")) cluster.lease_zone = zone_called(*zone, cluster.zones);
   for (std::size_t d = 0; d < std::size(kDemandFlags); ++d)
     if (const auto time = request.value(kDemandFlags[d]))
       cluster.goal[static_cast<Demand>(d)] = time_in(kDemandFlags[d], *time);
   if (cluster.goal.contains(Demand::pause)) cluster.longest_pause = cluster.goal[Demand::pause];
-  read_restarts(request, cluster);
   if (const auto roles = request.value("expendable")) read_expendable(*roles, cluster);
   return cluster;
 }

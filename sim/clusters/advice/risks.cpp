@@ -41,7 +41,7 @@ std::vector<Risk> risks_of(const Advice& advice, std::size_t row) {
   std::ranges::stable_sort(risks, std::greater{}, [&](const Risk& risk) {
     const Outcome& worst = *cells[risk.fault].worst;
     return std::tuple(worst.ending, faults[risk.fault].must_survive, !faults[risk.fault].role.empty(),
-                      worst.ending > Ending::cut_off ? 0 : worst.left, risk.per_year);
+                      worst.is_in_pods, worst.ending > Ending::cut_off ? 0 : worst.left, risk.per_year);
   });
   return risks;
 }

@@ -72,6 +72,8 @@ class Subject {
                                                  const Study& study) const = 0;
   /// The same change in a few words.
   virtual std::string change(const Candidate& to, const Candidate& from, const Study& study) const = 0;
+  /// The key that delays a failover even with the shortest timeout. May be empty.
+  virtual std::string slowing_key(const Candidate& candidate) const = 0;
 
   /// The measures that outcome() reads, beyond the usual ones.
   virtual std::vector<std::string> measures(const Study& study) const = 0;

@@ -22,8 +22,8 @@ constexpr Text kMissed[] = {{"failover takes up to {}", "el relevo tarda hasta {
                             {"a cut of {} can cost members", "un corte de {} puede costar miembros"}};
 constexpr Text kMoreOften{"{} more often: {}", "{} más a menudo: {}"},
     kWorseInMore{"worse in {0} more {0:fault|faults}", "peor en {0} {0:fallo|fallos} más"},
-    kNoPrice{"no tested fault ends worse", "ningún fallo probado acaba peor"},
-    kLongerRestart{"{} s more outage: {}", "{} s más sin servicio: {}"},
+    kNoPrice{"none in the tested faults", "ninguno con los fallos probados"},
+    kLongerRestart{"{} s more outage in “{}”", "{} s más sin servicio en «{}»"},
     kShorterLimit{"{} after a pause over {}", "{} tras una pausa de más de {}"};
 constexpr Text kConflicts{"{} conflicts with {}. ", "{} es incompatible con {}. "};
 constexpr Text kTheAssumedPause{"the assumed pauses of {} (--longest-pause)",
@@ -121,8 +121,10 @@ std::string Wording::conflict() const {
   const Assessment& fast = advice_.rows[row];
   std::string other = format(language_, kTheSafety), flaw = format(language_, kButThen, objection(row));
   if (fast.missed.contains(Demand::failover)) {
-    other = format(language_, study.has_own_timeouts ? kTheMinimum : kTheGivenSettings,
+    other = format(language_, study.has_own_timeouts || advice_.usual ? kTheMinimum : kTheGivenSettings,
                    subject_of(study.system).terms().timeout);
+    if (const std::string key = subject_of(study.system).slowing_key(fast.candidate); !key.empty())
+      other = key;
     flaw.clear();
   } else if (!fast.missed.empty()) {
     other = flag(*fast.missed.rbegin());

@@ -33,7 +33,8 @@ constexpr Text kValueKinds[] = {{"a time, such as 20s, 500ms or 2m", "un tiempo,
                                 {"a text", "un texto"}};
 constexpr Text kStrategyNames{"keep-majority, lease-majority, static-quorum, keep-oldest or down-all",
                               "keep-majority, lease-majority, static-quorum, keep-oldest o down-all"};
-constexpr Text kStrategyNeeds{"this strategy needs {}", "esta estrategia necesita {}"};
+constexpr Text kStrategyNeeds{"this strategy needs {}, such as {}",
+                              "esta estrategia necesita {}, por ejemplo {}"};
 constexpr Text kNoSuchClass{"{} does not have this class, so the cluster would not start",
                             "{} no tiene esta clase, así que el clúster no arrancaría"};
 constexpr Text kUseClass{"its resolver is \"{}\"", "su resolutor es \"{}\""};
@@ -127,8 +128,9 @@ class AkkaReader {
       read_discovery(all_, take_key, handled_, settings_);
       read_singleton_lease(all_, take_key, settings_);
       note_other_keys(all_, root_, handled_, settings_);
-      require_key("static-quorum", "quorum-size");
-      require_key("lease-majority", "lease-implementation");
+      require_key("static-quorum", "quorum-size", "3");
+      require_key("lease-majority", "lease-implementation",
+                  fmt::format("\"{}.coordination.lease.kubernetes\"", settings_.product.root()));
     } catch (const BadInput& error) {
       // A missing include or variable may be the cause.
       settings_.warnings.add(error.problems());
@@ -394,11 +396,11 @@ class AkkaReader {
             *value;
   }
 
-  void require_key(std::string_view strategy, std::string_view name) {
+  void require_key(std::string_view strategy, std::string_view name, std::string_view example) {
     const std::string key = fmt::format("{}{}.{}", kResolverKeys, strategy, name);
     if (settings_.parameters.strategy == strategy &&
         (text_of(key).empty() || find(key)->kind != Hocon::Kind::text))
-      refuse_at(find(kStrategyKey)->origin, say(kStrategyNeeds, path_of(key)));
+      refuse_at(find(kStrategyKey)->origin, say(kStrategyNeeds, path_of(key), example));
   }
 
   const std::vector<SourceFile>& files_;

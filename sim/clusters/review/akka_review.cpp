@@ -63,7 +63,9 @@ std::vector<Parameters> alternatives_to(const Parameters& own, Parameters defaul
   std::vector<std::int64_t> times = advice::stable_after_seconds(cluster);
   std::ranges::stable_sort(
       times, {}, [&](std::int64_t seconds) { return std::fabs(static_cast<double>(seconds) - now); });
-  for (const Parameters& base : {own, singles.back(), config::with_strategy(own, "keep-majority"), defaults})
+  singles.insert(singles.begin(), own);
+  singles.push_back(defaults);
+  for (const Parameters& base : singles)
     for (const std::int64_t seconds : times)
       if (!cluster.goal.empty() && base.has_resolver()) add(waiting(base, static_cast<double>(seconds)));
   add(waiting(config::with_strategy(own, "lease-majority"), enough));
@@ -89,7 +91,8 @@ class AkkaReviewer {
     auto study = advice::study_of(examination->prepared.plan);
     if (!study) throw BadInput("review", say(kUnfinished));
     study->system = review_.settings.product.name();
-    study->has_lease = study->has_lease || options_.has_lease || own.strategy == "lease-majority";
+    study->has_lease = study->has_lease || options_.has_lease || own.strategy == "lease-majority" ||
+                       own.values.contains(config::kUseLease);
     if (!review_.settings.assumed_transport.empty()) study->transport = {};
     review_.settings.discovery = study->restarts.discovery;
     advice::Search search(*study, examination->prepared, registry_, search_options(own, *study));
@@ -166,7 +169,9 @@ class AkkaReviewer {
     std::vector<std::size_t> rows;
     for (std::size_t r = 1; r < search.advice().rows.size(); ++r) {
       const advice::Assessment& row = search.advice().rows[r];
-      if (row.candidate.is_variation || !row.is_available() || !row.passes()) continue;
+      if (row.candidate.is_variation || !row.is_available() || !row.passes() ||
+          row.missed.size() > search.advice().rows[search.advice().focus].missed.size())
+        continue;
       remedies.push_back(advice::parameters_of(row.candidate.settings));
       rows.push_back(r);
     }

@@ -7,6 +7,7 @@
 #include "sim/base/say.hpp"
 #include "sim/clusters/advice/page/page.hpp"
 #include "sim/clusters/advice/report.hpp"
+#include "sim/clusters/advice/wording.hpp"
 #include "sim/clusters/config/changes.hpp"
 #include "sim/clusters/config/settings_text.hpp"
 #include "sim/clusters/review/review.hpp"
@@ -29,10 +30,13 @@ constexpr Text kNotReadVerdict{"Not checked: netsplit did not read the settings 
 constexpr Text kNeedsUpgrade{
     "{} does not include the resolver, so the change below needs a newer version.",
     "{} no incluye el resolutor, así que el cambio de abajo necesita una versión más reciente."};
+constexpr Text kHuntDetails{"The hunt tries random cuts. --details prints these as a command.",
+                            "La búsqueda prueba cortes al azar. --details imprime estos como una orden."},
+    kAlsoMissed{" The settings also miss your goal: {}.", " Los ajustes tampoco cumplen su objetivo: {}."};
 constexpr Text kHuntVerdict{"Your settings can give {}: {}.", "Sus ajustes pueden dar {}: {}."};
 constexpr Text kReviewKind{"Review of a cluster's settings", "Revisión de los ajustes de un clúster"},
     kChangeKeys{"Add or change {0} {0:key|keys}{1}", "Añada o cambie {0} {0:clave|claves}{1}"},
-    kNoneFound{"nothing found", "nada hallado"};
+    kNoneFound{"nothing found", "sin remedio conocido"};
 constexpr Text kReadKeys{"Read: {0} {0:key|keys} from {1}.", "Leído: {0} {0:clave|claves} de {1}."},
     kIdleKeys{" Without effect: {}.", " Sin efecto: {}."},
     kUnmodelledKeys{" Not modelled: {}.", " Sin modelar: {}."}, kAndMore{"{} and {} more", "{} y {} más"},
@@ -138,7 +142,9 @@ advice::Page akka_page(const Review& review, const std::string& program, Languag
                                                  risk.title.in(language), format(language, kNoneFound)});
     if (!risk.is_unsafe) continue;
     page.verdict = {{format(language, kHuntVerdict, risk.harm, risk.title)}};
-    page.lead.clear();
+    const std::string missed = advice::Wording(examination.advice, language).missed(0);
+    page.lead =
+        format(language, kHuntDetails) + (missed.empty() ? "" : format(language, kAlsoMissed, missed));
     page.watch = watch_command(risk, program);
   }
   if (review.finding == Finding::not_read) page.verdict = {{format(language, kNotReadVerdict)}};
@@ -201,6 +207,8 @@ void add_risks(TextPage& page, const Review& review, const std::string& program,
                                                   printable(first->price.in(language)))
                                          : format(language, kNotRemoved)),
                  6);
+    for (const std::string& line : lines_to(first->remedy, review.settings))
+      page.line("      " + printable(line));
   }
 }
 

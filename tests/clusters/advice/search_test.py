@@ -82,7 +82,7 @@ class Remedies(unittest.TestCase):
             self.assertLessEqual(len(review["text"].splitlines()), 30)
             before = review["advice"]["rows"][0]["faults"]
             if "seed-nodes" in file.read_text():
-                cluster += ["--workload", "stateful-set"]
+                cluster += ["--workload", "stateful-set", "--surge", "1"]
             for remedy in sorted({tuple(risk["remedy-lines"]) for risk in review["risks"]} - {()}):
                 file.write_text("\n".join([*lines, *remedy]))
                 faults = [risk["fault"] for risk in review["risks"] if tuple(risk["remedy-lines"]) == remedy and risk["fault"] in before]

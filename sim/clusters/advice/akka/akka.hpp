@@ -22,6 +22,7 @@ class Akka final : public Subject {
   std::vector<std::string> changed_lines(const Candidate& to, const Candidate& from,
                                          const Study& study) const override;
   std::string change(const Candidate& to, const Candidate& from, const Study& study) const override;
+  std::string slowing_key(const Candidate& candidate) const override;
   std::vector<std::string> measures(const Study& study) const override;
   Outcome outcome(const MeasuredRun& run, const Trial& trial, const Study& study) const override;
   Duration quiet_time(const Blueprint& blueprint) const override;

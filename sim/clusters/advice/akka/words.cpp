@@ -133,4 +133,18 @@ std::string Akka::change(const Candidate& to, const Candidate& from, const Study
   return config::changes_text(parameters_of(to.settings), as_file(from, study));
 }
 
+std::string Akka::slowing_key(const Candidate& candidate) const {
+  const config::Parameters own = parameters_of(candidate.settings);
+  if (own.values.contains(config::kUseLease))
+    return fmt::format("{} (heartbeat-timeout = {}s)", config::kUseLease,
+                       own.seconds("singleton.lease-heartbeat-timeout", 120));
+  const std::pair<const char*, double> usual[] = {
+      {"split-brain.down-removal-margin", own.seconds(config::kStableAfter, 20)},
+      {"phi-accrual.acceptable-heartbeat-pause", 3}};
+  for (const auto& [parameter, seconds] : usual)
+    if (own.seconds(parameter, 0) > seconds)
+      return config::Change{parameter, own.values.at(parameter)}.text();
+  return "";
+}
+
 }  // namespace netsplit::advice

@@ -22,11 +22,13 @@ constexpr Text kUpTo{"up to {}", "hasta {}"}, kOver{"over {}", "más de {}"},
     kPauseGivesHarm{"a pause gives {}", "una pausa da {}"},
     kPauseKept{"all survive a pause of", "todos resisten una pausa de"},
     kCutKept{"all survive a cut of", "todos resisten un corte de"}, kNever{"never", "nunca"},
-    kRemedyUpTo{"{} (to {})", "{} (hasta {})"}, kRemedyEnds{"{} (then: {})", "{} (entonces: {})"},
-    kNoRemedy{"nothing found", "nada hallado"}, kNotRun{"not run", "sin probar"},
+    kRemedyUpTo{"{} (up to {})", "{} (hasta {})"}, kRemedyEnds{"{} (then: {})", "{} (entonces: {})"},
+    kNoRemedy{"nothing found", "sin remedio conocido"},
+    kNoneInGoal{"nothing within your goal", "nada dentro de su objetivo"}, kNotRun{"not run", "sin probar"},
     kOutageOf{"outage: {}", "sin servicio: {}"};
-constexpr Text kAlsoUse{"To prevent {} after a restart, use {}. Price: {}. ",
-                        "Para evitar {} tras un reinicio, use {}. Precio: {}. "};
+constexpr Text kAlsoUse{"To prevent {0} after a restart, you {3}need {1}. Price: {2}. ",
+                        "Para evitar {0} tras un reinicio, {3}necesita {1}. Precio: {2}. "},
+    kAlsoWord{"also ", "también "};
 constexpr Text kPauseQuestion{"How long may a member pause?", "¿Cuánto puede detenerse un miembro?"},
     kPauseCauses{"Garbage collection, CPU throttling or a frozen machine",
                  "El recolector de basura, un límite de CPU o una máquina congelada"},
@@ -127,7 +129,7 @@ class PageMaker {
     if (advice_.is_recommended())
       page_.fix = {words_(kPasteInto, terms_.settings_file), configuration_lines(focus_.candidate, study_)};
     else if (!advice_.usual || advice_.finding != Finding::untested) page_.lead += words_.explanation();
-    if (!differs())
+    if (!differs() && advice_.finding != Finding::conflict)
       page_.summary =
           advice_.is_recommended() && !present_ ? words_.explanation() : words_.times(advice_.focus);
   }
@@ -185,7 +187,8 @@ class PageMaker {
 
   /// All pauses with a split brain share one entry.
   void add_dangers() {
-    bool has_pause = false, has_restart = false;
+    bool has_pause = false;
+    std::set<std::size_t> urged;
     for (const Risk& risk : risks_of(advice_)) {
       const Cell& cell = focus_.cells[risk.fault];
       const bool is_pause = study_.faults[risk.fault].kind == FaultKind::pause && cell.has_split_brain() &&
@@ -194,16 +197,18 @@ class PageMaker {
       Page::Danger danger{
           rank_of(cell.ending()), is_pause ? words_.ending(*cell.worst) : words_.harm(cell),
           is_pause ? words_(kPauseOver, Wording::at_least(focus_.pause_doubling)) : words_.title(risk.fault),
-          advice_.is_searched ? words_(kNoRemedy) : ""};
+          advice_.is_searched ? words_(study_.goal.contains(Demand::failover) ? kNoneInGoal : kNoRemedy)
+                              : ""};
       if (risk.remedy) {
         const Assessment& by = advice_.rows[*risk.remedy];
         danger.price = add_remedy(*risk.remedy);
         danger.remedy = page_.remedies[*danger.price].name;
         if (cell.worst->is_in_pods && cell.has_split_brain() && by.is_available() &&
-            by.cells[risk.fault].ending() < Ending::few_left && !std::exchange(has_restart, true))
-          page_.lead += (page_.lead.ends_with('.') ? " " : "") + words_(kAlsoUse, words_.ending(*cell.worst),
-                                                                        danger.remedy,
-                                                                        page_.remedies[*danger.price].price);
+            by.cells[risk.fault].ending() < Ending::few_left && urged.insert(*risk.remedy).second)
+          page_.lead +=
+              (page_.lead.ends_with('.') ? " " : "") +
+              words_(kAlsoUse, words_.ending(*cell.worst), danger.remedy, page_.remedies[*danger.price].price,
+                     present_ == advice_.focus ? Text{} : kAlsoWord);
         if (is_pause && by.pause_doubling)
           danger.remedy = words_(kRemedyUpTo, danger.remedy, Wording::at_least(by.pause_doubling));
         else if (by.cells[risk.fault].ending() >= Ending::few_left)
@@ -329,8 +334,8 @@ class PageMaker {
     if (!advice_.is_searched && !page_.dangers.empty()) page_.closing.push_back(words_(kUnconfirmed));
     page_.closing.push_back(
         words_(kTestedOn, page_.title) +
-        (assumptions.empty() ? "" : words_(kAssumedList, fmt::to_string(fmt::join(assumptions, ", ")))) +
-        " " + words_(kUntestedList, terms_.untested));
+        (assumptions.empty() ? "" : words_(kAssumedList, fmt::to_string(fmt::join(assumptions, ", ")))));
+    page_.closing.push_back(words_(kUntestedList, terms_.untested));
   }
 
   const Advice& advice_;

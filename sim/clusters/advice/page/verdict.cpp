@@ -9,13 +9,14 @@
 namespace netsplit::advice {
 namespace {
 
-constexpr Text kCanGive{"Your settings can give ", "Sus ajustes pueden dar "}, kInFault{": {}. ", ": {}. "};
+constexpr Text kCanGive{"Your settings can give ", "Sus ajustes pueden producir "},
+    kInFault{": {}. ", ": {}. "};
 constexpr Text kSafeBelow{"Your settings are safe if no pause exceeds {}. ",
                           "Sus ajustes son seguros si ninguna pausa supera los {}. "},
     kSafeAsTested{"Your settings are safe in the tested faults. ",
                   "Sus ajustes son seguros con los fallos probados. "},
-    kLongerGives{"A longer one can give ", "Una más larga puede dar "},
-    kPauseGives{"A pause over {} can give ", "Una pausa de más de {} puede dar "};
+    kLongerGives{"A longer one can give ", "Una más larga puede producir "},
+    kPauseGives{"A pause over {} can give ", "Una pausa de más de {} puede producir "};
 constexpr Text kOneFaultCan{"A single fault can ", "Un solo fallo puede "},
     kStopCluster{"stop the whole cluster", "parar todo el clúster"},
     kBlockCluster{"end the service", "dejar sin servicio"},
@@ -25,14 +26,14 @@ constexpr Text kAgainstManual{"Your settings go against the manual. ", "Sus ajus
     kMissGoal{"They miss your goal: {}. ", "No cumplen su objetivo: {}. "};
 constexpr Text kOnlyAssumed{
     "Only an assumption {2}: pauses of {0}, which are tested with {1}. Give yours with --longest-pause. ",
-    "Solo un supuesto {2}: pausas de {0}, que se prueban con {1}. Indique las suyas con --longest-pause. "};
-constexpr Text kCausesCode{"causes exit code 1", "causa el código de salida 1"},
-    kRejectsThem{"rejects them", "los descarta"};
+    "{2} se debe solo a un supuesto: pausas de {0}, que se prueban con {1}. Indique las suyas con --longest-pause. "};
+constexpr Text kCausesCode{"causes exit code 1", "El código de salida 1"},
+    kRejectsThem{"rejects them", "El rechazo"};
 constexpr Text kNeedsMargin{"Your longest pause is {}, so they must be safe up to {}. ",
                             "Su pausa más larga es de {}, así que deben ser seguros hasta los {}. "};
-constexpr Text kSharedSplit{"Like the defaults, they can give {}. ",
-                            "Igual que los valores por defecto, pueden dar {}. "},
-    kRemainingSplit{"They can still give {}. ", "Aun así pueden dar {}. "};
+constexpr Text kSharedSplit{"One exception, which the defaults share, gives {}. ",
+                            "Una excepción, común a los valores por defecto, produce {}. "},
+    kRemainingSplit{"One exception gives {}. ", "Una excepción produce {}. "};
 constexpr Text kPartOnly{"Only a part of the catalogue was run. ",
                          "Solo se ha probado una parte del catálogo. "};
 
@@ -70,7 +71,7 @@ std::string lead_for(const MainHarms& harms, const Advice& advice, const Assessm
                  duration_text(study.longest_pause), duration_text(safe_pause(study.longest_pause)),
                  advice.usual ? kCausesCode : kRejectsThem) +
            lead;
-  if (harms.shared && !harms.split && !harms.restart)
+  if (harms.shared && !harms.split && !harms.restart && !own.single_point)
     lead += words(advice.usual ? kSharedSplit : kRemainingSplit,
                   words.shown_by({*harms.shared, *own.cells[*harms.shared].worst}));
   return lead;
@@ -96,11 +97,13 @@ std::optional<Outcome> add_verdict(const Advice& advice, std::size_t row, Page& 
   const bool needs_operator = own.candidate.availability == Availability::needs_operator;
   if (needs_operator)
     page.verdict.push_back({words(subject_of(advice.study.system).terms().needs_operator) + " "});
-  if (const auto split = harms.split ? harms.split : harms.restart)
-    add(words(kCanGive), words.ending(worst(*split)), words(kInFault, words.title(*split)), worst(*split));
+  const auto add_split = [&](std::size_t fault) {
+    add(words(kCanGive), words.ending(worst(fault)), words(kInFault, words.title(fault)), worst(fault));
+  };
+  if (harms.split) add_split(*harms.split);
   if (!own.candidate.warning.empty() && !harms.split) page.verdict.push_back({words(kAgainstManual)});
   const std::string limit = Wording::at_least(own.pause_doubling);
-  const bool is_safe = page.verdict.empty() && !own.single_point &&
+  const bool is_safe = page.verdict.empty() && !harms.restart && !own.single_point &&
                        !(harms.pause && advice.study.goal.contains(Demand::pause));
   if (is_safe) page.verdict.push_back({words(own.pause_doubling ? kSafeBelow : kSafeAsTested, limit)});
   if (harms.pause && !harms.split)
@@ -113,6 +116,7 @@ std::optional<Outcome> add_verdict(const Advice& advice, std::size_t row, Page& 
               own.fragile_sizes.contains(0) ? title : words(kWithSizes, title, stop->outcome.members)),
         stop->outcome);
   }
+  if (harms.restart && !harms.split) add_split(*harms.restart);
   if (!own.missed.empty()) page.verdict.push_back({words(kMissGoal, words.missed(row))});
   page.verdict.back().text.pop_back();
   page.lead += lead_for(harms, advice, own, words);
