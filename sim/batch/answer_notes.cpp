@@ -92,7 +92,8 @@ class Noting : AnswerParts {
     if (standings_.size() == 1)
       for (std::string& text : about_leader(standings_.front()))
         if (!text.empty()) notes.push_back({std::move(text), "", true});
-    if (!left_out_.empty()) add(words(kNoteLeftOut, listed(distinct_names(left_out_, {0}))));
+    if (!left_out_.empty())
+      notes.push_back({words(kNoteLeftOut, listed(distinct_names(left_out_, {0}))), "", true});
     if (tables_.size() == 1) add(lasting_note());
     if (const Rows waiting = rows_with(&Failures::is_left_to_operator);
         !waiting.empty() && waiting.size() < first_.rows.size())

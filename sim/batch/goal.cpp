@@ -18,6 +18,7 @@ constexpr Text kHasLeast{
 constexpr Text kHasLeastOfAll{
     " It has the least “{}”: {}. The scenario has no expectation, so nothing shows that this is enough.",
     " Es la opción de menor «{}»: {}. El escenario no tiene expectativas, así que nada indica que baste."};
+constexpr Text kHasValue{" “{}” is {}.", " «{}» vale {}."};
 constexpr Text kAsCheap{" {} is about as cheap.", " Con {} el coste es casi igual."};
 constexpr Text kCheaperFails{" {} is cheaper, but fails {}.", " {} cuesta menos, pero incumple {}."};
 constexpr Text kCheapEndsBadly{" It ended badly in {} of {} runs.", " Acabó mal en {} de {} ejecuciones."};
@@ -28,6 +29,10 @@ constexpr Text kNoneIsEnough{
 constexpr Text kNoneHasCost{
     "No recommendation. No row that met the expectations has a value of “{}” in every run.",
     "No hay recomendación. Ninguna fila que cumple las expectativas tiene un valor de «{}» en todas sus ejecuciones."};
+constexpr Text kVariantsDiffer{" The variants differ in their nodes, network or faults.",
+                               " Las variantes difieren en sus nodos, su red o sus fallos."};
+constexpr Text kAllCostAlike{"No recommendation. All rows have the same “{}”.",
+                             "No hay recomendación. Todas las filas tienen el mismo valor de «{}»."};
 constexpr Text kUnderConditions{"With {}: {}", "Con {}: {}"};
 constexpr Text kHoldsFrom{"{0} from {1} on.", "{0} a partir de {1}."},
     kHoldsUpTo{"{0} up to {1}.", "{0} hasta {1}."},
@@ -39,8 +44,9 @@ constexpr Text kHoldsFrom{"{0} from {1} on.", "{0} a partir de {1}."},
 constexpr Text kOneHolds{"“{}” holds", "«{}» se cumple"},
     kAllHold{"All expectations hold", "Todas las expectativas se cumplen"};
 constexpr Text kNeighbourFails{" {} fails {}.", " Con {} se incumple {}."};
-constexpr Text kTrafficPrice{" The price: it sends {0} messages. {1} {3}with {2} (--minimize messages.sent).",
-                             " El precio: envía {0} mensajes. {1} {3}con {2} (--minimize messages.sent)."};
+constexpr Text kTrafficPrice{
+    " The price: {4} sends {0} messages. {1} {3}with {2} (--minimize messages.sent).",
+    " El precio: {4} envía {0} mensajes. {1} {3}con {2} (--minimize messages.sent)."};
 constexpr Text kMeetsToo{"also meets the expectations, ", "también cumple las expectativas, "},
     kGetsBy{"runs ", "funciona "};
 
@@ -49,6 +55,10 @@ class GoalAnswers : AnswerParts {
   using AnswerParts::AnswerParts;
 
   Cheapest cheapest(std::string_view cost) const {
+    std::set<std::optional<double>> prices;
+    for (std::size_t r = 0; r < first_.rows.size(); ++r)
+      prices.insert(price(cost, r) ? std::optional(price(cost, r)->mean) : std::nullopt);
+    if (prices.size() == 1 && prices.begin()->has_value()) return {words(kAllCostAlike, cost)};
     const Rows fixed = fixed_labels(cost), free = varying_without(fixed);
     const std::vector<Rows> groups = rows_by(fixed);
     Cheapest found;
@@ -63,11 +73,12 @@ class GoalAnswers : AnswerParts {
       std::string text = words(can_meet ? kNoneHasCost : kNoneIsEnough, cost);
       if (best != rows.end()) {
         found.rows.push_back(*best);
-        text = about_cheapest(cost, rows, best, free.empty() ? Rows{0} : free);
+        text = about_cheapest(cost, rows, best, free.empty() ? Rows{0} : free, found.rows.size() > 1);
       }
       found.answer += (found.answer.empty() ? "" : " ") +
                       (fixed.empty() ? text : words(kUnderConditions, conditions, text));
     }
+    if (!left_out_.empty()) found.answer += words(kVariantsDiffer);
     if (found.rows.size() == groups.size() && distinct_names(found.rows, free).size() == 1) {
       Winner& winner =
           found.winner.emplace(Winner{found.rows.front(), "", may_recommend(found.rows.front())});
@@ -106,7 +117,7 @@ class GoalAnswers : AnswerParts {
     if (first_.messages[leader] <= kWideRatio * first_.messages[least]) return "";
     const auto sent = [&](std::size_t r) { return count_text(std::llround(first_.messages[r])); };
     return words(kTrafficPrice, sent(leader), name(least), sent(least),
-                 expectations().empty() ? kGetsBy : kMeetsToo);
+                 expectations().empty() ? kGetsBy : kMeetsToo, name(leader));
   }
 
  private:
@@ -137,7 +148,6 @@ class GoalAnswers : AnswerParts {
     std::vector<Rows> groups;
     std::map<std::string, std::size_t> known;
     for (std::size_t r = 0; r < first_.rows.size(); ++r) {
-      if (contains_row(left_out_, r)) continue;
       const auto [group, is_new] = known.emplace(name(r, labels), groups.size());
       if (is_new) groups.emplace_back();
       groups[group->second].push_back(r);
@@ -155,8 +165,12 @@ class GoalAnswers : AnswerParts {
     const auto axis = axis_called(cost, prepared_.plan);
     const bool buys_nodes = !axis && (choices_.empty() || column(first_, cost).column.unit == Unit::money);
     Rows fixed = conditions_;
+    // A lower rate of requests is less work, not a cheaper way to do it.
+    for (const std::size_t l : choices_)
+      if (const auto number = number_of(first_.rows.front().labels[l]); number && number->unit == Unit::rate)
+        fixed.push_back(l);
     std::erase_if(fixed, [&](std::size_t l) {
-      return (axis && l == *axis + first_axis()) || (buys_nodes && is_size(l));
+      return (axis && l == *axis + first_axis()) || (buys_nodes && (is_size(l) || l < first_axis()));
     });
     return varying_without(fixed).empty() ? Rows{} : fixed;
   }
@@ -181,13 +195,16 @@ class GoalAnswers : AnswerParts {
 
   /// `rows` are sorted by their cost.
   std::string about_cheapest(std::string_view cost, const Rows& rows, Rows::const_iterator best,
-                             const Rows& labels) const {
+                             const Rows& labels, bool is_short) const {
     const auto axis = axis_called(cost, prepared_.plan);
     const Estimate own = *price(cost, *best);
     const std::string value = axis ? first_.rows[*best].labels[*axis + first_axis()]
                                    : short_cell({own, 0, 1}, column(first_, cost).column, language_);
     std::string text = words(may_recommend(*best) ? kUseCheapest : kIsCheapest, name(*best, labels)) +
-                       words(expectations().empty() ? kHasLeastOfAll : kHasLeast, cost, value);
+                       words(is_short                 ? kHasValue
+                             : expectations().empty() ? kHasLeastOfAll
+                                                      : kHasLeast,
+                             cost, value);
     const Failures failures = failures_of(tables_, *best);
     if (failures.bad_ends > 0) text += words(kCheapEndsBadly, failures.bad_ends, failures.runs);
     if (failures.is_warned) text += words(kCheapIsWarned);
@@ -199,10 +216,12 @@ class GoalAnswers : AnswerParts {
     return text;
   }
 
-  /// Whether the label's values are counts, sizes, or amounts of a condition.
+  /// Whether the label's values are counts, sizes, rates, or amounts of a condition.
   bool is_scale(std::size_t label) const {
     const auto first = number_of(first_.rows.front().labels[label]);
-    return first && (first->unit == Unit::none || first->unit == Unit::bytes || first_.conditions[label]) &&
+    return first &&
+           (first->unit == Unit::none || first->unit == Unit::bytes || first->unit == Unit::rate ||
+            first_.conditions[label]) &&
            std::ranges::all_of(first_.rows, [&](const TableRow& row) {
              const auto own = number_of(row.labels[label]);
              return own && own->unit == first->unit;

@@ -17,6 +17,7 @@
 #include "sim/base/svg.hpp"
 #include "sim/batch/drawing.hpp"
 #include "sim/batch/goal.hpp"
+#include "sim/batch/overview.hpp"
 #include "sim/batch/sentences.hpp"
 #include "sim/batch/table_words.hpp"
 
@@ -98,7 +99,7 @@ class LinePicture {
     for (std::size_t l = 0; l < table.label_names.size(); ++l)
       if (l == along) x_label_ = table.label_names[l].in(language);
       else others_ += (others_.empty() ? "" : " · ") + table.label_names[l].in(language);
-    if (!x.measure.empty()) use_measure();
+    if (!x.measure.empty()) use_measure(prepared);
     for (std::size_t r = 0; r < table.rows.size(); ++r) {
       if (x_column_ && !table.rows[r].cells[*x_column_].estimate) continue;
       std::vector<std::string> others = table.rows[r].labels;
@@ -143,16 +144,22 @@ class LinePicture {
 
   /// A line then joins the rows that differ only in the numbers of one label. That label is a choice if
   /// possible.
-  void use_measure() {
+  void use_measure(const Prepared& prepared) {
     x_column_ = std::ranges::find(table_.columns, x_.measure, &Column::key) - table_.columns.begin();
     // Its points have labels.
     wide_ *= 2;
     high_ *= 2;
     x_span_ = span_of(table_, *x_column_);
-    x_label_ = table_.columns[*x_column_].heading.in(language_);
+    for (const Column& column : table_.columns)
+      headings_.push_back(short_heading(column, table_, prepared).in(language_));
+    x_label_ = headings_[*x_column_];
     for (std::size_t l = 0; l < table_.conditions.size(); ++l)
       if (!table_.conditions[l] && !words_where(table_.rows.front().labels[l], is_number_word).empty())
         tuned_ = l;
+    others_.clear();
+    for (std::size_t l = 0; l < table_.label_names.size(); ++l)
+      if (l != tuned_ || !is_number_word(table_.rows.front().labels[l]))
+        others_ += (others_.empty() ? "" : " · ") + table_.label_names[l].in(language_);
   }
 
   /// Verdicts and numbers of nodes are drawn against a measure only if there is nothing else.
@@ -194,7 +201,8 @@ class LinePicture {
     const Span span = span_of(table_, c);
     const double bottom = top + high_;
     const auto y_of = [&](double value) { return bottom - std::clamp(span.share(value), 0.0, 1.0) * high_; };
-    std::string svg = words(left, top - 12, "start", "head", column.heading.in(language_));
+    std::string svg =
+        words(left, top - 12, "start", "head", x_column_ ? headings_[c] : column.heading.in(language_));
     for (double at = span.low; at <= span.high + span.step / 2; at += span.step) {
       svg += stroke(left, y_of(at), left + wide_, y_of(at), "#ddd", 1);
       svg += words(left - 6, y_of(at) + 3.5, "end", "tick", step_text(at, span, column, language_));
@@ -276,9 +284,10 @@ class LinePicture {
   std::string x_label_, others_;
   std::vector<Line> lines_;
   double wide_ = kWide, high_ = kHigh;
-  /// These three apply if a measure lies along the bottom.
+  /// These apply if a measure lies along the bottom.
   std::optional<std::size_t> x_column_;
   Span x_span_;
+  std::vector<std::string> headings_;
   std::size_t tuned_ = 0;
 };
 

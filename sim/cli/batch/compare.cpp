@@ -36,6 +36,11 @@ constexpr Text kCompareOwnPlan{"plan.json there is the plan itself, and {0} woul
 constexpr Text kCompareXNeedsOut{"the picture needs a folder", "la figura necesita una carpeta"};
 constexpr Text kCompareXNeedsOutHint{"write --out DIR: figure.svg is there then",
                                      "escriba --out DIR: ahí estará figure.svg"};
+constexpr Text kOrAxis{"{} (an axis works too)", "{} (también vale un eje)"},
+    kStoredOrAxis{"{} (an axis works too; a results file has only what its batch measured)",
+                  "{} (también vale un eje; un archivo de resultados solo tiene lo que midió su lote)"};
+constexpr Text kOneMeasure{"name one measure, such as messages.sent",
+                           "indique una sola medida, como messages.sent"};
 constexpr Text kCompareMore{"All measures, their intervals and the method: --details\n",
                             "Todas las medidas, sus intervalos y el método: --details\n"};
 constexpr Text kComparePlan{"Plan {0} · netsplit {1} · again: {2}\n",
@@ -55,13 +60,12 @@ std::vector<std::string> unmeasured(std::string_view keys, const batch::Prepared
 /// Returns the flag's value, unless it names an axis.
 std::string measure_in(std::string_view flag, const Arguments& arguments, const batch::Prepared& prepared) {
   const std::string name = arguments.value(flag).value_or("");
+  if (split_at_commas(name).size() > 1) throw BadInput(std::string(flag), say(kOneMeasure));
   return batch::axis_called(name, prepared.plan) ? "" : name;
 }
 
 /// The same as the key of a column. Throws BadInput if it is not exactly one.
 std::string column_in(const std::string& flag, const Arguments& arguments, const batch::Prepared& prepared) {
-  constexpr Text kOneMeasure{"name one measure, such as messages.sent",
-                             "indique una sola medida, como messages.sent"};
   if (!arguments.has(flag) || batch::axis_called(*arguments.value(flag), prepared.plan)) return "";
   Problems known;
   const auto columns = batch::columns_of(*arguments.value(flag), prepared, known);
@@ -100,7 +104,10 @@ batch::Prepared prepare(const Arguments& arguments, const Registry& registry, co
     if (key == arguments.value("--x")) batch::abscissa_of(key, prepared.plan, unknown);
     else batch::columns_of(key, prepared, unknown);
     for (Problem problem : unknown.sorted()) {
-      if (key == arguments.value("--minimize")) problem.file = "--minimize";
+      if (key == arguments.value("--minimize")) {
+        problem.file = "--minimize";
+        problem.hint = say(results ? kStoredOrAxis : kOrAxis, problem.hint);
+      }
       problems.add(std::move(problem));
     }
   }
@@ -196,6 +203,26 @@ std::string members_left(const batch::Prepared& prepared) {
   return found == prepared.measures.end() ? "" : found->name;
 }
 
+/// Requires the name of an axis or of one column. Throws BadInput.
+void check_is_cost(const std::string& name, const batch::Prepared& prepared) {
+  constexpr Text kOneRow{"there is only one row. Add --over, or --variant for each variant",
+                         "solo hay una fila. Añada --over, o un --variant por cada variante"};
+  constexpr Text kNoCost{
+      "{} is no cost. Name a number of which less is better, such as messages.sent or cost.total",
+      "{} no es un coste. Indique un número que convenga reducir, como messages.sent o cost.total"};
+  if (prepared.configurations_each() < 2) throw BadInput("--minimize", say(kOneRow));
+  Problems known;
+  const auto is_number = [](const std::string& value) { return batch::number_of(value).has_value(); };
+  const auto is_cost = [](const batch::Column& column) {
+    return !column.is_flag && column.meaning.kind != batch::MeasureKind::ok &&
+           (column.better != Better::more || column.meaning.counts_nodes());
+  };
+  const auto axis = batch::axis_called(name, prepared.plan);
+  if (axis ? !std::ranges::all_of(prepared.plan.axes[*axis].values, is_number)
+           : !is_cost(batch::columns_of(name, prepared, known).front()))
+    throw BadInput("--minimize", say(kNoCost, shown(name)));
+}
+
 ComparisonGoal goal_of(const Arguments& arguments, const batch::Prepared& prepared) {
   constexpr Text kNotForCluster{
       "a cluster has other goals: --failover, --longest-pause and --longest-cut",
@@ -203,6 +230,7 @@ ComparisonGoal goal_of(const Arguments& arguments, const batch::Prepared& prepar
   if (arguments.has("--minimize") && !prepared.plan.study.is_null())
     throw BadInput("--minimize", say(kNotForCluster));
   const std::string cost = column_in("--minimize", arguments, prepared);
+  if (arguments.has("--minimize")) check_is_cost(*arguments.value("--minimize"), prepared);
   return {cost.empty() ? arguments.value("--minimize").value_or("") : cost,
           cost + "," + column_in("--x", arguments, prepared)};
 }

@@ -200,6 +200,9 @@ void Comparison::choose_cheapest(const std::string& cost) {
   answer_ = std::move(cheapest.answer);
   winner_ = std::move(cheapest.winner);
   std::erase_if(answer_notes_, [](const batch::AnswerNote& note) { return note.is_about_leader; });
+  // The signs of cells come from the usual ranking, which has other rivals.
+  for (batch::RankedColumn& in : tables_.front().ranked)
+    for (batch::TableCell& cell : in.cells) cell.is_best = cell.is_worst = false;
   for (batch::Table& table : tables_)
     for (std::size_t r = 0; r < table.rows.size(); ++r)
       table.rows[r].mark = std::ranges::count(cheapest.rows, r) > 0 ? batch::Mark::best : batch::Mark::none;
