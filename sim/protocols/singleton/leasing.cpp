@@ -20,7 +20,7 @@ constexpr Text kLostOwnLease{"{{node}} could not renew its lease",
 }  // namespace
 
 void Singleton::ask_for_lease(Ctx& ctx) {
-  if (ctx.peers<leasing::SingletonRequests>().empty()) return ctx.meet_limit(0);
+  if (ctx.peers<leasing::SingletonRequests>().empty()) return;
   send_lease_request(ctx);
   ctx.arm(Timer::lease_silent, ctx.config().lease_operation_timeout);
 }

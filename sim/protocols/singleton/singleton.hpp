@@ -95,9 +95,13 @@ struct Singleton : Single, OrderlyStop {
        Harm::none,
        MetricRole::no_holder}};
 
-  static constexpr Text model_limits[] = {
-      {"use-lease is on, but no node runs lease, so the singleton never starts. Add a node whose stack has lease",
-       "use-lease está activado, pero ningún nodo ejecuta lease, así que la instancia nunca arranca. Añada un nodo con lease en su pila"}};
+  static constexpr Need needs[] = {
+      {.protocol = "lease",
+       .parameter = "use-lease",
+       .says = {"no node runs lease, so the singleton never starts",
+                "ningún nodo ejecuta lease, así que la instancia única nunca arranca"},
+       .remedy = {"add a node whose stack has lease, or turn use-lease off",
+                  "añada un nodo con lease en su pila, o desactive use-lease"}}};
 
   /// Named as under pekko.cluster.singleton; reference.conf has the same defaults. `stopping` is the
   /// instance's own.

@@ -311,9 +311,11 @@ std::optional<Mismatch> StackCheck::unmet(const Group& group, const StackEntry& 
                                           const Need& need) const {
   const ProtocolInfo& protocol = *entry.protocol;
   if (need.kind == Need::Kind::as_many || need.kind == Need::Kind::same) return {};
-  if (!need.parameter.empty() &&
-      layer_setting(blueprint_, group, entry, need.parameter).value_or(Value{}).word != need.alternative)
-    return {};
+  if (!need.parameter.empty()) {
+    const Value value = layer_setting(blueprint_, group, entry, need.parameter).value_or(Value{});
+    // Without an alternative, the parameter is a flag.
+    if (need.alternative.empty() ? value.number == 0 : value.word != need.alternative) return {};
+  }
   if (need.kind == Need::Kind::runs && running(need.protocol).empty())
     return Mismatch{say(need.says), say(need.remedy)};
   const auto serves = [&](const Group& other) { return deployment_.serves(other.first, need.port); };

@@ -25,7 +25,7 @@ Json row_of(Json& all, const char* label) {
 }
 
 TEST_CASE("three zones get the defaults, and each other strategy fails as the manual says", "[slow]") {
-  Json all = answer({"--nodes", "6", "--zones", "3", "--lease"});
+  Json all = answer({"--nodes", "6", "--zones", "3"});
   CHECK(all["recommended"] == "keep-majority");
   // The manual expects a failover of about 45 s.
   CHECK(all["failover-seconds"].number() > 44);
@@ -49,8 +49,8 @@ TEST_CASE("two sites need a lease at a third one", "[slow]") {
 }
 
 TEST_CASE("a long pause needs a longer stable-after", "[slow]") {
-  // Detection, stable-after and the margin must outlast 120 s.
-  CHECK(answer({"--nodes", "3", "--longest-pause", "80s"})["recommended"] == "keep-majority 60s");
+  // The member must survive the pause.
+  CHECK(answer({"--nodes", "3", "--longest-pause", "80s"})["recommended"] == "keep-majority 80s");
 }
 
 }  // namespace manual_test
