@@ -10,6 +10,7 @@
 #include "sim/batch/figure.hpp"
 #include "sim/batch/replay.hpp"
 #include "sim/batch/table_words.hpp"
+#include "sim/clusters/advice/page/verdict.hpp"
 #include "sim/clusters/advice/report.hpp"
 #include "sim/clusters/advice/results_answer.hpp"
 #include "sim/clusters/advice/wording.hpp"
@@ -260,7 +261,7 @@ std::vector<std::string> Results::read_answer(const std::vector<batch::Table>& t
                advice_text(made, *prepared_, "./netsplit", language_)};
     best_ = made.rows[made.focus].candidate.configurations.front();
     const advice::Wording words(made, language_);
-    std::vector lines{printable(words.present_verdict()), printable(words.headline())};
+    std::vector lines{printable(present_verdict(made, language_)), printable(words.headline())};
     std::erase(lines, "");
     return lines;
   }

@@ -13,12 +13,13 @@
 #include "sim/batch/figure.hpp"
 #include "sim/batch/goal.hpp"
 #include "sim/cli/batch/batch_flags.hpp"
-#include "sim/cli/batch/cluster_search.hpp"
 #include "sim/cli/batch/comparison.hpp"
 #include "sim/cli/batch/out_folder.hpp"
 #include "sim/cli/shell/output_paths.hpp"
+#include "sim/cli/shell/progress_bar.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/cli/shell/sentences.hpp"
+#include "sim/clusters/advice/search/processes.hpp"
 #include "sim/run/version.hpp"
 #include "sim/trace/output_file.hpp"
 
@@ -45,6 +46,44 @@ constexpr Text kCompareMore{"All measures, their intervals and the method: --det
                             "Todas las medidas, sus intervalos y el método: --details\n"};
 constexpr Text kComparePlan{"Plan {0} · netsplit {1} · again: {2}\n",
                             "Plan {0} · netsplit {1} · otra vez: {2}\n"};
+
+/// Whether a flag asks for all runs of the plan, or for tables that need them.
+bool wants_whole_grid(const Arguments& arguments) {
+  constexpr std::string_view kFlags[] = {"--exhaustive", "--output", "--seeds", "--over",      "--plan",
+                                         "--columns",    "--cell",   "--x",     "--max-events"};
+  return std::ranges::any_of(kFlags, [&](std::string_view flag) { return arguments.has(flag); });
+}
+
+/// Whether all runs are in the store, and this program can make more of the same kind.
+bool can_add_runs(const batch::Prepared& prepared, const batch::Store& store, const Terminal& terminal) {
+  const auto finished =
+      std::ranges::count(store.runs(), batch::Row::Ending::finished, &batch::RunFacts::ending);
+  return static_cast<std::uint64_t>(finished) == prepared.rows() && store.version() == version() &&
+         batch::check_programs(prepared.plan, terminal.programs).empty();
+}
+
+/// An empty store gets a search, and with --out its runs. A complete store needs only the runs for limits and
+/// remedies. Nothing if a run did not finish, or after a signal.
+std::optional<advice::Advice> search_with_progress(const batch::Prepared& prepared, const Registry& registry,
+                                                   batch::Store& store, const Arguments& arguments,
+                                                   const Terminal& terminal) {
+  constexpr Text kSearching{"testing settings, limits and remedies: {} runs",
+                            "probando ajustes, límites y remedios: {} ejecuciones"};
+  advice::Study study = advice::study_of(prepared.plan).value();
+  advice::SearchOptions options;
+  if (store.runs().empty()) options.keeps_rows = arguments.has("--out");
+  else options.grid = advice::stored_grid(study, prepared, store);
+  advice::Search search(std::move(study), prepared, registry, options);
+  const Interrupts interrupts;
+  ProgressBar bar(terminal, arguments.has("--quiet"));
+  const auto go_on = [&](std::uint64_t runs) {
+    bar.show_line(format(terminal.language, kSearching, runs));
+    return Interrupts::signal() == 0;
+  };
+  if (!advice::run_search(search, jobs_of(arguments), go_on)) return {};
+  if (options.keeps_rows) store.write(search.plan_rows());
+  return search.advice();
+}
 
 /// Returns the metrics among `keys` that the plan does not measure by default.
 std::vector<std::string> unmeasured(std::string_view keys, const batch::Prepared& prepared) {

@@ -7,6 +7,7 @@
 #include "sim/base/display.hpp"
 #include "sim/base/svg.hpp"
 #include "sim/batch/table_words.hpp"
+#include "sim/clusters/advice/page/verdict.hpp"
 #include "sim/clusters/advice/subject.hpp"
 #include "sim/clusters/advice/wording.hpp"
 
@@ -76,7 +77,7 @@ class MatrixDrawing {
   }
 
   MatrixPicture draw() {
-    if (const std::string present = words_.present_verdict(); !present.empty())
+    if (const std::string present = present_verdict(advice_, language_); !present.empty())
       paragraph(present, {.size = 18, .is_bold = true});
     paragraph(words_.headline(), {.size = 24, .is_bold = true});
     y_ += 4;

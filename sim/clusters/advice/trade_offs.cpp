@@ -125,7 +125,7 @@ std::string Wording::conflict() const {
                    subject_of(study.system).terms().timeout);
     if (const std::string key = subject_of(study.system).slowing_key(fast.candidate); !key.empty())
       other = key;
-    flaw.clear();
+    if (fast.is_safe()) flaw.clear();
   } else if (!fast.missed.empty()) {
     other = flag(*fast.missed.rbegin());
     flaw = format(language_, kButLoses, missed(row));
@@ -139,7 +139,9 @@ std::string Wording::conflict() const {
   std::string text = format(language_, kConflicts, flag(Demand::failover), other) + closest;
   if (row == advice_.focus) return text;
   text += format(language_, kIsFastEnough, difference(row), at_most(fast.failover)) + flaw + ".";
-  if (!fast.pause_survived || (fast.is_safe() && !fast.missed.contains(Demand::pause))) return text;
+  const bool fails_by_pause = fast.unsafe ? study.faults[fast.unsafe->fault].kind == FaultKind::pause
+                                          : fast.missed.contains(Demand::pause);
+  if (!fast.pause_survived || !fails_by_pause || fast.missed.contains(Demand::failover)) return text;
   const double margin = in_seconds(safe_pause(std::chrono::seconds{1}));
   return text +
          format(language_, kMeetsPause,

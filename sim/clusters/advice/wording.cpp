@@ -168,23 +168,6 @@ std::string Wording::headline() const {
   return format(language_, advice_.study.is_partial ? kUseHere : kUseSetting, setting(focus_.candidate));
 }
 
-std::string Wording::present_verdict() const {
-  constexpr Text kUnsafe{"Your settings ({}) are unsafe: {}.", "Sus ajustes ({}) son inseguros: {}."};
-  constexpr Text kFragile{"Your settings ({}) have a single point of failure: {}.",
-                          "Sus ajustes ({}) tienen un punto único de fallo: {}."};
-  constexpr Text kPass{"Your settings ({}) were safe in these faults.",
-                       "Sus ajustes ({}) resultaron seguros con estos fallos."};
-  const auto present = present_row(advice_);
-  if (!present || !advice_.rows[*present].has_cost) return {};
-  const Assessment& row = advice_.rows[*present];
-  const std::string own = setting(row.candidate);
-  if (!row.is_safe())
-    return format(language_, kUnsafe, own,
-                  row.unsafe ? shown_by(*row.unsafe) : row.candidate.warning.in(language_));
-  return row.single_point ? format(language_, kFragile, own, shown_by(*row.single_point))
-                          : format(language_, kPass, own);
-}
-
 std::string Wording::achievements() const {
   const Study& study = advice_.study;
   const auto survives = [&](std::string_view name) {

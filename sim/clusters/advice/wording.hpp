@@ -19,8 +19,6 @@ class Wording {
 
   /// "Use keep-majority with stable-after = 20s."
   std::string headline() const;
-  /// The verdict on the user's present settings. Empty if they have not been run.
-  std::string present_verdict() const;
   /// What the winner achieves, or what the cluster needs.
   std::string explanation() const;
   /// Says why the row was not chosen. Empty for the winner.

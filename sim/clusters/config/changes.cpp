@@ -63,7 +63,7 @@ std::string Change::line(std::string_view root) const {
 }
 
 std::string Change::text() const {
-  if (key == kSeedNodes) return "Cluster Bootstrap";
+  if (key == kSeedNodes) return "Bootstrap (seed-nodes = [])";
   // Erlang documents no value for the default.
   if (key == "dist_auto_connect") return key + " (unset)";
   return fmt::format("{} = {}", key.substr(key.rfind('.') + 1), value);

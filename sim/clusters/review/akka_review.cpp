@@ -102,7 +102,8 @@ class AkkaReviewer {
     const bool is_settled = own == defaults_ || (!review_.is_safe() && review_.fix == defaults_);
     if (own.has_resolver() && review_.finding != Finding::two_clusters &&
         (!is_settled || options_.is_exhaustive))
-      hunt(search);
+      hunt(search, review_);
+    if (review_.fix && std::ranges::none_of(review_.risks, &Risk::is_unsafe)) hunt_fix(search, *review_.fix);
     examination->advice = search.advice();
     review_.examination = examination;
     describe(*examination);
@@ -164,7 +165,7 @@ class AkkaReviewer {
   }
 
   /// A change that withstands the hunt becomes the fix, unless the catalogue rejects it.
-  void hunt(advice::Search& search) {
+  void hunt(advice::Search& search, Review& hunted) {
     std::vector<Parameters> remedies;
     std::vector<std::size_t> rows;
     for (std::size_t r = 1; r < search.advice().rows.size(); ++r) {
@@ -175,21 +176,35 @@ class AkkaReviewer {
       remedies.push_back(advice::parameters_of(row.candidate.settings));
       rows.push_back(r);
     }
-    if (review_.fix) review_.fix->values.erase(config::kDiscovery);
-    add_hunt(campaign_, defaults_, remedies, registry_, options_, review_);
-    if (!review_.risks.empty()) review_.risks.front().remedy.reset();
-    if (review_.finding == Finding::two_clusters) {
-      const auto fix = std::ranges::find(remedies, review_.fix.value_or(Parameters{}));
+    if (hunted.fix) hunted.fix->values.erase(config::kDiscovery);
+    add_hunt(campaign_, defaults_, remedies, registry_, options_, hunted);
+    if (!hunted.risks.empty()) hunted.risks.front().remedy.reset();
+    if (hunted.finding == Finding::two_clusters) {
+      const auto fix = std::ranges::find(remedies, hunted.fix.value_or(Parameters{}));
       const std::size_t row =
           fix == remedies.end() ? 0 : rows[static_cast<std::size_t>(fix - remedies.begin())];
       search.choose(row);
       finish(search);
       if (row != 0 && search.advice().rows[row].passes())
-        set_remedy(search.advice(), search.advice().focus, review_.risks.front());
+        set_remedy(search.advice(), search.advice().focus, hunted.risks.front());
       else search.choose(0);
       finish(search);
     }
     conclude(search.advice());
+  }
+
+  /// A fix must pass its own review, so one that keeps unusual settings gets a hunt too.
+  void hunt_fix(advice::Search& search, Parameters fix) {
+    fix.values.erase(config::kDiscovery);
+    fix.values.erase(config::kMinReady);
+    if (fix == review_.settings.parameters ||
+        config::with_value(fix, config::kStableAfter, "20s") == defaults_)
+      return;
+    Review pasted{review_.settings};
+    pasted.settings.parameters = std::move(fix);
+    pasted.runs = review_.runs + review_.hunted;
+    hunt(search, pasted);
+    review_.hunted += pasted.hunted;
   }
 
   template <class Say>

@@ -28,8 +28,8 @@ constexpr Text kRabbitVerdict{
 constexpr Text kNotReadVerdict{"Not checked: netsplit did not read the settings that govern your cluster.",
                                "Sin comprobar: netsplit no ha leído los ajustes que rigen su clúster."};
 constexpr Text kNeedsUpgrade{
-    "{} does not include the resolver, so the change below needs a newer version.",
-    "{} no incluye el resolutor, así que el cambio de abajo necesita una versión más reciente."};
+    "{} does not include the resolver, so the change below needs version {} or later. ",
+    "{} no incluye el resolutor, así que el cambio de abajo necesita la versión {} o una posterior. "};
 constexpr Text kHuntDetails{"The hunt tries random cuts. --details prints these as a command.",
                             "La búsqueda prueba cortes al azar. --details imprime estos como una orden."},
     kAlsoMissed{" The settings also miss your goal: {}.", " Los ajustes tampoco cumplen su objetivo: {}."};
@@ -101,8 +101,10 @@ advice::Page::Fix fix_of(const Review& review, Language language) {
   const std::vector<config::Change> changes = config::changes_to(*review.fix, review.settings);
   std::vector<std::string> places;
   for (const config::KeyNote& note : review.settings.read)
-    if (std::ranges::count(changes, note.key, &config::Change::key) > 0)
-      places.push_back(config::place_text(note.origin));
+    if (const std::string place = config::place_text(note.origin);
+        std::ranges::count(changes, note.key, &config::Change::key) > 0 &&
+        std::ranges::count(places, place) == 0)
+      places.push_back(place);
   return {format(language, kChangeKeys, changes.size(),
                  places.empty() ? "" : " (" + first_two(places, language) + ")"),
           in_blocks(lines_to(review.fix, review.settings))};
@@ -150,7 +152,8 @@ advice::Page akka_page(const Review& review, const std::string& program, Languag
   if (review.finding == Finding::not_read) page.verdict = {{format(language, kNotReadVerdict)}};
   if (const config::Product& product = review.settings.product;
       review.fix && !product.has_resolver() && !review.settings.parameters.has_resolver())
-    page.lead += format(language, kNeedsUpgrade, product.name());
+    page.lead.insert(0, format(language, kNeedsUpgrade, product.name(),
+                               product.family == config::Family::akka ? "2.6.6" : "1.4"));
   return page;
 }
 

@@ -206,7 +206,12 @@ std::vector<Variation> Akka::variations(const Candidate& candidate, const Study&
   }
   for (const std::string& role : study.lasting_roles)
     all.push_back({settings_of({"keep-majority", {{"role", "role " + role}}, own.values})});
-  if (stable_after < 45) all.push_back({settings_of(config::with_value(own, config::kStableAfter, "45s"))});
+  if (stable_after < 45) {
+    const config::Parameters patient = config::with_value(own, config::kStableAfter, "45s");
+    all.push_back({settings_of(patient)});
+    if (study.restarts.keeps_addresses)
+      all.push_back({settings_of(config::with_value(patient, config::kMinReady, "45s"))});
+  }
   add_discoveries(own, study, all);
   all.push_back({settings_of(config::with_strategy(own, "lease-majority"))});
   return all;

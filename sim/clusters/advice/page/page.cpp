@@ -47,6 +47,8 @@ constexpr Text kFoldRestarts{"Restarts, also with other discoveries",
     kFoldMethod{"Method and assumptions", "Método y supuestos"}, kFoldUntested{"Not tested", "Sin probar"};
 constexpr Text kTestedOn{"Tested: {}.", "Probado: {}."}, kAssumedList{" Assumed: {}.", " Supuestos: {}."},
     kUntestedList{"Not tested: {}. See --details, --out DIR", "Sin probar: {}. Véase --details, --out DIR"},
+    kNoHunt{"`review` also tries random cuts, which may still split this cluster.",
+            "`review` prueba además cortes al azar, que aún pueden dividir el clúster."},
     kUnconfirmed{"Remedies need new runs, and none were made for these results.",
                  "Los remedios exigen ejecuciones nuevas, y no se ha hecho ninguna para estos resultados."};
 
@@ -125,7 +127,10 @@ class PageMaker {
     if (!present_) page_.verdict.push_back({words_.headline()});
     else if (const auto run = add_verdict(advice_, *present_, page_))
       page_.watch = command_for(program_ + " gui", *run, advice_, prepared_);
-    if (present_ && !advice_.usual) page_.lead += words_.headline() + " ";
+    if (present_ && !advice_.usual) {
+      page_.lead.insert(0, words_.headline() + " ");
+      page_.closing.push_back(words_(kNoHunt));
+    }
     if (advice_.is_recommended())
       page_.fix = {words_(kPasteInto, terms_.settings_file), configuration_lines(focus_.candidate, study_)};
     else if (!advice_.usual || advice_.finding != Finding::untested) page_.lead += words_.explanation();

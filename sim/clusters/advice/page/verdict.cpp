@@ -123,4 +123,11 @@ std::optional<Outcome> add_verdict(const Advice& advice, std::size_t row, Page& 
   return shown;
 }
 
+std::string present_verdict(const Advice& advice, Language language) {
+  Page page{language};
+  if (const auto row = present_row(advice); row && advice.rows[*row].has_cost)
+    add_verdict(advice, *row, page);
+  return page.verdict_text();
+}
+
 }  // namespace netsplit::advice

@@ -8,6 +8,9 @@ namespace netsplit::advice {
 /// Sets the page's verdict, and adds to its lead. Returns the run that shows the first harm, if there is one.
 std::optional<Outcome> add_verdict(const Advice& advice, std::size_t row, Page& page);
 
+/// The verdict on the present settings, as plain text. Empty if they have not been run.
+std::string present_verdict(const Advice& advice, Language language);
+
 /// Whether the row has a split brain after a restart that the defaults do not have.
 bool has_restart_risk(const Advice& advice, std::size_t row);
 
