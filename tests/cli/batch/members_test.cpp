@@ -46,7 +46,7 @@ TEST_CASE("compare --members speaks Spanish, reads a pipe, and takes some of the
   Calling piped;
   piped.input = text_of(kAnswer);
   const Ended ended = call({"compare", "--members", "-", "--splits", "bridge, oldest-crashes", "--strategies",
-                            "keep-oldest,keep-referee", "--seeds", "1..2", "--lang", "es", "-q"},
+                            "keep-oldest,keep-referee", "--seeds", "1..2", "--lang", "es", "-q", "--details"},
                            piped);
   INFO(ended.err);
   CHECK(ended.code == 0);
@@ -60,7 +60,7 @@ TEST_CASE("compare --members speaks Spanish, reads a pipe, and takes some of the
                              "keep-majority", "--over", "stable-after=7s,10s", "--seeds", "1..1", "-q"});
   CHECK_FALSE(has(varied.out, "stable-after = 20s"));
   const Ended alone = call({"compare", "--members", kAnswer, "--splits", "oldest-alone,thirds",
-                            "--strategies", "none", "--seeds", "1..1", "-q"});
+                            "--strategies", "none", "--seeds", "1..1", "-q", "--details"});
   CHECK(has(alone.out, "needs an operator"));
 }
 
@@ -87,8 +87,9 @@ TEST_CASE("compare --members --out writes scenarios that run to the fingerprints
   CHECK(has(compared.err, "these members have no split \"halves\""));
   CHECK_FALSE(std::filesystem::exists(out));
   const std::string results = folder / "r.sqlite";
-  const Ended again = call({"compare", "--members", kAnswer, "--splits", "oldest-alone,long-pause",
-                            "--strategies", "keep-oldest,auto-down", "--seeds", "3..3", "--out", out, "-q"});
+  const Ended again =
+      call({"compare", "--members", kAnswer, "--splits", "oldest-alone,long-pause", "--strategies",
+            "keep-oldest,auto-down", "--seeds", "3..3", "--out", out, "-q", "--details"});
   INFO(again.err);
   REQUIRE(again.code == 0);
   for (const char* split : {"oldest-alone", "long-pause"}) {
@@ -105,7 +106,7 @@ TEST_CASE("compare --members --out writes scenarios that run to the fingerprints
   // The plan names them, and makes the same matrix.
   const std::string plan = text_of(out + "/plan.json");
   CHECK(has(plan, out + "/splits/long-pause.json"));
-  const Ended planned = call({"compare", "--plan", out + "/plan.json", "-q"});
+  const Ended planned = call({"compare", "--plan", out + "/plan.json", "-q", "--details"});
   CHECK(planned.code == 0);
   const auto matrix = [](const std::string& text) {
     const auto at = text.find("\nstrategy ");

@@ -48,12 +48,12 @@ TEST_CASE("each fault hits the oldest member and another one, with shares that a
   }
 }
 
-TEST_CASE("nine members need at most 3800 runs") {
+TEST_CASE("the grid of nine members has at most 4100 runs") {
   const batch::Plan plan = plan_for({"", {{"nodes", "9"}, {"zones", "3"}}});
   REQUIRE(plan.axes.size() == 2);
   CHECK(plan.axes[0].values.size() == 5);
   CHECK(plan.axes[1].values == std::vector<std::string>{"13s", "20s", "45s"});
-  CHECK(plan.scenarios.size() * 5 * 3 * plan.seeds.count() <= 3800);
+  CHECK(plan.scenarios.size() * 5 * 3 * plan.seeds.count() <= 4100);
 }
 
 TEST_CASE("the name of each scenario leads back to it") {

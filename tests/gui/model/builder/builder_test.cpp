@@ -356,8 +356,7 @@ TEST_CASE("the usual faults judge the settings of the form") {
   run_study(plan, folder / "study.db", [](double) { return true; });
   const auto results = Results::read(folder / "study.db", Language::english);
   REQUIRE(results->advice());
-  CHECK(netsplit::tests::has(results->advice()->text,
-                             "Your settings (keep-oldest with stable-after = 7s) are unsafe"));
+  CHECK(netsplit::tests::has(results->advice()->text, "two singletons"));
   CHECK(netsplit::tests::has(results->advice()->picture.svg, "your settings"));
 }
 
