@@ -208,7 +208,7 @@ class PageMaker {
         const Assessment& by = advice_.rows[*risk.remedy];
         danger.price = add_remedy(*risk.remedy);
         danger.remedy = page_.remedies[*danger.price].name;
-        if (cell.worst->is_in_pods && cell.has_split_brain() && by.is_available() &&
+        if (cell.worst->is_in_pods && cell.has_split_brain() && by.is_available() && !focus_.single_point &&
             by.cells[risk.fault].ending() < Ending::few_left && urged.insert(*risk.remedy).second)
           page_.lead +=
               (page_.lead.ends_with('.') ? " " : "") +

@@ -54,18 +54,21 @@ bool adds_no_failure(const Assessment& other, const Assessment& own, const Study
 
 /// The runs that must be free of a harm. Nothing if the harm is so rare that they could be free of it by
 /// chance.
-std::optional<std::size_t> confirming_runs(const Cell& harmed, const Fault& fault) {
+std::optional<std::size_t> confirming_runs(const Cell& harmed, const Cell& helped, const Fault& fault) {
   constexpr std::size_t kMostRuns = 60, kLeastExpected = 6;
-  if (!harmed.varies || fault.kind == FaultKind::pause)
+  // Where some runs lose members and others do not, a rare run can lose all.
+  const bool is_close = fault.kind == FaultKind::network && helped.like_worst < helped.runs;
+  if ((!harmed.varies && !is_close) || fault.kind == FaultKind::pause)
     return fault.kind == FaultKind::network ? kVaryingRuns : kVaryingRuns / 2;
   if (kMostRuns * harmed.like_worst < kLeastExpected * harmed.runs) return {};
-  return kMostRuns;
+  return is_close ? 2 * kMostRuns : kMostRuns;
 }
 
 /// Tests whether every run of `remedy.by` ends better than `bound`. The cheapest test comes first.
 Answer confirm(Lab& lab, const Remedy& remedy, Ending bound) {
   const Fault& fault = lab.study().faults[remedy.fault];
-  const auto runs = confirming_runs(lab.row(remedy.of).cells[remedy.fault], fault);
+  const auto runs =
+      confirming_runs(lab.row(remedy.of).cells[remedy.fault], lab.row(remedy.by).cells[remedy.fault], fault);
   const auto fails = [&] {
     return lab.row(remedy.by).cells[remedy.fault].ending() >= bound ||
            !adds_no_failure(lab.row(remedy.by), lab.row(remedy.of), lab.study());
