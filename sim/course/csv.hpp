@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/base/csv_rows.hpp"
 #include "sim/base/text.hpp"
 
 namespace netsplit::course {
@@ -16,9 +17,8 @@ inline constexpr const char* kByteOrderMark = "\xEF\xBB\xBF";
 
 /// A file in UTF-8, UTF-16 or Windows-1252, as UTF-8. Nothing if it is no regular file, or has more bytes.
 std::optional<std::string> saved_text(const std::string& file, std::size_t most_bytes);
-/// RFC 4180, with any line end. Leaves out empty rows.
-std::vector<Cells> split_rows(std::string_view text, char separator);
-/// The same for a table that netsplit wrote. Its first comma, semicolon or tab is the separator.
+using netsplit::split_rows;
+/// Splits a table that netsplit wrote. Its first comma, semicolon or tab is the separator.
 std::vector<Cells> csv_rows(std::string_view text);
 /// Without blanks around it, and without the apostrophe that keeps a spreadsheet from computing it.
 std::string plain_cell(const std::string& cell);

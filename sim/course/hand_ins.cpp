@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <array>
-#include <clocale>
 #include <filesystem>
 #include <fstream>
 #include <memory>
@@ -15,6 +14,7 @@
 #include "sim/base/ascii.hpp"
 #include "sim/base/encoding.hpp"
 #include "sim/base/say.hpp"
+#include "sim/base/utf8_locale.hpp"
 #include "sim/course/csv.hpp"
 
 namespace netsplit::course {
@@ -39,21 +39,6 @@ HandIn with_rows(HandIn file, const std::optional<std::string>& text) {
   file.is_blank = text && text->find_first_not_of(",;\" \t\r\n") == std::string::npos;
   return file;
 }
-
-/// libarchive converts names to the encoding of the thread's locale.
-class Utf8Locale {
- public:
-  Utf8Locale() : own_(newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr)), former_(uselocale(own_)) {}
-  Utf8Locale(const Utf8Locale&) = delete;
-  Utf8Locale& operator=(const Utf8Locale&) = delete;
-  ~Utf8Locale() {
-    uselocale(former_);
-    if (own_ != nullptr) freelocale(own_);
-  }
-
- private:
-  locale_t own_, former_;
-};
 
 class ZipReader {
  public:
