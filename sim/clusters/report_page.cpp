@@ -12,6 +12,31 @@ std::string html_element(std::string_view opening, std::string_view content) {
   return fmt::format("<{}>{}</{}>", opening, content, opening.substr(0, opening.find(' ')));
 }
 
+std::string with_class(std::string_view tag, std::string_view classes, std::string_view content) {
+  return content.empty() ? "" : html_element(fmt::format("{} class=\"{}\"", tag, classes), content) + "\n";
+}
+
+std::string card_head(const std::string& title, const std::string& about) {
+  return with_class("div", "head",
+                    html_element("h2", html_text(title)) + with_class("span", "dim", html_text(about)));
+}
+
+std::string html_top(const std::vector<VerdictSpan>& spans, const std::vector<std::string>& paragraphs,
+                     const std::vector<ReportField>& fields, Language language) {
+  constexpr Text kAssumedTag{"assumed", "supuesto"};
+  std::string verdict, leads, boxes;
+  for (const VerdictSpan& span : spans)
+    verdict += span.is_harm ? html_element("em", html_text(span.text)) : html_text(span.text);
+  for (const std::string& paragraph : paragraphs) leads += with_class("p", "lead", html_text(paragraph));
+  for (const ReportField& field : fields) {
+    const std::string text = html_text(field.label) + " " + html_element("b", html_text(field.value));
+    boxes += field.assumption.empty() ? with_class("span", "field", text)
+                                      : with_class("span", "field assumed",
+                                                   text + " " + html_element("i", kAssumedTag.in(language)));
+  }
+  return html_element("section", html_element("h1", verdict) + leads + with_class("div", "fields", boxes));
+}
+
 std::string html_fold(std::string_view title, const std::vector<std::string>& items) {
   std::string list;
   for (const std::string& item : items) list += html_element("li", html_text(item)) + "\n";

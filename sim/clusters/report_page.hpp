@@ -9,6 +9,16 @@
 
 namespace netsplit::clusters {
 
+struct VerdictSpan {
+  std::string text;
+  bool is_harm = false;
+};
+struct ReportField {
+  std::string label, value;
+  /// Names the assumption and its flag. Empty if the user or a file gave the value.
+  std::string assumption{};
+};
+
 /// Each report has this near its start.
 inline constexpr std::string_view kReportGenerator = R"(<meta name="generator" content="netsplit report">)";
 
@@ -18,6 +28,12 @@ std::string_view report_style();
 std::string html_text(std::string_view text);
 /// `opening` is a tag with its attributes, without the brackets. `content` is markup.
 std::string html_element(std::string_view opening, std::string_view content);
+/// Empty without content.
+std::string with_class(std::string_view tag, std::string_view classes, std::string_view content);
+std::string card_head(const std::string& title, const std::string& about);
+/// The verdict, the paragraphs below it, and the fields.
+std::string html_top(const std::vector<VerdictSpan>& spans, const std::vector<std::string>& paragraphs,
+                     const std::vector<ReportField>& fields, Language language);
 /// A list that is closed until the reader opens it. Empty without items.
 std::string html_fold(std::string_view title, const std::vector<std::string>& items);
 /// A whole file. `body` is markup.

@@ -9,25 +9,17 @@
 namespace netsplit::advice {
 namespace {
 
+using clusters::card_head;
 using clusters::html_element;
 using clusters::html_text;
+using clusters::with_class;
 
-constexpr Text kAssumedTag{"assumed", "supuesto"}, kCopyLines{"Copy the lines", "Copiar las líneas"},
-    kMoreEntries{"{} more", "{} más"}, kRemedyIs{"Remedy: {}", "Remedio: {}"},
-    kNothingChanges{"No tested fault.", "Ningún fallo probado."},
+constexpr Text kCopyLines{"Copy the lines", "Copiar las líneas"}, kMoreEntries{"{} more", "{} más"},
+    kRemedyIs{"Remedy: {}", "Remedio: {}"}, kNothingChanges{"No tested fault.", "Ningún fallo probado."},
     kSideBySide{"{0} {0:fault|faults}, side by side", "{0} {0:fallo|fallos}, en paralelo"},
     kAboutCells{
         "A cell shows the worst ending, and in how many runs. Open it for the command that repeats it.",
         "Cada celda muestra el peor final y en cuántas ejecuciones ocurrió. Ábrala para ver la orden que lo repite."};
-
-std::string with_class(std::string_view tag, std::string_view classes, std::string_view content) {
-  return content.empty() ? "" : html_element(fmt::format("{} class=\"{}\"", tag, classes), content) + "\n";
-}
-
-std::string card_head(const std::string& title, const std::string& about) {
-  return with_class("div", "head",
-                    html_element("h2", html_text(title)) + with_class("span", "dim", html_text(about)));
-}
 
 std::string column_name(const Page::Column& column) {
   return html_element("b", html_text(column.role)) + html_element("small", html_text(column.setting));
@@ -41,10 +33,11 @@ class PageHtml {
     const bool has_changes = page_.main_columns > 1;
     const std::string remaining = dangers() + options();
     std::string html =
-        top() + with_class("section", "card panels",
-                           fix() + (has_changes ? changes("better", kGetsBetter, page_.better) +
-                                                      changes("worse", kGetsWorse, page_.worse)
-                                                : remaining));
+        clusters::html_top(page_.verdict, {page_.lead, page_.summary}, page_.fields, page_.language) +
+        with_class("section", "card panels",
+                   fix() + (has_changes ? changes("better", kGetsBetter, page_.better) +
+                                              changes("worse", kGetsWorse, page_.worse)
+                                        : remaining));
     for (const Page::Bars& limit : page_.limits) html += bars(limit);
     html += matrix() + with_class("section", "card panels", has_changes ? remaining : "");
     std::string folds;
@@ -56,22 +49,6 @@ class PageHtml {
   template <class... A>
   std::string words(const Text& text, const A&... arguments) const {
     return html_text(format(page_.language, text, arguments...));
-  }
-
-  std::string top() const {
-    std::string verdict, fields;
-    for (const Page::Span& span : page_.verdict)
-      verdict += span.is_harm ? html_element("em", html_text(span.text)) : html_text(span.text);
-    for (const Page::Field& field : page_.fields) {
-      const std::string text = html_text(field.label) + " " + html_element("b", html_text(field.value));
-      fields += field.assumption.empty()
-                    ? with_class("span", "field", text)
-                    : with_class("span", "field assumed", text + " " + html_element("i", words(kAssumedTag)));
-    }
-    return html_element("section", html_element("h1", verdict) +
-                                       with_class("p", "lead", html_text(page_.lead)) +
-                                       with_class("p", "lead", html_text(page_.summary)) +
-                                       with_class("div", "fields", fields));
   }
 
   std::string fix() const {

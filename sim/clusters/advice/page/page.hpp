@@ -7,19 +7,13 @@
 #include <vector>
 
 #include "sim/clusters/advice/risks.hpp"
+#include "sim/clusters/report_page.hpp"
 
 namespace netsplit::advice {
 
 struct Page {
-  struct Span {
-    std::string text;
-    bool is_harm = false;
-  };
-  struct Field {
-    std::string label, value;
-    /// Names the assumption and its flag. Empty if the user or a file gave the value.
-    std::string assumption{};
-  };
+  using Span = clusters::VerdictSpan;
+  using Field = clusters::ReportField;
   struct Fix {
     std::string heading;
     std::vector<std::string> lines;
