@@ -125,6 +125,7 @@ add_unit(kernel run .)
 
 # These sources read every line of a log.
 set_source_files_properties(clusters/logs/messages.cpp clusters/logs/streams.cpp clusters/logs/timestamp.cpp
+                            clusters/logs/records.cpp clusters/logs/json_records.cpp
                             PROPERTIES COMPILE_OPTIONS "$<$<NOT:$<CONFIG:Debug>>:-O2>")
 
 # g++ 12 reports an iterator in the shortest paths of Boost.Graph as uninitialised.
@@ -149,7 +150,7 @@ foreach(part IN LISTS parts)
   use_units(netsplit_${part})
 endforeach()
 # SQLiteCpp may add -pthread, which would disable the precompiled header of other parts.
-target_link_libraries(netsplit_tools PRIVATE SQLiteCpp)
+target_link_libraries(netsplit_tools PRIVATE SQLiteCpp netsplit::file_libraries)
 target_link_libraries(netsplit_commands PRIVATE netsplit::file_libraries)
 target_compile_options(netsplit_recorders PRIVATE ${less_optimised})
 target_compile_options(netsplit_tools PRIVATE ${less_optimised})

@@ -27,13 +27,14 @@ struct Library {
 };
 const std::vector<Library>& libraries() {
   static const std::vector<Library> table = {
-      {"nlohmann/", {"sim/scenario/json_read.cpp", "sim/programs/values.hpp"}},
+      {"nlohmann/",
+       {"sim/scenario/json_read.cpp", "sim/programs/values.hpp", "sim/clusters/logs/json_records.cpp"}},
       {"CLI/", {"sim/cli/"}},
       {"SQLiteCpp/", {"sim/batch/"}},
       {"sqlite3", {"sim/batch/"}},
       {"boost/", {"sim/net/", "sim/base/encoding.cpp"}},
       {"pugixml", {"sim/net/", "sim/course/picture_check.cpp"}},
-      {"archive", {"sim/course/hand_ins.cpp"}},
+      {"archive", {"sim/course/hand_ins.cpp", "sim/clusters/logs/unpack.cpp"}},
       {"utf8proc", {"sim/course/person.cpp"}},
       {"yaml-cpp/", {"sim/clusters/config/yaml_values.cpp"}},
       {"Q", {"gui/"}},

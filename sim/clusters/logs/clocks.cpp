@@ -84,31 +84,52 @@ std::optional<double> zone_offset(const std::vector<double>& all, bool have_date
   return std::ranges::max_element(votes, {}, [](const auto& vote) { return vote.second; })->first;
 }
 
-bool is_repeat(const Event& a, const Event& b) {
-  // RabbitMQ repeats Erlang's message in its own words.
-  return (a.kind == b.kind || (a.kind == Kind::timeout && b.kind == Kind::node_down)) && a.node == b.node &&
-         a.peers == b.peers && a.decision == b.decision && a.seconds == b.seconds && a.has_time &&
-         b.time - a.time <= (a.kind == Kind::timeout ? 5 : 0.01);
-}
+/// Gets the events in the order of time, and finds those that their writer has just logged.
+class Repeats {
+ public:
+  bool has(const Event& event) {
+    if (!event.has_time) return false;
+    // Without a writer, a copy may come from another node. A repetitive line shows that its cause lasts.
+    const double window = event.node == kNobody || is_repetitive(event.kind) ? 0.01
+                          : event.kind == Kind::timeout                      ? 5
+                                                                             : 3;
+    const auto key = [&](Kind kind) {
+      return Key(kind, event.node, event.peers, event.decision, event.seconds, event.singleton);
+    };
+    const auto is_recent = [&](Kind kind) {
+      const auto earlier = last_.find(key(kind));
+      return earlier != last_.end() && event.time - earlier->second <= window;
+    };
+    // RabbitMQ repeats Erlang's message in its own words.
+    if (is_recent(event.kind) || (event.kind == Kind::node_down && is_recent(Kind::timeout))) return true;
+    for (const auto& [loss, recovery] : kOpposites)
+      if (event.kind == loss || event.kind == recovery)
+        last_.erase(key(event.kind == loss ? recovery : loss));
+    last_[key(event.kind)] = event.time;
+    return false;
+  }
+
+ private:
+  using Key = std::tuple<Kind, NodeId, NodeSet, std::optional<Decision>, double, std::uint64_t>;
+  static constexpr std::pair<Kind, Kind> kOpposites[] = {{Kind::unreachable, Kind::reachable},
+                                                         {Kind::closed, Kind::node_up},
+                                                         {Kind::node_down, Kind::node_up},
+                                                         {Kind::timeout, Kind::node_up},
+                                                         {Kind::singleton_stops, Kind::singleton_starts}};
+  std::map<Key, double> last_;
+};
 
 }  // namespace
 
 void shift_clocks(const ClockOffsets& offsets, Logs& logs) {
-  constexpr std::ptrdiff_t kLookBack = 50;
   for (const auto& [node, ahead] : offsets)
     if (node != kNobody) logs.nodes[node.index()].ahead += ahead;
   for (Event& event : logs.events)
     if (const auto own = offsets.find(event.node); own != offsets.end() && event.has_time)
       event.time -= own->second;
   std::ranges::stable_sort(logs.events, {}, &Event::time);
-  auto kept = logs.events.begin();
-  for (Event& event : logs.events)
-    if (std::none_of(kept - std::min(kept - logs.events.begin(), kLookBack), kept,
-                     [&](const Event& earlier) { return is_repeat(earlier, event); })) {
-      if (&*kept != &event) *kept = std::move(event);
-      ++kept;
-    }
-  logs.events.erase(kept, logs.events.end());
+  Repeats repeats;
+  std::erase_if(logs.events, [&](const Event& event) { return repeats.has(event); });
 }
 
 void align_zones(const ClockOffsets& given, Logs& logs) {

@@ -68,13 +68,16 @@ enum class Kind : std::uint8_t {
   partial_partition,
   minority,
   autoheal,
+  // libcluster
+  drops,
+  cannot_connect,
 };
 
 constexpr bool is_erlang(Kind kind) { return kind >= Kind::timeout; }
 /// Such a line repeats for as long as its cause lasts.
 constexpr bool is_repetitive(Kind kind) {
   return kind == Kind::ignores_gossip || kind == Kind::link_fails || kind == Kind::refused ||
-         kind == Kind::stuck || kind == Kind::near_miss;
+         kind == Kind::stuck || kind == Kind::near_miss || kind == Kind::cannot_connect;
 }
 
 struct LoggedMember {
@@ -105,6 +108,8 @@ struct Event {
   /// Position in Logs::files, and the line from 1.
   std::uint32_t file = 0;
   std::uint64_t line = 0;
+  /// A hash of the path of a singleton, because a cluster can have several.
+  std::uint64_t singleton = 0;
 
   bool is_about_leaver() const {
     return kind == Kind::unreachable && members.size() == 1 &&
@@ -137,6 +142,11 @@ struct Logs {
   bool is_classic = false;
   std::uint64_t lines = 0;
   std::vector<UserText> assumed;
+  /// The warnings and errors that are no known message. Only the place of the first one is set.
+  std::uint64_t unknown_warnings = 0;
+  Event first_unknown{};
+  /// A file could not be read to its end.
+  bool lacks_lines = false;
 };
 
 }  // namespace netsplit::logs

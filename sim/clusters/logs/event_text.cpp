@@ -100,8 +100,12 @@ constexpr KindWords kKindWords[] = {
     {"minority",
      {"{0} {1:is|are} in the minority, and {1:pauses|pause} RabbitMQ",
       "{0} {1:está|están} en minoría y {1:detiene|detienen} RabbitMQ"}},
-    {"autoheal", {"{0} {1:takes|take} part in an autoheal", "{0} {1:participa|participan} en un autoheal"}}};
-static_assert(std::size(kKindWords) == static_cast<std::size_t>(Kind::autoheal) + 1);
+    {"autoheal", {"{0} {1:takes|take} part in an autoheal", "{0} {1:participa|participan} en un autoheal"}},
+    {"drops",
+     {"libcluster on {0} disconnects from {2}, which its discovery no longer lists",
+      "libcluster en {0} se desconecta de {2}, que ya no {4:figura|figuran} en su descubrimiento"}},
+    {"cannot-connect", {"{0} cannot connect to {2}", "{0} no {1:consigue|consiguen} conectar con {2}"}}};
+static_assert(std::size(kKindWords) == static_cast<std::size_t>(Kind::cannot_connect) + 1);
 
 constexpr Text kDownsItself{"{} downs itself, because another member has quarantined it",
                             "{} se da de baja, porque otro miembro lo ha puesto en cuarentena"};

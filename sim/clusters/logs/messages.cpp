@@ -4,6 +4,7 @@
 #include <cstring>
 
 #include "sim/base/ascii.hpp"
+#include "sim/base/fingerprint.hpp"
 #include "sim/base/parse_number.hpp"
 #include "sim/clusters/config/settings.hpp"
 #include "sim/clusters/logs/timestamp.hpp"
@@ -22,7 +23,8 @@ struct Message {
 };
 
 /// The first match wins. Sources: apache/pekko (ClusterDaemon, ClusterHeartbeat, SplitBrainResolver, Artery),
-/// Akka 2.5, Erlang/OTP 25 (dist_util, global) and RabbitMQ 4.1 (rabbit_node_monitor).
+/// Akka 2.5, Erlang/OTP 25 (dist_util, global), libcluster (strategy.ex) and RabbitMQ 4.1
+/// (rabbit_node_monitor).
 constexpr Message kMessages[] = {{"Marking exiting node", Kind::exiting_unreachable, Peers::list},
                                  {"as UNREACHABLE", Kind::unreachable, Peers::list},
                                  {"as REACHABLE", Kind::reachable, Peers::list},
@@ -66,6 +68,7 @@ constexpr Message kMessages[] = {{"Marking exiting node", Kind::exiting_unreacha
                                  {"Association with remote system", Kind::link_fails, Peers::next},
                                  {"outbound connection to", Kind::link_fails, Peers::next},
                                  {"associate with unreachable remote", Kind::link_fails, Peers::next},
+                                 {"NOT starting singleton", {}},
                                  {"starting singleton actor", Kind::singleton_starts},
                                  {"started singleton actor", Kind::singleton_starts},
                                  {"stopping singleton actor", Kind::singleton_stops},
@@ -80,6 +83,8 @@ constexpr Message kMessages[] = {{"Marking exiting node", Kind::exiting_unreacha
                                  {"Cluster minority", Kind::minority},
                                  {"Autoheal request", Kind::autoheal},
                                  {"Autoheal decision", Kind::autoheal},
+                                 {"disconnected from :", Kind::drops, Peers::next},
+                                 {"unable to connect to :", Kind::cannot_connect, Peers::next},
                                  {"connected to :", Kind::node_up, Peers::next},
                                  {"rabbit on node", {}},
                                  {"node rabbit", Kind::node_down, Peers::next},
@@ -280,6 +285,10 @@ void MessageReader::read_details(std::string_view text, Event& event) {
     case Kind::near_miss: event.seconds = leading_number(behind(text, ": ")) / 1000.0; return;
     case Kind::resolver_starts:
     case Kind::resolver_waits: return read_resolver_settings(text, event);
+    case Kind::singleton_starts:
+    case Kind::singleton_stops:
+      event.singleton = hash_name(behind(behind(bracketed(text), "://"), "/"));
+      return;
     case Kind::link_fails:
       if (text.find("refused") != std::string_view::npos) event.kind = Kind::refused;
       return;

@@ -8,6 +8,7 @@
 #include "sim/base/encoding.hpp"
 #include "sim/base/say.hpp"
 #include "sim/clusters/config/settings.hpp"
+#include "sim/clusters/logs/records.hpp"
 #include "sim/clusters/logs/streams.hpp"
 #include "sim/scenario/sentences.hpp"
 #include "sim/scenario/shipped.hpp"
@@ -17,57 +18,118 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr Text kCompressed{"this file is compressed, so netsplit skips it",
-                           "este archivo está comprimido, así que netsplit lo omite"};
-constexpr Text kCompressedHint{"unpack it first, for example with gunzip",
-                               "descomprímalo antes, por ejemplo con gunzip"};
+constexpr Text kBrokenJson{
+    "the JSON is damaged or cut short at line {}, so records may be missing. Export it again",
+    "el JSON está dañado o incompleto en la línea {}, así que pueden faltar entradas. Vuelva a exportarlo"};
+constexpr Text kPackedSettings{
+    "netsplit reads no settings from an archive. Unpack this file, and name it with --config",
+    "netsplit no lee ajustes de un archivo comprimido. Extraiga este archivo e indíquelo con --config"};
+constexpr Text kRecordNumbers{"{} is one long line, so its places count records.",
+                              "{} ocupa una sola línea, así que sus posiciones cuentan entradas."};
 constexpr Text kUnreadableLog{"this cannot be read. Check its permissions",
                               "no se puede leer. Revise sus permisos"};
 constexpr Text kManyFiles{"this folder has more than {} files", "esta carpeta tiene más de {} archivos"};
 
-constexpr std::size_t kBlock = std::size_t{256} << 10U, kLongestLine = std::size_t{2} << 20U,
-                      kMostFiles = 2000;
-
-bool is_compressed(std::string_view head) {
-  constexpr std::string_view kMagic[] = {"\x1f\x8b", "PK\x03\x04", "BZh9", "\3757zXZ", "\x28\xb5\x2f\xfd"};
-  return std::ranges::any_of(kMagic, [&](std::string_view magic) { return head.starts_with(magic); });
+bool is_usual_settings(const std::string& path) {
+  constexpr std::string_view kUsualSettings[] = {"application.conf", "akka.conf",       "pekko.conf",
+                                                 "akka.hocon",       "App.config",      "vm.args",
+                                                 "sys.config",       "advanced.config", "rabbitmq.conf"};
+  return std::ranges::count(kUsualSettings, fs::path(path).filename().string()) > 0;
 }
 
-/// Joins the lines that span blocks. It drops the part of a line beyond kLongestLine.
-class LineCutter {
- public:
-  /// `head` is the first block.
-  LineCutter(std::string_view head, StreamSplitter& splitter)
-      : splitter_(splitter),
-        end_(head.find('\n') == std::string_view::npos && head.find('\r') != std::string_view::npos ? '\r'
-                                                                                                    : '\n') {
-    if (head.starts_with("\xff\xfe") || (head.size() > 1 && head[0] != 0 && head[1] == 0))
-      utf16_mark_ = "\xff\xfe";
-    if (head.starts_with("\xfe\xff") || (head.size() > 1 && head[0] == 0 && head[1] != 0))
-      utf16_mark_ = "\xfe\xff";
-  }
+/// Returns the byte order mark that a text in UTF-16 has or lacks. Empty for other texts.
+std::string_view utf16_mark(std::string_view head) {
+  if (head.starts_with("\xff\xfe") || (head.size() > 1 && head[0] != 0 && head[1] == 0)) return "\xff\xfe";
+  return head.starts_with("\xfe\xff") || (head.size() > 1 && head[0] == 0 && head[1] != 0) ? "\xfe\xff" : "";
+}
 
-  void add(std::string_view block) {
-    std::string converted;
-    if (!utf16_mark_.empty()) block = converted = as_utf8(std::string(utf16_mark_).append(block));
-    if (block.starts_with("\ufeff")) block.remove_prefix(3);
-    for (std::size_t end = block.find(end_); end != std::string_view::npos; end = block.find(end_)) {
-      splitter_.add_line(begun_.empty() ? block.substr(0, end) : begun_.append(block.substr(0, end)));
-      begun_.clear();
+/// Whether the text is JSON, but not one object in each line. Such lines can be mixed with plain ones.
+bool is_json_document(std::string_view head) {
+  constexpr std::string_view kBlanks = " \t\r\n";
+  const auto trimmed = [&](std::string_view text) {
+    return text.substr(std::min(text.find_first_not_of(kBlanks), text.size()));
+  };
+  head = trimmed(head);
+  const bool is_array = head.starts_with('[');
+  if (is_array) head = trimmed(head.substr(1));
+  if (!head.starts_with('{') || !trimmed(head.substr(1)).starts_with('"')) return false;
+  const std::string_view first = head.substr(0, head.find_first_of("\r\n"));
+  return is_array || first[first.find_last_not_of(kBlanks)] != '}' ||
+         trimmed(head.substr(first.size())).empty();
+}
+
+/// Calls `add` for each line. It drops the part of a line beyond kLongestRecord.
+template <class Add>
+void cut_lines(std::string_view block, const Blocks& rest, Add add) {
+  const char line_end =
+      block.find('\n') == std::string_view::npos && block.find('\r') != std::string_view::npos ? '\r' : '\n';
+  std::string begun;
+  for (; !block.empty(); block = rest()) {
+    for (std::size_t end = block.find(line_end); end != std::string_view::npos; end = block.find(line_end)) {
+      add(begun.empty() ? block.substr(0, end) : begun.append(block.substr(0, end)));
+      begun.clear();
       block.remove_prefix(end + 1);
     }
-    if (begun_.size() < kLongestLine) begun_ += block;
+    if (begun.size() < kLongestRecord) begun += block;
   }
-  void finish() {
-    if (!begun_.empty()) splitter_.add_line(begun_);
-  }
+  if (!begun.empty()) add(begun);
+}
 
- private:
-  StreamSplitter& splitter_;
-  char end_;
-  std::string_view utf16_mark_;
-  std::string begun_;
-};
+/// Reads plain lines, or the rows of CSV if one of the first lines is a header.
+void read_lines(std::string_view head, const Blocks& rest, StreamSplitter& splitter) {
+  constexpr std::uint64_t kLastHeaderLine = 6;
+  std::optional<CsvHeader> header;
+  std::uint64_t number = 0, first_of_row = 0;
+  std::string row;
+  const auto end_row = [&] {
+    LogRecord record = header->record_of(std::exchange(row, {}));
+    record.line = first_of_row;
+    splitter.add_record(record);
+  };
+  cut_lines(head, rest, [&](std::string_view line) {
+    ++number;
+    if (!header) {
+      if (number <= kLastHeaderLine) header = csv_header(line);
+      return splitter.add_line(line);
+    }
+    // A cell in quotes can span lines.
+    const bool is_odd = std::ranges::count(line, '"') % 2 == 1;
+    const bool goes_on =
+        row.empty() ? is_odd && (line.starts_with('"') ||
+                                 line.find(std::string{header->separator, '"'}) != std::string_view::npos)
+                    : !is_odd;
+    if (row.empty()) first_of_row = number;
+    row.append(line) += '\n';
+    if (!goes_on || row.size() > kLongestRecord) end_row();
+  });
+  if (!row.empty()) end_row();
+}
+
+/// Returns why a part was not read, or an empty text.
+UserText read_text(const std::string& name, std::string_view head, const Blocks& raw,
+                   StreamSplitter& splitter, Logs& logs) {
+  const std::string mark(utf16_mark(head));
+  std::string converted;
+  const auto decoded = [&](std::string_view block) {
+    if (!mark.empty() && !block.empty()) block = converted = as_utf8(mark + std::string(block));
+    return block.substr(block.starts_with("\ufeff") ? 3 : 0);
+  };
+  const Blocks rest = [&] { return decoded(raw()); };
+  head = decoded(head);
+  splitter.begin_file(name);
+  if (!is_json_document(head)) {
+    read_lines(head, rest, splitter);
+    return {};
+  }
+  const bool is_one_line = head.find('\n') > head.find_last_not_of(" \r\n");
+  std::uint64_t records = 0;
+  const std::uint64_t error = read_json_records(head, rest, [&](LogRecord& record) {
+    if (is_one_line) record.line = ++records;
+    splitter.add_record(record);
+  });
+  if (records > 1) logs.assumed.push_back(say(kRecordNumbers, name));
+  return error > 0 ? say(kBrokenJson, error) : UserText{};
+}
 
 std::vector<std::string> files_below(const std::string& folder) {
   std::vector<std::string> files;
@@ -75,7 +137,7 @@ std::vector<std::string> files_below(const std::string& folder) {
   for (fs::recursive_directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
     if (at->path().filename().string().starts_with('.')) at.disable_recursion_pending();
     else if (at->is_regular_file(ignored)) files.push_back(at->path().string());
-    if (files.size() > kMostFiles) throw BadInput(printable(folder), say(kManyFiles, kMostFiles));
+    if (files.size() > kMostLogFiles) throw BadInput(printable(folder), say(kManyFiles, kMostLogFiles));
   }
   if (error) throw BadInput(printable(folder), say(kUnreadableLog));
   std::ranges::sort(files);
@@ -85,9 +147,6 @@ std::vector<std::string> files_below(const std::string& folder) {
 }  // namespace
 
 LogFiles find_log_files(const std::vector<std::string>& paths) {
-  constexpr std::string_view kUsualSettings[] = {"application.conf", "akka.conf",       "pekko.conf",
-                                                 "akka.hocon",       "App.config",      "vm.args",
-                                                 "sys.config",       "advanced.config", "rabbitmq.conf"};
   LogFiles found;
   for (const std::string& word : paths) {
     const std::string path = example_path(word);
@@ -95,8 +154,7 @@ LogFiles find_log_files(const std::vector<std::string>& paths) {
     if (path != "-" && !fs::exists(path, error)) throw BadInput(printable(path), say(sentence::file_missing));
     for (const std::string& file : fs::is_directory(path, error) ? files_below(path) : std::vector{path}) {
       if (!config::is_settings_name(file)) found.logs.push_back(file);
-      else if (file == path || std::ranges::count(kUsualSettings, fs::path(file).filename().string()) > 0)
-        found.settings.push_back(file);
+      else if (file == path || is_usual_settings(file)) found.settings.push_back(file);
       if (fs::is_regular_file(file, error)) found.bytes += fs::file_size(file, error);
     }
   }
@@ -107,31 +165,27 @@ Logs read_logs(const std::vector<std::string>& paths, Problems& warnings,
                const std::function<void(std::uint64_t)>& progress) {
   Logs logs;
   StreamSplitter splitter(logs);
-  std::string buffer(kBlock, '\0');
   std::uint64_t bytes = 0;
+  const auto warn = [&](const std::string& name, const UserText& text) {
+    if (!text.empty()) warnings.add({printable(name), {}, "", text, {}, Severity::warning});
+    return !text.empty();
+  };
+  const FileReader read = [&](const std::string& name, std::string_view head, const Blocks& rest) {
+    const auto counted = [&](std::string_view block) {
+      if (progress) progress(bytes += block.size());
+      return block;
+    };
+    if (is_usual_settings(name)) warn(name, say(kPackedSettings));
+    else if (warn(name, read_text(name, counted(head), [&] { return counted(rest()); }, splitter, logs)))
+      logs.lacks_lines = true;
+  };
   for (const std::string& path : paths) {
     std::ifstream file;
     if (path != "-") file.open(path, std::ios::binary);
     std::istream& input = path == "-" ? std::cin : file;
     if (file.fail()) throw BadInput(printable(path), say(kUnreadableLog));
-    const auto next = [&] {
-      input.read(buffer.data(), kBlock);
-      if (input.bad()) throw BadInput(printable(path), say(kUnreadableLog));
-      return std::string_view(buffer).substr(0, static_cast<std::size_t>(input.gcount()));
-    };
-    std::string_view block = next();
-    if (is_compressed(block)) {
-      warnings.add({printable(path), {}, "", say(kCompressed), say(kCompressedHint), Severity::warning});
-      continue;
-    }
-    splitter.begin_file(path == "-" ? "stdin" : path);
-    LineCutter lines(block, splitter);
-    for (; !block.empty(); block = next()) {
-      lines.add(block);
-      bytes += block.size();
-      if (progress) progress(bytes);
-    }
-    lines.finish();
+    if (warn(path, unpack(path == "-" ? "stdin" : path, input, read))) logs.lacks_lines = true;
+    if (input.bad()) throw BadInput(printable(path), say(kUnreadableLog));
   }
   splitter.finish();
   return logs;
@@ -140,12 +194,8 @@ Logs read_logs(const std::vector<std::string>& paths, Problems& warnings,
 Logs read_log_texts(const std::vector<config::SourceFile>& files) {
   Logs logs;
   StreamSplitter splitter(logs);
-  for (const config::SourceFile& file : files) {
-    splitter.begin_file(file.path);
-    LineCutter lines(file.text, splitter);
-    lines.add(file.text);
-    lines.finish();
-  }
+  for (const config::SourceFile& file : files)
+    read_text(file.path, file.text, [] { return std::string_view{}; }, splitter, logs);
   splitter.finish();
   return logs;
 }

@@ -1,5 +1,5 @@
 #pragma once
-// Reads logs from files, folders and standard input, block by block.
+// Reads logs from files, folders, archives and standard input, block by block.
 
 #include <cstdint>
 #include <functional>
@@ -20,7 +20,7 @@ struct LogFiles {
 /// Replaces each folder by the files below it, in the order of their names. Throws BadInput.
 LogFiles find_log_files(const std::vector<std::string>& paths);
 
-/// "-" is standard input. `progress` gets the bytes so far. A file that is no text adds a warning. The
+/// "-" is standard input. `progress` gets the bytes so far. A file that is read in part adds a warning. The
 /// clocks are not aligned yet. Throws BadInput.
 Logs read_logs(const std::vector<std::string>& paths, Problems& warnings,
                const std::function<void(std::uint64_t)>& progress = {});

@@ -5,6 +5,7 @@
 
 #include "sim/base/ascii.hpp"
 #include "sim/base/say.hpp"
+#include "sim/clusters/logs/records.hpp"
 #include "sim/scenario/problem.hpp"
 
 namespace netsplit::logs {
@@ -22,28 +23,6 @@ constexpr Text kMonthFirst{"Dates with slashes have the month first.",
 
 constexpr std::size_t kMostStreams = 2000, kMostSeconds = 12'000'000, kLongestPrefix = 120,
                       kLongestWrap = 100;
-
-/// Returns the prefix of kubectl, Docker Compose, grep, sbt or syslog, or the host of a JSON line.
-std::string_view stream_prefix(std::string_view line, bool is_json) {
-  if (is_json)
-    for (const std::string_view key : {"pod_name\"", "hostname\"", "HOSTNAME\"", "host\""})
-      if (const std::string_view host = json_field(line, key); !host.empty())
-        return host.substr(0, kLongestPrefix);
-  line = line.substr(0, kLongestPrefix);
-  if (is_json) return {};
-  if (line.starts_with("[pod/") || line.starts_with("[JVM-") || line.starts_with("[info] [JVM-"))
-    return line.substr(0, line.find(']', 6));
-  // "Mar 14 03:11:01 host program[1]:"
-  if (line.size() > 16 && line[3] == ' ' && line[9] == ':' && line[15] == ' ' &&
-      line.find("]: ") != std::string_view::npos)
-    return line.substr(16, line.find(' ', 16) - 16);
-  const std::string_view word = line.substr(0, line.find(' '));
-  if (const std::size_t end = word.find(".log:"); end != std::string_view::npos) return word.substr(0, end);
-  const std::size_t next = line.find_first_not_of(' ', word.size());
-  return next != std::string_view::npos && line[next] == '|' && line[0] >= 'a' && line[0] <= 'z'
-             ? word
-             : std::string_view{};
-}
 
 std::string without_colours(std::string_view line) {
   std::string plain;
@@ -67,7 +46,22 @@ std::string with_plain_spaces(std::string_view line) {
   return plain += line;
 }
 
-/// Undoes the escapes of JSON that occur in messages.
+/// The result may lie in `storage`.
+std::string_view plain_line(std::string_view line, std::string& storage) {
+  if (line.find('\x1b') != std::string_view::npos) line = storage = without_colours(line);
+  if (line.find(kNoBreakSpace) != std::string_view::npos) line = storage = with_plain_spaces(line);
+  while (line.ends_with(' ') || line.ends_with('\r') || line.ends_with('\t') || line.ends_with('\n'))
+    line.remove_suffix(1);
+  return line;
+}
+
+/// A table without a header can have the time in its last column.
+std::optional<Timestamp> time_in_last_cell(std::string_view line) {
+  line.remove_prefix(line.find_last_of(",;\t") + 1);
+  return line.starts_with('"') || (!line.empty() && is_digit(line[0])) ? first_timestamp(line) : std::nullopt;
+}
+
+/// Undoes the escapes in a message that a collector has quoted.
 std::string unescaped(std::string_view line) {
   constexpr std::pair<std::string_view, char> kEscapes[] = {
       {"\\/", '/'},     {"\\\"", '"'},    {"\\n", ' '},      {"\\u003e", '>'},
@@ -108,7 +102,7 @@ LogStream& StreamSplitter::stream_for(std::string_view prefix, const std::option
   if (const auto known = open_.find(prefix); known != open_.end()) {
     LogStream& stream = *known->second;
     // Where files were joined with cat, the time jumps back, or the layout changes.
-    const bool is_other = stamp && stream.stamp &&
+    const bool is_other = stamp && stream.stamp && !(stream.has_prefix && stream.has_date) &&
                           ((stream.now > stream.first + 10 && time_in(stream, *stamp) < stream.now - 10) ||
                            (stamp->day && !stream.has_date));
     if (!is_other || is_full) return stream;
@@ -136,30 +130,99 @@ void StreamSplitter::advance(LogStream& stream, const Timestamp& stamp) {
 void StreamSplitter::add_line(std::string_view line) {
   ++line_;
   ++logs_.lines;
-  if (line.find('\x1b') != std::string_view::npos) line = plain_ = without_colours(line);
-  if (line.find(kNoBreakSpace) != std::string_view::npos) line = plain_ = with_plain_spaces(line);
-  while (line.ends_with(' ') || line.ends_with('\r') || line.ends_with('\t')) line.remove_suffix(1);
+  std::string storage;
+  line = plain_line(line, storage);
+  if (line.ends_with('}') && add_json_line(line)) return;
+  if (line.starts_with("==> ") && line.ends_with(" <==")) {
+    read_message();
+    heading_ = line.substr(4, std::min(line.size() - 7, kLongestPrefix) - 1);
+    return open_.clear();
+  }
   const auto words = search_.find(line);
   // A time behind the key words belongs to the message.
-  const auto stamp = line_timestamp(words && !line.ends_with('}') ? line.substr(0, words->at) : line);
+  auto stamp = line_timestamp(words && !line.ends_with('}') ? line.substr(0, words->at) : line);
+  if (words && !stamp) stamp = time_in_last_cell(line);
+  const std::string_view prefix = collector_prefix(line);
+  add_text(line, words.has_value(), stamp, prefix,
+           is_warning(prefix.empty() ? line : line.substr(line.find(prefix) + prefix.size())));
+}
+
+/// Returns whether the line is JSON, perhaps behind the prefix of a collector.
+bool StreamSplitter::add_json_line(std::string_view line) {
+  const std::string_view before = line.substr(0, line.starts_with('{') ? 0 : line.find("{\""));
+  if (before.size() == line.size() || search_.find(before)) return false;
+  const bool has_time = line_timestamp(before).has_value();
+  bool has_records = false;
+  read_json_records(line.substr(before.size()), {}, [&](LogRecord& record) {
+    // An application can log any data behind its own time.
+    if (has_time && !search_.find(record[Part::text]) && record[Part::level].empty()) return;
+    if (has_time) record.offer({Part::time, 1}, before);
+    add_fields(record, collector_prefix(before));
+    has_records = true;
+  });
+  return has_records;
+}
+
+void StreamSplitter::add_record(const LogRecord& record) {
+  line_ = record.line;
+  ++logs_.lines;
+  add_fields(record, {});
+}
+
+void StreamSplitter::add_fields(const LogRecord& record, std::string_view prefix) {
+  std::string storage;
+  std::string_view text = plain_line(record[record[Part::text].empty() ? Part::other : Part::text], storage);
+  const std::string source = (!prefix.empty() ? std::string(prefix)
+                              : record[Part::host].empty() || record[Part::program].empty()
+                                  ? record[Part::host] + record[Part::program]
+                                  : record[Part::host] + " " + record[Part::program])
+                                 .substr(0, kLongestPrefix);
+  // A collector can wrap a program's own JSON.
+  bool is_wrapper = false;
+  if (text.starts_with('{'))
+    read_json_records(text, {}, [&](LogRecord& inner) {
+      inner.inherit(record);
+      add_fields(inner, source);
+      is_wrapper = true;
+    });
+  if (is_wrapper) return;
+  const auto words = search_.find(text);
+  const auto stamp = record_timestamp(record[Part::date].empty() || record[Part::time].find(':') > 2
+                                          ? record[Part::time]
+                                          : record[Part::date] + " " + record[Part::time],
+                                      text.substr(0, words ? words->at : kLongestPrefix));
+  const bool warns = is_warning(record[Part::level].empty() ? text : record[Part::level]);
+  if (words) {
+    storage = fmt::format("akkaAddress={} {}", record[Part::address], text);
+    std::ranges::replace(storage, '\n', ' ');
+    text = std::string_view(storage).substr(record[Part::address].empty() ? storage.find(' ') : 0);
+  }
+  add_text(text, words.has_value(), stamp, source, warns);
+}
+
+void StreamSplitter::add_text(std::string_view text, bool has_words, const std::optional<Timestamp>& stamp,
+                              std::string_view prefix, bool warns) {
   if (pending_.stream != nullptr) {
-    std::string& text = pending_.text;
-    if (!stamp && !words && line_ < pending_.line + kLongestWrap && text.size() < kMostMentions &&
-        (std::ranges::count(text, '[') > std::ranges::count(text, ']') ||
-         line.find("://") != std::string_view::npos)) {
-      (text += ' ') += line.substr(std::min(line.find_first_not_of(" \t"), line.size()));
+    std::string& begun = pending_.text;
+    if (!stamp && !has_words && line_ < pending_.line + kLongestWrap && begun.size() < kMostMentions &&
+        (std::ranges::count(begun, '[') > std::ranges::count(begun, ']') ||
+         text.find("://") != std::string_view::npos)) {
+      (begun += ' ') += text.substr(std::min(text.find_first_not_of(" \t"), text.size()));
       return;
     }
     read_message();
   }
-  if (line.starts_with("==> ") && line.ends_with(" <==")) {
-    heading_ = line.substr(4, std::min(line.size() - 7, kLongestPrefix) - 1);
-    open_.clear();
-  }
-  if (!stamp && !words) return;
-  LogStream& stream = stream_for(stream_prefix(line, line.starts_with('{')), stamp);
+  if (!stamp && !has_words) return;
+  LogStream& stream = stream_for(prefix, stamp);
   if (stamp) advance(stream, *stamp);
-  if (words) pending_ = {unescaped(line), &stream, line_};
+  if (has_words) pending_ = {unescaped(text), &stream, line_, warns};
+  else if (warns) note_unknown_warning(line_);
+}
+
+void StreamSplitter::note_unknown_warning(std::uint64_t line) {
+  if (logs_.unknown_warnings++ > 0) return;
+  logs_.first_unknown.file = static_cast<std::uint32_t>(logs_.files.size() - 1);
+  logs_.first_unknown.line = line;
 }
 
 void StreamSplitter::read_message() {
@@ -171,6 +234,7 @@ void StreamSplitter::read_message() {
       stream->writers.size() < kMostStreams)
     stream->writers.emplace_back(pending_.line, writer);
   auto event = messages_.read(pending_.text, *words);
+  if (!event && pending_.warns) note_unknown_warning(pending_.line);
   if (!event) return;
   if (is_repetitive(event->kind) && (2 * events_ > kMostEvents || 2 * mentions_ > kMostMentions)) {
     has_skipped_ = true;

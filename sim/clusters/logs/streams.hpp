@@ -15,6 +15,8 @@
 
 namespace netsplit::logs {
 
+class LogRecord;
+
 struct LogStream {
   /// The prefix of its lines, or the path of its file.
   std::string label;
@@ -40,12 +42,19 @@ class StreamSplitter {
   void begin_file(const std::string& path);
   /// Throws BadInput beyond kMostEvents.
   void add_line(std::string_view line);
+  /// The same for a record, which has its own line number.
+  void add_record(const LogRecord& record);
   /// Moves the events into the logs, finds their writers, and names the nodes.
   void finish();
 
  private:
   LogStream& stream_for(std::string_view prefix, const std::optional<Timestamp>& stamp);
   void advance(LogStream& stream, const Timestamp& stamp);
+  bool add_json_line(std::string_view line);
+  void add_fields(const LogRecord& record, std::string_view prefix);
+  void add_text(std::string_view text, bool has_words, const std::optional<Timestamp>& stamp,
+                std::string_view prefix, bool warns);
+  void note_unknown_warning(std::uint64_t line);
   void read_message();
 
   Logs& logs_;
@@ -54,7 +63,7 @@ class StreamSplitter {
   std::deque<LogStream> streams_;
   /// The streams of the current file, by their prefixes.
   std::map<std::string, LogStream*, std::less<>> open_;
-  std::string heading_, plain_;
+  std::string heading_;
   std::uint64_t line_ = 0;
   std::size_t events_ = 0, mentions_ = 0, seconds_ = 0;
   bool has_skipped_ = false, has_unclear_date_ = false;
@@ -63,6 +72,7 @@ class StreamSplitter {
     std::string text;
     LogStream* stream = nullptr;
     std::uint64_t line = 0;
+    bool warns = false;
   } pending_;
 };
 

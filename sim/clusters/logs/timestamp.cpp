@@ -8,6 +8,7 @@
 
 #include "sim/base/ascii.hpp"
 #include "sim/base/parse_number.hpp"
+#include "sim/clusters/logs/records.hpp"
 
 namespace netsplit::logs {
 namespace {
@@ -100,6 +101,18 @@ std::optional<Timestamp> epoch_timestamp(std::string_view text) {
                    .has_fraction = true};
 }
 
+/// Returns a collector's time, or the program's own in the text if that is finer.
+Timestamp finer_of(const Timestamp& outer, std::string_view text) {
+  constexpr std::size_t kBetween = 90;  // bytes
+  if (outer.has_fraction) return outer;
+  const auto inner = first_timestamp(text.substr(0, kBetween));
+  // The two clocks can differ by a time zone and a short delay. Any other time is a part of the message.
+  const bool is_own = inner && inner->has_fraction &&
+                      std::abs(std::remainder(inner->seconds - outer.seconds, 900)) < 60 &&
+                      (inner->day || !outer.day);
+  return is_own ? *inner : outer;
+}
+
 }  // namespace
 
 std::optional<Timestamp> first_timestamp(std::string_view text) {
@@ -135,24 +148,21 @@ std::string_view json_field(std::string_view line, std::string_view key) {
 }
 
 std::optional<Timestamp> line_timestamp(std::string_view line) {
-  constexpr std::size_t kHead = 200, kBetween = 90;  // bytes
-  if (line.ends_with('}'))
-    for (const std::string_view key :
-         {"\"@timestamp\"", "\"timestamp\"", "\"time\"", "\"@t\"", "\"Timestamp\"", "\"ts\"",
-          "\"timeMillis\"", "\"epochSecond\"", "\"__REALTIME_TIMESTAMP\""}) {
-      const std::string_view value = json_field(line, key);
-      if (auto stamp = first_timestamp(value)) return stamp;
-      if (auto stamp = epoch_timestamp(value)) return stamp;
-    }
-  const auto outer = first_timestamp(line.substr(0, kHead));
-  if (!outer) return epoch_timestamp(line);
-  if (outer->has_fraction) return outer;
-  const auto inner = first_timestamp(line.substr(outer->end, kBetween));
-  // The two clocks can differ by a time zone and a short delay. Any other time is a part of the message.
-  const bool is_own = inner && inner->has_fraction &&
-                      std::abs(std::remainder(inner->seconds - outer->seconds, 900)) < 60 &&
-                      (inner->day || !outer->day);
-  return is_own ? inner : outer;
+  constexpr std::size_t kHead = 200;  // bytes
+  std::optional<Timestamp> stamp;
+  if (line.starts_with('{'))
+    read_json_records(line, {}, [&](const LogRecord& record) {
+      stamp = record_timestamp(record[Part::time], record[Part::text]);
+    });
+  if (stamp) return stamp;
+  stamp = first_timestamp(line.substr(0, kHead));
+  return stamp ? finer_of(*stamp, line.substr(stamp->end)) : epoch_timestamp(line);
+}
+
+std::optional<Timestamp> record_timestamp(std::string_view time, std::string_view text) {
+  if (const auto stamp = first_timestamp(time)) return finer_of(*stamp, text);
+  const auto stamp = epoch_timestamp(time);
+  return stamp ? stamp : first_timestamp(text);
 }
 
 std::string clock_text(double time) {

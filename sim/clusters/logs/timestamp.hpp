@@ -28,8 +28,11 @@ std::optional<Timestamp> first_timestamp(std::string_view text);
 /// Returns the time of a line. A program's own time wins over a coarser one that a collector has put before
 /// it.
 std::optional<Timestamp> line_timestamp(std::string_view line);
+/// The same for the two fields of a record. Either may be empty.
+std::optional<Timestamp> record_timestamp(std::string_view time, std::string_view text);
 
-/// Returns the value of a key in a line of JSON, without quotes. `key` includes its quotes.
+/// Returns the value of a key in a line of JSON, without quotes. `key` includes its quotes. It remains
+/// for programs that use the library.
 std::string_view json_field(std::string_view line, std::string_view key);
 
 /// "02:10:38" and "2026-03-14", from seconds since 1970.

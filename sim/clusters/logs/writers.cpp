@@ -75,6 +75,68 @@ void set_writer(LogStream& stream, NodeId node, Logs& logs) {
   logs.nodes[node.index()].has_log = true;
 }
 
+/// Returns the pod or host of a stream, or the name of its file without the ending and the suffix of a
+/// rotation.
+std::string stem_of(const LogStream& stream) {
+  std::string name = stream.label.substr(stream.label.starts_with("[pod/") ? 5 : stream.label.rfind('/') + 1);
+  name.resize(std::min({name.find(".log"), name.find(".txt"), name.find(".json"), name.find(".gz"),
+                        name.find('/'), stream.has_prefix ? name.find(' ') : name.size(), name.size()}));
+  constexpr std::size_t kDate = 11;  // ".2026-12-31"
+  if (name.size() > kDate &&
+      first_timestamp(name.substr(name.size() - kDate) + " 00:00:00").value_or(Timestamp{}).day)
+    name.resize(name.size() - kDate);
+  return name;
+}
+
+/// Returns what follows the pod or host in a prefix.
+std::string program_of(const LogStream& stream) {
+  const std::size_t at = stream.label.starts_with("[pod/") ? stream.label.rfind('/') : stream.label.find(' ');
+  return stream.has_prefix && at != std::string::npos ? stream.label.substr(at) : "";
+}
+
+/// Returns the only Erlang node whose name or host is exactly the stream's stem, or kNobody.
+NodeId namesake_of(const LogStream& stream, const Logs& logs) {
+  const std::string stem = stem_of(stream);
+  const auto is_named = [&](const LogNode& node) {
+    return node.address.find('@') != std::string::npos &&
+           (node.address.ends_with("@" + stem) || std::ranges::count(names_for(node.address), stem) > 0);
+  };
+  return std::ranges::count_if(logs.nodes, is_named) == 1 ? only_node(stream, logs, is_named) : kNobody;
+}
+
+/// Gives a rotated file the writer of another part of its log.
+void join_parts(LogStream& stream, const std::deque<LogStream>& streams, Logs& logs) {
+  const auto folder = [](const LogStream& one) {
+    return std::string_view(one.label).substr(0, one.label.rfind('/') + 1);
+  };
+  const std::string stem = stem_of(stream);
+  for (const LogStream& other : streams)
+    if (stream.writers.empty() && other.writers.size() == 1 &&
+        (stream.label == other.label) == stream.has_prefix && folder(other) == folder(stream) &&
+        stem_of(other) == stem && !contains(others_of(stream), other.writers.front().second))
+      set_writer(stream, other.writers.front().second, logs);
+}
+
+/// Each file without dates begins on the same day. This moves the parts of one log next to each other.
+void join_days(std::deque<LogStream>& streams) {
+  std::map<NodeId, std::pair<double, double>> covered;
+  for (LogStream& stream : streams) {
+    if (stream.has_date || !stream.stamp || stream.writers.size() != 1) continue;
+    const auto [known, is_first] =
+        covered.try_emplace(stream.writers.front().second, stream.first, stream.now);
+    auto& [first, last] = known->second;
+    if (is_first || stream.first == first) continue;
+    const double gap = std::ranges::min({last - stream.first, first - stream.now}, {},
+                                        [](double one) { return std::abs(std::remainder(one, kDay)); });
+    const double shift = kDay * std::round(gap / kDay);
+    for (Event& event : stream.events) event.time += event.has_time ? shift : 0;
+    for (std::uint32_t& second : stream.active)
+      second = static_cast<std::uint32_t>(std::clamp(second + shift, 0.0, 4.2e9));
+    first = std::min(first, stream.first + shift);
+    last = std::max(last, stream.now + shift);
+  }
+}
+
 /// Most lines of Erlang do not name their writer.
 void guess_erlang_writer(LogStream& stream, bool is_only_stream, Logs& logs) {
   const NodeId last =
@@ -85,8 +147,7 @@ void guess_erlang_writer(LogStream& stream, bool is_only_stream, Logs& logs) {
                                logs.nodes[last.index()].name));
     return set_writer(stream, last, logs);
   }
-  std::string name = stream.label.substr(stream.label.starts_with("[pod/") ? 5 : stream.label.rfind('/') + 1);
-  name.resize(std::min({name.find(".log"), name.find(".txt"), name.find('/'), name.size()}));
+  std::string name = stem_of(stream);
   if (name.empty() || std::ranges::count(logs.nodes, name, &LogNode::name) > 0)
     name += fmt::format("-{}", logs.nodes.size() + 1);
   logs.nodes.push_back({"", name});
@@ -154,8 +215,14 @@ void find_family(Logs& logs) {
 void merge_streams(std::deque<LogStream> streams, Logs& logs) {
   name_nodes(logs);
   std::size_t with_events = 0;
+  std::set<std::string> programs;
   for (LogStream& stream : streams) {
-    if (!stream.events.empty()) ++with_events;
+    if (!stream.events.empty()) {
+      ++with_events;
+      programs.insert(program_of(stream));
+    }
+    // An export can have the newest line first.
+    if (stream.now < stream.first) std::ranges::reverse(stream.events);
     for (const auto& [line, writer] : stream.writers) logs.nodes[writer.index()].has_log = true;
     // A file without cluster lines, such as shop-1.gc.log, may come from another process.
     if (!stream.writers.empty() || stream.events.empty()) continue;
@@ -165,11 +232,18 @@ void merge_streams(std::deque<LogStream> streams, Logs& logs) {
                    only_node(stream, logs, [&](const LogNode& node) { return has_word(label, node.name); }),
                    logs);
   }
+  // An Erlang node that dies has often logged nothing about the cluster.
+  for (LogStream& stream : streams)
+    if (stream.writers.empty() && programs.contains(program_of(stream)))
+      set_writer(stream, namesake_of(stream, logs), logs);
   for (LogStream& stream : streams) {
+    join_parts(stream, streams, logs);
     if (stream.writers.empty() && !stream.events.empty() && is_erlang(stream.events.front().kind))
       guess_erlang_writer(stream, with_events == 1, logs);
-    move_events(stream, logs);
   }
+  for (LogStream& stream : streams) join_parts(stream, streams, logs);
+  join_days(streams);
+  for (LogStream& stream : streams) move_events(stream, logs);
   for (LogNode& node : logs.nodes)
     if (!std::ranges::is_sorted(node.active)) std::ranges::sort(node.active);
   find_family(logs);

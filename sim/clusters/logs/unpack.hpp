@@ -1,0 +1,28 @@
+#pragma once
+// Opens compressed files and archives as streams. Nothing is written to the disk.
+
+#include <cstdint>
+#include <functional>
+#include <istream>
+#include <string>
+#include <string_view>
+
+#include "sim/base/text.hpp"
+
+namespace netsplit::logs {
+
+/// Returns the next block, which is valid until the next call. Only the last blocks are short or empty.
+using Blocks = std::function<std::string_view()>;
+/// Gets the name of a file, its first block, and the further ones.
+using FileReader = std::function<void(const std::string&, std::string_view, const Blocks&)>;
+
+/// For one archive, with all archives in it.
+inline constexpr std::uint64_t kMostUnpackedBytes = 2'000'000'000;
+inline constexpr std::size_t kMostLogFiles = 2000;
+
+/// Calls `read` for a plain file, or for each file in a packed one. A file in an archive has the name
+/// "ARCHIVE/FILE". Returns why a part was not read, or an empty text. An input that can seek is measured
+/// first, and not read at all if it is too large.
+UserText unpack(const std::string& name, std::istream& input, const FileReader& read);
+
+}  // namespace netsplit::logs
