@@ -23,7 +23,8 @@ constexpr Text kLogLoses{"it continues, and reports the loss of {}",
 constexpr Text kLogCalm{"it continues, and reports no lost node",
                         "continúa sin informar de ningún nodo perdido"};
 constexpr Text kFaultBegins{"a fault begins", "empieza un fallo"},
-    kCutHeals{"the cut heals", "termina el corte"};
+    kCutHeals{"the cut has healed, at some time after {}",
+              "el corte ya ha terminado, en algún momento desde las {}"};
 constexpr Text kScenarioAbout{
     "Inferred from logs: {}. Other faults can give the same lines. The run starts at {}.",
     "Deducido de unos registros: {}. Otros fallos pueden dar las mismas líneas. La ejecución empieza a las {}."};
@@ -162,8 +163,9 @@ std::vector<TimelineRow> inferred_rows(const std::vector<Explanation>& all, cons
       rows.push_back({span.start, "inferred",
                       span.node == kNobody ? worded(fault, all.front(), incident)
                                            : fault_text({FaultKind::pause, {span.node}}, incident.names)});
-      if (span.end && !span.is_end_guessed && fault.is_cut() && !incident.is_erlang)
-        rows.push_back({span.end, "inferred", say(kCutHeals)});
+      if (fault.is_cut() && (span.latest_end || (span.end && !span.is_end_guessed)))
+        rows.push_back({span.latest_end ? span.latest_end : span.end, "inferred",
+                        say(kCutHeals, logs::clock_text(span.earliest_end.value_or(span.start)))});
     }
   }
   return rows;
@@ -189,6 +191,7 @@ Explanations explain_ties(const std::vector<Hypothesis>& ties, const Incident& i
     (alike == all.end() ? all.emplace_back() : *alike).ties.push_back(one);
   }
   for (Explanation& one : all) {
+    if (one.ties.front().fit.is_good) bound_ends(one.ties.front(), incident, runner);
     one.text = sentence_of(one, incident);
     one.scenario = scenario_of(one, incident, logs, runner);
   }

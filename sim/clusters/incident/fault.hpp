@@ -26,6 +26,9 @@ struct Span {
   bool is_end_guessed = false;
   /// Set if the span hits only one of the fault's nodes.
   NodeId node = kNobody;
+  /// For the last span of a cut: no run with an earlier end fits, and a line shows a message at the latest
+  /// end.
+  std::optional<double> earliest_end{}, latest_end{};
   friend auto operator<=>(const Span&, const Span&) = default;
 };
 

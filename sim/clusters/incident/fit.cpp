@@ -10,7 +10,8 @@ namespace {
 
 /// In the last seconds of its tolerance, a line costs a part of its weight.
 constexpr double kFading = 2;
-constexpr double kLeastAgreement = 0.8;
+constexpr double kLeastAgreement = 0.8, kCostOfContradiction = 1.5;
+constexpr std::size_t kRefutingLines = 3;
 
 double weight_of(const Observation& o) {
   switch (o.kind) {
@@ -77,18 +78,44 @@ bool would_be_logged(const Observation& event, const Incident& incident, const M
   }
 }
 
+/// Lines of the same second count once.
+std::vector<Contradiction> contradictions(const Fault& fault, const Incident& incident, const Model& model) {
+  // A process logs for some time before its cluster starts.
+  const double margin = model.slack() + 1, before_end = fault.is_crash() ? 60 : margin;
+  const auto is_during = [&](double time) {
+    return std::ranges::any_of(fault.spans, [&](const Span& span) {
+      return time > span.start + margin &&
+             time < span.end.value_or(incident.period.until + before_end + 1) - before_end;
+    });
+  };
+  std::vector<Contradiction> found;
+  const auto add = [&](const Contradiction& line) {
+    if (found.empty() || std::abs(line.time - found.back().time) >= 1) found.push_back(line);
+  };
+  if (fault.spans.front().start < incident.last_contact - margin)
+    add({incident.last_contact, kNobody, incident.events.front().peers.front()});
+  const bool stops_nodes = fault.those.empty();
+  for (const NodeId node : stops_nodes ? fault.these : NodeSet{})
+    for (const double time : incident.members[node.index()].active)
+      if (is_during(time)) add({time, node});
+  for (const logs::Event& event : incident.events)
+    if (event.kind == Kind::ignores_gossip && fault.kind != FaultKind::loss && is_during(event.time) &&
+        (stops_nodes ? contains(fault.these, event.peers.front())
+                     : fault.hits(event.peers.front(), event.node)))
+      add({event.time, event.node, event.peers.front()});
+  return found;
+}
+
 void judge_fit(const Incident& incident, Fit& fit) {
-  const auto sum = [](const std::vector<Observation>& all) {
-    double total = 0;
-    for (const Observation& o : all) total += std::min(weight_of(o), 2.0);
-    return total;
-  };
-  const auto has_decision = [](const std::vector<Observation>& all) {
-    return std::ranges::count(all, Kind::decision, &Observation::kind) > 0;
-  };
-  fit.is_good =
-      sum(incident.seen) - sum(fit.missed) >= kLeastAgreement * (sum(incident.seen) + sum(fit.extra)) &&
-      !has_decision(fit.missed);
+  double agreeing = 0, differing = static_cast<double>(fit.against.size());
+  const auto capped = [](const Observation& o) { return std::min(weight_of(o), 2.0); };
+  for (const Observation& o : incident.seen) agreeing += capped(o);
+  for (const Observation& o : fit.missed) {
+    agreeing -= capped(o);
+    differing += capped(o) * o.certainty;
+  }
+  for (const Observation& o : fit.extra) differing += capped(o) * o.certainty;
+  fit.is_good = agreeing >= kLeastAgreement * (agreeing + differing);
 }
 
 Fit compare_loosely(const Run& run, const Incident& incident, const Model& model, const Fault& loss) {
@@ -122,11 +149,14 @@ Fit compare_loosely(const Run& run, const Incident& incident, const Model& model
 }  // namespace
 
 double tolerance(const Observation& observation, const Model& model) {
+  // A process that has just woken up can take seconds to work off its queues.
+  if (observation.decision == Decision::down_self_quarantined_by_remote ||
+      observation.kind == Kind::shuts_down)
+    return model.slack() + kFading + 7;
   switch (observation.kind) {
     case Kind::decision:
     case Kind::auto_downs: return model.slack() + kFading + 1;
-    case Kind::removes:
-    case Kind::shuts_down: return model.slack() + kFading + 3;
+    case Kind::removes: return model.slack() + kFading + 3;
     // The application's shutdown takes a time that netsplit does not know.
     case Kind::exits:
     case Kind::removes_leaver: return 20;
@@ -138,14 +168,16 @@ Fit compare(const Run& run, const Incident& incident, const Model& model, const 
   if (const auto loss = std::ranges::find(faults, FaultKind::loss, &Fault::kind); loss != faults.end())
     return compare_loosely(run, incident, model, *loss);
   Fit fit;
-  std::vector<bool> is_taken(run.events.size());
+  std::vector<Observation> events = run.events;
+  sift(events);
+  std::vector<bool> is_taken(events.size());
   for (const Observation& line : incident.seen) {
     double nearest = tolerance(line, model);
     std::optional<std::size_t> match;
-    for (std::size_t e = 0; e < run.events.size() && run.events[e].time < line.time + nearest; ++e) {
-      const double apart = line.is_record ? std::max(0.0, run.events[e].time - line.time)
-                                          : std::abs(run.events[e].time - line.time);
-      if (apart >= nearest || is_taken[e] || !is_same_fact(line, run.events[e])) continue;
+    for (std::size_t e = 0; e < events.size() && events[e].time < line.time + nearest; ++e) {
+      const double apart =
+          line.is_record ? std::max(0.0, events[e].time - line.time) : std::abs(events[e].time - line.time);
+      if (apart >= nearest || is_taken[e] || !is_same_fact(line, events[e])) continue;
       nearest = apart;
       match = e;
     }
@@ -153,40 +185,26 @@ Fit compare(const Run& run, const Incident& incident, const Model& model, const 
     else fit.missed.push_back(line);
     fit.cost += match ? std::max(0.0, 1 - (tolerance(line, model) - nearest) / kFading) *
                             std::min(weight_of(line), 1.0)
-                      : weight_of(line);
+                      : weight_of(line) * line.certainty;
   }
   double unlogged = 0;
-  for (std::size_t e = 0; e < run.events.size(); ++e) {
-    if (is_taken[e] || !would_be_logged(run.events[e], incident, model)) continue;
-    unlogged += weight_of(run.events[e]);
-    if (!incident.is_excerpt) fit.extra.push_back(run.events[e]);
+  for (std::size_t e = 0; e < events.size(); ++e) {
+    if (is_taken[e] || !would_be_logged(events[e], incident, model)) continue;
+    unlogged += weight_of(events[e]) * events[e].certainty;
+    if (!incident.is_excerpt) fit.extra.push_back(events[e]);
   }
   // In an excerpt, missing lines only order the ties.
   fit.cost += incident.is_excerpt ? std::min(unlogged / 8, 0.5) : unlogged;
+  for (const Fault& fault : faults)
+    if (std::ranges::count(incident.logged, fault) == 0)
+      std::ranges::copy(contradictions(fault, incident, model), std::back_inserter(fit.against));
+  fit.cost += kCostOfContradiction * static_cast<double>(fit.against.size());
   judge_fit(incident, fit);
   return fit;
 }
 
 bool is_refuted(const Fault& fault, const Incident& incident, const Model& model) {
-  // A process logs for some time before its cluster starts.
-  const double margin = model.slack() + 1, before_end = fault.is_crash() ? 60 : margin;
-  const auto is_during = [&](double time) {
-    return std::ranges::any_of(fault.spans, [&](const Span& span) {
-      return time > span.start + margin &&
-             time < span.end.value_or(incident.period.until + before_end + 1) - before_end;
-    });
-  };
-  if (fault.spans.front().start < incident.last_contact - margin) return true;
-  const bool stops_nodes = fault.those.empty();
-  if (stops_nodes && std::ranges::any_of(fault.these, [&](NodeId n) {
-        return std::ranges::any_of(incident.members[n.index()].active, is_during);
-      }))
-    return true;
-  return fault.kind != FaultKind::loss && std::ranges::any_of(incident.events, [&](const logs::Event& event) {
-           return event.kind == Kind::ignores_gossip && is_during(event.time) &&
-                  (stops_nodes ? contains(fault.these, event.peers.front())
-                               : fault.hits(event.peers.front(), event.node));
-         });
+  return contradictions(fault, incident, model).size() >= kRefutingLines;
 }
 
 }  // namespace netsplit::incident

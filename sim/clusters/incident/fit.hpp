@@ -8,15 +8,22 @@
 
 namespace netsplit::incident {
 
+/// A line that a fault should have prevented: `node` wrote it, or heard from `peer`.
+struct Contradiction {
+  double time = 0;
+  NodeId node = kNobody, peer = kNobody;
+};
+
 struct Fit {
   /// About 1 for each line that differs.
   double cost = 0;
   /// Observations that the run lacks, and events of the run that the logs lack.
   std::vector<Observation> missed{}, extra{};
-  /// The run agrees with at least 80 % of the lines, and with every decision.
+  /// The run agrees with at least 80 % of the lines.
   bool is_good = false;
   /// The faults are random, so only the kinds and the number of lines were compared.
   bool is_loose = false;
+  std::vector<Contradiction> against{};
 };
 
 /// The seconds by which the run's event may be earlier or later than its line.
@@ -24,8 +31,7 @@ double tolerance(const Observation& observation, const Model& model);
 
 Fit compare(const Run& run, const Incident& incident, const Model& model, const Faults& faults);
 
-/// Whether a line contradicts the fault, whatever else happened: a stopped node wrote it, or it reports a
-/// message that crossed a cut.
+/// Whether so many lines contradict the fault that it needs no run. One line never does.
 bool is_refuted(const Fault& fault, const Incident& incident, const Model& model);
 
 }  // namespace netsplit::incident

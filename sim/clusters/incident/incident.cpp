@@ -50,7 +50,8 @@ void for_each_node(auto& event, auto visit) {
 
 /// These lines can be about any address, such as a client's.
 bool is_about_transport(const Event& event) {
-  return is_among(event.kind, {Kind::link_fails, Kind::refused, Kind::quarantines, Kind::near_miss});
+  return is_among(event.kind, {Kind::link_fails, Kind::refused, Kind::quarantines, Kind::near_miss,
+                               Kind::cannot_connect});
 }
 
 /// Follows the members through the lines before the incident, and adds all that it names.
@@ -177,7 +178,44 @@ void find_newcomers(const logs::Logs& logs, const std::map<NodeId, NodeId>& numb
   }
 }
 
+/// Members that shut down together suspect and quarantine each other. That tells nothing about the fault.
+void remove_shutdown_noise(std::vector<Observation>& observations) {
+  constexpr double kLongestShutdown = 60;  // seconds
+  std::map<NodeId, Observation> downed;
+  std::erase_if(observations, [&](const Observation& o) {
+    if (o.node == kNobody || o.is_record) return false;
+    if (o.kind == Kind::starts) downed.erase(o.node);
+    if (const auto last = downed.find(o.node);
+        last != downed.end() && o.time < last->second.time + kLongestShutdown &&
+        is_among(o.kind, {Kind::decision, Kind::unreachable, Kind::reachable, last->second.kind}))
+      return true;
+    if (o.kind == Kind::shuts_down || contains(o.down, o.node)) downed[o.node] = o;
+    return false;
+  });
+}
+
 }  // namespace
+
+void sift(std::vector<Observation>& observations) {
+  constexpr double kBrief = 1.5;  // seconds
+  constexpr double kOfRace = 0.25, kOfStorm = 0.05;
+  remove_shutdown_noise(observations);
+  std::map<std::pair<NodeId, NodeId>, Observation*> suspicions;
+  double last_connection = -kBrief, last_expulsion = -kBrief;
+  for (Observation& o : observations) {
+    if (o.decision == Decision::down_self_quarantined_by_remote) o.certainty = 2 * kOfRace;
+    if (o.kind == Kind::unreachable) suspicions[{o.node, o.peer}] = &o;
+    // The heartbeat was almost in time.
+    if (const auto raised = suspicions.find({o.node, o.peer});
+        o.kind == Kind::reachable && raised != suspicions.end() && o.time < raised->second->time + kBrief)
+      o.certainty = raised->second->certainty = kOfRace;
+    // When Erlang nodes meet again, `global` can close any connection because of old news.
+    if (o.kind == Kind::node_up) last_connection = o.time;
+    if (o.kind == Kind::expels) last_expulsion = o.time;
+    if (o.kind != Kind::timeout && o.time < std::min(last_connection, last_expulsion) + kBrief)
+      o.certainty = kOfStorm;
+  }
+}
 
 bool Incident::has(Kind kind) const { return std::ranges::count(events, kind, &Event::kind) > 0; }
 
@@ -259,8 +297,19 @@ Incident incident_in(const logs::Logs& logs, Period period, std::size_t least_me
         contains(incident.events.front().peers, numbers.at(event.peers.front())))
       incident.last_contact = event.time;
   for (std::size_t e = 0; e < incident.events.size(); ++e) add_observations(e, incident);
+  sift(incident.seen);
   add_logged_faults(incident);
   return incident;
+}
+
+std::optional<double> first_crossing(const Fault& cut, double time, const Incident& incident) {
+  for (const Event& event : incident.events) {
+    const bool needs_both_ways = event.kind == Kind::reachable || event.kind == Kind::node_up;
+    if (event.time <= time || (!needs_both_ways && event.kind != Kind::ignores_gossip)) continue;
+    for (const NodeId peer : event.peers)
+      if (cut.hits(peer, event.node) || (needs_both_ways && cut.hits(event.node, peer))) return event.time;
+  }
+  return {};
 }
 
 }  // namespace netsplit::incident

@@ -25,11 +25,16 @@ struct Observation {
   bool is_record = false;
   /// Position in Incident::events.
   std::size_t event = 0;
+  /// Below 1 if a race decides whether it happens. Its absence then counts for less.
+  double certainty = 1;
 
   bool is_suspicion() const {
     return kind == Kind::unreachable || kind == Kind::timeout || kind == Kind::closed;
   }
 };
+
+/// Removes what members log while they shut down, and sets the certainty. Requires the order of time.
+void sift(std::vector<Observation>& observations);
 
 struct IncidentMember {
   std::string address;
@@ -80,5 +85,8 @@ std::vector<logs::Event> events_in(const std::vector<logs::Event>& events, const
 
 /// `least_members` adds members that no line names.
 Incident incident_in(const logs::Logs& logs, Period period, std::size_t least_members);
+
+/// Returns the time of the first line after `time` that shows a message in a direction of this cut.
+std::optional<double> first_crossing(const Fault& cut, double time, const Incident& incident);
 
 }  // namespace netsplit::incident

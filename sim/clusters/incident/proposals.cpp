@@ -132,13 +132,15 @@ class Proposer {
   std::set<std::vector<Span>> timings(const NodeSet& these, const NodeSet& those, double start) const {
     std::vector<Span> spans = spans_between({FaultKind::split, these, those}, start);
     std::set<std::vector<Span>> all{spans, {spans.front()}};
-    // A message has crossed, so the fault may have ended.
-    const auto crossed = std::ranges::find_if(incident_.events, [&](const logs::Event& e) {
-      return e.kind == Kind::ignores_gossip && e.time > start + model_.slack() &&
-             Fault{FaultKind::split, these, those}.hits(e.peers.front(), e.node);
-    });
-    if (crossed != incident_.events.end() && !spans.front().end)
-      all.insert(std::vector{Span{start, crossed->time}});
+    // Gossip can cross long before the heartbeats, whose connection has backed off further.
+    std::vector<Span> crossed = spans;
+    for (Span& span : crossed)
+      if (const auto time =
+              first_crossing({FaultKind::split, these, those}, span.start + model_.slack(), incident_);
+          time && *time < span.end.value_or(*time + 1))
+        span = {span.start, *time};
+    all.insert(crossed);
+    all.insert(std::vector{crossed.front()});
     // Only lines of the level INFO show the end.
     if (!spans.back().end && !incident_.is_erlang &&
         std::ranges::none_of(incident_.members, &IncidentMember::has_info)) {

@@ -97,6 +97,12 @@ class Replayer {
                return !e.has_time || logs::is_repetitive(e.kind) || e.kind == Kind::quarantines;
              }))
       replay_.finding = Finding::too_little;
+    replay_.singletons = singleton_runs(logs_);
+    if (UserText harm = singleton_harm(replay_.singletons, period.value_or(Period{1, 0})); !harm.empty())
+      replay_.outcome.push_back(std::move(harm));
+    for (const logs::Event& event : replay_.incident.events) replay_.places.push_back(place_of(event, logs_));
+    replay_.unknown_warnings = logs_.unknown_warnings;
+    if (logs_.unknown_warnings > 0) replay_.first_unknown = place_of(logs_.first_unknown, logs_);
     write_timeline();
     replay_.lines = logs_.lines;
     replay_.runs = runner_.runs();
@@ -135,7 +141,7 @@ class Replayer {
 
   Incident incident_for(const Period& period) const {
     Incident incident = incident_in(logs_, period, request_.nodes);
-    incident.is_excerpt = incident.is_excerpt || request_.is_excerpt;
+    incident.is_excerpt = incident.is_excerpt || request_.is_excerpt || logs_.lacks_lines;
     incident.period.until = std::min(incident.period.until, shown_.until);
     return incident;
   }
@@ -174,8 +180,12 @@ class Replayer {
                                incident.has(Kind::decision) || incident.has(Kind::auto_downs) ||
                                incident.has(Kind::resolver_waits);
     if (!found.ties.empty() && knows_downing &&
-        (has_harm || std::ranges::any_of(incident.seen, &Observation::is_suspicion)))
+        (has_harm || std::ranges::any_of(incident.seen, &Observation::is_suspicion))) {
       replay_.what_if = what_if(incident, found.ties, ended, runner_);
+      replay_.withholds_advice = replay_.what_if.empty();
+    }
+    if (found.ties.empty() && found.closest)
+      replay_.closest = explain_ties({*found.closest}, incident, logs_, runner_).all.front();
     for (const Fault& fault : found.ties.empty() ? incident.logged : Faults{})
       replay_.outcome.push_back(say(kLinesState, fault_text(fault, incident.names), spans_text(fault)));
     add_assumptions(found);
@@ -211,8 +221,8 @@ class Replayer {
       assumed.push_back(say(kOnlyNamed, first.size(), logs::nodes_text(first, incident.names)));
     if (found.is_cut_short) assumed.push_back(say(kCutShort));
     if (logs_.family == config::Family::rabbitmq) assumed.push_back(say(kNoRabbit));
-    if (found.ties.empty()) return;
-    const Model& model = found.ties.front().model;
+    if (replay_.best() == nullptr) return;
+    const Model& model = replay_.best()->ties.front().model;
     assumed.insert(assumed.end(), model.assumed.begin(), model.assumed.end());
     if (incident.is_erlang) assumed.push_back(say(kTickUncertain, logs::span_text(model.slack() - 1)));
   }

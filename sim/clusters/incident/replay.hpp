@@ -40,6 +40,21 @@ struct Replay {
   /// The files that have events.
   std::vector<std::string> sources{};
   std::uint64_t lines = 0, runs = 0;
+  /// If nothing fits: the best of the poor explanations.
+  std::optional<Explanation> closest{};
+  /// `what_if` is empty, because the unchanged settings do not repeat the logged outcome.
+  bool withholds_advice = false;
+  std::vector<SingletonRun> singletons{};
+  /// The file and line of each of Incident::events.
+  std::vector<std::string> places{};
+  /// The warnings and errors that are no known message, and the place of the first one.
+  std::uint64_t unknown_warnings = 0;
+  std::string first_unknown{};
+
+  /// The first explanation, the closest one, or null.
+  const Explanation* best() const {
+    return !explanations.all.empty() ? &explanations.all.front() : closest ? &*closest : nullptr;
+  }
 };
 
 /// Requires logs whose clocks are not aligned yet. Throws BadInput for a wrong time or node in the request.

@@ -35,7 +35,9 @@ Json fault_json(const Fault& fault, const Replay& replay) {
             {"to", names(fault.those)}};
   for (const Span& span : fault.spans)
     json["spans"].push({{"start", time_json(span.start, replay)},
-                        {"end", time_json(span.is_end_guessed ? std::nullopt : span.end, replay)}});
+                        {"end", time_json(span.is_end_guessed ? std::nullopt : span.end, replay)},
+                        {"earliest-end", time_json(span.earliest_end, replay)},
+                        {"latest-end", time_json(span.latest_end, replay)}});
   return json;
 }
 
@@ -48,6 +50,7 @@ Json explanation_json(const Explanation& explanation, const Replay& replay, Lang
     json["ties"].push({{"faults", faults},
                        {"missed", one.fit.missed.size()},
                        {"extra", one.fit.extra.size()},
+                       {"against", one.fit.against.size()},
                        {"compares-times", !one.fit.is_loose}});
   }
   return json.add("scenario", explanation.scenario);
@@ -97,6 +100,8 @@ Json replay_json(const Replay& replay, Language language) {
           {"timeline", timeline},
           {"observations", incident.seen.size()},
           {"explanations", explanations},
+          {"closest", replay.closest ? explanation_json(*replay.closest, replay, language) : Json()},
+          {"unknown-warnings", replay.unknown_warnings},
           {"deciding-log", deciding ? Json(printable(incident.names[deciding->index()])) : Json()},
           {"what-if", what_if_json(replay)},
           {"other-incidents", others},

@@ -198,12 +198,45 @@ Found search(const Incident& incident, const std::vector<Model>& models, Runner&
       if (depth > 1 && !found.ties.empty() && found.ties.front().fit.cost < 1) break;
       for (Hypothesis& one : BeamSearch(incident, models[m], runner, limit).run(depth)) {
         one.cost += m == 0 ? 0 : kCostOfGuess / 2;
+        if (!one.faults.empty() && one.cost < (found.closest ? found.closest->cost : kImpossible))
+          found.closest = one;
         found.ties.push_back(std::move(one));
       }
       keep_ties(found.ties);
     }
   found.is_cut_short = runner.work() >= limit;
   return found;
+}
+
+void bound_ends(Hypothesis& hypothesis, const Incident& incident, Runner& runner) {
+  const Model& model = hypothesis.model;
+  const std::uint64_t seeds = incident.members.size() > 10 ? 1 : 8;
+  const auto fits = [&](const Faults& faults) {
+    const ScenarioWriter writer(incident, model, faults);
+    for (std::uint64_t seed = hypothesis.seed; seed < hypothesis.seed + seeds; ++seed)
+      if (const auto run = runner.run(writer.scenario(seed), writer.zero()))
+        if (const Fit fit = compare(*run, incident, model, faults);
+            fit.is_good && fit.cost <= hypothesis.fit.cost + 2 * kTie)
+          return true;
+    return false;
+  };
+  for (std::size_t f = 0; f < hypothesis.faults.size(); ++f) {
+    if (!hypothesis.faults[f].is_cut()) continue;
+    Span& span = hypothesis.faults[f].spans.back();
+    if (span.end)
+      span.latest_end =
+          first_crossing(hypothesis.faults[f], std::max(span.start, *span.end - model.slack()), incident);
+    Faults shorter = hypothesis.faults;
+    double too_early = span.start + 1;
+    for (double enough = span.latest_end.value_or(span.end.value_or(incident.period.until));
+         enough - too_early > model.slack();) {
+      const double middle = (too_early + enough) / 2;
+      shorter[f].spans.back().end = middle;
+      (fits(shorter) ? enough : too_early) = middle;
+    }
+    // The start is uncertain too.
+    span.earliest_end = std::max(span.start + 1, too_early - model.slack() / 2);
+  }
 }
 
 }  // namespace netsplit::incident

@@ -24,6 +24,8 @@ struct Found {
   std::vector<Hypothesis> ties;
   /// The search has used up its work, so it may have missed some.
   bool is_cut_short = false;
+  /// The best one, even if it fits poorly.
+  std::optional<Hypothesis> closest{};
 
   /// No other model or clock could give a clearly simpler answer.
   bool is_plain() const;
@@ -33,6 +35,10 @@ inline constexpr std::size_t kMostInferred = 3;
 
 /// Deterministic. It tries further models only while the answer is not plain.
 Found search(const Incident& incident, const std::vector<Model>& models, Runner& runner);
+
+/// Sets the earliest and the latest end of each cut. It bisects, so it assumes that the ends that fit have no
+/// gap.
+void bound_ends(Hypothesis& hypothesis, const Incident& incident, Runner& runner);
 
 /// Returns what the faults break first, in a form that can be compared. Equal results mean equal
 /// explanations.

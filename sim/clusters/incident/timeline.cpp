@@ -18,6 +18,13 @@ constexpr Text kRemovedEachOther{"The logs show a split brain: {} removed each o
 constexpr Text kRanApart{"The logs show that two sides ran apart and met again.",
                          "Los registros muestran que dos lados funcionaron por separado y se reencontraron."};
 
+constexpr Text kTwoSingletons{
+    "Two singletons existed for {}: {} started one at {}, while {} still had its own.",
+    "Hubo dos instancias únicas durante {}: «{}» arrancó una a las {}, cuando «{}» aún tenía la suya."};
+constexpr Text kSingletonGap{
+    "The singleton stopped on {3}, and started on {1} only {0} later.",
+    "La instancia única se detuvo en «{3}» y no arrancó en «{1}» hasta {0} después."};
+
 struct EventGroup {
   logs::Event event;
   NodeSet writers;
@@ -120,6 +127,62 @@ std::vector<UserText> logged_outcome(const std::vector<logs::Event>& events, con
   if (!rivals.empty()) return {say(kRemovedEachOther, logs::nodes_text(rivals, names_in(logs)))};
   if (downed.empty()) return {};
   return {say(kWereDowned, logs::nodes_text(downed, names_in(logs)), downed.size())};
+}
+
+std::vector<SingletonRun> singleton_runs(const logs::Logs& logs) {
+  std::vector<SingletonRun> runs;
+  // The positions of the open runs, by node and singleton.
+  std::map<NodeId, std::map<std::uint64_t, std::size_t>> open;
+  std::set<std::pair<NodeId, std::uint64_t>> known;
+  for (const logs::Event& event : logs.events) {
+    if (event.node == kNobody || !event.has_time) continue;
+    auto& own = open[event.node];
+    const bool starts = event.kind == Kind::singleton_starts, stops = event.kind == Kind::singleton_stops;
+    // A log can begin after the start of its singleton.
+    if ((starts || stops) && (known.emplace(event.node, event.singleton).second || starts) &&
+        own.emplace(event.singleton, runs.size()).second)
+      runs.push_back(
+          {event.singleton, logs.nodes[event.node.index()].name, {starts ? event.time : 0, event.time}});
+    // A restart does not show when the old process ended.
+    const bool restarts = event.kind == Kind::starts || event.kind == Kind::welcomed;
+    std::erase_if(own, [&](const auto& one) {
+      SingletonRun& run = runs[one.second];
+      run.has_stopped = (stops && one.first == event.singleton) || event.kind == Kind::shuts_down ||
+                        event.kind == Kind::exits;
+      if (!restarts) run.period.until = event.time;
+      return restarts || run.has_stopped;
+    });
+  }
+  for (const auto& [node, own] : open)
+    for (const auto& one : own)
+      if (const logs::LogNode& writer = logs.nodes[node.index()]; !writer.active.empty())
+        runs[one.second].period.until =
+            std::max(runs[one.second].period.until, writer.active.back() - writer.ahead);
+  std::ranges::stable_sort(runs, {}, [](const SingletonRun& run) { return run.period.from; });
+  return runs;
+}
+
+UserText singleton_harm(const std::vector<SingletonRun>& runs, const Period& period) {
+  // In seconds. Clocks differ, and a planned hand-over takes a moment.
+  double overlap = 2, gap = 5;
+  UserText of_overlap, of_gap;
+  std::map<std::uint64_t, const SingletonRun*> longest;
+  for (const SingletonRun& run : runs) {
+    const SingletonRun*& earlier = longest.try_emplace(run.singleton, &run).first->second;
+    const double from = run.period.from;
+    const auto sentence = [&](const Text& text, double seconds) {
+      return say(text, logs::span_text(seconds), run.node, logs::clock_text(from), earlier->node);
+    };
+    if (earlier->node != run.node && from >= period.from && from <= period.until) {
+      const double both =
+          (run.has_stopped ? std::min(run.period.until, earlier->period.until) : earlier->period.until) -
+          from;
+      if (both > overlap) of_overlap = sentence(kTwoSingletons, overlap = both);
+      if (-both > gap && earlier->has_stopped) of_gap = sentence(kSingletonGap, gap = -both);
+    }
+    if (run.period.until > earlier->period.until) earlier = &run;
+  }
+  return of_overlap.empty() ? of_gap : of_overlap;
 }
 
 }  // namespace netsplit::incident

@@ -29,4 +29,17 @@ std::vector<TimelineRow> timeline_of(const std::vector<logs::Event>& events, con
 /// Returns the downings and the signs of a split brain that the lines state.
 std::vector<UserText> logged_outcome(const std::vector<logs::Event>& events, const logs::Logs& logs);
 
+/// The time in which a node ran a singleton. Without a line for its end, it ends with the node's last line.
+struct SingletonRun {
+  std::uint64_t singleton = 0;
+  std::string node;
+  Period period;
+  bool has_stopped = false;
+};
+
+/// In the order of their starts.
+std::vector<SingletonRun> singleton_runs(const logs::Logs& logs);
+/// Names the longest overlap of two runs in the period, or else the longest gap. May be empty.
+UserText singleton_harm(const std::vector<SingletonRun>& runs, const Period& period);
+
 }  // namespace netsplit::incident

@@ -71,11 +71,36 @@ Ending ending_of(const Run& run, std::size_t members) {
   return {false, run.failed[1], run.failed[2] ? members : lost.size()};
 }
 
+/// Returns the members that were downed, or the links that timed out, as far as the given logs can show them.
+std::set<std::pair<NodeId, NodeId>> reported_losses(const std::vector<Observation>& events,
+                                                    const Incident& incident, double until) {
+  std::set<std::pair<NodeId, NodeId>> lost;
+  for (const Observation& o : events) {
+    if (o.time > until || (o.node != kNobody && !incident.members[o.node.index()].has_log)) continue;
+    for (const NodeId node : o.down) lost.emplace(node, kNobody);
+    if (o.kind == Kind::auto_downs) lost.emplace(o.peer, kNobody);
+    if (o.node == kNobody) continue;
+    if (o.kind == Kind::timeout) lost.insert(std::minmax(o.node, o.peer));
+    if (!incident.members[o.node.index()].has_info) continue;
+    if (o.kind == Kind::shuts_down || o.kind == Kind::removes)
+      lost.emplace(o.kind == Kind::removes ? o.peer : o.node, kNobody);
+  }
+  return lost;
+}
+
+bool repeats_losses(const Run& run, const Incident& incident, const Model& model) {
+  const double until = incident.period.until, margin = tolerance({Kind::shuts_down}, model);
+  const auto logged = reported_losses(incident.seen, incident, until + margin);
+  return std::ranges::includes(reported_losses(run.events, incident, until + margin), logged) &&
+         (incident.is_excerpt || std::ranges::includes(logged, reported_losses(run.events, incident, until)));
+}
+
 WhatIf try_settings(const Parameters& parameters, const Incident& incident,
                     const std::vector<Hypothesis>& ties, bool varies_end, Runner& runner) {
   const std::size_t runs = incident.members.size() <= 12 ? std::clamp<std::size_t>(ties.size(), 10, 20) : 4;
   const config::Product product{incident.is_erlang ? config::Family::erlang : config::Family::pekko};
   WhatIf row{config::changes_text(parameters, {product, ties.front().model.parameters}), {}};
+  std::size_t repeating = 0;
   for (std::size_t r = 0; r < runs; ++r) {
     const Hypothesis& one = ties[r % ties.size()];
     Model model = one.model;
@@ -92,14 +117,17 @@ WhatIf try_settings(const Parameters& parameters, const Incident& incident,
       scenario.add("expect",
                    Json::array({Json{{"finally", "not two-clusters"}}, Json{{"finally", "not blocked"}},
                                 Json{{"finally", "not nobody-serves"}}}));
-    if (const auto run = runner.run(scenario, writer.zero()))
-      ++row.endings[ending_of(*run, incident.members.size())];
+    const auto run = runner.run(scenario, writer.zero());
+    if (!run) continue;
+    ++row.endings[ending_of(*run, incident.members.size())];
+    repeating += repeats_losses(*run, incident, model) ? 1U : 0U;
   }
+  row.repeats_logs = 2 * repeating > runs;
   return row;
 }
 
-/// A fault must have lasted until the last line that it caused.
-double earliest_end(const Incident& incident) {
+/// A setting that outlasts a fault until its last line also outlasts an earlier end.
+double after_last_line(const Incident& incident) {
   double last = incident.period.from;
   for (const Observation& o : incident.seen)
     if (o.is_suspicion() || o.kind == Kind::decision || o.kind == Kind::auto_downs) last = o.time;
@@ -122,13 +150,20 @@ std::vector<WhatIfTable> what_if(const Incident& incident, const std::vector<Hyp
   const auto is_guessed = [](const Fault& fault) {
     return fault.spans.back().is_end_guessed && !fault.is_crash();
   };
-  const auto is_open = [&](const Fault& fault) { return fault.has_open_end() || is_guessed(fault); };
+  const auto is_open = [&](const Fault& fault) {
+    return fault.has_open_end() || is_guessed(fault) || (ended && fault.is_cut());
+  };
   const auto guessed = std::ranges::find_if(ties.front().faults, is_guessed);
   const double end = ended.value_or(guessed != ties.front().faults.end() ? *guessed->spans.back().end
-                                                                         : earliest_end(incident));
+                                                                         : after_last_line(incident));
+  const bool has_open = std::ranges::any_of(
+      ties, [&](const Hypothesis& one) { return std::ranges::any_of(one.faults, is_open); });
   std::vector<Hypothesis> healed, lasting;
   for (Hypothesis one : ties) {
-    if (std::ranges::none_of(one.faults, is_guessed)) lasting.push_back(one);
+    // Where some ties may have lasted, one that has ended would blur that case.
+    const bool has_ended = std::ranges::all_of(
+        one.faults, [](const Fault& fault) { return fault.spans.back().end && !fault.is_crash(); });
+    if (std::ranges::none_of(one.faults, is_guessed) && !(has_open && has_ended)) lasting.push_back(one);
     if (std::ranges::none_of(one.faults, is_open)) continue;
     for (Fault& fault : one.faults)
       if (is_open(fault)) fault.spans.back().end = std::max(end, fault.spans.back().start + 1);
@@ -140,11 +175,13 @@ std::vector<WhatIfTable> what_if(const Incident& incident, const std::vector<Hyp
   if (healed.empty() || (!ended && !lasting.empty()))
     tables.push_back({healed.empty() ? Condition::none : Condition::lasted});
   for (const Parameters& parameters :
-       settings_to_try(incident, ties.front().model, longest_span(healed.empty() ? ties : healed)))
+       settings_to_try(incident, ties.front().model, longest_span(healed.empty() ? ties : healed))) {
     for (WhatIfTable& table : tables)
       table.rows.push_back(try_settings(parameters, bare,
                                         table.condition == Condition::ended ? healed : lasting,
                                         table.condition == Condition::ended && !incident.is_erlang, runner));
+    std::erase_if(tables, [](const WhatIfTable& table) { return !table.rows.front().repeats_logs; });
+  }
   return tables;
 }
 

@@ -26,6 +26,8 @@ struct WhatIf {
   std::string change;
   /// The number of runs for each ending.
   std::map<Ending, std::size_t> endings;
+  /// In most runs, the members with a log report the same losses as in the logs.
+  bool repeats_logs = false;
 };
 
 /// The answers under one assumption about the faults whose end is unknown.
@@ -37,6 +39,7 @@ struct WhatIfTable {
 };
 
 /// Runs all ties. Returns two tables if the end of a fault is unknown, and `ended` does not give it.
+/// It leaves out a table if the unchanged settings do not repeat the logs.
 std::vector<WhatIfTable> what_if(const Incident& incident, const std::vector<Hypothesis>& ties,
                                  std::optional<double> ended, Runner& runner);
 

@@ -1,0 +1,209 @@
+#include "sim/clusters/incident/wording.hpp"
+
+#include <algorithm>
+
+#include "sim/clusters/logs/event_text.hpp"
+#include "sim/clusters/logs/timestamp.hpp"
+
+namespace netsplit::incident {
+namespace {
+
+/// By Finding.
+constexpr Text kFindings[] = {
+    {"The simplest explanation that fits: {}.", "La explicación más sencilla que encaja: {}."},
+    {"These logs cannot tell what failed. Each of these fits:",
+     "Estos registros no permiten saber qué falló. Encaja cualquiera de estas explicaciones:"},
+    {"No fault that netsplit tried fits these logs.",
+     "Ninguno de los fallos que probó netsplit encaja con estos registros."},
+    {"These logs show no fault.", "Estos registros no muestran ningún fallo."},
+    {"These lines are not enough to infer a fault. netsplit needs lines that have a time, and that report a timeout, an unreachable member or a decision. Add the logs of the other nodes.",
+     "Estas líneas no bastan para deducir un fallo. netsplit necesita líneas con hora que informen de un plazo vencido, un miembro inalcanzable o una decisión. Añada los registros de los demás nodos."},
+    {"This incident has too many members or lines for a search. To choose a part of it: --from, --until",
+     "Este incidente tiene demasiados miembros o líneas para buscar un fallo. Para elegir una parte: --from, --until"}};
+constexpr Text kTried{
+    "netsplit tried up to three crashes, pauses and cuts, and packet loss. Check the settings (--config), the number of members (--nodes) and the clocks (--clock).",
+    "netsplit probó hasta tres caídas, pausas y cortes, y la pérdida de paquetes. Revise los ajustes (--config), el número de miembros (--nodes) y los relojes (--clock)."};
+constexpr Text kAgreement{
+    "{3:Its run|The run of the first} repeats {0} of {1} {1:observation|observations}. {2} of {4} members {2:has|have} lines here.",
+    "{3:Su ejecución|La ejecución de la primera} repite {0} de {1} {1:observación|observaciones}. {2} de los {4} miembros {2:tiene|tienen} líneas aquí."};
+constexpr Text kOnlySimilar{
+    "Loss is random, so its runs give similar lines, but not the same ones. A congested link or a starved process can look the same.",
+    "La pérdida es aleatoria, así que sus ejecuciones dan líneas parecidas, pero no las mismas. Un enlace saturado o un proceso sin recursos pueden verse igual."};
+constexpr Text kOnlyAPart{"Lines or logs are missing, so more may have failed.",
+                          "Faltan líneas o registros, así que puede haber fallado algo más."};
+constexpr Text kCutOrLoss{
+    "TCP backs off, so heavy packet loss can give the same lines.",
+    "TCP espacia sus reintentos, así que una pérdida alta de paquetes puede dar las mismas líneas."};
+constexpr Text kRunsShared{
+    "The runs are divided among the faults that fit. Their counts are not probabilities.",
+    "Las ejecuciones se reparten entre los fallos que encajan. Sus recuentos no son probabilidades."};
+constexpr Text kLeaseReached{"With lease-majority, every side reaches the lease service.",
+                             "Con lease-majority, todos los lados alcanzan el servicio de concesiones."};
+constexpr Text kOnlyLeaves{"No crash or network fault is needed to explain these lines.",
+                           "No hace falta ninguna caída ni ningún fallo de red para explicar estas líneas."};
+constexpr Text kIfNoCrash{"If it was no crash, and ended at {}:", "Si no fue una caída y terminó a las {}:"};
+constexpr Text kWhyPause{
+    "The logs do not show why. Look for garbage collection, CPU throttling and blocked threads.",
+    "Los registros no muestran el motivo. Busque pausas del recolector de basura, límites de CPU e hilos bloqueados."};
+constexpr Text kLogWouldTell{"The whole log of {} would tell the most:",
+                             "El registro completo de «{}» es el que más aclararía:"};
+constexpr Text kNoLogTells{
+    "netsplit found no log line that would tell. Check the exit codes of the processes, and the logs of the hosts and the network.",
+    "netsplit no encontró ninguna línea de registro que lo aclare. Revise los códigos de salida de los procesos y los registros de las máquinas y de la red."};
+constexpr Text kMissedHeading{"In the logs, but not in the run", "En los registros, pero no en la ejecución"},
+    kExtraHeading{"In the run, but not in the logs", "En la ejecución, pero no en los registros"};
+constexpr Text kEndOpen{
+    "No line shows when the fault ended, and the answer depends on that. If you know it: --ended TIME",
+    "Ninguna línea muestra cuándo terminó el fallo, y la respuesta depende de eso. Si lo sabe: --ended HORA"};
+constexpr Text kIfEnded{"If the fault ended at {}:", "Si el fallo terminó a las {}:"},
+    kIfLasted{"If it lasted:", "Si persistió:"}, kUnchanged{"unchanged", "sin cambios"};
+constexpr Text kTwoClusters{"two clusters", "dos clústeres"},
+    kUndecided{"members stay unreachable", "quedan miembros inalcanzables"},
+    kAllStop{"all members stop", "paran todos los miembros"},
+    kNoneDowned{"no member is downed", "ninguna baja"},
+    kSomeDowned{"{0} {0:member is|members are} downed", "{0} {0:baja|bajas}"},
+    kLinksLost{"{0} {0:connection is|connections are} lost",
+               "se {0:pierde|pierden} {0} {0:conexión|conexiones}"},
+    kInRuns{"{} ({} of {} runs)", "{} ({} de {} ejecuciones)"};
+constexpr Text kOneNight{
+    "A longer timeout also delays the reaction to a real crash. Test a change against other faults with `review`.",
+    "Un plazo más largo también retrasa la reacción ante una caída real. Pruebe cada cambio frente a otros fallos con `review`."};
+constexpr Text kOthersHeading{"Other incidents in these logs", "Otros incidentes en estos registros"};
+constexpr Text kPoorFit{"No fault fits these logs well. The closest one is a poor fit: {}.",
+                        "Ningún fallo encaja bien con estos registros. El más parecido encaja mal: {}."};
+constexpr Text kNoKnownFault{"The lines that netsplit knows show no fault.",
+                             "Las líneas que netsplit conoce no muestran ningún fallo."};
+constexpr Text kNotUnderstood{
+    "netsplit did not understand {0} {0:warning or error|warnings and errors}. Read {0:it|them} yourself, from {1} on.",
+    "netsplit no ha entendido {0} {0:aviso o error|avisos y errores}. {0:Revíselo|Revíselos} usted, a partir de {1}."};
+constexpr Text kEndedBetween{"The cut ended between {} and {}.", "El corte terminó entre las {} y las {}."},
+    kEndedAfter{"The cut lasted at least until {}. No line shows its end.",
+                "El corte duró al menos hasta las {}. Ninguna línea muestra su final."};
+constexpr Text kWritesAt{"{0} writes a line at {2}", "{0} escribe una línea a las {2}"},
+    kHearsAt{"{} hears from {} at {}", "{} recibe un mensaje de {} a las {}"};
+constexpr Text kNoAdvice{
+    "No advice: with unchanged settings, most runs do not end as the logs do. Chance may have decided this incident, or --config or --ended is wrong.",
+    "Sin consejo: con los mismos ajustes, la mayoría de las ejecuciones no acaban como los registros. Puede que el azar decidiera este incidente, o que --config o --ended sean incorrectos."};
+
+}  // namespace
+
+std::string ReplayWording::finding() const {
+  if (replay_.closest) return in(kPoorFit, replay_.closest->text);
+  if (replay_.finding == Finding::no_fault && replay_.unknown_warnings > 0) return in(kNoKnownFault);
+  return in(kFindings[static_cast<std::size_t>(replay_.finding)],
+            replay_.best() == nullptr ? UserText{} : replay_.best()->text);
+}
+
+std::string ReplayWording::deciding_log() const {
+  const auto node = replay_.explanations.deciding_log;
+  return node ? in(kLogWouldTell, replay_.incident.names[node->index()]) : in(kNoLogTells);
+}
+
+std::vector<std::string> ReplayWording::remarks() const {
+  const Incident& incident = replay_.incident;
+  const std::size_t fitting = replay_.explanations.all.size();
+  std::vector<std::string> all;
+  if (replay_.best() != nullptr) {
+    const Faults& faults = replay_.best()->ties.front().faults;
+    const Fit& fit = replay_.best()->ties.front().fit;
+    const FaultKind kind = faults.back().kind;
+    const auto cuts = std::ranges::count_if(faults, &Fault::is_cut);
+    if (fitting == 1 && (kind == FaultKind::pause || kind == FaultKind::overload))
+      all.push_back(in(kWhyPause));
+    if (fitting == 1 && kind == FaultKind::leave) all.push_back(in(kOnlyLeaves));
+    for (const Fault& fault : faults)
+      if (const Span& last = fault.spans.back(); fitting == 1 && cuts == 1 && last.earliest_end)
+        all.push_back(in(last.latest_end ? kEndedBetween : kEndedAfter, logs::clock_text(*last.earliest_end),
+                         logs::clock_text(last.latest_end.value_or(0) + 1)));
+    all.push_back(fit.is_loose
+                      ? in(kOnlySimilar)
+                      : in(kAgreement, incident.seen.size() - fit.missed.size(), incident.seen.size(),
+                           std::ranges::count(incident.members, true, &IncidentMember::has_log),
+                           std::max<std::size_t>(fitting, 1), incident.members.size()));
+    if (!incident.is_erlang && cuts > 0) all.push_back(in(kCutOrLoss));
+    if (incident.is_excerpt || !std::ranges::all_of(incident.members, &IncidentMember::has_log))
+      all.push_back(in(kOnlyAPart));
+  }
+  if (replay_.finding == Finding::nothing_fits) all.push_back(in(kTried));
+  if (fitting == 0 && replay_.unknown_warnings > 0)
+    all.push_back(in(kNotUnderstood, replay_.unknown_warnings, replay_.first_unknown));
+  return all;
+}
+
+std::vector<TitledList> ReplayWording::differences() const {
+  if (replay_.best() == nullptr) return {};
+  const Incident& incident = replay_.incident;
+  const Fit& fit = replay_.best()->ties.front().fit;
+  TitledList missed{in(kMissedHeading)}, extra{in(kExtraHeading)};
+  for (const Observation& o : fit.missed)
+    missed.items.push_back(observation_text(o, incident).in(language_) +
+                           (o.event < replay_.places.size() ? " (" + replay_.places[o.event] + ")" : ""));
+  for (const Contradiction& line : fit.against)
+    missed.items.push_back(in(line.peer == kNobody ? kWritesAt : kHearsAt,
+                              logs::nodes_text({line.node}, incident.names),
+                              logs::nodes_text({line.peer}, incident.names), logs::clock_text(line.time)));
+  for (const Observation& o : fit.extra) extra.items.push_back(observation_text(o, incident).in(language_));
+  return {missed, extra};
+}
+
+TitledList ReplayWording::other_incidents() const {
+  TitledList list{in(kOthersHeading)};
+  for (auto other = replay_.others.rbegin(); other != replay_.others.rend(); ++other)
+    list.items.push_back("--from " + (replay_.has_dates ? logs::date_text(other->from) + "T" : "") +
+                         logs::clock_text(other->from));
+  return list;
+}
+
+std::string ReplayWording::condition(const WhatIfTable& table) const {
+  if (table.condition == WhatIfTable::Condition::none) return "";
+  const bool may_be_crash = std::ranges::any_of(replay_.explanations.all, [](const Explanation& one) {
+    return std::ranges::all_of(one.ties.front().faults, &Fault::is_crash);
+  });
+  return in(table.condition == WhatIfTable::Condition::lasted ? kIfLasted
+            : may_be_crash                                    ? kIfNoCrash
+                                                              : kIfEnded,
+            logs::clock_text(table.ended));
+}
+
+std::string ReplayWording::change(const WhatIf& row) const {
+  return row.change.empty() ? in(kUnchanged) : row.change;
+}
+
+std::string ReplayWording::ending(const Ending& ending) const {
+  if (replay_.incident.is_erlang) return in(kLinksLost, ending.lost);
+  if (ending.has_two_clusters || ending.is_undecided)
+    return in(ending.has_two_clusters ? kTwoClusters : kUndecided);
+  return in(ending.lost >= replay_.incident.members.size() ? kAllStop
+            : ending.lost == 0                             ? kNoneDowned
+                                                           : kSomeDowned,
+            ending.lost);
+}
+
+std::vector<std::string> ReplayWording::endings(const WhatIf& row) const {
+  std::size_t runs = 0;
+  for (const auto& counted : row.endings) runs += counted.second;
+  std::vector<std::string> all;
+  all.reserve(row.endings.size());
+  for (const auto& [end, count] : row.endings)
+    all.push_back(count == runs ? ending(end) : in(kInRuns, ending(end), count, runs));
+  return all;
+}
+
+std::string ReplayWording::before_tables() const {
+  return replay_.withholds_advice ? in(kNoAdvice) : replay_.what_if.size() > 1 ? in(kEndOpen) : "";
+}
+
+std::vector<std::string> ReplayWording::after_tables() const {
+  if (replay_.what_if.empty()) return {};
+  const bool has_counts = std::ranges::any_of(replay_.what_if, [](const WhatIfTable& table) {
+    return std::ranges::any_of(table.rows, [](const WhatIf& row) { return row.endings.size() > 1; });
+  });
+  std::vector<std::string> all;
+  if (has_counts && (replay_.explanations.all.size() > 1 || replay_.best()->ties.size() > 1))
+    all.push_back(in(kRunsShared));
+  if (!replay_.incident.is_erlang) all.push_back(in(kLeaseReached));
+  all.push_back(in(kOneNight));
+  return all;
+}
+
+}  // namespace netsplit::incident
