@@ -26,8 +26,6 @@ constexpr Text kNone{"there is no scenario {}", "no existe el escenario {}"};
 constexpr Text kHowToFind{"to find one: netsplit list scenarios WORD",
                           "para buscar uno: netsplit list scenarios PALABRA"};
 
-/// Beside the scenarios, in a checkout and where it is installed.
-constexpr std::string_view kExamples = "tests/data/";
 /// The folder of the scenarios of a checkout, and of a project of one's own.
 constexpr std::string_view kFolder = "scenarios";
 
@@ -160,7 +158,8 @@ bool names_scenario(const std::string& word) {
 
 std::string example_path(const std::string& word) {
   const auto home = shipped_scenarios();
-  if (!home || is_there(word) || word.compare(0, kExamples.size(), kExamples) != 0) return word;
+  if (!home || is_there(word) || (!word.starts_with("tests/data/") && !word.starts_with("docs/examples/")))
+    return word;
   const fs::path shipped = fs::path(*home).parent_path() / word;
   return is_there(shipped) ? shipped.string() : word;
 }

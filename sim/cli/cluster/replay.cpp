@@ -6,10 +6,12 @@
 
 #include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
+#include "sim/cli/batch/out_folder.hpp"
 #include "sim/cli/cluster/config_flags.hpp"
 #include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
+#include "sim/clusters/incident/page/page.hpp"
 #include "sim/clusters/logs/read_logs.hpp"
 #include "sim/trace/output_file.hpp"
 
@@ -61,11 +63,9 @@ incident::ReplayRequest replay_request(const Arguments& arguments) {
   return request;
 }
 
-incident::Replay replay_files(const logs::LogFiles& files, const Arguments& arguments,
-                              const Terminal& terminal) {
+incident::Replay replay_files(const logs::LogFiles& files, const incident::ReplayRequest& request,
+                              const Arguments& arguments, const Terminal& terminal) {
   constexpr std::uint64_t kMegabyte = 1'000'000;
-  incident::ReplayRequest request = replay_request(arguments);
-  request.settings = settings_from(files.settings, arguments, terminal);
   ProgressBar bar(terminal, arguments.has("--quiet"));
   Problems warnings;
   logs::Logs logs = logs::read_logs(files.logs, warnings, [&](std::uint64_t bytes) {
@@ -95,7 +95,11 @@ int replay_logs(const Arguments& arguments, const Terminal& terminal) {
   const auto output = arguments.value("--output");
   if (output) check_output_path("--output", *output, kScenarioFile);
   const std::uint64_t pick = whole_number("--pick", arguments.value("--pick").value_or("1"));
-  const incident::Replay found = replay_files(files, arguments, terminal);
+  const auto out = arguments.value("--out");
+  if (out) check_report_folder(*out);
+  incident::ReplayRequest request = replay_request(arguments);
+  request.settings = settings_from(files.settings, arguments, terminal);
+  const incident::Replay found = replay_files(files, request, arguments, terminal);
   const std::vector<incident::Explanation>& all = found.explanations.all;
   if (!all.empty() && (pick == 0 || pick > all.size()))
     throw BadInput("--pick", say(kReplayPick, all.size()));
@@ -112,6 +116,7 @@ int replay_logs(const Arguments& arguments, const Terminal& terminal) {
                            : format(language, kReplaySave));
   if (output != "-" && is_json) print_bytes(to_report_json(replay_json(found, language).add("text", text)));
   else if (output != "-") print(terminal, text);
+  if (out) write_report(*out, to_html(page_of(found, request, language)));
   if (output && all.empty()) complain(terminal, format(language, kReplayNotWritten, printable(*output)));
   return !all.empty() || (found.finding == incident::Finding::no_fault && !output) ? exit_code::as_stated
                                                                                    : exit_code::not_as_stated;
@@ -126,10 +131,10 @@ Command replay_command() {
                    "Une los registros de un clúster en una cronología y halla los fallos que encajan."};
   command.usage = "FILE… [flags]";
   command.more = {
-      "FILE is a log of Akka, Pekko, Akka.NET or Erlang, a folder of logs, or - for standard input. netsplit searches for the simplest faults whose run gives the same lines. It lists all that fit, and shows which settings would have changed the outcome (docs/guides/your-cluster.md).",
-      "FILE es un registro de Akka, Pekko, Akka.NET o Erlang, una carpeta de registros, o - para la entrada estándar. netsplit busca los fallos más sencillos cuya ejecución da las mismas líneas. Enumera los que encajan y muestra qué ajustes habrían cambiado el resultado (docs/guides/your-cluster.md)."};
-  command.exit = {"0 explained or no fault, 1 nothing fits, 2 wrong input",
-                  "0 explicado o sin fallos, 1 nada encaja, 2 entrada incorrecta"};
+      "FILE is a log of Akka, Pekko, Akka.NET or Erlang, a folder or an archive of logs, or - for standard input. A log can be text, JSON or CSV. netsplit searches for the simplest faults whose run gives the same lines. It lists all that fit, and shows which settings would have changed the outcome (docs/guides/your-cluster.md).",
+      "FILE es un registro de Akka, Pekko, Akka.NET o Erlang, una carpeta o un archivo comprimido de registros, o - para la entrada estándar. Un registro puede ser texto, JSON o CSV. netsplit busca los fallos más sencillos cuya ejecución da las mismas líneas. Enumera los que encajan y muestra qué ajustes habrían cambiado el resultado (docs/guides/your-cluster.md)."};
+  command.exit = {"0 explained or no fault, 1 nothing fits well, 2 wrong input",
+                  "0 explicado o sin fallos, 1 nada encaja bien, 2 entrada incorrecta"};
   command.flags = config_flags();
   const std::vector<Flag> own = {
       {"--nodes",
@@ -163,6 +168,7 @@ Command replay_command() {
        "FILE",
        {"write a scenario, with the observations as expectations",
         "escribe un escenario, con las observaciones como expectativas"}},
+      {"--out", "", "DIR", {"write report.html into this folder", "escribe report.html en esta carpeta"}},
       {"--pick",
        "",
        "N",
@@ -171,9 +177,9 @@ Command replay_command() {
       {"--json", "", "", {"print the answer as JSON", "imprime la respuesta como JSON"}},
       {"--quiet", "-q", "", {"show no progress", "no muestra el progreso"}}};
   command.flags.insert(command.flags.end(), own.begin(), own.end());
-  command.examples = {
-      {"replay tests/data/night -o night.json",
-       {"an invented incident, with its settings", "un incidente inventado, con sus ajustes"}}};
+  command.examples = {{"replay docs/examples/split --out incident",
+                       {"the logs of a real Pekko cluster, with its settings",
+                        "los registros de un clúster real de Pekko, con sus ajustes"}}};
   command.least_words = 1;
   command.most_words = kAnyNumber;
   command.act = replay_logs;

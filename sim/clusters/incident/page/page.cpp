@@ -1,0 +1,172 @@
+#include "sim/clusters/incident/page/page.hpp"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <set>
+
+#include "sim/clusters/config/settings_text.hpp"
+#include "sim/clusters/logs/event_text.hpp"
+#include "sim/clusters/logs/timestamp.hpp"
+
+namespace netsplit::incident {
+namespace {
+
+constexpr Text kIncidentIn{"Incident in {0} {0:log|logs}", "Incidente en {0} {0:registro|registros}"},
+    kSimplestIs{"The simplest explanation is {} at about {}.",
+                "La explicación más sencilla es {} hacia las {}."},
+    kCannotTell{"These logs cannot tell what failed.", "Estos registros no permiten saber qué falló."},
+    kTiesHeading{"{0} {0:fault fits|faults fit equally well}",
+                 "{0} {0:fallo encaja|fallos encajan igual de bien}"},
+    kNoTieHeading{"What remains open", "Qué queda por aclarar"},
+    kNothingPasses{"nothing passes", "no llega ningún mensaje"}, kTheSame{"the same", "igual"},
+    kInItsLog{"The log of {}: {}", "El registro de «{}»: {}"}, kWithChange{"With {0}, {1}.", "Con {0}: {1}."},
+    kIfWithChange{"{2}, then with {0}, {1}.", "{2}, con {0}: {1}."},
+    kEffort{"{} lines were read, and {} runs were simulated.",
+            "Se han leído {} líneas y simulado {} ejecuciones."};
+/// By FaultKind.
+constexpr Text kFaultNouns[] = {{"a crash", "una caída"},
+                                {"the end of a process", "el fin de un proceso"},
+                                {"a cut", "un corte"},
+                                {"a pause", "una pausa"},
+                                {"a partial cut", "un corte parcial"},
+                                {"a cut", "un corte"},
+                                {"a series of pauses", "una serie de pausas"},
+                                {"packet loss", "la pérdida de paquetes"},
+                                {"a planned leave", "una salida prevista"}};
+
+/// Members take the names of their files, if these are shorter and differ.
+std::vector<std::string> short_names(const Replay& replay) {
+  std::vector<std::string> names = replay.incident.names;
+  for (std::size_t e = 0; e < replay.places.size(); ++e) {
+    const NodeId node = replay.incident.events[e].node;
+    const std::string file = replay.places[e].substr(replay.places[e].rfind('/') + 1);
+    const std::size_t ending = file.find(".log");
+    if (node != kNobody && ending > 0 && ending < names[node.index()].size())
+      names[node.index()] = file.substr(0, ending);
+  }
+  return std::set(names.begin(), names.end()).size() == names.size() ? names : replay.incident.names;
+}
+
+void add_verdict(const Replay& replay, const ReplayWording& words, Page& page) {
+  for (const UserText& fact : replay.outcome)
+    if (page.verdict.empty()) page.verdict.push_back({fact.in(page.language) + " ", true});
+    else page.leads.push_back(fact.in(page.language));
+  const Faults faults = replay.finding == Finding::fits ? replay.best()->ties.front().faults : Faults{};
+  page.verdict.push_back(
+      {replay.finding == Finding::ties ? words.in(kCannotTell)
+       : faults.size() == 1
+           ? words.in(kSimplestIs, kFaultNouns[static_cast<std::size_t>(faults.front().kind)],
+                      logs::clock_text(faults.front().spans.front().start))
+           : words.finding()});
+}
+
+void add_fields(const Replay& replay, const ReplayRequest& request, const ReplayWording& words, Page& page) {
+  const Incident& incident = replay.incident;
+  if (incident.members.empty()) return;
+  std::vector<std::string> files;
+  if (request.settings)
+    for (const config::FileNote& file : request.settings->files)
+      files.push_back(file.path.substr(file.path.rfind('/') + 1));
+  page.fields = {
+      {words.in({"Settings", "Ajustes"}),
+       files.empty() ? words.in({"logs and defaults", "registros y valores por defecto"})
+                     : fmt::to_string(fmt::join(files, ", ")),
+       files.empty() ? "--config" : ""},
+      {words.in({"Members", "Miembros"}), fmt::to_string(incident.members.size()),
+       incident.knows_size ? "" : "--nodes"},
+      {words.in({"Logs", "Registros"}),
+       words.in(incident.is_excerpt ? Text{"excerpts", "extractos"} : Text{"complete", "completos"}),
+       request.is_excerpt ? "" : "--excerpt"}};
+  for (const WhatIfTable& table : replay.what_if)
+    if (table.condition == WhatIfTable::Condition::ended)
+      page.fields.push_back({words.in({"End of the fault", "Fin del fallo"}), logs::clock_text(table.ended),
+                             request.ended.empty() ? "--ended" : ""});
+}
+
+void add_ties(const Replay& replay, const std::vector<std::string>& names, const ReplayWording& words,
+              Page& page) {
+  const std::vector<Explanation>& all = replay.explanations.all;
+  const auto is_one_cut = [](const Hypothesis& one) {
+    return one.faults.size() == 1 && one.faults.front().is_cut();
+  };
+  const auto deciding = replay.explanations.deciding_log;
+  if (all.size() == 1 && std::ranges::all_of(all.front().ties, is_one_cut)) {
+    const Fault& first = all.front().ties.front().faults.front();
+    for (const Hypothesis& one : all.front().ties) {
+      const Fault& cut = one.faults.front();
+      page.ties.push_back({cut.kind == FaultKind::one_way ? fault_text(cut, names).in(page.language)
+                                                          : words.in(kNothingPasses),
+                           "", logs::nodes_text(first.these, names).in(page.language),
+                           logs::nodes_text(first.those, names).in(page.language),
+                           !cut.hits(first.those.front(), first.these.front()),
+                           !cut.hits(first.these.front(), first.those.front())});
+    }
+  } else {
+    for (const Explanation& one : all)
+      page.ties.push_back(
+          {one.text.in(page.language),
+           deciding ? words.in(kInItsLog, replay.incident.names[deciding->index()], one.sign) : ""});
+  }
+  page.about_ties = {words.in(all.empty() ? kNoTieHeading : kTiesHeading, page.ties.size()), words.remarks()};
+  if (all.size() > 1 && !deciding) page.about_ties.items.push_back(words.deciding_log());
+}
+
+int worst_rank(const WhatIf& row, const Incident& incident) {
+  const Ending worst = row.endings.empty() ? Ending{} : row.endings.rbegin()->first;
+  if (worst.has_two_clusters || worst.is_undecided) return worst.has_two_clusters ? 4 : 2;
+  if (worst.lost == 0) return 0;
+  if (incident.is_erlang || 2 * worst.lost <= incident.members.size()) return 1;
+  return worst.lost < incident.members.size() ? 2 : 3;
+}
+
+/// The first change without a loss also goes below the verdict.
+void add_settings(const Replay& replay, const ReplayWording& words, Page& page) {
+  bool has_remedy = false;
+  for (const WhatIfTable& table : replay.what_if) {
+    const std::string condition = words.condition(table);
+    page.conditions.push_back(condition.substr(0, condition.rfind(':')));
+    for (std::size_t r = 0; r < table.rows.size(); ++r) {
+      const WhatIf& row = table.rows[r];
+      if (r == page.rows.size()) page.rows.push_back({words.change(row)});
+      const Page::Cell cell = r > 0 && row.endings == table.rows.front().endings
+                                  ? Page::Cell{{}, {words.in(kTheSame)}}
+                                  : Page::Cell{worst_rank(row, replay.incident), words.endings(row)};
+      page.rows[r].cells.push_back(cell);
+      if (r > 0 && cell.rank == 0 && !cell.endings.empty() && !std::exchange(has_remedy, true))
+        page.leads.push_back(words.in(condition.empty() ? kWithChange : kIfWithChange, row.change,
+                                      cell.endings.front(), page.conditions.back()));
+    }
+  }
+  page.notes = words.after_tables();
+  if (const std::string first = words.before_tables(); !first.empty())
+    page.notes.insert(page.notes.begin(), first);
+}
+
+}  // namespace
+
+Page page_of(const Replay& replay, const ReplayRequest& request, Language language) {
+  const ReplayWording words(replay, language);
+  const std::vector<std::string> names = short_names(replay);
+  Page page{language, words.in(kIncidentIn, replay.sources.size())};
+  if (const double from = replay.incident.period.from; from > 0)
+    page.title = (replay.has_dates ? logs::date_text(from) + ", " : "") + logs::clock_text(from) +
+                 (replay.is_utc ? " UTC" : "");
+  add_verdict(replay, words, page);
+  add_fields(replay, request, words, page);
+  add_lanes(replay, names, page);
+  add_ties(replay, names, words, page);
+  add_settings(replay, words, page);
+  page.folds = words.differences();
+  page.folds.push_back({words.in(kTimelineHeading)});
+  for (const TimelineRow& row : replay.timeline)
+    page.folds.back().items.push_back(
+        fmt::format("{} {} {}", row.time ? logs::clock_text(*row.time) : "", row.text.in(language),
+                    row.places.empty() ? words.in(kInferred) : "(" + row.places.front() + ")"));
+  page.folds.push_back(words.other_incidents());
+  page.folds.push_back({words.in(config::kAssumedHeading), config::texts_in(replay.assumed, language)});
+  page.folds.back().items.push_back(words.in(kEffort, replay.lines, replay.runs));
+  return page;
+}
+
+}  // namespace netsplit::incident

@@ -1,0 +1,69 @@
+#pragma once
+// The answer of `replay` as a value, in one language. It has no markup, and no text of a log.
+
+#include <string>
+#include <vector>
+
+#include "sim/clusters/incident/wording.hpp"
+#include "sim/clusters/report_page.hpp"
+
+namespace netsplit::incident {
+
+struct Page {
+  /// A logged change of a member's state.
+  struct Dot {
+    double time = 0;
+    /// `detail` has the file and the line, the time, and a whole sentence.
+    std::string label, detail;
+    bool is_harm = false;
+  };
+  enum class Look : std::uint8_t { calm, suspects, inferred, uncertain, singleton, harm };
+  /// Later bands cover earlier ones.
+  struct Band {
+    Period period;
+    Look look = Look::calm;
+    std::string label{};
+  };
+  struct Lane {
+    std::string name, about{};
+    std::vector<Band> bands{};
+    std::vector<Dot> dots{};
+  };
+  /// One of the faults that fit. The sides are empty unless it is a single cut.
+  struct Tie {
+    std::string text, sign{}, left{}, right{};
+    bool passes_to_left = false, passes_to_right = false;
+  };
+  struct Cell {
+    /// The worst ending, from 0 (all stay) to 4 (two clusters). Nothing if it is that of the first row.
+    std::optional<int> rank;
+    std::vector<std::string> endings;
+  };
+  struct Row {
+    std::string change;
+    std::vector<Cell> cells{};
+  };
+
+  Language language = Language::english;
+  std::string kind{}, title{};
+  std::vector<clusters::VerdictSpan> verdict{};
+  std::vector<std::string> leads{};
+  std::vector<clusters::ReportField> fields{};
+  Period axis{};
+  std::vector<Lane> lanes{};
+  /// The heading of the ties, and the paragraphs below them.
+  TitledList about_ties{};
+  std::vector<Tie> ties{};
+  /// The table of other settings.
+  std::vector<std::string> conditions{}, notes{};
+  std::vector<Row> rows{};
+  std::vector<TitledList> folds{};
+};
+
+Page page_of(const Replay& replay, const ReplayRequest& request, Language language);
+/// Sets the axis and the lanes. `names` has a short name for each member.
+void add_lanes(const Replay& replay, const std::vector<std::string>& names, Page& page);
+/// A file that opens without a network.
+std::string to_html(const Page& page);
+
+}  // namespace netsplit::incident
