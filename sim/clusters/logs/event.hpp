@@ -108,7 +108,7 @@ struct Event {
   /// Position in Logs::files, and the line from 1.
   std::uint32_t file = 0;
   std::uint64_t line = 0;
-  /// A hash of the path of a singleton, because a cluster can have several.
+  /// A hash of the path of a singleton, because a cluster can have several. 0 if the line has no path.
   std::uint64_t singleton = 0;
 
   bool is_about_leaver() const {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "sim/clusters/logs/records.hpp"
 
@@ -60,7 +61,12 @@ class RecordFinder final : public nlohmann::json_sax<nlohmann::json> {
   bool boolean(bool /*value*/) override { return true; }
   bool binary(binary_t& /*value*/) override { return true; }
   bool number_integer(number_integer_t /*value*/) override { return true; }
-  bool number_unsigned(number_unsigned_t value) override { return add(std::to_string(value), true); }
+  bool number_unsigned(number_unsigned_t value) override {
+    // journalctl writes a message with colours as an array of bytes.
+    if (!levels_.empty() && levels_.back().is_array && value < 0x80 && characters_.size() < kLongestRecord)
+      characters_ += static_cast<char>(value);
+    return add(std::to_string(value), true);
+  }
   bool number_float(number_float_t /*value*/, const string_t& text) override { return add(text, true); }
   bool string(string_t& value) override { return add(value, false); }
   bool start_object(std::size_t /*size*/) override { return open(false); }
@@ -90,6 +96,13 @@ class RecordFinder final : public nlohmann::json_sax<nlohmann::json> {
     bytes_.in_token = 0;
     if (levels_.empty()) return true;
     Level& level = levels_.back();
+    // CloudWatch Insights and OpenTelemetry write each field as an object with its name and its value.
+    if (!field_.empty() && records_.size() > 1) {
+      records_[records_.size() - 2].offer(role_of(std::exchange(field_, {})), value);
+      return true;
+    }
+    if (level.is_record && (path_.ends_with("results.field") || path_.ends_with("attributes.key")))
+      field_ = value;
     // Loki writes [time, line].
     const bool is_pair = level.is_array && level.is_record && levels_.size() > 1;
     const FieldRole role =
@@ -106,11 +119,15 @@ class RecordFinder final : public nlohmann::json_sax<nlohmann::json> {
   }
 
   bool close() {
+    if (!characters_.empty() && role_of(path_).part == Part::text)
+      records_.back().offer(role_of(path_), characters_);
+    characters_.clear();
+    field_.clear();
     if (levels_.back().is_record) {
       LogRecord record = std::move(records_.back());
       records_.pop_back();
       const bool is_entry = !record[Part::text].empty() || !record[Part::time].empty();
-      if (!records_.empty()) record.inherit(records_.back());
+      for (auto outer = records_.rbegin(); outer != records_.rend(); ++outer) record.inherit(*outer);
       if (is_entry) sink_(record);
     }
     path_.resize(levels_.back().path_size);
@@ -120,7 +137,7 @@ class RecordFinder final : public nlohmann::json_sax<nlohmann::json> {
 
   JsonBytes& bytes_;
   const RecordSink& sink_;
-  std::string path_;
+  std::string path_, field_, characters_;
   std::vector<Level> levels_;
   std::vector<LogRecord> records_;
 };
@@ -129,9 +146,10 @@ class RecordFinder final : public nlohmann::json_sax<nlohmann::json> {
 
 std::uint64_t read_json_records(std::string_view head, const Blocks& rest, const RecordSink& sink) {
   JsonBytes bytes{head, rest};
-  std::uint64_t first_error = 0, last_error = 0;
+  std::uint64_t first_error = 0, skipped_line = 0;
   while (!bytes.is_at_end()) {
-    if (bytes.line == last_error ||
+    if (kCommentSigns.find(bytes.block.front()) != std::string_view::npos) skipped_line = bytes.line;
+    if (bytes.line == skipped_line ||
         std::string_view(" \t\r\n,").find(bytes.block.front()) != std::string_view::npos) {
       bytes.advance();
       continue;
@@ -141,8 +159,8 @@ std::uint64_t read_json_records(std::string_view head, const Blocks& rest, const
     if (nlohmann::json::sax_parse(JsonByteIterator{&bytes}, JsonByteIterator{&bytes}, &finder,
                                   nlohmann::json::input_format_t::json, false))
       continue;
-    last_error = bytes.line;
-    if (first_error == 0) first_error = last_error;
+    skipped_line = bytes.line;
+    if (first_error == 0) first_error = skipped_line;
   }
   return first_error;
 }

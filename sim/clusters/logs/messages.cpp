@@ -72,6 +72,8 @@ constexpr Message kMessages[] = {{"Marking exiting node", Kind::exiting_unreacha
                                  {"starting singleton actor", Kind::singleton_starts},
                                  {"started singleton actor", Kind::singleton_starts},
                                  {"stopping singleton actor", Kind::singleton_stops},
+                                 {"Singleton terminated, hand-over", Kind::singleton_stops},
+                                 {"Singleton actor [", Kind::singleton_stops},
                                  {"not responding **", Kind::timeout, Peers::previous},
                                  {"down: net_tick_timeout", Kind::timeout, Peers::previous},
                                  {"down: connection_closed", Kind::closed, Peers::previous},
@@ -89,6 +91,7 @@ constexpr Message kMessages[] = {{"Marking exiting node", Kind::exiting_unreacha
                                  {"rabbit on node", {}},
                                  {"node rabbit", Kind::node_down, Peers::next},
                                  {"node 'rabbit", Kind::node_down, Peers::next},
+                                 {"down: disconnect", Kind::node_down, Peers::previous},
                                  {"Cluster Node [", {}}};
 
 constexpr std::size_t kStride = 8, kPartSize = 4, kLongestAddress = 300, kMostLogNodes = 10'000;
@@ -287,7 +290,8 @@ void MessageReader::read_details(std::string_view text, Event& event) {
     case Kind::resolver_waits: return read_resolver_settings(text, event);
     case Kind::singleton_starts:
     case Kind::singleton_stops:
-      event.singleton = hash_name(behind(behind(bracketed(text), "://"), "/"));
+      if (!text.starts_with("Singleton terminated"))
+        event.singleton = hash_name(behind(behind(bracketed(text), "://"), "/"));
       return;
     case Kind::link_fails:
       if (text.find("refused") != std::string_view::npos) event.kind = Kind::refused;
@@ -305,6 +309,8 @@ std::optional<Event> MessageReader::read(std::string_view line, const KeyWords& 
       text.find("gated") == std::string_view::npos)
     return {};
   if (event.kind == Kind::up && text.find("[Up]") == std::string_view::npos) return {};
+  if (text.starts_with("Singleton actor") && text.find("] was terminated") == std::string_view::npos)
+    return {};
   std::vector<Mention> peers;
   if (is_erlang(event.kind) && text.find("://") != std::string_view::npos) return {};
   if (message.peers == Peers::list) peers = mentions(bracketed(text), false);
@@ -315,7 +321,7 @@ std::optional<Event> MessageReader::read(std::string_view line, const KeyWords& 
   if (peers.empty() && message.peers != Peers::none && message.peers != Peers::next_if_any) return {};
   if (message.peers == Peers::previous) peers.erase(peers.begin(), peers.end() - 1);
   for (const Mention& peer : peers) insert(event.peers, peer.node);
-  if (event.kind == Kind::node_down) {
+  if (event.kind == Kind::node_down && message.peers == Peers::next) {
     const std::string state = kebab_word(lower_case(behind(peers.front().rest, " ")));
     if (state == "up") event.kind = Kind::node_up;
     else if (state != "down") return {};

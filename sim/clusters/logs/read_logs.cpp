@@ -50,6 +50,8 @@ bool is_json_document(std::string_view head) {
     return text.substr(std::min(text.find_first_not_of(kBlanks), text.size()));
   };
   head = trimmed(head);
+  while (head.find_first_of(kCommentSigns) == 0)
+    head = trimmed(head.substr(std::min(head.find('\n'), head.size())));
   const bool is_array = head.starts_with('[');
   if (is_array) head = trimmed(head.substr(1));
   if (!head.starts_with('{') || !trimmed(head.substr(1)).starts_with('"')) return false;
@@ -75,6 +77,17 @@ void cut_lines(std::string_view block, const Blocks& rest, Add add) {
   if (!begun.empty()) add(begun);
 }
 
+/// A container runtime cuts a long line into parts: "TIME stdout P …", and at last "TIME stdout F …".
+void add_plain_line(std::string_view line, std::string& parts, StreamSplitter& splitter) {
+  constexpr std::string_view kPart = " stdout P ";
+  const std::string_view rest = line.substr(std::min(line.find(' '), line.size()));
+  const bool is_part = rest.starts_with(kPart) || rest.starts_with(" stderr P ");
+  if (!is_part && parts.empty()) return splitter.add_line(line);
+  if (parts.size() < kLongestRecord)
+    parts += parts.empty() ? line : rest.substr(std::min(kPart.size(), rest.size()));
+  splitter.add_line(is_part ? "" : std::exchange(parts, {}));
+}
+
 /// Reads plain lines, or the rows of CSV if one of the first lines is a header.
 void read_lines(std::string_view head, const Blocks& rest, StreamSplitter& splitter) {
   constexpr std::uint64_t kLastHeaderLine = 6;
@@ -90,7 +103,7 @@ void read_lines(std::string_view head, const Blocks& rest, StreamSplitter& split
     ++number;
     if (!header) {
       if (number <= kLastHeaderLine) header = csv_header(line);
-      return splitter.add_line(line);
+      return add_plain_line(line, row, splitter);
     }
     // A cell in quotes can span lines.
     const bool is_odd = std::ranges::count(line, '"') % 2 == 1;
@@ -102,7 +115,7 @@ void read_lines(std::string_view head, const Blocks& rest, StreamSplitter& split
     row.append(line) += '\n';
     if (!goes_on || row.size() > kLongestRecord) end_row();
   });
-  if (!row.empty()) end_row();
+  if (header && !row.empty()) end_row();
 }
 
 /// Returns why a part was not read, or an empty text.

@@ -16,7 +16,7 @@ constexpr std::string_view kFieldNames[] = {
     "renderedmessage formattedmessage message msg m log line textpayload logmessage logentry shortmessage body bodystringvalue content raw text mensaje",
     "timestamp time t ts timemillis epochsecond realtimetimestamp timegenerated timegeneratedutc timeunixnano tsns datetime hora",
     "date fecha",
-    "podname pod logstreamname logstream hostname host computer machinename instance nodename node nodo",
+    "podname pod logstreamname logstream hostname host computer machinename instance server nodename node servidor equipo nodo",
     "containername container syslogidentifier appname program ident",
     "akkaaddress pekkoaddress akkasource pekkosource",
     "level loglevel severity severitytext levelname l nivel"};

@@ -44,6 +44,9 @@ class LogRecord {
   std::array<std::size_t, kParts> ranks_{};
 };
 
+/// Around JSON, a line that begins with one of these is a comment, or a fence of Markdown.
+inline constexpr std::string_view kCommentSigns = "#/`";
+
 using RecordSink = std::function<void(LogRecord&)>;
 
 /// Reads JSON values until the end. A record is an element of an array, or a top-level object, that has a

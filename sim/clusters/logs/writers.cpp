@@ -15,6 +15,9 @@ namespace {
 constexpr Text kWriterByElimination{"{} was written by {}, the only other node without a log.",
                                     "{} lo escribió «{}», el único nodo que quedaba sin registro."};
 
+constexpr Text kWriterGuessed{
+    "{} was written by {}. This is a guess, so name each file after its node.",
+    "{} lo escribió «{}». Es una suposición, así que dé a cada archivo el nombre de su nodo."};
 constexpr Text kNamedAfterFile{
     "No line names the writer of one log. It is called {}, after its file or prefix.",
     "Ninguna línea nombra al autor de uno de los registros. Se le llama «{}», por su archivo o prefijo."};
@@ -137,17 +140,31 @@ void join_days(std::deque<LogStream>& streams) {
   }
 }
 
-/// Most lines of Erlang do not name their writer.
-void guess_erlang_writer(LogStream& stream, bool is_only_stream, Logs& logs) {
-  const NodeId last =
-      is_only_stream ? kNobody : only_node(stream, logs, [](const LogNode& node) { return !node.has_log; });
-  if (last != kNobody) {
-    logs.assumed.push_back(say(kWriterByElimination,
-                               stream.has_prefix ? logs.files[stream.events.front().file] : stream.label,
-                               logs.nodes[last.index()].name));
-    return set_writer(stream, last, logs);
+bool lacks_erlang_writer(const LogStream& stream) {
+  return stream.writers.empty() && !stream.events.empty() && is_erlang(stream.events.front().kind);
+}
+
+/// Returns the nodes without a log that may have written the stream.
+NodeSet possible_writers(const LogStream& stream, const Logs& logs) {
+  NodeSet nodes;
+  for (std::uint32_t n = 0; n < logs.nodes.size(); ++n)
+    if (!logs.nodes[n].has_log) nodes.push_back(NodeId{n});
+  return set_difference(nodes, others_of(stream));
+}
+
+/// Most lines of Erlang do not name their writer. `most` is the number of possible ones from which it may
+/// choose.
+void guess_erlang_writer(LogStream& stream, std::size_t most, Logs& logs) {
+  if (const NodeSet possible = possible_writers(stream, logs); !possible.empty() && possible.size() <= most) {
+    logs.assumed.push_back(say(possible.size() == 1 ? kWriterByElimination : kWriterGuessed,
+                               stream.has_prefix ? stem_of(stream) : stream.label,
+                               logs.nodes[possible.front().index()].name));
+    return set_writer(stream, possible.front(), logs);
   }
   std::string name = stem_of(stream);
+  // A remote shell is another node on the same host.
+  for (const NodeId other : others_of(stream))
+    if (LogNode& node = logs.nodes[other.index()]; node.name == name) node.name = node.address;
   if (name.empty() || std::ranges::count(logs.nodes, name, &LogNode::name) > 0)
     name += fmt::format("-{}", logs.nodes.size() + 1);
   logs.nodes.push_back({"", name});
@@ -201,6 +218,21 @@ void move_events(LogStream& stream, Logs& logs) {
     logs.nodes[only.index()].active.push_back(stream.active.front());
 }
 
+void note_unused_file(const std::deque<LogStream>& streams, Logs& logs) {
+  constexpr Text kUnused{
+      "{} was not used, because no line names its writer. Add the lines from the start of that node.",
+      "{} no se ha usado, porque ninguna línea nombra a su autor. Añada las líneas del arranque de ese nodo."};
+  if (std::ranges::all_of(logs.nodes, &LogNode::has_log)) return;
+  std::set<std::string> used;
+  for (const LogStream& stream : streams) {
+    if (!stream.writers.empty()) used.insert(stream.label);
+    for (const Event& event : stream.events) used.insert(logs.files[event.file]);
+  }
+  for (const LogStream& stream : streams)
+    if (!stream.has_prefix && stream.events.empty() && !used.contains(stream.label))
+      return logs.assumed.push_back(say(kUnused, stream.label));
+}
+
 void find_family(Logs& logs) {
   const auto of_erlang =
       std::ranges::count_if(logs.events, [](const Event& event) { return is_erlang(event.kind); });
@@ -236,13 +268,19 @@ void merge_streams(std::deque<LogStream> streams, Logs& logs) {
   for (LogStream& stream : streams)
     if (stream.writers.empty() && programs.contains(program_of(stream)))
       set_writer(stream, namesake_of(stream, logs), logs);
-  for (LogStream& stream : streams) {
-    join_parts(stream, streams, logs);
-    if (stream.writers.empty() && !stream.events.empty() && is_erlang(stream.events.front().kind))
-      guess_erlang_writer(stream, with_events == 1, logs);
+  // Pods and their addresses have different names. If their numbers agree, they are the same nodes.
+  std::multimap<std::size_t, LogStream*> open;
+  for (LogStream& stream : streams)
+    if (lacks_erlang_writer(stream)) open.emplace(possible_writers(stream, logs).size(), &stream);
+  const bool is_complete = std::ssize(open) == std::ranges::count(logs.nodes, false, &LogNode::has_log);
+  for (const auto& [choices, stream] : open) {
+    join_parts(*stream, streams, logs);
+    if (stream->writers.empty())
+      guess_erlang_writer(*stream, with_events == 1 ? 0 : is_complete ? choices : 1, logs);
   }
   for (LogStream& stream : streams) join_parts(stream, streams, logs);
   join_days(streams);
+  note_unused_file(streams, logs);
   for (LogStream& stream : streams) move_events(stream, logs);
   for (LogNode& node : logs.nodes)
     if (!std::ranges::is_sorted(node.active)) std::ranges::sort(node.active);

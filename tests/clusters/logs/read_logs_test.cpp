@@ -88,6 +88,32 @@ TEST_CASE("an Erlang log belongs to the node of its file name") {
       "10:00:00 mq1 hears no tick from mq2, and disconnects\n10:01:00 mq2 is connected to mq1\n");
 }
 
+TEST_CASE("a rotation at midnight keeps the order and the writer") {
+  CHECK(
+      rows_of(
+          {{"a.log", "00:00:04 ** Node x@c not responding **"},
+           {"a.2026-03-14.log", "00:00:09 hello\n12:00:00 hello\n23:59:55 ** Node x@b not responding **"}}) ==
+      "23:59:55 a hears no tick from b, and disconnects\n00:00:04 a hears no tick from c, and disconnects\n");
+}
+
+TEST_CASE("a negation is no event") {
+  CHECK(
+      rows_of({{"x", "10:00:00 Singleton manager NOT starting singleton actor [akka://s/user/a]"}}).empty());
+}
+
+TEST_CASE("the parts of a container's line are joined") {
+  CHECK(rows_of({{"a.log", "10:00:00Z stdout P ** Node x@b not res\n10:00:00Z stdout F ponding **"}}) ==
+        "10:00:00 a hears no tick from b, and disconnects\n");
+}
+
+TEST_CASE("pods with other names than their nodes are not counted twice") {
+  const auto loses = [](int host) {
+    return fmt::format("10:00:00 ** Node x@10.0.0.{} not responding **\n", host);
+  };
+  CHECK(read_log_texts({{"p.log", loses(3)}, {"q.log", loses(3)}, {"r.log", loses(1) + loses(2)}})
+            .nodes.size() == 3);
+}
+
 TEST_CASE("damaged lines never put control characters into a row") {
   const std::string whole =
       "2026-03-14T02:10:45Z " + suspects("a", "[::1]") +
