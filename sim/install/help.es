@@ -775,10 +775,11 @@ Une los registros de un clúster en una cronología y halla los fallos que
 encajan.
 Uso: ./netsplit replay ARCHIVO… [opciones]
 
-ARCHIVO es un registro de Akka, Pekko, Akka.NET o Erlang, una carpeta de
-registros, o - para la entrada estándar. netsplit busca los fallos más sencillos
-cuya ejecución da las mismas líneas. Enumera los que encajan y muestra qué
-ajustes habrían cambiado el resultado (docs/guides/your-cluster.md).
+ARCHIVO es un registro de Akka, Pekko, Akka.NET o Erlang, una carpeta o un
+archivo comprimido de registros, o - para la entrada estándar. Un registro puede
+ser texto, JSON o CSV. netsplit busca los fallos más sencillos cuya ejecución da
+las mismas líneas. Enumera los que encajan y muestra qué ajustes habrían
+cambiado el resultado (docs/guides/your-cluster.md).
 
 Opciones
   --config ARCHIVO        usa un application.conf o vm.args (repetible)
@@ -795,6 +796,7 @@ Opciones
                           muestra
   -o, --output ARCHIVO    escribe un escenario, con las observaciones como
                           expectativas
+  --out CARPETA           escribe report.html en esta carpeta
   --pick N                con -o: escribe la explicación N. Por defecto, 1
   --details               imprime una fila por cada línea conocida
   --json                  imprime la respuesta como JSON
@@ -806,10 +808,11 @@ Opciones
   -h, --help              imprime esta página
 
 Ejemplos
-  ./netsplit replay tests/data/night -o night.json
-      un incidente inventado, con sus ajustes
+  ./netsplit replay docs/examples/split --out incident
+      los registros de un clúster real de Pekko, con sus ajustes
 
-Código de salida: 0 explicado o sin fallos, 1 nada encaja, 2 entrada incorrecta
+Código de salida: 0 explicado o sin fallos, 1 nada encaja bien, 2 entrada
+incorrecta
 === conform
 Ejecuta los casos de prueba de una implementación de referencia con el código de
 netsplit.

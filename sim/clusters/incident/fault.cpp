@@ -25,8 +25,9 @@ constexpr Text kAnyDirection{"{} (the direction is unknown)", "{} (no se sabe en
 constexpr Text kAtAbout{"at about {}", "hacia las {}"}, kForSpan{"{} for {}", "{} durante {}"},
     kSeveralTimes{"{} times between {} and {}", "{} veces entre las {} y las {}"},
     kInPeriod{"between {1} and {2}", "entre las {1} y las {2}"},
-    kForRange{"{} for {} to {}", "{} durante entre {} y {}"},
+    kForRange{"{} for {} to {}", "{}, con una duración de entre {} y {}"},
     kForAtLeast{"{} for at least {}", "{} durante al menos {}"},
+    kForAtMost{"{} for at most {}", "{} durante {} como mucho"},
     kUnknownLength{"an unknown time", "un tiempo desconocido"},
     kEndUnknown{"{}, with no end in the logs", "{}, sin final en los registros"};
 
@@ -58,12 +59,14 @@ UserText spans_text(const Fault& fault) {
     text = say(last.node == kNobody || fault.these.size() == 1 ? kSeveralTimes : kInPeriod,
                fault.spans.size(), logs::clock_text(fault.spans.front().start), logs::clock_text(last.start));
   else if (last.earliest_end && last.latest_end)
-    return say(kForRange, text, logs::span_text(std::floor(*last.earliest_end - last.start)),
-               logs::span_text(std::ceil(*last.latest_end - last.start)));
+    return say(kForRange, text, logs::span_text(std::floor(*last.earliest_end) - std::floor(last.start)),
+               logs::span_text(std::floor(*last.latest_end + 1) - std::floor(last.start)));
   else if (last.earliest_end)
-    return say(kForAtLeast, text, logs::span_text(std::floor(*last.earliest_end - last.start)));
+    return say(kForAtLeast, text, logs::span_text(std::floor(*last.earliest_end) - std::floor(last.start)));
   else if (last.end && !last.is_end_guessed)
     text = say(kForSpan, text, logs::span_text(*last.end - last.start));
+  else if (last.end && fault.is_crash())
+    text = say(kForAtMost, text, logs::span_text(*last.end - last.start + 1));
   else if (last.end) text = say(kForSpan, text, kUnknownLength);
   return fault.has_open_end() ? say(kEndUnknown, text) : text;
 }

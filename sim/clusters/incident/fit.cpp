@@ -63,9 +63,8 @@ bool would_be_logged(const Observation& event, const Incident& incident, const M
   if (is_of_leader && incident.members.back().address.empty()) return false;
   switch (event.kind) {
     // In a large cluster, only some members watch each node.
-    case Kind::unreachable: return incident.members.size() <= (incident.is_classic ? 6U : 10U);
-    case Kind::reachable:
-      return member.has_info && incident.members.size() <= (incident.is_classic ? 6U : 10U);
+    case Kind::unreachable: return incident.watches_all();
+    case Kind::reachable: return member.has_info && incident.watches_all();
     case Kind::delayed: return !incident.is_classic && !incident.is_erlang;
     case Kind::decision:
     case Kind::timeout:

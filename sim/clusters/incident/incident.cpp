@@ -130,7 +130,8 @@ void add_observations(std::size_t position, Incident& incident) {
                       {Kind::unreachable, Kind::reachable, Kind::auto_downs, Kind::removes,
                        Kind::removes_leaver, Kind::timeout, Kind::closed, Kind::expels, Kind::node_up})) {
     for (const NodeId peer : event.peers)
-      if (event.kind != Kind::node_up || was_seen(event.node, peer)) add(event.kind, event.node, peer);
+      if (event.kind != Kind::node_up || was_seen(event.node, peer) || was_seen(peer, event.node))
+        add(event.kind, event.node, peer);
   }
 }
 

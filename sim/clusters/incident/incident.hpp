@@ -72,6 +72,8 @@ struct Incident {
   bool knows_size = false;
 
   bool has(Kind kind) const;
+  /// Whether the cluster is so small that each member of Akka watches all others.
+  bool watches_all() const { return members.size() <= (is_classic ? 6U : 10U); }
   /// The members that have joined by then, and have not finished a planned leave.
   NodeSet present(double time) const;
 };

@@ -59,6 +59,28 @@ std::vector<Wave> waves_of(const Wave& onsets, const Model& model) {
   return waves;
 }
 
+/// Puts each member on the other side than those that it suspects, and returns the smaller side.
+NodeSet smaller_side(const Wave& wave) {
+  std::map<NodeId, NodeSet> opposite;
+  for (const Observation& o : wave)
+    if (o.node != kNobody) {
+      insert(opposite[o.node], o.peer);
+      insert(opposite[o.peer], o.node);
+    }
+  NodeSet side;
+  while (!opposite.empty()) {
+    NodeSet these, those;
+    for (NodeSet next{opposite.begin()->first}; !next.empty(); std::swap(these, those))
+      for (const NodeId node : std::exchange(next, {}))
+        if (const auto placed = opposite.extract(node)) {
+          insert(these, node);
+          next = set_union(next, placed.mapped());
+        }
+    side = set_union(side, these.size() < those.size() ? these : those);
+  }
+  return side;
+}
+
 class Proposer {
  public:
   Proposer(const Incident& incident, const Model& model) : incident_(incident), model_(model) {}
@@ -72,7 +94,11 @@ class Proposer {
       start += o.time / static_cast<double>(wave.size());
     }
     std::set<NodeSet> choices;
-    for (const auto& [observer, lost] : by_observer) choices.insert(lost);
+    // In a large cluster, each member watches only some others, so no single one names a whole side.
+    const bool is_partly_watched = !incident_.is_erlang && !incident_.watches_all();
+    for (const auto& [observer, lost] : by_observer)
+      if (!is_partly_watched || observer == kNobody || choices.empty()) choices.insert(lost);
+    if (const NodeSet side = smaller_side(wave); is_partly_watched && !side.empty()) choices.insert(side);
     for (const NodeSet& lost : choices) {
       const NodeSet rest = set_difference(incident_.present(start), lost);
       if (rest.empty()) continue;
@@ -114,10 +140,11 @@ class Proposer {
       if (o.is_record || o.time < start || !sides.hits(o.node, o.peer)) continue;
       Span& last = spans.back();
       const double onset = o.time - (o.kind == Kind::closed ? 0 : model_.detection());
-      if ((o.kind == Kind::reachable || o.kind == Kind::node_up) && open.contains({o.node, o.peer}) &&
-          !last.end)
+      const bool is_open =
+          open.contains({o.node, o.peer}) || (o.kind == Kind::node_up && open.contains({o.peer, o.node}));
+      if ((o.kind == Kind::reachable || o.kind == Kind::node_up) && is_open && !last.end)
         last = {last.start, o.time - 0.6, incident_.is_erlang};
-      if (!o.is_suspicion()) continue;
+      if (!o.is_suspicion() || (o.kind == Kind::closed && o.certainty < 1)) continue;
       const bool is_repeated = !open.emplace(o.node, o.peer).second;
       if (is_repeated && !last.end)
         last = {last.start,
@@ -141,6 +168,8 @@ class Proposer {
         span = {span.start, *time};
     all.insert(crossed);
     all.insert(std::vector{crossed.front()});
+    // The retransmissions of a run can come a little later than the real ones.
+    if (crossed.front() != spans.front()) all.insert(std::vector{Span{start, *crossed.front().end + 1}});
     // Only lines of the level INFO show the end.
     if (!spans.back().end && !incident_.is_erlang &&
         std::ranges::none_of(incident_.members, &IncidentMember::has_info)) {

@@ -88,9 +88,10 @@ class Replayer {
     replay_.assumed = logs_.assumed;
     for (const logs::Event& event : logs_.events) insert(replay_.sources, logs_.files[event.file]);
     const auto period = choose_period();
-    const auto ended =
+    const auto ended = replay_.ended =
         typed_time("--ended", request_.ended, period.value_or(Period{}).until, replay_.has_dates);
-    if (period && ended && *ended < period->from)
+    // Members can notice a fault after its end.
+    if (period && ended && *ended < period->from - kQuietBetween)
       throw BadInput("--ended", say(kEndedEarly, logs::clock_text(period->from)));
     if (period) infer(*period, ended);
     else if (std::ranges::any_of(logs_.events, [](const logs::Event& e) {

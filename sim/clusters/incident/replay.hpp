@@ -44,6 +44,8 @@ struct Replay {
   std::optional<Explanation> closest{};
   /// `what_if` is empty, because the unchanged settings do not repeat the logged outcome.
   bool withholds_advice = false;
+  /// The end that the user gave.
+  std::optional<double> ended{};
   std::vector<SingletonRun> singletons{};
   /// The file and line of each of Incident::events.
   std::vector<std::string> places{};

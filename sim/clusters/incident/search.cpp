@@ -27,6 +27,13 @@ bool is_redundant(const Fault& fault, const Faults& others) {
   });
 }
 
+/// Whether one more fault could at least tie.
+bool leaves_room(const Fit& fit) {
+  return fit.cost >= kCostOfFault || std::ranges::any_of(fit.missed, [](const Observation& o) {
+           return o.kind == Kind::unreachable && o.certainty == 1;
+         });
+}
+
 /// A beam search that adds one fault at each level. Better hypotheses get more seeds.
 class BeamSearch {
  public:
@@ -40,8 +47,8 @@ class BeamSearch {
       lossy.emplace_back(incident_.logged).push_back(loss);
     lossy = ranked(lossy, 6, kWidest);
     std::vector<Faults> beam = narrow({incident_.logged}), all = beam;
-    for (std::size_t level = 0; level < depth && !beam.empty() &&
-                                (level == 0 || tried_.at(all.front()).best.fit.cost >= kCostOfFault);
+    for (std::size_t level = 0;
+         level < depth && !beam.empty() && (level == 0 || leaves_room(tried_.at(all.front()).best.fit));
          ++level) {
       std::vector<Faults> next;
       for (const Faults& faults : beam)
@@ -102,15 +109,17 @@ class BeamSearch {
     }
   }
 
-  /// Returns the best ones after so many seeds. Of those with equal effects and repeats, it keeps one.
+  /// Returns the best ones after so many seeds. Of those with equal effects and as many starts and ends, it
+  /// keeps one.
   std::vector<Faults> ranked(std::vector<Faults> all, std::uint64_t seeds, std::size_t most) {
     for (const Faults& faults : all) attempt(faults, seeds);
     std::ranges::stable_sort(all, {}, [&](const Faults& faults) { return cost_of(faults); });
     std::set<std::pair<decltype(effects_of({}, true)), std::size_t>> known;
     std::erase_if(all, [&](const Faults& faults) {
-      std::size_t spans = 0;
-      for (const Fault& fault : faults) spans += fault.spans.size();
-      return !known.emplace(effects_of(faults, true), spans).second;
+      std::size_t moments = 0;
+      for (const Fault& fault : faults)
+        moments += 2 * fault.spans.size() - (fault.is_cut() && fault.has_open_end() ? 1 : 0);
+      return !known.emplace(effects_of(faults, true), moments).second;
     });
     all.resize(std::min(all.size(), most));
     return all;
@@ -224,8 +233,8 @@ void bound_ends(Hypothesis& hypothesis, const Incident& incident, Runner& runner
     if (!hypothesis.faults[f].is_cut()) continue;
     Span& span = hypothesis.faults[f].spans.back();
     if (span.end)
-      span.latest_end =
-          first_crossing(hypothesis.faults[f], std::max(span.start, *span.end - model.slack()), incident);
+      span.latest_end = first_crossing(hypothesis.faults[f],
+                                       std::max(span.start, *span.end - model.slack() - 0.5), incident);
     Faults shorter = hypothesis.faults;
     double too_early = span.start + 1;
     for (double enough = span.latest_end.value_or(span.end.value_or(incident.period.until));

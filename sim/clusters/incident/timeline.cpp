@@ -15,15 +15,21 @@ constexpr Text kWereDowned{"The logs show that {0} {1:was|were} downed.",
                            "Los registros muestran la baja de {0}."};
 constexpr Text kRemovedEachOther{"The logs show a split brain: {} removed each other.",
                                  "Los registros muestran un cerebro dividido: {} se expulsaron mutuamente."};
-constexpr Text kRanApart{"The logs show that two sides ran apart and met again.",
-                         "Los registros muestran que dos lados funcionaron por separado y se reencontraron."};
+constexpr Text kRanApart{
+    "The logs show a split brain: two sides ran apart, and their data may still differ.",
+    "Los registros muestran un cerebro dividido: dos lados funcionaron por separado, y sus datos aún pueden diferir."};
 
+constexpr Text kRabbitPaused{"The logs show that RabbitMQ paused on {}.",
+                             "Los registros muestran que RabbitMQ se detuvo en {}."};
 constexpr Text kTwoSingletons{
     "Two singletons existed for {}: {} started one at {}, while {} still had its own.",
     "Hubo dos instancias únicas durante {}: «{}» arrancó una a las {}, cuando «{}» aún tenía la suya."};
+constexpr Text kStillTwo{
+    "Two singletons may still be running: {1} started one at {2}, and no line shows that {3} stopped its own.",
+    "Puede que sigan activas dos instancias únicas: «{1}» arrancó una a las {2}, y ninguna línea muestra que «{3}» detuviera la suya."};
 constexpr Text kSingletonGap{
-    "The singleton stopped on {3}, and started on {1} only {0} later.",
-    "La instancia única se detuvo en «{3}» y no arrancó en «{1}» hasta {0} después."};
+    "A singleton stopped on {3}. After {0}, {1} started it.",
+    "Una instancia única se detuvo en «{3}» y no arrancó en «{1}» hasta {0} después."};
 
 struct EventGroup {
   logs::Event event;
@@ -105,10 +111,11 @@ std::vector<TimelineRow> timeline_of(const std::vector<logs::Event>& events, con
 }
 
 std::vector<UserText> logged_outcome(const std::vector<logs::Event>& events, const logs::Logs& logs) {
-  NodeSet downed, rivals;
+  NodeSet downed, rivals, paused;
   std::set<std::pair<NodeId, NodeId>> removals;
   for (const logs::Event& event : events) {
     if (event.kind == Kind::partitioned || event.kind == Kind::name_conflict) return {say(kRanApart)};
+    if (event.kind == Kind::minority) insert(paused, event.node);
     if (event.kind == Kind::shuts_down && event.node != kNobody) insert(downed, event.node);
     // A side that downs all members cannot stop those that it does not reach.
     if (event.kind == Kind::decision && event.downs_itself && event.node != kNobody)
@@ -125,6 +132,7 @@ std::vector<UserText> logged_outcome(const std::vector<logs::Event>& events, con
     if (removals.contains({event.peers.front(), event.node})) rivals = set_union(event.peers, {event.node});
   }
   if (!rivals.empty()) return {say(kRemovedEachOther, logs::nodes_text(rivals, names_in(logs)))};
+  if (!paused.empty()) return {say(kRabbitPaused, logs::nodes_text(paused, names_in(logs)))};
   if (downed.empty()) return {};
   return {say(kWereDowned, logs::nodes_text(downed, names_in(logs)), downed.size())};
 }
@@ -133,22 +141,28 @@ std::vector<SingletonRun> singleton_runs(const logs::Logs& logs) {
   std::vector<SingletonRun> runs;
   // The positions of the open runs, by node and singleton.
   std::map<NodeId, std::map<std::uint64_t, std::size_t>> open;
-  std::set<std::pair<NodeId, std::uint64_t>> known;
+  std::map<std::pair<NodeId, std::uint64_t>, std::size_t> latest;
   for (const logs::Event& event : logs.events) {
     if (event.node == kNobody || !event.has_time) continue;
     auto& own = open[event.node];
-    const bool starts = event.kind == Kind::singleton_starts, stops = event.kind == Kind::singleton_stops;
+    const bool starts = event.kind == Kind::singleton_starts,
+               stops = event.kind == Kind::singleton_stops && event.singleton != 0;
+    const bool stops_all = (event.kind == Kind::singleton_stops && !stops) ||
+                           event.kind == Kind::shuts_down || event.kind == Kind::exits;
+    const std::pair key(event.node, event.singleton);
     // A log can begin after the start of its singleton.
-    if ((starts || stops) && (known.emplace(event.node, event.singleton).second || starts) &&
-        own.emplace(event.singleton, runs.size()).second)
+    if ((starts && !own.contains(event.singleton)) || (stops && !latest.contains(key))) {
+      latest[key] = runs.size();
       runs.push_back(
           {event.singleton, logs.nodes[event.node.index()].name, {starts ? event.time : 0, event.time}});
+    }
+    // An instance can end long after it was told to.
+    if (starts || stops) own[event.singleton] = latest[key];
     // A restart does not show when the old process ended.
     const bool restarts = event.kind == Kind::starts || event.kind == Kind::welcomed;
     std::erase_if(own, [&](const auto& one) {
       SingletonRun& run = runs[one.second];
-      run.has_stopped = (stops && one.first == event.singleton) || event.kind == Kind::shuts_down ||
-                        event.kind == Kind::exits;
+      run.has_stopped = stops_all || (stops && one.first == event.singleton);
       if (!restarts) run.period.until = event.time;
       return restarts || run.has_stopped;
     });
@@ -177,7 +191,9 @@ UserText singleton_harm(const std::vector<SingletonRun>& runs, const Period& per
       const double both =
           (run.has_stopped ? std::min(run.period.until, earlier->period.until) : earlier->period.until) -
           from;
-      if (both > overlap) of_overlap = sentence(kTwoSingletons, overlap = both);
+      if (both > overlap)
+        of_overlap =
+            sentence(run.has_stopped || earlier->has_stopped ? kTwoSingletons : kStillTwo, overlap = both);
       if (-both > gap && earlier->has_stopped) of_gap = sentence(kSingletonGap, gap = -both);
     }
     if (run.period.until > earlier->period.until) earlier = &run;

@@ -37,7 +37,7 @@ std::vector<Parameters> settings_to_try(const Incident& incident, const Model& m
       add(config::with_value(own, parameter, fmt::format("{}s", 5 * std::ceil(seconds / 5))));
   };
   if (incident.is_erlang) {
-    for (const double seconds : std::set{2 * model.detection(), 2.5 * longest})
+    for (const double seconds : std::set{2 * model.detection(), std::min(2.5 * longest, kLongestTimeout)})
       add_longer(config::kTickTime, model.detection(), seconds);
     if (incident.has(Kind::expels) || incident.has(Kind::disconnects))
       add(config::with_value(own, config::kPreventOverlap, "false"));
@@ -110,7 +110,7 @@ WhatIf try_settings(const Parameters& parameters, const Incident& incident,
     Faults faults = one.faults;
     for (Fault& fault : faults)
       if (varies_end && fault.is_cut() && fault.spans.back().end)
-        *fault.spans.back().end += static_cast<double>(r % 3);
+        *fault.spans.back().end += 1.5 * static_cast<double>((r / ties.size() + r % ties.size()) % 3);
     const ScenarioWriter writer(incident, model, faults);
     Json scenario = writer.scenario(one.seed + r / ties.size(), 2 * (model.detection() + model.patience()));
     if (!incident.is_erlang)

@@ -16,8 +16,8 @@ constexpr Text kFindings[] = {
     {"No fault that netsplit tried fits these logs.",
      "Ninguno de los fallos que probó netsplit encaja con estos registros."},
     {"These logs show no fault.", "Estos registros no muestran ningún fallo."},
-    {"These lines are not enough to infer a fault. netsplit needs lines that have a time, and that report a timeout, an unreachable member or a decision. Add the logs of the other nodes.",
-     "Estas líneas no bastan para deducir un fallo. netsplit necesita líneas con hora que informen de un plazo vencido, un miembro inalcanzable o una decisión. Añada los registros de los demás nodos."},
+    {"These lines are not enough to infer a fault. netsplit needs lines that have a time with seconds, and that report a timeout, an unreachable member or a decision. Add any logs that are missing.",
+     "Estas líneas no bastan para deducir un fallo. netsplit necesita líneas con hora y segundos que informen de un plazo vencido, un miembro inalcanzable o una decisión. Añada los registros que falten."},
     {"This incident has too many members or lines for a search. To choose a part of it: --from, --until",
      "Este incidente tiene demasiados miembros o líneas para buscar un fallo. Para elegir una parte: --from, --until"}};
 constexpr Text kTried{
@@ -32,11 +32,11 @@ constexpr Text kOnlySimilar{
 constexpr Text kOnlyAPart{"Lines or logs are missing, so more may have failed.",
                           "Faltan líneas o registros, así que puede haber fallado algo más."};
 constexpr Text kCutOrLoss{
-    "TCP backs off, so heavy packet loss can give the same lines.",
-    "TCP espacia sus reintentos, así que una pérdida alta de paquetes puede dar las mismas líneas."};
+    "TCP backs off, so heavy packet loss or a flapping link can give the same lines.",
+    "TCP espacia sus reintentos, así que una pérdida alta de paquetes o un enlace intermitente pueden dar las mismas líneas."};
 constexpr Text kRunsShared{
-    "The runs are divided among the faults that fit. Their counts are not probabilities.",
-    "Las ejecuciones se reparten entre los fallos que encajan. Sus recuentos no son probabilidades."};
+    "The runs are divided among the faults and directions that fit. Their counts are not probabilities.",
+    "Las ejecuciones se reparten entre los fallos y sentidos que encajan. Sus recuentos no son probabilidades."};
 constexpr Text kLeaseReached{"With lease-majority, every side reaches the lease service.",
                              "Con lease-majority, todos los lados alcanzan el servicio de concesiones."};
 constexpr Text kOnlyLeaves{"No crash or network fault is needed to explain these lines.",
@@ -74,13 +74,20 @@ constexpr Text kPoorFit{"No fault fits these logs well. The closest one is a poo
 constexpr Text kNoKnownFault{"The lines that netsplit knows show no fault.",
                              "Las líneas que netsplit conoce no muestran ningún fallo."};
 constexpr Text kNotUnderstood{
-    "netsplit did not understand {0} {0:warning or error|warnings and errors}. Read {0:it|them} yourself, from {1} on.",
-    "netsplit no ha entendido {0} {0:aviso o error|avisos y errores}. {0:Revíselo|Revíselos} usted, a partir de {1}."};
+    "netsplit did not understand {0} {0:warning or error|warnings and errors}. {0:It|The first} is at {1}.",
+    "netsplit no ha entendido {0} {0:aviso o error|avisos y errores}. {0:Está|El primero está} en {1}."};
 constexpr Text kEndedBetween{"The cut ended between {} and {}.", "El corte terminó entre las {} y las {}."},
     kEndedAfter{"The cut lasted at least until {}. No line shows its end.",
                 "El corte duró al menos hasta las {}. Ninguna línea muestra su final."};
 constexpr Text kWritesAt{"{0} writes a line at {2}", "{0} escribe una línea a las {2}"},
     kHearsAt{"{} hears from {} at {}", "{} recibe un mensaje de {} a las {}"};
+constexpr Text kAlsoExtra{
+    "The run also has {0} {0:event|events} that the logs lack.",
+    "La ejecución tiene además {0} {0:evento|eventos} que no {0:figura|figuran} en los registros."};
+constexpr Text kEndedOutside{"--ended {} does not agree with that.", "--ended {} no concuerda con eso."};
+constexpr Text kSilentKill{
+    "Erlang logs nothing if the process of a peer ends. Let your application log each nodedown with its reason.",
+    "Erlang no registra nada si termina el proceso de otro nodo. Haga que su aplicación registre cada nodedown con su motivo."};
 constexpr Text kNoAdvice{
     "No advice: with unchanged settings, most runs do not end as the logs do. Chance may have decided this incident, or --config or --ended is wrong.",
     "Sin consejo: con los mismos ajustes, la mayoría de las ejecuciones no acaban como los registros. Puede que el azar decidiera este incidente, o que --config o --ended sean incorrectos."};
@@ -99,6 +106,15 @@ std::string ReplayWording::deciding_log() const {
   return node ? in(kLogWouldTell, replay_.incident.names[node->index()]) : in(kNoLogTells);
 }
 
+std::string ReplayWording::end_of(const Span& cut) const {
+  const double earliest = cut.earliest_end.value_or(cut.start), latest = cut.latest_end.value_or(0) + 1;
+  const std::optional<double>& given = replay_.ended;
+  const bool is_outside = given && (*given + 1 <= earliest || (cut.latest_end && *given > latest));
+  return in(cut.latest_end ? kEndedBetween : kEndedAfter, logs::clock_text(earliest),
+            logs::clock_text(latest)) +
+         (is_outside ? " " + in(kEndedOutside, logs::clock_text(*given)) : "");
+}
+
 std::vector<std::string> ReplayWording::remarks() const {
   const Incident& incident = replay_.incident;
   const std::size_t fitting = replay_.explanations.all.size();
@@ -111,19 +127,21 @@ std::vector<std::string> ReplayWording::remarks() const {
     if (fitting == 1 && (kind == FaultKind::pause || kind == FaultKind::overload))
       all.push_back(in(kWhyPause));
     if (fitting == 1 && kind == FaultKind::leave) all.push_back(in(kOnlyLeaves));
-    for (const Fault& fault : faults)
-      if (const Span& last = fault.spans.back(); fitting == 1 && cuts == 1 && last.earliest_end)
-        all.push_back(in(last.latest_end ? kEndedBetween : kEndedAfter, logs::clock_text(*last.earliest_end),
-                         logs::clock_text(last.latest_end.value_or(0) + 1)));
     all.push_back(fit.is_loose
                       ? in(kOnlySimilar)
                       : in(kAgreement, incident.seen.size() - fit.missed.size(), incident.seen.size(),
                            std::ranges::count(incident.members, true, &IncidentMember::has_log),
                            std::max<std::size_t>(fitting, 1), incident.members.size()));
+    if (!fit.extra.empty()) all.push_back(in(kAlsoExtra, fit.extra.size()));
+    if (fitting == 1 && cuts == 1)
+      all.push_back(end_of(std::ranges::find_if(faults, &Fault::is_cut)->spans.back()));
     if (!incident.is_erlang && cuts > 0) all.push_back(in(kCutOrLoss));
     if (incident.is_excerpt || !std::ranges::all_of(incident.members, &IncidentMember::has_log))
       all.push_back(in(kOnlyAPart));
   }
+  if (replay_.finding == Finding::too_little &&
+      std::ranges::count(replay_.timeline, logs::kind_key(Kind::cannot_connect), &TimelineRow::kind) > 0)
+    all.push_back(in(kSilentKill));
   if (replay_.finding == Finding::nothing_fits) all.push_back(in(kTried));
   if (fitting == 0 && replay_.unknown_warnings > 0)
     all.push_back(in(kNotUnderstood, replay_.unknown_warnings, replay_.first_unknown));

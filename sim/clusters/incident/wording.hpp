@@ -47,6 +47,7 @@ class ReplayWording {
   std::vector<std::string> after_tables() const;
 
  private:
+  std::string end_of(const Span& cut) const;
   std::string ending(const Ending& ending) const;
 
   const Replay& replay_;

@@ -92,13 +92,15 @@ std::string lanes_html(const Page& page) {
           "div", "head",
           html_element("h2", kWhatHappened.in(page.language)) + with_class("p", "legend dim", legend)) +
           html_element(
-              R"(div class="lanes" onfocusin="this.nextElementSibling.textContent = event.target.title")",
+              R"(div class="lanes" onkeyup="this.onclick(event);" onclick="if (event.target.title) this.nextElementSibling.textContent = event.target.title")",
               with_class("div", "ticks", ticks) + lanes) +
           with_class("p", "place", kChooseDot.in(page.language)));
 }
 
 std::string notes_html(const std::vector<std::string>& notes) {
-  return with_class("p", "dim entry", html_text(fmt::to_string(fmt::join(notes, " "))));
+  std::string html;
+  for (const std::string& note : notes) html += html_element("p", html_text(note));
+  return with_class("div", "dim entry", html);
 }
 
 std::string ties_html(const Page& page) {

@@ -33,7 +33,8 @@ constexpr DotWords kDotWords[] = {{Kind::unreachable, {"cannot reach {}", "no al
                                   {Kind::starts, {"starts", "arranca"}},
                                   {Kind::singleton_starts, {"starts a singleton", "arranca una instancia"}}};
 constexpr Text kFaultLane{"fault", "fallo"}, kSingletonLane{"singleton", "instancia única"},
-    kNoLog{"no log", "sin registro"}, kInferredBand{"inferred: {}", "deducido: {}"},
+    kNoLog{"no log", "sin registro"}, kACut{"a cut", "un corte"},
+    kInferredBand{"inferred: {}", "deducido: {}"},
     kFirstOfSeveral{"one of {} that fit", "uno de {} posibles"},
     kEndsHere{"ends in this time", "termina en este tramo"},
     kNoEnd{"no line shows its end", "ninguna línea muestra su final"}, kOnNode{"on {}", "en {}"},
@@ -63,8 +64,11 @@ class LaneMaker {
   Page::Lane fault(const Fault& fault) const {
     const std::size_t count = replay_.explanations.all.size();
     Page::Lane lane{words_.in(kFaultLane), count > 1 ? words_.in(kFirstOfSeveral, count) : ""};
-    const std::string label =
-        words_.in(kInferredBand, fault_text(fault, names_, replay_.best()->ties.size() == 1));
+    const bool is_between_sides = fault.is_cut() && replay_.best()->ties.front().faults.size() == 1 &&
+                                  fault.these.size() + fault.those.size() == names_.size();
+    const std::string label = words_.in(
+        kInferredBand,
+        is_between_sides ? say(kACut) : fault_text(fault, names_, replay_.best()->ties.size() == 1));
     for (const Span& span : fault.spans) {
       lane.bands.push_back({{span.start, span.earliest_end.value_or(span.end.value_or(axis_.until))},
                             Page::Look::inferred,
@@ -132,13 +136,13 @@ class LaneMaker {
       is_up = event.kind == Kind::starts;
       lost.clear();
     }
-    // A lane ends with its log if the others lose the member after that.
-    const double last = incident_.members[node.index()].active.back();
-    const bool falls_silent = std::ranges::any_of(incident_.seen, [&](const Observation& o) {
-      return o.is_suspicion() && o.peer == node && o.time > last;
-    });
-    if (falls_silent && lost.empty() && since > last + 1 && !bands.empty()) bands.back().period.until = last;
-    else end_band(falls_silent && lost.empty() ? last : axis_.until);
+    end_band(axis_.until);
+    // The lane of a member that stops for good ends with its log.
+    for (const Fault& fault :
+         replay_.explanations.all.empty() ? Faults{} : replay_.best()->ties.front().faults)
+      if (fault.those.empty() && contains(fault.these, node) && !fault.spans.back().end && !bands.empty())
+        bands.back().period.until =
+            std::min(bands.back().period.until, incident_.members[node.index()].active.back() + 1);
     return bands;
   }
 

@@ -20,7 +20,8 @@ constexpr Text kIncidentIn{"Incident in {0} {0:log|logs}", "Incidente en {0} {0:
                  "{0} {0:fallo encaja|fallos encajan igual de bien}"},
     kNoTieHeading{"What remains open", "Qué queda por aclarar"},
     kNothingPasses{"nothing passes", "no llega ningún mensaje"}, kTheSame{"the same", "igual"},
-    kInItsLog{"The log of {}: {}", "El registro de «{}»: {}"}, kWithChange{"With {0}, {1}.", "Con {0}: {1}."},
+    kInItsLog{"The log of {} would show this: {}", "El registro de «{}» mostraría esto: {}"},
+    kWithChange{"With {0}, {1}.", "Con {0}: {1}."},
     kIfWithChange{"{2}, then with {0}, {1}.", "{2}, con {0}: {1}."},
     kEffort{"{} lines were read, and {} runs were simulated.",
             "Se han leído {} líneas y simulado {} ejecuciones."};
