@@ -100,6 +100,9 @@ set(search FOLDER clusters BUILDS netsplit COMMAND Python3::Interpreter "${tests
 declare_test(advice.shortcuts slow ${search} Shortcuts)
 declare_test(advice.grid sweeps ${search} Grid)
 declare_test(advice.remedies sweeps ${search} Remedies)
+set(real_logs FOLDER clusters BUILDS netsplit COMMAND Python3::Interpreter "${tests}/clusters/incident/real_logs_test.py" ${program})
+declare_test(incidents.claims slow ${real_logs} Claims Layouts)
+declare_test(incidents.real sweeps ${real_logs} PekkoScore)
 declare_test(run.modified_build slow FOLDER run NEEDS git COMMAND "${tests}/run/modified_build.sh" "${PROJECT_SOURCE_DIR}/sim/commit.cmake")
 # No run of a shipped scenario ends with a warning. report/warnings/advice_test.cpp checks the warnings before a run.
 declare_test(report.warnings sweeps FOLDER report BUILDS netsplit COMMAND netsplit check "${PROJECT_SOURCE_DIR}/scenarios"

@@ -13,3 +13,6 @@ for _ in 1 2 3; do
   /usr/bin/time -f 'grep:   %e s' grep -c UNREACHABLE "$log" | cat >/dev/null
   /usr/bin/time -f 'replay: %e s, %M kB' "$1" replay "$log" -q >/dev/null
 done
+# The same lines as one JSON array in one line.
+sed -n '1,6000000p;7500001,$p' "$log" | awk '{ printf "%s{\"time\":\"%s\",\"message\":\"%s\"}", NR == 1 ? "[" : ",", $1, substr($0, 26) } END { print "]" }' |
+  /usr/bin/time -f 'array:  %U s, %M kB' "$1" replay - -q >/dev/null

@@ -8,6 +8,7 @@
 #include <cmath>
 
 #include "sim/base/random.hpp"
+#include "sim/clusters/incident/proposals.hpp"
 #include "sim/clusters/logs/read_logs.hpp"
 #include "sim/clusters/logs/timestamp.hpp"
 #include "tests/support/catch.hpp"
@@ -228,6 +229,27 @@ TEST_CASE(
   CHECK(found.what_if[1].rows[1].endings.begin()->first.lost == 1);
 }
 
+TEST_CASE("one stray line does not rule out the true fault") {
+  const Night night{3, {{FaultKind::crash, {kC}, {}, {{40}}}}};
+  auto files = logs_of(night);
+  files.back().text += "2026-03-14T00:00:52.000Z the supervisor has written a core dump\n";
+  const Replay found = replay_of(night, files);
+  REQUIRE(lists_truth(found, night));
+  CHECK(found.best()->ties.front().fit.against.size() == 1);
+}
+
+TEST_CASE("a split is proposed although no member watches a whole side") {
+  const NodeSet side{kA, kB, kC};
+  Incident incident{.members = std::vector<IncidentMember>(12)};
+  for (const NodeId other : all_but(side, 12)) {
+    incident.seen.push_back({Kind::unreachable, 50, other, NodeId{other.value % 3}});
+    incident.seen.push_back({Kind::unreachable, 50, NodeId{(other.value + 1) % 3}, other});
+  }
+  CHECK(std::ranges::any_of(
+      proposals_for(incident.seen, incident, {{"keep-majority"}}),
+      [&](const Fault& fault) { return fault.kind == FaultKind::split && fault.these == side; }));
+}
+
 TEST_CASE("a clock that is 9 s ahead is corrected, and gives no second fault") {
   const Night night{3, {{FaultKind::split, {kB}, {kA, kC}, {{40}}}}};
   const Replay found = replay_of(night, logs_of(night, 9));
@@ -241,6 +263,9 @@ TEST_CASE("nothing fits a decision that the settings cannot give, and the timeli
   night.parameters.strategy = "down-all";
   const Replay found = replay_of(night, files);
   CHECK(found.finding == Finding::nothing_fits);
+  REQUIRE(found.closest);
+  CHECK_FALSE(found.closest->ties.front().fit.missed.empty());
+  CHECK(found.what_if.empty());
   CHECK(found.timeline.size() > 2);
   CHECK(std::ranges::count(found.timeline, "inferred", &TimelineRow::kind) == 0);
 }

@@ -1,0 +1,167 @@
+#!/usr/bin/env python3
+"""Replays the logs of real clusters, whose faults are known. docs/trust/validation.md describes the recordings.
+
+Usage: real_logs_test.py PROGRAM [CLASS…]
+"""
+
+import csv
+import gzip
+import io
+import json
+import random
+import re
+import subprocess
+import sys
+import tarfile
+import tempfile
+import unittest
+import zipfile
+from datetime import datetime, timedelta
+from pathlib import Path
+
+PROGRAM = str(Path(sys.argv.pop(1)).resolve())
+FOLDER = Path(unittest.enterModuleContext(tempfile.TemporaryDirectory()))
+subprocess.run(["tar", "xzf", Path(__file__).resolve().parents[2] / "data/incidents.tar.gz", "-C", FOLDER], check=True)
+KINDS = {"split": "cut", "link": "cut", "one-way": "cut", "kill": "crash", "term": "leave", "overload": "pause"}
+
+
+def truth_of(name):
+    return json.loads((FOLDER / f"{name}.truth.json").read_text())
+
+
+def replay(name, *words):
+    settings = FOLDER / name / ("vm.args" if name.startswith("erlang") else "application.conf")
+    ended = subprocess.run([PROGRAM, "replay", "-q", "--json", "--config", settings, *words], capture_output=True, text=True, check=False)
+    assert ended.returncode < 2, ended.stderr
+    return json.loads(ended.stdout)
+
+
+def seconds(time):
+    return sum(float(part) * unit for part, unit in zip(time.split("T")[-1].rstrip("Z").split(":"), (3600, 60, 1)))
+
+
+def effects(kind, these, those):
+    pairs = {(x, y) for x in these for y in those or [x] if kind != "start"}
+    return {(KINDS.get(kind, kind), *way) for pair in pairs for way in ([pair] if kind == "one-way" else [pair, pair[::-1]])}
+
+
+def hits(answer, truth):
+    """Says for each explanation whether it has the true faults and nodes, and starts within 5 s."""
+    letters = {host: letter for letter, host in truth["addresses"].items()}
+    real = set().union(*(effects(fault["kind"], *fault["nodes"].partition("|")[::2]) for fault in truth["faults"]))
+
+    def is_true(faults):
+        found = set().union(*(effects(fault["kind"], *([letters.get(n, n) for n in fault[side]] for side in ("nodes", "to"))) for fault in faults))
+        start = min(seconds(fault["spans"][0]["start"]) for fault in faults)
+        is_timed = faults[0]["kind"] == "loss" or abs(start - seconds(truth["first-fault-at"])) < 5
+        return is_timed and found in (real, real | {(kind, y, x) for kind, x, y in real})
+
+    # A starting JVM really has brief pauses.
+    def lasting(faults):
+        return [f for f in faults if KINDS.get(f["kind"], f["kind"]) != "pause" or not all(s["end"] and seconds(s["end"]) - seconds(s["start"]) < 3 for s in f["spans"])] or faults
+
+    return [any(is_true(lasting(tie["faults"])) for tie in one["ties"]) for one in answer["explanations"]]
+
+
+def scores(product, key):
+    names = sorted(f"{product}/{folder.name}" for folder in (FOLDER / product).iterdir() if folder.is_dir())
+    found = [hits(replay(name, *(FOLDER / name / f"{n}.log" for n in truth_of(name)[key])), truth_of(name)) for name in names]
+    listed, alone, wrong = sum(map(any, found)), found.count([True]), sum(bool(one) and not any(one) for one in found)
+    print(f"{product}, {key}: of {len(names)}, {listed} listed, {alone} alone, {wrong} wrong")
+    return listed, alone, wrong
+
+
+class PekkoScore(unittest.TestCase):
+    def test_the_true_fault_is_listed(self):
+        listed, alone, _ = scores("pekko", "addresses")
+        self.assertGreaterEqual(listed, 24)
+        self.assertGreaterEqual(alone, 20)
+        self.assertGreaterEqual(scores("pekko", "one-side")[0], 22)
+
+
+class Claims(unittest.TestCase):
+    def test_erlang_gets_no_false_certainty(self):
+        self.assertEqual(scores("erlang", "addresses")[0], 11)
+        self.assertEqual(scores("erlang", "one-side")[2], 0)
+
+    def test_each_timeout_of_erlang_has_its_row(self):
+        for folder in (FOLDER / "erlang").glob("*/vm.args"):
+            name = f"erlang/{folder.parent.name}"
+            hosts = truth_of(name)["addresses"]
+            rows = [row for row in replay(name, folder.parent, "--details")["timeline"] if row["kind"] == "timeout"]
+            shown = {(row["time"][11:19], *(hosts.get(n, n) for n in re.match(r"(\S+) hears no tick from (\S+),", row["says"]).groups())) for row in rows}
+            logged = {(time, hosts[log.stem], peer) for log in folder.parent.glob("*.log") for time, peer in re.findall(r"(\d\d:\d\d:\d\d)\.\S+ \S+\s\*\* Node '.@(\S+)' not", log.read_text())}
+            self.assertEqual(shown, logged, name)
+
+    def test_the_true_end_of_a_cut_is_in_its_range(self):
+        for name in ("pekko/heal-8", "pekko/heal-15", "pekko/heal-22", "erlang/cut-heals"):
+            truth, span = truth_of(name), replay(name, FOLDER / name)["explanations"][0]["ties"][0]["faults"][0]["spans"][0]
+            end = seconds(truth["first-fault-at"]) + truth["faults"][0]["for"]
+            self.assertTrue(seconds(span["earliest-end"]) <= end <= seconds(span["latest-end"]), name)
+
+    def test_the_summary_names_two_singletons(self):
+        name = "pekko/pause-60-oldest"
+        self.assertIn("Two singletons existed for 14 s", replay(name, FOLDER / name)["outcome"][1])
+
+    def test_an_end_that_contradicts_the_logs_gives_no_advice(self):
+        name = "pekko/heal-22"
+        self.assertEqual(replay(name, FOLDER / name, "--ended", "05:04:46")["what-if"][0]["endings"][0]["lost"], 1)
+        self.assertEqual(replay(name, FOLDER / name, "--ended", "05:04:32")["what-if"], [])
+
+
+def records_of(name):
+    for log in sorted((FOLDER / name).glob("*.log")):
+        for time, text in re.findall(r"(\d\d:\d\d:\d\d\.\d{3})\S* (.*)", log.read_text()):
+            yield datetime.fromisoformat(f"2026-12-31T{time}+00:00"), log.stem, text
+
+
+def as_csv(rows, draw):
+    text = io.StringIO()
+    writer = csv.DictWriter(text, draw.sample(["Message", "@timestamp", "kubernetes.pod.name"], 3), delimiter=draw.choice(",;\t"))
+    writer.writeheader()
+    writer.writerows({"@timestamp": time, "kubernetes.pod.name": host, "Message": line + "\n"} for time, host, line in rows)
+    return text.getvalue()
+
+
+def in_layouts(rows, draw):
+    objects = [{"log": line, "time": time, "host": {"name": host}} for time, host, line in rows]
+    yield as_csv(rows[::-1], draw)
+    yield json.dumps(objects[::-1])
+    yield json.dumps({"hits": {"hits": [{"_source": one} for one in objects]}}, indent=2)
+    yield "".join(json.dumps({"log": json.dumps({"msg": line}), "ts": time, "pod": host}) + "\n" for time, host, line in rows)
+    yield json.dumps({"result": [{"stream": {"pod": pod}, "values": [[time, line] for time, host, line in rows if host == pod]} for pod in "abcd"]})
+    yield json.dumps({"results": [[{"field": f, "value": v} for f, v in zip(("@timestamp", "@logStream", "@message"), row)] for row in rows]})
+    yield "".join(json.dumps({"time": time, "_HOSTNAME": host, "MESSAGE": list(b"\x1b[0m" + line.encode())}) + "\n" for time, host, line in rows)
+    for form in ("{0} {1} app[7]: {2}", "<14>1 {0} {1} app 7 - - {2}", "[pod/{1}/app] {0} {2}", '{0} {{pod="{1}"}} {2}', "{1}  | {0} {2}"):
+        yield "".join(form.format(*row) + "\n" for row in rows)
+
+
+def saved(text, draw):
+    file, data = FOLDER / "export", text.encode(draw.choice(["utf-8", "utf-8-sig", "utf-16"]))
+    file.write_bytes(draw.choice([data, gzip.compress(data)]))
+    with zipfile.ZipFile(FOLDER / "logs.zip", "w", zipfile.ZIP_DEFLATED) as zipped, tarfile.open(FOLDER / "logs.tgz", "w:gz") as tarred:
+        zipped.write(file, "año/export")
+        tarred.add(file, "./export")
+    return FOLDER / draw.choice(["export", "logs.zip", "logs.tgz"])
+
+
+def essence(answer):
+    return answer["outcome"], [one["says"] for one in answer["explanations"]], answer["observations"], [(row["change"], row["endings"]) for row in answer["what-if"]]
+
+
+class Layouts(unittest.TestCase):
+    def test_repeats_other_lines_and_the_layout_change_nothing(self):
+        draw = random.Random(1)
+        for name in ("pekko/heal-15", "pekko/pause-60-oldest", "erlang/cut-heals"):
+            clean, records = essence(replay(name, FOLDER / name)), []
+            for time, host, line in records_of(name):
+                records += [(time + timedelta(milliseconds=20 * copy), host, line) for copy in range(draw.choice([1, 1, 2, 4]))]
+                records += [(time, host, 'ERROR mail to "ana@example.org" failed, due 09:00:00; body={"host": "x"}')] * draw.randrange(2)
+            rows = [(time.isoformat(timespec="microseconds"), host, line) for time, host, line in sorted(records, key=lambda record: record[0])]
+            for text in in_layouts(rows, draw):
+                with self.subTest(name=name, layout=text[:70]):
+                    self.assertEqual(essence(replay(name, saved(text, draw))), clean)
+
+
+if __name__ == "__main__":
+    unittest.main()
