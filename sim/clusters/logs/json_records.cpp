@@ -1,5 +1,7 @@
 // Finds the records in JSON of any size. Only the open records are in memory.
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <iterator>
 #include <nlohmann/json.hpp>
@@ -65,7 +67,7 @@ class RecordFinder final : public nlohmann::json_sax<nlohmann::json> {
     // journalctl writes a message with colours as an array of bytes.
     if (!levels_.empty() && levels_.back().is_array && value < 0x80 && characters_.size() < kLongestRecord)
       characters_ += static_cast<char>(value);
-    return add(std::to_string(value), true);
+    return add(fmt::to_string(value), true);
   }
   bool number_float(number_float_t /*value*/, const string_t& text) override { return add(text, true); }
   bool string(string_t& value) override { return add(value, false); }

@@ -1,7 +1,7 @@
 #include "sim/clusters/logs/records.hpp"
 
 #include <algorithm>
-#include <unordered_map>
+#include <map>
 
 #include "sim/base/ascii.hpp"
 #include "sim/base/csv_rows.hpp"
@@ -27,9 +27,9 @@ std::string_view take_word(std::string_view& text) {
   return word;
 }
 
-std::unordered_map<std::string_view, FieldRole> known_fields() {
+std::map<std::string_view, FieldRole> known_fields() {
   constexpr std::size_t kFirstRank = 30;
-  std::unordered_map<std::string_view, FieldRole> roles;
+  std::map<std::string_view, FieldRole> roles;
   for (std::size_t part = 0; part < std::size(kFieldNames); ++part) {
     std::size_t rank = kFirstRank;
     for (std::string_view names = kFieldNames[part]; !names.empty();)
