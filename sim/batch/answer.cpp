@@ -93,7 +93,7 @@ class Recommending : AnswerParts {
   using AnswerParts::AnswerParts;
 
   std::string answer() const {
-    std::string threshold = threshold_text(tables_, prepared_, language_);
+    const std::string threshold = threshold_text(tables_, prepared_, language_);
     if (threshold.empty()) return choice();
     return choices_.empty() ? threshold : choice() + " " + threshold;
   }

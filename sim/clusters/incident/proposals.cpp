@@ -165,7 +165,7 @@ class Proposer {
       if (const auto time =
               first_crossing({FaultKind::split, these, those}, span.start + model_.slack(), incident_);
           time && *time < span.end.value_or(*time + 1))
-        span = {span.start, *time};
+        span = {span.start, time};
     all.insert(crossed);
     all.insert(std::vector{crossed.front()});
     // The retransmissions of a run can come a little later than the real ones.

@@ -30,7 +30,14 @@ def split_brains(advice):
 
 class Grid(unittest.TestCase):
     def test_the_search_gives_the_answer_of_the_whole_grid(self):
-        for cluster in ("9 --zones 3", "2 --lease", "3 --longest-pause 2s", "4 --zones 2", "3 --failover 30s --longest-pause 8s", "3 --zones 3 --seed-nodes 2 --longest-cut 20s"):
+        for cluster in (
+            "9 --zones 3",
+            "2 --lease",
+            "3 --longest-pause 2s",
+            "4 --zones 2",
+            "3 --failover 30s --longest-pause 8s",
+            "3 --zones 3 --seed-nodes 2 --longest-cut 20s",
+        ):
             with self.subTest(cluster):
                 words = ["compare", "--nodes", *cluster.split()]
                 found, whole = answer(*words), answer(*words, "--exhaustive")
@@ -51,13 +58,16 @@ def drawn_lines(draw):
         RESOLVER,
         f"pekko.cluster.split-brain-resolver {{ active-strategy = {strategy}, static-quorum.quorum-size = 2 }}",
         f"pekko.cluster.split-brain-resolver.stable-after = {draw.choice([5, 7, 10, 15, 20, 30])}s",
-        *draw.sample([
-            "pekko.cluster.down-removal-margin = 3s",
-            "pekko.cluster.failure-detector.acceptable-heartbeat-pause = 8s",
-            "pekko.cluster.split-brain-resolver.down-all-when-unstable = off",
-            "pekko.management.cluster.bootstrap.contact-point-discovery { required-contact-point-nr = 1, contact-with-all-contact-points = off }",
-            'pekko.cluster.seed-nodes = ["a", "b"]',
-        ], draw.randint(0, 2)),
+        *draw.sample(
+            [
+                "pekko.cluster.down-removal-margin = 3s",
+                "pekko.cluster.failure-detector.acceptable-heartbeat-pause = 8s",
+                "pekko.cluster.split-brain-resolver.down-all-when-unstable = off",
+                "pekko.management.cluster.bootstrap.contact-point-discovery { required-contact-point-nr = 1, contact-with-all-contact-points = off }",
+                'pekko.cluster.seed-nodes = ["a", "b"]',
+            ],
+            draw.randint(0, 2),
+        ),
     ]
 
 
@@ -66,7 +76,16 @@ def endings_with(file, cluster, faults):
     strategy, timeout = (re.findall(rf"{key} = ([\w-]+)", file.read_text())[-1] for key in ("active-strategy", "stable-after"))
     if strategy == "static-quorum":
         strategy += "(quorum-size=" + re.findall(r"quorum-size = (\d+)", file.read_text())[-1] + ")"
-    words = ["--strategies", strategy, "--set", f"stable-after={timeout}", "--splits", ",".join([*faults, "crash"]), "--seeds", "1001..1005"]
+    words = [
+        "--strategies",
+        strategy,
+        "--set",
+        f"stable-after={timeout}",
+        "--splits",
+        ",".join([*faults, "crash"]),
+        "--seeds",
+        "1001..1005",
+    ]
     return answer("compare", *cluster, "--config", file, *words)["rows"][0]["faults"]
 
 
@@ -85,7 +104,9 @@ class Remedies(unittest.TestCase):
                 cluster += ["--workload", "stateful-set", "--surge", "1"]
             for remedy in sorted({tuple(risk["remedy-lines"]) for risk in review["risks"]} - {()}):
                 file.write_text("\n".join([*lines, *remedy]))
-                faults = [risk["fault"] for risk in review["risks"] if tuple(risk["remedy-lines"]) == remedy and risk["fault"] in before]
+                faults = [
+                    risk["fault"] for risk in review["risks"] if tuple(risk["remedy-lines"]) == remedy and risk["fault"] in before
+                ]
                 ready = [word for line in remedy if "minReadySeconds" in line for word in ("--min-ready", line.split()[-1] + "s")]
                 after = endings_with(file, [*cluster, *ready], faults)
                 for fault in faults:
@@ -98,7 +119,10 @@ class Remedies(unittest.TestCase):
 
 class Shortcuts(unittest.TestCase):
     def test_shared_and_shortened_runs_end_like_whole_ones(self):
-        for more in ([], ["--set", "phi-accrual.acceptable-heartbeat-pause=25s", "--splits", "crash,member-cut,healing-cut,pause,flaps"]):
+        for more in (
+            [],
+            ["--set", "phi-accrual.acceptable-heartbeat-pause=25s", "--splits", "crash,member-cut,healing-cut,pause,flaps"],
+        ):
             with tempfile.TemporaryDirectory() as folder:
                 short, whole = (answer("compare", "--nodes", 3, *more, *out) for out in ([], ["--out", folder]))
             for row in short["rows"] + whole["rows"]:
@@ -109,7 +133,11 @@ class Shortcuts(unittest.TestCase):
 
     def test_each_limit_has_a_good_side_and_a_bad_side(self):
         advice = answer("compare", "--nodes", 3, "--splits", "crash,brief-pause,brief-cut", "--strategies", "keep-majority")
-        for fault, key, harm in (("brief-pause", "pause-survived", "members.killed"), ("brief-cut", "cut-survived", "members.killed"), ("brief-pause", "two-singletons-pause", "double-authority.seconds")):
+        for fault, key, harm in (
+            ("brief-pause", "pause-survived", "members.killed"),
+            ("brief-cut", "cut-survived", "members.killed"),
+            ("brief-pause", "two-singletons-pause", "double-authority.seconds"),
+        ):
             for more in (-1, 2):
                 seconds = advice[f"{key}-seconds"] + more
                 words = f"compare cluster#{fault}.oldest&nodes=3 --set /timeline/1/delay={seconds}s --set /length=2min --seeds 501..510 --columns {harm}"

@@ -31,7 +31,9 @@ def truth_of(name):
 
 def replay(name, *words):
     settings = FOLDER / name / ("vm.args" if name.startswith("erlang") else "application.conf")
-    ended = subprocess.run([PROGRAM, "replay", "-q", "--json", "--config", settings, *words], capture_output=True, text=True, check=False)
+    ended = subprocess.run(
+        [PROGRAM, "replay", "-q", "--json", "--config", settings, *words], capture_output=True, text=True, check=False
+    )
     assert ended.returncode < 2, ended.stderr
     return json.loads(ended.stdout)
 
@@ -51,14 +53,21 @@ def hits(answer, truth):
     real = set().union(*(effects(fault["kind"], *fault["nodes"].partition("|")[::2]) for fault in truth["faults"]))
 
     def is_true(faults):
-        found = set().union(*(effects(fault["kind"], *([letters.get(n, n) for n in fault[side]] for side in ("nodes", "to"))) for fault in faults))
+        found = set().union(
+            *(effects(fault["kind"], *([letters.get(n, n) for n in fault[side]] for side in ("nodes", "to"))) for fault in faults)
+        )
         start = min(seconds(fault["spans"][0]["start"]) for fault in faults)
         is_timed = faults[0]["kind"] == "loss" or abs(start - seconds(truth["first-fault-at"])) < 5
         return is_timed and found in (real, real | {(kind, y, x) for kind, x, y in real})
 
     # A starting JVM really has brief pauses.
     def lasting(faults):
-        return [f for f in faults if KINDS.get(f["kind"], f["kind"]) != "pause" or not all(s["end"] and seconds(s["end"]) - seconds(s["start"]) < 3 for s in f["spans"])] or faults
+        return [
+            f
+            for f in faults
+            if KINDS.get(f["kind"], f["kind"]) != "pause"
+            or not all(s["end"] and seconds(s["end"]) - seconds(s["start"]) < 3 for s in f["spans"])
+        ] or faults
 
     return [any(is_true(lasting(tie["faults"])) for tie in one["ties"]) for one in answer["explanations"]]
 
@@ -89,8 +98,18 @@ class Claims(unittest.TestCase):
             name = f"erlang/{folder.parent.name}"
             hosts = truth_of(name)["addresses"]
             rows = [row for row in replay(name, folder.parent, "--details")["timeline"] if row["kind"] == "timeout"]
-            shown = {(row["time"][11:19], *(hosts.get(n, n) for n in re.match(r"(\S+) hears no tick from (\S+),", row["says"]).groups())) for row in rows}
-            logged = {(time, hosts[log.stem], peer) for log in folder.parent.glob("*.log") for time, peer in re.findall(r"(\d\d:\d\d:\d\d)\.\S+ \S+\s\*\* Node '.@(\S+)' not", log.read_text())}
+            shown = {
+                (
+                    row["time"][11:19],
+                    *(hosts.get(n, n) for n in re.match(r"(\S+) hears no tick from (\S+),", row["says"]).groups()),
+                )
+                for row in rows
+            }
+            logged = {
+                (time, hosts[log.stem], peer)
+                for log in folder.parent.glob("*.log")
+                for time, peer in re.findall(r"(\d\d:\d\d:\d\d)\.\S+ \S+\s\*\* Node '.@(\S+)' not", log.read_text())
+            }
             self.assertEqual(shown, logged, name)
 
     def test_the_true_end_of_a_cut_is_in_its_range(self):
@@ -129,24 +148,48 @@ def in_layouts(rows, draw):
     yield json.dumps(objects[::-1])
     yield json.dumps({"hits": {"hits": [{"_source": one} for one in objects]}}, indent=2)
     yield "".join(json.dumps({"log": json.dumps({"msg": line}), "ts": time, "pod": host}) + "\n" for time, host, line in rows)
-    yield json.dumps({"result": [{"stream": {"pod": pod}, "values": [[time, line] for time, host, line in rows if host == pod]} for pod in "abcd"]})
-    yield json.dumps({"results": [[{"field": f, "value": v} for f, v in zip(("@timestamp", "@logStream", "@message"), row)] for row in rows]})
-    yield "".join(json.dumps({"time": time, "_HOSTNAME": host, "MESSAGE": list(b"\x1b[0m" + line.encode())}) + "\n" for time, host, line in rows)
-    for form in ("{0} {1} app[7]: {2}", "<14>1 {0} {1} app 7 - - {2}", "[pod/{1}/app] {0} {2}", '{0} {{pod="{1}"}} {2}', "{1}  | {0} {2}"):
+    yield json.dumps(
+        {
+            "result": [
+                {"stream": {"pod": pod}, "values": [[time, line] for time, host, line in rows if host == pod]} for pod in "abcd"
+            ]
+        }
+    )
+    yield json.dumps(
+        {"results": [[{"field": f, "value": v} for f, v in zip(("@timestamp", "@logStream", "@message"), row)] for row in rows]}
+    )
+    yield "".join(
+        json.dumps({"time": time, "_HOSTNAME": host, "MESSAGE": list(b"\x1b[0m" + line.encode())}) + "\n"
+        for time, host, line in rows
+    )
+    for form in (
+        "{0} {1} app[7]: {2}",
+        "<14>1 {0} {1} app 7 - - {2}",
+        "[pod/{1}/app] {0} {2}",
+        '{0} {{pod="{1}"}} {2}',
+        "{1}  | {0} {2}",
+    ):
         yield "".join(form.format(*row) + "\n" for row in rows)
 
 
 def saved(text, draw):
     file, data = FOLDER / "export", text.encode(draw.choice(["utf-8", "utf-8-sig", "utf-16"]))
     file.write_bytes(draw.choice([data, gzip.compress(data)]))
-    with zipfile.ZipFile(FOLDER / "logs.zip", "w", zipfile.ZIP_DEFLATED) as zipped, tarfile.open(FOLDER / "logs.tgz", "w:gz") as tarred:
+    with zipfile.ZipFile(FOLDER / "logs.zip", "w", zipfile.ZIP_DEFLATED) as zipped, tarfile.open(
+        FOLDER / "logs.tgz", "w:gz"
+    ) as tarred:
         zipped.write(file, "año/export")
         tarred.add(file, "./export")
     return FOLDER / draw.choice(["export", "logs.zip", "logs.tgz"])
 
 
 def essence(answer):
-    return answer["outcome"], [one["says"] for one in answer["explanations"]], answer["observations"], [(row["change"], row["endings"]) for row in answer["what-if"]]
+    return (
+        answer["outcome"],
+        [one["says"] for one in answer["explanations"]],
+        answer["observations"],
+        [(row["change"], row["endings"]) for row in answer["what-if"]],
+    )
 
 
 class Layouts(unittest.TestCase):
@@ -156,8 +199,13 @@ class Layouts(unittest.TestCase):
             clean, records = essence(replay(name, FOLDER / name)), []
             for time, host, line in records_of(name):
                 records += [(time + timedelta(milliseconds=20 * copy), host, line) for copy in range(draw.choice([1, 1, 2, 4]))]
-                records += [(time, host, 'ERROR mail to "ana@example.org" failed, due 09:00:00; body={"host": "x"}')] * draw.randrange(2)
-            rows = [(time.isoformat(timespec="microseconds"), host, line) for time, host, line in sorted(records, key=lambda record: record[0])]
+                records += [
+                    (time, host, 'ERROR mail to "ana@example.org" failed, due 09:00:00; body={"host": "x"}')
+                ] * draw.randrange(2)
+            rows = [
+                (time.isoformat(timespec="microseconds"), host, line)
+                for time, host, line in sorted(records, key=lambda record: record[0])
+            ]
             for text in in_layouts(rows, draw):
                 with self.subTest(name=name, layout=text[:70]):
                     self.assertEqual(essence(replay(name, saved(text, draw))), clean)
