@@ -151,7 +151,7 @@ std::optional<CsvHeader> csv_header(std::string_view line) {
       line_timestamp(line))
     return {};
   CsvHeader header{
-      std::ranges::max({',', ';', '\t', '|'}, {}, [&](char c) { return std::ranges::count(line, c); })};
+      std::ranges::max(std::string_view(",;\t|"), {}, [&](char c) { return std::ranges::count(line, c); })};
   for (const std::vector<std::string>& names : split_rows(line, header.separator))
     for (const std::string& name : names) header.columns.push_back(role_of(name));
   if (header.columns.size() < 2 || std::ranges::min(header.columns, {}, &FieldRole::part).part > Part::time)

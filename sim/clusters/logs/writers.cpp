@@ -129,7 +129,7 @@ void join_days(std::deque<LogStream>& streams) {
         covered.try_emplace(stream.writers.front().second, stream.first, stream.now);
     auto& [first, last] = known->second;
     if (is_first || stream.first == first) continue;
-    const double gap = std::ranges::min({last - stream.first, first - stream.now}, {},
+    const double gap = std::ranges::min(last - stream.first, first - stream.now, {},
                                         [](double one) { return std::abs(std::remainder(one, kDay)); });
     const double shift = kDay * std::round(gap / kDay);
     for (Event& event : stream.events) event.time += event.has_time ? shift : 0;
@@ -246,11 +246,12 @@ void find_family(Logs& logs) {
 
 void merge_streams(std::deque<LogStream> streams, Logs& logs) {
   name_nodes(logs);
-  std::size_t with_events = 0;
-  std::set<std::string> programs;
+  std::set<std::string> with_events, programs;
   for (LogStream& stream : streams) {
     if (!stream.events.empty()) {
-      ++with_events;
+      with_events.insert(stream.has_prefix
+                             ? stream.label
+                             : stream.label.substr(0, stream.label.rfind('/') + 1) + stem_of(stream));
       programs.insert(program_of(stream));
     }
     // An export can have the newest line first.
@@ -272,11 +273,14 @@ void merge_streams(std::deque<LogStream> streams, Logs& logs) {
   std::multimap<std::size_t, LogStream*> open;
   for (LogStream& stream : streams)
     if (lacks_erlang_writer(stream)) open.emplace(possible_writers(stream, logs).size(), &stream);
+  // Files that were joined with cat share their label, and the parts of a rotated log do not.
+  const bool is_one_log = with_events.size() == 1 &&
+                          (open.size() < 2 || open.begin()->second->label != open.rbegin()->second->label);
   const bool is_complete = std::ssize(open) == std::ranges::count(logs.nodes, false, &LogNode::has_log);
   for (const auto& [choices, stream] : open) {
     join_parts(*stream, streams, logs);
     if (stream->writers.empty())
-      guess_erlang_writer(*stream, with_events == 1 ? 0 : is_complete ? choices : 1, logs);
+      guess_erlang_writer(*stream, is_one_log ? 0 : is_complete ? choices : 1, logs);
   }
   for (LogStream& stream : streams) join_parts(stream, streams, logs);
   join_days(streams);

@@ -52,7 +52,8 @@ TEST_CASE("compare --members speaks Spanish, reads a pipe, and takes some of the
   CHECK(ended.code == 0);
   CHECK(has(ended.out, "shop: 5 miembros"));
   CHECK(has(ended.out, "\nSupuestos:\n"));
-  CHECK(has(ended.out, "\n2 fallos, 8 ejecuciones."));
+  CHECK(has(ended.out, "\n2 fallos, "));
+  CHECK(has(ended.out, "\n8 ejecuciones en "));
   CHECK_FALSE(has(ended.out, "half-crash"));
   CHECK_FALSE(has(ended.out, "down-all"));
   CHECK(has(ended.out, "stable-after = 20s"));

@@ -224,9 +224,10 @@ TEST_CASE(
   CHECK(found.explanations.all.size() == 3);
   CHECK(found.explanations.deciding_log == kC);
   REQUIRE(found.what_if.size() == 2);
-  CHECK(found.what_if[0].rows[1].change.starts_with("stable-after"));
-  CHECK(found.what_if[0].rows[1].endings.rbegin()->first.lost == 0);
-  CHECK(found.what_if[1].rows[1].endings.begin()->first.lost == 1);
+  // This row waits twice as long as the fault lasts, which outlasts the back-off.
+  CHECK(found.what_if[0].rows[3].change.starts_with("stable-after"));
+  CHECK(found.what_if[0].rows[3].endings.rbegin()->first.lost == 0);
+  CHECK(found.what_if[1].rows[3].endings.begin()->first.lost == 1);
 }
 
 TEST_CASE("one stray line does not rule out the true fault") {

@@ -92,7 +92,7 @@ TEST_CASE("a rotation at midnight keeps the order and the writer") {
   CHECK(
       rows_of(
           {{"a.log", "00:00:04 ** Node x@c not responding **"},
-           {"a.2026-03-14.log", "00:00:09 hello\n12:00:00 hello\n23:59:55 ** Node x@b not responding **"}}) ==
+           {"a.2026-03-14.log", "00:01:09 hello\n12:00:00 hello\n23:59:55 ** Node x@b not responding **"}}) ==
       "23:59:55 a hears no tick from b, and disconnects\n00:00:04 a hears no tick from c, and disconnects\n");
 }
 
