@@ -45,7 +45,7 @@ TEST_CASE("a settings file opens with its risks, and a wrong one with its error"
   CHECK(open_and_watch(desk, folder.file("<b>.conf", "akka {")).contains(u"<b>.conf:1"));
   CHECK(!desk.blueprint());
   CHECK(open_and_watch(desk, folder.file("vm.args", "-kernel net_ticktime 8"))
-            .contains(u"Se evita con: net_ticktime = 60"));
+            .contains(u"  net_ticktime = 60\n"));
   REQUIRE(desk.blueprint());
   CHECK(desk.blueprint()->scenario.name == "pause");
   CHECK(is_cluster_path(folder.file("jvm.options", "-Dpekko.cluster.gossip-interval=2s")));
