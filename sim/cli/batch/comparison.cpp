@@ -122,8 +122,8 @@ std::vector<batch::Table> Comparison::tables_with(const std::vector<batch::Colum
     // These come early, so that the short table has them.
     for (const batch::Column& column : required_) {
       if (std::ranges::count(columns, column.key, &batch::Column::key) == 0) columns.push_back(column);
-      std::ranges::stable_partition(columns,
-                                    [&](const batch::Column& other) { return other.key == column.key; });
+      std::stable_partition(columns.begin(), columns.end(),
+                            [&](const batch::Column& other) { return other.key == column.key; });
     }
     tables.push_back(columns.empty()
                          ? batch::make_default_table(prepared_, store_, s, terminal_.language, kTableWidth)
