@@ -61,8 +61,8 @@ struct Cluster {
   std::size_t size() const { return model.members.size(); }
 };
 
-/// Returns a request for each size of "nodes=2..6" that is tested, the largest first. Any other request stays
-/// as it is. Throws BadInput.
+/// Returns a request for each size of "nodes=2..6" that is tested, the largest first. Without a range,
+/// returns only the given request. Throws BadInput.
 std::vector<ClusterRequest> requests_by_size(const ClusterRequest& request);
 
 /// Returns the largest cluster of a range. Throws BadInput, with the remedy.

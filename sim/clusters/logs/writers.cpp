@@ -91,6 +91,11 @@ std::string stem_of(const LogStream& stream) {
   return name;
 }
 
+/// Returns the folder and the stem, which the rotated files of one log share.
+std::string log_of(const LogStream& stream) {
+  return stream.label.substr(0, stream.label.rfind('/') + 1) + stem_of(stream);
+}
+
 /// Returns what follows the pod or host in a prefix.
 std::string program_of(const LogStream& stream) {
   const std::size_t at = stream.label.starts_with("[pod/") ? stream.label.rfind('/') : stream.label.find(' ');
@@ -109,14 +114,11 @@ NodeId namesake_of(const LogStream& stream, const Logs& logs) {
 
 /// Gives a rotated file the writer of another part of its log.
 void join_parts(LogStream& stream, const std::deque<LogStream>& streams, Logs& logs) {
-  const auto folder = [](const LogStream& one) {
-    return std::string_view(one.label).substr(0, one.label.rfind('/') + 1);
-  };
-  const std::string stem = stem_of(stream);
+  const std::string log = log_of(stream);
   for (const LogStream& other : streams)
     if (stream.writers.empty() && other.writers.size() == 1 &&
-        (stream.label == other.label) == stream.has_prefix && folder(other) == folder(stream) &&
-        stem_of(other) == stem && !contains(others_of(stream), other.writers.front().second))
+        (stream.label == other.label) == stream.has_prefix && log_of(other) == log &&
+        !contains(others_of(stream), other.writers.front().second))
       set_writer(stream, other.writers.front().second, logs);
 }
 
@@ -249,9 +251,7 @@ void merge_streams(std::deque<LogStream> streams, Logs& logs) {
   std::set<std::string> with_events, programs;
   for (LogStream& stream : streams) {
     if (!stream.events.empty()) {
-      with_events.insert(stream.has_prefix
-                             ? stream.label
-                             : stream.label.substr(0, stream.label.rfind('/') + 1) + stem_of(stream));
+      with_events.insert(stream.has_prefix ? stream.label : log_of(stream));
       programs.insert(program_of(stream));
     }
     // An export can have the newest line first.
