@@ -34,6 +34,21 @@ struct Which {
 /// The engine's resources, as Note::index of a note without a layer.
 enum EngineResource : std::uint8_t { kLink, kLane, kProcessor };
 
+/// What keeps a sender with congestion control from sending its next packet.
+enum class SendLimit : std::uint8_t { none, congestion_window, receive_window, timeout };
+
+/// The state of such a sender from one time on.
+struct SenderState {
+  SendLimit limit = SendLimit::none;
+  /// The packets that its connection has lost so far.
+  std::uint32_t losses = 0;
+  /// The step that degrades its route, or that took its last packet.
+  FaultId fault = kNoFault;
+  /// The route's round trip without queues, and the ends of its slowest link.
+  Duration round_trip{0};
+  NodeId link_from = kNobody, link_to = kNobody;
+};
+
 struct Note {
   enum class Kind : std::uint8_t {
     // Resources: layer, index, which, job. The engine gives `message` instead of a job where it has one.
@@ -63,6 +78,7 @@ struct Note {
     believed,    ///< the target accepts a `message` that an intruder made or changed
     measured,    ///< index, amount
     added,       ///< index: a total; amount
+    limited,     ///< the `sender` of a lane has a new state
   };
   Kind kind = Kind::wait;
   std::uint8_t index = 0;
@@ -82,6 +98,7 @@ struct Note {
   /// The run fills in these two.
   SimTime time{};
   EventId cause = kNoEvent;
+  const SenderState* sender = nullptr;
 };
 
 /// Receives the notes of a run, in order with its records.

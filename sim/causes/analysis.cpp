@@ -36,9 +36,10 @@ constexpr Text kOtherCauses{"{0}: {1} other {1:cause|causes}", "{0}: {1:otra cau
 constexpr Text kAtFirst{"at first, {}", "al principio, {}"};
 constexpr Text kReasonFor{"for {0}, {1}", "en un {0}, {1}"};
 
-constexpr std::array kEndWords{"bottleneck", "circle", "condition", "lost",       "down",       "transit",
-                               "work",       "timer",  "tampered",  "connection", "decision",   "stale",
-                               "concurrent", "mark",   "source",    "gap",        "unrecorded", "running"};
+constexpr std::array kEndWords{"bottleneck", "circle",   "condition",  "lost",       "down",
+                               "transit",    "work",     "timer",      "tampered",   "connection",
+                               "window",     "decision", "stale",      "concurrent", "mark",
+                               "source",     "gap",      "unrecorded", "running"};
 constexpr std::array kRowWords{
     "step",       "node",   "call",    "sent",  "delivered", "dropped", "stalled", "delayed", "tampered",
     "connection", "closed", "armed",   "timer", "missing",   "mark",    "invoked", "ended",   "wait",

@@ -176,6 +176,7 @@ UserText PathText::clause(const Cause& cause, const PathGroup& group, const Grou
       text = row.item == kNoItem ? say(kEndService, nodes)
                                  : say(kEndTime, place(Span{Span::Kind::work, cause.row}));
       break;
+    case End::window: return say(kEndTime, place(cause.stages.back().span));
     case End::timer: text = say(kEndTime, place(Span{Span::Kind::timer, cause.row})); break;
     case End::stale: {
       NodeSet lacking;

@@ -55,7 +55,8 @@ std::vector<Lever> levers_of(const Cause& cause, const Walker& walker, const Blu
     } else if (stage.span.kind == Span::Kind::work || stage.span.kind == Span::Kind::wait) {
       if (row.layer != kNoLayer || row.index == kProcessor)
         add({.kind = Lever::Kind::speed, .nodes = group_of(row.node)});
-      else if (row.index == kLink)
+      // A step that sets the bandwidth would override the change.
+      else if (row.index == kLink && row.fault == kNoFault)
         add({.kind = Lever::Kind::bandwidth, .nodes = {row.node}, .peers = {row.other}});
     }
   }

@@ -19,10 +19,24 @@ constexpr Text kTheProcessor{"the processor of {0}", "el procesador de {0}"};
 constexpr Text kAtNode{"{0} at {1}", "{0} en {1}"};
 constexpr Text kSettingIs{"{0} is {1}", "{0} vale {1}"};
 constexpr Text kFromTo{"{0} from {1} to {2}", "{0} de {1} a {2}"};
+constexpr Text kPacketOf{"a packet of {}", "un paquete que lleva {}"};
 constexpr Text kATimer{"a timer", "un temporizador"};
 constexpr Text kTheWork{"the work", "el trabajo"};
 
 constexpr Text kWaitingFor{"waiting for {}", "esperando {}"};
+// {0}: the sender, {1}: the receiver, {2}: the round trip, {3}: the number of losses.
+constexpr Text kOnSlowStart{
+    "waiting for the congestion window of {0}, which doubles once per round trip of {2}",
+    "esperando a la ventana de congestión de {0}, que se duplica en cada ida y vuelta de {2}"};
+constexpr Text kOnWindow{
+    "waiting for the congestion window of {0}, after {3} {3:loss|losses} and with a round trip of {2}",
+    "esperando a la ventana de congestión de {0}, tras {3} {3:pérdida|pérdidas} y con {2} de ida y vuelta"};
+constexpr Text kOnReceiver{
+    "waiting for the receive window of {1} (network.streams.receive-window), with a round trip of {2}",
+    "esperando a la ventana de recepción de {1} (network.streams.receive-window), con {2} de ida y vuelta"};
+constexpr Text kOnTimeouts{
+    "waiting for retransmission timeouts, which close the congestion window of {0}, after {3} {3:loss|losses}",
+    "esperando plazos de retransmisión, que cierran la ventana de congestión de {0}, tras {3} {3:pérdida|pérdidas}"};
 constexpr Text kTransmitted{"in transmission on {}", "en la transmisión por {}"};
 constexpr Text kUsing{"using {}", "usando {}"};
 constexpr Text kAtWork{"in service at {}", "en servicio en {}"};
@@ -218,6 +232,16 @@ UserText PathText::place(const Span& span) const {
     case Span::Kind::wait:
     case Span::Kind::condition:
       return with_remark(say(kWaitingFor, resource(span.row, node)), limits(span.row));
+    case Span::Kind::window: {
+      const SenderState sender = walker_.sender_in(span).value_or(SenderState{});
+      const Text& limit = sender.limit == SendLimit::timeout          ? kOnTimeouts
+                          : sender.limit == SendLimit::receive_window ? kOnReceiver
+                          : sender.losses == 0                        ? kOnSlowStart
+                                                                      : kOnWindow;
+      return with_step(
+          say(limit, node, name(row.other), both(to_three_digits(sender.round_trip)), sender.losses),
+          sender.fault);
+    }
     case Span::Kind::work:
       if (row.item == kNoItem) return with_step(say(kAtWork, node), row.fault);
       return with_step(say(row.layer == kNoLayer && row.index != kProcessor ? kTransmitted : kUsing,
@@ -317,6 +341,8 @@ UserText PathText::sentence(const Stage& stage) const {
                                       : say(kAtLeast, both(to_three_digits(span.length())));
   if (span.kind == Span::Kind::timer && at(span.row).kind == Row::Kind::armed)
     return say(kSpends, name(at(span.row).node), length, place(span));
+  if (span.kind == Span::Kind::wait && at(span.row).is_fragment())
+    return say(kSpends, say(kPacketOf, message(span.row)), length, place(span));
   const bool is_plain_transit = span.kind == Span::Kind::transit && walker_.sending_of(span.row) != kNoRow;
   return say(kSpends, message(span.row), length, is_plain_transit ? say(kInTransit) : place(span));
 }
@@ -366,7 +392,8 @@ std::vector<Analysis::Event> PathText::events(const Path& path, const std::vecto
   for (const FaultId step : steps) {
     SimTime begin = story_.span_of(step, path.time).first;
     for (const Analysis::Event& event : all)
-      if (event.fault == step) begin = story_.span_of(step, event.time).first;
+      if (event.fault == step && event.time >= simulation_.receipts()[step.index()].first_begin)
+        begin = story_.span_of(step, event.time).first;
     all.push_back({begin, fault_begins(step, blueprint_, story_.occurrence_of(step, begin)), {}, step});
   }
   std::reverse(all.begin(), all.end());

@@ -57,6 +57,8 @@ constexpr Text kMetricBusiest{"share of the run in which the busiest transmitter
 constexpr Text kMetricCpuBusiest{
     "share of the run in which the busiest node read and serialised messages",
     "parte de la ejecución que el nodo más cargado pasó leyendo y serializando mensajes"};
+constexpr Text kMetricWindow{"current congestion window of the connection with the most unacknowledged data",
+                             "ventana de congestión actual de la conexión con más datos sin confirmar"};
 constexpr Text kMetricWait{"time in a link's queue", "tiempo en la cola de un enlace"};
 constexpr Text kMetricSojourn{"time in a link's queue and transmission",
                               "tiempo en la cola y en la transmisión de un enlace"};
@@ -131,6 +133,8 @@ constexpr CounterName kCounterNames[] = {
      Better::less},
     {"suspicions.false", "sospechas falsas", MessageCounter::false_suspicions, kFalseSuspicionsHelp,
      Unit::none, Better::less},
+    {"network.congestion-window", "ventana de congestión", MessageCounter::congestion_window, kMetricWindow,
+     Unit::bytes},
 };
 
 struct MeasureOf {

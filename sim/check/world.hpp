@@ -54,9 +54,10 @@ enum class MessageCounter : std::uint8_t {
   cpu_busiest,
   cost_hourly,
   false_suspicions,
+  congestion_window,
 };
 inline constexpr std::size_t kMessageCounters =
-    static_cast<std::size_t>(MessageCounter::false_suspicions) + 1;
+    static_cast<std::size_t>(MessageCounter::congestion_window) + 1;
 constexpr bool is_gauge(MessageCounter c) { return c >= MessageCounter::in_flight; }
 
 /// Measures of the links' transmitters that every run has; slots 0, 1, … of Vocabulary::measures().

@@ -279,6 +279,11 @@ std::vector<UserText> without_each_fault(const Simulation& simulation, std::size
   const bool awaits_reaction = spec.mode == ExpectationSpec::Mode::eventually && spec.after.has_value();
   if (causes.empty() && !awaits_reaction && others.fails_without_faults(expectation))
     told.insert(told.begin(), say(kWithoutAny));
+  // Without the step that begins a transfer, there is no time to judge.
+  const auto is_untested = [&](const OtherRuns::One& one) {
+    return one.judgements[expectation].verdict == Verdict::not_reached;
+  };
+  if (std::ranges::all_of(others.runs(), is_untested)) return told;
   if (told.empty() && !is_any_repair && !awaits_reaction && others.is_complete() && !others.runs().empty() &&
       was.verdict == Verdict::failed)
     told.push_back(others.runs().size() == 1 ? say(kWithoutNeither, named(others.runs()[0].fault))

@@ -56,6 +56,10 @@ struct Link {
   /// below kHeaderBytes.
   Bytes mtu{std::numeric_limits<std::int64_t>::max()};
 
+  bool has_buffer() const {
+    return buffer.count != std::numeric_limits<std::int64_t>::max() ||
+           buffer_packets != std::numeric_limits<std::uint32_t>::max();
+  }
   bool has_mtu() const { return mtu.count != std::numeric_limits<std::int64_t>::max(); }
   /// A packet's fate needs no more than a delay and a chance of loss.
   bool is_plain() const {

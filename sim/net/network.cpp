@@ -176,7 +176,8 @@ Fate Network::through(const Line& line, Draws& draws, FaultId degraded, const Pa
   Fate fate = along(line, draws, degraded);
   if (fate.drop != Drop::none) return fate;
   if (link.bandwidth.bits_per_second > 0) {
-    last_turn_ = state.transmitter.offer(key.sent, bytes, link);
+    last_turn_ = limits_queues_ ? state.transmitter.offer_to_router(key.sent, bytes, link)
+                                : state.transmitter.offer(key.sent, bytes, link);
     fate.queued = true;
     if (!last_turn_.accepted) {
       fate.drop = Drop::queue_full;

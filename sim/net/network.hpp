@@ -80,6 +80,9 @@ class Network {
     return traffic_[from * (zones()->count() + 1) + to];
   }
 
+  /// From now on no queue is unlimited. See Transmitter::offer_to_router().
+  void limit_queues() { limits_queues_ = true; }
+
   void begin(Condition condition);
   /// Ends the conditions of one fault; returns how many there were.
   std::size_t end(FaultId fault);
@@ -163,6 +166,12 @@ class Network {
 
   /// The largest packet that goes from one node to another in one piece, as links and faults are now.
   Bytes mtu(NodeId from, NodeId to) const;
+  /// The link as faults have changed it. The reference is valid until the next call of any function.
+  const LinkValues::Line& line_now(NodeId from, NodeId to) const {
+    return line_of(from, to, cell_of(from, to));
+  }
+  /// Returns the last fault that degrades this direction, or kNoFault.
+  FaultId degraded_by(NodeId from, NodeId to) const { return degraded_by(cell_of(from, to)); }
 
   std::size_t memory_bytes() const;
 
@@ -266,6 +275,7 @@ class Network {
   std::int64_t bytes_taken_ = 0;
 
   std::uint64_t changes_ = 0;
+  bool limits_queues_ = false;
   bool plain_ = true;
   bool any_condition_ = false;
   bool may_duplicate_ = false;

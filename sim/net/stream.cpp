@@ -1,6 +1,7 @@
 #include "sim/net/stream.hpp"
 
 #include <algorithm>
+#include <numeric>
 
 #include "sim/base/invariant.hpp"
 
@@ -58,23 +59,32 @@ void StreamSender::cut(std::int64_t payload) {
   turn_is_over_ = !f.last;
 }
 
+void StreamSender::take_turns() {
+  if (!turn_is_over_ || queue_.size() < 2) return;
+  queue_.push_back(queue_.front());
+  queue_.pop_front();
+  turn_is_over_ = false;
+}
+
+bool StreamSender::is_queue_long(SimTime now) const {
+  return follows_linux_ && !leaving_.empty() && leaving_[leaving_.size() - 1].at - now > kLinuxLongestQueue;
+}
+
 std::optional<Fragment> StreamSender::next(SimTime now, const StreamSettings& settings) {
   while (!leaving_.empty() && leaving_.front().at <= now) {
     in_link_ -= leaving_.front().bytes;
     leaving_.pop_front();
   }
   waits_for_window_ = false;
+  if (packets_.get() != nullptr) return next_packet(now, settings);
   if (lost_ == 0 && (queue_.empty() || (settings.waits_after_timeout && round_trip_.is_backed_off())))
     return {};
-  if (settings.interleave && turn_is_over_ && queue_.size() > 1) {
-    queue_.push_back(queue_.front());
-    queue_.pop_front();
-    turn_is_over_ = false;
-  }
+  if (settings.interleave) take_turns();
   std::int64_t bytes = 0, payload = 0;
   if (lost_ > 0) {
-    given_ = 0;
-    while (!outstanding_[given_].lost) ++given_;
+    const auto is_lost = [](const Outstanding& o) { return o.lost; };
+    given_ = static_cast<std::size_t>(std::find_if(outstanding_.begin(), outstanding_.end(), is_lost) -
+                                      outstanding_.begin());
     bytes = outstanding_[given_].fragment.bytes;
   } else {
     const Queued& message = queue_.front();
@@ -82,9 +92,7 @@ std::optional<Fragment> StreamSender::next(SimTime now, const StreamSettings& se
     payload = std::min(message.left, settings.fragment.count);
     bytes = payload + (is_cut ? kHeaderBytes : 0);
   }
-  const bool is_queue_long =
-      follows_linux_ && !leaving_.empty() && leaving_[leaving_.size() - 1].at - now > kLinuxLongestQueue;
-  if (is_queue_long || !may_hand(bytes, settings)) {
+  if (is_queue_long(now) || !may_hand(bytes, settings)) {
     waits_for_window_ = true;
     return {};
   }
@@ -97,8 +105,24 @@ std::optional<Fragment> StreamSender::next(SimTime now, const StreamSettings& se
     cut(payload);
     given_ = outstanding_.size() - 1;
   }
-  outstanding_[given_].fragment.transmission = transmissions_++;
-  return outstanding_[given_].fragment;
+  Fragment& fragment = outstanding_[given_].fragment;
+  fragment.transmission = transmissions_++;
+  return fragment;
+}
+
+Fragment StreamSender::adopt(std::uint32_t message, Bytes size, SimTime sent) {
+  add(message, size.count);
+  if (outstanding_.empty()) timer_from_ = progress_ = sent;
+  packets_.get() == nullptr ? cut(size.count) : cut_packet(size.count);
+  Outstanding& o = outstanding_[outstanding_.size() - 1];
+  o.fragment.transmission = transmissions_++;
+  o.left = sent;
+  if (packets_.get() != nullptr) count_sent(o);
+  return o.fragment;
+}
+
+std::int64_t StreamSender::backlog() const {
+  return std::accumulate(buffered_.begin(), buffered_.end(), std::int64_t{0});
 }
 
 void StreamSender::handed(SimTime leaves) {
@@ -113,6 +137,8 @@ void StreamSender::settle(Outstanding& o) {
   o.acknowledged = true;
   buffered_[o.owner] -= o.payload;
   if (o.lost) --lost_;
+  else if (Packets* const packets = packets_.get())
+    packets->window.on_acknowledged(o.fragment.transmission, Bytes{o.payload});
   o.lost = false;
 }
 
@@ -139,13 +165,16 @@ void StreamSender::acknowledged(SimTime now, std::uint32_t sequence, std::uint32
   }
   for (std::uint32_t s = first_; s < expected; ++s) settle(outstanding_[s - first_]);
   arrived_ = std::max(arrived_, transmission + 1);
+  // RFC 6298, 5.3: later packets do not restart TCP's timer.
+  if (packets_.get() == nullptr || expected > first_) timer_from_ = now;
   while (!outstanding_.empty() && outstanding_.front().acknowledged) {
+    if (Packets* const packets = packets_.get()) packets->outstanding_bytes -= outstanding_.front().payload;
     outstanding_.pop_front();
     ++first_;
   }
-  find_lost(margin);
+  packets_.get() == nullptr ? find_lost(margin) : find_lost_packets(margin);
   round_trip_.end_back_off();
-  timer_from_ = progress_ = now;
+  progress_ = now;
 }
 
 Duration StreamSender::timeout() const {
@@ -160,6 +189,12 @@ void StreamSender::timed_out(SimTime now) {
   round_trip_.back_off(is_probe ? timeout() / 2 : timeout());
   timer_from_ = now;
   Outstanding& oldest = outstanding_.front();
+  if (Packets* const packets = packets_.get()) {
+    packets->window.on_timeout();
+    lose_packet(oldest);
+    for (Outstanding& o : outstanding_)
+      if (o.fragment.again) lose_packet(o);
+  }
   if (oldest.lost) return;
   oldest.lost = true;
   ++lost_;
@@ -179,14 +214,16 @@ std::optional<SimTime> StreamSender::deadline() const {
 void StreamReceiver::receive(const Fragment& fragment, std::vector<std::uint32_t>& completed) {
   if (fragment.sequence < expected_) return;
   if (fragment.sequence > expected_) {
-    early_.try_emplace(fragment.sequence, Piece{fragment.message, fragment.last});
+    early_.try_emplace(fragment.sequence, Piece{fragment.message, fragment.last, fragment.following});
     return;
   }
   ++expected_;
   if (fragment.last) completed.push_back(fragment.message);
+  if (fragment.following != 0) completed.insert(completed.end(), fragment.following, kFollowingMessage);
   for (auto it = early_.begin(); it != early_.end() && it->first == expected_; it = early_.erase(it)) {
     ++expected_;
     if (it->second.last) completed.push_back(it->second.message);
+    completed.insert(completed.end(), it->second.following, kFollowingMessage);
   }
 }
 

@@ -7,12 +7,16 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <span>
 #include <vector>
 
+#include "sim/base/cause_note.hpp"
+#include "sim/base/rare.hpp"
 #include "sim/base/round_trip.hpp"
 #include "sim/base/short_list.hpp"
 #include "sim/base/time.hpp"
 #include "sim/base/units.hpp"
+#include "sim/net/congestion.hpp"
 #include "sim/net/link.hpp"
 
 namespace netsplit {
@@ -34,7 +38,19 @@ struct StreamSettings {
   Duration give_up = std::chrono::minutes{5};
   /// See ConnectionSettings. Each connection sets it for itself.
   bool waits_after_timeout = false;
+  /// Empty if the scenario does not set it. That runs like `none`, but the report may add a note.
+  std::optional<Congestion> congestion{};
+  /// With congestion control: the most bytes after the oldest unacknowledged one. Source: Linux, half of the
+  /// largest tcp_rmem.
+  Bytes receive_window{3'145'728};
+
+  bool controls_congestion() const { return congestion == Congestion::reno; }
 };
+
+/// Messages with this number or a higher one never share a packet.
+inline constexpr std::uint32_t kFirstStreamSignal = 0xfffffffdU;
+/// The receiver's number for a message that ended in the same packet as the one before it.
+inline constexpr std::uint32_t kFollowingMessage = kFirstStreamSignal - 1;
 
 /// One fragment on its way. Numbers of messages are the caller's.
 struct Fragment {
@@ -48,6 +64,8 @@ struct Fragment {
   bool first = false;
   bool last = false;
   bool again = false;
+  /// The number of further messages that end in this packet.
+  std::uint8_t following = 0;
 };
 
 /// How long a stream waits for an acknowledgement: 1 s before it knows (RFC 6298), then between the bounds
@@ -82,6 +100,22 @@ class StreamSender {
     if (handshake) round_trip_.sample(*handshake);
   }
 
+  /// From now on it sends packets of at most that payload, within a congestion window. Requires that it has
+  /// sent nothing.
+  void control_congestion(Bytes segment) { packets_.make().window = CongestionWindow(segment); }
+  /// Null without congestion control.
+  const CongestionWindow* congestion_window() const {
+    return packets_.get() == nullptr ? nullptr : &packets_.get()->window;
+  }
+  /// Why the last next() gave no packet. These three require congestion control.
+  causes::SendLimit limit() const { return packets_.get()->limit; }
+  /// The number of packets that it has taken for lost.
+  std::uint32_t losses() const { return packets_.get()->losses; }
+  /// The further messages with bytes in the packet of the last next().
+  std::span<const Fragment> joined() const { return packets_.get()->joined; }
+  /// Takes over a message that left in one piece at that time. Requires unsent() == 0.
+  Fragment adopt(std::uint32_t message, Bytes size, SimTime sent);
+
   /// Continues a connection that has measured this round trip many times.
   void assume_round_trip(Duration round_trip) { round_trip_.settle_at(round_trip); }
   /// Limits the time between two retransmissions.
@@ -105,6 +139,8 @@ class StreamSender {
   std::int64_t buffered(std::uint32_t owner = 0) const {
     return owner < buffered_.size() ? buffered_[owner] : 0;
   }
+  /// The same for all owners together. O(owners).
+  std::int64_t backlog() const;
 
  private:
   struct Queued {
@@ -129,13 +165,36 @@ class StreamSender {
     std::int64_t bytes = 0;
   };
 
+  /// The further state with congestion control.
+  struct Packets {
+    CongestionWindow window;
+    /// The sequences of the last transmissions, from the oldest that no other has overtaken.
+    ShortList<std::uint32_t> sent;
+    /// No fragment before this sequence is marked as lost.
+    std::uint32_t first_lost = 0, losses = 0;
+    /// The payload of all outstanding fragments.
+    std::int64_t outstanding_bytes = 0;
+    causes::SendLimit limit = causes::SendLimit::none;
+    std::vector<Fragment> joined;
+  };
+
+  // stream_packets.cpp
+  std::optional<Fragment> next_packet(SimTime now, const StreamSettings& settings);
+  std::int64_t packet_payload(const StreamSettings& settings) const;
+  void cut_packet(std::int64_t payload);
+  void count_sent(const Outstanding& o);
+  void find_lost_packets(std::uint32_t margin);
+  void lose_packet(Outstanding& o);
+
   Duration timeout() const;
+  void take_turns();
   void cut(std::int64_t payload);
   void settle(Outstanding& o);
   void find_lost(std::uint32_t margin);
   bool may_hand(std::int64_t bytes, const StreamSettings& settings) const {
     return in_link_ == 0 || in_link_ + bytes <= settings.window.count;
   }
+  bool is_queue_long(SimTime now) const;
 
   ShortList<Queued> queue_;
   /// A fragment of the first message has just gone, and others may have waited for longer.
@@ -160,6 +219,7 @@ class StreamSender {
   Duration longest_timeout_ = kTimeoutBounds.most;
   SimTime timer_from_{};
   SimTime progress_{};
+  Rare<Packets> packets_;
 };
 
 /// The receiving end of a connection. A value.
@@ -174,6 +234,7 @@ class StreamReceiver {
   struct Piece {
     std::uint32_t message = 0;
     bool last = false;
+    std::uint8_t following = 0;
   };
   std::uint32_t expected_ = 0;
   /// Came before one that should have come first. By sequence.

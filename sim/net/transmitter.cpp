@@ -4,6 +4,7 @@
 
 #include "sim/base/invariant.hpp"
 #include "sim/base/law.hpp"
+#include "sim/net/congestion.hpp"
 
 namespace netsplit {
 
@@ -15,7 +16,7 @@ Duration serialisation(std::int64_t bytes, Bandwidth bandwidth) {
   return time > Wide{kLongestDraw.count()} ? kLongestDraw : Duration{static_cast<std::int64_t>(time)};
 }
 
-Transmitter::Turn Transmitter::offer(SimTime now, std::uint32_t bytes, const Link& link) {
+inline void Transmitter::forget_until(SimTime now) {
   while (head_ < waiting_.size() && waiting_[head_].leaves <= now) waiting_bytes_ -= waiting_[head_++].bytes;
   if (head_ == waiting_.size()) {
     waiting_.clear();
@@ -24,6 +25,20 @@ Transmitter::Turn Transmitter::offer(SimTime now, std::uint32_t bytes, const Lin
     waiting_.erase(waiting_.begin(), waiting_.begin() + static_cast<std::ptrdiff_t>(head_));
     head_ = 0;
   }
+}
+
+Transmitter::Turn Transmitter::offer_to_router(SimTime now, std::uint32_t bytes, const Link& link) {
+  constexpr std::uint32_t kLeastPackets = 100;
+  forget_until(now);
+  const auto found = static_cast<std::uint32_t>(waiting_.size() - head_);
+  const bool is_full = found >= kLeastPackets && !link.has_buffer() &&
+                       waiting_bytes_ >= kLeastPackets * kEthernetBytes &&
+                       serialisation(waiting_bytes_, link.bandwidth) >= 2 * mean(link.delay);
+  return is_full ? Turn{.found = found} : offer(now, bytes, link);
+}
+
+Transmitter::Turn Transmitter::offer(SimTime now, std::uint32_t bytes, const Link& link) {
+  forget_until(now);
   Turn turn;
   turn.found = static_cast<std::uint32_t>(waiting_.size() - head_);
   if (turn.found >= link.buffer_packets || waiting_bytes_ + bytes > link.buffer.count) return turn;

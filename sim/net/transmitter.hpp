@@ -33,6 +33,9 @@ class Transmitter {
 
   /// A packet comes at `now`, not before any that came earlier. Requires link.bandwidth above 0.
   Turn offer(SimTime now, std::uint32_t bytes, const Link& link);
+  /// The same, but a link without a limit of its own has a router's usual buffer. That is full with 100
+  /// packets, 150 kB and the bytes of one round trip, whichever comes last.
+  Turn offer_to_router(SimTime now, std::uint32_t bytes, const Link& link);
 
   /// When the last packet accepted so far will have left.
   SimTime free_at() const { return free_at_; }
@@ -47,6 +50,8 @@ class Transmitter {
     SimTime leaves{};
     std::uint32_t bytes = 0;
   };
+
+  void forget_until(SimTime now);
 
   SimTime free_at_{};
   Duration busy_{0};

@@ -275,6 +275,8 @@ struct RunReport {
   UserText outcome_words;
   /// The names and hashes of the user's programs.
   std::vector<std::pair<std::string, std::uint64_t>> programs;
+  /// From run_notes().
+  std::vector<UserText> notes;
 
   std::size_t as_stated() const;
   /// Leaves out those that were not tested.

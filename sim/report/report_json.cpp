@@ -265,6 +265,7 @@ std::string to_json(const RunReport& report) {
   json["tables"] = json_list(report.shown);
   json["warnings"] = Json::array();
   for (const UserText& warning : report.warnings) json["warnings"].push(json_of(warning));
+  json["notes"] = json_list(report.notes);
   json["marks-not-kept"] = report.marks_unkept;
   json["faults"] = Json::array();
   for (const auto& fault : report.faults) json["faults"].push(json_of(fault, report.node_names));
@@ -286,7 +287,8 @@ std::string to_json(const RunReport& report) {
   json["latency"] =
       report.latency ? Json{{"median", report.latency->median.count()}, {"p99", report.latency->p99.count()}}
                      : Json();
-  json["numbers"] = report.numbers ? numbers::numbers_json(*report.numbers) : Json();
+  json["numbers"] =
+      report.numbers && report.numbers->has_work() ? numbers::numbers_json(*report.numbers) : Json();
   json["metrics"] = report.readings ? report.readings->metrics : Json();
   json["samples"] = report.readings ? numbers::samples_json(*report.readings) : Json();
   return to_report_json(json);

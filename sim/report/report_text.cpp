@@ -95,6 +95,7 @@ class Page {
     if (!report_.outcome_words.empty()) out_.wrapped(in(sentence::result_outcome, report_.outcome_words), 2);
     for (const UserText& warning : report_.warnings)
       out_.wrapped(in(sentence::run_warning, in(warning)), 2, Ink::yellow);
+    for (const UserText& note : report_.notes) out_.wrapped(in(sentence::note, note), 2);
   }
 
   /// Who runs what, over which network.

@@ -389,6 +389,8 @@ std::int64_t Simulation::counter(std::size_t index) const {
       case MessageCounter::cost_total: return static_cast<std::uint64_t>(bill().total().micro_usd);
       case MessageCounter::cost_hourly: return static_cast<std::uint64_t>(bill().nodes_an_hour.micro_usd);
       case MessageCounter::false_suspicions: return run_.counters.false_suspicions;
+      case MessageCounter::congestion_window:
+        return static_cast<std::uint64_t>(transport_.congestion_window().count);
       case MessageCounter::in_flight: return run_.counters.in_flight();
       case MessageCounter::busiest:
         return static_cast<std::uint64_t>(transport_.network().busiest(run_.scheduler.now()) * kWhole + 0.5);

@@ -298,6 +298,18 @@ constexpr std::array kStreams = {
             K::time,
             {"a lane breaks after this long without an acknowledgement; default: 5min",
              "un carril se rompe tras este tiempo sin confirmaciones; por defecto: 5min"}},
+    KeyInfo{"congestion",
+            K::congestion,
+            {"TCP's congestion control, for all lanes and connections; default: none",
+             "control de congestión de TCP, para todos los carriles y conexiones; por defecto: none"},
+            false,
+            "congestion-control, tcp"},
+    KeyInfo{"receive-window",
+            K::bytes,
+            {"with reno, the most bytes that a lane sends per round trip; default: 3MiB",
+             "con reno, máximo de bytes que un carril envía en cada ida y vuelta; por defecto: 3MiB"},
+            false,
+            "rwnd"},
 };
 
 constexpr std::array kTopology = {

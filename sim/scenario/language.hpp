@@ -90,6 +90,7 @@ enum class KeyKind {
   zones,
   weather,
   words,
+  congestion,
 };
 
 struct KeyInfo {

@@ -16,6 +16,7 @@ const std::map<KeyKind, std::vector<std::string_view>>& word_choices() {
       {KeyKind::in_flight, {"drop", "deliver", "hold"}},
       {KeyKind::intrusion, {"overhear", "replay", "alter", "forge"}},
       {KeyKind::protection, {"none", "cookie", "mac", "mac-counter", "tls"}},
+      {KeyKind::congestion, {"none", "reno"}},
       {KeyKind::shortest, {"delay", "hops"}},
       {KeyKind::ties, {"in-order", "shuffled"}},
       {KeyKind::unknown_format, {"refuse", "misread"}},
@@ -58,6 +59,7 @@ Text kind_help(KeyKind kind) {
     case K::in_flight:
     case K::intrusion:
     case K::protection:
+    case K::congestion:
     case K::shortest:
     case K::ties:
     case K::unknown_format: return choice_help(kind);

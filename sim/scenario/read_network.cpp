@@ -22,6 +22,11 @@ constexpr Text kKindOfLinks{"an object of links, as in {\"a - b\": {\"delay\": \
                             "un objeto de enlaces, como en {\"a - b\": {\"delay\": \"40ms\"}}"};
 
 /// Packets that a buffer may be said to hold.
+constexpr Text kWindowNeedsReno{R"(has no effect without congestion control; add "congestion": "reno")",
+                                R"(no tiene efecto sin control de congestión; añada "congestion": "reno")"};
+constexpr Text kMtuBelowTcp{"must exceed the {} bytes of TCP's headers; Ethernet has \"1500B\"",
+                            "debe superar los {} bytes de las cabeceras de TCP; Ethernet tiene \"1500B\""};
+
 constexpr std::int64_t kMostBufferedPackets = 1'000'000'000;
 /// A fragment is one packet: what its length is counted in ends here. Unit: bytes.
 constexpr std::int64_t kLargestFragment = 1'000'000'000;
@@ -36,6 +41,8 @@ std::optional<std::int64_t> read_positive(Reading& reading, const Spot& spot, Un
 /// A link that takes less than a header in one piece takes nothing.
 std::optional<Bytes> read_mtu(Reading& reading, const Spot& spot) {
   const auto value = reading.read_quantity(spot, Unit::bytes, false);
+  if (value && *value <= kTcpHeaderBytes && reading.scenario.network.streams.controls_congestion())
+    return reading.error(spot, say(kMtuBelowTcp, kTcpHeaderBytes)), std::nullopt;
   if (!value || *value >= kHeaderBytes) return value ? std::optional(Bytes{*value}) : std::nullopt;
   return reading.error(spot,
                        say(kLinkMtuBelowHeader, shown(to_text(Quantity{Unit::bytes, *value})), kHeaderBytes)),
@@ -77,6 +84,12 @@ void read_streams(Reading& reading, const Spot& spot) {
   bytes("fragment", streams.fragment);
   bytes("window", streams.window);
   bytes("buffer", streams.buffer);
+  bytes("receive-window", streams.receive_window);
+  if (const auto congestion = object.find("congestion"))
+    if (const auto word = reading.read_word(*congestion, words_of(KeyKind::congestion)))
+      streams.congestion = static_cast<Congestion>(*word);
+  if (const auto window = object.find("receive-window"); window && !object.find("congestion"))
+    reading.error(*window, say(kWindowNeedsReno));
   if (streams.fragment.count > kLargestFragment)
     reading.error(*object.find("fragment"),
                   say(kReadFragment, shown(to_text(Quantity{Unit::bytes, kLargestFragment}))));
@@ -129,6 +142,7 @@ LinkChange read_link_change(Reading& reading, const ObjectReader& object) {
 void read_network(Reading& reading, const Spot& network) {
   const ObjectReader object(reading, network, keys_of("network"));
   if (!object) return;
+  if (const auto streams = object.find("streams")) read_streams(reading, *streams);
   apply(read_link_change(reading, object), reading.scenario.network.base);
   if (const auto zones = object.find("zones")) read_zones(reading, *zones);
   if (const auto topology = object.find("topology")) read_topology(reading, *topology);
@@ -139,7 +153,6 @@ void read_network(Reading& reading, const Spot& network) {
     reading.scenario.network.shortest_by_hops =
         reading.read_word(*shortest, words_of(KeyKind::shortest)).value_or(0) == 1;
   }
-  if (const auto streams = object.find("streams")) read_streams(reading, *streams);
   read_wire(reading, object);
   const auto links = object.find("links");
   if (!links) return;

@@ -52,6 +52,7 @@ Json of_kind(KeyKind kind) {
     case K::in_flight:
     case K::intrusion:
     case K::protection:
+    case K::congestion:
     case K::shortest:
     case K::ties:
     case K::unknown_format: return words(words_of(kind));

@@ -181,6 +181,14 @@ class Rows {
   RowId size_ = 0;
 };
 
+/// The state of a lane's sender until its next phase.
+struct SenderPhase {
+  SimTime from{};
+  SenderState state;
+  /// The slowest link of the route. kNoItem if no link has a bandwidth.
+  ItemId link = kNoItem;
+};
+
 struct Graph {
   Rows rows;
   std::vector<Item> items;
@@ -194,6 +202,8 @@ struct Graph {
   std::map<RowId, std::uint64_t> versions;
   /// The `node` rows of each node, in order.
   std::map<NodeId, std::vector<RowId>> lives;
+  /// For each lane with congestion control, in order.
+  std::map<ItemId, std::vector<SenderPhase>> senders;
 
   std::uint64_t first_event = 0, first_operation = 0;
   /// The last row of each message, timer or step, from `first_event` on.

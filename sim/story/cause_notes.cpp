@@ -84,6 +84,13 @@ RowId Recorder::add_note(const Note& note) {
           {.kind = Row::Kind::tampered, .detail = Row::kOverheard, .node = note.node, .fault = note.fault},
           graph_.row_of(note.message));
     case NoteKind::believed: return graph_.row_of(note.message);
+    case NoteKind::limited: {
+      const SenderState& state = *note.sender;
+      const Note link{.index = kLink, .node = state.link_from, .which = {.peer = state.link_to}};
+      const ItemId lane = item_of(note);
+      graph_.senders[lane].push_back({now_, state, link.node == kNobody ? kNoItem : item_of(link)});
+      break;
+    }
     case NoteKind::measured:
     case NoteKind::added: break;
   }
@@ -259,6 +266,14 @@ void Recorder::add_value(const Note& note) {
 }
 
 void Recorder::resume(const Note& note) {
+  // A sender that had no room continues behind its last message.
+  if (note.message != kNoEvent) {
+    current_ = graph_.row_of(note.message);
+    while (current_ != kNoRow &&
+           (graph_.rows[current_].time > now_ || graph_.rows[current_].kind == Row::Kind::delivered))
+      current_ = graph_.rows[current_].parent;
+    return;
+  }
   if (note.kind == NoteKind::resume && note.layer != kNoLayer) scopes_.push_back(current_);
   const auto job = aside_.extract({note.node, note.layer, note.job});
   if (!job || job.mapped() == kNoRow) return;

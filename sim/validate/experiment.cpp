@@ -6,9 +6,9 @@ const std::vector<Experiment>& experiments() {
   static const std::vector<Experiment> all = [] {
     std::vector<Experiment> collected;
     for (const auto& group :
-         {link_experiments(), graph_experiments(), detector_experiments(), swim_experiments(),
-          election_experiments(), queue_experiments(), balancing_experiments(), epidemic_experiments(),
-          quorum_experiments(), partition_experiments(), scaling_experiments()})
+         {link_experiments(), transfer_experiments(), graph_experiments(), detector_experiments(),
+          swim_experiments(), election_experiments(), queue_experiments(), balancing_experiments(),
+          epidemic_experiments(), quorum_experiments(), partition_experiments(), scaling_experiments()})
       collected.insert(collected.end(), group.begin(), group.end());
     return collected;
   }();

@@ -86,6 +86,7 @@ const Experiment* experiment_for(const Paper& paper, std::span<const Experiment>
 
 // The families, a file for each kind of model.
 std::vector<Experiment> link_experiments();
+std::vector<Experiment> transfer_experiments();
 std::vector<Experiment> graph_experiments();
 std::vector<Experiment> detector_experiments();
 std::vector<Experiment> swim_experiments();

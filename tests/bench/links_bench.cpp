@@ -1,6 +1,8 @@
 // Networks whose links have values of their own, as GraphML files give them: what a run pays for them when it
 // begins, with each cut, with each packet while a fault changes them, and to find its ways.
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <memory>
 #include <set>
@@ -10,6 +12,7 @@
 #include "sim/base/random.hpp"
 #include "sim/net/network.hpp"
 #include "sim/net/routes.hpp"
+#include "sim/scenario/reader.hpp"
 #include "tests/bench/bench.hpp"
 #include "tests/support/scenario_builder.hpp"
 
@@ -135,12 +138,38 @@ BenchRow run_ways(std::uint32_t nodes, int askers) {
   return row;
 }
 
+/// Operations are megabytes, so equal rates mean that the time is linear in the size.
+BenchRow run_transfer(std::string_view loss, std::uint32_t megabytes) {
+  const std::string text = fmt::format(
+      R"({{"length": "3h", "nodes": {{"n": {{"names": "a, b", "stack": [{{"bulk": {{"lane": "data"}}}}]}}}},
+      "network": {{"delay": "25ms", "bandwidth": "100Mbit/s", "links": {{"a -> b": {{"loss": "{}"}}}},
+                   "streams": {{"congestion": "reno"}}}},
+      "timeline": [{{"at": "1s", "do": "bulk.send", "on": "a", "to": "b", "size": "{}MB"}}]}})",
+      loss, megabytes);
+  Problems problems;
+  const auto read = read_scenario(json_or_text(text), "transfer.json", make_registry(), {}, problems);
+  if (!read) throw BadInput(std::move(problems));
+  Simulation simulation(make_blueprint(*read, 1, {}, problems));
+  BenchRow row{.operations = megabytes};
+  const double t0 = cpu_seconds();
+  simulation.run();
+  row.cpu_seconds = cpu_seconds() - t0;
+  row.check = simulation.counters().events;
+  return row;
+}
+
 }  // namespace
 
 std::vector<BenchCase> link_cases() {
   return {{"links, starts", kWhat, run_starts},
           {"links, cuts", kWhat, run_cuts},
           {"links, packets", kWhat, run_packets},
+          {"links, reno", "5 MB, no loss", [] { return run_transfer("0%", 5); }},
+          {"links, reno", "50 MB, no loss", [] { return run_transfer("0%", 50); }},
+          {"links, reno", "500 MB, no loss", [] { return run_transfer("0%", 500); }},
+          {"links, reno", "5 MB, 1 % loss", [] { return run_transfer("1%", 5); }},
+          {"links, reno", "50 MB, 1 % loss", [] { return run_transfer("1%", 50); }},
+          {"links, reno", "500 MB, 1 % loss", [] { return run_transfer("1%", 500); }},
           {"links, overlapping cuts", "50 nodes, 50 at a time", [] { return run_overlapping_cuts(50); }},
           {"links, overlapping cuts", "50 nodes, 500 at a time", [] { return run_overlapping_cuts(500); }},
           {"links, ways", "500 nodes, 1 asks", [] { return run_ways(500, 1); }},

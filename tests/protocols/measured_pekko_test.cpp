@@ -59,6 +59,28 @@ TEST_CASE("most seeds of each experiment end as on the real Pekko cluster", "[sl
   CHECK(experiments == 27);
 }
 
+TEST_CASE("most seeds of each experiment end as on the real Pekko cluster with congestion control",
+          "[slow]") {
+  const std::vector<std::string> reno{R"(/network/streams={"congestion": "reno"})"};
+  for (const auto& entry : std::filesystem::directory_iterator(measured_folder())) {
+    INFO(entry.path());
+    if (entry.path().stem() == "loss-30") CHECK(seeds_as_measured(entry.path(), 40, reno) >= 3);
+    else CHECK(seeds_as_measured(entry.path(), 20, reno) >= 12);
+  }
+}
+
+TEST_CASE("congestion control leaves the streams of a healthy cluster quiet") {
+  const auto fingerprint = [](const std::string& congestion) {
+    Simulation simulation = simulation_of(ClusterText{
+        .names = "a..i",
+        .length = "1min",
+        .network = fmt::format(R"({{"delay": "1ms", "streams": {{"congestion": "{}"}}}})", congestion)});
+    simulation.run();
+    return std::pair(simulation.counters().events, simulation.fingerprint());
+  };
+  CHECK(fingerprint("reno") == fingerprint("none"));
+}
+
 TEST_CASE("a cut of 15 s downs the minority over TCP, but not with datagrams or a lane") {
   CHECK(seeds_as_measured(measured_folder() / "heal-15.json", 3) == 3);
   CHECK(seeds_as_measured(measured_folder() / "heal-15.json", 3, {"membership.transport=datagrams"}) == 0);

@@ -194,7 +194,8 @@ SimTime opening_of(const Recording& recording, const std::vector<Bookmark>& book
 std::unique_ptr<Explainer> lesson_explainer(const std::shared_ptr<const Blueprint>& blueprint) {
   return std::make_unique<Explainer>(
       with_marked_names(*with_numbers(with_answers(blueprint))),
-      ExplainerOptions{.expectations = blueprint->scenario.expectations.size()});
+      ExplainerOptions{.expectations = blueprint->scenario.expectations.size(),
+                       .samples = recording.blueprint->expectations->sample_of.size()});
 }
 
 bool play_despite_failure(Explainer& explainer, const KeepGoing& keep_going) {

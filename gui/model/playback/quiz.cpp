@@ -20,7 +20,11 @@ const std::string* number_of(const Bookmark& bookmark) {
 std::shared_ptr<const Blueprint> sampling(const Blueprint& blueprint,
                                           std::vector<ExpectationSpec::Source> numbers) {
   Scenario scenario = blueprint.scenario;
-  scenario.sample = SampleSpec{std::max(scenario.length / kLooks, Duration{1}), std::move(numbers)};
+  // The scenario's own samples stay first, for its chart.
+  SampleSpec sample = scenario.sample.value_or(SampleSpec{scenario.length, {}});
+  sample.every = std::min(sample.every, std::max(scenario.length / kLooks, Duration{1}));
+  for (ExpectationSpec::Source& number : numbers) sample.of.push_back(std::move(number));
+  scenario.sample = std::move(sample);
   Problems problems;
   return make_blueprint(std::move(scenario), blueprint.seed, blueprint.limits, problems, &blueprint);
 }

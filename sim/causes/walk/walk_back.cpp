@@ -330,6 +330,8 @@ Cause Walker::cause_of(const Span& span) {
   switch (span.kind) {
     case Span::Kind::wait:
     case Span::Kind::condition: return cause_of_wait(span);
+    case Span::Kind::window:
+      return {Cause::End::window, span.row, sender_in(span).value_or(SenderState{}).fault, kNoRow, {stage}};
     case Span::Kind::work:
       // The time on a lane is that of its fragments on a link.
       if (row.layer == kNoLayer && row.index == kLane)

@@ -28,12 +28,34 @@ bool is_beside(const Row& row) {
   }
 }
 
+/// A large message that was stalled continues after its sender's last timeout. Returns that time up to
+/// `until`, which may be empty.
+Span sending_after(const Graph& graph, const Row& stalled, SimTime until) {
+  Span rest{Span::Kind::work, stalled.parent, until, until};
+  if (rest.row == kNoRow || graph.rows[rest.row].kind != Row::Kind::take) return rest;
+  const auto sender = graph.senders.find(graph.rows[rest.row].item);
+  if (sender == graph.senders.end()) return rest;
+  bool was_stalled = false;
+  for (const SenderPhase& phase : sender->second) {
+    if (phase.from > until) break;
+    const bool is_stalled = phase.state.limit == SendLimit::timeout && phase.state.fault == stalled.fault;
+    if (is_stalled) rest.from = until;
+    else if (was_stalled && phase.from > stalled.time) rest.from = phase.from;
+    was_stalled = is_stalled;
+  }
+  return rest;
+}
+
 }  // namespace
 
 /// Adds the time from a row to the next one of its path, which may be kNoRow.
 void Walker::add_spans(RowId id, RowId next, SimTime until, std::vector<Span>& spans) const {
   const Row& row = at(id);
   const auto add = [&](Span::Kind kind) { spans.push_back({kind, id, row.time, until}); };
+  const auto add_use = [&](Span use) {
+    if (sender_in(use)) use.kind = Span::Kind::window;
+    spans.push_back(use);
+  };
   if (next != kNoRow && (at(next).kind == Row::Kind::connection ||
                          (at(next).kind == Row::Kind::fired && at(next).timer_use() == Row::kDeadline)))
     return spans.push_back({Span::Kind::deadline, next, row.time, until});
@@ -41,7 +63,12 @@ void Walker::add_spans(RowId id, RowId next, SimTime until, std::vector<Span>& s
     case Row::Kind::sent:
     case Row::Kind::delayed:
     case Row::Kind::tampered: return add(Span::Kind::transit);
-    case Row::Kind::stalled: return add(Span::Kind::stalled);
+    case Row::Kind::stalled: {
+      const Span rest = sending_after(graph_, row, until);
+      spans.push_back({Span::Kind::stalled, id, row.time, rest.from});
+      if (rest.from < until) add_use(rest);
+      return;
+    }
     case Row::Kind::dropped: return add(Span::Kind::lost);
     case Row::Kind::wait: {
       const Resource* const resource = resource_of(id);
@@ -49,10 +76,10 @@ void Walker::add_spans(RowId id, RowId next, SimTime until, std::vector<Span>& s
                                                                                     : Span::Kind::wait);
     }
     case Row::Kind::take:
-      if (row.layer != kNoLayer || row.index == kProcessor || row.until >= until)
-        return add(Span::Kind::work);
-      spans.push_back({Span::Kind::work, id, row.time, row.until});
-      return spans.push_back({Span::Kind::transit, id, row.until, until});
+      if (row.layer != kNoLayer || row.index == kProcessor) return add(Span::Kind::work);
+      add_use({Span::Kind::work, id, row.time, std::min(row.until, until)});
+      if (row.until < until) spans.push_back({Span::Kind::transit, id, row.until, until});
+      return;
     case Row::Kind::armed: {
       const bool is_work =
           row.fault != kNoFault || (row.parent != kNoRow && at(row.parent).kind == Row::Kind::take);
@@ -127,7 +154,11 @@ Span Walker::open_span(RowId id, SimTime time) const {
 
 SimTime Walker::end_of(const Span& span) const {
   if (span.kind == Span::Kind::deadline) return span.until;
-  const RowId id = is_beside(at(span.row)) && at(span.row).item != kNoItem && at(span.row).parent != kNoRow
+  if (span.kind == Span::Kind::stalled &&
+      sending_after(graph_, at(span.row), span.until + Duration{1}).from == span.until)
+    return span.until;
+  const RowId id = span.kind == Span::Kind::work && is_beside(at(span.row)) && at(span.row).item != kNoItem &&
+                           at(span.row).parent != kNoRow
                        ? at(span.row).parent
                        : span.row;
   SimTime end = span.kind != Span::Kind::transit && at(id).until >= span.until ? at(id).until : kForever;
@@ -137,7 +168,7 @@ SimTime Walker::end_of(const Span& span) const {
 }
 
 Span Walker::locate(RowId from, SimTime time, NodeId peer) const {
-  // The first three kinds are equal: of work that is alive, the newest counts.
+  // The first four kinds are equal: of work that is alive, the newest counts.
   const auto rank = [](const Span& span) {
     return std::pair(std::max(span.kind, Span::Kind::transit), ~span.row);
   };

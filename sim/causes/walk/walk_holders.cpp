@@ -21,7 +21,7 @@ bool hands_work_on(const Row& row, LayerId waiting) {
 
 }  // namespace
 
-const Walker::Queue& Walker::queue_of(ItemId item) {
+const Walker::Queue& Walker::queue_of(ItemId item) const {
   const auto [found, is_new] = queues_.try_emplace(item);
   Queue& queue = found->second;
   if (!is_new) return queue;
@@ -44,7 +44,7 @@ const Walker::Queue& Walker::queue_of(ItemId item) {
   return queue;
 }
 
-RowId Walker::holder_at(ItemId item, SimTime time, std::size_t choice) {
+RowId Walker::holder_at(ItemId item, SimTime time, std::size_t choice) const {
   const Queue& queue = queue_of(item);
   const auto first =
       queue.takes.begin() +
@@ -75,11 +75,43 @@ std::pair<SimTime, SimTime> Walker::backlog_of(RowId row) {
   return found == backlogs.end() || found->first > time ? std::pair(time, time) : *found;
 }
 
+std::optional<SenderState> Walker::sender_in(const Span& span) const {
+  const auto found = graph_.senders.find(at(span.row).item);
+  if (found == graph_.senders.end()) return {};
+  const std::vector<SenderPhase>& phases = found->second;
+  const auto phase_at = [&](SimTime time) {
+    const auto next = std::partition_point(phases.begin(), phases.end(),
+                                           [&](const SenderPhase& one) { return one.from <= time; });
+    return next == phases.begin() ? SenderPhase{} : next[-1];
+  };
+  constexpr std::int64_t kSamples = 64;
+  std::map<std::pair<SendLimit, FaultId>, std::pair<std::int64_t, SenderState>> votes;
+  std::int64_t limited = 0;
+  for (std::int64_t i = 0; i < kSamples; ++i) {
+    // Even steps could fall into the same part of each round trip.
+    const SimTime time =
+        span.from + span.length() / (kSamples * kSamples) * (i * kSamples + i * 39 % kSamples);
+    const SenderPhase phase = phase_at(time);
+    if (phase.state.limit == SendLimit::none ||
+        (phase.link != kNoItem && holder_at(phase.link, time, 0) != kNoRow))
+      continue;
+    ++limited;
+    auto& vote = votes[{phase.state.limit, phase.state.fault}];
+    vote = {vote.first + 1, phase.state};
+  }
+  if (3 * limited < kSamples) return {};
+  SenderState state = std::max_element(votes.begin(), votes.end(), [](const auto& a, const auto& b) {
+                        return a.second.first < b.second.first;
+                      })->second.second;
+  state.losses = phase_at(span.until).state.losses;
+  return state;
+}
+
 Span Walker::holder_span(RowId take, SimTime time) const {
   const Row& row = at(take);
   if (row.layer == kNoLayer && row.index != kLane) return {Span::Kind::work, take, row.time, time};
   const Span span = locate(take, time);
-  if (row.layer != kNoLayer || span.row != take) return span;
+  if (row.layer != kNoLayer || span.row != take || span.kind == Span::Kind::window) return span;
   // A message holds its lane while its fragments cross a link.
   for (const RowId fragment : children(take))
     if (at(fragment).is_fragment() && at(fragment).item != kNoItem &&
@@ -119,6 +151,8 @@ std::optional<Stage> Walker::holders_of(const Span& wait) {
 
 Cause Walker::follow_holders(const Span& wait) {
   const auto holders = holders_of(wait);
+  // Small messages do not hold their lane while they wait for its window.
+  if (!holders && sender_in(wait)) return cause_of(Span{Span::Kind::window, wait.row, wait.from, wait.until});
   if (!holders) return cause_of_condition(wait);
   const Span& span = holders->span;
   if (span.kind == Span::Kind::wait &&

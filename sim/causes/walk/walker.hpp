@@ -21,6 +21,7 @@ struct Span {
   /// If work is in several places at once, the first kind counts.
   enum class Kind : std::uint8_t {
     wait,
+    window,  ///< row: a wait or take of a lane whose sender was limited by congestion control
     work,
     transit,
     stalled,
@@ -77,6 +78,7 @@ struct Cause {
     timer,
     tampered,
     connection,
+    window,
     decision,
     stale,       ///< row: the write that had not arrived
     concurrent,  ///< row: one of two writes
@@ -145,9 +147,11 @@ class Walker {
   /// Why that work was not done at that time.
   Cause cause_of_delay(RowId from, SimTime time, NodeId peer = kNobody);
   /// The take that held the resource at that time; kNoRow if none did. `choice` selects among several.
-  RowId holder_at(ItemId item, SimTime time, std::size_t choice);
+  RowId holder_at(ItemId item, SimTime time, std::size_t choice) const;
   /// The time in which the queue of a wait or refusal was never empty.
   std::pair<SimTime, SimTime> backlog_of(RowId row);
+  /// The limit of a lane's sender in most of the span. Returns nothing if the route was full anyway.
+  std::optional<SenderState> sender_in(const Span& span) const;
 
   // walk_values.cpp
 
@@ -199,7 +203,7 @@ class Walker {
     bool is_fifo = false;
     std::vector<std::pair<SimTime, SimTime>> backlogs;
   };
-  const Queue& queue_of(ItemId item);
+  const Queue& queue_of(ItemId item) const;
   Cause cause_of_wait(const Span& wait);
   Cause follow_holders(const Span& wait);
   std::optional<Stage> holders_of(const Span& wait);
@@ -222,7 +226,7 @@ class Walker {
   std::vector<std::vector<RowId>> sent_to_;
   /// The `closed` rows by their lane.
   std::map<std::uint32_t, std::vector<RowId>> closings_;
-  std::map<ItemId, Queue> queues_;
+  mutable std::map<ItemId, Queue> queues_;
   /// The waits that the current walk has passed.
   std::vector<RowId> waits_;
   int depth_ = 0;

@@ -10,6 +10,7 @@
 #include "sim/base/math.hpp"
 #include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
+#include "sim/base/size_text.hpp"
 #include "sim/base/svg.hpp"
 #include "sim/report/numbers/numbers_text.hpp"
 #include "sim/words/words.hpp"
@@ -27,6 +28,7 @@ constexpr Text kChartDrops{"full queues dropped {0} {0:packet|packets}",
 constexpr Text kChartTimes{"Response time of ok requests (log scale)",
                            "Tiempo de respuesta de las peticiones con éxito (escala log.)"};
 constexpr Text kChartRates{"Requests a second", "Peticiones por segundo"};
+constexpr Text kChartSampled{"Sampled every {}", "Muestras cada {}"};
 constexpr Text kChartTraffic{"Traffic of {}", "Tráfico de {}"};
 constexpr Text kChartQueues{"Waiting in queues", "Longitud de las colas"}, kChartUse{"In use", "Utilización"};
 constexpr Text kChartMedian{"median", "mediana"}, kChartSent{"sent", "enviadas"};
@@ -56,6 +58,8 @@ struct PlotPanel {
   UserText title;
   Scale scale = Scale::count;
   std::vector<PlotLine> lines;
+  /// For Scale::count.
+  Unit unit = Unit::none;
 };
 
 template <class Read>
@@ -120,8 +124,24 @@ UserText curve_name(const Curve& curve, const Text& of_many) {
   return curve.members == 1 ? curve.title : with_remark(curve.title, say(of_many, curve.members));
 }
 
-std::vector<PlotPanel> panels_of(const Numbers& numbers) {
+/// Values with the same unit share a panel.
+std::vector<PlotPanel> sample_panels(const Numbers& numbers) {
+  constexpr std::size_t kMostPanels = 2, kMostCurves = 4;
   std::vector<PlotPanel> panels;
+  for (const SampledCurve& curve : numbers.sampled) {
+    auto panel = std::ranges::find(panels, curve.unit, &PlotPanel::unit);
+    if (panel == panels.end() && panels.size() < kMostPanels)
+      panel = panels.insert(panel,
+                            {say(kChartSampled, both(curve.step)), PlotPanel::Scale::count, {}, curve.unit});
+    if (panel == panels.end() || panel->lines.size() == kMostCurves) continue;
+    const auto pen = static_cast<Pen>(static_cast<std::size_t>(Pen::curve) + panel->lines.size());
+    panel->lines.push_back({both(curve.name), pen, curve.step, curve.values});
+  }
+  return panels;
+}
+
+std::vector<PlotPanel> panels_of(const Numbers& numbers) {
+  std::vector<PlotPanel> panels = sample_panels(numbers);
   if (numbers.total.ok > 0) panels.push_back(times_panel(numbers));
   if (numbers.total.sent > 0) panels.push_back(rates_panel(numbers));
   if (numbers.curves.empty()) return panels;
@@ -184,7 +204,7 @@ PlotAxis axis_of(const PlotPanel& panel) {
     }
   if (panel.scale == PlotPanel::Scale::log_time) return most > 0 ? log_axis(least, most) : log_axis(1e6, 1e6);
   PlotAxis axis{.high = most > 0 ? 1.08 * most : 1, .ticks = {}};
-  double step = 1e-6;
+  double step = panel.unit == Unit::none ? 1e-6 : 1;
   // 1, 2, 5, 10, …
   for (int i = 0; step * 4 <= axis.high; ++i) step *= i % 3 == 1 ? 2.5 : 2;
   for (int i = 0; i * step <= axis.high; ++i) axis.ticks.push_back(i * step);
@@ -334,8 +354,11 @@ class Plot {
     if (!path.empty()) body_ += svg::path(path, {.fill = colour(Pen::band)});
   }
 
-  std::string tick_text(PlotPanel::Scale scale, double value) const {
+  std::string tick_text(const PlotPanel& panel, double value) const {
+    const PlotPanel::Scale scale = panel.scale;
     if (value == 0) return "0";
+    if (panel.unit == Unit::bytes) return rounded_size(Bytes{std::llround(value)}).in(language_);
+    if (panel.unit != Unit::none) return to_text(Quantity{panel.unit, std::llround(value)});
     if (scale == PlotPanel::Scale::share) return percent_text(value, language_);
     if (scale == PlotPanel::Scale::bits) return bit_rate_text(value, language_);
     if (scale == PlotPanel::Scale::count) return number_text(value, 3, language_);
@@ -346,7 +369,7 @@ class Plot {
     bands(axis);
     for (const double tick : axis.ticks) {
       body_ += svg::line({kLeft, axis.y(tick)}, {right_, axis.y(tick)}, {.stroke = colour(Pen::grid)});
-      text(tick_text(panel.scale, tick), {.x = kLeft - 8, .y = axis.y(tick) + 4, .anchor = "end"});
+      text(tick_text(panel, tick), {.x = kLeft - 8, .y = axis.y(tick) + 4, .anchor = "end"});
     }
     for (const PlotLine& line : panel.lines) draw_line(line, axis);
     line_names(panel, axis);

@@ -66,7 +66,11 @@ class Collector {
         requests_(requests_in(simulation)) {}
 
   std::shared_ptr<const Numbers> collect(const NumbersOptions& options) {
-    if (end_ == kStart || (requests_.empty() && (usage_ == nullptr || usage_->entries().empty()))) return {};
+    for (std::size_t i = 0; i < std::min(options.samples, blueprint_.expectations->sample_of.size()); ++i)
+      add_samples(i);
+    if (end_ == kStart ||
+        (out_.sampled.empty() && requests_.empty() && (usage_ == nullptr || usage_->entries().empty())))
+      return {};
     out_.title =
         joined(blueprint_.scenario.called(), " · ",
                blueprint_.scenario.variant.empty() ? UserText{} : blueprint_.scenario.variant_called());
@@ -277,6 +281,21 @@ class Collector {
       }
     }
     return curve;
+  }
+
+  void add_samples(std::size_t column) {
+    constexpr std::size_t kMostPoints = 2000;
+    const Judge& judge = simulation_.judge();
+    const Operand& operand = judge.plan().sample_of[column];
+    const std::size_t stride = judge.sample_rows() / kMostPoints + 1;
+    SampledCurve curve{
+        operand.text, operand.unit, judge.plan().sample_every * static_cast<std::int64_t>(stride), {}};
+    for (std::size_t row = 0; row < judge.sample_rows(); row += stride) {
+      const SampledValue sample = judge.sample(row, column);
+      if (sample.known && sample.value < 0) return;
+      curve.values.push_back(sample.known ? static_cast<double>(sample.value) : -1);
+    }
+    out_.sampled.push_back(std::move(curve));
   }
 
   /// Finds a claim such as `p99(request.latency) < 100ms`.

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/base/quantity.hpp"
 #include "sim/base/text.hpp"
 #include "sim/base/time.hpp"
 #include "sim/story/usage_meter.hpp"
@@ -79,6 +80,15 @@ struct ResponseLimit {
   Duration time{0};
 };
 
+/// A value of the scenario's `sample` over time.
+struct SampledCurve {
+  std::string name;
+  Unit unit = Unit::none;
+  Duration step{0};
+  /// In the base unit. Negative while the value is unknown.
+  std::vector<double> values;
+};
+
 struct Numbers {
   UserText title;
   std::uint64_t seed = 1, fingerprint = 0;
@@ -97,7 +107,11 @@ struct Numbers {
   std::vector<ResponseLimit> limits;
   /// The run has too many nodes or resources to record all of them.
   bool is_partial = false;
+  /// Leaves out the values that become negative.
+  std::vector<SampledCurve> sampled;
 
+  /// False if there are only samples.
+  bool has_work() const { return total.sent > 0 || !curves.empty(); }
   /// Null if nothing was in use. O(resources).
   const UsedResource* busiest(std::size_t period) const;
 };
@@ -116,10 +130,12 @@ struct NumbersOptions {
   Duration column{0};
   /// Expectations from this position on give no limits.
   std::size_t expectations = std::numeric_limits<std::size_t>::max();
+  /// Sampled values from this position on give no curves.
+  std::size_t samples = std::numeric_limits<std::size_t>::max();
 };
 
-/// Null if the run has no requests and used no resource. Requires that the story has watched the run.
-/// O(requests + resources × slices).
+/// Null if the run has no requests and no samples, and used no resource. Requires that the story has watched
+/// the run. O(requests + resources × slices).
 std::shared_ptr<const Numbers> make_numbers(const Simulation& simulation, const Story& story,
                                             const NumbersOptions& options = {});
 

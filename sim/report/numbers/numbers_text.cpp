@@ -290,7 +290,7 @@ class Block {
 }  // namespace
 
 std::vector<BarRow> bar_rows(const Numbers& numbers, Language language, bool ascii) {
-  if (numbers.columns.empty()) return {};
+  if (numbers.columns.empty() || !numbers.has_work()) return {};
   if (numbers.total.sent == 0)
     return {{std::string(kBarsInUse.in(language)), bars_of(use_by_column(numbers), 1, ascii),
              numbers.curves.front().title.in(language)}};
@@ -310,7 +310,7 @@ std::vector<BarRow> bar_rows(const Numbers& numbers, Language language, bool asc
 }
 
 void write_numbers(TextPage& page, const Numbers& numbers, Language language) {
-  Block(numbers, language).write(page);
+  if (numbers.has_work()) Block(numbers, language).write(page);
 }
 
 std::string saturation_summary(const Numbers& numbers, Language language) {

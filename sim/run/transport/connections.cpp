@@ -14,6 +14,36 @@ constexpr std::uint64_t kConnectedHash = hash_name("connected");
 
 }  // namespace
 
+CurrentConnections::Entries::const_iterator CurrentConnections::place_in(const Entries& entries,
+                                                                         const StreamKey& key) {
+  return std::lower_bound(
+      entries.begin(), entries.end(), key, [](const Entry& entry, const StreamKey& sought) {
+        return std::tie(entry.to, entry.lane) < std::tie(std::get<1>(sought), std::get<2>(sought));
+      });
+}
+
+ConnectionIndex CurrentConnections::find(const StreamKey& key) const {
+  const auto& [from, to, lane] = key;
+  if (from.value >= by_sender_.size()) return kNoConnection;
+  const Entries& entries = by_sender_[from.value];
+  const auto place = place_in(entries, key);
+  return place != entries.end() && place->to == to && place->lane == lane ? place->index : kNoConnection;
+}
+
+void CurrentConnections::assign(const StreamKey& key, ConnectionIndex index) {
+  const auto& [from, to, lane] = key;
+  erase(key);
+  if (from.value >= by_sender_.size()) by_sender_.resize(std::size_t{from.value} + 1);
+  Entries& entries = by_sender_[from.value];
+  entries.insert(place_in(entries, key), {lane, to, index});
+}
+
+void CurrentConnections::erase(const StreamKey& key) {
+  if (find(key) == kNoConnection) return;
+  Entries& entries = by_sender_[std::get<0>(key).value];
+  entries.erase(place_in(entries, key));
+}
+
 /// Adds a connection whose sender waits to be accepted.
 ConnectionIndex Lanes::add_connection(const RunState& run, NodeId from, NodeId to, Lane lane) {
   Connection fresh;
@@ -22,8 +52,16 @@ ConnectionIndex Lanes::add_connection(const RunState& run, NodeId from, NodeId t
   fresh.lane = lane;
   fresh.from_address = transport_.addresses().own(from);
   fresh.to_address = transport_.addresses().known(from, to);
-  fresh.fragment = Bytes{std::clamp<std::int64_t>(transport_.path_mtu(run, from, to).count - kHeaderBytes, 1,
-                                                  run.blueprint->scenario.network.streams.fragment.count)};
+  const Bytes mtu = transport_.path_mtu(run, from, to);
+  const std::int64_t payload = !streams_.controls_congestion
+                                   ? mtu.count - kHeaderBytes
+                                   : (mtu == Link{}.mtu ? kEthernetBytes : mtu.count) - kTcpHeaderBytes;
+  fresh.fragment =
+      Bytes{std::clamp<std::int64_t>(payload, 1, run.blueprint->scenario.network.streams.fragment.count)};
+  if (streams_.controls_congestion) {
+    fresh.tcp.make();
+    fresh.sender.control_congestion(fresh.fragment);
+  }
   fresh.asked = fresh.opened_at = run.scheduler.now();
   const ConnectionIndex index = streams_.connections.add(std::move(fresh));
   streams_.of_node[from].push_back(index);
@@ -227,10 +265,7 @@ void Lanes::connected(RunState& run, Above above, ConnectionIndex way) {
   const std::vector<LayerId> users = c.users.to_vector();
   const ConnectionNews news{.kind = ConnectionNews::Kind::connected, .lane = c.lane};
   c.state = Connection::State::open;
-  // Karn's rule: a handshake that was repeated gives no round trip.
-  if (c.two_way->settings.follows_linux)
-    c.sender.follow_linux(c.asked == c.opened_at ? std::optional(run.scheduler.now() - c.asked)
-                                                 : std::nullopt);
+  c.finish_handshake(run.now());
   ++c.in_flight;  // it stays until all is done
   run.hash(kConnectedHash + peer.value, node);
   if (run.is_watched())

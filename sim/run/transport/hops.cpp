@@ -94,7 +94,10 @@ Fate Transport::forward(RunState& run, std::uint32_t packet) {
     if (tag.kind == EventKind::segment) lanes().count_delay(run, t.body.value, fate.fault);
     else ++run.effect_of(fate.fault).delayed;
   }
-  run.scheduler.schedule(now + fate.delay, pack(EventKind::hop, tag.index, tag.layer), next, packet);
+  const bool keeps_order = streams_.controls_congestion && tag.kind == EventKind::segment;
+  const Duration delay =
+      keeps_order ? lanes().delay_in_order(run, t.body.value, {t.at, next}, fate.delay) : fate.delay;
+  run.scheduler.schedule(now + delay, pack(EventKind::hop, tag.index, tag.layer), next, packet);
   if (!intruders_.active.empty() && tag.kind != EventKind::segment) [[unlikely]]
     tap(run, {t.at, next, t.key, now, 0}, t.tag, t.body, {t.message, t.layer, t.index, t.slot});
   return fate;
@@ -208,6 +211,14 @@ Bytes Transport::path_mtu(const RunState& run, NodeId from, NodeId to) const {
     at = next;
   }
   return least;
+}
+
+std::vector<std::pair<NodeId, NodeId>> Transport::links_between(NodeId from, NodeId to) const {
+  if (!is_routed()) return {{from, to}};
+  std::vector<std::pair<NodeId, NodeId>> links;
+  for (const LinkIndex link : routes_.path(from, to))
+    links.emplace_back(routes_.topology()->from(link), routes_.topology()->to(link));
+  return links;
 }
 
 }  // namespace netsplit

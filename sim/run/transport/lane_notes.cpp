@@ -23,6 +23,10 @@ causes::Note stall_note(const Connection::Stall& stall, NodeId unreached, EventI
           .fault = stall.fault};
 }
 
+bool is_random_loss(Drop why) {
+  return why == Drop::loss || why == Drop::degraded || why == Drop::queue_full || why == Drop::corrupted;
+}
+
 }  // namespace
 
 /// Returns the loss that keeps the connection from sending anything new.
@@ -30,6 +34,8 @@ std::optional<Connection::Stall> Lanes::stall_of(const Connection& c) const {
   if (!c.last_stall) return {};
   if (c.sends() && (c.last_stall->time < c.sender.stuck_since() || c.sender.wakes_at() || c.sender.is_done()))
     return {};
+  // A single loss only shrinks the congestion window.
+  if (c.sends() && streams_.controls_congestion && is_random_loss(c.last_stall->why)) return {};
   // A later cut keeps the connection silent too, even if no retransmission falls into it.
   for (const FaultId cut :
        {transport_.network().cut_of(c.from, c.to), transport_.network().cut_of(c.to, c.from)})
@@ -109,7 +115,11 @@ void Lanes::note_stall(RunState& run, std::uint32_t number, Drop why, FaultId fa
   const bool holds = fault != kNoFault && why != Drop::none && (why == Drop::cut || segment.fragment.last);
   const auto code = static_cast<std::uint8_t>(static_cast<int>(why) + 1);
   // Messages arrive in order, so the later ones wait too.
-  for (const auto* message = c.messages.end(); message != first;) {
+  const auto* message = c.messages.end();
+  // Those that have not left wait for the congestion window instead.
+  if (c.sends() && streams_.controls_congestion && is_random_loss(why))
+    message -= std::min(message - first, static_cast<std::ptrdiff_t>(c.sender.unsent()));
+  while (message != first) {
     Transit& waiting = transport_.transits()[*--message];
     const bool is_known = std::exchange(waiting.stall, code) == code;
     if (is_known && (waiting.is_held || !holds)) break;

@@ -62,6 +62,13 @@ class Lanes {
   /// The segment is lost or held, so messages wait. Drop::none: its target is paused.
   void note_stall(RunState& run, std::uint32_t number, Drop why, FaultId fault);
 
+  // lane_congestion.cpp
+
+  /// Returns the time that a packet takes on a link. With congestion control, a varying delay does not let it
+  /// overtake the earlier packets of its connection.
+  Duration delay_in_order(const RunState& run, std::uint32_t number, std::pair<NodeId, NodeId> link,
+                          Duration delay);
+
  private:
   /// It runs its active streams on these connections.
   friend class Remoting;
@@ -72,6 +79,9 @@ class Lanes {
   void hold(RunState& run, Transit& message, FaultId fault);
   Transit take_message(std::uint32_t message);
   void note_fragment(const RunState& run, ConnectionIndex index, const Fragment& fragment);
+
+  void note_limit(const RunState& run, Connection& c) const;
+  void compare_with_tcp(RunState& run, Connection& c, bool has_overflowed) const;
 
   // connections.cpp and connection_ends.cpp: opening and ending
 
@@ -108,6 +118,7 @@ class Lanes {
 
   ConnectionIndex connection_for(RunState& run, NodeId from, NodeId to, Lane lane);
   Fate transmit(RunState& run, ConnectionIndex index, Segment segment, std::uint32_t bytes);
+  void on_leaving(RunState& run, ConnectionIndex index, const Fragment& fragment);
   void pump(RunState& run, ConnectionIndex index);
   void look_again(RunState& run, ConnectionIndex index);
   void take_segment(RunState& run, Above above, NodeId node, const Segment& segment);

@@ -59,11 +59,21 @@ std::optional<Duration> Remoting::connect_quietly(RunState& run, RemoteStreamId 
   return 3 * trip;
 }
 
+bool Remoting::fits_initial_window(RemoteStreamId id, std::int64_t bytes) const {
+  if (const auto* const quiet = std::get_if<Association::Quiet>(&stream(id)))
+    for (std::uint32_t i = 0, number = quiet->newest; i < quiet->in_flight; ++i) {
+      bytes += associations_.in_flight[number].bytes;
+      number = associations_.in_flight[number].previous;
+    }
+  return bytes <= kInitialWindowBytes;
+}
+
 /// Returns false, and sends nothing, if the message needs a connection.
 bool Remoting::send_quietly(RunState& run, RemoteStreamId id, const PacketKey& key, std::uint32_t tag,
                             BodyId body, const LeavingMessage& leaving) {
   if (leaving.bytes > run.blueprint->scenario.network.streams.fragment.count || !has_healthy_links(id))
     return false;
+  if (streams_.controls_congestion && !fits_initial_window(id, leaving.bytes)) return false;
   const std::optional<Duration> set_up =
       std::holds_alternative<Association::Quiet>(stream(id)) ? Duration{0} : connect_quietly(run, id);
   if (!set_up) return false;
@@ -137,12 +147,9 @@ ConnectionIndex Remoting::activate(RunState& run, RemoteStreamId id) {
                                                              .sent = m.sent,
                                                              .has_left = true});
     c.messages.push_back(message);
-    c.sender.add(message, m.bytes);
-    const auto fragment = c.sender.next(m.sent, run.blueprint->scenario.network.streams);
-    INVARIANT(fragment && fragment->last, "a quiet message is one fragment");
-    c.sender.handed(m.sent);
+    const Fragment fragment = c.sender.adopt(message, Bytes{m.bytes}, m.sent);
     m.segment = streams_.segments.add(
-        {.kind = Segment::Kind::fragment, .connection = index, .from = c.from, .fragment = *fragment});
+        {.kind = Segment::Kind::fragment, .connection = index, .from = c.from, .fragment = fragment});
   }
   transport_.lanes().look_again(run, index);
   return index;
@@ -153,6 +160,8 @@ void Remoting::try_to_quieten(RunState& run, ConnectionIndex index) {
   const RemoteStreamId id = c.remote->stream;
   if (c.in_flight != 0 || !c.known || !c.messages.empty() || !c.sender.is_done() || !has_healthy_links(id))
     return;
+  // A quiet stream would forget its window.
+  if (streams_.controls_congestion && c.sender.congestion_window()->has_grown()) return;
   transport_.lanes().abandon(run, index);
   stream(id) = Association::Quiet{};
 }

@@ -144,8 +144,7 @@ bool Remoting::accepts_connections(const RunState& run, NodeId node) const {
 }
 
 void Remoting::on_connected(RunState& run, ConnectionIndex index) {
-  Connection& c = streams_.connections[index];
-  c.sender.follow_linux(c.asked == c.opened_at ? std::optional(run.now() - c.asked) : std::nullopt);
+  const Connection& c = streams_.connections[index];
   const RemoteStreamId id = c.remote->stream;
   association(id).peer_life ? flush(run, id) : repeat_handshake(run, id);
 }

@@ -172,6 +172,7 @@ class Remoting {
   bool has_healthy_links(RemoteStreamId id);
   [[gnu::noinline]] void check_links(RemoteStreamId id);
   [[gnu::noinline]] std::optional<Duration> connect_quietly(RunState& run, RemoteStreamId id);
+  bool fits_initial_window(RemoteStreamId id, std::int64_t bytes) const;
   bool send_quietly(RunState& run, RemoteStreamId id, const PacketKey& key, std::uint32_t tag, BodyId body,
                     const LeavingMessage& leaving);
   ConnectionIndex activate(RunState& run, RemoteStreamId id);

@@ -23,36 +23,6 @@ void prefetch(const Connection& c) {
 
 }  // namespace
 
-CurrentConnections::Entries::const_iterator CurrentConnections::place_in(const Entries& entries,
-                                                                         const StreamKey& key) {
-  return std::lower_bound(
-      entries.begin(), entries.end(), key, [](const Entry& entry, const StreamKey& sought) {
-        return std::tie(entry.to, entry.lane) < std::tie(std::get<1>(sought), std::get<2>(sought));
-      });
-}
-
-ConnectionIndex CurrentConnections::find(const StreamKey& key) const {
-  const auto& [from, to, lane] = key;
-  if (from.value >= by_sender_.size()) return kNoConnection;
-  const Entries& entries = by_sender_[from.value];
-  const auto place = place_in(entries, key);
-  return place != entries.end() && place->to == to && place->lane == lane ? place->index : kNoConnection;
-}
-
-void CurrentConnections::assign(const StreamKey& key, ConnectionIndex index) {
-  const auto& [from, to, lane] = key;
-  erase(key);
-  if (from.value >= by_sender_.size()) by_sender_.resize(std::size_t{from.value} + 1);
-  Entries& entries = by_sender_[from.value];
-  entries.insert(place_in(entries, key), {lane, to, index});
-}
-
-void CurrentConnections::erase(const StreamKey& key) {
-  if (find(key) == kNoConnection) return;
-  Entries& entries = by_sender_[std::get<0>(key).value];
-  entries.erase(place_in(entries, key));
-}
-
 std::uint32_t position_of(LayerId layer, ShortList<LayerId, 2>& all) {
   const auto* const found = std::find(all.begin(), all.end(), layer);
   const auto position = static_cast<std::uint32_t>(found - all.begin());
@@ -87,6 +57,7 @@ Fate Lanes::transmit(RunState& run, ConnectionIndex index, Segment segment, std:
   const NodeId to = from == c.from ? c.to : c.from;
   segment.connection = index;
   ++c.in_flight;
+  if (streams_.controls_congestion) bytes = std::max<std::uint32_t>(bytes, kTcpHeaderBytes);
   const std::uint32_t packet = c.packets++;
   const std::uint64_t lane = combine(c.lane.first_word() ^ kSegmentHash, c.lane.second_word() ^ c.serial);
   const std::uint32_t number = streams_.segments.add(segment);
@@ -112,33 +83,46 @@ Fate Lanes::transmit(RunState& run, ConnectionIndex index, Segment segment, std:
     return fate;
   }
   if (fate.fault != kNoFault) count_delay(run, number, fate.fault);
-  run.scheduler.schedule(now + fate.delay, tag, to, number);
+  const Duration delay =
+      streams_.controls_congestion ? delay_in_order(run, number, {from, to}, fate.delay) : fate.delay;
+  run.scheduler.schedule(now + delay, tag, to, number);
   return fate;
+}
+
+inline void Lanes::on_leaving(RunState& run, ConnectionIndex index, const Fragment& fragment) {
+  if (fragment.first && !fragment.again && !is_stream_signal(fragment.message)) {
+    Transit& leaving = transport_.transits()[fragment.message];
+    leaving.has_left = true;
+    // Quiet streams measure nothing, and a metric must not depend on the path.
+    if (!streams_.connections[index].remote)
+      run.judge.on_measure(NetworkMeasure::head_of_line, (run.now() - leaving.sent).count(), leaving.from);
+  }
+  if (run.takes_notes()) note_fragment(run, index, fragment);
 }
 
 /// Hands fragments to the link, as many as the window lets go.
 void Lanes::pump(RunState& run, ConnectionIndex index) {
+  Connection& c = streams_.connections[index];
   StreamSettings settings = run.blueprint->scenario.network.streams;
-  settings.fragment = streams_.connections[index].fragment;
-  settings.waits_after_timeout = streams_.connections[index].waits_after_timeout();
+  settings.fragment = c.fragment;
+  settings.waits_after_timeout = c.waits_after_timeout();
   const SimTime now = run.scheduler.now();
-  while (streams_.connections[index].sends()) {
-    const auto fragment = streams_.connections[index].sender.next(now, settings);
+  while (c.sends()) {
+    const auto fragment = c.sender.next(now, settings);
     if (!fragment) break;
-    const NodeId from = streams_.connections[index].from;
-    if (fragment->first && !fragment->again && !is_stream_signal(fragment->message)) {
-      Transit& leaving = transport_.transits()[fragment->message];
-      leaving.has_left = true;
-      // Quiet streams measure nothing, and a metric must not depend on the path.
-      if (!streams_.connections[index].remote)
-        run.judge.on_measure(NetworkMeasure::head_of_line, (now - leaving.sent).count(), from);
+    const NodeId from = c.from;
+    on_leaving(run, index, *fragment);
+    if (streams_.controls_congestion) {
+      for (const Fragment& joined : c.sender.joined()) on_leaving(run, index, joined);
+    } else if (run.is_watched() && c.sender.backlog() > kInitialWindowBytes) {
+      compare_with_tcp(run, c, false);
     }
-    if (run.takes_notes()) note_fragment(run, index, *fragment);
     const Fate fate = transmit(
         run, index, {.kind = Segment::Kind::fragment, .from = from, .fragment = *fragment}, fragment->bytes);
     const bool holds = fate.queued && transport_.network().last_turn().accepted;
-    streams_.connections[index].sender.handed(holds ? now + transport_.network().last_turn().sojourn() : now);
+    c.sender.handed(holds ? now + transport_.network().last_turn().sojourn() : now);
   }
+  if (streams_.controls_congestion && run.takes_notes()) note_limit(run, c);
   look_again(run, index);
 }
 
@@ -193,6 +177,12 @@ void Lanes::stream_timer(RunState& run, Above above, const Event& event) {
   c.timer = kNoEvent;
   if (!c.sends()) return repeat_connect(run, above, event);
   const SimTime now = run.scheduler.now();
+  // The host of a paused process still answers, so TCP does not take a pause for congestion.
+  if (streams_.controls_congestion && c.in_flight > 0 && c.last_stall && c.last_stall->why == Drop::none) {
+    c.timer_at = now + kTimeoutBounds.least;
+    c.timer = run.scheduler.schedule(c.timer_at, event.tag(), c.from, event.data);
+    return;
+  }
   const auto deadline = c.sender.deadline();
   const bool is_due = deadline && *deadline <= now;
   if (deadline && (is_due || c.two_way) && now - c.sender.stuck_since() >= give_up(run, c))
@@ -288,6 +278,7 @@ void Lanes::take_segment(RunState& run, Above above, NodeId node, const Segment&
       if (c.state == Connection::State::opening) {
         c.state = Connection::State::open;
         c.accepted_by = segment.incarnation;
+        c.finish_handshake(run.now());
         c.remote ? transport_.remoting().on_connected(run, index) : pump(run, index);
       } else if (c.accepted_by != segment.incarnation) {
         break_stream(run, above, index, ConnectionEnd::reset);
@@ -308,7 +299,8 @@ void Lanes::take_acknowledgement(RunState& run, ConnectionIndex index, const Seg
   Connection& c = streams_.connections[index];
   // The original packet has arrived, so the timeout was spurious. TCP's timestamps then give the longer round
   // trip (RFC 7323).
-  const bool is_late = c.remote && c.sender.is_backed_off() && !segment.fragment.again;
+  const bool is_in_order = streams_.controls_congestion && segment.expected > segment.fragment.sequence;
+  const bool is_late = (c.remote || is_in_order) && c.sender.is_backed_off() && !segment.fragment.again;
   const Duration waited = run.scheduler.now() - c.sender.stuck_since();
   c.sender.acknowledged(run.scheduler.now(), segment.fragment.sequence, segment.fragment.transmission,
                         segment.expected);
@@ -333,7 +325,8 @@ void Lanes::take_fragment(RunState& run, Above above, NodeId node, const Segment
             .expected = streams_.connections[index].receiver.expected(),
             .fragment = segment.fragment},
            kHeaderBytes);
-  for (const std::uint32_t message : completed) {
+  for (std::uint32_t message : completed) {
+    if (message == kFollowingMessage) message = streams_.connections[index].messages.front();
     if (streams_.connections[index].remote) transport_.remoting().on_received(run, index, message);
     if (message == kFin) take_fin(run, above, index);
     if (is_stream_signal(message)) continue;
@@ -378,6 +371,8 @@ void Lanes::lose_segment(RunState& run, std::uint32_t number, NodeId to, FaultId
   run.hash(kLostSegmentHash + static_cast<std::uint64_t>(segment.kind), to);
   Connection& c = streams_.connections[segment.connection];
   if (fault != kNoFault && c.state == Connection::State::opening) c.handshake_lost_to = fault;
+  if (run.is_watched() && why == Drop::queue_full && c.sender.backlog() > kEthernetBytes)
+    compare_with_tcp(run, c, true);
   --c.in_flight;
   settle(run, segment.connection);
 }
@@ -410,6 +405,8 @@ void Lanes::room_again(RunState& run, Above above, ConnectionIndex index) {
                                            [&](LayerId layer) { return !has_room(c, layer); });
   const std::vector<LayerId> layers(first, c.waiting.end());
   c.waiting.erase(first, c.waiting.end());
+  if (streams_.controls_congestion && run.takes_notes() && !layers.empty() && c.sends())
+    run.note({.kind = NoteKind::resume, .node = node, .message = c.last_message});
   if (c.two_way && c.two_way->settings.tells_when_full)
     return above.tell_now(node, layers, other, {.kind = ConnectionNews::Kind::room, .lane = c.lane});
   const EventId event = run.current;

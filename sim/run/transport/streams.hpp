@@ -50,6 +50,14 @@ struct RemoteUse {
   SimTime handshake_deadline{};
 };
 
+/// The further state of a connection with congestion control.
+struct TcpUse {
+  /// By link: the arrival of the connection's last packet.
+  std::map<std::pair<NodeId, NodeId>, SimTime> arrivals;
+  /// The sender's limit and losses at the last note.
+  std::pair<causes::SendLimit, std::uint32_t> noted{};
+};
+
 /// One way from node to node: all of a stream, or half of a connection that both ends share. When a stream
 /// breaks, the next message opens another.
 struct Connection {
@@ -100,6 +108,9 @@ struct Connection {
 
   std::optional<TwoWay> two_way;
   std::optional<RemoteUse> remote;
+  Rare<TcpUse> tcp;
+  /// The last backlog that was compared with TCP, as a power of two, and Network::changes() at that time.
+  std::pair<std::uint32_t, std::uint32_t> compared{};
   /// The last message that was sent on it. Only notes need it.
   EventId last_message = kNoEvent;
   /// The last packet that was lost or held. Only reports and receipts need it.
@@ -117,8 +128,16 @@ struct Connection {
   /// Whether the host of a paused process still acknowledges and retransmits.
   bool runs_in_kernel() const { return remote && !waits_for_restart(); }
   /// See ConnectionSettings.
-  bool follows_linux() const { return remote || (two_way && two_way->settings.follows_linux); }
-  bool waits_after_timeout() const { return remote || (two_way && two_way->settings.waits_after_timeout); }
+  bool follows_linux() const {
+    return remote || tcp.get() != nullptr || (two_way && two_way->settings.follows_linux);
+  }
+  bool waits_after_timeout() const {
+    return remote || tcp.get() != nullptr || (two_way && two_way->settings.waits_after_timeout);
+  }
+  /// Karn's rule: a handshake that was repeated gives no round trip.
+  void finish_handshake(SimTime now) {
+    if (follows_linux()) sender.follow_linux(asked == opened_at ? std::optional(now - asked) : std::nullopt);
+  }
 };
 
 /// A packet of a connection.
@@ -197,6 +216,7 @@ struct Streams {
   /// Nodes whose process is gone while their system lives, and the incarnation that they had then.
   std::map<NodeId, std::uint32_t> systems;
 
+  bool controls_congestion = false;
   /// The default size of a send buffer.
   Bytes buffer;
   /// Returns the room that one layer has on the connection.
@@ -213,6 +233,7 @@ inline constexpr std::uint32_t kFin = 0xffffffffU;
 /// The handshake of remoting travels in the same way.
 inline constexpr std::uint32_t kHandshakeRequest = kFin - 1, kHandshakeReply = kFin - 2;
 /// Whether the number is one of these three, and no transit.
-constexpr bool is_stream_signal(std::uint32_t message) { return message >= kHandshakeReply; }
+constexpr bool is_stream_signal(std::uint32_t message) { return message >= kFirstStreamSignal; }
+static_assert(kHandshakeReply == kFirstStreamSignal);
 
 }  // namespace netsplit

@@ -29,6 +29,8 @@ Transport::Transport(const Blueprint& blueprint)
       routes_(blueprint.routes),
       associations_(blueprint) {
   streams_.buffer = blueprint.scenario.network.streams.buffer;
+  streams_.controls_congestion = blueprint.scenario.network.streams.controls_congestion();
+  if (streams_.controls_congestion) network_.limit_queues();
   formats_.of_nodes = formats_of(blueprint.scenario);
   aside_ = wraps_ || is_routed();
 }

@@ -77,6 +77,10 @@ class Transport final : public Vicinity {
   bool is_routed() const { return routes_.topology() != nullptr; }
   /// Returns the smallest MTU on the current route. O(hops).
   Bytes path_mtu(const RunState& run, NodeId from, NodeId to) const;
+  /// Returns the links of the current route. O(hops).
+  std::vector<std::pair<NodeId, NodeId>> links_between(NodeId from, NodeId to) const;
+  /// The congestion window of the connection with the largest backlog. 0 without one. O(connections).
+  Bytes congestion_window() const;
   /// Registers a message that leaves on a lane, and returns its number in transits().
   std::uint32_t begin_transit(RunState& run, const PacketKey& key, std::uint32_t tag, BodyId body,
                               Record told);

@@ -118,6 +118,33 @@ TEST_CASE("a lane keeps the order and loses nothing on a line that loses and ove
   CHECK(s.counters().in_flight() == 0);
 }
 
+TEST_CASE("with congestion control, messages of any size arrive once and in order") {
+  Stream draws(94);
+  for (int trial = 0; trial < 40; ++trial) {
+    INFO(trial);
+    ScenarioBuilder builder = talkers(2, seconds{3000});
+    auto& network = builder.scenario().network;
+    network.streams.congestion = Congestion::reno;
+    network.base.loss = Probability{0.03 * static_cast<double>(draws.below(4))};
+    network.base.bandwidth = Bandwidth{static_cast<std::int64_t>(draws.below(3)) * 1'000'000};
+    if (draws.below(2) == 0) network.base.buffer_packets = 3;
+    if (draws.below(3) == 0) network.base.mtu = Bytes{200};
+    if (draws.below(3) == 0) network.streams.receive_window = Bytes{1000};
+    if (draws.below(2) == 0) network.base.reorder = Reordering{Probability{0.1}, Constant{milliseconds{300}}};
+    const std::uint64_t largest = std::uint64_t{2} << draws.below(12);
+    std::vector<std::uint32_t> all;
+    for (std::uint32_t n = 0; n < 300; ++n) {
+      speak(builder, milliseconds{1000 + n / 280 * n}, 0, 1, n,
+            1 + static_cast<std::int64_t>(draws.below(largest)));
+      all.push_back(n);
+    }
+    Simulation s = builder.simulation();
+    s.run();
+    CHECK(talker(s, 1).numbers == all);
+    CHECK(s.counters().in_flight() == 0);
+  }
+}
+
 TEST_CASE("a beat waits behind a large message on its lane; a lane of its own frees it") {
   const auto beat_at = [](std::string_view lane, bool interleave) {
     ScenarioBuilder builder = talkers(2);
