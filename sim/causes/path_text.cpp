@@ -26,8 +26,8 @@ constexpr Text kTheWork{"the work", "el trabajo"};
 constexpr Text kWaitingFor{"waiting for {}", "esperando {}"};
 // {0}: the sender, {1}: the receiver, {2}: the round trip, {3}: the number of losses.
 constexpr Text kOnSlowStart{
-    "waiting for the congestion window of {0}, which doubles once per round trip of {2}",
-    "esperando a la ventana de congestión de {0}, que se duplica en cada ida y vuelta de {2}"};
+    "waiting for the congestion window of {0}, in slow start and with a round trip of at least {2}",
+    "esperando a la ventana de congestión de {0}, en el arranque lento y con al menos {2} de ida y vuelta"};
 constexpr Text kOnWindow{
     "waiting for the congestion window of {0}, after {3} {3:loss|losses} and with a round trip of {2}",
     "esperando a la ventana de congestión de {0}, tras {3} {3:pérdida|pérdidas} y con {2} de ida y vuelta"};

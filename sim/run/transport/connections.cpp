@@ -44,6 +44,13 @@ void CurrentConnections::erase(const StreamKey& key) {
   entries.erase(place_in(entries, key));
 }
 
+std::uint32_t position_of(LayerId layer, ShortList<LayerId, 2>& all) {
+  const auto* const found = std::find(all.begin(), all.end(), layer);
+  const auto position = static_cast<std::uint32_t>(found - all.begin());
+  if (found == all.end()) all.push_back(layer);
+  return position;
+}
+
 /// Adds a connection whose sender waits to be accepted.
 ConnectionIndex Lanes::add_connection(const RunState& run, NodeId from, NodeId to, Lane lane) {
   Connection fresh;

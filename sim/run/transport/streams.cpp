@@ -21,14 +21,20 @@ void prefetch(const Connection& c) {
   for (std::size_t at = 0; at < sizeof c; at += kCacheLine) __builtin_prefetch(bytes + at);
 }
 
-}  // namespace
-
-std::uint32_t position_of(LayerId layer, ShortList<LayerId, 2>& all) {
-  const auto* const found = std::find(all.begin(), all.end(), layer);
-  const auto position = static_cast<std::uint32_t>(found - all.begin());
-  if (found == all.end()) all.push_back(layer);
-  return position;
+/// Messages that arrive behind a lost packet wait for its retransmission.
+void note_early(const RunState& run, const Connection& c, const Fragment& fragment,
+                const Slab<Transit>& transits) {
+  if (!fragment.last || fragment.sequence <= c.receiver.expected() || !c.last_stall) return;
+  const auto* message = std::find(c.messages.begin(), c.messages.end(), fragment.message);
+  for (int i = 0; i <= fragment.following && message != c.messages.end(); ++i, ++message)
+    run.note({.kind = NoteKind::stalled,
+              .node = c.to,
+              .message = transits[*message].message,
+              .drop = static_cast<std::uint8_t>(c.last_stall->why),
+              .fault = c.last_stall->fault});
 }
+
+}  // namespace
 
 /// A message leaves its sender on a lane. Its first packet may have to wait for those before it.
 void Lanes::send(RunState& run, Above above, const PacketKey& key, Lane lane, std::uint32_t tag, BodyId body,
@@ -317,6 +323,8 @@ void Lanes::take_fragment(RunState& run, Above above, NodeId node, const Segment
     return;
   }
   if (!greet(run, above, index)) return;
+  if (streams_.controls_congestion && run.takes_notes())
+    note_early(run, streams_.connections[index], segment.fragment, transport_.transits());
   std::vector<std::uint32_t> completed;
   streams_.connections[index].receiver.receive(segment.fragment, completed);
   transmit(run, index,
