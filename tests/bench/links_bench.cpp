@@ -150,7 +150,7 @@ BenchRow run_transfer(std::string_view loss, std::uint32_t megabytes) {
   const auto read = read_scenario(json_or_text(text), "transfer.json", make_registry(), {}, problems);
   if (!read) throw BadInput(std::move(problems));
   Simulation simulation(make_blueprint(*read, 1, {}, problems));
-  BenchRow row{.operations = megabytes};
+  BenchRow row{.operations = static_cast<double>(megabytes)};
   const double t0 = cpu_seconds();
   simulation.run();
   row.cpu_seconds = cpu_seconds() - t0;

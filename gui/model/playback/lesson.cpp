@@ -194,8 +194,7 @@ SimTime opening_of(const Recording& recording, const std::vector<Bookmark>& book
 std::unique_ptr<Explainer> lesson_explainer(const std::shared_ptr<const Blueprint>& blueprint) {
   return std::make_unique<Explainer>(
       with_marked_names(*with_numbers(with_answers(blueprint))),
-      ExplainerOptions{.expectations = blueprint->scenario.expectations.size(),
-                       .samples = recording.blueprint->expectations->sample_of.size()});
+      ExplainerOptions{.expectations = blueprint->scenario.expectations.size()});
 }
 
 bool play_despite_failure(Explainer& explainer, const KeepGoing& keep_going) {
@@ -221,8 +220,9 @@ Lesson make_lesson(const Recording& recording, const Explainer& explainer) {
   lesson.conditions = conditions_of(run, story);
   lesson.fingerprint = run.fingerprint();
   lesson.answers = known_answers(run, *recording.blueprint);
-  lesson.numbers =
-      numbers::make_numbers(run, story, {.expectations = recording.blueprint->scenario.expectations.size()});
+  lesson.numbers = numbers::make_numbers(run, story,
+                                         {.expectations = recording.blueprint->scenario.expectations.size(),
+                                          .samples = recording.blueprint->expectations->sample_of.size()});
   return lesson;
 }
 
