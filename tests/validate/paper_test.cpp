@@ -54,7 +54,7 @@ TEST_CASE("the shipped entries read without a problem, and each can be quoted") 
   CHECK(result.problems.empty());
   CHECK(result.papers.size() > 90);
   const std::set<std::string> kinds = {"measured in the paper", "formula of the paper", "closed form",
-                                       "own simulation"};
+                                       "own simulation", "simulated by another program"};
   for (const Paper& paper : result.papers) {
     INFO(paper.id);
     CHECK_FALSE(paper.figures.empty());
