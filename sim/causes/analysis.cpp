@@ -357,12 +357,6 @@ void add_chain(const WhyChain& chain, const Simulation& simulation, const Story&
     result.steps.push_back({.kind = "step",
                             .time = story.span_of(root.fault, root.time).first,
                             .step = fault_name(root.fault, blueprint)});
-  } else if (chain.steps.size() == 1 && chain.mark != SentMessage::kNoMark) {
-    if (const std::optional<SentMessage>& heard = story.marks()[chain.mark].reason.message)
-      result.steps.push_back({.kind = "sent",
-                              .time = heard->sent,
-                              .event = heard->id,
-                              .node = blueprint.node_name(heard->from)});
   }
   for (auto step = chain.steps.rbegin(); step != chain.steps.rend(); ++step) {
     add_fault(result.faults, step->fault);

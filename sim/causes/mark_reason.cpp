@@ -166,6 +166,9 @@ ReasonWords reason_words(const ToldMark& mark, const Story& story, const Bluepri
       if (is_whole) {
         const Text& because = blueprint.protocols[mark.layer.index()]->marks[mark.index].because;
         const UserText delay = delay_of(m, story, blueprint);
+        // The news may have come through other nodes.
+        if (m.to != mark.node || m.from == mark.node)
+          return {because.empty() ? heard_text(m.to, m, blueprint) : filled(because, mark, blueprint)};
         if (because.empty()) return {with_remark(heard_text(mark.node, m, blueprint), delay)};
         const UserText learned = say(kLearned, who, one_message(m.port, m.index, blueprint),
                                      name_in_sentence(m.from, blueprint), time_text(m.sent, blueprint));

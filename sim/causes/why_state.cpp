@@ -275,7 +275,9 @@ WhyChain why_begun(const Simulation& simulation, const Story& story, std::size_t
   const Blueprint& blueprint = simulation.blueprint();
   const Expectations& all = *blueprint.expectations;
   const Claim& claim = all.watches[all.expectations[index].watch].claim;
-  if (offence.operation != nullptr && offence.operation->acknowledged())
+  // If the graph has the writes, it knows which one a read has missed.
+  const bool has_writes = story.graph() != nullptr && !story.graph()->versions.empty();
+  if (offence.operation != nullptr && offence.operation->acknowledged() && !has_writes)
     if (const auto mark = mark_of_subject(story, *offence.operation, blueprint); mark != SentMessage::kNoMark)
       return why_mark(simulation, story, mark);
   if (const std::uint32_t mark = mark_of_metric(story, witness, blueprint); mark != SentMessage::kNoMark)
@@ -297,7 +299,9 @@ WhyChain why_begun(const Simulation& simulation, const Story& story, std::size_t
     if (WhyChain chain = why_down(simulation, story, concerned, witness.time, to_blame); !chain.what.empty())
       return chain;
   }
-  if (witness.since) {
+  // A state that the run began with has no cause among its events.
+  if (witness.since &&
+      (was_broken || witness.since->time != kStart || judgement.verdict != Verdict::failed)) {
     if (const std::uint32_t mark = counted_mark(story, witness.since->event, claim);
         mark != SentMessage::kNoMark)
       return why_mark(simulation, story, mark);

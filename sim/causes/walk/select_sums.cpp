@@ -141,7 +141,10 @@ Groups Selection::of_difference() {
         path.cause = std::move(later);
     grouping_.add(std::move(path));
   }
-  return result(Counted::difference, shortfall_.operand->unit);
+  Groups groups = result(Counted::difference, shortfall_.operand->unit);
+  // Changes that cancel out explain nothing.
+  std::erase_if(groups.all, [](const PathGroup& group) { return group.amount == 0; });
+  return groups;
 }
 
 std::set<ItemId> Selection::copies_shown() const {
@@ -154,7 +157,8 @@ std::set<ItemId> Selection::copies_shown() const {
            layers[graph_.items[item].layer.index()].name == layers[field.layer.index()].name;
   };
   std::set<ItemId> written, copied;
-  if (std::holds_alternative<operands::Distinct>(shortfall_.operand->source))
+  if (const auto* const distinct = std::get_if<operands::Distinct>(&shortfall_.operand->source);
+      distinct != nullptr && distinct->of == ValueType::number)
     for (ItemId item = 0; item < graph_.items.size(); ++item)
       if (is_copy(item)) written.insert(item);
   const bool is_of_each = std::holds_alternative<operands::ItsField>(shortfall_.operand->source);
