@@ -10,6 +10,7 @@
 #include "sim/base/invariant.hpp"
 #include "sim/base/say.hpp"
 #include "sim/causes/why_record.hpp"
+#include "sim/explain/duration_study.hpp"
 #include "sim/explain/explanation_lines.hpp"
 #include "sim/explain/overdue.hpp"
 #include "sim/explain/remedies.hpp"
@@ -114,16 +115,19 @@ class Explainer::Runs {
       if (!others.is_over()) return false;
       const auto blamed = key_of(index).first.empty() ? std::nullopt : others.to_blame(e);
       const bool has_failed = simulation().judge().judgements()[e].verdict == Verdict::failed;
-      auto analysis = analyse(e,
-                              {has_failed ? needed_steps(simulation(), e, others) : std::vector<FaultId>(),
-                               blamed ? &*blamed : nullptr, weighty_steps(simulation(), e, others)},
-                              keep_going);
+      const auto needed = has_failed ? needed_steps(simulation(), e, others) : std::vector<FaultId>();
+      auto analysis = analyse(
+          e, {needed, blamed ? &*blamed : nullptr, weighty_steps(simulation(), e, others)}, keep_going);
       if (!analysis) return false;
       remedies_.try_emplace(e, simulation(), index, analysis->levers, most_events(), options_.expectations);
+      durations_.try_emplace(e, missed_deadline(simulation(), e) ? *patient_ : run_, index, most_events());
+      if (!needed.empty()) durations_.at(e).compare_without(needed.back());
+      if (!options_.is_brief) remedies_.at(e).vary(*analysis, story(), durations_.at(e).layers());
       analyses_[e] = std::move(*analysis);
     }
     RemedySearch& search = remedies_.at(e);
-    return search.play(with_share(keep_going, [&] { return search.share(); }));
+    const auto goes_on = with_share(keep_going, [&] { return search.share(); });
+    return durations_.at(e).play(goes_on) && search.play(goes_on);
   }
 
   Explanation explain(ExpectationIndex index) {
@@ -150,11 +154,10 @@ class Explainer::Runs {
 
     Explanation answer = describe_expectation(simulation(), story(), e, analysis, findings);
     const RemedySearch& search = remedies_.at(e);
-    if (search.is_over()) answer.remedies = search.remedies();
+    durations_.at(e).add_to(answer);
+    if (search.is_over() && durations_.at(e).is_over()) answer.remedies = search.remedies();
     else answer.progress = (1 + search.share()) / 2;
-    for (const Remedy& remedy : answer.remedies)
-      answer.lines.push_back({remedy.holds ? ExplanationLine::Kind::finding : ExplanationLine::Kind::text,
-                              remedy.says, &remedy == answer.remedies.data()});
+    add_remedy_lines(answer);
     answer.blamed = blamed;
     answer.late_by = late_by;
     for (const OtherRuns::One& one : others.runs())
@@ -354,18 +357,9 @@ class Explainer::Runs {
       analysis = causes::analyse(detailed_->simulation(), detailed_->story(), e, confirmed);
     }
     // A state that came too late is explained by what brought it about in the end.
-    if (is_missed && analysis.reason.empty() && lateness(simulation(), patient_->simulation(), e)) {
-      confirmed.deadline = simulation().judge().judgements()[e].witness->time;
-      causes::Analysis late = causes::analyse(patient_->simulation(), patient_->story(), e, confirmed);
-      const auto is_known = [&](FaultId step) {
-        return std::ranges::count(analysis.faults, step) + std::ranges::count(confirmed.needed, step) != 0;
-      };
-      const bool says_more = analysis.chain.steps.empty() ||
-                             (!late.faults.empty() && std::ranges::all_of(late.faults, is_known) &&
-                              late.gaps.size() < analysis.gaps.size());
-      if (!late.steps.empty() && says_more) return late;
-    }
-    return analysis;
+    if (!is_missed || !lateness(simulation(), patient_->simulation(), e)) return analysis;
+    confirmed.deadline = simulation().judge().judgements()[e].witness->time;
+    return analysis_of_lateness(std::move(analysis), *patient_, e, confirmed);
   }
 
   /// Adds the reasons that need a run without deadlines, or a larger graph.
@@ -402,6 +396,7 @@ class Explainer::Runs {
   std::optional<WatchedRun> detailed_;
   std::map<std::size_t, causes::Analysis> analyses_;
   std::map<std::size_t, RemedySearch> remedies_;
+  std::map<std::size_t, DurationStudy> durations_;
 };
 
 Explainer::Explainer(std::shared_ptr<const Blueprint> blueprint, const ExplainerOptions& options)

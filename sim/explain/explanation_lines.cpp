@@ -294,12 +294,18 @@ Explanation describe_expectation(const Simulation& simulation, const Story& stor
     lines.push_back({PartKind::text, gap.says, &gap == answer.analysis.gaps.data()});
   if (const auto history = program_history(simulation, story, index, answer.analysis))
     add_program_history(answer, *history, simulation.blueprint());
-  else if (judgement.verdict == Verdict::failed && judgement.witness)
-    add_other_events(answer, judgement, story, simulation.blueprint());
   if (judgement.verdict != Verdict::held && answer.chain.steps.empty() && !row.hint.empty() &&
       !row.is_explained)
     lines.push_back({PartKind::text, say(kScenarioHint, row.hint)});
   return answer;
+}
+
+void add_details(Explanation& answer, const Simulation& simulation, const Story& story) {
+  const auto* const index = std::get_if<ExpectationIndex>(&answer.subject);
+  if (index == nullptr || answer.lines.empty()) return;
+  if (const Judgement& judgement = simulation.judge().judgements()[index->value];
+      judgement.verdict == Verdict::failed && judgement.witness)
+    add_other_events(answer, judgement, story, simulation.blueprint());
 }
 
 Explanation describe_chain(const WhyChain& chain, const Story& story, const Blueprint& blueprint) {

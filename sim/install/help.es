@@ -169,6 +169,8 @@ Cambiar la ejecución
 
 Otras opciones
   --json                  imprime la explicación como JSON
+  --details               enumera también los eventos que ningún camino
+                          registrado une con el resultado
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   --color CUÁNDO          colores: auto (por defecto), always o never
   --ascii                 imprime solo caracteres ASCII

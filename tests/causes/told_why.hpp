@@ -26,13 +26,13 @@ inline std::string told(const std::string& scenario) {
   return text + chain.meanwhile.en + "\nin short: " + brief_of(chain).en + "\n";
 }
 
-/// The sentences of `why` for the first expectation, without repeated runs.
+/// The sentences of `why --details` for the first expectation, without repeated runs.
 inline std::string answered(const std::string& scenario) {
   const Analysed run(scenario);
   std::string text;
-  for (const ExplanationLine& line :
-       describe_expectation(run.simulation, run.story, 0, run.analysis, {}).lines)
-    text += plain_names(line.text.en) + "\n";
+  Explanation answer = describe_expectation(run.simulation, run.story, 0, run.analysis, {});
+  add_details(answer, run.simulation, run.story);
+  for (const ExplanationLine& line : answer.lines) text += plain_names(line.text.en) + "\n";
   return text;
 }
 

@@ -38,7 +38,7 @@ TEST_CASE("paused work continues to the same answer, whatever was asked in betwe
   CHECK_FALSE(paused.work(report.faults[1].subject(), one_slice));
   for (const WhySubject& subject : subjects) {
     CHECK(paused.explain(subject).progress);
-    while (!paused.work(subject, one_slice)) CHECK(paused.explain(subject).reruns.empty());
+    while (!paused.work(subject, one_slice)) CHECK(paused.explain(subject).progress);
     REQUIRE(straight.work(subject));
     CHECK_FALSE(paused.explain(subject).progress);
     CHECK(to_json(paused.explain(subject)) == to_json(straight.explain(subject)));

@@ -4,6 +4,7 @@
 #include "sim/cli/shell/command.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/explain/explainer.hpp"
+#include "sim/explain/explanation_lines.hpp"
 #include "sim/explain/parse_question.hpp"
 #include "sim/report/warnings/model_check.hpp"
 
@@ -24,7 +25,15 @@ int why(const Arguments& arguments, const Terminal& terminal) {
   const WhySubject subject = search.result();
   if (signal == 0)
     signal = repeat_runs(terminal, [&](const KeepGoing& keep_going) { explainer.work(subject, keep_going); });
-  const Explanation explanation = explainer.explain(subject);
+  Explanation explanation = explainer.explain(subject);
+  const std::size_t brief = explanation.lines.size();
+  add_details(explanation, explainer.simulation(), explainer.story());
+  if (explanation.lines.size() > brief && !arguments.has("--details")) {
+    constexpr Text kSeeDetails{"--details lists other events that may matter.",
+                               "--details enumera otros eventos que pueden importar."};
+    explanation.lines.resize(brief);
+    explanation.lines.push_back({.text = say(kSeeDetails)});
+  }
   if (is_json) print_bytes(to_json(explanation));
   else print(terminal, to_text(explanation, terminal.language, terminal.colour));
   return signal != 0 ? exit_code::interrupted(signal) : exit_code::as_stated;
@@ -50,6 +59,12 @@ Command why_command() {
   command.flags = scenario_flags();
   command.flags.push_back(
       {"--json", "", "", {"print the explanation as JSON", "imprime la explicación como JSON"}});
+  command.flags.push_back(
+      {"--details",
+       "",
+       "",
+       {"also list events that no recorded path links to a failure",
+        "enumera también los eventos que ningún camino registrado une con el resultado"}});
   command.examples = {
       {"why two-halves 5", {"the fifth expectation", "la quinta expectativa"}},
       {"why two-halves cut", {"the effect of a fault", "el efecto de un fallo"}},

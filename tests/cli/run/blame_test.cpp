@@ -84,7 +84,7 @@ TEST_CASE("a sentence in one language heads the Spanish answer too; its deadline
 TEST_CASE("visits without an answer are traced to the store that was cut off") {
   const Folder folder;
   const std::string file = folder.file("library.json", library("journal-store"));
-  const std::string why = unwrapped(call({"why", file, "1"}).out);
+  const std::string why = unwrapped(call({"why", file, "1", "--details"}).out);
   INFO(why);
   CHECK(has(why, "cannot reach its journal"));
   CHECK(has(why, "dropped by «cut»"));
@@ -94,7 +94,7 @@ TEST_CASE("visits without an answer are traced to the store that was cut off") {
 TEST_CASE("a fault without which an expectation fails as well is not blamed") {
   const Folder folder;
   const std::string file = folder.file("library.json", library("heartbeat"));
-  const std::string why = unwrapped(call({"why", file, "1"}).out);
+  const std::string why = unwrapped(call({"why", file, "1", "--details"}).out);
   INFO(why);
   CHECK(has(why, "no node has a journal-store"));
   CHECK(has(why, "The cause is not «cut»: the expectation also fails without it."));

@@ -1,0 +1,177 @@
+#include "sim/causes/durations.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/causes/path_text.hpp"
+
+namespace netsplit::causes {
+namespace {
+
+constexpr Text kUntilMark{"until {}", "hasta que {}"};
+
+struct EndedTime {
+  DividedTime time;
+  EventId event = kNoEvent;
+};
+
+EndedTime longest_period(const std::vector<LaneLog::Change>& changes, SimTime from, SimTime until) {
+  EndedTime longest;
+  Duration total{0};
+  for (std::size_t i = 0; i < changes.size(); ++i) {
+    const bool ends = i + 1 < changes.size() && changes[i + 1].at <= until;
+    const DividedTime period{std::max(changes[i].at, from), ends ? changes[i + 1].at : until};
+    if (changes[i].to != LaneState::on || period.until <= period.from) continue;
+    total += period.until - period.from;
+    if (period.until - period.from > longest.time.until - longest.time.from)
+      longest = {period, ends ? changes[i + 1].event : kNoEvent};
+  }
+  longest.time.other_periods = total - (longest.time.until - longest.time.from);
+  return longest;
+}
+
+EndedTime time_in_question(const Simulation& simulation, const Story& story, std::size_t expectation) {
+  const Expectations& plan = simulation.judge().plan();
+  const Judgement& judgement = simulation.judge().judgements()[expectation];
+  if (!judgement.witness) return {};
+  if (plan.expectations[expectation].mode == ExpectationSpec::Mode::eventually)
+    return {{judgement.opened.value_or(kStart), judgement.witness->time}, judgement.witness->event};
+  const auto& metrics = plan.watches[plan.expectations[expectation].watch].metrics;
+  if (metrics.size() != 1 || !story.lanes().watches()) return {};
+  const MetricInfo& metric = plan.vocabulary->metrics()[metrics.front()];
+  if (metric.kind != MetricInfo::Kind::property_seconds) return {};
+  EndedTime ended =
+      longest_period(story.lanes().property(metric.of), plan.measure_from, judgement.witness->time);
+  ended.time.property = plan.vocabulary->properties()[metric.of].name;
+  return ended;
+}
+
+/// Follows the reasons of marks, and the edges of the graph between them.
+class Divider {
+ public:
+  Divider(const Simulation& simulation, const Story& story, DividedTime& result)
+      : blueprint_(simulation.blueprint()),
+        story_(story),
+        walker_(simulation, story),
+        text_(simulation, story, walker_),
+        result_(result) {}
+
+  void divide(EventId end) {
+    result_.unexplained = result_.until - result_.from;
+    const std::vector<std::uint32_t> marks = story_.marks_of(end);
+    std::uint32_t mark = marks.empty() ? follow_rows(end) : marks.back();
+    while (mark < story_.marks().size() && reached() > result_.from)
+      mark = follow_reason(story_.marks()[mark]);
+    std::reverse(result_.parts.begin(), result_.parts.end());
+  }
+
+ private:
+  const Row& at(RowId row) const { return walker_.at(row); }
+  SimTime reached() const { return result_.from + result_.unexplained; }
+  std::string name_of(LayerId layer) const {
+    return layer == kNoLayer ? "" : blueprint_.wiring->layers[layer.index()].name;
+  }
+
+  /// Gives the time from `begin` on to a part, as far as no other part has it.
+  void add(SimTime begin, DurationPart part) {
+    part.time = reached() - std::max(begin, result_.from);
+    if (part.time <= Duration{0}) return;
+    result_.unexplained -= part.time;
+    const auto same = std::ranges::find(result_.parts, part.key, &DurationPart::key);
+    if (same == result_.parts.end()) result_.parts.push_back(std::move(part));
+    else same->time += part.time;
+  }
+
+  void add(const Span& span) {
+    const auto [kind, place, group, other] = walker_.place_of(span);
+    const bool is_transit = span.kind == Span::Kind::transit;
+    const LayerId layer = is_transit ? kNoLayer : at(span.row).layer;
+    constexpr Text kMessages{"with messages in transit", "con mensajes en tránsito"};
+    add(span.from, {.key = {name_of(layer), kind, std::string(place)},
+                    .says = is_transit ? say(kMessages) : text_.place(span),
+                    .layer = layer});
+  }
+
+  /// Returns the next mark of the path, or kNoMark.
+  std::uint32_t follow_reason(const ToldMark& mark) {
+    const Reason& reason = mark.reason;
+    const bool has_earlier = reason.mark != SentMessage::kNoMark;
+    const DurationPart until{
+        .key = {name_of(mark.layer), -1, blueprint_.protocols[mark.layer.index()]->marks[mark.index].name},
+        .says = say(kUntilMark, says_of(mark, blueprint_)),
+        .layer = mark.layer};
+    if (!has_earlier && !reason.absence) {
+      const std::uint32_t next = follow_rows(mark.event);
+      if (next == SentMessage::kNoMark && reached() == mark.time) add(result_.from, until);
+      return next;
+    }
+    const SimTime begin = has_earlier ? story_.marks()[reason.mark].time : reason.absence->since;
+    // A slow message says more than the mark that it brought about.
+    if (const auto& heard = reason.message;
+        heard && heard->id == mark.event &&
+        2 * (mark.time - heard->sent) > mark.time - std::max(begin, result_.from))
+      return follow_rows(mark.event);
+    // The timer may have been set after a later mark than the declared reason.
+    if (const RowId fired = walker_.graph().row_of(mark.event);
+        has_earlier && fired != kNoRow && at(fired).kind == Row::Kind::fired && at(fired).link != kNoRow)
+      if (const RowId before = walker_.mark_before(at(fired).link);
+          before != kNoRow && at(before).time > begin) {
+        add(at(before).time, until);
+        return at(before).mark();
+      }
+    add(begin, until);
+    return reason.mark;
+  }
+
+  /// The same from an event without a reason.
+  std::uint32_t follow_rows(EventId event) {
+    for (RowId id = walker_.graph().row_of(event); id != kNoRow && reached() > result_.from;
+         id = at(id).parent) {
+      const Row& row = at(id);
+      if (row.kind == Row::Kind::sent || row.kind == Row::Kind::armed)
+        if (const RowId mark = walker_.mark_before(id); mark != kNoRow) return at(mark).mark();
+      if (row.kind == Row::Kind::fired && row.timer_use() == Row::kRepeats) {
+        add_last_period(id);
+        break;
+      }
+      if (row.parent == kNoRow) break;
+      auto parts = walker_.time_to(id, at(row.parent).time, row.parent).value_or(std::vector<TimePart>{});
+      std::sort(parts.begin(), parts.end(),
+                [](const TimePart& a, const TimePart& b) { return a.longest.from > b.longest.from; });
+      for (const TimePart& part : parts) add(part.longest);
+    }
+    return SentMessage::kNoMark;
+  }
+
+  /// Nothing records why the earlier times of a repeating timer did not end the state.
+  void add_last_period(RowId fired) {
+    const Row& timer = at(fired);
+    SimTime begin = kStart;
+    for (RowId id = fired; id-- > 0;) {
+      const Row& row = at(id);
+      if (std::tie(row.node, row.layer, row.index) != std::tie(timer.node, timer.layer, timer.index))
+        continue;
+      if (row.kind == Row::Kind::fired || row.kind == Row::Kind::armed) begin = std::max(begin, row.time);
+      if (row.kind == Row::Kind::armed) return add({Span::Kind::timer, id, begin, timer.time});
+    }
+  }
+
+  const Blueprint& blueprint_;
+  const Story& story_;
+  Walker walker_;
+  PathText text_;
+  DividedTime& result_;
+};
+
+}  // namespace
+
+std::optional<DividedTime> divide_time(const Simulation& simulation, const Story& story,
+                                       std::size_t expectation) {
+  EndedTime ended = time_in_question(simulation, story, expectation);
+  if (ended.event == kNoEvent || story.graph() == nullptr) return {};
+  Divider(simulation, story, ended.time).divide(ended.event);
+  if (ended.time.parts.empty()) return {};
+  return std::move(ended.time);
+}
+
+}  // namespace netsplit::causes

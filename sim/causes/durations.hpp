@@ -1,0 +1,42 @@
+#pragma once
+// Divides the time for which a state lasted, by a walk back from the event that ended it.
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "sim/run/simulation.hpp"
+#include "sim/story/story.hpp"
+
+namespace netsplit::causes {
+
+struct DurationPart {
+  /// Identifies the part in other runs too: a layer, the kind of the wait, and its mark, timer or resource.
+  using Key = std::tuple<std::string, int, std::string>;
+  Key key;
+  Duration time{0};
+  /// Follows the time: "until b suspects a".
+  UserText says;
+  /// The layer that waited. May be kNoLayer.
+  LayerId layer = kNoLayer;
+};
+
+struct DividedTime {
+  SimTime from{}, until{};
+  /// The property that held in this time. Empty for the wait of an `eventually`.
+  std::string property{};
+  /// The time of the property's other periods.
+  Duration other_periods{0};
+  /// In the order of time. With `unexplained`, which comes before them, they add up to the whole time.
+  std::vector<DurationPart> parts{};
+  Duration unexplained{0};
+};
+
+/// Divides the time until an `eventually` came true, or the longest period of a property whose seconds the
+/// expectation reads. Returns nothing if there is no such time, or if it did not end. O(rows of the graph).
+std::optional<DividedTime> divide_time(const Simulation& simulation, const Story& story,
+                                       std::size_t expectation);
+
+}  // namespace netsplit::causes

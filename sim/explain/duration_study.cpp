@@ -1,0 +1,193 @@
+#include "sim/explain/duration_study.hpp"
+
+#include <algorithm>
+#include <exception>
+#include <utility>
+
+#include "sim/explain/mark_index.hpp"
+#include "sim/run/setup/without_step.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/words.hpp"
+
+namespace netsplit {
+namespace {
+
+constexpr Text kCameTrueAfter{"It took {0}, from {1} to {2}:", "Tardó {0}, de los {1} a los {2}:"};
+constexpr Text kStateLasted{"{3} lasted {0}, from {1} to {2}:", "{3} duró {0}, de los {1} a los {2}:"};
+constexpr Text kLongestLasted{"The longest period of {3} lasted {0}, from {1} to {2}:",
+                              "El periodo más largo de {3} duró {0}, de los {1} a los {2}:"};
+constexpr Text kMissingEvent{
+    "The run without {0} takes another path at {1}: {2}. That does not happen in this run.",
+    "La ejecución sin {0} toma otro camino a los {1}: {2}. En esta ejecución eso no ocurre."};
+constexpr Text kNoRecordedPath{"without a recorded reason (a gap)", "sin un motivo registrado (una laguna)"};
+constexpr Text kShortSteps{"in shorter steps", "en pasos más cortos"}, kValueIs{"{0} is {1}", "{0} vale {1}"};
+
+}  // namespace
+
+DurationStudy::DurationStudy(const WatchedRun& run, ExpectationIndex expectation, std::uint64_t most_events)
+    : run_(run),
+      blueprint_(run.simulation().blueprint()),
+      expectation_(expectation.value),
+      time_(causes::divide_time(run.simulation(), run.story(), expectation_)) {
+  // These runs keep a story, so they get a small share of the events.
+  constexpr std::uint64_t kMostSuspects = 16, kShare = 20;
+  if (!time_) return;
+  for (std::size_t part = 0; part < time_->parts.size(); ++part)
+    if (time_->parts[part].layer != kNoLayer && 20 * time_->parts[part].time >= time_->until - time_->from)
+      add_suspects(part);
+  std::stable_sort(suspects_.begin(), suspects_.end(),
+                   [](const Suspect& a, const Suspect& b) { return a.start > b.start; });
+  const std::uint64_t most =
+      std::min(kMostSuspects, most_events / kShare / (run.simulation().counters().events + 1));
+  while (suspects_.size() > most) suspects_.pop_back();
+}
+
+/// The suspects are the times of the layer that waited. A time of 0 may stand for one that the layer derives.
+void DurationStudy::add_suspects(std::size_t part) {
+  constexpr std::int64_t kFarthest = 12;
+  const std::int64_t length = time_->parts[part].time.count();
+  for (const LayerParameter& parameter : parameters_of(blueprint_, time_->parts[part].layer)) {
+    const auto& value = parameter.number();
+    if (!value || value->field->type != FieldType::duration) continue;
+    const std::int64_t start = value->number == 0 ? length : value->number;
+    if (start >= length / kFarthest && start / kFarthest <= length)
+      suspects_.push_back({part, parameter, start});
+  }
+}
+
+bool DurationStudy::shortens(const Suspect& suspect) const {
+  const auto other = causes::divide_time(playing_->simulation(), playing_->story(), expectation_);
+  if (!other) return false;
+  const causes::DurationPart& before = time_->parts[suspect.part];
+  const auto after = std::ranges::find(other->parts, before.key, &causes::DurationPart::key);
+  if (after == other->parts.end()) return false;
+  // The whole time must shrink too. Otherwise the wait has only moved to another part.
+  const Duration saved = before.time - after->time,
+                 in_all = (time_->until - time_->from) - (other->until - other->from);
+  return is_second_run_ ? saved >= Duration{0} : 3 * saved >= before.time && 2 * in_all >= saved;
+}
+
+void DurationStudy::compare_without(FaultId step) {
+  const auto& witness = run_.simulation().judge().judgements()[expectation_].witness;
+  if (time_ || !witness || witness->event != kNoEvent) return;
+  // Time does not end a number that is too high.
+  if (run_.simulation().judge().plan().expectations[expectation_].mode == ExpectationSpec::Mode::eventually ||
+      std::ranges::none_of(witness->readings, [](const Finding& read) {
+        return read.value && read.value->type == ValueType::number;
+      }))
+    left_out_ = step;
+}
+
+bool DurationStudy::find_missing_event(const std::function<bool()>& keep_going) {
+  if (left_out_ == kNoFault) return true;
+  const Receipt& receipt = run_.simulation().receipts()[left_out_.index()];
+  if (!playing_) playing_.emplace(without(blueprint_, left_out_, receipt.last_end));
+  if (!playing_->play(keep_going)) return false;
+  const Story& other = playing_->story();
+  const auto& witness = playing_->simulation().judge().judgements()[expectation_].witness;
+  const auto last = other.marks_of(witness && witness->since ? witness->since->event : kNoEvent);
+  const Deeds happened(run_.story(), other, blueprint_);
+  for (std::uint32_t i = last.empty() ? SentMessage::kNoMark : last.back(); i != SentMessage::kNoMark;
+       i = other.marks()[i].reason.mark)
+    if (const ToldMark& mark = other.marks()[i]; mark.time >= receipt.first_begin && !happened.nearest(mark))
+      missing_event_ = say(kMissingEvent, fault_in_sentence(left_out_, blueprint_),
+                           time_text(mark.time, blueprint_), says_of(mark, blueprint_));
+  playing_.reset();
+  left_out_ = kNoFault;
+  return true;
+}
+
+bool DurationStudy::play(const std::function<bool()>& keep_going) {
+  if (!find_missing_event(keep_going)) return false;
+  while (next_ < suspects_.size()) {
+    Suspect& suspect = suspects_[next_];
+    bool passes = false;
+    try {
+      if (const auto change = playing_
+                                  ? std::nullopt
+                                  : suspect.parameter.with_number(suspect.start / (is_second_run_ ? 2 : 4)))
+        if (auto changed = with_change(blueprint_, *change, blueprint_.seed))
+          playing_.emplace(std::move(changed), true, StoryLimits{});
+      if (playing_ && !playing_->play(keep_going)) return false;
+      passes = playing_ && shortens(suspect);
+    } catch (const std::exception&) {
+      // A protocol that fails with the new value confirms nothing.
+      passes = false;
+    }
+    playing_.reset();
+    suspect.is_confirmed = passes && is_second_run_;
+    is_second_run_ = passes && !is_second_run_;
+    if (!is_second_run_) ++next_;
+  }
+  return true;
+}
+
+std::vector<LayerId> DurationStudy::layers() const {
+  std::vector<causes::DurationPart> parts = time_.value_or(causes::DividedTime{}).parts;
+  std::stable_sort(parts.begin(), parts.end(), [](const auto& a, const auto& b) { return a.time > b.time; });
+  std::vector<LayerId> layers;
+  for (const causes::DurationPart& part : parts)
+    if (part.layer != kNoLayer) layers.push_back(part.layer);
+  return layers;
+}
+
+UserText DurationStudy::text_of(std::size_t part) const {
+  UserText settings;
+  for (const Suspect& suspect : suspects_) {
+    if (suspect.part != part || !suspect.is_confirmed) continue;
+    const causes::SettingValue& value = *suspect.parameter.number();
+    const std::string name = suspect.parameter.setting();
+    settings = joined(settings, ", ", value.number == 0 ? both(name) : say(kValueIs, name, value.text()));
+  }
+  return with_remark(time_->parts[part].says, settings);
+}
+
+void DurationStudy::add_to(Explanation& answer) const {
+  if (!missing_event_.empty()) answer.lines.push_back({ExplanationLine::Kind::finding, missing_event_, true});
+  if (!time_) return;
+  causes::Analysis::Group group{.end = "duration", .took = time_->until - time_->from};
+  group.says = say(time_->property.empty()                   ? kCameTrueAfter
+                   : 100 * time_->other_periods < group.took ? kStateLasted
+                                                             : kLongestLasted,
+                   both(to_three_digits(group.took)), time_text(time_->from, blueprint_),
+                   time_text(time_->until, blueprint_), time_->property);
+  Duration rest{0};
+  const auto add = [&](Duration time, const UserText& text) {
+    if (100 * time < group.took) rest += time;
+    else group.parts.push_back({time, text});
+  };
+  add(time_->unexplained, say(kNoRecordedPath));
+  for (std::size_t part = 0; part < time_->parts.size(); ++part) add(time_->parts[part].time, text_of(part));
+  if (rest > Duration{0}) group.parts.push_back({rest, say(kShortSteps)});
+
+  std::vector<ExplanationLine> lines{{ExplanationLine::Kind::finding, group.says, true}};
+  for (const causes::Analysis::Part& part : group.parts)
+    lines.push_back(
+        {.kind = ExplanationLine::Kind::part, .text = part.where, .when = both(to_three_digits(part.time))});
+  answer.lines.insert(std::ranges::find_if(answer.lines, &ExplanationLine::begins_paragraph), lines.begin(),
+                      lines.end());
+  answer.analysis.groups.push_back(std::move(group));
+}
+
+causes::Analysis analysis_of_lateness(causes::Analysis at_deadline, const WatchedRun& patient,
+                                      std::size_t expectation, const causes::Confirmed& confirmed) {
+  // A path that ends before the expectation's time only shows how the state began.
+  const SimTime opened = patient.simulation().judge().judgements()[expectation].opened.value_or(kStart);
+  const bool only_begins = !at_deadline.groups.empty() && !at_deadline.bottleneck &&
+                           std::ranges::all_of(at_deadline.groups.front().events,
+                                               [&](const auto& event) { return event.time < opened; });
+  if (!at_deadline.reason.empty() && !only_begins) return at_deadline;
+  causes::Analysis late = causes::analyse(patient.simulation(), patient.story(), expectation, confirmed);
+  const auto is_known = [&](FaultId step) {
+    return std::ranges::count(at_deadline.faults, step) + std::ranges::count(confirmed.needed, step) != 0;
+  };
+  const bool says_more = at_deadline.chain.steps.empty() ||
+                         (!late.faults.empty() && std::ranges::all_of(late.faults, is_known) &&
+                          late.gaps.size() < at_deadline.gaps.size());
+  if (says_more &&
+      (!late.steps.empty() || causes::divide_time(patient.simulation(), patient.story(), expectation)))
+    return late;
+  return at_deadline;
+}
+
+}  // namespace netsplit

@@ -1,0 +1,63 @@
+#pragma once
+// Explains how long a state lasted. Repeated runs find the setting behind each part of that time.
+
+#include <functional>
+#include <optional>
+#include <vector>
+
+#include "sim/causes/durations.hpp"
+#include "sim/explain/explanation.hpp"
+#include "sim/explain/parameters.hpp"
+#include "sim/explain/watched_run.hpp"
+
+namespace netsplit {
+
+class DurationStudy {
+ public:
+  /// `run` must be over, and must outlive this object. For a missed deadline, it is the run without
+  /// deadlines.
+  DurationStudy(const WatchedRun& run, ExpectationIndex expectation, std::uint64_t most_events);
+  /// If the state never ended, finds the first event on the way to its end that only the run without the
+  /// step has. Requires that the expectation holds in that run. Call it before play().
+  void compare_without(FaultId step);
+
+  /// Continues until the last run ends. Returns false if `keep_going` paused it.
+  bool play(const std::function<bool()>& keep_going);
+  bool is_over() const { return next_ == suspects_.size() && left_out_ == kNoFault; }
+  /// The layers that waited, the longest wait first.
+  std::vector<LayerId> layers() const;
+  /// Puts the parts before the answer's first paragraph. Adds nothing if there is no time to divide.
+  void add_to(Explanation& answer) const;
+
+ private:
+  /// A setting belongs to a part if a quarter of its value shortens the part by a third, and half of it does
+  /// not lengthen it.
+  struct Suspect {
+    std::size_t part = 0;
+    LayerParameter parameter;
+    std::int64_t start = 0;
+    bool is_confirmed = false;
+  };
+  bool find_missing_event(const std::function<bool()>& keep_going);
+  void add_suspects(std::size_t part);
+  bool shortens(const Suspect& suspect) const;
+  UserText text_of(std::size_t part) const;
+
+  const WatchedRun& run_;
+  const Blueprint& blueprint_;
+  std::size_t expectation_;
+  std::optional<causes::DividedTime> time_;
+  std::vector<Suspect> suspects_;
+  std::size_t next_ = 0;
+  bool is_second_run_ = false;
+  FaultId left_out_ = kNoFault;
+  UserText missing_event_;
+  std::optional<WatchedRun> playing_;
+};
+
+/// Chooses between the causes of a state at its deadline, and those of the event that ended it in `patient`,
+/// the run without deadlines.
+causes::Analysis analysis_of_lateness(causes::Analysis at_deadline, const WatchedRun& patient,
+                                      std::size_t expectation, const causes::Confirmed& confirmed);
+
+}  // namespace netsplit
