@@ -60,6 +60,17 @@ std::uint32_t counted_mark(const Story& story, EventId event, const Claim& claim
   return found;
 }
 
+/// Whether the operation read a replicated value. The graph then knows which write it has missed.
+bool reads_a_copy(const causes::Graph* graph, OperationId operation) {
+  const causes::RowId end = graph == nullptr ? causes::kNoRow : graph->row_of(operation);
+  for (causes::RowId id = end; id != causes::kNoRow && id > graph->rows[end].link;
+       id = graph->rows[id].parent)
+    if (const causes::Row& row = graph->rows[id];
+        row.kind == causes::Row::Kind::read && graph->items[row.item].node == kNobody)
+      return true;
+  return false;
+}
+
 /// The last mark before an operation's answer that names what it was about: account-7 of a question for the
 /// balance of 7. kNoMark if there is none.
 std::uint32_t mark_of_subject(const Story& story, const Operation& operation, const Blueprint& blueprint) {
@@ -275,9 +286,8 @@ WhyChain why_begun(const Simulation& simulation, const Story& story, std::size_t
   const Blueprint& blueprint = simulation.blueprint();
   const Expectations& all = *blueprint.expectations;
   const Claim& claim = all.watches[all.expectations[index].watch].claim;
-  // If the graph has the writes, it knows which one a read has missed.
-  const bool has_writes = story.graph() != nullptr && !story.graph()->versions.empty();
-  if (offence.operation != nullptr && offence.operation->acknowledged() && !has_writes)
+  if (offence.operation != nullptr && offence.operation->acknowledged() &&
+      !reads_a_copy(story.graph(), offence.operation->id))
     if (const auto mark = mark_of_subject(story, *offence.operation, blueprint); mark != SentMessage::kNoMark)
       return why_mark(simulation, story, mark);
   if (const std::uint32_t mark = mark_of_metric(story, witness, blueprint); mark != SentMessage::kNoMark)
