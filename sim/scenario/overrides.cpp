@@ -371,40 +371,6 @@ void apply_flag(Json& tree, std::string_view setting, std::size_t flag, const st
 
 }  // namespace
 
-Json value_of_setting(std::string_view text) {
-  const auto open = text.find('(');
-  const auto is_word = [](std::string_view word) {
-    return !word.empty() && std::all_of(word.begin(), word.end(), [](char c) {
-      return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
-    });
-  };
-  if (open == std::string_view::npos || text.back() != ')' || !is_word(text.substr(0, open)))
-    return json_or_text(text);
-  Json parameters = Json::object();
-  std::string_view inside = text.substr(open + 1, text.size() - open - 2);
-  while (!inside.empty()) {
-    // A comma inside brackets or quotes belongs to the value.
-    std::size_t end = 0;
-    int depth = 0;
-    bool quoted = false;
-    for (; end < inside.size() && (inside[end] != ',' || depth > 0 || quoted); ++end) {
-      if (inside[end] == '"') quoted = !quoted;
-      if (inside[end] == '(' || inside[end] == '[' || inside[end] == '{') ++depth;
-      if (inside[end] == ')' || inside[end] == ']' || inside[end] == '}') --depth;
-    }
-    const auto part = inside.substr(0, end);
-    const auto equals = part.find('=');
-    if (equals == std::string_view::npos) return Json(text);
-    std::string_view name = part.substr(0, equals);
-    while (!name.empty() && name.front() == ' ') name.remove_prefix(1);
-    parameters.add(std::string(name), value_of_setting(part.substr(equals + 1)));
-    inside.remove_prefix(std::min(end + 1, inside.size()));
-  }
-  Json choice = Json::object();
-  choice.add(std::string(text.substr(0, open)), std::move(parameters));
-  return choice;
-}
-
 std::optional<Effective> apply(const Json& root, const std::string& file, const Overrides& overrides,
                                Problems& problems) {
   if (!root.is_object()) {
