@@ -421,6 +421,7 @@ Explanation Explainer::explain(const WhySubject& subject) const {
   if (!is_over()) return {.subject = subject, .progress = 0};
   runs_->require(subject);
   Explanation answer = std::visit([&](const auto& one) { return runs_->explain(one); }, subject);
+  add_details(answer, simulation(), story());
   answer.is_cut_short = runs_->is_cut_short();
   if (answer.is_cut_short)
     answer.lines.push_back({.text = say(kCutShort, time_text(simulation().now(), simulation().blueprint())),

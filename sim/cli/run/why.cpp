@@ -4,12 +4,24 @@
 #include "sim/cli/shell/command.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/explain/explainer.hpp"
-#include "sim/explain/explanation_lines.hpp"
 #include "sim/explain/parse_question.hpp"
 #include "sim/report/warnings/model_check.hpp"
 
 namespace netsplit::cli {
 namespace {
+
+/// The answer for an expectation may end with a heading and a list of unlinked events.
+void hide_details(Explanation& explanation) {
+  constexpr Text kSeeDetails{"--details lists other events that may matter.",
+                             "--details enumera otros eventos que pueden importar."};
+  std::vector<ExplanationLine>& lines = explanation.lines;
+  const auto ends_with_event = [&] {
+    return lines.size() > 1 && lines.back().kind == ExplanationLine::Kind::occurrence;
+  };
+  if (!std::holds_alternative<ExpectationIndex>(explanation.subject) || !ends_with_event()) return;
+  while (ends_with_event()) lines.pop_back();
+  lines.back() = {.text = say(kSeeDetails)};
+}
 
 int why(const Arguments& arguments, const Terminal& terminal) {
   const auto plain = load(arguments.words()[0], overrides_of(arguments), limits_of(arguments), terminal);
@@ -26,14 +38,7 @@ int why(const Arguments& arguments, const Terminal& terminal) {
   if (signal == 0)
     signal = repeat_runs(terminal, [&](const KeepGoing& keep_going) { explainer.work(subject, keep_going); });
   Explanation explanation = explainer.explain(subject);
-  const std::size_t brief = explanation.lines.size();
-  add_details(explanation, explainer.simulation(), explainer.story());
-  if (explanation.lines.size() > brief && !arguments.has("--details")) {
-    constexpr Text kSeeDetails{"--details lists other events that may matter.",
-                               "--details enumera otros eventos que pueden importar."};
-    explanation.lines.resize(brief);
-    explanation.lines.push_back({.text = say(kSeeDetails)});
-  }
+  if (!is_json && !arguments.has("--details")) hide_details(explanation);
   if (is_json) print_bytes(to_json(explanation));
   else print(terminal, to_text(explanation, terminal.language, terminal.colour));
   return signal != 0 ? exit_code::interrupted(signal) : exit_code::as_stated;
