@@ -83,6 +83,7 @@ std::string random_value(const FieldInfo& field, const std::string& node, Stream
 std::pair<std::string, std::string> random_operations(const Scenario& scenario, const std::string& node,
                                                       Stream& random) {
   const Group& group = scenario.groups[random.below(scenario.groups.size())];
+  if (group.stack.empty()) return {};  // A router has nothing to set or to call.
   const StackEntry& layer = group.stack[random.below(group.stack.size())];
   const std::string& on = random.below(2) == 0 ? group.name : scenario.node_names[group.first.index()];
   std::string set, call;
@@ -123,7 +124,7 @@ std::string random_step(const char* form, const Subject& subject, Stream& random
 std::string odd_group(const Scenario& scenario, const Registry& registry, Stream& random) {
   const Group& model = scenario.groups[random.below(scenario.groups.size())];
   Json stack = Json::array();
-  for (std::size_t i = 0, height = model.stack.size() - random.below(2); i < height; ++i)
+  for (std::size_t i = 0, left_out = random.below(2); i + left_out < model.stack.size(); ++i)
     stack.push(model.stack[i].protocol->name);
   stack.push(registry.all()[random.below(registry.all().size())]->name);
   return "/nodes/odd=" + to_json_text(Json{{"count", 2}, {"stack", stack}});
