@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "sim/causes/counted_marks.hpp"
 #include "sim/causes/path_text.hpp"
 #include "sim/causes/state_paths.hpp"
 #include "sim/causes/walk/selection.hpp"
@@ -27,6 +28,8 @@ constexpr Text kGapUnsent{"Gap: the run does not record why no node sent the wri
                           "Laguna: no consta por qué ningún nodo envió la escritura."};
 constexpr Text kGapLasts{"Gap: nothing records why the state lasted after that.",
                          "Laguna: no consta por qué el estado duró después de eso."};
+constexpr Text kGapSmallShare{"Gap: the recorded causes explain only {} of this number.",
+                              "Laguna: las causas registradas solo explican el {} de este número."};
 constexpr Text kGapUnrecorded{
     "Gap: the run is too long, and causes were recorded only {}.",
     "Laguna: la ejecución es demasiado larga, y solo se registraron las causas {}."};
@@ -61,7 +64,8 @@ class Analyst {
   void analyse(const std::optional<Shortfall>& shortfall, std::size_t expectation) {
     const Witness& witness = *simulation_.judge().judgements()[expectation].witness;
     Groups groups = shortfall ? Selection(simulation_, walker_, *shortfall, witness).select() : Groups{};
-    if (shortfall && !groups.all.empty() && !keeps_chain(*shortfall, groups)) result_.chain = {};
+    // The event with which a sum passed its limit is one of many, and its marks explain nothing.
+    if (shortfall && !groups.all.empty()) result_.chain = chain_of_number(groups, *shortfall, expectation);
     if (shortfall && groups.counted == Counted::value && !groups.is_about_origins)
       check_excess(*shortfall, groups);
     const bool adds_to_chain =
@@ -98,15 +102,36 @@ class Analyst {
  private:
   const Row& at(RowId row) const { return walker_.at(row); }
 
-  /// The event with which a sum passed its limit is one of many, and its marks explain nothing.
-  bool keeps_chain(const Shortfall& shortfall, const Groups& groups) const {
-    if (result_.chain.mark == SentMessage::kNoMark || result_.chain.is_only_meanwhile ||
-        groups.counted != Groups::Counted::value)
-      return false;
-    const auto* const value = std::get_if<operands::MetricValue>(&shortfall.operand->source);
-    if (value == nullptr) return false;
-    const MetricInfo::Kind kind = blueprint_.expectations->vocabulary->metrics()[value->metric].kind;
-    return kind >= MetricInfo::Kind::total;
+  /// The marks that explain a number: those that it counts or, if the paths show no cause, one that came with
+  /// a change of it.
+  WhyChain chain_of_number(const Groups& groups, const Shortfall& shortfall, std::size_t expectation) const {
+    const auto begins_with_it = [&](const PathGroup& group) {
+      const RowId first = group.samples.front().row;
+      return first != kNoRow && at(first).kind != Row::Kind::ended &&
+             walker_.graph().event_of(first) == story_.marks()[result_.chain.mark].event;
+    };
+    if (groups.counted == Counted::value && result_.chain.mark != SentMessage::kNoMark &&
+        !result_.chain.is_only_meanwhile &&
+        (!why_counted(simulation_, story_, expectation).steps.empty() ||
+         (groups.all.front().example().cause.end >= Cause::End::mark &&
+          std::ranges::any_of(groups.all, begins_with_it))))
+      return result_.chain;
+    const auto is_explained = [](const PathGroup& group) { return group.example().cause.is_found(); };
+    if (shortfall.is_too_high || shortfall.nodes.size() != 1 || std::ranges::any_of(groups.all, is_explained))
+      return {};
+    const RowId mark =
+        mark_of_last_change(shortfall, simulation_.judge().judgements()[expectation].witness->time);
+    return mark == kNoRow ? WhyChain{} : why_mark(simulation_, story_, at(mark).mark());
+  }
+
+  RowId mark_of_last_change(const Shortfall& shortfall, SimTime until) const {
+    const auto& all = walker_.graph().contributions;
+    const auto changes = all.find(Source::field(field_of(*shortfall.operand, shortfall.nodes.front())));
+    if (changes == all.end()) return kNoRow;
+    RowId last = kNoRow;
+    for (const Contribution& one : changes->second)
+      if (one.node == shortfall.nodes.front() && one.time <= until) last = one.row;
+    return last == kNoRow ? kNoRow : walker_.mark_before(last);
   }
 
   /// A few explained contributions do not explain a sum that is far above its limit.
@@ -276,6 +301,16 @@ class Analyst {
     if (result_.first_unrecorded)
       add_gap({"unrecorded",
                say(kGapUnrecorded, span_text(graph.from, std::min(graph.until, graph.contributions_until)))});
+    double explained = 0, sum = 0;
+    for (const PathGroup& group : groups.all) {
+      if (group.example().cause.end != Cause::End::unrecorded)
+        sum += std::abs(static_cast<double>(group.amount));
+      if (group.example().cause.is_found()) explained += std::abs(static_cast<double>(group.amount));
+    }
+    // Ordinary changes of a sum are no gap if the others account for its excess.
+    if (explained > 0 && 2 * explained < sum &&
+        (groups.counted != Counted::value || groups.is_mostly_ordinary))
+      add_gap({"unchanged", say(kGapSmallShare, both_percent(explained / sum))});
     const Path& first = groups.all.front().example();
     const auto& stages = first.cause.stages;
     if (first.cause.end == Cause::End::stale && stages[stages.size() - 2].role == Stage::Role::lacks)

@@ -4,15 +4,20 @@
 #include <utility>
 
 #include "sim/causes/path_text.hpp"
+#include "sim/words/fault_text.hpp"
 
 namespace netsplit::causes {
 namespace {
 
 constexpr Text kUntilMark{"until {}", "hasta que {}"};
+constexpr Text kUntilAnswer{"until a client's next attempt succeeds",
+                            "hasta que un nuevo intento de un cliente tiene éxito"};
 
 struct EndedTime {
   DividedTime time;
   EventId event = kNoEvent;
+  /// An outage ends later than the event that restored the service.
+  SimTime restored = kForever;
 };
 
 EndedTime longest_period(const std::vector<LaneLog::Change>& changes, SimTime from, SimTime until) {
@@ -30,6 +35,36 @@ EndedTime longest_period(const std::vector<LaneLog::Change>& changes, SimTime fr
   return longest;
 }
 
+/// The longest outage. A node on the path of the next answer has ended it by taking its role.
+EndedTime longest_outage(const Simulation& simulation, const Story& story, std::size_t metric) {
+  const Measured& measured = simulation.judge().measured();
+  const HistoryFinding& outages = measured.finding(metric);
+  if (outages.amounts.empty()) return {};
+  const auto longest = std::max_element(outages.amounts.begin(), outages.amounts.end());
+  const Operation& first = *measured.operations().find(
+      outages.offenders[static_cast<std::size_t>(longest - outages.amounts.begin())]);
+  const Operation* next = nullptr;
+  measured.operations().for_each([&](const Operation& o) {
+    if (o.acknowledged() && o.history == first.history && o.operation == first.operation &&
+        o.ended >= first.invoked + Duration{*longest} && (next == nullptr || o.ended < next->ended))
+      next = &o;
+  });
+  if (next == nullptr) return {};
+  EndedTime ended{{.from = first.invoked,
+                   .until = first.invoked + Duration{*longest},
+                   .other_periods = Duration{outages.value.value_or(0) - *longest}}};
+  const Graph& graph = *story.graph();
+  for (RowId id = graph.row_of(next->id); id != kNoRow && graph.rows[id].time >= next->invoked;
+       id = graph.rows[id].parent) {
+    if (graph.rows[id].node == kNobody) continue;
+    for (const LaneLog::Change& change : story.lanes().changes(graph.rows[id].node))
+      if (change.to == LaneState::on && change.at > ended.time.from && change.at <= next->ended &&
+          (ended.event == kNoEvent || change.at > ended.restored))
+        ended = {ended.time, change.event, change.at};
+  }
+  return ended;
+}
+
 EndedTime time_in_question(const Simulation& simulation, const Story& story, std::size_t expectation) {
   const Expectations& plan = simulation.judge().plan();
   const Judgement& judgement = simulation.judge().judgements()[expectation];
@@ -39,6 +74,15 @@ EndedTime time_in_question(const Simulation& simulation, const Story& story, std
   const auto& metrics = plan.watches[plan.expectations[expectation].watch].metrics;
   if (metrics.size() != 1 || !story.lanes().watches()) return {};
   const MetricInfo& metric = plan.vocabulary->metrics()[metrics.front()];
+  if (metric.kind == MetricInfo::Kind::finding && metric.unit == Unit::duration) {
+    EndedTime outage = longest_outage(simulation, story, metrics.front());
+    outage.time.property = metric.name;
+    return outage;
+  }
+  if (metric.kind == MetricInfo::Kind::property_after && !story.moments().empty())
+    for (const LaneLog::Change& change : story.lanes().property(metric.of))
+      if (change.to == LaneState::on && change.at > story.moments().front().time)
+        return {{story.moments().front().time, change.at}, change.event};
   if (metric.kind != MetricInfo::Kind::property_seconds) return {};
   EndedTime ended =
       longest_period(story.lanes().property(metric.of), plan.measure_from, judgement.witness->time);
@@ -56,8 +100,9 @@ class Divider {
         text_(simulation, story, walker_),
         result_(result) {}
 
-  void divide(EventId end) {
+  void divide(EventId end, SimTime restored) {
     result_.unexplained = result_.until - result_.from;
+    add(std::min(restored, result_.until), {.key = {"", -1, ""}, .says = say(kUntilAnswer)});
     const std::vector<std::uint32_t> marks = story_.marks_of(end);
     std::uint32_t mark = marks.empty() ? follow_rows(end) : marks.back();
     while (mark < story_.marks().size() && reached() > result_.from)
@@ -92,6 +137,26 @@ class Divider {
                     .layer = layer});
   }
 
+  /// Gives all the remaining time to a step of the timeline.
+  void add_step(FaultId step, bool is_end) {
+    constexpr Text kUntilStep{"until {} begins", "hasta que empieza {}"};
+    if (is_end)
+      add(story_.span_of(step, reached()).first, {.key = {"", -2, fault_name(step, blueprint_)},
+                                                  .says = say(kUntilMark, fault_ends(step, blueprint_))});
+    add(result_.from, {.key = {"", -3, fault_name(step, blueprint_)},
+                       .says = say(kUntilStep, fault_in_sentence(step, blueprint_))});
+  }
+
+  /// The end of the mark's only fault, if that came before the mark. Otherwise kForever.
+  SimTime end_of_fault(const ToldMark& mark) const {
+    const SimTime end =
+        mark.faults.size() == 1 ? story_.span_of(mark.faults.front(), mark.time).second : kForever;
+    return end <= mark.time ? end : kForever;
+  }
+  void add_fault_time(const ToldMark& mark) {
+    if (end_of_fault(mark) != kForever) add_step(mark.faults.front(), true);
+  }
+
   /// Returns the next mark of the path, or kNoMark.
   std::uint32_t follow_reason(const ToldMark& mark) {
     const Reason& reason = mark.reason;
@@ -101,9 +166,23 @@ class Divider {
         .says = say(kUntilMark, says_of(mark, blueprint_)),
         .layer = mark.layer};
     if (!has_earlier && !reason.absence) {
+      const DividedTime before = result_;
       const std::uint32_t next = follow_rows(mark.event);
-      if (next == SentMessage::kNoMark && reached() == mark.time) add(result_.from, until);
+      if (next != SentMessage::kNoMark || reached() == result_.from) return next;
+      // The path has only the last round of a check. The mark's layer has waited for all rounds.
+      result_ = before;
+      if (const SimTime healed = end_of_fault(mark); healed != kForever) add(healed, until);
+      else add(result_.from, until);
+      add_fault_time(mark);
       return next;
+    }
+    // Nothing could come of the earlier mark while its fault lasted.
+    if (const SimTime healed = end_of_fault(mark); healed != kForever && has_earlier && reason.message &&
+                                                   healed > story_.marks()[reason.mark].time &&
+                                                   reason.fault != kNoFault) {
+      add(healed, until);
+      add_fault_time(mark);
+      return SentMessage::kNoMark;
     }
     const SimTime begin = has_earlier ? story_.marks()[reason.mark].time : reason.absence->since;
     // A slow message says more than the mark that it brought about.
@@ -134,6 +213,7 @@ class Divider {
         add_last_period(id);
         break;
       }
+      if (row.kind == Row::Kind::step) add_step(row.fault, row.record == RecordKind::fault_ends);
       if (row.parent == kNoRow) break;
       auto parts = walker_.time_to(id, at(row.parent).time, row.parent).value_or(std::vector<TimePart>{});
       std::sort(parts.begin(), parts.end(),
@@ -167,9 +247,10 @@ class Divider {
 
 std::optional<DividedTime> divide_time(const Simulation& simulation, const Story& story,
                                        std::size_t expectation) {
+  if (story.graph() == nullptr) return {};
   EndedTime ended = time_in_question(simulation, story, expectation);
-  if (ended.event == kNoEvent || story.graph() == nullptr) return {};
-  Divider(simulation, story, ended.time).divide(ended.event);
+  if (ended.event == kNoEvent) return {};
+  Divider(simulation, story, ended.time).divide(ended.event, ended.restored);
   if (ended.time.parts.empty()) return {};
   return std::move(ended.time);
 }

@@ -30,7 +30,7 @@ constexpr Text kEndLost{"messages to {0} are {1}", "hubo mensajes para {0} que {
 constexpr Text kEndStalled{"packets to {0} are {1}", "hubo paquetes para {0} que {1}"};
 constexpr Text kEndDown{"{0} {1:is|are} down", "{0} {1:está caído|están caídos}"};
 constexpr Text kEndStopping{"{0} {1:shuts|shut} down", "{0} se {1:apaga|apagan}"};
-constexpr Text kEndBlocked{"work waits for {0}: {1}", "el trabajo espera {0}: {1}"};
+constexpr Text kEndBlocked{"jobs wait for {0}: {1}", "los trabajos esperan {0}: {1}"};
 constexpr Text kEndStale{"a write of {0} by {1} was missing at {2}",
                          "una escritura de {1} ({0}) faltaba en {2}"};
 constexpr Text kEndConcurrent{"two nodes wrote {0} concurrently, and {1}",
@@ -133,7 +133,7 @@ UserText PathText::summary(const Groups& groups, const Shortfall& shortfall) con
 }
 
 UserText PathText::clause(const PathGroup& group, const Groups& groups) const {
-  constexpr Text kForExample{"for example, {}", "por ejemplo, {}"};
+  constexpr Text kForExample{"{}, for example", "{}, por ejemplo"};
   const UserText text = clause(group.example().cause, group, groups);
   const auto differs = [&](const Path& path) { return clause(path.cause, group, groups).en != text.en; };
   return std::ranges::any_of(group.samples, differs) ? say(kForExample, text) : text;
@@ -269,7 +269,8 @@ UserText PathText::load(const Cause& cause) const {
         flow.offered += rate;
         flow.last = one;
       }
-      if (row.kind != Row::Kind::take) continue;
+      // Jobs that share one use of the resource take it for no time.
+      if (row.kind != Row::Kind::take || row.until == row.time) continue;
       flow.served += rate;
       ++flow.jobs;
       flow.held += std::min(row.until, end) - row.time;

@@ -21,7 +21,7 @@ constexpr Text kSettingIs{"{0} is {1}", "{0} vale {1}"};
 constexpr Text kFromTo{"{0} from {1} to {2}", "{0} de {1} a {2}"};
 constexpr Text kPacketOf{"a packet of {}", "un paquete que lleva {}"};
 constexpr Text kATimer{"a timer", "un temporizador"};
-constexpr Text kTheWork{"the work", "el trabajo"};
+constexpr Text kTheWork{"a job", "un trabajo"};
 
 constexpr Text kWaitingFor{"waiting for {}", "esperando {}"};
 // {0}: the sender, {1}: the receiver, {2}: the round trip, {3}: the number of losses.
@@ -61,7 +61,7 @@ constexpr Text kAtLeast{"at least {}", "al menos {}"};
 constexpr Text kStartsAbove{"{} starts its upper protocols", "{} arranca sus protocolos superiores"};
 constexpr Text kNoRoom{"{0} is refused, because there is no room to wait for {1}",
                        "se rechaza {0}, porque no queda sitio para esperar {1}"};
-constexpr Text kHolders{"the holder of {0} spends {1} of the time {2}",
+constexpr Text kHolders{"the job that has {0} spends {1} of the time {2}",
                         "quien tiene {0} pasa {1} del tiempo {2}"};
 constexpr Text kMostOf{"most", "la mayor parte"};
 constexpr Text kMuchOf{"much", "buena parte"};
@@ -353,6 +353,8 @@ std::vector<Analysis::Event> PathText::events(const Path& path, const std::vecto
   // The event of the last wait gets the sentences about its holders.
   std::size_t waiting = 0;
   RowId awaited = kNoRow;
+  // The step with which the reasons of a mark begin.
+  std::pair<FaultId, SimTime> begun{kNoFault, kStart};
   for (const Stage& stage : path.cause.stages) {
     const RowId row = stage.span.row;
     if (stage.role == Stage::Role::backlog) {
@@ -374,6 +376,7 @@ std::vector<Analysis::Event> PathText::events(const Path& path, const std::vecto
     } else if (at(row).kind == Row::Kind::mark && &stage == &path.cause.stages.back()) {
       const auto reasons = events_of(why_mark(simulation_, story_, at(row).mark()), story_, blueprint_);
       all.insert(all.end(), reasons.rbegin(), reasons.rend());
+      if (!reasons.empty()) begun = {reasons.front().fault, reasons.front().time};
     } else {
       all.push_back({stage.span.from, sentence(stage), {}, at(row).fault});
       if (stage.count > 1 && stage.total > stage.span.length() * 3 / 2 && path.parts.size() < 2)
@@ -394,6 +397,7 @@ std::vector<Analysis::Event> PathText::events(const Path& path, const std::vecto
     for (const Analysis::Event& event : all)
       if (event.fault == step && event.time >= simulation_.receipts()[step.index()].first_begin)
         begin = story_.span_of(step, event.time).first;
+    if (begun == std::pair(step, begin)) continue;
     all.push_back({begin, fault_begins(step, blueprint_, story_.occurrence_of(step, begin)), {}, step});
   }
   std::reverse(all.begin(), all.end());

@@ -2,6 +2,7 @@
 // The paths behind a flag, a set or a word. They go on where its chain of marks ends.
 
 #include <cstddef>
+#include <functional>
 #include <vector>
 
 #include "sim/causes/walk/groups.hpp"
@@ -11,6 +12,8 @@ namespace netsplit::causes {
 
 /// All nodes that the claim read, and those of which it is not true.
 NodeSet concerned_in(const Witness& witness);
+/// Calls `each` with the fields that the claim reads, and the nodes at which it reads them.
+void for_each_field(const Claim& claim, const std::function<void(FieldRef, NodeRange)>& each);
 /// The layers whose fields the claim reads.
 std::vector<LayerId> layers_of(const Claim& claim);
 

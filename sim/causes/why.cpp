@@ -34,6 +34,8 @@ constexpr Text kSayOneToOther{"from {0} to {1}", "de los {0} a los {1}"};
 constexpr Text kAtMoment{"at {}", "a los {}"};
 constexpr Text kBesides{"Events that are not listed link this to {}.",
                         "También hay eventos, fuera de la lista, que llevan hasta {}."};
+constexpr Text kLoop{"a loop: this happens {0} times from {1} on, and each time leads to the next",
+                     "un bucle: ocurre {0} veces desde los {1}, y cada vez provoca la siguiente"};
 constexpr Text kAndMoreFaults{"{0} and {1} more", "{0} y {1} más"};
 
 constexpr std::size_t kMostSteps = 12, kMostBesides = 4;
@@ -48,9 +50,10 @@ WhyStep event_step(const UserText& sentence, const UserText& brief, SimTime time
   return {.sentence = sentence, .brief = brief, .time = time, .fault = fault, .event = sentence};
 }
 
-class ReasonWalker {
+/// Puts the reasons that were recorded with marks into words.
+class ChainText {
  public:
-  ReasonWalker(const Simulation& simulation, const Story& story)
+  ChainText(const Simulation& simulation, const Story& story)
       : blueprint_(simulation.blueprint()), story_(story) {}
 
   WhyChain walk(std::uint32_t mark) const {
@@ -153,13 +156,31 @@ class ReasonWalker {
       if (told.reason.absence) add_faults(named, story_.faults_of(*told.reason.absence));
       add_branches(told, chain, named);
       add_backoff(told, chain);
-      mark = step(mark, chain);
+      const std::uint32_t next = step(mark, chain);
+      mark = skip_loop(told, chain).value_or(next);
       // Of a decision about several the walk goes on with the one that it came from.
       if (mark != kNoMark && own.empty() && !told.because.empty())
         mark = alike_about(story_, mark, subject, blueprint_);
     }
     for (const WhyStep& step : chain.steps) add_fault(named, step.fault);
     return named;
+  }
+
+  /// If the mark follows from itself again and again, says so. Returns the reason of the first repetition,
+  /// so that the chain shows one round.
+  std::optional<std::uint32_t> skip_loop(const ToldMark& mark, WhyChain& chain) const {
+    constexpr std::size_t kLeastRounds = 4;
+    std::vector<const ToldMark*> rounds{&mark};
+    for (std::uint32_t i = mark.reason.mark; i != kNoMark; i = story_.marks()[i].reason.mark)
+      if (const ToldMark& earlier = story_.marks()[i];
+          are_alike(earlier, mark) && earlier.faults == mark.faults &&
+          subjects_of(earlier, blueprint_) == subjects_of(mark, blueprint_))
+        rounds.push_back(&earlier);
+    if (rounds.size() < kLeastRounds) return {};
+    const UserText loop = say(kLoop, rounds.size(), at(rounds.back()->time));
+    chain.steps.back().brief = with_remark(chain.steps.back().brief, loop);
+    chain.steps.push_back({.sentence = loop, .time = mark.time});
+    return rounds[rounds.size() - 2]->reason.mark;
   }
 
   /// Adds the back-off that prolonged the mark's silence the most, before the effect that the chain explains.
@@ -328,16 +349,16 @@ UserText span_text(SimTime begin, SimTime end) {
 }
 
 WhyChain why_mark(const Simulation& simulation, const Story& story, std::uint32_t mark) {
-  return mark < story.marks().size() ? ReasonWalker(simulation, story).walk(mark) : WhyChain{};
+  return mark < story.marks().size() ? ChainText(simulation, story).walk(mark) : WhyChain{};
 }
 
 WhyChain why_turn(const Simulation& simulation, const Story& story, const Turn& turn, const ClaimedOf& of) {
-  return turn.event == kNoEvent ? WhyChain{} : ReasonWalker(simulation, story).walk(turn, of);
+  return turn.event == kNoEvent ? WhyChain{} : ChainText(simulation, story).walk(turn, of);
 }
 
 WhyChain why_fault(const Simulation& simulation, const Story& story, FaultId fault) {
   const WhyStep step =
-      ReasonWalker(simulation, story).acted(fault, simulation.receipts()[fault.index()].first_begin);
+      ChainText(simulation, story).acted(fault, simulation.receipts()[fault.index()].first_begin);
   return {step.sentence, {step}, {}};
 }
 
@@ -349,7 +370,7 @@ WhyChain why_trouble(const Simulation& simulation, const Story& story, const Tro
     held.by = later.back();
     held.begin = story.span_of(held.by, *at).first;
   }
-  const WhyStep step = ReasonWalker(simulation, story).stopped(held, at.value_or(kForever));
+  const WhyStep step = ChainText(simulation, story).stopped(held, at.value_or(kForever));
   return {step.sentence, {step}, {}};
 }
 

@@ -1,14 +1,15 @@
 // Chooses the mark that explains the state in which an expectation was judged.
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <map>
+#include <set>
 #include <string>
+#include <tuple>
 
 #include "sim/causes/analysis.hpp"
+#include "sim/causes/counted_marks.hpp"
 #include "sim/causes/silence_text.hpp"
 #include "sim/causes/state_paths.hpp"
-#include "sim/causes/violating_operation.hpp"
 #include "sim/causes/why.hpp"
 #include "sim/causes/why_two_holders.hpp"
 #include "sim/run/simulation.hpp"
@@ -21,69 +22,6 @@ namespace {
 constexpr Text kLastsToTheEnd{"It lasts to the end of the run.", "Dura hasta el final de la ejecución."};
 constexpr Text kNotWithdrawn{"This report was not withdrawn: {0} because of {1}, {2}.",
                              "Ese aviso no se retiró: {0} por {1}, {2}."};
-constexpr Text kEndedAt{"It ended at {}.", "Acabó a los {}."};
-constexpr Text kEndedBy{"What ended it: {}.", "Lo que acabó con ello: {}."};
-
-/// Finds the first mark that belongs to a total that the claim read and that is not 0. kNoMark if there is
-/// none.
-std::uint32_t mark_of_metric(const Story& story, const Witness& witness, const Blueprint& blueprint) {
-  for (const Finding& reading : witness.readings) {
-    if (!reading.value || reading.value->number == 0) continue;
-    std::string wanted = reading.text;
-    std::replace(wanted.begin(), wanted.end(), '.', '-');
-    const Vocabulary& vocabulary = *blueprint.expectations->vocabulary;
-    const std::size_t metric = vocabulary.metric(reading.text);
-    if (metric < vocabulary.metrics().size() && !vocabulary.metrics()[metric].mark.empty())
-      wanted = vocabulary.metrics()[metric].mark;
-    for (std::uint32_t i = 0; i < story.marks().size() && story.marks()[i].time <= witness.time; ++i) {
-      const ToldMark& mark = story.marks()[i];
-      if (blueprint.protocols[mark.layer.index()]->marks[mark.index].name == wanted) return i;
-    }
-  }
-  return SentMessage::kNoMark;
-}
-
-/// The mark of the event that the claim counts, as `count(rewind)` does. kNoMark if there is none.
-std::uint32_t counted_mark(const Story& story, EventId event, const Claim& claim) {
-  std::uint32_t found = SentMessage::kNoMark;
-  const auto look = [&](const Operand& operand, const facts::Quantified*) {
-    const auto* count = std::get_if<operands::MarkCount>(&operand.source);
-    if (count == nullptr) return;
-    for (const std::uint32_t position : story.marks_of(event)) {
-      const ToldMark& mark = story.marks()[position];
-      if (std::binary_search(count->marks.begin(), count->marks.end(), MarkRef{mark.layer, mark.index}) &&
-          (count->by_anyone || contains(count->by, mark.node)))
-        found = position;
-    }
-  };
-  walk(claim, look, [](const facts::Quantified&) {});
-  return found;
-}
-
-/// Whether the operation read a replicated value. The graph then knows which write it has missed.
-bool reads_a_copy(const causes::Graph* graph, OperationId operation) {
-  const causes::RowId end = graph == nullptr ? causes::kNoRow : graph->row_of(operation);
-  for (causes::RowId id = end; id != causes::kNoRow && id > graph->rows[end].link;
-       id = graph->rows[id].parent)
-    if (const causes::Row& row = graph->rows[id];
-        row.kind == causes::Row::Kind::read && graph->items[row.item].node == kNobody)
-      return true;
-  return false;
-}
-
-/// The last mark before an operation's answer that names what it was about: account-7 of a question for the
-/// balance of 7. kNoMark if there is none.
-std::uint32_t mark_of_subject(const Story& story, const Operation& operation, const Blueprint& blueprint) {
-  const std::string ending = fmt::format("-{}", operation.key);
-  std::uint32_t last = SentMessage::kNoMark;
-  for (std::uint32_t i = 0; i < story.marks().size() && story.marks()[i].time <= operation.ended; ++i) {
-    const ToldMark& mark = story.marks()[i];
-    const std::vector<FieldInfo>& fields = blueprint.protocols[mark.layer.index()]->marks[mark.index].fields;
-    for (std::size_t f = 0; f < fields.size(); ++f)
-      if (fields[f].type == FieldType::label && mark.fields[f].value.word.ends_with(ending)) last = i;
-  }
-  return last;
-}
 
 /// A property that was read: the protocol that declares it, as singleton does no-instance, and the nodes in
 /// which it was seen, as the two of two-clusters; null and none if no property was read.
@@ -119,14 +57,9 @@ NodeSet named_in(const Claim& claim) {
   return named;
 }
 
-struct TimedCondition {
-  const ProtocolInfo* home = nullptr;
-  SimTime end = kForever;
-};
-
-/// Finds the condition whose seconds were read.
-std::optional<TimedCondition> condition_of(const Simulation& simulation, const Story& story,
-                                           const Witness& witness) {
+/// Returns nothing unless the seconds of a condition were read.
+std::optional<SimTime> end_of_condition(const Simulation& simulation, const Story& story,
+                                        const Witness& witness) {
   const Vocabulary& vocabulary = *simulation.blueprint().expectations->vocabulary;
   for (const Finding& reading : witness.readings) {
     const std::size_t metric = vocabulary.metric(reading.text);
@@ -138,23 +71,9 @@ std::optional<TimedCondition> condition_of(const Simulation& simulation, const S
     const auto end = std::find_if(changes.begin(), changes.end(), [&](const LaneLog::Change& c) {
       return c.at >= begin && c.to == LaneState::off;
     });
-    return TimedCondition{vocabulary.properties()[vocabulary.metrics()[metric].of].home,
-                          end == changes.end() ? kForever : end->at};
+    return end == changes.end() ? kForever : end->at;
   }
   return {};
-}
-
-/// What ended the condition whose seconds were read, as a sentence; empty if none were.
-UserText end_of_condition(const Simulation& simulation, const Story& story, const Witness& witness) {
-  const auto condition = condition_of(simulation, story, witness);
-  if (!condition) return {};
-  if (condition->end == kForever) return say(kLastsToTheEnd);
-  const Blueprint& blueprint = simulation.blueprint();
-  for (std::uint32_t i = 0; i < story.marks().size() && story.marks()[i].time <= condition->end; ++i)
-    if (story.marks()[i].time == condition->end &&
-        blueprint.protocols[story.marks()[i].layer.index()].get() == condition->home)
-      return say(kEndedBy, why_mark(simulation, story, i).steps.front().sentence);
-  return say(kEndedAt, time_text(condition->end, blueprint));
 }
 
 /// Of a node that is down at that moment: what took it down. Empty if all are up. If others are up, this may
@@ -192,26 +111,16 @@ UserText asked_in_vain(const Simulation& simulation, const Story& story, const T
   return {};
 }
 
-/// The nodes that the claim is about: those that it names, or else those in the sets that it read.
-NodeSet in_question(const Witness& witness, const Claim& claim) {
-  NodeSet nodes = named_in(claim);
-  if (!nodes.empty()) return nodes;
-  for (const Finding& reading : witness.readings)
-    if (reading.value && reading.value->type == ValueType::nodes)
-      nodes = set_union(nodes, reading.value->nodes);
-  return nodes;
-}
-
-/// Returns the mark if its state still lasts, as a suspicion does until the node is trusted again. Otherwise
-/// returns the last such mark of another node whose state lasts, if there is one.
-std::uint32_t still_so(const Story& story, std::uint32_t mark, SimTime until, const Blueprint& blueprint) {
+/// Several nodes may report the same. If the mark's report was withdrawn, returns the last one that stands.
+std::uint32_t standing_report(const Story& story, std::uint32_t mark, SimTime until,
+                              const Blueprint& blueprint) {
   const ToldMark& given = story.marks()[mark];
-  if (given.ended > until) return mark;
+  const Vocabulary& vocabulary = *blueprint.expectations->vocabulary;
   const Subjects subjects = subjects_of(given, blueprint);
-  for (std::size_t i = story.marks().size(); i-- > 0;) {
+  for (std::size_t i = story.marks().size(); given.ended <= until && !subjects.empty() && i-- > 0;) {
     const ToldMark& m = story.marks()[i];
     if (m.time <= until && m.ended > until && m.index == given.index &&
-        blueprint.protocols[m.layer.index()]->name == blueprint.protocols[given.layer.index()]->name &&
+        vocabulary.first_namesake(m.layer) == vocabulary.first_namesake(given.layer) &&
         subjects_of(m, blueprint) == subjects)
       return static_cast<std::uint32_t>(i);
   }
@@ -235,26 +144,6 @@ void add_lost_witness(const Story& story, const NodeSet& concerned, SimTime unti
               trouble->by, to_blame);
 }
 
-/// A node may mark the same of several others, one after the other: it suspects them, or takes them out. The
-/// last mark about a node in question explains the state. If none is about these, the last one whose state
-/// lasts does.
-std::uint32_t last_alike(const Story& story, std::uint32_t mark, const NodeSet& in_question, SimTime until,
-                         const Blueprint& blueprint) {
-  const ToldMark& first = story.marks()[mark];
-  if (subjects_of(first, blueprint).empty()) return mark;
-  std::uint32_t about_one = SentMessage::kNoMark, lasting = SentMessage::kNoMark;
-  // One event may have such a mark for each of several nodes.
-  for (std::uint32_t i = story.marks_of(first.event).front();
-       i < story.marks().size() && story.marks()[i].time <= until; ++i) {
-    if (!are_alike(story.marks()[i], first)) continue;
-    mark = i;
-    if (story.marks()[i].ended > until) lasting = i;
-    if (is_about(story.marks()[i], in_question, blueprint)) about_one = i;
-  }
-  if (about_one != SentMessage::kNoMark) return about_one;
-  return lasting != SentMessage::kNoMark ? lasting : mark;
-}
-
 /// The last mark in which a node said, since it became so, why it stays so: a reason that the layer gave
 /// whose field was read. kNoMark if there is none.
 std::uint32_t reason_given_since(const Story& story, const NodeSet& nodes, const std::vector<LayerId>& read,
@@ -271,27 +160,42 @@ std::uint32_t reason_given_since(const Story& story, const NodeSet& nodes, const
   return SentMessage::kNoMark;
 }
 
+/// The recorded change that keeps a field as the claim found it. That is the one with which
+/// the claim turned. If it was undone, it is the next change in the same direction that has lasted. Null if
+/// there is none.
+const causes::StateChange* lasting_change(const Story& story, const Witness& witness, const Claim& claim) {
+  using causes::StateChange;
+  if (story.graph() == nullptr || story.graph()->changes_until <= witness.time) return nullptr;
+  std::set<std::pair<FieldRef, NodeId>> read;
+  causes::for_each_field(claim, [&](FieldRef field, NodeRange nodes) {
+    for (const NodeId node : nodes_of({nodes})) read.emplace(field, node);
+  });
+  const NodeSet named = named_in(claim);
+  const StateChange* turn = nullptr;
+  std::map<std::tuple<FieldRef, NodeId, NodeId>, const StateChange*> last;
+  for (const StateChange& change : story.graph()->changes) {
+    if (change.time > witness.time || !read.contains({change.field, change.node})) continue;
+    if (change.event == witness.since->event && (turn == nullptr || contains(named, change.member)))
+      turn = &change;
+    if (turn != nullptr) last[{change.field, change.node, change.member}] = &change;
+  }
+  const StateChange* first = nullptr;
+  for (const auto& [key, change] : last)
+    if (change->is_set == turn->is_set && contains(named, change->member) == contains(named, turn->member) &&
+        (first == nullptr || change < first))
+      first = change;
+  return first;
+}
+
 /// Explains how the state began.
 WhyChain why_begun(const Simulation& simulation, const Story& story, std::size_t index,
                    const std::vector<FaultId>* to_blame) {
   const Judgement& judgement = simulation.judge().judgements()[index];
-  if (judgement.verdict == Verdict::not_reached) return {};
-  const Offence offence = offence_in(simulation, index);
-  if (const Operation* o = offence.operation; o != nullptr && o->discarded) {
-    const std::vector<std::uint32_t> marks = story.marks_of(o->discarded_event);
-    return marks.empty() ? WhyChain{} : why_mark(simulation, story, marks.front());
-  }
-  if (!judgement.witness) return {};
+  if (judgement.verdict == Verdict::not_reached || !judgement.witness) return {};
   const Witness& witness = *judgement.witness;
   const Blueprint& blueprint = simulation.blueprint();
   const Expectations& all = *blueprint.expectations;
   const Claim& claim = all.watches[all.expectations[index].watch].claim;
-  if (offence.operation != nullptr && offence.operation->acknowledged() &&
-      !reads_a_copy(story.graph(), offence.operation->id))
-    if (const auto mark = mark_of_subject(story, *offence.operation, blueprint); mark != SentMessage::kNoMark)
-      return why_mark(simulation, story, mark);
-  if (const std::uint32_t mark = mark_of_metric(story, witness, blueprint); mark != SentMessage::kNoMark)
-    return why_mark(simulation, story, mark);
   // An event that broke it tells all. A state that was looked at has lasted, and may have more reasons than
   // the first.
   const bool was_broken = witness.event != kNoEvent;
@@ -312,9 +216,6 @@ WhyChain why_begun(const Simulation& simulation, const Story& story, std::size_t
   // A state that the run began with has no cause among its events.
   if (witness.since &&
       (was_broken || witness.since->time != kStart || judgement.verdict != Verdict::failed)) {
-    if (const std::uint32_t mark = counted_mark(story, witness.since->event, claim);
-        mark != SentMessage::kNoMark)
-      return why_mark(simulation, story, mark);
     ClaimedOf of = property_in(simulation, witness);
     const NodeSet holders = of.nodes;
     of.seen = witness.time;
@@ -323,7 +224,13 @@ WhyChain why_begun(const Simulation& simulation, const Story& story, std::size_t
     // The node of the change occurs in all its own marks, so it cannot select among them.
     of.nodes = set_difference(of.nodes, NodeSet{witness.since->node});
     of.nodes = set_union(of.nodes, named_in(claim));
-    WhyChain chain = why_turn(simulation, story, *witness.since, of);
+    Turn turn = *witness.since;
+    if (const causes::StateChange* const change =
+            was_broken ? nullptr : lasting_change(story, witness, claim)) {
+      turn = {change->time, change->event, change->node};
+      if (change->member != kNobody) of.nodes = {change->member};
+    }
+    WhyChain chain = why_turn(simulation, story, turn, of);
     // A number began to grow with the first.
     const auto is_number = [](const Finding& f) {
       return f.value && f.value->type == ValueType::number && !f.is_size;
@@ -338,15 +245,14 @@ WhyChain why_begun(const Simulation& simulation, const Story& story, std::size_t
               ? SentMessage::kNoMark
               : reason_given_since(story, concerned, of.layers, *witness.since, witness.time, blueprint);
       if (given != SentMessage::kNoMark) return why_mark(simulation, story, given);
-      const std::uint32_t last =
-          last_alike(story, chain.mark, in_question(witness, claim), witness.time, blueprint);
-      chain = why_mark(simulation, story, still_so(story, last, witness.time, blueprint));
+      chain = why_mark(simulation, story, standing_report(story, chain.mark, witness.time, blueprint));
       add_lost_witness(story, concerned, witness.time, blueprint, to_blame, chain);
       return chain;
     }
     if (!chain.steps.empty()) {
       if (holders.size() == 2) add_other_holder(simulation, story, holders, witness.time, to_blame, chain);
-      if (chain.meanwhile.empty()) chain.meanwhile = end_of_condition(simulation, story, witness);
+      if (chain.meanwhile.empty() && end_of_condition(simulation, story, witness) == kForever)
+        chain.meanwhile = say(kLastsToTheEnd);
       if (chain.meanwhile.empty() && !was_broken)
         chain.meanwhile = asked_in_vain(simulation, story, *witness.since, witness.time);
       return chain;
@@ -376,8 +282,7 @@ std::uint32_t mark_of_blockage(const Simulation& simulation, const Story& story,
   const std::vector<LayerId> layers = causes::layers_of(all.watches[all.expectations[index].watch].claim);
   const ProtocolInfo* const home = property_in(simulation, witness).home;
   const NodeSet concerned = causes::concerned_in(witness);
-  const SimTime end =
-      std::min(witness.time, condition_of(simulation, story, witness).value_or(TimedCondition{}).end);
+  const SimTime end = std::min(witness.time, end_of_condition(simulation, story, witness).value_or(kForever));
   const SimTime begin = witness.since ? witness.since->time : kStart;
   const auto is_linked = [&](const std::vector<FaultId>& faults) {
     if (!chain.steps.empty())
@@ -412,24 +317,29 @@ NodeSet causes::concerned_in(const Witness& witness) {
   return concerned;
 }
 
-std::vector<LayerId> causes::layers_of(const Claim& claim) {
-  std::vector<LayerId> layers;
+void causes::for_each_field(const Claim& claim, const std::function<void(FieldRef, NodeRange)>& each) {
   walk(
       claim,
       [&](const Operand& operand, const facts::Quantified*) {
         if (const auto* one = std::get_if<operands::NodeField>(&operand.source))
-          layers.push_back(one->field.layer);
+          each(one->field, {one->node, 1});
         if (const auto* its = std::get_if<operands::ItsField>(&operand.source))
-          for (const operands::ItsField::Place& place : its->places) layers.push_back(place.field.layer);
+          for (const operands::ItsField::Place& place : its->places) each(place.field, place.nodes);
       },
       [](const facts::Quantified&) {});
+}
+
+std::vector<LayerId> causes::layers_of(const Claim& claim) {
+  std::vector<LayerId> layers;
+  for_each_field(claim, [&](FieldRef field, NodeRange) { layers.push_back(field.layer); });
   std::erase(layers, kNoLayer);
   return layers;
 }
 
 WhyChain causes::why_state(const Simulation& simulation, const Story& story, std::size_t index,
                            const std::vector<FaultId>* to_blame) {
-  WhyChain chain = why_begun(simulation, story, index, to_blame);
+  WhyChain chain = why_counted(simulation, story, index);
+  if (chain.steps.empty()) chain = why_begun(simulation, story, index, to_blame);
   const std::uint32_t mark = mark_of_blockage(simulation, story, index, chain, to_blame);
   if (mark == SentMessage::kNoMark) return chain;
   if (chain.steps.empty()) return why_mark(simulation, story, mark);

@@ -18,11 +18,20 @@ constexpr Text kCrashedBetween{
 constexpr Text kLostBetween{"Between the two events, {0} stopped {1} {1:message|messages} from {2} to {3}.",
                             "Entre los dos eventos, {0} detuvo {1} {1:mensaje|mensajes} de {2} a {3}."};
 
-/// "token", of "token.held-twice" and "token.doubles"; empty for other readings.
-std::string thing_of(const std::string& reading) {
-  for (const std::string_view ending : {".held-twice", ".doubles"})
-    if (reading.ends_with(ending)) return reading.substr(0, reading.size() - ending.size());
-  return {};
+/// Whether the metric is the total of such double holds, or a property that reads this total.
+bool counts_double(std::size_t metric, const DoubleHold& hold, const Blueprint& blueprint) {
+  const Expectations& plan = *blueprint.expectations;
+  if (metric == plan.vocabulary->metrics().size()) return false;
+  const MetricInfo& info = plan.vocabulary->metrics()[metric];
+  const std::size_t total =
+      blueprint.protocols[hold.layer.index()]->total_of(hold.holding, HoldingTotal::doubles);
+  if (info.kind == MetricInfo::Kind::total)
+    return info.of == plan.vocabulary->total_of(hold.layer, static_cast<std::uint8_t>(total));
+  const auto watch = std::ranges::find(plan.property_of_watch, info.of);
+  return info.kind == MetricInfo::Kind::property && watch != plan.property_of_watch.end() &&
+         std::ranges::any_of(
+             plan.watches[static_cast<std::size_t>(watch - plan.property_of_watch.begin())].metrics,
+             [&](std::size_t read) { return counts_double(read, hold, blueprint); });
 }
 
 /// A node that gave the role to both may have forgotten the first time in a crash.
@@ -60,13 +69,10 @@ void add_losses_between(const ToldMark& first, const ToldMark& second, const Sto
 
 NodeSet holders_of_one_thing(const Simulation& simulation, const Witness& witness) {
   for (const Finding& reading : witness.readings) {
-    const std::string thing = thing_of(reading.text);
-    if (thing.empty()) continue;
+    const std::size_t metric = simulation.judge().plan().vocabulary->metric(reading.text);
     const auto& doubles = simulation.double_holds();
     const auto last = std::find_if(doubles.rbegin(), doubles.rend(), [&](const DoubleHold& d) {
-      const ProtocolInfo& protocol = *simulation.blueprint().protocols[d.layer.index()];
-      const std::size_t total = protocol.total_of(d.holding, HoldingTotal::doubles);
-      return d.time <= witness.time && protocol.totals[total].name == thing + ".doubles";
+      return d.time <= witness.time && counts_double(metric, d, simulation.blueprint());
     });
     if (last != doubles.rend())
       return NodeSet{std::min(last->first, last->second), std::max(last->first, last->second)};

@@ -48,7 +48,13 @@ void DurationStudy::add_suspects(std::size_t part) {
   const std::int64_t length = time_->parts[part].time.count();
   for (const LayerParameter& parameter : parameters_of(blueprint_, time_->parts[part].layer)) {
     const auto& value = parameter.number();
-    if (!value || value->field->type != FieldType::duration) continue;
+    if (!value) continue;
+    if (value->field->type != FieldType::duration) {
+      // A small count may be a number of rounds.
+      if (value->number > 1 && value->number <= kFarthest)
+        suspects_.push_back({part, parameter, value->number});
+      continue;
+    }
     const std::int64_t start = value->number == 0 ? length : value->number;
     if (start >= length / kFarthest && start / kFarthest <= length)
       suspects_.push_back({part, parameter, start});
@@ -103,9 +109,9 @@ bool DurationStudy::play(const std::function<bool()>& keep_going) {
     Suspect& suspect = suspects_[next_];
     bool passes = false;
     try {
-      if (const auto change = playing_
-                                  ? std::nullopt
-                                  : suspect.parameter.with_number(suspect.start / (is_second_run_ ? 2 : 4)))
+      if (const auto change = playing_ ? std::nullopt
+                                       : suspect.parameter.with_number(std::max<std::int64_t>(
+                                             1, suspect.start / (is_second_run_ ? 2 : 4))))
         if (auto changed = with_change(blueprint_, *change, blueprint_.seed))
           playing_.emplace(std::move(changed), true, StoryLimits{});
       if (playing_ && !playing_->play(keep_going)) return false;

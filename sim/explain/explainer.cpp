@@ -4,7 +4,6 @@
 #include <exception>
 #include <map>
 #include <optional>
-#include <tuple>
 #include <utility>
 
 #include "sim/base/invariant.hpp"
@@ -27,6 +26,8 @@ namespace {
 
 constexpr Text kCutShort{"The run was stopped at {}, so this answer is incomplete.",
                          "La ejecución se detuvo a los {}, así que esta respuesta está incompleta."};
+constexpr Text kNoRemedy{"netsplit found no remedy among the settings that it tried.",
+                         "netsplit no encontró ningún remedio entre los ajustes que probó."};
 constexpr Text kNoSuchSubject{"this run has no subject {}", "en esta ejecución no existe {}"};
 constexpr Text kSubjectOfOtherRun{
     "give the same scenario, --seed, --variant and --set as for the report",
@@ -36,13 +37,6 @@ constexpr Text kSubjectOfOtherRun{
 std::function<bool()> with_share(const KeepGoing& keep_going, std::function<double()> share) {
   if (!keep_going) return {};
   return [&keep_going, share = std::move(share)] { return keep_going({true, share()}); };
-}
-
-bool is_same_record(const Record& a, const Record& b) {
-  const auto identity = [](const Record& r) {
-    return std::tie(r.time, r.kind, r.event, r.cause, r.node, r.other, r.layer, r.index, r.about, r.a, r.b);
-  };
-  return identity(a) == identity(b);
 }
 
 /// The limits for a graph that includes `time`. `small` was full before that time.
@@ -158,6 +152,8 @@ class Explainer::Runs {
     if (search.is_over() && durations_.at(e).is_over()) answer.remedies = search.remedies();
     else answer.progress = (1 + search.share()) / 2;
     add_remedy_lines(answer);
+    if (!answer.progress && answer.remedies.empty() && search.has_tried())
+      answer.lines.push_back({.text = say(kNoRemedy), .begins_paragraph = true});
     answer.blamed = blamed;
     answer.late_by = late_by;
     for (const OtherRuns::One& one : others.runs())
@@ -198,26 +194,15 @@ class Explainer::Runs {
     return answer;
   }
 
-  /// The run keeps no records, so a repetition collects those before the wanted one.
   bool work(const Record& record, const KeepGoing& keep_going) {
-    if (!search_ || !is_same_record(search_->wanted, record))
-      search_.emplace(simulation().shared_blueprint(), record);
-    try {
-      if (!search_->run.play(with_share(keep_going, [&] { return search_->run.share(); }),
-                             simulation().now()))
-        return false;
-    } catch (const CheckFailed&) {
-      if (!is_cut_short_) throw;
-    }
-    search_->run.stop();
-    return true;
+    if (!search_ || !search_->is_about(record)) search_.emplace(simulation(), story(), record);
+    return search_->play(with_share(keep_going, [&] { return search_->progress().value_or(1); }));
   }
 
   Explanation explain(const Record& record) const {
-    const bool has_begun = search_ && is_same_record(search_->wanted, record);
-    if (!has_begun || !search_->run.is_over())
-      return {.subject = record, .progress = has_begun ? search_->run.share() : 0};
-    Explanation answer = explain(search_->trail.found() != nullptr ? search_->trail.chain() : WhyChain{});
+    const std::optional<double> progress = search_ && search_->is_about(record) ? search_->progress() : 0;
+    if (progress) return {.subject = record, .progress = progress};
+    Explanation answer = explain(search_->chain());
     answer.subject = record;
     return answer;
   }
@@ -240,19 +225,6 @@ class Explainer::Runs {
  private:
   /// The expectations whose causes the runs must find, and the limit of events.
   using VerdictsKey = std::pair<std::vector<std::size_t>, std::uint64_t>;
-
-  struct RecordSearch {
-    RecordSearch(std::shared_ptr<const Blueprint> blueprint, const Record& record)
-        : wanted(record),
-          run(std::move(blueprint)),
-          trail(run.simulation(), run.story(),
-                [record](const Record& seen) { return is_same_record(seen, record); }) {
-      run.observe(trail);
-    }
-    Record wanted;
-    WatchedRun run;
-    RecordTrail trail;
-  };
 
   const Simulation& simulation() const { return run_.simulation(); }
   const Story& story() const { return run_.story(); }
@@ -391,7 +363,7 @@ class Explainer::Runs {
   std::optional<WatchedRun> other_;
   FaultId removed_ = kNoFault;
   std::map<FaultId, RunDifference> differences_;
-  std::optional<RecordSearch> search_;
+  std::optional<RecordCauses> search_;
   /// The run with a larger cause graph, if the first one was too small.
   std::optional<WatchedRun> detailed_;
   std::map<std::size_t, causes::Analysis> analyses_;

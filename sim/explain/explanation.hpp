@@ -39,6 +39,8 @@ struct ExplanationLine {
   UserText when{};
   /// For a difference: the values with and without the fault.
   std::vector<UserText> cells{};
+  /// The terminal prints it only with --details.
+  bool is_minor = false;
 };
 
 /// The word for a kind in JSON.

@@ -30,6 +30,7 @@ namespace {
 
 constexpr Text kExpectVerdictIntended{"fails on purpose", "no se cumple, como prevé el escenario"};
 constexpr Text kScenarioNote{"The scenario's note: {}", "Nota del escenario: {}"};
+constexpr Text kFirstSentence{"Reason: {}.", "Motivo: {}."};
 constexpr Text kScenarioHint{"Hint: {}", "Pista: {}"};
 constexpr Text kCameTrue{"It came true at {}.", "Se cumplió a los {}."};
 constexpr Text kWasTrue{"It was already true at {}, when its time began.",
@@ -83,12 +84,23 @@ void begin_paragraph(Explanation& answer, std::size_t position) {
   if (position != 0 && position < answer.lines.size()) answer.lines[position].begins_paragraph = true;
 }
 
+/// Leaves the lines from that position on to --details.
+void make_minor(Explanation& answer, std::size_t position) {
+  for (; position < answer.lines.size(); ++position) answer.lines[position].is_minor = true;
+}
+
 void add_chain(Explanation& answer, const WhyChain& chain, const Story& story, const Blueprint& blueprint) {
   add_events(answer, causes::events_of(chain, story, blueprint), blueprint);
   if (!chain.meanwhile.empty()) answer.lines.push_back({PartKind::text, chain.meanwhile, true});
   for (const WhyChain& other : chain.also) {
+    const std::size_t first = answer.lines.size();
     answer.lines.push_back({PartKind::title, say(kTheOther)});
     add_chain(answer, other, story, blueprint);
+    std::uint32_t mark = chain.mark;
+    for (std::size_t i = 1; i < chain.steps.size() && mark != SentMessage::kNoMark && mark != other.mark; ++i)
+      mark = story.marks()[mark].reason.mark;
+    // The first list has these events already.
+    if (mark == other.mark) make_minor(answer, first);
   }
   if (!chain.besides.empty()) answer.lines.push_back({PartKind::text, chain.besides, true});
 }
@@ -157,9 +169,12 @@ void add_groups(Explanation& answer, const Blueprint& blueprint) {
     answer.lines.push_back({PartKind::text, analysis.summary, true});
   for (std::size_t i = 0; i < std::min(analysis.groups.size(), causes::Analysis::kShown); ++i) {
     const causes::Analysis::Group& group = analysis.groups[i];
-    answer.lines.push_back({PartKind::finding,
-                            say(kOfGroup, group.size.empty() ? say(kBehindIt) : group.size, group.says),
-                            true});
+    const std::size_t first = answer.lines.size();
+    // The answer's first sentence has the reason already.
+    if (analysis.groups.size() > 1 || !analysis.chain.steps.empty() || analysis.reason.empty())
+      answer.lines.push_back({PartKind::finding,
+                              say(kOfGroup, group.size.empty() ? say(kBehindIt) : group.size, group.says),
+                              true});
     if (i == 0 && analysis.bottleneck && !analysis.bottleneck->load.empty())
       answer.lines.push_back({PartKind::text, analysis.bottleneck->load});
     // A small group is not worth an example.
@@ -168,6 +183,8 @@ void add_groups(Explanation& answer, const Blueprint& blueprint) {
       continue;
     add_events(answer, group.events, blueprint);
     if (i == 0 && group.parts.size() > 1) add_parts(answer, group);
+    begin_paragraph(answer, first);
+    if (i != 0) make_minor(answer, first + 1);
   }
   if (!analysis.rest.empty()) answer.lines.push_back({PartKind::text, analysis.rest, true});
 }
@@ -215,6 +232,7 @@ void add_other_events(Explanation& answer, const Judgement& judgement, const Sto
   if (lines.empty()) return;
   answer.lines.push_back({PartKind::text, say(kOtherEvents), true});
   answer.lines.insert(answer.lines.end(), lines.rbegin(), lines.rend());
+  make_minor(answer, answer.lines.size() - lines.size() - 1);
 }
 
 void add_program_history(Explanation& answer, const std::vector<TimedLine>& history,
@@ -275,9 +293,12 @@ Explanation describe_expectation(const Simulation& simulation, const Story& stor
   answer.operations = row.operations;
   for (const ClientOperation& one : row.operations)
     lines.push_back({PartKind::operation, joined(one.says, ": ", one.span)});
-  for (const UserText& finding : findings)
-    lines.push_back({PartKind::finding, finding, &finding == findings.data()});
   answer.chain = analysis.as_chain();
+  const std::size_t first_finding = lines.size();
+  if (judgement.verdict == Verdict::failed && !answer.chain.steps.empty() && !answer.chain.is_only_meanwhile)
+    lines.push_back({PartKind::finding, say(kFirstSentence, brief_of(answer.chain))});
+  for (const UserText& finding : findings) lines.push_back({PartKind::finding, finding});
+  begin_paragraph(answer, first_finding);
   answer.analysis = std::move(analysis);
   if (const WhyChain& chain = answer.analysis.chain; !chain.steps.empty()) {
     const std::size_t first = lines.size();

@@ -408,7 +408,6 @@ WhySubject SubjectSearch::result() const {
                                   trail_ ? &*trail_ : nullptr);
   if (awaits_record()) pasted::refuse_trace_line();
   const WhySubject subject = subject_of_record(*trail_->found(), explainer_.story());
-  // The trail already has the record's causes, so no second run is needed.
   return std::holds_alternative<Record>(subject) ? trail_->chain() : subject;
 }
 

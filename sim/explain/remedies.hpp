@@ -28,6 +28,7 @@ class RemedySearch {
 
   /// Continues until the last run ends. Returns false if `keep_going` paused it.
   bool play(const std::function<bool()>& keep_going);
+  bool has_tried() const { return !trying_.setting.empty(); }
   bool is_over() const { return next_ == ladders_.size(); }
   /// In [0, 1].
   double share() const;

@@ -163,6 +163,17 @@ struct Contribution {
   NodeId node = kNobody, other = kNobody;
 };
 
+/// One change of a field, or of one member of a set, that an expectation reads.
+struct StateChange {
+  SimTime time{};
+  EventId event = kNoEvent;
+  FieldRef field;
+  /// `member` is kNobody unless the field is a set.
+  NodeId node = kNobody, member = kNobody;
+  /// The set now has the member, or the field is not false, 0 or empty.
+  bool is_set = false;
+};
+
 /// Grows in blocks, so a reference to a row stays valid.
 class Rows {
  public:
@@ -210,9 +221,15 @@ struct Graph {
   std::vector<RowId> of_event;
   /// The `ended` row of each operation from `first_operation` on, or its `invoked` row while it is open.
   std::vector<RowId> of_operation;
+  /// The rows of marks, by their positions in Story::marks().
+  std::vector<RowId> of_mark;
+  /// In order, and as many as there may be rows. Changes after `changes_until` were not kept.
+  std::vector<StateChange> changes;
+  SimTime changes_until = kForever;
 
   RowId row_of(EventId event) const { return at(of_event, event.value - first_event); }
   RowId row_of(OperationId operation) const { return at(of_operation, operation.value - first_operation); }
+  RowId row_of_mark(std::uint32_t mark) const { return at(of_mark, mark); }
   EventId event_of(RowId row) const {
     return EventId{first_event + static_cast<std::uint64_t>(rows[row].event)};
   }

@@ -1,6 +1,7 @@
 #include "sim/story/cause_recorder.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <optional>
 
 namespace netsplit::causes {
@@ -35,7 +36,8 @@ Recorder::Recorder(const Simulation& simulation, SimTime from, std::size_t most_
     : simulation_(simulation),
       blueprint_(simulation.blueprint()),
       most_rows_(most_rows),
-      fields_(blueprint_.scenario.node_count()) {
+      fields_(blueprint_.scenario.node_count()),
+      states_(fields_.size()) {
   graph_.from = from;
   const Expectations& plan = *blueprint_.expectations;
   for (const Expectation& expectation : plan.expectations)
@@ -47,7 +49,11 @@ Recorder::Recorder(const Simulation& simulation, SimTime from, std::size_t most_
 
 void Recorder::watch(const Operand& operand) {
   const auto watch_field = [&](NodeId node, FieldRef field) {
-    if (operand.is_size || field.layer == kNoLayer) return;
+    if (field.layer == kNoLayer) return;
+    if (operand.is_size || operand.type != ValueType::number ||
+        std::holds_alternative<operands::ItsField>(operand.source))
+      states_[node.index()].try_emplace(field);
+    if (operand.is_size) return;
     // A flag matters only if it may show replicated data.
     const bool has_copies = std::ranges::any_of(blueprint_.protocols[field.layer.index()]->stored,
                                                 [](const Stored& s) { return s.is_replicated; });
@@ -96,6 +102,7 @@ bool Recorder::enter(EventId cause, SimTime now) {
 void Recorder::settle() {
   const NodeId node = std::exchange(touched_, kNobody);
   if (node == kNobody) return;
+  if (graph_.changes_until == kForever) note_states(node);
   for (auto& [field, last] : fields_[node.index()]) {
     const std::int64_t value = simulation_.number(node, field);
     // A digest uses all 64 bits, so the difference may wrap.
@@ -104,6 +111,23 @@ void Recorder::settle() {
     if (change != 0) contribute(Source::field(field), {.amount = change, .row = decided_, .node = node});
     last = value;
   }
+}
+
+void Recorder::note_states(NodeId node) {
+  for (auto& [field, last] : states_[node.index()]) {
+    Value value = simulation_.nodes().is_up(node) ? simulation_.read(node, field) : Value{};
+    const Value before = std::exchange(last, std::move(value));
+    if (now_ == kStart) continue;
+    if (before.number != last.number || before.word != last.word)
+      graph_.changes.push_back({now_, event_, field, node, kNobody, last.number != 0 || !last.word.empty()});
+    if (before.nodes == last.nodes) continue;
+    NodeSet changed;
+    std::set_symmetric_difference(before.nodes.begin(), before.nodes.end(), last.nodes.begin(),
+                                  last.nodes.end(), std::back_inserter(changed));
+    for (const NodeId member : changed)
+      graph_.changes.push_back({now_, event_, field, node, member, contains(last.nodes, member)});
+  }
+  if (graph_.changes.size() >= most_rows_) graph_.changes_until = now_;
 }
 
 void Recorder::contribute(Source source, Contribution contribution) {
@@ -194,7 +218,7 @@ RowId Recorder::add_record(const Record& r, std::uint32_t mark) {
     case RecordKind::timer: add_fired(r, row); break;
     case RecordKind::mark:
       row.number = mark;
-      add(as(Row::Kind::mark, 0), current_);
+      put_at(graph_.of_mark, mark, 0, add(as(Row::Kind::mark, 0), current_));
       break;
     case RecordKind::missing: add(as(Row::Kind::missing, 0), current_); break;
     case RecordKind::operation: add_operation(r, row); break;

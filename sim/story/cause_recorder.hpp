@@ -31,6 +31,7 @@ class Recorder {
   // cause_recorder.cpp: records and contributions
 
   void watch(const Operand& operand);
+  void note_states(NodeId node);
   /// Begins another event if `cause` differs from the last one. Returns whether rows are kept.
   bool enter(EventId cause, SimTime now);
   /// Adds a row at the current time, or at its own if that is later.
@@ -88,6 +89,8 @@ class Recorder {
 
   /// The numeric fields that expectations read, with their last values. Indexed by node.
   std::vector<std::vector<std::pair<FieldRef, std::int64_t>>> fields_;
+  /// The same for flags, words, sets, and the numbers that a quantifier reads.
+  std::vector<std::map<FieldRef, Value>> states_;
   std::map<std::tuple<NodeId, std::uint64_t, std::int64_t, NodeId, Label>, ItemId> items_;
   /// The open wait or take of each job.
   std::map<Claim, RowId> open_;

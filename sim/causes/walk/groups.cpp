@@ -15,10 +15,12 @@ void Grouping::add(Path path, std::uint64_t key) {
   const Row end = cause.row == kNoRow ? Row{} : walker_.at(cause.row);
   const bool has_kinds = cause.end == Cause::End::lost || cause.end == Cause::End::tampered;
   const Span::Kind kind = cause.end == Cause::End::transit ? Span::Kind::transit : Span::Kind::wait;
-  PathGroup& group =
-      groups_[{cause.end, cause.row == kNoRow ? Walker::Place{} : walker_.place_of({kind, cause.row}),
-               has_kinds ? end.detail : 0, cause.fault,
-               cause.resource == kNoRow ? "" : walker_.item_name(cause.resource), key}];
+  PathGroup& group = groups_[{cause.end,
+                              cause.row == kNoRow || (cause.end == Cause::End::source && key == 0)
+                                  ? Walker::Place{}
+                                  : walker_.place_of({kind, cause.row}),
+                              has_kinds ? end.detail : 0, cause.fault,
+                              cause.resource == kNoRow ? "" : walker_.item_name(cause.resource), key}];
   group.amount += path.amount;
   group.first = std::min(group.first, path.time);
   group.last = std::max(group.last, path.time);

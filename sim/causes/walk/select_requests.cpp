@@ -26,31 +26,10 @@ RowId Selection::invocation_of(RowId row) const {
   return row != kNoRow && at(row).kind == Row::Kind::ended ? at(row).link : row;
 }
 
-Cause Selection::cause_of_open(RowId invoked, SimTime time) {
-  const std::vector<RowId> effects = walker_.children(invoked);
-  const bool is_bare =
-      std::ranges::all_of(effects, [&](RowId row) { return at(row).kind == Row::Kind::armed; });
-  return walker_.cause_of_delay(is_bare && at(invoked).parent != kNoRow ? at(invoked).parent : invoked, time);
-}
-
 Cause Selection::cause_of_failure(RowId row) {
   const RowId invoked = invocation_of(row);
-  if (row == invoked || at(row).time > until_) return cause_of_open(invoked, until_);
-  if (Cause cause = walker_.cause_of(row, invoked); cause.end != Cause::End::source) return cause;
-  // An answer said no. The node that sent it knows why.
-  RowId decider = walker_.handler_of(row);
-  if (at(decider).kind == Row::Kind::fired || !walker_.time_to(row, at(invoked).time, invoked)) {
-    const Cause open = cause_of_open(invoked, at(row).time),
-                ended = walker_.cause_of_change(at(row).parent == kNoRow ? row : at(row).parent);
-    return open.is_found() || !ended.is_found() ? open : ended;
-  }
-  NodeSet passed{at(row).node};
-  for (RowId id = row; id != kNoRow && id > invoked; id = at(id).parent) {
-    if (at(id).kind != Row::Kind::sent || contains(passed, at(id).node)) continue;
-    insert(passed, at(id).node);
-    decider = walker_.handler_of(id);
-  }
-  return {Cause::End::gap, decider};
+  return row == invoked || at(row).time > until_ ? walker_.cause_of_open(invoked, until_)
+                                                 : walker_.cause_of_failure(row);
 }
 
 void Selection::add_failure(const Operation& o) {
@@ -118,6 +97,8 @@ Groups Selection::of_offenders(std::size_t position) {
     Cause cause = row == kNoRow                       ? Cause{}
                   : o.discarded || is_about_primaries ? Cause{Cause::End::source, invocation_of(row)}
                                                       : walker_.cause_of(row, invocation_of(row));
+    if (cause.end == Cause::End::source && !o.discarded && !is_about_primaries)
+      cause = walker_.cause_of_answer(row).value_or(cause);
     // A write is discarded on the word of a node that never had it.
     const RowId word = o.discarded ? graph_.row_of(o.discarded_event) : kNoRow;
     if (const auto write = write_of.find(o.id.value);
@@ -128,7 +109,11 @@ Groups Selection::of_offenders(std::size_t position) {
           walker_.cause_of_lack(write->second, absent.at(o.store).primary, simulation_.now()).value_or(cause);
     grouping_.add({std::move(cause), 1, row, time});
   });
-  return result(Counted::value);
+  // A report shows the first violation, so that is the example.
+  Groups groups = result(Counted::value);
+  for (PathGroup& group : groups.all)
+    std::swap(group.samples.front(), group.samples[(group.samples.size() - 1) / 2]);
+  return groups;
 }
 
 Groups Selection::of_outages(std::size_t position) {
@@ -139,7 +124,7 @@ Groups Selection::of_outages(std::size_t position) {
     const SimTime time = std::min(first.ended, first.invoked + kShortestOutage);
     Cause cause;
     if (row != kNoRow)
-      cause = first.acknowledged() ? cause_of_open(invocation_of(row), time) : cause_of_failure(row);
+      cause = first.acknowledged() ? walker_.cause_of_open(invocation_of(row), time) : cause_of_failure(row);
     grouping_.add({std::move(cause), outages.amounts[i], row, time});
   }
   return result(Counted::value, Unit::duration);
@@ -213,7 +198,7 @@ Path Selection::path_of_latency(const Contribution& value) {
       ended = child;
   path.cause = {Cause::End::gap, walker_.handler_of(value.row)};
   if (at(ended).kind == Row::Kind::ended && path.took > Duration{0})
-    path.cause = cause_of_open(at(ended).link, value.time);
+    path.cause = walker_.cause_of_open(at(ended).link, value.time);
   return path;
 }
 

@@ -46,8 +46,6 @@ class Selection {
                           const std::function<void(const Operation&)>& each) const;
   static OperationTest operations_of(const MetricInfo& info);
   RowId invocation_of(RowId row) const;
-  /// Where the work of an operation is. A client may send before it records the operation.
-  Cause cause_of_open(RowId invoked, SimTime time);
   Cause cause_of_failure(RowId row);
   void add_failure(const Operation& o);
   /// Too few operations succeeded: they failed, or else they were slow.

@@ -34,9 +34,12 @@ bool is_start(RecordKind kind) {
 }  // namespace
 
 Walker::Walker(const Simulation& simulation, const Story& story)
+    : Walker(simulation, story, *story.graph()) {}
+
+Walker::Walker(const Simulation& simulation, const Story& story, const Graph& graph)
     : blueprint_(simulation.blueprint()),
       story_(story),
-      graph_(*story.graph()),
+      graph_(graph),
       has_clocks_(simulation.nodes().has_clocks()),
       first_child_(graph_.rows.size(), kNoRow),
       next_sibling_(graph_.rows.size(), kNoRow),
@@ -162,37 +165,6 @@ std::optional<Cause> Walker::trouble_at(RowId id) {
     default: break;
   }
   return {};
-}
-
-RowId Walker::mark_before(RowId id) const {
-  for (RowId row = id, child = kNoRow;
-       row != kNoRow && at(row).node == at(id).node && at(row).time == at(id).time;
-       child = std::exchange(row, at(row).parent)) {
-    RowId last = kNoRow;
-    for (RowId next = first_child_[row]; next < child; next = next_sibling_[next])
-      if (at(next).kind == Row::Kind::mark && at(next).mark() < story_.marks().size() &&
-          at(next).time == at(id).time)
-        last = next;
-    if (last != kNoRow) return last;
-  }
-  return kNoRow;
-}
-
-Cause Walker::cause_of_change(RowId row) {
-  if (const auto known = of_change_.find(row); known != of_change_.end()) return known->second;
-  Cause cause = cause_of(row);
-  // The node that met the trouble may have told what it did about it.
-  if (const RowId first = cause.is_found() ? cause.stages.front().span.row : row;
-      depth_ != 0 && at(first).kind == Row::Kind::fired)
-    if (const RowId told = mark_before(first); told != kNoRow) cause = after(event(told), std::move(cause));
-  if (const RowId mark = mark_before(row); mark != kNoRow && cause.is_found()) {
-    cause = after(event(mark), std::move(cause));
-  } else if (mark != kNoRow) {
-    const std::vector<FaultId>& faults = story_.marks()[at(mark).mark()].faults;
-    cause = ending(Cause::End::mark, mark);
-    cause.fault = faults.size() == 1 ? faults.front() : kNoFault;
-  }
-  return depth_ == 0 ? cause : of_change_[row] = cause;
 }
 
 Cause Walker::cause_of_deadline(RowId fired) {
@@ -362,6 +334,42 @@ Cause Walker::cause_of(const Span& span) {
     case Span::Kind::nowhere: break;
   }
   return ending(Cause::End::gap, span.row);
+}
+
+/// A client may send before it records the operation.
+Cause Walker::cause_of_open(RowId invoked, SimTime time) {
+  const std::vector<RowId> effects = children(invoked);
+  const bool is_bare =
+      std::ranges::all_of(effects, [&](RowId row) { return at(row).kind == Row::Kind::armed; });
+  return cause_of_delay(is_bare && at(invoked).parent != kNoRow ? at(invoked).parent : invoked, time);
+}
+
+Cause Walker::cause_of_failure(RowId row) {
+  const RowId invoked = at(row).link;
+  if (Cause last = cause_of(row, invoked); last.end != Cause::End::source) {
+    // An attempt that reached a server and waited there was nearer to success than one that was lost.
+    const bool is_lost =
+        last.resource == kNoRow && (last.end == Cause::End::lost || last.end == Cause::End::down);
+    for (RowId id = row; is_lost && id != kNoRow && id > invoked; id = at(id).parent)
+      if (at(id).kind == Row::Kind::fired && at(id).timer_use() == Row::kDeadline)
+        if (Cause earlier = cause_of_deadline(id); earlier.is_found() && earlier.resource != kNoRow)
+          return earlier;
+    return last;
+  }
+  // An answer said no. The node that sent it knows why.
+  RowId decider = handler_of(row);
+  if (at(decider).kind == Row::Kind::fired || !time_to(row, at(invoked).time, invoked)) {
+    const Cause open = cause_of_open(invoked, at(row).time),
+                ended = cause_of_change(at(row).parent == kNoRow ? row : at(row).parent);
+    return open.is_found() || !ended.is_found() ? open : ended;
+  }
+  NodeSet passed{at(row).node};
+  for (RowId id = row; id != kNoRow && id > invoked; id = at(id).parent) {
+    if (at(id).kind != Row::Kind::sent || contains(passed, at(id).node)) continue;
+    insert(passed, at(id).node);
+    decider = handler_of(id);
+  }
+  return {Cause::End::gap, decider};
 }
 
 }  // namespace netsplit::causes

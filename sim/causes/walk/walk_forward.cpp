@@ -174,6 +174,11 @@ SimTime Walker::end_of(const Span& span) const {
   return end;
 }
 
+bool Walker::is_discard(RowId row) const {
+  return at(row).kind == Row::Kind::decide && at(row).parent != kNoRow &&
+         at(at(row).parent).kind == Row::Kind::resumed;
+}
+
 Span Walker::locate(RowId from, SimTime time, NodeId peer) const {
   // The first four kinds are equal: of work that is alive, the newest counts.
   const auto rank = [](const Span& span) {
@@ -198,6 +203,8 @@ Span Walker::locate(RowId from, SimTime time, NodeId peer) const {
         open.push_back(child);
     }
     if (open.size() != before) continue;
+    // The other traces of a discarded job no longer matter.
+    if (is_discard(id)) return open_span(id, time);
     if (const Span span = open_span(id, time); !best || rank(span) < rank(*best)) best = span;
   }
   return best.value_or(Span{Span::Kind::nowhere, from, at(from).time, time});

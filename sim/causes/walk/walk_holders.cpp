@@ -234,6 +234,7 @@ Cause Walker::cause_of_condition(const Span& wait) {
     for (auto sent = siblings.rbegin(); sent != siblings.rend(); ++sent) {
       if (at(*sent).time >= middle || !hands_work_on(at(*sent), row.layer)) continue;
       const Span span = locate(*sent, middle);
+      if (job != wait.row && is_discard(span.row)) break;
       // A request passes several nodes, and the middle may fall into a short step between two long ones.
       if (at(*sent).kind == Row::Kind::call && span.kind <= Span::Kind::transit)
         return with_wait(cause_of_delay(*sent, middle));

@@ -103,6 +103,8 @@ class Walker {
  public:
   /// The story must have a graph. O(n) in its rows.
   Walker(const Simulation& simulation, const Story& story);
+  /// With the graph of a repetition of the same run.
+  Walker(const Simulation& simulation, const Story& story, const Graph& graph);
 
   const Graph& graph() const { return graph_; }
   const Row& at(RowId row) const { return graph_.rows[row]; }
@@ -120,8 +122,6 @@ class Walker {
 
   // walk_back.cpp
 
-  /// The last mark that the row's event made at its node, up to the row. kNoRow if there is none.
-  RowId mark_before(RowId row) const;
   /// The request, step or repeating timer with which the row's path begins.
   RowId origin_of(RowId row) const;
   /// The row with which the row's handler began.
@@ -130,10 +130,26 @@ class Walker {
   RowId sending_of(RowId row) const;
   /// Finds the last thing that went wrong on the path to a row. It does not go beyond `origin`.
   Cause cause_of(RowId row, RowId origin = kNoRow);
-  /// The same for a change of state. If the path shows nothing, a mark of its event may.
-  Cause cause_of_change(RowId row);
   Cause cause_of(const Span& span);
   Cause cause_of(const TimePart& part);
+
+  /// Where the work of an operation is at that time.
+  Cause cause_of_open(RowId invoked, SimTime time);
+  /// Why the operation of an `ended` row failed.
+  Cause cause_of_failure(RowId row);
+
+  // walk_marks.cpp
+
+  /// The last mark that the row's event made at its node, up to the row. kNoRow if there is none.
+  RowId mark_before(RowId row) const;
+  /// As cause_of(), for a change of state. If the path shows nothing, a mark on it may.
+  Cause cause_of_change(RowId row);
+  /// The cause of the node's own state from which an answer was made. Returns nothing unless a fault led to
+  /// it.
+  std::optional<Cause> cause_of_answer(RowId row);
+  /// The last events before a row, whether or not anything went wrong. `behind`: the mark that its handler
+  /// follows, or kNoMark.
+  Cause history_of(RowId row, std::uint32_t behind);
 
   // walk_forward.cpp
 
@@ -177,6 +193,8 @@ class Walker {
   Stage event(RowId row) const { return {.span = {.row = row, .from = at(row).time, .until = at(row).time}}; }
   Cause ending(Cause::End end, RowId row) const { return {end, row, at(row).fault, kNoRow, {event(row)}}; }
 
+  Cause cause_of_mark(RowId mark) const;
+  RowId troubled_mark_before(RowId row) const;
   std::optional<Cause> trouble_at(RowId row);
   Cause cause_of_deadline(RowId fired);
   Cause cause_of_loss(RowId row);
@@ -191,6 +209,8 @@ class Walker {
 
   void add_spans(RowId row, RowId next, SimTime until, std::vector<Span>& spans) const;
   std::vector<TimePart> parts_of(const std::vector<Span>& spans) const;
+  /// Whether a node decides against a job that it had put aside.
+  bool is_discard(RowId row) const;
   Span open_span(RowId row, SimTime time) const;
 
   // walk_holders.cpp

@@ -10,17 +10,10 @@
 namespace netsplit::cli {
 namespace {
 
-/// The answer for an expectation may end with a heading and a list of unlinked events.
 void hide_details(Explanation& explanation) {
-  constexpr Text kSeeDetails{"--details lists other events that may matter.",
-                             "--details enumera otros eventos que pueden importar."};
-  std::vector<ExplanationLine>& lines = explanation.lines;
-  const auto ends_with_event = [&] {
-    return lines.size() > 1 && lines.back().kind == ExplanationLine::Kind::occurrence;
-  };
-  if (!std::holds_alternative<ExpectationIndex>(explanation.subject) || !ends_with_event()) return;
-  while (ends_with_event()) lines.pop_back();
-  lines.back() = {.text = say(kSeeDetails)};
+  constexpr Text kSeeDetails{"--details lists more events.", "--details muestra más eventos."};
+  if (std::erase_if(explanation.lines, [](const ExplanationLine& line) { return line.is_minor; }) != 0)
+    explanation.lines.push_back({.text = say(kSeeDetails)});
 }
 
 int why(const Arguments& arguments, const Terminal& terminal) {
@@ -68,8 +61,8 @@ Command why_command() {
       {"--details",
        "",
        "",
-       {"also list events that no recorded path links to a failure",
-        "enumera también los eventos que ningún camino registrado une con el resultado"}});
+       {"also list examples of smaller causes, and events without a recorded link",
+        "muestra también ejemplos de las causas menores y eventos sin relación registrada"}});
   command.examples = {
       {"why two-halves 5", {"the fifth expectation", "la quinta expectativa"}},
       {"why two-halves cut", {"the effect of a fault", "el efecto de un fallo"}},

@@ -129,6 +129,7 @@ void Bank::on_indication(Ctx& ctx, const EntityRecovered& recovered) {
         for (const Parcel& event : recovered.events) state.apply(event);
       },
       live->second.state);
+  ctx.wrote(kPast, {.label = recovered.entity});
   live->second.since_snapshot = static_cast<std::uint32_t>(recovered.events.size());
   live->second.is_busy = false;
   wake(ctx, live);
@@ -152,6 +153,7 @@ void Bank::go_on(Ctx& ctx, Lives::iterator live) {
   while (!entity.is_busy && !entity.waiting.empty()) {
     const Parcel message = std::move(entity.waiting.front());
     entity.waiting.pop_front();
+    ctx.read(kPast, {.label = live->first});
     take(ctx, live,
          std::visit([&](const auto& state) { return state.hear(message, rules(ctx)); }, entity.state));
   }

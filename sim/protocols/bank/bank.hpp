@@ -75,6 +75,11 @@ struct Bank {
   using Marks = List<InnerRefused>;
   enum class Timer : std::uint8_t { redeliver };
   static constexpr std::string_view timer_names[] = {"redeliver"};
+  enum Remembered : std::uint8_t { kPast };
+  static constexpr causes::Stored stored[] = {
+      {.name = "past",
+       .says = {"{node} uses the events of {label} that it has recovered",
+                "{node} usa los eventos de {label} que ha recuperado"}}};
   static constexpr Total totals[] = {
       {"inner.refused",
        Unit::none,

@@ -151,6 +151,7 @@ void Orchestrator::put_in_place(Ctx& ctx, NodeId server) const {
   const auto primary = servers_.find(durable.primary);
   if (primary == servers_.end()) return;
   const failover::Status& status = servers_.at(server).status;
+  ctx.follow(durable.decision);
   if (server == durable.primary) {
     if (!status.is_primary) ctx.send(server, failover::Promote{});
   } else if (primary->second.status.is_primary && status.follows != durable.primary) {
@@ -184,6 +185,7 @@ void Orchestrator::fail_over(Ctx& ctx, bool is_poll_open) {
   holds_back_.clear();
   ctx.missing(old, heard_primary());
   ctx.mark(FailsOver{old, candidate, best->status.received});
+  durable.decision = ctx.last_mark();
   ctx.send(candidate, failover::Promote{});
   durable.primary = candidate;
   durable.failed_over = ctx.wall();

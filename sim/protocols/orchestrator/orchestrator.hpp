@@ -79,6 +79,8 @@ struct Orchestrator {
     NodeId primary = kNobody;
     /// When it replaced a primary last.
     std::optional<WallTime> failed_over;
+    /// The mark of that decision.
+    MarkId decision{};
   };
   Durable durable;
 

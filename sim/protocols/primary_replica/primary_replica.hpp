@@ -126,7 +126,7 @@ struct PrimaryReplica {
       {.name = "role",
        .says = {"{node} is not the primary, and refuses the request",
                 "{node} no es el primario y rechaza la petición"}},
-      {.name = "replicas", .says = {"{node} has lost a replica", "{node} ha perdido una réplica"}}};
+      {.name = "replicas", .says = {"{node} has too few replicas", "{node} no tiene réplicas suficientes"}}};
   static constexpr causes::Deadline deadlines[] = {{Timer::late, "replication.timeout"},
                                                    {Timer::own_writes, "own-writes-timeout"}};
   static constexpr Measure measures[] = {

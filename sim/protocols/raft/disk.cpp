@@ -95,6 +95,12 @@ void Raft::drop_entries(Ctx& ctx, Index kept) {
   if (syncing_) shorten(*syncing_);
 
   const Log& log = server().log();
+  ctx.wrote(kTail);
+  for (Index index = kept + 1; ctx.records_causes() && index <= log.last().index; ++index) {
+    if (!log.at(index).has_command()) continue;
+    const auto scope = ctx.resume(log.at(index).command.operation.value);
+    ctx.decide(kTail);
+  }
   const Prefix committed = durable.evidence.committed;
   if (kept < committed.index && !committed.is_missing_in(log))
     durable.evidence.dropped = {kept + 1, log.at(kept + 1).digest};

@@ -263,6 +263,7 @@ void Raft::on_message(Ctx& ctx, NodeId from, const Proposal& proposal) {
 
 void Raft::propose(Ctx& ctx, Host& host, const consensus::Propose& request) {
   if (server().leader() == kNobody) return hold(ctx, request);
+  if (server().is_leader()) ctx.put_aside(request.command.operation.value);
   if (!durable.server.propose(host, request.command)) ctx.decide(kTransfer);
 }
 

@@ -89,7 +89,7 @@ struct Raft final : consensus::Service {
   enum Awaited : std::uint8_t { kDisk };
   static constexpr causes::Resource resources[] = {
       {.name = "disk", .says = {"the disk", "el disco"}, .freed_by = "sync"}};
-  enum Remembered : std::uint8_t { kLeader, kTransfer, kEntry };
+  enum Remembered : std::uint8_t { kLeader, kTransfer, kEntry, kTail };
   static constexpr causes::Stored stored[] = {
       {.name = "leader", .says = {"{node} knows no leader", "{node} no conoce a ningún líder"}},
       {.name = "transfer",
@@ -98,7 +98,10 @@ struct Raft final : consensus::Service {
       {.name = "value",
        .says = {"the key {key}", "la clave {key}"},
        .setting = "reads",
-       .is_replicated = true}};
+       .is_replicated = true},
+      {.name = "tail",
+       .says = {"{node} has dropped the entry from its log before it was committed",
+                "{node} ha eliminado la entrada de su registro antes de que se confirmara"}}};
 
   using Ctx = Context<Raft>;
   void on_start(Ctx& ctx);

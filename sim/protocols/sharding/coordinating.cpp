@@ -146,6 +146,7 @@ void Sharding::tell_homes(Ctx& ctx, NodeId region) {
 void Sharding::on_message(Ctx& ctx, NodeId from, const GetShardHome& question) {
   if (!coordinator_ || coordinator_->phase == Coordinator::Phase::reads || !listens_to(ctx, from)) return;
   if (coordinator_->phase == Coordinator::Phase::acts && answer(ctx, question.shard, from)) return;
+  if (coordinator_->storing) ctx.decide(kStoring);
   coordinator_->questions.emplace(question.shard, from);
   work(ctx);
 }
@@ -166,7 +167,10 @@ bool Sharding::answer(Ctx& ctx, Shard shard, NodeId asker) {
   }
   const auto home = c.homes.find(shard);
   if (home == c.homes.end()) return false;
-  if (asker != kNobody && !contains(c.ending, home->second)) tell(ctx, asker, ShardHome{shard, home->second});
+  if (asker == kNobody) return true;
+  if (!contains(c.ending, home->second)) tell(ctx, asker, ShardHome{shard, home->second});
+  else if (c.storing) ctx.decide(kStoring);
+  else ctx.decide(kMargin, {.peer = home->second.node});
   return true;
 }
 
@@ -218,6 +222,7 @@ void Sharding::on_message(Ctx& ctx, NodeId, const ShardStarted& news) {
 
 void Sharding::change(Ctx& ctx, const Change& change) {
   coordinator_->storing = change;
+  ctx.wrote(kStoring);
   write_table(ctx);
   if (change.kind == Change::Kind::allocated && remembers(ctx) && !journals_table(ctx))
     write_shard(ctx, change.shard);

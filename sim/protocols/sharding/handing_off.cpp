@@ -53,6 +53,7 @@ void Sharding::begin_hand_offs(Ctx& ctx, const UniqueAddress& from, const std::v
 void Sharding::begin_hand_off(Ctx& ctx, Shard shard, const UniqueAddress& from) {
   Coordinator& c = *coordinator_;
   if (c.hand_offs.contains(shard)) return;
+  ctx.wrote(kMove, {shard});
   HandingOff hand_off{.from = from};
   for (const Table::Row& row : c.table.regions) hand_off.waits_for.push_back(row.region);
   hand_off.waits_for = set_union(hand_off.waits_for, c.table.proxies);
@@ -131,6 +132,7 @@ void Sharding::region_removed(Ctx& ctx, const UniqueAddress& region) {
   if (wait == Duration{0} || !contains(c.alive, region))
     return add_task(ctx, {.kind = Task::Kind::went, .region = region});
   insert(c.ending, region);
+  ctx.wrote(kMargin, {.peer = region.node});
   ctx.arm(Timer::margin, wait, About{static_cast<std::uint64_t>(region.uid)});
 }
 

@@ -129,7 +129,7 @@ struct Sharding : Entities {
        .says = {"the home of shard {key}", "la ubicación del fragmento {key}"},
        .places = "buffer-size",
        .kind = causes::Resource::Kind::condition}};
-  enum Remembered : std::uint8_t { kCoordinator, kRegions, kMove };
+  enum Remembered : std::uint8_t { kCoordinator, kRegions, kMove, kMargin, kStoring };
   static constexpr causes::Stored stored[] = {
       {.name = "coordinator",
        .says = {"{node} knows no coordinator", "{node} no conoce a ningún coordinador"}},
@@ -140,7 +140,13 @@ struct Sharding : Entities {
        .setting = "min-nr-of-members"},
       {.name = "move",
        .says = {"the coordinator on {node} is moving shard {key}",
-                "el coordinador de {node} está trasladando el fragmento {key}"}}};
+                "el coordinador de {node} está trasladando el fragmento {key}"}},
+      {.name = "margin",
+       .says = {"the coordinator on {node} has not yet released the shards of {peer}, which was removed",
+                "el coordinador de {node} aún no ha liberado los fragmentos de {peer}, que fue eliminado"}},
+      {.name = "table",
+       .says = {"the coordinator on {node} waits until its table is stored",
+                "el coordinador de {node} espera a que se guarde su tabla"}}};
   using Ctx = Context<Sharding>;
 
   void on_start(Ctx& ctx);

@@ -1,0 +1,125 @@
+#include "sim/causes/counted_marks.hpp"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/causes/violating_operation.hpp"
+#include "sim/run/simulation.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/words.hpp"
+
+namespace netsplit::causes {
+namespace {
+
+constexpr Text kCountedEvents{"The {0} events, by their recorded cause: {1}.",
+                              "Los {0} eventos, según su causa registrada: {1}."};
+constexpr Text kAllCounted{"All {0} events lead back to {1}.", "Los {0} eventos se remontan a {1}."};
+constexpr Text kCountedFrom{"{0} from {1}", "{0} por {1}"},
+    kCountedPlain{"{} without a fault", "{} sin ningún fallo"};
+
+/// Finds the first mark that belongs to a total that the claim read and that is not 0. kNoMark if there is
+/// none.
+std::uint32_t mark_of_metric(const Story& story, const Witness& witness, const Blueprint& blueprint) {
+  for (const Finding& reading : witness.readings) {
+    if (!reading.value || reading.value->number == 0) continue;
+    std::string wanted = reading.text;
+    std::replace(wanted.begin(), wanted.end(), '.', '-');
+    const Vocabulary& vocabulary = *blueprint.expectations->vocabulary;
+    const std::size_t metric = vocabulary.metric(reading.text);
+    if (metric < vocabulary.metrics().size() && !vocabulary.metrics()[metric].mark.empty())
+      wanted = vocabulary.metrics()[metric].mark;
+    for (std::uint32_t i = 0; i < story.marks().size() && story.marks()[i].time <= witness.time; ++i) {
+      const ToldMark& mark = story.marks()[i];
+      if (blueprint.protocols[mark.layer.index()]->marks[mark.index].name == wanted) return i;
+    }
+  }
+  return SentMessage::kNoMark;
+}
+
+/// The marks of the count with which the claim turned, as `count(rewind)` may.
+std::vector<std::uint32_t> marks_counted(const Story& story, const Witness& witness, const Claim& claim,
+                                         SimTime from) {
+  std::vector<std::uint32_t> found;
+  const auto look = [&](const Operand& operand, const facts::Quantified*) {
+    const auto* count = std::get_if<operands::MarkCount>(&operand.source);
+    if (count == nullptr) return;
+    std::vector<std::uint32_t> marks;
+    for (std::uint32_t i = 0; i < story.marks().size() && story.marks()[i].time <= witness.time; ++i) {
+      const ToldMark& mark = story.marks()[i];
+      if (mark.time >= from &&
+          std::binary_search(count->marks.begin(), count->marks.end(), MarkRef{mark.layer, mark.index}) &&
+          (count->by_anyone || contains(count->by, mark.node)))
+        marks.push_back(i);
+    }
+    if (std::ranges::any_of(marks,
+                            [&](std::uint32_t i) { return story.marks()[i].event == witness.since->event; }))
+      found = std::move(marks);
+  };
+  walk(claim, look, [](const facts::Quantified&) {});
+  return found;
+}
+
+/// The mark that follows from most of the others, if there is one. Its chain shows the whole loop.
+std::optional<std::uint32_t> end_of_loop(const std::vector<std::uint32_t>& marks, const Story& story) {
+  std::vector<std::size_t> rounds(marks.back() + std::size_t{1});
+  for (std::uint32_t i = 0; i < rounds.size(); ++i) {
+    const std::uint32_t reason = story.marks()[i].reason.mark;
+    rounds[i] =
+        (reason < i ? rounds[reason] : 0) + (std::binary_search(marks.begin(), marks.end(), i) ? 1 : 0);
+  }
+  const auto longest = std::max_element(rounds.begin(), rounds.end());
+  if (2 * *longest <= marks.size()) return {};
+  return static_cast<std::uint32_t>(longest - rounds.begin());
+}
+
+/// Counts the marks by their faults. Empty if none has a fault.
+UserText shares_of_faults(const std::vector<std::uint32_t>& marks, const Story& story,
+                          const Blueprint& blueprint) {
+  std::map<std::vector<FaultId>, std::size_t> counts;
+  for (const std::uint32_t mark : marks) ++counts[story.marks()[mark].faults];
+  UserText list;
+  for (const auto& [faults, count] : counts) {
+    UserText names;
+    for (const FaultId fault : faults)
+      names = joined(
+          names, " + ",
+          fault_in_sentence(fault, blueprint, story.span_of(fault, story.marks()[marks.back()].time).first));
+    if (counts.size() == 1) return faults.empty() ? UserText{} : say(kAllCounted, count, names);
+    list = joined(list, ", ", faults.empty() ? say(kCountedPlain, count) : say(kCountedFrom, count, names));
+  }
+  return say(kCountedEvents, marks.size(), list);
+}
+
+}  // namespace
+
+WhyChain why_counted(const Simulation& simulation, const Story& story, std::size_t expectation) {
+  const Judgement& judgement = simulation.judge().judgements()[expectation];
+  if (judgement.verdict == Verdict::not_reached) return {};
+  if (const Operation* o = offence_in(simulation, expectation).operation; o != nullptr && o->discarded) {
+    const std::vector<std::uint32_t> marks = story.marks_of(o->discarded_event);
+    return marks.empty() ? WhyChain{} : why_mark(simulation, story, marks.front());
+  }
+  if (!judgement.witness) return {};
+  const Witness& witness = *judgement.witness;
+  if (const std::uint32_t mark = mark_of_metric(story, witness, simulation.blueprint());
+      mark != SentMessage::kNoMark || !witness.since)
+    return why_mark(simulation, story, mark);
+  const Expectations& plan = simulation.judge().plan();
+  const auto marks = marks_counted(story, witness, plan.watches[plan.expectations[expectation].watch].claim,
+                                   plan.measure_from);
+  if (marks.empty()) return {};
+  const std::uint32_t turn = *std::find_if(marks.rbegin(), marks.rend(), [&](std::uint32_t i) {
+    return story.marks()[i].event == witness.since->event;
+  });
+  if (turn == marks.back() || witness.event != kNoEvent || judgement.verdict != Verdict::failed)
+    return why_mark(simulation, story, turn);
+  WhyChain chain = why_mark(simulation, story, end_of_loop(marks, story).value_or(turn));
+  if (story.marks_told() == story.marks().size())
+    chain.besides = joined(chain.besides, " ", shares_of_faults(marks, story, simulation.blueprint()));
+  return chain;
+}
+
+}  // namespace netsplit::causes
