@@ -37,7 +37,7 @@ constexpr Text kGapNoDetail{"This run has too many nodes, so no reasons were rec
                             "Esta ejecución tiene demasiados nodos, y no se registraron los motivos."};
 constexpr Text kOtherCauses{"{0}: {1} other {1:cause|causes}", "{0}: {1:otra causa|otras {1} causas}"};
 constexpr Text kAtFirst{"at first, {}", "al principio, {}"};
-constexpr Text kReasonFor{"for {0}, {1}", "en un {0}, {1}"};
+constexpr Text kReasonFor{"{1}; such cases make up {0}", "{1}; estos casos suman el {0}"};
 
 constexpr std::array kEndWords{"bottleneck", "circle",   "condition",  "lost",       "down",
                                "transit",    "work",     "timer",      "tampered",   "connection",
@@ -65,7 +65,9 @@ class Analyst {
     const Witness& witness = *simulation_.judge().judgements()[expectation].witness;
     Groups groups = shortfall ? Selection(simulation_, walker_, *shortfall, witness).select() : Groups{};
     // The event with which a sum passed its limit is one of many, and its marks explain nothing.
-    if (shortfall && !groups.all.empty()) result_.chain = chain_of_number(groups, *shortfall, expectation);
+    if (shortfall && !groups.all.empty())
+      result_.chain = why_number(simulation_, story_, walker_, expectation, {*shortfall, groups},
+                                 std::move(result_.chain));
     if (shortfall && groups.counted == Counted::value && !groups.is_about_origins)
       check_excess(*shortfall, groups);
     const bool adds_to_chain =
@@ -101,38 +103,6 @@ class Analyst {
 
  private:
   const Row& at(RowId row) const { return walker_.at(row); }
-
-  /// The marks that explain a number: those that it counts or, if the paths show no cause, one that came with
-  /// a change of it.
-  WhyChain chain_of_number(const Groups& groups, const Shortfall& shortfall, std::size_t expectation) const {
-    const auto begins_with_it = [&](const PathGroup& group) {
-      const RowId first = group.samples.front().row;
-      return first != kNoRow && at(first).kind != Row::Kind::ended &&
-             walker_.graph().event_of(first) == story_.marks()[result_.chain.mark].event;
-    };
-    if (groups.counted == Counted::value && result_.chain.mark != SentMessage::kNoMark &&
-        !result_.chain.is_only_meanwhile &&
-        (!why_counted(simulation_, story_, expectation).steps.empty() ||
-         (groups.all.front().example().cause.end >= Cause::End::mark &&
-          std::ranges::any_of(groups.all, begins_with_it))))
-      return result_.chain;
-    const auto is_explained = [](const PathGroup& group) { return group.example().cause.is_found(); };
-    if (shortfall.is_too_high || shortfall.nodes.size() != 1 || std::ranges::any_of(groups.all, is_explained))
-      return {};
-    const RowId mark =
-        mark_of_last_change(shortfall, simulation_.judge().judgements()[expectation].witness->time);
-    return mark == kNoRow ? WhyChain{} : why_mark(simulation_, story_, at(mark).mark());
-  }
-
-  RowId mark_of_last_change(const Shortfall& shortfall, SimTime until) const {
-    const auto& all = walker_.graph().contributions;
-    const auto changes = all.find(Source::field(field_of(*shortfall.operand, shortfall.nodes.front())));
-    if (changes == all.end()) return kNoRow;
-    RowId last = kNoRow;
-    for (const Contribution& one : changes->second)
-      if (one.node == shortfall.nodes.front() && one.time <= until) last = one.row;
-    return last == kNoRow ? kNoRow : walker_.mark_before(last);
-  }
 
   /// A few explained contributions do not explain a sum that is far above its limit.
   void check_excess(const Shortfall& shortfall, Groups& groups) const {
@@ -222,7 +192,8 @@ class Analyst {
       for (int i = 0; i < kMostWrites && write != kNoRow; ++i, write = at(write).link) {
         const Cause cause = walker_.cause_of_change(write);
         add_fault(steps, cause.fault);
-        if (cause.is_found() && at(cause.stages.front().span.row).kind == Row::Kind::mark)
+        if (cause.is_found() && at(cause.stages.front().span.row).kind == Row::Kind::mark &&
+            at(cause.stages.front().span.row).node == row.node)
           marks.try_emplace(cause.fault, cause.stages.front().span.row);
       }
       const auto life = walker_.graph().lives.find(row.node);
@@ -260,6 +231,8 @@ class Analyst {
     std::vector<FaultId> shown;
     std::map<FaultId, RowId> marks;
     if (path.cause.end != Cause::End::mark) add_fault(shown, path.cause.fault);
+    // The example's own marks come before those of other samples.
+    if (!confirmed_.needed.empty() || !confirmed_.weighty.empty()) steps_touching(rows_of(path), marks);
     for (const Path& sample :
          confirmed_.needed.empty() && confirmed_.weighty.empty() ? std::span<const Path>() : paths.samples)
       for (const FaultId step : steps_touching(rows_of(sample), marks)) {
@@ -323,6 +296,11 @@ class Analyst {
   }
 
   void describe(Groups groups) {
+    // A write may have been kept away long before the step that its path shows.
+    if (groups.all.size() == 1 && !confirmed_.needed.empty())
+      for (Path& path : groups.all.front().samples)
+        if (path.cause.end == Cause::End::stale && !may_blame(path.cause.fault, &confirmed_.needed))
+          path.cause.fault = kNoFault;
     // Ordinary contributions are no cause, however many there are.
     if (!groups.is_about_origins && !groups.is_mostly_ordinary)
       std::stable_partition(groups.all.begin(), groups.all.end(), [](const PathGroup& group) {

@@ -93,6 +93,16 @@ UserText shares_of_faults(const std::vector<std::uint32_t>& marks, const Story& 
   return say(kCountedEvents, marks.size(), list);
 }
 
+RowId mark_of_last_change(const Walker& walker, const Shortfall& shortfall, SimTime until) {
+  const auto& all = walker.graph().contributions;
+  const auto changes = all.find(Source::field(field_of(*shortfall.operand, shortfall.nodes.front())));
+  if (changes == all.end()) return kNoRow;
+  RowId last = kNoRow;
+  for (const Contribution& one : changes->second)
+    if (one.node == shortfall.nodes.front() && one.time <= until) last = one.row;
+  return last == kNoRow ? kNoRow : walker.mark_before(last);
+}
+
 }  // namespace
 
 WhyChain why_counted(const Simulation& simulation, const Story& story, std::size_t expectation) {
@@ -120,6 +130,30 @@ WhyChain why_counted(const Simulation& simulation, const Story& story, std::size
   if (story.marks_told() == story.marks().size())
     chain.besides = joined(chain.besides, " ", shares_of_faults(marks, story, simulation.blueprint()));
   return chain;
+}
+
+WhyChain why_number(const Simulation& simulation, const Story& story, const Walker& walker,
+                    std::size_t expectation, const NumberPaths& paths, WhyChain of_state) {
+  const std::vector<PathGroup>& groups = paths.groups.all;
+  const Shortfall& shortfall = paths.shortfall;
+  const auto begins_with_mark = [&](const PathGroup& group) {
+    const RowId first = group.samples.front().row;
+    return first != kNoRow && walker.at(first).kind != Row::Kind::ended &&
+           walker.graph().event_of(first) == story.marks()[of_state.mark].event;
+  };
+  // A total has a mark that says what it counts. For a field, a cause on the paths says more.
+  const bool needs_mark = shortfall.nodes.empty() || groups.front().example().cause.end >= Cause::End::mark;
+  if (paths.groups.counted == Groups::Counted::value && of_state.mark != SentMessage::kNoMark &&
+      !of_state.is_only_meanwhile &&
+      ((needs_mark && std::ranges::any_of(groups, begins_with_mark)) ||
+       !why_counted(simulation, story, expectation).steps.empty()))
+    return of_state;
+  const auto is_explained = [](const PathGroup& group) { return group.example().cause.is_found(); };
+  if (shortfall.is_too_high || shortfall.nodes.size() != 1 || std::ranges::any_of(groups, is_explained))
+    return {};
+  const RowId mark =
+      mark_of_last_change(walker, shortfall, simulation.judge().judgements()[expectation].witness->time);
+  return mark == kNoRow ? WhyChain{} : why_mark(simulation, story, walker.at(mark).mark());
 }
 
 }  // namespace netsplit::causes

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/causes/path_text.hpp"
+#include "sim/story/subjects.hpp"
 #include "sim/words/fault_text.hpp"
 
 namespace netsplit::causes {
@@ -12,6 +13,9 @@ namespace {
 constexpr Text kUntilMark{"until {}", "hasta que {}"};
 constexpr Text kUntilAnswer{"until a client's next attempt succeeds",
                             "hasta que un nuevo intento de un cliente tiene éxito"};
+
+/// The kinds of parts beside those of Span::Kind.
+constexpr int kMarkWait = -1, kFaultWait = -2, kStepWait = -3, kUnknownWait = -4;
 
 struct EndedTime {
   DividedTime time;
@@ -65,6 +69,23 @@ EndedTime longest_outage(const Simulation& simulation, const Story& story, std::
   return ended;
 }
 
+/// The largest value of a measured time, unless one path of the graph covers it, as for a request.
+EndedTime longest_value(const Simulation& simulation, const Story& story, const MetricInfo& metric,
+                        SimTime until) {
+  const Graph& graph = *story.graph();
+  Contribution longest;
+  for (const Contribution& one :
+       graph.contributions.at({Source::Kind::measure, static_cast<std::uint32_t>(metric.of)}))
+    if (one.amount > longest.amount && one.time <= until &&
+        one.time >= simulation.judge().plan().measure_from)
+      longest = one;
+  const SimTime from = longest.time - Duration{longest.amount};
+  if (longest.row == kNoRow || story.marks_of(graph.event_of(longest.row)).empty() ||
+      Walker(simulation, story).time_to(longest.row, from))
+    return {};
+  return {{from, longest.time, metric.name}, graph.event_of(longest.row)};
+}
+
 EndedTime time_in_question(const Simulation& simulation, const Story& story, std::size_t expectation) {
   const Expectations& plan = simulation.judge().plan();
   const Judgement& judgement = simulation.judge().judgements()[expectation];
@@ -79,6 +100,8 @@ EndedTime time_in_question(const Simulation& simulation, const Story& story, std
     outage.time.property = metric.name;
     return outage;
   }
+  if (metric.kind == MetricInfo::Kind::measure && metric.unit == Unit::duration)
+    return longest_value(simulation, story, metric, judgement.witness->time);
   if (metric.kind == MetricInfo::Kind::property_after && !story.moments().empty())
     for (const LaneLog::Change& change : story.lanes().property(metric.of))
       if (change.to == LaneState::on && change.at > story.moments().front().time)
@@ -102,11 +125,19 @@ class Divider {
 
   void divide(EventId end, SimTime restored) {
     result_.unexplained = result_.until - result_.from;
-    add(std::min(restored, result_.until), {.key = {"", -1, ""}, .says = say(kUntilAnswer)});
+    add(std::min(restored, result_.until), {.key = {"", kMarkWait, ""}, .says = say(kUntilAnswer)});
+    if (const RowId row = walker_.graph().row_of(end); row != kNoRow) last_node_ = at(row).node;
     const std::vector<std::uint32_t> marks = story_.marks_of(end);
     std::uint32_t mark = marks.empty() ? follow_rows(end) : marks.back();
     while (mark < story_.marks().size() && reached() > result_.from)
       mark = follow_reason(story_.marks()[mark]);
+    // Repeated runs may still find a setting of the first layer that waited.
+    const auto first = std::find_if(result_.parts.rbegin(), result_.parts.rend(),
+                                    [](const DurationPart& part) { return part.layer != kNoLayer; });
+    if (!result_.parts.empty())
+      add(result_.from, {.key = {"", kUnknownWait, ""},
+                         .says = {},
+                         .layer = first == result_.parts.rend() ? kNoLayer : first->layer});
     std::reverse(result_.parts.begin(), result_.parts.end());
   }
 
@@ -123,8 +154,9 @@ class Divider {
     if (part.time <= Duration{0}) return;
     result_.unexplained -= part.time;
     const auto same = std::ranges::find(result_.parts, part.key, &DurationPart::key);
-    if (same == result_.parts.end()) result_.parts.push_back(std::move(part));
-    else same->time += part.time;
+    if (same == result_.parts.end()) return result_.parts.push_back(std::move(part));
+    same->time += part.time;
+    ++same->count;
   }
 
   void add(const Span& span) {
@@ -141,9 +173,9 @@ class Divider {
   void add_step(FaultId step, bool is_end) {
     constexpr Text kUntilStep{"until {} begins", "hasta que empieza {}"};
     if (is_end)
-      add(story_.span_of(step, reached()).first, {.key = {"", -2, fault_name(step, blueprint_)},
+      add(story_.span_of(step, reached()).first, {.key = {"", kFaultWait, fault_name(step, blueprint_)},
                                                   .says = say(kUntilMark, fault_ends(step, blueprint_))});
-    add(result_.from, {.key = {"", -3, fault_name(step, blueprint_)},
+    add(result_.from, {.key = {"", kStepWait, fault_name(step, blueprint_)},
                        .says = say(kUntilStep, fault_in_sentence(step, blueprint_))});
   }
 
@@ -160,11 +192,12 @@ class Divider {
   /// Returns the next mark of the path, or kNoMark.
   std::uint32_t follow_reason(const ToldMark& mark) {
     const Reason& reason = mark.reason;
+    add_faults(result_.faults, mark.faults);
     const bool has_earlier = reason.mark != SentMessage::kNoMark;
-    const DurationPart until{
-        .key = {name_of(mark.layer), -1, blueprint_.protocols[mark.layer.index()]->marks[mark.index].name},
-        .says = say(kUntilMark, says_of(mark, blueprint_)),
-        .layer = mark.layer};
+    const DurationPart until{.key = {name_of(mark.layer), kMarkWait,
+                                     blueprint_.protocols[mark.layer.index()]->marks[mark.index].name},
+                             .says = say(kUntilMark, says_of(mark, blueprint_)),
+                             .layer = mark.layer};
     if (!has_earlier && !reason.absence) {
       const DividedTime before = result_;
       const std::uint32_t next = follow_rows(mark.event);
@@ -198,6 +231,18 @@ class Divider {
         add(at(before).time, until);
         return at(before).mark();
       }
+    // The node may have begun to wait when it gave up an earlier wait.
+    if (const std::uint32_t before = story_.last_mark(mark.node, mark.layer, begin);
+        !has_earlier && before != SentMessage::kNoMark && begin < mark.time &&
+        story_.marks()[before].time == begin && story_.marks()[before].faults == mark.faults) {
+      add(begin, until);
+      return before;
+    }
+    // A node may need several silences in a row, and names only the last one.
+    if (!has_earlier && mark.faults.size() == 1) {
+      add(std::min(begin, story_.span_of(mark.faults.front(), mark.time).first), until);
+      add_step(mark.faults.front(), false);
+    }
     add(begin, until);
     return reason.mark;
   }
@@ -210,8 +255,18 @@ class Divider {
       if (row.kind == Row::Kind::sent || row.kind == Row::Kind::armed)
         if (const RowId mark = walker_.mark_before(id); mark != kNoRow) return at(mark).mark();
       if (row.kind == Row::Kind::fired && row.timer_use() == Row::kRepeats) {
-        add_last_period(id);
-        break;
+        const auto [armed, last] = rounds_of(id);
+        if (armed == kNoRow) break;
+        // A timer that began in this time has waited in all its rounds.
+        if (at(armed).time > result_.from) {
+          add({Span::Kind::timer, armed, at(armed).time, row.time});
+          id = armed;
+          continue;
+        }
+        const std::uint32_t news = news_of(row);
+        add({Span::Kind::timer, armed, news == SentMessage::kNoMark ? last : story_.marks()[news].time,
+             row.time});
+        return news;
       }
       if (row.kind == Row::Kind::step) add_step(row.fault, row.record == RecordKind::fault_ends);
       if (row.parent == kNoRow) break;
@@ -223,17 +278,30 @@ class Divider {
     return SentMessage::kNoMark;
   }
 
-  /// Nothing records why the earlier times of a repeating timer did not end the state.
-  void add_last_period(RowId fired) {
-    const Row& timer = at(fired);
-    SimTime begin = kStart;
+  /// The row that began a repeating timer, or kNoRow, and the beginning of its last round.
+  std::pair<RowId, SimTime> rounds_of(RowId fired) const {
+    const auto is_its = [&](const Row& row, Row::Kind kind) {
+      return row.kind == kind && std::tie(row.node, row.layer, row.index) ==
+                                     std::tie(at(fired).node, at(fired).layer, at(fired).index);
+    };
+    SimTime last = kStart;
     for (RowId id = fired; id-- > 0;) {
-      const Row& row = at(id);
-      if (std::tie(row.node, row.layer, row.index) != std::tie(timer.node, timer.layer, timer.index))
-        continue;
-      if (row.kind == Row::Kind::fired || row.kind == Row::Kind::armed) begin = std::max(begin, row.time);
-      if (row.kind == Row::Kind::armed) return add({Span::Kind::timer, id, begin, timer.time});
+      const bool is_armed = is_its(at(id), Row::Kind::armed);
+      if (is_armed || is_its(at(id), Row::Kind::fired)) last = std::max(last, at(id).time);
+      if (is_armed && !is_its(at(walker_.handler_of(id)), Row::Kind::fired)) return {id, last};
     }
+    return {kNoRow, last};
+  }
+
+  /// The last mark of a timer's layer about the node that its message has reached. kNoMark if there is none.
+  std::uint32_t news_of(const Row& timer) const {
+    for (std::size_t i = story_.marks().size();
+         last_node_ != kNobody && i-- > 0 && story_.marks()[i].time > result_.from;)
+      if (const ToldMark& mark = story_.marks()[i]; mark.time < timer.time &&
+                                                    name_of(mark.layer) == name_of(timer.layer) &&
+                                                    is_about(mark, NodeSet{last_node_}, blueprint_))
+        return static_cast<std::uint32_t>(i);
+    return SentMessage::kNoMark;
   }
 
   const Blueprint& blueprint_;
@@ -241,6 +309,8 @@ class Divider {
   Walker walker_;
   PathText text_;
   DividedTime& result_;
+  /// The node at which the time ended.
+  NodeId last_node_ = kNobody;
 };
 
 }  // namespace

@@ -17,10 +17,12 @@ struct DurationPart {
   using Key = std::tuple<std::string, int, std::string>;
   Key key;
   Duration time{0};
-  /// Follows the time: "until b suspects a".
+  /// Follows the time: "until b suspects a". Empty if no reason is recorded.
   UserText says;
   /// The layer that waited. May be kNoLayer.
   LayerId layer = kNoLayer;
+  /// How often the path has this wait.
+  int count = 1;
 };
 
 struct DividedTime {
@@ -29,13 +31,17 @@ struct DividedTime {
   std::string property{};
   /// The time of the property's other periods.
   Duration other_periods{0};
-  /// In the order of time. With `unexplained`, which comes before them, they add up to the whole time.
+  /// In the order of time. They add up to the whole time.
   std::vector<DurationPart> parts{};
+  /// During the walk: the time that has no part yet.
   Duration unexplained{0};
+  /// The steps that led to the marks on the path, ascending.
+  std::vector<FaultId> faults{};
 };
 
-/// Divides the time until an `eventually` came true, or the longest period of a property whose seconds the
-/// expectation reads. Returns nothing if there is no such time, or if it did not end. O(rows of the graph).
+/// Divides the time until an `eventually` came true, or the longest period of a property, outage or measure
+/// that the expectation reads. Returns nothing if there is no such time, or if it did not end. O(rows of the
+/// graph).
 std::optional<DividedTime> divide_time(const Simulation& simulation, const Story& story,
                                        std::size_t expectation);
 

@@ -22,9 +22,8 @@ constexpr Text kEndCircle{"the jobs that need {} wait for each other",
 constexpr Text kEndTime{"the time is spent {}", "el tiempo se va {}"};
 constexpr Text kEndTransit{"the time is spent in transit between {0} and {1}",
                            "el tiempo se va en el tránsito entre {0} y {1}"};
-constexpr Text kEndNotServing{
-    "{0} {1:is|are} up, but {1:its|their} upper protocols are not running",
-    "{0} {1:está encendido|están encendidos}, pero sus protocolos superiores no están en marcha"};
+constexpr Text kEndNotServing{"requests reach {0}, where the process is not running",
+                              "las peticiones llegan a {0}, donde el proceso no está en marcha"};
 constexpr Text kEndService{"the time is spent in service at {}", "el tiempo se va en el servicio en {}"};
 constexpr Text kEndLost{"messages to {0} are {1}", "hubo mensajes para {0} que {1}"};
 constexpr Text kEndStalled{"packets to {0} are {1}", "hubo paquetes para {0} que {1}"};
@@ -60,8 +59,8 @@ constexpr std::array<Text, 9> kSummaries{
       "No {1:llegó|llegaron} {1} {1:mensaje|mensajes} del tipo que incrementa {0}."},
      {"{1} {1:job that raised {0} was|jobs that raised {0} were} still open.",
       "{1:Seguía pendiente 1 trabajo que incrementó|Seguían pendientes {1} trabajos que incrementaron} {0}."},
-     {"{1:The copy of one node decides|The copies of {1} nodes decide} {0}.",
-      "{1:La copia de un nodo determina|Las copias de {1} nodos determinan} {0}."},
+     {"{1:One node has|{1} nodes have} a copy that differs.",
+      "{1:Un nodo tiene|{1} nodos tienen} una copia distinta."},
      {}}};
 
 constexpr Text kLinkLoad{"From {0} to {1}, the link is full. It carries {3}{4:, and is offered {2}|}.",
@@ -133,7 +132,7 @@ UserText PathText::summary(const Groups& groups, const Shortfall& shortfall) con
 }
 
 UserText PathText::clause(const PathGroup& group, const Groups& groups) const {
-  constexpr Text kForExample{"{}, for example", "{}, por ejemplo"};
+  constexpr Text kForExample{"for example, {}", "por ejemplo, {}"};
   const UserText text = clause(group.example().cause, group, groups);
   const auto differs = [&](const Path& path) { return clause(path.cause, group, groups).en != text.en; };
   return std::ranges::any_of(group.samples, differs) ? say(kForExample, text) : text;

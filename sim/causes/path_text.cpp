@@ -58,7 +58,7 @@ constexpr Text kInVain{"waiting for an answer that does not come", "esperando un
 
 constexpr Text kSpends{"{0} spends {1} {2}", "{0} pasa {1} {2}"};
 constexpr Text kAtLeast{"at least {}", "al menos {}"};
-constexpr Text kStartsAbove{"{} starts its upper protocols", "{} arranca sus protocolos superiores"};
+constexpr Text kStartsAbove{"{} starts its process", "{} arranca su proceso"};
 constexpr Text kNoRoom{"{0} is refused, because there is no room to wait for {1}",
                        "se rechaza {0}, porque no queda sitio para esperar {1}"};
 constexpr Text kHolders{"the job that has {0} spends {1} of the time {2}",

@@ -11,8 +11,12 @@ namespace netsplit::causes {
 namespace {
 
 constexpr Text kNoNewAttempt{
-    "After the end of {0} at {1}, {2} and {3} sent each other no such message.",
-    "Tras el fin de {0}, a los {1}, {2} y {3} no se enviaron ningún mensaje de ese tipo."};
+    "From the end of {0} at {1} to {4}, {2} and {3} sent each other no message of this protocol.",
+    "Entre el fin de {0}, a los {1}, y los {4}, {2} y {3} no se enviaron ningún mensaje de este protocolo."};
+
+constexpr Text kTimerPending{
+    "With the last event, {0} set its timer “{1}” to {2}. It had not expired at {3}.",
+    "Con el último evento, {0} programó su temporizador «{1}» a {2}. A los {3} aún no había vencido."};
 
 class StatePaths {
  public:
@@ -22,6 +26,7 @@ class StatePaths {
   Groups find(const Claim& claim, const Witness& witness) {
     Grouping grouping(walker_);
     if (chain_.mark != SentMessage::kNoMark) {
+      if (witness.event == kNoEvent) add_pending_timer(witness.time);
       const ToldMark* mark = &story_.marks()[chain_.mark];
       while (mark->reason.mark != SentMessage::kNoMark) mark = &story_.marks()[mark->reason.mark];
       if (const std::optional<Absence>& absence = mark->reason.absence) {
@@ -43,6 +48,22 @@ class StatePaths {
 
  private:
   const Row& at(RowId row) const { return walker_.at(row); }
+
+  /// The handler that began the state may have planned its next attempt.
+  void add_pending_timer(SimTime until) {
+    const RowId mark = walker_.graph().row_of_mark(chain_.mark);
+    if (mark == kNoRow || at(mark).parent == kNoRow || until >= walker_.graph().until ||
+        story_.trouble_of(at(mark).node, at(mark).time + Duration{1}, until) != nullptr)
+      return;
+    for (const RowId id : walker_.children(at(mark).parent))
+      if (const Row& row = at(id);
+          row.kind == Row::Kind::armed && row.timer_use() == Row::kPlain && row.until > blueprint_.end())
+        chain_.meanwhile =
+            joined(chain_.meanwhile, " ",
+                   say(kTimerPending, name_in_sentence(row.node, blueprint_),
+                       blueprint_.protocols[row.layer.index()]->timers[row.index],
+                       both(to_three_digits(row.until - row.time)), time_text(until, blueprint_)));
+  }
 
   /// The layer that has the state may wait for a condition on behalf of its node.
   void add_open_wait(const Claim& claim, const Witness& witness, Grouping& grouping) {
@@ -90,10 +111,10 @@ class StatePaths {
       if (story_.trouble_of(from, end + Duration{1}, until) != nullptr ||
           story_.messages().tally(from, to, absence.port, end, until).sent != 0)
         return;
-    chain_.meanwhile =
-        joined(chain_.meanwhile, " ",
-               say(kNoNewAttempt, fault_in_sentence(faults.front(), blueprint_), time_text(end, blueprint_),
-                   name_in_sentence(absence.from, blueprint_), name_in_sentence(absence.to, blueprint_)));
+    chain_.meanwhile = joined(chain_.meanwhile, " ",
+                              say(kNoNewAttempt, fault_in_sentence(faults.front(), blueprint_),
+                                  time_text(end, blueprint_), name_in_sentence(absence.from, blueprint_),
+                                  name_in_sentence(absence.to, blueprint_), time_text(until, blueprint_)));
   }
 
   const Blueprint& blueprint_;

@@ -253,6 +253,11 @@ class ChainText {
                            .fault = reason.fault,
                            .is_decision = has_rule,
                            .event = event});
+    // A silence does not show the rule by which the node acted on it.
+    if (const MarkInfo& info = declared(mark, blueprint_);
+        reason.absence && !has_rule && !info.names_missing_messages &&
+        story_.own_pause_behind(*reason.absence) == nullptr)
+      chain.steps.back().event = with_remark(event, filled(info.because, mark, blueprint_));
     if (reason.kind == Reason::Kind::absence) {
       silence(*reason.absence, has_rule, chain);
       // The node's own mark says that it shut down, and why.

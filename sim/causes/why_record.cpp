@@ -110,7 +110,7 @@ class RecordCauses::Repetition final : public Observer, private causes::Listener
     if (text_.empty()) return {};
     WhyChain chain =
         wanted_.kind == RecordKind::missing ? why_missing(wanted_, original_, story_) : WhyChain{};
-    if (chain.steps.empty() && row_ != causes::kNoRow) add_path(chain);
+    if (chain.steps.empty()) add_path(chain);
     chain.steps.insert(chain.steps.begin(),
                        {.sentence = text_, .brief = text_, .time = wanted_.time, .event = text_});
     chain.what = {};
@@ -124,14 +124,21 @@ class RecordCauses::Repetition final : public Observer, private causes::Listener
  private:
   void add_path(WhyChain& chain) const {
     causes::Walker walker(original_, story_, recorder_.graph());
-    const causes::Path path{.cause = walker.history_of(row_, story_.position_of(wanted_.behind)),
-                            .time = wanted_.time};
+    causes::Path path{.cause = row_ == causes::kNoRow
+                                   ? causes::Cause{}
+                                   : walker.history_of(row_, story_.position_of(wanted_.behind)),
+                      .time = wanted_.time};
+    // The record has its own sentence. That of a lost message's row adds the fate.
+    std::erase_if(path.cause.stages, [&](const causes::Stage& stage) {
+      return stage.span.row == row_ && walker.at(row_).record == wanted_.kind &&
+             wanted_.kind != RecordKind::dropped;
+    });
     std::vector<FaultId> steps;
     if (path.cause.end != causes::Cause::End::mark) add_fault(steps, path.cause.fault);
     if (wanted_.kind != RecordKind::sent) add_fault(steps, wanted_.fault);
     const auto events = causes::PathText(original_, story_, walker).events(path, steps);
     for (auto event = events.rbegin(); event != events.rend(); ++event) {
-      if (event->time > wanted_.time || (event->time == wanted_.time && event->text.en == text_.en)) continue;
+      if (event->time > wanted_.time) continue;
       chain.steps.push_back(
           {.sentence = event->text, .brief = event->text, .time = event->time, .event = event->text});
       for (const UserText& remark : event->remarks) chain.steps.push_back({.sentence = remark});

@@ -287,8 +287,12 @@ std::uint32_t mark_of_blockage(const Simulation& simulation, const Story& story,
   const auto is_linked = [&](const std::vector<FaultId>& faults) {
     if (!chain.steps.empty())
       return std::ranges::any_of(faults, [&](FaultId fault) { return names_fault(chain, fault); });
-    return to_blame != nullptr && !to_blame->empty() &&
-           std::ranges::all_of(*to_blame, [&](FaultId fault) { return may_blame(fault, &faults); });
+    // A wait that begins with its fault cannot be tested without it.
+    if (to_blame == nullptr || to_blame->empty())
+      return std::ranges::any_of(faults, [&](FaultId fault) {
+        return story.span_of(fault, witness.time).first == judgement.opened;
+      });
+    return std::ranges::all_of(*to_blame, [&](FaultId fault) { return may_blame(fault, &faults); });
   };
   for (std::size_t i = story.marks().size(); i-- > 0 && story.marks()[i].time > begin;) {
     const ToldMark& mark = story.marks()[i];

@@ -98,6 +98,14 @@ void add_other_holder(const Simulation& simulation, const Story& story, const No
     add_losses_between(first, second, story, blueprint, to_blame, chain);
     return;
   }
+  // The other node did nothing of that kind. If it has restarted, its state began then.
+  const Trouble* const crash = story.trouble_of(other, kStart, until, Trouble::Kind::crashed);
+  for (std::uint32_t i = 0; crash != nullptr && i < story.marks().size() && story.marks()[i].time <= until;
+       ++i)
+    if (const ToldMark& mark = story.marks()[i];
+        mark.node == other && mark.time >= crash->end &&
+        blueprint.protocols[mark.layer.index()] == blueprint.protocols[told.layer.index()])
+      return chain.also.push_back(why_mark(simulation, story, i));
 }
 
 }  // namespace netsplit

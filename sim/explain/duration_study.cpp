@@ -20,6 +20,8 @@ constexpr Text kMissingEvent{
     "The run without {0} takes another path at {1}: {2}. That does not happen in this run.",
     "La ejecución sin {0} toma otro camino a los {1}: {2}. En esta ejecución eso no ocurre."};
 constexpr Text kNoRecordedPath{"without a recorded reason (a gap)", "sin un motivo registrado (una laguna)"};
+constexpr Text kOnlyTested{"in a wait that depends on a setting", "en una espera que depende de un ajuste"};
+constexpr Text kSeveralWaits{"in {1} waits, the last one {0}", "en {1} esperas, la última {0}"};
 constexpr Text kShortSteps{"in shorter steps", "en pasos más cortos"}, kValueIs{"{0} is {1}", "{0} vale {1}"};
 
 }  // namespace
@@ -30,7 +32,7 @@ DurationStudy::DurationStudy(const WatchedRun& run, ExpectationIndex expectation
       expectation_(expectation.value),
       time_(causes::divide_time(run.simulation(), run.story(), expectation_)) {
   // These runs keep a story, so they get a small share of the events.
-  constexpr std::uint64_t kMostSuspects = 16, kShare = 20;
+  constexpr std::uint64_t kMostSuspects = 24, kShare = 20;
   if (!time_) return;
   for (std::size_t part = 0; part < time_->parts.size(); ++part)
     if (time_->parts[part].layer != kNoLayer && 20 * time_->parts[part].time >= time_->until - time_->from)
@@ -45,7 +47,7 @@ DurationStudy::DurationStudy(const WatchedRun& run, ExpectationIndex expectation
 /// The suspects are the times of the layer that waited. A time of 0 may stand for one that the layer derives.
 void DurationStudy::add_suspects(std::size_t part) {
   constexpr std::int64_t kFarthest = 12;
-  const std::int64_t length = time_->parts[part].time.count();
+  const std::int64_t length = time_->parts[part].time.count() / time_->parts[part].count;
   for (const LayerParameter& parameter : parameters_of(blueprint_, time_->parts[part].layer)) {
     const auto& value = parameter.number();
     if (!value) continue;
@@ -66,9 +68,9 @@ bool DurationStudy::shortens(const Suspect& suspect) const {
   if (!other) return false;
   const causes::DurationPart& before = time_->parts[suspect.part];
   const auto after = std::ranges::find(other->parts, before.key, &causes::DurationPart::key);
-  if (after == other->parts.end()) return false;
+  if (after == other->parts.end() && !before.says.empty()) return false;
   // The whole time must shrink too. Otherwise the wait has only moved to another part.
-  const Duration saved = before.time - after->time,
+  const Duration saved = before.time - (after == other->parts.end() ? Duration{0} : after->time),
                  in_all = (time_->until - time_->from) - (other->until - other->from);
   return is_second_run_ ? saved >= Duration{0} : 3 * saved >= before.time && 2 * in_all >= saved;
 }
@@ -145,10 +147,26 @@ UserText DurationStudy::text_of(std::size_t part) const {
     const std::string name = suspect.parameter.setting();
     settings = joined(settings, ", ", value.number == 0 ? both(name) : say(kValueIs, name, value.text()));
   }
-  return with_remark(time_->parts[part].says, settings);
+  const causes::DurationPart& one = time_->parts[part];
+  if (one.says.empty())
+    return settings.empty() ? say(kNoRecordedPath) : with_remark(say(kOnlyTested), settings);
+  return with_remark(
+      one.count > 1 && one.layer != kNoLayer ? say(kSeveralWaits, one.says, one.count) : one.says, settings);
 }
 
-void DurationStudy::add_to(Explanation& answer) const {
+void DurationStudy::close_gaps(causes::Analysis& analysis) const {
+  if (!time_ || time_->parts.front().says.empty()) return;
+  std::erase_if(analysis.gaps,
+                [](const auto& gap) { return gap.kind == "handler" || gap.kind == "unchanged"; });
+  for (const FaultId step : time_->faults)
+    std::erase_if(analysis.gaps, [&](const auto& gap) { return gap.step == fault_name(step, blueprint_); });
+  if (analysis.chain.is_only_meanwhile) analysis.chain = {};
+  if (!analysis.reason.empty()) return;
+  analysis.groups.clear();
+  analysis.summary = analysis.rest = {};
+}
+
+void DurationStudy::add_to(Explanation& answer, bool has_failed) const {
   if (!missing_event_.empty()) answer.lines.push_back({ExplanationLine::Kind::finding, missing_event_, true});
   if (!time_) return;
   causes::Analysis::Group group{.end = "duration", .took = time_->until - time_->from};
@@ -162,7 +180,6 @@ void DurationStudy::add_to(Explanation& answer) const {
     if (100 * time < group.took) rest += time;
     else group.parts.push_back({time, text});
   };
-  add(time_->unexplained, say(kNoRecordedPath));
   for (std::size_t part = 0; part < time_->parts.size(); ++part) add(time_->parts[part].time, text_of(part));
   if (rest > Duration{0}) group.parts.push_back({rest, say(kShortSteps)});
 
@@ -170,8 +187,13 @@ void DurationStudy::add_to(Explanation& answer) const {
   for (const causes::Analysis::Part& part : group.parts)
     lines.push_back(
         {.kind = ExplanationLine::Kind::part, .text = part.where, .when = both(to_three_digits(part.time))});
-  answer.lines.insert(std::ranges::find_if(answer.lines, &ExplanationLine::begins_paragraph), lines.begin(),
-                      lines.end());
+  auto first = std::ranges::find_if(answer.lines, &ExplanationLine::begins_paragraph);
+  // The parts are the answer now. The list of events has what its first sentence said.
+  if (has_failed && !answer.analysis.chain.steps.empty() && !answer.chain.is_only_meanwhile) {
+    first = answer.lines.erase(first);
+    first->begins_paragraph = true;
+  }
+  answer.lines.insert(first, lines.begin(), lines.end());
   answer.analysis.groups.push_back(std::move(group));
 }
 

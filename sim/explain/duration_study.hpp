@@ -26,8 +26,10 @@ class DurationStudy {
   bool is_over() const { return next_ == suspects_.size() && left_out_ == kNoFault; }
   /// The layers that waited, the longest wait first.
   std::vector<LayerId> layers() const;
+  /// If the parts explain the whole time, removes the paths that explain nothing, and their gaps.
+  void close_gaps(causes::Analysis& analysis) const;
   /// Puts the parts before the answer's first paragraph. Adds nothing if there is no time to divide.
-  void add_to(Explanation& answer) const;
+  void add_to(Explanation& answer, bool has_failed) const;
 
  private:
   /// A setting belongs to a part if a quarter of its value shortens the part by a third, and half of it does

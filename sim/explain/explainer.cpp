@@ -117,6 +117,7 @@ class Explainer::Runs {
       durations_.try_emplace(e, missed_deadline(simulation(), e) ? *patient_ : run_, index, most_events());
       if (!needed.empty()) durations_.at(e).compare_without(needed.back());
       if (!options_.is_brief) remedies_.at(e).vary(*analysis, story(), durations_.at(e).layers());
+      durations_.at(e).close_gaps(*analysis);
       analyses_[e] = std::move(*analysis);
     }
     RemedySearch& search = remedies_.at(e);
@@ -148,7 +149,7 @@ class Explainer::Runs {
 
     Explanation answer = describe_expectation(simulation(), story(), e, analysis, findings);
     const RemedySearch& search = remedies_.at(e);
-    durations_.at(e).add_to(answer);
+    durations_.at(e).add_to(answer, simulation().judge().judgements()[e].verdict == Verdict::failed);
     if (search.is_over() && durations_.at(e).is_over()) answer.remedies = search.remedies();
     else answer.progress = (1 + search.share()) / 2;
     add_remedy_lines(answer);

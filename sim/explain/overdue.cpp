@@ -14,7 +14,7 @@ constexpr Text kCameTooLate{"came true only at {0}, which is {1} too late",
                             "no se cumplió hasta los {0}, con {1} de retraso"};
 
 bool has_deadline(const ExpectationSpec& spec) {
-  return spec.mode == ExpectationSpec::Mode::eventually && (spec.within || spec.by);
+  return spec.mode == ExpectationSpec::Mode::eventually && (spec.within || spec.by || spec.until);
 }
 
 }  // namespace
@@ -31,6 +31,7 @@ std::shared_ptr<const Blueprint> without_deadlines(const Blueprint& blueprint) {
     if (!has_deadline(spec)) continue;
     spec.within.reset();
     spec.by.reset();
+    spec.until.reset();
     // The longer window may contain a fault that has no effect.
     spec.whatever_faults_did = true;
   }

@@ -83,8 +83,9 @@ std::vector<LayerParameter> parameters_of(const Blueprint& blueprint, LayerId la
 }
 
 std::shared_ptr<const Blueprint> with_change(const Blueprint& blueprint, const ParameterChange& change,
-                                             std::uint64_t seed) {
+                                             std::uint64_t seed, Duration longer_by) {
   Scenario scenario = blueprint.scenario;
+  scenario.length += longer_by;
   for (const LayerId id : change.layers) {
     const LayerWiring& layer = blueprint.wiring->layers[id.index()];
     scenario.groups[layer.group.index()].stack[layer.height].parameters.push_back(change.entry);

@@ -53,6 +53,6 @@ std::vector<LayerParameter> parameters_of(const Blueprint& blueprint, LayerId la
 
 /// Returns null if the change makes the scenario invalid, or adds a warning about its model.
 std::shared_ptr<const Blueprint> with_change(const Blueprint& blueprint, const ParameterChange& change,
-                                             std::uint64_t seed);
+                                             std::uint64_t seed, Duration longer_by = {});
 
 }  // namespace netsplit

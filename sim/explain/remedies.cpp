@@ -15,6 +15,7 @@
 #include "sim/causes/walk/shortfall.hpp"
 #include "sim/node/setting.hpp"
 #include "sim/report/ending_text.hpp"
+#include "sim/report/warnings/run_warnings.hpp"
 #include "sim/run/run_briefly.hpp"
 #include "sim/run/setup/field_text.hpp"
 #include "sim/words/words.hpp"
@@ -39,8 +40,8 @@ constexpr Text kRemedyFails{"{0}, it still fails{1}.", "{0}, sigue sin cumplirse
 constexpr Text kRemedyReads{": {0} is {1}", ": {0} vale {1}"};
 constexpr Text kRemedyBreaks{"But expectation {} then fails.",
                              "Pero entonces no se cumple la expectativa {}."};
-constexpr Text kRemedyCosts{"But {0} operations then fail instead of {1}.",
-                            "Pero entonces fallan {0} operaciones en vez de {1}."};
+constexpr Text kRemedyCosts{"{0} operations then fail instead of {1}.",
+                            "Entonces fallan {0} operaciones en vez de {1}."};
 constexpr Text kOnlyThisScenario{
     "Only this scenario was tested. A change may do harm under other faults.",
     "Solo se probó este escenario. Un cambio puede ser dañino ante otros fallos."};
@@ -93,8 +94,13 @@ UserText price_of_change(const Simulation& before, const Simulation& after, std:
 }
 
 /// Whether the changed run holds only because it does less: it stops serving, gives its harm another name, or
-/// leaves its requests open.
+/// leaves its requests open. A new warning or an untested expectation counts too.
 bool avoids_the_test(const Simulation& before, const Simulation& after) {
+  const auto untested = [](const Simulation& run) {
+    return std::ranges::count(run.judge().judgements(), Verdict::not_reached, &Judgement::verdict);
+  };
+  if (untested(after) > untested(before) || run_warnings(after).size() > run_warnings(before).size())
+    return true;
   const RunEnding was = ending_of(before), is = ending_of(after);
   const auto is_new = [&](const RunEnding::Amount& harm) {
     return std::ranges::none_of(was.harms,
@@ -108,6 +114,15 @@ bool avoids_the_test(const Simulation& before, const Simulation& after) {
           is.requests.not_ok <= was.requests.not_ok);
 }
 
+/// A number of 0 often turns a feature off. Returns a usual value for it.
+std::optional<ParameterChange> turned_on(const LayerParameter& parameter) {
+  constexpr Duration kUsualTime = std::chrono::seconds{5};
+  if (!parameter.number() || parameter.number()->number != 0) return {};
+  const FieldType type = parameter.number()->field->type;
+  if (type == FieldType::duration) return parameter.with_number(kUsualTime.count());
+  return type == FieldType::integer ? parameter.with_number(1) : std::nullopt;
+}
+
 /// Whether the layer makes the requests of a history. Its parameters describe the load.
 bool is_client(LayerId layer, const Blueprint& blueprint) {
   const ProtocolInfo& protocol = *blueprint.protocols[layer.index()];
@@ -115,7 +130,8 @@ bool is_client(LayerId layer, const Blueprint& blueprint) {
          std::ranges::count(protocol.parameters, FieldType::rate, &FieldInfo::type) != 0;
 }
 
-/// The layers that the expectation reads, that lie on its paths, or that run on the nodes of those.
+/// The layers that the expectation reads, that lie on its paths, or that run on the nodes of those. The other
+/// layers follow.
 std::vector<LayerId> layers_in_question(const causes::Analysis& analysis, const Simulation& simulation,
                                         const Story& story, std::size_t expectation) {
   const Blueprint& blueprint = simulation.blueprint();
@@ -130,8 +146,10 @@ std::vector<LayerId> layers_in_question(const causes::Analysis& analysis, const 
   for (const causes::Analysis::Step& step : analysis.steps)
     if (const auto node = std::ranges::find(names, step.node); node != names.end())
       is_on_path[blueprint.group_of[static_cast<std::size_t>(node - names.begin())].index()] = true;
-  for (std::size_t i = all.size(); i-- > 0;)
-    if (is_on_path[all[i].group.index()]) layers.push_back(LayerId{static_cast<std::uint16_t>(i)});
+  for (const bool is_first : {true, false})
+    for (std::size_t i = all.size(); i-- > 0;)
+      if (is_on_path[all[i].group.index()] == is_first)
+        layers.push_back(LayerId{static_cast<std::uint16_t>(i)});
   return layers;
 }
 
@@ -179,7 +197,10 @@ void RemedySearch::add_ladder(const LayerParameter& parameter, const Lever& leve
     const std::int64_t number =
         lever.kind == Lever::Kind::raise ? start * factor : (start + factor - 1) / factor;
     if (auto change = parameter.with_number(number); change && std::exchange(last, number) != number)
-      ladder.rungs.push_back({factor, std::move(change)});
+      ladder.rungs.push_back({factor, std::move(change),
+                              Duration{parameter.number()->field->type == FieldType::duration
+                                           ? std::max<std::int64_t>(0, number - start)
+                                           : 0}});
   }
   if (!ladder.rungs.empty()) ladders_.push_back(std::move(ladder));
 }
@@ -213,6 +234,8 @@ void RemedySearch::vary(const causes::Analysis& analysis, const Story& story,
       const bool is_time = std::ranges::count(waited, layer) != 0 && parameter.number() &&
                            parameter.number()->field->type == FieldType::duration;
       add_ladder(parameter, {.kind = Lever::Kind::raise}, false);
+      if (auto on = is_time ? std::nullopt : turned_on(parameter))
+        ladders_.push_back({{{kFactorOfWord, std::move(on)}}});
       add_ladder(parameter, {.kind = Lever::Kind::lower, .if_off = std::chrono::seconds{is_time ? 64 : 0}},
                  false);
     }
@@ -227,9 +250,10 @@ bool RemedySearch::begin_run(const Ladder& ladder) {
   const Blueprint& blueprint = simulation_.blueprint();
   if (!ladder.lever) events_left_ = std::min(events_left_, events_to_vary_);
   if (events_left_ <= simulation_.counters().events) return false;
-  const auto& [factor, change] = ladder.rungs[ladder.rung];
+  const auto& [factor, change, delay] = ladder.rungs[ladder.rung];
   if (change) {
-    auto changed = with_change(blueprint, *change, blueprint.seed + (is_confirming_ ? 1 : 0));
+    auto changed = with_change(blueprint, *change, blueprint.seed + (is_confirming_ && !ladder.lever ? 1 : 0),
+                               is_confirming_ ? std::min(delay, 2 * blueprint.scenario.length) : Duration{0});
     if (changed == nullptr) return false;
     trying_ = {change->setting, "", change->value};
     for (const LayerId layer : change->layers)
@@ -271,7 +295,8 @@ bool RemedySearch::judge_run(Ladder& ladder) {
   trying_.holds = judgement.verdict == Verdict::held;
   // Any change moves random events, so one of many changes may hold by chance.
   if (std::exchange(is_confirming_, false)) {
-    ladder.result->holds = trying_.holds;
+    if (trying_.holds) ladder.result->holds = true;
+    else ladder.result.reset();
     return !trying_.holds && ++ladder.rung < ladder.rungs.size();
   }
   if (!ladder.lever && trying_.holds && avoids_the_test(simulation_, *playing_)) return false;
@@ -290,7 +315,7 @@ bool RemedySearch::judge_run(Ladder& ladder) {
   trying_.says = joined(trying_.says, " ", price);
   ladder.has_price = !price.empty();
   ladder.result = trying_;
-  is_confirming_ = trying_.holds && !ladder.lever;
+  is_confirming_ = trying_.holds && (!ladder.lever || ladder.rungs[ladder.rung].delay > Duration{0});
   if (is_confirming_) ladder.result->holds = false;
   return is_confirming_ || (!trying_.holds && ++ladder.rung < ladder.rungs.size());
 }
@@ -338,7 +363,7 @@ bool RemedySearch::play(const std::function<bool()>& keep_going) {
     }
     playing_.reset();
     if (goes_further) continue;
-    is_confirming_ = false;
+    if (std::exchange(is_confirming_, false)) ladders_[next_].result.reset();
     ++next_;
   }
   choose_remedies();

@@ -41,6 +41,8 @@ class RemedySearch {
     std::int64_t factor = 0;
     /// Empty for a speed or a bandwidth.
     std::optional<ParameterChange> change{};
+    /// The time that the change adds. It may only move the failure past the end of the run.
+    Duration delay{0};
   };
   /// The changes of one setting in one direction, the smallest first.
   struct Ladder {

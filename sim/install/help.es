@@ -169,8 +169,8 @@ Cambiar la ejecución
 
 Otras opciones
   --json                  imprime la explicación como JSON
-  --details               enumera también los eventos que ningún camino
-                          registrado une con el resultado
+  --details               muestra también ejemplos de las causas menores y
+                          eventos sin relación registrada
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   --color CUÁNDO          colores: auto (por defecto), always o never
   --ascii                 imprime solo caracteres ASCII

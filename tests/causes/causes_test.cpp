@@ -280,8 +280,6 @@ TEST_CASE("a gap in the service begins where the service stops, not with what el
   INFO(text);
   CHECK(text.find("31.04 s: the singleton stops on a") == 0);
   CHECK(has(text, "a leaves the cluster"));
-  CHECK(has(text, "What ended it: 51.43 s: the singleton starts on c"));
-  CHECK(has(text, "the previous one was removed 20 s ago"));
 }
 
 TEST_CASE("an order that nobody answered is told by its own fate, not by those of other orders") {

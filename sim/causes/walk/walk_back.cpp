@@ -347,13 +347,20 @@ Cause Walker::cause_of_open(RowId invoked, SimTime time) {
 Cause Walker::cause_of_failure(RowId row) {
   const RowId invoked = at(row).link;
   if (Cause last = cause_of(row, invoked); last.end != Cause::End::source) {
-    // An attempt that reached a server and waited there was nearer to success than one that was lost.
-    const bool is_lost =
-        last.resource == kNoRow && (last.end == Cause::End::lost || last.end == Cause::End::down);
-    for (RowId id = row; is_lost && id != kNoRow && id > invoked; id = at(id).parent)
-      if (at(id).kind == Row::Kind::fired && at(id).timer_use() == Row::kDeadline)
-        if (Cause earlier = cause_of_deadline(id); earlier.is_found() && earlier.resource != kNoRow)
-          return earlier;
+    // An attempt that waited at a server was nearer to success than one that was lost. A plain refusal says
+    // least.
+    const auto weight = [](const Cause& cause) {
+      if (cause.resource != kNoRow) return 2;
+      if (cause.end == Cause::End::decision && cause.fault == kNoFault) return 0;
+      return cause.end == Cause::End::lost || cause.end == Cause::End::down ? 1 : 2;
+    };
+    for (RowId id = row; weight(last) < 2 && id != kNoRow && id > invoked; id = at(id).parent) {
+      if (at(id).kind != Row::Kind::fired || at(id).timer_use() != Row::kDeadline) continue;
+      Cause earlier = cause_of_deadline(id);
+      if (earlier.is_found() && weight(earlier) > weight(last) &&
+          (earlier.resource != kNoRow || weight(earlier) == 1))
+        last = std::move(earlier);
+    }
     return last;
   }
   // An answer said no. The node that sent it knows why.

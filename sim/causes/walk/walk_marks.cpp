@@ -79,13 +79,14 @@ Cause Walker::history_of(RowId row, std::uint32_t behind) {
     if (one.kind != Row::Kind::call && one.kind != Row::Kind::armed) stages.push_back(event(id));
     const bool is_effect = one.kind == Row::Kind::sent || one.kind == Row::Kind::armed;
     const RowId mark = id == row ? graph_.row_of_mark(behind) : is_effect ? mark_before(id) : kNoRow;
-    const bool is_resumption = one.kind == Row::Kind::node && one.record == RecordKind::resumed;
-    const Trouble* const pause = is_resumption ? story_.trouble_of(one.node, one.time, one.time) : nullptr;
+    // A timer that was due during a pause fires at its end.
+    const bool is_resumption = one.kind == Row::Kind::fired || one.record == RecordKind::resumed;
+    const Trouble* const pause =
+        is_resumption ? story_.trouble_of(one.node, one.time, one.time, Trouble::Kind::paused) : nullptr;
     end = mark != kNoRow ? cause_of_mark(mark) : trouble_at(id);
     if (const FaultId fault = pause != nullptr ? pause->by : one.fault; !end && fault != kNoFault)
       end = Cause{Cause::End::source, id, fault};
-    const bool has_waited = one.parent != kNoRow && at(one.parent).kind == Row::Kind::stalled;
-    if (one.kind == Row::Kind::fired && one.timer_use() == Row::kRepeats && !has_waited) break;
+    if (one.kind == Row::Kind::fired && one.timer_use() == Row::kRepeats) break;
   }
   Cause cause = end.value_or(Cause{Cause::End::source, row});
   cause.stages.insert(cause.stages.begin(), stages.begin(), stages.end());

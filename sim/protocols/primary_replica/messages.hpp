@@ -220,6 +220,7 @@ struct Forgot {
 struct FellBack {
   static constexpr std::string_view name = "fall-back";
   static constexpr std::string_view spanish = "sigue solo";
+  static constexpr std::string_view ends = "lacks-replicas";
   static constexpr Text says{
       "{node} continues without its replicas: {count} {count:write was|writes were} waiting",
       "{node} sigue sin sus réplicas: {count:esperaba|esperaban} {count} {count:escritura|escrituras}"};

@@ -78,6 +78,7 @@ void PrimaryReplica::write(Ctx& ctx, NodeId client, NodeId by, const Put& put) {
   const ReplicatedLog& log = durable.log;
   const bool is_new = !log.holds(client, put.operation);
   if (is_new) append({{durable.epoch, client, put.operation, put.oldest, put.key, put.value}, ctx.wall()});
+  if (!waits_) ctx.read(kReplicas);
   if (is_new) ctx.wrote(kValue, {put.key}, put.operation.value);
   if (const auto needs = static_cast<std::uint32_t>(ctx.records_causes() ? needed(ctx) : 0); needs != 0) {
     if (replicas_.size() < needs) ctx.read(kReplicas);
@@ -177,7 +178,10 @@ void PrimaryReplica::stop_waiting_if_late(Ctx& ctx) {
   if (semi == nullptr || role_ != Role::primary || waiting_.empty()) return;
   if (ctx.now() - waiting_.front().since >= semi->timeout) {
     waits_ = false;
+    if (std::exchange(lacks_replicas_, false) && lost_replica_.node != kNobody)
+      ctx.missing(lost_replica_.node, lost_replica_.heard);
     ctx.mark(FellBack{waiting_.size()});
+    ctx.wrote(kReplicas);
   }
   advance(ctx);
 }
