@@ -231,13 +231,6 @@ class Divider {
         add(at(before).time, until);
         return at(before).mark();
       }
-    // The node may have begun to wait when it gave up an earlier wait.
-    if (const std::uint32_t before = story_.last_mark(mark.node, mark.layer, begin);
-        !has_earlier && before != SentMessage::kNoMark && begin < mark.time &&
-        story_.marks()[before].time == begin && story_.marks()[before].faults == mark.faults) {
-      add(begin, until);
-      return before;
-    }
     // A node may need several silences in a row, and names only the last one.
     if (!has_earlier && mark.faults.size() == 1) {
       add(std::min(begin, story_.span_of(mark.faults.front(), mark.time).first), until);

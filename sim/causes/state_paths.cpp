@@ -14,10 +14,6 @@ constexpr Text kNoNewAttempt{
     "From the end of {0} at {1} to {4}, {2} and {3} sent each other no message of this protocol.",
     "Entre el fin de {0}, a los {1}, y los {4}, {2} y {3} no se enviaron ningún mensaje de este protocolo."};
 
-constexpr Text kTimerPending{
-    "With the last event, {0} set its timer “{1}” to {2}. It had not expired at {3}.",
-    "Con el último evento, {0} programó su temporizador «{1}» a {2}. A los {3} aún no había vencido."};
-
 class StatePaths {
  public:
   StatePaths(const Blueprint& blueprint, const Story& story, Walker& walker, WhyChain& chain)
@@ -26,7 +22,6 @@ class StatePaths {
   Groups find(const Claim& claim, const Witness& witness) {
     Grouping grouping(walker_);
     if (chain_.mark != SentMessage::kNoMark) {
-      if (witness.event == kNoEvent) add_pending_timer(witness.time);
       const ToldMark* mark = &story_.marks()[chain_.mark];
       while (mark->reason.mark != SentMessage::kNoMark) mark = &story_.marks()[mark->reason.mark];
       if (const std::optional<Absence>& absence = mark->reason.absence) {
@@ -48,22 +43,6 @@ class StatePaths {
 
  private:
   const Row& at(RowId row) const { return walker_.at(row); }
-
-  /// The handler that began the state may have planned its next attempt.
-  void add_pending_timer(SimTime until) {
-    const RowId mark = walker_.graph().row_of_mark(chain_.mark);
-    if (mark == kNoRow || at(mark).parent == kNoRow || until >= walker_.graph().until ||
-        story_.trouble_of(at(mark).node, at(mark).time + Duration{1}, until) != nullptr)
-      return;
-    for (const RowId id : walker_.children(at(mark).parent))
-      if (const Row& row = at(id);
-          row.kind == Row::Kind::armed && row.timer_use() == Row::kPlain && row.until > blueprint_.end())
-        chain_.meanwhile =
-            joined(chain_.meanwhile, " ",
-                   say(kTimerPending, name_in_sentence(row.node, blueprint_),
-                       blueprint_.protocols[row.layer.index()]->timers[row.index],
-                       both(to_three_digits(row.until - row.time)), time_text(until, blueprint_)));
-  }
 
   /// The layer that has the state may wait for a condition on behalf of its node.
   void add_open_wait(const Claim& claim, const Witness& witness, Grouping& grouping) {
