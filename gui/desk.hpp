@@ -194,6 +194,8 @@ class Desk : public QObject {
   void explain_expectation(std::size_t expectation);
   /// Explains a field as it is at the playhead.
   void explain_field(const NodeField& field);
+  /// Shows an answer. One that this desk has not asked for must be complete.
+  void show(ShownExplanation explanation);
   /// The last answer; empty if nothing was asked, or nothing tells. One that is not certain yet is followed
   /// by a better one, with Change::selection too.
   const ShownExplanation& explanation() const { return explanation_; }
@@ -263,7 +265,6 @@ class Desk : public QObject {
   void look_at_rival(std::shared_ptr<const Moment> own);
   void take_moment(std::shared_ptr<const Moment> moment);
   void explain_by(std::function<ShownExplanation(const Explainer&, Player&)> ask_for);
-  void show(ShownExplanation explanation);
   void heard_trial();
   void forget_explanation();
   void tick();

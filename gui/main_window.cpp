@@ -51,14 +51,6 @@ constexpr Text flag_nodes{"a node of the scenario", "un nodo del escenario"};
 constexpr Text at_time{"t = {}   event {}", "t = {}   evento {}"};
 constexpr Text speed_text{"{} × real time", "{} × tiempo real"};
 constexpr Text pause{"❚❚ pause", "❚❚ pausa"};
-constexpr Text looking_failed{"A protocol failed while being inspected: {}",
-                              "Un protocolo falló al inspeccionarlo: {}"};
-constexpr Text run_failed_at{", at node {}", ", en el nodo {}"};
-constexpr Text run_failed{"The run ended at {} in event {}{}: {}",
-                          "La ejecución terminó a los {} en el evento {}{}: {}"};
-constexpr Text record_full{
-    "The recording is full at {}: later events run but are not listed.",
-    "El registro se llenó a los {}: los eventos posteriores se ejecutan, pero no se listan."};
 constexpr Text export_picture{"{}: picture…", "{}: imagen…"};
 constexpr Text left_edits{"A window crashed with unsaved edits of this scenario. They are in {}",
                           "Una ventana falló con cambios sin guardar de este escenario. Están en {}"};
@@ -378,34 +370,6 @@ void MainWindow::show_answer() {
   if (answered.empty()) return;
   for (QWidget* w = pane("inspector"); w != nullptr; w = w->parentWidget())
     if (auto* dock = qobject_cast<QDockWidget*>(w)) dock->raise();
-}
-
-void MainWindow::refresh_banner() {
-  const auto run = desk_.recording();
-  QString text;
-  if (!desk_.trouble().empty()) {
-    text = desk_.text(sentence::looking_failed, desk_.trouble());
-  } else if (run && run->failure) {
-    const RunFailure& failure = *run->failure;
-    const std::string node = failure.node.empty()
-                                 ? std::string()
-                                 : format(desk_.language(), sentence::run_failed_at, failure.node);
-    text = desk_.text(sentence::run_failed, short_time(failure.time.time_since_epoch(), desk_.language()),
-                      failure.events, node, failure.says(desk_.language()));
-  } else if (const Bookmark* here = desk_.bookmark_here(); here != nullptr && !here->words().empty()) {
-    text = desk_.text(here->words());
-  } else if (run && run->is_cut_short && !run->entries.empty()) {
-    text = desk_.text(sentence::record_full,
-                      short_time(run->entries.back().record.time.time_since_epoch(), desk_.language()));
-  }
-  const Theme& theme = desk_.theme();
-  banner_->setText(text);
-  banner_->setFont(theme.font(theme.text_size(), true));
-  QPalette palette = banner_->palette();
-  const bool is_bad = !desk_.trouble().empty() || (run && run->failure);
-  palette.setColor(QPalette::WindowText, is_bad ? theme.bad() : theme.text());
-  banner_->setPalette(palette);
-  banner_->setVisible(view_ == View::panes ? !text.isEmpty() : is_bad && shows_lesson());
 }
 
 void MainWindow::retranslate() {

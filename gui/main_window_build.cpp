@@ -54,9 +54,10 @@ void MainWindow::connect_builder() {
   });
   connect(builder_, &builder::BuildView::studied, this,
           [this](const QString& path) { open_results(path.toStdString()); });
-  connect(builder_, &builder::BuildView::why_asked, this, [this] {
+  connect(&builder_->bench(), &builder::Workbench::explained, this, [this](const Explanation* answer) {
     show_view(View::lesson);
-    ask_why();
+    if (answer != nullptr) desk_.show({*answer});
+    else ask_why();
   });
   connect(&start_->ways(), &WaysIn::new_scenario_asked, this, [this] { begin_scenario(); });
   connect(&start_->ways(), &WaysIn::describe_cluster_asked, this, [this] {

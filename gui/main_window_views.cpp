@@ -11,6 +11,7 @@
 #include <QToolBar>
 #include <QVBoxLayout>
 
+#include <QGridLayout>
 #include <utility>
 
 #include "gui/builder/build_view.hpp"
@@ -18,12 +19,27 @@
 #include "gui/header.hpp"
 #include "gui/lesson/lesson_view.hpp"
 #include "gui/main_window.hpp"
+#include "gui/model/recording/words.hpp"
 #include "gui/pace_bar.hpp"
 #include "gui/panes/chart_pane.hpp"
 #include "gui/panes/map_pane.hpp"
 #include "gui/param_chips.hpp"
+#include "gui/sentences.hpp"
 #include "gui/start/remembered.hpp"
 #include "gui/start/start_page.hpp"
+
+namespace netsplit::gui::sentence {
+
+constexpr Text looking_failed{"A protocol failed while being inspected: {}",
+                              "Un protocolo falló al inspeccionarlo: {}"};
+constexpr Text run_failed_at{", at node {}", ", en el nodo {}"};
+constexpr Text run_failed{"The run ended at {} in event {}{}: {}",
+                          "La ejecución terminó a los {} en el evento {}{}: {}"};
+constexpr Text record_full{
+    "The recording is full at {}: later events run but are not listed.",
+    "El registro se llenó a los {}: los eventos posteriores se ejecutan, pero no se listan."};
+
+}  // namespace netsplit::gui::sentence
 
 namespace netsplit::gui {
 
@@ -33,9 +49,12 @@ void MainWindow::build_views(QWidget* panes) {
   auto* column = new QVBoxLayout(centre);
   column->setContentsMargins(0, 0, 0, 0);
   column->setSpacing(0);
-  column->addWidget(new PaceBar(desk_));
   column->addWidget(banner_);
-  column->addWidget(views_, 1);
+  // The progress lies over the view, so that no control moves when it appears.
+  auto* layers = new QGridLayout;
+  column->addLayout(layers, 1);
+  layers->addWidget(views_, 0, 0);
+  layers->addWidget(new PaceBar(desk_), 0, 0, Qt::AlignBottom | Qt::AlignHCenter);
   setCentralWidget(centre);
   lesson_ = new LessonView(desk_);
   start_ = new StartPage(desk_);
@@ -171,6 +190,37 @@ void MainWindow::project(bool on) {
   if (on && view_ != View::course) show_lesson(true);
   desk_.set_projector(on);
   if (!on && std::exchange(came_from_panes_, false)) show_lesson(false);
+}
+
+void MainWindow::refresh_banner() {
+  const auto run = desk_.recording();
+  QString text;
+  if (!desk_.trouble().empty()) {
+    text = desk_.text(sentence::looking_failed, desk_.trouble());
+  } else if (run && run->failure) {
+    const RunFailure& failure = *run->failure;
+    const std::string node = failure.node.empty()
+                                 ? std::string()
+                                 : format(desk_.language(), sentence::run_failed_at, failure.node);
+    text = desk_.text(sentence::run_failed, short_time(failure.time.time_since_epoch(), desk_.language()),
+                      failure.events, node, failure.says(desk_.language()));
+  } else if (shows_lesson()) {
+    text = desk_.text(warning_line(desk_.lesson().get()));
+  } else if (const Bookmark* here = desk_.bookmark_here(); here != nullptr && !here->words().empty()) {
+    text = desk_.text(here->words());
+  } else if (run && run->is_cut_short && !run->entries.empty()) {
+    text = desk_.text(sentence::record_full,
+                      short_time(run->entries.back().record.time.time_since_epoch(), desk_.language()));
+  }
+  const Theme& theme = desk_.theme();
+  banner_->setTextFormat(Qt::PlainText);
+  banner_->setText(text);
+  banner_->setFont(theme.font(theme.text_size(), true));
+  QPalette palette = banner_->palette();
+  const bool is_bad = !desk_.trouble().empty() || (run && run->failure);
+  palette.setColor(QPalette::WindowText, is_bad ? theme.bad() : theme.text());
+  banner_->setPalette(palette);
+  banner_->setVisible(!text.isEmpty() && (view_ == View::panes || shows_lesson()));
 }
 
 }  // namespace netsplit::gui

@@ -30,6 +30,7 @@ PaceBar::PaceBar(Desk& desk) : Pane(desk), words_(new QLabel), act_(new QPushBut
   row->addStretch(1);
   act_->setFocusPolicy(Qt::TabFocus);
   connect(act_, &QPushButton::clicked, this, [this] { this->desk().halt(!this->desk().is_halted()); });
+  setAutoFillBackground(true);
   hide();
 }
 

@@ -63,19 +63,6 @@ class ParamChip final : public QPushButton {
   int value_left_;
 };
 
-/// The value in the run: a setting overrides the variant, which overrides the file.
-std::string chip_value(const DeclaredParam& param, const Draft& draft) {
-  if (!param.setting.empty()) return param.chosen.value;
-  if (std::ranges::any_of(draft.overrides().sets,
-                          [&](const std::string& set) { return set.starts_with(param.name + "="); }))
-    return param.value;
-  const Json* value = draft.tree().find("variants");
-  for (const std::string& key : {draft.overrides().variant, std::string("set"), param.name})
-    if (value != nullptr) value = value->find(key);
-  if (value == nullptr) return param.value;
-  return value->is_string() ? value->text() : to_json_text(*value);
-}
-
 }  // namespace
 
 ParamChips::ParamChips(Desk& desk)
@@ -113,8 +100,7 @@ void ParamChips::fill() {
     for (const DeclaredParam& param : params)
       if (param.setting.empty() == is_plain)
         add_chip(desk().text(UserText{param.name, param.name}),
-                 QString::fromStdString(chip_value(param, desk().draft())).simplified(),
-                 [this, param] { offer_values(param); });
+                 QString::fromStdString(param.used).simplified(), [this, param] { offer_values(param); });
   more_->setFont(desk().theme().font(letters_));
   more_->setToolTip(desk().text(sentence::run_other));
   more_->setAccessibleName(more_->toolTip());
@@ -178,8 +164,7 @@ void ParamChips::offer_values(const DeclaredParam& param) {
     const QString help = choice.help.empty()
                              ? QString()
                              : QStringLiteral(" — ") + desk().text(choice.help).remove(QLatin1Char('`'));
-    add_choice(QString::fromStdString(choice.value) + help, choice.value == chip_value(param, draft),
-               overrides);
+    add_choice(QString::fromStdString(choice.value) + help, choice.value == param.used, overrides);
   }
 }
 

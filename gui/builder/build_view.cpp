@@ -26,7 +26,8 @@ struct BuildTool {
   Icon icon;
   Text title;
 };
-constexpr BuildTool kBuildTools[] = {{"split", Icon::cut, {"Cut", "Cortar"}},
+constexpr BuildTool kBuildTools[] = {{kSelectTool, Icon::menu, {"Settings", "Ajustes"}},
+                                     {"split", Icon::cut, {"Cut", "Cortar"}},
                                      {"crash", Icon::crash, {"Crash", "Caída"}},
                                      {"pause", Icon::pause, {"Pause", "Pausa"}},
                                      {"slow", Icon::slow, {"Slow down", "Ralentizar"}},
@@ -38,7 +39,6 @@ constexpr std::string_view kBuildMoreVerbs[] = {"cut",     "hold",  "skew", "mov
 /// In a narrower view, the tools show only their icons. Unit: pixels.
 constexpr int kBuildNarrow = 1280;
 
-constexpr Text kBuildDraw{"Draw a fault", "Dibuje un fallo"};
 constexpr Text kBuildMore{"More", "Más"};
 constexpr Text kBuildOneLink{"One link", "Un enlace"};
 constexpr Text kBuildPlay{"Play or pause", "Reproducir o pausar"};
@@ -68,7 +68,6 @@ BuildView::BuildView(Desk& desk)
     : bench_(desk),
       canvas_(new FaultCanvas(bench_)),
       endings_(new EndingsPanel(bench_)),
-      tools_title_(make_label("heading")),
       notice_(make_label("label")),
       error_(make_label("error")),
       time_(make_label("title")),
@@ -88,7 +87,9 @@ BuildView::BuildView(Desk& desk)
   // A click anywhere ends the typing in a field.
   setFocusPolicy(Qt::ClickFocus);
   connect(endings_, &EndingsPanel::studied, this, &BuildView::studied);
-  connect(&desk, &Desk::changed, this, &BuildView::show_summary);
+  connect(&desk, &Desk::changed, this, [this](Change change) {
+    change == Change::run && !isHidden() && bench_.blueprint() ? show_notice() : show_summary();
+  });
   connect(&bench_, &Workbench::updated, this, &BuildView::show_notice);
   connect(&bench_, &Workbench::edited, this, [this] {
     if (const QString sheet = builder_style(bench_.desk().theme()); sheet != styleSheet())
@@ -116,6 +117,7 @@ QWidget* BuildView::make_stage() {
   column->addWidget(canvas_, 1);
   // The scene must not move when a notice appears.
   line->addStrut(kNoticeHeight);
+  for (QLabel* label : {notice_, error_}) label->setFixedHeight(kNoticeHeight);
   line->addSpacing(14);
   line->addWidget(notice_, 1);
   line->addWidget(error_, 1);
@@ -133,9 +135,6 @@ QWidget* BuildView::make_tools() {
   auto* bar = new QFrame;
   QBoxLayout* line = build_box(bar, "box", QBoxLayout::LeftToRight);
   line->setContentsMargins(14, 5, 6, 5);
-  tools_title_->setWordWrap(false);
-  line->addWidget(tools_title_);
-  line->addSpacing(10);
   const auto picks = [this](std::string_view verb) {
     return [this, verb] {
       canvas_->set_tool(verb);
@@ -181,19 +180,18 @@ QWidget* BuildView::make_timeline() {
     head->addWidget(part, part == summary_ ? 1 : 0);
   connect(play_, &QPushButton::clicked, this, [this] { bench_.desk().play(!bench_.desk().is_playing()); });
   connect(edit_, &QPushButton::clicked, this, [this] { edit_step(bench_.desk(), bench_.fault(), window()); });
-  connect(why_, &QPushButton::clicked, this, &BuildView::why_asked);
+  connect(why_, &QPushButton::clicked, &bench_, &Workbench::explain);
   return panel;
 }
 
 void BuildView::show_tools() {
   const Desk& desk = bench_.desk();
   const bool is_narrow = width() < kBuildNarrow;
-  tools_title_->setText(desk.text(kBuildDraw));
   for (std::size_t i = 0; i < tools_.size(); ++i) {
     const BuildTool& tool = kBuildTools[i];
     tools_[i]->setText(is_narrow ? QString() : desk.text(tool.title));
     tools_[i]->setAccessibleName(desk.text(tool.title));
-    tools_[i]->setToolTip(desk.text(find_verb(tool.verb)->help));
+    tools_[i]->setToolTip(desk.text(tool.verb == kSelectTool ? tool.title : find_verb(tool.verb)->help));
     tools_[i]->setChecked(tool.verb == canvas_->tool());
     tools_[i]->setIcon(
         icon_of(tool.icon, desk.theme().colour(tools_[i]->isChecked() ? Paint::accent : Paint::dim)));
@@ -226,9 +224,14 @@ void BuildView::offer_check() {
 void BuildView::show_notice() {
   const Notice& notice = bench_.notice();
   if (is_checking_ && notice.says.empty()) offer_check();
-  (notice.is_error ? error_ : notice_)->setText(bench_.desk().text(notice.says));
-  notice_->setVisible(!notice.is_error);
-  error_->setVisible(notice.is_error);
+  const UserText warning =
+      notice.is_error || !notice.offer.empty() ? UserText{} : warning_line(bench_.desk().lesson().get());
+  const bool is_bad = notice.is_error || !warning.empty();
+  QLabel* const shown = is_bad ? error_ : notice_;
+  shown->setText(bench_.desk().text(joined(notice.says, " ", warning)));
+  shown->setToolTip(QStringLiteral("<p>%1</p>").arg(shown->text().toHtmlEscaped()));
+  notice_->setVisible(!is_bad);
+  error_->setVisible(is_bad);
   offer_->setText(bench_.desk().text(notice.offer));
   const bool is_new = offer_->isHidden();
   offer_->setVisible(!notice.offer.empty());

@@ -29,7 +29,6 @@ class BuildView final : public QFrame {
 
  Q_SIGNALS:
   void studied(const QString& path);
-  void why_asked();
 
  protected:
   void keyPressEvent(QKeyEvent* event) override;
@@ -47,7 +46,7 @@ class BuildView final : public QFrame {
   Workbench bench_;
   FaultCanvas* canvas_;
   EndingsPanel* endings_;
-  QLabel *tools_title_, *notice_, *error_, *time_, *summary_;
+  QLabel *notice_, *error_, *time_, *summary_;
   QPushButton *more_, *offer_, *play_, *edit_, *why_;
   std::vector<QPushButton*> tools_;
   bool is_checking_ = false;

@@ -19,6 +19,9 @@ namespace {
 
 constexpr Text kCanvasCut{"Draw a line between the nodes, or click a node or a zone",
                           "Trace una línea entre los nodos, o pulse un nodo o una zona"};
+constexpr Text kCanvasSelect{
+    "Click a node, a zone or a line for its settings. Draw a line to cut the network",
+    "Pulse un nodo, una zona o una línea para ver sus ajustes. Trace una línea para cortar la red"};
 constexpr Text kCanvasWall{"Draw a new line, click a zone, or drag a node across the cut",
                            "Trace otra línea, pulse una zona o arrastre un nodo al otro lado del corte"};
 constexpr Text kCanvasClick{"Click a node, a zone or a machine", "Pulse un nodo, una zona o una máquina"};
@@ -99,6 +102,28 @@ NodeSet FaultCanvas::nodes_at(QPointF point) const {
   return set_union(framed, is_zone ? zone_around(framed.front(), *shown_) : NodeSet{});
 }
 
+Part FaultCanvas::part_at(QPointF point) const {
+  if (const NodeId node = scene_.node_at(point); node != kNobody) return {Part::Kind::node, {node}};
+  const double scale = scene_.stage().arrangement.scale;
+  const auto near =
+      scenes::Box::around({point.x() / scale, point.y() / scale}, {kCanvasClickReach, kCanvasClickReach});
+  const scenes::Cast& cast = scene_.cards()->cast();
+  for (const scenes::CallLine& line : scene_.stage().lines) {
+    if (!scenes::passes_through(line.path, near)) continue;
+    Part link{Part::Kind::link};
+    for (const std::size_t call : line.calls) {
+      link.nodes = set_union(link.nodes, cast.cards[cast.calls[call].caller].nodes);
+      link.peers = set_union(link.peers, cast.cards[cast.calls[call].callee].nodes);
+    }
+    return link;
+  }
+  const NodeSet framed = nodes_at(point);
+  if (framed.empty() ||
+      shown_->scenario.groups[shown_->group_of[framed.front().index()].index()].zone.empty())
+    return {};
+  return {Part::Kind::zone, framed};
+}
+
 FaultId FaultCanvas::shown_split() const {
   const auto run = desk().recording();
   if (!run) return kNoFault;
@@ -142,6 +167,7 @@ NodeSet FaultCanvas::cable_under(const QLineF& stroke) const {
 }
 
 const Text& FaultCanvas::hint() const {
+  if (tool_ == kSelectTool) return kCanvasSelect;
   if (tool_ == "cut") return kCanvasLink;
   if (tool_ != "split") return kCanvasClick;
   return shown_split() == kNoFault ? kCanvasCut : kCanvasWall;
@@ -152,7 +178,7 @@ void FaultCanvas::paintEvent(QPaintEvent*) {
   const Theme& theme = desk().theme();
   const NodeSet nodes = drawn_nodes();
   MapGesture gesture;
-  gesture.chosen = marked_;
+  gesture.chosen = set_union(marked_, set_union(bench_.part().nodes, bench_.part().peers));
   gesture.hovered = hasFocus() ? nodes[cursor_ % nodes.size()] : hovered_;
   QPainter painter(this);
   painter.save();
@@ -172,6 +198,7 @@ void FaultCanvas::paintEvent(QPaintEvent*) {
 
 void FaultCanvas::mousePressEvent(QMouseEvent* event) {
   if (event->button() == Qt::LeftButton) stroke_ = QPolygonF({event->position()});
+  if (event->button() == Qt::RightButton && is_ready()) bench_.select_part(part_at(event->position()));
 }
 
 void FaultCanvas::mouseMoveEvent(QMouseEvent* event) {
@@ -192,7 +219,8 @@ void FaultCanvas::mouseReleaseEvent(QMouseEvent* event) {
   if (stroke_extent(stroke) > kCanvasClickReach) return finish_drag(stroke);
   const NodeSet nodes = nodes_at(stroke.front());
   if (event->modifiers() != Qt::NoModifier) toggle_marks(nodes);
-  else if (!nodes.empty()) bench_.draw_fault(tool_, set_union(marked_, nodes));
+  else if (tool_ == kSelectTool) bench_.select_part(part_at(stroke.front()));
+  else if (!nodes.empty()) bench_.draw_fault(verb(), set_union(marked_, nodes));
 }
 
 void FaultCanvas::finish_drag(const QPolygonF& stroke) {
@@ -202,7 +230,7 @@ void FaultCanvas::finish_drag(const QPolygonF& stroke) {
     const NodeId other = scene_.node_at(line.p2());
     const NodeSet ends =
         node != kNobody && other != kNobody ? set_union(NodeSet{node}, NodeSet{other}) : cable_under(line);
-    return ends.size() == 2 ? bench_.draw_fault(tool_, ends) : bench_.tell({say(kCanvasLink)});
+    return ends.size() == 2 ? bench_.draw_fault(verb(), ends) : bench_.tell({say(kCanvasLink)});
   }
   if (node != kNobody && shown_split() != kNoFault &&
       first_crossing({line.x1(), line.y1()}, {line.x2(), line.y2()}, scene_.frontier())) {
@@ -213,13 +241,13 @@ void FaultCanvas::finish_drag(const QPolygonF& stroke) {
   if (const auto wall = wall_at(line.p1()))
     return set_side(smaller_side(wall->translated(line.p2() - line.p1())));
   const bool is_loop = line.length() < stroke_extent(stroke) / 2;
-  if (is_loop || tool_ != "split") {
+  if (is_loop || verb() != "split") {
     const NodeSet inside = scene_.nodes_in(is_loop ? stroke : QPolygonF(stroke.boundingRect()));
-    if (!inside.empty()) bench_.draw_fault(tool_, inside);
+    if (!inside.empty()) bench_.draw_fault(verb(), inside);
   } else if (const NodeSet cable = cable_under(line); !cable.empty()) {
     bench_.draw_fault("cut", cable);
   } else {
-    bench_.draw_fault(tool_, smaller_side(line));
+    bench_.draw_fault(verb(), smaller_side(line));
   }
 }
 
@@ -261,7 +289,10 @@ void FaultCanvas::keyPressEvent(QKeyEvent* event) {
     case Qt::Key_Z: toggle_marks(zone_around(nodes[cursor_], *bench_.blueprint())); break;
     case Qt::Key_Escape: marked_.clear(); break;
     case Qt::Key_Return:
-    case Qt::Key_Enter: bench_.draw_fault(tool_, marked_.empty() ? NodeSet{nodes[cursor_]} : marked_); break;
+    case Qt::Key_Enter:
+      if (tool_ == kSelectTool && marked_.empty()) bench_.select_part({Part::Kind::node, {nodes[cursor_]}});
+      else bench_.draw_fault(verb(), marked_.empty() ? NodeSet{nodes[cursor_]} : marked_);
+      break;
     default: return event->ignore();
   }
   update();

@@ -11,10 +11,13 @@
 
 namespace netsplit::gui::builder {
 
+/// The tool whose click opens settings. Its lines cut the network, as those of "split" do.
+inline constexpr std::string_view kSelectTool = "select";
+
 class FaultCanvas final : public Pane {
  public:
   explicit FaultCanvas(Workbench& bench);
-  /// A tool is a verb of the timeline.
+  /// Any other tool is a verb of the timeline.
   void set_tool(std::string_view verb);
   const std::string& tool() const { return tool_; }
   const MapScene& scene();
@@ -44,11 +47,13 @@ class FaultCanvas final : public Pane {
   void set_side(const NodeSet& side);
   void toggle_marks(const NodeSet& nodes);
   const Text& hint() const;
+  Part part_at(QPointF point) const;
+  std::string_view verb() const { return tool_ == kSelectTool ? "split" : std::string_view(tool_); }
 
   Workbench& bench_;
   MapScene scene_;
   std::shared_ptr<const Blueprint> shown_;
-  std::string tool_ = "split";
+  std::string tool_{kSelectTool};
   QPolygonF stroke_;
   NodeSet marked_;
   NodeId hovered_ = kNobody;

@@ -7,6 +7,7 @@
 #include <QLineEdit>
 #include <QScrollArea>
 
+#include <QAbstractItemView>
 #include <algorithm>
 #include <utility>
 
@@ -23,7 +24,7 @@ constexpr Text kFormLess{"Less", "Menos"};
 constexpr Text kFormMore{"More", "Más"};
 /// Longer labels and values get a line of their own. Unit: bytes.
 constexpr std::size_t kFormShortLabel = 14, kFormShortValue = 10;
-constexpr int kFormFieldWidth = 118;
+constexpr int kFormFieldWidth = 118, kFormMenuWidth = 760, kFormMenuRows = 18;
 
 /// A style sheet can take its arrow only from a file, so this list draws its own.
 class FormList final : public QComboBox {
@@ -59,17 +60,6 @@ void fill_form_list(QComboBox& list, const FormRow& row, const QString& for_noth
 }
 
 }  // namespace
-
-FormRow row_of(const std::string& id, const Field& field) {
-  return {field.choices.empty() ? RowKind::text : RowKind::list,
-          id,
-          field.label,
-          field.value,
-          {},
-          field.choices,
-          field.help,
-          field.usual};
-}
 
 void order_tabs(QWidget& root) {
   std::vector<QWidget*> stops;
@@ -136,6 +126,9 @@ QWidget* Form::add_control(const FormRow& row, QLabel* label, QBoxLayout& line) 
     auto* list = new FormList;
     list->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     list->setFocusPolicy(Qt::StrongFocus);
+    // This style of list has a scroll bar.
+    list->setStyleSheet(QStringLiteral("QComboBox { combobox-popup: 0; }"));
+    list->setMaxVisibleItems(kFormMenuRows);
     line.setDirection(QBoxLayout::TopToBottom);
     line.addWidget(list);
     connect(list, &QComboBox::activated, this,
@@ -205,6 +198,10 @@ void Form::fill(const Shown& shown) const {
       button->setVisible(!stepped(value_in_force(row), 1).empty());
   } else if (auto* list = qobject_cast<QComboBox*>(shown.control)) {
     fill_form_list(*list, row, row.kind == RowKind::menu ? label : desk_.text(kFormDefault));
+    for (std::size_t i = 0; i < row.choice_helps.size(); ++i)
+      list->setItemText(list->findData(QString::fromStdString(row.choices[i])),
+                        QString::fromStdString(row.choices[i] + " — ") + desk_.text(row.choice_helps[i]));
+    if (!row.choice_helps.empty()) list->view()->setMinimumWidth(kFormMenuWidth);
   } else if (auto* check = qobject_cast<QCheckBox*>(shown.control)) {
     check->setChecked(!row.value.empty());
   } else if (auto* button = qobject_cast<QPushButton*>(shown.control)) {

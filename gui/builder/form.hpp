@@ -18,25 +18,6 @@ class QLineEdit;
 
 namespace netsplit::gui::builder {
 
-struct FormRow {
-  /// `count` steps by one. A `menu` is a list without a value. A `section` or a `check` is on if it has a
-  /// value.
-  enum class Kind : std::uint8_t { heading, note, text, count, list, menu, check, button, section };
-  Kind kind = Kind::note;
-  /// Unique in the form. It is the object name of the control.
-  std::string id;
-  UserText label;
-  std::string value{};
-  /// Takes the new value, and returns the reason if it is refused.
-  std::function<UserText(const std::string&)> take{};
-  std::vector<std::string> choices{};
-  UserText help{};
-  /// The default of an empty field, or the summary of a section.
-  std::string usual{};
-};
-/// A row without `take`.
-FormRow row_of(const std::string& id, const Field& field);
-
 class Form final : public QWidget {
  public:
   explicit Form(const Desk& desk);

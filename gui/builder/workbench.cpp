@@ -34,6 +34,7 @@ Workbench::Workbench(Desk& desk) : desk_(desk) {
 void Workbench::set_active(bool on) {
   is_active_ = on;
   if (on) desk_.want_lessons();
+  else reason_.cancel();
   if (!on && progress_ == Progress::running) {
     task_.cancel();
     progress_ = Progress::waiting;
@@ -48,6 +49,10 @@ void Workbench::follow_desk() {
   if (!is_active_ || !desk_.blueprint()) return;
   if (blueprint_ != desk_.blueprint()) {
     task_.cancel();
+    reason_.cancel();
+    if (!blueprint_ || blueprint_->scenario.name != desk_.blueprint()->scenario.name ||
+        blueprint_->scenario.node_count() != desk_.blueprint()->scenario.node_count())
+      part_ = {};
     blueprint_ = desk_.blueprint();
     tree_ = desk_.draft().settled_tree();
     progress_ = Progress::waiting;
@@ -203,6 +208,28 @@ void Workbench::offer_left_edits() {
               if (std::error_code none; apply(restore)) std::filesystem::remove(path, none);
             },
         .is_urgent = true});
+}
+
+void Workbench::explain() {
+  constexpr Text kLooking{"Looking for the reason…", "Buscando el motivo…"};
+  tell({say(kLooking)});
+  reason_.start([this, tree = tree_, blueprint = blueprint_](const LatestTask::Ticket& ticket) {
+    const GoOn go_on = [&] { return ticket.is_wanted(); };
+    try {
+      ticket.post(
+          [this, answer = explain_ending(ending_of(tree, *blueprint, go_on), tree, *blueprint, go_on)] {
+            tell({});
+            Q_EMIT explained(answer ? &*answer : nullptr);
+          });
+    } catch (const std::exception& error) {
+      ticket.post([this, text = std::string(error.what())] { tell({.says = both(text), .is_error = true}); });
+    }
+  });
+}
+
+void Workbench::select_part(Part part) {
+  part_ = std::move(part);
+  Q_EMIT edited();
 }
 
 void Workbench::select_fault(FaultId fault) {

@@ -11,6 +11,7 @@
 #include "gui/desk.hpp"
 #include "gui/model/builder/endings.hpp"
 #include "gui/model/builder/recipes.hpp"
+#include "gui/model/builder/system_form.hpp"
 
 namespace netsplit::gui::builder {
 
@@ -49,6 +50,14 @@ class Workbench final : public QObject {
   /// Offers the unsaved edits that a crashed window has left, if there are any.
   void offer_left_edits();
 
+  /// Looks for the reason of the ending on another thread, and then emits explained().
+  void explain();
+  /// The part whose settings are open. Without nodes, it is the whole system.
+  const Part& part() const { return part_; }
+  void select_part(Part part);
+  /// Selects the last step, and moves the playhead to its start.
+  void show_last_step();
+
   /// kNoFault if the timeline is empty.
   FaultId fault() const { return fault_; }
   void select_fault(FaultId fault);
@@ -72,14 +81,14 @@ class Workbench final : public QObject {
   void updated();
   /// A recipe has replaced the whole scenario.
   void system_chosen();
+  /// Null if the ending has no number to explain.
+  void explained(const netsplit::Explanation* answer);
 
  private:
   enum class Progress : std::uint8_t { waiting, running, done };
   void follow_desk();
   void run_others();
-  /// These two select the step, and move the playhead to its start.
   void show_first_fault();
-  void show_last_step();
 
   Desk& desk_;
   std::shared_ptr<const Blueprint> blueprint_;
@@ -92,7 +101,8 @@ class Workbench final : public QObject {
   std::vector<EndingSpan> spans_;
   bool is_active_ = false, is_current_ = false;
   Progress progress_ = Progress::waiting;
-  LatestTask task_;
+  Part part_;
+  LatestTask task_, reason_;
 };
 
 }  // namespace netsplit::gui::builder

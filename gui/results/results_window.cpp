@@ -3,6 +3,7 @@
 #include <QAction>
 #include <QApplication>
 #include <QClipboard>
+#include <QFile>
 #include <QFileDialog>
 #include <QLabel>
 #include <QMenu>
@@ -15,10 +16,12 @@
 #include "sim/base/display.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/text.hpp"
+#include "sim/trace/output_file.hpp"
 
 namespace netsplit::gui {
 namespace {
 
+constexpr Text kResultsSave{"Save the results as…", "Guardar los resultados como…"};
 constexpr Text kResultsAgain{"Reload", "Recargar"};
 constexpr Text kResultsOpenRun{"Open this run", "Abrir esta ejecución"};
 constexpr Text kResultsClose{"Close", "Cerrar"};
@@ -74,6 +77,7 @@ void ResultsWindow::build_menus() {
   QMenu* file = menuBar()->addMenu(QString());
   menus_.emplace_back(file, sentence::menu_file);
   add(file, sentence::results_open, QKeySequence::Open, [this] { ask_open(); });
+  add(file, kResultsSave, QKeySequence::Save, [this] { ask_save(); });
   add(file, kResultsAgain, QKeySequence::Refresh, [this] { view_->read_again(); });
   QAction* copy = add(file, sentence::copy_command, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_C),
                       [this] { copy_command(); });
@@ -107,6 +111,24 @@ void ResultsWindow::ask_open() {
   const QString path =
       QFileDialog::getOpenFileName(this, QString(), QString(), desk_.text(sentence::results_filter));
   if (!path.isEmpty()) view_->read(path.toStdString());
+}
+
+void ResultsWindow::ask_save() {
+  const auto results = view_->results();
+  // A file that is still being written cannot be copied safely.
+  if (!results || results->done() < results->planned())
+    return statusBar()->showMessage(desk_.text(kResultsNotOver));
+  const QString path = QFileDialog::getSaveFileName(this, QString(), QStringLiteral("results.sqlite"),
+                                                    desk_.text(sentence::results_filter));
+  if (path.isEmpty()) return;
+  QFile source(QString::fromStdString(results->path()));
+  if (!source.open(QIODevice::ReadOnly)) return statusBar()->showMessage(source.errorString());
+  try {
+    write_file(path.toStdString(), source.readAll().toStdString());
+    statusBar()->showMessage(path);
+  } catch (const OutputError& error) {
+    statusBar()->showMessage(desk_.text(error.message()));
+  }
 }
 
 void ResultsWindow::copy_command() {

@@ -12,8 +12,10 @@
 #include "gui/model/edit/setup.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
+#include "sim/explain/explainer.hpp"
 #include "sim/report/ending_text.hpp"
 #include "sim/report/measures/harm.hpp"
+#include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/words/words.hpp"
 
@@ -189,6 +191,52 @@ std::vector<EndingSpan> spans_between(const std::map<SimTime, Ending>& samples, 
   return spans;
 }
 
+/// A condition that is false at the end because of the number that the ending shows. May be empty.
+std::string condition_against(const Ending& ending) {
+  const RunEnding& run = *ending.run;
+  const auto none_of_it = [](const batch::MeasureEntry& entry) {
+    if (entry.type == ValueType::flag) return (entry.better == Better::more ? "" : "not ") + entry.name;
+    return entry.name + " == " + to_text(Quantity{entry.unit, 0});
+  };
+  if (const RunEnding::Amount* const harm = run.worst_harm()) return none_of_it(run.entry(*harm));
+  std::string condition;
+  for (const batch::MeasureEntry& entry : *run.measures)
+    if (ending.failed.value_or(0) > 0 && entry.meaning.is(batch::MeasureKind::failed))
+      condition += (condition.empty() ? "" : " and ") + entry.meaning.subject + ".not-ok == 0";
+  if (!condition.empty()) return condition;
+  if (!run.bad_states.empty()) return none_of_it(run.entry(run.bad_states.front()));
+  if (run.main && !run.main->is_only_start && run.main->value.value_or(0) > 0 &&
+      run.main->declared.kind != MainResult::Kind::spread) {
+    const batch::MeasureEntry& entry = (*run.measures)[run.main->measure];
+    const std::int64_t half = *run.main->value / 2;
+    return entry.name + " <= " +
+           to_text(Quantity{entry.unit,
+                            entry.unit == Unit::duration ? to_three_digits(Duration{half}).count() : half});
+  }
+  const auto has_stopped_node = [](const std::vector<bool>& zone) {
+    return std::ranges::count(zone, false) != 0;
+  };
+  return std::ranges::any_of(ending.running, has_stopped_node) ? "all of all: up" : "";
+}
+
+/// Names the side of a service such as a lease, because that side decides the result.
+UserText side_of_service(const Json& tree, const Blueprint& before, const Parameter& choice,
+                         const std::string& alternative) {
+  constexpr Text kWithSide{"{0} on the side of {1}", "{0} del lado de {1}"};
+  for (const Need& need : choice.layer.entry().protocol->needs) {
+    Problems problems;
+    const auto blueprint = need.alternative == alternative ? read_edited(tree, before, problems) : nullptr;
+    if (!blueprint) continue;
+    for (const LayerWiring& layer : blueprint->wiring->layers)
+      for (const ResolvedStep& step : blueprint->steps)
+        for (const NodeSet& side : step.sides)
+          if (layer.name == need.protocol && contains(side, layer.first) && side.size() > 1)
+            return say(kWithSide, layer.name,
+                       short_nodes(set_difference(side, NodeSet{layer.first}), *blueprint));
+  }
+  return {};
+}
+
 }  // namespace
 
 Ending ending_of(const Json& tree, const Blueprint& before, const GoOn& go_on) {
@@ -205,6 +253,26 @@ Ending ending_of(const Json& tree, const Blueprint& before, const GoOn& go_on) {
   } catch (const std::exception& error) {
     return {say(kEndNoRun), both(std::string(error.what()))};
   }
+}
+
+std::optional<Explanation> explain_ending(const Ending& ending, Json tree, const Blueprint& before,
+                                          const GoOn& go_on) {
+  const std::string condition = ending.run ? condition_against(ending) : "";
+  if (condition.empty()) return {};
+  const ExpectationIndex index{tree["expect"].push(Json::object().add("finally", condition)).items().size() -
+                               1};
+  Problems problems;
+  const auto blueprint = read_edited(tree, before, problems);
+  if (!blueprint) return {};
+  Explainer explainer(with_marked_names(*blueprint));
+  if (!explainer.work(index, [&](const auto&) { return go_on(); })) return {};
+  Explanation answer = explainer.explain(index);
+  constexpr Text kTested{"Tested as the expectation “{}”.", "Se comprobó con la expectativa «{}»."};
+  // The scenario itself has no such expectation.
+  answer.subject = WhyChain{};
+  answer.lines.front().text = answer.what = joined(ending.brief, " · ", ending.detail);
+  answer.lines.insert(answer.lines.begin() + 1, {ExplanationLine::Kind::detail, say(kTested, condition)});
+  return answer;
 }
 
 std::vector<Alternative> every_alternative(const Json& tree,
@@ -225,6 +293,8 @@ std::vector<Alternative> every_alternative(const Json& tree,
                            other, below(below(parameter->paths().front(), choice.name), field.name)));
     all.push_back({choice.name, label, choice.name == chosen, choice.is_historical,
                    ending_of(other, *blueprint, go_on)});
+    all.back().ending.detail =
+        joined(side_of_service(other, *blueprint, *parameter, choice.name), "; ", all.back().ending.detail);
   }
   std::stable_partition(all.begin(), all.end(), [](const Alternative& one) { return !one.is_historical; });
   return all;

@@ -10,6 +10,7 @@
 
 #include "gui/model/builder/faults.hpp"
 #include "gui/model/style/colours.hpp"
+#include "sim/explain/explanation.hpp"
 #include "sim/report/measures/run_ending.hpp"
 
 namespace netsplit::gui::builder {
@@ -32,6 +33,10 @@ struct Ending {
 };
 /// Runs an edit of `before`. An error of the tree or of a protocol becomes the detail.
 Ending ending_of(const Json& tree, const Blueprint& before, const GoOn& go_on);
+/// Explains the number that the ending shows, as `why` does for an expectation that forbids it. Returns
+/// nothing if the ending shows no such number.
+std::optional<Explanation> explain_ending(const Ending& ending, Json tree, const Blueprint& before,
+                                          const GoOn& go_on);
 
 struct Alternative {
   /// "static-quorum", and "static-quorum 4".

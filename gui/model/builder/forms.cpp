@@ -27,14 +27,6 @@ constexpr std::pair<std::string_view, Text> kFormLabels[] = {
 constexpr KeyKind kNestedKinds[] = {KeyKind::bursts,  KeyKind::reorder, KeyKind::link_rules,
                                     KeyKind::streams, KeyKind::gateway, KeyKind::user_text};
 
-/// A help text is no format: it may have braces.
-UserText declared_help(const Text& help) {
-  UserText text{std::string(help.en), std::string(help.in(Language::spanish))};
-  std::erase(text.en, '`');
-  std::erase(text.es, '`');
-  return text;
-}
-
 Field field_at(const Json& tree, const std::vector<Path>& paths, const Text& help) {
   const std::string& name = paths.front().back();
   Field field{name, both(name), declared_help(help), field_text(value_at(tree, paths.front()))};
@@ -176,6 +168,33 @@ std::vector<Field> step_fields(const Json& tree, const Scenario& scenario, Fault
           fields.push_back(declared_field(tree, {below(path, info.name)}, info));
       }
   return fields;
+}
+
+std::vector<Field> link_fields(const Json& tree, const std::string& pairs) {
+  std::vector<Field> fields = key_fields(tree, {"network", "links", pairs}, keys_of("link rule"));
+  std::erase_if(fields, [](const Field& field) {
+    return !field.is_main && field.name != "delay" && field.name != "loss" && field.name != "bandwidth";
+  });
+  return fields;
+}
+
+FormRow row_of(const std::string& id, const Field& field) {
+  return {field.choices.empty() ? FormRow::Kind::text : FormRow::Kind::list,
+          id,
+          field.label,
+          field.value,
+          {},
+          field.choices,
+          field.help,
+          field.usual,
+          field.write};
+}
+
+UserText declared_help(const Text& help) {
+  UserText text{std::string(help.en), std::string(help.in(Language::spanish))};
+  std::erase(text.en, '`');
+  std::erase(text.es, '`');
+  return text;
 }
 
 }  // namespace netsplit::gui::builder

@@ -1,6 +1,7 @@
 #pragma once
 // Makes the fields of forms from the declarations of protocols, verbs and the scenario language.
 
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <string>
@@ -25,6 +26,9 @@ struct Field {
   bool is_main = false;
 };
 
+/// A help text without its marks for code. It is no format, so it may have braces.
+UserText declared_help(const Text& help);
+
 /// The parameter, followed by the fields of its chosen alternative.
 std::vector<Field> parameter_fields(const Json& tree, const std::shared_ptr<const Blueprint>& blueprint,
                                     const Parameter& parameter);
@@ -34,5 +38,31 @@ Field host_field(const Json& tree, const Tier& tier);
 std::vector<Field> run_fields(const Json& tree);
 /// The keys of a step's verb, and the fields of its command. Requires that the tree has the step.
 std::vector<Field> step_fields(const Json& tree, const Scenario& scenario, FaultId step);
+
+/// The settings of one entry of `network.links`, which need not exist yet.
+std::vector<Field> link_fields(const Json& tree, const std::string& pairs);
+
+struct FormRow {
+  /// `count` steps by one. A `menu` is a list without a value. A `section` or a `check` is on if it has a
+  /// value.
+  enum class Kind : std::uint8_t { heading, note, text, count, list, menu, check, button, section };
+  Kind kind = Kind::note;
+  /// Unique in the form. It is the object name of the control.
+  std::string id;
+  UserText label;
+  std::string value{};
+  /// Takes the new value, and returns the reason if it is refused.
+  std::function<UserText(const std::string&)> take{};
+  std::vector<std::string> choices{};
+  UserText help{};
+  /// The default of an empty field, or the summary of a section.
+  std::string usual{};
+  /// Writes a value into the tree. A front end makes its `take` from it.
+  std::function<void(Json&, const std::string&)> write{};
+  /// Empty, or one for each choice.
+  std::vector<UserText> choice_helps{};
+};
+/// A row without `take`.
+FormRow row_of(const std::string& id, const Field& field);
 
 }  // namespace netsplit::gui::builder

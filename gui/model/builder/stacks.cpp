@@ -3,10 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
+#include "gui/model/builder/faults.hpp"
 #include "gui/model/builder/repair.hpp"
+#include "gui/model/edit/draft.hpp"
 #include "sim/hunt/edit/tree.hpp"
+#include "sim/report/warnings/model_check.hpp"
 
 namespace netsplit::gui::builder {
 namespace {
@@ -28,6 +32,10 @@ Json starting_value(const FieldInfo& field, const std::vector<std::string>& node
     case FieldType::duration:
     case FieldType::law: return "1s";
     case FieldType::rate: return "1/s";
+    case FieldType::label: return "x";
+    case FieldType::bytes: return "1kB";
+    case FieldType::money: return "1USD";
+    case FieldType::word: return field.words.empty() ? "x" : field.words.front();
     default: return {};
   }
 }
@@ -130,7 +138,40 @@ void add_layer(Json& tree, const Blueprint& before, const Tier& tier, const std:
   Json stack = written_stack(tree, tier);
   for (std::size_t i = tier.stack.size(); i < all.size(); ++i)
     stack.push(with_required_fields(all[i]->name, all[i]->parameters, before.scenario.node_names));
-  put_stack(tree, tier, stack);
+  Json best = stack;
+  std::size_t fewest = std::numeric_limits<std::size_t>::max();
+  for (auto below = std::ssize(tier.stack); below >= 0; --below) {
+    Json tried = stack;
+    std::rotate(tried.items().begin() + below, tried.items().begin() + std::ssize(tier.stack),
+                tried.items().end());
+    put_stack(tree, tier, tried);
+    Problems problems;
+    const auto blueprint = read_edited(tree, before, problems);
+    if (const std::size_t mistakes = blueprint ? check_model(*blueprint).sorted().size() : fewest;
+        mistakes < fewest) {
+      fewest = mistakes;
+      best = std::move(tried);
+    }
+  }
+  put_stack(tree, tier, best);
+}
+
+void add_command(Json& tree, const Blueprint& before, const NodeSet& nodes, const std::string& name,
+                 SimTime at) {
+  Json step{{"at", time_in_file(at)}, {"do", name}};
+  // A field that names a node usually means another one.
+  std::vector<std::string> names = before.scenario.node_names;
+  if (names.size() > 1) std::erase(names, before.node_name(nodes.front()));
+  NodeSet able;
+  for (const NodeId node : nodes)
+    for (const StackEntry& entry : before.scenario.groups[before.group_of[node.index()].index()].stack)
+      for (const CommandInfo& command : entry.protocol->commands) {
+        if (entry.name + "." + command.name != name) continue;
+        insert(able, node);
+        for (const FieldInfo& field : command.fields)
+          if (field.required) step.add(field.name, starting_value(field, names));
+      }
+  add_step(tree, step.add("on", target_text(able, before)));
 }
 
 void replace_layer(Json& tree, const Blueprint& before, const Layer& layer, const std::string& protocol) {

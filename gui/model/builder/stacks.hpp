@@ -28,7 +28,12 @@ struct Parameter {
   std::vector<ChoiceInfo> alternatives(const std::string& chosen = "") const;
 };
 
-/// Puts a protocol on top of the stack, above providers of the services that it needs. Requires a known name.
+/// Adds a step that gives the command "LAYER.NAME" to those of the nodes that have it.
+void add_command(Json& tree, const Blueprint& before, const NodeSet& nodes, const std::string& name,
+                 SimTime at);
+
+/// Adds a protocol with providers of the services that it needs. They get the highest place with the fewest
+/// mistakes. Requires a known name.
 void add_layer(Json& tree, const Blueprint& before, const Tier& tier, const std::string& protocol);
 /// An empty name removes the layer.
 void replace_layer(Json& tree, const Blueprint& before, const Layer& layer, const std::string& protocol);

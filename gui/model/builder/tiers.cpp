@@ -1,11 +1,12 @@
 #include "gui/model/builder/tiers.hpp"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cctype>
 #include <map>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "gui/model/builder/repair.hpp"
@@ -32,14 +33,16 @@ Json without_placement(const Json& tree, const Group& group) {
   return rest;
 }
 
-std::string with_set_renamed(std::string text, const std::string& from, const std::string& to) {
+std::string with_set_renamed(std::string text, const std::string& from, const std::string& to, bool is_node) {
   const auto joins = [&](std::size_t at) {
     return at < text.size() && (std::isalnum(static_cast<unsigned char>(text[at])) != 0 ||
                                 std::string_view("-_.$/").find(text[at]) != std::string_view::npos);
   };
   for (std::size_t at = text.find(from); at != std::string::npos; at = text.find(from, at + 1)) {
     const std::string_view head(text.data(), at);
-    if ((at > 0 && joins(at - 1)) || joins(at + from.size()) || head.ends_with("role ") ||
+    const std::string_view tail = std::string_view(text).substr(at + from.size());
+    const bool has_field = is_node && tail.starts_with('.') && !tail.starts_with("..");
+    if ((at > 0 && joins(at - 1)) || (joins(at + from.size()) && !has_field) || head.ends_with("role ") ||
         head.ends_with("zone "))
       continue;
     text.replace(at, from.size(), to);
@@ -48,16 +51,18 @@ std::string with_set_renamed(std::string text, const std::string& from, const st
   return text;
 }
 
-/// Renames a node set wherever the value of `key` uses it.
-void rename_set(Json& value, std::string_view key, const std::string& from, const std::string& to) {
+/// Renames a node set wherever the value of `key` uses it. A node's name may also stand before a field.
+void rename_set(Json& value, std::string_view key, const std::string& from, const std::string& to,
+                bool is_node = false) {
   if (std::ranges::count(kKeysWithoutGroups, key) > 0) return;
-  if (value.is_string() && key != "stack") value = with_set_renamed(value.text(), from, to);
+  if (value.is_string() && key != "stack")
+    value = with_set_renamed(value.text(), from, to, is_node && key != "do" && key != "set");
   if (value.is_array())
-    for (Json& item : value.items()) rename_set(item, key, from, to);
+    for (Json& item : value.items()) rename_set(item, key, from, to, is_node);
   if (!value.is_object()) return;
   for (JsonMember& member : value.members()) {
-    if (key == "links") member.key = with_set_renamed(member.key, from, to);
-    rename_set(member.value, member.key, from, to);
+    if (key == "links") member.key = with_set_renamed(member.key, from, to, is_node);
+    rename_set(member.value, member.key, from, to, is_node);
   }
 }
 
@@ -175,6 +180,13 @@ void complete_splits(Json& tree, const Blueprint& before, const Tier& tier, cons
   }
 }
 
+void require_one_name(const std::string& name) {
+  constexpr Text kOneName{"write one name, without spaces or commas",
+                          "escriba un solo nombre, sin espacios ni comas"};
+  if (name.empty() || name.find_first_of(", $") != std::string::npos || name.find("..") != std::string::npos)
+    throw BadInput("--nodes", say(kOneName));
+}
+
 }  // namespace
 
 std::vector<Tier> tiers_of(const Json& tree, const Scenario& scenario) {
@@ -262,6 +274,32 @@ void add_tier(Json& tree, const Blueprint& before, const std::string& protocol) 
   const bool has_peers = role == NodeRole::none || role == NodeRole::member || role == NodeRole::runtime;
   tree["nodes"].add(name, Json{{"count", has_peers ? 3 : 1}, {"stack", Json::array()}});
   add_layer(tree, before, {name, {name}, {}, {}}, protocol);
+}
+
+void rename_node(Json& tree, const Blueprint& before, NodeId node, const std::string& name) {
+  require_one_name(name);
+  const std::vector<std::string>& all = before.scenario.node_names;
+  const Group& group = before.scenario.groups[before.group_of[node.index()].index()];
+  // A range such as a..c no longer has the node under its new name, so it becomes a list.
+  const std::string text = to_json_text(tree);
+  for (std::size_t first = 0; first <= node.index(); ++first)
+    for (std::size_t last = node.index();
+         last < all.size() && text.find(all[first] + "..") != std::string::npos; ++last)
+      if (const std::string range = all[first] + ".." + all[last]; text.find(range) != std::string::npos)
+        rename_set(tree, "", range,
+                   fmt::to_string(fmt::join(std::span(all).subspan(first, last - first + 1), ", ")));
+  rename_set(tree, "", all[node.index()], name, true);
+  std::vector<std::string> names = names_of(nodes_of({group.nodes()}), before.scenario);
+  names[node.value - group.first.value] = name;
+  put_value(tree, {"nodes", group.name, "count"}, {});
+  put_value(tree, {"nodes", group.name, "names"}, text_of_names(names));
+}
+
+void rename_zone(Json& tree, const Blueprint& before, const std::string& zone, const std::string& name) {
+  require_one_name(name);
+  rename_set(tree, "", "zone " + zone, "zone " + name);
+  for (const Group& group : before.scenario.groups)
+    if (group.zone == zone) put_value(tree, {"nodes", group.name, "zone"}, name);
 }
 
 }  // namespace netsplit::gui::builder

@@ -39,4 +39,9 @@ void remove_tier(Json& tree, const Blueprint& before, const Tier& tier);
 /// Adds a group that runs the protocol and the protocols that it needs: three peers, or one other node.
 void add_tier(Json& tree, const Blueprint& before, const std::string& protocol);
 
+/// These two also change the steps, rules and expectations that use the name. They throw BadInput if the new
+/// name is empty or is a list.
+void rename_node(Json& tree, const Blueprint& before, NodeId node, const std::string& name);
+void rename_zone(Json& tree, const Blueprint& before, const std::string& zone, const std::string& name);
+
 }  // namespace netsplit::gui::builder

@@ -1,12 +1,11 @@
 #include "gui/model/catalogue/alternatives.hpp"
 
 #include <algorithm>
-#include <span>
 #include <utility>
 
+#include "gui/model/catalogue/parallel_rows.hpp"
 #include "sim/batch/answer.hpp"
 #include "sim/batch/prepare.hpp"
-#include "sim/batch/row.hpp"
 #include "sim/batch/store.hpp"
 
 namespace netsplit::gui {
@@ -50,13 +49,7 @@ std::optional<AlternativesTable> compare_alternatives(const Draft& draft, const 
   const auto prepared = prepare_alternatives(draft, param, registry, problems);
   if (!prepared) throw BadInput(std::move(problems));
   batch::Store store("", *prepared);
-  // run_batch() forks, which a program with threads must not do.
-  batch::RowMaker maker(*prepared, registry);
-  for (std::uint64_t id = 0; id < prepared->rows(); ++id) {
-    if (!go_on(static_cast<double>(id) / static_cast<double>(prepared->rows()))) return {};
-    const batch::Row row = maker.make(id);
-    store.write(std::span(&row, 1));
-  }
+  if (!make_rows(*prepared, draft.programs(), store, go_on)) return {};
   const std::vector<batch::Table> tables{batch::make_default_table(*prepared, store, 0, language)};
   std::vector<std::string> notes;
   for (const batch::AnswerNote& note : batch::answer_notes(tables, *prepared, language, "./netsplit"))

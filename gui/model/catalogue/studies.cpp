@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
+#include "gui/model/catalogue/parallel_rows.hpp"
 #include "sim/base/say.hpp"
 #include "sim/batch/prepare.hpp"
-#include "sim/batch/row.hpp"
 #include "sim/batch/store.hpp"
 #include "sim/clusters/advice/candidates.hpp"
 #include "sim/clusters/advice/study_plan.hpp"
@@ -119,21 +119,12 @@ batch::Plan many_seeds_plan(Json tree, const Blueprint& blueprint) {
 
 void run_study(batch::Plan plan, const std::string& path, const std::function<bool(double)>& go_on,
                const LoadedPrograms& programs) {
-  constexpr std::size_t kRowsInWrite = 100;
   const Registry registry = registry_with(programs);
   Problems problems;
   const auto prepared = batch::prepare(std::move(plan), registry, problems);
   if (!prepared) throw BadInput(std::move(problems));
   batch::Store store(path, *prepared);
-  // run_batch() forks, which a program with threads must not do.
-  batch::RowMaker maker(*prepared, registry);
-  std::vector<batch::Row> rows;
-  for (std::uint64_t id = 0; id < prepared->rows(); ++id) {
-    if (!go_on(static_cast<double>(id) / static_cast<double>(prepared->rows()))) return;
-    rows.push_back(maker.make(id));
-    if (rows.size() == kRowsInWrite) store.write(std::exchange(rows, {}));
-  }
-  store.write(rows);
+  make_rows(*prepared, programs, store, go_on);
 }
 
 }  // namespace netsplit::gui::builder

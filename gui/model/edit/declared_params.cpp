@@ -1,8 +1,11 @@
 #include "gui/model/edit/declared_params.hpp"
 
+#include <fmt/format.h>
 #include <algorithm>
 #include <optional>
+#include <set>
 
+#include "gui/model/builder/values.hpp"
 #include "sim/node/registry.hpp"
 #include "sim/run/setup/field_text.hpp"
 
@@ -82,12 +85,40 @@ std::vector<DeclaredParam::Choice> choices_of(const FieldInfo& field) {
   return choices;
 }
 
+/// Adds the places at which a value is exactly `reference`.
+void find_uses(const Json& value, const std::string& reference, const builder::Path& path,
+               std::vector<builder::Path>& uses) {
+  if (value.is_string() && value.text() == reference) uses.push_back(path);
+  for (std::size_t i = 0; value.is_array() && i < value.items().size(); ++i)
+    find_uses(value.items()[i], reference, builder::below(path, fmt::to_string(i)), uses);
+  if (!value.is_object()) return;
+  for (const JsonMember& member : value.members())
+    if (!path.empty() || member.key != "variants")
+      find_uses(member.value, reference, builder::below(path, member.key), uses);
+}
+
+/// If the uses of a param have different values, lists them.
+std::string value_in_run(const DeclaredParam& param, const Json& written, const Json& settled) {
+  if (!param.setting.empty()) return param.chosen.value;
+  std::vector<builder::Path> uses;
+  find_uses(written, "$" + param.name, {}, uses);
+  if (uses.empty()) uses.push_back({"params", param.name});
+  std::set<std::string> seen{""};
+  std::string text;
+  for (const builder::Path& use : uses)
+    if (const std::string value = builder::field_text(builder::value_at(settled, use));
+        seen.insert(value).second)
+      text += (text.empty() ? "" : " / ") + value;
+  return text.empty() ? "–" : text;
+}
+
 }  // namespace
 
 std::vector<DeclaredParam> declared_params(const Draft& draft, const Blueprint& blueprint) {
   std::vector<DeclaredParam> found;
   const Json* params = draft.has_tree() ? draft.tree().find("params") : nullptr;
   if (params == nullptr || !params->is_object()) return found;
+  const Json settled = draft.settled_tree();
   for (const JsonMember& member : params->members()) {
     DeclaredParam param{member.key, as_setting(member.value), {}, {}, {}};
     if (param.usual.empty()) continue;
@@ -99,6 +130,7 @@ std::vector<DeclaredParam> declared_params(const Draft& draft, const Blueprint& 
       param.choices = choices_of(taker->info());
       add_chosen(*taker, blueprint, param);
     }
+    param.used = value_in_run(param, draft.tree(), settled);
     found.push_back(std::move(param));
   }
   return found;

@@ -28,6 +28,8 @@ struct DeclaredParam {
   std::string setting{};
   NodeId node = kNobody;
   Choice chosen{};
+  /// The value in the run. A variant or a setting may have replaced the param where the file uses it.
+  std::string used{};
 };
 
 /// Returns the params in file order.

@@ -9,10 +9,13 @@
 
 #include "gui/model/map/node_beliefs.hpp"
 #include "gui/model/recording/step_kind.hpp"
+#include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/shown_name.hpp"
 #include "sim/report/measures/harm.hpp"
 #include "sim/report/numbers/numbers.hpp"
+#include "sim/report/warnings/model_check.hpp"
+#include "sim/report/warnings/run_warnings.hpp"
 #include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/words/fault_text.hpp"
@@ -218,12 +221,25 @@ Lesson make_lesson(const Recording& recording, const Explainer& explainer) {
   }
   lesson.left_out = happened.size() - lesson.lines.size();
   lesson.conditions = conditions_of(run, story);
+  const Problems mistakes = check_model(*recording.blueprint);
+  for (const Problem& mistake : mistakes.sorted())
+    lesson.warnings.push_back(joined(mistake.message, "; ", mistake.hint));
+  for (const UserText& warning : run_warnings(run))
+    lesson.warnings.push_back({plain_names(warning.en), plain_names(warning.es)});
   lesson.fingerprint = run.fingerprint();
   lesson.answers = known_answers(run, *recording.blueprint);
   lesson.numbers = numbers::make_numbers(run, story,
                                          {.expectations = recording.blueprint->scenario.expectations.size(),
                                           .samples = recording.blueprint->expectations->sample_of.size()});
   return lesson;
+}
+
+UserText warning_line(const Lesson* lesson) {
+  constexpr Text kWarning{"Warning: {}", "Aviso: {}"},
+      kFirstOf{"Warning 1 of {1}: {0}", "Aviso 1 de {1}: {0}"};
+  if (lesson == nullptr || lesson->warnings.empty()) return {};
+  return lesson->warnings.size() == 1 ? say(kWarning, lesson->warnings.front())
+                                      : say(kFirstOf, lesson->warnings.front(), lesson->warnings.size());
 }
 
 }  // namespace netsplit::gui

@@ -56,6 +56,8 @@ struct Lesson {
   std::uint64_t fingerprint = 0;
   /// The data of the chart. Null if the run has none.
   std::shared_ptr<const netsplit::numbers::Numbers> numbers;
+  /// The warnings that `run` prints about the model and about the run.
+  std::vector<UserText> warnings;
 
   /// The number of lines up to `t`.
   std::size_t lines_by(SimTime t) const;
@@ -81,5 +83,8 @@ bool play_despite_failure(Explainer& explainer, const KeepGoing& keep_going = {}
 
 /// Requires the lesson_explainer() of the recording's blueprint, and that its run is over.
 Lesson make_lesson(const Recording& recording, const Explainer& explainer);
+
+/// The first warning, with the number of the others. Empty without a warning or a lesson.
+UserText warning_line(const Lesson* lesson);
 
 }  // namespace netsplit::gui

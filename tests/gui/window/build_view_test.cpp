@@ -155,6 +155,7 @@ TEST_CASE("with the mouse alone: seven members in three zones, one cut off, and 
     b.settle();
   }
   const MapScene& scene = b.find<builder::FaultCanvas>("build-scene")->scene();
+  b.click("tool:split");
   QPointF frame = b.at(0);
   while (frame.y() > 0 && scene.node_at(frame + QPointF(0, 2)) != kNobody) frame.ry() -= 1;
   b.drag("build-scene", frame, frame);
@@ -370,6 +371,18 @@ TEST_CASE("a slow database shows failed requests, Save ends the notice, and New 
   Q_EMIT b.window.start_page().ways().new_scenario_asked();
   CHECK(b.find<builder::FaultCanvas>("build-scene")->tool() == "split");
   CHECK(b.window.focusWidget() == b.window.findChild<builder::BuildView*>());
+}
+
+TEST_CASE("a click on a card opens its name, and Why? explains the result beside it") {
+  Building b;
+  b.begin();
+  b.drag("build-scene", b.at(0), b.at(0));
+  b.type("part:name", "madrid");
+  CHECK(b.desk.blueprint()->node_name(NodeId{0}) == "madrid");
+  b.click("part:back");
+  b.click("build-why");
+  REQUIRE(QTest::qWaitFor([&] { return !b.desk.explanation().lines.empty(); }, kHangMs));
+  CHECK(netsplit::tests::has(b.desk.explanation().what.en, b.bench().ending().detail.en));
 }
 
 }  // namespace build_view_test
