@@ -32,7 +32,7 @@ function(join_scripts variable)
   # For tests/tidy/pages.sh.
   file(WRITE "${PROJECT_BINARY_DIR}/generated/pages/${variable}.js" "(() => {\n${whole}})();\n")
 endfunction()
-join_scripts(replay_script data elements files canvas symbols message_kinds map scene badges partitions lanes time_bar quiz answers
+join_scripts(replay_script data elements files canvas symbols message_kinds map scene badges lanes time_bar quiz answers
              kept_answers question story lists legends screen_reader simulator live manual_faults setup why progress lesson_page
              build markup results chart replay)
 join_scripts(course_script canvas course)

@@ -42,9 +42,7 @@ constexpr Row kRows[] = {
     {{"Ctrl D", "Ctrl D"},
      {"lose the selected message; Shift delays it, Alt duplicates it",
       "perder el mensaje elegido; con Mayús retrasarlo, con Alt duplicarlo"}},
-    {{"C, L", "C, L"},
-     {"in the network: isolate the selected nodes; change layout",
-      "en la red: aislar los nodos elegidos; otra disposición"}},
+    {{"C", "C"}, {"in the network: isolate the selected nodes", "en la red: aislar los nodos elegidos"}},
     {{"mouse", "ratón"},
      {"in the network: circle nodes to select them; Ctrl-drag between nodes cuts one direction; "
       "right-click for more",

@@ -1,12 +1,18 @@
 #include "gui/markup.hpp"
 
+#include <QRegularExpression>
+
 #include "sim/base/name_marks.hpp"
 
 namespace netsplit::gui {
 
 QString markup_of(const UserText& sentence, const Desk& desk) {
-  return QString::fromStdString(
-      set_names_off(desk.text(sentence).toHtmlEscaped().toStdString(), "<b>", "</b>"));
+  static const QRegularExpression before_unit(
+      QStringLiteral(R"((?<=\d) (?=%|(?:[mµn]?s|min|h|[kMG]?(?:i?B|bit))\b))"),
+      QRegularExpression::UseUnicodePropertiesOption);
+  return QString::fromStdString(set_names_off(
+      desk.text(sentence).replace(before_unit, QString(QChar::Nbsp)).toHtmlEscaped().toStdString(), "<b>",
+      "</b>"));
 }
 
 namespace {

@@ -30,9 +30,6 @@ struct Theme {
   QColor view(std::uint32_t number) const;
   /// The same, pale: for areas with text on them.
   QColor view_area(std::uint32_t number) const;
-  /// 0 circle, 1 square, 2 triangle, 3 diamond, 4 pentagon, 5 star, 6 triangle on its tip, 7 cross: by view
-  /// too, so that no colour is needed. Pages have the same (gui/page/assets/canvas.js).
-  static int shape(std::uint32_t view) { return static_cast<int>((view + view / 8) % 8); }
 
   /// The colour of messages of one name, by its position among a recording's names. Eight of them, then they
   /// repeat.

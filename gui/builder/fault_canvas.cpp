@@ -103,6 +103,7 @@ NodeSet FaultCanvas::nodes_at(QPointF point) const {
 }
 
 Part FaultCanvas::part_at(QPointF point) const {
+  if (!scene_.has_moment()) return {};
   if (const NodeId node = scene_.node_at(point); node != kNobody) return {Part::Kind::node, {node}};
   const double scale = scene_.stage().arrangement.scale;
   const auto near =
@@ -138,8 +139,8 @@ FaultId FaultCanvas::shown_split() const {
 std::optional<QLineF> FaultCanvas::wall_at(QPointF point) const {
   if (shown_split() == kNoFault) return {};
   const double x = point.x(), y = point.y(), reach = kCanvasClickReach;
-  for (const Outline& wall : scene_.frontier())
-    if (first_crossing({x - reach, y}, {x + reach, y}, {wall}) ||
+  for (const scenes::Path& wall : scene_.frontier())
+    if (scenes::first_crossing({x - reach, y}, {x + reach, y}, {wall}) ||
         first_crossing({x, y - reach}, {x, y + reach}, {wall}))
       return QLineF(wall.front().x, wall.front().y, wall.back().x, wall.back().y);
   return {};

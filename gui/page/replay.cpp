@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "gui/model/map/node_beliefs.hpp"
 #include "gui/model/scene/cast.hpp"
 #include "sim/trace/output_file.hpp"
 
@@ -147,18 +146,8 @@ std::vector<SimTime> times_to_look(const Recording& recording, const Replay& rep
   return times;
 }
 
-std::uint32_t place_of(const UserText& badge, std::vector<UserText>& badges) {
-  if (badge.empty()) return kNone;
-  const auto found =
-      std::find_if(badges.begin(), badges.end(), [&](const UserText& b) { return b.en == badge.en; });
-  const auto place = static_cast<std::uint32_t>(found - badges.begin());
-  if (found == badges.end()) badges.push_back(badge);
-  return place;
-}
-
 bool same_look(const ReplayLook& a, const ReplayLook& b) {
-  return a.status == b.status && a.is_paused == b.is_paused && a.view == b.view &&
-         a.has_crown == b.has_crown && a.badge == b.badge;
+  return a.status == b.status && a.is_paused == b.is_paused && a.view == b.view;
 }
 
 void take_looks(Player& player, Replay& replay, const Progress& progress) {
@@ -169,25 +158,15 @@ void take_looks(Player& player, Replay& replay, const Progress& progress) {
     ++replay.times_looked;
     progress((1 + static_cast<double>(replay.times_looked) / static_cast<double>(times.size())) / 2);
     replay.has_beliefs = replay.has_beliefs || moment.has_beliefs;
-    replay.has_authorities = replay.has_authorities || moment.has_authorities;
     replay.filled_by = moment.filled_by;
-    const std::vector<Lead> leading = leads(moment);
     for (std::size_t n = 0; n < moment.nodes.size(); ++n) {
       const NodeLook& look = moment.nodes[n];
-      const ReplayLook now{t,
-                           look.status,
-                           look.is_paused,
-                           look.view,
-                           leading[n] == Lead::itself && !are_equals(moment),
-                           place_of(look.badge, replay.badges)};
+      const ReplayLook now{t, look.status, look.is_paused, look.view};
       auto& looks = replay.looks[n];
       if (looks.empty() || !same_look(looks.back(), now)) looks.push_back(now);
     }
     replay.state_badges.take(t, moment);
     replay.pictures.take(t, moment);
-    if (moment.has_connections &&
-        (replay.connections.empty() || replay.connections.back().second != moment.connections))
-      replay.connections.emplace_back(t, moment.connections);
     replay.has_more_walls = replay.has_more_walls || leaves_out_links(moment);
     ReplaySides sides = sides_of(moment);
     sides.at = t;

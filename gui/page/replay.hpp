@@ -80,10 +80,6 @@ struct ReplayLook {
   bool is_paused = false;
   /// As NodeLook has it.
   std::uint32_t view = kNoView;
-  /// It acts as the only one of its kind, or leads where nothing tells of such.
-  bool has_crown = false;
-  /// Position among the badges; kNone without one.
-  std::uint32_t badge = kNone;
 };
 
 /// That something was marked at a node; the lesson's lines say what.
@@ -108,8 +104,8 @@ struct Replay {
   std::optional<RunFailure> failure;
   /// The recording itself had no room for everything.
   bool is_cut_short = false;
-  /// Whether some protocol tells whom its node holds for its group, and of what there may be only one.
-  bool has_beliefs = false, has_authorities = false;
+  /// Whether some protocol tells whom its node holds for its group.
+  bool has_beliefs = false;
   /// As Moment has it.
   UserText filled_by;
 
@@ -127,15 +123,12 @@ struct Replay {
   std::vector<std::vector<LaneLog::Change>> states;
   /// By node, each where it differs from the one before.
   std::vector<std::vector<ReplayLook>> looks;
-  std::vector<UserText> badges;
   ReplayBadges state_badges;
   ReplayScenes pictures;
   /// As idle_nodes() has them.
   NodeSet idle;
   /// Who was apart from whom, each where it differs from the one before.
   std::vector<ReplaySides> sides;
-  /// Each from its time on. Empty if the run shows no connections.
-  std::vector<std::pair<SimTime, std::vector<ConnectionLook>>> connections;
   /// Some walls are missing: there were too many links to tell.
   bool has_more_walls = false;
   /// How many times the run was looked at for these.

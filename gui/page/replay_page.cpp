@@ -7,9 +7,7 @@
 #include <string_view>
 #include <tuple>
 #include <utility>
-#include <variant>
 
-#include "gui/model/map/layout.hpp"
 #include "gui/model/recording/step_kind.hpp"
 #include "gui/page/embedded_assets.hpp"
 #include "gui/page/replay.hpp"
@@ -106,7 +104,6 @@ class Page {
     out_.key("messagesUntil").time(replay_.messages_until);
     out_.key("beliefs").number(replay_.has_beliefs ? 1 : 0);
     if (!replay_.filled_by.empty()) out_.key("filled").text(replay_.filled_by);
-    out_.key("authorities").number(replay_.has_authorities ? 1 : 0);
     notes();
     nodes();
     steps();
@@ -115,7 +112,6 @@ class Page {
     replay_.state_badges.write(out_);
     replay_.pictures.write(out_);
     sides();
-    connections();
     messages();
     marks();
     expectations();
@@ -162,17 +158,10 @@ class Page {
           .number(blueprint_.group_of[n].value)
           .text(both(blueprint_.node_name(NodeId{n})))
           .close(']');
-    out_.close(']').key("circle").open('[');
-    for (const NodeSet& part : circle_parts(blueprint_)) {
-      out_.open('[');
-      for (const NodeId node : part) out_.number(node.value);
-      out_.close(']');
-    }
     out_.close(']');
   }
 
-  /// [title, scope, begin, end, nature, whether it was made by hand], and for trouble that shows neither at a
-  /// node's state nor at a link the name of its text and the nodes.
+  /// [title, scope, begin, end, nature, whether it was made by hand].
   void steps() {
     out_.key("steps").open('[');
     for (const Band& band : replay_.bands) {
@@ -185,24 +174,9 @@ class Page {
       const bool is_last =
           band.fault.index() + replay_.options.steps_by_hand >= blueprint_.scenario.timeline.size();
       out_.number(is_last || is_by_hand(band.fault, blueprint_) ? 1 : 0);
-      hidden_trouble(band);
       out_.close(']');
     }
     out_.close(']');
-  }
-
-  void hidden_trouble(const Band& band) {
-    if (band.fault.index() >= blueprint_.scenario.timeline.size()) return;
-    const Verb& verb = blueprint_.step(band.fault).verb;
-    const auto* intrude = std::get_if<verbs::Intrude>(&verb);
-    if (std::holds_alternative<verbs::Slow>(verb)) {
-      out_.text("slow").open('[');
-      for (const NodeId node : resolved_at(band.fault, band.occurrence, blueprint_).nodes)
-        out_.number(node.value);
-      out_.close(']');
-    } else if (intrude != nullptr && intrude->by != kNobody) {
-      out_.text("intruder").open('[').number(intrude->by.value).close(']');
-    }
   }
 
   /// Where no lanes are kept, what bands know of nodes.
@@ -216,21 +190,8 @@ class Page {
     out_.close(']');
   }
 
-  void connections() {
-    out_.key("connections").open('[');
-    for (const auto& [at, ends] : replay_.connections) {
-      out_.open('[').time(at).open('[');
-      for (const ConnectionLook& end : ends)
-        out_.number(end.node.value).number(end.peer.value).number(end.is_open ? 1 : 0);
-      out_.close(']').close(']');
-    }
-    out_.close(']');
-  }
-
   void looks() {
-    out_.key("badges").open('[');
-    for (const UserText& badge : replay_.badges) out_.text(badge);
-    out_.close(']').key("looks").open('[');
+    out_.key("looks").open('[');
     for (const auto& looks : replay_.looks) {
       out_.open('[');
       for (const ReplayLook& look : looks) {
@@ -238,8 +199,6 @@ class Page {
                            : look.status == NodeStatus::down ? 1
                                                              : 2;
         out_.time(look.at).number(status).number(look.view == kNoView ? -1 : std::int64_t{look.view});
-        out_.number(look.has_crown ? 1 : 0);
-        out_.number(look.badge == kNone ? -1 : std::int64_t{look.badge});
       }
       out_.close(']');
     }

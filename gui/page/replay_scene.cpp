@@ -51,6 +51,7 @@ std::string stage_json(const scenes::Stage& stage, const scenes::Cast& cast) {
     write_tenths({box.x, box.y, box.width, box.height}, out);
   out.close(']').key("routes").open('[');
   for (const scenes::Call& call : cast.calls) {
+    if (!stage.has_route(call.caller, call.callee)) continue;
     const scenes::Path route =
         stage.message_route(cast.cards[call.caller].node(), cast.cards[call.callee].node(), cast);
     out.open('[')
@@ -100,7 +101,8 @@ void ReplayScenes::take(Film& film, const Moment& moment) {
   };
   add(film.scene.shapes(moment), kNobody);
   for (const scenes::Card& card : film.scene.cast().cards)
-    add(film.scene.opened(card.node(), moment), card.node());
+    if (film.scene.cast().cards.size() <= scenes::kMostCards)
+      add(film.scene.opened(card.node(), moment), card.node());
   film.changes.resize(now.size());
   for (std::size_t i = 0; i < now.size(); ++i)
     if (std::vector<std::int64_t>& changes = film.changes[i]; changes.empty() || changes.back() != now[i])
@@ -151,31 +153,17 @@ void ReplayScenes::write(ReplayJson& out) const {
 
 void ReplayBadges::take(SimTime t, const Moment& moment) {
   const std::vector<StateBadge>& badges = moment.state_badges;
-  if (UserText line = joined(badges.empty() ? UserText{} : scene_line(badges, *moment.blueprint), " · ",
-                             held_counter(moment));
-      line != (scene_lines_.empty() ? UserText{} : scene_lines_.back().second))
-    scene_lines_.emplace_back(t, std::move(line));
   if (badges.empty()) return;
   const DisplayWords& words = moment.blueprint->scenario.words;
   changes_.resize(badges.size());
   for (std::size_t n = 0; n < badges.size(); ++n) {
-    ReplayJson json(words);
-    json.open('[').text(badge_sentence(badges[n], moment.has_lasting_marks));
-    const BadgeLine* const bar = badges[n].bar();
-    if (bar != nullptr) bar_label_ = bar->label;
-    json.number(bar == nullptr || bar->count == 0
-                    ? 0
-                    : static_cast<std::int64_t>(100 * bar->count / std::max(bar->places, bar->count)));
-    json.text(badges[n].shape.lines == 1 ? badge_sentence(badges[n], false) : UserText{});
-    const std::uint32_t content = contents_.number_of(json.close(']').take());
+    const std::uint32_t content = contents_.number_of(
+        ReplayJson(words).text(badge_sentence(badges[n], moment.has_lasting_marks)).take());
     if (changes_[n].empty() || changes_[n].back().second != content) changes_[n].emplace_back(t, content);
   }
 }
 
 void ReplayBadges::write(ReplayJson& out) const {
-  out.key("barLabel").text(bar_label_).key("sceneLines").open('[');
-  for (const auto& [t, line] : scene_lines_) out.open('[').time(t).text(line).close(']');
-  out.close(']');
   contents_.write(out.key("badgeContents"));
   out.key("badgeChanges").open('[');
   for (const auto& changes : changes_) {

@@ -45,7 +45,7 @@ class ReplayScenes {
   std::vector<bool> shown_messages_;
 };
 
-/// The badges of a page's nodes over time, for a screen reader and for a map of dots.
+/// The badges of a page's nodes over time, for a screen reader and for a tool tip.
 class ReplayBadges {
  public:
   /// Records the badges that apply from `t` on. Requires ascending times.
@@ -57,9 +57,6 @@ class ReplayBadges {
   JsonPieces contents_;
   /// By node: each time at which its badge changes, with the new content.
   std::vector<std::vector<std::pair<SimTime, std::uint32_t>>> changes_;
-  /// Each time at which scene_line() changes, with the new text.
-  std::vector<std::pair<SimTime, UserText>> scene_lines_;
-  UserText bar_label_;
 };
 
 }  // namespace netsplit::gui

@@ -1,9 +1,7 @@
 // What the page of a replay says by itself.
 
-#include "gui/model/badges/state_badge.hpp"
 #include "gui/model/playback/long_run_words.hpp"
 #include "gui/model/playback/quiz_words.hpp"
-#include "gui/model/recording/connections.hpp"
 #include "gui/page/replay_page.hpp"
 #include "sim/course/words.hpp"
 
@@ -68,21 +66,11 @@ constexpr std::pair<std::string_view, Text> kPageTexts[] = {
     {"otherFaults", {"other faults", "otros fallos"}},
     {"group",
      {"same shape and colour: they think they are one group", "misma forma y color: creen ser un grupo"}},
-    {"noGroup", {"group unknown", "grupo desconocido"}},
     {"down", {"down", "caído"}},
     {"paused", {"paused", "en pausa"}},
-    {"slow", {"slow", "lento"}},
-    {"intruder", {"intruder", "intruso"}},
     {"signs", {"Legend", "Leyenda"}},
-    {"absent", {"absent", "ausente"}},
-    {"crown", {"must be the only one", "solo puede haber uno"}},
-    {"leads", {"others follow it", "los demás lo siguen"}},
     {"firstStop", quiz_words::first_stop},
-    {"message", {"message", "mensaje"}},
     {"lost", {"lost at ✕", "perdido en ✕"}},
-    {"heldWord", {"held", "retenido"}},
-    {"cutWord", {"cut", "corte"}},
-    {"degradedWord", {"degraded", "degradado"}},
     {"on", {"flag on", "indicador activo"}},
     {"off", {"flag off", "indicador inactivo"}},
     {"ghost", {"expected, never arrived", "esperado, nunca llegó"}},
@@ -145,9 +133,6 @@ constexpr std::pair<std::string_view, Text> kPageTexts[] = {
     {"noEngine",
      {"The simulator could not be loaded. Check the connection, and try again.",
       "No se pudo cargar el simulador. Compruebe la conexión y vuelva a intentarlo."}},
-    {"dot", kDotLegend},
-    {"connection", kConnectionLegend},
-    {"lostConnection", kLostConnectionLegend},
     {"scenario", {"Scenario", "Escenario"}},
     {"runText", {"Run this", "Ejecutar esto"}},
     {"dropHere",

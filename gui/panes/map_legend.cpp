@@ -4,22 +4,11 @@
 
 #include <algorithm>
 
-#include "gui/model/map/node_beliefs.hpp"
-#include "gui/model/recording/group_look.hpp"
-#include "gui/model/recording/placements.hpp"
 #include "sim/base/text.hpp"
 
 namespace netsplit::gui {
 namespace {
 
-constexpr Text kLegendGroup{"one colour: they think they are a group", "un color: creen ser un grupo"};
-constexpr Text kLegendNoGroup{"grey: in no group", "gris: sin grupo"};
-constexpr Text kLegendCrown{"must be the only one", "solo puede haber uno"};
-constexpr Text kLegendLeader{"others follow it", "los demás lo siguen"};
-constexpr Text kLegendFailed{"most think it is gone", "la mayoría lo da por perdido"};
-constexpr Text kLegendFailedBy{"{} thinks it is gone", "«{}» lo da por perdido"};
-constexpr Text kLegendPlaced{"its data, filled if in use; red: on two nodes",
-                             "sus datos, con relleno si se usan; rojo: en dos nodos"};
 constexpr Text kLegendMore{"and {} more", "y {} más"};
 constexpr Text kLegendFewer{"fewer", "menos"};
 
@@ -51,53 +40,15 @@ double MapLegend::height_below_cards(const Theme& theme, QSizeF picture) {
          4;
 }
 
-void MapLegend::fill(const scenes::Scene& scene, const Desk& desk, QSizeF picture,
+void MapLegend::fill(const std::vector<scenes::LegendEntry>& signs, const Desk& desk, QSizeF picture,
                      const Recording& recording) {
   items_.clear();
-  for (scenes::LegendEntry& entry : scene.legend())
-    items_.push_back({MapSign::of_scene, desk.text(entry.words), {}, std::move(entry.sign)});
+  for (const scenes::LegendEntry& entry : signs) items_.push_back({desk.text(entry.words), {}, entry.sign});
   letters_ = letters_below_cards(desk.theme());
-  lay_out(desk, picture, &recording, lines_below_cards(desk.theme(), picture));
+  lay_out(desk, picture, recording, lines_below_cards(desk.theme(), picture));
 }
 
-void MapLegend::fill(const Moment& moment, const Desk& desk, const Theme& theme, QSizeF picture,
-                     const Recording* recording, bool is_for_class) {
-  items_.clear();
-  if (!moment.filled_by.empty()) add(MapSign::flag, desk.text(moment.filled_by));
-  if (moment.has_beliefs) {
-    const NodeId selected = desk.selection().node;
-    const bool is_of_one =
-        selected.index() < moment.nodes.size() && !moment.nodes[selected.index()].together.empty();
-    add(MapSign::group, desk.text(kLegendGroup));
-    if (believers_of(*moment.blueprint).size() < moment.nodes.size())
-      add(MapSign::no_group, desk.text(kLegendNoGroup));
-    add(MapSign::failed, is_of_one ? desk.text(say(kLegendFailedBy, moment.blueprint->node_name(selected)))
-                                   : desk.text(kLegendFailed));
-  }
-  if (moment.has_authorities || (moment.has_leaders && (!is_for_class || !are_equals(moment))))
-    add(MapSign::crown, desk.text(moment.has_authorities ? kLegendCrown : kLegendLeader));
-  // Once something has been seen somewhere, this stays.
-  if (of_ != moment.blueprint) has_tiles_ = false;
-  of_ = moment.blueprint;
-  if (!has_tiles_ && !moment.placements.empty()) {
-    const auto placed = placed_items(moment);
-    has_tiles_ = std::any_of(placed.begin(), placed.end(), [](const auto& items) { return !items.empty(); });
-  }
-  if (has_tiles_) add(MapSign::tiles, desk.text(kLegendPlaced));
-  if (moment.has_connections) {
-    add(MapSign::connection, desk.text(kConnectionLegend));
-    add(MapSign::lost_connection, desk.text(kLostConnectionLegend));
-  }
-  const auto with_bar = std::ranges::find_if(moment.state_badges, &StateBadge::bar);
-  if (is_for_class && with_bar != moment.state_badges.end())
-    add(MapSign::dot, desk.text(kDotLegend, with_bar->bar()->label));
-  // The last entry is for the messages.
-  if (items_.size() >= scenes::kMostLegendEntries) items_.resize(scenes::kMostLegendEntries - 1);
-  letters_ = std::max(theme.small_text_size(), desk.theme().small_text_size());
-  lay_out(desk, picture, recording, scenes::kMostLegendEntries);
-}
-
-void MapLegend::lay_out(const Desk& desk, QSizeF picture, const Recording* recording, double most_lines) {
+void MapLegend::lay_out(const Desk& desk, QSizeF picture, const Recording& recording, double most_lines) {
   const QFontMetricsF metrics(desk.theme().font(letters_));
   const double high = metrics.height() + 2, sign = sign_width(), margin = letters_ * 0.6,
                right = picture.width() - margin;
@@ -111,13 +62,13 @@ void MapLegend::lay_out(const Desk& desk, QSizeF picture, const Recording* recor
   }
   std::erase_if(items_, [](const Item& item) { return item.box.isEmpty(); });
   kinds_.clear();
-  for (std::uint16_t name = 0; recording != nullptr && name < recording->message_names.size(); ++name) {
-    if (recording->small_of_name[name] == 0 || recording->message_names[name].empty()) continue;
-    const QString words = QString::fromStdString(recording->message_name(name, desk.language()));
+  for (std::uint16_t name = 0; name < recording.message_names.size(); ++name) {
+    if (recording.small_of_name[name] == 0 || recording.message_names[name].empty()) continue;
+    const QString words = QString::fromStdString(recording.message_name(name, desk.language()));
     kinds_.push_back({name, words, QRectF(0, 0, sign + metrics.horizontalAdvance(words) + 2, high)});
   }
   std::sort(kinds_.begin(), kinds_.end(), [&](const Message& a, const Message& b) {
-    const auto often = [&](const Message& m) { return recording->small_of_name[m.name]; };
+    const auto often = [&](const Message& m) { return recording.small_of_name[m.name]; };
     return often(a) != often(b) ? often(a) > often(b) : a.name < b.name;
   });
   // What is left of the last line, and one more if the run has more than that has room for.

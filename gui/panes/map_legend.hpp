@@ -6,7 +6,6 @@
 #include <QString>
 
 #include <cstdint>
-#include <memory>
 #include <vector>
 
 #include "gui/desk.hpp"
@@ -14,27 +13,12 @@
 
 namespace netsplit::gui {
 
-enum class MapSign : std::uint8_t {
-  group,
-  flag,
-  failed,
-  crown,
-  tiles,
-  no_group,
-  dot,
-  connection,
-  lost_connection,
-  of_scene
-};
-
 class MapLegend {
  public:
   struct Item {
-    MapSign sign = MapSign::group;
     QString words;
     /// With the sign at its left.
     QRectF box;
-    /// For MapSign::of_scene.
     scenes::Shapes shapes{};
   };
 
@@ -45,11 +29,8 @@ class MapLegend {
     QRectF box;
   };
 
-  /// All that the protocols of a run may show, so that it does not change while the run plays. In letters no
-  /// smaller than those of other panes, whatever the picture's size. `recording` may be null.
-  void fill(const Moment& moment, const Desk& desk, const Theme& theme, QSizeF picture,
-            const Recording* recording, bool is_for_class);
-  void fill(const scenes::Scene& scene, const Desk& desk, QSizeF picture, const Recording& recording);
+  void fill(const std::vector<scenes::LegendEntry>& signs, const Desk& desk, QSizeF picture,
+            const Recording& recording);
   static double height_below_cards(const Theme& theme, QSizeF picture);
   /// Names messages that are to be seen, by their positions: the run's rarest last, or among those that are
   /// only counted where there is no room.
@@ -70,12 +51,10 @@ class MapLegend {
   double gap() const { return 0.84 * letters_; }
 
  private:
-  void add(MapSign sign, const QString& words) { items_.push_back({sign, words, {}}); }
   /// Leaves out the signs that need more than `most_lines`.
-  void lay_out(const Desk& desk, QSizeF picture, const Recording* recording, double most_lines);
+  void lay_out(const Desk& desk, QSizeF picture, const Recording& recording, double most_lines);
 
-  std::shared_ptr<const Blueprint> of_;
-  bool has_tiles_ = false, is_open_ = false;
+  bool is_open_ = false;
   std::vector<Item> items_;
   /// All that the run has, the rarest last, and where their names may stand.
   std::vector<Message> kinds_;

@@ -16,11 +16,6 @@ namespace netsplit::gui {
 namespace {
 
 constexpr Text kMapCutTo{"Cut the link from {} to", "Cortar el enlace desde «{}» hacia"};
-constexpr Text kMapLayout{"Layout", "Disposición"};
-constexpr Text kLayoutCircle{"circle", "círculo"};
-constexpr Text kLayoutClusters{"by zone or group", "por zona o grupo"};
-constexpr Text kLayoutLinks{"by links", "por enlaces"};
-constexpr Text kMapPlacesBack{"Reset node positions", "Restablecer las posiciones"};
 constexpr Text kMapNotDone{"This cannot be done here", "Esto no se puede hacer aquí"};
 constexpr Text kMapChooseSeveral{"To cut several nodes off, first draw a line around them",
                                  "Para aislar varios nodos, rodéelos antes con una línea"};
@@ -84,8 +79,7 @@ QMenu* MapPane::make_menu(const NodeSet& nodes) {
       connect(action, &QAction::triggered, this, [this, step = std::move(deed.step)] { do_step(step); });
     }
   }
-  menu->addSeparator();
-  add_layouts(*menu);
+  if (menu->isEmpty()) menu->addAction(desk().text(kMapChooseSeveral))->setEnabled(false);
   return menu;
 }
 
@@ -108,27 +102,6 @@ void MapPane::add_cuts(QMenu& menu, const NodeSet& nodes) {
   }
   if (!scene_.moment().reaches.empty())
     add(menu, desk().text(deed_words::heal), heal_step(desk().now(), blueprint));
-}
-
-void MapPane::add_layouts(QMenu& menu) {
-  QMenu* layouts = menu.addMenu(desk().text(kMapLayout) + QStringLiteral("\tL"));
-  for (const MapLayout layout : layouts_for(*desk().blueprint())) {
-    const Text& name = layout == MapLayout::circle     ? kLayoutCircle
-                       : layout == MapLayout::clusters ? kLayoutClusters
-                                                       : kLayoutLinks;
-    QAction* action = layouts->addAction(desk().text(name));
-    action->setCheckable(true);
-    action->setChecked(layout == scene_.layout());
-    connect(action, &QAction::triggered, this, [this, layout] {
-      scene_.set_layout(layout);
-      update();
-    });
-  }
-  layouts->addSeparator();
-  connect(layouts->addAction(desk().text(kMapPlacesBack)), &QAction::triggered, this, [this] {
-    scene_.forget_moves();
-    update();
-  });
 }
 
 void MapPane::cut_chosen() {

@@ -1,8 +1,6 @@
-// Draws a map that has cards: the shapes of its scene, with the messages and the selection.
+// Draws a map: the shapes of its scene, with the messages and the selection.
 
-#include <QFontMetricsF>
-
-#include <algorithm>
+#include <utility>
 
 #include "gui/panes/map_painter.hpp"
 #include "gui/panes/shape_painter.hpp"
@@ -14,19 +12,24 @@ void MapPainter::draw_cards(const MapGesture& gesture) {
   const double played =
       std::chrono::duration<double>(scene_.moment().time - kStart) / (scene_.blueprint().end() - kStart);
   ShapePainter shapes(painter_, theme_, {desk_.language(), scale, played});
+  const auto draw_messages = [&] {
+    painter_.setOpacity(1);
+    draw_reasons();
+    draw_tokens();
+  };
+  // Messages go around cards, and over tiles.
+  const bool has_tiles = scene_.stage().arrangement.form == scenes::Form::tile;
   bool has_messages = false;
   for (const scenes::Shape& shape : scene_.shapes()) {
-    if (shape.depth >= scenes::Depth::card && !std::exchange(has_messages, true)) {
-      painter_.setOpacity(1);
-      draw_reasons();
-      draw_tokens();
-    }
+    if (!has_tiles && shape.depth >= scenes::Depth::card && !std::exchange(has_messages, true))
+      draw_messages();
     const bool is_reason = shape.node == kNobody
                                ? shape.depth != scenes::Depth::line || shape.ink == Paint::harm
                                : reasons_.tells_of(shape.node);
     painter_.setOpacity(reasons_.empty() || is_reason ? 1 : kDim);
     shapes.paint(shape);
   }
+  if (has_tiles) draw_messages();
   painter_.setOpacity(1);
   painter_.setBrush(Qt::NoBrush);
   const NodeId selected = desk_.selection().node;
@@ -43,18 +46,6 @@ void MapPainter::draw_cards(const MapGesture& gesture) {
   for (const scenes::Shape& shape :
        scene_.cards()->opened(gesture.hovered != kNobody ? gesture.hovered : selected, scene_.moment()))
     shapes.paint(shape);
-}
-
-void MapPainter::draw_opened_badge(NodeId node) {
-  const std::vector<StateBadge>& badges = scene_.moment().state_badges;
-  if (!scene_.is_for_class() || node.index() >= badges.size() || badges[node.index()].lines.empty()) return;
-  const QFontMetricsF metrics(theme_.font(theme_.small_text_size(), true));
-  const double room = painter_.viewport().width() - 4.0;
-  const QString words = metrics.elidedText(
-      scene_.name(node) + QStringLiteral(" — ") + scene_.text(badge_sentence(badges[node.index()], false)),
-      Qt::ElideRight, room - metrics.height());
-  const double width = metrics.horizontalAdvance(words) + metrics.height();
-  draw_pill({(room - width) / 2 + 2, 2, width, metrics.height() + 4}, words, theme_.text());
 }
 
 }  // namespace netsplit::gui

@@ -41,8 +41,7 @@ void MapPainter::draw(const MapGesture& gesture) {
   painter_.setRenderHint(QPainter::Antialiasing);
   painter_.fillRect(painter_.viewport(), theme_.colour(Paint::canvas));
   if (!scene_.has_moment()) return;
-  if (scene_.cards() != nullptr) draw_cards(gesture);
-  else draw_dots(gesture);
+  draw_cards(gesture);
   draw_legend();
   if (!gesture.lasso.isEmpty()) {
     QColor tint = theme_.selected();
@@ -52,29 +51,7 @@ void MapPainter::draw(const MapGesture& gesture) {
     painter_.drawPolygon(gesture.lasso);
   }
   if (gesture.cut_from != kNobody)
-    draw_closed_way(scene_.at(gesture.cut_from), gesture.cut_to, false, scene_.radius());
-}
-
-void MapPainter::draw_dots(const MapGesture& gesture) {
-  draw_areas();
-  painter_.setOpacity(reasons_.empty() ? 1 : kDim);
-  draw_links();
-  draw_connections();
-  painter_.setOpacity(1);
-  draw_troubled_links();
-  draw_queues();
-  draw_closed_ways();
-  draw_frontier();
-  // A class sees many messages, which must not hide the nodes.
-  if (scene_.is_for_class()) draw_tokens();
-  draw_nodes(gesture);
-  draw_reasons();
-  if (!scene_.is_for_class()) draw_tokens();
-  draw_crowns();
-  draw_frontier_names();
-  draw_names(gesture);
-  draw_hidden_faults();
-  draw_opened_badge(gesture.hovered != kNobody ? gesture.hovered : desk_.selection().node);
+    draw_arrow(QPolygonF({scene_.at(gesture.cut_from), gesture.cut_to}), theme_.bad(), Qt::DashLine);
 }
 
 void MapPainter::draw_tokens() {
@@ -82,7 +59,7 @@ void MapPainter::draw_tokens() {
   if (!recording) return;
   const std::vector<Token>& tokens = scene_.tokens();
   const bool only_dots = tokens.size() > MapScene::kMostTriangles;
-  const double size = (scene_.cards() != nullptr ? 4 : 6.5) * scale_;
+  const double size = (scene_.is_for_class() ? 4 : 5.5) * scale_;
   // Crosses of many messages, drawn in one go.
   std::vector<QLineF> crosses;
   // Few and large, over the many and small.
@@ -168,29 +145,26 @@ void MapPainter::draw_lorry(const MapScene::Spot& spot, std::int64_t bytes) {
   painter_.restore();
 }
 
+void MapPainter::draw_arrow(const QPolygonF& route, const QColor& ink, Qt::PenStyle style) {
+  if (route.size() < 2) return;
+  painter_.save();
+  painter_.setPen(QPen(ink, theme_.line_width() * 1.6, style));
+  painter_.drawPolyline(route);
+  painter_.setPen(Qt::NoPen);
+  painter_.setBrush(ink);
+  painter_.translate(route.back());
+  painter_.rotate(-QLineF(route[route.size() - 2], route.back()).angle());
+  painter_.drawPolygon(token_shape(0, 7 * scale_).translated(-6 * scale_, 0));
+  painter_.restore();
+}
+
 void MapPainter::draw_reasons() {
-  painter_.setBrush(Qt::NoBrush);
   for (const Reasons::Way& way : reasons_.ways()) {
-    if (way.from.index() >= scene_.count() || way.to.index() >= scene_.count()) continue;
-    QLineF line(scene_.at(way.from), scene_.at(way.to));
-    const double gap = scene_.radius() + 6 * scale_;
-    if (line.length() < 2 * gap + 1) continue;
-    line = QLineF(line.pointAt(gap / line.length()), line.pointAt(1 - gap / line.length()));
-    const QPolygonF route =
-        scene_.cards() != nullptr ? scene_.card_route(way.from, way.to) : QPolygonF({line.p1(), line.p2()});
-    if (route.isEmpty()) continue;
-    line = QLineF(route[route.size() - 2], route.back());
     const bool came = way.kind == Reasons::Way::Kind::came;
-    const QColor ink = came ? theme_.selected() : theme_.bad();
-    const Qt::PenStyle style = came                                         ? Qt::SolidLine
-                               : way.kind == Reasons::Way::Kind::never_came ? Qt::DotLine
-                                                                            : Qt::DashLine;
-    painter_.setPen(QPen(ink, theme_.line_width() * 1.6, style));
-    painter_.drawPolyline(route);
-    painter_.setPen(QPen(ink, theme_.line_width() * 1.6));
-    painter_.setBrush(ink);
-    draw_arrow_head(line.p2(), -line.angle(), 9 * scale_);
-    painter_.setBrush(Qt::NoBrush);
+    draw_arrow(scene_.card_route(way.from, way.to), came ? theme_.selected() : theme_.bad(),
+               came                                         ? Qt::SolidLine
+               : way.kind == Reasons::Way::Kind::never_came ? Qt::DotLine
+                                                            : Qt::DashLine);
   }
 }
 

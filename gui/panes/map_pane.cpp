@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "gui/model/map/node_beliefs.hpp"
 #include "gui/model/recording/words.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/text.hpp"
@@ -42,7 +43,7 @@ QPointF direction(int key) {
 /// Keys that mean something here while the map has the focus, whatever they mean in the window.
 bool is_own_key(const QKeyEvent& event) {
   const int key = event.key();
-  if (key == Qt::Key_L || key == Qt::Key_C) return event.modifiers() == Qt::NoModifier;
+  if (key == Qt::Key_C) return event.modifiers() == Qt::NoModifier;
   if (key == Qt::Key_Up || key == Qt::Key_Down)
     return event.modifiers() == Qt::NoModifier || event.modifiers() & Qt::ShiftModifier;
   if (is_arrow(key)) return event.modifiers() & Qt::ShiftModifier;
@@ -123,8 +124,6 @@ void MapPane::mousePressEvent(QMouseEvent* event) {
                                                       : set_union(gesture_.chosen, {node});
   } else if (node != kNobody) {
     select_node(node);
-    drag_ = Drag::node;
-    dragged_ = node;
   } else if (token >= 0) {
     const Flight& flight = recording->flights[scene_.tokens()[static_cast<std::size_t>(token)].flight];
     desk().select({flight.from, flight.to, flight.begin});
@@ -139,9 +138,6 @@ void MapPane::mouseMoveEvent(QMouseEvent* event) {
   const QPointF point = event->position();
   moved_ = moved_ || (point - pressed_).manhattanLength() > 6;
   switch (drag_) {
-    case Drag::node:
-      if (moved_) scene_.move(dragged_, point);
-      break;
     case Drag::link: gesture_.cut_to = point; break;
     case Drag::lasso: gesture_.lasso << point; break;
     case Drag::none: {
@@ -192,12 +188,6 @@ NodeId MapPane::neighbour(NodeId node, int key) const {
   return best;
 }
 
-void MapPane::nudge(int key) {
-  const NodeId node = desk().selection().node;
-  if (node.index() < scene_.count())
-    scene_.move(node, scene_.at(node) + direction(key) * 10 * desk().theme().scale());
-}
-
 bool MapPane::focusNextPrevChild(bool next) {
   // A pane that is hidden or moved elsewhere gives the focus on by this too: that selects nobody.
   if (!hasFocus() || isHidden()) return Pane::focusNextPrevChild(next);
@@ -218,12 +208,9 @@ void MapPane::keyPressEvent(QKeyEvent* event) {
   if (!scene_.has_moment()) return;
   const NodeId node = desk().selection().node;
   const bool any = node.index() < scene_.count();
-  const bool shift = event->modifiers() & Qt::ShiftModifier,
-             control = event->modifiers() & Qt::ControlModifier;
+  const bool shift = event->modifiers() & Qt::ShiftModifier;
   const int key = event->key();
-  if (is_arrow(key) && shift && control) {
-    nudge(key);
-  } else if (is_arrow(key) && any && (shift || key == Qt::Key_Up || key == Qt::Key_Down)) {
+  if (is_arrow(key) && any && (shift || key == Qt::Key_Up || key == Qt::Key_Down)) {
     if (const NodeId to = neighbour(node, key); to != kNobody) select_node(to);
   } else if (is_arrow(key)) {
     select_node(NodeId{0});
@@ -232,8 +219,6 @@ void MapPane::keyPressEvent(QKeyEvent* event) {
                                                       : set_union(gesture_.chosen, {node});
   } else if (key == Qt::Key_C) {
     cut_chosen();
-  } else if (key == Qt::Key_L) {
-    scene_.next_layout();
   } else if (key == Qt::Key_Escape && !gesture_.chosen.empty()) {
     gesture_.chosen.clear();
   } else if (key == Qt::Key_F10 && shift) {

@@ -1,6 +1,5 @@
 #pragma once
-// The network: nodes, each with the shape and colour of the group it believes in, cuts between them, and
-// messages on their way. Nodes can be dragged; faults are made by lasso, by Ctrl and drag, and by menu.
+// Shows the scene of a run. A lasso, a drag with Ctrl, and a menu add faults.
 
 #include <optional>
 #include <vector>
@@ -38,7 +37,7 @@ class MapPane final : public Pane {
   void contextMenuEvent(QContextMenuEvent* event) override;
 
  private:
-  enum class Drag { none, node, link, lasso };
+  enum class Drag { none, link, lasso };
 
   void finish_lasso();
   void tell_about(QPointF point, QPoint global);
@@ -47,12 +46,10 @@ class MapPane final : public Pane {
   /// To the next node of that direction; kNobody if there is none.
   NodeId neighbour(NodeId node, int key) const;
   void select_node(NodeId node);
-  void nudge(int key);
 
   // map_menu.cpp
   QMenu* make_menu(const NodeSet& nodes);
   void add_cuts(QMenu& menu, const NodeSet& nodes);
-  void add_layouts(QMenu& menu);
   void cut_chosen();
   void do_step(const Json& step);
   NodeSet meant_nodes() const;
@@ -62,7 +59,6 @@ class MapPane final : public Pane {
   /// The scenario whose nodes the gesture means.
   std::string path_;
   Drag drag_ = Drag::none;
-  NodeId dragged_ = kNobody;
   QPointF pressed_;
   bool moved_ = false;
 };

@@ -1,6 +1,5 @@
 #pragma once
-// Where everything of the map is, in pixels of its pane: nodes, their names, sides of a cut. Reckoned anew
-// only when the run, the size or the cuts are others.
+// A scene in the pixels of its pane, with its messages and its legend.
 
 #include <QPolygonF>
 #include <QRectF>
@@ -14,8 +13,6 @@
 #include <vector>
 
 #include "gui/desk.hpp"
-#include "gui/model/map/contour.hpp"
-#include "gui/model/map/cuts.hpp"
 #include "gui/model/map/layout.hpp"
 #include "gui/model/map/tokens.hpp"
 #include "gui/model/scene/scene.hpp"
@@ -41,7 +38,7 @@ class MapScene {
 
   /// Whether there is anything to draw. The moment may be the last one of the run before an edit by hand,
   /// until there is one of the new run.
-  bool has_moment() const { return moment_ != nullptr && places_.size() == moment_->nodes.size(); }
+  bool has_moment() const { return stage_ != nullptr; }
   const Moment& moment() const { return *moment_; }
   const Blueprint& blueprint() const { return *blueprint_; }
   /// May be null.
@@ -50,25 +47,7 @@ class MapScene {
   // Nodes.
   std::size_t count() const { return at_.size(); }
   QPointF at(NodeId node) const { return at_[node.index()]; }
-  double radius() const { return radius_; }
-  /// The middle of its crown.
-  QPointF crown_at(NodeId node) const { return at(node) - QPointF(0, radius_ + 11 * theme_.scale()); }
-  /// Words under the nodes have room.
-  bool has_room_for_words() const { return has_room_; }
-  /// Where the name is written; an empty one if there is no room for it, inside the shape if `is_inside`.
-  const QRectF& name_box(NodeId node) const { return names_[node.index()].box; }
-  bool is_inside(NodeId node) const { return names_[node.index()].inside; }
   QString name(NodeId node) const;
-  /// What is written there: in a crowd of replica1 to replica40 their numbers.
-  QString written_name(NodeId node) const;
-  /// Nodes stand as close as they can.
-  bool is_crowded() const { return is_crowded_; }
-  /// The rest of such a name, over the first of them.
-  struct Caption {
-    QRectF box;
-    QString words;
-  };
-  const std::vector<Caption>& captions() const { return captions_; }
   const MapLegend& legend() const { return legend_; }
   /// Names all messages, or as many as have room, if "and 2 more" is there.
   bool open_legend_at(QPointF point);
@@ -76,10 +55,10 @@ class MapScene {
   NodeId node_at(QPointF point) const;
   NodeSet nodes_in(const QPolygonF& area) const;
 
-  // Cards. A picture for a class has them, unless it has too many nodes.
-  /// Null without cards.
+  // Cards.
+  /// Null without a moment.
   const scenes::Scene* cards() const { return stage_ != nullptr ? &*cards_ : nullptr; }
-  /// These four require cards.
+  /// These four require a moment.
   const scenes::Stage& stage() const { return *stage_; }
   /// While the run plays, the mark of a change stays for two seconds.
   scenes::Shapes shapes() const {
@@ -88,18 +67,11 @@ class MapScene {
   /// Empty if the node has no card.
   QRectF card_box(NodeId node) const;
   QPolygonF card_route(NodeId from, NodeId to) const;
-  bool is_drawn(NodeId node) const { return stage_ == nullptr || !card_box(node).isEmpty(); }
+  bool is_drawn(NodeId node) const { return has_moment() && !card_box(node).isEmpty(); }
   /// The nodes of the zone or machine at a point. Empty if there is none.
   NodeSet frame_at(QPointF point) const;
-  /// There is no room for badges, so the area of a dot in each node shows its bar.
-  bool has_dots() const { return is_for_class() && stage_ == nullptr && !moment_->state_badges.empty(); }
-
-  // Cuts.
-  const CutPicture& cuts() const { return cuts_; }
-  /// By side; empty where another side's nodes would lie in it.
-  const std::vector<QPolygonF>& areas() const { return areas_; }
-  const std::vector<Outline>& frontier() const { return frontier_; }
-  QPointF middle_of(const NodeSet& nodes) const;
+  /// The walls of the split that acts.
+  const std::vector<scenes::Path>& frontier() const { return frontier_; }
 
   // Messages.
   static constexpr std::size_t kMostTokens = 2000, kMostTriangles = 300;
@@ -117,37 +89,13 @@ class MapScene {
   /// Position among tokens(); -1 if there is none.
   int token_at(QPointF point, const Recording& recording) const;
 
-  // The layout.
-  MapLayout layout() const { return layout_; }
-  void set_layout(MapLayout layout);
-  void next_layout();
-  /// Puts a node elsewhere, for as long as the window is open.
-  void move(NodeId node, QPointF to);
-  void forget_moves();
-
  private:
-  /// Returns whether the legend has another height than before.
-  bool fill_legend(const Desk& desk);
-  void find_tokens(const Desk& desk);
-  void lay_out_nodes();
-  void place_nodes();
-  void place_dots(double foot);
-  // map_scene_cards.cpp
-  /// Returns whether the picture has cards.
-  bool update_cards(const Desk& desk, bool has_changed);
+  void update_cards(const Desk& desk, bool has_other_room);
   void remember_moment(const Desk& desk);
-  Spot spot_between_cards(const Token& token, const Flight& flight, double length) const;
 
-  /// Those of the cut that parts the network, where nodes stand now.
-  bool sides_have_room() const;
-  /// For a picture for a class in which they would be small, or the sides of a cut lie in each other: in all
-  /// of its room, as far apart as it allows.
-  std::vector<Point> roomy_places() const;
-  void place_names();
-  void place_captions(const std::vector<QRectF>& taken);
-  void outline_cuts();
-  void add_edges(const std::vector<std::vector<Point>>& inside, std::vector<Point>& points,
-                 std::vector<std::uint32_t>& side_of) const;
+  // map_scene_tokens.cpp
+  void find_tokens(const Desk& desk);
+  Spot spot_between_cards(const Token& token, const Flight& flight, double length) const;
   void find_routes();
   /// The places that a message goes through, of which it takes each link in the same time. Over a topology
   /// the shortest way that is open now; what a cut took went the usual one, up to where it is closed.
@@ -162,33 +110,18 @@ class MapScene {
   Theme theme_;
   Language language_ = Language::english;
   double zoom_ = 1;
-  MapLayout layout_ = MapLayout::circle;
-  /// In the unit square, as laid out, and as they stand in a picture of this size, moved by hand.
-  std::vector<Point> laid_out_, places_;
-  std::map<std::pair<std::string, MapLayout>, std::map<NodeId, Point>> moved_;
   std::optional<scenes::Scene> cards_;
   std::weak_ptr<const Recording> cards_of_;
-  /// In `cards_`. Null while the nodes are dots.
+  /// In `cards_`.
   const scenes::Stage* stage_ = nullptr;
   /// While the run plays: the moments of the last two seconds, the oldest first.
   std::deque<std::shared_ptr<const Moment>> recent_;
-  QRectF inner_;
   std::vector<QPointF> at_;
-  double radius_ = 0;
-  bool has_room_ = false, is_crowded_ = false;
-  struct Name {
-    QRectF box;
-    bool inside = false;
-  };
-  std::vector<Name> names_;
-  std::vector<Caption> captions_;
+  std::vector<scenes::LegendEntry> signs_;
   MapLegend legend_;
-  /// For which cuts_ and what follows were made; and that something else has changed since.
-  bool cuts_are_stale_ = true;
-  std::vector<bool> reaches_;
-  CutPicture cuts_;
-  std::vector<QPolygonF> areas_;
-  std::vector<Outline> frontier_;
+  /// The routes were found for these cuts.
+  std::optional<std::vector<bool>> reaches_;
+  std::vector<scenes::Path> frontier_;
   std::vector<Token> tokens_;
   /// Over no topology without one. The pane's own: the engine's thread asks others.
   Routes routes_, open_routes_;

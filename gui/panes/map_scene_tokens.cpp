@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "gui/panes/map_scene.hpp"
+#include "gui/panes/shape_painter.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -18,22 +19,22 @@ constexpr double kMostLinger = 5;
 }  // namespace
 
 void MapScene::find_tokens(const Desk& desk) {
-  tokens_.clear();
-  if (!recording_) return;
   const Duration linger{static_cast<std::int64_t>(std::min(kMostLinger, kLinger * desk.speed()) * 1e9)};
   tokens_ = tokens_at(*recording_, desk.now(), linger, kMostTokens);
   // Over a topology a queue's packets are not those between its two nodes alone.
   if (topology_of(*blueprint_) == nullptr) leave_out_waiting(tokens_, *recording_, moment_->queues);
-  if (!is_for_class()) return;
-  slow_down(tokens_, *recording_, desk.now(), linger);
-  // A message that has arrived must not seem to pass a cut that began since.
+  if (is_for_class()) slow_down(tokens_, *recording_, desk.now(), linger);
+  const std::vector<std::uint32_t>& card_of = cards_->cast().card_of;
   std::erase_if(tokens_, [&](const Token& token) {
     const Flight& flight = recording_->flights[token.flight];
-    if (stage_ != nullptr && (!is_drawn(flight.to) || at(flight.from) == at(flight.to) ||
-                              !cards_->shows_message(recording_->message_names[flight.name])))
+    if (!is_drawn(flight.from) || !is_drawn(flight.to) || at(flight.from) == at(flight.to)) return true;
+    if (!is_for_class()) return false;
+    if (!stage_->has_route(card_of[flight.from.index()], card_of[flight.to.index()]) ||
+        !cards_->shows_message(recording_->message_names[flight.name]))
       return true;
     // A message without a route has taken no link, and its cross would blame a healthy one.
     if (flight.drop == Drop::no_route) return true;
+    // A message that has arrived must not seem to pass a cut that began since.
     return !token.is_lost && flight.ended <= desk.now() && !moment_->gets_to(flight.from, flight.to);
   });
 }
@@ -43,7 +44,7 @@ void MapScene::find_routes() {
   routes_ = topology == nullptr ? Routes() : blueprint_->routes;
   closed_links_.clear();
   ways_.clear();
-  if (topology == nullptr || reaches_.empty()) return;
+  if (topology == nullptr || moment_->reaches.empty()) return;
   for (LinkIndex link = 0; link < topology->link_count(); ++link)
     if (!moment_->can_reach(topology->from(link), topology->to(link))) closed_links_.push_back(link);
   open_routes_ = routes_.with_down(closed_links_, {});
@@ -70,26 +71,35 @@ const QPolygonF& MapScene::way_of(const Flight& flight, bool is_lost) const {
   return way;
 }
 
+MapScene::Spot MapScene::spot_between_cards(const Token& token, const Flight& flight, double length) const {
+  const double scale = stage_->arrangement.scale;
+  const scenes::Path route = stage_->message_route(flight.from, flight.to, cards_->cast());
+  // It stays clear of both cards.
+  const double edge = std::min(0.5, (8 + length / scale / 2) / std::max(1.0, scenes::length_of(route)));
+  double share = edge + token.share * (1 - 2 * edge);
+  if (token.is_lost) share = lost_at(flight.drop) == LostAt::target ? 1 - edge : stage_->wall_share(route);
+  const QPolygonF behind = in_pixels(scenes::start_of(route, share), scale);
+  return {behind.back(), -QLineF(behind[behind.size() - 2], behind.back()).angle()};
+}
+
 MapScene::Spot MapScene::spot_of(const Token& token, const Flight& flight, double length) const {
   // In a topology, the route changes with the faults.
-  if (stage_ != nullptr && !routes_.topology()) return spot_between_cards(token, flight, length);
+  if (stage_->arrangement.kind != scenes::Arrangement::Kind::topology)
+    return spot_between_cards(token, flight, length);
   const QPolygonF& way = way_of(flight, token.is_lost);
   const auto hops = static_cast<double>(way.size() - 1);
   double share = token.share * hops;
   if (token.is_lost) {
     const LostAt where = lost_at(flight.drop);
-    const QPointF a = way[way.size() - 2], b = way.back();
-    // On the last of its links, which is all of its way without a topology.
-    const double there = where == LostAt::half_way
-                             ? 0.5
-                             : first_crossing({a.x(), a.y()}, {b.x(), b.y()}, frontier_).value_or(0.5);
-    share = where == LostAt::target ? hops : where == LostAt::half_way ? hops / 2 : hops - 1 + there;
+    share = where == LostAt::target ? hops : where == LostAt::half_way ? hops / 2 : hops - 0.5;
   }
   const auto hop = std::min(static_cast<qsizetype>(share), way.size() - 2);
   const QLineF link(way[hop], way[hop + 1]);
   // From the edge of the one to that of the other: on a node it would hide its name.
   const double edge =
-      link.length() > 0 ? std::min(0.45, (radius_ + 7 * theme_.scale() + length / 2) / link.length()) : 0;
+      link.length() > 0
+          ? std::min(0.45, (20 * stage_->arrangement.scale + 7 * theme_.scale() + length / 2) / link.length())
+          : 0;
   const double on_link = std::clamp(share - static_cast<double>(hop), 0.0, 1.0);
   const bool stays = token.is_lost && lost_at(flight.drop) == LostAt::frontier;
   // The angle of Qt's lines goes against the clock.

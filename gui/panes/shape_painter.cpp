@@ -21,6 +21,9 @@ QPolygonF in_pixels(std::span<const Point> path, double scale) {
 void ShapePainter::paint(const scenes::Shape& shape) {
   using Kind = scenes::Shape::Kind;
   const double scale = view_.scale;
+  // A scene can have thousands of these.
+  if (shape.kind == Kind::box && shape.radius == 0 && shape.ink == Paint::none)
+    return painter_.fillRect(in_pixels(shape.box, scale).toRect(), theme_.colour(shape.fill));
   QPen pen(theme_.colour(shape.ink), shape.line_width * scale,
            shape.ink == Paint::none ? Qt::NoPen : Qt::SolidLine, Qt::FlatCap, Qt::RoundJoin);
   if (shape.stroke != scenes::Stroke::solid)

@@ -44,7 +44,7 @@ class SketchPainter {
     constexpr Paint kGrounds[] = {Paint::side1_soft, Paint::side2_soft, Paint::side3_soft};
     std::map<std::uint32_t, QRectF> frames;
     for (const Sketch::Node& node : sketch_.nodes)
-      if (node.side != kNoFrontier && node.role != NodeRole::client)
+      if (node.side != kOnNoSide && node.role != NodeRole::client)
         frames[node.side] |= square(at(node.at), tile_ * 1.4);
     painter_.setPen(Qt::NoPen);
     for (const auto& [side, frame] : frames) {

@@ -29,7 +29,7 @@ constexpr std::size_t kLongestNames = 9;
 constexpr std::uint64_t kLeastPlaces = 16;
 
 /// The layers whose badges a group shows, from the bottom up. A protocol that uses services hides the layers
-/// below it, which only serve it. So does one that places things, which has its tiles beside the node.
+/// below it, which only serve it. So does one that places things. A supervisor is never hidden that way.
 std::vector<LayerId> badge_layers(const GroupWiring& group, const Blueprint& blueprint) {
   std::vector<LayerId> layers;
   for (std::uint16_t h = group.height; h-- > 0;) {
@@ -42,6 +42,10 @@ std::vector<LayerId> badge_layers(const GroupWiring& group, const Blueprint& blu
         std::ranges::any_of(protocol.views, [](const ViewInfo& v) { return v.kind == ViewKind::placement; }))
       break;
   }
+  const ProtocolInfo& bottom = *blueprint.protocols[group.bottom.index()];
+  if (bottom.supervises && bottom.badge != nullptr && is_subject(group.bottom, blueprint) &&
+      std::ranges::count(layers, group.bottom) == 0)
+    layers.insert(layers.begin(), group.bottom);
   return layers;
 }
 

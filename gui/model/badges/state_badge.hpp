@@ -77,7 +77,6 @@ struct StateBadge {
 
 inline constexpr Text kGapLegend{"missing: another node has it", "falta: la tiene otro nodo"};
 inline constexpr Text kNewLegend{"new; struck out: old", "nuevo; tachado: anterior"};
-inline constexpr Text kDotLegend{"inner circle: {0}", "círculo interior: {0}"};
 
 /// Larger runs have no badges.
 inline constexpr std::size_t kMostBadgeNodes = 128;

@@ -122,7 +122,7 @@ SketchTile sketch_tile(const Sketch::Node& node) {
     case Mark::none: break;
   }
   if (node.role == NodeRole::client) return {icon, Paint::surface};
-  return {icon, node.side == kNoFrontier ? Paint::accent : kOfSides[node.side % kOfSides.size()]};
+  return {icon, node.side == kOnNoSide ? Paint::accent : kOfSides[node.side % kOfSides.size()]};
 }
 
 Sketch sketch_of(const Blueprint& blueprint) {

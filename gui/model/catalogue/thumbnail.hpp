@@ -6,13 +6,15 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/map/contour.hpp"
 #include "gui/model/style/colours.hpp"
 #include "gui/model/style/icons.hpp"
+#include "sim/net/layout.hpp"
 #include "sim/node/appearance.hpp"
 #include "sim/run/setup/blueprint.hpp"
 
 namespace netsplit::gui {
+
+inline constexpr std::uint32_t kOnNoSide = 0xffffffffU;
 
 struct Sketch {
   enum class Mark : std::uint8_t {
@@ -30,8 +32,8 @@ struct Sketch {
     std::string name;
     /// In [0, 1] x [0, 1].
     Point at;
-    /// The node's side of the split, from 0. kNoFrontier if it is on no side.
-    std::uint32_t side = kNoFrontier;
+    /// The node's side of the split, from 0. kOnNoSide if it is on no side.
+    std::uint32_t side = kOnNoSide;
     NodeRole role = NodeRole::member;
     Mark mark = Mark::none;
   };

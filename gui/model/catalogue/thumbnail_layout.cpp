@@ -82,7 +82,7 @@ std::vector<ThumbTier> thumb_tiers(const Sketch& sketch, const ThumbCalls& calls
   std::map<std::pair<std::uint32_t, int>, ThumbTier> sorted;
   for (std::size_t n = 0; n < sketch.nodes.size(); ++n) {
     const Sketch::Node& node = sketch.nodes[n];
-    if (sketch.sides > 1 && node.side == kNoFrontier) continue;
+    if (sketch.sides > 1 && node.side == kOnNoSide) continue;
     const int rank = ranks[n];
     // The last side is mirrored, so that its clients stand outside too.
     ThumbTier& tier = sorted[{node.side, sketch.sides > 1 && node.side + 1 == sketch.sides ? -rank : rank}];
@@ -122,7 +122,7 @@ void thumb_place_tiers(Sketch& sketch, const std::vector<ThumbTier>& tiers) {
   std::uint32_t side = sketch.nodes[tiers.front().nodes.front()].side;
   std::vector<Sketch::Node*> neutral;
   for (Sketch::Node& node : sketch.nodes)
-    if (sketch.sides > 1 && node.side == kNoFrontier) neutral.push_back(&node);
+    if (sketch.sides > 1 && node.side == kOnNoSide) neutral.push_back(&node);
   for (const ThumbTier& tier : tiers) {
     if (const auto own = sketch.nodes[tier.nodes.front()].side; std::exchange(side, own) != own)
       sketch.walls.push_back(left++);

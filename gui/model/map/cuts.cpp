@@ -1,28 +1,8 @@
 #include "gui/model/map/cuts.hpp"
 
 #include <algorithm>
-#include <map>
-#include <utility>
 
 namespace netsplit::gui {
-namespace {
-
-/// Those with the same targets together.
-std::vector<ClosedWay> joined(const std::vector<std::pair<NodeId, NodeId>>& pairs, bool both_ways) {
-  std::vector<ClosedWay> ways;
-  if (pairs.size() <= CutPicture::kMostSingle) {
-    for (const auto& [from, to] : pairs) ways.push_back({{from}, {to}, both_ways});
-    return ways;
-  }
-  std::map<NodeId, NodeSet> targets;
-  for (const auto& [from, to] : pairs) targets[from].push_back(to);
-  std::map<NodeSet, NodeSet> sources;
-  for (const auto& [from, to] : targets) sources[to].push_back(from);
-  for (const auto& [to, from] : sources) ways.push_back({from, to, both_ways});
-  return ways;
-}
-
-}  // namespace
 
 NodeSet CutPicture::nodes_of(std::uint32_t number) const {
   NodeSet nodes;
@@ -62,16 +42,6 @@ CutPicture cuts_of(const Moment& moment) {
     }
     ++picture.sides;
   }
-  std::vector<std::pair<NodeId, NodeId>> one_way, both_ways;
-  for (std::uint32_t a = 0; a < n; ++a)
-    for (std::uint32_t b = 0; b < n; ++b) {
-      if (a == b || moment.can_reach(NodeId{a}, NodeId{b})) continue;
-      if (moment.can_reach(NodeId{b}, NodeId{a})) one_way.emplace_back(NodeId{a}, NodeId{b});
-      else if (a < b && (picture.sides == 1 || picture.side[a] == picture.side[b]))
-        both_ways.emplace_back(NodeId{a}, NodeId{b});
-    }
-  picture.ways = joined(one_way, false);
-  for (ClosedWay& way : joined(both_ways, true)) picture.ways.push_back(std::move(way));
   return picture;
 }
 

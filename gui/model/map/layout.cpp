@@ -112,15 +112,9 @@ const Topology* topology_of(const Blueprint& blueprint) {
   return topology == nullptr || topology->is_complete() ? nullptr : topology;
 }
 
-std::vector<MapLayout> layouts_for(const Blueprint& blueprint) {
-  std::vector<MapLayout> found = {MapLayout::circle, MapLayout::clusters};
-  if (topology_of(blueprint) != nullptr && blueprint.scenario.node_count() <= kMostLaidOut)
-    found.push_back(MapLayout::links);
-  return found;
-}
-
 MapLayout usual_layout(const Blueprint& blueprint) {
-  if (layouts_for(blueprint).back() == MapLayout::links) return MapLayout::links;
+  if (topology_of(blueprint) != nullptr && blueprint.scenario.node_count() <= kMostLaidOut)
+    return MapLayout::links;
   const auto& groups = blueprint.scenario.groups;
   const bool zones = std::any_of(groups.begin(), groups.end(),
                                  [&](const Group& g) { return g.zone != groups.front().zone; });

@@ -1,5 +1,5 @@
 #pragma once
-// Where the map draws nodes, in a square of side 1 that it stretches to its size: around a circle, together
+// The places of nodes in thumbnails and topologies, in a square of side 1: around a circle, together
 // with those of their zone or group, or near those to which they are linked.
 
 #include <cstdint>
@@ -26,9 +26,7 @@ std::vector<MapCluster> clusters_of(const Scenario& scenario);
 /// The links that there are; null if every two nodes are linked.
 const Topology* topology_of(const Blueprint& blueprint);
 
-/// The layouts that can be chosen for a run, and the usual one: clusters above 12 nodes or with several
-/// zones, links with a topology.
-std::vector<MapLayout> layouts_for(const Blueprint& blueprint);
+/// Links with a topology, and clusters above 12 nodes or with several zones.
 MapLayout usual_layout(const Blueprint& blueprint);
 
 /// The sides of the first cut of the timeline that parts the network; none if none does. Lines that fail

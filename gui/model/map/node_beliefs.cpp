@@ -29,22 +29,6 @@ std::vector<bool> held_for_failed(const Moment& moment, NodeId selected) {
   return failed;
 }
 
-std::vector<Lead> leads(const Moment& moment) {
-  std::vector<Lead> found(moment.nodes.size(), Lead::none);
-  if (moment.has_authorities) {
-    for (std::size_t n = 0; n < found.size(); ++n)
-      if (moment.nodes[n].acts_alone) found[n] = Lead::itself;
-    return found;
-  }
-  for (std::uint32_t n = 0; n < moment.nodes.size(); ++n) {
-    const NodeId leader = moment.nodes[n].leader;
-    if (leader.index() >= found.size()) continue;
-    if (leader == NodeId{n}) found[n] = Lead::itself;
-    else if (found[leader.index()] == Lead::none) found[leader.index()] = Lead::followed;
-  }
-  return found;
-}
-
 bool are_equals(const Moment& moment) {
   return !moment.has_authorities && std::ranges::any_of(moment.state_badges, [](const StateBadge& badge) {
     return badge.digest.has_value();

@@ -18,14 +18,13 @@ namespace {
 constexpr Text kNoMemoryLeft{"out of memory", "memoria agotada"};
 
 std::set<SimTime> times_to_sample(const Blueprint& blueprint) {
-  constexpr std::int64_t kRegularSamples = 32;
-  constexpr std::size_t kMostSamples = 64;
+  if (blueprint.scenario.node_count() > Moment::kMostBelievers) return {kStart};
+  // Without badges, the samples serve mainly to find the splits.
+  const std::int64_t regular = blueprint.scenario.node_count() > kMostBadgeNodes ? 4 : 32;
   std::set<SimTime> times;
-  if (blueprint.scenario.node_count() > Moment::kMostInScene) return times;
-  for (std::int64_t i = 0; i <= kRegularSamples; ++i)
-    times.insert(kStart + (blueprint.end() - kStart) / kRegularSamples * i);
+  for (std::int64_t i = 0; i <= regular; ++i) times.insert(kStart + (blueprint.end() - kStart) / regular * i);
   const auto add = [&](SimTime t) {
-    if (t <= blueprint.end() && times.size() < kMostSamples) times.insert(t);
+    if (t <= blueprint.end() && std::ssize(times) < 2 * regular) times.insert(t);
   };
   for (const Bookmark& stop : blueprint.scenario.bookmarks) add(kStart + stop.at);
   for (const auto& step : blueprint.steps) add(step.at);

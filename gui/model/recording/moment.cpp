@@ -53,9 +53,9 @@ class Looker {
     for (const Sources& s : sources_) {
       moment_.has_beliefs = moment_.has_beliefs || s.together.layer != kNoLayer || s.failed.layer != kNoLayer;
       moment_.has_authorities = moment_.has_authorities || s.authority.layer != kNoLayer;
-      moment_.has_leaders = moment_.has_leaders || s.leader.layer != kNoLayer;
     }
     moment_.state_badges = state_badges(simulation_);
+    moment_.logs = log_table(simulation_);
     number_views();
     fill_by_flag();
     links();
@@ -158,7 +158,6 @@ class Looker {
     }
   }
 
-  /// Badges replace the tiles of a placement, so they must show what the red tiles show.
   void show_items_held_twice() {
     if (moment_.state_badges.empty() || moment_.placements.empty()) return;
     const std::vector<std::vector<PlacedItem>> placed = placed_items(moment_);
@@ -205,7 +204,7 @@ class Looker {
     look.acts_alone = is_on(id, from.authority);
     if (blueprint_.scenario.node_count() <= Moment::kMostBelievers || id == selected_)
       believe(id, from, look);
-    if (blueprint_.scenario.node_count() <= Moment::kMostInScene) add_appearance(id, from, look);
+    if (blueprint_.scenario.node_count() <= Moment::kMostBelievers) add_appearance(id, from, look);
     return look;
   }
 

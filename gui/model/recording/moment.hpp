@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "gui/model/badges/state_badge.hpp"
-#include "gui/model/recording/connections.hpp"
+#include "gui/model/recording/log_table.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/node_set.hpp"
 #include "sim/base/time.hpp"
@@ -60,6 +60,17 @@ struct NodeLook {
   bool is_stopped = false;
 };
 
+/// One node's view of a connection. Each end draws its own half of the line, so a difference is visible.
+struct ConnectionLook {
+  NodeId node, peer;
+  /// False: the node has lost this connection.
+  bool is_open = true;
+  friend bool operator==(const ConnectionLook&, const ConnectionLook&) = default;
+};
+
+/// Larger runs show no connections.
+inline constexpr std::size_t kMostConnectedNodes = 40;
+
 /// Two nodes between which something is wrong.
 struct LinkLook {
   NodeId from, to;
@@ -90,10 +101,11 @@ struct Moment {
   /// Their marks show the changes since a stop or a fault. Otherwise they show those since the start, which
   /// matter only while the run plays.
   bool has_lasting_marks = false;
+  LogTable logs;
   /// Whether some field of some protocol says whom its node holds for its group, or for failed.
   bool has_beliefs = false;
-  /// Whether some protocol has a flag of which two at once are wrong, or says whom its node follows.
-  bool has_authorities = false, has_leaders = false;
+  /// Whether some protocol has a flag of which two at once are wrong.
+  bool has_authorities = false;
   /// Where nobody has a group: what is true of those that have a view, "it has heard some news". Else empty.
   UserText filled_by;
   /// Whether some protocol declares its connections, and the run is small enough to draw them.
@@ -121,8 +133,6 @@ struct Moment {
   std::size_t held = 0;
   /// In more nodes than these nobody's beliefs are read, unless selected.
   static constexpr std::size_t kMostBelievers = 600;
-  /// A run with more nodes has no scene of cards.
-  static constexpr std::size_t kMostInScene = 64;
   /// The counters of the run, by MessageCounter.
   std::vector<std::int64_t> totals;
   /// The longest that a message waited so far in a link's queue, and on its lane before it began to leave;

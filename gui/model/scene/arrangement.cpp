@@ -9,8 +9,8 @@
 #include <numeric>
 #include <utility>
 
-#include "gui/model/map/cuts.hpp"
 #include "gui/model/map/layout.hpp"
+#include "gui/model/scene/tiles.hpp"
 
 namespace netsplit::gui::scenes {
 namespace {
@@ -29,6 +29,8 @@ constexpr FormRule kFormRules[] = {{0.85, 1},    {0.8, 0.95},  {0.74, 0.82},
                                    {0.76, 0.45}, {0.72, 0.25}, {0.55, 0.1}};
 /// A table has no short form.
 constexpr double kLeastTableScale = 0.6;
+/// More peers become tiles, which show their views. Tokens do not.
+constexpr std::ptrdiff_t kMostPeerCards = 24, kMostPeerTokens = 12;
 
 /// The free choices of the rule. The one with the highest score wins.
 struct Choice {
@@ -42,8 +44,6 @@ struct Choice {
   double stretch = 1;
 };
 
-bool has_peers(const Cast& cast) { return std::ranges::count_if(cast.cards, &Card::is_peer) >= 2; }
-
 class Arranger {
  public:
   Arranger(const Cast& cast, const Division& division)
@@ -55,7 +55,7 @@ class Arranger {
                             (!peers.empty() && !cast.cards[peers.front()].host.empty());
     using Kind = Arrangement::Kind;
     kind = topology_of(*cast.blueprint) != nullptr ? Kind::topology
-           : !has_peers(cast)                      ? Kind::flow
+           : !cast.has_peers()                     ? Kind::flow
            : has_places                            ? Kind::sides
                                                    : Kind::ring;
     if (kind == Kind::topology) spots_ = lay_out(MapLayout::links, *cast.blueprint);
@@ -63,6 +63,7 @@ class Arranger {
 
   /// The preferred ones first.
   std::vector<Choice> choices() const {
+    if (has_log_column) return {{Direction::across, LogTable::kMostLogs}, {Direction::across, 2}};
     std::vector<Choice> all;
     const bool has_figure = kind == Arrangement::Kind::ring || kind == Arrangement::Kind::topology;
     for (const Direction direction : {Direction::across, Direction::down}) {
@@ -92,11 +93,12 @@ class Arranger {
   Block build(const Choice& choice) {
     choice_ = choice;
     has_wrapped_ = false;
+    if (has_log_column) return logs();
     switch (kind) {
       case Arrangement::Kind::flow: return flow();
       case Arrangement::Kind::sides: return sides();
       case Arrangement::Kind::ring: return ring();
-      case Arrangement::Kind::topology: break;
+      default: break;
     }
     Path spots = spots_;
     for (Point& p : spots)
@@ -107,6 +109,7 @@ class Arranger {
 
   Arrangement::Kind kind;
   std::vector<Point> sizes;
+  bool has_log_column = false;
 
  private:
   template <class Test>
@@ -287,6 +290,41 @@ class Arranger {
                         {Block::stack(direction, std::move(blocks), kWallGap), row(shared)}, {20, 44});
   }
 
+  /// Equal entries align, so each side is a band. The other nodes stand at its left, and messages pass at its
+  /// right.
+  Block logs() const {
+    const auto others = [&](const Cards& side) {
+      return column(those(side, std::not_fn(&Card::has_log)), kCardGap);
+    };
+    double extent = 0;
+    for (const Cards& side : all_sides())
+      if (side_of(side.front()) != kNone) extent = std::max(extent, others(side).size().x);
+    std::vector<Block> bands;
+    Block shared, passage;
+    passage.fix_extent(Direction::across, 2);
+    for (const Cards& side : all_sides()) {
+      if (side_of(side.front()) == kNone) {
+        shared = column(side, kCardGap);
+        continue;
+      }
+      std::vector<Block> frames;
+      for (const Cards& place : places(those(side, &Card::has_log))) {
+        const Block cards = Block::stack(Direction::down, blocks_of(place), {7, 9});
+        frames.push_back(division_.empty() && place_of(place.front()).empty()
+                             ? Block::framed(cards, {Frame::Kind::replicas, "", place})
+                             : in_place(cards, place));
+      }
+      Block callers = others(side);
+      callers.fix_extent(Direction::across, extent);
+      if (!bands.empty()) bands.push_back(Block::wall());
+      bands.push_back(Block::stack(
+          Direction::across, {callers, Block::stack(Direction::down, std::move(frames), {6, 12}), passage},
+          {30, 44}));
+    }
+    return Block::stack(Direction::across, {shared, Block::stack(Direction::down, std::move(bands), {6, 20})},
+                        {30, 60});
+  }
+
   /// Clockwise on the border of a grid that has `wrap` rows.
   Path border_spots(const Cards& peers) const {
     const std::size_t half = (peers.size() + 1) / 2,
@@ -345,36 +383,18 @@ double least_scale(Form form, const Cast& cast) {
 
 }  // namespace
 
-Division division_at(const Moment& moment, const Cast& cast) {
-  const CutPicture cuts = cuts_of(moment);
-  if (!cuts.is_divided() || topology_of(*cast.blueprint) != nullptr) return {};
-  std::map<std::uint32_t, std::uint32_t> numbers;
-  Division division;
-  for (const Card& card : cast.cards) {
-    const std::uint32_t side = cuts.side[card.node().index()];
-    // A flow has no place for a node between the sides. Its cut lines get crosses instead.
-    if (side == CutPicture::kNoSide && !has_peers(cast)) return {};
-    division.push_back(
-        side == CutPicture::kNoSide
-            ? kNone
-            : numbers.try_emplace(side, static_cast<std::uint32_t>(numbers.size())).first->second);
-  }
-  // A split between the tiers of a flow gets crosses too.
-  std::map<std::size_t, std::uint32_t> side_of_tier;
-  bool has_bands = has_peers(cast);
-  for (std::size_t c = 0; c < division.size(); ++c)
-    has_bands =
-        has_bands || side_of_tier.try_emplace(cast.cards[c].tier, division[c]).first->second != division[c];
-  return numbers.size() > 1 && has_bands ? division : Division{};
-}
-
 Arrangement arrange(const Cast& cast, const Division& division, const Room& room, double head) {
+  const auto peers = std::ranges::count_if(cast.cards, &Card::is_peer);
+  if (cast.cards.size() > kMostCards || peers > kMostPeerCards)
+    return arrange_tiles(cast, division, room, head);
   Arranger arranger(cast, division);
   Arrangement made{.kind = arranger.kind};
   Block best;
   double best_score = -1;
   for (std::uint8_t form = 0; form < std::size(kFormRules) && best_score < kFormRules[form].worth; ++form) {
     arranger.sizes = card_sizes(cast, Form{form});
+    arranger.has_log_column = Form{form} <= Form::compact && made.kind != Arrangement::Kind::topology &&
+                              std::ranges::any_of(cast.cards, &Card::has_log);
     const double least =
         least_scale(Form{form}, cast) * (Form{form} == Form::token ? std::min(1.0, room.zoom) : room.zoom);
     for (const Choice& choice : arranger.choices()) {
@@ -388,11 +408,13 @@ Arrangement arrange(const Cast& cast, const Division& division, const Room& room
       best_score = score;
       best = std::move(block);
       made.form = Form{form};
+      made.has_log_column = arranger.has_log_column;
       // Beyond the usual size, most of the spare room goes to the gaps.
       made.scale = std::min({fits, std::lerp(room.zoom, fits, 0.35), kLargestScale * room.zoom});
     }
   }
-  made.is_readable = best_score > 0;
+  if (best_score <= 0 || (made.form == Form::token && peers > kMostPeerTokens))
+    return arrange_tiles(cast, division, room, head);
   made.whole = {0, 0, room.size.x / made.scale, room.size.y / made.scale};
   Box inside = made.whole.grown(-2.5 * kSceneMargin);
   inside.take_top(head);

@@ -9,10 +9,8 @@
 
 namespace netsplit::gui::scenes {
 
-/// By card: its side of a split, or kNone if it reaches several sides. Empty if nothing is split.
-using Division = std::vector<std::uint32_t>;
-/// All cuts of the moment count together.
-Division division_at(const Moment& moment, const Cast& cast);
+/// More cards become tiles.
+inline constexpr std::size_t kMostCards = 40;
 
 struct Room {
   /// In pixels.
@@ -23,7 +21,7 @@ struct Room {
 };
 
 struct Arrangement {
-  enum class Kind : std::uint8_t { flow, sides, ring, topology };
+  enum class Kind : std::uint8_t { flow, sides, ring, topology, grids };
   Kind kind = Kind::flow;
   Form form = Form::card;
   /// Pixels for one unit of the scene.
@@ -31,8 +29,8 @@ struct Arrangement {
   /// The room, in units of the scene.
   Box whole{};
   Placed placed{};
-  /// False if even the smallest form is too small to read.
-  bool is_readable = true;
+  /// The cards with logs stand in one column.
+  bool has_log_column = false;
 };
 
 /// `head` units stay free at the top.

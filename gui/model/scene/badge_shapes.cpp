@@ -16,7 +16,7 @@ using LineKind = BadgeLine::Kind;
 constexpr Lettering kLabelLetters{14, Paint::dim}, kValueLetters{16, Paint::text, true, Align::right},
     kEntryLetters{14, Paint::text, true, Align::centre},
     kFormerLetters{13, Paint::dim, false, Align::right, true};
-constexpr double kValueGap = 8, kEntryGap = 3;
+constexpr double kValueGap = 8, kEntryGap = 3, kLogCell = 62;
 
 bool is_list(const BadgeLine& line) { return line.kind == LineKind::log || line.kind == LineKind::set; }
 double entry_width(const BadgeItem& entry) {
@@ -70,7 +70,46 @@ void draw_entries(const BadgeLine& line, Box room, Paint ink, Shapes& shapes) {
   }
 }
 
+/// The strong and the soft tone.
+std::pair<Paint, Paint> term_colours(const LogCell& cell) {
+  constexpr std::pair<Paint, Paint> kInTurn[] = {{Paint::side3, Paint::side3_soft},
+                                                 {Paint::side1, Paint::side1_soft},
+                                                 {Paint::side2, Paint::side2_soft},
+                                                 {Paint::wait, Paint::wait_soft}};
+  return cell.term ? kInTurn[static_cast<std::size_t>(*cell.term) % std::size(kInTurn)]
+                   : std::pair{Paint::dim, Paint::sunken};
+}
+
 }  // namespace
+
+double log_width(const LogTable& logs) {
+  return kLogCell * std::clamp(static_cast<double>(logs.columns.size()), 4.0, 6.0);
+}
+
+void draw_log(const LogTable& logs, NodeId node, Box room, Shapes& shapes) {
+  if (!logs.has(node) || logs.columns.empty()) return;
+  const double width = std::min(kLogCell, room.width / static_cast<double>(logs.columns.size()));
+  const bool is_folded = logs.columns.back().last > std::ssize(logs.columns),
+             has_two_rows = room.height >= 30;
+  auto column = logs.columns.begin();
+  for (const LogCell& cell : logs.rows[node.index()].value_or(std::vector<LogCell>{})) {
+    const auto [first, last] = *column++;
+    const auto [strong, soft] = term_colours(cell);
+    const Paint ink = cell.is_committed ? Paint::surface : strong;
+    Box box = room.take_left(width);
+    box.take_right(kEntryGap);
+    shapes.push_back(cell.is_committed ? box_shape(Depth::fill, box, 6, strong)
+                                       : box_shape(Depth::fill, box, 6, soft, {strong, 1.2, Stroke::dashed}));
+    box = box.grown(-2);
+    shapes.push_back(text_shape(both(cell.term ? fmt::to_string(*cell.term) : "…"),
+                                box.take_top(box.height * (has_two_rows ? 0.56 : 1)),
+                                {17, ink, true, Align::centre}));
+    const std::string below = !is_folded      ? cell.content
+                              : first == last ? fmt::format("#{}", first)
+                                              : fmt::format("#{}–{}", first, last);
+    if (has_two_rows) shapes.push_back(text_shape(both(below), box, {12, ink, false, Align::centre}));
+  }
+}
 
 Point size_of(const BadgeLine& line) {
   if (line.is_bar()) return {0, 10};

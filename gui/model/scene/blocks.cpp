@@ -4,6 +4,8 @@
 #include <cmath>
 #include <utility>
 
+#include "gui/model/scene/shape.hpp"
+
 namespace netsplit::gui::scenes {
 namespace {
 
@@ -13,6 +15,13 @@ constexpr double kFramePadding = 9, kFrameTitle = 22, kLeastTitledFrame = 104;
 Point along(Direction direction, Point p) { return direction == Direction::across ? p : Point{p.y, p.x}; }
 
 }  // namespace
+
+Box Frame::title() const {
+  // By Kind: the room for the icon and the words before the name.
+  constexpr double kBeforeName[] = {66, 92, 124, 26};
+  return title_row().take_left(kBeforeName[static_cast<std::size_t>(std::min(kind, Kind::group))] +
+                               text_width({name, name}, {14, Paint::text, true}));
+}
 
 Block Block::card(std::size_t number, Point size) {
   Block block;

@@ -15,8 +15,9 @@ namespace netsplit::gui::scenes {
 using Cards = std::vector<std::size_t>;
 
 struct Frame {
-  /// The last three have no title. A `loop` is a ring with straight sides.
-  enum class Kind : std::uint8_t { zone, machine, side, replicas, ring, loop };
+  /// The last three have no title. A `group` has the tiles outside of zones. A `loop` is a ring with straight
+  /// sides.
+  enum class Kind : std::uint8_t { zone, machine, side, group, replicas, ring, loop };
   Kind kind = Kind::side;
   std::string name{};
   Cards cards{};
@@ -24,7 +25,9 @@ struct Frame {
   Box box{};
 
   bool has_title() const { return kind < Kind::replicas; }
-  Box title() const { return {box.x + 10, box.y + 5, box.width - 20, 22}; }
+  Box title_row() const { return {box.x + 10, box.y + 5, box.width - 20, 22}; }
+  /// The part of that row that has the icon and the name.
+  Box title() const;
 };
 
 struct Placed {

@@ -32,60 +32,13 @@ constexpr Text kPartEnded{"ended", "terminó"};
 
 constexpr std::size_t kMostViewDots = 9;
 constexpr double kViewDot = 21, kViewLabel = 34, kViewRow = 27, kPartRow = 27, kCurveRow = 26, kStateRow = 17;
-constexpr double kWidestCard = 290;
+constexpr double kWidestCard = 290, kLogValues = 116, kLogRow = 22;
 constexpr Lettering kStateLetters{13, Paint::dim}, kPartLetters{14, Paint::text, true};
 
 bool is_large(Form form) { return form <= Form::card; }
 double padding_of(Form form) { return is_large(form) ? 11 : 6; }
 double head_of(Form form) { return is_large(form) ? 44 : 24; }
 Lettering name_lettering(Form form) { return {is_large(form) ? 18.0 : 15.0, Paint::text, true}; }
-
-/// A fault of one node.
-struct Condition {
-  UserText words;
-  Icon icon;
-  Paint ink, ground;
-};
-
-std::optional<Condition> condition_of(NodeId node, const Moment& moment, const Cast& cast) {
-  const NodeLook& look = moment.nodes[node.index()];
-  if (look.status == NodeStatus::absent)
-    return Condition{say(kCardAbsent), Icon::off, Paint::dim, Paint::canvas};
-  std::optional<Condition> found;
-  if (look.is_stopped) found = {say(kCardNoProcess), Icon::off, Paint::dim, Paint::canvas};
-  for (const Band& band : cast.bands) {
-    if (band.begin > moment.time) break;
-    if (band.kind == Band::Kind::crashed && band.node == node && look.status == NodeStatus::down) {
-      const UserText since = short_time(band.begin);
-      if (band.fault == kNoFault) found = {say(kCardShutDown), Icon::off, Paint::dim, Paint::canvas};
-      else found = {say(kCardSince, say(kCardDown), since), Icon::crash, Paint::harm, Paint::harm_soft};
-    }
-    if (found || band.kind != Band::Kind::fault || band.end <= moment.time ||
-        band.fault.index() >= cast.blueprint->steps.size())
-      continue;
-    const Verb& verb = cast.blueprint->step(band.fault).verb;
-    if (std::holds_alternative<verbs::Slow>(verb) &&
-        contains(resolved_at(band.fault, band.occurrence, *cast.blueprint).nodes, node))
-      found = {say(kCardSlow), Icon::slow, Paint::wait, Paint::surface};
-    if (const auto* const intrude = std::get_if<verbs::Intrude>(&verb);
-        intrude != nullptr && intrude->by == node)
-      found = {say(kCardIntruder), Icon::search, Paint::harm, Paint::surface};
-  }
-  if (look.is_paused) return Condition{say(kCardPaused), Icon::pause, Paint::wait, Paint::wait_soft};
-  return found;
-}
-
-/// "a" of "a", "r3" of "replica3", "12" of "replica12".
-std::string initial_of(const std::string& name) {
-  if (constexpr std::string_view kGap = "…"; name.starts_with(kGap))
-    return initial_of(name.substr(kGap.size()));
-  const std::size_t digits = name.find_last_not_of("0123456789") + 1;
-  if (name.size() <= 2) return name;
-  if (digits + 1 < name.size()) return name.substr(digits);
-  std::size_t end = 1;
-  while (end < name.size() && (static_cast<unsigned char>(name[end]) & 0xc0U) == 0x80) ++end;
-  return name.substr(0, end) + name.substr(digits);
-}
 
 /// The content of one card at one moment.
 class CardContent {
@@ -100,16 +53,14 @@ class CardContent {
     if (!state.moment.state_badges.empty() && card.nodes.size() == 1)
       badge_ = &state.moment.state_badges[card.node().index()];
     take_lines();
-    for (const NodeTitle& title : look_.titles) {
-      const UserText word = is_large(form) ? title.word : UserText{};
-      if (titles_.size() < 2)
-        titles_.push_back(title.is_unique
-                              ? Pill{word, Paint::wait, Paint::wait_soft, Paint::none, Icon::crown}
-                              : Pill{word, Paint::text, Paint::sunken, Paint::none, Icon::leader});
-    }
+    for (const NodeTitle& title : look_.titles)
+      if (titles_.size() < 2) titles_.push_back(title_pill(title, is_large(form) && !is_wide()));
   }
 
   Point size() const {
+    if (is_wide())
+      return {head_width() + kLogValues + log_width(state_.moment.logs) + 4 * padding_of(form_),
+              (is_large(form_) ? 42 : 36) + 2 * padding_of(form_)};
     const double name = text_width(card_.name, name_lettering(form_)),
                  word = text_width(word_below(), kStateLetters);
     const auto title = [&](std::size_t i) { return i < titles_.size() ? titles_[i].size().x + 3 : 0; };
@@ -134,27 +85,51 @@ class CardContent {
         condition_ ? Edge{condition_->ink, 1.5, Stroke::dashed} : Edge{Paint::border, 1.2}));
     Box room = box.grown(-padding_of(form_));
     room.height += 2;
-    draw_head(room.take_top(head_of(form_)));
-    room.height -= foot();
-    draw_body(room);
-    if (has_curve()) draw_curve({room.x, room.bottom() + 4, room.width, kCurveRow - 7});
-    for (const auto& [name, since] : card_.parts)
-      if (form_ <= Form::compact) draw_part(name, since, part_row(card_, box, form_, name));
+    if (is_wide()) draw_across(room);
+    else draw_downward(room, box);
     for (Shape& shape : shapes_) shape.node = card_.node();
     return std::move(shapes_);
   }
 
  private:
+  void draw_downward(Box room, const Box& box) {
+    draw_head(room.take_top(head_of(form_)));
+    room.height -= foot();
+    draw_body(room);
+    if (has_curve()) draw_curve({room.x, room.bottom() + 4, room.width, kCurveRow - 7});
+    if (has_log_row())
+      draw_log(state_.moment.logs, card_.node(), {room.x, room.bottom() + 2, room.width, kLogRow - 4},
+               shapes_);
+    for (const auto& [name, since] : card_.parts)
+      if (form_ <= Form::compact) draw_part(name, since, part_row(card_, box, form_, name));
+  }
+
+  void draw_across(Box room) {
+    Box head = room.take_left(head_width());
+    draw_head(head.take_top(head_of(form_)));
+    if (!is_large(form_)) draw_state(head);
+    room.take_left(padding_of(form_));
+    draw_body(room.take_left(kLogValues));
+    room.take_left(padding_of(form_));
+    room.height -= 2;
+    draw_log(state_.moment.logs, card_.node(), room, shapes_);
+  }
+
+  bool is_wide() const { return card_.has_log && form_ <= Form::compact; }
+  double head_width() const { return is_large(form_) ? 156 : 104; }
+  bool has_log_row() const { return card_.has_log && !is_wide() && form_ != Form::token; }
   bool is_up() const { return look_.status == NodeStatus::up; }
   bool has_flag() const { return look_.shows_flag && !look_.badge.empty(); }
-  bool has_dots() const { return card_.has_view && has_view_dots(cast_, form_); }
-  bool has_curve() const { return form_ == Form::with_curve && !card_.curve.empty(); }
+  bool has_dots() const { return card_.has_view && !is_wide() && has_view_dots(cast_, form_); }
+  bool has_curve() const {
+    return form_ == Form::with_curve && !(card_.curve.empty() && card_.failures.empty());
+  }
   bool has_state_row() const {
-    return !is_large(form_) && form_ != Form::token && lines_.empty() &&
+    return !is_large(form_) && !is_wide() && form_ != Form::token && lines_.empty() &&
            (condition_ || !look_.state.empty() || has_flag());
   }
   double foot() const {
-    return (has_curve() ? kCurveRow : 0) +
+    return (has_curve() ? kCurveRow : 0) + (has_log_row() ? kLogRow : 0) +
            (form_ <= Form::compact ? kPartRow * static_cast<double>(card_.parts.size()) : 0);
   }
 
@@ -178,6 +153,7 @@ class CardContent {
     if (card_.has_view && !has_dots() && !look_.together.empty())
       lines_.push_back(
           {BadgeLine::Kind::count, say(kCardSees), say(kCardSome, look_.together.size(), cast_.seen.size())});
+    if (is_wide()) lines_ = main_lines(lines_, 2);
     if (form_ > Form::compact) {
       // A row without its table needs the table's heading.
       for (BadgeLine& line : lines_)
@@ -249,13 +225,13 @@ class CardContent {
       const Box dot =
           Box::around(row.take_left(kViewDot).middle(), {kViewDot - 2, std::min(row.height, kViewDot - 2)});
       const bool is_reached = contains(look_.together, node);
-      const std::uint32_t card = cast_.card_of[node.index()];
-      const UserText name = card == kNone ? both(cast_.blueprint->node_name(node)) : cast_.cards[card].name;
+      const auto name = cast_.short_names.find(node);
       shapes_.push_back(
           is_reached ? box_shape(Depth::fill, dot, kViewDot, state_.colours[card_.node().index()])
                      : box_shape(Depth::fill, dot, kViewDot, Paint::none, {Paint::harm, 1, Stroke::dotted}));
-      shapes_.push_back(text_shape({initial_of(name.en), initial_of(name.es)}, dot.grown(-2),
-                                   {12, is_reached ? Paint::surface : Paint::harm, true, Align::centre}));
+      shapes_.push_back(
+          text_shape(name != cast_.short_names.end() ? name->second : both(cast_.blueprint->node_name(node)),
+                     dot.grown(-2), {12, is_reached ? Paint::surface : Paint::harm, true, Align::centre}));
     }
   }
 
@@ -321,12 +297,50 @@ class CardContent {
 
 }  // namespace
 
+std::optional<Condition> condition_of(NodeId node, const Moment& moment, const Cast& cast) {
+  const NodeLook& look = moment.nodes[node.index()];
+  if (look.status == NodeStatus::absent)
+    return Condition{say(kCardAbsent), Icon::off, Paint::dim, Paint::canvas};
+  std::optional<Condition> found;
+  if (look.is_stopped) found = {say(kCardNoProcess), Icon::off, Paint::dim, Paint::canvas};
+  for (const Band& band : cast.bands) {
+    if (band.begin > moment.time) break;
+    if (band.kind == Band::Kind::crashed && band.node == node && look.status == NodeStatus::down) {
+      const UserText since = short_time(band.begin);
+      if (band.fault == kNoFault) found = {say(kCardShutDown), Icon::off, Paint::dim, Paint::canvas};
+      else found = {say(kCardSince, say(kCardDown), since), Icon::crash, Paint::harm, Paint::harm_soft};
+    }
+    if (found || band.kind != Band::Kind::fault || band.end <= moment.time ||
+        band.fault.index() >= cast.blueprint->steps.size())
+      continue;
+    const Verb& verb = cast.blueprint->step(band.fault).verb;
+    if (std::holds_alternative<verbs::Slow>(verb) &&
+        contains(resolved_at(band.fault, band.occurrence, *cast.blueprint).nodes, node))
+      found = {say(kCardSlow), Icon::slow, Paint::wait, Paint::surface};
+    if (const auto* const intrude = std::get_if<verbs::Intrude>(&verb);
+        intrude != nullptr && intrude->by == node)
+      found = {say(kCardIntruder), Icon::search, Paint::harm, Paint::surface};
+  }
+  if (look.is_paused) return Condition{say(kCardPaused), Icon::pause, Paint::wait, Paint::wait_soft};
+  return found;
+}
+
+Pill title_pill(const NodeTitle& title, bool has_word) {
+  const UserText word = has_word ? title.word : UserText{};
+  return title.is_unique ? Pill{word, Paint::wait, Paint::wait_soft, Paint::none, Icon::crown}
+                         : Pill{word, Paint::text, Paint::sunken, Paint::none, Icon::leader};
+}
+
+Point card_size(const Cast& cast, const Card& card, Form form, const CardState& state) {
+  return CardContent(cast, card, form, state).size();
+}
+
 std::vector<Point> card_sizes(const Cast& cast, Form form) {
   std::vector<Point> of_group(cast.blueprint->scenario.groups.size());
   for (const auto& moment : cast.samples) {
     const CardState state{*moment, {}};
     for (const Card& card : cast.cards) {
-      const Point size = CardContent(cast, card, form, state).size();
+      const Point size = card_size(cast, card, form, state);
       Point& most = of_group[card.group.index()];
       most = {std::max(most.x, size.x), std::max(most.y, size.y)};
     }
@@ -355,7 +369,11 @@ Box part_row(const Card& card, const Box& box, Form form, const std::string& par
 }
 
 bool has_view_dots(const Cast& cast, Form form) {
-  return form <= Form::compact && !cast.seen.empty() && cast.seen.size() <= kMostViewDots;
+  constexpr double kWidestInDot = 24;
+  return form <= Form::compact && !cast.seen.empty() && cast.seen.size() <= kMostViewDots &&
+         std::ranges::all_of(cast.short_names, [](const auto& name) {
+           return text_width(name.second, {12, Paint::text, true}) <= kWidestInDot;
+         });
 }
 
 UserText short_time(SimTime t) {

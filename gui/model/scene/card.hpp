@@ -10,7 +10,8 @@
 namespace netsplit::gui::scenes {
 
 /// The largest first. Up to `compact`, a card has its whole badge. A `token` has only a name and a bar.
-enum class Form : std::uint8_t { with_curve, card, compact, two_values, one_value, token };
+/// tiles.hpp measures and draws a `tile`.
+enum class Form : std::uint8_t { with_curve, card, compact, two_values, one_value, token, tile };
 
 /// By card: a size that fits all samples. The cards of a group have the same size.
 std::vector<Point> card_sizes(const Cast& cast, Form form);
@@ -24,6 +25,18 @@ struct CardState {
   const Moment* earlier = nullptr;
 };
 
+/// A fault of one node.
+struct Condition {
+  UserText words;
+  Icon icon;
+  Paint ink, ground;
+};
+
+std::optional<Condition> condition_of(NodeId node, const Moment& moment, const Cast& cast);
+Pill title_pill(const NodeTitle& title, bool has_word);
+
+/// The size that one moment needs.
+Point card_size(const Cast& cast, const Card& card, Form form, const CardState& state);
 Shapes card_shapes(const Cast& cast, const Card& card, const Box& box, Form form, const CardState& state);
 
 /// The row of a process or an actor, as wide as its card. The whole card if it has no such row.

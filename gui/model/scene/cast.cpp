@@ -6,7 +6,9 @@
 #include <array>
 #include <map>
 
+#include "gui/model/map/cuts.hpp"
 #include "gui/model/map/layout.hpp"
+#include "gui/model/scene/short_names.hpp"
 #include "sim/base/say.hpp"
 #include "sim/scenario/title.hpp"
 #include "sim/words/words.hpp"
@@ -118,12 +120,13 @@ bool calls_first(const Card& sender, const Card& receiver, const Flight& flight)
 
 void add_calls(const Recording& recording, Cast& cast) {
   const std::size_t count = cast.cards.size();
-  std::vector<std::uint32_t> call_of(count * count, kNone);
+  std::map<std::size_t, std::uint32_t> call_of;
   for (const Flight& flight : recording.flights) {
     if (std::max(flight.from.index(), flight.to.index()) >= cast.card_of.size()) continue;
     const std::size_t from = cast.card_of[flight.from.index()], to = cast.card_of[flight.to.index()];
-    if (from == to) continue;
-    std::uint32_t& number = call_of[std::min(from, to) * count + std::max(from, to)];
+    if (from == to || (count > kMostBadgeNodes && cast.cards[from].role == cast.cards[to].role)) continue;
+    std::uint32_t& number =
+        call_of.try_emplace(std::min(from, to) * count + std::max(from, to), kNone).first->second;
     if (number == kNone) {
       number = static_cast<std::uint32_t>(cast.calls.size());
       cast.calls.push_back(calls_first(cast.cards[from], cast.cards[to], flight) ? Call{from, to}
@@ -183,6 +186,7 @@ void add_sample(const Moment& moment, Cast& cast) {
       card.has_view = true;
       cast.seen = set_union(cast.seen, set_union(look.together, look.failed));
     }
+    card.has_log = card.has_log || (card.is_peer() && moment.logs.has(card.node()));
     if (moment.state_badges.empty()) continue;
     const StateBadge& badge = moment.state_badges[card.node().index()];
     const auto add_part = [&](const std::string& name) {
@@ -223,9 +227,26 @@ void add_client_curves(const Recording& recording, Cast& cast) {
     for (std::size_t i = 0; i < kCurvePoints; ++i) {
       const Ended& ended = periods[i];
       const double x = static_cast<double>(i + 1) / kCurvePoints;
-      cast.cards[card].curve.push_back({x, ended.time / std::max(1.0, ended.ok)});
+      if (ended.ok > 0) cast.cards[card].curve.push_back({x, ended.time / ended.ok});
       cast.cards[card].failures.push_back({x, ended.failed / std::max(1.0, ended.ok + ended.failed)});
     }
+}
+
+void add_short_names(Cast& cast) {
+  if (cast.cards.size() > Moment::kMostBelievers) return;
+  NodeSet nodes = cast.seen;
+  for (const Card& card : cast.cards)
+    if (cast.seen.empty()) nodes.push_back(card.node());
+  for (const Language language : {Language::english, Language::spanish}) {
+    std::vector<std::string> names;
+    for (const NodeId node : nodes)
+      names.push_back(cast.shown(both(cast.blueprint->node_name(node))).in(language));
+    names = short_names(std::move(names));
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+      UserText& name = cast.short_names[nodes[i]];
+      (language == Language::english ? name.en : name.es) = names[i];
+    }
+  }
 }
 
 /// One scale for each role.
@@ -250,20 +271,48 @@ NodeRole role_of(const Group& group) {
 
 UserText Cast::shown(const UserText& text) const {
   const DisplayWords& words = blueprint->scenario.words;
-  if (words.empty() || text.empty()) return text;
+  if (!has_display_names || words.empty() || text.empty()) return text;
   return {with_display_words(text.in(Language::english), words, Language::english),
           with_display_words(text.in(Language::spanish), words, Language::spanish)};
 }
 
-Cast cast_of(const Recording& recording) {
-  Cast cast{recording.blueprint, recording.samples, recording.bands};
+Cast cast_of(const Recording& recording, bool has_display_names) {
+  Cast cast{recording.blueprint, recording.samples, recording.bands, has_display_names};
   add_cards(recording, cast);
   add_calls(recording, cast);
   add_tiers(cast);
   for (const auto& moment : cast.samples) add_sample(*moment, cast);
   add_client_curves(recording, cast);
   scale_curves(cast);
+  add_short_names(cast);
   return cast;
+}
+
+bool Cast::has_peers() const { return std::ranges::count_if(cards, &Card::is_peer) >= 2; }
+
+Division division_at(const Moment& moment, const Cast& cast) {
+  constexpr std::size_t kMostSides = 24;
+  const CutPicture cuts = cuts_of(moment);
+  if (!cuts.is_divided() || topology_of(*cast.blueprint) != nullptr) return {};
+  const bool has_peers = cast.has_peers();
+  std::map<std::uint32_t, std::uint32_t> numbers;
+  Division division;
+  for (const Card& card : cast.cards) {
+    const std::uint32_t side = cuts.side[card.node().index()];
+    // A flow has no place for a node between the sides. Its cut lines get crosses instead.
+    if (side == CutPicture::kNoSide && !has_peers) return {};
+    division.push_back(
+        side == CutPicture::kNoSide
+            ? kNone
+            : numbers.try_emplace(side, static_cast<std::uint32_t>(numbers.size())).first->second);
+  }
+  // A split between the tiers of a flow gets crosses too.
+  std::map<std::size_t, std::uint32_t> side_of_tier;
+  bool has_bands = has_peers;
+  for (std::size_t c = 0; c < division.size(); ++c)
+    has_bands =
+        has_bands || side_of_tier.try_emplace(cast.cards[c].tier, division[c]).first->second != division[c];
+  return numbers.size() > 1 && numbers.size() <= kMostSides && has_bands ? division : Division{};
 }
 
 }  // namespace scenes

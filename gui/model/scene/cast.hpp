@@ -2,6 +2,7 @@
 // The nodes of a scene and the calls between them, taken from the whole run.
 
 #include <cstddef>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -30,6 +31,8 @@ struct Card {
   std::size_t tier = 0;
   /// It has a view of a group at some time.
   bool has_view = false;
+  /// It has a row in the table of logs at some time.
+  bool has_log = false;
   /// The names of all its processes or actors, each with the time when it was first seen.
   std::vector<std::pair<std::string, SimTime>> parts{};
   /// The response time of a client or the bar of another node, and the share of a client's operations that
@@ -52,20 +55,31 @@ struct Cast {
   /// As the recording has them.
   std::vector<std::shared_ptr<const Moment>> samples;
   std::vector<Band> bands;
+  bool has_display_names = true;
   std::vector<Card> cards{};
   /// By node: its card, or kNone.
   std::vector<std::uint32_t> card_of{};
+  /// A run that is too large for badges has no calls between cards of one role.
   std::vector<Call> calls{};
   /// The nodes that are in some node's view.
   NodeSet seen{};
+  /// For those nodes, or for all if no node has a view. Empty if the run is too large for names.
+  std::map<NodeId, UserText> short_names{};
   bool has_losses = false;
 
+  /// Whether there are at least two.
+  bool has_peers() const;
   /// Applies the scenario's display names.
   UserText shown(const UserText& text) const;
 };
 
 /// Requires a recording with samples. O(entries).
-Cast cast_of(const Recording& recording);
+Cast cast_of(const Recording& recording, bool has_display_names);
+
+/// By card: its side of a split, or kNone if it reaches several sides. Empty if nothing is split.
+using Division = std::vector<std::uint32_t>;
+/// All cuts of the moment count together.
+Division division_at(const Moment& moment, const Cast& cast);
 
 }  // namespace scenes
 }  // namespace netsplit::gui

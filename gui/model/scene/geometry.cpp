@@ -170,6 +170,23 @@ bool passes_through(const Path& path, const Box& box) {
   return false;
 }
 
+std::optional<double> first_crossing(Point from, Point to, const std::vector<Path>& lines) {
+  const auto turn = [](Point a, Point b, Point c) {
+    return (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
+  };
+  std::optional<double> first;
+  for (const Path& line : lines)
+    for (std::size_t i = 0; i + 1 < line.size(); ++i) {
+      const Point p = line[i], q = line[i + 1];
+      const double a = turn(p, q, from), b = turn(p, q, to);
+      const double c = turn(from, to, p), d = turn(from, to, q);
+      if ((a > 0) == (b > 0) || (c > 0) == (d > 0)) continue;
+      const double share = a / (a - b);
+      if (!first || share < *first) first = share;
+    }
+  return first;
+}
+
 Path route(const Box& from, const Box& to, std::span<const Box> obstacles, bool curved) {
   std::vector<Box> others;
   for (const Box& box : obstacles)

@@ -1,6 +1,7 @@
 #pragma once
 // Boxes and paths of a scene, and routes around boxes.
 
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -36,6 +37,8 @@ double length_of(const Path& path);
 Path start_of(const Path& path, double share);
 Path reversed(Path path);
 bool passes_through(const Path& path, const Box& box);
+/// The share of a segment at which it first crosses one of the lines.
+std::optional<double> first_crossing(Point from, Point to, const std::vector<Path>& lines);
 
 /// A path from the edge of one box to the edge of another that passes through no obstacle. It ignores the
 /// obstacles inside the two boxes. A `curved` path leaves and arrives at right angles. O(n³) for a detour.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "gui/model/scene/scene.hpp"
+#include "gui/model/scene/tiles.hpp"
 #include "sim/base/say.hpp"
 
 namespace netsplit::gui::scenes {
@@ -18,6 +19,10 @@ constexpr Text kSignResponse{"curve: response time; red: failures",
 constexpr Text kSignBarCurve{"the bar over time", "la barra en el tiempo"};
 constexpr Text kSignConnected{"this end is connected", "este extremo sigue conectado"};
 constexpr Text kSignGivenUp{"this end has given up", "este extremo la da por perdida"};
+constexpr Text kSignSeen{"nodes that it sees; tick: half", "nodos que ve; la raya marca la mitad"};
+constexpr Text kSignMistaken{"its view differs from the network", "su vista no coincide con la red"};
+constexpr Text kSignCommitted{"committed entry, with its term", "entrada confirmada, con su mandato"};
+constexpr Text kSignUncommitted{"not known as committed", "no consta como confirmada"};
 
 struct SignsOfRun {
   bool has_suspects = false, has_crown = false, has_leader = false, has_log = false, has_changes = false,
@@ -62,15 +67,29 @@ std::vector<LegendEntry> Scene::legend() const {
   const auto add = [&](bool applies, const Shapes& sign, const UserText& words) {
     if (applies && entries.size() < kMostLegendEntries - 2) entries.push_back({sign, words});
   };
-  add(form == Form::token && !first.filled_by.empty(), {box_shape(Depth::fill, square, 4, Paint::accent)},
+  add(form >= Form::token && !first.filled_by.empty(), {box_shape(Depth::fill, square, 4, Paint::accent)},
       first.filled_by);
-  add(form == Form::token && !run.bar.empty(), {box_shape(Depth::fill, {2, 5, 22, 6}, 3, Paint::accent)},
+  add(form >= Form::token && !run.bar.empty(), {box_shape(Depth::fill, {2, 5, 22, 6}, 3, Paint::accent)},
       run.bar);
   add((asks || run.has_suspects) && has_view_dots(cast_, form),
       {box_shape(Depth::fill, square.grown(-1), 8, Paint::none, {Paint::harm, 1, Stroke::dotted})},
       say(kSignUnreachable));
+  const bool has_tile_views = form == Form::tile && !cast_.seen.empty();
+  add(has_tile_views && std::ranges::all_of(stage.arrangement.placed.cards,
+                                            [](const Box& box) { return box.width >= kLeastTileWithBar; }),
+      {box_shape(Depth::fill, {2, 4, 22, 8}, 2, Paint::accent),
+       box_shape(Depth::ink, {12, 1, 1.5, 14}, 0, Paint::text)},
+      say(kSignSeen));
+  add(has_tile_views, {box_shape(Depth::fill, wide, 4, Paint::wait_soft, {Paint::wait, 1.5})},
+      say(kSignMistaken));
+  const bool has_cells = form < Form::token && std::ranges::any_of(cast_.cards, &Card::has_log);
+  add(has_cells, {box_shape(Depth::fill, square, 4, Paint::side1)}, say(kSignCommitted));
+  add(has_cells,
+      {box_shape(Depth::fill, square.grown(-1), 4, Paint::side1_soft, {Paint::side1, 1.2, Stroke::dashed})},
+      say(kSignUncommitted));
   add(run.has_crown, {icon_shape(Icon::crown, square, Paint::wait)}, say(kSignUnique));
   add(run.has_leader, {icon_shape(Icon::leader, square, Paint::text)}, say(kSignLeader));
+  if (stage.arrangement.kind == Arrangement::Kind::grids) return entries;
   add(first.has_connections, {path_shape(line, {Paint::line, 2.2})}, say(kSignConnected));
   add(run.has_lost_end || (asks && first.has_connections),
       {path_shape(line, {Paint::harm, 1.6, Stroke::dotted})}, say(kSignGivenUp));
@@ -81,7 +100,7 @@ std::vector<LegendEntry> Scene::legend() const {
   add(asks || cast_.has_losses, {icon_shape(Icon::cross, square.grown(3), Paint::harm)}, say(kSignLost));
   add(has_curve(true), {icon_shape(Icon::client, square, Paint::dim)}, say(kSignResponse));
   add(has_curve(false), {curve}, say(kSignBarCurve));
-  add(run.has_changes && form != Form::token,
+  add(run.has_changes && form < Form::token,
       {box_shape(Depth::fill, wide, 4, Paint::accent_soft, {Paint::accent})}, say(kNewLegend));
   return entries;
 }

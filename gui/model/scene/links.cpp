@@ -25,6 +25,7 @@ class LinkDrawer {
  public:
   LinkDrawer(const Cast& cast, const Stage& stage, const Moment& moment, bool has_walls)
       : cast_(cast), stage_(stage), moment_(moment), has_walls_(has_walls) {
+    if (has_grids()) return;
     if (const Topology* const topology = topology_of(*cast.blueprint))
       for (LinkIndex link = 0; link < topology->link_count(); ++link)
         linked_.insert(ordered(cards_of(topology->from(link), topology->to(link))));
@@ -34,18 +35,22 @@ class LinkDrawer {
 
   Shapes draw() {
     draw_faulty_links();
+    for (Shape& shape : shapes_)
+      if (has_grids() && shape.depth == Depth::line) shape.depth = Depth::mark;
     draw_intrusions();
     draw_queues();
     draw_ties();
     for (const CardPair& link : linked_)
       if (stage_.arrangement.kind == Arrangement::Kind::topology && !drawn_.contains(link))
-        shapes_.push_back(path_shape(route_of(link), kOpenEdge));
+        shapes_.push_back(path_shape(route_of(link),
+                                     stage_.arrangement.form == Form::tile ? Edge{Paint::line} : kOpenEdge));
     for (const CallLine& line : stage_.lines) draw_call(line);
     for (const ConnectionLook& end : moment_.connections) draw_connection(end);
     return std::move(shapes_);
   }
 
  private:
+  bool has_grids() const { return stage_.arrangement.kind == Arrangement::Kind::grids; }
   static CardPair ordered(CardPair pair) {
     return {std::min(pair.first, pair.second), std::max(pair.first, pair.second)};
   }
@@ -70,11 +75,13 @@ class LinkDrawer {
     for (const LinkLook& link : moment_.links) {
       const CardPair pair = cards_of(link.from, link.to);
       // A single cut shows even if no message ever takes that link.
-      const bool is_single =
-          moment_.links.size() <= 2 && ordered(pair).second != kNone && pair.first != pair.second;
+      const bool is_single = (moment_.links.size() <= 2 || has_grids()) && ordered(pair).second != kNone &&
+                             pair.first != pair.second;
       if ((!is_single && !linked_.contains(ordered(pair))) || is_behind_wall(pair)) continue;
       LinkLook::Kind& worst = faulty.try_emplace(pair, link.kind).first->second;
       worst = std::min(worst, link.kind);
+      // Many lines would hide the tiles. The head names their fault.
+      if (has_grids() && faulty.size() > 2 * kMostSignedLinks) return;
     }
     const bool are_few = faulty.size() <= 2 * kMostSignedLinks;
     for (const auto& [pair, kind] : faulty) {
@@ -148,7 +155,7 @@ class LinkDrawer {
           return part_row(cast_.cards[card], all.placed.cards[card], all.form, part);
         };
         const Path path =
-            route(row(pair.first, tie.part), row(pair.second, tie.peer_part), all.placed.cards, true);
+            route(row(pair.first, tie.part), row(pair.second, tie.peer_part), stage_.obstacles, true);
         const Edge held{Paint::accent, 2};
         shapes_.push_back(path_shape(start_of(path, 0.5), held));
         shapes_.push_back(path_shape(start_of(reversed(path), 0.5), is_mutual ? held : kGivenUpEdge));
@@ -174,7 +181,7 @@ class LinkDrawer {
   void draw_call(const CallLine& line) {
     const Call& first = cast_.calls[line.calls.front()];
     if (line.calls.size() == 1 && drawn_.contains(ordered({first.caller, first.callee}))) return;
-    if (stage_.arrangement.kind == Arrangement::Kind::sides && is_behind_wall({first.caller, first.callee}))
+    if (stage_.arrangement.kind != Arrangement::Kind::flow && is_behind_wall({first.caller, first.callee}))
       return;
     double sent = 0, lost = 0;
     bool is_open = false, has_begun = false;

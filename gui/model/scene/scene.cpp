@@ -7,6 +7,7 @@
 #include <variant>
 
 #include "gui/model/scene/links.hpp"
+#include "gui/model/scene/tiles.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/words/fault_text.hpp"
@@ -20,9 +21,6 @@ constexpr Text kFrameMachine{"machine {}", "máquina {}"};
 constexpr Text kFrameSide{"{0} of {1} nodes", "{0} de {1} nodos"};
 constexpr Text kFaultSince{"{0}, since {1}", "{0}, desde los {1}"};
 
-/// More cards, or more peers, are easier to read as dots.
-constexpr std::size_t kMostCards = 40;
-constexpr std::ptrdiff_t kMostPeerCards = 24, kMostPeerTokens = 12;
 constexpr double kHeadRow = 30;
 constexpr Paint kSideInks[] = {Paint::side1, Paint::side2, Paint::side3};
 constexpr Paint kSideGrounds[] = {Paint::side1_soft, Paint::side2_soft, Paint::side3_soft};
@@ -77,19 +75,23 @@ std::set<std::string> messages_of_other_layers(const Blueprint& blueprint) {
 }
 
 Shapes in_painting_order(Shapes shapes) {
-  std::ranges::stable_sort(shapes, {}, &Shape::depth);
-  return shapes;
+  // A sort would move each shape many times.
+  Shapes sorted;
+  sorted.reserve(shapes.size());
+  for (const Depth depth : {Depth::frame, Depth::line, Depth::card, Depth::fill, Depth::mark, Depth::ink})
+    for (std::size_t i = 0; i < shapes.size(); ++i)
+      if (shapes[i].depth == depth) sorted.push_back(std::move(shapes[i]));
+  return sorted;
 }
 
 }  // namespace
 
-Scene::Scene(const Recording& recording, const Room& room)
-    : cast_(cast_of(recording)),
+Scene::Scene(const Recording& recording, const Room& room, bool has_display_names)
+    : cast_(cast_of(recording, has_display_names)),
       room_(room),
       hidden_messages_(messages_of_other_layers(*recording.blueprint)) {
   for (const auto& moment : cast_.samples) {
-    if (Division division = division_at(*moment, cast_); !division.empty())
-      splits_[moment->time] = std::move(division);
+    if (const Division& sides = division(*moment); !sides.empty()) splits_[moment->time] = sides;
     if (std::ranges::any_of(moment->state_badges,
                             [](const StateBadge& badge) { return badge.shape.has_scene_line; }))
       head_ = kHeadRow;
@@ -99,16 +101,17 @@ Scene::Scene(const Recording& recording, const Room& room)
     head_ = kHeadRow;
 }
 
-std::optional<Scene> Scene::of(const Recording& recording, const Room& room) {
+std::optional<Scene> Scene::of(const Recording& recording, const Room& room, bool has_display_names) {
   if (recording.samples.empty() || room.size.x < 1 || room.size.y < 1) return {};
-  Scene scene(recording, room);
-  const std::vector<Card>& cards = scene.cast_.cards;
-  const auto peers = std::ranges::count_if(cards, &Card::is_peer);
-  if (cards.size() > kMostCards || peers > kMostPeerCards) return {};
-  const Arrangement& first = scene.stage_at(*recording.samples.front()).arrangement;
-  // Dots show the views of peers by their colours, and tokens do not.
-  if (!first.is_readable || (first.form == Form::token && peers > kMostPeerTokens)) return {};
-  return scene;
+  return Scene(recording, room, has_display_names);
+}
+
+const Division& Scene::division(const Moment& moment) const {
+  if (reaches_ != moment.reaches) {
+    reaches_ = moment.reaches;
+    division_ = division_at(moment, cast_);
+  }
+  return division_;
 }
 
 const Stage& Scene::stage_of(const Division& division) const {
@@ -116,7 +119,7 @@ const Stage& Scene::stage_of(const Division& division) const {
 }
 
 const Stage& Scene::stage_at(const Moment& moment) const {
-  const Division now = division_at(moment, cast_);
+  const Division& now = division(moment);
   if (!now.empty() || splits_.empty()) return stage_of(now);
   const auto next = splits_.upper_bound(moment.time);
   return stage_of((next == splits_.begin() ? next : std::prev(next))->second);
@@ -124,33 +127,47 @@ const Stage& Scene::stage_at(const Moment& moment) const {
 
 std::vector<Paint> Scene::side_colours(const Stage& stage, bool is_split) const {
   std::vector<Paint> colours(cast_.card_of.size(), Paint::accent);
-  for (std::size_t c = 0; is_split && c < cast_.cards.size(); ++c)
+  for (std::size_t c = 0; is_split && !stage.arrangement.has_log_column && c < cast_.cards.size(); ++c)
     if (stage.division[c] != kNone)
       colours[cast_.cards[c].node().index()] = kSideInks[stage.division[c] % std::size(kSideInks)];
   return colours;
 }
 
-void Scene::draw_frame(const Frame& frame, const Stage& stage, bool is_split, Shapes& shapes) const {
-  const std::uint32_t side = is_split ? stage.division[frame.cards.front()] : kNone;
+void Scene::draw_frame(const Frame& frame, const Stage& stage, const Moment& moment, Shapes& shapes) const {
+  const bool is_split = !division(moment).empty(), has_tiles = stage.arrangement.form == Form::tile;
+  // Beside logs, a colour means a term.
+  const std::uint32_t side =
+      is_split && !stage.arrangement.has_log_column ? stage.division[frame.cards.front()] : kNone;
   const Paint ink = side == kNone ? Paint::dim : kSideInks[side % std::size(kSideInks)];
   const bool is_machine = frame.kind == Frame::Kind::machine;
-  shapes.push_back(box_shape(Depth::frame, frame.box, 16,
-                             side == kNone ? Paint::sunken : kSideGrounds[side % std::size(kSideGrounds)],
-                             {is_machine ? Paint::line : Paint::none}));
+  Box title = frame.title(), row = frame.title_row();
+  if (!has_tiles || frame.kind != Frame::Kind::side)
+    shapes.push_back(box_shape(Depth::frame, frame.box, 16,
+                               side == kNone ? Paint::sunken : kSideGrounds[side % std::size(kSideGrounds)],
+                               {is_machine ? Paint::line : Paint::none}));
+  else if (is_split)
+    shapes.push_back(box_shape(Depth::frame, {row.x, row.bottom() - 1, row.width, 2}, 0, ink));
   if (frame.kind >= Frame::Kind::ring && !cast_.samples.front()->has_connections)
     shapes.push_back(path_shape(ring_through(frame, stage.arrangement.placed.cards), {Paint::border, 5}));
-  Box title = frame.title();
   if (frame.kind == Frame::Kind::side) {
     const auto own =
         std::ranges::count_if(frame.cards, [&](std::size_t c) { return cast_.cards[c].is_peer(); });
     if (is_split && own > 0)
       shapes.push_back(text_shape(say(kFrameSide, own, std::ranges::count_if(cast_.cards, &Card::is_peer)),
-                                  title, {14, ink, true}));
+                                  title, {has_tiles ? 16.0 : 14.0, ink, true}));
   } else if (frame.has_title()) {
-    shapes.push_back(
-        icon_shape(is_machine ? Icon::machine : Icon::zone, title.take_left(title.height).grown(-3), ink));
-    shapes.push_back(text_shape(say(is_machine ? kFrameMachine : kFrameZone, cast_.shown(both(frame.name))),
-                                title, {14, ink, true}));
+    const bool is_group = frame.kind == Frame::Kind::group;
+    const UserText name = cast_.shown(both(frame.name)),
+                   state = has_tiles ? usual_state(frame, cast_, moment) : UserText{};
+    row.take_left(title.width);
+    if (has_tiles && text_width(state, {13}) <= row.width)
+      shapes.push_back(text_shape(state, row, {13, ink, false, Align::right}));
+    const Icon icon = is_group     ? role_icon(cast_.cards[frame.cards.front()].role)
+                      : is_machine ? Icon::machine
+                                   : Icon::zone;
+    shapes.push_back(icon_shape(icon, title.take_left(title.height).grown(-3), ink));
+    shapes.push_back(text_shape(is_group ? name : say(is_machine ? kFrameMachine : kFrameZone, name), title,
+                                {14, ink, true}));
   }
 }
 
@@ -185,9 +202,10 @@ void Scene::draw_head(const Moment& moment, const Stage& stage, Shapes& shapes) 
 Shapes Scene::shapes(const Moment& moment, const Moment* earlier) const {
   const Stage& stage = stage_at(moment);
   const Placed& placed = stage.arrangement.placed;
-  const bool is_split = !division_at(moment, cast_).empty();
+  const bool is_split = !division(moment).empty();
   Shapes shapes;
-  for (const Frame& frame : placed.frames) draw_frame(frame, stage, is_split, shapes);
+  shapes.reserve(2 * cast_.cards.size());
+  for (const Frame& frame : placed.frames) draw_frame(frame, stage, moment, shapes);
   for (Path wall : placed.walls) {
     if (wall.front().x == wall.back().x) wall.front().y = head_;
     if (is_split) shapes.push_back(path_shape(std::move(wall), {Paint::harm, 2.5, Stroke::dashed}));
@@ -195,8 +213,11 @@ Shapes Scene::shapes(const Moment& moment, const Moment* earlier) const {
   for (Shape& shape : link_shapes(cast_, stage, moment, is_split)) shapes.push_back(std::move(shape));
   const CardState state{moment, side_colours(stage, is_split), earlier};
   for (std::size_t c = 0; c < cast_.cards.size(); ++c)
-    for (Shape& shape : card_shapes(cast_, cast_.cards[c], placed.cards[c], stage.arrangement.form, state))
-      shapes.push_back(std::move(shape));
+    if (stage.arrangement.form == Form::tile)
+      draw_tile(cast_, cast_.cards[c], placed.cards[c], state, shapes);
+    else
+      for (Shape& shape : card_shapes(cast_, cast_.cards[c], placed.cards[c], stage.arrangement.form, state))
+        shapes.push_back(std::move(shape));
   draw_head(moment, stage, shapes);
   return in_painting_order(std::move(shapes));
 }
@@ -205,12 +226,15 @@ Shapes Scene::opened(NodeId node, const Moment& moment) const {
   const Stage& stage = stage_at(moment);
   const std::uint32_t card = node.index() < cast_.card_of.size() ? cast_.card_of[node.index()] : kNone;
   if (card == kNone || stage.arrangement.form <= Form::compact) return {};
-  if (whole_sizes_.empty()) whole_sizes_ = card_sizes(cast_, Form::card);
-  Box box = Box::around(stage.arrangement.placed.cards[card].middle(), whole_sizes_[card]);
+  if (whole_sizes_.empty() && cast_.cards.size() <= kMostCards) whole_sizes_ = card_sizes(cast_, Form::card);
+  const Point size = whole_sizes_.empty() ? card_size(cast_, cast_.cards[card], Form::card, {moment, {}})
+                                          : whole_sizes_[card];
+  if (size.x > stage.arrangement.whole.width) return {};
+  Box box = Box::around(stage.arrangement.placed.cards[card].middle(), size);
   box.x = std::max(2.0, std::min(box.x, stage.arrangement.whole.width - box.width - 2));
   box.y = std::max(2.0, std::min(box.y, stage.arrangement.whole.height - box.height - 2));
   Shapes shapes = card_shapes(cast_, cast_.cards[card], box, Form::card,
-                              {moment, side_colours(stage, !division_at(moment, cast_).empty())});
+                              {moment, side_colours(stage, !division(moment).empty())});
   shapes.front().ink = Paint::accent;
   return in_painting_order(std::move(shapes));
 }

@@ -22,10 +22,12 @@ struct LegendEntry {
 /// Not thread-safe: it computes a stage on first use.
 class Scene {
  public:
-  /// Nothing if the run has too many nodes for that room. Such a run is drawn as a map of dots.
-  static std::optional<Scene> of(const Recording& recording, const Room& room);
+  /// Nothing if the room is empty, or if the run failed before its first sample.
+  static std::optional<Scene> of(const Recording& recording, const Room& room, bool has_display_names = true);
 
   const Cast& cast() const { return cast_; }
+  /// As division_at(). It is valid until the next call with other cuts.
+  const Division& division(const Moment& moment) const;
   /// The stage of the split that acts, or else of the last one before, or else of the first.
   const Stage& stage_at(const Moment& moment) const;
   /// In units of the moment's stage, and in the order of painting. See CardState for `earlier`.
@@ -38,11 +40,11 @@ class Scene {
   bool shows_message(const std::string& name) const;
 
  private:
-  Scene(const Recording& recording, const Room& room);
+  Scene(const Recording& recording, const Room& room, bool has_display_names);
   const Stage& stage_of(const Division& division) const;
   /// `is_split`: the stage's division acts now.
   std::vector<Paint> side_colours(const Stage& stage, bool is_split) const;
-  void draw_frame(const Frame& frame, const Stage& stage, bool is_split, Shapes& shapes) const;
+  void draw_frame(const Frame& frame, const Stage& stage, const Moment& moment, Shapes& shapes) const;
   void draw_head(const Moment& moment, const Stage& stage, Shapes& shapes) const;
 
   Cast cast_;
@@ -53,6 +55,9 @@ class Scene {
   std::map<SimTime, Division> splits_;
   mutable std::map<Division, Stage> stages_;
   mutable std::vector<Point> whole_sizes_;
+  /// The last division, and its cuts.
+  mutable Division division_;
+  mutable std::vector<bool> reaches_;
 };
 
 }  // namespace netsplit::gui::scenes

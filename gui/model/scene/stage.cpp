@@ -1,8 +1,7 @@
 #include "gui/model/scene/stage.hpp"
 
 #include <algorithm>
-
-#include "gui/model/map/contour.hpp"
+#include <cmath>
 
 namespace netsplit::gui::scenes {
 namespace {
@@ -17,13 +16,55 @@ bool has_card(const Frame& frame, std::size_t card) { return std::ranges::count(
 
 Stage::Stage(const Cast& cast, Division sides, const Room& room, double head)
     : division(std::move(sides)), arrangement(arrange(cast, division, room, head)), head_(head) {
-  if (arrangement.kind != Arrangement::Kind::topology) add_lines(cast);
+  if (arrangement.form != Form::tile) obstacles = arrangement.placed.cards;
+  for (const Frame& frame : arrangement.placed.frames)
+    if (frame.has_title()) obstacles.push_back(frame.title());
+  if (arrangement.kind == Arrangement::Kind::grids) add_lines_between_grids(cast);
+  else if (arrangement.kind != Arrangement::Kind::topology) add_lines(cast);
+  if (arrangement.has_log_column) add_routes_beside_logs(cast);
+}
+
+void Stage::add_lines_between_grids(const Cast& cast) {
+  const std::vector<Frame>& frames = arrangement.placed.frames;
+  std::vector<Box> boxes;
+  grid_of_.resize(cast.cards.size());
+  for (std::size_t f = 0; f < frames.size(); ++f) {
+    boxes.push_back(frames[f].kind == Frame::Kind::side ? frames[f].title() : frames[f].box);
+    for (const std::size_t card : frames[f].cards) grid_of_[card] = f;
+  }
+  for (std::size_t c = 0; c < cast.calls.size(); ++c) {
+    const Call& call = cast.calls[c];
+    const std::size_t from = grid_of_[call.caller], to = grid_of_[call.callee];
+    if (from == to || (cast.cards[call.caller].is_peer() && cast.cards[call.callee].is_peer())) continue;
+    const auto [line, is_new] = line_of_grids_.try_emplace({from, to}, lines.size());
+    if (is_new) lines.push_back({{}, route(boxes[from], boxes[to], boxes, true)});
+    lines[line->second].calls.push_back(c);
+  }
+}
+
+void Stage::add_routes_beside_logs(const Cast& cast) {
+  const std::vector<Box>& cards = arrangement.placed.cards;
+  for (std::size_t from = 0; from < cards.size(); ++from)
+    for (std::size_t to = 0; to < cards.size(); ++to) {
+      const Point a{cards[from].right(), cards[from].middle().y}, b{cards[to].right(), cards[to].middle().y};
+      if (from == to || !cast.cards[from].has_log || !cast.cards[to].has_log || std::abs(a.x - b.x) > 1)
+        continue;
+      const double x = a.x + 16 + 24 * std::abs(a.y - b.y) / arrangement.whole.height;
+      routes_[{from, to}] = {a, {x, a.y}, {x, b.y}, b};
+    }
+}
+
+bool Stage::has_route(std::size_t from, std::size_t to) const {
+  return grid_of_.empty() || line_of_grids_.contains({grid_of_[from], grid_of_[to]}) ||
+         line_of_grids_.contains({grid_of_[to], grid_of_[from]});
 }
 
 const Frame* Stage::frame_for(std::size_t card, std::size_t other, const Cast& cast) const {
   const Frame* found = nullptr;
   for (const Frame& frame : arrangement.placed.frames) {
     if (!has_card(frame, card) || has_card(frame, other)) continue;
+    // In a flow, a place is a band through all tiers. A line to its edge would hide whom it calls.
+    if (arrangement.kind == Arrangement::Kind::flow && frame.kind == Frame::Kind::zone) continue;
     const auto is_partner = [&](std::size_t member) {
       return std::ranges::any_of(cast.calls, [&](const Call& call) {
         return std::minmax(call.caller, call.callee) == std::minmax(member, other);
@@ -59,7 +100,7 @@ void Stage::add_lines(const Cast& cast) {
       const bool is_direct = own.first == &cards[call.caller] && own.second == &cards[call.callee];
       lines.push_back({{},
                        is_direct ? route_between(call.caller, call.callee)
-                                 : route(*own.first, *own.second, cards, true)});
+                                 : route(*own.first, *own.second, obstacles, true)});
     }
     lines[number].calls.push_back(c);
     if (arrangement.kind != Arrangement::Kind::flow) continue;
@@ -80,11 +121,19 @@ const Path& Stage::route_between(std::size_t from, std::size_t to) const {
   if (!path.empty()) return path;
   const std::vector<Box>& cards = arrangement.placed.cards;
   const bool is_curved = arrangement.kind == Arrangement::Kind::flow;
-  return path =
-             from > to ? reversed(route_between(to, from)) : route(cards[from], cards[to], cards, is_curved);
+  return path = from > to ? reversed(route_between(to, from))
+                          : route(cards[from], cards[to], obstacles, is_curved);
 }
 
 Path Stage::message_route(NodeId from, NodeId to, const Cast& cast) const {
+  const std::size_t a = cast.card_of[from.index()], b = cast.card_of[to.index()];
+  if (!grid_of_.empty()) {
+    if (const auto line = line_of_grids_.find({grid_of_[a], grid_of_[b]}); line != line_of_grids_.end())
+      return lines[line->second].path;
+    if (const auto line = line_of_grids_.find({grid_of_[b], grid_of_[a]}); line != line_of_grids_.end())
+      return reversed(lines[line->second].path);
+    return {arrangement.placed.cards[a].middle(), arrangement.placed.cards[b].middle()};
+  }
   Path path;
   if (const Topology* const topology = cast.blueprint->routes.topology().get();
       arrangement.kind == Arrangement::Kind::topology)
@@ -92,7 +141,7 @@ Path Stage::message_route(NodeId from, NodeId to, const Cast& cast) const {
       const Path& hop = route_between(topology->from(link).index(), topology->to(link).index());
       path.insert(path.end(), hop.begin(), hop.end());
     }
-  return path.empty() ? route_between(cast.card_of[from.index()], cast.card_of[to.index()]) : path;
+  return path.empty() ? route_between(a, b) : path;
 }
 
 double Stage::wall_share(const Path& path) const {
@@ -110,7 +159,9 @@ std::optional<Box> Stage::free_spot(const Path& path, Point size, const std::vec
   for (const double share : {0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2}) {
     const Box box = Box::around(start_of(path, share).back(), size);
     const auto covers = [&](const Box& other) { return box.grown(2).overlaps(other); };
-    const auto covers_title = [&](const Frame& frame) { return frame.has_title() && covers(frame.title()); };
+    const auto covers_title = [&](const Frame& frame) {
+      return frame.has_title() && covers(frame.title_row());
+    };
     if (box.x >= 0 && box.y >= head_ && arrangement.whole.contains({box.right(), box.bottom()}) &&
         std::ranges::none_of(taken, covers) && std::ranges::none_of(arrangement.placed.cards, covers) &&
         std::ranges::none_of(arrangement.placed.frames, covers_title))

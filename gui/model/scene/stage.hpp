@@ -24,8 +24,10 @@ class Stage {
  public:
   Stage(const Cast& cast, Division sides, const Room& room, double head);
 
-  /// From card to card, through no other card. Not thread-safe: it is computed on first use.
+  /// From card to card, around the obstacles. Not thread-safe: it is computed on first use.
   const Path& route_between(std::size_t from, std::size_t to) const;
+  /// False for two tiles without a line between their frames. Their messages would cross other tiles.
+  bool has_route(std::size_t from, std::size_t to) const;
   /// The route of a message. In a topology it passes through the nodes that forward it.
   Path message_route(NodeId from, NodeId to, const Cast& cast) const;
   /// The share of a route at which it meets a wall. 0.5 if it meets none.
@@ -36,13 +38,20 @@ class Stage {
   Division division;
   Arrangement arrangement;
   std::vector<CallLine> lines;
+  /// The titles of frames, and the cards unless they are tiles.
+  std::vector<Box> obstacles;
 
  private:
   void add_lines(const Cast& cast);
+  void add_lines_between_grids(const Cast& cast);
+  void add_routes_beside_logs(const Cast& cast);
   /// The frame that takes the line from `other` in the place of `card`. Null if the line goes to the card.
   const Frame* frame_for(std::size_t card, std::size_t other, const Cast& cast) const;
 
   double head_;
+  /// Only for grids. By card: its innermost frame. By the frames of caller and callee: their line.
+  std::vector<std::size_t> grid_of_;
+  std::map<std::pair<std::size_t, std::size_t>, std::size_t> line_of_grids_;
   mutable std::map<std::pair<std::size_t, std::size_t>, Path> routes_;
 };
 

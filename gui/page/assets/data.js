@@ -73,13 +73,13 @@ function lasting(items) {
   return { items, at: (t) => items[Math.max(0, countUntil(times, t) - 1)] };
 }
 
-const UP = 0, DOWN = 1, ABSENT = 2, PAUSED = 3;
+const DOWN = 1, ABSENT = 2, PAUSED = 3;
 const LANE_OFF = 0, LANE_ON = 1, LANE_DOWN = 2, LANE_PAUSED = 3, LANE_ABSENT = 4;
-const CUT = 0, HELD = 1;
+const CUT = 0;
 /// All steps of the timeline that happened, and those that are trouble; others end it, or are what people do.
 const FAULT = 0;
 let steps, faults;
-let nodes, looks, stateBadges, sceneLines, states, sides, connections, absences, marks, happened, happenedTimes, stops, stopTimes;
+let nodes, looks, stateBadges, states, sides, absences, marks, happened, happenedTimes, stops, stopTimes;
 /// What should not have been, each with the times [from, until] at which it was.
 let conditions;
 /// Who is asked what comes next is not shown it.
@@ -93,17 +93,14 @@ function takeData(data) {
   run = data;
   length = run.until - run.from;
   nodes = run.nodes.map(([id, group, shown]) => ({ id, group, get name() { return pick(shown); } }));
-  looks = run.looks.map((flat) => lasting(rows(flat, 5, (f, i) => (
-    { at: f[i], status: f[i + 1], view: f[i + 2], hasCrown: f[i + 3] > 0, badge: f[i + 4] }))));
+  looks = run.looks.map((flat) => lasting(rows(flat, 3, (f, i) => (
+    { at: f[i], status: f[i + 1], view: f[i + 2] }))));
   stateBadges = run.badgeChanges.map((flat) => lasting(rows(flat, 2, (f, i) => ({ at: f[i], content: f[i + 1] }))));
-  sceneLines = lasting(run.sceneLines.map(([at, says]) => ({ at, says })));
   states = run.states.map((flat) => rows(flat, 2, (f, i) => ({ at: f[i], state: f[i + 1] })));
   sides = lasting(run.sides.map(([at, sideOf, walls]) => (
     { at, sideOf, walls: rows(walls, 3, (f, i) => ({ from: f[i], to: f[i + 1], kind: f[i + 2] })) })));
-  connections = lasting(run.connections.map(([at, flat]) => (
-    { at, ends: rows(flat, 3, (f, i) => ({ node: f[i], peer: f[i + 1], isOpen: f[i + 2] > 0 })) })));
-  steps = run.steps.map(([title, scope, begin, end, nature, byHand, trouble, troubled]) => (
-    { title, scope, begin, end: end < 0 ? Infinity : end, nature, isByHand: byHand > 0, trouble, troubled }));
+  steps = run.steps.map(([title, scope, begin, end, nature, byHand]) => (
+    { title, scope, begin, end: end < 0 ? Infinity : end, nature, isByHand: byHand > 0 }));
   faults = steps.filter((step) => step.nature === FAULT);
   absences = rows(run.absences, 3, (f, i) => ({ at: f[i], node: f[i + 1], other: f[i + 2] }));
   marks = rows(run.marks, 2, (f, i) => ({ at: f[i], node: f[i + 1] }));

@@ -22,10 +22,10 @@ function line(pen, name, dash) {
 function shapes(pen, views) {
   views.forEach((view, i) => {
     shapePath(pen, view, 7 + i * 12, 8, 5);
-    pen.fillStyle = view < 0 ? colour("--panel") : viewColour(view);
+    pen.fillStyle = viewColour(view);
     pen.fill();
     pen.lineWidth = 1;
-    pen.strokeStyle = colour(view < 0 ? "--down" : "--ink");
+    pen.strokeStyle = colour("--ink");
     pen.stroke();
   });
 }
@@ -39,35 +39,11 @@ function toggleSigns() {
 /// Only what the run has is explained.
 function showLegends() {
   const any = (test) => looks.some((l) => l.items.some(test));
-  const wall = (kind) => run.sides.length > 0 && sides.items.some((m) => m.walls.some((w) => w.kind === kind));
   const has = (kind) => messages.some((m) => m.kind === kind);
-  const badges = [];
+  const badges = scene.film ? sceneLegend() : [];
   const add = (when, draw, words) => when && badges.push(legendItem(draw, words));
-  add(run.beliefs, (p) => shapes(p, [0, 1]), text("group"));
-  if (run.filled) add(true, (p) => shapes(p, [0]), pick(run.filled));
-  add(run.beliefs && any((l) => l.status === UP && l.view < 0), (p) => shapes(p, [-1]), text("noGroup"));
-  add(any((l) => l.status === DOWN), (p) => (shapes(p, [-1]), (p.strokeStyle = colour("--ink")), cross(p, 7, 8, 3)), text("down"));
-  add(any((l) => l.status === PAUSED), (p) => ((p.strokeStyle = colour("--ink")), bars(p, 8, 8, 5)), text("paused"));
-  add(any((l) => l.hasCrown), (p) => crown(p, 11, 9, 7), text(run.authorities ? "crown" : "leads"));
-  add(pick(run.barLabel), (p) => (shapes(p, [-1]), drawDot(p, { x: 7, y: 8 }, 3.5)), text("dot", pick(run.barLabel)));
   kinds.named = "";
   element("kinds").hidden = !messages.length || !showsKinds();
-  add(messages.length && !showsKinds(), (p) => ((p.fillStyle = colour("--accent")), p.beginPath(), p.arc(9, 8, 4, 0, 7), p.fill()), text("message"));
-  add(has("lost"), (p) => ((p.strokeStyle = colour("--bad")), cross(p, 9, 8, 4)), text("lost"));
-  add(run.connections.length, (p) => line(p, "--ink", []), text("connection"));
-  add(run.connections.length, (p) => line(p, "--bad", [2, 4]), text("lostConnection"));
-  add(wall(0), (p) => line(p, "--bad", [7, 4]), text("cutWord"));
-  add(wall(1), (p) => line(p, "--held", [8, 3, 2, 3]), text("heldWord"));
-  add(wall(2), (p) => line(p, "--held", [2, 4]), text("degradedWord"));
-  for (const word of ["slow", "intruder"])
-    add(faults.some((fault) => fault.trouble === word), (p) => {
-      p.strokeStyle = colour("--bad");
-      p.setLineDash([3, 2]);
-      p.beginPath();
-      p.arc(9, 8, 6, 0, 2 * Math.PI);
-      p.stroke();
-    }, text(word));
-  if (scene.film) badges.splice(0, Infinity, ...sceneLegend());
   badges.splice(MOST_LEGEND_ENTRIES - (showsKinds() ? 1 : 0));
   kinds.most = MOST_LEGEND_ENTRIES - badges.length;
   const ofMap = badges.length;
@@ -82,6 +58,8 @@ function showLegends() {
   element("map-legend").replaceChildren(...badges.splice(0), element("kinds").parentElement);
   const bar = (height) => (p) => ((p.fillStyle = colour("--state")), p.fillRect(1, 8 - height / 2, 24, height));
   const differs = states.some((s) => s.some((c) => c.state === LANE_OFF));
+  add(run.beliefs, (p) => shapes(p, [0, 1]), text("group"));
+  if (run.filled) add(true, (p) => shapes(p, [0]), pick(run.filled));
   add(differs, bar(9), text("on"));
   add(differs, bar(2), text("off"));
   add(any((l) => l.status === DOWN), (p) => drawGone(p, 1, 25, 8, 10, LANE_DOWN), text("down"));

@@ -128,7 +128,11 @@ function isLoop(stroke) {
  */
 function cutAlong(stroke) {
   const line = [stroke[0], stroke[stroke.length - 1]], pen = mapCanvas.getContext("2d");
-  const group = isLoop(stroke) ? nodes.map((_, n) => n).filter((n) => inPath(pen, pathOf(stroke), map.places[n], false)) : besides(line);
+  const loop = new Path2D(), { a, d } = pen.getTransform();
+  for (const { x, y } of stroke) loop.lineTo(x, y);
+  // The path is in pixels of the page, and the point in those of the screen.
+  const isEnclosed = (/** @type {Spot} */ { x, y }) => pen.isPointInPath(loop, x * a, y * d);
+  const group = isLoop(stroke) ? nodes.map((_, n) => n).filter((n) => isEnclosed(map.places[n])) : besides(line);
   if (!group.length || group.length === nodes.length || (!isLoop(stroke) && !parts(line, group))) return said("cutsNothing");
   // In its turn: the step's name and time depend on the steps before it.
   change(async ({ steps }) => {

@@ -7,7 +7,7 @@ const MOST_LEGEND_ENTRIES = 6;
 /** @typedef {{points: Spot[], wall: number}} Route A message that a cut stops ends at the share `wall` of its length. */
 
 const scene = {
-  /** @type {any} The wide or the narrow scene. Undefined if the nodes are dots. */
+  /** @type {any} The wide or the narrow scene. Undefined if the run failed at its start. */
   film: undefined,
   frame: -1,
   /** @type {{shape: number[], words: string[]}[]} The shapes of that frame, in the order of painting. */
@@ -22,7 +22,7 @@ const scene = {
 
 function chooseFilm() {
   const isNarrow = map.width < 1.3 * map.height, before = scene.film, { films } = run.scenes;
-  scene.film = films.find((/** @type {any} */ film) => film.narrow > 0 === isNarrow) ?? (map.width > 600 ? films[0] : undefined);
+  scene.film = films.find((/** @type {any} */ film) => film.narrow > 0 === isNarrow);
   scene.frame = -1;
   if (scene.film) showFrame(state.t);
   if (scene.film !== before) showLegends();
@@ -155,7 +155,6 @@ function spotOnRoute(points, share, margin) {
  * @returns {Route | undefined} undefined if the message is not drawn
  */
 function routeOf({ from, to, name }) {
-  if (!scene.film) return { points: [map.places[from], map.places[to]], wall: 0.5 };
   return run.scenes.shownMessages[name] ? scene.routes.get([scene.film.cardOf[from], scene.film.cardOf[to]].join()) : undefined;
 }
 
@@ -165,8 +164,6 @@ function routeOf({ from, to, name }) {
  * @returns {Path2D}
  */
 function outlineOf(node) {
-  const radius = map.node * 1.12 + 5, { x, y } = map.places[node];
-  if (!scene.film) return roundedBox({ x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius }, radius);
   return scene.boxes[node] ? roundedBox(scene.boxes[node], 110 * scene.scale) : new Path2D();
 }
 

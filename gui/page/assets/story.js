@@ -19,10 +19,17 @@ function goToLine(line) {
 /// By what a line tells: a mark, trouble, its end, something that people do.
 const storySigns = ["", "✕ ", "↺ ", "▸ "], storyClasses = ["", "fault", "repair", "deed"];
 
+/**
+ * Keeps each number on one line with its unit.
+ * @param {string} words
+ * @returns {(string | HTMLElement)[]}
+ */
+const withWholeQuantities = (words) => words.split(/(\d (?:%|[mµn]?s|min|h|[kMG]?(?:i?B|bit))(?!\p{L}))/u).map((part, i) => (i % 2 ? made("span", "quantity", part) : part));
+
 /// A sentence whose names of nodes stand between marks: they become chips, and need no quotation marks.
 function sentence(className, words) {
   const e = made("span", className);
-  e.append(...words.split(/\x0e«?([^»\x0f]*)»?\x0f/).map((part, i) => (i % 2 ? made("b", "name", part) : part)));
+  e.append(...words.split(/\x0e«?([^»\x0f]*)»?\x0f/).flatMap((part, i) => (i % 2 ? made("b", "name", part) : withWholeQuantities(part))));
   return e;
 }
 

@@ -1,17 +1,4 @@
-// The crown, and large messages.
-
-/// On whoever acts as the only one of its kind.
-function crown(pen, x, y, size) {
-  const corners = [[-1, 0.7], [-1.1, -0.5], [-0.5, 0.1], [0, -0.8], [0.5, 0.1], [1.1, -0.5], [1, 0.7]];
-  pen.beginPath();
-  corners.forEach(([dx, dy], i) => (i ? pen.lineTo(x + dx * size, y + dy * size) : pen.moveTo(x + dx * size, y + dy * size)));
-  pen.closePath();
-  pen.fillStyle = "#ffc400";
-  pen.fill();
-  pen.lineWidth = 1.3;
-  pen.strokeStyle = colour("--ink");
-  pen.stroke();
-}
+// Large messages, and the signs of groups in the lanes.
 
 /// A large message with its middle here; ten times as many bytes are half as long again.
 function lorry(pen, x, y, angle, bytes) {
@@ -44,13 +31,6 @@ function lorry(pen, x, y, angle, bytes) {
 const viewColours = ["#0072b2", "#e69f00", "#009e73", "#cc79a7", "#56b4e9", "#d55e00", "#8c6bb1", "#7f7f7f"];
 const viewColour = (view) => (view < 0 ? colour("--down") : viewColours[view % viewColours.length]);
 
-/// What can be read on one of the colours above.
-function inkOn(fill) {
-  const [red, green, blue] = [1, 3, 5].map((at) => parseInt(fill.slice(at, at + 2), 16));
-  // Luma of ITU-R BT.601.
-  return red * 299 + green * 587 + blue * 114 > 140000 ? "#000000" : "#ffffff";
-}
-
 /// The outline of a view's shape: a circle, a square, a triangle, a diamond, a pentagon, a star, a triangle on its
 /// tip, a cross.
 function shapePath(pen, view, x, y, r) {
@@ -74,15 +54,6 @@ function shapePath(pen, view, x, y, r) {
     else pen.moveTo(px, py);
   }
   pen.closePath();
-}
-
-function bars(pen, x, y, r) {
-  pen.beginPath();
-  for (const dx of [-r / 2, r / 2]) {
-    pen.moveTo(x + dx, y - r);
-    pen.lineTo(x + dx, y + r);
-  }
-  pen.stroke();
 }
 
 const fontFamily = 'system-ui, "DejaVu Sans", sans-serif';

@@ -252,6 +252,12 @@ void Pod::count_work(LocalTime now) {
   work_counted_ = now;
 }
 
+void Pod::badge(const Pod& self, Badge& b) {
+  if (self.stage_ == Stage::none) return;
+  b.value({"version", "versión"}, self.spec_.version);
+  b.value({"pod", "pod"}, pods::kStatesSaid[static_cast<std::size_t>(self.state_)]);
+}
+
 void Pod::observe(Observed<Pod>& o) {
   o.word("pod", [](const Pod& p) { return pods::kStates[static_cast<std::size_t>(p.state_)]; }, pods::kStates,
          {"state of its pod", "estado de su pod"});

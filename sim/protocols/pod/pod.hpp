@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/pod/probes.hpp"
 #include "sim/protocols/services/kubernetes.hpp"
@@ -150,6 +151,7 @@ struct Pod : Container, k8s::OwnPod {
   void set_ready(bool is_ready) override { is_process_ready_ = is_ready; }
 
   static void observe(Observed<Pod>& o);
+  static void badge(const Pod& self, Badge& b);
 
  private:
   using Ctx = Context<Pod>;

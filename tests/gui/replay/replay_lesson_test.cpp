@@ -39,14 +39,6 @@ constexpr const char* kMisplaced = R"js(
   return wrong.join(" ");
 )js";
 
-/// From now on the lines of cuts and the circles that the page draws are known, but for small ones as of
-/// messages.
-constexpr const char* kWatchPen = R"js(
-  const pen = CanvasRenderingContext2D.prototype, { arc } = pen;
-  window.drawn = { circles: [] };
-  pen.arc = function (x, y, r, ...rest) { if (r > 7) drawn.circles.push([x, y, r]); arc.call(this, x, y, r, ...rest); };
-)js";
-
 }  // namespace
 
 TEST_CASE("a replay opens at its first stop, and play halts at the next, whose question is asked") {
@@ -349,25 +341,18 @@ TEST_CASE("a line on what several nodes do names only those that have done it by
   check_alone(page);
 }
 
-TEST_CASE("nodes stand in their order around the circle, unless a cut parts the network") {
-  const char* order =
-      "const run = JSON.parse(document.getElementById('data').textContent);"
-      "return run.circle.map((part) => part.map((n) => run.nodes[n][0]).join(' ')).join(' | ')";
-  const Page ring("gossip/who-fell.json");
-  browser().open(ring.url());
-  CHECK(browser().script(order) == "s1 s2 s3 s4 s5 s6 s7 s8 s9 s10 s11 s12 s13 s14 s15 s16 s17 s18 s19 s20");
-  check_alone(ring);
-}
-
 TEST_CASE("on a phone nodes of a crowd can be told apart") {
   const Page page("gossip/who-fell.json");
   browser().resize(390, 844);
   browser().open(page.url());
-  browser().script(kWatchPen);
+  browser().script(R"js(
+    const pen = CanvasRenderingContext2D.prototype, { fillText } = pen;
+    window.written = new Set();
+    pen.fillText = function (words, ...rest) { if (this.canvas.id === "map") written.add(words); fillText.call(this, words, ...rest); };
+  )js");
   go_to(20);
-  constexpr const char* kWidest =
-      "return String(Math.round(2 * Math.max(...drawn.circles.map(([, , r]) => r))))";
-  CHECK(std::stoi(browser().script(kWidest)) >= 16);
+  CHECK(browser().script("return String([...written].filter((words) => /^s[0-9]+$/.test(words)).length)") ==
+        "20");
   browser().resize(1366, 768);
   check_alone(page);
 }

@@ -132,11 +132,11 @@ TEST_CASE("the lesson names its strategy, and Compare offers each other one and 
   CHECK(l.says(QStringLiteral("static-quorum — ")));
 }
 
-TEST_CASE("a hundred servers show their queues as dots") {
+TEST_CASE("a hundred servers show their queues on tiles") {
   const OpenLesson l("scenarios/lessons/power-of-two.json");
   REQUIRE(l.settled);
-  CHECK(map_of(l).scene().has_dots());
-  CHECK(map_of(l).scene().legend().items().back().sign == MapSign::dot);
+  CHECK(map_of(l).scene().stage().arrangement.form == scenes::Form::tile);
+  CHECK_FALSE(map_of(l).scene().legend().items().empty());
 }
 
 TEST_CASE("nodes that were chosen for a cut are not chosen in the next scenario") {

@@ -38,25 +38,15 @@ inline std::vector<std::string> cramped(LessonView& view, double pixels) {
       add(QStringLiteral("no room for the story"));
 
   const MapScene& scene = view.map().scene();
-  if (scene.cards() != nullptr) {
-    for (std::string& flaw : flaws_of(*scene.cards(), scene.moment())) found.push_back(std::move(flaw));
-    return found;
-  }
+  if (!scene.has_moment()) return {"no scene"};
+  for (std::string& flaw : flaws_of(*scene.cards(), scene.moment())) found.push_back(std::move(flaw));
   // More nodes share the room that there is; on a magnified screen that is less.
   constexpr std::size_t kFew = 9, kMany = 30;
-  constexpr double kLeastDot = 40;
-  if (scene.count() <= (pixels > 1 ? kFew : kMany) && 2 * scene.radius() * pixels < kLeastDot)
-    add(QStringLiteral("nodes of %1 pixels").arg(2 * scene.radius() * pixels));
-  for (std::uint32_t n = 0; n < scene.count() && scene.count() <= kFew; ++n) {
-    const NodeId node{n};
-    const QRectF& name = scene.name_box(node);
-    if (name.isEmpty()) add(QStringLiteral("no name at %1").arg(scene.name(node)));
-    for (std::uint32_t other = 0; other < scene.count(); ++other) {
-      const QPointF r(scene.radius(), scene.radius()), at = scene.at(NodeId{other});
-      if (other != n && name.intersects(QRectF(at - r, at + r)))
-        add(QStringLiteral("%1's name lies on %2").arg(scene.name(node), scene.name(NodeId{other})));
-    }
-  }
+  constexpr double kLeastWidth = 30;
+  for (const scenes::Card& card : scene.cards()->cast().cards)
+    if (const double width = scene.card_box(card.node()).width() * pixels;
+        scene.count() <= (pixels > 1 ? kFew : kMany) && width < kLeastWidth)
+      add(QStringLiteral("a node of %1 pixels").arg(width));
   return found;
 }
 

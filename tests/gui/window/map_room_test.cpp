@@ -1,7 +1,5 @@
 // What the map has room for, in the sizes in which a class sees it.
 
-#include <QImage>
-
 #include <algorithm>
 #include <set>
 
@@ -75,7 +73,7 @@ TEST_CASE("where a narrow map has no room for all messages it counts the others,
   CHECK(scene.legend().messages().size() == few);
 }
 
-TEST_CASE("the sides of a cut never overlap where a class sees them") {
+TEST_CASE("the sides of a cut have a wall where a class sees them") {
   struct Cut {
     const char* scenario;
     int seconds;
@@ -93,31 +91,9 @@ TEST_CASE("the sides of a cut never overlap where a class sees them") {
         scene.set_zoom(projector ? 1.25 : 1.5);
         scene.update(w.desk, size);
         INFO(cut.scenario << " in " << size.width() << "x" << size.height());
-        if (scene.cards() != nullptr) {
-          CHECK(scene.frontier().size() == 1);
-          continue;
-        }
-        REQUIRE(scene.areas().size() == 2);
-        const QPolygonF &one = scene.areas()[0], &other = scene.areas()[1];
-        CHECK_FALSE((one.isEmpty() || other.isEmpty()));
-        CHECK_FALSE(one.intersects(other));
+        CHECK(scene.frontier().size() == 1);
       }
     }
-  }
-}
-
-TEST_CASE("the only node of its kind keeps its whole name in a crowd") {
-  OpenWindow w("scenarios/bank/3-2.json");
-  REQUIRE(w.settle());
-  MapScene scene;
-  scene.set_zoom(1.5);
-  scene.update(w.desk, {430, 300});
-  scene.set_layout(MapLayout::clusters);
-  scene.update(w.desk, {430, 300});
-  REQUIRE(scene.is_crowded());
-  for (std::uint32_t n = 0; n < scene.count(); ++n) {
-    CHECK(scene.written_name(NodeId{n}) == scene.name(NodeId{n}));
-    CHECK_FALSE(scene.name_box(NodeId{n}).isEmpty());
   }
 }
 
@@ -128,38 +104,11 @@ TEST_CASE("each of forty-two nodes has its number where a projector shows them")
   MapScene scene;
   scene.set_zoom(1.25);
   scene.update(w.desk, {750, 575});
-  scene.set_layout(MapLayout::circle);
-  scene.update(w.desk, {750, 575});
-  REQUIRE(scene.is_crowded());
-  for (std::uint32_t n = 0; n < scene.count(); ++n) {
-    INFO(scene.name(NodeId{n}).toStdString());
-    CHECK_FALSE(scene.name_box(NodeId{n}).isEmpty());
-  }
-}
-
-TEST_CASE("a message that was lost beside a crown does not cross it out") {
-  // The line from b to a fails, and b is put where its middle lies on the crown of a.
-  OpenWindow w("scenarios/field/one-mistake-before-a-cut.json", Language::english,
-               {{}, {"membership.transport=datagrams"}, {}});
-  REQUIRE((w.settle() && go_to(w, 31)));
-  constexpr NodeId kA{0}, kB{1};
-  constexpr QSize kSize(683, 478);
-  MapScene scene;
-  scene.update(w.desk, kSize);
-  scene.move(kA, {340, 300});
-  scene.update(w.desk, kSize);
-  scene.move(kB, 2 * scene.crown_at(kA) - scene.at(kA));
-  scene.update(w.desk, kSize);
-  REQUIRE(leads(scene.moment())[kA.index()] == Lead::itself);
-  const QPointF crown = scene.crown_at(kA);
-  REQUIRE(std::any_of(scene.tokens().begin(), scene.tokens().end(), [&](const Token& token) {
-    const Flight& flight = scene.recording()->flights[token.flight];
-    return token.is_lost && QLineF(scene.spot_of(token, flight).at, crown).length() < 2;
-  }));
-  QImage image(kSize, QImage::Format_RGB32);
-  QPainter ink(&image);
-  MapPainter(ink, scene, w.desk).draw({});
-  CHECK(image.pixelColor(crown.toPoint()) == QColor(0xff, 0xc4, 0x00));
+  std::set<NodeId> labelled;
+  for (const scenes::Shape& shape : scene.shapes())
+    if (shape.node != kNobody && !shape.text.empty()) labelled.insert(shape.node);
+  w.desk.set_projector(false);
+  CHECK(labelled.size() == scene.cards()->cast().cards.size());
 }
 
 TEST_CASE("five tables have room on a projector") {
@@ -172,41 +121,4 @@ TEST_CASE("five tables have room on a projector") {
   w.desk.set_projector(false);
   REQUIRE(scene.cards() != nullptr);
   CHECK(scene.stage().arrangement.form <= scenes::Form::compact);
-}
-
-TEST_CASE("tiles of what a node holds stand nearer to it than to any other node") {
-  OpenWindow w("scenarios/bank/3-2.json");
-  REQUIRE((w.settle() && go_to(w, 43)));
-  struct Room {
-    bool projector;
-    double zoom;
-    QSize size;
-  };
-  // The lesson's maps on a screen of 1366x768.
-  for (const Room& room : {Room{false, 1.5, {842, 494}}, Room{true, 1.25, {747, 444}}}) {
-    w.desk.set_projector(room.projector);
-    MapScene scene;
-    scene.set_zoom(room.zoom);
-    scene.update(w.desk, room.size);
-    // A layout that the user chose has tiles instead of badges.
-    scene.set_layout(MapLayout::clusters);
-    scene.update(w.desk, room.size);
-    QImage image(room.size, QImage::Format_RGB32);
-    QPainter ink(&image);
-    MapPainter painter(ink, scene, w.desk);
-    painter.draw({});
-    CHECK(painter.trays().size() == 5);
-    for (const auto& [node, tray] : painter.trays()) {
-      const auto distance = [&, tray = tray](NodeId to) {
-        const QPointF at = scene.at(to);
-        return QLineF(at, {std::clamp(at.x(), tray.left(), tray.right()),
-                           std::clamp(at.y(), tray.top(), tray.bottom())})
-            .length();
-      };
-      INFO(scene.name(node).toStdString());
-      for (std::uint32_t other = 0; other < scene.count(); ++other)
-        if (NodeId{other} != node) CHECK(distance(node) < distance(NodeId{other}));
-    }
-  }
-  w.desk.set_projector(false);
 }

@@ -1,12 +1,11 @@
 // The map: what a click, a lasso, a key and a menu do.
 
 #include <QContextMenuEvent>
-#include <QImage>
 #include <QMenu>
 
 #include <set>
 
-#include "gui/panes/map_painter.hpp"
+#include "gui/model/map/cuts.hpp"
 #include "gui/panes/map_pane.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
@@ -64,9 +63,8 @@ TEST_CASE("a lasso and C cut the group off, at the playhead, and undo takes it b
   w.desk.seek(SimTime{std::chrono::seconds{10}});
   REQUIRE(w.settle());
   const std::size_t before = w.steps();
-  const QPoint at = w.spot(0);
-  w.drag(at - QPoint(45, 40),
-         {at + QPoint(0, -45), at + QPoint(45, 0), at + QPoint(0, 45), at - QPoint(45, 0)});
+  const QRect card = w.map->scene().card_box(NodeId{0}).toRect().adjusted(-3, -3, 3, 3);
+  w.drag(card.topLeft(), {card.topRight(), card.bottomRight(), card.bottomLeft()});
   CHECK(w.map->chosen() == NodeSet{NodeId{0}});
   QTest::keyClick(w.map, Qt::Key_C);
   REQUIRE(w.steps() == before + 1);
@@ -79,7 +77,7 @@ TEST_CASE("a lasso and C cut the group off, at the playhead, and undo takes it b
   CHECK(cut->begin == SimTime{std::chrono::seconds{10} + std::chrono::nanoseconds{1}});
   w.desk.seek(SimTime{std::chrono::seconds{11}});
   REQUIRE(w.settle());
-  CHECK(w.map->scene().cuts().nodes_of(0) == NodeSet{NodeId{0}});
+  CHECK(cuts_of(w.map->scene().moment()).nodes_of(0) == NodeSet{NodeId{0}});
   w.desk.undo();
   CHECK(w.steps() == before);
 }
@@ -115,7 +113,7 @@ TEST_CASE("the menu of a node crashes it, and then restarts it") {
   CHECK(w.desk.moment()->nodes[3].status == NodeStatus::up);
 }
 
-TEST_CASE("keys move the selection, choose nodes and change the layout") {
+TEST_CASE("keys move the selection and choose nodes") {
   OpenMap w("scenarios/arena/3-2.json");
   w.map->setFocus();
   QTest::keyClick(w.map, Qt::Key_Tab);
@@ -128,20 +126,6 @@ TEST_CASE("keys move the selection, choose nodes and change the layout") {
   QTest::keyClick(w.map, Qt::Key_Down);
   REQUIRE(w.desk.selection().node != NodeId{1});
   CHECK(w.map->scene().at(w.desk.selection().node).y() > before);
-  const MapLayout layout = w.map->scene().layout();
-  QTest::keyClick(w.map, Qt::Key_L);
-  CHECK(w.map->scene().layout() != layout);
-}
-
-TEST_CASE("a dragged node stays where it was put, also after an edit by hand") {
-  OpenMap w("scenarios/arena/3-2.json");
-  const QPoint to = w.map->rect().center();
-  w.drag(w.spot(4), {to + QPoint(20, 0), to});
-  CHECK((w.spot(4) - to).manhattanLength() <= 2);
-  QTest::keyClick(w.map, Qt::Key_C);
-  REQUIRE(w.settle());
-  // The strip has a row more now, and the map so much less: the node is still in its middle.
-  CHECK((w.spot(4) - w.map->rect().center()).manhattanLength() <= 2);
 }
 
 TEST_CASE("a click on a message selects its entry") {
@@ -162,24 +146,6 @@ TEST_CASE("a click on a message selects its entry") {
   const std::uint32_t hit = recording->entries[w.desk.selection().entry].detail;
   REQUIRE(hit != kNone);
   CHECK(recording->flights[hit].begin == w.desk.selection().entry);
-}
-
-TEST_CASE("a word that nodes have in common is written at all of them or at none") {
-  OpenMap w("scenarios/bank/3-2.json");
-  w.desk.seek(SimTime{std::chrono::seconds{40}});
-  REQUIRE(w.settle());
-  for (const int height : {300, 420, 480, 540, 600, 700}) {
-    MapScene scene;
-    scene.set_zoom(1.5);
-    scene.update(w.desk, {750, height});
-    QImage image(750, height, QImage::Format_RGB32);
-    QPainter ink(&image);
-    MapPainter painter(ink, scene, w.desk);
-    painter.draw({});
-    INFO(height);
-    const auto told = painter.badges().count(QStringLiteral("registered"));
-    CHECK((told == 0 || told == 4));
-  }
 }
 
 TEST_CASE("the foot of a map names the messages that are to be seen, and no others") {

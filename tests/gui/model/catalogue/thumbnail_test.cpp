@@ -44,7 +44,7 @@ TEST_CASE("a sketch has the sides of the first split, with the clients that stan
   CHECK(node(sketch, "a").side == node(sketch, "b").side);
   CHECK(node(sketch, "a").side == node(sketch, "w1").side);
   CHECK(node(sketch, "a").side != node(sketch, "c").side);
-  CHECK(node(sketch, "lease1").side == kNoFrontier);
+  CHECK(node(sketch, "lease1").side == kOnNoSide);
   REQUIRE(sketch.walls.size() == 1);
   CHECK(std::ranges::is_sorted(std::vector{node(sketch, "w1").at.x, node(sketch, "a").at.x, sketch.walls[0],
                                            node(sketch, "c").at.x, node(sketch, "e1").at.x}));

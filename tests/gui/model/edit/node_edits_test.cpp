@@ -78,7 +78,6 @@ TEST_CASE("the run with a split has two sides from the next instant on, and one 
   CHECK(picture.is_divided());
   CHECK(picture.nodes_of(0) == nodes({0, 1}));
   CHECK(picture.nodes_of(1) == nodes({2, 3, 4, 5}));
-  CHECK(picture.ways.empty());
   CHECK(cuts_of(moment_with({split, heal}, 21s)).sides == 0);
 }
 
@@ -90,27 +89,15 @@ TEST_CASE("who is cut from nobody stands between the sides") {
   CHECK(picture.side[2] == CutPicture::kNoSide);
 }
 
-TEST_CASE("one way that is cut is a way and no side; a single link cut both ways too") {
+TEST_CASE("a cut of one link makes no sides") {
   const auto blueprint = moment_with({}, 0s).blueprint;
   const CutPicture one =
       cuts_of(moment_with({one_way_cut_step(NodeId{0}, NodeId{1}, SimTime{5s}, *blueprint)}, 6s));
   CHECK(one.sides == 0);
-  REQUIRE(one.ways.size() == 1);
-  CHECK(one.ways[0] == ClosedWay{nodes({0}), nodes({1}), false});
   Json step = Json::object();
   step.add("at", "1s").add("cut", "a - b");
   const CutPicture both = cuts_of(moment_with({step}, 2s));
   CHECK_FALSE(both.is_divided());
-  REQUIRE(both.ways.size() == 1);
-  CHECK(both.ways[0].both_ways);
-}
-
-TEST_CASE("many closed ways with the same targets are one") {
-  Json step = Json::object();
-  step.add("at", "1s").add("cut", "a..c -> d, e, x");
-  const CutPicture picture = cuts_of(moment_with({step}, 2s));
-  REQUIRE(picture.ways.size() == 1);
-  CHECK(picture.ways[0] == ClosedWay{nodes({0, 1, 2}), nodes({3, 4, 5}), false});
 }
 
 TEST_CASE("what is offered fits the nodes' state, and every step that is offered reads and acts") {

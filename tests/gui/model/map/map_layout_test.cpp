@@ -4,7 +4,6 @@
 #include <cmath>
 
 #include "gui/model/map/layout.hpp"
-#include "gui/model/map/packed_layout.hpp"
 #include "tests/support/catch.hpp"
 
 using namespace netsplit;
@@ -113,26 +112,4 @@ TEST_CASE("two clusters of two do not touch: each pair stands above each other")
   CHECK(least_distance(points) > 0.4);
   const auto alone = cluster_layout({2});
   CHECK(alone[0].y == Approx(alone[1].y));
-}
-
-TEST_CASE("thirty nodes in one cluster or in several stand 80 pixels apart where a lesson has its network") {
-  constexpr double kWidth = 660, kHeight = 320;
-  for (const auto& sizes : {std::vector<std::size_t>{30}, std::vector<std::size_t>{15, 15},
-                            std::vector<std::size_t>{4, 13, 13}, std::vector<std::size_t>{1, 29}}) {
-    const auto points = packed_layout(sizes, kWidth, kHeight);
-    REQUIRE(points.size() == 30);
-    CHECK(in_square(points));
-    CAPTURE(sizes);
-    CHECK(least_distance(points, kWidth, kHeight) > 79);
-  }
-}
-
-TEST_CASE("packed clusters stand beside each other, or in rows where that leaves more room") {
-  const auto wide = packed_layout({4, 4}, 400, 100);
-  CHECK(std::max_element(wide.begin(), wide.begin() + 4, [](Point a, Point b) { return a.x < b.x; })->x <
-        std::min_element(wide.begin() + 4, wide.end(), [](Point a, Point b) { return a.x < b.x; })->x);
-  const auto high = packed_layout({4, 4}, 100, 400);
-  CHECK(std::max_element(high.begin(), high.begin() + 4, [](Point a, Point b) { return a.y < b.y; })->y <
-        std::min_element(high.begin() + 4, high.end(), [](Point a, Point b) { return a.y < b.y; })->y);
-  CHECK(packed_layout({1}, 100, 100).front().x == Approx(0.5));
 }

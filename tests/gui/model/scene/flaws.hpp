@@ -40,12 +40,17 @@ inline std::vector<std::string> flaws_of(const scenes::Scene& scene, const Momen
   const scenes::Stage& stage = scene.stage_at(moment);
   const scenes::Placed& placed = stage.arrangement.placed;
   std::vector<std::string> found = overlaps_in(scene.shapes(moment), stage.arrangement.whole);
+  for (const scenes::Shape& line : scene.shapes(moment))
+    for (const scenes::Frame& frame : placed.frames)
+      if (line.kind == scenes::Shape::Kind::path && line.fill == Paint::none && frame.has_title() &&
+          scenes::passes_through(line.points, frame.title().grown(-2)))
+        found.push_back("a line crosses the title " + frame.name);
   for (std::size_t card = 0; card < placed.cards.size(); ++card) {
     const std::string& name = scene.cast().cards[card].name.en;
     for (const scenes::Path& wall : placed.walls)
       if (scenes::passes_through(wall, placed.cards[card])) found.push_back("a wall crosses " + name);
     for (const scenes::Call& call : scene.cast().calls)
-      if (card != call.caller && card != call.callee &&
+      if (stage.arrangement.form != scenes::Form::tile && card != call.caller && card != call.callee &&
           scenes::passes_through(stage.route_between(call.caller, call.callee), placed.cards[card]))
         found.push_back("a message crosses " + name);
   }

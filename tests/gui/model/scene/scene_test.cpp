@@ -2,11 +2,16 @@
 
 #include "gui/model/scene/scene.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <fstream>
 #include <iterator>
+#include <random>
+#include <set>
 
 #include "gui/model/playback/player.hpp"
+#include "gui/model/scene/short_names.hpp"
 #include "sim/node/registry.hpp"
 #include "sim/run/setup/blueprint.hpp"
 #include "sim/scenario/json.hpp"
@@ -134,9 +139,109 @@ TEST_CASE("a subject selects titles, badges and messages, and an unused lease is
             .find("Did you mean \"heartbeat\"") != std::string::npos);
 }
 
-TEST_CASE("many equal clients fold into one card, and a crowd has no cards") {
+TEST_CASE("many equal clients fold into one card") {
   CHECK(Shown("lessons/marketplace").count("12 × morning", 1s) == 1);
-  CHECK_FALSE(Shown(R"({"length": "1s", "nodes": {"n": {"count": 30, "stack": ["heartbeat"]}}})").scene);
+}
+
+TEST_CASE("a tile is amber until its view agrees with the network") {
+  Shown run(R"({"length": "12s", "nodes": {"n": {"count": 30, "stack": ["heartbeat"]}},
+    "timeline": [{"at": "2s", "split": "n1..n10 | rest"}]})");
+  const auto amber = [&](Duration time) {
+    return std::ranges::count_if(run.scene.value().shapes(run.player.at(kStart + time)), [](const Shape& s) {
+      return s.depth == Depth::card && s.ink == netsplit::gui::Paint::wait;
+    });
+  };
+  CHECK(run.at(1s).form == Form::tile);
+  CHECK(amber(1s) == 0);
+  CHECK(amber(2100ms) == 30);
+  CHECK(amber(12s) == 0);
+  CHECK(run.count("10 of 30 nodes", 12s) == 1);
+  CHECK(run.count("20", 12s) == 20);
+}
+
+TEST_CASE("logs align, and a crashed server keeps its entries") {
+  Shown raft("raft/figure-8");
+  CHECK(raft.box("s1").x == Approx(raft.box("s5").x));
+  const netsplit::gui::LogTable logs = raft.player.at(kStart + 9500ms).logs;
+  Strings terms;
+  for (const auto& row : logs.rows) {
+    if (!row) continue;
+    terms.emplace_back();
+    for (const netsplit::gui::LogCell& cell : *row)
+      terms.back() += fmt::format("{}{}", cell.term.value_or(0), cell.is_committed ? "!" : "");
+  }
+  CHECK(terms == Strings{"1!13", "1!13", "1!1", "1", "12"});
+}
+
+TEST_CASE("a long log folds into stretches without a gap") {
+  const netsplit::gui::LogTable logs = Shown("raft/majority").player.at(kStart + 80s).logs;
+  REQUIRE(logs.columns.size() > 1);
+  CHECK(logs.columns.size() <= 8);
+  CHECK(logs.columns.back().last > 8);
+  for (std::size_t i = 1; i < logs.columns.size(); ++i)
+    CHECK(logs.columns[i].first == logs.columns[i - 1].last + 1);
+}
+
+TEST_CASE("a pod shows its version and its readiness") {
+  Shown rollout("deploys/rolling-update");
+  // Three pods, and their deployment.
+  CHECK(rollout.count("version", 39s) == 4);
+  CHECK(rollout.count("ready", 39s) == 4);
+}
+
+TEST_CASE("a short name is the part that differs") {
+  CHECK(short_names({"cart-a1", "cart-b1", "cart-c1"}) == Strings{"a1", "b1", "c1"});
+  CHECK(short_names({"10.0.0.1", "10.0.0.2"}) == Strings{"1", "2"});
+  CHECK(short_names({"10.0.1.1", "10.0.2.2"}) == Strings{"1.1", "2.2"});
+  CHECK(short_names({"replica3", "replica12"}) == Strings{"r3", "12"});
+  CHECK(short_names({"madrid.example", "milan.example"}) == Strings{"ma", "mi"});
+}
+
+TEST_CASE("a way crosses the nearest line first, and misses a line beside it") {
+  CHECK(first_crossing({0, 0}, {10, 0}, {{{4, -5}, {4, 5}}, {{2, -5}, {2, 5}}}).value_or(0) == Approx(0.2));
+  CHECK_FALSE(first_crossing({0, 0}, {10, 0}, {{{4, 1}, {4, 5}}}));
+}
+
+/// Peers with similar names in up to four zones. A split and a cut begin after 100 ms.
+std::string drawn_scenario(std::size_t nodes, std::mt19937& random) {
+  const Strings stems{"n", "cart-", "billing-server-for-the-region-", "replica"};
+  const std::string& stem = stems[random() % stems.size()];
+  const std::size_t zones = 1 + random() % std::min<std::size_t>(4, nodes);
+  Strings groups, names;
+  for (std::size_t zone = 0; zone < zones; ++zone) {
+    Strings own;
+    for (std::size_t n = zone; n < nodes; n += zones)
+      own.push_back(fmt::format("{}{}{}", stem, "abcd"[zone], n / zones + 1));
+    groups.push_back(
+        fmt::format(R"("g{0}": {{"names": "{1}", "zone": "{2}zone{0}", "stack": ["heartbeat"]}})", zone,
+                    fmt::join(own, ", "), stem));
+    names.insert(names.end(), own.begin(), own.end());
+  }
+  const auto apart = names.begin() + static_cast<std::ptrdiff_t>(1 + random() % (nodes - 1));
+  return fmt::format(
+      R"({{"length": "300ms", "nodes": {{{}}}, "timeline": [{{"at": "100ms", "cut": "{} -> {}"}}, {{"at": "200ms", "split": "{} | rest"}}]}})",
+      fmt::join(groups, ", "), names.front(), names.back(), fmt::join(names.begin(), apart, ", "));
+}
+
+TEST_CASE("generated scenes have unique short names, free titles, and no line through a wall") {
+  std::mt19937 random(96);
+  for (const std::size_t nodes : {2U, 3U, 4U, 5U, 7U, 9U, 12U, 18U, 24U, 25U, 41U, 70U, 129U, 200U})
+    for (const Room& room : {kWindow, kPhone}) {
+      const std::string text = drawn_scenario(nodes, random);
+      CAPTURE(nodes, room.size.x, text.substr(0, 400));
+      Shown run(text, room);
+      const Scene& scene = run.scene.value();
+      std::set<std::string> names;
+      for (const auto& [node, name] : scene.cast().short_names) names.insert(name.en);
+      CHECK(names.size() == nodes);
+      for (const Duration time : {150ms, 250ms})
+        CHECK(flaws_of(scene, run.player.at(kStart + time)) == Strings{});
+      const std::vector<Path> walls = run.at(250ms).placed.walls;
+      CHECK(walls.size() == 1);
+      for (const Shape& line : scene.shapes(run.player.at(kStart + 250ms)))
+        for (std::size_t i = 1; i < line.points.size(); ++i)
+          CHECK_FALSE(first_crossing(line.points[i - 1], line.points[i], walls));
+    }
 }
 
 TEST_CASE("long names keep the words that differ") {
@@ -156,13 +261,13 @@ TEST_CASE("the test for overlaps finds a label on another card") {
 TEST_CASE("no cards or labels overlap, and no message crosses another card", "[slow][sweep]") {
   for (const auto& file : netsplit::tests::swept_scenarios()) {
     const auto blueprint = blueprint_from(file.string());
-    if (blueprint->scenario.node_count() > netsplit::gui::Moment::kMostInScene) continue;
+    if (blueprint->scenario.node_count() > netsplit::gui::kMostBadgeNodes) continue;
     Player player(blueprint);
     player.record();
     for (const Room& room : {kWindow, kPhone}) {
       INFO(file << " in a width of " << room.size.x);
       const auto scene = Scene::of(player.recording(), room);
-      CHECK((scene || blueprint->scenario.node_count() > 10));
+      CHECK(scene);
       Strings flaws;
       for (int part = 0; scene && flaws.empty() && part <= 7; ++part)
         flaws = flaws_of(*scene, player.at(kStart + (blueprint->end() - kStart) * part / 7));
