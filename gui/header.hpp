@@ -22,7 +22,7 @@ class Header final : public Pane {
 
  public:
   /// The first four have a tab, and show the open scenario.
-  enum class Mode : std::uint8_t { watch, build, compare, inspect, start, course };
+  enum class Mode : std::uint8_t { watch, build, compare, inspect, start, course, cluster };
 
   explicit Header(Desk& desk);
   void set_mode(Mode mode);

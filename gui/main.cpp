@@ -11,7 +11,7 @@
 #include <csignal>
 #include <cstdio>
 
-#include "gui/cluster/cluster_window.hpp"
+#include "gui/cluster/cluster_view.hpp"
 #include "gui/main_window.hpp"
 #include "gui/model/edit/draft.hpp"
 #include "gui/model/edit/read_draft.hpp"
@@ -113,12 +113,13 @@ int run_results(const Options& options, const Desk& desk, MainWindow& window) {
 }
 
 int run_cluster(const Options& options, MainWindow& window) {
-  ClusterWindow* shown = window.open_cluster({options.scenario});
+  ClusterView* shown = window.open_cluster({options.scenario});
   if (options.screenshot.empty()) return QApplication::exec();
   shown->assume_members(3);
   while (shown->is_busy()) QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
   QCoreApplication::processEvents();
-  return write_picture(options, shown);
+  QCoreApplication::processEvents();
+  return write_picture(options, &window);
 }
 
 /// For a window, beside its frame and title.

@@ -301,7 +301,7 @@ Problems MainWindow::open(const std::string& path, const Overrides& overrides) {
   Problems problems = desk_.open(path, overrides);
   if (!problems.has_errors()) saved_ = {};
   if (!problems.has_errors()) show_start_page(false);
-  if (!problems.has_errors() && view_ == View::course) show_view(View::lesson);
+  if (!problems.has_errors() && covers_run()) show_view(View::lesson);
   if (const Problems mistakes = problems.has_errors() ? Problems() : check_model(*desk_.blueprint());
       !mistakes.empty())
     statusBar()->showMessage(QString::fromStdString(mistakes.sorted().front().to_text(desk_.language())));

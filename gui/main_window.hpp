@@ -45,7 +45,7 @@ class BuildView;
 class CourseView;
 class Header;
 class LessonView;
-class ClusterWindow;
+class ClusterView;
 class ProgramWatcher;
 class ResultsWindow;
 class StartPage;
@@ -74,7 +74,7 @@ class MainWindow final : public QMainWindow {
   /// here. It goes when it is closed, or with this one.
   ResultsWindow* results_window();
   /// Opens settings files or logs in a window of their own.
-  ClusterWindow* open_cluster(std::vector<std::string> paths);
+  ClusterView* open_cluster(std::vector<std::string> paths);
   Header& header() const { return *header_; }
   /// Shown until a scenario is open.
   StartPage& start_page() const { return *start_; }
@@ -103,6 +103,8 @@ class MainWindow final : public QMainWindow {
   void closeEvent(QCloseEvent* event) override;
   void resizeEvent(QResizeEvent* event) override;
   void showEvent(QShowEvent* event) override;
+  void dragEnterEvent(QDragEnterEvent* event) override;
+  void dropEvent(QDropEvent* event) override;
   bool eventFilter(QObject* watched, QEvent* event) override;
 
  private:
@@ -122,7 +124,7 @@ class MainWindow final : public QMainWindow {
   void build_view_menu();
   // main_window_views.cpp
   /// In the order in which views_ has them.
-  enum class View { panes, lesson, start, course, build };
+  enum class View { panes, lesson, start, course, build, cluster };
   void build_views(QWidget* panes);
   void build_header();
   /// Marks the tab of the current view.
@@ -130,6 +132,8 @@ class MainWindow final : public QMainWindow {
   void switch_language();
   void show_view(View view);
   bool is_on_start_page() const { return view_ == View::start; }
+  /// The view has pages of its own, and does not show the open run.
+  bool covers_run() const { return view_ == View::course || view_ == View::cluster; }
   void show_start_page(bool on);
   /// For the back row: the lesson in large letters; afterwards what was there before.
   void project(bool on);
@@ -229,6 +233,8 @@ class MainWindow final : public QMainWindow {
   void ask_time();
   void ask_claim();
   void ask_open();
+  /// Their content decides what opens. Requires at least one path.
+  void open_paths(const std::vector<std::string>& paths);
   void ask_open_results();
   void open_results(const std::string& path);
   void copy_command();
@@ -275,6 +281,8 @@ class MainWindow final : public QMainWindow {
   LessonView* lesson_ = nullptr;
   StartPage* start_ = nullptr;
   builder::BuildView* builder_ = nullptr;
+  /// Null until settings or logs were opened.
+  ClusterView* cluster_ = nullptr;
   Student* student_ = nullptr;
   ProgramWatcher* programs_ = nullptr;
   QMessageBox* program_box_ = nullptr;

@@ -1,15 +1,18 @@
 // The window's questions and leaps: files to open and save, and places to go to.
 
+#include <QDropEvent>
 #include <QFileDialog>
 #include <QLineEdit>
 #include <QMenu>
+#include <QMimeData>
 #include <QPointer>
 #include <QStatusBar>
+#include <QTimer>
 
 #include <variant>
 
 #include "gui/ask_dialog.hpp"
-#include "gui/cluster/cluster_window.hpp"
+#include "gui/cluster/cluster_view.hpp"
 #include "gui/lesson/lesson_view.hpp"
 #include "gui/main_window.hpp"
 #include "gui/model/edit/draft.hpp"
@@ -165,11 +168,33 @@ void MainWindow::ask_open() {
   for (const QString& chosen :
        QFileDialog::getOpenFileNames(this, QString(), QStringLiteral("scenarios"), desk_.text(kOpenFilter)))
     paths.push_back(chosen.toStdString());
-  if (paths.empty()) return;
+  if (!paths.empty()) open_paths(paths);
+}
+
+void MainWindow::dragEnterEvent(QDragEnterEvent* event) {
+  // With another action, the source would delete its files.
+  event->setDropAction(Qt::CopyAction);
+  event->setAccepted(std::ranges::any_of(event->mimeData()->urls(), &QUrl::isLocalFile));
+}
+
+void MainWindow::dropEvent(QDropEvent* event) {
+  std::vector<std::string> paths;
+  for (const QUrl& url : event->mimeData()->urls())
+    if (url.isLocalFile()) paths.push_back(url.toLocalFile().toStdString());
+  event->setDropAction(Qt::CopyAction);
+  event->accept();
+  // A question about unsaved work must not block the source of the drag.
+  QTimer::singleShot(0, this, [this, paths] {
+    if (!paths.empty()) open_paths(paths);
+  });
+}
+
+void MainWindow::open_paths(const std::vector<std::string>& paths) {
   if (std::ranges::any_of(paths, is_cluster_path)) return static_cast<void>(open_cluster(paths));
   const std::string& path = paths.front();
   if (batch::is_results_file(path)) return open_results(path);
   const std::string course = course::find_course(path);
+  if (course.empty() && !may_drop_edits()) return;
   const Problems problems = course.empty() ? open(path, {}) : open_course(course);
   if (problems.has_errors()) show_problems(problems);
 }

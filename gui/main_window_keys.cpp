@@ -45,9 +45,10 @@ bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
     event->setAccepted(!is_for_all);
     return is_for_all;
   }
-  // On the pages of a course, bare keys belong to buttons and lists, not to the run behind them.
-  if (view_ == View::course && static_cast<QKeyEvent*>(event)->modifiers() == Qt::NoModifier &&
-      key != Qt::Key_PageDown && key != Qt::Key_PageUp && (key < Qt::Key_F1 || key > Qt::Key_F35)) {
+  // On the pages of a course or a report, bare keys belong to buttons and lists, not to the run behind them.
+  const bool turns_page = view_ == View::course && (key == Qt::Key_PageDown || key == Qt::Key_PageUp);
+  if (covers_run() && static_cast<QKeyEvent*>(event)->modifiers() == Qt::NoModifier && !turns_page &&
+      (key < Qt::Key_F1 || key > Qt::Key_F35)) {
     event->accept();
     return true;
   }

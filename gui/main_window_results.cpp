@@ -1,14 +1,17 @@
 // From the results of a batch to a run of it.
 
 #include <QFileDialog>
+#include <QStackedWidget>
 
 #include <memory>
 
-#include "gui/cluster/cluster_window.hpp"
+#include "gui/cluster/cluster_view.hpp"
+#include "gui/header.hpp"
 #include "gui/main_window.hpp"
 #include "gui/model/catalogue/results.hpp"
 #include "gui/results/results_window.hpp"
 #include "gui/sentences.hpp"
+#include "gui/style_sheet.hpp"
 
 namespace netsplit::gui {
 
@@ -32,14 +35,25 @@ ResultsWindow* MainWindow::results_window() {
   return results;
 }
 
-ClusterWindow* MainWindow::open_cluster(std::vector<std::string> paths) {
-  auto* cluster = new ClusterWindow(desk_, std::move(paths));
-  cluster->setAttribute(Qt::WA_DeleteOnClose);
-  cluster->watched = [this](const Draft& run) { open_run(run, true); };
-  connect(this, &QObject::destroyed, cluster, [cluster] { delete cluster; });
-  cluster->resize(size());
-  cluster->show();
-  return cluster;
+ClusterView* MainWindow::open_cluster(std::vector<std::string> paths) {
+  static constexpr Text kBackToReport{"Report", "Informe"};
+  if (cluster_ == nullptr) {
+    QPushButton* back = styled_button();
+    back->setObjectName(QStringLiteral("cluster-back"));
+    back->setText(desk_.text(kBackToReport));
+    header_->add_tools(Header::Mode::watch, back);
+    connect(&desk_, &Desk::changed, back, [this, back] { back->setText(desk_.text(kBackToReport)); });
+    connect(back, &QPushButton::clicked, this, [this] { show_view(View::cluster); });
+  }
+  delete cluster_;
+  cluster_ = new ClusterView(desk_, std::move(paths));
+  cluster_->watched = [this](const Draft& run) { open_run(run, true); };
+  views_->addWidget(cluster_);
+  show_view(View::cluster);
+  views_->setCurrentWidget(cluster_);
+  show();
+  cluster_->setFocus();
+  return cluster_;
 }
 
 void MainWindow::ask_open_results() {
@@ -61,7 +75,7 @@ void MainWindow::open_run(const Draft& run, bool plays) {
   raise();
   activateWindow();
   if (problems.has_errors()) return show_problems(problems);
-  if (view_ == View::course) show_view(View::lesson);
+  if (covers_run()) show_view(View::lesson);
   if (plays) return desk_.play(true);
   // Where it failed is known when the run is on record. Who has moved the playhead by then wants to be there.
   auto link = std::make_shared<QMetaObject::Connection>();

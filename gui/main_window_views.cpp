@@ -3,6 +3,7 @@
 
 #include <QAction>
 #include <QDockWidget>
+#include <QGridLayout>
 #include <QLabel>
 #include <QMenu>
 #include <QShortcut>
@@ -11,7 +12,6 @@
 #include <QToolBar>
 #include <QVBoxLayout>
 
-#include <QGridLayout>
 #include <utility>
 
 #include "gui/builder/build_view.hpp"
@@ -56,6 +56,7 @@ void MainWindow::build_views(QWidget* panes) {
   layers->addWidget(views_, 0, 0);
   layers->addWidget(new PaceBar(desk_), 0, 0, Qt::AlignBottom | Qt::AlignHCenter);
   setCentralWidget(centre);
+  setAcceptDrops(true);
   lesson_ = new LessonView(desk_);
   start_ = new StartPage(desk_);
   student_ = new Student(this);
@@ -118,6 +119,7 @@ void MainWindow::mark_view() {
     case View::lesson: return header_->set_mode(desk_.rival() ? Header::Mode::compare : Header::Mode::watch);
     case View::build: return header_->set_mode(Header::Mode::build);
     case View::start: return header_->set_mode(Header::Mode::start);
+    case View::cluster: return header_->set_mode(Header::Mode::cluster);
     case View::course: return header_->set_mode(Header::Mode::course);
   }
 }
@@ -159,8 +161,8 @@ void MainWindow::show_view(View view) {
     fill_course_card();
     start_->setFocus();
   }
+  if (covers_run()) desk_.play(false);
   if (view == View::course) {
-    desk_.play(false);
     course_->setFocus();
     for (QAction* action : for_bookmarks_) action->setEnabled(true);
   }
@@ -173,21 +175,21 @@ void MainWindow::show_view(View view) {
 void MainWindow::show_lesson(bool on) {
   const View view = on ? View::lesson : View::panes;
   if (is_on_start_page()) after_start_ = view;
-  else if (view_ != View::course || desk_.blueprint()) show_view(view);
+  else if (!covers_run() || desk_.blueprint()) show_view(view);
 }
 
 void MainWindow::show_start_page(bool on) {
   if (on == is_on_start_page()) return;
   if (on) {
     behind_start_ = desk_.blueprint();
-    after_start_ = view_ == View::build ? View::lesson : view_;
+    after_start_ = view_ == View::build || view_ == View::cluster ? View::lesson : view_;
   }
   show_view(on ? View::start : after_start_);
 }
 
 void MainWindow::project(bool on) {
   if (on) came_from_panes_ = view_ == View::panes;
-  if (on && view_ != View::course) show_lesson(true);
+  if (on && !covers_run()) show_lesson(true);
   desk_.set_projector(on);
   if (!on && std::exchange(came_from_panes_, false)) show_lesson(false);
 }

@@ -141,7 +141,7 @@ std::optional<QLineF> FaultCanvas::wall_at(QPointF point) const {
   const double x = point.x(), y = point.y(), reach = kCanvasClickReach;
   for (const scenes::Path& wall : scene_.frontier())
     if (scenes::first_crossing({x - reach, y}, {x + reach, y}, {wall}) ||
-        first_crossing({x, y - reach}, {x, y + reach}, {wall}))
+        scenes::first_crossing({x, y - reach}, {x, y + reach}, {wall}))
       return QLineF(wall.front().x, wall.front().y, wall.back().x, wall.back().y);
   return {};
 }
@@ -234,7 +234,7 @@ void FaultCanvas::finish_drag(const QPolygonF& stroke) {
     return ends.size() == 2 ? bench_.draw_fault(verb(), ends) : bench_.tell({say(kCanvasLink)});
   }
   if (node != kNobody && shown_split() != kNoFault &&
-      first_crossing({line.x1(), line.y1()}, {line.x2(), line.y2()}, scene_.frontier())) {
+      scenes::first_crossing({line.x1(), line.y1()}, {line.x2(), line.y2()}, scene_.frontier())) {
     const NodeSet side = bench_.blueprint()->steps[shown_split().index()].sides.front();
     return set_side(contains(side, node) ? set_difference(side, NodeSet{node})
                                          : set_union(side, NodeSet{node}));

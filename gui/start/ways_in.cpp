@@ -25,8 +25,8 @@ constexpr Text kWaysNew{"New scenario", "Nuevo escenario"};
 constexpr Text kWaysCopy{"Copy an example", "Copiar un ejemplo"};
 constexpr Text kWaysCluster{"Check my cluster", "Compruebe su clúster"};
 constexpr Text kWaysClusterAbout{
-    "Describe your Akka or Pekko cluster, and see which strategy survives which fault.",
-    "Describa su clúster de Akka o Pekko y vea qué estrategia resiste cada fallo."};
+    "Describe your Akka or Pekko cluster, or drop its settings or its logs here.",
+    "Describa su clúster de Akka o Pekko, o arrastre aquí sus ajustes o registros."};
 constexpr Text kWaysDescribe{"Describe my cluster", "Describir mi clúster"};
 constexpr Text kWaysResults{"Open results…", "Abrir resultados…"};
 constexpr Text kWaysWatch{"Or watch one fail", "O vea cómo fallan"};

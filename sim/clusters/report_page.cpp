@@ -63,4 +63,14 @@ std::string html_report(std::string_view kind, std::string_view title, std::stri
                      report_style(), body, kReportGenerator);
 }
 
+Json report_top(const std::vector<VerdictSpan>& spans, const std::vector<std::string>& paragraphs,
+                const std::vector<ReportField>& fields) {
+  Json top{{"notes", paragraphs}};
+  for (const VerdictSpan& span : spans) top["verdict"].push({{"text", span.text}, {"harm", span.is_harm}});
+  for (const ReportField& field : fields)
+    top["fields"].push(
+        {{"title", field.label}, {"text", field.value}, {"assumed", !field.assumption.empty()}});
+  return top;
+}
+
 }  // namespace netsplit::clusters

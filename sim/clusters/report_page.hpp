@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sim/base/text.hpp"
+#include "sim/scenario/json.hpp"
 
 namespace netsplit::clusters {
 
@@ -39,5 +40,10 @@ std::string html_fold(std::string_view title, const std::vector<std::string>& it
 /// A whole file. `body` is markup.
 std::string html_report(std::string_view kind, std::string_view title, std::string_view body,
                         Language language);
+
+/// The top of a report for the window. The caller adds `cards`, each a list of panels, and `folds`.
+/// gui/cluster/report_widgets.hpp describes them.
+Json report_top(const std::vector<VerdictSpan>& spans, const std::vector<std::string>& paragraphs,
+                const std::vector<ReportField>& fields);
 
 }  // namespace netsplit::clusters

@@ -114,7 +114,10 @@ int replay_logs(const Arguments& arguments, const Terminal& terminal) {
     text += "\n" + (output ? format(language, kReplayWatch, pick,
                                     printable(terminal.program + " gui " + shell_file(*output)))
                            : format(language, kReplaySave));
-  if (output != "-" && is_json) print_bytes(to_report_json(replay_json(found, language).add("text", text)));
+  if (output != "-" && is_json)
+    print_bytes(to_report_json(replay_json(found, language)
+                                   .add("page", to_json(page_of(found, request, language)))
+                                   .add("text", text)));
   else if (output != "-") print(terminal, text);
   if (out) write_report(*out, to_html(page_of(found, request, language)));
   if (output && all.empty()) complain(terminal, format(language, kReplayNotWritten, printable(*output)));

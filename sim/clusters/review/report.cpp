@@ -257,11 +257,12 @@ Json review_json(const Review& review, const std::string& program, Language lang
          {"seed", risk.overrides.seed.value_or(1)},
          {"set", risk.overrides.sets}});
   const Examination* const examined = review.examination.get();
+  const advice::Page page = page_of(review, program, language);
   return {{"format", 1},
           {"safe", review.finding > Finding::safe ? Json() : Json(review.is_safe())},
           {"passes-strict", review.is_safe() && !review.fails_strictly},
           {"finding", kReviewFindings[static_cast<std::size_t>(review.finding)]},
-          {"answer", page_of(review, program, language).verdict_text()},
+          {"answer", page.verdict_text()},
           {"cluster", review.cluster.in(language)},
           {"facts", config::texts_in(review.facts, language)},
           {"fix", lines_to(review.fix, review.settings)},
@@ -272,7 +273,8 @@ Json review_json(const Review& review, const std::string& program, Language lang
           {"runs", review.runs + review.hunted},
           {"advice", examined != nullptr
                          ? advice::advice_json(examined->advice, examined->prepared, program, language)
-                         : Json()}};
+                         : Json()},
+          {"page", to_json(page)}};
 }
 
 }  // namespace netsplit::review

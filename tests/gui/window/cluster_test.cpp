@@ -1,11 +1,13 @@
 // Settings files and logs in the window.
 
+#include <QDropEvent>
 #include <QFileInfo>
-#include <QListWidget>
-#include <QPlainTextEdit>
+#include <QLabel>
+#include <QMimeData>
+#include <QPushButton>
 #include <QSpinBox>
 
-#include "gui/cluster/cluster_window.hpp"
+#include "gui/cluster/cluster_view.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
@@ -15,26 +17,47 @@ namespace cluster_test {
 using namespace netsplit;
 using namespace netsplit::gui;
 
-/// Opens the path, watches its first run if it has one, and returns the report.
+/// Drops the path on the window, watches its first run if it has one, and returns the report.
 QString open_and_watch(Desk& desk, const std::string& path) {
   qputenv("PATH", QByteArray::fromStdString(netsplit::tests::build_dir()) + ":" + qgetenv("PATH"));
   REQUIRE(is_cluster_path(path));
   MainWindow window(desk);
-  const ClusterWindow* shown = window.open_cluster({path});
+  window.show();
+  QMimeData files;
+  files.setUrls({QUrl::fromLocalFile(QString::fromStdString(path))});
+  QDragEnterEvent enter({99, 99}, Qt::CopyAction, &files, Qt::LeftButton, Qt::NoModifier);
+  QDropEvent drop({99, 99}, Qt::CopyAction, &files, Qt::LeftButton, Qt::NoModifier);
+  QCoreApplication::sendEvent(&window, &enter);
+  QCoreApplication::sendEvent(&window, &drop);
+  const auto button = [&](const char* name) {
+    return window.findChild<QPushButton*>(QString::fromUtf8(name));
+  };
+  REQUIRE(QTest::qWaitFor([&] { return button("cluster-watch") != nullptr; }, netsplit::tests::kHangMs));
+  const auto* shown = dynamic_cast<ClusterView*>(button("cluster-watch")->parent()->parent());
+  REQUIRE(shown != nullptr);
   if (!QFileInfo(QString::fromStdString(path)).isDir()) {
     // The review waits for the number of members.
     CHECK(!shown->is_busy());
     shown->findChild<QSpinBox*>()->setValue(3);
   }
   REQUIRE(QTest::qWaitFor([&] { return !shown->is_busy(); }, netsplit::tests::kHangMs));
-  QTest::keyClick(shown->findChild<QListWidget*>(), Qt::Key_Return);
-  return shown->findChild<QPlainTextEdit*>()->toPlainText();
+  button("cluster-watch")->click();
+  CHECK(shown->isVisible() == !desk.blueprint());
+  button("cluster-back")->click();
+  CHECK(shown->isVisible());
+  if (auto* lanes = shown->findChild<QWidget*>(QStringLiteral("incident-lanes"))) {
+    QTest::keyClick(lanes, Qt::Key_Right);
+    CHECK(lanes->accessibleName().contains(u".log:"));
+  }
+  QString text;
+  for (const QLabel* label : shown->findChildren<QLabel*>()) text += label->text() + u'\n';
+  return text;
 }
 
 TEST_CASE("a folder of logs opens with its timeline, and its fault plays") {
   Desk desk(Language::english);
   CHECK(open_and_watch(desk, netsplit::tests::source_dir() + "/tests/data/night")
-            .contains(u"(inferred) cart-1 stands still"));
+            .contains(u"cart-1 stands still"));
   REQUIRE(desk.blueprint());
   CHECK(desk.blueprint()->scenario.node_names.at(1) == "cart-1");
 }
@@ -44,8 +67,8 @@ TEST_CASE("a settings file opens with its risks, and a wrong one with its error"
   Desk desk(Language::spanish);
   CHECK(open_and_watch(desk, folder.file("<b>.conf", "akka {")).contains(u"<b>.conf:1"));
   CHECK(!desk.blueprint());
-  CHECK(open_and_watch(desk, folder.file("vm.args", "-kernel net_ticktime 8"))
-            .contains(u"  net_ticktime = 60\n"));
+  CHECK(
+      open_and_watch(desk, folder.file("vm.args", "-kernel net_ticktime 8")).contains(u"net_ticktime = 60"));
   REQUIRE(desk.blueprint());
   CHECK(desk.blueprint()->scenario.name == "pause");
   CHECK(is_cluster_path(folder.file("jvm.options", "-Dpekko.cluster.gossip-interval=2s")));

@@ -14,9 +14,7 @@ using clusters::html_element;
 using clusters::html_text;
 using clusters::with_class;
 
-constexpr Text kCopyLines{"Copy the lines", "Copiar las líneas"}, kMoreEntries{"{} more", "{} más"},
-    kRemedyIs{"Remedy: {}", "Remedio: {}"}, kNothingChanges{"No tested fault.", "Ningún fallo probado."},
-    kSideBySide{"{0} {0:fault|faults}, side by side", "{0} {0:fallo|fallos}, en paralelo"},
+constexpr Text kMoreEntries{"{} more", "{} más"},
     kAboutCells{
         "A cell shows the worst ending, and in how many runs. Open it for the command that repeats it.",
         "Cada celda muestra el peor final y en cuántas ejecuciones ocurrió. Ábrala para ver la orden que lo repite."};
@@ -103,14 +101,9 @@ class PageHtml {
 
   std::string options() const {
     std::vector<std::string> entries;
-    entries.reserve(page_.remedies.size() + page_.rejected.size());
-    const auto add = [&](const Page::Option& option) {
+    for (const Page::Option& option : page_.options())
       entries.push_back(html_element("p", html_text(option.name)) +
                         with_class("p", "dim", html_text(option.price)));
-    };
-    std::ranges::for_each(page_.remedies, add);
-    for (const Page::Option& option : page_.rejected)
-      if (std::ranges::count(page_.remedies, option.name, &Page::Option::name) == 0) add(option);
     return panel("options", kOtherSettings, entries);
   }
 

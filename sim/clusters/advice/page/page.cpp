@@ -297,10 +297,14 @@ class PageMaker {
       Page::MatrixRow row{words_.title(f)};
       for (const std::size_t r : columns_) {
         const Cell& cell = advice_.rows[r].cells[f];
-        if (!cell.worst) row.cells.push_back({.ending = words_(kNotRun)});
-        else
-          row.cells.push_back({rank_of(cell.ending()), words_.ending(*cell.worst), words_.count(cell),
-                               command_for(program_ + " run", *cell.worst, advice_, prepared_)});
+        if (!cell.worst) {
+          row.cells.push_back({.ending = words_(kNotRun)});
+          continue;
+        }
+        const FurtherRun source = source_of(*cell.worst, advice_, prepared_);
+        const std::string& path = prepared_.plan.scenarios[source.scenario].path;
+        row.cells.push_back({rank_of(cell.ending()), words_.ending(*cell.worst), words_.count(cell),
+                             command_for(program_ + " run", path, source.overrides), path, source.overrides});
       }
       page_.matrix.back().rows.push_back(std::move(row));
     }
@@ -362,6 +366,13 @@ std::string Page::verdict_text() const {
   std::string text;
   for (const Span& span : verdict) text += span.text;
   return text;
+}
+
+std::vector<Page::Option> Page::options() const {
+  std::vector<Option> all = remedies;
+  for (const Option& option : rejected)
+    if (std::ranges::count(remedies, option.name, &Option::name) == 0) all.push_back(option);
+  return all;
 }
 
 Page page_of(const Advice& advice, const batch::Prepared& prepared, const std::string& program,

@@ -52,6 +52,9 @@ struct Page {
   struct MatrixCell {
     Rank rank = Rank::all_stay;
     std::string ending{}, count{}, command{};
+    /// The run of that command.
+    std::string scenario{};
+    Overrides overrides{};
   };
   struct MatrixRow {
     std::string title;
@@ -90,12 +93,17 @@ struct Page {
   std::string watch{};
 
   std::string verdict_text() const;
+  /// The remedies, and then the other rejected settings.
+  std::vector<Option> options() const;
 };
 
 // Headings that all layouts share.
 inline constexpr Text kGetsBetter{"What gets better", "Qué mejora"},
     kGetsWorse{"What gets worse", "Qué empeora"}, kStillWrong{"What still goes wrong", "Qué sigue fallando"},
     kOtherSettings{"What other settings cost", "Qué cuestan otros ajustes"},
+    kRemedyIs{"Remedy: {}", "Remedio: {}"}, kNothingChanges{"No tested fault.", "Ningún fallo probado."},
+    kCopyLines{"Copy the lines", "Copiar las líneas"},
+    kSideBySide{"{0} {0:fault|faults}, side by side", "{0} {0:fallo|fallos}, en paralelo"},
     kWatchYours{"Watch yours fail:", "Vea cómo fallan los suyos:"};
 
 /// `program` begins the commands.
@@ -106,5 +114,7 @@ Page page_of(const Advice& advice, const batch::Prepared& prepared, const std::s
 std::string to_text(const Page& page, bool is_whole = false, bool colour = false);
 /// A file that opens without a network.
 std::string to_html(const Page& page);
+/// For the window.
+Json to_json(const Page& page);
 
 }  // namespace netsplit::advice

@@ -2,9 +2,6 @@
 
 #include <fmt/ranges.h>
 
-#include <algorithm>
-#include <cmath>
-
 #include "sim/clusters/incident/page/page.hpp"
 #include "sim/clusters/logs/timestamp.hpp"
 
@@ -15,39 +12,15 @@ using clusters::html_element;
 using clusters::html_text;
 using clusters::with_class;
 
-constexpr Text kWhatHappened{"What happened", "Qué ocurrió"},
-    kChooseDot{"Choose a dot to see its file and line.", "Elija un punto para ver su archivo y su línea."};
-constexpr std::pair<std::string_view, Text> kLegend[] = {
-    {"logged", {"in a log", "en un registro"}},
-    {"inferred", {"inferred", "deducido"}},
-    {"calm", {"suspects nobody", "no sospecha de nadie"}},
-    {"suspects", {"suspects members", "sospecha de otros"}}};
-/// By Page::Look.
-constexpr std::string_view kLookClasses[] = {"calm",      "suspects",  "inferred",
-                                             "uncertain", "singleton", "harm"};
-
-/// In per cent of the axis.
-double position_of(double time, const Period& axis) {
-  return std::clamp(100 * (time - axis.from) / (axis.until - axis.from), 0.0, 100.0);
-}
-
-/// A label stands right of its dot, or left if it would reach the next one. One that fits nowhere is left
-/// out.
 std::string dots_html(const std::vector<Page::Dot>& dots, const Period& axis) {
-  constexpr double kLetterWidth = 0.72;  // per cent of the narrowest track
   std::string html;
-  double taken = 0;
+  const std::vector<double> extents = label_extents(dots, axis);
   for (std::size_t d = 0; d < dots.size(); ++d) {
-    const double at = position_of(dots[d].time, axis),
-                 next = d + 1 < dots.size() ? position_of(dots[d + 1].time, axis) : 100;
-    const double width = kLetterWidth * static_cast<double>(display_width(dots[d].label) + 1);
-    const bool is_right = at + width <= next, is_left = !is_right && at - width >= taken;
-    if (is_right || is_left) {
+    const double at = position_of(dots[d].time, axis);
+    if (const bool is_right = extents[d] > 0; extents[d] != 0)
       html += html_element(fmt::format(R"(span class="label" style="{}:{:.2f}%")",
                                        is_right ? "left" : "right", is_right ? at : 100 - at),
                            html_text(dots[d].label));
-      taken = is_right ? at + width : at;
-    }
     html += html_element(fmt::format(R"(i class="logged{}" tabindex="0" style="left:{:.2f}%" title="{}")",
                                      dots[d].is_harm ? " fatal" : "", at, html_text(dots[d].detail)),
                          "");
@@ -71,15 +44,9 @@ std::string lane_html(const Page::Lane& lane, const Period& axis) {
 }
 
 std::string lanes_html(const Page& page) {
-  constexpr double kMostTicks = 8, kSteps[] = {1, 2, 5, 10, 20, 30, 60, 120, 300, 600};
   if (page.lanes.empty()) return "";
-  const double least = (page.axis.until - page.axis.from) / kMostTicks;
-  const auto* const round = std::ranges::lower_bound(kSteps, least);
-  const double step = round == std::end(kSteps) ? least : *round;
   std::string ticks, legend, lanes;
-  for (auto tick = std::llround(page.axis.from / step + 0.8);
-       (static_cast<double>(tick) + 0.3) * step < page.axis.until; ++tick) {
-    const double time = static_cast<double>(tick) * step;
+  for (const double time : ticks_of(page.axis)) {
     ticks += html_element(fmt::format(R"(span style="left:{:.2f}%")", position_of(time, page.axis)),
                           logs::clock_text(time));
   }

@@ -1,6 +1,7 @@
 // Gives each member a lane, and adds lanes for the inferred faults and the singleton.
 
 #include <algorithm>
+#include <cmath>
 #include <set>
 
 #include "sim/clusters/incident/page/page.hpp"
@@ -201,6 +202,36 @@ void add_lanes(const Replay& replay, const std::vector<std::string>& names, Page
   for (const SingletonRun& run : replay.singletons)
     if (drawn.size() < kMostSingletons && drawn.insert(run.singleton).second)
       page.lanes.push_back(maker.singleton(run.singleton));
+}
+
+double position_of(double time, const Period& axis) {
+  return std::clamp(100 * (time - axis.from) / (axis.until - axis.from), 0.0, 100.0);
+}
+
+std::vector<double> ticks_of(const Period& axis) {
+  constexpr double kMostTicks = 8, kSteps[] = {1, 2, 5, 10, 20, 30, 60, 120, 300, 600};
+  const double least = (axis.until - axis.from) / kMostTicks;
+  const auto* const round = std::ranges::lower_bound(kSteps, least);
+  const double step = round == std::end(kSteps) ? least : *round;
+  std::vector<double> ticks;
+  for (auto tick = std::llround(axis.from / step + 0.8);
+       (static_cast<double>(tick) + 0.3) * step < axis.until; ++tick)
+    ticks.push_back(static_cast<double>(tick) * step);
+  return ticks;
+}
+
+std::vector<double> label_extents(const std::vector<Page::Dot>& dots, const Period& axis) {
+  constexpr double kLetterWidth = 0.72;  // per cent of the narrowest track
+  std::vector<double> extents(dots.size());
+  double taken = 0;
+  for (std::size_t d = 0; d < dots.size(); ++d) {
+    const double at = position_of(dots[d].time, axis),
+                 next = d + 1 < dots.size() ? position_of(dots[d + 1].time, axis) : 100;
+    const double width = kLetterWidth * static_cast<double>(display_width(dots[d].label) + 1);
+    extents[d] = at + width <= next ? width : at - width >= taken ? -width : 0;
+    if (extents[d] != 0) taken = std::max(at, at + extents[d]);
+  }
+  return extents;
 }
 
 }  // namespace netsplit::incident

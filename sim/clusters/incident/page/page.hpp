@@ -60,10 +60,31 @@ struct Page {
   std::vector<TitledList> folds{};
 };
 
+inline constexpr Text kWhatHappened{"What happened", "Qué ocurrió"},
+    kChooseDot{"Choose a dot to see its file and line.", "Elija un punto para ver su archivo y su línea."};
+inline constexpr std::pair<std::string_view, Text> kLegend[] = {
+    {"logged", {"in a log", "en un registro"}},
+    {"inferred", {"inferred", "deducido"}},
+    {"calm", {"suspects nobody", "no sospecha de nadie"}},
+    {"suspects", {"suspects members", "sospecha de otros"}}};
+/// By Page::Look.
+inline constexpr std::string_view kLookClasses[] = {"calm",      "suspects",  "inferred",
+                                                    "uncertain", "singleton", "harm"};
+
+/// In per cent of the axis.
+double position_of(double time, const Period& axis);
+/// Round times.
+std::vector<double> ticks_of(const Period& axis);
+/// By dot: the width of its label, in per cent of the axis. It is negative for a label that stands at the
+/// left, because it would reach the next dot. It is 0 for one that fits nowhere.
+std::vector<double> label_extents(const std::vector<Page::Dot>& dots, const Period& axis);
+
 Page page_of(const Replay& replay, const ReplayRequest& request, Language language);
 /// Sets the axis and the lanes. `names` has a short name for each member.
 void add_lanes(const Replay& replay, const std::vector<std::string>& names, Page& page);
 /// A file that opens without a network.
 std::string to_html(const Page& page);
+/// For the window.
+Json to_json(const Page& page);
 
 }  // namespace netsplit::incident

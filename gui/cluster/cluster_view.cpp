@@ -1,0 +1,296 @@
+#include "gui/cluster/cluster_view.hpp"
+
+#include <QBoxLayout>
+#include <QCheckBox>
+#include <QComboBox>
+#include <QDirIterator>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QLineEdit>
+#include <QMessageBox>
+#include <QProgressBar>
+#include <QScrollArea>
+#include <QSpinBox>
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <csignal>
+
+#include "gui/cluster/report_widgets.hpp"
+#include "gui/model/edit/read_draft.hpp"
+#include "gui/page_dialog.hpp"
+#include "gui/style_sheet.hpp"
+#include "sim/base/installed.hpp"
+#include "sim/clusters/config/settings.hpp"
+#include "sim/scenario/json_source.hpp"
+#include "sim/trace/output_file.hpp"
+
+namespace netsplit::gui {
+namespace {
+
+constexpr Text kClusterMembers{"Members", "Miembros"}, kClusterZones{"Zones", "Zonas"},
+    kClusterPause{"Longest pause", "Pausa más larga"}, kClusterFailover{"Failover within", "Plazo de relevo"},
+    kClusterLease{"Lease service", "Servicio de lease"}, kClusterSeeds{"Seed nodes", "Nodos semilla"},
+    kClusterFrom{"Incident after", "Incidente posterior a"},
+    kClusterEnded{"The fault ended at", "Fin del fallo"},
+    kClusterExcerpt{"The logs may lack lines", "Pueden faltar líneas"},
+    kReadAgain{"Read again", "Volver a leer"}, kWatchChosen{"Watch this run", "Ver esta ejecución"},
+    kRisksList{"Risks", "Riesgos"}, kFitsList{"Faults that fit", "Fallos que encajan"},
+    kSaveReport{"Save report…", "Guardar el informe…"},
+    kClusterBusy{"netsplit is running faults with these files…",
+                 "netsplit está probando fallos con estos archivos…"},
+    kAskMembers{
+        "How many members does your cluster have? Type the number beside Members, and press Enter.\n\nThe risks depend on it, and a settings file does not give it.",
+        "¿Cuántos miembros tiene su clúster? Escriba el número en Miembros y pulse Intro.\n\nLos riesgos dependen de ese dato, que no figura en un archivo de ajustes."},
+    kNoCommandLine{"The program {} gave no answer.", "El programa {} no dio ninguna respuesta."};
+
+/// In a checkout, ./netsplit first builds the command line. Otherwise it lies beside the window, or in PATH.
+QString command_line_program() {
+  const std::filesystem::path own = program_file();
+  if (own.parent_path().filename() == "release" && !script_of_checkout().empty())
+    return QString::fromStdString(script_of_checkout());
+  const std::string name = own.string();
+  return QString::fromStdString(name.ends_with("-gui") ? name.substr(0, name.rfind('-')) : "netsplit");
+}
+
+bool is_log_file(const QString& path) {
+  constexpr qint64 kHead = 1 << 20;
+  QFile file(path);
+  if (!QFileInfo(path).isFile()) return false;
+  return path.endsWith(u".log") ||
+         (file.open(QIODevice::ReadOnly) && is_cluster_log(file.read(kHead).toStdString()));
+}
+
+}  // namespace
+
+bool is_cluster_path(const std::string& path) {
+  const QString name = QString::fromStdString(path);
+  if (!QFileInfo(name).isDir()) return config::is_settings_file(path) || is_log_file(name);
+  QDirIterator files(name, QDir::Files, QDirIterator::Subdirectories);
+  for (int looked_at = 0; looked_at < 100 && files.hasNext(); ++looked_at)
+    if (is_log_file(files.next())) return true;
+  return false;
+}
+
+ClusterView::ClusterView(Desk& desk, std::vector<std::string> paths)
+    : Pane(desk),
+      paths_(std::move(paths)),
+      is_review_(std::ranges::all_of(paths_, config::is_settings_file)),
+      language_(desk.language()),
+      nodes_(new QSpinBox),
+      area_(new QScrollArea),
+      runs_(new QComboBox),
+      actions_(new QWidget) {
+  nodes_->setRange(1, static_cast<int>(clusters::kMostModelled));
+  nodes_->setSpecialValueText(QStringLiteral("?"));
+  nodes_->setKeyboardTracking(false);
+  lay_out();
+  setFocusProxy(is_review_ ? static_cast<QWidget*>(nodes_) : area_);
+  // A group of its own, so that its workers end with it.
+  process_.setChildProcessModifier([] { setpgid(0, 0); });
+  connect(&process_, &QProcess::finished, this, [this] { take_answer(); });
+  connect(&process_, &QProcess::errorOccurred, this, [this] { take_answer(); });
+  connect(nodes_, &QSpinBox::valueChanged, this, [this] { start(); });
+  start();
+}
+
+ClusterView::~ClusterView() {
+  // A field that loses the focus must not start another process.
+  for (const QWidget* child : findChildren<QWidget*>()) child->disconnect(this);
+  stop();
+}
+
+void ClusterView::assume_members(int members) {
+  if (is_review_) nodes_->setValue(members);
+}
+
+void ClusterView::refresh(Change change) {
+  if (change != Change::look) return;
+  if (std::exchange(language_, desk().language()) != desk().language()) start();
+  else if (answer_.find("page") != nullptr) show_page();
+}
+
+void ClusterView::lay_out() {
+  auto* fields = new QHBoxLayout;
+  add_field(*fields, kClusterMembers, nodes_);
+  if (is_review_) {
+    add_text(*fields, kClusterZones, QStringLiteral("--zones="), QStringLiteral("1"));
+    add_text(*fields, kClusterPause, QStringLiteral("--longest-pause="), QStringLiteral("…s"));
+    add_text(*fields, kClusterFailover, QStringLiteral("--failover="), QStringLiteral("…s"));
+    add_switch(*fields, kClusterLease, QStringLiteral("--lease"));
+    add_switch(*fields, kClusterSeeds, QStringLiteral("--discovery=seed-nodes"));
+  } else {
+    add_text(*fields, kClusterFrom, QStringLiteral("--from="), QStringLiteral("hh:mm"));
+    add_text(*fields, kClusterEnded, QStringLiteral("--ended="), QStringLiteral("hh:mm:ss"));
+    add_switch(*fields, kClusterExcerpt, QStringLiteral("--excerpt"));
+  }
+  fields->addStretch(1);
+  add_button(*fields, kReadAgain, [this] { start(); });
+  auto* actions = new QHBoxLayout(actions_);
+  add_field(*actions, is_review_ ? kRisksList : kFitsList, runs_);
+  runs_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+  actions->setStretchFactor(runs_, 1);
+  QPushButton* play = add_button(*actions, kWatchChosen, [this] {
+    watch(report::list_at(
+        answer_, is_review_ ? "risks" : "explanations")[static_cast<std::size_t>(runs_->currentIndex())]);
+  });
+  play->setObjectName(QStringLiteral("cluster-watch"));
+  play->setEnabled(false);
+  connect(runs_, &QComboBox::currentIndexChanged, play, [play](int row) { play->setEnabled(row >= 0); });
+  add_button(*actions, kSaveReport, [this] { save(); });
+  for (QBoxLayout* row : {fields, actions}) {
+    row->setContentsMargins(32, 8, 32, 8);
+    row->setSpacing(8);
+  }
+  area_->setWidgetResizable(true);
+  area_->setFrameShape(QFrame::NoFrame);
+  auto* column = new QVBoxLayout(this);
+  column->setContentsMargins(0, 0, 0, 0);
+  column->setSpacing(0);
+  column->addLayout(fields);
+  column->addWidget(area_, 1);
+  column->addWidget(divider_line(Qt::Horizontal));
+  column->addWidget(actions_);
+}
+
+void ClusterView::add_field(QBoxLayout& row, const Text& name, QWidget* field) {
+  auto* label = new QLabel;
+  label->setBuddy(field);
+  row.addWidget(labels_.emplace_back(label, name).first);
+  row.addWidget(field);
+}
+
+void ClusterView::add_text(QBoxLayout& row, const Text& name, const QString& flag, const QString& example) {
+  auto* field = new QLineEdit;
+  field->setPlaceholderText(example);
+  field->setMaximumWidth(100);
+  add_field(row, name, field);
+  connect(field, &QLineEdit::editingFinished, this, [this, field, flag] {
+    const QString value = field->text().trimmed();
+    set_flag(flag, value.isEmpty() ? std::nullopt : std::optional(value));
+  });
+}
+
+void ClusterView::add_switch(QBoxLayout& row, const Text& name, const QString& flag) {
+  auto* box = new QCheckBox;
+  row.addWidget(labels_.emplace_back(box, name).first);
+  connect(box, &QCheckBox::toggled, this,
+          [this, flag](bool is_on) { set_flag(flag, is_on ? std::optional(QString()) : std::nullopt); });
+}
+
+QPushButton* ClusterView::add_button(QBoxLayout& row, const Text& name,
+                                     const std::function<void()>& pressed) {
+  QPushButton* button = styled_button();
+  row.addWidget(labels_.emplace_back(button, name).first);
+  connect(button, &QPushButton::clicked, this, pressed);
+  return button;
+}
+
+void ClusterView::set_flag(const QString& flag, const std::optional<QString>& value) {
+  const auto before = flags_;
+  if (value) flags_[flag] = *value;
+  else flags_.erase(flag);
+  if (flags_ != before) start();
+}
+
+void ClusterView::stop() {
+  is_busy_ = false;
+  if (process_.state() == QProcess::NotRunning) return;
+  process_.waitForStarted();
+  if (const auto group = static_cast<pid_t>(process_.processId()); group > 0) kill(-group, SIGTERM);
+  process_.waitForFinished();
+}
+
+void ClusterView::start() {
+  stop();
+  for (const auto& [widget, text] : labels_) widget->setProperty("text", desk().text(text));
+  answer_ = Json::object();
+  runs_->clear();
+  actions_->setEnabled(false);
+  if (is_review_ && nodes_->value() == 1) {
+    nodes_->selectAll();
+    return show_message(desk().text(kAskMembers));
+  }
+  std::vector<std::string> words{is_review_ ? "review" : "replay", "--json", "--quiet",
+                                 language_ == Language::spanish ? "--lang=es" : "--lang=en"};
+  if (folder_.isValid()) words.push_back("--out=" + folder_.path().toStdString());
+  if (nodes_->value() > 1) words.push_back(fmt::format("--nodes={}", nodes_->value()));
+  for (const std::string& path : paths_) words.push_back(path.starts_with('-') ? "./" + path : path);
+  QStringList arguments;
+  for (const std::string& word : words) arguments << QString::fromStdString(word);
+  for (const auto& [flag, value] : flags_) arguments << flag + value;
+  is_busy_ = true;
+  show_message(desk().text(kClusterBusy));
+  process_.start(command_line_program(), arguments);
+}
+
+void ClusterView::show_message(const QString& text) {
+  auto* shown = new QWidget;
+  auto* column = new QVBoxLayout(shown);
+  column->setContentsMargins(32, 20, 32, 20);
+  QLabel* label = plain_label();
+  label->setText(text);
+  label->setFont(desk().theme().font(17));
+  label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+  column->addWidget(label);
+  if (is_busy_) {
+    auto* progress = new QProgressBar;
+    progress->setRange(0, 0);
+    column->addWidget(progress);
+  }
+  column->addStretch(1);
+  area_->setWidget(shown);
+}
+
+void ClusterView::take_answer() {
+  if (!std::exchange(is_busy_, false)) return;
+  answer_ = json_or_text(process_.readAllStandardOutput().toStdString());
+  const QString messages = QString::fromUtf8(process_.readAllStandardError());
+  if (answer_.find("page") == nullptr)
+    return show_message(messages.isEmpty() ? desk().text(kNoCommandLine, process_.program().toStdString())
+                                           : messages);
+  // Warnings stand below the verdict, because they limit it.
+  for (const QString& line : messages.split(u'\n', Qt::SkipEmptyParts))
+    answer_["page"]["notes"].push(line.toStdString());
+  for (const Json& entry : report::list_at(answer_, is_review_ ? "risks" : "explanations"))
+    runs_->addItem(QString::fromStdString(is_review_ ? report::text_at(entry, "harm") + ": " +
+                                                           report::text_at(entry, "title")
+                                                     : report::text_at(entry, "says")));
+  actions_->setEnabled(true);
+  show_page();
+}
+
+void ClusterView::show_page() {
+  // The old page may be in the handler of a click.
+  if (QWidget* old = area_->takeWidget()) old->deleteLater();
+  area_->setWidget(report::page_widget(answer_["page"], desk(), [this](const Json& run) { watch(run); }));
+}
+
+void ClusterView::watch(const Json& run) {
+  const Json& scenario = *run.find("scenario");
+  if (!is_review_) return watched(Draft("incident", scenario, {}));
+  Overrides overrides{static_cast<std::uint64_t>(run.find("seed")->integer()), {}, ""};
+  for (const Json& set : report::list_at(run, "set")) overrides.sets.push_back(set.text());
+  Problems problems;
+  watched(read_draft(scenario.text(), overrides, problems));
+}
+
+void ClusterView::save() {
+  const QString name = QStringLiteral("report.html");
+  QFile written(folder_.filePath(name));
+  const auto warn = [this](const QString& text) {
+    QMessageBox box(QMessageBox::Warning, QStringLiteral("netsplit"), text, QMessageBox::Ok, this);
+    box.setTextFormat(Qt::PlainText);
+    box.exec();
+  };
+  if (!written.open(QIODevice::ReadOnly)) return warn(written.errorString());
+  const QString path = QFileDialog::getSaveFileName(this, QString(), name, QStringLiteral("HTML (*.html)"));
+  try {
+    if (!path.isEmpty()) write_file(path.toStdString(), written.readAll().toStdString());
+  } catch (const OutputError& error) {
+    warn(desk().text(error.message()));
+  }
+}
+
+}  // namespace netsplit::gui

@@ -1,0 +1,101 @@
+// Divides a page into the panels that the window shows.
+
+#include "sim/base/say.hpp"
+#include "sim/clusters/advice/page/page.hpp"
+
+namespace netsplit::advice {
+namespace {
+
+Json column_heading(const Page::Column& column) { return {{"title", column.role}, {"text", column.setting}}; }
+
+Json changes_panel(const Text& title, const std::vector<Page::Change>& changes, Language language) {
+  Json panel{{"title", title.in(language)}};
+  if (changes.empty()) panel["notes"].push(kNothingChanges.in(language));
+  for (const Page::Change& change : changes)
+    panel["entries"].push({{"title", change.title}, {"text", change.before + " → " + change.after}});
+  return panel;
+}
+
+void add_remaining_risks(const Page& page, Json& card) {
+  Json dangers{{"title", kStillWrong.in(page.language)}},
+      options{{"title", kOtherSettings.in(page.language)}};
+  for (const Page::Danger& danger : page.dangers)
+    dangers["entries"].push(
+        {{"title", danger.title},
+         {"text",
+          danger.harm + (danger.price ? " · " + format(page.language, kRemedyIs, danger.remedy) : "")}});
+  for (const Page::Option& option : page.options())
+    options["entries"].push({{"title", option.name}, {"text", option.price}});
+  for (const Json& panel : {dangers, options})
+    if (panel.find("entries") != nullptr) card.push(panel);
+}
+
+Json bars_panel(const Page::Bars& limit, const Page& page) {
+  Json panel{{"title", limit.title}};
+  panel["notes"].push(limit.about);
+  for (std::size_t b = 0; b < limit.bars.size(); ++b) {
+    Json bar = column_heading(page.columns[b]);
+    int from = 0;
+    for (const Page::Stretch& stretch : limit.bars[b])
+      bar["cells"].push({{"rank", static_cast<int>(stretch.rank)},
+                         {"text", stretch.label + " · " + stretch.range},
+                         {"width", stretch.until_seconds - std::exchange(from, stretch.until_seconds)}});
+    if (!limit.bars[b].empty()) panel["bars"].push(bar);
+  }
+  return panel;
+}
+
+Json matrix_cell_json(const Page::MatrixCell& cell, bool is_main) {
+  Json json{{"rank", static_cast<int>(cell.rank)},
+            {"text", cell.ending + (cell.count.empty() ? "" : " · " + cell.count)},
+            {"plain", !is_main}};
+  if (!cell.scenario.empty())
+    json.add("run", {{"scenario", cell.scenario},
+                     {"seed", cell.overrides.seed.value_or(1)},
+                     {"set", cell.overrides.sets}});
+  return json;
+}
+
+void add_matrix_panels(const Page& page, Json& report) {
+  Json open;
+  for (const Page::Column& column : page.columns) open["columns"].push(column_heading(column));
+  std::size_t faults = 0;
+  for (const Page::MatrixGroup& group : page.matrix) {
+    Json folded{{"title", group.title}, {"columns", open["columns"]}};
+    Json& rows = (group.is_folded ? folded : open)["rows"];
+    if (!group.is_folded) rows.push(Json::object().add("title", group.title));
+    for (const Page::MatrixRow& row : group.rows) {
+      Json line{{"title", row.title}};
+      for (std::size_t c = 0; c < row.cells.size(); ++c)
+        line["cells"].push(matrix_cell_json(row.cells[c], c < page.main_columns));
+      rows.push(line);
+    }
+    faults += group.rows.size();
+    if (group.is_folded) report["folds"].push(folded);
+  }
+  if (faults > 0)
+    report["cards"].push(Json::array().push(open.add("title", format(page.language, kSideBySide, faults))));
+}
+
+}  // namespace
+
+Json to_json(const Page& page) {
+  Json report = clusters::report_top(page.verdict, {page.lead, page.summary}, page.fields),
+       first = Json::array(), last = Json::array();
+  if (!page.fix.lines.empty()) first.push({{"title", page.fix.heading}, {"lines", page.fix.lines}});
+  const bool has_changes = page.main_columns > 1;
+  if (has_changes)
+    first.push(changes_panel(kGetsBetter, page.better, page.language))
+        .push(changes_panel(kGetsWorse, page.worse, page.language));
+  add_remaining_risks(page, has_changes ? last : first);
+  report["cards"].push(first);
+  for (const Page::Bars& limit : page.limits)
+    report["cards"].push(Json::array().push(bars_panel(limit, page)));
+  add_matrix_panels(page, report);
+  report["cards"].push(last);
+  for (const Page::Fold& fold : page.folds)
+    if (!fold.items.empty()) report["folds"].push({{"title", fold.title}, {"notes", fold.items}});
+  return report;
+}
+
+}  // namespace netsplit::advice
