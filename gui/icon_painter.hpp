@@ -4,7 +4,7 @@
 #include <QIcon>
 #include <QPainter>
 
-#include "gui/model/style/icons.hpp"
+#include "sim/pictures/icons.hpp"
 
 namespace netsplit::gui {
 

@@ -7,7 +7,7 @@
 
 #include <cstdint>
 
-#include "gui/model/style/colours.hpp"
+#include "sim/pictures/colours.hpp"
 
 namespace netsplit::gui {
 

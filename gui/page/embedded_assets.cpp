@@ -6,8 +6,8 @@
 #include <fstream>
 #include <iterator>
 
-#include "gui/model/style/colours.hpp"
 #include "sim/base/installed.hpp"
+#include "sim/pictures/colours.hpp"
 
 namespace netsplit::gui {
 namespace {

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "gui/model/builder/faults.hpp"
-#include "gui/model/style/colours.hpp"
 #include "sim/explain/explanation.hpp"
+#include "sim/pictures/colours.hpp"
 #include "sim/report/measures/run_ending.hpp"
 
 namespace netsplit::gui::builder {

@@ -4,8 +4,8 @@
 #include <span>
 #include <string_view>
 
-#include "gui/model/style/icons.hpp"
 #include "sim/base/text.hpp"
+#include "sim/pictures/icons.hpp"
 #include "sim/scenario/json.hpp"
 
 namespace netsplit::gui::builder {

@@ -5,7 +5,7 @@
 
 #include "gui/model/builder/faults.hpp"
 #include "gui/model/playback/lesson.hpp"
-#include "gui/model/style/colours.hpp"
+#include "sim/pictures/colours.hpp"
 
 namespace netsplit::gui::builder {
 

@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/style/colours.hpp"
-#include "gui/model/style/icons.hpp"
 #include "sim/net/layout.hpp"
 #include "sim/node/appearance.hpp"
+#include "sim/pictures/colours.hpp"
+#include "sim/pictures/icons.hpp"
 #include "sim/run/setup/blueprint.hpp"
 
 namespace netsplit::gui {

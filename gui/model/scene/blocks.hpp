@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "gui/model/scene/geometry.hpp"
+#include "gui/model/scene/shape.hpp"
 
 namespace netsplit::gui::scenes {
 

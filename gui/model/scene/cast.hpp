@@ -9,7 +9,7 @@
 
 #include "gui/model/recording/moment.hpp"
 #include "gui/model/recording/recording.hpp"
-#include "gui/model/scene/geometry.hpp"
+#include "gui/model/scene/shape.hpp"
 
 namespace netsplit::gui {
 

@@ -148,7 +148,7 @@ TEST_CASE("a tile is amber until its view agrees with the network") {
     "timeline": [{"at": "2s", "split": "n1..n10 | rest"}]})");
   const auto amber = [&](Duration time) {
     return std::ranges::count_if(run.scene.value().shapes(run.player.at(kStart + time)), [](const Shape& s) {
-      return s.depth == Depth::card && s.ink == netsplit::gui::Paint::wait;
+      return s.depth == Depth::card && s.ink == netsplit::Paint::wait;
     });
   };
   CHECK(run.at(1s).form == Form::tile);
@@ -252,7 +252,7 @@ TEST_CASE("long names keep the words that differ") {
 }
 
 TEST_CASE("the test for overlaps finds a label on another card") {
-  Shape card = box_shape(Depth::card, {0, 0, 50, 50}, 0, netsplit::gui::Paint::surface);
+  Shape card = box_shape(Depth::card, {0, 0, 50, 50}, 0, netsplit::Paint::surface);
   card.node = netsplit::NodeId{0};
   CHECK(netsplit::gui::tests::overlaps_in({card, text_shape({"x", "x"}, {40, 0, 30, 20}, {})},
                                           {0, 0, 99, 99}) == Strings{"x covers card 0"});

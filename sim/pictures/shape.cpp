@@ -1,11 +1,11 @@
-#include "gui/model/scene/shape.hpp"
+#include "sim/pictures/shape.hpp"
 
 #include <algorithm>
 #include <cmath>
 #include <string>
 #include <utility>
 
-namespace netsplit::gui::scenes {
+namespace netsplit::pictures {
 namespace {
 
 constexpr double kNarrowestText = 0.62;
@@ -105,4 +105,4 @@ void Pill::draw(const Box& box, Shapes& shapes) const {
   if (!text.empty()) shapes.push_back(text_shape(text, room, lettering));
 }
 
-}  // namespace netsplit::gui::scenes
+}  // namespace netsplit::pictures

@@ -1,11 +1,11 @@
-#include "gui/model/scene/geometry.hpp"
+#include "sim/pictures/geometry.hpp"
 
 #include <algorithm>
 #include <cmath>
 #include <limits>
 #include <tuple>
 
-namespace netsplit::gui::scenes {
+namespace netsplit::pictures {
 namespace {
 
 /// A detour turns at one of these distances from a card. Cards are more than twice the last one apart.
@@ -205,4 +205,4 @@ Path route(const Box& from, const Box& to, std::span<const Box> obstacles, bool 
   return is_clear(round, others) ? round : path;
 }
 
-}  // namespace netsplit::gui::scenes
+}  // namespace netsplit::pictures

@@ -1,6 +1,6 @@
-#include "gui/model/style/icons.hpp"
+#include "sim/pictures/icons.hpp"
 
-namespace netsplit::gui {
+namespace netsplit {
 
 IconPaths paths_of(Icon icon) {
   switch (icon) {
@@ -57,4 +57,4 @@ IconPaths paths_of(Icon icon) {
   return {};
 }
 
-}  // namespace netsplit::gui
+}  // namespace netsplit

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace netsplit::gui {
+namespace netsplit {
 
 /// `harm` is for faults and losses, `wait` for what needs attention, and the sides for the parts of a split.
 /// A soft tone is a ground for text in its strong tone. `none` draws nothing.
@@ -52,4 +52,4 @@ inline constexpr PaintColours kPaints[] = {
     {"side3-soft", 0xdfecf8, 0x162d44},
 };
 
-}  // namespace netsplit::gui
+}  // namespace netsplit

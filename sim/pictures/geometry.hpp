@@ -7,7 +7,7 @@
 
 #include "sim/net/layout.hpp"
 
-namespace netsplit::gui::scenes {
+namespace netsplit::pictures {
 
 struct Box {
   double x = 0, y = 0, width = 0, height = 0;
@@ -44,4 +44,4 @@ std::optional<double> first_crossing(Point from, Point to, const std::vector<Pat
 /// obstacles inside the two boxes. A `curved` path leaves and arrives at right angles. O(n³) for a detour.
 Path route(const Box& from, const Box& to, std::span<const Box> obstacles, bool curved);
 
-}  // namespace netsplit::gui::scenes
+}  // namespace netsplit::pictures

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace netsplit::gui {
+namespace netsplit {
 
 enum class Icon : std::uint8_t {
   back,
@@ -46,4 +46,4 @@ struct IconPaths {
 };
 IconPaths paths_of(Icon icon);
 
-}  // namespace netsplit::gui
+}  // namespace netsplit
