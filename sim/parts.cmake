@@ -97,6 +97,7 @@ add_unit(recorders walk causes/walk/)
 add_unit(texts scenario scenario/)
 add_unit(recorders pictures pictures/)
 add_unit(texts report words/ causes/ report/ explain/)
+add_unit(texts sequence sequence/)
 add_unit(texts setup run/process/ clusters/config/system_keys
          "net/(gml|graph_builder|graphml|graphml_values|topology_kind|xml_text)\\."
          "check/(advice|claim_language|expectations|history_kind|lexer|lookup|moment|parser|typing|value_parser|vocabulary)\\.")

@@ -204,6 +204,7 @@ Finding make_finding(const Quarry& quarry, const Shrunk& found, const Registry& 
   INVARIANT(
       second.simulation().fingerprint() == first.simulation().fingerprint() && is_broken(second.simulation()),
       "the small scenario runs another way when it is read again");
+  finding.blueprint = blueprint;
   finding.report = second.report();
   const WhyChain chain = cause_of_violation(second);
   finding.events = events_of(chain);

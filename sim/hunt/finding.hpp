@@ -23,6 +23,7 @@ struct Finding {
   std::vector<WhyStep> events{};
   /// If the claim is about a property of the cluster: its meaning, and the nodes. Otherwise empty.
   UserText state{};
+  std::shared_ptr<const Blueprint> blueprint{};
 };
 
 /// Requires what shrink() returned. Throws CheckFailed if the text that is read again runs another way.

@@ -16,6 +16,7 @@ IconPaths paths_of(Icon icon) {
     case Icon::cut:
       return {
           "M3.4 7a2.6 2.6 0 1 0 5.2 0a2.6 2.6 0 1 0 -5.2 0M3.4 17a2.6 2.6 0 1 0 5.2 0a2.6 2.6 0 1 0 -5.2 0M8.3 8.5L21 17.5M8.3 15.5L21 6.5"};
+    case Icon::clock: return {"M3 12a9 9 0 1 0 18 0a9 9 0 1 0 -18 0M12 7v5l3.5 2"};
     case Icon::down: return {"M7 10l5 5 5-5"};
     case Icon::drag: return {"M3 12h18M7 8l-4 4 4 4M17 8l4 4-4 4"};
     case Icon::leader: return {"M6 21V4", "M6 4.5h12l-3 4 3 4H6z"};

@@ -37,7 +37,8 @@ enum class Icon : std::uint8_t {
   store,
   undo,
   cross,
-  zone
+  zone,
+  clock
 };
 
 /// SVG path data in a square of 24 units. Both paths are stroked with round ends, 1.8 units wide.

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <iterator>
 #include <map>
 #include <set>
@@ -231,7 +232,9 @@ class Drawing {
   }
 
   void messages() {
-    std::string lines;
+    std::string lines, names;
+    // By the gap between two lanes: where its last name ends. A name that would overlap it is left out.
+    std::map<double, double> taken;
     for (const auto& m : seen_.messages()) {
       if (!drawn(m.from) || !drawn(m.to) || m.from == m.to) continue;
       const bool lost = m.drop != Drop::none;
@@ -247,10 +250,18 @@ class Drawing {
       lines +=
           svg::line({x1, y1}, {xe, ye},
                     {.stroke = line, .stroke_width = 1.1, .opacity = lost ? 0.55 : 0.8, .title = title(m)});
+      const auto from = static_cast<double>(row_.at(m.from)), to = static_cast<double>(row_.at(m.to));
+      const double lane_gap = (y2 - y1) / (to - from), gap = to > from ? from : from - 1;
+      const double y_name = y1 + std::copysign(0.4 * lane_gap, y2 - y1),
+                   x_name = x1 + (x2 - x1) * (y_name - y1) / (y2 - y1) + 4;
+      if (const std::string& name = seen_.message_names()[m.name]; x_name >= std::max(left_, taken[gap])) {
+        names += svg::text({x_name, y_name + 4}, name, {11, line, false, "start", true});
+        taken[gap] = x_name + text_width(name, 11) + 12;
+      }
       if (lost)
         lines += svg::path("M-3.5 -3.5l7 7m0 -7l-7 7", {.stroke = kLost, .stroke_width = 1.7}, {xe, ye});
     }
-    out_ += svg::clipped(lines, {left_ - 4, 0}, {width_ - kMarginRight - left_ + 8, bottom()});
+    out_ += svg::clipped(lines + names, {left_ - 4, 0}, {width_ - kMarginRight - left_ + 8, bottom()});
   }
 
   std::string title(const SpaceTime::Message& m) const {

@@ -17,6 +17,7 @@
 #include "sim/cli/check/hunt_order.hpp"
 #include "sim/cli/check/hunt_sentences.hpp"
 #include "sim/cli/describe/field_words.hpp"
+#include "sim/cli/run/run_files.hpp"
 #include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
@@ -59,7 +60,13 @@ class Hunt {
     const int signal = Interrupts::signal();
     bar_.clear();
     write_file(order_.output, finding.text);
-    if (order_.output != "-") tell(shrunk, finding);
+    if (!order_.diagram.empty()) {
+      Explainer explainer(finding.blueprint);
+      explainer.play();
+      write_diagram(order_.diagram, explainer,
+                    sequence::usual_focus(explainer, finding.report.expected.size()), terminal_.language);
+    }
+    if (order_.output != "-" && order_.diagram != "-") tell(shrunk, finding);
     if (signal != 0)
       complain(terminal_,
                in(search_.interrupted ? sentence::hunt_stopped_found : sentence::hunt_stopped_shrinking));
@@ -321,6 +328,7 @@ std::vector<Flag> flags() {
        "",
        "N",
        {"run at most N times. Default: 10 000", "como mucho N ejecuciones. Por defecto, 10 000"}},
+      diagram_flag(),
       {"--output",
        "-o",
        "FILE",

@@ -50,6 +50,11 @@ void check_output(const Arguments& arguments, HuntOrder& order) {
     throw BadInput(printable(order.output), say(sentence::file_exists), say(sentence::hunt_output_hint));
   check_not_input("--output", order.output, order.input);
   check_output_path("--output", order.output, kScenarioFile);
+  check_output_paths(order.input, arguments);
+  order.diagram = arguments.value("--diagram").value_or("");
+  constexpr Text kSameOutput{"--output has the same target", "--output tiene el mismo destino"};
+  if (fs::path(order.diagram).lexically_normal() == fs::path(order.output).lexically_normal())
+    throw BadInput("--diagram", say(kSameOutput));
 }
 
 /// A topology from a file has to find it again.

@@ -9,6 +9,8 @@ namespace netsplit::cli {
 
 struct HuntOrder {
   std::string input, output;
+  /// May be empty.
+  std::string diagram;
   std::uint64_t runs = 10'000;
   unsigned jobs = 1;
   /// Without the storm.

@@ -106,7 +106,7 @@ int run(const Arguments& arguments, const Terminal& terminal) {
   if (arguments.has("--predict")) predict_run(blueprint, arguments, terminal);
 
   const bool quiet = arguments.has("--quiet");
-  const bool has_story = !quiet || arguments.has("--plot");
+  const bool has_story = !quiet || arguments.has("--plot") || arguments.has("--diagram");
   const bool has_text = !quiet && !arguments.has("--json") && !takes_stdout(arguments);
   Explainer explainer(!has_text         ? blueprint
                       : terminal.colour ? with_marked_names(*blueprint)
@@ -137,6 +137,8 @@ int run(const Arguments& arguments, const Terminal& terminal) {
         report.expected[former.expectation].notes.push_back(former.note);
     });
   write_plot(report, arguments, terminal);
+  if (const auto diagram = arguments.value("--diagram"); diagram && signal == 0)
+    write_diagram(*diagram, explainer, files.diagram_focus(explainer), terminal.language);
   if (arguments.has("--json")) print_bytes(to_json(report));
   else if (!takes_stdout(arguments)) print(terminal, to_text(report, text_options(arguments, terminal)));
   if (has_text && arguments.has("--legend")) print(terminal, "\n" + legend_text(terminal.language));

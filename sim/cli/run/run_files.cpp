@@ -76,6 +76,20 @@ std::vector<Flag> answer_file_flags() {
           {"--name", "", "NAME", {"your name, for that file", "su nombre, para ese archivo"}}};
 }
 
+Flag diagram_flag() {
+  return {"--diagram",
+          "",
+          "FILE",
+          {"draw the steps that lead to the result as a sequence diagram in SVG",
+           "dibuja en SVG un diagrama de secuencia con los pasos que llevan al resultado"}};
+}
+
+void write_diagram(const std::string& path, const Explainer& explainer, const sequence::Focus& focus,
+                   Language language) {
+  write_file(path,
+             to_svg(slides_of(sequence_of(explainer.simulation().shared_blueprint(), focus)), language));
+}
+
 std::vector<Flag> run_file_flags() {
   std::vector<Flag> flags = {
       {"--trace",
@@ -89,6 +103,7 @@ std::vector<Flag> run_file_flags() {
        {"add a logical clock to each event of the trace: lamport or vector",
         "añade a cada evento de la traza un reloj lógico: lamport o vector"}},
       {"--svg", "", "FILE", {"draw the messages between the nodes", "dibuja los mensajes entre los nodos"}},
+      diagram_flag(),
       {"--plot",
        "",
        "FILE",
@@ -123,7 +138,7 @@ RunFiles::RunFiles(const Arguments& arguments, const Simulation& simulation, Lan
       observers_.add(*exports_.emplace_back(std::make_unique<RunExport>(format, *path, simulation, window)));
   }
   if (!window) return;
-  if (!trace_ && !picture_ && exports_.empty())
+  if (!trace_ && !picture_ && exports_.empty() && !arguments.has("--diagram"))
     throw BadInput("--window", say(kWindowOfNothing), say(kNameFile));
   observers_.add(watch_.emplace(*window));
 }
@@ -151,6 +166,12 @@ void RunFiles::open_picture(const Arguments& arguments, Language language, std::
   }
   picture_.emplace(picture_names_, options);
   observers_.add(*picture_);
+}
+
+sequence::Focus RunFiles::diagram_focus(const Explainer& explainer) const {
+  const Scenario& scenario = simulation_.blueprint().scenario;
+  if (watch_) return {.title = scenario.called(), .window = watch_->window, .folds_routine = false};
+  return sequence::usual_focus(explainer, scenario.expectations.size());
 }
 
 void RunFiles::close() {

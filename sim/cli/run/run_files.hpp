@@ -10,6 +10,7 @@
 #include "sim/cli/shell/command.hpp"
 #include "sim/run/setup/trace_names.hpp"
 #include "sim/run/simulation.hpp"
+#include "sim/sequence/sequence.hpp"
 #include "sim/story/run_export.hpp"
 #include "sim/trace/json_lines.hpp"
 #include "sim/trace/observers.hpp"
@@ -23,6 +24,11 @@ std::vector<Flag> run_file_flags();
 
 /// --answers and --name: the file with a student's predictions.
 std::vector<Flag> answer_file_flags();
+
+Flag diagram_flag();
+/// Repeats the run, and writes its sequence diagram. Throws OutputError.
+void write_diagram(const std::string& path, const Explainer& explainer, const sequence::Focus& focus,
+                   Language language);
 
 /// Display names for a picture: faults appear with their titles.
 class PictureNames final : public BlueprintNames {
@@ -47,6 +53,8 @@ class RunFiles {
   Observers& observers() { return observers_; }
   /// Finishes the files and moves them to their final paths. Throws OutputError.
   void close();
+  /// The period of --window, or else the usual focus.
+  sequence::Focus diagram_focus(const Explainer& explainer) const;
   /// Whether --window was given and nothing happened in that period.
   bool is_window_empty() const { return watch_ && !watch_->has_seen; }
 

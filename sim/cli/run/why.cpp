@@ -1,7 +1,9 @@
 // netsplit why FILE WHAT: walks from an expectation or a mark back to what brought it about, or on from a
 // fault.
 
+#include "sim/cli/run/run_files.hpp"
 #include "sim/cli/shell/command.hpp"
+#include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/explain/explainer.hpp"
 #include "sim/explain/parse_question.hpp"
@@ -17,6 +19,7 @@ void hide_details(Explanation& explanation) {
 }
 
 int why(const Arguments& arguments, const Terminal& terminal) {
+  check_output_paths(arguments.words()[0], arguments);
   const auto plain = load(arguments.words()[0], overrides_of(arguments), limits_of(arguments), terminal);
   if (const Problems mistakes = check_model(*plain); !mistakes.empty()) complain(terminal, mistakes);
   const bool is_json = arguments.has("--json");
@@ -31,9 +34,12 @@ int why(const Arguments& arguments, const Terminal& terminal) {
   if (signal == 0)
     signal = repeat_runs(terminal, [&](const KeepGoing& keep_going) { explainer.work(subject, keep_going); });
   Explanation explanation = explainer.explain(subject);
+  if (const auto diagram = arguments.value("--diagram"); diagram && signal == 0)
+    write_diagram(*diagram, explainer, sequence::focus_of(explainer, explanation), terminal.language);
   if (!is_json && !arguments.has("--details")) hide_details(explanation);
   if (is_json) print_bytes(to_json(explanation));
-  else print(terminal, to_text(explanation, terminal.language, terminal.colour));
+  else if (!takes_stdout(arguments))
+    print(terminal, to_text(explanation, terminal.language, terminal.colour));
   return signal != 0 ? exit_code::interrupted(signal) : exit_code::as_stated;
 }
 
@@ -63,6 +69,7 @@ Command why_command() {
        "",
        {"also list examples of smaller causes, and events without a recorded link",
         "muestra también ejemplos de las causas menores y eventos sin relación registrada"}});
+  command.flags.push_back(diagram_flag());
   command.examples = {
       {"why two-halves 5", {"the fifth expectation", "la quinta expectativa"}},
       {"why two-halves cut", {"the effect of a fault", "el efecto de un fallo"}},

@@ -65,6 +65,7 @@ std::vector<RunOutput> outputs_of(const Arguments& arguments) {
   add("--trace", {"jsonl ndjson"});
   add("--svg", {"svg", "<svg"});
   add("--plot", {"svg", "<svg"});
+  add("--diagram", {"svg", "<svg"});
   for (const ExportFormat& format : export_formats()) add(format.flag, {format.ending, format.sign});
   return outputs;
 }

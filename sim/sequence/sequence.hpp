@@ -1,0 +1,74 @@
+#pragma once
+// A sequence diagram: the steps that lead to one event, or those of a period. A step is a timer, an arrival
+// or a command, with the messages that its node sends to itself.
+
+#include <optional>
+#include <vector>
+
+#include "sim/explain/explainer.hpp"
+#include "sim/pictures/slide.hpp"
+#include "sim/trace/time_window.hpp"
+
+namespace netsplit::sequence {
+
+inline constexpr std::size_t kRowsOfSlide = 26, kMostSlides = 4;
+
+/// The part of a run that a diagram shows.
+struct Focus {
+  UserText title;
+  TimeWindow window{};
+  /// The events that `why` has found. Without any, the diagram shows the beginning of the window.
+  std::vector<EventId> path{};
+  /// The diagram may add the marks in the causal past of these nodes.
+  NodeSet nodes{};
+  /// The event that the diagram leads to. May be kNoEvent.
+  EventId last = kNoEvent;
+  /// The last row, and the fields that it is about. Both may be empty.
+  UserText violation{};
+  std::vector<std::pair<FieldRef, NodeRange>> fields{};
+  bool folds_routine = true;
+};
+
+// These two require that the explainer's run is over.
+Focus focus_of(const Explainer& explainer, const Explanation& explanation);
+/// The first failure among so many expectations, or else the first harm, the first fault or the start.
+Focus usual_focus(const Explainer& explainer, std::size_t expectations);
+
+struct Row {
+  enum class Kind : std::uint8_t { step, timer, arrival, loss, crash, fault, gap, violation };
+  Kind kind = Kind::step;
+  SimTime time{};
+  /// For a message, `node` is its receiver.
+  NodeId node = kNobody, sender = kNobody;
+  /// The row in which it was sent.
+  std::optional<std::size_t> sent_in{};
+  /// The name of the message or timer, and some fields of the message.
+  UserText name{}, body{};
+  UserText note{};
+  /// "term 1 → 2"
+  std::vector<UserText> changes{};
+  /// The position in Sequence::values of the one that it carries.
+  std::optional<std::size_t> value{};
+  /// After this row: the nodes that are down, and those that have their value of the violation.
+  NodeSet down{}, holders{};
+};
+
+struct Sequence {
+  UserText title, run;
+  std::vector<std::string> node_names{};
+  std::vector<Row> rows{};
+  struct HeldValue {
+    UserText text;
+    NodeSet nodes{};
+  };
+  /// The values of the violated field.
+  std::vector<HeldValue> values{};
+  std::size_t hidden_messages = 0, rows_left_out = 0;
+};
+
+/// Repeats the run twice, up to the end of the focus. Throws CheckFailed if a protocol fails.
+Sequence sequence_of(const std::shared_ptr<const Blueprint>& blueprint, const Focus& focus);
+
+pictures::Slides slides_of(const Sequence& sequence);
+
+}  // namespace netsplit::sequence

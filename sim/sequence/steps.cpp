@@ -1,0 +1,202 @@
+#include "sim/sequence/steps.hpp"
+
+#include <algorithm>
+
+namespace netsplit::sequence {
+namespace {
+
+bool begins_step(RecordKind kind) {
+  return kind == RecordKind::start || kind == RecordKind::delivered || kind == RecordKind::timer ||
+         kind == RecordKind::command;
+}
+bool is_fault_row(RecordKind kind) {
+  return kind == RecordKind::fault_begins || kind == RecordKind::fault_ends || kind == RecordKind::exited;
+}
+
+class Selector {
+ public:
+  Selector(const StepLog& log, const Focus& focus) : log_(log), focus_(focus) {
+    if (const Noted* last = log.of(focus.last); last != nullptr && last->record.time == focus.window.until)
+      last_tick_ = last->tick;
+  }
+
+  /// The steps of the window. A routine step counts only if it has a mark.
+  Selection period(bool folds_routine) {
+    for (const Noted& noted : log_.all()) {
+      const RecordKind kind = noted.record.kind;
+      if (!is_inside(noted)) continue;
+      if (kind == RecordKind::mark ||
+          ((kind == RecordKind::sent || kind == RecordKind::delivered || kind == RecordKind::dropped) &&
+           !(folds_routine && log_.is_routine(noted))))
+        rows_.emplace(noted.step, 1);
+    }
+    return finish();
+  }
+
+  Selection path(bool with_causes) {
+    for (const EventId event : focus_.path) keep(log_.of(event), with_causes);
+    return finish();
+  }
+
+  /// Adds each step with a mark in the causal past of the nodes, and the arrivals that form its quorum.
+  Selection past() {
+    std::map<NodeId, Number> known;
+    for (const NodeId node : focus_.nodes) known[node] = kNoNumber;
+    // By node: the arrival that caused its next mark.
+    std::map<NodeId, const Record*> deciding;
+    for (auto noted = log_.all().rbegin(); noted != log_.all().rend(); ++noted) {
+      const Record& r = noted->record;
+      const Noted *step = log_.at(noted->step), *origin = log_.at(noted->origin);
+      if (!is_inside(*noted) || step == nullptr || noted->step >= known[r.node]) continue;
+      if (r.kind == RecordKind::mark) {
+        keep(step, true);
+        deciding[r.node] = &step->record;
+      }
+      if (r.kind != RecordKind::delivered || origin == nullptr) continue;
+      known[r.other] = std::max(known[r.other], origin->number + 1);
+      const Record* next = deciding[r.node];
+      if (next != nullptr && next->kind == RecordKind::delivered && next->layer == r.layer &&
+          next->index == r.index && !log_.is_routine(*noted))
+        keep(step, true);
+    }
+    return path(true);
+  }
+
+ private:
+  bool is_inside(const Noted& noted) const {
+    return focus_.window.has(noted.record.time) && noted.tick <= last_tick_;
+  }
+
+  /// The causes reach back to a routine message or timer.
+  void keep(const Noted* noted, bool with_causes) {
+    while (noted != nullptr && is_inside(*noted)) {
+      noted = log_.at(noted->step);
+      if (noted == nullptr || !rows_.emplace(noted->number, 1).second || !with_causes ||
+          log_.is_routine(*noted))
+        return;
+      const bool is_timer = noted->record.kind == RecordKind::timer;
+      noted = log_.at(noted->origin);
+      if (is_timer && noted != nullptr && noted->record.kind != RecordKind::delivered) return;
+    }
+  }
+
+  /// Adds the faults, the lost messages of the steps, and those that they missed.
+  Selection finish() {
+    // By receiver, sender and layer: the first loss since the last arrival, and the number of its kind.
+    std::map<std::tuple<NodeId, NodeId, LayerId>, std::pair<const Noted*, std::size_t>> lost;
+    for (const Noted& noted : log_.all()) {
+      const Record& r = noted.record;
+      if (!is_inside(noted)) continue;
+      if (is_fault_row(r.kind)) rows_.emplace(noted.number, 1);
+      if (r.kind == RecordKind::delivered) lost.erase({r.node, r.other, r.layer});
+      if (r.kind == RecordKind::missing && rows_.contains(noted.step))
+        if (const auto silence = lost.extract({r.node, r.other, r.layer}))
+          rows_.emplace(silence.mapped().first->number, silence.mapped().second);
+      if (r.kind != RecordKind::dropped || rows_.contains(noted.number)) continue;
+      if (const Noted* sending = log_.at(noted.origin);
+          sending != nullptr && rows_.contains(sending->step) && !log_.is_routine(noted)) {
+        rows_.emplace(noted.number, 1);
+        continue;
+      }
+      auto& [first, count] = lost.try_emplace({r.node, r.other, r.layer}, &noted, 0).first->second;
+      if (first->record.index == r.index && first->record.drop == r.drop && first->record.fault == r.fault)
+        ++count;
+    }
+    std::erase_if(rows_, [&](const auto& row) { return log_.at(row.first) == nullptr; });
+    return std::exchange(rows_, {});
+  }
+
+  const StepLog& log_;
+  const Focus& focus_;
+  std::uint64_t last_tick_ = kNoNumber;
+  Selection rows_;
+};
+
+}  // namespace
+
+StepLog::StepLog(const std::shared_ptr<const Blueprint>& blueprint, const Focus& focus) {
+  Simulation run(blueprint);
+  run.observe(this);
+  for (Number first = 0; run.now() <= focus.window.until && run.step(); ++tick_) {
+    open_.clear();
+    if (run.now() < focus.window.from) first = count_;
+    if (focus.path.empty() && count_ - first > kMostRecords / 2) break;
+  }
+}
+
+const Noted* StepLog::at(Number number) const {
+  return number < count_ && count_ - number <= records_.size()
+             ? &records_[records_.size() - static_cast<std::size_t>(count_ - number)]
+             : nullptr;
+}
+
+const Noted* StepLog::of(EventId event) const {
+  const auto found = ended_.find(event);
+  return found == ended_.end() ? nullptr : at(found->second);
+}
+
+StepLog::Sort StepLog::sort_of(const Record& record) {
+  return {record.kind, record.layer, record.index, record.kind == RecordKind::sent ? record.about : 0};
+}
+
+bool StepLog::is_routine(const Noted& noted) const {
+  const Noted* sorted = noted.record.kind == RecordKind::delivered || noted.record.kind == RecordKind::dropped
+                            ? at(noted.origin)
+                            : &noted;
+  return sorted != nullptr && routine_.contains(sort_of(sorted->record));
+}
+
+void StepLog::on(const Record& record) {
+  constexpr std::size_t kRoutineFrom = 21;
+  if (records_.size() == kMostRecords) {
+    if (of(records_.front().record.event) == &records_.front()) ended_.erase(records_.front().record.event);
+    records_.pop_front();
+  }
+  records_.push_back({record, count_, tick_, count_});
+  ++count_;
+  records_.back().record.body = records_.back().record.because = nullptr;
+  link(records_.back());
+  if ((record.kind == RecordKind::sent || record.kind == RecordKind::timer) &&
+      ++counts_[{sort_of(record), record.node, record.other}] == kRoutineFrom)
+    routine_.insert(sort_of(record));
+}
+
+void StepLog::link(Noted& noted) {
+  const Record& r = noted.record;
+  const EventId earlier{static_cast<std::uint64_t>(r.a)};
+  if (r.kind == RecordKind::sent || r.kind == RecordKind::duplicated) sent_[r.event] = noted.number;
+  if (r.kind == RecordKind::released)
+    if (const auto sending = sent_.extract(earlier)) sent_[r.event] = sending.mapped();
+  if (r.kind == RecordKind::delivered || r.kind == RecordKind::dropped)
+    if (const auto sending = sent_.extract(r.event)) noted.origin = sending.mapped();
+  if (const Noted* arming = r.kind == RecordKind::timer ? of(earlier) : nullptr)
+    noted.origin = arming->number;
+  if (begins_step(r.kind)) {
+    const Noted* sending = at(noted.origin);
+    if (r.kind == RecordKind::delivered && r.node == r.other && sending != nullptr &&
+        sending->record.time == r.time)
+      noted.step = sending->step;
+    open_[r.node] = noted.step;
+  } else if (r.kind == RecordKind::sent || r.kind == RecordKind::duplicated || r.kind == RecordKind::mark ||
+             r.kind == RecordKind::missing || r.kind == RecordKind::operation) {
+    noted.step = open_.try_emplace(r.node, noted.number).first->second;
+  }
+  if ((begins_step(r.kind) || r.kind == RecordKind::dropped) && r.event != kNoEvent)
+    ended_[r.event] = noted.number;
+  if (r.kind == RecordKind::mark && r.cause != kNoEvent) ended_.emplace(r.cause, noted.number);
+}
+
+Selection select_rows(const StepLog& log, const Focus& focus) {
+  Selector selector(log, focus);
+  if (focus.path.empty()) {
+    Selection rows = selector.period(focus.folds_routine);
+    const auto has_node = [&](const auto& row) { return !is_fault_row(log.at(row.first)->record.kind); };
+    return std::ranges::any_of(rows, has_node) ? std::move(rows) : selector.period(false);
+  }
+  // The widest selection that stays readable.
+  if (Selection rows = selector.past(); rows.size() < 2 * kRowsOfSlide - 4) return rows;
+  if (Selection rows = selector.path(true); rows.size() < 2 * kRowsOfSlide - 4) return rows;
+  return selector.path(false);
+}
+
+}  // namespace netsplit::sequence
