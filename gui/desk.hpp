@@ -205,6 +205,12 @@ class Desk : public QObject {
   void set_projector(bool on);
   void set_hides_future(bool on);
 
+  /// As ask(), for a task that takes the run's explainer too.
+  template <class Task, class Done>
+  void ask_explainer(Task task, Done done) {
+    ask([this, task = std::move(task)](Player& player) { return task(engine_.explainer(), player); },
+        std::move(done));
+  }
   /// Runs `task` with the recorded run on the engine's thread, and `done` with what it returns on this one;
   /// not at all if another run is opened before, or if it throws: then trouble() says what.
   template <class Task, class Done>

@@ -1,9 +1,7 @@
 // netsplit-gui: opens a scenario in a window, or draws a picture of it.
 
 #include <QApplication>
-#include <QBuffer>
 #include <QFileInfo>
-#include <QImageWriter>
 #include <QPixmap>
 #include <QScreen>
 
@@ -20,6 +18,7 @@
 #include "gui/page/replay.hpp"
 #include "gui/results/results_window.hpp"
 #include "gui/sentences.hpp"
+#include "gui/slides.hpp"
 #include "gui/start/remembered.hpp"
 #include "gui/start/start_page.hpp"
 #include "sim/base/text.hpp"
@@ -64,15 +63,17 @@ void errors_only(QtMsgType type, const QMessageLogContext&, const QString& text)
   if (type == QtCriticalMsg || type == QtFatalMsg) complain(text.toStdString());
 }
 
-int write_picture(const Options& options, QWidget* shown) {
-  QByteArray bytes;
-  QBuffer buffer(&bytes);
-  QImageWriter writer(&buffer, QFileInfo(QString::fromStdString(options.screenshot)).suffix().toLatin1());
-  if (!writer.write(shown->grab().toImage()))
-    return complain(format(options.language, sentence::not_written, options.screenshot,
-                           writer.errorString().toStdString()));
-  write_file(options.screenshot, {bytes.constData(), static_cast<std::size_t>(bytes.size())});
+int write_picture(const Options& options, const PictureFile& file) {
+  if (!file.trouble.empty())
+    return complain(format(options.language, sentence::not_written, options.screenshot, file.trouble));
+  write_file(options.screenshot, file.bytes.toStdString());
   return kGood;
+}
+
+int write_picture(const Options& options, QWidget* shown) {
+  constexpr Text kSlideOfRun{"a slide needs a scenario", "una diapositiva necesita un escenario"};
+  if (options.slide != nullptr) throw BadInput("--slide", say(kSlideOfRun));
+  return write_picture(options, picture_of(*shown, QString::fromStdString(options.screenshot)));
 }
 
 /// The page of a scenario's run.
@@ -93,8 +94,15 @@ void write_page(const Options& options) {
   write_replay(options.html, blueprint, replay);
 }
 
-int draw(const Options& options, const Desk& desk, MainWindow& window) {
+int draw(const Options& options, Desk& desk, MainWindow& window) {
   settle(desk, window);
+  if (options.slide != nullptr && desk.blueprint()) {
+    std::optional<PictureFile> made;
+    make_slide_file(desk, *options.slide, QString::fromStdString(options.screenshot),
+                    [&](const PictureFile& file) { made = file; });
+    settle(desk, window);
+    return made ? write_picture(options, *made) : complain(desk.trouble());
+  }
   QWidget* shown =
       options.pane.empty() ? static_cast<QWidget*>(&window) : window.alone(options.pane, options.size);
   settle(desk, window);

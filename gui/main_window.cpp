@@ -51,7 +51,6 @@ constexpr Text flag_nodes{"a node of the scenario", "un nodo del escenario"};
 constexpr Text at_time{"t = {}   event {}", "t = {}   evento {}"};
 constexpr Text speed_text{"{} × real time", "{} × tiempo real"};
 constexpr Text pause{"❚❚ pause", "❚❚ pausa"};
-constexpr Text export_picture{"{}: picture…", "{}: imagen…"};
 constexpr Text left_edits{"A window crashed with unsaved edits of this scenario. They are in {}",
                           "Una ventana falló con cambios sin guardar de este escenario. Están en {}"};
 
@@ -391,9 +390,6 @@ void MainWindow::retranslate() {
   for (const auto& [menu, text] : menus_) menu->setTitle(desk_.text(text));
   for (const auto& [dock, text] : docks_) dock->setWindowTitle(desk_.text(text));
   for (const PaneAction& of : pane_actions_) of.action->setText(desk_.text(of.title));
-  for (std::size_t i = 0; i < all_panes().size(); ++i)
-    pane_exports_[i]->setText(
-        desk_.text(sentence::export_picture, std::string(all_panes()[i].title.in(desk_.language()))));
 }
 
 void MainWindow::showEvent(QShowEvent* event) {

@@ -46,6 +46,7 @@ class CourseView;
 class Header;
 class LessonView;
 class ClusterView;
+struct SlideKind;
 class ProgramWatcher;
 class ResultsWindow;
 class StartPage;
@@ -82,11 +83,8 @@ class MainWindow final : public QMainWindow {
   void open_run(const Draft& run, bool plays = false);
   /// Throws BadInput if the open scenario has no such node.
   NodeId node_called(const std::string& name) const;
-  /// Writes what a pane shows; by the file's name an SVG or PNG. False, and why on the status bar, if it
-  /// cannot be.
-  bool export_pane(const std::string& name, const QString& path);
-  /// The same of the whole window, as a PNG.
-  bool export_window(const QString& path);
+  /// The status bar names the file when it is written. A dialog says why it is not.
+  void export_slides(const SlideKind& kind, const QString& path);
   /// Writes the run as a web page; when it is done, or why not, is said on the status bar.
   void export_page(const QString& path);
   /// Runs it once more and writes that for another program: as much as the diagram shows. Says so likewise.
@@ -191,8 +189,6 @@ class MainWindow final : public QMainWindow {
   void build_go_menu();
   void build_export_menu(QMenu* file);
   void ask_page();
-  /// On the status bar: the path, or why it could not be written. True if it was.
-  bool export_bytes(const QByteArray& bytes, const QString& path);
   bool is_scenario(const QString& path);
   void build_run_menu();
   void build_pane_actions(QMenu* view);
@@ -255,8 +251,6 @@ class MainWindow final : public QMainWindow {
   std::vector<std::pair<QAction*, Text>> actions_;
   std::vector<std::pair<QMenu*, Text>> menus_;
   QMenu *export_ = nullptr, *variants_ = nullptr;
-  /// In the order of all_panes().
-  std::vector<QAction*> pane_exports_;
   /// The blueprint and the language of the variants in the menu.
   std::pair<std::shared_ptr<const Blueprint>, Language> variants_of_;
   std::vector<PaneAction> pane_actions_;

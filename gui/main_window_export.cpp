@@ -1,14 +1,10 @@
-// Writes pictures of panes and of the window, and the run as a web page.
+// Writes the run as slides, as a web page, and for other programs.
 
 #include <QAction>
-#include <QBuffer>
-#include <QCoreApplication>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QMenu>
-#include <QShowEvent>
 #include <QStatusBar>
-#include <QSvgGenerator>
 
 #include <optional>
 
@@ -19,6 +15,7 @@
 #include "gui/page_dialog.hpp"
 #include "gui/panes/space_time_pane.hpp"
 #include "gui/sentences.hpp"
+#include "gui/slides.hpp"
 #include "sim/base/text.hpp"
 #include "sim/story/run_export.hpp"
 #include "sim/trace/output_file.hpp"
@@ -27,9 +24,6 @@ namespace netsplit::gui {
 namespace {
 
 constexpr Text kMenuExport{"Export", "Exportar"};
-constexpr Text kPicturesFilter{"Pictures (*.svg *.png)", "Imágenes (*.svg *.png)"};
-constexpr Text kExportWindow{"The whole window: picture…", "Toda la ventana: imagen…"};
-constexpr Text kWindowFilter{"Pictures (*.png)", "Imágenes (*.png)"};
 constexpr Text kPagesFilter{"Web pages (*.html)", "Páginas web (*.html)"};
 constexpr Text kLivePage{"A live page: its readers can change the run",
                          "Una página interactiva: quien la lea podrá cambiar la ejecución"};
@@ -43,25 +37,6 @@ constexpr Text kExportedPart{"{0}: {1} to {2}, as in the diagram", "{0}: de {1} 
 constexpr Text kExportOverScenario{"{} is the scenario itself", "{} es el propio escenario"};
 
 constexpr int kShown = 10'000;  // milliseconds
-
-QByteArray png_of(QWidget& shown) {
-  QByteArray bytes;
-  QBuffer buffer(&bytes);
-  shown.grab().save(&buffer, "PNG");
-  return bytes;
-}
-
-QByteArray svg_of(QWidget& shown, const QString& title) {
-  QByteArray bytes;
-  QBuffer buffer(&bytes);
-  QSvgGenerator svg;
-  svg.setOutputDevice(&buffer);
-  svg.setSize(shown.size());
-  svg.setViewBox(shown.rect());
-  svg.setTitle(title);
-  shown.render(&svg);
-  return bytes;
-}
 
 /// Where to write to; a name without an ending gets this one. Empty if nowhere.
 QString ask_path(QWidget* parent, const QString& name, const QString& filter, const QString& ending,
@@ -96,21 +71,16 @@ void MainWindow::build_export_menu(QMenu* file) {
   add(export_, sentence::export_html, {}, [this] {
     if (desk_.blueprint()) ask_page();
   });
-  add(export_, kExportWindow, {}, [this] {
-    const QString path =
-        ask_path(this, QStringLiteral("netsplit.png"), desk_.text(kWindowFilter), QStringLiteral("png"));
-    if (!path.isEmpty()) export_window(path);
-  });
   export_->addSeparator();
-  for (const PaneInfo& info : all_panes()) {
-    const std::string name = info.name;
-    QAction* action = pane_exports_.emplace_back(export_->addAction(QString()));
-    connect(action, &QAction::triggered, this, [this, name] {
-      const QString path = ask_path(this, QString::fromStdString(name + ".svg"), desk_.text(kPicturesFilter),
-                                    QStringLiteral("svg"));
-      if (!path.isEmpty()) export_pane(name, path);
+  for (const SlideKind& kind : kSlideKinds)
+    add(export_, kind.title, {}, [this, &kind] {
+      if (!desk_.blueprint()) return;
+      const QStringList endings = QString::fromStdString(std::string(kind.endings)).split(u' ');
+      const QString path =
+          ask_path(this, QString::fromStdString(std::string(kind.name)) + u'.' + endings.front(),
+                   desk_.text(kExportsFilter, endings.join(u" *.").toStdString()), endings.front());
+      if (!path.isEmpty()) export_slides(kind, path);
     });
-  }
   export_->addSeparator();
   for (const ExportFormat& format : export_formats())
     add(export_, format.title, {}, [this, &format] {
@@ -139,36 +109,15 @@ void MainWindow::ask_page() {
   dialog->show();
 }
 
-bool MainWindow::export_pane(const std::string& name, const QString& path) {
-  constexpr QSize kOfHidden(900, 600);
-  Pane* shown = pane(name);
-  if (shown == nullptr) return false;
-  // One that is behind others may be as small as it was made.
-  const QSize before = shown->size();
-  if (!shown->isVisible()) {
-    shown->resize(before.expandedTo(kOfHidden));
-    // Some panes follow the run only while they are shown.
-    QShowEvent event;
-    QCoreApplication::sendEvent(shown, &event);
-  }
-  const bool as_svg = path.endsWith(QStringLiteral(".svg"), Qt::CaseInsensitive);
-  const QByteArray bytes = as_svg ? svg_of(*shown, windowTitle()) : png_of(*shown);
-  shown->resize(before);
-  return export_bytes(bytes, path);
-}
-
-bool MainWindow::export_window(const QString& path) { return export_bytes(png_of(*this), path); }
-
-bool MainWindow::export_bytes(const QByteArray& bytes, const QString& path) {
-  if (is_scenario(path)) return false;
-  try {
-    write_file(path.toStdString(), {bytes.constData(), static_cast<std::size_t>(bytes.size())});
-  } catch (const OutputError& error) {
-    statusBar()->showMessage(desk_.text(error.message()), kShown);
-    return false;
-  }
-  statusBar()->showMessage(path, kShown);
-  return true;
+void MainWindow::export_slides(const SlideKind& kind, const QString& path) {
+  if (!desk_.blueprint() || is_scenario(path)) return;
+  make_slide_file(desk_, kind, path, [this, path](const PictureFile& file) {
+    const Written written =
+        !file.trouble.empty() ? Written{file.trouble}
+                              : trouble_of([&] { write_file(path.toStdString(), file.bytes.toStdString()); });
+    if (written.trouble) show_problems(BadInput(path.toStdString(), *written.trouble).problems());
+    else statusBar()->showMessage(path, kShown);
+  });
 }
 
 /// Says so: a picture in its place would be the end of it.

@@ -12,6 +12,7 @@
 #include "gui/panes/compare_pane.hpp"
 #include "gui/run_dialog.hpp"
 #include "gui/sentences.hpp"
+#include "gui/slides.hpp"
 #include "sim/base/text.hpp"
 
 namespace netsplit::gui {
@@ -145,6 +146,8 @@ void MainWindow::build_pane_actions(QMenu* view) {
   view->addSeparator();
   constexpr Text kChartWindow{"Chart in a window", "Gráfica en una ventana"};
   add(view, kChartWindow, Qt::Key_F9, [this] { show_chart(desk_, *this); });
+  constexpr Text kSequenceWindow{"Sequence diagram", "Diagrama de secuencia"};
+  add(view, kSequenceWindow, Qt::SHIFT | Qt::Key_F9, [this] { show_sequence(desk_, *this); });
   add(view, sentence::panes_back, {}, [this] { restore_panes(); });
 }
 

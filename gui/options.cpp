@@ -9,6 +9,7 @@
 #include "gui/model/playback/time_text.hpp"
 #include "gui/pane.hpp"
 #include "gui/sentences.hpp"
+#include "gui/slides.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/clusters/config/system_keys.hpp"
@@ -48,13 +49,15 @@ constexpr Text kAboutSelect{"select this node, and show its state",
                             "selecciona ese nodo y muestra su estado"};
 constexpr Text kAboutPane{"with --screenshot: draw only this pane",
                           "con --screenshot: dibuja solo ese panel"};
+constexpr Text kAboutSlide{"with --screenshot: scene, diagram, chart, stops or animation",
+                           "con --screenshot: scene, diagram, chart, stops o animation"};
 constexpr Text kAboutSize{"size of the window or picture in pixels: 1200x800",
                           "tamaño de la ventana o imagen en píxeles: 1200x800"};
 constexpr Text kAboutProjector{"large letters and high contrast", "letras grandes y mucho contraste"};
 constexpr Text kAboutPanes{"begin with all panes. Default: the lesson",
                            "empieza con todos los paneles. Por defecto, la lección"};
-constexpr Text kAboutScreenshot{"draw the window into a PNG file; needs no screen",
-                                "dibuja la ventana en un archivo PNG, sin pantalla"};
+constexpr Text kAboutScreenshot{"draw the window as PNG, SVG or PDF; needs no screen",
+                                "dibuja la ventana en PNG, SVG o PDF, sin pantalla"};
 constexpr Text kAboutHtml{"write the run as a web page that needs no network",
                           "escribe la ejecución como página web, que no necesita red"};
 constexpr Text kAboutSeed{"use other random numbers. Default: the file's seed",
@@ -160,6 +163,7 @@ Options read_options(const QStringList& arguments) {
   flag("event", kAboutEvent, "N");
   flag("select", kAboutSelect, "NODE");
   flag("pane", kAboutPane, "NAME");
+  flag("slide", kAboutSlide, "KIND");
   flag("size", kAboutSize, "WxH");
   flag("panes", kAboutPanes);
   flag("projector", kAboutProjector);
@@ -192,6 +196,9 @@ Options read_options(const QStringList& arguments) {
   if (is_set("event")) options.event = number("--event", value("event"));
   if (is_set("size")) options.size = size_of(value("size"));
   if (is_set("pane")) options.pane = pane_of(value("pane"));
+  for (const SlideKind& kind : kSlideKinds)
+    if (value("slide") == qt(kind.name) && is_set("screenshot")) options.slide = &kind;
+  if (is_set("slide") && options.slide == nullptr) refuse("--slide", value("slide"), kAboutSlide);
   if (is_set("seed")) options.overrides.seed = number("--seed", value("seed"));
   for (const QString& set : parser.values(QStringLiteral("set")))
     options.overrides.sets.push_back(with_parameter_name(set.toStdString()));
@@ -220,7 +227,7 @@ Options read_options(const QStringList& arguments) {
     if (auto other = other_kind_at(path, kind))
       throw BadInput(flag + " " + printable(path), other->message, other->hint);
   };
-  check_output("--screenshot", options.screenshot, {"png jpg jpeg bmp webp ppm pbm pgm xbm xpm"});
+  check_output("--screenshot", options.screenshot, {"png svg pdf jpg jpeg bmp webp ppm pbm pgm xbm xpm"});
   check_output("--html", options.html, {"html htm", "<html"});
   // Without one there is the start page to draw.
   const bool needs_file = !options.html.empty() || (!options.screenshot.empty() && !options.pane.empty());

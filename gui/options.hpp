@@ -14,6 +14,8 @@
 
 namespace netsplit::gui {
 
+struct SlideKind;
+
 struct Options {
   Language language = Language::english;
   /// --lang was given, so a remembered language does not count.
@@ -35,6 +37,8 @@ struct Options {
   bool panes = false;
   /// Files to write, without showing a window; empty: none.
   std::string screenshot, html;
+  /// The screenshot shows this instead of the window. May be null.
+  const SlideKind* slide = nullptr;
   /// The text to print before the program ends.
   std::optional<std::string> print;
 };

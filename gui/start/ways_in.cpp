@@ -27,6 +27,8 @@ constexpr Text kWaysCluster{"Check my cluster", "Compruebe su clúster"};
 constexpr Text kWaysClusterAbout{
     "Describe your Akka or Pekko cluster, or drop its settings or its logs here.",
     "Describa su clúster de Akka o Pekko, o arrastre aquí sus ajustes o registros."};
+constexpr Text kWaysLeftWork{"A window left unsaved work. Begin a new scenario to restore it.",
+                             "Quedó trabajo sin guardar. Empiece un escenario nuevo para recuperarlo."};
 constexpr Text kWaysDescribe{"Describe my cluster", "Describir mi clúster"};
 constexpr Text kWaysResults{"Open results…", "Abrir resultados…"};
 constexpr Text kWaysWatch{"Or watch one fail", "O vea cómo fallan"};
@@ -74,12 +76,13 @@ WaysIn::WaysIn(Desk& desk)
   const auto outcomes = [&desk](QPainter& painter, const QRectF& box) {
     paint_cluster_way(painter, box, desk);
   };
+  const bool has_left_work = !Rescue(rescue_folder()).left_of(std::string(kUntitled)).empty();
   auto* cards = new QHBoxLayout;
   cards->addWidget(
       card(lesson, kWaysCourse, progress_,
            {go_on_, button(course::words::all_lessons, ButtonKind::link, &WaysIn::lessons_asked)}),
       1);
-  cards->addWidget(card(fault, kWaysBuild, label(kWaysBuildAbout, 15, false),
+  cards->addWidget(card(fault, kWaysBuild, label(has_left_work ? kWaysLeftWork : kWaysBuildAbout, 15, false),
                         {button(kWaysNew, ButtonKind::plain, &WaysIn::new_scenario_asked),
                          button(kWaysCopy, ButtonKind::link, &WaysIn::copy_example_asked)}),
                    1);

@@ -77,6 +77,8 @@ Escribir archivos
   --clocks TIPO           añade a cada evento de la traza un reloj lógico:
                           lamport o vector
   --svg ARCHIVO           dibuja los mensajes entre los nodos
+  --diagram ARCHIVO       dibuja en SVG un diagrama de secuencia con los pasos
+                          que llevan al resultado
   --plot ARCHIVO          dibuja en SVG los tiempos de respuesta, el
                           rendimiento, las colas y la utilización
   --pcapng ARCHIVO        escribe cada mensaje como un paquete, para Wireshark
@@ -171,6 +173,8 @@ Otras opciones
   --json                  imprime la explicación como JSON
   --details               muestra también ejemplos de las causas menores y
                           eventos sin relación registrada
+  --diagram ARCHIVO       dibuja en SVG un diagrama de secuencia con los pasos
+                          que llevan al resultado
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   --color CUÁNDO          colores: auto (por defecto), always o never
   --ascii                 imprime solo caracteres ASCII
@@ -505,6 +509,8 @@ Opciones
                           añade fallos nuevos: split, pause, crash. storm añade
                           muchos fallos breves
   --runs N                como mucho N ejecuciones. Por defecto, 10 000
+  --diagram ARCHIVO       dibuja en SVG un diagrama de secuencia con los pasos
+                          que llevan al resultado
   -o, --output ARCHIVO    escribe el escenario reducido en ARCHIVO (- es la
                           salida estándar). Por defecto, ESCENARIO.hunt.json en
                           esta carpeta, que no se sobrescribe
@@ -845,10 +851,12 @@ Opciones:
   --event <N>          abre la ejecución justo tras el evento N
   --select <NODE>      selecciona ese nodo y muestra su estado
   --pane <NAME>        con --screenshot: dibuja solo ese panel
+  --slide <KIND>       con --screenshot: scene, diagram, chart, stops o
+                       animation
   --size <WxH>         tamaño de la ventana o imagen en píxeles: 1200x800
   --panes              empieza con todos los paneles. Por defecto, la lección
   --projector          letras grandes y mucho contraste
-  --screenshot <FILE>  dibuja la ventana en un archivo PNG, sin pantalla
+  --screenshot <FILE>  dibuja la ventana en PNG, SVG o PDF, sin pantalla
   --html <FILE>        escribe la ejecución como página web, que no necesita
                        red
   --seed <N>           otros números aleatorios. Por defecto, los del archivo

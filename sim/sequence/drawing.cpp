@@ -250,7 +250,10 @@ class SlideDrawer {
 
 }  // namespace
 
-pictures::Slides slides_of(const Sequence& sequence) {
+pictures::Slides slides_of(Sequence sequence, Language language) {
+  // A layout has room for the longer language.
+  for (Row& row : sequence.rows)
+    for (UserText* text : {&row.name, &row.body, &row.note}) *text = both(text->in(language));
   const std::size_t rows = sequence.rows.size(),
                     count = std::max<std::size_t>(1, (rows + kRowsOfSlide - 1) / kRowsOfSlide);
   pictures::Slides slides{sequence.title};

@@ -47,7 +47,12 @@ void end_with(EventId event, NodeId node, SimTime time, Focus& focus) {
 }
 
 void add_read_fields(const Watch& watch, const Expectations& plan, Focus& focus) {
+  focus.reads_pairs = focus.reads_pairs || watch.pairs;
   if (watch.pairs) return;
+  for (const VarietyPlan& variety : plan.varieties)
+    for (const operands::ItsField::Place& place : variety.places)
+      if (variety.watch && &plan.watches[*variety.watch] == &watch && place.field.layer != kNoLayer)
+        focus.fields.emplace_back(place.field, place.nodes);
   causes::for_each_field(watch.claim, [&](FieldRef field, NodeRange nodes) {
     if (field.layer != kNoLayer) focus.fields.emplace_back(field, nodes);
   });

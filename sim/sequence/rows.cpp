@@ -14,11 +14,17 @@ namespace netsplit::sequence {
 namespace {
 
 constexpr Text kRunAndSeed{"{} · seed {}", "{} · semilla {}"}, kNodeStarts{"{} starts", "{} arranca"},
-    kNodeExits{"{} shuts down", "{} se apaga"}, kSeveralLost{"{} × {}", "{} × {}"},
+    kNodeExits{"{} shuts down", "{} se apaga"}, kSeveral{"{} × {}", "{} × {}"},
     kFieldChange{"{} {} → {}", "{} {} → {}"}, kFieldSet{"{} → {}", "{} → {}"},
     kOwnMessage{"own {}: {}", "{} a sí mismo: {}"},
     kFoldedMessages{"folded: {0} {0:message|messages}", "{0} {0:mensaje omitido|mensajes omitidos}"},
     kNoMessages{"no messages", "sin mensajes"};
+/// By Outcome.
+constexpr Text kOperationEnds[] = {{"{} begins", "{} empieza"},
+                                   {"{} succeeds", "{} termina bien"},
+                                   {"{} fails", "{} falla"},
+                                   {"{} ends unconfirmed", "{} queda sin confirmar"},
+                                   {"{} is discarded", "{} se descarta"}};
 constexpr std::size_t kMostBodyFields = 3, kLongestValue = 16, kMostHeldValues = 3;
 
 bool is_blank(const Value& value) {
@@ -65,7 +71,13 @@ class RowWriter final : private Observer {
     if (!focus_.violation.empty() && focus_.last == kNoEvent) run_.run(kNoNumber, focus_.window.until);
     add_values(sequence);
     std::map<Number, Row> rows;
-    for (auto& [number, draft] : drafts_) rows[number] = std::move(draft.row);
+    for (auto& [number, draft] : drafts_) {
+      for (const auto& [operation, count] : draft.operations) {
+        const UserText one = say(kOperationEnds[operation.second], operation.first);
+        draft.row.note = joined(draft.row.note, "; ", count == 1 ? one : say(kSeveral, count, one));
+      }
+      rows[number] = std::move(draft.row);
+    }
     return rows;
   }
 
@@ -76,6 +88,8 @@ class RowWriter final : private Observer {
     std::vector<TraceField> fields;
     /// The messages of the node to itself.
     std::vector<std::pair<UserText, std::vector<TraceField>>> own;
+    /// By name and outcome.
+    std::map<std::pair<std::string, std::uint8_t>, std::size_t> operations;
     Values held;
   };
 
@@ -177,8 +191,7 @@ class RowWriter final : private Observer {
     if (record.kind == RecordKind::mark)
       note =
           joined(note, "; ", in_both([&](Language language) { return names_.sentence(record, language); }));
-    if (record.kind == RecordKind::operation)
-      note = joined(note, "; ", joined(name, ": ", both(names_.outcome(record))));
+    if (record.kind == RecordKind::operation) ++draft.operations[{names_.subject(record), record.index}];
   }
 
   void begin_row(const Record& record, const UserText& name, std::size_t count, Draft& draft) const {
@@ -211,7 +224,7 @@ class RowWriter final : private Observer {
     // An intruder may have changed the message on its way.
     if (record.body != nullptr) draft.fields = names_.fields(record);
     row.sender = record.other;
-    row.name = count == 1 ? name : say(kSeveralLost, count, name);
+    row.name = count == 1 ? name : say(kSeveral, count, name);
     if (count == 1) row.body = body_of(draft.fields);
   }
 
@@ -253,6 +266,22 @@ class RowWriter final : private Observer {
   Number count_ = 0;
 };
 
+void add_deciding_field(const std::shared_ptr<const Blueprint>& blueprint, const Noted& last, Focus& focus) {
+  Simulation run(blueprint);
+  for (std::uint64_t tick = 0; tick < last.tick; ++tick) run.step();
+  const NodeState before = inspect(run, last.record.node);
+  run.step();
+  std::vector<FieldRef> changed;
+  for (const LayerState& layer : before.layers)
+    for (std::size_t f = 0; f < layer.fields.size(); ++f)
+      if (const FieldRef field{layer.layer, static_cast<std::uint16_t>(f)};
+          run.read(before.node, field) != layer.fields[f].value)
+        changed.push_back(field);
+  for (const NodeId node : focus.nodes)
+    if (changed.size() == 1 && blueprint->group_of[node.index()] == blueprint->group_of[before.node.index()])
+      focus.fields.emplace_back(changed.front(), NodeRange{node, 1});
+}
+
 /// The messages that arrived or were lost between two rows.
 std::size_t messages_between(const StepLog& log, Number after, Number before, SimTime until) {
   std::size_t count = 0;
@@ -266,11 +295,13 @@ std::size_t messages_between(const StepLog& log, Number after, Number before, Si
 
 }  // namespace
 
-Sequence sequence_of(const std::shared_ptr<const Blueprint>& blueprint, const Focus& focus) {
+Sequence sequence_of(const std::shared_ptr<const Blueprint>& blueprint, Focus focus) {
   const auto plain = with_plain_names(blueprint);
   Sequence made{focus.title, say(kRunAndSeed, plain->scenario.called(), fmt::to_string(plain->seed)),
                 plain->scenario.node_names};
   const StepLog log(plain, focus);
+  if (const Noted* last = log.of(focus.last); last != nullptr && focus.reads_pairs)
+    add_deciding_field(plain, *last, focus);
   Selection selection = select_rows(log, focus);
   // Up to four gaps and the violation need rows too.
   for (; selection.size() + 5 > kRowsOfSlide * kMostSlides; ++made.rows_left_out)

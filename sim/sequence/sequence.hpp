@@ -26,6 +26,8 @@ struct Focus {
   /// The last row, and the fields that it is about. Both may be empty.
   UserText violation{};
   std::vector<std::pair<FieldRef, NodeRange>> fields{};
+  /// A property of pairs declares no fields. If the last event changed just one field, that one is shown.
+  bool reads_pairs = false;
   bool folds_routine = true;
 };
 
@@ -66,9 +68,9 @@ struct Sequence {
   std::size_t hidden_messages = 0, rows_left_out = 0;
 };
 
-/// Repeats the run twice, up to the end of the focus. Throws CheckFailed if a protocol fails.
-Sequence sequence_of(const std::shared_ptr<const Blueprint>& blueprint, const Focus& focus);
+/// Repeats the run two or three times, up to the end of the focus. Throws CheckFailed if a protocol fails.
+Sequence sequence_of(const std::shared_ptr<const Blueprint>& blueprint, Focus focus);
 
-pictures::Slides slides_of(const Sequence& sequence);
+pictures::Slides slides_of(Sequence sequence, Language language);
 
 }  // namespace netsplit::sequence

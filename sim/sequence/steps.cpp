@@ -33,6 +33,12 @@ class Selector {
     return finish();
   }
 
+  Selection marks(bool with_causes) {
+    for (const Noted& noted : log_.all())
+      if (noted.record.kind == RecordKind::mark) keep(&noted, with_causes);
+    return finish();
+  }
+
   Selection path(bool with_causes) {
     for (const EventId event : focus_.path) keep(log_.of(event), with_causes);
     return finish();
@@ -188,15 +194,24 @@ void StepLog::link(Noted& noted) {
 
 Selection select_rows(const StepLog& log, const Focus& focus) {
   Selector selector(log, focus);
-  if (focus.path.empty()) {
-    Selection rows = selector.period(focus.folds_routine);
-    const auto has_node = [&](const auto& row) { return !is_fault_row(log.at(row.first)->record.kind); };
-    return std::ranges::any_of(rows, has_node) ? std::move(rows) : selector.period(false);
+  const auto has_steps = [&](const Selection& rows) {
+    return std::ranges::any_of(
+        rows, [&](const auto& row) { return !is_fault_row(log.at(row.first)->record.kind); });
+  };
+  // The widest selection wins that fits on two slides.
+  const auto fits = [&](const Selection& rows) {
+    return has_steps(rows) && rows.size() < 2 * kRowsOfSlide - 4;
+  };
+  if (!focus.path.empty()) {
+    if (Selection rows = selector.past(); fits(rows)) return rows;
+    if (Selection rows = selector.path(true); fits(rows)) return rows;
+    return selector.path(false);
   }
-  // The widest selection that stays readable.
-  if (Selection rows = selector.past(); rows.size() < 2 * kRowsOfSlide - 4) return rows;
-  if (Selection rows = selector.path(true); rows.size() < 2 * kRowsOfSlide - 4) return rows;
-  return selector.path(false);
+  if (!focus.folds_routine) return selector.period(false);
+  if (Selection rows = selector.period(true); fits(rows)) return rows;
+  if (Selection rows = selector.marks(true); fits(rows)) return rows;
+  if (Selection rows = selector.marks(false); has_steps(rows)) return rows;
+  return selector.period(false);
 }
 
 }  // namespace netsplit::sequence

@@ -56,7 +56,7 @@ TEST_CASE("a period has a row for each message that the trace has in it") {
   REQUIRE(made.rows_left_out == 0);
   CHECK(drawn.size() > 10);
   CHECK((drawn == trace.ends));
-  CHECK(to_svg(slides_of(made), Language::english).find("<b>") == std::string::npos);
+  CHECK(to_svg(slides_of(made, Language::english), Language::english).find("<b>") == std::string::npos);
 }
 
 TEST_CASE("arrows leave at their senders, and all texts are legible and apart") {
@@ -68,7 +68,7 @@ TEST_CASE("arrows leave at their senders, and all texts are legible and apart") 
     CHECK(std::ranges::is_sorted(made.rows, {}, &Row::time));
     for (const Row& row : made.rows)
       if (row.sent_in) CHECK(made.rows[*row.sent_in].node == row.sender);
-    for (pictures::Shapes texts : slides_of(made).pages) {
+    for (pictures::Shapes texts : slides_of(made, Language::english).pages) {
       std::erase_if(texts, [](const pictures::Shape& shape) { return shape.text.empty(); });
       for (const pictures::Shape& text : texts) {
         INFO(text.text.en);

@@ -77,7 +77,9 @@ class Tile {
     for (auto title = look_.titles.rbegin(); title != look_.titles.rend() && row.width >= side; ++title)
       title_pill(*title, false).draw(Box::around(row.take_right(side + 1).middle(), {side, side}), shapes_);
     const auto brief = cast_.short_names.find(card_.node());
-    const bool is_long = 0.85 * text_width(card_.name, lettering) > row.width && card_.nodes.size() == 1;
+    const bool is_long =
+        (lettering.align == Align::left ? 0.62 : 0.85) * text_width(card_.name, lettering) > row.width &&
+        card_.nodes.size() == 1;
     const UserText& name = is_long && brief != cast_.short_names.end() ? brief->second : card_.name;
     if (row.width + 4 >= kLeastNamedTile) shapes_.push_back(text_shape(name, row, lettering));
   }

@@ -86,8 +86,8 @@ Flag diagram_flag() {
 
 void write_diagram(const std::string& path, const Explainer& explainer, const sequence::Focus& focus,
                    Language language) {
-  write_file(path,
-             to_svg(slides_of(sequence_of(explainer.simulation().shared_blueprint(), focus)), language));
+  write_file(path, to_svg(slides_of(sequence_of(explainer.simulation().shared_blueprint(), focus), language),
+                          language));
 }
 
 std::vector<Flag> run_file_flags() {

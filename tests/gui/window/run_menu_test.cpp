@@ -259,10 +259,6 @@ TEST_CASE(
   CHECK(text.find("<html lang=\"es\"") != std::string::npos);
   CHECK(text.find("--seed") != std::string::npos);
   CHECK(action_of(w, sentence::export_html) != nullptr);
-  const QString picture = QString::fromStdString(folder / "window.png");
-  CHECK(w.window.export_window(picture));
-  CHECK(QImage(picture).size() == w.window.size());
-  CHECK_FALSE(w.window.export_window(QString::fromStdString(folder / "no/such/w.png")));
   w.window.export_page(QString::fromStdString(folder / "no/such/run.html"));
   REQUIRE(w.settle());
   CHECK(w.desk.trouble().empty());

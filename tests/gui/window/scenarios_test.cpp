@@ -2,12 +2,14 @@
 
 #include <QAction>
 #include <QMenu>
+#include <QXmlStreamReader>
 
 #include <algorithm>
 #include <filesystem>
 
 #include "gui/model/edit/draft.hpp"
 #include "gui/model/inspector/inspection.hpp"
+#include "gui/slides.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "sim/run/simulation.hpp"
 #include "tests/cli/program.hpp"
@@ -228,22 +230,45 @@ TEST_CASE("what is asked of a run that is closed meanwhile is not answered") {
   CHECK(answers == 1);
 }
 
-TEST_CASE("every pane is written as an SVG and as a PNG file, and a folder that is not there is refused") {
-  const netsplit::tests::Folder folder;
+TEST_CASE("every pane can be drawn as SVG and as PNG") {
   OpenWindow w("scenarios/arena/3-2.json");
   w.desk.seek(SimTime{43s});
   REQUIRE(w.settle());
   for (const PaneInfo& info : all_panes()) {
     INFO(info.name);
-    const QString svg = QString::fromStdString(folder / (std::string(info.name) + ".svg"));
-    const QString png = QString::fromStdString(folder / (std::string(info.name) + ".png"));
-    CHECK(w.window.export_pane(info.name, svg));
-    CHECK(w.window.export_pane(info.name, png));
-    CHECK(netsplit::tests::text_of(svg.toStdString()).find("<svg") != std::string::npos);
-    CHECK_FALSE(QImage(png).isNull());
+    CHECK(picture_of(*w.window.pane(info.name), QStringLiteral("x.svg")).bytes.contains("<svg"));
+    CHECK_FALSE(
+        QImage::fromData(picture_of(*w.window.pane(info.name), QStringLiteral("x.png")).bytes).isNull());
   }
-  CHECK_FALSE(w.window.export_pane("map", QString::fromStdString(folder / "no/such/folder/map.png")));
-  CHECK_FALSE(w.window.export_pane("no such pane", QString::fromStdString(folder / "x.png")));
+}
+
+TEST_CASE("each kind of slide is written in each of its formats") {
+  const netsplit::tests::Folder folder;
+  OpenWindow w("scenarios/scaling/services.json");
+  REQUIRE(w.settle());
+  for (const SlideKind& kind : kSlideKinds) {
+    INFO(kind.name);
+    const auto written = [&](const char* ending) {
+      const std::string path = folder / (std::string(kind.name) + ending);
+      w.window.export_slides(kind, QString::fromStdString(path));
+      REQUIRE(w.settle());
+      return QByteArray::fromStdString(netsplit::tests::text_of(path));
+    };
+    const QByteArray svg = written(".svg");
+    QXmlStreamReader xml(svg);
+    while (!xml.atEnd()) xml.readNext();
+    CHECK_FALSE(xml.hasError());
+    const bool moves = kind.content == SlideKind::Content::animation;
+    CHECK(svg.contains("<animateMotion") == moves);
+    if (moves) continue;
+    const qsizetype pages = written(".pdf").count("/MediaBox");
+    CHECK(QImage::fromData(written(".png")).size() == QSize(1600, 900 * static_cast<int>(pages)));
+    if (kind.content == SlideKind::Content::stops)
+      CHECK(pages == std::ssize(w.desk.blueprint()->scenario.bookmarks));
+  }
+  show_sequence(w.desk, w.window);
+  REQUIRE(w.settle());
+  CHECK(w.window.findChild<QWidget*>(QStringLiteral("sequence-window")) != nullptr);
 }
 
 TEST_CASE("a selected node's fields are shown with what the last event changed") {

@@ -1,0 +1,203 @@
+#include "gui/slides.hpp"
+
+#include <QBoxLayout>
+#include <QBuffer>
+#include <QDialog>
+#include <QFileInfo>
+#include <QImageWriter>
+#include <QPdfWriter>
+#include <QScrollArea>
+#include <QSvgGenerator>
+#include <QSvgRenderer>
+
+#include "gui/model/slides/scene_slides.hpp"
+#include "gui/panes/shape_painter.hpp"
+#include "sim/report/numbers/chart.hpp"
+#include "sim/report/numbers/numbers_text.hpp"
+#include "sim/sequence/sequence.hpp"
+#include "sim/words/words.hpp"
+
+namespace netsplit::gui {
+namespace {
+
+constexpr QSize kSlidePixels(static_cast<int>(pictures::kSlide.width),
+                             static_cast<int>(pictures::kSlide.height));
+constexpr Text kNoSlideStops{"The scenario has no stops. The key B adds one.",
+                             "El escenario no tiene paradas. La tecla B añade una."},
+    kNoSlideScene{"The run has no scene.", "La ejecución no tiene escena."},
+    kSlideEndings{"The file name must end in one of: {}.",
+                  "El nombre del archivo debe terminar en uno de: {}."};
+
+QString ending_of(const QString& path) { return QFileInfo(path).suffix().toLower(); }
+
+PictureFile image_file(const QImage& image, const QString& ending) {
+  PictureFile file;
+  QBuffer buffer(&file.bytes);
+  if (QImageWriter writer(&buffer, ending.toLatin1()); !writer.write(image))
+    file.trouble = both(writer.errorString().toStdString());
+  return file;
+}
+
+/// In an image, the pages stand below each other.
+PictureFile painted_file(const QString& ending, QSize size, int pages,
+                         const std::function<void(QPainter&, int page)>& paint) {
+  if (ending != u"pdf") {
+    QImage image(size.width(), size.height() * pages, QImage::Format_RGB32);
+    image.fill(Qt::white);
+    for (int page = 0; page < pages; ++page) {
+      QPainter painter(&image);
+      painter.translate(0, page * size.height());
+      paint(painter, page);
+    }
+    return image_file(image, ending);
+  }
+  constexpr int kDotsPerInch = 120;
+  QBuffer buffer;
+  buffer.open(QIODevice::WriteOnly);
+  QPdfWriter pdf(&buffer);
+  pdf.setResolution(kDotsPerInch);
+  pdf.setPageSize(QPageSize(QSizeF(size) / kDotsPerInch, QPageSize::Inch, {}, QPageSize::ExactMatch));
+  pdf.setPageMargins({});
+  QPainter painter(&pdf);
+  for (int page = 0; page < pages; ++page) {
+    if (page > 0) pdf.newPage();
+    paint(painter, page);
+  }
+  painter.end();
+  return {buffer.data()};
+}
+
+void paint_slide(QPainter& painter, const pictures::Shapes& page, const Theme& theme,
+                 ShapePainter::View view) {
+  painter.setRenderHint(QPainter::Antialiasing);
+  ShapePainter shapes(painter, theme, view);
+  for (const pictures::Shape& shape : page) shapes.paint(shape);
+}
+
+/// Copies what it needs from the desk, because it works on the engine's thread.
+class SlideMaker {
+ public:
+  /// Either shapes or a finished document. Neither if the run has nothing to show.
+  struct Made {
+    pictures::Slides slides{};
+    std::string svg{};
+  };
+
+  SlideMaker(const Desk& desk, SlideKind::Content content)
+      : content_(content), time_(desk.now()), language_(desk.language()), explanation_(desk.explanation()) {}
+
+  Made operator()(const Explainer& explainer, Player& player) const {
+    using Content = SlideKind::Content;
+    const Recording& run = player.recording();
+    if (content_ == Content::scene) return {scene_slide(player, time_)};
+    if (content_ == Content::stops) return {stop_slides(player, language_)};
+    if (content_ == Content::diagram)
+      return {slides_of(
+          sequence_of(explainer.simulation().shared_blueprint(),
+                      explanation_.lines.empty()
+                          ? sequence::usual_focus(explainer, run.blueprint->scenario.expectations.size())
+                          : sequence::focus_of(explainer, explanation_)),
+          language_)};
+    const Lesson lesson = make_lesson(run, explainer);
+    if (content_ == Content::animation) return {.svg = animated_svg(player, lesson, language_)};
+    // A smaller sheet gives larger letters.
+    return {.svg = lesson.numbers ? numbers::chart_svg(*lesson.numbers, {language_, false, 1120, 630}) : ""};
+  }
+
+ private:
+  SlideKind::Content content_;
+  SimTime time_;
+  Language language_;
+  ShownExplanation explanation_;
+};
+
+PictureFile slide_file(const SlideMaker::Made& made, const QString& ending, Language language) {
+  if (ending == u"svg")
+    return {QByteArray::fromStdString(made.svg.empty() ? to_svg(made.slides, language) : made.svg)};
+  return painted_file(
+      ending, kSlidePixels, std::max(1, static_cast<int>(made.slides.pages.size())),
+      [&](QPainter& painter, int page) {
+        if (made.svg.empty())
+          paint_slide(painter, made.slides.pages[static_cast<std::size_t>(page)], Theme{}, {language});
+        else QSvgRenderer(QByteArray::fromStdString(made.svg)).render(&painter, QRect({}, kSlidePixels));
+      });
+}
+
+class SlideColumn final : public QWidget {
+ public:
+  SlideColumn(const Desk& desk, pictures::Slides slides) : desk_(desk), slides_(std::move(slides)) {
+    setAccessibleName(desk.text(slides_.title));
+  }
+
+ protected:
+  void resizeEvent(QResizeEvent*) override {
+    setMinimumHeight(page_height() * static_cast<int>(slides_.pages.size()));
+  }
+  void paintEvent(QPaintEvent*) override {
+    QPainter painter(this);
+    painter.fillRect(rect(), desk_.theme().colour(Paint::surface));
+    for (const pictures::Shapes& page : slides_.pages) {
+      paint_slide(painter, page, desk_.theme(), {desk_.language(), width() / pictures::kSlide.width});
+      painter.translate(0, page_height());
+    }
+  }
+
+ private:
+  int page_height() const { return width() * kSlidePixels.height() / kSlidePixels.width(); }
+
+  const Desk& desk_;
+  pictures::Slides slides_;
+};
+
+}  // namespace
+
+void make_slide_file(Desk& desk, const SlideKind& kind, const QString& path,
+                     const std::function<void(const PictureFile&)>& done) {
+  const QString ending = ending_of(path);
+  if (!QString::fromStdString(std::string(kind.endings)).split(u' ').contains(ending))
+    return done({{}, say(kSlideEndings, std::string(kind.endings))});
+  desk.ask_explainer(SlideMaker(desk, kind.content),
+                     [=, language = desk.language()](const SlideMaker::Made& made) {
+                       if (!made.svg.empty() || !made.slides.pages.empty())
+                         return done(slide_file(made, ending, language));
+                       done({{},
+                             say(kind.content == SlideKind::Content::chart   ? numbers::kNothingToChart
+                                 : kind.content == SlideKind::Content::stops ? kNoSlideStops
+                                                                             : kNoSlideScene)});
+                     });
+}
+
+PictureFile picture_of(QWidget& widget, const QString& path) {
+  const QString ending = ending_of(path);
+  if (ending == u"pdf")
+    return painted_file(ending, widget.size(), 1, [&](QPainter& painter, int) { widget.render(&painter); });
+  if (ending != u"svg") return image_file(widget.grab().toImage(), ending);
+  QBuffer buffer;
+  QSvgGenerator svg;
+  svg.setOutputDevice(&buffer);
+  svg.setSize(widget.size());
+  svg.setViewBox(widget.rect());
+  widget.render(&svg);
+  return {buffer.data()};
+}
+
+void show_sequence(Desk& desk, QWidget& window) {
+  if (!desk.blueprint()) return;
+  desk.ask_explainer(SlideMaker(desk, SlideKind::Content::diagram), [&desk, &window](SlideMaker::Made made) {
+    auto* dialog = new QDialog(&window);
+    dialog->setObjectName(QStringLiteral("sequence-window"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(desk.text(made.slides.title));
+    auto* area = new QScrollArea;
+    area->setWidgetResizable(true);
+    area->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);
+    area->setWidget(new SlideColumn(desk, std::move(made.slides)));
+    auto* layout = new QVBoxLayout(dialog);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(area);
+    dialog->resize(kSlidePixels.scaled(window.size() * 0.95, Qt::KeepAspectRatio));
+    dialog->show();
+  });
+}
+
+}  // namespace netsplit::gui
