@@ -197,8 +197,10 @@ Options read_options(const QStringList& arguments) {
   if (is_set("size")) options.size = size_of(value("size"));
   if (is_set("pane")) options.pane = pane_of(value("pane"));
   for (const SlideKind& kind : kSlideKinds)
-    if (value("slide") == qt(kind.name) && is_set("screenshot")) options.slide = &kind;
+    if (value("slide") == qt(kind.name)) options.slide = &kind;
   if (is_set("slide") && options.slide == nullptr) refuse("--slide", value("slide"), kAboutSlide);
+  constexpr Text kSlideNeedsFile{"add --screenshot FILE", "añada --screenshot ARCHIVO"};
+  if (is_set("slide") && !is_set("screenshot")) throw BadInput("--slide", say(kSlideNeedsFile));
   if (is_set("seed")) options.overrides.seed = number("--seed", value("seed"));
   for (const QString& set : parser.values(QStringLiteral("set")))
     options.overrides.sets.push_back(with_parameter_name(set.toStdString()));

@@ -22,11 +22,11 @@ namespace {
 
 constexpr QSize kSlidePixels(static_cast<int>(pictures::kSlide.width),
                              static_cast<int>(pictures::kSlide.height));
-constexpr Text kNoSlideStops{"The scenario has no stops. The key B adds one.",
-                             "El escenario no tiene paradas. La tecla B añade una."},
+constexpr Text kNoSlideStops{"The scenario has no stops. Add them under \"bookmarks\".",
+                             "El escenario no tiene paradas. Añádalas en \"bookmarks\"."},
     kNoSlideScene{"The run has no scene.", "La ejecución no tiene escena."},
-    kSlideEndings{"The file name must end in one of: {}.",
-                  "El nombre del archivo debe terminar en uno de: {}."};
+    kSlideEndings{"This picture can have these file endings: {}.",
+                  "Esta imagen admite estas extensiones: {}."};
 
 QString ending_of(const QString& path) { return QFileInfo(path).suffix().toLower(); }
 

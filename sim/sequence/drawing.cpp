@@ -6,6 +6,7 @@
 
 #include "sim/base/display.hpp"
 #include "sim/sequence/sequence.hpp"
+#include "sim/words/text_page.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::sequence {
@@ -26,7 +27,8 @@ constexpr Text kWhatChanges{"What changes", "Qué cambia"},
     kRowsLeftOut{"Rows left out: at least {}.", "Filas omitidas: al menos {}."},
     kSlideNumber{"{} · {} of {}", "{} · {} de {}"},
     kNoRows{"No message or mark falls into this period.", "No hay mensajes ni marcas en este intervalo."};
-constexpr double kFirstRow = 146, kLastRow = 844, kFirstLine = 216, kLastLine = 900, kNotes = 980;
+constexpr double kFirstRow = 146, kLastRow = 844, kFirstLine = 216, kLastLine = 900, kNotes = 980,
+                 kTwoLines = 34;
 constexpr Paint kValueInks[] = {Paint::side1, Paint::side2, Paint::side3},
                 kValueGrounds[] = {Paint::side1_soft, Paint::side2_soft, Paint::side3_soft};
 
@@ -37,11 +39,14 @@ class SlideDrawer {
         first_(first),
         end_(end),
         pitch_(std::min(
-            48.0, (kLastRow - kFirstRow) / static_cast<double>(std::max<std::size_t>(1, end - first)))) {
+            60.0, (kLastRow - kFirstRow) / static_cast<double>(std::max<std::size_t>(1, end - first)))) {
     constexpr std::size_t kMostIdleLines = 8;
     for (std::size_t r = first; r < end; ++r)
       x_.insert({{sequence.rows[r].node, 0}, {sequence.rows[r].sender, 0}});
     x_.erase(kNobody);
+    for (std::uint32_t n = 0; sequence.node_names.size() < kMostIdleLines && n < sequence.node_names.size();
+         ++n)
+      x_[NodeId{n}] = 0;
     for (const Sequence::HeldValue& value : sequence.values)
       for (const NodeId node : value.nodes)
         if (x_.size() < kMostIdleLines) x_[node] = 0;
@@ -56,6 +61,13 @@ class SlideDrawer {
     add(text_shape(say(sequence_.rows.empty() ? kNoRows : kWhatChanges), Box{kNotes, kFirstRow - 42, 560, 28},
                    {18, Paint::dim, true}));
     for (std::size_t r = first_; r < end_; ++r) draw_row(r);
+    for (std::size_t r = end_; r < sequence_.rows.size(); ++r)
+      if (const std::size_t sent = sequence_.rows[r].sent_in.value_or(end_); sent >= first_ && sent < end_) {
+        const Row& row = sequence_.rows[r];
+        const double from = x_.at(row.sender), x = from + (row.node < row.sender ? -14 : 14);
+        add(pictures::path_shape({{from, y_of(sent)}, {x, y_of(sent) + 10}, {x, y_of(end_) - pitch_ / 2}},
+                                 {Paint::dim, 1.3}));
+      }
     draw_foot();
     std::ranges::stable_sort(shapes_, {}, &pictures::Shape::depth);
     return std::move(shapes_);
@@ -155,6 +167,16 @@ class SlideDrawer {
                             : row.kind >= Row::Kind::loss  ? Paint::dim
                                                            : Paint::text,
                             is_violation};
+    if (const double excess = text_width(row.note, letters) / room.width;
+        excess > 1.1 && pitch_ >= kTwoLines) {
+      const std::string& note = row.note.in(Language::english);
+      const std::string first = lines_within(note, display_width(note) * 11 / 20).front();
+      room = Box::around(room.middle(), {room.width, kTwoLines});
+      add(text_shape(both(first), room.take_top(kTwoLines / 2), letters));
+      return add(
+          text_shape(both(note.substr(std::min(note.size(), note.find_first_not_of(' ', first.size())))),
+                     room, letters));
+    }
     if (!row.note.empty())
       add(text_shape(row.note, room.take_left(text_width(row.note, letters) + 6), letters));
     for (std::size_t c = 0; c < std::min<std::size_t>(2, row.changes.size()); ++c)
@@ -189,7 +211,7 @@ class SlideDrawer {
     draw_message_label(r, std::min(begin, to) + 14, std::max(begin, to) - 14, ink);
   }
 
-  /// On the arrow, or beside it if there is more room.
+  /// On the arrow. A long label stands above it, or beside it in a low row.
   void draw_message_label(std::size_t r, double left, double right, Paint ink) {
     const Row& row = sequence_.rows[r];
     const Lettering bold{17, ink == Paint::dim ? Paint::text : ink, true, Align::right}, plain{16, ink};
@@ -203,6 +225,9 @@ class SlideDrawer {
                                             : left - 60 - width / 2,
                            y_of(r)},
                           {width, 20});
+    if (const double wide = std::min(wanted, kNotes - kFirstLine); !is_on_arrow && pitch_ >= kTwoLines)
+      box = {std::clamp((left + right - wide) / 2, kFirstLine - 70, kNotes - 10 - wide), y_of(r) - 23, wide,
+             17};
     add(box_shape(Depth::fill, box, 0, ground_of(r)));
     add(text_shape(row.name, box.take_left(name), bold));
     box.take_left(6);

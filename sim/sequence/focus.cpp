@@ -63,7 +63,7 @@ void add_read_fields(const Watch& watch, const Expectations& plan, Focus& focus)
 
 /// A number has many contributions. The diagram shows the example of the largest group.
 void add_example(const causes::Analysis& analysis, Focus& focus) {
-  SimTime until = focus.path.empty() ? kStart : focus.window.until;
+  SimTime until = !focus.has_goal() ? kStart : focus.window.until;
   for (const causes::Analysis::Step& step : analysis.steps) {
     if (analysis.groups.empty() || std::ranges::count(analysis.groups.front().path, step.row) == 0) continue;
     if (step.event != kNoEvent) focus.path.push_back(step.event);
@@ -71,24 +71,40 @@ void add_example(const causes::Analysis& analysis, Focus& focus) {
   }
 }
 
+void add_operations(const std::vector<ClientOperation>& operations, const Scenario& scenario, Focus& focus) {
+  for (const ClientOperation& operation : operations) {
+    const auto client = std::ranges::find(scenario.node_names, plain_names(operation.client));
+    for (const SimTime time : {operation.begin, operation.end}) {
+      if (time == kForever || client == scenario.node_names.end()) continue;
+      focus.window.until = focus.has_goal() ? std::max(focus.window.until, time) : time;
+      focus.operations.emplace_back(time,
+                                    NodeId{static_cast<std::uint32_t>(client - scenario.node_names.begin())});
+    }
+  }
+}
+
 void add_verdict_of(std::size_t index, const Simulation& run, Focus& focus) {
   const ExpectationSpec& spec = run.blueprint().scenario.expectations[index];
   const Judgement& judgement = run.judge().judgements()[index];
   const Expectations& plan = run.judge().plan();
-  const UserText says = spec.says.empty() ? both(spec.claim.text) : spec.says;
+  // By Mode. They are keys of the file.
+  constexpr const char* kModeKeys[] = {"always: ", "never: ", "eventually: ", "finally: ", ""};
+  const UserText says =
+      spec.says.empty() ? both(kModeKeys[static_cast<std::size_t>(spec.mode)] + spec.claim.text) : spec.says;
   const bool has_failed = judgement.verdict == Verdict::failed;
   if (has_failed) focus.title = say(kHowItBreaks, says);
   if (!judgement.witness) return;
   const Witness& witness = *judgement.witness;
   const Watch& watch = plan.watches[plan.expectations[index].watch];
-  if (witness.event == kNoEvent && !watch.metrics.empty() && !focus.path.empty()) {
-    if (has_failed) focus.title = say(kOneCase, says);
+  if (witness.event == kNoEvent && !watch.metrics.empty() && focus.has_goal()) {
+    if (has_failed && focus.operations.empty()) focus.title = say(kOneCase, says);
+    else if (has_failed) focus.violation = say(kViolated, says);
     return;
   }
   focus.nodes = set_union(focus.nodes, causes::concerned_in(witness));
   if (witness.since && witness.since->event != kNoEvent) focus.path.push_back(witness.since->event);
   end_with(witness.event, witness.node, witness.time, focus);
-  if (focus.path.empty())
+  if (!focus.has_goal())
     focus.window.from =
         judgement.opened.value_or(kStart) < witness.time ? judgement.opened.value_or(kStart) : kStart;
   if (!has_failed) return;
@@ -113,6 +129,7 @@ Focus focus_of(const Explainer& explainer, const Explanation& explanation) {
   if (const ToldMark* mark = add_reasons(std::move(marks), story, focus))
     end_with(mark->event, mark->node, mark->time, focus);
   add_example(explanation.analysis, focus);
+  add_operations(explanation.operations, explainer.simulation().blueprint().scenario, focus);
   if (const auto* record = std::get_if<Record>(&explanation.subject))
     end_with(record->event != kNoEvent ? record->event : record->cause, record->node, record->time, focus);
   if (const auto* index = std::get_if<ExpectationIndex>(&explanation.subject))

@@ -14,17 +14,20 @@ namespace netsplit::sequence {
 namespace {
 
 constexpr Text kRunAndSeed{"{} · seed {}", "{} · semilla {}"}, kNodeStarts{"{} starts", "{} arranca"},
+    kNodeResumes{"{} resumes", "{} se reanuda"},
+    kNetworkCopy{"a copy made by the network", "una copia hecha por la red"},
+    kInTransit{"in transit to the end: {}", "en camino hasta el final: {}"},
     kNodeExits{"{} shuts down", "{} se apaga"}, kSeveral{"{} × {}", "{} × {}"},
     kFieldChange{"{} {} → {}", "{} {} → {}"}, kFieldSet{"{} → {}", "{} → {}"},
     kOwnMessage{"own {}: {}", "{} a sí mismo: {}"},
     kFoldedMessages{"folded: {0} {0:message|messages}", "{0} {0:mensaje omitido|mensajes omitidos}"},
     kNoMessages{"no messages", "sin mensajes"};
 /// By Outcome.
-constexpr Text kOperationEnds[] = {{"{} begins", "{} empieza"},
-                                   {"{} succeeds", "{} termina bien"},
-                                   {"{} fails", "{} falla"},
-                                   {"{} ends unconfirmed", "{} queda sin confirmar"},
-                                   {"{} is discarded", "{} se descarta"}};
+constexpr Text kOperationEnds[] = {{"“{}” begins", "«{}» empieza"},
+                                   {"“{}” succeeds", "«{}» termina bien"},
+                                   {"“{}” fails", "«{}» falla"},
+                                   {"“{}” ends unconfirmed", "«{}» queda sin confirmar"},
+                                   {"“{}” is discarded", "«{}» se descarta"}};
 constexpr std::size_t kMostBodyFields = 3, kLongestValue = 16, kMostHeldValues = 3;
 
 bool is_blank(const Value& value) {
@@ -51,7 +54,14 @@ class RowWriter final : private Observer {
         log_(log),
         selection_(selection) {
     for (const Noted& noted : log.all()) {
+      const Record& r = noted.record;
+      if (r.kind == RecordKind::resumed) catching_up_.insert(noted.tick);
+      if ((r.kind == RecordKind::delivered || r.kind == RecordKind::dropped) && r.time <= focus.window.until)
+        in_transit_.erase(noted.origin);
       if (!selection.contains(noted.step)) continue;
+      if (r.kind == RecordKind::sent && r.time < focus.window.until &&
+          !(focus.folds_routine && log.is_routine(noted)))
+        in_transit_.insert(noted.number);
       steps_of_tick_[noted.tick].insert(noted.step);
       if (noted.step == noted.number && noted.record.kind != RecordKind::timer)
         row_of_sending_[noted.origin] = noted.step;
@@ -76,6 +86,8 @@ class RowWriter final : private Observer {
         const UserText one = say(kOperationEnds[operation.second], operation.first);
         draft.row.note = joined(draft.row.note, "; ", count == 1 ? one : say(kSeveral, count, one));
       }
+      if (!draft.in_transit.empty())
+        draft.row.note = joined(draft.row.note, "; ", say(kInTransit, draft.in_transit));
       rows[number] = std::move(draft.row);
     }
     return rows;
@@ -90,6 +102,7 @@ class RowWriter final : private Observer {
     std::vector<std::pair<UserText, std::vector<TraceField>>> own;
     /// By name and outcome.
     std::map<std::pair<std::string, std::uint8_t>, std::size_t> operations;
+    UserText in_transit;
     Values held;
   };
 
@@ -130,9 +143,7 @@ class RowWriter final : private Observer {
     Values values;
     for (const auto& [field, nodes] : focus_.fields)
       for (const NodeId node : nodes_of({nodes})) {
-        if (info(field).name != info(focus_.fields.front().first).name ||
-            run_.object(node, field.layer) == nullptr)
-          continue;
+        if (info(field).name != info(focus_.fields.front().first).name || !run_.nodes().is_up(node)) continue;
         if (Value value = run_.read(node, field);
             value.type == ValueType::flag ? value.is_true() : !is_blank(value))
           values[node] = std::move(value);
@@ -148,7 +159,8 @@ class RowWriter final : private Observer {
                                                    r.kind != RecordKind::fault_begins)
         before[step] = inspect(run_, r.node);
     run_.step();
-    for (const auto& [step, state] : before) add_changes(state, drafts_[step].row);
+    for (const auto& [step, state] : before)
+      if (!catching_up_.contains(log_.at(step)->tick)) add_changes(state, drafts_[step].row);
     for (const Number step : steps) {
       Draft& draft = drafts_[step];
       draft.held = held_values();
@@ -188,6 +200,11 @@ class RowWriter final : private Observer {
     if (noted->number == noted->step) begin_row(record, name, selection_.at(noted->step), draft);
     else if (record.kind == RecordKind::delivered) draft.own.emplace_back(name, names_.fields(record));
     UserText& note = draft.row.note;
+    if (const Noted* sending = log_.at(noted->origin);
+        sending != nullptr && sending->record.kind == RecordKind::duplicated)
+      note = joined(note, "; ", say(kNetworkCopy));
+    if (in_transit_.contains(noted->number))
+      draft.in_transit = joined(draft.in_transit, ", ", joined(name, " → ", both(names_.node(record.other))));
     if (record.kind == RecordKind::mark)
       note =
           joined(note, "; ", in_both([&](Language language) { return names_.sentence(record, language); }));
@@ -204,6 +221,7 @@ class RowWriter final : private Observer {
     };
     switch (record.kind) {
       case RecordKind::start: return set(Row::Kind::step, say(kNodeStarts, names_.node(row.node)));
+      case RecordKind::resumed: return set(Row::Kind::step, say(kNodeResumes, names_.node(row.node)));
       case RecordKind::exited: return set(Row::Kind::crash, say(kNodeExits, names_.node(row.node)));
       case RecordKind::command:
         return set(Row::Kind::step, joined(name, " ", body_of(names_.fields(record))));
@@ -260,6 +278,10 @@ class RowWriter final : private Observer {
   const StepLog& log_;
   const Selection& selection_;
   std::map<std::uint64_t, std::set<Number>> steps_of_tick_;
+  /// In these ticks a node handles all events of its pause, so a change belongs to no single row.
+  std::set<std::uint64_t> catching_up_;
+  /// The sendings whose messages have not ended when the diagram does.
+  std::set<Number> in_transit_;
   std::map<Number, Number> row_of_sending_;
   std::map<FaultId, std::uint32_t> occurrences_;
   std::map<Number, Draft> drafts_;
@@ -305,7 +327,7 @@ Sequence sequence_of(const std::shared_ptr<const Blueprint>& blueprint, Focus fo
   Selection selection = select_rows(log, focus);
   // Up to four gaps and the violation need rows too.
   for (; selection.size() + 5 > kRowsOfSlide * kMostSlides; ++made.rows_left_out)
-    selection.erase(focus.path.empty() ? std::prev(selection.end()) : selection.begin());
+    selection.erase(!focus.has_goal() ? std::prev(selection.end()) : selection.begin());
   std::map<Number, Row> rows = RowWriter(plain, focus, log, selection).write(made);
   if (!focus.violation.empty())
     rows[kNoNumber] = {.kind = Row::Kind::violation, .time = focus.window.until, .note = focus.violation};

@@ -17,8 +17,10 @@ inline constexpr std::size_t kRowsOfSlide = 26, kMostSlides = 4;
 struct Focus {
   UserText title;
   TimeWindow window{};
-  /// The events that `why` has found. Without any, the diagram shows the beginning of the window.
+  /// The events that `why` has found.
   std::vector<EventId> path{};
+  /// The beginnings and ends of the operations that violate a history, each with its client.
+  std::vector<std::pair<SimTime, NodeId>> operations{};
   /// The diagram may add the marks in the causal past of these nodes.
   NodeSet nodes{};
   /// The event that the diagram leads to. May be kNoEvent.
@@ -29,6 +31,9 @@ struct Focus {
   /// A property of pairs declares no fields. If the last event changed just one field, that one is shown.
   bool reads_pairs = false;
   bool folds_routine = true;
+
+  /// Without one, the diagram shows the beginning of the window.
+  bool has_goal() const { return !path.empty() || !operations.empty(); }
 };
 
 // These two require that the explainer's run is over.

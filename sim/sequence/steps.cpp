@@ -10,7 +10,8 @@ bool begins_step(RecordKind kind) {
          kind == RecordKind::command;
 }
 bool is_fault_row(RecordKind kind) {
-  return kind == RecordKind::fault_begins || kind == RecordKind::fault_ends || kind == RecordKind::exited;
+  return kind == RecordKind::fault_begins || kind == RecordKind::fault_ends || kind == RecordKind::exited ||
+         kind == RecordKind::resumed;
 }
 
 class Selector {
@@ -36,39 +37,65 @@ class Selector {
   Selection marks(bool with_causes) {
     for (const Noted& noted : log_.all())
       if (noted.record.kind == RecordKind::mark) keep(&noted, with_causes);
+    keep_quorums(with_causes);
     return finish();
   }
 
   Selection path(bool with_causes) {
     for (const EventId event : focus_.path) keep(log_.of(event), with_causes);
+    for (const Noted& noted : log_.all())
+      if (noted.record.kind == RecordKind::operation &&
+          std::ranges::count(focus_.operations, std::pair(noted.record.time, noted.record.node)) > 0)
+        keep(&noted, with_causes);
+    if (with_causes) keep_attempts();
+    keep_quorums(with_causes);
     return finish();
   }
 
-  /// Adds each step with a mark in the causal past of the nodes, and the arrivals that form its quorum.
+  /// Adds each step with a mark in the causal past of the nodes.
   Selection past() {
     std::map<NodeId, Number> known;
     for (const NodeId node : focus_.nodes) known[node] = kNoNumber;
-    // By node: the arrival that caused its next mark.
-    std::map<NodeId, const Record*> deciding;
     for (auto noted = log_.all().rbegin(); noted != log_.all().rend(); ++noted) {
       const Record& r = noted->record;
-      const Noted *step = log_.at(noted->step), *origin = log_.at(noted->origin);
-      if (!is_inside(*noted) || step == nullptr || noted->step >= known[r.node]) continue;
-      if (r.kind == RecordKind::mark) {
-        keep(step, true);
-        deciding[r.node] = &step->record;
-      }
-      if (r.kind != RecordKind::delivered || origin == nullptr) continue;
-      known[r.other] = std::max(known[r.other], origin->number + 1);
-      const Record* next = deciding[r.node];
-      if (next != nullptr && next->kind == RecordKind::delivered && next->layer == r.layer &&
-          next->index == r.index && !log_.is_routine(*noted))
-        keep(step, true);
+      if (!is_inside(*noted) || noted->step >= known[r.node]) continue;
+      if (r.kind == RecordKind::mark) keep(&*noted, true);
+      if (r.kind == RecordKind::delivered && noted->origin != kNoNumber)
+        known[r.other] = std::max(known[r.other], noted->origin + 1);
     }
     return path(true);
   }
 
  private:
+  /// Keeps the fate of the messages that the timers of the path sent, such as the attempts of a client.
+  void keep_attempts() {
+    for (const Noted& noted : log_.all()) {
+      const Noted* sending = noted.record.kind != RecordKind::timer ? log_.at(noted.origin) : nullptr;
+      const Noted* step = sending != nullptr ? log_.at(sending->step) : nullptr;
+      if (step != nullptr && step->record.kind == RecordKind::timer &&
+          std::ranges::count(focus_.path, step->record.event) > 0)
+        keep(&noted, false);
+    }
+  }
+
+  /// An arrival with a mark or an ended operation may complete a quorum. Keeps the arrivals of its kind since
+  /// the node's previous one. Of a routine kind, those of the last round trip count.
+  void keep_quorums(bool with_causes) {
+    std::map<NodeId, const Noted*> deciding;
+    for (auto noted = log_.all().rbegin(); noted != log_.all().rend(); ++noted) {
+      const Record& r = noted->record;
+      if (r.kind == RecordKind::mark || r.kind == RecordKind::operation)
+        deciding[r.node] = rows_.contains(noted->step) ? log_.at(noted->step) : nullptr;
+      const Noted* next = r.kind == RecordKind::delivered ? deciding[r.node] : nullptr;
+      const Noted* sending = next != nullptr ? log_.at(next->origin) : nullptr;
+      if (sending == nullptr) continue;
+      const Record& last = next->record;
+      if (last.kind == r.kind && last.layer == r.layer && last.index == r.index && last.other != r.other &&
+          (!log_.is_routine(*noted) || last.time - r.time <= 2 * (last.time - sending->record.time)))
+        keep(&*noted, with_causes);
+    }
+  }
+
   bool is_inside(const Noted& noted) const {
     return focus_.window.has(noted.record.time) && noted.tick <= last_tick_;
   }
@@ -90,14 +117,20 @@ class Selector {
   Selection finish() {
     // By receiver, sender and layer: the first loss since the last arrival, and the number of its kind.
     std::map<std::tuple<NodeId, NodeId, LayerId>, std::pair<const Noted*, std::size_t>> lost;
+    std::map<FaultId, SimTime> began;
     for (const Noted& noted : log_.all()) {
       const Record& r = noted.record;
       if (!is_inside(noted)) continue;
+      if (r.kind == RecordKind::fault_begins) began[r.fault] = r.time;
+      if (r.kind == RecordKind::fault_ends && began[r.fault] == r.time) continue;
       if (is_fault_row(r.kind)) rows_.emplace(noted.number, 1);
       if (r.kind == RecordKind::delivered) lost.erase({r.node, r.other, r.layer});
-      if (r.kind == RecordKind::missing && rows_.contains(noted.step))
-        if (const auto silence = lost.extract({r.node, r.other, r.layer}))
-          rows_.emplace(silence.mapped().first->number, silence.mapped().second);
+      if (r.kind == RecordKind::missing && rows_.contains(noted.step)) {
+        // If no answer was lost, the questions may have been.
+        auto silence = lost.extract({r.node, r.other, r.layer});
+        if (!silence) silence = lost.extract({r.other, r.node, r.layer});
+        if (silence) rows_.emplace(silence.mapped().first->number, silence.mapped().second);
+      }
       if (r.kind != RecordKind::dropped || rows_.contains(noted.number)) continue;
       if (const Noted* sending = log_.at(noted.origin);
           sending != nullptr && rows_.contains(sending->step) && !log_.is_routine(noted)) {
@@ -126,7 +159,7 @@ StepLog::StepLog(const std::shared_ptr<const Blueprint>& blueprint, const Focus&
   for (Number first = 0; run.now() <= focus.window.until && run.step(); ++tick_) {
     open_.clear();
     if (run.now() < focus.window.from) first = count_;
-    if (focus.path.empty() && count_ - first > kMostRecords / 2) break;
+    if (!focus.has_goal() && count_ - first > kMostRecords / 2) break;
   }
 }
 
@@ -202,7 +235,7 @@ Selection select_rows(const StepLog& log, const Focus& focus) {
   const auto fits = [&](const Selection& rows) {
     return has_steps(rows) && rows.size() < 2 * kRowsOfSlide - 4;
   };
-  if (!focus.path.empty()) {
+  if (focus.has_goal()) {
     if (Selection rows = selector.past(); fits(rows)) return rows;
     if (Selection rows = selector.path(true); fits(rows)) return rows;
     return selector.path(false);

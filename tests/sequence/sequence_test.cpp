@@ -34,6 +34,20 @@ TEST_CASE("a takeover shows the cut, the lost heartbeats and the promotion, in t
   CHECK(made.hidden_messages > 0);
 }
 
+TEST_CASE("an election among five shows both votes that the leader needed") {
+  const Sequence made = usual_sequence("raft/leader-dies");
+  const auto with = [&](const char* words) {
+    return std::ranges::find_if(made.rows,
+                                [&](const Row& row) { return row.note.en.find(words) != std::string::npos; });
+  };
+  const auto stands = with("stands for election"), wins = with("becomes leader");
+  REQUIRE(wins != made.rows.end());
+  REQUIRE(stands < wins);
+  CHECK(std::count_if(stands + 1, wins + 1, [&](const Row& row) {
+          return row.node == wins->node && row.body.en.ends_with("granted yes, pre-vote no");
+        }) == 2);
+}
+
 TEST_CASE("a period has a row for each message that the trace has in it") {
   struct Counter final : Observer {
     TimeWindow window{SimTime{std::chrono::milliseconds{29'700}}, SimTime{std::chrono::milliseconds{30'300}}};

@@ -103,6 +103,10 @@ void check_output_paths(const std::string& input, const Arguments& arguments) {
   for (const RunOutput& output : outputs) {
     check_not_input(output.flag, output.path, input);
     check_output_path(output.flag, output.path, output.kind);
+    constexpr Text kOnlySvg{"this flag writes SVG. For PNG or PDF, use gui --slide diagram",
+                            "esta opción escribe SVG. Para PNG o PDF, use gui --slide diagram"};
+    if (output.flag == "--diagram" && (output.path.ends_with(".png") || output.path.ends_with(".pdf")))
+      refuse(output.flag, output.path, say(kOnlySvg));
     if (output.path != "-") continue;
     is_taken_twice = is_taken_twice || !to_stdout.empty();
     to_stdout += fmt::format("{}{}", to_stdout.empty() ? "" : ", ", output.flag);
