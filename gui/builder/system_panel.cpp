@@ -84,7 +84,9 @@ UserText SystemPanel::take(const FormRow& row, const std::string& value) {
   if (row.kind == FormRow::Kind::check) bench_.tell({});
   if (bench_.blueprint()->steps.size() > steps) {
     bench_.show_last_step();
-    edit_step(bench_.desk(), bench_.fault(), window());
+    auto* dialog = new StepDialog(bench_.desk(), bench_.fault(), window());
+    connect(dialog, &QDialog::rejected, this, [this] { bench_.desk().undo(); });
+    dialog->open();
   }
   return reason;
 }

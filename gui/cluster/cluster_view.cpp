@@ -31,7 +31,8 @@ namespace {
 
 constexpr Text kClusterMembers{"Members", "Miembros"}, kClusterZones{"Zones", "Zonas"},
     kClusterPause{"Longest pause", "Pausa más larga"}, kClusterFailover{"Failover within", "Plazo de relevo"},
-    kClusterLease{"Lease service", "Servicio de lease"}, kClusterSeeds{"Seed nodes", "Nodos semilla"},
+    kClusterLease{"Lease service", "Servicio de lease"},
+    kClusterSeeds{"Assume seed nodes", "Suponer nodos semilla"},
     kClusterFrom{"Incident after", "Incidente posterior a"},
     kClusterEnded{"The fault ended at", "Fin del fallo"},
     kClusterExcerpt{"The logs may lack lines", "Pueden faltar líneas"},

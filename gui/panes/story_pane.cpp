@@ -77,6 +77,7 @@ void StoryPane::resizeEvent(QResizeEvent* event) {
 }
 
 void StoryPane::show_current() {
+  if (shown_ && !shown_->answer.isEmpty()) return;
   // The current line is the last one, or stands among those to come.
   if (shown_ && shown_->hides) text_->verticalScrollBar()->setValue(text_->verticalScrollBar()->maximum());
   else text_->scrollToAnchor(QStringLiteral("now"));

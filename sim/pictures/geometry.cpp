@@ -11,7 +11,7 @@ namespace {
 /// A detour turns at one of these distances from a card. Cards are more than twice the last one apart.
 constexpr double kDetourMargins[] = {14, 3};
 
-double distance(Point a, Point b) { return std::hypot(b.x - a.x, b.y - a.y); }
+double distance(Point a, Point b) { return std::sqrt((b.x - a.x) * (b.x - a.x) + (b.y - a.y) * (b.y - a.y)); }
 Point between(Point a, Point b, double share) {
   return {a.x + (b.x - a.x) * share, a.y + (b.y - a.y) * share};
 }

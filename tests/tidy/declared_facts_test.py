@@ -27,6 +27,7 @@ OTHER_MEANINGS = {
     ("sim/check/histories/register.cpp", "register"),
     ("gui/model/badges/state_badge_reads.cpp", "register"),
     ("gui/model/scene/card.cpp", "service"),  # a noun for a node
+    ("gui/cluster/incident_lanes.cpp", "singleton"),  # the look of a band in a report
 }
 
 TOKEN = re.compile(r"""//.*|#include.*|R"(\w*)\((?s:.*?)\)\1"|'(?:[^'\\]|\\.)'|"((?:[^"\\\n]|\\.)*)\"""")

@@ -42,6 +42,7 @@ std::vector<LayerId> badge_layers(const GroupWiring& group, const Blueprint& blu
         std::ranges::any_of(protocol.views, [](const ViewInfo& v) { return v.kind == ViewKind::placement; }))
       break;
   }
+  if (group.height == 0) return layers;
   const ProtocolInfo& bottom = *blueprint.protocols[group.bottom.index()];
   if (bottom.supervises && bottom.badge != nullptr && is_subject(group.bottom, blueprint) &&
       std::ranges::count(layers, group.bottom) == 0)
