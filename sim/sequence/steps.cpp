@@ -47,8 +47,8 @@ class Selector {
       if (noted.record.kind == RecordKind::operation &&
           std::ranges::count(focus_.operations, std::pair(noted.record.time, noted.record.node)) > 0)
         keep(&noted, with_causes);
-    if (with_causes) keep_attempts();
     keep_quorums(with_causes);
+    if (with_causes) keep_attempts();
     return finish();
   }
 
@@ -129,7 +129,9 @@ class Selector {
         // If no answer was lost, the questions may have been.
         auto silence = lost.extract({r.node, r.other, r.layer});
         if (!silence) silence = lost.extract({r.other, r.node, r.layer});
-        if (silence) rows_.emplace(silence.mapped().first->number, silence.mapped().second);
+        if (!silence) continue;
+        rows_.emplace(silence.mapped().first->number, silence.mapped().second);
+        if (!log_.is_routine(*silence.mapped().first)) keep(log_.at(silence.mapped().first->origin), true);
       }
       if (r.kind != RecordKind::dropped || rows_.contains(noted.number)) continue;
       if (const Noted* sending = log_.at(noted.origin);

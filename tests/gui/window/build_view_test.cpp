@@ -369,7 +369,7 @@ TEST_CASE("a slow database shows failed requests, Save ends the notice, and New 
   CHECK(b.bench().notice().says.empty());
   b.find("build-timeline")->setFocus();
   Q_EMIT b.window.start_page().ways().new_scenario_asked();
-  CHECK(b.find<builder::FaultCanvas>("build-scene")->tool() == "split");
+  CHECK(b.find<builder::FaultCanvas>("build-scene")->tool() == "select");
   CHECK(b.window.focusWidget() == b.window.findChild<builder::BuildView*>());
 }
 
