@@ -80,7 +80,7 @@ class SlideMaker {
   /// Either shapes or a finished document. Neither if the run has nothing to show.
   struct Made {
     pictures::Slides slides{};
-    std::string svg{};
+    std::string svg;
   };
 
   SlideMaker(const Desk& desk, SlideKind::Content content)
@@ -89,15 +89,16 @@ class SlideMaker {
   Made operator()(const Explainer& explainer, Player& player) const {
     using Content = SlideKind::Content;
     const Recording& run = player.recording();
-    if (content_ == Content::scene) return {scene_slide(player, time_)};
-    if (content_ == Content::stops) return {stop_slides(player, language_)};
+    if (content_ == Content::scene) return {scene_slide(player, time_), {}};
+    if (content_ == Content::stops) return {stop_slides(player, language_), {}};
     if (content_ == Content::diagram)
-      return {slides_of(
-          sequence_of(explainer.simulation().shared_blueprint(),
-                      explanation_.lines.empty()
-                          ? sequence::usual_focus(explainer, run.blueprint->scenario.expectations.size())
-                          : sequence::focus_of(explainer, explanation_)),
-          language_)};
+      return {slides_of(sequence_of(explainer.simulation().shared_blueprint(),
+                                    explanation_.lines.empty()
+                                        ? sequence::usual_focus(explainer,
+                                                                run.blueprint->scenario.expectations.size())
+                                        : sequence::focus_of(explainer, explanation_)),
+                        language_),
+              {}};
     const Lesson lesson = make_lesson(run, explainer);
     if (content_ == Content::animation) return {.svg = animated_svg(player, lesson, language_)};
     // A smaller sheet gives larger letters.

@@ -268,7 +268,7 @@ void ClusterView::show_page() {
   area_->setWidget(report::page_widget(answer_["page"], desk(), [this](const Json& run) { watch(run); }));
 }
 
-void ClusterView::watch(const Json& run) {
+void ClusterView::watch(const Json& run) const {
   const Json& scenario = *run.find("scenario");
   if (!is_review_) return watched(Draft("incident", scenario, {}));
   Overrides overrides{static_cast<std::uint64_t>(run.find("seed")->integer()), {}, ""};

@@ -51,7 +51,7 @@ class ClusterView final : public Pane {
   void take_answer();
   void show_message(const QString& text);
   void show_page();
-  void watch(const Json& run);
+  void watch(const Json& run) const;
   void save();
 
   std::vector<std::string> paths_;

@@ -52,17 +52,22 @@ void MapLegend::lay_out(const Desk& desk, QSizeF picture, const Recording& recor
   const QFontMetricsF metrics(desk.theme().font(letters_));
   const double high = metrics.height() + 2, sign = sign_width(), margin = letters_ * 0.6,
                right = picture.width() - margin;
+  more_.box = QRectF(0, 0, metrics.horizontalAdvance(desk.text(kLegendMore, 10)) + 2, high);
+  // A second line keeps room for the link to the names of the messages.
+  const double last_right = right - (desk.theme().projector ? 0 : more_.box.width() + gap());
   double x = margin, lines = 1;
   for (Item& item : items_) {
     const double wide = sign + metrics.horizontalAdvance(item.words) + 2;
     if (x > margin && x + wide > right && lines == most_lines) break;
     if (x > margin && x + wide > right) x = margin, ++lines;
+    if (lines > 1 && x + wide > last_right) break;
     item.box = QRectF(x, (lines - 1) * high, std::min(wide, right - x), high);
     x += wide + gap();
   }
   std::erase_if(items_, [](const Item& item) { return item.box.isEmpty(); });
   kinds_.clear();
-  for (std::uint16_t name = 0; name < recording.message_names.size(); ++name) {
+  for (std::size_t number = 0; number < recording.message_names.size(); ++number) {
+    const auto name = static_cast<std::uint16_t>(number);
     if (recording.small_of_name[name] == 0 || recording.message_names[name].empty()) continue;
     const QString words = QString::fromStdString(recording.message_name(name, desk.language()));
     kinds_.push_back({name, words, QRectF(0, 0, sign + metrics.horizontalAdvance(words) + 2, high)});
@@ -79,7 +84,6 @@ void MapLegend::lay_out(const Desk& desk, QSizeF picture, const Recording& recor
   top_ = picture.height() - lines * high - 2;
   for (Item& item : items_) item.box.translate(0, top_);
   for (QRectF& line : lines_) line.translate(0, top_);
-  more_.box = QRectF(0, 0, metrics.horizontalAdvance(desk.text(kLegendMore, 10)) + 2, high);
 }
 
 void MapLegend::name_messages(const std::vector<std::uint16_t>& seen, const Desk& desk) {

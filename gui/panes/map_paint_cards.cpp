@@ -24,7 +24,7 @@ void MapPainter::draw_cards(const MapGesture& gesture) {
     if (!has_tiles && shape.depth >= scenes::Depth::card && !std::exchange(has_messages, true))
       draw_messages();
     const bool is_reason = shape.node == kNobody
-                               ? shape.depth != scenes::Depth::line || shape.ink == Paint::harm
+                               ? shape.depth > scenes::Depth::line || shape.ink == Paint::harm
                                : reasons_.tells_of(shape.node);
     painter_.setOpacity(reasons_.empty() || is_reason ? 1 : kDim);
     shapes.paint(shape);

@@ -166,7 +166,7 @@ class ChainText {
     return named;
   }
 
-  /// If the mark follows from itself again and again, says so. Returns the reason of the first repetition,
+  /// Adds a step for a mark that repeats in a cycle. Returns the reason of the first repetition,
   /// so that the chain shows one round.
   std::optional<std::uint32_t> skip_loop(const ToldMark& mark, WhyChain& chain) const {
     constexpr std::size_t kLeastRounds = 4;

@@ -7,7 +7,7 @@ namespace netsplit::gui {
 namespace {
 
 /// The columns that every placement begins with, and the first that may follow.
-constexpr std::size_t kItemColumn = 0, kNodeColumn = 1, kOwnColumns = 3;
+constexpr std::size_t kItemColumn = 0, kNodeColumn = 1;
 
 /// The rows of a view in which a node says that it has something itself.
 template <class Each>
@@ -41,10 +41,7 @@ std::vector<std::vector<PlacedItem>> placed_items(const Moment& moment) {
   }
   if (shown == nullptr) return placed;
   each_own(moment, shown, [&](NodeId node, const ViewRows::Row& row) {
-    const bool is_inhabited = row.size() <= kOwnColumns || row[kOwnColumns].type != ValueType::number ||
-                              row[kOwnColumns].number > 0;
-    placed[node.index()].push_back(
-        {row[kItemColumn].word, is_inhabited, holders.at(row[kItemColumn].word) > 1});
+    placed[node.index()].push_back({row[kItemColumn].word, holders.at(row[kItemColumn].word) > 1});
   });
   return placed;
 }

@@ -10,8 +10,6 @@ namespace netsplit::gui {
 
 struct PlacedItem {
   std::string name;
-  /// False if the protocol counts the item's contents and the count is 0.
-  bool is_inhabited = true;
   /// Another node claims the item too.
   bool is_twice = false;
 };

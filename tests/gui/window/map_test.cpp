@@ -123,9 +123,9 @@ TEST_CASE("keys move the selection and choose nodes") {
   QTest::keyClick(w.map, Qt::Key_Space, Qt::ShiftModifier);
   CHECK(w.map->chosen() == NodeSet{NodeId{1}});
   const double before = w.map->scene().at(NodeId{1}).y();
-  QTest::keyClick(w.map, Qt::Key_Down);
+  QTest::keyClick(w.map, Qt::Key_Up);
   REQUIRE(w.desk.selection().node != NodeId{1});
-  CHECK(w.map->scene().at(w.desk.selection().node).y() > before);
+  CHECK(w.map->scene().at(w.desk.selection().node).y() < before);
 }
 
 TEST_CASE("a click on a message selects its entry") {

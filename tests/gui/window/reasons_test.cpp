@@ -137,9 +137,9 @@ TEST_CASE("the scenario's note comes before the mechanism") {
   const std::vector<ExplanationLine>& lines = w.desk.explanation().lines;
   REQUIRE(lines.size() > 5);
   CHECK(lines[2].text.en.find("The scenario's note: A server that fails at once") == 0);
-  CHECK_THAT(lines[4].text.en,
-             Catch::StartsWith("Mechanism: ") && Catch::Contains("is set to answer with errors"));
-  CHECK(lines[5].text.en.find("misconfigured") != std::string::npos);
+  CHECK_THAT(lines[3].text.en,
+             Catch::StartsWith("Reason: ") && Catch::Contains("is set to answer with errors"));
+  CHECK(lines[4].text.en.find("misconfigured") != std::string::npos);
 }
 
 TEST_CASE(

@@ -224,9 +224,9 @@ std::string drawn_scenario(std::size_t nodes, std::mt19937& random) {
 }
 
 TEST_CASE("generated scenes have unique short names, free titles, and no line through a wall") {
-  std::mt19937 random(96);
   for (const std::size_t nodes : {2U, 3U, 4U, 5U, 7U, 9U, 12U, 18U, 24U, 25U, 41U, 70U, 129U, 200U})
     for (const Room& room : {kWindow, kPhone}) {
+      std::mt19937 random(nodes * static_cast<std::size_t>(room.size.x));
       const std::string text = drawn_scenario(nodes, random);
       CAPTURE(nodes, room.size.x, text.substr(0, 400));
       Shown run(text, room);
@@ -234,8 +234,11 @@ TEST_CASE("generated scenes have unique short names, free titles, and no line th
       std::set<std::string> names;
       for (const auto& [node, name] : scene.cast().short_names) names.insert(name.en);
       CHECK(names.size() == nodes);
-      for (const Duration time : {150ms, 250ms})
-        CHECK(flaws_of(scene, run.player.at(kStart + time)) == Strings{});
+      for (const Duration time : {150ms, 250ms}) {
+        const Strings flaws = flaws_of(scene, run.player.at(kStart + time));
+        CAPTURE(flaws);
+        CHECK(flaws.empty());
+      }
       const std::vector<Path> walls = run.at(250ms).placed.walls;
       CHECK(walls.size() == 1);
       for (const Shape& line : scene.shapes(run.player.at(kStart + 250ms)))
