@@ -128,7 +128,8 @@ std::string frame_messages(const Recording& recording, const Scene& scene, const
   const std::vector<std::uint32_t>& card_of = scene.cast().card_of;
   const Stage& stage = scene.stage_at(moment);
   std::vector<const Flight*> shown;
-  for (auto flight = std::ranges::lower_bound(recording.flights, moment.time, {}, &Flight::sent);
+  const auto is_earlier = [&](const Flight& flight) { return flight.sent < moment.time; };
+  for (auto flight = std::partition_point(recording.flights.begin(), recording.flights.end(), is_earlier);
        flight != recording.flights.end() && flight->sent < until; ++flight) {
     if (flight->to.index() >= card_of.size() || flight->waits_from != kForever ||
         flight->drop == Drop::no_route)
