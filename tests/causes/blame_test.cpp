@@ -85,8 +85,10 @@ TEST_CASE("reasons of failed expectations name exactly the faults that they need
   }
   // The events of these reasons do not reach a fault that they need; docs/reference/command-details.md lists
   // the kinds. The runs without each fault, which `why` prints first, do name it.
-  std::set<std::string> known = {"busy-processor 2",           "last-orders 1", "marketplace 2",
-                                 "one-mistake-before-a-cut 1", "shop 1",        "unsynced 1"};
+  std::set<std::string> known = {"busy-processor 2", "last-orders 1", "marketplace 2",
+                                 "one-mistake-before-a-cut 1", "shop 1"};
+  // A changed setting enters the answer only after the run without it.
+  known.insert("cookie 5");
   // The path shows the cut that made two writes concurrent. The later write would win without it too.
   known.insert("shopping-list 4 fails alike without cut");
   std::set<std::string> expected;
