@@ -29,7 +29,8 @@ struct MeasuredRun {
 /// A change of one setting that may remove a risk.
 struct Variation {
   Settings settings;
-  /// It only returns to a default, so it becomes a part of the recommendation if it prevents a split brain.
+  /// It only returns to a default or slows a rollout. If it prevents a split brain, it becomes a part of the
+  /// recommendation.
   bool is_repair = false;
 };
 

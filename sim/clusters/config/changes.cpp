@@ -50,7 +50,7 @@ void add_restart_changes(const Parameters& to, const Settings& from, std::vector
     if (wakes_up || value != value_in(now.of_strategy, name, known.by_default))
       changes.push_back({std::string(known.key), value});
   }
-  if (to.values.contains(kMinReady))
+  if (to.seconds(kMinReady, 0) > from.parameters.seconds(kMinReady, 0))
     changes.push_back({kMinReadyKey, fmt::to_string(to.seconds(kMinReady, 0))});
 }
 

@@ -26,8 +26,6 @@ constexpr Text kNobodyHasRole{"no member has the strategy's role {}",
 constexpr Text kOldestIsReferee{"The referee is the oldest member.", "El árbitro es el miembro más antiguo."};
 constexpr Text kTooFewMembers{"min-nr-of-members is {}, so a cluster of {} members never comes up",
                               "min-nr-of-members vale {}, así que un clúster de {} miembros nunca arranca"};
-constexpr Text kUnfinished{"some runs with these settings did not finish",
-                           "algunas ejecuciones con estos ajustes no terminaron"};
 constexpr Text kPauseDoubles{"A pause of the oldest member can give two singletons if it exceeds {}.",
                              "Una pausa del miembro más antiguo puede dar dos instancias si supera los {}."};
 constexpr Text kWarnedOf{"Warning: {}.", "Aviso: {}."};
@@ -89,7 +87,7 @@ class AkkaReviewer {
         defaults_.values[parameter] = value;
     const auto examination = std::make_shared<Examination>(Examination{prepare(own)});
     auto study = advice::study_of(examination->prepared.plan);
-    if (!study) throw BadInput("review", say(kUnfinished));
+    if (!study) throw BadInput("review", say(advice::kUnfinishedRuns));
     study->system = review_.settings.product.name();
     study->has_lease = study->has_lease || options_.has_lease || own.strategy == "lease-majority" ||
                        own.values.contains(config::kUseLease);
@@ -146,7 +144,8 @@ class AkkaReviewer {
       options_.progress(runs + review_.hunted);
       return true;
     };
-    if (!advice::run_search(search, options_.jobs, go_on)) throw BadInput("review", say(kUnfinished));
+    if (!advice::run_search(search, options_.jobs, go_on))
+      throw BadInput("review", say(advice::kUnfinishedRuns));
   }
 
   void conclude(const advice::Advice& advice) {
@@ -176,7 +175,8 @@ class AkkaReviewer {
       remedies.push_back(advice::parameters_of(row.candidate.settings));
       rows.push_back(r);
     }
-    if (hunted.fix) hunted.fix->values.erase(config::kDiscovery);
+    for (const char* of_restarts : {config::kDiscovery, config::kMinReady})
+      if (hunted.fix) hunted.fix->values.erase(of_restarts);
     add_hunt(campaign_, defaults_, remedies, registry_, options_, hunted);
     if (!hunted.risks.empty()) hunted.risks.front().remedy.reset();
     if (hunted.finding == Finding::two_clusters) {

@@ -77,6 +77,10 @@ std::vector<std::string> in_blocks(const std::vector<std::string>& flat) {
   std::vector<std::string> lines;
   std::string open;
   for (const std::string& line : flat) {
+    if (line.starts_with('#')) {
+      lines.insert(lines.begin(), line);
+      continue;
+    }
     const std::size_t value = line.find(" = ") + 2;
     if (open.empty() || !line.starts_with(open + ".")) {
       if (!open.empty()) lines.emplace_back("}");
@@ -87,7 +91,7 @@ std::vector<std::string> in_blocks(const std::vector<std::string>& flat) {
     if (key.size() + line.size() - value + 2 <= kPageWidth) lines.push_back(key + line.substr(value));
     else lines.insert(lines.end(), {key, "   " + line.substr(value)});
   }
-  lines.emplace_back("}");
+  if (!open.empty()) lines.emplace_back("}");
   return lines;
 }
 

@@ -202,7 +202,8 @@ std::vector<Variation> Akka::variations(const Candidate& candidate, const Study&
   if (study.restarts.keeps_addresses) {
     const double margin = std::max(stable_after, own.seconds("split-brain.down-removal-margin", 0));
     all.push_back(
-        {settings_of(config::with_value(own, config::kMinReady, fmt::format("{}s", std::ceil(margin))))});
+        {settings_of(config::with_value(own, config::kMinReady, fmt::format("{}s", std::ceil(margin)))),
+         true});
   }
   for (const std::string& role : study.lasting_roles)
     all.push_back({settings_of({"keep-majority", {{"role", "role " + role}}, own.values})});

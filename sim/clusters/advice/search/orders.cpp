@@ -56,6 +56,10 @@ batch::Row simulate(Scenario scenario, const RunOrder& order, const Study& study
 
 }  // namespace
 
+bool RunResult::has_finished() const {
+  return std::ranges::count(rows, batch::Row::Ending::finished, &batch::Row::ending) == std::ssize(rows);
+}
+
 RunResult carry_out(const RunOrder& order, const batch::Prepared& prepared, const Study& study,
                     const Registry& registry) {
   RunResult result{std::vector<batch::Row>(order.settings.size())};

@@ -24,7 +24,12 @@ struct RunResult {
   /// By setting. Settings that have shared a run have equal rows.
   std::vector<batch::Row> rows{};
   std::uint64_t simulations = 0, events = 0;
+
+  bool has_finished() const;
 };
+
+inline constexpr Text kUnfinishedRuns{"some runs with these settings did not finish",
+                                      "algunas ejecuciones con estos ajustes no terminaron"};
 
 RunResult carry_out(const RunOrder& order, const batch::Prepared& prepared, const Study& study,
                     const Registry& registry);

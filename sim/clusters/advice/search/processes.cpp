@@ -1,7 +1,5 @@
 #include "sim/clusters/advice/search/processes.hpp"
 
-#include <algorithm>
-
 #include "sim/base/bytes.hpp"
 #include "sim/batch/row_bytes.hpp"
 #include "sim/run/process/workers.hpp"
@@ -41,9 +39,7 @@ bool run_search(Search& search, unsigned jobs, const std::function<bool(std::uin
       for (const Workers::Done& one : done) {
         if (one.mishap) return false;
         const RunResult result = result_in(one.result, orders[one.number]);
-        if (std::ranges::count(result.rows, batch::Row::Ending::finished, &batch::Row::ending) <
-            std::ssize(result.rows))
-          return false;
+        if (!result.has_finished()) return false;
         search.take(one.number, result);
       }
       if (!go_on(search.advice().search_runs)) return false;

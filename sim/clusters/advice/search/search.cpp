@@ -149,15 +149,20 @@ bool Search::rank() {
 bool Search::repair() {
   const Candidate winner = lab_.row(ranked_.focus).candidate;
   if (winner.configurations.size() > 1) return true;
+  std::size_t best = ranked_.focus;
   for (const Variation& variation : subject_of(lab_.study().system).variations(winner, lab_.study())) {
-    const auto row = variation.is_repair ? lab_.add(variation.settings) : std::nullopt;
+    if (!variation.is_repair) continue;
+    // Each repair keeps those before it.
+    Settings settings = variation.settings;
+    settings.insert(lab_.row(best).candidate.settings.begin(), lab_.row(best).candidate.settings.end());
+    const auto row = lab_.add(settings);
     if (!row) continue;
     if (!lab_.need(*row, counted_, lab_.seeds())) return false;
-    if (lab_.row(*row).restart_splits >= lab_.row(ranked_.focus).restart_splits) continue;
+    if (lab_.row(*row).restart_splits >= lab_.row(best).restart_splits) continue;
     Advice& advice = lab_.advice();
-    advice.focus = *row;
-    advice.rows[*row].candidate.label = winner.label;
-    advice.rows[*row].candidate.timeouts = winner.timeouts;
+    advice.focus = best = *row;
+    advice.rows[best].candidate.label = winner.label;
+    advice.rows[best].candidate.timeouts = winner.timeouts;
   }
   return true;
 }
