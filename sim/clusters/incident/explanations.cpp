@@ -118,10 +118,14 @@ std::string condition_of(const Observation& o, const ScenarioWriter& writer) {
 Json both_languages(const UserText& text) { return {{"en", printable(text.en)}, {"es", printable(text.es)}}; }
 
 Json scenario_of(const Explanation& explanation, const Incident& incident, const logs::Logs& logs,
-                 Runner& runner) {
-  const Hypothesis& best = explanation.ties.front();
+                 Runner& runner, std::optional<double> ended) {
+  Hypothesis best = explanation.ties.front();
+  for (Fault& fault : best.faults)
+    if (ended && fault.has_open_end())
+      fault.spans.back().end = std::max(*ended, fault.spans.back().start + 1);
   const ScenarioWriter writer(incident, best.model, best.faults);
-  Json scenario = writer.scenario(best.seed);
+  Json scenario = writer.scenario(
+      best.seed, std::clamp(ended.value_or(0) - incident.period.until, 0.0, kLongestIncident));
   scenario.add("about",
                both_languages(say(kScenarioAbout, explanation.text, logs::clock_text(writer.zero()))));
   scenario.add("expect", Json::array());
@@ -181,7 +185,7 @@ UserText observation_text(const Observation& o, const Incident& incident) {
 }
 
 Explanations explain_ties(const std::vector<Hypothesis>& ties, const Incident& incident,
-                          const logs::Logs& logs, Runner& runner) {
+                          const logs::Logs& logs, Runner& runner, std::optional<double> ended) {
   Explanations explanations;
   std::vector<Explanation>& all = explanations.all;
   for (const Hypothesis& one : ties) {
@@ -193,7 +197,7 @@ Explanations explain_ties(const std::vector<Hypothesis>& ties, const Incident& i
   for (Explanation& one : all) {
     if (one.ties.front().fit.is_good) bound_ends(one.ties.front(), incident, runner);
     one.text = sentence_of(one, incident);
-    one.scenario = scenario_of(one, incident, logs, runner);
+    one.scenario = scenario_of(one, incident, logs, runner, ended);
   }
   find_deciding_log(incident, explanations);
   if (!all.empty()) explanations.inferred = inferred_rows(all, incident);

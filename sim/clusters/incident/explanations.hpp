@@ -26,8 +26,9 @@ struct Explanations {
   std::vector<TimelineRow> inferred{};
 };
 
+/// With `ended`, a fault whose end no line shows ends then in the scenarios.
 Explanations explain_ties(const std::vector<Hypothesis>& ties, const Incident& incident,
-                          const logs::Logs& logs, Runner& runner);
+                          const logs::Logs& logs, Runner& runner, std::optional<double> ended = {});
 
 /// "a marks c as unreachable at 02:10:42"
 UserText observation_text(const Observation& observation, const Incident& incident);

@@ -171,7 +171,7 @@ class Replayer {
       return;
     Found found = search_in(incident);
     if (!found.is_plain() && !incident.is_erlang) try_skewed_clocks(period, found);
-    replay_.explanations = explain_ties(found.ties, incident, logs_, runner_);
+    replay_.explanations = explain_ties(found.ties, incident, logs_, runner_, ended);
     replay_.finding = found.ties.empty()                     ? Finding::nothing_fits
                       : replay_.explanations.all.size() == 1 ? Finding::fits
                                                              : Finding::ties;
