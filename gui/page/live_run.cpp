@@ -172,6 +172,12 @@ double seconds_after_first_look(Player& player) {
   return std::min(seconds_to_go(seconds(), share_of(player.simulation()) * kShareOfRun), kMost);
 }
 
+WhySubject subject_in(const Json& question, const Lesson& lesson) {
+  const bool is_line = question.find("line") != nullptr;
+  const auto place = static_cast<std::size_t>(needed(question, is_line ? "line" : "expected").integer());
+  return is_line ? lesson.lines.at(place).subject : ExpectationIndex{place};
+}
+
 std::string complaint(std::string_view kind, const UserText& text) {
   return ReplayJson().open('{').key(kind).text(text).close('}').take();
 }
@@ -186,6 +192,7 @@ std::string LiveRun::answer(std::string_view question) {
     if (what == "run") return run(*asked);
     if (what == "deeds") return deeds(*asked);
     if (what == "why") return why(*asked);
+    if (what == "diagram") return diagram(*asked);
     if (what == "save") return save(*asked);
     if (what == "fingerprint") return fingerprint(*asked);
     if (what != "build" && what != "endings") return complaint("trouble", say(kNotUnderstood));
@@ -270,23 +277,37 @@ std::string LiveRun::deeds(const Json& question) {
   return out.close(']').take();
 }
 
+Explainer& LiveRun::explainer() {
+  if (!explainer_) explainer_ = lesson_explainer(player_->recording().blueprint);
+  play_despite_failure(*explainer_);
+  return *explainer_;
+}
+
+std::string LiveRun::diagram(const Json& question) {
+  if (!replay_ || !player_) return complaint("trouble", say(kNotUnderstood));
+  const Explainer& run = explainer();
+  const sequence::Focus focus =
+      question.find("line") != nullptr || question.find("expected") != nullptr
+          ? sequence::focus_of(run, run.explain(subject_in(question, replay_->lesson)))
+          : sequence::usual_focus(run, replay_->expected.size());
+  ReplayJson out;
+  write_diagram(sequence_of(run.simulation().shared_blueprint(), focus), out);
+  return out.take();
+}
+
 std::string LiveRun::why(const Json& question) {
   ReplayJson out = player_ ? ReplayJson(player_->recording().blueprint->scenario.words) : ReplayJson();
   Explanation explanation;
-  const bool is_line = question.find("line") != nullptr;
-  const auto place = static_cast<std::size_t>(needed(question, is_line ? "line" : "expected").integer());
   if (replay_ && player_) {
-    if (!explainer_) explainer_ = lesson_explainer(player_->recording().blueprint);
-    play_despite_failure(*explainer_);
-    const WhySubject subject = is_line ? replay_->lesson.lines.at(place).subject : ExpectationIndex{place};
+    const WhySubject subject = subject_in(question, replay_->lesson);
     if (const Json* tries = question.find("tries");
         tries != nullptr && tries->is_boolean() && tries->boolean()) {
       // Other questions of the page wait for this one.
       const auto until = std::chrono::steady_clock::now() + std::chrono::milliseconds{300};
-      explainer_->work(subject,
+      explainer().work(subject,
                        [&](const WorkProgress&) { return std::chrono::steady_clock::now() < until; });
     }
-    explanation = explainer_->explain(subject);
+    explanation = explainer().explain(subject);
   }
   out.open('{').key("lines").open('[');
   for (const ExplanationLine& line : explanation.lines) {

@@ -53,6 +53,9 @@ class LiveRun {
   std::string run(const Json& question);
   std::string deeds(const Json& question);
   std::string why(const Json& question);
+  std::string diagram(const Json& question);
+  /// Requires a run.
+  Explainer& explainer();
   std::string save(const Json& question) const;
   std::string fingerprint(const Json& question) const;
 

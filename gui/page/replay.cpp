@@ -85,6 +85,10 @@ void take_lesson(const Recording& recording, SimTime fault, Replay& replay, cons
     return true;
   });
   replay.lesson = make_lesson(recording, *explainer);
+  if (replay.options.has_diagram && !replay.failure && replay.until == recording.end())
+    replay.diagram =
+        sequence_of(explainer->simulation().shared_blueprint(),
+                    sequence::usual_focus(*explainer, recording.blueprint->scenario.expectations.size()));
   auto& lines = replay.lesson.lines;
   lines.erase(std::remove_if(lines.begin(), lines.end(),
                              [&](const Lesson::Line& line) {
@@ -228,7 +232,9 @@ void write_replay(const std::string& path, const std::shared_ptr<const Blueprint
   // Opened first: who cannot write learns it before the run.
   OutputFile file(path);
   Player player(blueprint);
-  file.write(to_html(make_replay(player, options)));
+  ReplayOptions own = options;
+  own.has_diagram = !options.live && options.course.empty();
+  file.write(to_html(make_replay(player, std::move(own))));
   file.close();
 }
 

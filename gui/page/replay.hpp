@@ -21,6 +21,7 @@
 #include "sim/base/text.hpp"
 #include "sim/report/bookmark_tables.hpp"
 #include "sim/scenario/overrides.hpp"
+#include "sim/sequence/sequence.hpp"
 #include "sim/story/lane_log.hpp"
 
 namespace netsplit::gui {
@@ -54,6 +55,8 @@ struct ReplayOptions {
   std::optional<LiveSource> live;
   /// Syllabus::Page::data, if the page is part of a course. It then needs syllabus_files() beside it.
   std::string course;
+  /// The page carries a finished sequence diagram.
+  bool has_diagram = false;
   // When there is more of something than this, the page has the time around the first fault, and says so.
   std::size_t most_messages = 20'000;
   /// Marks in the diagram.
@@ -142,6 +145,8 @@ struct Replay {
   std::vector<ShownMoment> shown;
   /// Its lines are those of the window.
   Lesson lesson;
+  /// Only in a single page without the simulator.
+  std::optional<sequence::Sequence> diagram;
 };
 
 /// How much of its time a run has behind it, in [0, 1].

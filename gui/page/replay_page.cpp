@@ -116,6 +116,7 @@ class Page {
     marks();
     expectations();
     chart();
+    if (replay_.diagram) write_diagram(*replay_.diagram, out_.key("diagram"));
     write_lesson(replay_, out_);
     out_.key("texts").open('{');
     for (const auto& [name, text] : page_texts()) out_.key(name).literal(say_plain(text));
@@ -384,6 +385,15 @@ std::string to_html(const Replay& replay) {
                     {"engine", engine_of(replay)},
                     {"script", in_folder ? fmt::format("<script src=\"{}\"></script>", kScriptFile)
                                          : fmt::format("<script>{}</script>", replay_script())}});
+}
+
+void write_diagram(const sequence::Sequence& diagram, ReplayJson& out) {
+  const auto svg = [&](Language language) { return to_svg(slides_of(diagram, language), language); };
+  out.open('{').key("svg").literal({svg(Language::english), svg(Language::spanish)});
+  out.key("says").text(diagram.title).key("dark").open('{');
+  for (const auto& paint : kPaints)
+    out.key(fmt::format("#{:06x}", paint.light)).text(fmt::format("#{:06x}", paint.dark));
+  out.close('}').close('}');
 }
 
 }  // namespace netsplit::gui

@@ -20,6 +20,9 @@ std::string to_page_data(const Replay& replay);
 /// What happened and why, the conditions, and the stops with their questions, as keys of an open object.
 void write_lesson(const Replay& replay, ReplayJson& out);
 
+/// Writes an object with the keys of the chart: `svg`, `says` and `dark`.
+void write_diagram(const sequence::Sequence& diagram, ReplayJson& out);
+
 /// The command that repeats a replay's run.
 std::string command_of(const Replay& replay);
 

@@ -81,7 +81,7 @@ std::string svg_element(const Shape& shape, Language language) {
 
 std::string svg_document(const std::string& title, const std::string& elements, std::size_t pages) {
   return svg::picture({{kSlide.width, kSlide.height * static_cast<double>(pages)},
-                       "#fff",
+                       "#ffffff",
                        "Inter, Arial, sans-serif",
                        printable(title)},
                       elements);

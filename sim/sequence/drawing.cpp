@@ -5,6 +5,7 @@
 #include <map>
 
 #include "sim/base/display.hpp"
+#include "sim/scenario/title.hpp"
 #include "sim/sequence/sequence.hpp"
 #include "sim/words/text_page.hpp"
 #include "sim/words/words.hpp"
@@ -125,6 +126,21 @@ class SlideDrawer {
     return text;
   }
 
+  /// A wall stands where no lifeline at its left reaches one at its right. A message that arrives was sent
+  /// before the cut.
+  std::vector<double> walls_of(const Row& row) const {
+    std::vector<double> walls;
+    for (auto right = x_.begin(); right != x_.end() && !row.apart.empty(); ++right) {
+      bool is_wall = right != x_.begin() && !(row.kind == Row::Kind::arrival &&
+                                              (row.sender < right->first) != (row.node < right->first));
+      for (auto a = x_.begin(); a != right; ++a)
+        for (auto b = right; b != x_.end(); ++b)
+          is_wall = is_wall && row.apart.contains({a->first, b->first});
+      if (is_wall) walls.push_back(right->second - column_ / 2);
+    }
+    return walls;
+  }
+
   void draw_row(std::size_t r) {
     const Row& row = sequence_.rows[r];
     const double y = y_of(r);
@@ -138,6 +154,8 @@ class SlideDrawer {
     band.take_right(6);
     draw_note(row, band);
     const Point at{row.node == kNobody ? 0 : x_.at(row.node), y};
+    for (const double x : walls_of(row))
+      add(pictures::path_shape({{x, y - pitch_ / 2}, {x, y + pitch_ / 2}}, {Paint::harm_soft, 12}));
     if (row.sender != kNobody) draw_message(r);
     switch (row.kind) {
       case Row::Kind::timer: return add_disc(at, Icon::clock, Paint::surface, Paint::text);
@@ -190,7 +208,9 @@ class SlideDrawer {
     const Row& row = sequence_.rows[r];
     const bool is_lost = row.kind == Row::Kind::loss;
     const double from = x_.at(row.sender), y = y_of(r), way = x_.at(row.node) > from ? 1 : -1;
-    const double to = x_.at(row.node) - way * (is_lost ? std::min(40.0, column_ / 4) : 8);
+    double to = x_.at(row.node) - way * (is_lost ? std::min(40.0, column_ / 4) : 8);
+    for (const double wall : walls_of(row))
+      if ((wall - from) * way > 0 && (to - wall) * way > 0) to = wall;
     const Paint ink = is_lost ? Paint::harm : row.value ? kValueInks[*row.value] : Paint::dim;
     pictures::Path path{{from, y}};
     if (row.sent_in) {
@@ -276,9 +296,14 @@ class SlideDrawer {
 }  // namespace
 
 pictures::Slides slides_of(Sequence sequence, Language language) {
+  const auto shown = [&](const std::string& text) {
+    return with_display_words(text, sequence.words, language);
+  };
   // A layout has room for the longer language.
   for (Row& row : sequence.rows)
-    for (UserText* text : {&row.name, &row.body, &row.note}) *text = both(text->in(language));
+    for (UserText* text : {&row.name, &row.body, &row.note}) *text = both(shown(text->in(language)));
+  for (std::string& name : sequence.node_names) name = shown(name);
+  sequence.title = both(shown(sequence.title.in(language)));
   const std::size_t rows = sequence.rows.size(),
                     count = std::max<std::size_t>(1, (rows + kRowsOfSlide - 1) / kRowsOfSlide);
   pictures::Slides slides{sequence.title};

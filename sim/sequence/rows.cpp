@@ -14,7 +14,7 @@ namespace netsplit::sequence {
 namespace {
 
 constexpr Text kRunAndSeed{"{} · seed {}", "{} · semilla {}"}, kNodeStarts{"{} starts", "{} arranca"},
-    kNodeResumes{"{} resumes", "{} se reanuda"},
+    kLostTo{"to {}: {}", "para «{}»: {}"}, kNodeResumes{"{} resumes", "{} se reanuda"},
     kNetworkCopy{"a copy made by the network", "una copia hecha por la red"},
     kInTransit{"in transit to the end: {}", "en camino hasta el final: {}"},
     kNodeExits{"{} shuts down", "{} se apaga"}, kSeveral{"{} × {}", "{} × {}"},
@@ -151,6 +151,17 @@ class RowWriter final : private Observer {
     return values;
   }
 
+  std::set<std::pair<NodeId, NodeId>> separated_pairs() const {
+    constexpr std::size_t kMostNodes = 40;
+    const std::size_t count = blueprint_.scenario.node_count();
+    std::set<std::pair<NodeId, NodeId>> pairs;
+    for (NodeId b{0}; count <= kMostNodes && b.value < count; ++b.value)
+      for (NodeId a{0}; a < b; ++a.value)
+        if (!run_.network().reaches(a, b) && !run_.network().reaches(b, a) && !run_.reaches(a, b))
+          pairs.emplace(a, b);
+    return pairs;
+  }
+
   void run_steps(const std::set<Number>& steps) {
     std::map<Number, NodeState> before;
     for (const Number step : steps)
@@ -164,6 +175,7 @@ class RowWriter final : private Observer {
     for (const Number step : steps) {
       Draft& draft = drafts_[step];
       draft.held = held_values();
+      draft.row.apart = separated_pairs();
       draft.row.down.clear();
       for (std::uint32_t n = 0; n < blueprint_.scenario.node_count(); ++n)
         if (run_.nodes().status(NodeId{n}) == NodeStatus::down) draft.row.down.push_back(NodeId{n});
@@ -241,6 +253,8 @@ class RowWriter final : private Observer {
     }
     // An intruder may have changed the message on its way.
     if (record.body != nullptr) draft.fields = names_.fields(record);
+    // Its arrow may end at a wall, far from the receiver.
+    if (row.kind == Row::Kind::loss) row.note = say(kLostTo, names_.node(row.node), row.note);
     row.sender = record.other;
     row.name = count == 1 ? name : say(kSeveral, count, name);
     if (count == 1) row.body = body_of(draft.fields);
@@ -321,6 +335,7 @@ Sequence sequence_of(const std::shared_ptr<const Blueprint>& blueprint, Focus fo
   const auto plain = with_plain_names(blueprint);
   Sequence made{focus.title, say(kRunAndSeed, plain->scenario.called(), fmt::to_string(plain->seed)),
                 plain->scenario.node_names};
+  made.words = plain->scenario.words;
   const StepLog log(plain, focus);
   if (const Noted* last = log.of(focus.last); last != nullptr && focus.reads_pairs)
     add_deciding_field(plain, *last, focus);
@@ -344,7 +359,8 @@ Sequence sequence_of(const std::shared_ptr<const Blueprint>& blueprint, Focus fo
                              .name = both(to_three_digits(row.time - previous.time)),
                              .note = hidden == 0 ? say(kNoMessages) : say(kFoldedMessages, hidden),
                              .down = previous.down,
-                             .holders = previous.holders});
+                             .holders = previous.holders,
+                             .apart = previous.apart});
     }
     const Noted* sending = row.sender == kNobody ? nullptr : log.at(log.at(number)->origin);
     if (sending != nullptr && position.contains(sending->step)) row.sent_in = position[sending->step];

@@ -3,10 +3,12 @@
 // or a command, with the messages that its node sends to itself.
 
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "sim/explain/explainer.hpp"
 #include "sim/pictures/slide.hpp"
+#include "sim/scenario/title.hpp"
 #include "sim/trace/time_window.hpp"
 
 namespace netsplit::sequence {
@@ -58,6 +60,9 @@ struct Row {
   std::optional<std::size_t> value{};
   /// After this row: the nodes that are down, and those that have their value of the violation.
   NodeSet down{}, holders{};
+  /// The pairs of nodes that reach each other in neither direction, the lower one first. Empty in a large
+  /// run.
+  std::set<std::pair<NodeId, NodeId>> apart{};
 };
 
 struct Sequence {
@@ -71,6 +76,7 @@ struct Sequence {
   /// The values of the violated field.
   std::vector<HeldValue> values{};
   std::size_t hidden_messages = 0, rows_left_out = 0;
+  DisplayWords words{};
 };
 
 /// Repeats the run two or three times, up to the end of the focus. Throws CheckFailed if a protocol fails.

@@ -1,22 +1,43 @@
-// The chart of the run's numbers, as `run --plot` draws it.
+// The chart of `run --plot`, and the sequence diagram of `--diagram`.
+
+/** @param {string} svg */
+const svgAddress = (svg) => "data:image/svg+xml," + encodeURIComponent(svg);
+
+/**
+ * @param {{svg: Both, says: Both, dark: Record<string, string>}} drawing `dark` maps its colours
+ * @param {string} title
+ * @returns {HTMLElement}
+ */
+function themedPicture(drawing, title) {
+  const light = pick(drawing.svg), image = made("img"), dark = made("source"), picture = made("picture");
+  dark.media = "screen and (prefers-color-scheme: dark)";
+  dark.srcset = svgAddress(light.replace(/"(#[0-9a-f]{6})"/g, (_, own) => '"' + drawing.dark[own] + '"'));
+  picture.append(dark, image);
+  image.src = svgAddress(light);
+  image.alt = title + ". " + pick(drawing.says);
+  return picture;
+}
 
 function showChart() {
   element("chart").hidden = !run.chart;
-  if (!run.chart) return element("chart-picture").replaceChildren();
-  const address = (svg) => "data:image/svg+xml," + encodeURIComponent(svg);
-  const light = pick(run.chart.svg), image = made("img"), dark = made("source"), picture = made("picture");
-  dark.media = "screen and (prefers-color-scheme: dark)";
-  dark.srcset = address(light.replace(/"(#[0-9a-f]{6})"/g, (_, own) => '"' + run.chart.dark[own] + '"'));
-  picture.append(dark, image);
-  image.src = address(light);
-  image.alt = text("chart") + ". " + pick(run.chart.says);
-  element("chart-picture").replaceChildren(picture);
+  element("chart-picture").replaceChildren(...(run.chart ? [themedPicture(run.chart, text("chart"))] : []));
   followChart();
 }
 
-/// The chart would give away the answers to a lesson's questions.
+/** @param {{line?: number, expected?: number}} subject without a key, the diagram shows the run's result */
+async function openDiagram(subject) {
+  play(false);
+  const drawing = run.diagram || ((await prepare()) && (await ask({ ask: "diagram", ...subject })));
+  if (!drawing.svg) return complain(drawing.trouble);
+  element("diagram-picture").replaceChildren(themedPicture(drawing, text("diagram")));
+  element("diagram-file").href = svgAddress(pick(drawing.svg));
+  if (!element("diagram").open) element("diagram").showModal();
+}
+
+/// These pictures would give away the answers to a lesson's questions.
 function followChart() {
   const waits = stops.some((stop) => stop.question) && (seenUntil.get(run.fingerprint) ?? 0) < run.until;
   element("chart-picture").hidden = waits;
+  element("open-diagram").hidden = waits || (!run.diagram && element("why").hidden);
   element("chart-later").hidden = !waits;
 }

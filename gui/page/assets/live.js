@@ -115,6 +115,7 @@ function prepare() {
 function offer(on) {
   for (const id of ["change", "why", "source"]) element(id).hidden = !on;
   element("expected").classList.toggle("asked", on);
+  followChart();
   if (!on) openHands(false);
 }
 

@@ -237,6 +237,7 @@ function closeLast() {
 }
 
 function press(event) {
+  if (element("diagram").open) return;
   const { tagName, type } = event.target;
   const isInField = tagName === "TEXTAREA" || type === "text", letter = (event.ctrlKey || event.metaKey) && event.key.toLowerCase();
   if (event.key === "Escape" && !isInField) return closeLast();
@@ -266,7 +267,7 @@ function beginLanes() {
 
 function beginButtons() {
   const presses = {
-    play: () => play(!state.playing), back: () => goStop(-1), "next-stop": () => goStop(1),
+    play: () => play(!state.playing), back: () => goStop(-1), "next-stop": () => goStop(1), "open-diagram": () => openDiagram({}),
     signs: toggleSigns, "map-legend": toggleSigns, before: () => step(-1), next: () => step(1), details: () => showDetails(document.body.classList.contains("lesson")),
   };
   for (const [id, pressed] of Object.entries(presses)) element(id).addEventListener("click", pressed);

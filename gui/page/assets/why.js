@@ -33,7 +33,9 @@ async function explainIn(subject, box) {
   for (let tries = false; box.isConnected; tries = true) {
     const { lines, tried } = await ask({ ask: "why", ...subject, tries });
     if (!lines) return box.remove();
-    box.replaceChildren(...explanationBlocks(lines));
+    const draws = made("button", "", text("diagram"));
+    draws.addEventListener("click", () => openDiagram(subject));
+    box.replaceChildren(...explanationBlocks(lines), draws);
     if (tried === undefined) return;
     box.append(made("p", "tried", text("tried", tried)));
   }

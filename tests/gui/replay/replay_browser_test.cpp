@@ -139,6 +139,21 @@ TEST_CASE("what people wrote cannot break out of a replay") {
   check_alone(page);
 }
 
+TEST_CASE("a page opens its sequence diagram after the run has been played") {
+  const Page page("netsplits/two-halves.json", [](Json& tree) { tree.add("title", kHostile); });
+  browser().open(page.url() + "#t=0");
+  settle();
+  CHECK_FALSE(is_shown("#open-diagram"));
+  browser().script("document.dispatchEvent(new KeyboardEvent('keydown', {key: 'End'})); return ''");
+  settle();
+  REQUIRE(is_shown("#open-diagram"));
+  browser().script("document.getElementById('open-diagram').click(); return ''");
+  settle();
+  CHECK(browser().script("return String(document.querySelector('#diagram[open] img').naturalWidth)") ==
+        "1600");
+  check_alone(page);
+}
+
 TEST_CASE("a lesson's page shows its chart only after the run has been played") {
   const Page page("lessons/marketplace.json", [](Json& tree) { tree.add("title", kHostile); });
   browser().open(page.url() + "#t=0");
