@@ -13,6 +13,7 @@ std::span<const Recipe> recipes() {
       {"gossip", "my-gossip", Icon::balancer, {"Gossip", "Rumores"}},
       {"bottleneck", "my-link", Icon::slow, {"Slow link", "Enlace"}},
       {"raft", "my-raft", Icon::member, {"Raft", "Raft"}},
+      {"rollout", "my-rollout", Icon::registry, {"Rollout", "Despliegue"}},
   };
   return kAll;
 }

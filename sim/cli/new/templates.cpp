@@ -363,6 +363,9 @@ std::span<const ScenarioTemplate> scenario_templates() {
        recipe_text("carts")},
       {"erlang", {"Erlang or Elixir nodes", "nodos de Erlang o Elixir"}, recipe_text("erlang")},
       {"raft", {"a Raft cluster, such as etcd", "un clúster Raft, como etcd"}, recipe_text("raft")},
+      {"rollout",
+       {"a rolling update of a web application", "un despliegue gradual de una aplicación web"},
+       recipe_text("rollout")},
   };
   return kScenarios;
 }
