@@ -25,8 +25,7 @@ struct Theme {
   /// The palette of all widgets: black on white for the back row, whatever the system's is.
   QPalette palette(const QPalette& system) const;
 
-  /// The colour of nodes that believe in the same group (Moment's view). Eight of them, then they repeat;
-  /// shapes() goes on.
+  /// The colour of nodes that believe in the same group (Moment's view). Eight of them, then they repeat.
   QColor view(std::uint32_t number) const;
   /// The same, pale: for areas with text on them.
   QColor view_area(std::uint32_t number) const;

@@ -107,6 +107,8 @@ class BadgeWriter {
                             : value.kind == Kind::count ? BadgeLine::Kind::count
                                                         : BadgeLine::Kind::value,
                             say(value.label), value.word.empty() ? words(value.value) : say(value.word)});
+      if (value.kind == Kind::harm && value.value.unit == Unit::none)
+        made.lines.back().count = static_cast<std::uint64_t>(value.value.number);
     }
     made.shape.has_scene_line = made.digest || made.is_stock;
     return made;

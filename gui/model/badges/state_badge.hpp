@@ -35,7 +35,7 @@ struct BadgeLine {
   std::vector<BadgeItem> entries{};
   /// The number of entries before these.
   std::size_t earlier = 0;
-  /// Only for a bar: `count` of `places` are taken.
+  /// For a bar, `count` of `places` are taken. For a harm, `count` is its number.
   std::uint64_t count = 0, places = 0;
   /// The value has changed. `was` is the earlier one, if there was one.
   bool is_new = false;

@@ -201,7 +201,6 @@ class Looker {
       look.flags.push_back(pictured_name(flag.name, flag.spanish));
       if (look.badge.empty() && i < from.telling) look.badge = look.flags.back();
     }
-    look.acts_alone = is_on(id, from.authority);
     if (blueprint_.scenario.node_count() <= Moment::kMostBelievers || id == selected_)
       believe(id, from, look);
     if (blueprint_.scenario.node_count() <= Moment::kMostBelievers) add_appearance(id, from, look);
@@ -225,6 +224,9 @@ class Looker {
     const Value state = simulation_.read(id, from.state);
     look.state = {words_of(state, blueprint_, Language::english),
                   words_of(state, blueprint_, Language::spanish)};
+    // A group's own word for a node outside of it may not tell whether it has left or has yet to join.
+    if (from.shows_view && from.together.layer == from.state.layer && look.together.empty())
+      look.state = say(Text{"no member", "no es miembro"});
   }
 
   void believe(NodeId id, const Sources& from, NodeLook& look) const {

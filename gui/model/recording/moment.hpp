@@ -50,8 +50,6 @@ struct NodeLook {
   /// The flag that tells most about it, of those: the first of the topmost protocol that has one. May be
   /// empty.
   UserText badge;
-  /// It acts as the only one of its kind: writes, or runs the only instance.
-  bool acts_alone = false;
   /// These come from the layers that the scene shows. `state` is the word that Appearance names.
   std::vector<NodeTitle> titles;
   UserText state;

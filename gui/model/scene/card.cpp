@@ -148,8 +148,22 @@ class CardContent {
         [&](const BadgeLine& other) { return without_marks(other) == without_marks(line); });
   }
 
+  /// The card of many clients shows the sum of each harm.
+  void sum_harms() {
+    for (const NodeId node : card_.nodes)
+      for (const BadgeLine& line : state_.moment.state_badges[node.index()].lines) {
+        if (line.kind != BadgeLine::Kind::harm || line.count == 0) continue;
+        auto sum =
+            std::ranges::find_if(lines_, [&](const BadgeLine& other) { return other.label == line.label; });
+        if (sum == lines_.end()) sum = lines_.insert(sum, {line.kind, line.label});
+        sum->count += line.count;
+        sum->value = both(count_text(static_cast<std::int64_t>(sum->count)));
+      }
+  }
+
   void take_lines() {
     if (badge_ != nullptr) lines_ = badge_->lines;
+    else if (!state_.moment.state_badges.empty()) sum_harms();
     if (card_.has_view && !has_dots() && !look_.together.empty())
       lines_.push_back(
           {BadgeLine::Kind::count, say(kCardSees), say(kCardSome, look_.together.size(), cast_.seen.size())});

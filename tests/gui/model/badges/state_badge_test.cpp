@@ -121,8 +121,8 @@ TEST_CASE("a paused primary keeps its crown and its epoch") {
   player.record();
   const gui::Moment moment = player.at(kStart + 39s);
   REQUIRE(moment.nodes[0].is_paused);
-  CHECK(moment.nodes[0].acts_alone);
-  CHECK(moment.nodes[1].acts_alone);
+  CHECK(moment.nodes[0].titles.at(0).is_unique);
+  CHECK(moment.nodes[1].titles.at(0).is_unique);
   CHECK(sentence_of(moment.state_badges[0]).starts_with("epoch: 1; "));
 }
 
