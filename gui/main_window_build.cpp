@@ -52,6 +52,7 @@ void MainWindow::connect_builder() {
     buttons[0]->setEnabled(desk_.draft().can_undo());
     refresh(Change::moment);
   });
+  connect(builder_, &builder::BuildView::check_asked, this, [this] { open_cluster({}); });
   connect(builder_, &builder::BuildView::studied, this,
           [this](const QString& path) { open_results(path.toStdString()); });
   connect(&builder_->bench(), &builder::Workbench::explained, this, [this](const Explanation* answer) {

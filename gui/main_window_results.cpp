@@ -8,6 +8,7 @@
 #include "gui/cluster/cluster_view.hpp"
 #include "gui/header.hpp"
 #include "gui/main_window.hpp"
+#include "gui/model/builder/faults.hpp"
 #include "gui/model/catalogue/results.hpp"
 #include "gui/results/results_window.hpp"
 #include "gui/sentences.hpp"
@@ -48,6 +49,11 @@ ClusterView* MainWindow::open_cluster(std::vector<std::string> paths) {
   delete cluster_;
   cluster_ = new ClusterView(desk_, std::move(paths));
   cluster_->watched = [this](const Draft& run) { open_run(run, true); };
+  cluster_->edited = [this](const Draft& cluster) {
+    if (!cluster_->examines(desk_.blueprint()) && (!may_drop_edits() || desk_.open(cluster).has_errors()))
+      return;
+    show_builder();
+  };
   views_->addWidget(cluster_);
   show_view(View::cluster);
   views_->setCurrentWidget(cluster_);
@@ -76,7 +82,12 @@ void MainWindow::open_run(const Draft& run, bool plays) {
   activateWindow();
   if (problems.has_errors()) return show_problems(problems);
   if (covers_run()) show_view(View::lesson);
-  if (plays) return desk_.play(true);
+  if (plays) {
+    constexpr Duration kLead = std::chrono::seconds{3};
+    if (const std::vector<FaultId> faults = builder::faults_of(*desk_.blueprint()); !faults.empty())
+      desk_.seek(desk_.blueprint()->steps[faults.front().index()].at - kLead);
+    return desk_.play(true);
+  }
   // Where it failed is known when the run is on record. Who has moved the playhead by then wants to be there.
   auto link = std::make_shared<QMetaObject::Connection>();
   *link = connect(&desk_, &Desk::changed, this, [this, link, opened = desk_.blueprint()](Change) {

@@ -87,6 +87,7 @@ BuildView::BuildView(Desk& desk)
   // A click anywhere ends the typing in a field.
   setFocusPolicy(Qt::ClickFocus);
   connect(endings_, &EndingsPanel::studied, this, &BuildView::studied);
+  connect(endings_, &EndingsPanel::check_asked, this, &BuildView::check_asked);
   connect(&desk, &Desk::changed, this, [this](Change change) {
     change == Change::run && !isHidden() && bench_.blueprint() ? show_notice() : show_summary();
   });
@@ -217,7 +218,7 @@ void BuildView::offer_check() {
   bench_.tell({say(kBuildCheck), kBuildCheckNow, [this] {
                  is_checking_ = false;
                  bench_.tell({});
-                 endings_->try_usual_faults();
+                 Q_EMIT check_asked();
                }});
 }
 

@@ -29,6 +29,7 @@ class BuildView final : public QFrame {
 
  Q_SIGNALS:
   void studied(const QString& path);
+  void check_asked();
 
  protected:
   void keyPressEvent(QKeyEvent* event) override;

@@ -152,11 +152,8 @@ QWidget* EndingsPanel::make_foot() {
   column->addLayout(buttons);
   for (QPushButton* button : {usual_, seeds_, stop_}) buttons->addWidget(button);
   buttons->addStretch(1);
-  connect(usual_, &QPushButton::clicked, this, &EndingsPanel::try_usual_faults);
-  connect(seeds_, &QPushButton::clicked, this, [this] {
-    start_study(
-        [tree = bench_.tree(), blueprint = bench_.blueprint()] { return many_seeds_plan(tree, *blueprint); });
-  });
+  connect(usual_, &QPushButton::clicked, this, &EndingsPanel::check_asked);
+  connect(seeds_, &QPushButton::clicked, this, &EndingsPanel::run_many_seeds);
   connect(stop_, &QPushButton::clicked, this, [this] {
     study_.cancel();
     show_progress({});
@@ -198,29 +195,23 @@ void EndingsPanel::refresh() {
   seeds_->setVisible(!percent_);
 }
 
-void EndingsPanel::try_usual_faults() {
-  const Tier members = main_choice(bench_.tree(), bench_.blueprint()->scenario)->layer.tier;
-  start_study([tree = bench_.tree(), members, blueprint = bench_.blueprint()] {
-    return usual_faults_plan(tree, members, blueprint->scenario);
-  });
-}
-
 void EndingsPanel::show_progress(std::optional<int> percent) {
   if (std::exchange(percent_, percent) != percent) refresh();
 }
 
-void EndingsPanel::start_study(const std::function<batch::Plan()>& plan) {
+void EndingsPanel::run_many_seeds() {
   if (!folder_ || !folder_->isValid()) folder_.emplace();
   if (!folder_->isValid())
     return bench_.tell({.says = both(folder_->errorString().toStdString()), .is_error = true});
   show_progress(0);
-  study_.start([this, plan, programs = bench_.desk().programs(),
+  study_.start([this, tree = bench_.tree(), blueprint = bench_.blueprint(),
+                programs = bench_.desk().programs(),
                 path = folder_->filePath(QStringLiteral("study-%1.db").arg(++studies_))](
                    const LatestTask::Ticket& ticket) {
     UserText reason;
     try {
       run_study(
-          plan(), path.toStdString(),
+          many_seeds_plan(tree, *blueprint), path.toStdString(),
           [&](double done) {
             ticket.post([this, done] { show_progress(static_cast<int>(done * 100)); });
             return ticket.is_wanted();

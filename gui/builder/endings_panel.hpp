@@ -4,13 +4,11 @@
 #include <QFrame>
 #include <QTemporaryDir>
 
-#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "gui/builder/workbench.hpp"
-#include "sim/batch/plan.hpp"
 
 class QBoxLayout;
 class QLabel;
@@ -23,17 +21,17 @@ class EndingsPanel final : public QFrame {
 
  public:
   explicit EndingsPanel(Workbench& bench);
-  /// Runs the study of `compare --nodes` for the members and their zones. Requires a cluster.
-  void try_usual_faults();
 
  Q_SIGNALS:
   /// The results file exists as long as this panel does.
   void studied(const QString& path);
+  /// Only for a cluster.
+  void check_asked();
 
  private:
   QWidget* make_foot();
   void refresh();
-  void start_study(const std::function<batch::Plan()>& plan);
+  void run_many_seeds();
   void show_progress(std::optional<int> percent);
 
   Workbench& bench_;

@@ -25,11 +25,8 @@ constexpr Text kLineKeys{
 /// Unit: pixels.
 constexpr int kLineLeft = 132, kLineRight = 28, kLineTop = 10, kLineRow = 29, kLineBar = 23, kLineAxis = 20,
               kLineGrip = 8;
-constexpr int kLineRows = 5, kLineMostRows = 8;
-
-int timeline_height(std::size_t tracks) {
-  return kLineTop + std::clamp(static_cast<int>(tracks), kLineRows, kLineMostRows) * kLineRow + 2 * kLineAxis;
-}
+/// Further rows make all rows lower, because a higher timeline would move the scene.
+constexpr std::size_t kLineRows = 5, kLineMostRows = 8;
 
 }  // namespace
 
@@ -37,7 +34,7 @@ FaultTimeline::FaultTimeline(Workbench& bench) : Pane(bench.desk()), bench_(benc
   setObjectName(QStringLiteral("build-timeline"));
   setFocusPolicy(Qt::StrongFocus);
   setMouseTracking(true);
-  setFixedHeight(timeline_height(0));
+  setFixedHeight(kLineTop + static_cast<int>(kLineRows) * kLineRow + 2 * kLineAxis);
   connect(&bench, &Workbench::updated, this, &FaultTimeline::fill);
 }
 
@@ -58,16 +55,16 @@ void FaultTimeline::fill() {
     const NodeSet nodes = main_tier(bench_.tree(), blueprint.scenario).nodes;
     for (const NodeSet& side : unseparated_sets(nodes, blueprint))
       tracks_.push_back(running_track(side, *run));
-    setFixedHeight(timeline_height(tracks_.size()));
   }
+  std::size_t rows = tracks_.size();
   if (const auto lesson = desk().lesson())
     for (auto condition = lesson->conditions.rbegin(); condition != lesson->conditions.rend(); ++condition)
       tracks_.push_back(condition_track(*condition));
   if (const auto lesson = desk().lesson(); lesson && lesson->numbers && lesson->numbers->total.sent > 0) {
     tracks_.push_back(requests_track(*lesson->numbers));
-    setFixedHeight(timeline_height(tracks_.size()));
+    rows = tracks_.size();
   }
-  tracks_.resize(static_cast<std::size_t>((height() - kLineTop - 2 * kLineAxis) / kLineRow));
+  tracks_.resize(std::clamp(rows, kLineRows, kLineMostRows));
   setAccessibleName(desk().text(kLineKeys));
   update();
 }
@@ -102,8 +99,10 @@ Period FaultTimeline::period_of(FaultId step) const {
 
 QRectF FaultTimeline::bar_box(Period period, std::size_t row) const {
   const double left = x_of(period.begin);
-  return {left, kLineTop + static_cast<double>(row) * kLineRow,
-          std::max<double>(x_of(period.end) - left - 1, kLineGrip), kLineBar};
+  const double pitch =
+      double{kLineRows * kLineRow} / static_cast<double>(std::max(kLineRows, tracks_.size()));
+  return {left, kLineTop + static_cast<double>(row) * pitch,
+          std::max<double>(x_of(period.end) - left - 1, kLineGrip), std::min<double>(kLineBar, pitch - 2)};
 }
 
 QRectF FaultTimeline::box_of(FaultId step) const {
@@ -163,7 +162,8 @@ void FaultTimeline::paintEvent(QPaintEvent*) {
   draw_axis(painter);
   for (std::size_t row = 0; row < tracks_.size(); ++row) {
     painter.setFont(theme.font(kLabelText));
-    draw_words(painter, QRectF(kMargin, bar_box({}, row).top(), kLineLeft - kMargin - 4, kLineBar),
+    draw_words(painter,
+               QRectF(kMargin, bar_box({}, row).top(), kLineLeft - kMargin - 4, bar_box({}, row).height()),
                desk().text(tracks_[row].title), theme.colour(Paint::dim));
     for (const Track::Bar& bar : tracks_[row].bars) {
       const QRectF box = bar_box(drag_ && drag_->step == bar.step ? drag_->now : bar.period, row);

@@ -14,6 +14,7 @@
 
 #include <unistd.h>
 
+#include <QRegularExpression>
 #include <algorithm>
 #include <csignal>
 
@@ -35,12 +36,11 @@ constexpr Text kClusterMembers{"Members", "Miembros"}, kClusterZones{"Zones", "Z
     kClusterSeeds{"Assume seed nodes", "Suponer nodos semilla"},
     kClusterFrom{"Incident after", "Incidente posterior a"},
     kClusterEnded{"The fault ended at", "Fin del fallo"},
-    kClusterExcerpt{"The logs may lack lines", "Pueden faltar líneas"},
-    kReadAgain{"Read again", "Volver a leer"}, kWatchChosen{"Watch this run", "Ver esta ejecución"},
-    kRisksList{"Risks", "Riesgos"}, kFitsList{"Faults that fit", "Fallos que encajan"},
-    kSaveReport{"Save report…", "Guardar el informe…"},
-    kClusterBusy{"netsplit is running faults with these files…",
-                 "netsplit está probando fallos con estos archivos…"},
+    kClusterExcerpt{"The logs may lack lines", "Pueden faltar líneas"}, kQuotedField{"“{}”", "«{}»"},
+    kEditCluster{"Edit the cluster", "Editar el clúster"}, kReadAgain{"Read again", "Volver a leer"},
+    kWatchChosen{"Watch this run", "Ver esta ejecución"}, kRisksList{"Risks", "Riesgos"},
+    kFitsList{"Faults that fit", "Fallos que encajan"}, kSaveReport{"Save report…", "Guardar el informe…"},
+    kClusterBusy{"netsplit is running faults…", "netsplit está probando fallos…"},
     kAskMembers{
         "How many members does your cluster have? Type the number beside Members, and press Enter.\n\nThe risks depend on it, and a settings file does not give it.",
         "¿Cuántos miembros tiene su clúster? Escriba el número en Miembros y pulse Intro.\n\nLos riesgos dependen de ese dato, que no figura en un archivo de ajustes."},
@@ -86,12 +86,16 @@ ClusterView::ClusterView(Desk& desk, std::vector<std::string> paths)
   nodes_->setRange(1, static_cast<int>(clusters::kMostModelled));
   nodes_->setSpecialValueText(QStringLiteral("?"));
   nodes_->setKeyboardTracking(false);
+  if (paths_.empty()) {
+    tree_ = desk.draft().settled_tree();
+    blueprint_ = desk.blueprint();
+  }
   lay_out();
-  setFocusProxy(is_review_ ? static_cast<QWidget*>(nodes_) : area_);
+  setFocusProxy(is_review_ && !blueprint_ ? static_cast<QWidget*>(nodes_) : area_);
   // A group of its own, so that its workers end with it.
   process_.setChildProcessModifier([] { setpgid(0, 0); });
-  connect(&process_, &QProcess::finished, this, [this] { take_answer(); });
-  connect(&process_, &QProcess::errorOccurred, this, [this] { take_answer(); });
+  connect(&process_, &QProcess::finished, this, [this] { take_output(); });
+  connect(&process_, &QProcess::errorOccurred, this, [this] { take_output(); });
   connect(nodes_, &QSpinBox::valueChanged, this, [this] { start(); });
   start();
 }
@@ -109,25 +113,34 @@ void ClusterView::assume_members(int members) {
 void ClusterView::refresh(Change change) {
   if (change != Change::look) return;
   if (std::exchange(language_, desk().language()) != desk().language()) start();
-  else if (answer_.find("page") != nullptr) show_page();
+  else if (answer_.find("page") != nullptr && look() != shown_look_) show_page();
 }
 
 void ClusterView::lay_out() {
   auto* fields = new QHBoxLayout;
-  add_field(*fields, kClusterMembers, nodes_);
-  if (is_review_) {
-    add_text(*fields, kClusterZones, QStringLiteral("--zones="), QStringLiteral("1"));
-    add_text(*fields, kClusterPause, QStringLiteral("--longest-pause="), QStringLiteral("…s"));
-    add_text(*fields, kClusterFailover, QStringLiteral("--failover="), QStringLiteral("…s"));
-    add_switch(*fields, kClusterLease, QStringLiteral("--lease"));
-    add_switch(*fields, kClusterSeeds, QStringLiteral("--discovery=seed-nodes"));
+  if (blueprint_) {
+    nodes_->setParent(this);
+    nodes_->hide();
   } else {
-    add_text(*fields, kClusterFrom, QStringLiteral("--from="), QStringLiteral("hh:mm"));
-    add_text(*fields, kClusterEnded, QStringLiteral("--ended="), QStringLiteral("hh:mm:ss"));
-    add_switch(*fields, kClusterExcerpt, QStringLiteral("--excerpt"));
+    add_field(*fields, field_names_["nodes"] = kClusterMembers, nodes_);
+  }
+  if (is_review_) {
+    if (!blueprint_) add_text(*fields, kClusterZones, "zones", QStringLiteral("1"));
+    add_text(*fields, kClusterPause, "longest-pause", QStringLiteral("…s"));
+    add_text(*fields, kClusterFailover, "failover", QStringLiteral("…s"));
+    add_switch(*fields, kClusterLease, "lease");
+    add_switch(*fields, kClusterSeeds, "discovery", "seed-nodes");
+  } else {
+    add_text(*fields, kClusterFrom, "from", QStringLiteral("hh:mm"));
+    add_text(*fields, kClusterEnded, "ended", QStringLiteral("hh:mm:ss"));
+    add_switch(*fields, kClusterExcerpt, "excerpt");
   }
   fields->addStretch(1);
-  add_button(*fields, kReadAgain, [this] { start(); });
+  if (blueprint_)
+    add_button(*fields, kEditCluster, [this] {
+      edited(Draft(std::string(kUntitled), tree_, {}));
+    })->setObjectName(QStringLiteral("cluster-edit"));
+  else add_button(*fields, kReadAgain, [this] { start(); });
   auto* actions = new QHBoxLayout(actions_);
   add_field(*actions, is_review_ ? kRisksList : kFitsList, runs_);
   runs_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
@@ -162,22 +175,25 @@ void ClusterView::add_field(QBoxLayout& row, const Text& name, QWidget* field) {
   row.addWidget(field);
 }
 
-void ClusterView::add_text(QBoxLayout& row, const Text& name, const QString& flag, const QString& example) {
+void ClusterView::add_text(QBoxLayout& row, const Text& name, const std::string& flag,
+                           const QString& example) {
   auto* field = new QLineEdit;
   field->setPlaceholderText(example);
   field->setMaximumWidth(100);
-  add_field(row, name, field);
+  add_field(row, field_names_[flag] = name, field);
   connect(field, &QLineEdit::editingFinished, this, [this, field, flag] {
     const QString value = field->text().trimmed();
-    set_flag(flag, value.isEmpty() ? std::nullopt : std::optional(value));
+    set_flag(flag, value.isEmpty() ? std::nullopt : std::optional(value.toStdString()));
   });
 }
 
-void ClusterView::add_switch(QBoxLayout& row, const Text& name, const QString& flag) {
+void ClusterView::add_switch(QBoxLayout& row, const Text& name, const std::string& flag,
+                             const std::string& value) {
+  field_names_[flag] = name;
   auto* box = new QCheckBox;
   row.addWidget(labels_.emplace_back(box, name).first);
   connect(box, &QCheckBox::toggled, this,
-          [this, flag](bool is_on) { set_flag(flag, is_on ? std::optional(QString()) : std::nullopt); });
+          [this, flag, value](bool is_on) { set_flag(flag, is_on ? std::optional(value) : std::nullopt); });
 }
 
 QPushButton* ClusterView::add_button(QBoxLayout& row, const Text& name,
@@ -188,7 +204,7 @@ QPushButton* ClusterView::add_button(QBoxLayout& row, const Text& name,
   return button;
 }
 
-void ClusterView::set_flag(const QString& flag, const std::optional<QString>& value) {
+void ClusterView::set_flag(const std::string& flag, const std::optional<std::string>& value) {
   const auto before = flags_;
   if (value) flags_[flag] = *value;
   else flags_.erase(flag);
@@ -197,6 +213,7 @@ void ClusterView::set_flag(const QString& flag, const std::optional<QString>& va
 
 void ClusterView::stop() {
   is_busy_ = false;
+  study_.cancel();
   if (process_.state() == QProcess::NotRunning) return;
   process_.waitForStarted();
   if (const auto group = static_cast<pid_t>(process_.processId()); group > 0) kill(-group, SIGTERM);
@@ -209,20 +226,43 @@ void ClusterView::start() {
   answer_ = Json::object();
   runs_->clear();
   actions_->setEnabled(false);
-  if (is_review_ && nodes_->value() == 1) {
+  if (is_review_ && !blueprint_ && nodes_->value() == 1) {
     nodes_->selectAll();
     return show_message(desk().text(kAskMembers));
   }
+  is_busy_ = true;
+  show_message(desk().text(kClusterBusy));
+  blueprint_ ? start_study() : start_command();
+}
+
+void ClusterView::start_study() {
+  study_.start([this, flags = flags_, language = language_](const builder::LatestTask::Ticket& ticket) {
+    const Scenario& scenario = blueprint_->scenario;
+    Json answer = Json::object();
+    std::string trouble;
+    try {
+      if (const auto choice = builder::main_choice(tree_, scenario))
+        answer = builder::study_report(builder::usual_faults_plan(tree_, choice->layer.tier, scenario, flags),
+                                       scenario.programs, language, [&] { return ticket.is_wanted(); });
+    } catch (const BadInput& error) {
+      trouble = error.problems().to_text(language);
+    } catch (const std::exception& error) {
+      trouble = error.what();
+    }
+    ticket.post([this, answer, trouble] { take_answer(answer, QString::fromStdString(trouble)); });
+  });
+}
+
+void ClusterView::start_command() {
   std::vector<std::string> words{is_review_ ? "review" : "replay", "--json", "--quiet",
                                  language_ == Language::spanish ? "--lang=es" : "--lang=en"};
   if (folder_.isValid()) words.push_back("--out=" + folder_.path().toStdString());
   if (nodes_->value() > 1) words.push_back(fmt::format("--nodes={}", nodes_->value()));
   for (const std::string& path : paths_) words.push_back(path.starts_with('-') ? "./" + path : path);
+  for (const auto& [flag, value] : flags_)
+    words.push_back(fmt::format("--{}{}{}", flag, value.empty() ? "" : "=", value));
   QStringList arguments;
   for (const std::string& word : words) arguments << QString::fromStdString(word);
-  for (const auto& [flag, value] : flags_) arguments << flag + value;
-  is_busy_ = true;
-  show_message(desk().text(kClusterBusy));
   process_.start(command_line_program(), arguments);
 }
 
@@ -244,13 +284,26 @@ void ClusterView::show_message(const QString& text) {
   area_->setWidget(shown);
 }
 
-void ClusterView::take_answer() {
-  if (!std::exchange(is_busy_, false)) return;
-  answer_ = json_or_text(process_.readAllStandardOutput().toStdString());
-  const QString messages = QString::fromUtf8(process_.readAllStandardError());
+void ClusterView::take_output() {
+  if (is_busy_)
+    take_answer(json_or_text(process_.readAllStandardOutput().toStdString()),
+                QString::fromUtf8(process_.readAllStandardError()));
+}
+
+QString ClusterView::with_field_names(QString text) const {
+  for (const auto& [flag, name] : field_names_)
+    text.replace(QRegularExpression(
+                     QString::fromStdString(fmt::format(R"((?<![\w/.-])--{}(?![\w-])( [A-Z]{{4}})?)", flag))),
+                 desk().text(kQuotedField, name));
+  return text;
+}
+
+void ClusterView::take_answer(Json answer, const QString& messages) {
+  is_busy_ = false;
+  answer_ = std::move(answer);
   if (answer_.find("page") == nullptr)
     return show_message(messages.isEmpty() ? desk().text(kNoCommandLine, process_.program().toStdString())
-                                           : messages);
+                                           : with_field_names(messages));
   // Warnings stand below the verdict, because they limit it.
   for (const QString& line : messages.split(u'\n', Qt::SkipEmptyParts))
     answer_["page"]["notes"].push(line.toStdString());
@@ -258,11 +311,14 @@ void ClusterView::take_answer() {
     runs_->addItem(QString::fromStdString(is_review_ ? report::text_at(entry, "harm") + ": " +
                                                            report::text_at(entry, "title")
                                                      : report::text_at(entry, "says")));
+  answer_["page"] =
+      json_or_text(with_field_names(QString::fromStdString(to_json_text(answer_["page"]))).toStdString());
   actions_->setEnabled(true);
   show_page();
 }
 
 void ClusterView::show_page() {
+  shown_look_ = look();
   // The old page may be in the handler of a click.
   if (QWidget* old = area_->takeWidget()) old->deleteLater();
   area_->setWidget(report::page_widget(answer_["page"], desk(), [this](const Json& run) { watch(run); }));
@@ -285,10 +341,12 @@ void ClusterView::save() {
     box.setTextFormat(Qt::PlainText);
     box.exec();
   };
-  if (!written.open(QIODevice::ReadOnly)) return warn(written.errorString());
+  if (!blueprint_ && !written.open(QIODevice::ReadOnly)) return warn(written.errorString());
   const QString path = QFileDialog::getSaveFileName(this, QString(), name, QStringLiteral("HTML (*.html)"));
   try {
-    if (!path.isEmpty()) write_file(path.toStdString(), written.readAll().toStdString());
+    if (!path.isEmpty())
+      write_file(path.toStdString(),
+                 blueprint_ ? report::text_at(answer_, "html") : written.readAll().toStdString());
   } catch (const OutputError& error) {
     warn(desk().text(error.message()));
   }

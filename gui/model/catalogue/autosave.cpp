@@ -25,12 +25,21 @@ std::string copy_name(const std::string& folder, const std::string& path, int nu
 }  // namespace
 
 void Rescue::keep(const Draft& draft) {
-  if (!draft.has_tree() || !draft.is_edited()) return drop();
+  if (!draft.has_tree()) return drop();
+  const Json* const name = draft.tree().find("name");
+  const Json scenario = name != nullptr ? *name : Json();
+  if (!draft.is_edited()) {
+    saved_name_ = scenario;
+    return drop();
+  }
+  // Another recipe has another name, and no longer belongs to the file.
+  const std::string owner =
+      saved_name_.is_null() || scenario == saved_name_ ? draft.path() : std::string(kUntitled);
   std::error_code none;
   fs::create_directories(folder_, none);
   int number = 1;
-  std::string path = copy_name(folder_, draft.path(), number);
-  while (path != copy_ && fs::exists(path, none)) path = copy_name(folder_, draft.path(), ++number);
+  std::string path = copy_name(folder_, owner, number);
+  while (path != copy_ && fs::exists(path, none)) path = copy_name(folder_, owner, ++number);
   try {
     write_file(path, draft.text_for(path));
   } catch (const OutputError&) {

@@ -28,6 +28,8 @@ class Rescue {
   std::string folder_;
   /// The path of the current copy.
   std::string copy_;
+  /// The name of the scenario in its file.
+  Json saved_name_;
 };
 
 /// The folder for the copies: $XDG_STATE_HOME/netsplit, or else ~/.local/state/netsplit.

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/base/say.hpp"
 #include "sim/batch/row.hpp"
 #include "sim/run/process/usable_cores.hpp"
 
@@ -52,6 +53,27 @@ bool make_rows(const batch::Prepared& prepared, const LoadedPrograms& programs, 
   }
   store.write(take());
   return goes_on;
+}
+
+bool finish_search(advice::Search& search, const LoadedPrograms& programs,
+                   const std::function<bool()>& go_on) {
+  for (std::vector<advice::RunOrder> orders = search.next(); !orders.empty(); orders = search.next()) {
+    std::vector<advice::RunResult> results(orders.size());
+    std::atomic<std::size_t> next = 0;
+    const auto work = [&] {
+      for (std::size_t o = next++; o < orders.size() && go_on(); o = next++)
+        results[o] = search.run(orders[o]);
+    };
+    std::vector<std::future<void>> workers(programs.empty() ? usable_cores() : 1);
+    for (std::future<void>& worker : workers) worker = std::async(std::launch::async, work);
+    for (std::future<void>& worker : workers) worker.get();
+    if (!go_on()) return false;
+    for (std::size_t o = 0; o < orders.size(); ++o) {
+      if (!results[o].has_finished()) throw BadInput("compare", say(advice::kUnfinishedRuns));
+      search.take(o, results[o]);
+    }
+  }
+  return true;
 }
 
 }  // namespace netsplit::gui

@@ -5,6 +5,7 @@
 
 #include "sim/batch/prepare.hpp"
 #include "sim/batch/store.hpp"
+#include "sim/clusters/advice/search/search.hpp"
 
 namespace netsplit::gui {
 
@@ -12,5 +13,10 @@ namespace netsplit::gui {
 /// and passes the progress to `go_on`, in [0, 1]. Returns false if that cancels. Throws OutputError.
 bool make_rows(const batch::Prepared& prepared, const LoadedPrograms& programs, batch::Store& store,
                const std::function<bool(double)>& go_on);
+
+/// Makes the runs of a search in the same way. All threads call `go_on`. Throws BadInput if a run does not
+/// finish.
+bool finish_search(advice::Search& search, const LoadedPrograms& programs,
+                   const std::function<bool()>& go_on);
 
 }  // namespace netsplit::gui

@@ -323,7 +323,7 @@ TEST_CASE("a new scenario offers the work that another window has left") {
 TEST_CASE("a study can be stopped, and a finished one opens its results") {
   Building b;
   Q_EMIT b.window.start_page().ways().describe_cluster_asked();
-  for (const char* button : {"nodes:more", "build-offer", "stop-study", "usual-faults", "stop-study",
+  for (const char* button : {"nodes:more", "build-offer", "cluster-edit", "many-seeds", "stop-study",
                              "recipe:erlang", "many-seeds"})
     b.click(button);
   std::shared_ptr<const Results> results;

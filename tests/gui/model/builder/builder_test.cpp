@@ -352,12 +352,11 @@ TEST_CASE("the usual faults judge the settings of the form") {
     std::erase_if(axis.values, [](const std::string& value) {
       return !value.starts_with("keep-") && value != "7s" && value != "20s";
     });
-  const netsplit::tests::Folder folder;
-  run_study(plan, folder / "study.db", [](double) { return true; });
-  const auto results = Results::read(folder / "study.db", Language::english);
-  REQUIRE(results->advice());
-  CHECK(netsplit::tests::has(results->advice()->text, "two singletons"));
-  CHECK(netsplit::tests::has(results->advice()->picture.svg, "your settings"));
+  Json report = study_report(plan, {}, Language::english, [] { return true; });
+  CHECK(netsplit::tests::has(to_json_text(report["page"]["verdict"]), "two singletons"));
+  CHECK(netsplit::tests::has(report["html"].text(), "keep-oldest, 7s"));
+  CHECK(!report["risks"].items().empty());
+  CHECK(study_report(plan, {}, Language::english, [] { return false; }).is_null());
 }
 
 }  // namespace builder_model_test
