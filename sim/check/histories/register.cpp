@@ -41,6 +41,16 @@ HistoryFinding find_missing_writes(const HistoryView& view, const CheckLimits&) 
   return {std::ssize(missing), missing};
 }
 
+HistoryFinding find_missing_period(const HistoryView& view, const CheckLimits&) {
+  SimTime first = kForever, last = kStart;
+  view.for_each([&](const Operation& o) {
+    if (!(o.is_absent || is_lost_put(o)) || !view.counts(o.id)) return;
+    first = std::min(first, o.ended);
+    last = std::max(last, o.ended);
+  });
+  return {first == kForever ? 0 : (last - first).count()};
+}
+
 bool is_register_put(const Operation& o) { return o.is(RegisterOperation::Kind::put); }
 
 HistoryFinding find_write_outage(const HistoryView& view, const CheckLimits&) {
@@ -164,6 +174,13 @@ constexpr HistoryMetric kMetricsOfRegister[] = {
                  "al final falta una escritura confirmada del cliente {1} (valor {3}, clave {2})"},
      .harm = Harm::lost_data,
      .role = MetricRole::missing_writes},
+    {.name = "writes.missing-period",
+     .spanish = "periodo de escrituras que faltan",
+     .says = {"time from the confirmation of the first missing write to that of the last, at the end",
+              "tiempo entre la confirmación de la primera escritura que falta y la de la última, al final"},
+     .check = find_missing_period,
+     .harm = Harm::none,
+     .unit = Unit::duration},
     {.name = "writes.second-primary",
      .spanish = "escrituras en otro primario",
      .says = {"writes that a primary confirmed after its successor had confirmed one",

@@ -142,6 +142,16 @@ void Beam::on_message(Ctx& ctx, NodeId from, const ProcessDown& down) {
   finish(ctx);
 }
 
+void Beam::on_message(Ctx& ctx, NodeId from, const Carried& carried) {
+  if (accepts(ctx, from)) ctx.indicate(erlang_node::Received{from, carried.parcel});
+}
+
+void Beam::on_request(Ctx& ctx, const erlang_node::Send& request) {
+  if (request.connects_explicitly && request.to != self_) distribution_.connect(ctx, request.to, true);
+  distribution_.send(ctx, request.to, Carried{request.parcel});
+  finish(ctx);
+}
+
 void Beam::on_command(Ctx& ctx, const DoDisconnect& command) {
   distribution_.disconnect(ctx, command.to, {with_gaps(kCalledDisconnect), {ctx.cause()}});
   finish(ctx);
@@ -179,6 +189,7 @@ void Beam::report(Ctx& ctx, LinkEvent event) {
                       : event.was_wanted              ? kOpenedHere
                                                       : kOpenedThere;
     ctx.mark(NodeUp{peer}, {with_gaps(why), {ctx.cause()}});
+    ctx.indicate(erlang_node::Up{peer});
     return global_.on_nodeup(node, peer);
   }
   if (event.silent != kNobody) ctx.missing(event.silent, event.silent_since);
@@ -200,6 +211,7 @@ void Beam::report(Ctx& ctx, LinkEvent event) {
     ctx.mark(NodeDown{peer, event.reason}, event.because);
     mark = ctx.last_mark();
   }
+  ctx.indicate(erlang_node::Down{peer, mark});
   processes_.on_down(node, peer, mark);
   global_.on_down(node, event, mark);
 }

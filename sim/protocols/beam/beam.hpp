@@ -10,13 +10,14 @@
 #include "sim/node/badge.hpp"
 #include "sim/protocols/beam/discovery.hpp"
 #include "sim/protocols/beam/global.hpp"
+#include "sim/protocols/services/erlang_node.hpp"
 #include "sim/protocols/services/kubernetes.hpp"
 
 namespace netsplit::erlang {
 
 enum class AutoConnect : std::uint8_t { always, once, never };
 
-struct Beam {
+struct Beam : erlang_node::Service {
   static constexpr std::string_view name = "beam";
   static constexpr Appearance appearance{NodeRole::runtime};
   /// The runtime catches SIGTERM and calls init:stop(), so a hung one ends only with SIGKILL.
@@ -75,6 +76,7 @@ struct Beam {
   using Serves = List<DistributionPort, port_mapping::Replies, k8s::PodLists>;
   using GivesWay = List<k8s::PodLists>;
   using Calls = List<port_mapping::Port, k8s::Api>;
+  using Provides = List<erlang_node::Service>;
   using MayUse = List<k8s::OwnPod>;
   using Commands = List<DoPing, DoConnect, DoDisconnect, DoSetCookie, DoSend, DoSendGlobal, DoCall, DoSpawn,
                         DoKill, DoRegister, DoMonitor, DoLink>;
@@ -126,6 +128,8 @@ struct Beam {
   void on_message(Ctx& ctx, NodeId from, const NameTaken&) const;
   void on_message(Ctx& ctx, NodeId from, const ProcessDown& down);
   void on_message(Ctx& ctx, NodeId from, const k8s::PodList& list);
+  void on_message(Ctx& ctx, NodeId from, const Carried& carried);
+  void on_request(Ctx& ctx, const erlang_node::Send& request);
   static void on_indication(Ctx& ctx, const k8s::HealthProbe& probe);
   /// Gives the message to the part that has a function for it.
   template <class M>

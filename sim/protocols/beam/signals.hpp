@@ -236,17 +236,24 @@ struct RemoveConnection {
   MarkId mark{};
 };
 
+/// A message of a layer above.
+struct Carried {
+  static constexpr std::string_view name = "application";
+  static constexpr std::string_view spanish = "un mensaje de la aplicación|mensajes de la aplicación";
+  Parcel parcel;
+};
+
 /// Everything that waits in the queue of a connection.
 using Signal = std::variant<Fragment, Message, Request, Reply, SpawnRequest, SpawnReply, Watch, ProcessDown,
                             Conflict, GlobalCall, GlobalReply, InitConnect, LockSet, Exchange, Resolved,
-                            NewNodes, InSync, LostConnection, RemoveConnection>;
+                            NewNodes, InSync, LostConnection, RemoveConnection, Carried>;
 
 struct DistributionPort {
   static constexpr std::string_view name = "erlang";
-  using Messages =
-      List<Tick, SendName, Challenge, ChallengeReply, ChallengeAck, ClaimName, NameTaken, Fragment, Message,
-           Request, Reply, SpawnRequest, SpawnReply, Watch, ProcessDown, Conflict, GlobalCall, GlobalReply,
-           InitConnect, LockSet, Exchange, Resolved, NewNodes, InSync, LostConnection, RemoveConnection>;
+  using Messages = List<Tick, SendName, Challenge, ChallengeReply, ChallengeAck, ClaimName, NameTaken,
+                        Fragment, Message, Request, Reply, SpawnRequest, SpawnReply, Watch, ProcessDown,
+                        Conflict, GlobalCall, GlobalReply, InitConnect, LockSet, Exchange, Resolved, NewNodes,
+                        InSync, LostConnection, RemoveConnection, Carried>;
 };
 
 }  // namespace netsplit::erlang

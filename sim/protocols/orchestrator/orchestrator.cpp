@@ -64,8 +64,8 @@ std::vector<Mismatch> Orchestrator::mismatches(const Config&, const Surroundings
   constexpr Text kSeveral{
       "{} nodes run it, but orchestrators do not vote, so they can undo each other's failovers for ever",
       "lo ejecutan {} nodos, pero los orquestadores no votan, así que cada uno puede deshacer sin fin las conmutaciones de los demás"};
-  constexpr Text kOnlyOne{"run it on one node; it does not model a group of Redis Sentinels",
-                          "póngalo en un solo nodo; no modela un grupo de centinelas de Redis"};
+  constexpr Text kOnlyOne{"run it on one node; for Redis, use the protocol sentinel",
+                          "póngalo en un solo nodo; para Redis, use el protocolo sentinel"};
   const Deployment& deployment = *around.deployment;
   const auto has_one_too = [&](NodeId node) { return node > around.first && deployment.runs(node, name); };
   if (around.nodes > 1 && std::ranges::none_of(deployment.groups(), has_one_too))

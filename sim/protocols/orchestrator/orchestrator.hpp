@@ -1,7 +1,6 @@
 #pragma once
 // Who decides a failover: it asks all servers of a database how far they are, and when the primary is silent
-// for long it promotes the replica that is furthest ahead. As Orchestrator for MySQL, and with leases as
-// Patroni for PostgreSQL.
+// for long it promotes the replica that is furthest ahead. As Orchestrator for MySQL, or with leases.
 
 #include <cstdint>
 #include <map>
@@ -50,7 +49,7 @@ struct HoldsBack {
 struct Orchestrator {
   static constexpr std::string_view name = "orchestrator";
   static constexpr Appearance appearance{NodeRole::registry};
-  static constexpr std::string_view synonyms = "Sentinel, watcher, promotion, vigilante, promoción";
+  static constexpr std::string_view synonyms = "MySQL, watcher, promotion, vigilante, promoción";
   static constexpr Text about{
       "decides the failover of a database: promotes the replica that is furthest ahead",
       "decide el relevo en una base de datos: promueve la réplica más adelantada"};

@@ -9,6 +9,18 @@ namespace netsplit::primary_replica {
 
 void PrimaryReplica::on_start(Ctx& ctx) {
   arm_signs_of_life(ctx);
+  if (durable.supervisor != kNobody) role_ = Role::stopped;
+  else recover(ctx);
+}
+
+void PrimaryReplica::recover(Ctx& ctx) {
+  role_ = Role::replica;
+  lost_primary_ = ctx.now();
+  if (!ctx.config().appendonly) {
+    durable.log = {};
+    durable.times.clear();
+    durable.unflushed = 0;
+  }
   forget_unflushed(ctx);
   if (durable.follows == kNobody) {
     durable.follows = ctx.peers().front();
@@ -16,10 +28,14 @@ void PrimaryReplica::on_start(Ctx& ctx) {
   } else {
     was_away_ = true;
   }
-  if (durable.follows != ctx.self()) {
+  is_detached_ = durable.supervisor != kNobody;
+  if (durable.follows != ctx.self() || is_detached_) {
     connect(ctx);
     return apply(ctx);
   }
+  // An empty Redis draws a new replication id. Only the clock can tell it from the id before the loss.
+  if (ctx.config().engine == Engine::redis && durable.log.last() == Index{})
+    durable.epoch.number += static_cast<std::uint32_t>((ctx.now() - LocalTime{}) / std::chrono::seconds{1});
   // It was the primary, and goes on as one. What is in its log counts, though nobody may have confirmed it.
   role_ = Role::primary;
   leads_since_ = ctx.cause();
@@ -36,14 +52,19 @@ void PrimaryReplica::on_timer(Ctx& ctx, Timer timer, About subject) {
     case Timer::flush: return flush(ctx);
     case Timer::own_writes: return stop_reading(ctx, subject.operation());
     case Timer::apply: return end_apply(ctx);
+    case Timer::start: return finish_launch(ctx);
+    case Timer::watchdog:
+      return halt(
+          ctx, {},
+          {"its agent has not fed the watchdog in time", "su agente no ha renovado el watchdog a tiempo"});
   }
 }
 
 void PrimaryReplica::promote(Ctx& ctx) {
   if (role_ != Role::replica) return;
   role_ = Role::promoting;
-  ctx.close(durable.follows, kLogLane);
-  is_connected_ = has_joined_ = false;
+  close_log(ctx);
+  is_detached_ = false;
   applying_.clear();
   ctx.disarm(Timer::connect);
   ctx.disarm(Timer::apply);
@@ -55,38 +76,48 @@ void PrimaryReplica::lead(Ctx& ctx) {
   role_ = Role::primary;
   leads_since_ = ctx.cause();
   durable.follows = ctx.self();
-  durable.epoch = {durable.epoch.number + 1, ctx.self()};
+  durable.epoch = {std::max(durable.epoch.number, durable.spent_epoch) + 1, ctx.self()};
   is_fenced_ = durable.is_leased && leased_until_ <= ctx.now();
   if (durable.is_leased && !is_fenced_) ctx.arm(Timer::lease, leased_until_ - ctx.now());
   waits_ = true;
   for (const Reading& reading : reading_) answer(ctx, reading.client, reading.get);
   reading_.clear();
   ctx.mark(Promoted{durable.log.last().value, durable.epoch.number});
+  if (durable.supervisor != kNobody) admin::reply(ctx, durable.supervisor, admin::Ready{});
 }
 
-void PrimaryReplica::follow(Ctx& ctx, NodeId primary) {
-  if (primary == ctx.self() || primary == durable.follows) return;
-  if (role_ == Role::primary) {
-    ctx.mark(Demoted{primary});
-    ctx.disarm(Timer::flush);
-    durable.unflushed = 0;
-    for (const auto& [node, replica] : replicas_) ctx.close(node, kLogLane);
-  } else {
-    ctx.close(durable.follows, kLogLane);
-  }
-  role_ = Role::replica;
-  durable.follows = primary;
-  is_connected_ = has_joined_ = stays_out_ = is_fenced_ = false;
-  was_away_ = true;
-  // Their clients hear nothing: whether those writes live on is not known here.
+void PrimaryReplica::close_log(Ctx& ctx) {
+  for (const auto& [node, replica] : replicas_) ctx.close(node, kLogLane);
+  replicas_.clear();
+  if (durable.follows != ctx.self()) ctx.close(durable.follows, kLogLane);
+  is_connected_ = has_joined_ = false;
+}
+
+/// The clients of waiting writes hear nothing: whether those writes survive is not known here.
+void PrimaryReplica::end_sessions(Ctx& ctx) {
   for (const Waiting& waiting : waiting_) ctx.release(kConfirmation, waiting.operation.value);
   ctx.wrote(kRole);
   waiting_.clear();
   lacks_replicas_ = false;
   lost_replica_ = {};
-  replicas_.clear();
   written_.clear();
   reading_.clear();
+}
+
+void PrimaryReplica::follow(Ctx& ctx, NodeId primary) {
+  if (primary == ctx.self() || (primary == durable.follows && !is_detached_) || !is_running()) return;
+  if (role_ == Role::primary) {
+    ctx.mark(Demoted{primary});
+    ctx.disarm(Timer::flush);
+    durable.unflushed = 0;
+  }
+  close_log(ctx);
+  role_ = Role::replica;
+  durable.follows = primary;
+  stays_out_ = is_fenced_ = is_detached_ = false;
+  was_away_ = true;
+  lost_primary_ = ctx.now();
+  end_sessions(ctx);
   connect(ctx);
 }
 
@@ -100,6 +131,7 @@ void PrimaryReplica::on_message(Ctx& ctx, NodeId, const failover::Follow& order)
 }
 
 void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const failover::Ask& ask) {
+  if (!is_running()) return;
   durable.is_leased = ask.fences;
   asked_by_ = from;
   asked_at_ = ctx.now();

@@ -273,4 +273,37 @@ struct HasReplicas {
   }
 };
 
+struct Stopped {
+  static constexpr std::string_view name = "server-stops";
+  static constexpr std::string_view spanish = "se para";
+  static constexpr Text says{"{node} stops", "{node} se para"};
+};
+
+struct Started {
+  static constexpr std::string_view name = "server-starts";
+  static constexpr std::string_view spanish = "arranca";
+  static constexpr Text says{"{node} runs again", "{node} vuelve a funcionar"};
+};
+
+struct RefusesWrites {
+  static constexpr std::string_view name = "no-replicas";
+  static constexpr std::string_view spanish = "rechaza";
+  static constexpr Text says{"{node} refuses writes", "{node} rechaza las escrituras"};
+  static constexpr Text because{
+      "fewer replicas than min-replicas-to-write have answered in time",
+      "han respondido a tiempo menos réplicas de las que exige min-replicas-to-write"};
+};
+
+struct Kill {
+  static constexpr std::string_view name = "kill";
+  static constexpr Text help{
+      "the server's process dies. A patroni agent or the command start runs it again",
+      "el proceso del servidor muere. Lo vuelve a arrancar un agente patroni o la orden start"};
+};
+
+struct Start {
+  static constexpr std::string_view name = "start";
+  static constexpr Text help{"starts a server that has stopped", "arranca un servidor parado"};
+};
+
 }  // namespace netsplit::primary_replica

@@ -19,14 +19,14 @@ void PrimaryReplica::on_configured(Ctx& ctx) {
 
 void PrimaryReplica::on_message(Ctx& ctx, NodeId client, const Put& put) {
   fence_if_expired(ctx);
-  if (takes_writes()) return write(ctx, client, kNobody, put);
+  if (takes_writes() && has_good_replicas(ctx)) return write(ctx, client, kNobody, put);
   if (is_connected_ && ctx.config().forwards_writes) ctx.send(durable.follows, PassOn{client, put});
   else refuse(ctx, client, put.operation);
 }
 
 void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const PassOn& write) {
   fence_if_expired(ctx);
-  if (takes_writes()) this->write(ctx, write.client, from, write.put);
+  if (takes_writes() && has_good_replicas(ctx)) this->write(ctx, write.client, from, write.put);
 }
 
 void PrimaryReplica::on_message(Ctx& ctx, NodeId, const Passed& write) {
@@ -39,7 +39,7 @@ void PrimaryReplica::on_message(Ctx& ctx, NodeId client, const Get& get) {
   const Reads reads = ctx.config().reads;
   fence_if_expired(ctx);
   if (!takes_writes()) {
-    if (reads == Reads::primary) return refuse(ctx, client, get.operation);
+    if (reads == Reads::primary || !is_running()) return refuse(ctx, client, get.operation);
     const auto own = written_.find(client);
     if (reads == Reads::own_writes && own != written_.end() && own->second > durable.log.committed()) {
       const Duration timeout = ctx.config().own_writes_timeout;
@@ -68,11 +68,31 @@ void PrimaryReplica::stop_reading(Ctx& ctx, OperationId operation) {
 }
 
 void PrimaryReplica::refuse(Ctx& ctx, NodeId client, OperationId operation) const {
-  ctx.decide(kRole);
+  ctx.decide(takes_writes() ? kReplicas : kRole);
   ctx.send(client, NotPrimary{operation, is_connected_ ? durable.follows : kNobody});
 }
 
 // As the primary.
+
+/// Redis compares whole seconds.
+bool PrimaryReplica::has_good_replicas(Ctx& ctx) {
+  const Config& config = ctx.config();
+  if (config.min_replicas_to_write == 0 || config.min_replicas_max_lag == Duration{0}) return true;
+  const auto is_good = [&](const auto& replica) {
+    return std::chrono::floor<std::chrono::seconds>(ctx.now()) -
+               std::chrono::floor<std::chrono::seconds>(replica.second.heard) <=
+           config.min_replicas_max_lag;
+  };
+  const bool lacks = std::cmp_less(std::ranges::count_if(replicas_, is_good), config.min_replicas_to_write);
+  if (!std::exchange(refuses_writes_, lacks) && lacks) {
+    if (lost_replica_.node != kNobody) ctx.missing(lost_replica_.node, lost_replica_.heard);
+    for (const auto& replica : replicas_)
+      if (!is_good(replica)) ctx.missing(replica.first, replica.second.heard);
+    ctx.mark(RefusesWrites{});
+    ctx.wrote(kReplicas);
+  }
+  return !lacks;
+}
 
 void PrimaryReplica::write(Ctx& ctx, NodeId client, NodeId by, const Put& put) {
   const ReplicatedLog& log = durable.log;
@@ -100,7 +120,8 @@ void PrimaryReplica::write(Ctx& ctx, NodeId client, NodeId by, const Put& put) {
 
 void PrimaryReplica::advance(Ctx& ctx) {
   const auto* const semi = std::get_if<SemiSync>(&ctx.config().replication);
-  const bool shows_at_once = semi != nullptr && semi->wait_point == WaitPoint::after_commit;
+  const bool shows_at_once = ctx.config().engine == Engine::redis ||
+                             (semi != nullptr && semi->wait_point == WaitPoint::after_commit);
   const Index confirmed = this->confirmed(ctx);
   durable.log.commit(shows_at_once ? durable.log.last() : confirmed);
   tell_lack(ctx);
@@ -126,6 +147,7 @@ void PrimaryReplica::acknowledge(Ctx& ctx, const Waiting& waiting) const {
 }
 
 std::size_t PrimaryReplica::needed(Ctx& ctx) const {
+  if (durable.waits_for) return durable.waits_for->count;
   const Config& config = ctx.config();
   if (const auto* const semi = std::get_if<SemiSync>(&config.replication)) return waits_ ? semi->replicas : 0;
   const auto* const sync = std::get_if<Sync>(&config.replication);
@@ -136,9 +158,13 @@ std::size_t PrimaryReplica::needed(Ctx& ctx) const {
 std::vector<Index> PrimaryReplica::confirmations(Ctx& ctx) const {
   const auto* const sync = std::get_if<Sync>(&ctx.config().replication);
   std::vector<Index> has;
-  for (const auto& [node, replica] : replicas_)
+  for (const auto& [node, replica] : replicas_) {
+    if (durable.waits_for && !durable.waits_for->replicas.empty() &&
+        !contains(durable.waits_for->replicas, node))
+      continue;
     if (sync == nullptr || replica.received >= replica.missed)
       has.push_back(sync != nullptr && sync->until == Until::applied ? replica.applied : replica.received);
+  }
   return has;
 }
 
@@ -176,7 +202,16 @@ void PrimaryReplica::stop_waiting_if_late(Ctx& ctx) {
   is_timed_ = false;
   const auto* const semi = std::get_if<SemiSync>(&ctx.config().replication);
   if (semi == nullptr || role_ != Role::primary || waiting_.empty()) return;
-  if (ctx.now() - waiting_.front().since >= semi->timeout) {
+  if (ctx.config().engine == Engine::redis) {
+    // WAIT only reports that the replicas lack the write.
+    const Peers listeners = ctx.peers<RegisterErrors>();
+    for (; !waiting_.empty() && ctx.now() - waiting_.front().since >= semi->timeout; waiting_.pop_front()) {
+      const Waiting& late = waiting_.front();
+      ctx.release(kConfirmation, late.operation.value);
+      if (std::binary_search(listeners.begin(), listeners.end(), late.client))
+        ctx.send(late.client, RegisterUnavailable{late.operation});
+    }
+  } else if (ctx.now() - waiting_.front().since >= semi->timeout) {
     waits_ = false;
     if (std::exchange(lacks_replicas_, false) && lost_replica_.node != kNobody)
       ctx.missing(lost_replica_.node, lost_replica_.heard);
@@ -202,6 +237,7 @@ void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const Received& received)
   replica.applied = received.applied;
   replica.heard = ctx.now();
   ctx.measure(1, static_cast<std::int64_t>(durable.log.last().value - received.applied.value));
+  if (role_ == Role::stopping) return finish_halt(ctx);
   wait_again_if_caught_up(ctx);
   advance(ctx);
 }

@@ -13,6 +13,7 @@
 #include "sim/protocols/primary_replica/messages.hpp"
 #include "sim/protocols/primary_replica/replication.hpp"
 #include "sim/protocols/services/failover.hpp"
+#include "sim/protocols/services/server_admin.hpp"
 
 namespace netsplit::primary_replica {
 
@@ -22,6 +23,8 @@ enum class Reads : std::uint8_t {
   own_writes,  ///< the same, once it has applied what that client has written through it
   primary,     ///< refuses, and names the primary
 };
+
+enum class Engine : std::uint8_t { sql, redis };
 
 struct PrimaryReplica {
   static constexpr std::string_view name = "primary-replica";
@@ -81,6 +84,11 @@ struct PrimaryReplica {
     /// 0: that of the system which `replication` belongs to.
     Duration retry{0};
     bool rewinds = true;
+    Duration start_time = std::chrono::seconds{3};
+    Engine engine = Engine::sql;
+    bool appendonly = true;
+    std::uint32_t min_replicas_to_write = 0, replica_priority = 100;
+    Duration min_replicas_max_lag = std::chrono::seconds{10};
     Duration reconnects_after() const;
     static void fields(Fields<Config>& f);
   };
@@ -97,17 +105,24 @@ struct PrimaryReplica {
     std::uint64_t unflushed = 0;
     /// It may lead only as long as its lease runs.
     bool is_leased = false;
+    /// These come from a manager.
+    NodeId supervisor = kNobody;
+    bool may_rewind = true, is_blank = true;
+    std::optional<admin::WaitFor> waits_for{};
+    /// No epoch up to this one may be used again.
+    std::uint32_t spent_epoch = 0;
   };
   Durable durable;
 
-  using Serves = List<Port, RegisterPort, failover::Port>;
-  using Calls = List<RegisterReplies, failover::Reports>;
-  using Marks = List<Promoted, Demoted, Fenced, Disconnected, Followed, Rewound, StayedOut, FellBack,
-                     WaitsAgain, LeftBehind, Forgot, LacksReplicas, HasReplicas>;
-  using Commands = List<failover::Promote, failover::Follow>;
-  enum class Timer : std::uint8_t { alive, connect, apply, late, lease, flush, own_writes };
-  static constexpr std::string_view timer_names[] = {"alive", "connect", "apply",     "late",
-                                                     "lease", "flush",   "own-writes"};
+  using Serves = List<Port, RegisterPort, failover::Port, admin::Port>;
+  using Calls = List<RegisterReplies, failover::Reports, admin::Reports, RegisterErrors>;
+  using Marks =
+      List<Promoted, Demoted, Fenced, Disconnected, Followed, Rewound, StayedOut, FellBack, WaitsAgain,
+           LeftBehind, Forgot, LacksReplicas, HasReplicas, Stopped, Started, RefusesWrites>;
+  using Commands = List<failover::Promote, failover::Follow, Kill, Start>;
+  enum class Timer : std::uint8_t { alive, connect, apply, late, lease, flush, own_writes, start, watchdog };
+  static constexpr std::string_view timer_names[] = {"alive", "connect",    "apply", "late",    "lease",
+                                                     "flush", "own-writes", "start", "watchdog"};
   enum Awaited : std::uint8_t { kConfirmation, kOwnWrite, kApplier };
   static constexpr causes::Resource resources[] = {
       {.name = "confirmation",
@@ -175,6 +190,15 @@ struct PrimaryReplica {
   void on_message(Context<PrimaryReplica>& ctx, NodeId from, const failover::Follow& order);
   void on_command(Context<PrimaryReplica>& ctx, const failover::Promote&) { promote(ctx); }
   void on_command(Context<PrimaryReplica>& ctx, const failover::Follow& order);
+  void on_message(Context<PrimaryReplica>& ctx, NodeId from, const admin::Inspect&) const;
+  void on_message(Context<PrimaryReplica>& ctx, NodeId, const admin::BecomePrimary&) { promote(ctx); }
+  void on_message(Context<PrimaryReplica>& ctx, NodeId, const admin::Replicate& order);
+  void on_message(Context<PrimaryReplica>& ctx, NodeId, const admin::Halt& order) { halt(ctx, order); }
+  void on_message(Context<PrimaryReplica>& ctx, NodeId, const admin::Launch&) { launch(ctx); }
+  void on_message(Context<PrimaryReplica>& ctx, NodeId from, const admin::Supervise& order);
+  void on_message(Context<PrimaryReplica>& ctx, NodeId, const admin::WaitFor& order);
+  void on_command(Context<PrimaryReplica>& ctx, const Kill&) { halt(ctx, {}); }
+  void on_command(Context<PrimaryReplica>& ctx, const Start&) { launch(ctx); }
 
   static std::vector<UserText> advise(const Config& config, const Surroundings& around);
   static std::vector<UserText> refuse(const Config& config, const Surroundings& around);
@@ -209,8 +233,9 @@ struct PrimaryReplica {
     NodeId client;
     Get get;
   };
-  enum class Role : std::uint8_t { replica, promoting, primary };
+  using Role = admin::State;
 
+  bool is_running() const { return role_ <= Role::primary; }
   bool takes_writes() const { return role_ == Role::primary && !is_fenced_; }
 
   // Clients: primary_replica.cpp.
@@ -230,6 +255,8 @@ struct PrimaryReplica {
   Index confirmed(Ctx& ctx) const;
   /// Marks it when clients begin to wait because too few replicas are connected, and when that is over.
   void tell_lack(Ctx& ctx);
+  /// Applies min-replicas-to-write.
+  bool has_good_replicas(Ctx& ctx);
   void stop_waiting_if_late(Ctx& ctx);
   void wait_again_if_caught_up(Ctx& ctx);
 
@@ -261,12 +288,27 @@ struct PrimaryReplica {
   void report(Ctx& ctx) const;
 
   // Who leads: failover.cpp.
+  void recover(Ctx& ctx);
+  void end_sessions(Ctx& ctx);
+  void close_log(Ctx& ctx);
   void promote(Ctx& ctx);
   void lead(Ctx& ctx);
   void follow(Ctx& ctx, NodeId primary);
   void fence_if_expired(Ctx& ctx);
 
+  // The orders of a manager: managed.cpp.
+  /// `why` may be empty.
+  void halt(Ctx& ctx, const admin::Halt& order, const Text& why = {});
+  void finish_halt(Ctx& ctx);
+  void launch(Ctx& ctx);
+  void finish_launch(Ctx& ctx);
+
   Role role_ = Role::replica;
+  admin::Halt halt_{};
+  /// A replica that follows nobody.
+  bool is_detached_ = false;
+  bool refuses_writes_ = false;
+  LocalTime lost_primary_{};
   /// It leads, but somebody else may have been promoted: it takes no writes.
   bool is_fenced_ = false;
   LocalTime leased_until_{};

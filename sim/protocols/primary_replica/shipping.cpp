@@ -31,6 +31,7 @@ std::uint64_t job_of_write(std::uint64_t before) { return ~before; }
 /// MySQL: SOURCE_CONNECT_RETRY, 60 s. PostgreSQL: wal_retrieve_retry_interval, 5 s.
 Duration PrimaryReplica::Config::reconnects_after() const {
   if (retry != Duration{0}) return retry;
+  if (engine == Engine::redis) return std::chrono::seconds{1};
   return std::holds_alternative<SemiSync>(replication) ? std::chrono::seconds{60} : std::chrono::seconds{5};
 }
 
@@ -51,13 +52,13 @@ std::vector<Written> PrimaryReplica::writes_after(Index index) const {
 
 /// One that stands since the roles were others is of no use: nobody is told of it again.
 void PrimaryReplica::connect(Ctx& ctx) const {
-  if (is_connected_) return;
+  if (is_connected_ || is_detached_ || !is_running()) return;
   if (ctx.connection(durable.follows, kLogLane).is_open()) ctx.close(durable.follows, kLogLane);
   ctx.open(durable.follows, kLogLane);
 }
 
 void PrimaryReplica::on_connected(Ctx& ctx, NodeId peer, Lane lane) {
-  if (lane != kLogLane || role_ != Role::replica || peer != durable.follows) return;
+  if (lane != kLogLane || role_ != Role::replica || peer != durable.follows || is_detached_) return;
   is_connected_ = true;
   has_joined_ = false;
   heard_ = ctx.now();
@@ -71,21 +72,26 @@ void PrimaryReplica::on_ended(Ctx& ctx, NodeId peer, Lane lane, ConnectionEnd wh
     lost_replica_ = {peer, lost.mapped().heard};
     advance(ctx);
   }
+  if (role_ == Role::stopping) finish_halt(ctx);
   if (role_ != Role::replica || peer != durable.follows) return;
   lose_primary(ctx, lost_connection(why));
   if (!stays_out_) ctx.arm(Timer::connect, ctx.config().reconnects_after());
 }
 
 void PrimaryReplica::lose_primary(Ctx& ctx, const UserText& why) {
+  if (has_joined_) lost_primary_ = ctx.now();
   if (has_joined_) ctx.mark(Disconnected{durable.follows}, {why, {}});
   is_connected_ = has_joined_ = false;
   was_away_ = true;
 }
 
 /// Six signs of life in a silence. Source: PostgreSQL, wal_receiver_status_interval 10 s,
-/// wal_receiver_timeout 60 s.
+/// wal_receiver_timeout 60 s. A replica of Redis reports once a second.
 void PrimaryReplica::arm_signs_of_life(Ctx& ctx) {
-  ctx.arm_every(Timer::alive, std::max(ctx.config().silence / 6, Duration{1}));
+  const Duration sixth = std::max(ctx.config().silence / 6, Duration{1});
+  ctx.arm_every(Timer::alive, ctx.config().engine == Engine::redis
+                                  ? std::min<Duration>(sixth, std::chrono::seconds{1})
+                                  : sixth);
 }
 
 void PrimaryReplica::send_signs_of_life(Ctx& ctx) {
@@ -173,8 +179,8 @@ void PrimaryReplica::report(Ctx& ctx) const {
 bool PrimaryReplica::join(Ctx& ctx, const Ship& ship) {
   if (const std::uint64_t extra = durable.log.last().value - ship.previous.value; extra != 0) {
     // Within an epoch a primary never has less than its replicas, unless its disk is gone.
-    const bool is_emptied = ship.epoch == durable.epoch;
-    if (is_emptied || !ctx.config().rewinds) {
+    const bool is_emptied = ship.epoch == durable.epoch && ctx.config().engine != Engine::redis;
+    if (is_emptied || !ctx.config().rewinds || (!durable.may_rewind && !durable.is_blank)) {
       stays_out_ = true;
       ctx.mark(StayedOut{extra, durable.follows}, {say(is_emptied ? kPrimaryLostThem : kKeepsThem), {}});
       ctx.close(durable.follows, kLogLane);
@@ -183,6 +189,7 @@ bool PrimaryReplica::join(Ctx& ctx, const Ship& ship) {
     rewind(ctx, ship);
   }
   has_joined_ = true;
+  durable.is_blank = false;
   if (was_away_) ctx.mark(Followed{durable.follows, ship.writes.size()});
   was_away_ = false;
   return true;

@@ -76,6 +76,24 @@ void PrimaryReplica::Config::fields(Fields<Config>& f) {
      "follow that primary",
      "si un nodo descarta las escrituras que no tiene su nuevo primario; si no, las conserva y no "
      "sigue a ese primario"});
+  f("start-time", &Config::start_time,
+    {"time that a stopped server needs to start", "tiempo que tarda en arrancar un servidor parado"});
+  static constexpr std::string_view kEngines[] = {"sql", "redis"};
+  f.word(
+      "engine", &Config::engine, kEngines,
+      {"with redis, replicas report every second and copy even an empty primary, and semi-sync means WAIT",
+       "con redis, las réplicas informan cada segundo y copian incluso un primario vacío, y semi-sync equivale a WAIT"});
+  f("appendonly", &Config::appendonly,
+    {"whether the data survives a restart", "si los datos sobreviven a un reinicio"});
+  f("min-replicas-to-write", &Config::min_replicas_to_write,
+    {"the primary refuses writes unless so many replicas answer",
+     "el primario rechaza las escrituras si no responden tantas réplicas"});
+  f("min-replicas-max-lag", &Config::min_replicas_max_lag,
+    {"silence after which a replica no longer counts for that",
+     "silencio tras el que una réplica deja de contar para eso"});
+  f("replica-priority", &Config::replica_priority,
+    {"sentinels prefer the lowest number, and never promote 0",
+     "los centinelas prefieren el número más bajo, y nunca promueven el 0"});
 }
 
 std::vector<UserText> PrimaryReplica::refuse(const Config& config, const Surroundings& around) {
@@ -98,7 +116,8 @@ std::vector<UserText> PrimaryReplica::advise(const Config& config, const Surroun
 
 void PrimaryReplica::badge(const PrimaryReplica& self, Badge& b) {
   b.count({"received", "recibidas"}, self.durable.log.last().value);
-  b.count({"applied", "aplicadas"}, self.durable.log.committed().value);
+  if (!self.is_running()) b.value({"server", "servidor"}, Text{"stopped", "parado"});
+  else b.count({"applied", "aplicadas"}, self.durable.log.committed().value);
 }
 
 void PrimaryReplica::observe(Observed<PrimaryReplica>& o) {
@@ -108,7 +127,7 @@ void PrimaryReplica::observe(Observed<PrimaryReplica>& o) {
   o.nodes(
       "follows",
       [](const PrimaryReplica& p) {
-        return p.role_ == Role::primary ? NodeSet{} : NodeSet{p.durable.follows};
+        return p.role_ >= Role::primary || p.is_detached_ ? NodeSet{} : NodeSet{p.durable.follows};
       },
       {"the primary whose log it replicates", "el primario cuyo registro replica"}, Belief::leader);
   o.flag("streaming", [](const PrimaryReplica& p) { return p.has_joined_; },
@@ -132,6 +151,14 @@ void PrimaryReplica::observe(Observed<PrimaryReplica>& o) {
       "store", [](const PrimaryReplica& p) { return p.durable.log.registers().digest() >> 1; },
       {"a digest of the data that can be read here; equal data gives equal digests",
        "un resumen (hash) de los datos que se pueden leer aquí; si los datos coinciden, el resumen también"});
+  o.word("server", [](const PrimaryReplica& p) { return admin::kStates[static_cast<std::size_t>(p.role_)]; },
+         admin::kStates, {"its role, or the state of its process", "su papel, o el estado de su proceso"});
+  o.nodes("waits-for",
+          [](const PrimaryReplica& p) {
+            return p.takes_writes() && p.durable.waits_for ? p.durable.waits_for->replicas : NodeSet{};
+          },
+          {"the synchronous replicas that a manager has named",
+           "las réplicas síncronas que ha designado un gestor"});
 }
 
 void PrimaryReplica::views(Views<PrimaryReplica>& v) {

@@ -143,6 +143,7 @@ void Raft::finish_step(Ctx& ctx, Host& host) {
   if (std::exchange(known_leader_, server().leader()) != server().leader()) {
     ctx.wrote(kLeader);
     has_marked_unanswered_ = false;
+    ctx.indicate(consensus::LeaderChanged{server().is_leader(), ctx.config().election_timeout});
     propose_held(ctx, host);
     repeat_reads(ctx, host, Duration{0});
     if (is_leaving_ && known_leader_ != kNobody) ctx.allow_exit();

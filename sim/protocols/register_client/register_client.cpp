@@ -68,6 +68,8 @@ void RegisterClient::Config::fields(Fields<Config>& f) {
   f("write-share", &Config::write_share,
     {"share of operations that write", "proporción de operaciones que escriben"})
       .synonyms("writes, write-ratio");
+  f("probe", &Config::probe,
+    {"its time without service counts in probe.outage", "su tiempo sin servicio cuenta en probe.outage"});
 }
 
 Peers RegisterClient::servers_of(Ctx& ctx) {
@@ -215,6 +217,14 @@ void RegisterClient::end(Ctx& ctx, OperationId id, Outcome outcome, std::int64_t
   const Pending operation = *pending_.take(ctx, id);
   ctx.history(id, outcome, static_cast<std::size_t>(operation.kind), operation.key, value);
   ++(outcome == Outcome::ok ? done_ : outcome == Outcome::fail ? failed_ : unknown_);
+  if (ctx.config().probe) count_outage(ctx, operation.written, outcome == Outcome::ok);
+}
+
+void RegisterClient::count_outage(Ctx& ctx, WallTime began, bool is_ok) {
+  if (!is_ok && !is_out_ && began < probed_) return;
+  if (is_out_ || !is_ok) ctx.add(0, ctx.wall() - (is_out_ ? probed_ : began));
+  probed_ = ctx.wall();
+  is_out_ = !is_ok;
 }
 
 void RegisterClient::observe(Observed<RegisterClient>& o) {

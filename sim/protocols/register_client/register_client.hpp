@@ -65,6 +65,7 @@ struct RegisterClient {
     NodeId first = kNobody;
     Probability skew{0};
     Probability write_share{0.5};
+    bool probe = false;
     static void fields(Fields<Config>& f);
   };
 
@@ -82,6 +83,13 @@ struct RegisterClient {
   enum class Timer : std::uint8_t { next, patience };
   static constexpr std::string_view timer_names[] = {"next", "patience"};
   static constexpr causes::Deadline deadlines[] = {{Timer::patience, "patience"}};
+  static constexpr Total totals[] = {
+      {"probe.outage",
+       Unit::duration,
+       {"time in which the operations of a client with `probe` failed and none succeeded",
+        "tiempo en que fallaron las operaciones de un cliente con `probe` sin que ninguna tuviera éxito"},
+       Better::neutral,
+       "tiempo sin servicio"}};
   static constexpr const auto& operations = kRegisterOperations;
   static constexpr std::string_view history = kRegisterHistory;
   static constexpr std::string_view spanish_history = kSpanishRegisterHistory;
@@ -130,6 +138,8 @@ struct RegisterClient {
   void retry(Ctx& ctx, OperationId id);
   void end(Ctx& ctx, OperationId id, Outcome outcome, std::int64_t value);
 
+  void count_outage(Ctx& ctx, WallTime began, bool is_ok);
+
   PendingRequests<OperationId, Pending, Timer::patience> pending_;
   /// The time of its last write: two writes never have the same.
   WallTime written_{};
@@ -137,6 +147,9 @@ struct RegisterClient {
   std::size_t server_ = 0;
   /// Which keys are hot; not asked while they are not.
   Shared<partitioner::Zipf> wishes_;
+  /// The last success, or the end of the time that `probe.outage` has.
+  WallTime probed_{};
+  bool is_out_ = false;
   std::uint64_t done_ = 0;
   std::uint64_t failed_ = 0;
   std::uint64_t unknown_ = 0;

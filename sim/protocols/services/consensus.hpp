@@ -80,11 +80,18 @@ struct Overwritten {
   Command command;
 };
 
+/// Indication: this node has learned of another leader, or has lost its leader.
+struct LeaderChanged {
+  static constexpr std::string_view name = "leader-changed";
+  bool is_self = false;
+  Duration election_timeout{0};
+};
+
 class Service {
  public:
   static constexpr std::string_view name = "consensus";
   using Requests = List<Propose, AskToRead, SaveImage>;
-  using Indications = List<Apply, Readable, WantImage, LoadImage, Overwritten>;
+  using Indications = List<Apply, Readable, WantImage, LoadImage, Overwritten, LeaderChanged>;
 
   /// False for a learner and for a node outside the cluster.
   virtual bool is_voter() const = 0;

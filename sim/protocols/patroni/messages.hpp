@@ -1,0 +1,108 @@
+#pragma once
+// The calls between Patroni's agents, and their marks.
+
+#include "sim/node/protocol.hpp"
+
+namespace netsplit::patroni {
+
+struct AskPosition {
+  static constexpr std::string_view name = "ask-position";
+  static constexpr std::string_view spanish = "una consulta de la posición|consultas de la posición";
+};
+struct Position {
+  static constexpr std::string_view name = "position";
+  static constexpr std::string_view spanish = "una posición|posiciones";
+  static constexpr std::string_view answers = "ask-position";
+  bool is_primary = false;
+  /// 0 if the server cannot be promoted.
+  std::uint64_t writes = 0;
+};
+struct Failsafe {
+  static constexpr std::string_view name = "failsafe";
+  static constexpr std::string_view spanish = "una llamada de failsafe|llamadas de failsafe";
+};
+struct FailsafeAnswer {
+  static constexpr std::string_view name = "failsafe-answer";
+  static constexpr std::string_view spanish = "una respuesta de failsafe|respuestas de failsafe";
+  static constexpr std::string_view answers = "failsafe";
+  bool accepts = false;
+};
+
+struct Port {
+  static constexpr std::string_view name = "patroni";
+  using Messages = List<AskPosition, Position, Failsafe, FailsafeAnswer>;
+};
+
+struct Races {
+  static constexpr std::string_view name = "race";
+  static constexpr std::string_view spanish = "compite";
+  static constexpr Text says{"{node} finds the leader key free", "{node} encuentra libre la clave de líder"};
+};
+
+struct Acquires {
+  static constexpr std::string_view name = "takes-key";
+  static constexpr std::string_view spanish = "toma la clave";
+  static constexpr Text says{"{node} takes the leader key", "{node} toma la clave de líder"};
+};
+
+struct Releases {
+  static constexpr std::string_view name = "releases-key";
+  static constexpr std::string_view spanish = "cede la clave";
+  static constexpr Text says{"{node} gives up the leader key", "{node} renuncia a la clave de líder"};
+};
+
+struct LosesStore {
+  static constexpr std::string_view name = "store-lost";
+  static constexpr std::string_view spanish = "sin almacén";
+  static constexpr Text says{"{node} cannot renew its lease", "{node} no puede renovar su concesión"};
+  static constexpr Text because{"the store has not answered within retry-timeout",
+                                "el almacén no ha respondido dentro de retry-timeout"};
+};
+
+struct FindsStore {
+  static constexpr std::string_view name = "store-found";
+  static constexpr std::string_view spanish = "con almacén";
+  static constexpr std::string_view ends = "store-lost";
+  static constexpr Text says{"{node} reaches the store again", "{node} vuelve a alcanzar el almacén"};
+};
+
+struct Demotes {
+  static constexpr std::string_view name = "stops-primary";
+  static constexpr std::string_view spanish = "para al primario";
+  static constexpr Text says{"{node} stops its primary {server}", "{node} para su primario {server}"};
+  NodeId server;
+  static void fields(Fields<Demotes>& f) { f("server", &Demotes::server, {"its server", "su servidor"}); }
+};
+
+struct StaysInFailsafe {
+  static constexpr std::string_view name = "failsafe";
+  static constexpr std::string_view spanish = "failsafe";
+  static constexpr Text says{"{node} keeps its primary without the store",
+                             "{node} mantiene su primario sin el almacén"};
+  static constexpr Text because{"all other agents have answered", "han respondido todos los demás agentes"};
+};
+
+struct NamesReplicas {
+  static constexpr std::string_view name = "synchronous";
+  static constexpr std::string_view spanish = "síncrona";
+  static constexpr Text says{"{node} makes {replicas} synchronous", "{node} pasa {replicas} a modo síncrono"};
+  NodeSet replicas;
+  static void fields(Fields<NamesReplicas>& f) {
+    f("replicas", &NamesReplicas::replicas,
+      {"the replicas that must confirm each write", "las réplicas que deben confirmar cada escritura"});
+  }
+};
+
+struct LosesReplica {
+  static constexpr std::string_view name = "synchronous-lost";
+  static constexpr std::string_view spanish = "sin síncrona";
+  static constexpr Text says{"{node} no longer waits for {replica}", "{node} deja de esperar a {replica}"};
+  static constexpr Text because{"the lease of its agent or its connection has ended",
+                                "ha caducado la concesión de su agente o se ha cerrado su conexión"};
+  NodeId replica;
+  static void fields(Fields<LosesReplica>& f) {
+    f("replica", &LosesReplica::replica, {"the former synchronous replica", "la anterior réplica síncrona"});
+  }
+};
+
+}  // namespace netsplit::patroni

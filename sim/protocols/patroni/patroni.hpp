@@ -1,0 +1,157 @@
+#pragma once
+// The agent of Patroni beside one PostgreSQL server. In each loop it renews its lease, inspects its server,
+// and then leads, follows or races for the leader key.
+
+#include <optional>
+
+#include "sim/node/badge.hpp"
+#include "sim/protocols/patroni/messages.hpp"
+#include "sim/protocols/services/leased_keys.hpp"
+#include "sim/protocols/services/server_admin.hpp"
+
+namespace netsplit::patroni {
+
+struct Patroni {
+  static constexpr std::string_view name = "patroni";
+  static constexpr Appearance appearance{NodeRole::registry};
+  static constexpr std::string_view synonyms = "PostgreSQL, Postgres, Spilo";
+  static constexpr Text about{
+      "fails PostgreSQL over: the agent with the leader key in etcd has the primary",
+      "releva al primario de PostgreSQL: lo tiene el agente con la clave de líder en etcd"};
+  static constexpr Guarantee guarantees[] = {
+      {"stops first",
+       {"An agent that runs stops its primary before its leader key can expire.",
+        "Un agente en marcha para su primario antes de que pueda caducar su clave de líder."}},
+      {"synchronous mode",
+       {"With `synchronous-mode`, no acknowledged write is lost while the disks survive.",
+        "Con `synchronous-mode` no se pierde ninguna escritura confirmada mientras sobrevivan los discos."}}};
+  enum Limit : std::uint8_t { kSilent, kCrashed };
+  static constexpr Text model_limits[] = {
+      admin::kSilentServer,
+      {"Patroni would start a dead server again, but the step crash keeps it down. To let Patroni start it, use \"do\": \"primary-replica.kill\"",
+       "Patroni volvería a arrancar un servidor muerto, pero el paso crash lo mantiene caído. Para que lo arranque, use \"do\": \"primary-replica.kill\""}};
+
+  struct Config {
+    Duration ttl = std::chrono::seconds{30}, loop_wait = std::chrono::seconds{10},
+             retry_timeout = std::chrono::seconds{10}, primary_start_timeout = std::chrono::seconds{300};
+    Bytes maximum_lag_on_failover{1'048'576}, wal_per_write{1024};
+    bool synchronous_mode = false, synchronous_mode_strict = false, failsafe_mode = false,
+         use_pg_rewind = false, watchdog = false, nofailover = false;
+    std::uint32_t synchronous_node_count = 1;
+    static void fields(Fields<Config>& f);
+  };
+
+  static constexpr bool may_delay_exit = true;
+  using Serves = List<Port, leased_keys::Replies, admin::Reports>;
+  using Calls = List<leased_keys::Port, admin::Port>;
+  using Marks = List<Races, Acquires, Releases, LosesStore, FindsStore, Demotes, StaysInFailsafe,
+                     NamesReplicas, LosesReplica, admin::Abstains>;
+  enum class Timer : std::uint8_t { loop, store, server, agents, replica, exit };
+  static constexpr std::string_view timer_names[] = {"loop", "store", "server", "agents", "replica", "exit"};
+
+  using Ctx = Context<Patroni>;
+  void on_start(Ctx& ctx);
+  void on_leave(Ctx& ctx);
+  void on_timer(Ctx& ctx, Timer timer);
+  void on_ended(Ctx& ctx, NodeId peer, Lane lane, ConnectionEnd why);
+  void on_message(Ctx& ctx, NodeId from, const leased_keys::Content& content);
+  void on_message(Ctx& ctx, NodeId from, const leased_keys::Freed&);
+  void on_message(Ctx& ctx, NodeId from, const admin::Report& report);
+  void on_message(Ctx& ctx, NodeId, const admin::Ready&) { wake(ctx); }
+  void on_message(Ctx& ctx, NodeId from, const AskPosition&);
+  void on_message(Ctx& ctx, NodeId from, const Position& position);
+  void on_message(Ctx& ctx, NodeId from, const Failsafe&);
+  void on_message(Ctx& ctx, NodeId from, const FailsafeAnswer& answer);
+
+  static std::vector<UserText> refuse(const Config& config, const Surroundings& around);
+  static std::vector<UserText> advise(const Config& config, const Surroundings& around);
+  static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);
+  static Reaction reaction(const Config& config) {
+    return {config.ttl + config.loop_wait, {}, 2 * config.loop_wait};
+  }
+  static void observe(Observed<Patroni>& o);
+  static void badge(const Patroni& self, Badge& b);
+
+ private:
+  /// A key stores a set of agents as bits. The key kSync has the leader above the bits of its synchronous
+  /// replicas.
+  static constexpr std::uint32_t kMostAgents = 30;
+  enum Key : std::uint8_t { kLeader, kSync, kFailsafe, kTimeline, kPosition };
+  struct SyncState {
+    NodeSet leader, replicas;
+  };
+  /// The part of the loop that waits for an answer or a timer.
+  enum class Step : std::uint8_t {
+    sleeping,
+    asking_store,
+    inspecting,
+    racing,
+    calling_failsafe,
+    awaiting_replica,
+    leaving
+  };
+
+  // The loop and its calls: patroni.cpp.
+  void begin_loop(Ctx& ctx);
+  void sleep(Ctx& ctx);
+  void wake(Ctx& ctx);
+  void ask_store(Ctx& ctx, const leased_keys::Request& request);
+  void try_member(Ctx& ctx);
+  void try_next_member(Ctx& ctx);
+  void inspect(Ctx& ctx);
+  /// Starts the step `racing` or `calling_failsafe`.
+  void call_agents(Ctx& ctx, Step step, const NodeSet& agents);
+  /// `objection` is empty if the answer allows the agent to go on.
+  void take_answer(Ctx& ctx, NodeId agent, const UserText& objection);
+  template <class M>
+  void order(Ctx& ctx, const M& message) const {
+    admin::tell<admin::Port>(ctx, server_, message);
+  }
+
+  // The rules: decisions.cpp. Each of them ends with a call or with sleep().
+  void decide(Ctx& ctx);
+  void act_without_store(Ctx& ctx);
+  void finish_calls(Ctx& ctx);
+  void race(Ctx& ctx);
+  void follow(Ctx& ctx, NodeId leader);
+  void lead(Ctx& ctx);
+  void abstain(Ctx& ctx, const UserText& why);
+  void demote(Ctx& ctx, const Because& because);
+  void release(Ctx& ctx, const Text& why);
+  /// Each returns false if it has nothing to do.
+  bool store(Ctx& ctx, Key key, std::int64_t value);
+  bool store_replicas(Ctx& ctx, const NodeSet& agents);
+  bool choose_replicas(Ctx& ctx);
+
+  /// Empty if the agent may have the key.
+  Text unfitness(const Ctx& ctx) const;
+  void feed_watchdog(Ctx& ctx, bool is_leading) const;
+  SyncState sync_state(const Ctx& ctx) const;
+  NodeId leader() const { return content_.keys[kLeader].holder; }
+  bool is_initialised() const { return content_.keys[kTimeline].revision != 0; }
+
+  NodeId server_ = kNobody;
+  Step step_ = Step::sleeping;
+  LocalTime next_loop_{}, began_{};
+  leased_keys::Content content_;
+  admin::Report report_;
+
+  leased_keys::Request request_;
+  /// A position among the members of the store.
+  std::size_t member_ = 0;
+  LocalTime asked_store_{};
+  std::uint32_t silent_inspections_ = 0;
+  /// The agents that this one waits for, and those that wait for its position.
+  NodeSet pending_, askers_;
+  UserText objection_;
+
+  /// The agents with a lease when there last was a leader.
+  NodeSet members_;
+  LocalTime failsafe_until_{}, races_from_{};
+  std::optional<LocalTime> down_since_;
+  bool has_store_ = true, has_key_ = false, is_in_failsafe_ = false, has_abstained_ = false;
+  /// These serve `why`.
+  MarkId lost_store_{}, race_{};
+};
+
+}  // namespace netsplit::patroni

@@ -1,0 +1,81 @@
+// The orders of a failover manager, and the stop and start of the server's process.
+
+#include "sim/base/say.hpp"
+#include "sim/protocols/primary_replica/primary_replica.hpp"
+
+namespace netsplit::primary_replica {
+
+void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const admin::Inspect&) const {
+  admin::Report report{.state = role_,
+                       .follows = is_detached_ ? kNobody : durable.follows,
+                       .is_blank = durable.is_blank,
+                       .epoch = durable.epoch.number,
+                       .priority = ctx.config().replica_priority,
+                       .position = flushed().value,
+                       .run_id = ctx.uid(),
+                       .waits_for = durable.waits_for.value_or(admin::WaitFor{})};
+  if (role_ == Role::replica && !has_joined_) report.link_down_for = ctx.now() - lost_primary_;
+  for (const auto& [node, replica] : replicas_) {
+    if (replica.received < replica.missed || ctx.now() - replica.heard >= ctx.config().silence) continue;
+    report.replicas.push_back(node);
+    if (replica.received >= durable.log.committed()) report.current.push_back(node);
+  }
+  admin::reply(ctx, from, report);
+}
+
+void PrimaryReplica::on_message(Ctx& ctx, NodeId, const admin::Replicate& order) {
+  if (durable.epoch.owner == ctx.self()) durable.spent_epoch = durable.epoch.number;
+  if (order.primary != kNobody) return follow(ctx, order.primary);
+  if (role_ != Role::replica) return;
+  is_detached_ = true;
+  close_log(ctx);
+}
+
+void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const admin::Supervise& order) {
+  durable.supervisor = from;
+  if (!std::exchange(durable.may_rewind, order.rewinds) && order.rewinds) on_configured(ctx);
+  if (order.watchdog > Duration{0}) ctx.arm(Timer::watchdog, order.watchdog);
+  else ctx.disarm(Timer::watchdog);
+}
+
+void PrimaryReplica::on_message(Ctx& ctx, NodeId, const admin::WaitFor& order) {
+  durable.is_blank = false;
+  durable.waits_for = order;
+  if (role_ == Role::primary) advance(ctx);
+}
+
+void PrimaryReplica::halt(Ctx& ctx, const admin::Halt& order, const Text& why) {
+  if (role_ == Role::stopped) return;
+  if (!why.empty()) ctx.mark(Stopped{}, {say(why), {}});
+  else if (is_running()) ctx.mark(Stopped{});
+  if (order.is_clean) flush(ctx);
+  for (const Timer timer : {Timer::flush, Timer::connect, Timer::apply, Timer::start, Timer::watchdog})
+    ctx.disarm(timer);
+  applying_.clear();
+  end_sessions(ctx);
+  role_ = Role::stopping;
+  halt_ = order;
+  finish_halt(ctx);
+}
+
+void PrimaryReplica::finish_halt(Ctx& ctx) {
+  const auto is_behind = [&](const auto& replica) { return replica.second.received < flushed(); };
+  if (halt_.is_clean && std::ranges::any_of(replicas_, is_behind)) return;
+  close_log(ctx);
+  role_ = Role::stopped;
+  if (halt_.restarts) launch(ctx);
+}
+
+void PrimaryReplica::launch(Ctx& ctx) {
+  if (role_ != Role::stopped) return;
+  role_ = Role::starting;
+  ctx.arm(Timer::start, ctx.work(ctx.config().start_time));
+}
+
+void PrimaryReplica::finish_launch(Ctx& ctx) {
+  ctx.mark(Started{});
+  recover(ctx);
+  if (durable.supervisor != kNobody) admin::reply(ctx, durable.supervisor, admin::Ready{});
+}
+
+}  // namespace netsplit::primary_replica

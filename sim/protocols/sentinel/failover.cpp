@@ -1,0 +1,143 @@
+// The election of a sentinel, and its promotion of a replica.
+
+#include "sim/base/say.hpp"
+#include "sim/protocols/sentinel/sentinel.hpp"
+#include "sim/protocols/services/period_phase.hpp"
+
+namespace netsplit::sentinel {
+namespace {
+
+constexpr Duration kLongestElection = std::chrono::seconds{10}, kDesync = std::chrono::seconds{1},
+                   kValidity = 5 * kPingPeriod;
+
+constexpr Text kNotElected{"it has {0} {0:vote|votes}, and needs {1}",
+                           "tiene {0} {0:voto|votos} y necesita {1}"},
+    kNoGoodReplica{"it reaches no replica that may be promoted",
+                   "no alcanza ninguna réplica que pueda promoverse"},
+    kNotPromoted{"the chosen replica has not answered as a primary within failover-timeout",
+                 "la réplica elegida no ha respondido como primario dentro de failover-timeout"};
+
+}  // namespace
+
+void Sentinel::seek_agreement(Ctx& ctx) {
+  const Config& config = ctx.config();
+  std::erase_if(peers_, [&](const auto& peer) { return ctx.now() - peer.second.heard > kValidity; });
+  const auto agreeing =
+      1 + std::ranges::count_if(peers_, [](const auto& peer) { return peer.second.opinion.is_down; });
+  if (!std::exchange(is_agreed_, suspects() && std::cmp_greater_equal(agreeing, config.quorum)) &&
+      is_agreed_) {
+    ctx.mark(ObjectivelyDown{durable.primary},
+             {.says = say(ObjectivelyDown::because), .marks = {last_mark_}});
+    last_mark_ = ctx.last_mark();
+  }
+  const bool stands = is_agreed_ && !failover_ && ctx.now() >= stands_from_;
+  if (stands) {
+    const LocalTime start = ctx.now() + draw_phase(ctx.random(), kDesync);
+    failover_ =
+        Failover{++durable.current_epoch, start + std::min(kLongestElection, config.failover_timeout)};
+    stands_from_ = start + 2 * config.failover_timeout;
+    ctx.mark(TriesFailover{durable.current_epoch},
+             {.says = say(TriesFailover::because), .marks = {last_mark_}});
+    last_mark_ = ctx.last_mark();
+    vote_for(ctx, ctx.self(), durable.current_epoch);
+  } else if (failover_) {
+    advance(ctx, *failover_);
+  }
+  if (!suspects()) return;
+  for (const NodeId peer : ctx.peers<Port>())
+    if (peer != ctx.self() &&
+        (stands || !peers_.contains(peer) || ctx.now() - peers_.at(peer).heard >= kPingPeriod))
+      ctx.send(peer, IsDown{durable.primary, failover_ ? durable.current_epoch : 0});
+}
+
+/// The first candidate of an epoch gets the vote, even if the primary looks healthy from here.
+void Sentinel::vote_for(Ctx& ctx, NodeId candidate, std::uint32_t epoch) {
+  durable.current_epoch = std::max(durable.current_epoch, epoch);
+  if (durable.vote.epoch >= epoch || durable.current_epoch > epoch) return;
+  durable.vote = {candidate, epoch};
+  if (candidate != ctx.self())
+    stands_from_ = ctx.now() + draw_phase(ctx.random(), kDesync) + 2 * ctx.config().failover_timeout;
+}
+
+void Sentinel::on_message(Ctx& ctx, NodeId from, const IsDown& question) {
+  if (question.primary != durable.primary) return ctx.send(from, Opinion{question.primary});
+  vote_for(ctx, from, question.epoch);
+  ctx.send(from, Opinion{question.primary, suspects() && ctx.now() >= acts_from_, durable.vote});
+}
+
+void Sentinel::on_message(Ctx& ctx, NodeId from, const Opinion& opinion) {
+  if (opinion.primary == durable.primary) peers_[from] = {opinion, ctx.now()};
+}
+
+std::size_t Sentinel::own_votes(const Ctx& ctx, std::uint32_t epoch) const {
+  const auto count = [&](const Vote& vote) {
+    return vote.leader == ctx.self() && vote.epoch == epoch ? 1U : 0U;
+  };
+  std::size_t votes = count(durable.vote);
+  for (const auto& [node, peer] : peers_) votes += count(peer.opinion.vote);
+  return votes;
+}
+
+/// One phase in each tick. No phase tests again whether the primary is down.
+void Sentinel::advance(Ctx& ctx, Failover& failover) {
+  switch (failover.phase) {
+    case Failover::Phase::electing: {
+      const std::size_t votes = own_votes(ctx, failover.epoch),
+                        needed = std::max<std::size_t>(ctx.config().quorum, ctx.peers<Port>().size() / 2 + 1);
+      if (votes >= needed) failover.phase = Failover::Phase::selecting;
+      else if (ctx.now() > failover.deadline) give_up(ctx, say(kNotElected, votes, needed));
+      return;
+    }
+    case Failover::Phase::selecting:
+      failover.chosen = best_replica(ctx);
+      failover.phase = Failover::Phase::promoting;
+      if (failover.chosen == kNobody) give_up(ctx, say(kNoGoodReplica));
+      return;
+    case Failover::Phase::promoting:
+      ctx.mark(Promotes{failover.chosen}, {.says = say(Promotes::because), .marks = {last_mark_}});
+      admin::tell<admin::Port>(ctx, failover.chosen, admin::BecomePrimary{});
+      failover.phase = Failover::Phase::awaiting;
+      failover.deadline = ctx.now() + ctx.config().failover_timeout;
+      return;
+    case Failover::Phase::awaiting:
+      if (ctx.now() > failover.deadline) give_up(ctx, say(kNotPromoted));
+  }
+}
+
+NodeId Sentinel::best_replica(const Ctx& ctx) const {
+  const Duration longest_down =
+      10 * ctx.config().down_after_milliseconds +
+      (suspects() ? ctx.now() - servers_.at(durable.primary).suspected : Duration{0});
+  const auto rank = [](const admin::Report& info) {
+    return std::tuple(info.priority, ~info.position, info.run_id);
+  };
+  NodeId best = kNobody;
+  for (const auto& [node, server] : servers_) {
+    const bool is_fresh = !server.is_down && ctx.now() - server.heard <= kValidity && server.informed &&
+                          ctx.now() - *server.informed <= (suspects() ? kValidity : 3 * kInfoPeriod);
+    if (node != durable.primary && is_fresh && server.info.priority != 0 &&
+        server.info.link_down_for <= longest_down &&
+        (best == kNobody || rank(server.info) < rank(servers_.at(best).info)))
+      best = node;
+  }
+  return best;
+}
+
+void Sentinel::give_up(Ctx& ctx, const UserText& why) {
+  ctx.mark(admin::Abstains{}, {.says = why, .marks = {last_mark_}});
+  last_mark_ = ctx.last_mark();
+  failover_.reset();
+}
+
+void Sentinel::finish_failover(Ctx& ctx, Failover failover) {
+  ctx.mark(Switches{failover.chosen});
+  last_mark_ = ctx.last_mark();
+  for (const auto& [node, server] : servers_)
+    if (node != durable.primary && node != failover.chosen && !server.is_down)
+      admin::tell<admin::Port>(ctx, node, admin::Replicate{failover.chosen});
+  durable.config_epoch = failover.epoch;
+  adopt(ctx, failover.chosen);
+  say_hello(ctx);
+}
+
+}  // namespace netsplit::sentinel

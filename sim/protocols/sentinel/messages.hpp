@@ -1,0 +1,126 @@
+#pragma once
+// The messages between sentinels, and their marks. The marks have the names of Sentinel's events.
+
+#include "sim/node/protocol.hpp"
+
+namespace netsplit::sentinel {
+
+struct Hello {
+  static constexpr std::string_view name = "hello";
+  static constexpr std::string_view spanish = "un saludo|saludos";
+  NodeId primary;
+  std::uint32_t config_epoch = 0, current_epoch = 0;
+};
+struct IsDown {
+  static constexpr std::string_view name = "is-down";
+  static constexpr std::string_view spanish = "una consulta de caída|consultas de caída";
+  NodeId primary;
+  /// Above 0, it also asks for a vote in that epoch.
+  std::uint32_t epoch = 0;
+};
+struct Vote {
+  NodeId leader = kNobody;
+  std::uint32_t epoch = 0;
+};
+struct Opinion {
+  static constexpr std::string_view name = "opinion";
+  static constexpr std::string_view spanish = "una opinión|opiniones";
+  static constexpr std::string_view answers = "is-down";
+  NodeId primary;
+  bool is_down = false;
+  Vote vote{};
+};
+
+struct Port {
+  static constexpr std::string_view name = "sentinel";
+  using Messages = List<Hello, IsDown, Opinion>;
+};
+
+struct SubjectivelyDown {
+  static constexpr std::string_view name = "sdown";
+  static constexpr std::string_view spanish = "sospecha";
+  static constexpr Text says{"{node} suspects {primary}", "{node} sospecha de {primary}"};
+  NodeId primary;
+  static void fields(Fields<SubjectivelyDown>& f) {
+    f("primary", &SubjectivelyDown::primary, {"the primary", "el primario"});
+  }
+};
+
+struct UpAgain {
+  static constexpr std::string_view name = "sdown-ends";
+  static constexpr std::string_view spanish = "confía";
+  static constexpr std::string_view ends = "sdown";
+  static constexpr Text says{"{node} hears {primary} again", "{node} vuelve a oír a {primary}"};
+  NodeId primary;
+  static void fields(Fields<UpAgain>& f) { f("primary", &UpAgain::primary, {"the primary", "el primario"}); }
+};
+
+struct ObjectivelyDown {
+  static constexpr std::string_view name = "odown";
+  static constexpr std::string_view spanish = "da por caído";
+  static constexpr Text says{"{node} declares {primary} down", "{node} da por caído a {primary}"};
+  static constexpr Text because{"a quorum of sentinels suspects it",
+                                "un cuórum de centinelas sospecha de él"};
+  NodeId primary;
+  static void fields(Fields<ObjectivelyDown>& f) {
+    f("primary", &ObjectivelyDown::primary, {"the primary", "el primario"});
+  }
+};
+
+struct TriesFailover {
+  static constexpr std::string_view name = "try-failover";
+  static constexpr std::string_view spanish = "se presenta";
+  static constexpr Text says{"{node} asks for votes in epoch {epoch}",
+                             "{node} pide votos en la época {epoch}"};
+  static constexpr Text because{"the primary is down, and no recent election blocks a new one",
+                                "el primario está caído, y ninguna elección reciente impide otra"};
+  std::uint32_t epoch = 0;
+  static void fields(Fields<TriesFailover>& f) {
+    f("epoch", &TriesFailover::epoch, {"the epoch", "la época"});
+  }
+};
+
+struct Promotes {
+  static constexpr std::string_view name = "promotes";
+  static constexpr std::string_view spanish = "promueve";
+  static constexpr Text says{"{node} promotes {server}", "{node} promueve a {server}"};
+  static constexpr Text because{"a majority of all sentinels has voted for it",
+                                "lo ha votado la mayoría de todos los centinelas"};
+  NodeId server;
+  static void fields(Fields<Promotes>& f) {
+    f("server", &Promotes::server, {"the best replica that it reaches", "la mejor réplica que alcanza"});
+  }
+};
+
+struct Switches {
+  static constexpr std::string_view name = "switch-master";
+  static constexpr std::string_view spanish = "cambia";
+  static constexpr Text says{"{node} names {primary} as the primary",
+                             "{node} señala a {primary} como primario"};
+  NodeId primary;
+  static void fields(Fields<Switches>& f) {
+    f("primary", &Switches::primary, {"the primary", "el primario"});
+  }
+};
+
+struct Converts {
+  static constexpr std::string_view name = "convert-to-slave";
+  static constexpr std::string_view spanish = "degrada";
+  static constexpr Text says{"{node} makes {server} a replica", "{node} convierte a {server} en réplica"};
+  static constexpr Text because{"it has answered as a second primary for 8 s",
+                                "lleva 8 s respondiendo como segundo primario"};
+  NodeId server;
+  static void fields(Fields<Converts>& f) {
+    f("server", &Converts::server, {"the former primary", "el antiguo primario"});
+  }
+};
+
+struct Tilts {
+  static constexpr std::string_view name = "tilt";
+  static constexpr std::string_view spanish = "tilt";
+  static constexpr Text says{"{node} suspends its decisions for 30 s",
+                             "{node} suspende sus decisiones durante 30 s"};
+  static constexpr Text because{"its process has stood still", "su proceso ha estado detenido"};
+};
+
+}  // namespace netsplit::sentinel
