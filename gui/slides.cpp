@@ -1,5 +1,6 @@
 #include "gui/slides.hpp"
 
+#include <QApplication>
 #include <QBoxLayout>
 #include <QBuffer>
 #include <QDialog>
@@ -126,9 +127,20 @@ PictureFile slide_file(const SlideMaker::Made& made, const QString& ending, Lang
 
 class SlideColumn final : public QWidget {
  public:
-  SlideColumn(const Desk& desk, pictures::Slides slides) : desk_(desk), slides_(std::move(slides)) {
+  SlideColumn(const Desk& desk, pictures::Slides slides)
+      : desk_(desk), run_(desk.blueprint()), slides_(std::move(slides)) {
     setAccessibleName(desk.text(slides_.title));
   }
+
+  /// The diagram of the desk's run that is on the screen, or null.
+  static SlideColumn* shown_for(const Desk& desk) {
+    for (QWidget* const widget : QApplication::allWidgets())
+      if (auto* const column = dynamic_cast<SlideColumn*>(widget);
+          column != nullptr && column->isVisible() && column->run_ == desk.blueprint())
+        return column;
+    return nullptr;
+  }
+  const pictures::Slides& slides() const { return slides_; }
 
  protected:
   void resizeEvent(QResizeEvent*) override {
@@ -147,6 +159,7 @@ class SlideColumn final : public QWidget {
   int page_height() const { return width() * kSlidePixels.height() / kSlidePixels.width(); }
 
   const Desk& desk_;
+  std::shared_ptr<const Blueprint> run_;
   pictures::Slides slides_;
 };
 
@@ -157,6 +170,9 @@ void make_slide_file(Desk& desk, const SlideKind& kind, const QString& path,
   const QString ending = ending_of(path);
   if (!QString::fromStdString(std::string(kind.endings)).split(u' ').contains(ending))
     return done({{}, say(kSlideEndings, std::string(kind.endings))});
+  if (const SlideColumn* const shown = SlideColumn::shown_for(desk);
+      shown != nullptr && kind.content == SlideKind::Content::diagram)
+    return done(slide_file({shown->slides(), {}}, ending, desk.language()));
   desk.ask_explainer(SlideMaker(desk, kind.content),
                      [=, language = desk.language()](const SlideMaker::Made& made) {
                        if (!made.svg.empty() || !made.slides.pages.empty())
@@ -185,6 +201,7 @@ PictureFile picture_of(QWidget& widget, const QString& path) {
 void show_sequence(Desk& desk, QWidget& window) {
   if (!desk.blueprint()) return;
   desk.ask_explainer(SlideMaker(desk, SlideKind::Content::diagram), [&desk, &window](SlideMaker::Made made) {
+    if (const SlideColumn* const earlier = SlideColumn::shown_for(desk)) earlier->window()->close();
     auto* dialog = new QDialog(&window);
     dialog->setObjectName(QStringLiteral("sequence-window"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);

@@ -225,7 +225,13 @@ UserText moment_in_words(const std::string& moment, const Blueprint& blueprint) 
 UserText fault_in_sentence(FaultId fault, const Blueprint& blueprint, std::optional<SimTime> begin) {
   if (!is_of_blueprint(fault, blueprint) || blueprint.step(fault).named)
     return say(kFaultNamed, fault_title(fault, blueprint));
-  const UserText phrase = say(find_verb(word_of(blueprint.step(fault).verb))->phrase);
+  UserText phrase = say(find_verb(word_of(blueprint.step(fault).verb))->phrase);
+  const auto is_alike = [&](const Step& other) {
+    return other.id != fault && !other.named && other.verb.index() == blueprint.step(fault).verb.index() &&
+           blueprint.steps[other.id.index()].at == begin;
+  };
+  if (std::ranges::any_of(blueprint.scenario.timeline, is_alike))
+    phrase = with_remark(phrase, fault_scope(fault, blueprint, {}));
   return begin ? say(kStepAt, phrase, both(*begin - kStart)) : phrase;
 }
 

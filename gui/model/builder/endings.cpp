@@ -267,7 +267,9 @@ std::optional<Explanation> explain_ending(const Ending& ending, Json tree, const
   Explainer explainer(with_marked_names(*blueprint));
   if (!explainer.work(index, [&](const auto&) { return go_on(); })) return {};
   Explanation answer = explainer.explain(index);
-  constexpr Text kTested{"Tested as the expectation “{}”.", "Se comprobó con la expectativa «{}»."};
+  constexpr Text kTested{
+      "To explain this result, netsplit asked why “{}” is false. That is not one of your expectations.",
+      "Para explicar este resultado, netsplit buscó por qué no se cumple «{}». No es una de sus expectativas."};
   // The scenario itself has no such expectation.
   answer.subject = WhyChain{};
   answer.lines.front().text = answer.what = joined(ending.brief, " · ", ending.detail);

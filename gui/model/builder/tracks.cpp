@@ -15,6 +15,7 @@ namespace {
 constexpr Text kTrackFault{"your fault", "su fallo"};
 constexpr Text kTrackOff{"switched off: {}", "desactivado: {}"};
 constexpr Text kTrackRunning{"{} running", "{} en marcha"};
+constexpr Text kTrackHosts{"{0} {0:host|hosts} up", "{0} {0:máquina activa|máquinas activas}"};
 constexpr Text kTrackDown{"shut down", "{0:apagado|apagados}"};
 constexpr Text kTrackRequests{"requests not ok", "sin éxito"};
 constexpr Text kTrackNoFailure{"none", "ninguna petición"};
@@ -76,6 +77,12 @@ Track running_track(const NodeSet& nodes, const Recording& run) {
     if (band.end < run.end()) --changes[band.end][band.node];
   }
   Track track{both(short_nodes(nodes, *run.blueprint))};
+  // The process of such a node can be stopped while the node is up.
+  const Blueprint& blueprint = *run.blueprint;
+  const bool has_supervisor = std::ranges::any_of(nodes, [&](NodeId node) {
+    const auto& stack = blueprint.scenario.groups[blueprint.group_of[node.index()].index()].stack;
+    return !stack.empty() && stack.front().protocol->supervises;
+  });
   std::map<NodeId, int> down;
   for (const auto& [time, bands] : changes) {
     for (const auto& [node, by] : bands) {
@@ -86,7 +93,9 @@ Track running_track(const NodeSet& nodes, const Recording& run) {
     if (!track.bars.empty()) track.bars.back().period.end = time;
     if (running == 0) track.bars.push_back({{time}, say(kTrackDown, all), Paint::none});
     else
-      track.bars.push_back({{time}, say(kTrackRunning, running), running == all ? Paint::dim : Paint::wait});
+      track.bars.push_back({{time},
+                            say(has_supervisor ? kTrackHosts : kTrackRunning, running),
+                            running == all ? Paint::dim : Paint::wait});
   }
   return track;
 }

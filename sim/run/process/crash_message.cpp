@@ -23,8 +23,8 @@ constexpr Text kInterruptedInEvent{
     "interrupted at {0}, after {1} {1:event|events}, at node {2}, seed {3}, in {4}: {5}",
     "interrumpido a los {0}, tras {1} {1:evento|eventos}, en el nodo {2}, semilla {3}, en {4}: {5}"};
 constexpr Text kBrokeOffOutside{
-    "the program crashed outside a run, perhaps because a protocol damaged its memory: {0}",
-    "el programa abortó fuera de una ejecución, quizá porque un protocolo dañó su memoria: {0}"};
+    "the program crashed outside a run, perhaps because of an error above, or because a protocol damaged its memory: {0}",
+    "el programa abortó fuera de una ejecución, quizá por un error anterior o porque un protocolo dañó su memoria: {0}"};
 
 /// As docs/reference/exit-codes.md has them.
 constexpr int kCheckFailed = 4, kInterrupted = 128;
