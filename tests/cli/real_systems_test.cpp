@@ -17,7 +17,11 @@ void check_data_folder(const std::string& folder, const std::string& count) {
 }  // namespace
 
 TEST_CASE("services, databases and pods meet faults as the real programs do") {
-  check_data_folder("real-systems", "26 runs of 24 scenarios");
+  check_data_folder("real-systems", "24 runs of 22 scenarios");
+}
+
+TEST_CASE("Patroni, repmgr, Sentinel and Mnesia meet faults as the real programs do") {
+  check_data_folder("failover", "65 runs of 45 scenarios");
 }
 
 TEST_CASE("a restarted minority founds a second cluster exactly where the rules of Bootstrap allow it") {

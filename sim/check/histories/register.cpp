@@ -42,13 +42,16 @@ HistoryFinding find_missing_writes(const HistoryView& view, const CheckLimits&) 
 }
 
 HistoryFinding find_missing_period(const HistoryView& view, const CheckLimits&) {
-  SimTime first = kForever, last = kStart;
+  constexpr Duration kLongestGap = std::chrono::seconds{5};
+  std::vector<SimTime> times;
   view.for_each([&](const Operation& o) {
-    if (!(o.is_absent || is_lost_put(o)) || !view.counts(o.id)) return;
-    first = std::min(first, o.ended);
-    last = std::max(last, o.ended);
+    if ((o.is_absent || is_lost_put(o)) && view.counts(o.id)) times.push_back(o.ended);
   });
-  return {first == kForever ? 0 : (last - first).count()};
+  std::sort(times.begin(), times.end());
+  Duration sum{0};
+  for (std::size_t i = 1; i < times.size(); ++i)
+    if (times[i] - times[i - 1] <= kLongestGap) sum += times[i] - times[i - 1];
+  return {sum.count()};
 }
 
 bool is_register_put(const Operation& o) { return o.is(RegisterOperation::Kind::put); }
@@ -176,8 +179,9 @@ constexpr HistoryMetric kMetricsOfRegister[] = {
      .role = MetricRole::missing_writes},
     {.name = "writes.missing-period",
      .spanish = "periodo de escrituras que faltan",
-     .says = {"time from the confirmation of the first missing write to that of the last, at the end",
-              "tiempo entre la confirmación de la primera escritura que falta y la de la última, al final"},
+     .says =
+         {"time in which the missing writes were confirmed, without gaps over 5 s, at the end",
+          "tiempo en que se confirmaron las escrituras que faltan, sin los huecos de más de 5 s, al final"},
      .check = find_missing_period,
      .harm = Harm::none,
      .unit = Unit::duration},

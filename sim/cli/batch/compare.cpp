@@ -20,6 +20,7 @@
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/cli/shell/sentences.hpp"
 #include "sim/clusters/advice/search/processes.hpp"
+#include "sim/clusters/advice/subject.hpp"
 #include "sim/run/version.hpp"
 #include "sim/trace/output_file.hpp"
 
@@ -300,7 +301,8 @@ ComparedRuns make_runs(const batch::Prepared& prepared, const Registry& registry
 
 int compare(const Arguments& arguments, const Terminal& terminal) {
   if (arguments.has("--print-faults")) {
-    print_bytes(advice::shipped_faults());
+    print_bytes(
+        advice::subject_of(advice::system_called(arguments.value("--system").value_or("pekko"))).catalogue());
     return exit_code::as_stated;
   }
   const Registry registry = registry_with(terminal.programs);

@@ -17,6 +17,7 @@
 #include "sim/cli/scenario_files.hpp"
 #include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/sentences.hpp"
+#include "sim/clusters/advice/database/database.hpp"
 #include "sim/scenario/shipped.hpp"
 #include "sim/trace/output_file.hpp"
 
@@ -38,6 +39,8 @@ constexpr Text kMembersFixed{
 constexpr Text kLeaseWasInZone{
     "these runs have the lease service in a zone. To move it, repeat the batch without --lease-zone",
     "en estas ejecuciones el servicio de concesiones está en una zona. Para trasladarlo, repita el lote sin --lease-zone"};
+constexpr Text kReviewsDatabase{"to test your own settings, use review FILE or --set",
+                                "para probar sus propios ajustes, use review ARCHIVO o --set"};
 constexpr Text kMembersZones{"zones", "zonas"};
 constexpr Text kMembersNames{"names", "nombres"};
 constexpr Text kMembersRoles{"roles", "roles"};
@@ -116,6 +119,21 @@ std::vector<Flag> members_flags() {
        "N",
        {"the same for a cluster of N members, or of 2..6, without a file",
         "lo mismo para un clúster de N miembros, o de 2..6, sin archivo"}},
+      {"--system",
+       "",
+       "NAME",
+       {"with --nodes: postgres, repmgr or redis instead of Pekko",
+        "con --nodes: postgres, repmgr o redis en vez de Pekko"}},
+      {"--may-lose",
+       "",
+       "TIME",
+       {"a fault may cost a database the writes of this time. Default: 0s",
+        "un fallo puede costarle a la base de datos las escrituras de este tiempo. Por defecto, 0s"}},
+      {"--arbiter-zones",
+       "",
+       "LIST",
+       {"the zone of each etcd member, sentinel or witness: east,west,third",
+        "la zona de cada miembro de etcd, centinela o testigo: este,oeste,tercera"}},
       {"--zones",
        "",
        "LIST",
@@ -153,8 +171,8 @@ std::vector<Flag> members_flags() {
       {"--failover",
        "",
        "TIME",
-       {"the singleton must run again within this time",
-        "la instancia única debe volver a funcionar en este tiempo"}},
+       {"the singleton or the database must work again within this time",
+        "la instancia única o la base de datos debe volver a funcionar en este tiempo"}},
       {"--roles",
        "",
        "LIST",
@@ -217,6 +235,9 @@ std::optional<MembersPlan> members_plan(const Arguments& arguments, const Termin
     throw BadInput(
         has_file ? "--members" : "--nodes",
         say(has_file ? sentence::members_with_files : kNodesWithFiles, shown(arguments.words().front())));
+  for (const char* flag : {"--config", "--strategies", "--lease"})
+    if (arguments.has(flag) && arguments.has("--system") && advice::read_cluster(request).may_lose)
+      throw BadInput(flag, say(advice::kNotForDatabases), say(kReviewsDatabase));
   const auto settings = configured(arguments, terminal);
   if (settings) request.add_discovery(*settings);
   advice::Cluster cluster = advice::read_cluster(request);
@@ -273,6 +294,7 @@ void revise_study(const Arguments& arguments, batch::Plan& plan) {
 
 std::string preface(const MembersPlan& members, const batch::Plan& plan, Language language) {
   const clusters::ModelledCluster& cluster = members.campaign.cluster.model;
+  if (members.campaign.cluster.may_lose) return "";
   Rows head;
   const auto row = [&](const Text& label, std::string text) {
     head.push_back({std::string(label.in(language)), std::move(text)});

@@ -67,11 +67,13 @@ std::vector<std::string> config_sets(const ScenarioFile& file, const Arguments& 
 }  // namespace
 
 std::optional<config::Settings> settings_from(const std::vector<std::string>& paths,
-                                              const Arguments& arguments, const Terminal& terminal) {
+                                              const Arguments& arguments, const Terminal& terminal,
+                                              bool reads_databases) {
   for (const char* flag : {"--product", "--env"})
     if (paths.empty() && arguments.has(flag)) throw BadInput(flag, say(kNeedsConfig));
   if (paths.empty()) return {};
   config::SettingsRequest request;
+  request.reads_databases = reads_databases;
   for (const std::string& path : paths) request.paths.push_back(example_path(path));
   if (const auto product = arguments.value("--product")) request.product = config::read_product(*product);
   for (const std::string& variable : arguments.values("--env")) {

@@ -14,7 +14,8 @@ namespace netsplit::cli {
 /// Reads the files with --product and --env, and prints their warnings. Nothing without files. Throws
 /// BadInput.
 std::optional<config::Settings> settings_from(const std::vector<std::string>& paths,
-                                              const Arguments& arguments, const Terminal& terminal);
+                                              const Arguments& arguments, const Terminal& terminal,
+                                              bool reads_databases = false);
 
 /// Reads --config. Also prints the keys without effect, and refuses a provider that netsplit lacks.
 std::optional<config::Settings> configured(const Arguments& arguments, const Terminal& terminal);

@@ -24,7 +24,7 @@ constexpr Text kReviewProgress{"testing the settings and changes to them: {} run
 
 int review_settings(const Arguments& arguments, const Terminal& terminal) {
   const Language language = terminal.language;
-  const config::Settings settings = *settings_from(arguments.words(), arguments, terminal);
+  const config::Settings settings = *settings_from(arguments.words(), arguments, terminal, true);
   if (settings.unsupported && !arguments.has("--json")) {
     TextPage page(terminal.colour);
     config::add_key_lists(page, settings, language);
@@ -39,6 +39,10 @@ int review_settings(const Arguments& arguments, const Terminal& terminal) {
     if (settings.product.is_erlang() && arguments.has(flag)) throw BadInput(flag, say(kOnlyForAkka));
   advice::ClusterRequest request = cluster_request(arguments);
   request.add_discovery(settings);
+  if (settings.product.is_database())
+    request.flags.emplace_back("system", advice::system_called(settings.product.name()));
+  if (settings.product.is_database() && arguments.has("--lease"))
+    throw BadInput("--lease", say(kOnlyForAkka));
   advice::Cluster cluster = advice::read_cluster(request);
   cluster.programs = terminal.programs;
   const Registry registry = registry_with(terminal.programs);
@@ -49,7 +53,8 @@ int review_settings(const Arguments& arguments, const Terminal& terminal) {
   const review::Review found =
       settings.product.is_erlang()
           ? review::review_erlang(settings, cluster, registry, options)
-          : review::review_akka(settings, advice::campaign_for(request, cluster, {}), registry, options);
+          : (settings.product.is_database() ? review::review_database : review::review_akka)(
+                settings, advice::campaign_for(request, cluster, {}), registry, options);
   bar.clear();
   const bool is_json = arguments.has("--json");
   const std::string text =
@@ -66,12 +71,12 @@ int review_settings(const Arguments& arguments, const Terminal& terminal) {
 Command review_command() {
   Command command;
   command.word = "review";
-  command.about = {"Find the risks in the settings of an Akka, Pekko or Erlang cluster.",
-                   "Halla los riesgos de los ajustes de un clúster de Akka, Pekko o Erlang."};
+  command.about = {"Find the risks in the settings of Akka, Pekko, Erlang or a database.",
+                   "Halla los riesgos de los ajustes de Akka, Pekko, Erlang o una base de datos."};
   command.usage = "FILE… --nodes N [flags]";
   command.more = {
-      "FILE is an application.conf, App.config, vm.args or sys.config, a file with -D flags, or YAML that contains these. Earlier files override later ones. netsplit runs a catalogue of faults with these settings. It prints a verdict, the lines to change, and what gets better and worse (docs/guides/your-cluster.md).",
-      "FILE es un application.conf, App.config, vm.args o sys.config, un archivo con opciones -D, o un YAML que los contenga. Los primeros archivos prevalecen sobre los siguientes. netsplit prueba un catálogo de fallos con esos ajustes. Imprime un veredicto, las líneas que cambiar, y qué mejora y qué empeora (docs/guides/your-cluster.md)."};
+      "FILE is an application.conf, App.config, vm.args, sys.config, patroni.yml, repmgr.conf, sentinel.conf or redis.conf, a file with -D flags, or YAML that contains these. Earlier files override later ones. netsplit runs a catalogue of faults with these settings. It prints a verdict, the lines to change, and what gets better and worse (docs/guides/your-cluster.md).",
+      "FILE es un application.conf, App.config, vm.args, sys.config, patroni.yml, repmgr.conf, sentinel.conf o redis.conf, un archivo con opciones -D, o un YAML que los contenga. Los primeros archivos prevalecen sobre los siguientes. netsplit prueba un catálogo de fallos con esos ajustes. Imprime un veredicto, las líneas que cambiar, y qué mejora y qué empeora (docs/guides/your-cluster.md)."};
   command.exit = {"0 safe, 1 unsafe, 2 wrong input or not modelled",
                   "0 seguro, 1 inseguro, 2 entrada incorrecta o sin modelar"};
   command.flags = {
@@ -103,10 +108,10 @@ Command review_command() {
       {"--out", "", "DIR", {"write report.html into this folder", "escribe report.html en esta carpeta"}},
       {"--json", "", "", {"print the review as JSON", "imprime la revisión como JSON"}}};
   constexpr std::string_view kAsInCompare[] = {
-      "--zones",     "--zone",        "--surge",    "--lease-zone", "--longest-pause",
-      "--faults",    "--product",     "--env",      "--jobs",       "--quiet",
-      "--lease",     "--longest-cut", "--failover", "--roles",      "--expendable",
-      "--discovery", "--seed-nodes",  "--workload", "--min-ready"};
+      "--zones",     "--zone",     "--surge",        "--lease-zone", "--longest-pause", "--faults",
+      "--product",   "--env",      "--jobs",         "--quiet",      "--lease",         "--longest-cut",
+      "--failover",  "--roles",    "--expendable",   "--discovery",  "--seed-nodes",    "--workload",
+      "--min-ready", "--may-lose", "--arbiter-zones"};
   for (const Flag& flag : plan_flags())
     if (std::ranges::count(kAsInCompare, flag.name) > 0) command.flags.push_back(flag);
   command.examples = {{"review tests/data/night/application.conf --nodes 3",

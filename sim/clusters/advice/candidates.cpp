@@ -7,6 +7,7 @@
 #include "sim/batch/conditions.hpp"
 #include "sim/batch/ranking.hpp"
 #include "sim/clusters/advice/akka/akka.hpp"
+#include "sim/clusters/advice/database/database.hpp"
 
 namespace netsplit::advice {
 
@@ -51,8 +52,10 @@ std::vector<std::string> configuration_lines(const Candidate& candidate, const S
   return subject_of(study.system).lines(candidate, study);
 }
 
-const Subject& subject_of(std::string_view /*system*/) {
+const Subject& subject_of(std::string_view system) {
   static const Akka akka;
+  static const Database database;
+  if (std::ranges::count(kDatabases, system) > 0) return database;
   return akka;
 }
 

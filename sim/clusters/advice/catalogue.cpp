@@ -6,6 +6,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
+#include "sim/clusters/advice/subject.hpp"
 #include "sim/scenario/language.hpp"
 #include "sim/scenario/reading.hpp"
 #include "sim/scenario/verbs.hpp"
@@ -83,8 +84,8 @@ void check_times(Reading& reading, const Spot& spot) {
   if (high > std::chrono::hours{1}) reading.error(spot, say(kLongFault));
 }
 
-void check_placeholders(Reading& reading, const Spot& spot) {
-  const std::vector<std::string> known(std::begin(kNodePlaceholders), std::end(kNodePlaceholders));
+void check_placeholders(Reading& reading, const Spot& spot, const Subject& subject) {
+  const std::vector<std::string> known(subject.placeholders().begin(), subject.placeholders().end());
   const std::string& text = spot->text();
   for (std::size_t open = text.find('{'); open != std::string::npos; open = text.find('{', open + 1))
     if (const std::string word = text.substr(open, text.find('}', open) - open + 1);
@@ -107,7 +108,7 @@ std::vector<std::string> keys_for(const Json& step) {
 }
 
 /// The reader of scenarios checks the other values later.
-void check_step(Reading& reading, const Spot& step, bool is_first) {
+void check_step(Reading& reading, const Spot& step, bool is_first, const Subject& subject) {
   if (!step->is_object()) return reading.wrong_kind(step, kStepWanted);
   const std::vector<std::string> keys = keys_for(step.json());
   for (const JsonMember& member : step->members()) {
@@ -119,11 +120,11 @@ void check_step(Reading& reading, const Spot& step, bool is_first) {
     else if (std::ranges::count(keys, member.key) == 0)
       reading.unknown(spot, kNoStepKey, member.key, keys, true);
     else if (member.key == "times") reading.read_whole(spot, 1, 100);
-    else if (spot->is_string() && member.key != "title") check_placeholders(reading, spot);
+    else if (spot->is_string() && member.key != "title") check_placeholders(reading, spot, subject);
   }
 }
 
-CatalogueEntry read_entry(Reading& reading, const Spot& spot) {
+CatalogueEntry read_entry(Reading& reading, const Spot& spot, const Subject& subject) {
   CatalogueEntry entry;
   Fault& fault = entry.fault;
   fault.name = spot.key();
@@ -159,7 +160,7 @@ CatalogueEntry read_entry(Reading& reading, const Spot& spot) {
   if (!steps) return entry;
   if ((*steps)->is_array() && (*steps)->items().size() <= kMostFaultSteps) entry.steps = (*steps)->items();
   if (entry.steps.empty()) reading.wrong_kind(*steps, kStepsWanted);
-  for (std::size_t i = 0; i < entry.steps.size(); ++i) check_step(reading, Spot(*steps, i), i == 0);
+  for (std::size_t i = 0; i < entry.steps.size(); ++i) check_step(reading, Spot(*steps, i), i == 0, subject);
   fault.is_transient =
       fault.kind == FaultKind::network && std::ranges::all_of(entry.steps, [](const Json& step) {
         return step.is_object() && step.find("for") != nullptr;
@@ -178,10 +179,10 @@ bool read_repair_time(Reading& reading, const Spot& spot, RepairTimes& times) {
 
 }  // namespace
 
-Catalogue read_catalogue(const std::string& path) {
+Catalogue read_catalogue(const std::string& path, std::string_view system) {
   Problems problems;
-  const auto tree =
-      path.empty() ? read_json(shipped_faults(), "faults.json", problems) : read_json_file(path, problems);
+  const auto tree = path.empty() ? read_json(subject_of(system).catalogue(), "faults.json", problems)
+                                 : read_json_file(path, problems);
   if (!tree) throw BadInput(std::move(problems));
   const Registry none;
   Reading reading(path, none, {}, problems);
@@ -195,7 +196,7 @@ Catalogue read_catalogue(const std::string& path) {
   if (const auto faults = file.find("faults")) {
     if ((*faults)->is_object() && (*faults)->members().size() <= kMostFaults)
       for (const JsonMember& member : (*faults)->members())
-        catalogue.entries.push_back(read_entry(reading, Spot(*faults, member)));
+        catalogue.entries.push_back(read_entry(reading, Spot(*faults, member), subject_of(system)));
     if (catalogue.entries.empty()) reading.wrong_kind(*faults, kFaultsWanted);
   }
   if (problems.has_errors()) throw BadInput(std::move(problems));
@@ -212,7 +213,7 @@ void apply_rates(const std::string& path, Study& study) {
   // One file serves several clusters, so it may name shipped faults that this plan lacks.
   std::vector<std::string> known{"full-restart", "repair"};
   for (const Fault& fault : study.faults) known.push_back(fault.name);
-  for (const CatalogueEntry& entry : read_catalogue("").entries)
+  for (const CatalogueEntry& entry : read_catalogue("", study.system).entries)
     if (std::ranges::count(known, entry.fault.name) == 0) known.push_back(entry.fault.name);
   if (!root->is_object()) reading.wrong_kind(root, kRatesWanted);
   for (std::size_t i = 0; root->is_object() && i < root->members().size(); ++i) {

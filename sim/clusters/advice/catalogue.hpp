@@ -42,11 +42,12 @@ struct Catalogue {
   std::vector<CatalogueEntry> entries;
 };
 
-/// The text of sim/clusters/advice/faults.json. The build compiles it in.
+/// The texts of faults.json and database/faults.json. The build compiles them in.
 std::string_view shipped_faults();
+std::string_view shipped_database_faults();
 
 /// An empty path reads the shipped catalogue. Throws BadInput with all errors of the file.
-Catalogue read_catalogue(const std::string& path);
+Catalogue read_catalogue(const std::string& path, std::string_view system);
 
 /// Replaces the rates and repair times that the file names. Throws BadInput with all errors of the file.
 void apply_rates(const std::string& path, Study& study);

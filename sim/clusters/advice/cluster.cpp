@@ -11,6 +11,7 @@
 #include "sim/base/parse_number.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
+#include "sim/clusters/advice/database/database.hpp"
 #include "sim/clusters/config/discovery.hpp"
 #include "sim/scenario/shipped.hpp"
 
@@ -322,7 +323,19 @@ std::optional<std::string> ClusterRequest::value(std::string_view flag) const {
   return {};
 }
 
+std::string system_called(const std::string& name) {
+  constexpr Text kSystemForm{"write postgres, repmgr, redis, pekko or akka",
+                             "escriba postgres, repmgr, redis, pekko o akka"};
+  std::string system = lower_case(name);
+  if (system == "postgresql" || system == "patroni") system = kPostgres;
+  if (system == "sentinel") system = kRedis;
+  if (std::ranges::count(kDatabases, system) == 0 && system != "pekko" && system != "akka")
+    throw BadInput("--system", say(kSystemForm));
+  return system;
+}
+
 Cluster read_cluster(const ClusterRequest& request) {
+  check_database_flags(request);
   if (const ClusterRequest largest = requests_by_size(request).front(); largest.flags != request.flags)
     return read_cluster(largest);
   if (request.value("roles") && !request.members.empty()) throw BadInput("--roles", say(kRolesHint));
@@ -340,13 +353,15 @@ Cluster read_cluster(const ClusterRequest& request) {
       from < to && to != std::string::npos)
     cluster.name = address.substr(from + 3, to - from - 3);
   find_zones(request, cluster);
+  if (const auto system = request.value("system")) cluster.system = system_called(*system);
+  if (std::ranges::count(kDatabases, cluster.system) > 0) read_database(request, cluster);
   // Kubernetes' default for maxSurge is 25 %, rounded up.
   const auto surge = request.value("surge");
   cluster.surge = surge ? count_in("--surge", *surge, 0, clusters::kMostModelled) : (cluster.size() + 3) / 4;
   read_restarts(request, cluster);
   // A StatefulSet has no surge.
   if (!surge && cluster.restarts.keeps_addresses && !cluster.restarts.is_workload_assumed) cluster.surge = 0;
-  else if (!surge) cluster.assumed.push_back(say(kUsualSurge, cluster.surge));
+  else if (!surge && !cluster.may_lose) cluster.assumed.push_back(say(kUsualSurge, cluster.surge));
   if (const auto zone = request.value("lease-zone")) cluster.lease_zone = zone_called(*zone, cluster.zones);
   for (std::size_t d = 0; d < std::size(kDemandFlags); ++d)
     if (const auto time = request.value(kDemandFlags[d]))

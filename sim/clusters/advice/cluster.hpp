@@ -15,9 +15,9 @@ namespace netsplit::advice {
 
 /// The flags that change the plan, without their dashes.
 inline constexpr std::string_view kClusterFlags[] = {
-    "nodes",         "zones",    "zone",        "surge",    "lease-zone",
-    "longest-pause", "faults",   "longest-cut", "failover", "discovery",
-    "seed-nodes",    "workload", "min-ready",   "roles",    "expendable"};
+    "nodes",     "zones",       "zone",       "surge",     "lease-zone", "longest-pause",
+    "faults",    "longest-cut", "failover",   "discovery", "seed-nodes", "workload",
+    "min-ready", "roles",       "expendable", "system",    "may-lose",   "arbiter-zones"};
 
 /// A cluster as the command line describes it.
 struct ClusterRequest {
@@ -36,9 +36,16 @@ struct Zone {
   NodeSet members;
 };
 
+/// A member of etcd, a sentinel or a witness.
+struct Arbiter {
+  std::string zone;
+  /// The members are the first hosts. A further one has no server.
+  NodeId host;
+};
+
 struct Cluster {
   clusters::ModelledCluster model;
-  /// The name of the actor system, which may be empty, and "pekko" or "akka".
+  /// The name of the actor system, which may be empty, and Study::system.
   std::string name{}, system = "pekko";
   /// At least one. Each member is in exactly one.
   std::vector<Zone> zones{};
@@ -57,6 +64,10 @@ struct Cluster {
   Duration min_ready{0};
   /// The members with these roles may all go at once.
   std::vector<std::string> expendable{};
+  /// Only for a database, as in Study.
+  std::optional<Duration> may_lose{};
+  std::vector<Arbiter> arbiters{};
+  bool are_arbiters_assumed = false;
 
   std::size_t size() const { return model.members.size(); }
 };
@@ -64,6 +75,9 @@ struct Cluster {
 /// Returns a request for each size of "nodes=2..6" that is tested, the largest first. Without a range,
 /// returns only the given request. Throws BadInput.
 std::vector<ClusterRequest> requests_by_size(const ClusterRequest& request);
+
+/// Returns Study::system for a value of --system. Throws BadInput.
+std::string system_called(const std::string& name);
 
 /// Returns the largest cluster of a range. Throws BadInput, with the remedy.
 Cluster read_cluster(const ClusterRequest& request);

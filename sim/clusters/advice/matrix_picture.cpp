@@ -35,20 +35,12 @@ struct Shade {
   /// The worst ending that has this shade.
   Ending up_to;
   std::string_view fill, ink;
-  Text meaning;
 };
-constexpr Shade kShades[] = {
-    {Ending::all_stay, "#f0f2f4", "#59636e", {"no member is lost", "no se pierde ningún miembro"}},
-    {Ending::some_left,
-     "#d4e6f5",
-     "#123a5c",
-     {"members left · failover time", "miembros que quedan · tiempo de relevo"}},
-    {Ending::undecided,
-     "#fbe2a2",
-     "#553f00",
-     {"few are left, cut off or undecided", "quedan pocos, aislados o sin decidir"}},
-    {Ending::all_stop, "#3a4048", "#ffffff", {"the whole cluster stops", "se detiene todo el clúster"}},
-    {Ending::two_clusters, "#c9301f", "#ffffff", {"split brain", "cerebro dividido"}}};
+constexpr Shade kShades[] = {{Ending::all_stay, "#f0f2f4", "#59636e"},
+                             {Ending::some_left, "#d4e6f5", "#123a5c"},
+                             {Ending::undecided, "#fbe2a2", "#553f00"},
+                             {Ending::all_stop, "#3a4048", "#ffffff"},
+                             {Ending::two_clusters, "#c9301f", "#ffffff"}};
 
 using Pen = svg::Font;
 constexpr Pen kPlainPen{}, kBoldPen{.is_bold = true}, kFaintPen{12, "#59636e"};
@@ -198,13 +190,15 @@ class MatrixDrawing {
     y_ += 16;
     double x = kEdge;
     for (const Shade& shade : kShades) {
-      const double width = 52 + static_cast<double>(display_width(words_(shade.meaning))) * 12 * kLetter;
+      const std::string meaning = words_(
+          subject_of(advice_.study.system).terms().ranks[static_cast<std::size_t>(rank_of(shade.up_to))]);
+      const double width = 52 + static_cast<double>(display_width(meaning)) * 12 * kLetter;
       if (x + width > width_) {
         x = kEdge;
         y_ += kRowPitch;
       }
       body_ += box(x, kCellHeight, shade.fill);
-      write(x + 30, y_ + 16, words_(shade.meaning), {12});
+      write(x + 30, y_ + 16, meaning, {12});
       x += width;
     }
     y_ += kRowPitch;

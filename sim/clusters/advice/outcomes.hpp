@@ -11,7 +11,8 @@
 
 namespace netsplit::advice {
 
-/// From the best to the worst.
+/// From the best to the worst. The last two are unsafe. database/database.hpp has their meanings for a
+/// database.
 enum class Ending : std::uint8_t {
   all_stay,
   some_left,
@@ -41,6 +42,10 @@ struct Outcome {
   bool is_in_pods = false;
   /// With `undecided`: the members agree, but none of them takes over.
   bool lacks_only_holder = false;
+  /// Only for a database: the time in which it confirmed writes that are lost, and its median time for a
+  /// write.
+  std::optional<double> lost{}, latency{};
+  bool has_two_writers = false;
 };
 
 /// The measures that the plan must ask for.

@@ -1,4 +1,5 @@
 #include "sim/clusters/advice/placements.hpp"
+#include "sim/base/node_names.hpp"
 
 #include <fmt/format.h>
 
@@ -178,6 +179,17 @@ std::vector<Placement> placements_in_pods(const CatalogueEntry& entry, const Clu
   return placements;
 }
 
+std::string names_in(const Placement& placement, const NodeSet& nodes, const Cluster& cluster) {
+  std::vector<std::string> all;
+  all.reserve(nodes.size());
+  for (const NodeId node : nodes)
+    all.push_back(node.index() < cluster.size() ? cluster.model.members[node.index()].name
+                  : node < placement.sets.back().front()
+                      ? fmt::format("newcomer{}", node.index() - cluster.size() + 1)
+                      : "lease1");
+  return text_of_names(all);
+}
+
 }  // namespace
 
 std::vector<Placement> placements_of(const CatalogueEntry& entry, const Cluster& cluster) {
@@ -191,6 +203,9 @@ std::vector<Placement> placements_of(const CatalogueEntry& entry, const Cluster&
   for (const Placement& placement : placements)
     for (std::size_t p = 0; p < placement.sets.size(); ++p)
       if (placement.sets[p].empty() && steps.find(kNodePlaceholders[p]) != std::string::npos) return {};
+  for (Placement& placement : placements)
+    for (const NodeSet& nodes : placement.sets)
+      placement.texts.push_back(names_in(placement, nodes, cluster));
   return placements;
 }
 

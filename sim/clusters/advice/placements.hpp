@@ -20,6 +20,10 @@ struct Placement {
   NodeId oldest;
   /// By kNodePlaceholders.
   std::array<NodeSet, std::size(kNodePlaceholders)> sets{};
+  /// By Subject::placeholders, as node sets of the scenario.
+  std::vector<std::string> texts{};
+  /// The arbiter that first leads their store. May be empty.
+  std::string store_leader{};
 };
 
 /// Empty if the fault cannot happen in this cluster.

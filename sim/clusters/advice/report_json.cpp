@@ -11,15 +11,17 @@
 namespace netsplit::advice {
 namespace {
 
-// By Ending, Finding and Availability.
-constexpr std::string_view kEndingKeys[] = {"all-stay",  "some-left", "few-left",       "cut-off",
-                                            "undecided", "all-stop",  "two-singletons", "two-clusters"};
+// By Finding and Availability.
 constexpr std::string_view kFindingKeys[] = {
     "recommended", "incomplete", "untested", "unavailable", "unsafe", "single-point-of-failure", "conflict"};
 constexpr std::string_view kAvailabilityKeys[] = {"available", "needs-lease", "historical", "needs-operator",
                                                   "own"};
 
 Json rounded(std::optional<double> value) { return value ? Json(std::round(*value * 1e4) / 1e4) : Json(); }
+
+std::string_view ending_key(Ending ending, const Advice& advice) {
+  return subject_of(advice.study.system).terms().ending_keys[static_cast<std::size_t>(ending)];
+}
 
 Json cut_survived(const Assessment& row) {
   return row.limits.cut && row.limits.cut->failure ? Json(row.limits.cut->passes) : Json();
@@ -31,7 +33,7 @@ Json remedy_json(const Advice& advice, const Risk& risk, const Wording& words) {
   return {{"lines", subject_of(advice.study.system)
                         .changed_lines(by.candidate, advice.rows[advice.focus].candidate, advice.study)},
           {"runs", by.cells[risk.fault].runs},
-          {"worst", kEndingKeys[static_cast<std::size_t>(by.cells[risk.fault].ending())]},
+          {"worst", ending_key(by.cells[risk.fault].ending(), advice)},
           {"price", words.price(advice.focus, *risk.remedy, advice.study.faults.size())}};
 }
 
@@ -47,13 +49,15 @@ Json row_json(const Advice& advice, std::size_t r, const batch::Prepared& prepar
   for (std::size_t f = 0; f < row.cells.size(); ++f)
     if (const Cell& cell = row.cells[f]; cell.worst)
       cells.add(advice.study.faults[f].name,
-                {{"worst", kEndingKeys[static_cast<std::size_t>(cell.worst->ending)]},
+                {{"worst", ending_key(cell.worst->ending, advice)},
                  {"share", rounded(cell.share)},
                  {"runs", cell.runs},
                  {"runs-like-worst", cell.like_worst},
                  {"unsafe", cell.is_unsafe},
                  {"all-stay", rounded(cell.all_stay)},
                  {"members-left", cell.worst->left},
+                 {"lost-seconds", rounded(cell.worst->lost)},
+                 {"two-writers", cell.worst->has_two_writers},
                  {"failover-seconds", rounded(cell.worst->failover)},
                  {"mean-outage-seconds", rounded(cell.outage)},
                  {"replay", command_for(program + " run", *cell.worst, advice, prepared)}});
@@ -71,6 +75,8 @@ Json row_json(const Advice& advice, std::size_t r, const batch::Prepared& prepar
           {"pause-survived-seconds", rounded(row.pause_survived)},
           {"two-singletons-pause-seconds", rounded(row.pause_doubling)},
           {"cut-survived-seconds", cut_survived(row)},
+          {"lost-seconds", rounded(row.lost)},
+          {"write-seconds", rounded(row.latency)},
           {"missed", missed},
           {"wins", advice.wins.empty() ? Json() : rounded(advice.wins[r])},
           {"faults", cells}};
@@ -98,7 +104,7 @@ Json advice_json(const Advice& advice, const batch::Prepared& prepared, const st
                  {"must-survive", fault.must_survive}});
   for (const Risk& risk : risks_of(advice))
     risks.push({{"fault", advice.study.faults[risk.fault].name},
-                {"worst", kEndingKeys[static_cast<std::size_t>(focus.cells[risk.fault].worst->ending)]},
+                {"worst", ending_key(focus.cells[risk.fault].worst->ending, advice)},
                 {"per-year", rounded(risk.per_year)},
                 {"helps", risk.remedy ? Json(label_of(*risk.remedy)) : Json()},
                 {"remedy", remedy_json(advice, risk, words)}});
@@ -114,7 +120,8 @@ Json advice_json(const Advice& advice, const batch::Prepared& prepared, const st
           {"cut-survived-seconds", cut_survived(focus)},
           {"two-singletons-pause-seconds", rounded(focus.pause_doubling)},
           {"minutes-a-year", rounded(focus.minutes_a_year)},
-          {"application.conf", advice.is_recommended() ? Json(conf) : Json()},
+          {std::string(subject_of(advice.study.system).terms().settings_key),
+           advice.is_recommended() ? Json(conf) : Json()},
           {"risks", risks},
           {"full-stop-seconds", rounded(in_seconds(advice.study.times.full_restart))},
           {"discovery", words.discovery_advice()},

@@ -73,6 +73,7 @@ std::string strategy_table(const Advice& advice, const Wording& words) {
 }
 
 std::string timeout_table(const Advice& advice, const Wording& words) {
+  if (advice.study.judges_writes()) return "";
   const Candidate& focus = advice.rows[advice.focus].candidate;
   const auto joined = [](const Candidate& candidate, auto part) {
     std::string text;
@@ -119,6 +120,7 @@ std::string risk_table(const Advice& advice, const Wording& words, Language lang
 
 /// The transient faults, under the setting of the answer.
 std::string transient_table(const Advice& advice, const Wording& words) {
+  if (advice.study.judges_writes()) return "";
   constexpr Text kTransientHeadings{"When the network recovers|all stay|worst run",
                                     "Cuando la red se recupera|siguen todos|peor ejecución"};
   std::vector<TextRow> rows{cells_of(words(kTransientHeadings))};

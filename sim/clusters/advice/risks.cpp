@@ -13,6 +13,8 @@ bool ends_worse(const Cell& to, const Cell& from) {
   if (!to.worst || !from.worst) return false;
   if (to.ending() != from.ending())
     return to.ending() == Ending::two_clusters || rank_of(to.ending()) > rank_of(from.ending());
+  // Smaller differences can come from the seeds.
+  if (to.worst->lost > 2 * from.worst->lost.value_or(0) + 5) return true;
   if (to.ending() < Ending::few_left ||
       ((to.varies || from.varies) && std::min(to.runs, from.runs) < kLeastRuns))
     return false;
@@ -40,8 +42,9 @@ std::vector<Risk> risks_of(const Advice& advice, std::size_t row) {
   }
   std::ranges::stable_sort(risks, std::greater{}, [&](const Risk& risk) {
     const Outcome& worst = *cells[risk.fault].worst;
-    return std::tuple(worst.ending, faults[risk.fault].must_survive, !faults[risk.fault].role.empty(),
-                      worst.is_in_pods, worst.ending > Ending::cut_off ? 0 : worst.left, risk.per_year);
+    return std::tuple(worst.ending, worst.lost, faults[risk.fault].must_survive,
+                      !faults[risk.fault].role.empty(), worst.is_in_pods,
+                      worst.ending > Ending::cut_off ? 0 : worst.left, risk.per_year);
   });
   return risks;
 }
@@ -53,7 +56,8 @@ bool is_usual(const Advice& advice, std::size_t row, std::size_t fault) {
 
 bool counts_as_unsafe(const Advice& advice, std::size_t row, std::size_t fault) {
   const bool is_required =
-      advice.study.faults[fault].kind == FaultKind::pause && advice.study.goal.contains(Demand::pause);
+      advice.study.judges_writes() ||
+      (advice.study.faults[fault].kind == FaultKind::pause && advice.study.goal.contains(Demand::pause));
   return advice.rows[row].cells[fault].is_unsafe &&
          (is_required || !is_usual(advice, row, fault) || !advice.rows[*advice.usual].cells[fault].is_unsafe);
 }

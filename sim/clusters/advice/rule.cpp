@@ -14,9 +14,11 @@ namespace {
 /// A change of a default must save more than this share of the outage, and more than so many standard errors.
 constexpr double kLeastGain = 0.1, kStandardErrors = 3;
 constexpr int kRateDraws = 1000;
+/// Among unsafe rows, a smaller loss counts in steps of so many seconds.
+constexpr double kLossStep = 30;
 
 bool is_worse(const Outcome& a, const Outcome& b) {
-  return std::tuple(a.ending, b.left, a.outage) > std::tuple(b.ending, a.left, b.outage);
+  return std::tuple(a.ending, a.lost, b.left, a.outage) > std::tuple(b.ending, b.lost, a.left, b.outage);
 }
 
 /// Requires at least one run, and a cell that has its worst run.
@@ -55,12 +57,14 @@ void note_run(const Outcome& run, const Trial& trial, const Study& study, Assess
   const Fault& fault = study.faults[f];
   if (!row.cells[f].worst || is_worse(run, *row.cells[f].worst)) row.cells[f].worst = run;
   if (fault.kind == FaultKind::restart) return;
-  const bool is_excused =
-      fault.kind == FaultKind::pause && run.lasted > in_seconds(safe_pause(study.longest_pause));
+  row.lost = std::max(row.lost, run.lost);
+  const bool is_excused = !study.judges_writes() && fault.kind == FaultKind::pause &&
+                          run.lasted > in_seconds(safe_pause(study.longest_pause));
   if (run.ending >= Ending::two_singletons && !is_excused) {
     row.cells[f].is_unsafe = true;
     // Of several pauses, the safety test is the evidence. It does not depend on a drawn duration.
-    if (!row.unsafe || run.ending > row.unsafe->outcome.ending ||
+    if (!row.unsafe ||
+        std::pair(run.ending, run.lost) > std::pair(row.unsafe->outcome.ending, row.unsafe->outcome.lost) ||
         (run.ending == row.unsafe->outcome.ending && fault.kind == FaultKind::pause &&
          fault.longest == safe_pause(study.longest_pause)))
       row.unsafe = {f, run};
@@ -76,14 +80,14 @@ void note_run(const Outcome& run, const Trial& trial, const Study& study, Assess
   row.failover = std::max(row.failover, run.failover);
 }
 
-void find_pause_limits(std::vector<Outcome> pauses, Assessment& row) {
+void find_pause_limits(std::vector<Outcome> pauses, const Study& study, Assessment& row) {
   std::ranges::sort(
       pauses, {}, [](const Outcome& run) { return std::pair(*run.lasted, run.ending == Ending::all_stay); });
   for (const Outcome& run : pauses) {
     if (!row.pause_fatal)
       (run.ending == Ending::all_stay ? row.pause_survived : row.pause_fatal) = run.lasted;
     // A member that is still paused when its successor starts wakes up with a second singleton.
-    if (run.failover && run.ending >= Ending::two_singletons)
+    if (run.failover && !study.judges_writes() && run.ending >= Ending::two_singletons)
       row.pause_doubling = std::min(row.pause_doubling.value_or(*run.failover), *run.failover);
   }
 }
@@ -151,9 +155,11 @@ std::vector<std::size_t> rows_that(const Advice& advice, Is is) {
 Assessment assess(Candidate candidate, const std::vector<std::vector<Outcome>>& runs, const Study& study) {
   Assessment row{std::move(candidate), std::vector<Cell>(study.faults.size())};
   std::vector<Outcome> pauses;
+  std::vector<double> latencies;
   for (std::size_t t = 0; t < runs.size(); ++t)
     for (const Outcome& run : runs[t]) {
       note_run(run, study.trials[t], study, row);
+      if (run.latency) latencies.push_back(*run.latency);
       if (study.faults[study.trials[t].fault].kind == FaultKind::pause && run.lasted) pauses.push_back(run);
     }
   for (std::size_t t = 0; t < runs.size(); ++t) {
@@ -168,8 +174,10 @@ Assessment assess(Candidate candidate, const std::vector<std::vector<Outcome>>& 
     row.minutes_a_year += study.faults[f].per_year * row.cells[f].outage / 60;
     row.stops_a_year += study.faults[f].per_year * row.cells[f].stops;
   }
+  std::ranges::sort(latencies);
+  if (!latencies.empty()) row.latency = latencies[latencies.size() / 2];
   add_spread_of_draws(runs, study, row);
-  find_pause_limits(std::move(pauses), row);
+  find_pause_limits(std::move(pauses), study, row);
   return row;
 }
 
@@ -193,9 +201,11 @@ std::vector<std::size_t> shortlist(const Advice& advice) {
                            const Assessment& row = advice.rows[r];
                            // A slow failover is the lesser evil, because it costs no member.
                            const std::size_t is_slow = row.missed.count(Demand::failover);
-                           return std::tuple(objections_to(row), row.fragile_sizes.size(),
-                                             row.missed.size() - is_slow, is_slow,
-                                             row.passes() && !advice.usual ? row.restart_splits : 0);
+                           return std::tuple(
+                               objections_to(row), row.fragile_sizes.size(),
+                               row.unsafe ? static_cast<int>(row.lost.value_or(0) / kLossStep) : 0,
+                               row.missed.size() - is_slow, is_slow,
+                               row.passes() && !advice.usual ? row.restart_splits : 0);
                          });
 }
 
@@ -260,8 +270,13 @@ Advice assess_all(Study study, const batch::Prepared& prepared, const GridRuns& 
   }
   for (const batch::Configuration& c : prepared.configurations) {
     if (advice.study.faults[advice.study.trials[c.scenario].fault].kind == FaultKind::restart) continue;
-    advice.has_crash = advice.has_crash || c.contestant.has_crash;
-    advice.has_partition = advice.has_partition || c.contestant.has_partition;
+    // The faults of a database all end, so their kind counts.
+    const Fault& fault = advice.study.faults[advice.study.trials[c.scenario].fault];
+    const auto is_long = [&](FaultKind kind) {
+      return advice.study.judges_writes() && fault.must_survive && fault.kind == kind;
+    };
+    advice.has_crash = advice.has_crash || c.contestant.has_crash || is_long(FaultKind::crash);
+    advice.has_partition = advice.has_partition || c.contestant.has_partition || is_long(FaultKind::network);
   }
   advice.planned = prepared.rows();
   return advice;

@@ -74,7 +74,12 @@ struct Assessment {
   /// The faults of the kind `restart` that give a split brain.
   std::size_t restart_splits = 0;
   Limits limits{};
+  /// The largest Outcome::lost, and the median of Outcome::latency.
+  std::optional<double> lost{}, latency{};
 
+  bool writes_slower_than(const Assessment& other) const {
+    return other.latency && latency > 1.25 * *other.latency;
+  }
   bool is_safe() const { return !unsafe && candidate.warning.empty(); }
   bool is_available() const { return candidate.availability == Availability::available; }
   bool passes() const { return is_safe() && !single_point; }

@@ -88,6 +88,10 @@ void read_stored_goal(const StoredObject& stored, Study& study) {
   study.restarts = {stored.word("discovery"), stored.flag("keeps-addresses"),
                     stored.flag("assumed-workload")};
   for (const Json& role : stored.list("lasting-roles")) study.lasting_roles.push_back(text_in(&role).en);
+  if (!stored.has("may-lose-ms")) return;
+  study.may_lose = stored.time("may-lose-ms");
+  study.are_arbiters_assumed = stored.flag("assumed-arbiters");
+  for (const Json& zone : stored.list("arbiters")) study.arbiters.push_back(text_in(&zone).en);
 }
 
 }  // namespace
@@ -120,29 +124,34 @@ Json to_json(const Study& study) {
   Json goal = Json::array();
   for (const auto& [demand, time] : study.goal)
     goal.push({{"demand", kDemandFlags[static_cast<std::size_t>(demand)]}, {"ms", ms(time)}});
-  return {{"format", kStudyFormat},
-          {"title", both_languages(study.title)},
-          {"system", study.system},
-          {"zones", zones},
-          {"lease", study.has_lease},
-          {"lease-in-zone", study.is_lease_in_zone},
-          {"partial", study.is_partial},
-          {"own-timeouts", study.has_own_timeouts},
-          {"longest-pause-ms", ms(study.longest_pause)},
-          {"full-restart-ms", ms(study.times.full_restart)},
-          {"own-full-restart", study.times.is_restart_given},
-          {"repair-ms", ms(study.times.repair)},
-          {"assumed", both_languages(study.assumed)},
-          {"transport", both_languages(study.transport)},
-          {"present", study.present},
-          {"goal", goal},
-          {"discovery", study.restarts.discovery},
-          {"keeps-addresses", study.restarts.keeps_addresses},
-          {"assumed-workload", study.restarts.is_workload_assumed},
-          {"lasting-roles", study.lasting_roles},
-          {"not-run", study.not_run},
-          {"faults", faults},
-          {"trials", trials}};
+  Json stored{{"format", kStudyFormat},
+              {"title", both_languages(study.title)},
+              {"system", study.system},
+              {"zones", zones},
+              {"lease", study.has_lease},
+              {"lease-in-zone", study.is_lease_in_zone},
+              {"partial", study.is_partial},
+              {"own-timeouts", study.has_own_timeouts},
+              {"longest-pause-ms", ms(study.longest_pause)},
+              {"full-restart-ms", ms(study.times.full_restart)},
+              {"own-full-restart", study.times.is_restart_given},
+              {"repair-ms", ms(study.times.repair)},
+              {"assumed", both_languages(study.assumed)},
+              {"transport", both_languages(study.transport)},
+              {"present", study.present},
+              {"goal", goal},
+              {"discovery", study.restarts.discovery},
+              {"keeps-addresses", study.restarts.keeps_addresses},
+              {"assumed-workload", study.restarts.is_workload_assumed},
+              {"lasting-roles", study.lasting_roles},
+              {"not-run", study.not_run},
+              {"faults", faults},
+              {"trials", trials}};
+  if (study.may_lose)
+    stored.add("may-lose-ms", ms(*study.may_lose))
+        .add("arbiters", study.arbiters)
+        .add("assumed-arbiters", study.are_arbiters_assumed);
+  return stored;
 }
 
 std::optional<Study> study_of(const batch::Plan& plan) {

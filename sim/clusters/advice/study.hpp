@@ -103,10 +103,13 @@ inline constexpr std::string_view kFullStop = "full-stop-host";
 /// A setting must be safe in pauses of up to 1.5 times the longest expected one.
 constexpr Duration safe_pause(Duration longest) { return longest * 3 / 2; }
 
+inline constexpr std::string_view kPostgres = "postgres", kRepmgr = "repmgr", kRedis = "redis";
+inline constexpr std::string_view kDatabases[] = {kPostgres, kRepmgr, kRedis};
+
 struct Study {
   /// "shop: 9 members in 3 zones (3+3+3), 12 during a rollout"
   UserText title;
-  /// "pekko", "akka" or "akka.net".
+  /// "pekko", "akka", "akka.net", or one of kDatabases.
   std::string system = "pekko";
   /// The members of each zone.
   std::vector<std::size_t> zones;
@@ -132,7 +135,13 @@ struct Study {
   Restarts restarts{};
   /// The roles whose members remain when those of another role go.
   std::vector<std::string> lasting_roles{};
+  /// Only for a database: the confirmed writes that one fault may cost, and the zone of each arbiter.
+  std::optional<Duration> may_lose{};
+  std::vector<std::string> arbiters{};
+  bool are_arbiters_assumed = false;
 
+  /// Then neither a long pause nor the system's defaults excuse a harm.
+  bool judges_writes() const { return may_lose.has_value(); }
   /// In the largest cluster, without the newcomers.
   std::size_t members() const { return std::reduce(zones.begin(), zones.end()); }
 };

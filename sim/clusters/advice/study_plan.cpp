@@ -67,10 +67,10 @@ Study describe_study(const Campaign& campaign) {
       study.trials.emplace_back(one.trial).fault = study.faults.size();
     study.faults.push_back(placed.fault);
   }
-  for (const CatalogueEntry& entry : read_catalogue("").entries) {
+  for (const CatalogueEntry& entry : read_catalogue("", cluster.system).entries) {
     if (std::ranges::count(study.faults, entry.fault.name, &Fault::name) > 0 || entry.fault.is_aside)
       continue;
-    const bool can_happen = !placements_of(entry, cluster).empty();
+    const bool can_happen = !subject_of(cluster.system).placements(entry, cluster).empty();
     study.is_partial = study.is_partial || can_happen;
     if (can_happen || entry.hits == Hits::zone || entry.fault.kind == FaultKind::rollout)
       study.not_run.push_back(entry.fault.name);
@@ -88,7 +88,8 @@ Study describe_study(const Campaign& campaign) {
                               !campaign.request.value("longest-pause");
   study.longest_pause = has_long_pause ? std::chrono::seconds{30} : cluster.longest_pause;
   study.assumed = cluster.assumed;
-  if (!cluster.lease_zone && cluster.zones.size() > 1) study.assumed.push_back(say(kLeaseOutside));
+  if (!cluster.may_lose && !cluster.lease_zone && cluster.zones.size() > 1)
+    study.assumed.push_back(say(kLeaseOutside));
   if (!cluster.model.telling_roles().empty()) study.assumed.push_back(say(kAllRolesCount));
   for (const UserText& text : cluster.model.assumed) study.assumed.push_back(say(kOfFile, text));
   return study;
@@ -132,7 +133,7 @@ std::vector<std::pair<PlacedFault, bool>> possible_faults(Catalogue catalogue, c
                                                           bool is_shipped) {
   if (is_shipped) fit_shipped_faults(cluster, catalogue);
   std::vector<CatalogueEntry> required = goal_faults(cluster);
-  for (const CatalogueEntry& entry : read_catalogue("").entries)
+  for (const CatalogueEntry& entry : read_catalogue("", cluster.system).entries)
     if (entry.fault.name == kSafetyPause && !cluster.goal.empty()) required.insert(required.begin(), entry);
   const auto name_of = [](const CatalogueEntry& entry) { return std::string_view(entry.fault.name); };
   for (const CatalogueEntry& entry : required)
@@ -179,7 +180,7 @@ void add_smaller_sizes(const Catalogue& catalogue, Campaign& campaign) {
 
 Campaign campaign_for(const ClusterRequest& request, const Cluster& cluster,
                       const std::vector<std::string>& names) {
-  const Catalogue catalogue = read_catalogue(request.value("faults").value_or(""));
+  const Catalogue catalogue = read_catalogue(request.value("faults").value_or(""), cluster.system);
   const bool is_shipped = !request.value("faults");
   Campaign campaign{request, cluster, catalogue.times};
   std::vector<std::string> known;
@@ -190,7 +191,8 @@ Campaign campaign_for(const ClusterRequest& request, const Cluster& cluster,
     if (is_required || (names.empty() ? is_usual : std::ranges::count(names, placed.fault.name) > 0))
       campaign.faults.push_back(std::move(placed));
   }
-  const std::vector<clusters::UsualSplit> splits = clusters::usual_splits(cluster.model);
+  const std::vector<clusters::UsualSplit> splits =
+      cluster.may_lose ? std::vector<clusters::UsualSplit>{} : clusters::usual_splits(cluster.model);
   for (const std::string& name : names) {
     if (std::ranges::count(known, name) > 0 || clusters::find_split(campaign.splits, name) != nullptr)
       continue;

@@ -18,6 +18,8 @@ struct HealthyCluster {
   Json params, nodes, timeline, expectations;
   /// A fault can begin then.
   Duration formed{0};
+  /// It begins within this time, so that it meets the timers in each phase.
+  Duration start_window = std::chrono::seconds{5};
 };
 
 struct MeasuredRun {
@@ -36,22 +38,41 @@ struct Variation {
 
 /// The words that differ between systems.
 struct Terms {
-  /// By Ending. The gaps are the members that are left, and all members.
-  std::span<const Text> endings;
-  Text no_holder, failover, minutes_a_year, untested;
+  /// By Ending, for JSON.
+  std::span<const std::string_view> ending_keys;
+  /// By Rank.
+  std::span<const Text> ranks;
+  /// The gaps are the fault, the nodes that it hits, and the member with the service.
+  Text trial;
+  /// A pause {0}, a cut {1}, or both change nothing.
+  Text keeps_in_pause, keeps_in_cut, keeps_in_both;
+  /// Titles of those limits, and what happens beyond them.
+  Text pause_kept, cut_kept, beyond_limit;
+  /// By Demand.
+  std::span<const Text> missed;
+  /// The gaps are the RepairTimes.
+  Text repairs;
+  Text failover, minutes_a_year, untested;
   /// Objections, by Availability.
   std::span<const Text> unavailable;
   /// The verdict on settings that leave every decision to an operator.
-  Text needs_operator;
-  Text try_longer, lease_passes;
-  std::string_view default_strategy, timeout, settings_file;
+  Text needs_operator{};
+  Text settings_file;
+  std::string_view timeout, settings_key;
 };
+
+struct Advice;
 
 class Subject {
  public:
   virtual ~Subject() = default;
 
   virtual const Terms& terms() const = 0;
+  /// The text of the shipped catalogue, and the node sets that its steps can name.
+  virtual std::string_view catalogue() const = 0;
+  virtual std::span<const std::string_view> placeholders() const = 0;
+  /// Empty if the fault cannot happen in this cluster.
+  virtual std::vector<Placement> placements(const CatalogueEntry& entry, const Cluster& cluster) const = 0;
   virtual HealthyCluster healthy(const CatalogueEntry& entry, const Cluster& cluster,
                                  const Placement& placement) const = 0;
 
@@ -67,6 +88,11 @@ class Subject {
   virtual std::vector<std::string> sets_for(const Settings& settings, const Fault& fault, const Trial& trial,
                                             const Json& scenario) const = 0;
 
+  /// "all stop", "3 of 9 left".
+  virtual UserText ending(const Outcome& outcome, const Study& study) const = 0;
+  /// Says what the cluster lacks, if no setting passes.
+  virtual std::string needs(const Advice& advice, Language language) const = 0;
+  virtual std::vector<UserText> untested(const Advice& advice) const = 0;
   /// The lines of the system's settings file: all of them, or only those that differ from `from`.
   virtual std::vector<std::string> lines(const Candidate& candidate, const Study& study) const = 0;
   virtual std::vector<std::string> changed_lines(const Candidate& to, const Candidate& from,

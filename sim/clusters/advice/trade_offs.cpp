@@ -11,15 +11,10 @@ namespace {
 
 constexpr Text kInRuns{"{} in {}", "{} de {}"};
 constexpr Text kFailoverTakes{"Failover takes up to {}.", "El relevo tarda hasta {}."};
-constexpr Text kAllSurvivePause{"All members survive a pause of {0}.",
-                                "Ningún miembro se pierde con una pausa de {0}."},
-    kAllSurviveCut{"All members survive a cut of {1}.", "Ningún miembro se pierde con un corte de {1}."},
-    kAllSurviveBoth{"All members survive a pause of {0}, or a cut of {1}.",
-                    "Ningún miembro se pierde con una pausa de {0} ni con un corte de {1}."};
-/// By Demand.
-constexpr Text kMissed[] = {{"failover takes up to {}", "el relevo tarda hasta {}"},
-                            {"a pause of {} can cost a member", "una pausa de {} puede costar un miembro"},
-                            {"a cut of {} can cost members", "un corte de {} puede costar miembros"}};
+constexpr Text kWriteTakes{"A write takes {}.", "Una escritura tarda {}."},
+    kSlowerWrites{"a write takes {}", "una escritura tarda {}"},
+    kLosesUpTo{"It loses up to {} of confirmed writes.", "Pierde hasta {} de escrituras confirmadas."},
+    kLosesNone{"No run lost a confirmed write.", "Ninguna ejecución perdió escrituras confirmadas."};
 constexpr Text kMoreOften{"{} more often: {}", "{} más a menudo: {}"},
     kWorseInMore{"worse in {0} more {0:fault|faults}", "peor en {0} {0:fallo|fallos} más"},
     kNoPrice{"none in the tested faults", "ninguno con los fallos probados"},
@@ -31,7 +26,7 @@ constexpr Text kTheAssumedPause{"the assumed pauses of {} (--longest-pause)",
     kTheMinimum{"the shortest {} that the manual allows for this size",
                 "el menor {} que el manual admite para este tamaño"},
     kTheGivenSettings{"the settings that you gave", "los ajustes que ha indicado"},
-    kTheSafety{"safety", "la seguridad"};
+    kTheTestedTimers{"the tested timers", "los plazos probados"}, kTheSafety{"safety", "la seguridad"};
 constexpr Text kWithSetting{"The closest setting is {}: {}.", "El ajuste más cercano es {}: {}."},
     kIsFastEnough{" With {}, it takes {}", " Con {} tarda {}"},
     kButThen{", but this fails: {}", ", pero falla esto: {}"}, kButLoses{", but {}", ", pero {}"},
@@ -52,17 +47,25 @@ std::string Wording::harm(const Cell& cell) const {
   return ending(*cell.worst) + (count(cell).empty() ? "" : " (" + count(cell) + ")");
 }
 
+std::string Wording::latency(const Assessment& row) const {
+  return amount(1000 * row.latency.value_or(0)) + " ms";
+}
+
 std::string Wording::times(std::size_t row) const {
   const Assessment& own = advice_.rows[row];
   if (own.candidate.availability == Availability::needs_operator) return "";
+  const Terms& terms = subject_of(advice_.study.system).terms();
   std::vector<std::string> sentences;
+  if (advice_.study.judges_writes())
+    sentences.push_back(format(language_, own.lost ? kLosesUpTo : kLosesNone, at_most(own.lost)));
+  if (own.latency) sentences.push_back(format(language_, kWriteTakes, latency(own)));
   if (own.failover) sentences.push_back(format(language_, kFailoverTakes, at_most(own.failover)));
   const bool has_cut = own.limits.cut && own.limits.cut->failure;
-  if (own.pause_survived || has_cut)
+  if ((own.pause_survived || has_cut) && !(advice_.study.judges_writes() && own.single_point))
     sentences.push_back(format(language_,
-                               !has_cut             ? kAllSurvivePause
-                               : own.pause_survived ? kAllSurviveBoth
-                                                    : kAllSurviveCut,
+                               !has_cut             ? terms.keeps_in_pause
+                               : own.pause_survived ? terms.keeps_in_both
+                                                    : terms.keeps_in_cut,
                                at_least(own.pause_survived),
                                at_least(own.limits.cut.value_or(Limit{}).passes)));
   return fmt::to_string(fmt::join(sentences, " "));
@@ -72,7 +75,7 @@ std::string Wording::missed(std::size_t row) const {
   const Assessment& own = advice_.rows[row];
   if (own.missed.empty()) return "";
   const Demand demand = *own.missed.rbegin();
-  return format(language_, kMissed[static_cast<std::size_t>(demand)],
+  return format(language_, subject_of(advice_.study.system).terms().missed[static_cast<std::size_t>(demand)],
                 demand == Demand::failover ? at_most(own.failover)
                                            : duration_text(advice_.study.goal.at(demand), language_));
 }
@@ -87,14 +90,15 @@ std::string Wording::price(std::size_t from, std::size_t to, std::size_t named) 
     parts.push_back(
         format(language_, terms.unavailable[static_cast<std::size_t>(after.candidate.availability)]));
   if (before.failover && after.failover > *before.failover + kLeastDelay)
-    parts.push_back(format(language_, kMissed[0], at_most(after.failover)));
+    parts.push_back(format(language_, terms.missed[0], at_most(after.failover)));
+  if (after.writes_slower_than(before)) parts.push_back(format(language_, kSlowerWrites, latency(after)));
   if (after.pause_doubling && before.pause_doubling > *after.pause_doubling + kLeastDelay)
     parts.push_back(format(language_, kShorterLimit, ending({.ending = Ending::two_singletons}),
                            at_least(after.pause_doubling)));
   const std::vector<std::size_t> worse = worse_faults(before, after, advice_.study);
   for (std::size_t w = 0; w < std::min(named, worse.size()); ++w) {
     const Cell& cell = after.cells[worse[w]];
-    parts.push_back(cell.ending() == before.cells[worse[w]].ending()
+    parts.push_back(cell.ending() == before.cells[worse[w]].ending() && !cell.worst->lost
                         ? format(language_, kMoreOften, ending(*cell.worst), title(worse[w]))
                         : ending(*cell.worst) + ": " + title(worse[w]));
   }
@@ -116,12 +120,17 @@ std::string Wording::conflict() const {
   const std::string closest =
       format(language_, kWithSetting, setting(focus_.candidate), missed(advice_.focus));
   if (*focus_.missed.rbegin() != Demand::failover)
-    return format(language_, kConflicts, flag(*focus_.missed.rbegin()), kTheGivenSettings) + closest;
+    return format(language_, kConflicts, flag(*focus_.missed.rbegin()),
+                  study.judges_writes() ? kTheTestedTimers : kTheGivenSettings) +
+           closest;
   const std::size_t row = *fast_row(advice_);
   const Assessment& fast = advice_.rows[row];
   std::string other = format(language_, kTheSafety), flaw = format(language_, kButThen, objection(row));
   if (fast.missed.contains(Demand::failover)) {
-    other = format(language_, study.has_own_timeouts || advice_.usual ? kTheMinimum : kTheGivenSettings,
+    other = format(language_,
+                   study.judges_writes()                     ? kTheTestedTimers
+                   : study.has_own_timeouts || advice_.usual ? kTheMinimum
+                                                             : kTheGivenSettings,
                    subject_of(study.system).terms().timeout);
     if (const std::string key = subject_of(study.system).slowing_key(fast.candidate); !key.empty())
       other = key;
@@ -129,7 +138,8 @@ std::string Wording::conflict() const {
   } else if (!fast.missed.empty()) {
     other = flag(*fast.missed.rbegin());
     flaw = format(language_, kButLoses, missed(row));
-  } else if (fast.unsafe && study.faults[fast.unsafe->fault].kind == FaultKind::pause) {
+  } else if (!study.judges_writes() && fast.unsafe &&
+             study.faults[fast.unsafe->fault].kind == FaultKind::pause) {
     other = study.goal.contains(Demand::pause)
                 ? flag(Demand::pause)
                 : format(language_, kTheAssumedPause, duration_text(study.longest_pause));
@@ -141,7 +151,9 @@ std::string Wording::conflict() const {
   text += format(language_, kIsFastEnough, difference(row), at_most(fast.failover)) + flaw + ".";
   const bool fails_by_pause = fast.unsafe ? study.faults[fast.unsafe->fault].kind == FaultKind::pause
                                           : fast.missed.contains(Demand::pause);
-  if (!fast.pause_survived || !fails_by_pause || fast.missed.contains(Demand::failover)) return text;
+  if (study.judges_writes() || !fast.pause_survived || !fails_by_pause ||
+      fast.missed.contains(Demand::failover))
+    return text;
   const double margin = in_seconds(safe_pause(std::chrono::seconds{1}));
   return text +
          format(language_, kMeetsPause,

@@ -17,11 +17,7 @@ namespace {
 
 constexpr Text kAZone{"a zone", "una zona"};
 constexpr Text kAMinority{"a minority", "una minoría"};
-constexpr Text kTrialAbout{"{0}. The fault hits {1}. The oldest member is {2}.",
-                           "{0}. El fallo afecta a «{1}». El miembro más antiguo es «{2}»."};
 constexpr std::string_view kFirstStep = "fault";
-/// The fault begins within this time.
-constexpr Duration kStartWindow = std::chrono::seconds{5};
 
 std::string with_value(std::string text, std::string_view placeholder, std::string_view value) {
   for (std::size_t at = text.find(placeholder); at != std::string::npos;
@@ -57,14 +53,15 @@ class TrialWriter {
     const Duration start = parts.formed + std::chrono::milliseconds{370} * static_cast<std::int64_t>(draw_);
     Duration longest{0};
     for (std::size_t i = 0; i < entry_.steps.size(); ++i)
-      longest = std::max(longest, add_step(i, start, parts.timeline));
+      longest = std::max(longest, add_step(i, {start, start + parts.start_window}, parts.timeline));
     const NodeSet& hit = placement_.sets.front();
-    const UserText about = say(kTrialAbout, title, names(hit), names({placement_.oldest}));
+    const UserText about = say(subject_of(cluster_.system).terms().trial, title, placement_.texts.front(),
+                               cluster_.model.members[placement_.oldest.index()].name);
     const Json delay{{"lognormal", {{"median", "1ms"}, {"p99", "5ms"}}}};
     Json scenario{{"name", name},
                   {"about", {{"en", about.en}, {"es", about.es}}},
-                  {"length", time_word(std::chrono::ceil<std::chrono::seconds>(start + longest +
-                                                                               kStartWindow + kSpareTime))},
+                  {"length", time_word(std::chrono::ceil<std::chrono::seconds>(
+                                 start + longest + parts.start_window + kSpareTime))},
                   {"settle", true},
                   {"params", parts.params},
                   {"nodes", parts.nodes},
@@ -88,16 +85,6 @@ class TrialWriter {
 
  private:
   std::size_t members() const { return placement_.sets.back().front().index(); }
-
-  std::string names(const NodeSet& nodes) const {
-    std::vector<std::string> all;
-    all.reserve(nodes.size());
-    for (const NodeId node : nodes)
-      all.push_back(node.index() < cluster_.size() ? cluster_.model.members[node.index()].name
-                    : node.index() < members() ? fmt::format("newcomer{}", node.index() - cluster_.size() + 1)
-                                               : "lease1");
-    return text_of_names(all);
-  }
 
   /// The time that the step needs beyond its own: for the waves of a rollout, or to evict one host after the
   /// other.
@@ -128,7 +115,7 @@ class TrialWriter {
   }
 
   /// Returns the longest time from the start of the fault to the end of this step.
-  Duration add_step(std::size_t position, Duration start, Json& timeline) const {
+  Duration add_step(std::size_t position, const TimeRange& start, Json& timeline) const {
     const Json& given = entry_.steps[position];
     // A step's name selects its random numbers, so each placement and draw gets other times.
     const std::string suffix = fmt::format("{}-{}{}", position + 1, placement_.name, draw_ + 1);
@@ -136,8 +123,7 @@ class TrialWriter {
     const TimeRange lasts = range_of(given.find("for")), every = range_of(given.find("every")),
                     delay = range_of(given.find("delay"));
     Json step{{"name", name}};
-    if (position == 0)
-      step.add("title", {{"es", "fallo"}}).add("at", TimeRange{start, start + kStartWindow}.law());
+    if (position == 0) step.add("title", {{"es", "fallo"}}).add("at", start.law());
     else
       step.add("title",
                {{"en", fmt::format("fault {}", position + 1)}, {"es", fmt::format("fallo {}", position + 1)}})
@@ -145,9 +131,9 @@ class TrialWriter {
     for (const JsonMember& member : given.members()) {
       if (std::ranges::count(kRangeKeys, member.key) > 0) continue;
       step.add(member.key, member.value);
-      for (std::size_t p = 0; member.value.is_string() && p < placement_.sets.size(); ++p)
-        step.add(member.key,
-                 with_value(step[member.key].text(), kNodePlaceholders[p], names(placement_.sets[p])));
+      for (std::size_t p = 0; member.value.is_string() && p < placement_.texts.size(); ++p)
+        step.add(member.key, with_value(step[member.key].text(),
+                                        subject_of(cluster_.system).placeholders()[p], placement_.texts[p]));
     }
     if (given.find("delay") != nullptr) step.add("delay", delay.law());
     if (given.find("every") != nullptr) step.add("every", time_word(every.middle()));
@@ -199,7 +185,7 @@ constexpr std::pair<std::string_view, std::string_view> kSimilarFaults[] = {
 
 PlacedFault place_fault(const CatalogueEntry& entry, const Cluster& cluster) {
   PlacedFault placed{fault_in(entry, cluster), {}};
-  for (const Placement& placement : placements_of(entry, cluster))
+  for (const Placement& placement : subject_of(cluster.system).placements(entry, cluster))
     for (std::size_t draw = 0; draw < entry.draws; ++draw) {
       const TrialWriter writer(entry, cluster, placement, draw);
       placed.trials.push_back(writer.write(placed.fault.title));
@@ -215,7 +201,7 @@ PlacedFault place_fault(const clusters::UsualSplit& split, const Cluster& cluste
   // Without zones, that split crashes the larger half.
   if (similar == "zone-crash" && cluster.zones.size() == 1) similar = "majority-crash";
   Fault fault;
-  for (const CatalogueEntry& entry : read_catalogue("").entries)
+  for (const CatalogueEntry& entry : read_catalogue("", cluster.system).entries)
     if (entry.fault.name == similar) fault = fault_in(entry, cluster);
   fault.name = split.name;
   fault.title = {split.name, split.spanish};

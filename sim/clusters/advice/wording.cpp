@@ -51,25 +51,6 @@ constexpr Text kBestHere{
     "{} dio el mejor resultado en estos fallos. Para obtener un consejo, pruebe todo el catálogo."};
 constexpr Text kRunsSoFar{"The figures cover only the finished runs.",
                           "Las cifras solo abarcan las ejecuciones terminadas."};
-constexpr Text kNeedsStrategies{"Try the other strategies: leave out --strategies.",
-                                "Pruebe las demás estrategias: quite --strategies."};
-constexpr Text kNeedsSize{
-    "That happens with {0} members, and with no other tested size. Keep at least {1}: --nodes {1}..{2}.",
-    "Ocurre con {0} miembros, y con ningún otro tamaño probado. Mantenga al menos {1}: --nodes {1}..{2}."};
-constexpr Text kNeedsRole{"The cluster needs a role with at least three members that stay.",
-                          "El clúster necesita un rol con al menos tres miembros que permanezcan."};
-constexpr Text kNeedsMember{"The cluster needs a third node.", "El clúster necesita un tercer nodo."};
-constexpr Text kNeedsSite{
-    "The cluster needs a third site, so that every site has fewer than half of the members.",
-    "El clúster necesita una tercera sede, de modo que cada una tenga menos de la mitad de los miembros."};
-constexpr Text kNeedsSpread{"Move members until every zone has fewer than half of them.",
-                            "Traslade miembros hasta que cada zona tenga menos de la mitad."};
-constexpr Text kNeedsMore{
-    "The cluster needs another member or zone, so that every zone can have fewer than half of the members.",
-    "El clúster necesita otro miembro u otra zona, para que cada zona pueda tener menos de la mitad de los miembros."};
-constexpr Text kMoveLease{
-    " The lease service fails with its zone. To try it at a site of its own, use --lease instead of --lease-zone.",
-    " El servicio de concesiones cae con su zona. Para probarlo en una sede aparte, use --lease en vez de --lease-zone."};
 
 constexpr Text kWhyCost{"more outage", "más tiempo sin servicio"};
 constexpr Text kWhyNotFaster{"failover in {} (--failover), but no clear gain a year",
@@ -85,13 +66,9 @@ constexpr Text kAssumedRates{"{0} {0:rate|rates}, such as {1} a year for “{2}�
                              "{0} {0:frecuencia|frecuencias}, como {1} al año para «{2}» (--rates)."};
 constexpr Text kOwnRates{"{0} {0:rate is|rates are} yours.",
                          "{0} {0:frecuencia es suya|frecuencias son suyas}."};
-constexpr Text kAssumedTimes{
-    "Stopped members are restarted. A full stop lasts {0}, and a partition {1} (--rates).",
-    "Los miembros parados se reinician. Una parada total dura {0}, y una partición, {1} (--rates)."};
 constexpr Text kMeasuredTimes{
     "A process starts in 10 s. Each full stop counts as {0}, as measured with a dead host. A partition lasts {1} (--rates).",
     "Un proceso arranca en 10 s. Cada parada total cuenta como {0}, lo medido cuando falta una máquina. Una partición dura {1} (--rates)."};
-constexpr Text kOneCluster{"one cluster", "un clúster"};
 constexpr Text kAssumedPause{
     "Pauses last up to {1}, and one of {0} must not cause a split brain (--longest-pause).",
     "Las pausas duran hasta {1}, y una de {0} no debe causar un cerebro dividido (--longest-pause)."};
@@ -99,14 +76,7 @@ constexpr Text kAssumedDefaults{"Settings that you did not give have their defau
                                 "Los ajustes que no ha indicado tienen su valor por defecto (--set)."};
 constexpr Text kAssumedConditions{"Each value of a varied condition is equally likely.",
                                   "Todos los valores de una condición variada son igual de probables."};
-constexpr Text kUntestedRestarts{
-    "Restarts during a partition. A restarted seed node can found a second cluster.",
-    "Reinicios durante una partición. Un nodo semilla reiniciado puede fundar otro clúster."};
-constexpr Text kUntestedRest{"Other sizes, sharding, and your application's data.",
-                             "Otros tamaños, sharding y los datos de su aplicación."};
 constexpr Text kUntestedFaults{"These faults of the catalogue: {}.", "Estos fallos del catálogo: {}."};
-constexpr Text kUntestedDefault{"{}, which is the default strategy.",
-                                "{}, que es la estrategia por defecto."};
 constexpr Text kUntestedTimes{"Other timeouts: --over {}=10s,20s,45s", "Otros plazos: --over {}=10s,20s,45s"};
 constexpr Text kEffort{"{0} {0:fault|faults}, {1} runs.", "{0} {0:fallo|fallos}, {1} ejecuciones."};
 constexpr Text kPartEffort{"{0} {0:fault|faults}, only {1} of {2} runs.",
@@ -116,12 +86,6 @@ constexpr Text kFormerSplits{
     "No hay recomendación. A estos resultados les faltan los tiempos de relevo, las frecuencias y fallos como las particiones duraderas, una segunda caída o los despliegues. Para obtener un consejo, repita compare --members con un archivo nuevo."};
 
 const Terms& terms_of(const Advice& advice) { return subject_of(advice.study.system).terms(); }
-
-bool has_default_strategy(const Advice& advice) {
-  return std::ranges::any_of(advice.rows, [&](const Assessment& row) {
-    return !row.candidate.is_variation && row.candidate.strategy == terms_of(advice).default_strategy;
-  });
-}
 
 /// Lists the timeouts of a candidate, without those that `other` has too.
 std::string timeouts_text(const Candidate& candidate, const Candidate& other = {}) {
@@ -149,6 +113,7 @@ std::string Wording::at_least(std::optional<double> seconds) {
 }
 
 std::string Wording::setting(const Candidate& candidate) const {
+  if (candidate.timeouts.empty()) return candidate.strategy;
   return format(language_, kStrategyWith, candidate.strategy, timeouts_text(candidate));
 }
 
@@ -163,7 +128,7 @@ std::string Wording::headline() const {
     case Finding::single_point: return format(language_, kNoWinner, kNoneSurvives);
     case Finding::conflict: return format(language_, kNoWinner, kNoneMeetsGoal);
   }
-  if (!advice_.has_crash || !advice_.has_partition)
+  if ((!advice_.has_crash || !advice_.has_partition) && !focus_.candidate.timeouts.empty())
     return format(language_, kUseHere, timeouts_text(focus_.candidate));
   return format(language_, advice_.study.is_partial ? kUseHere : kUseSetting, setting(focus_.candidate));
 }
@@ -186,31 +151,7 @@ std::string Wording::achievements() const {
   return text;
 }
 
-std::string Wording::needs() const {
-  const std::vector<std::size_t>& zones = advice_.study.zones;
-  const std::size_t members = advice_.study.members();
-  std::string text;
-  if (!has_default_strategy(advice_)) text = kNeedsStrategies.in(language_);
-  else if (advice_.finding == Finding::unsafe) text = terms_of(advice_).try_longer.in(language_);
-  else if (const std::size_t size = focus_.fragile_sizes.empty() ? 0 : *focus_.fragile_sizes.rbegin();
-           size > 0 && size < members)
-    text = format(language_, kNeedsSize, fmt::to_string(fmt::join(focus_.fragile_sizes, ", ")), size + 1,
-                  members);
-  else if (focus_.single_point && !advice_.study.faults[focus_.single_point->fault].role.empty())
-    text = kNeedsRole.in(language_);
-  else if (members == 2 && zones.size() == 1) text = kNeedsMember.in(language_);
-  else if (zones.size() == 2) text = kNeedsSite.in(language_);
-  else if (zones.size() > 2 && 2 * std::ranges::max(zones) >= members)
-    text = (zones.size() * ((members - 1) / 2) < members ? kNeedsMore : kNeedsSpread).in(language_);
-  const auto passes_with_lease = [](const Assessment& row) {
-    return row.has_cost && row.passes() && row.candidate.availability == Availability::needs_lease;
-  };
-  if (std::ranges::any_of(advice_.rows, passes_with_lease))
-    text += terms_of(advice_).lease_passes.in(language_);
-  if (advice_.study.is_lease_in_zone && advice_.finding == Finding::single_point)
-    text += kMoveLease.in(language_);
-  return text;
-}
+std::string Wording::needs() const { return subject_of(advice_.study.system).needs(advice_, language_); }
 
 std::string Wording::explanation() const {
   if (advice_.is_recommended()) return achievements();
@@ -246,7 +187,7 @@ std::string Wording::objection(std::size_t row) const {
   for (const std::size_t f : worse)
     if (own.restart_splits > focus_.restart_splits && own.cells[f].worst->is_in_pods)
       return shown_by({f, *own.cells[f].worst});
-  if (own.failover && focus_.failover > 1.2 * *own.failover)
+  if (!advice_.study.judges_writes() && own.failover && focus_.failover > 1.2 * *own.failover)
     return format(language_, kWhyNotFaster, at_most(own.failover));
   if (own.minutes_a_year <= 1.1 * focus_.minutes_a_year) return format(language_, kWhyTie);
   return worse.empty() ? format(language_, kWhyCost) : price(advice_.focus, row);
@@ -257,27 +198,20 @@ std::string Wording::difference(std::size_t row) const {
   if (row != advice_.focus && (own.is_variation || advice_.usual))
     return subject_of(advice_.study.system).change(own, focus_.candidate, advice_.study);
   if (own.timeouts == focus_.candidate.timeouts) return own.strategy;
-  return own.strategy == focus_.candidate.strategy ? timeouts_text(own, focus_.candidate) : setting(own);
+  return own.strategy == focus_.candidate.strategy && !own.timeouts.empty()
+             ? timeouts_text(own, focus_.candidate)
+             : setting(own);
 }
 
 std::string Wording::ending(const Outcome& outcome) const {
-  if (outcome.is_in_pods && outcome.ending == Ending::all_stay) return format(language_, kOneCluster);
-  if (outcome.ending == Ending::undecided && outcome.lacks_only_holder)
-    return format(language_, terms_of(advice_).no_holder);
-  // In a range of sizes, the number that is left needs the size.
-  const bool needs_size = outcome.ending == Ending::some_left && !advice_.study.trials.empty() &&
-                          advice_.study.trials.front().size > 0;
-  return format(
-      language_,
-      terms_of(advice_).endings[static_cast<std::size_t>(needs_size ? Ending::few_left : outcome.ending)],
-      outcome.left, outcome.members);
+  return subject_of(advice_.study.system).ending(outcome, advice_.study).in(language_);
 }
 
 std::string Wording::cell(const Cell& cell) const {
   if (!cell.worst) return "-";
   const Outcome& worst = *cell.worst;
   if (!count(cell).empty()) return ending(worst) + " · " + count(cell);
-  if (worst.is_in_pods) return ending(worst);
+  if (worst.is_in_pods || advice_.study.judges_writes()) return ending(worst);
   return ending(worst) +
          (worst.ending <= Ending::few_left && worst.failover ? " · " + at_most(worst.failover) : "");
 }
@@ -322,7 +256,8 @@ std::vector<std::string> Wording::assumed() const {
         std::ssize(study.faults) - own - std::ranges::count(study.faults, FaultKind::restart, &Fault::kind),
         number_text(first->per_year, 3, language_), first->title));
   if (own > 0) lines.push_back(format(language_, kOwnRates, own));
-  lines.push_back(format(language_, study.times.is_restart_measured ? kMeasuredTimes : kAssumedTimes,
+  lines.push_back(format(language_,
+                         study.times.is_restart_measured ? kMeasuredTimes : terms_of(advice_).repairs,
                          duration_text(study.times.full_restart), duration_text(study.times.repair)));
   if (std::ranges::count(study.faults, kSafetyPause, &Fault::name) > 0)
     lines.push_back(format(language_, kAssumedPause, duration_text(safe_pause(study.longest_pause)),
@@ -335,12 +270,10 @@ std::vector<std::string> Wording::assumed() const {
 }
 
 std::vector<std::string> Wording::not_tested() const {
-  std::vector<std::string> lines{format(language_, kUntestedRest)};
-  if (std::ranges::count(advice_.study.faults, FaultKind::restart, &Fault::kind) == 0)
-    lines.insert(lines.begin(), format(language_, kUntestedRestarts));
-  if (!has_default_strategy(advice_))
-    lines.push_back(format(language_, kUntestedDefault, terms_of(advice_).default_strategy));
-  if (same_strategy(advice_).size() == 1)
+  std::vector<std::string> lines;
+  for (const UserText& text : subject_of(advice_.study.system).untested(advice_))
+    lines.push_back(text.in(language_));
+  if (same_strategy(advice_).size() == 1 && !terms_of(advice_).timeout.empty())
     lines.push_back(format(language_, kUntestedTimes, terms_of(advice_).timeout));
   if (!advice_.study.not_run.empty())
     lines.push_back(

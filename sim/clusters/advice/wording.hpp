@@ -55,6 +55,8 @@ class Wording {
   std::string title(std::size_t fault) const {
     return printable(advice_.study.faults[fault].title.in(language_));
   }
+  /// "4.2 ms"
+  std::string latency(const Assessment& row) const;
   /// With one decimal: "12.2".
   std::string amount(double value) const;
   /// Whole seconds, rounded up or down. "-" for nothing.

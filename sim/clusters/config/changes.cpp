@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/clusters/config/akka_keys.hpp"
+#include "sim/clusters/config/database_settings.hpp"
 #include "sim/clusters/config/discovery.hpp"
 #include "sim/clusters/config/system_keys.hpp"
 
@@ -99,6 +100,7 @@ std::vector<Parameters> single_resets(const Parameters& parameters, std::size_t 
 }
 
 std::vector<Change> changes_to(const Parameters& to, const Settings& from) {
+  if (from.product.is_database()) return database_changes_to(to.values, from.parameters.values);
   const Parameters& now = from.parameters;
   if (from.product.is_erlang()) return erlang_changes(to, now);
   std::vector<Change> changes;

@@ -16,7 +16,8 @@ constexpr Text kNoProductHint{
     "escriba pekko, akka, akka.net, otp o rabbitmq. Puede añadir la versión: akka-2.5, akka.net-1.4.51, otp-24"};
 
 /// By Family.
-constexpr std::string_view kFamilies[] = {"pekko", "akka", "akka.net", "otp", "rabbitmq"};
+constexpr std::string_view kFamilies[] = {"pekko",    "akka",    "akka.net", "otp",
+                                          "rabbitmq", "patroni", "repmgr",   "redis"};
 
 }  // namespace
 

@@ -8,7 +8,7 @@
 
 namespace netsplit::config {
 
-enum class Family : std::uint8_t { pekko, akka, akka_net, erlang, rabbitmq };
+enum class Family : std::uint8_t { pekko, akka, akka_net, erlang, rabbitmq, patroni, repmgr, redis };
 
 /// Stands for a part of a version that the user has left out.
 inline constexpr int kLatest = 9999;
@@ -19,6 +19,7 @@ struct Product {
   Version version{kLatest, kLatest, kLatest};
 
   bool is_erlang() const { return family == Family::erlang || family == Family::rabbitmq; }
+  bool is_database() const { return family >= Family::patroni; }
   bool is_before(Family of, const Version& bound) const { return family == of && version < bound; }
   /// Whether it includes the resolver that `split-brain` models.
   bool has_resolver() const {

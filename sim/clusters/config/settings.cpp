@@ -12,6 +12,9 @@ namespace {
 
 constexpr Text kUnsupported{"netsplit does not model this {}, so it cannot predict which nodes survive",
                             "netsplit no modela este {}, así que no puede predecir qué nodos sobreviven"};
+constexpr Text kDatabaseUnread{
+    "the settings of a database are not used here. Give them alone to review",
+    "aquí no se usan los ajustes de una base de datos. Páselos por separado a review"};
 constexpr Text kTwoSystems{"these are settings of Erlang, but {} has settings of Akka or Pekko",
                            "estos ajustes son de Erlang, pero {} tiene ajustes de Akka o Pekko"};
 constexpr Text kTwoSystemsHint{"name the files of one cluster, or choose one with --product",
@@ -57,12 +60,21 @@ Settings read_settings(const SettingsRequest& request) {
   }
   if (sources.hocon.empty() && !sources.files.empty())
     sources.hocon.push_back({sources.files.front().path, ""});
-  Settings settings = is_erlang
+  const bool is_database =
+      request.reads_databases && !sources.databases.empty() && !is_erlang && sources.akka_file.empty();
+  if (!is_database)
+    for (const DatabaseFile& file : sources.databases)
+      sources.warnings.add(warning_at({file.source.path}, say(kDatabaseUnread)));
+  constexpr Text kOtherProduct{"these are not settings of {}", "estos ajustes no son de {}"};
+  if (request.product && (is_database ? request.product->family != sources.databases.front().family
+                                      : request.product->is_database()))
+    throw BadInput("--product", say(kOtherProduct, request.product->name()));
+  Settings settings = is_database ? database_settings(sources.databases)
+                      : is_erlang
                           ? erlang_settings(sources.erlang, {{}, request.product, sources.options.variables})
                           : akka_settings(sources.hocon, request, sources.options);
   settings.files = std::move(sources.files);
   settings.warnings.add(sources.warnings);
-  constexpr Text kOtherProduct{"these are not settings of {}", "estos ajustes no son de {}"};
   if (settings.product.is_erlang() != is_erlang)
     throw BadInput("--product", say(kOtherProduct, settings.product.name()));
   for (std::vector<KeyNote>* notes : {&settings.read, &settings.not_modelled, &settings.no_effect})

@@ -24,7 +24,7 @@ inline constexpr const char *kDiscovery = "restarts.discovery", *kMinReady = "re
 
 /// The parameters that model a cluster. Those that are left out have their defaults.
 struct Parameters {
-  /// Empty for Erlang.
+  /// Empty for Erlang and for a database.
   std::string strategy{};
   /// The strategy's own: {"quorum-size", "3"}.
   Values of_strategy{};
@@ -60,7 +60,7 @@ struct FileNote {
 struct Settings {
   Product product;
   Parameters parameters{};
-  /// The path of the product's keys: "akka".
+  /// The path of the product's keys: "akka". For Sentinel, its name for the primary.
   std::string root{};
   /// The role that the strategy counts, and the address of its referee. They may be empty.
   std::string role{}, referee{};
@@ -92,6 +92,8 @@ struct SettingsRequest {
   Values variables{};
   /// Each is KEY=VALUE, as after -D.
   std::vector<std::string> defines{};
+  /// Without it, the files of databases count as files without cluster settings.
+  bool reads_databases = false;
 };
 
 /// Throws BadInput.

@@ -188,6 +188,10 @@ class SourceLoader {
     if (!defines.empty()) sources_.files.push_back({"-D", add({"-D", defines}, Format::jvm_flags)});
     for (const std::string& path : request_.paths) {
       const SourceFile file = load_named(path);
+      if (const auto family = database_of(file)) {
+        sources_.files.push_back({file.path, add_database({*family, file})});
+        continue;
+      }
       for (const Statement& one : statements_of(file.text))
         if (includes_text(one.text, "CONFIG_FORCE_") && includes_text(one.text, "_cluster_"))
           refuse_at({file.path, one.line}, say(kForcedKey), say(kForcedKeyHint));
@@ -218,6 +222,11 @@ class SourceLoader {
     if (format == Format::jvm_flags) add_flags(file);
     else (is_erlang(format) ? sources_.erlang : sources_.hocon).push_back(std::move(file));
     return say(kFormatNames[static_cast<std::size_t>(format)]);
+  }
+
+  UserText add_database(DatabaseFile file) {
+    constexpr Text kOfDatabase{"settings of {}", "ajustes de {}"};
+    return say(kOfDatabase, Product{sources_.databases.emplace_back(std::move(file)).family}.name());
   }
 
   void add_flags(const SourceFile& file) {
@@ -271,6 +280,9 @@ class SourceLoader {
     if (value.text.find_first_of("= \n") == std::string::npos) return {};
     const std::string name = std::filesystem::path(value.key).filename().string();
     SourceFile inner{name, value.text, name.ends_with(".properties") ? Syntax::properties : Syntax::hocon};
+    if (const auto family = database_of(inner);
+        family && includes_text(value.text, "\n") && sources_.databases.size() < kMostIncludes)
+      return add_database({*family, {yaml.path, std::string(value.line - 1, '\n') + value.text}});
     const Format format = format_of(inner);
     if (format == Format::yaml && includes_text(value.text, "split-brain-resolver"))
       refuse_at({yaml.path, value.line}, say(kKeysAsYaml), say(kWriteHocon));

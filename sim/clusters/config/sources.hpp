@@ -1,6 +1,7 @@
 #pragma once
 // Loads the files that the user has named, and takes the settings out of scripts, XML and YAML.
 
+#include "sim/clusters/config/database_settings.hpp"
 #include "sim/clusters/config/settings.hpp"
 
 namespace netsplit::config {
@@ -9,6 +10,7 @@ namespace netsplit::config {
 struct Sources {
   /// `hocon` begins with the -D flags.
   std::vector<SourceFile> hocon, erlang;
+  std::vector<DatabaseFile> databases;
   /// A file that has keys of Akka or Pekko. May be empty.
   std::string akka_file;
   /// Also has the includes and the variables that YAML files define.

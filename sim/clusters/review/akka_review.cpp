@@ -11,6 +11,7 @@
 #include "sim/clusters/config/changes.hpp"
 #include "sim/clusters/config/discovery.hpp"
 #include "sim/clusters/config/system_keys.hpp"
+#include "sim/clusters/review/examination.hpp"
 #include "sim/clusters/review/short_hunt.hpp"
 
 namespace netsplit::review {
@@ -28,7 +29,6 @@ constexpr Text kTooFewMembers{"min-nr-of-members is {}, so a cluster of {} membe
                               "min-nr-of-members vale {}, así que un clúster de {} miembros nunca arranca"};
 constexpr Text kPauseDoubles{"A pause of the oldest member can give two singletons if it exceeds {}.",
                              "Una pausa del miembro más antiguo puede dar dos instancias si supera los {}."};
-constexpr Text kWarnedOf{"Warning: {}.", "Aviso: {}."};
 constexpr Text kSafePause{
     "Pauses last up to {}, and one of {} must not give two singletons (--longest-pause).",
     "Las pausas duran hasta {}, y una de {} no debe dar dos instancias (--longest-pause)."};
@@ -115,14 +115,7 @@ class AkkaReviewer {
       config::Settings copy = review_.settings;
       parameters_in(advice::read_cluster(sizes.back()), copy);
     }
-    batch::Plan plan;
-    plan.sets = own.sets("");
-    advice::add_study(campaign_, {}, plan);
-    Problems problems;
-    auto prepared = batch::prepare(std::move(plan), registry_, problems);
-    if (!prepared)
-      throw BadInput("review", problems.sorted().front().message, problems.sorted().front().hint);
-    return std::move(*prepared);
+    return prepare_review(own, campaign_, registry_);
   }
 
   advice::SearchOptions search_options(const Parameters& own, const advice::Study& study) const {
@@ -138,15 +131,7 @@ class AkkaReviewer {
     return options;
   }
 
-  void finish(advice::Search& search) {
-    const auto go_on = [&](std::uint64_t runs) {
-      review_.runs = runs;
-      options_.progress(runs + review_.hunted);
-      return true;
-    };
-    if (!advice::run_search(search, options_.jobs, go_on))
-      throw BadInput("review", say(advice::kUnfinishedRuns));
-  }
+  void finish(advice::Search& search) { finish_search(search, options_, review_); }
 
   void conclude(const advice::Advice& advice) {
     const advice::Assessment& own = advice.rows.front();
@@ -207,56 +192,11 @@ class AkkaReviewer {
     review_.hunted += pasted.hunted;
   }
 
-  template <class Say>
-  static UserText in_both(const advice::Advice& advice, Say say_with) {
-    return {say_with(advice::Wording(advice, Language::english)),
-            say_with(advice::Wording(advice, Language::spanish))};
-  }
-
-  static void set_remedy(const advice::Advice& advice, std::size_t row, Risk& risk) {
-    risk.remedy = advice::parameters_of(advice.rows[row].candidate.settings);
-    risk.price = in_both(advice, [&](const advice::Wording& words) {
-      return words.price(0, row, advice.study.faults.size());
-    });
-  }
-
-  static Risk risk_of(const Examination& examination, const advice::Risk& found) {
-    const advice::Advice& advice = examination.advice;
-    const advice::Cell& cell = advice.rows.front().cells[found.fault];
-    const advice::Fault& about = advice.study.faults[found.fault];
-    Risk risk{about.name, about.title,
-              in_both(advice, [&](const advice::Wording& words) { return words.ending(*cell.worst); }),
-              cell.share};
-    risk.is_unsafe = advice::counts_as_unsafe(advice, 0, found.fault);
-    risk.is_usual = advice::is_usual(advice, 0, found.fault) && !risk.is_unsafe;
-    risk.runs = cell.runs;
-    risk.harmed = cell.like_worst;
-    if (found.remedy) set_remedy(advice, *found.remedy, risk);
-    const advice::FurtherRun source = advice::source_of(*cell.worst, advice, examination.prepared);
-    risk.scenario = examination.prepared.plan.scenarios[source.scenario].path;
-    risk.overrides = source.overrides;
-    if (cell.ending() == Ending::all_stop)
-      risk.overrides.sets.emplace_back(R"(/expect/-={"finally":"not nobody-serves"})");
-    return risk;
-  }
-
   void describe(const Examination& examination) {
     const advice::Advice& advice = examination.advice;
     const advice::Assessment& row = advice.rows.front();
     const advice::Study& study = advice.study;
-    for (const advice::Risk& risk : advice::risks_of(advice, 0))
-      review_.risks.push_back(risk_of(examination, risk));
-    std::ranges::stable_sort(review_.risks, {},
-                             [](const Risk& risk) { return std::pair(!risk.is_unsafe, risk.is_usual); });
-    if (review_.finding >= Finding::single_point && review_.settings.read.empty() &&
-        review_.settings.not_modelled.empty())
-      review_.finding = Finding::not_read;
-    review_.cluster = study.title;
-    review_.is_partial = study.is_partial;
-    if (!row.candidate.warning.empty()) review_.facts.push_back(say(kWarnedOf, row.candidate.warning));
-    if (UserText times = in_both(advice, [](const advice::Wording& words) { return words.times(0); });
-        !times.empty())
-      review_.facts.push_back(std::move(times));
+    describe_runs(examination, review_);
     if (row.pause_doubling)
       review_.facts.push_back(say(kPauseDoubles, advice::Wording::at_least(row.pause_doubling)));
     const auto english = advice::Wording(advice, Language::english).discovery_advice(),

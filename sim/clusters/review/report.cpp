@@ -9,6 +9,7 @@
 #include "sim/clusters/advice/report.hpp"
 #include "sim/clusters/advice/wording.hpp"
 #include "sim/clusters/config/changes.hpp"
+#include "sim/clusters/config/database_settings.hpp"
 #include "sim/clusters/config/settings_text.hpp"
 #include "sim/clusters/review/review.hpp"
 
@@ -17,8 +18,9 @@ namespace {
 
 /// By Finding.
 constexpr std::string_view kReviewFindings[] = {
-    "two-clusters", "two-singletons", "warning",  "no-resolver", "single-point-of-failure",
-    "safe",         "erlang",         "rabbitmq", "not-read"};
+    "two-clusters", "two-singletons",          "still-split", "writes-lost", "warning",
+    "no-resolver",  "single-point-of-failure", "safe",        "erlang",      "rabbitmq",
+    "not-read"};
 constexpr Text kErlangVerdict{
     "Erlang has no resolver: after a partition, both sides continue. Your application must handle that.",
     "Erlang no tiene resolutor: tras una partición siguen los dos lados. Su aplicación debe ocuparse de ello."};
@@ -67,6 +69,8 @@ std::string watch_command(const Risk& risk, const std::string& program) {
 std::vector<std::string> lines_to(const std::optional<config::Parameters>& to, const config::Settings& from) {
   std::vector<std::string> lines;
   if (!to) return lines;
+  if (from.product.is_database())
+    return config::database_lines(to->values, from.parameters.values, printable(from.root));
   for (const config::Change& change : config::changes_to(*to, from))
     lines.push_back(from.product.is_erlang() ? change.text() : change.line(from.root));
   return lines;
@@ -111,7 +115,8 @@ advice::Page::Fix fix_of(const Review& review, Language language) {
       places.push_back(place);
   return {format(language, kChangeKeys, changes.size(),
                  places.empty() ? "" : " (" + first_two(places, language) + ")"),
-          in_blocks(lines_to(review.fix, review.settings))};
+          review.settings.product.is_database() ? lines_to(review.fix, review.settings)
+                                                : in_blocks(lines_to(review.fix, review.settings))};
 }
 
 std::string with_count(const std::string& text, const Risk& risk, Language language) {
@@ -137,7 +142,7 @@ advice::Page erlang_page(const Review& review, const std::string& program, Langu
   return page;
 }
 
-advice::Page akka_page(const Review& review, const std::string& program, Language language) {
+advice::Page examined_page(const Review& review, const std::string& program, Language language) {
   const Examination& examination = *review.examination;
   advice::Page page = advice::page_of(examination.advice, examination.prepared, program, language);
   page.fix = fix_of(review, language);
@@ -163,7 +168,7 @@ advice::Page akka_page(const Review& review, const std::string& program, Languag
 
 advice::Page page_of(const Review& review, const std::string& program, Language language) {
   const config::Settings& settings = review.settings;
-  advice::Page page = (review.examination ? akka_page : erlang_page)(review, program, language);
+  advice::Page page = (review.examination ? examined_page : erlang_page)(review, program, language);
   if (!page.lead.empty() && page.lead.back() != ' ') page.lead += ' ';
   if (!settings.warnings.empty()) page.lead += format(language, kMayDiffer) + " ";
   if (settings.read.empty()) page.lead += format(language, kNothingRead);

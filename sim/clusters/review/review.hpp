@@ -41,6 +41,8 @@ struct Risk {
 enum class Finding : std::uint8_t {
   two_clusters,
   two_singletons,
+  two_primaries,
+  lost_writes,
   warned,
   no_resolver,
   single_point,
@@ -50,7 +52,7 @@ enum class Finding : std::uint8_t {
   not_read
 };
 
-/// The runs behind a review of Akka or Pekko.
+/// The runs behind a review of Akka, Pekko or a database.
 struct Examination {
   batch::Prepared prepared;
   advice::Advice advice{};
@@ -91,6 +93,8 @@ struct ReviewOptions {
 /// For a process without other threads. Throws BadInput.
 Review review_akka(config::Settings settings, const advice::Campaign& campaign, const Registry& registry,
                    const ReviewOptions& options);
+Review review_database(config::Settings settings, const advice::Campaign& campaign, const Registry& registry,
+                       const ReviewOptions& options);
 Review review_erlang(config::Settings settings, const advice::Cluster& cluster, const Registry& registry,
                      const ReviewOptions& options);
 

@@ -12,9 +12,9 @@ namespace netsplit::lease_store {
 struct Expires {
   static constexpr std::string_view name = "lease-expires";
   static constexpr std::string_view spanish = "caduca";
-  static constexpr Text says{"{node} ends the lease of {client}",
-                             "{node} da por caducada la concesión de {client}"};
-  static constexpr Text because{"it was not renewed for {ttl}", "no se renovó en {ttl}"};
+  static constexpr Text says{"{node} ends the lease of {client}, whose ttl is {ttl}",
+                             "{node} da por caducada la concesión de {client}, cuyo ttl es de {ttl}"};
+  static constexpr Text because{"it was not renewed in time", "no se renovó a tiempo"};
   NodeId client;
   Duration ttl{0};
   static void fields(Fields<Expires>& f) {

@@ -5,7 +5,8 @@
 
 namespace netsplit::primary_replica {
 
-void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const admin::Inspect&) const {
+void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const admin::Inspect& call) {
+  if (call.notice.epoch > notice_.epoch) notice_ = call.notice;
   admin::Report report{.state = role_,
                        .follows = is_detached_ ? kNobody : durable.follows,
                        .is_blank = durable.is_blank,
@@ -13,7 +14,8 @@ void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const admin::Inspect&) co
                        .priority = ctx.config().replica_priority,
                        .position = flushed().value,
                        .run_id = ctx.uid(),
-                       .waits_for = durable.waits_for.value_or(admin::WaitFor{})};
+                       .waits_for = durable.waits_for.value_or(admin::WaitFor{}),
+                       .notice = notice_};
   if (role_ == Role::replica && !has_joined_) report.link_down_for = ctx.now() - lost_primary_;
   for (const auto& [node, replica] : replicas_) {
     if (replica.received < replica.missed || ctx.now() - replica.heard >= ctx.config().silence) continue;
@@ -53,6 +55,10 @@ void PrimaryReplica::halt(Ctx& ctx, const admin::Halt& order, const Text& why) {
     ctx.disarm(timer);
   applying_.clear();
   end_sessions(ctx);
+  // Sentinels are clients. Other managers also control the process through their connection.
+  if (ctx.config().engine == Engine::redis)
+    for (const NodeId manager : ctx.peers<admin::Reports>())
+      ctx.close(manager, admin::lane_between(manager, ctx.self()));
   role_ = Role::stopping;
   halt_ = order;
   finish_halt(ctx);
@@ -73,7 +79,7 @@ void PrimaryReplica::launch(Ctx& ctx) {
 }
 
 void PrimaryReplica::finish_launch(Ctx& ctx) {
-  ctx.mark(Started{});
+  ctx.mark(Started{}, {say(Text{"start-time has passed", "ha pasado start-time"}), {ctx.cause()}});
   recover(ctx);
   if (durable.supervisor != kNobody) admin::reply(ctx, durable.supervisor, admin::Ready{});
 }

@@ -190,7 +190,7 @@ struct PrimaryReplica {
   void on_message(Context<PrimaryReplica>& ctx, NodeId from, const failover::Follow& order);
   void on_command(Context<PrimaryReplica>& ctx, const failover::Promote&) { promote(ctx); }
   void on_command(Context<PrimaryReplica>& ctx, const failover::Follow& order);
-  void on_message(Context<PrimaryReplica>& ctx, NodeId from, const admin::Inspect&) const;
+  void on_message(Context<PrimaryReplica>& ctx, NodeId from, const admin::Inspect& call);
   void on_message(Context<PrimaryReplica>& ctx, NodeId, const admin::BecomePrimary&) { promote(ctx); }
   void on_message(Context<PrimaryReplica>& ctx, NodeId, const admin::Replicate& order);
   void on_message(Context<PrimaryReplica>& ctx, NodeId, const admin::Halt& order) { halt(ctx, order); }
@@ -304,6 +304,7 @@ struct PrimaryReplica {
   void finish_launch(Ctx& ctx);
 
   Role role_ = Role::replica;
+  admin::Notice notice_;
   admin::Halt halt_{};
   /// A replica that follows nobody.
   bool is_detached_ = false;

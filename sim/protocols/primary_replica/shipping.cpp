@@ -54,7 +54,9 @@ std::vector<Written> PrimaryReplica::writes_after(Index index) const {
 void PrimaryReplica::connect(Ctx& ctx) const {
   if (is_connected_ || is_detached_ || !is_running()) return;
   if (ctx.connection(durable.follows, kLogLane).is_open()) ctx.close(durable.follows, kLogLane);
-  ctx.open(durable.follows, kLogLane);
+  // The choice of a failover manager can depend on TCP's silence after a cut.
+  if (ctx.peers<admin::Reports>().empty()) ctx.open(durable.follows, kLogLane);
+  else ctx.open(durable.follows, kLogLane, kLinuxTcp);
 }
 
 void PrimaryReplica::on_connected(Ctx& ctx, NodeId peer, Lane lane) {

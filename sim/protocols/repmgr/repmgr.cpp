@@ -251,6 +251,9 @@ UserText Repmgr::objection(const Ctx& ctx) const {
 }
 
 void Repmgr::check_children(Ctx& ctx, const admin::Report& own) {
+  constexpr Duration kCheckInterval = std::chrono::seconds{5};  // child_nodes_check_interval
+  if (ctx.now() - checked_children_ < kCheckInterval) return;
+  checked_children_ = ctx.now();
   if (!own.is_primary() || own.replicas.size() >= ctx.config().child_nodes_connected_min_count)
     return lacks_children_since_.reset();
   lacks_children_since_ = lacks_children_since_.value_or(ctx.now());

@@ -162,6 +162,7 @@ struct Repmgr {
   std::map<NodeId, NodeRecord> records_;
   LocalTime saw_primary_{};
   std::optional<LocalTime> lacks_children_since_;
+  LocalTime checked_children_{};
   MarkId last_mark_{};
 };
 

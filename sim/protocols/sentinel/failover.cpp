@@ -85,8 +85,9 @@ void Sentinel::advance(Ctx& ctx, Failover& failover) {
       const std::size_t votes = own_votes(ctx, failover.epoch),
                         needed = std::max<std::size_t>(ctx.config().quorum, ctx.peers<Port>().size() / 2 + 1);
       if (votes >= needed) failover.phase = Failover::Phase::selecting;
-      else if (ctx.now() > failover.deadline) give_up(ctx, say(kNotElected, votes, needed));
-      return;
+      if (votes >= needed || ctx.now() <= failover.deadline) return;
+      if (suspects() && peers_.size() + 1 >= needed) ctx.mark(SplitVote{});
+      return give_up(ctx, say(kNotElected, votes, needed));
     }
     case Failover::Phase::selecting:
       failover.chosen = best_replica(ctx);

@@ -115,6 +115,14 @@ struct Converts {
   }
 };
 
+struct SplitVote {
+  static constexpr std::string_view name = "split-vote";
+  static constexpr std::string_view spanish = "voto dividido";
+  static constexpr Text says{"{node} loses the election", "{node} pierde la elección"};
+  static constexpr Text because{"other sentinels have stood too",
+                                "también se han presentado otros centinelas"};
+};
+
 struct Tilts {
   static constexpr std::string_view name = "tilt";
   static constexpr std::string_view spanish = "tilt";

@@ -113,6 +113,7 @@ bool Sentinel::is_info_due(const Ctx& ctx, NodeId node) const {
 void Sentinel::ping(Ctx& ctx, NodeId node, Server& server) const {
   if (ctx.now() - server.pinged < ping_period(ctx.config()) && (server.unanswered || !is_info_due(ctx, node)))
     return;
+  const admin::Inspect inspect{{durable.primary, durable.config_epoch}};
   server.pinged = ctx.now();
   server.unanswered = server.unanswered.value_or(ctx.now());
   // It replaces a connection that is silent for half of down-after, and one that has not opened.
@@ -120,9 +121,9 @@ void Sentinel::ping(Ctx& ctx, NodeId node, Server& server) const {
   if (is_open ? ctx.now() - std::max(*server.unanswered, server.dialled) <=
                     ctx.config().down_after_milliseconds / 2
               : ctx.now() - server.dialled < kPingPeriod)
-    return admin::tell<admin::Port>(ctx, node, admin::Inspect{});
+    return admin::tell<admin::Port>(ctx, node, inspect);
   server.dialled = ctx.now();
-  admin::call<admin::Port>(ctx, node, admin::Inspect{});
+  admin::call<admin::Port>(ctx, node, inspect);
 }
 
 void Sentinel::on_ended(Ctx& ctx, NodeId peer, Lane, ConnectionEnd) {
@@ -139,7 +140,8 @@ void Sentinel::judge(Ctx& ctx, NodeId node, Server& server) {
   if (std::exchange(server.is_down, is_down) == is_down) return;
   if (is_down) server.suspected = ctx.now();
   if (node != durable.primary) return;
-  if (!is_down) return ctx.mark(UpAgain{node});
+  if (!is_down)
+    return ctx.mark(UpAgain{node}, {say(Text{"it has answered a ping", "ha respondido a un ping"}), {}});
   if (is_silent) ctx.missing(node, server.heard);
   is_silent ? ctx.mark(SubjectivelyDown{node}) : ctx.mark(SubjectivelyDown{node}, {say(kIsReplica), {}});
   last_mark_ = ctx.last_mark();
@@ -147,6 +149,7 @@ void Sentinel::judge(Ctx& ctx, NodeId node, Server& server) {
 
 void Sentinel::on_message(Ctx& ctx, NodeId from, const admin::Report& report) {
   if (!report.is_running()) return;
+  on_message(ctx, from, Hello{report.notice.primary, report.notice.epoch, report.notice.epoch});
   Server& server = servers_.at(from);
   server.unanswered.reset();
   server.heard = ctx.now();

@@ -43,7 +43,7 @@ struct Sentinel {
   using Serves = List<admin::Reports, Port>;
   using Calls = List<admin::Port>;
   using Marks = List<SubjectivelyDown, UpAgain, ObjectivelyDown, TriesFailover, Promotes, Switches, Converts,
-                     Tilts, admin::Abstains>;
+                     SplitVote, Tilts, admin::Abstains>;
   enum class Timer : std::uint8_t { tick };
   static constexpr std::string_view timer_names[] = {"tick"};
 

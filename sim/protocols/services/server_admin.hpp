@@ -12,9 +12,17 @@
 
 namespace netsplit::admin {
 
+/// The configuration that a sentinel publishes on a server. Sentinels that cannot reach each other read it
+/// there.
+struct Notice {
+  NodeId primary = kNobody;
+  std::uint32_t epoch = 0;
+};
+
 struct Inspect {
   static constexpr std::string_view name = "inspect";
   static constexpr std::string_view spanish = "una consulta del estado|consultas del estado";
+  Notice notice{};
 };
 struct BecomePrimary {
   static constexpr std::string_view name = "become-primary";
@@ -82,6 +90,7 @@ struct Report {
   /// The replicas that stream, and those of them that have every acknowledged write.
   NodeSet replicas{}, current{};
   WaitFor waits_for{};
+  Notice notice{};
 
   bool is_running() const { return state <= State::primary; }
   bool is_primary() const { return state == State::primary || state == State::promoting; }

@@ -10,6 +10,14 @@ namespace netsplit::advice {
 class Akka final : public Subject {
  public:
   const Terms& terms() const override;
+  std::string_view catalogue() const override { return shipped_faults(); }
+  std::span<const std::string_view> placeholders() const override { return kNodePlaceholders; }
+  std::vector<Placement> placements(const CatalogueEntry& entry, const Cluster& cluster) const override {
+    return placements_of(entry, cluster);
+  }
+  UserText ending(const Outcome& outcome, const Study& study) const override;
+  std::string needs(const Advice& advice, Language language) const override;
+  std::vector<UserText> untested(const Advice& advice) const override;
   HealthyCluster healthy(const CatalogueEntry& entry, const Cluster& cluster,
                          const Placement& placement) const override;
   void add_axes(const Cluster& cluster, Study& study, batch::Plan& plan) const override;

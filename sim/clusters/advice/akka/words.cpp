@@ -2,10 +2,13 @@
 
 #include <fmt/format.h>
 
+#include <fmt/ranges.h>
 #include <algorithm>
 
+#include "sim/base/say.hpp"
 #include "sim/batch/ranking.hpp"
 #include "sim/clusters/advice/akka/akka.hpp"
+#include "sim/clusters/advice/rule.hpp"
 #include "sim/clusters/config/changes.hpp"
 #include "sim/clusters/config/discovery.hpp"
 #include "sim/clusters/config/system_keys.hpp"
@@ -13,7 +16,7 @@
 namespace netsplit::advice {
 namespace {
 
-/// By Ending.
+/// By Ending. The gaps are the members that are left, and all members.
 constexpr Text kEndingWords[] = {{"all stay", "siguen todos"},
                                  {"{0} left", "{0:queda|quedan} {0}"},
                                  {"{0} of {1} left", "{0:queda|quedan} {0} de {1}"},
@@ -30,9 +33,69 @@ constexpr Text kUnavailableWords[] = {
     {"needs an operator", "necesita un operador"},
     {"not in Akka or Pekko", "no está en Akka ni en Pekko"}};
 
+constexpr Text kNeedsStrategies{"Try the other strategies: leave out --strategies.",
+                                "Pruebe las demás estrategias: quite --strategies."};
+constexpr Text kNeedsSize{
+    "That happens with {0} members, and with no other tested size. Keep at least {1}: --nodes {1}..{2}.",
+    "Ocurre con {0} miembros, y con ningún otro tamaño probado. Mantenga al menos {1}: --nodes {1}..{2}."};
+constexpr Text kNeedsRole{"The cluster needs a role with at least three members that stay.",
+                          "El clúster necesita un rol con al menos tres miembros que permanezcan."};
+constexpr Text kNeedsMember{"The cluster needs a third node.", "El clúster necesita un tercer nodo."};
+constexpr Text kNeedsSite{
+    "The cluster needs a third site, so that every site has fewer than half of the members.",
+    "El clúster necesita una tercera sede, de modo que cada una tenga menos de la mitad de los miembros."};
+constexpr Text kNeedsSpread{"Move members until every zone has fewer than half of them.",
+                            "Traslade miembros hasta que cada zona tenga menos de la mitad."};
+constexpr Text kNeedsMore{
+    "The cluster needs another member or zone, so that every zone can have fewer than half of the members.",
+    "El clúster necesita otro miembro u otra zona, para que cada zona pueda tener menos de la mitad de los miembros."};
+constexpr Text kMoveLease{
+    " The lease service fails with its zone. To try it at a site of its own, use --lease instead of --lease-zone.",
+    " El servicio de concesiones cae con su zona. Para probarlo en una sede aparte, use --lease en vez de --lease-zone."};
+
+constexpr Text kOneCluster{"one cluster", "un clúster"};
+constexpr Text kUntestedRestarts{
+    "Restarts during a partition. A restarted seed node can found a second cluster.",
+    "Reinicios durante una partición. Un nodo semilla reiniciado puede fundar otro clúster."};
+constexpr Text kUntestedRest{"Other sizes, sharding, and your application's data.",
+                             "Otros tamaños, sharding y los datos de su aplicación."};
+constexpr Text kUntestedDefault{"{}, which is the default strategy.",
+                                "{}, que es la estrategia por defecto."};
+constexpr Text kNoHolder{"no singleton", "sin instancia"},
+    kTryLonger{"Try a longer stable-after: --over stable-after=20s,45s,90s.",
+               "Pruebe un stable-after más largo: --over stable-after=20s,45s,90s."},
+    kLeasePasses{
+        " With a lease service at a site of its own, lease-majority passes. If you have one, add --lease.",
+        " Con un servicio de concesiones en una sede aparte, lease-majority cumple. Si lo tiene, añada --lease."};
+constexpr std::string_view kDefaultStrategy = "keep-majority";
+constexpr std::string_view kEndingKeys[] = {"all-stay",  "some-left", "few-left",       "cut-off",
+                                            "undecided", "all-stop",  "two-singletons", "two-clusters"};
+constexpr Text kRankWords[] = {{"no member is lost", "no se pierde ningún miembro"},
+                               {"members left · failover time", "miembros que quedan · tiempo de relevo"},
+                               {"few are left, cut off or undecided", "quedan pocos, aislados o sin decidir"},
+                               {"the whole cluster stops", "se detiene todo el clúster"},
+                               {"split brain", "cerebro dividido"}};
+constexpr Text kMissed[] = {{"failover takes up to {}", "el relevo tarda hasta {}"},
+                            {"a pause of {} can cost a member", "una pausa de {} puede costar un miembro"},
+                            {"a cut of {} can cost members", "un corte de {} puede costar miembros"}};
+
 constexpr Terms kAkkaTerms{
-    .endings = kEndingWords,
-    .no_holder = {"no singleton", "sin instancia"},
+    .ending_keys = kEndingKeys,
+    .ranks = kRankWords,
+    .trial = {"{0}. The fault hits {1}. The oldest member is {2}.",
+              "{0}. El fallo afecta a «{1}». El miembro más antiguo es «{2}»."},
+    .keeps_in_pause = {"All members survive a pause of {0}.",
+                       "Ningún miembro se pierde con una pausa de {0}."},
+    .keeps_in_cut = {"All members survive a cut of {1}.", "Ningún miembro se pierde con un corte de {1}."},
+    .keeps_in_both = {"All members survive a pause of {0}, or a cut of {1}.",
+                      "Ningún miembro se pierde con una pausa de {0} ni con un corte de {1}."},
+    .pause_kept = {"all survive a pause of", "todos resisten una pausa de"},
+    .cut_kept = {"all survive a cut of", "todos resisten un corte de"},
+    .beyond_limit = {"members are lost", "se pierden miembros"},
+    .missed = kMissed,
+    .repairs =
+        {"Stopped members are restarted. A full stop lasts {0}, and a partition {1} (--rates).",
+         "Los miembros parados se reinician. Una parada total dura {0}, y una partición, {1} (--rates)."},
     .failover = {"failover of the singleton", "relevo de la instancia única"},
     .minutes_a_year = {"Minutes a year without the singleton", "Minutos al año sin la instancia única"},
     .untested = {"other sizes, sharding, your data", "otros tamaños, sharding, sus datos"},
@@ -40,14 +103,15 @@ constexpr Terms kAkkaTerms{
     .needs_operator =
         {"No resolver is turned on. The singleton of a crashed member does not move until an operator downs that member, or until it restarts at the same address.",
          "No hay ningún resolutor activado. La instancia única de un miembro caído no se traslada hasta que un operador lo da de baja o se reinicia en la misma dirección."},
-    .try_longer = {"Try a longer stable-after: --over stable-after=20s,45s,90s.",
-                   "Pruebe un stable-after más largo: --over stable-after=20s,45s,90s."},
-    .lease_passes =
-        {" With a lease service at a site of its own, lease-majority passes. If you have one, add --lease.",
-         " Con un servicio de concesiones en una sede aparte, lease-majority cumple. Si lo tiene, añada --lease."},
-    .default_strategy = "keep-majority",
+    .settings_file = {"application.conf", "application.conf"},
     .timeout = "stable-after",
-    .settings_file = "application.conf"};
+    .settings_key = "application.conf"};
+
+bool has_default_strategy(const Advice& advice) {
+  return std::ranges::any_of(advice.rows, [&](const Assessment& row) {
+    return !row.candidate.is_variation && row.candidate.strategy == kDefaultStrategy;
+  });
+}
 
 std::string hocon_value(std::string_view key, const Json& value) {
   // "after(margin=6s)" is "6s" there.
@@ -145,6 +209,50 @@ std::string Akka::slowing_key(const Candidate& candidate) const {
     if (own.seconds(parameter, 0) > seconds)
       return config::Change{parameter, own.values.at(parameter)}.text();
   return "";
+}
+
+UserText Akka::ending(const Outcome& outcome, const Study& study) const {
+  if (outcome.is_in_pods && outcome.ending == Ending::all_stay) return say(kOneCluster);
+  if (outcome.ending == Ending::undecided && outcome.lacks_only_holder) return say(kNoHolder);
+  // In a range of sizes, the number that is left needs the size.
+  const bool needs_size =
+      outcome.ending == Ending::some_left && !study.trials.empty() && study.trials.front().size > 0;
+  return say(kEndingWords[static_cast<std::size_t>(needs_size ? Ending::few_left : outcome.ending)],
+             outcome.left, outcome.members);
+}
+
+std::string Akka::needs(const Advice& advice, Language language) const {
+  const Assessment& focus = advice.rows[advice.focus];
+  const std::vector<std::size_t>& zones = advice.study.zones;
+  const std::size_t members = advice.study.members();
+  std::string text;
+  if (!has_default_strategy(advice)) text = kNeedsStrategies.in(language);
+  else if (advice.finding == Finding::unsafe) text = kTryLonger.in(language);
+  else if (const std::size_t size = focus.fragile_sizes.empty() ? 0 : *focus.fragile_sizes.rbegin();
+           size > 0 && size < members)
+    text =
+        format(language, kNeedsSize, fmt::to_string(fmt::join(focus.fragile_sizes, ", ")), size + 1, members);
+  else if (focus.single_point && !advice.study.faults[focus.single_point->fault].role.empty())
+    text = kNeedsRole.in(language);
+  else if (members == 2 && zones.size() == 1) text = kNeedsMember.in(language);
+  else if (zones.size() == 2) text = kNeedsSite.in(language);
+  else if (zones.size() > 2 && 2 * std::ranges::max(zones) >= members)
+    text = (zones.size() * ((members - 1) / 2) < members ? kNeedsMore : kNeedsSpread).in(language);
+  const auto passes_with_lease = [](const Assessment& row) {
+    return row.has_cost && row.passes() && row.candidate.availability == Availability::needs_lease;
+  };
+  if (std::ranges::any_of(advice.rows, passes_with_lease)) text += kLeasePasses.in(language);
+  if (advice.study.is_lease_in_zone && advice.finding == Finding::single_point)
+    text += kMoveLease.in(language);
+  return text;
+}
+
+std::vector<UserText> Akka::untested(const Advice& advice) const {
+  std::vector<UserText> lines{say(kUntestedRest)};
+  if (std::ranges::count(advice.study.faults, FaultKind::restart, &Fault::kind) == 0)
+    lines.insert(lines.begin(), say(kUntestedRestarts));
+  if (!has_default_strategy(advice)) lines.push_back(say(kUntestedDefault, kDefaultStrategy));
+  return lines;
 }
 
 }  // namespace netsplit::advice

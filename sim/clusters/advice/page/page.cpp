@@ -20,8 +20,7 @@ constexpr Text kYours{"Your settings", "Sus ajustes"}, kRecommendedRole{"Recomme
 constexpr Text kUpTo{"up to {}", "hasta {}"}, kOver{"over {}", "más de {}"},
     kPauseOver{"a pause over {}", "una pausa de más de {}"},
     kPauseGivesHarm{"a pause gives {}", "una pausa da {}"},
-    kPauseKept{"all survive a pause of", "todos resisten una pausa de"},
-    kCutKept{"all survive a cut of", "todos resisten un corte de"}, kNever{"never", "nunca"},
+    kWriteTime{"a write takes", "una escritura tarda"}, kNever{"never", "nunca"},
     kRemedyUpTo{"{} (up to {})", "{} (hasta {})"}, kRemedyEnds{"{} (then: {})", "{} (entonces: {})"},
     kNoRemedy{"nothing found", "sin remedio conocido"},
     kNoneInGoal{"nothing within your goal", "nada dentro de su objetivo"}, kNotRun{"not run", "sin probar"},
@@ -35,8 +34,7 @@ constexpr Text kPauseQuestion{"How long may a member pause?", "¿Cuánto puede d
     kCutQuestion{"How long may a cut last?", "¿Cuánto puede durar un corte?"},
     kCutCauses{"Over TCP, a cut lasts until the next retransmission",
                "Con TCP, un corte dura hasta la siguiente retransmisión"},
-    kPinned{"your longest: {}", "su máximo: {}"}, kPinAssumed{"assumed: {}", "supuesto: {}"},
-    kMembersLost{"members are lost", "se pierden miembros"};
+    kPinned{"your longest: {}", "su máximo: {}"}, kPinAssumed{"assumed: {}", "supuesto: {}"};
 constexpr Text kGroupBetter{"{0} {0:gets|get} better", "{0} {0:mejora|mejoran}"},
     kGroupWorse{"{0} {0:gets|get} worse", "{0} {0:empeora|empeoran}"},
     kGroupHarmful{"{0} {0:stays|stay} harmful", "{0} {0:sigue|siguen} causando daño"},
@@ -67,11 +65,25 @@ std::vector<Page::Field> fields_of(const Study& study, const Wording& words, Lan
       (least > 0 ? fmt::format("{}–", least) : "") + fmt::to_string(study.members()));
   add({"Zones", "Zonas"}, fmt::to_string(study.zones.size()), study.zones.size() == 1,
       {"one zone (--zones)", "una zona (--zones)"});
-  add({"Lease", "Concesión"}, words(study.has_lease ? Text{"yes", "sí"} : Text{"none", "no"}),
-      !study.has_lease, {"no lease", "sin concesión"});
-  add({"Longest pause", "Pausa más larga"}, duration_text(study.longest_pause, language),
-      !study.goal.contains(Demand::pause),
-      {"pauses to {} (--longest-pause)", "pausas de hasta {} (--longest-pause)"});
+  if (study.may_lose) {
+    add({"Arbiters in zones", "Árbitros en las zonas"},
+        study.arbiters.empty() ? words(Text{"none", "ninguno"})
+                               : fmt::to_string(fmt::join(study.arbiters, ",")),
+        study.are_arbiters_assumed,
+        study.arbiters.empty() ? Text{"no witness (--arbiter-zones)", "sin testigo (--arbiter-zones)"}
+                               : Text{"arbiters on the servers' hosts (--arbiter-zones {})",
+                                      "árbitros en las máquinas de los servidores (--arbiter-zones {})"});
+    add({"May lose", "Pérdida admisible"}, duration_text(*study.may_lose, language),
+        study.may_lose == Duration{0},
+        {"no write may be lost (--may-lose)", "no puede perderse ninguna escritura (--may-lose)"});
+  } else {
+    add({"Lease", "Concesión"}, words(study.has_lease ? Text{"yes", "sí"} : Text{"none", "no"}),
+        !study.has_lease, {"no lease", "sin concesión"});
+  }
+  if (!study.judges_writes() || study.goal.contains(Demand::pause))
+    add({"Longest pause", "Pausa más larga"}, duration_text(study.longest_pause, language),
+        !study.goal.contains(Demand::pause),
+        {"pauses to {} (--longest-pause)", "pausas de hasta {} (--longest-pause)"});
   if (study.goal.contains(Demand::cut))
     add({"Longest cut", "Corte más largo"}, duration_text(study.goal.at(Demand::cut), language));
   if (study.goal.contains(Demand::failover))
@@ -155,6 +167,9 @@ class PageMaker {
     if (own.pause_doubling)
       add_limit(words_(kPauseGivesHarm, words_.ending({.ending = Ending::two_singletons})), kOver,
                 own.pause_doubling, focus_.pause_doubling);
+    if (own.writes_slower_than(focus_) || focus_.writes_slower_than(own))
+      (own.latency > focus_.latency ? page_.better : page_.worse)
+          .push_back({words_(kWriteTime), words_.latency(own), words_.latency(focus_)});
     if (own.failover && focus_.failover && std::fabs(*own.failover - *focus_.failover) > 3)
       (own.failover > focus_.failover ? page_.better : page_.worse)
           .push_back({words_(terms_.failover), words_(kUpTo, Wording::at_most(own.failover)),
@@ -168,7 +183,7 @@ class PageMaker {
     add(worse_faults(focus_, own, study_), page_.better);
     add(worse_faults(own, focus_, study_), page_.worse);
     for (const auto& [title, limit] :
-         {std::pair(kPauseKept, &Limits::pause), std::pair(kCutKept, &Limits::cut)})
+         {std::pair(terms_.pause_kept, &Limits::pause), std::pair(terms_.cut_kept, &Limits::cut)})
       if (seconds_of(own.limits.*limit) && seconds_of(focus_.limits.*limit))
         add_limit(words_(title), kUpTo, seconds_of(own.limits.*limit), seconds_of(focus_.limits.*limit));
     for (std::size_t f = 0; f < study_.faults.size(); ++f)
@@ -246,7 +261,10 @@ class PageMaker {
       const bool is_main = page_.columns.size() < page_.main_columns;
       page_.columns.push_back(
           {words_(role),
-           is_main ? candidate.strategy + ", " + candidate.timeouts.front().second : words_.difference(r)});
+           is_main ? candidate.strategy +
+                         (candidate.timeouts.empty() ? "" : ", " + candidate.timeouts.front().second)
+           : differs() && !candidate.is_variation && !advice_.usual ? words_.setting(candidate)
+                                                                    : words_.difference(r)});
     }
   }
 
@@ -256,9 +274,9 @@ class PageMaker {
     if (!seconds_of(kept)) return {};
     const auto beyond = [&](const Limit& limit) {
       const Rank rank = std::max(rank_of(limit.failure->ending), Rank::few_left);
-      return Page::Stretch{rank, 0,
-                           rank > Rank::few_left ? words_.ending(*limit.failure) : words_(kMembersLost),
-                           words_(kOver, Wording::at_least(limit.passes))};
+      return Page::Stretch{
+          rank, 0, rank > Rank::few_left ? words_.ending(*limit.failure) : words_(terms_.beyond_limit),
+          words_(kOver, Wording::at_least(limit.passes))};
     };
     std::vector<Page::Stretch> bar{
         {Rank::all_stay, kept->passes, words_.ending({}), words_(kUpTo, Wording::at_least(kept->passes))},
@@ -272,7 +290,7 @@ class PageMaker {
 
   void add_bars(Page::Bars bars, Demand demand) {
     const bool is_given = study_.goal.contains(demand);
-    if (is_given || demand == Demand::pause) {
+    if (is_given || (demand == Demand::pause && !study_.judges_writes())) {
       const Duration pin = is_given ? study_.goal.at(demand) : study_.longest_pause;
       bars.pin_seconds = in_seconds(pin);
       bars.pin = words_(is_given ? kPinned : kPinAssumed, duration_text(pin));

@@ -86,6 +86,8 @@ bool find_limit(Lab& lab, std::size_t row, std::optional<Limit> Limits::* which,
       lab.faults_that([&](const Fault& fault) { return fault.kind == kind && fault.longest > Duration{0}; });
   // Nothing happens until the operator acts.
   if (faults.empty() || lab.row(row).candidate.availability == Availability::needs_operator) return true;
+  if (lab.study().judges_writes() && (harm >= Ending::two_singletons || lab.row(row).single_point))
+    return true;
   Limits limits = lab.row(row).limits;
   limits.*which = LimitSearch(lab, row, faults, harm).run();
   lab.set_limits(row, limits);

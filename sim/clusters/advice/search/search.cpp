@@ -181,8 +181,13 @@ bool Search::examine(std::size_t row) {
     return false;
   const auto deepen = [&](std::size_t f) {
     const bool times_failover =
-        lab_.study().faults[f].must_survive && lab_.study().goal.contains(Demand::failover);
-    return !(lab_.row(row).cells[f].varies || times_failover) || lab_.need_runs(row, f, kVaryingRuns);
+        lab_.study().faults[f].must_survive &&
+        (lab_.study().goal.contains(Demand::failover) || lab_.study().judges_writes());
+    // The failover of a database also depends on the phases of two loops.
+    const bool needs_more =
+        times_failover && lab_.study().judges_writes() && lab_.study().goal.contains(Demand::failover);
+    return !(lab_.row(row).cells[f].varies || times_failover) ||
+           lab_.need_runs(row, f, (needs_more ? 4 : 1) * kVaryingRuns);
   };
   return all_done(counted_, deepen) && find_limits(lab_, row);
 }

@@ -1,0 +1,70 @@
+#pragma once
+// PostgreSQL and Redis as the subject of a study: a primary, its replicas, and a failover manager. Clients
+// measure all results.
+
+#include "sim/clusters/advice/subject.hpp"
+
+namespace netsplit::advice {
+
+/// The endings of a database.
+struct DatabaseEnding {
+  static constexpr Ending no_failover = Ending::all_stay, failover = Ending::some_left,
+                          accepted_loss = Ending::few_left, split_vote = Ending::cut_off,
+                          awaits_repair = Ending::undecided, no_primary = Ending::all_stop,
+                          loss = Ending::two_singletons, still_split = Ending::two_clusters;
+};
+
+class Database final : public Subject {
+ public:
+  // hosts.cpp
+  std::string_view catalogue() const override { return shipped_database_faults(); }
+  std::span<const std::string_view> placeholders() const override;
+  std::vector<Placement> placements(const CatalogueEntry& entry, const Cluster& cluster) const override;
+  HealthyCluster healthy(const CatalogueEntry& entry, const Cluster& cluster,
+                         const Placement& placement) const override;
+
+  // managers.cpp
+  void add_axes(const Cluster& cluster, Study& study, batch::Plan& plan) const override;
+  Candidate candidate(const batch::Configuration& configuration, const std::vector<std::string>& labels,
+                      const Study& study, const batch::Plan& plan) const override;
+  std::vector<Variation> variations(const Candidate& candidate, const Study& study) const override;
+  std::vector<std::string> sets_for(const Settings& settings, const Fault& fault, const Trial& trial,
+                                    const Json& scenario) const override;
+  std::vector<std::string> lines(const Candidate& candidate, const Study& study) const override;
+  std::vector<std::string> changed_lines(const Candidate& to, const Candidate& from,
+                                         const Study& study) const override;
+  std::string change(const Candidate& to, const Candidate& from, const Study& study) const override;
+  std::string slowing_key(const Candidate&) const override { return ""; }
+
+  // results.cpp
+  const Terms& terms() const override;
+  UserText ending(const Outcome& outcome, const Study& study) const override;
+  std::string needs(const Advice& advice, Language language) const override;
+  std::vector<UserText> untested(const Advice& advice) const override;
+  std::vector<std::string> measures(const Study& study) const override;
+  Outcome outcome(const MeasuredRun& run, const Trial& trial, const Study& study) const override;
+  /// It exceeds the timeout of a connection between servers.
+  Duration quiet_time(const Blueprint&) const override { return std::chrono::seconds{70}; }
+  std::shared_ptr<const std::vector<bool>> consult(Scenario&, std::span<const Scenario> rivals,
+                                                   std::uint64_t) const override {
+    return std::make_shared<const std::vector<bool>>(rivals.size());
+  }
+};
+
+inline constexpr Text kNotForDatabases{"this flag does not apply to a database",
+                                       "esta opción no vale para una base de datos"};
+/// Such an outage has lasted about as long as the faults of the catalogue.
+inline constexpr Duration kLongestOutage = std::chrono::seconds{95};
+/// The param with the protocol of the agents.
+inline constexpr const char* kManagerParam = "manager";
+
+/// Throws BadInput for a flag that does not suit the system.
+void check_database_flags(const ClusterRequest& request);
+/// Adds the arbiters and the accepted loss. Requires the zones. Throws BadInput.
+void read_database(const ClusterRequest& request, Cluster& cluster);
+/// Gives the daemons of repmgr their zone as their location.
+Settings locations_in(const Cluster& cluster);
+/// The changes that a review tries, the smallest first.
+std::vector<Settings> database_changes(const Settings& own, const Study& study);
+
+}  // namespace netsplit::advice

@@ -1,0 +1,280 @@
+// The hosts of a database, the processes on them, and those that a fault hits.
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "sim/base/ascii.hpp"
+#include "sim/base/comma_list.hpp"
+#include "sim/base/parse_number.hpp"
+#include "sim/base/quantity.hpp"
+#include "sim/base/say.hpp"
+#include "sim/batch/ranking.hpp"
+#include "sim/clusters/advice/database/database.hpp"
+
+namespace netsplit::advice {
+namespace {
+
+constexpr std::size_t kMostServers = 9, kMostArbiters = 9;
+constexpr std::string_view kHostPlaceholders[] = {"{hit}",  "{rest}",     "{server}",   "{agent}",
+                                                  "{next}", "{replicas}", "{arbiters}", "{majority}"};
+constexpr NodeId kPrimaryHost{0};
+
+constexpr Text kNeedsDatabase{
+    "this flag applies only to a database. Add --system postgres or --system redis",
+    "esta opción solo vale para una base de datos. Añada --system postgres o --system redis"},
+    kServerCount{"give the number of database servers, from 2 to {}",
+                 "indique el número de servidores de la base de datos, de 2 a {}"},
+    kArbiterForm{
+        "name the zone of each arbiter, as in 1,2,3 or east,east,west. The limit is {} arbiters",
+        "indique la zona de cada árbitro, como en 1,2,3 o este,este,oeste. El límite es de {} árbitros"},
+    kLossForm{
+        "write a time from 0s to 100s. The faults last 2 min, so they cannot test a larger loss",
+        "escriba un tiempo de 0s a 100s. Los fallos duran 2 min, así que no sirven para probar una pérdida mayor"},
+    kArbiterHosts{"Arbiters: {}, of which {} share a host with a server (--arbiter-zones).",
+                  "Árbitros: {}, de los que {} comparten máquina con un servidor (--arbiter-zones)."},
+    kOwnSite{"The zone {} has no server, and fails independently of the others.",
+             "La zona {} no tiene servidores, y falla con independencia de las demás."},
+    kLocalClients{"A client beside each server writes to that server whenever it accepts writes.",
+                  "Un cliente junto a cada servidor le escribe siempre que este acepte escrituras."},
+    kFirstPrimary{
+        "The primary is in the first zone. A message takes 1 ms, and a disk takes no time (--set).",
+        "El primario está en la primera zona. Un mensaje tarda 1 ms, y el disco es instantáneo (--set)."};
+
+std::string host_name(NodeId host) { return fmt::format("h{}", host.value + 1); }
+const std::string& server_on(NodeId host, const Cluster& cluster) {
+  return cluster.model.members[host.index()].name;
+}
+std::string agent_on(NodeId host, const Cluster& cluster) { return "agent-" + server_on(host, cluster); }
+std::string arbiter_name(std::size_t position, const Cluster& cluster) {
+  return fmt::format("{}{}",
+                     cluster.system == kRedis    ? "sentinel"
+                     : cluster.system == kRepmgr ? "witness"
+                                                 : "etcd",
+                     position + 1);
+}
+
+/// The zones with all their hosts. Those without a server are last.
+std::vector<Zone> sites_of(const Cluster& cluster) {
+  std::vector<Zone> sites = cluster.zones;
+  for (const Arbiter& arbiter : cluster.arbiters) {
+    auto site = std::ranges::find(sites, arbiter.zone, &Zone::name);
+    if (site == sites.end()) site = sites.insert(site, {arbiter.zone, {}});
+    insert(site->members, arbiter.host);
+  }
+  return sites;
+}
+
+NodeSet hosts_of(const Cluster& cluster) {
+  NodeSet hosts = cluster.model.everybody();
+  for (const Arbiter& arbiter : cluster.arbiters) insert(hosts, arbiter.host);
+  return hosts;
+}
+
+std::string site_name(NodeId host, const Cluster& cluster) {
+  const std::vector<Zone> sites = sites_of(cluster);
+  return fmt::format(
+      "zone{}",
+      1 + (std::ranges::find_if(sites, [&](const Zone& site) { return contains(site.members, host); }) -
+           sites.begin()));
+}
+
+/// Up to three, dealt out to the zones in turn.
+std::vector<std::string> usual_arbiter_zones(const Cluster& cluster) {
+  std::vector<std::string> zones;
+  for (std::size_t turn = 0; turn < 3 && cluster.system != kRepmgr; ++turn)
+    for (const Zone& zone : cluster.zones)
+      if (turn < zone.members.size() && zones.size() < 3) zones.push_back(zone.name);
+  return zones;
+}
+
+/// The sets of hosts that fail together. The first has the primary, and the second has the synchronous
+/// replica if the first lacks it.
+std::vector<NodeSet> hosts_hit_by(const CatalogueEntry& entry, const Cluster& cluster) {
+  std::vector<NodeSet> sets;
+  if (entry.hits == Hits::zone || (entry.hits == Hits::part && cluster.zones.size() > 1)) {
+    for (const Zone& site : sites_of(cluster)) sets.push_back(site.members);
+    return cluster.zones.size() > 1 ? sets : std::vector<NodeSet>{};
+  }
+  const std::size_t n = cluster.size();
+  const std::size_t count = entry.hits == Hits::member     ? 1
+                            : entry.hits == Hits::majority ? n / 2 + 1
+                            : entry.hits == Hits::half     ? n / 2
+                                                           : std::max<std::size_t>((n - 1) / 2, 1);
+  const NodeSet hosts = entry.fault.must_survive ? hosts_of(cluster) : cluster.model.everybody();
+  for (std::size_t first = 0; first + count <= hosts.size(); first += count)
+    sets.emplace_back(hosts.begin() + static_cast<std::ptrdiff_t>(first),
+                      hosts.begin() + static_cast<std::ptrdiff_t>(first + count));
+  return sets;
+}
+
+/// By kHostPlaceholders. The last four exist only if the fault hits the primary.
+std::vector<std::string> node_sets_for(const NodeSet& hit, const Cluster& cluster) {
+  enum : std::uint8_t { kHit, kRest, kServer, kAgent, kNext, kReplicas, kArbiters, kMajority };
+  std::vector<std::string> texts(std::size(kHostPlaceholders));
+  const auto add = [&](std::size_t set, const std::string& name) {
+    if (set < kNext || contains(hit, kPrimaryHost)) texts[set] += (texts[set].empty() ? "" : ", ") + name;
+  };
+  for (const NodeId host : hosts_of(cluster))
+    add(contains(hit, host) ? kHit : kRest, "host " + host_name(host));
+  add(kRest, "probe");
+  for (const NodeId host : cluster.model.everybody()) {
+    add(contains(hit, host) ? kServer : kReplicas, server_on(host, cluster));
+    if (contains(hit, host) && cluster.system != kRedis) add(kAgent, agent_on(host, cluster));
+    if (!contains(hit, host) && texts[kNext].empty()) add(kNext, "host " + host_name(host));
+  }
+  for (std::size_t a = 0; a < cluster.arbiters.size(); ++a) {
+    if (!contains(hit, cluster.arbiters[a].host)) add(kArbiters, arbiter_name(a, cluster));
+    else if (cluster.system == kRedis) add(kAgent, arbiter_name(a, cluster));
+    if (2 * a <= cluster.arbiters.size()) add(kMajority, arbiter_name(a, cluster));
+  }
+  return texts;
+}
+
+Json one_layer(const std::string& protocol, const Json& parameters) {
+  return Json::array({Json{{protocol, parameters}}});
+}
+
+Json arbiter_stack(const Cluster& cluster, const Placement& placement) {
+  if (cluster.system == kRedis) return one_layer("sentinel", {{"quorum", cluster.arbiters.size() / 2 + 1}});
+  if (cluster.system == kRepmgr) return one_layer("repmgr", {{"witness", true}});
+  if (placement.store_leader.empty()) return Json::array({"raft", "lease-store"});
+  return one_layer("raft", {{"first-candidate", placement.store_leader}}).push("lease-store");
+}
+
+}  // namespace
+
+void check_database_flags(const ClusterRequest& request) {
+  const bool is_database =
+      std::ranges::count(kDatabases, system_called(request.value("system").value_or("pekko"))) > 0;
+  for (const std::string flag : {"may-lose", "arbiter-zones"})
+    if (!is_database && request.value(flag)) throw BadInput("--" + flag, say(kNeedsDatabase));
+  if (!is_database) return;
+  for (const std::string flag : {"zone", "surge", "lease-zone", "discovery", "seed-nodes", "workload",
+                                 "min-ready", "roles", "expendable"})
+    if (request.value(flag)) throw BadInput("--" + flag, say(kNotForDatabases));
+  if (const std::size_t count = parse_number<std::size_t>(request.value("nodes").value_or("")).value_or(0);
+      count < 2 || count > kMostServers)
+    throw BadInput("--nodes", say(kServerCount, kMostServers));
+}
+
+void read_database(const ClusterRequest& request, Cluster& cluster) {
+  const std::string loss = request.value("may-lose").value_or("0");
+  cluster.may_lose = loss == "0" ? Duration{0} : batch::time_of_label(loss);
+  if (cluster.may_lose < Duration{0} || cluster.may_lose > std::chrono::seconds{100})
+    throw BadInput("--may-lose", say(kLossForm));
+  cluster.name = cluster.system == kRedis ? "Redis" : "PostgreSQL";
+  if (!request.value("zones")) cluster.zones.front().name = "1";
+  const auto given = request.value("arbiter-zones");
+  cluster.are_arbiters_assumed = !given;
+  std::vector<std::string> zones = usual_arbiter_zones(cluster);
+  if (given) {
+    const auto names = split_at_commas(*given);
+    zones = std::vector<std::string>(names.begin(), names.end());
+    if (zones.empty() || zones.size() > kMostArbiters || std::ranges::count(zones, "") > 0 ||
+        given->find('=') != std::string::npos)
+      throw BadInput("--arbiter-zones", say(kArbiterForm, kMostArbiters));
+  }
+  std::size_t hosts = cluster.size();
+  for (const std::string& name : zones) {
+    const auto zone = std::ranges::find(cluster.zones, name, &Zone::name);
+    const auto earlier = static_cast<std::size_t>(std::ranges::count(cluster.arbiters, name, &Arbiter::zone));
+    const bool shares =
+        zone != cluster.zones.end() && earlier < zone->members.size() && cluster.system != kRepmgr;
+    cluster.arbiters.push_back(
+        {name, shares ? zone->members[earlier] : NodeId{static_cast<std::uint32_t>(hosts++)}});
+    if (zone == cluster.zones.end() && earlier == 0) cluster.assumed.push_back(say(kOwnSite, shown(name)));
+  }
+  cluster.assumed.insert(cluster.assumed.end(),
+                         {say(kArbiterHosts, zones.size(), zones.size() + cluster.size() - hosts),
+                          say(kLocalClients), say(kFirstPrimary)});
+}
+
+Settings locations_in(const Cluster& cluster) {
+  Settings settings;
+  for (const NodeId host : cluster.model.everybody())
+    settings[agent_on(host, cluster) + "/repmgr.location"] = site_name(host, cluster);
+  for (std::size_t a = 0; a < cluster.arbiters.size(); ++a)
+    settings[arbiter_name(a, cluster) + "/repmgr.location"] = site_name(cluster.arbiters[a].host, cluster);
+  return settings;
+}
+
+std::span<const std::string_view> Database::placeholders() const { return kHostPlaceholders; }
+
+std::vector<Placement> Database::placements(const CatalogueEntry& entry, const Cluster& cluster) const {
+  if (cluster.size() < entry.least_members || entry.fault.kind >= FaultKind::rollout) return {};
+  const std::string steps = to_json_text(Json(entry.steps));
+  std::vector<Placement> all;
+  double sum = 0;
+  for (const NodeSet& hit : hosts_hit_by(entry, cluster)) {
+    Placement one{contains(hit, kPrimaryHost) ? "primary" : host_name(hit.front()),
+                  1,
+                  kPrimaryHost,
+                  {},
+                  node_sets_for(hit, cluster)};
+    one.sets.front() = set_intersection(hit, cluster.model.everybody());
+    one.sets.back() = {NodeId{static_cast<std::uint32_t>(cluster.size())}};
+    bool fits = true;
+    for (std::size_t p = 0; p < one.texts.size(); ++p)
+      fits = fits && (!one.texts[p].empty() || steps.find(kHostPlaceholders[p]) == std::string::npos);
+    if (!fits) continue;
+    ++sum;
+    if (all.size() < 3 || entry.fault.must_survive) all.push_back(std::move(one));
+    else ++all.back().share;
+  }
+  for (Placement& one : all) one.share /= sum;
+  // The failover takes longest if etcd loses its leader too.
+  const auto beside = std::ranges::find(cluster.arbiters, kPrimaryHost, &Arbiter::host);
+  if (entry.fault.must_survive && cluster.system == kPostgres && !all.empty() &&
+      beside != cluster.arbiters.end()) {
+    Placement both = all.front();
+    both.name += "-and-etcd-leader";
+    both.share = 0;
+    both.store_leader = arbiter_name(static_cast<std::size_t>(beside - cluster.arbiters.begin()), cluster);
+    all.push_back(std::move(both));
+  }
+  return all;
+}
+
+HealthyCluster Database::healthy(const CatalogueEntry&, const Cluster& cluster,
+                                 const Placement& placement) const {
+  const bool is_redis = cluster.system == kRedis;
+  HealthyCluster parts{Json::object(), Json::object(),           Json::array(),
+                       Json::array(),  std::chrono::seconds{45}, std::chrono::seconds{10}};
+  const auto add = [&](const std::string& name, NodeId host, const Json& stack) {
+    parts.nodes.add(name, {{"zone", site_name(host, cluster)}, {"host", host_name(host)}, {"stack", stack}});
+  };
+  if (!is_redis) parts.params.add(kManagerParam, cluster.system == kRepmgr ? "repmgr" : "patroni");
+  for (const NodeId host : cluster.model.everybody()) {
+    const std::string& server = server_on(host, cluster);
+    add(server, host, one_layer("primary-replica", {{"engine", is_redis ? "redis" : "sql"}}));
+    if (!is_redis) add(agent_on(host, cluster), host, Json::array({fmt::format("${}", kManagerParam)}));
+    parts.nodes.add("client-" + server, {{"near", server},
+                                         {"stack", one_layer("register-client", {{"servers", server},
+                                                                                 {"rate", "2/s"},
+                                                                                 {"write-share", 1},
+                                                                                 {"retries", 0},
+                                                                                 {"patience", "5s"}})}});
+  }
+  for (std::size_t a = 0; a < cluster.arbiters.size(); ++a)
+    add(arbiter_name(a, cluster), cluster.arbiters[a].host, arbiter_stack(cluster, placement));
+  parts.nodes.add("probe",
+                  {{"stack", one_layer("register-client", {{"probe", true},
+                                                           {"first", server_on(kPrimaryHost, cluster)},
+                                                           {"rate", "3/s"},
+                                                           {"write-share", 1},
+                                                           {"retries", 0}})}});
+  const Duration loss = cluster.may_lose.value_or(Duration{0});
+  parts.expectations.push(
+      {{"name", "kept"},
+       {"finally", loss == Duration{0} ? "writes.missing == 0"
+                                       : "writes.missing-period <= " + config::time_value(loss)}});
+  parts.expectations.push({{"name", "one-primary"}, {"finally", "not two-primaries and not no-primary"}});
+  parts.expectations.push(
+      {{"name", "available"}, {"finally", "probe.outage < " + config::time_value(kLongestOutage)}});
+  return parts;
+}
+
+}  // namespace netsplit::advice

@@ -1,0 +1,173 @@
+// What the clients of a database saw in a run, and the words for it.
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "sim/base/say.hpp"
+#include "sim/clusters/advice/database/database.hpp"
+#include "sim/clusters/advice/wording.hpp"
+
+namespace netsplit::advice {
+namespace {
+
+constexpr const char *kPromotions = "count(promote)", *kSplitVotes = "count(split-vote)",
+                     *kMedianWrite = "p50(register.latency)", *kFaultBegan = "began(fault)",
+                     *kFaultEnded = "ended(fault)";
+
+constexpr std::string_view kDatabaseEndingKeys[] = {"no-failover", "failover",      "accepted-loss",
+                                                    "split-vote",  "awaits-repair", "no-primary",
+                                                    "writes-lost", "still-split"};
+/// By Ending. The gaps are the outage and the loss.
+constexpr Text kDatabaseEndings[] = {{"no failover", "sin relevo"},
+                                     {"failover in {0}", "relevo en {0}"},
+                                     {"{1} of lost writes", "{1} de escrituras perdidas"},
+                                     {"a split vote", "un voto dividido"},
+                                     {"down until repaired", "parada hasta la reparación"},
+                                     {"no primary", "sin primario"},
+                                     {"{1} of lost writes", "{1} de escrituras perdidas"},
+                                     {"two lasting primaries", "dos primarios permanentes"}};
+constexpr Text kOnlyOutage{"no writes for {0}", "{0} sin escrituras"},
+    kTwoWriters{"two writers and a loss of {1}", "dos primarios y una pérdida de {1}"};
+constexpr Text kDatabaseRanks[] = {
+    {"no failover", "sin relevo"},
+    {"a failover", "un relevo"},
+    {"an accepted loss, or a long outage", "pérdida admisible o parada larga"},
+    {"no primary at the end", "sin primario al final"},
+    {"too many writes lost, or still split", "pérdida excesiva o división permanente"}};
+constexpr Text kDatabaseMissed[] = {
+    {"failover takes up to {}", "el relevo tarda hasta {}"},
+    {"a pause of {} can cause a failover", "una pausa de {} puede causar un relevo"},
+    {"a cut of {} can cause a failover", "un corte de {} puede causar un relevo"}};
+constexpr Text kAllAvailable[1] = {};
+
+constexpr Terms kDatabaseTerms{
+    .ending_keys = kDatabaseEndingKeys,
+    .ranks = kDatabaseRanks,
+    .trial = {"{0}. The fault is placed at {1}. The primary is {2}.",
+              "{0}. El fallo se sitúa en «{1}». El primario es «{2}»."},
+    .keeps_in_pause = {"A pause of {0} causes no failover.", "Una pausa de {0} no causa ningún relevo."},
+    .keeps_in_cut = {"A cut of {1} causes no failover.", "Un corte de {1} no causa ningún relevo."},
+    .keeps_in_both = {"A pause of {0} or a cut of {1} causes no failover.",
+                      "Ni una pausa de {0} ni un corte de {1} causan un relevo."},
+    .pause_kept = {"no failover in a pause of", "sin relevo en una pausa de"},
+    .cut_kept = {"no failover in a cut of", "sin relevo en un corte de"},
+    .beyond_limit = {"a failover", "un relevo"},
+    .missed = kDatabaseMissed,
+    .repairs =
+        {"An outage that lasts as long as its fault counts as {1}, and one that outlasts the run as {0} (--rates).",
+         "Una parada que dura tanto como su fallo cuenta como {1}, y una que sigue al final de la ejecución, como {0} (--rates)."},
+    .failover = {"failover", "relevo"},
+    .minutes_a_year = {"Minutes a year without writes", "Minutos al año sin escrituras"},
+    .untested = {"lost disks, proxies, a replica's lag under load",
+                 "discos perdidos, proxies, el retraso de las réplicas con carga"},
+    .unavailable = kAllAvailable,
+    .settings_file = {"the settings files", "los archivos de ajustes"},
+    .timeout = "",
+    .settings_key = "lines"};
+
+constexpr Text kAlwaysLoses{"Redis replicates asynchronously, so no setting prevents all loss. ",
+                            "Redis replica de forma asíncrona, así que ningún ajuste evita toda pérdida. "},
+    kAcceptLoss{"If you accept this loss, add --may-lose {}s. ",
+                "Si acepta esta pérdida, añada --may-lose {}s. "},
+    kUnboundedLoss{"The loss grows with the length of the fault. ",
+                   "La pérdida crece con la duración del fallo. "},
+    kThirdServer{"To limit it, add a third server. ", "Para acotarla, añada un tercer servidor. "},
+    kNoFence{
+        "repmgrd never demotes an old primary. Fail over by hand, fence it yourself, or see compare --system postgres. ",
+        "repmgrd nunca degrada a un antiguo primario. Haga el relevo a mano, aíslelo por sus medios o vea compare --system postgres. "},
+    kThirdMachine{
+        "Add a third machine for an arbiter (--arbiter-zones {0},{0},{0}), or fail over by hand. ",
+        "Añada una tercera máquina para un árbitro (--arbiter-zones {0},{0},{0}) o haga el relevo a mano. "},
+    kThirdSite{
+        "The arbiters need three sites, each with fewer than half of them (--arbiter-zones). Without a third site, switch sites by hand. ",
+        "Los árbitros necesitan tres sedes, cada una con menos de la mitad (--arbiter-zones). Sin una tercera sede, cambie de sede a mano. "};
+
+}  // namespace
+
+const Terms& Database::terms() const { return kDatabaseTerms; }
+
+std::vector<std::string> Database::measures(const Study& study) const {
+  std::vector<std::string> all{kPromotions,
+                               kMedianWrite,
+                               kFaultBegan,
+                               kFaultEnded,
+                               "writes.missing",
+                               "writes.missing-period",
+                               "writes.second-primary",
+                               "probe.outage",
+                               "two-primaries",
+                               "no-primary"};
+  if (study.system == kRedis) all.emplace_back(kSplitVotes);
+  return all;
+}
+
+Outcome Database::outcome(const MeasuredRun& run, const Trial& trial, const Study& study) const {
+  const auto time = [&](std::string_view measure) { return Duration{run.value(measure).value_or(0)}; };
+  const auto has = [&](std::string_view measure) { return run.value(measure) > 0; };
+  const Fault& fault = study.faults[trial.fault];
+  Outcome outcome{.left = trial.members,
+                  .members = trial.members,
+                  .has_stopped = has("no-primary"),
+                  .outage = in_seconds(time("probe.outage")),
+                  .has_two_writers = has("writes.second-primary")};
+  if (has(kMedianWrite)) outcome.latency = in_seconds(time(kMedianWrite));
+  if (has(kFaultEnded)) outcome.lasted = in_seconds(time(kFaultEnded) - time(kFaultBegan));
+  const Duration lost = std::max(time("writes.missing-period"), Duration{1});
+  if (has("writes.missing")) outcome.lost = in_seconds(lost);
+  // The search lengthens plain pauses and cuts to find their limits.
+  const bool awaits_repair =
+      time("probe.outage") >= kLongestOutage && (fault.must_survive || fault.longest == Duration{0});
+  if (!awaits_repair && (outcome.outage > 0 || has(kPromotions))) outcome.failover = outcome.outage;
+  if (awaits_repair) outcome.outage = std::max(outcome.outage, in_seconds(study.times.repair));
+  if (outcome.has_stopped) outcome.outage = in_seconds(study.times.full_restart);
+  if (has("two-primaries")) outcome.ending = DatabaseEnding::still_split;
+  else if (outcome.lost && lost > study.may_lose) outcome.ending = DatabaseEnding::loss;
+  else if (outcome.has_stopped) outcome.ending = DatabaseEnding::no_primary;
+  else if (awaits_repair)
+    outcome.ending = has(kSplitVotes) ? DatabaseEnding::split_vote : DatabaseEnding::awaits_repair;
+  else if (outcome.lost) outcome.ending = DatabaseEnding::accepted_loss;
+  else if (has(kPromotions)) outcome.ending = DatabaseEnding::failover;
+  return outcome;
+}
+
+UserText Database::ending(const Outcome& outcome, const Study&) const {
+  Text text = kDatabaseEndings[static_cast<std::size_t>(outcome.ending)];
+  if (outcome.ending == DatabaseEnding::no_failover && outcome.outage > 0) text = kOnlyOutage;
+  if (outcome.has_two_writers &&
+      (outcome.ending == DatabaseEnding::loss || outcome.ending == DatabaseEnding::accepted_loss))
+    text = kTwoWriters;
+  return say(text, Wording::at_most(outcome.outage), Wording::at_most(outcome.lost));
+}
+
+std::string Database::needs(const Advice& advice, Language language) const {
+  const Study& study = advice.study;
+  const Assessment& focus = advice.rows[advice.focus];
+  if (study.system == kRepmgr) return format(language, kNoFence);
+  std::string text;
+  const auto decides_alone = [&](const std::string& zone) {
+    return 2 * std::ranges::count(study.arbiters, zone) >= std::ssize(study.arbiters);
+  };
+  if (focus.single_point && study.zones.size() > 1 && std::ranges::any_of(study.arbiters, decides_alone))
+    text = format(language, kThirdSite);
+  else if (focus.single_point && !study.arbiters.empty() && study.arbiters.size() < 3)
+    text = format(language, kThirdMachine, printable(study.arbiters.front()));
+  if (!focus.unsafe || !focus.lost) return text;
+  if (study.system == kRedis) text += format(language, kAlwaysLoses);
+  if (*focus.lost < in_seconds(kLongestOutage) / 2)
+    return text + format(language, kAcceptLoss, static_cast<int>(5 * std::ceil((*focus.lost + 1) / 5)));
+  return text + format(language, kUnboundedLoss) +
+         (study.members() == 2 && study.system == kRedis ? format(language, kThirdServer) : "");
+}
+
+std::vector<UserText> Database::untested(const Advice&) const {
+  return {
+      say(Text{"Lost disks, proxies, and two faults at once.",
+               "Discos perdidos, proxies y dos fallos a la vez."}),
+      say(Text{"A replica's lag under load. An asynchronous failover loses those writes too.",
+               "El retraso de una réplica con carga. Un relevo asíncrono pierde también esas escrituras."})};
+}
+
+}  // namespace netsplit::advice

@@ -1,0 +1,119 @@
+// The modelled keys of Patroni, repmgr, Sentinel and Redis, and their lines in settings files.
+
+#include <fmt/format.h>
+
+#include "sim/base/quantity.hpp"
+#include "sim/clusters/config/database_settings.hpp"
+
+namespace netsplit::config {
+namespace {
+
+using KeyKind = DatabaseKey::Kind;
+
+constexpr DatabaseKey kDatabaseKeys[] = {
+    {Family::patroni, "ttl", "patroni.ttl", KeyKind::seconds, "30s", 1},
+    {Family::patroni, "loop_wait", "patroni.loop-wait", KeyKind::seconds, "10s", 1},
+    {Family::patroni, "retry_timeout", "patroni.retry-timeout", KeyKind::seconds, "10s", 1},
+    {Family::patroni, "primary_start_timeout", "patroni.primary-start-timeout", KeyKind::seconds, "300s"},
+    {Family::patroni, "maximum_lag_on_failover", "patroni.maximum-lag-on-failover", KeyKind::bytes,
+     "1048576B"},
+    {Family::patroni, "synchronous_mode", "patroni.synchronous-mode", KeyKind::flag, "false"},
+    {Family::patroni, "synchronous_mode_strict", "patroni.synchronous-mode-strict", KeyKind::flag, "false"},
+    {Family::patroni, "synchronous_node_count", "patroni.synchronous-node-count", KeyKind::count, "1", 1},
+    {Family::patroni, "failsafe_mode", "patroni.failsafe-mode", KeyKind::flag, "false"},
+    {Family::patroni, "postgresql.use_pg_rewind", "patroni.use-pg-rewind", KeyKind::flag, "false"},
+    {Family::patroni, "watchdog.mode", "patroni.watchdog", KeyKind::watchdog, "false"},
+    {Family::repmgr, "failover", "repmgr.failover", KeyKind::mode, "manual"},
+    {Family::repmgr, "monitor_interval_secs", "repmgr.monitor-interval-secs", KeyKind::seconds, "2s", 1},
+    {Family::repmgr, "connect_timeout", "repmgr.connect-timeout", KeyKind::seconds, "2s", 1},
+    {Family::repmgr, "reconnect_attempts", "repmgr.reconnect-attempts", KeyKind::count, "6"},
+    {Family::repmgr, "reconnect_interval", "repmgr.reconnect-interval", KeyKind::seconds, "10s"},
+    {Family::repmgr, "primary_visibility_consensus", "repmgr.primary-visibility-consensus", KeyKind::flag,
+     "false"},
+    {Family::repmgr, "child_nodes_connected_min_count", "repmgr.child-nodes-connected-min-count",
+     KeyKind::count, "0"},
+    {Family::repmgr, "child_nodes_disconnect_timeout", "repmgr.child-nodes-disconnect-timeout",
+     KeyKind::seconds, "30s"},
+    {Family::redis, "quorum", "sentinel.quorum", KeyKind::count, "", 1},
+    {Family::redis, "down-after-milliseconds", "sentinel.down-after-milliseconds", KeyKind::milliseconds,
+     "30s", 100},
+    {Family::redis, "failover-timeout", "sentinel.failover-timeout", KeyKind::milliseconds, "180s", 100},
+    {Family::redis, "min-replicas-to-write", "primary-replica.min-replicas-to-write", KeyKind::count, "0"},
+    {Family::redis, "min-replicas-max-lag", "primary-replica.min-replicas-max-lag", KeyKind::seconds, "10s"},
+    {Family::redis, "appendonly", "primary-replica.appendonly", KeyKind::flag, "true"}};
+
+/// The value of a key as its file writes it.
+std::string spelled(const DatabaseKey& key, const Values& values) {
+  const auto own = values.find(key.parameter);
+  std::string value(own == values.end() ? key.usual : own->second);
+  const auto in_units = [&](Unit unit, std::int64_t size) {
+    const auto read = parse_quantity(value, {unit, false});
+    const auto* const quantity = std::get_if<Quantity>(&read);
+    if (quantity == nullptr) return value;
+    return fmt::to_string(
+        (unit == Unit::duration ? duration_of(*quantity).count() : bytes_of(*quantity).count) / size);
+  };
+  const bool is_on = value == "true" || value == "on";
+  switch (key.kind) {
+    case KeyKind::seconds: return in_units(Unit::duration, 1'000'000'000);
+    case KeyKind::milliseconds: return in_units(Unit::duration, 1'000'000);
+    case KeyKind::bytes: return in_units(Unit::bytes, 1);
+    case KeyKind::watchdog: return is_on ? "required" : "off";
+    case KeyKind::flag: return key.family != Family::redis ? fmt::to_string(is_on) : is_on ? "yes" : "no";
+    case KeyKind::count:
+    case KeyKind::mode: break;
+  }
+  return value;
+}
+
+std::string_view place_of(const DatabaseKey& key) {
+  if (key.family == Family::patroni)
+    return key.kind == KeyKind::watchdog ? "patroni.yml" : "patronictl edit-config";
+  if (key.family == Family::repmgr) return "repmgr.conf";
+  return key.parameter.starts_with("sentinel.") ? "sentinel.conf" : "redis.conf";
+}
+
+std::vector<std::string> lines_for(const DatabaseKey& key, const std::string& value,
+                                   std::string_view master) {
+  if (const std::size_t dot = key.key.find('.'); dot != std::string_view::npos)
+    return {fmt::format("{}:", key.key.substr(0, dot)),
+            fmt::format("  {}: {}", key.key.substr(dot + 1), value)};
+  if (key.key == "quorum") return {fmt::format("sentinel monitor {} <host> <port> {}", master, value)};
+  if (key.parameter.starts_with("sentinel."))
+    return {fmt::format("sentinel {} {} {}", key.key, master, value)};
+  return {fmt::format("{}{}{}", key.key,
+                      key.family == Family::patroni  ? ": "
+                      : key.family == Family::repmgr ? "="
+                                                     : " ",
+                      value)};
+}
+
+}  // namespace
+
+std::span<const DatabaseKey> database_keys() { return kDatabaseKeys; }
+
+Values without_defaults(Values values) {
+  for (const DatabaseKey& key : kDatabaseKeys)
+    if (spelled(key, values) == spelled(key, {})) values.erase(std::string(key.parameter));
+  return values;
+}
+
+std::vector<Change> database_changes_to(const Values& to, const Values& from) {
+  std::vector<Change> changes;
+  for (const DatabaseKey& key : kDatabaseKeys)
+    if (spelled(key, to) != spelled(key, from)) changes.push_back({std::string(key.key), spelled(key, to)});
+  return changes;
+}
+
+std::vector<std::string> database_lines(const Values& to, const Values& from, std::string_view master) {
+  std::vector<std::string> lines;
+  std::string_view place;
+  for (const DatabaseKey& key : kDatabaseKeys) {
+    if (spelled(key, to) == spelled(key, from)) continue;
+    if (std::exchange(place, place_of(key)) != place_of(key)) lines.push_back(fmt::format("# {}", place));
+    for (std::string& line : lines_for(key, spelled(key, to), master)) lines.push_back(std::move(line));
+  }
+  return lines;
+}
+
+}  // namespace netsplit::config

@@ -1,0 +1,51 @@
+// Runs the catalogue of a database with the user's settings, and with the changes that may help.
+
+#include <algorithm>
+
+#include "sim/base/say.hpp"
+#include "sim/clusters/advice/database/database.hpp"
+#include "sim/clusters/advice/search/processes.hpp"
+#include "sim/clusters/config/database_settings.hpp"
+#include "sim/clusters/review/examination.hpp"
+
+namespace netsplit::review {
+namespace {
+
+Finding database_finding(const advice::Assessment& own) {
+  if (own.unsafe)
+    return own.unsafe->outcome.ending == advice::DatabaseEnding::still_split ? Finding::two_primaries
+                                                                             : Finding::lost_writes;
+  if (!own.candidate.warning.empty()) return Finding::warned;
+  return own.single_point ? Finding::single_point : Finding::safe;
+}
+
+}  // namespace
+
+Review review_database(config::Settings settings, const advice::Campaign& campaign, const Registry& registry,
+                       const ReviewOptions& options) {
+  Review review{std::move(settings)};
+  config::Values& own = review.settings.parameters.values;
+  if (own.erase(config::kLocation) > 0) own.merge(advice::locations_in(campaign.cluster));
+  const auto examination = std::make_shared<Examination>(
+      Examination{prepare_review(review.settings.parameters, campaign, registry)});
+  const auto study = advice::study_of(examination->prepared.plan);
+  if (!study) throw BadInput("review", say(advice::kUnfinishedRuns));
+  advice::Search search(*study, examination->prepared, registry,
+                        {.keeps_rows = options.is_exhaustive,
+                         .is_exhaustive = options.is_exhaustive,
+                         .defaults = advice::Settings{},
+                         .changes = advice::database_changes(own, *study)});
+  finish_search(search, options, review);
+  const advice::Advice& advice = examination->advice = search.advice();
+  review.examination = examination;
+  review.finding = database_finding(advice.rows.front());
+  review.fails_strictly = advice.rows.front().single_point || !advice.rows.front().missed.empty();
+  if (advice.focus != 0)
+    review.fix = config::Parameters{.values = advice.rows[advice.focus].candidate.settings};
+  describe_runs(*examination, review);
+  review.assumed = review.settings.assumed;
+  std::ranges::copy(campaign.cluster.assumed, std::back_inserter(review.assumed));
+  return review;
+}
+
+}  // namespace netsplit::review

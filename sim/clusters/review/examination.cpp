@@ -1,0 +1,92 @@
+#include "sim/clusters/review/examination.hpp"
+
+#include <algorithm>
+
+#include "sim/clusters/advice/akka/akka.hpp"
+#include "sim/clusters/advice/page/verdict.hpp"
+#include "sim/clusters/advice/search/processes.hpp"
+#include "sim/clusters/advice/wording.hpp"
+
+namespace netsplit::review {
+namespace {
+
+constexpr Text kWarnedOf{"Warning: {}.", "Aviso: {}."};
+
+template <class Say>
+UserText in_both(const advice::Advice& advice, Say say_with) {
+  return {say_with(advice::Wording(advice, Language::english)),
+          say_with(advice::Wording(advice, Language::spanish))};
+}
+
+Risk risk_of(const Examination& examination, const advice::Risk& found) {
+  const advice::Advice& advice = examination.advice;
+  const advice::Cell& cell = advice.rows.front().cells[found.fault];
+  const advice::Fault& about = advice.study.faults[found.fault];
+  Risk risk{about.name, about.title,
+            in_both(advice, [&](const advice::Wording& words) { return words.ending(*cell.worst); }),
+            cell.share};
+  risk.is_unsafe = advice::counts_as_unsafe(advice, 0, found.fault);
+  risk.is_usual = advice::is_usual(advice, 0, found.fault) && !risk.is_unsafe;
+  risk.runs = cell.runs;
+  risk.harmed = cell.like_worst;
+  if (found.remedy) set_remedy(advice, *found.remedy, risk);
+  const advice::FurtherRun source = advice::source_of(*cell.worst, advice, examination.prepared);
+  risk.scenario = examination.prepared.plan.scenarios[source.scenario].path;
+  risk.overrides = source.overrides;
+  if (cell.ending() == advice::Ending::all_stop && !advice.study.judges_writes())
+    risk.overrides.sets.emplace_back(R"(/expect/-={"finally":"not nobody-serves"})");
+  return risk;
+}
+
+}  // namespace
+
+batch::Prepared prepare_review(const config::Parameters& own, const advice::Campaign& campaign,
+                               const Registry& registry) {
+  batch::Plan plan;
+  plan.sets = own.sets("");
+  advice::add_study(campaign, {}, plan);
+  plan.axes.clear();
+  Problems problems;
+  auto prepared = batch::prepare(std::move(plan), registry, problems);
+  if (!prepared) throw BadInput("review", problems.sorted().front().message, problems.sorted().front().hint);
+  return std::move(*prepared);
+}
+
+void finish_search(advice::Search& search, const ReviewOptions& options, Review& review) {
+  const auto go_on = [&](std::uint64_t runs) {
+    review.runs = runs;
+    options.progress(runs + review.hunted);
+    return true;
+  };
+  if (!advice::run_search(search, options.jobs, go_on))
+    throw BadInput("review", say(advice::kUnfinishedRuns));
+}
+
+void set_remedy(const advice::Advice& advice, std::size_t row, Risk& risk) {
+  const advice::Settings& settings = advice.rows[row].candidate.settings;
+  risk.remedy =
+      advice.study.judges_writes() ? config::Parameters{.values = settings} : advice::parameters_of(settings);
+  risk.price = in_both(
+      advice, [&](const advice::Wording& words) { return words.price(0, row, advice.study.faults.size()); });
+}
+
+void describe_runs(const Examination& examination, Review& review) {
+  const advice::Advice& advice = examination.advice;
+  const advice::Assessment& row = advice.rows.front();
+  const advice::Study& study = advice.study;
+  for (const advice::Risk& risk : advice::risks_of(advice, 0))
+    review.risks.push_back(risk_of(examination, risk));
+  std::ranges::stable_sort(review.risks, {},
+                           [](const Risk& risk) { return std::pair(!risk.is_unsafe, risk.is_usual); });
+  if (review.finding >= Finding::single_point && review.settings.read.empty() &&
+      review.settings.not_modelled.empty())
+    review.finding = Finding::not_read;
+  review.cluster = study.title;
+  review.is_partial = study.is_partial;
+  if (!row.candidate.warning.empty()) review.facts.push_back(say(kWarnedOf, row.candidate.warning));
+  if (UserText times = in_both(advice, [](const advice::Wording& words) { return words.times(0); });
+      !times.empty())
+    review.facts.push_back(std::move(times));
+}
+
+}  // namespace netsplit::review
