@@ -322,6 +322,11 @@ Opciones
                           estándar)
   --nodes N               lo mismo para un clúster de N miembros, o de 2..6, sin
                           archivo
+  --system NOMBRE         con --nodes: postgres, repmgr o redis en vez de Pekko
+  --may-lose MOMENTO      un fallo puede costarle a la base de datos las
+                          escrituras de este tiempo. Por defecto, 0s
+  --arbiter-zones LISTA   la zona de cada miembro de etcd, centinela o testigo:
+                          este,oeste,tercera
   --zones LISTA           sus zonas: 3, o este,oeste, o este=3,oeste=2
   --zone NOMBRE=LISTA     con --members: una zona y sus máquinas (se puede
                           repetir)
@@ -334,8 +339,8 @@ Opciones
                           falta, deben ser seguras las de 25s
   --longest-cut MOMENTO   todos los miembros deben resistir un corte así de
                           largo
-  --failover MOMENTO      la instancia única debe volver a funcionar en este
-                          tiempo
+  --failover MOMENTO      la instancia única o la base de datos debe volver a
+                          funcionar en este tiempo
   --roles LISTA           con --nodes: los roles, como en core=3,spot=4
   --expendable ROLES      todos los miembros con estos roles pueden irse a la
                           vez
@@ -408,6 +413,11 @@ Opciones
                           estándar)
   --nodes N               lo mismo para un clúster de N miembros, o de 2..6, sin
                           archivo
+  --system NOMBRE         con --nodes: postgres, repmgr o redis en vez de Pekko
+  --may-lose MOMENTO      un fallo puede costarle a la base de datos las
+                          escrituras de este tiempo. Por defecto, 0s
+  --arbiter-zones LISTA   la zona de cada miembro de etcd, centinela o testigo:
+                          este,oeste,tercera
   --zones LISTA           sus zonas: 3, o este,oeste, o este=3,oeste=2
   --zone NOMBRE=LISTA     con --members: una zona y sus máquinas (se puede
                           repetir)
@@ -420,8 +430,8 @@ Opciones
                           falta, deben ser seguras las de 25s
   --longest-cut MOMENTO   todos los miembros deben resistir un corte así de
                           largo
-  --failover MOMENTO      la instancia única debe volver a funcionar en este
-                          tiempo
+  --failover MOMENTO      la instancia única o la base de datos debe volver a
+                          funcionar en este tiempo
   --roles LISTA           con --nodes: los roles, como en core=3,spot=4
   --expendable ROLES      todos los miembros con estos roles pueden irse a la
                           vez
@@ -630,9 +640,10 @@ sobrescribe un archivo.
 
 Opciones
   --template NOMBRE       una receta (web, gossip, akka, bottleneck, carts,
-                          erlang, raft), o latidos con un fallo (netsplit,
-                          crash, one-way). Por defecto, netsplit. Para un curso,
-                          el curso que se copia, como distributed-systems
+                          erlang, raft, rollout, postgres, redis, mnesia), o
+                          latidos con un fallo (netsplit, crash, one-way). Por
+                          defecto, netsplit. Para un curso, el curso que se
+                          copia, como distributed-systems
   --language NOMBRE       python o elixir: escribe un programa que no hay que
                           compilar. Por defecto, C++; en un ejercicio, python
   --dir CARPETA           las fuentes de netsplit o un proyecto propio. Por
@@ -718,13 +729,14 @@ Ejemplos
   ./netsplit decide --all tests/data/members/a.json
       todas las estrategias, con un solo archivo
 === review
-Halla los riesgos de los ajustes de un clúster de Akka, Pekko o Erlang.
+Halla los riesgos de los ajustes de Akka, Pekko, Erlang o una base de datos.
 Uso: ./netsplit review ARCHIVO… --nodes N [opciones]
 
-ARCHIVO es un application.conf, App.config, vm.args o sys.config, un archivo con
-opciones -D, o un YAML que los contenga. Los primeros archivos prevalecen sobre
-los siguientes. netsplit prueba un catálogo de fallos con esos ajustes. Imprime
-un veredicto, las líneas que cambiar, y qué mejora y qué empeora
+ARCHIVO es un application.conf, App.config, vm.args, sys.config, patroni.yml,
+repmgr.conf, sentinel.conf o redis.conf, un archivo con opciones -D, o un YAML
+que los contenga. Los primeros archivos prevalecen sobre los siguientes.
+netsplit prueba un catálogo de fallos con esos ajustes. Imprime un veredicto,
+las líneas que cambiar, y qué mejora y qué empeora
 (docs/guides/your-cluster.md).
 
 Opciones
@@ -738,6 +750,10 @@ Opciones
   --exhaustive            prueba todos los fallos con todos los cambios
   --out CARPETA           escribe report.html en esta carpeta
   --json                  imprime la revisión como JSON
+  --may-lose MOMENTO      un fallo puede costarle a la base de datos las
+                          escrituras de este tiempo. Por defecto, 0s
+  --arbiter-zones LISTA   la zona de cada miembro de etcd, centinela o testigo:
+                          este,oeste,tercera
   --zones LISTA           sus zonas: 3, o este,oeste, o este=3,oeste=2
   --zone NOMBRE=LISTA     con --members: una zona y sus máquinas (se puede
                           repetir)
@@ -750,8 +766,8 @@ Opciones
                           falta, deben ser seguras las de 25s
   --longest-cut MOMENTO   todos los miembros deben resistir un corte así de
                           largo
-  --failover MOMENTO      la instancia única debe volver a funcionar en este
-                          tiempo
+  --failover MOMENTO      la instancia única o la base de datos debe volver a
+                          funcionar en este tiempo
   --roles LISTA           con --nodes: los roles, como en core=3,spot=4
   --expendable ROLES      todos los miembros con estos roles pueden irse a la
                           vez

@@ -394,9 +394,9 @@ Command new_command() {
       {"--template",
        "",
        "NAME",
-       {"a recipe (web, gossip, akka, bottleneck, carts, erlang, raft, rollout), or heartbeats with a fault (netsplit, crash, one-way). Default: netsplit. For a course: the course to copy, "
+       {"a recipe (web, gossip, akka, bottleneck, carts, erlang, raft, rollout, postgres, redis, mnesia), or heartbeats with a fault (netsplit, crash, one-way). Default: netsplit. For a course: the course to copy, "
         "such as distributed-systems",
-        "una receta (web, gossip, akka, bottleneck, carts, erlang, raft, rollout), o latidos con un fallo (netsplit, crash, one-way). Por defecto, netsplit. Para un curso, el curso que "
+        "una receta (web, gossip, akka, bottleneck, carts, erlang, raft, rollout, postgres, redis, mnesia), o latidos con un fallo (netsplit, crash, one-way). Por defecto, netsplit. Para un curso, el curso que "
         "se copia, como distributed-systems"}},
       {"--language",
        "",

@@ -366,6 +366,13 @@ std::span<const ScenarioTemplate> scenario_templates() {
       {"rollout",
        {"a rolling update of a web application", "un despliegue gradual de una aplicación web"},
        recipe_text("rollout")},
+      {"postgres",
+       {"PostgreSQL with Patroni and etcd", "PostgreSQL con Patroni y etcd"},
+       recipe_text("postgres")},
+      {"redis", {"Redis with Sentinel", "Redis con Sentinel"}, recipe_text("redis")},
+      {"mnesia",
+       {"a Mnesia table on Erlang nodes", "una tabla de Mnesia en nodos de Erlang"},
+       recipe_text("mnesia")},
   };
   return kScenarios;
 }
