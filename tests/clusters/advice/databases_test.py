@@ -1,0 +1,111 @@
+#!/usr/bin/env python3
+"""The advice for PostgreSQL and Redis agrees with their manuals, and Patroni's synchronous mode survives storms.
+
+Usage: databases_test.py PROGRAM [CLASS]
+"""
+
+import json
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+PROGRAM = str(Path(sys.argv.pop(1)).resolve())
+DATA = Path(__file__).resolve().parents[2] / "data"
+SECRET = "not-for-output"
+
+
+def call(*words):
+    return subprocess.run([PROGRAM, *map(str, words)], capture_output=True, text=True, check=False)
+
+
+def advice(cluster):
+    return json.loads(call("compare", "--system", *cluster.split(), "--json", "-q").stdout)
+
+
+class Files(unittest.TestCase):
+    def review(self, name, text, *flags):
+        with tempfile.TemporaryDirectory() as folder:
+            file = Path(folder, name)
+            file.write_text(text)
+            ended = call("review", file, "--nodes", 3, "--json", "--details", "-q", "--out", folder, *flags)
+            pages = "".join(page.read_text() for page in Path(folder).glob("*.html"))
+        self.assertNotIn(SECRET, ended.stdout + ended.stderr + pages)
+        return ended
+
+    def test_asynchronous_patroni_loses_writes_and_its_run_shows_that(self):
+        ended = self.review("patroni.yml", (DATA / "databases/patroni.yml").read_text())
+        found = json.loads(ended.stdout)
+        self.assertEqual((ended.returncode, found["finding"]), (1, "writes-lost"))
+        self.assertIn("synchronous_mode: true", found["fix"])
+        risk = found["risks"][0]
+        sets = [word for one in risk["set"] for word in ("--set", one)]
+        self.assertIn(
+            "confirmed writes lost", " ".join(call("run", risk["scenario"], "--seed", risk["seed"], *sets).stdout.split())
+        )
+
+    def test_the_fix_for_redis_passes_its_own_review(self):
+        text = f"requirepass {SECRET}\nappendonly yes\n"
+        fix = json.loads(self.review("redis.conf", text, "--may-lose", "15s").stdout)["fix"]
+        self.assertEqual(fix, ["# redis.conf", "min-replicas-to-write 1"])
+        self.assertEqual(self.review("redis.conf", text + "\n".join(fix), "--may-lose", "15s").returncode, 0)
+
+    def test_repmgr_stays_split(self):
+        text = f"conninfo='host=a password={SECRET} connect_timeout=2'\nfailover=automatic\n"
+        self.assertEqual(json.loads(self.review("repmgr.conf", text).stdout)["finding"], "still-split")
+
+    def test_a_quorum_above_the_sentinels_gets_the_fix(self):
+        text = f"sentinel monitor shop 10.0.0.1 6379 4\nsentinel auth-pass shop {SECRET}\n"
+        self.assertIn("Set it to 2", self.review("sentinel.conf", text).stdout)
+
+    def test_a_wrong_value_is_named_but_not_quoted(self):
+        for name, text, cause in (
+            ("patroni.yml", f"ttl: {SECRET}\n", "ttl needs a whole number"),
+            ("patroni.yml", f"loop_wait: 5\npassword: [{SECRET}\n", "not valid YAML"),
+            ("patroni.yml", "synchronous_mode: quorum\n", "does not model"),
+            ("repmgr.conf", f"failover={SECRET}\n", "manual, automatic"),
+        ):
+            ended = self.review(name, text)
+            self.assertEqual(ended.returncode, 2)
+            self.assertIn(cause, ended.stderr)
+
+
+class Layouts(unittest.TestCase):
+    def test_three_failure_domains_get_the_synchronous_mode(self):
+        for cluster in ("3 --zones 3", "2 --arbiter-zones 1,1,1", "2 --zones 2 --arbiter-zones 1,2,3"):
+            self.assertEqual(advice(f"postgres --nodes {cluster}")["recommended"], "Patroni (sync, failsafe, watchdog)")
+
+    def test_an_accepted_loss_allows_asynchronous_replication(self):
+        for system, setting in (("postgres", "Patroni (async, failsafe, watchdog)"), ("redis", "Sentinel (min-replicas 1)")):
+            self.assertEqual(advice(f"{system} --nodes 3 --zones 3 --may-lose 30s")["recommended"], setting)
+
+    def test_the_answer_says_what_is_missing(self):
+        for cluster, missing in (
+            ("postgres --nodes 2", "third machine"),
+            ("redis --nodes 2", "third machine"),
+            ("postgres --nodes 3 --zones 2", "third site"),
+            ("redis --nodes 3 --zones 2", "third site"),
+            ("redis --nodes 3 --zones 3", "no setting prevents all loss"),
+        ):
+            found = advice(cluster)
+            self.assertIsNone(found["recommended"], cluster)
+            self.assertIn(missing, found["answer"])
+
+
+class Storms(unittest.TestCase):
+    def finds(self, condition, runs, *flags):
+        ended = call(
+            "hunt", DATA / "patroni-storm.json", "--vary", "storm", "--break", condition, "--runs", runs, "-q", "-o", "-", *flags
+        )
+        self.assertLess(ended.returncode, 2, ended.stderr)
+        return ended.returncode == 0
+
+    def test_only_the_synchronous_mode_keeps_all_writes(self):
+        self.assertTrue(self.finds("never db2.primary or db3.primary", 10))
+        self.assertTrue(self.finds("kept", 100, "--set", "patroni.synchronous-mode=false"))
+        self.assertFalse(self.finds("kept", 5000))
+
+
+if __name__ == "__main__":
+    unittest.main()
