@@ -1,6 +1,7 @@
 #include "sim/batch/prepare.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <set>
 #include <utility>
@@ -13,7 +14,6 @@
 #include "sim/batch/alternatives.hpp"
 #include "sim/batch/scenario_names.hpp"
 #include "sim/batch/sentences.hpp"
-#include "sim/batch/stored_meanings.hpp"
 #include "sim/report/warnings/advice.hpp"
 #include "sim/run/library.hpp"
 #include "sim/run/version.hpp"
@@ -53,6 +53,24 @@ std::string_view word_of_mode(ExpectationSpec::Mode mode) {
 
 /// A variant's name does not affect the runs, so a warning about it speaks against no row.
 bool is_about_name(const Problem& problem) { return problem.pointer == "/variants/base"; }
+
+/// No protocol of release 0.2.0 could declare these roles, whether it was shipped or a user's.
+bool is_recent_measure(const MeasureEntry& entry) {
+  const MeasureMeaning& meaning = entry.meaning;
+  const bool is_spread = meaning.kind == MeasureKind::time_until && meaning.subject.empty();
+  // These two have no role.
+  if (entry.name == "writes.missing-period" || entry.name == "probe.outage") return true;
+  return is_spread || meaning.is_outage() || meaning.role == MetricRole::routine ||
+         meaning.role == MetricRole::missing_writes ||
+         (meaning.role == MetricRole::second_writer && meaning.kind == MeasureKind::amount);
+}
+
+/// Moves the measures that release 0.2.0 lacked to the end, and lets an absent value of them mean "unknown".
+/// Parts of a batch from both releases can then be merged.
+void put_recent_last(std::vector<MeasureEntry>& measures) {
+  const auto recent = std::stable_partition(measures.begin(), measures.end(), std::not_fn(is_recent_measure));
+  for (auto entry = recent; entry != measures.end(); ++entry) entry->is_zero_if_absent = false;
+}
 
 /// Advice on a blueprint's settings. Groups whose stacks are alike have one and the same, which names none of
 /// them.
@@ -110,7 +128,7 @@ class Preparation {
     for (std::size_t s = 0; s < prepared_.scenarios.size(); ++s) configure(s);
     tell_scenarios_apart(prepared_);
     add_false_suspicions();
-    storing::put_recent_last(prepared_.measures);
+    put_recent_last(prepared_.measures);
     for (std::uint32_t m = 0; m < prepared_.measures.size(); ++m)
       prepared_.measure_by_name[prepared_.measures[m].name] = m;
     check_measures();

@@ -79,15 +79,6 @@ void restore_meanings(bool is_study, std::vector<MeasureEntry>& measures) {
   }
 }
 
-/// No protocol of release 0.2.0 could declare these roles, whether it was shipped or a user's.
-bool is_recent_measure(const MeasureEntry& entry) {
-  const MeasureMeaning& meaning = entry.meaning;
-  const bool is_spread = meaning.kind == MeasureKind::time_until && meaning.subject.empty();
-  return is_spread || meaning.is_outage() || meaning.role == MetricRole::routine ||
-         meaning.role == MetricRole::missing_writes ||
-         (meaning.role == MetricRole::second_writer && meaning.kind == MeasureKind::amount);
-}
-
 }  // namespace
 
 void write_meanings(SQLite::Database& db, const std::vector<MeasureEntry>& measures) {
@@ -120,11 +111,6 @@ void read_meanings(SQLite::Database& db, bool is_study, std::vector<MeasureEntry
     if (!text(5).empty()) measures[m].meaning.main = stored_value<Better>(text(5), kStoredDirections);
     if (!text(6).empty()) measures[m].meaning.statistic = stored_value<Statistic>(text(6), kStoredStatistics);
   }
-}
-
-void put_recent_last(std::vector<MeasureEntry>& measures) {
-  const auto recent = std::stable_partition(measures.begin(), measures.end(), std::not_fn(is_recent_measure));
-  for (auto entry = recent; entry != measures.end(); ++entry) entry->is_zero_if_absent = false;
 }
 
 }  // namespace netsplit::batch::storing

@@ -11,8 +11,4 @@ void write_meanings(SQLite::Database& db, const std::vector<MeasureEntry>& measu
 /// `is_study`: netsplit wrote the scenarios of the plan, for a cluster.
 void read_meanings(SQLite::Database& db, bool is_study, std::vector<MeasureEntry>& measures);
 
-/// Moves the measures that release 0.2.0 lacked to the end, and lets an absent value of them mean "unknown".
-/// Parts of a batch from both releases can then be merged.
-void put_recent_last(std::vector<MeasureEntry>& measures);
-
 }  // namespace netsplit::batch::storing

@@ -39,7 +39,21 @@ EndedTime longest_period(const std::vector<LaneLog::Change>& changes, SimTime fr
   return longest;
 }
 
-/// The longest outage. A node on the path of the next answer has ended it by taking its role.
+/// A node on the path of the next answer has ended the outage by taking its role.
+EndedTime ended_by_role(const DividedTime& outage, const Operation& next, const Story& story) {
+  EndedTime ended{outage};
+  const Graph& graph = *story.graph();
+  for (RowId id = graph.row_of(next.id); id != kNoRow && graph.rows[id].time >= next.invoked;
+       id = graph.rows[id].parent) {
+    if (graph.rows[id].node == kNobody) continue;
+    for (const LaneLog::Change& change : story.lanes().changes(graph.rows[id].node))
+      if (change.to == LaneState::on && change.at > outage.from && change.at <= next.ended &&
+          (ended.event == kNoEvent || change.at > ended.restored))
+        ended = {outage, change.event, change.at};
+  }
+  return ended;
+}
+
 EndedTime longest_outage(const Simulation& simulation, const Story& story, std::size_t metric) {
   const Measured& measured = simulation.judge().measured();
   const HistoryFinding& outages = measured.finding(metric);
@@ -54,18 +68,31 @@ EndedTime longest_outage(const Simulation& simulation, const Story& story, std::
       next = &o;
   });
   if (next == nullptr) return {};
-  EndedTime ended{{.from = first.invoked,
-                   .until = first.invoked + Duration{*longest},
-                   .other_periods = Duration{outages.value.value_or(0) - *longest}}};
-  const Graph& graph = *story.graph();
-  for (RowId id = graph.row_of(next->id); id != kNoRow && graph.rows[id].time >= next->invoked;
-       id = graph.rows[id].parent) {
-    if (graph.rows[id].node == kNobody) continue;
-    for (const LaneLog::Change& change : story.lanes().changes(graph.rows[id].node))
-      if (change.to == LaneState::on && change.at > ended.time.from && change.at <= next->ended &&
-          (ended.event == kNoEvent || change.at > ended.restored))
-        ended = {ended.time, change.event, change.at};
+  const EndedTime ended{{.from = first.invoked,
+                         .until = first.invoked + Duration{*longest},
+                         .other_periods = Duration{outages.value.value_or(0) - *longest}}};
+  return ended_by_role(ended.time, *next, story);
+}
+
+/// The same for a total to which a client adds the time without an answer, piece by piece.
+EndedTime longest_counted_outage(const Simulation& simulation, const Story& story, const MetricInfo& metric) {
+  const auto& all = story.graph()->contributions;
+  const auto pieces = all.find({Source::Kind::total, static_cast<std::uint32_t>(metric.of)});
+  if (pieces == all.end()) return {};
+  DividedTime longest, period;
+  Duration total{0};
+  for (const Contribution& piece : pieces->second) {
+    const SimTime from = piece.time - Duration{piece.amount};
+    period = {from == period.until ? period.from : from, piece.time};
+    total += Duration{piece.amount};
+    if (period.until - period.from > longest.until - longest.from) longest = period;
   }
+  longest.other_periods = total - (longest.until - longest.from);
+  longest.property = metric.name;
+  EndedTime ended;
+  simulation.judge().measured().operations().for_each([&](const Operation& o) {
+    if (o.acknowledged() && o.ended == longest.until) ended = ended_by_role(longest, o, story);
+  });
   return ended;
 }
 
@@ -100,6 +127,8 @@ EndedTime time_in_question(const Simulation& simulation, const Story& story, std
     outage.time.property = metric.name;
     return outage;
   }
+  if (metric.kind == MetricInfo::Kind::total && metric.unit == Unit::duration)
+    return longest_counted_outage(simulation, story, metric);
   if (metric.kind == MetricInfo::Kind::measure && metric.unit == Unit::duration)
     return longest_value(simulation, story, metric, judgement.witness->time);
   if (metric.kind == MetricInfo::Kind::property_after && !story.moments().empty())

@@ -15,6 +15,7 @@
 #include "sim/causes/walk/shortfall.hpp"
 #include "sim/node/setting.hpp"
 #include "sim/report/ending_text.hpp"
+#include "sim/report/warnings/model_check.hpp"
 #include "sim/report/warnings/run_warnings.hpp"
 #include "sim/run/run_briefly.hpp"
 #include "sim/run/setup/field_text.hpp"
@@ -255,6 +256,10 @@ bool RemedySearch::begin_run(const Ladder& ladder) {
     auto changed = with_change(blueprint, *change, blueprint.seed + (is_confirming_ && !ladder.lever ? 1 : 0),
                                is_confirming_ ? std::min(delay, 2 * blueprint.scenario.length) : Duration{0});
     if (changed == nullptr) return false;
+    // A protocol's own rules forbid such a value.
+    if (check_model(*changed, ModelCheckScope::with_advice).sorted().size() >
+        check_model(blueprint, ModelCheckScope::with_advice).sorted().size())
+      return false;
     trying_ = {change->setting, "", change->value};
     for (const LayerId layer : change->layers)
       trying_.on += (trying_.on.empty() ? "" : ", ") +

@@ -24,6 +24,10 @@ TEST_CASE("Patroni, repmgr, Sentinel and Mnesia meet faults as the real programs
   check_data_folder("failover", "65 runs of 45 scenarios");
 }
 
+TEST_CASE("public incidents of databases end as reported") {
+  check_data_folder("failover-incidents", "4 scenarios");
+}
+
 TEST_CASE("a restarted minority founds a second cluster exactly where the rules of Bootstrap allow it") {
   check_data_folder("deploys", "12 scenarios");
 }

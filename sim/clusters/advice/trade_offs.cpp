@@ -125,7 +125,9 @@ std::string Wording::conflict() const {
            closest;
   const std::size_t row = *fast_row(advice_);
   const Assessment& fast = advice_.rows[row];
-  std::string other = format(language_, kTheSafety), flaw = format(language_, kButThen, objection(row));
+  std::string other =
+                  format(language_, study.judges_writes() && fast.is_safe() ? kTheTestedTimers : kTheSafety),
+              flaw = format(language_, kButThen, objection(row));
   if (fast.missed.contains(Demand::failover)) {
     other = format(language_,
                    study.judges_writes()                     ? kTheTestedTimers

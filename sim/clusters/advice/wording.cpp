@@ -195,7 +195,8 @@ std::string Wording::objection(std::size_t row) const {
 
 std::string Wording::difference(std::size_t row) const {
   const Candidate& own = advice_.rows[row].candidate;
-  if (row != advice_.focus && (own.is_variation || advice_.usual))
+  if (row != advice_.focus && (own.is_variation || advice_.usual ||
+                               (own.timeouts.empty() && own.strategy == focus_.candidate.strategy)))
     return subject_of(advice_.study.system).change(own, focus_.candidate, advice_.study);
   if (own.timeouts == focus_.candidate.timeouts) return own.strategy;
   return own.strategy == focus_.candidate.strategy && !own.timeouts.empty()

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <set>
 
 #include "sim/base/ascii.hpp"
 #include "sim/base/parse_number.hpp"
@@ -27,8 +28,8 @@ constexpr Text kTwoManagers{"these are settings of {}, but {} has settings of {}
     kReplacedValue{"another line or an earlier file overrides it",
                    "prevalece otra línea o un archivo anterior"},
     kNeedsOtherKey{"it needs {}", "necesita {}"},
-    kOtherMaster{"the review covers only the first monitored primary",
-                 "la revisión solo abarca el primer primario vigilado"},
+    kOtherMaster{"this line names another primary, and the review covers only the first",
+                 "esta línea nombra otro primario, y la revisión solo abarca el primero"},
     kWithoutKeyHint{"to review the other settings, remove this line from a copy",
                     "para revisar los demás ajustes, quite esta línea en una copia"},
     kOnlyBootstrap{
@@ -47,11 +48,18 @@ constexpr Text kTwoManagers{"these are settings of {}, but {} has settings of {}
         "conninfo has no connect_timeout. The runs use 2 s, so a real failover can take much longer",
         "conninfo no tiene connect_timeout. Las ejecuciones usan 2 s, así que un relevo real puede tardar mucho más"},
     kSnapshots{
-        "without appendonly yes, a restart also loses the writes since the last snapshot. The runs keep them",
-        "sin appendonly yes, un reinicio pierde además las escrituras posteriores a la última instantánea. Las ejecuciones las conservan"},
-    kOtherFile{
-        "Keys that the files lack have their defaults. Name both sentinel.conf and redis.conf.",
-        "Las claves que faltan tienen su valor por defecto. Indique tanto sentinel.conf como redis.conf."},
+        "without appendonly yes, a restart loses the writes since the last snapshot. netsplit has no snapshots, so its restart loses all data",
+        "sin appendonly yes, un reinicio pierde las escrituras posteriores a la última instantánea. netsplit no modela instantáneas, así que su reinicio pierde todos los datos"},
+    kOtherFile{"netsplit assumes appendonly yes and min-replicas-to-write 0. Name redis.conf too",
+               "netsplit supone appendonly yes y min-replicas-to-write 0. Indique también redis.conf"},
+    kUnreadValue{"{} has no plain value here. Look for an unclosed quote above it, or for an alias",
+                 "{} no tiene aquí un valor simple. Busque más arriba unas comillas sin cerrar, o un alias"},
+    kMisspeltKey{"this key is unknown. Did you mean {}?", "esta clave no existe. ¿Quiso decir {}?"},
+    kQuorumHint{"the closest model is synchronous_mode: true. Review a copy with that",
+                "el modelo más parecido es synchronous_mode: true. Revise una copia con ese valor"},
+    kOneStore{
+        "this names one address of etcd. If etcd has only one member, add --arbiter-zones with its zone",
+        "aquí figura una sola dirección de etcd. Si etcd tiene un solo miembro, añada --arbiter-zones con su zona"},
     kIncludeUnread{"netsplit does not open this include. Name that file too",
                    "netsplit no abre este include. Indique también ese archivo"};
 
@@ -82,7 +90,7 @@ constexpr std::pair<std::string_view, std::string_view> kOtherFailoverKeys[] = {
     {"standby_disconnect_on_failover", "false"},
     {"degraded_monitoring_timeout", "-1"},
     {"child_nodes_disconnect_min_count", "-1"},
-    {"child_nodes_connected_include_witness", "false"},
+
     {"child_nodes_check_interval", "5"},
     {"event_notification_command", ""},
     {"replica-priority", "100"},
@@ -116,7 +124,11 @@ class DatabaseReader {
   void add(const SourceFile& file) {
     last_file_ = file.path;
     if (settings_.product.family == Family::patroni) return add_yaml(file);
-    for (const Statement& line : statements_of(file.text)) add_line(line.text, {file.path, line.line});
+    const std::vector<Statement> lines = statements_of(file.text);
+    for (const Statement& line : lines) add_line(line.text, {file.path, line.line});
+    if (std::ranges::none_of(lines,
+                             [](const Statement& line) { return conf_words(line.text)[0] == "sentinel"; }))
+      server_file_ = file.path;
   }
 
   Settings finish() {
@@ -163,6 +175,7 @@ class DatabaseReader {
     for (const auto& [former, now] : kFormerKeys)
       if (key == former) key = now;
     entry.value = lower_case(entry.value);
+    warn_if_misspelt(key, entry.origin);
     Entry& kept = entries_.emplace(key, entry).first->second;
     if (kept.is_bootstrap == entry.is_bootstrap ? kept.origin.file == entry.origin.file : kept.is_bootstrap)
       std::swap(kept, entry);
@@ -170,19 +183,38 @@ class DatabaseReader {
       settings_.no_effect.push_back({key, entry.origin, "", say(kReplacedValue)});
   }
 
+  /// Real keys are often similar, so only one with a letter more or less counts.
+  void warn_if_misspelt(std::string_view key, const Origin& origin) {
+    for (const DatabaseKey& known : database_keys()) {
+      const auto [shorter, longer] =
+          key.size() < known.key.size() ? std::pair(key, known.key) : std::pair(known.key, key);
+      if (known.family != settings_.product.family || longer.size() != shorter.size() + 1) continue;
+      const auto common = static_cast<std::size_t>(
+          std::mismatch(shorter.begin(), shorter.end(), longer.begin()).first - shorter.begin());
+      if (longer.ends_with(shorter.substr(common)))
+        settings_.warnings.add(warning_at(origin, say(kMisspeltKey, known.key)));
+    }
+  }
+
   void drop(const std::string& key, const UserText& why) {
     if (const auto entry = entries_.extract(key); !entry.empty())
       settings_.no_effect.push_back({key, entry.mapped().origin, "", why});
   }
 
-  void reject_if(bool is_set, const std::string& key) {
+  void reject_if(bool is_set, const std::string& key, const Text& hint = kWithoutKeyHint) {
     if (!is_set) return;
-    settings_.unsupported = {key, entries_.at(key).origin, "", say(kWithoutKeyHint)};
+    settings_.unsupported = {key, entries_.at(key).origin, "", say(hint)};
     entries_.erase(key);
   }
 
   void add_yaml(const SourceFile& file) {
     const std::vector<YamlValue> values = read_yaml(file);
+    std::set<std::uint32_t> with_value;
+    for (const YamlValue& one : values) with_value.insert(one.line);
+    for (const Statement& line : statements_of(file.text))
+      if (const std::string_view key = line.text.substr(0, line.text.find(": "));
+          is_modelled(key) && !with_value.contains(line.line))
+        refuse_at({file.path, line.line}, say(kUnreadValue, key), say(kFillTemplate));
     const bool is_local = std::ranges::any_of(values, [](const YamlValue& one) {
       return one.path == ".scope" || one.path.starts_with(".restapi.") || one.path.starts_with(".bootstrap.");
     });
@@ -194,6 +226,7 @@ class DatabaseReader {
         if (key.starts_with(outer)) key.erase(0, outer.size());
       if (is_modelled(one.key) && (key != one.key || (is_local && !entry.is_bootstrap))) {
         settings_.no_effect.push_back({one.key, entry.origin, "", say(kOnlyDynamic)});
+        settings_.warnings.add(warning_at(entry.origin, say(kOnlyDynamic)));
         continue;
       }
       has_live_values_ = has_live_values_ || (!is_local && key == "ttl");
@@ -216,7 +249,7 @@ class DatabaseReader {
     const std::string key = monitors ? "quorum" : lower_case(words[1]);
     if (is_modelled(key) && settings_.root.empty()) settings_.root = words[2];
     if (words[2] == settings_.root) put(key, {words[monitors ? 5 : 3], origin});
-    else if (is_modelled(key)) settings_.not_modelled.push_back({key, origin, "", say(kOtherMaster)});
+    else if (is_modelled(key)) settings_.warnings.add(warning_at(origin, say(kOtherMaster)));
   }
 
   void finish_patroni() {
@@ -229,12 +262,15 @@ class DatabaseReader {
     reject_if(is_on("synchronous_mode") && (value(commit) == "local" || switch_in(value(commit)) == false),
               commit);
     reject_if(!is_on("synchronous_mode") && !value(names).empty(), names);
-    reject_if(value("synchronous_mode") == "quorum", "synchronous_mode");
+    reject_if(value("synchronous_mode") == "quorum", "synchronous_mode", kQuorumHint);
     reject_if(is_on("pause"), "pause");
     reject_if(find("standby_cluster") != nullptr, "standby_cluster");
     if (is_on("synchronous_mode_strict") && !is_on("synchronous_mode"))
       settings_.no_effect.push_back({"synchronous_mode_strict", entries_.at("synchronous_mode_strict").origin,
                                      "", say(kNeedsOtherKey, "synchronous_mode")});
+    for (const char* key : {"etcd.host", "etcd3.host"})
+      if (const Entry* const host = find(key))
+        settings_.warnings.add(warning_at(host->origin, say(kOneStore)));
     if (!has_live_values_) settings_.assumed.push_back(say(kOnlyBootstrap));
     if (!value("watchdog.mode").starts_with("require")) settings_.assumed.push_back(say(kNoWatchdog));
   }
@@ -243,6 +279,8 @@ class DatabaseReader {
     const std::string count = "child_nodes_connected_min_count", command = "child_nodes_disconnect_command";
     settings_.assumed.push_back(say(kAsynchronous));
     if (value(count) == "-1") entries_.erase(count);
+    reject_if(!value(command).empty() && is_on("child_nodes_connected_include_witness"),
+              "child_nodes_connected_include_witness");
     if (value(command).empty()) drop(count, say(kNeedsOtherKey, command));
     else settings_.assumed.push_back(say(kStopsServer));
     if (find("connect_timeout") == nullptr && value("failover") == "automatic")
@@ -257,17 +295,14 @@ class DatabaseReader {
   void finish_redis() {
     reject_if(is_on("cluster-enabled"), "cluster-enabled");
     if (settings_.root.empty()) settings_.root = "mymaster";
-    settings_.assumed.push_back(say(kOtherFile));
-    if (find("appendonly") != nullptr && switch_in(value("appendonly")) != false) return;
-    if (const Entry* const save = find("save"); save != nullptr && save->value.empty()) {
+    if (server_file_.empty() && find("appendonly") == nullptr)
+      return settings_.warnings.add(warning_at({last_file_}, say(kOtherFile)));
+    if (is_on("appendonly")) return;
+    settings_.parameters.values["primary-replica.appendonly"] = "false";
+    if (const Entry* const save = find("save"); save != nullptr && save->value.empty())
       settings_.read.push_back({"save", save->origin, "\"\""});
-      settings_.parameters.values["primary-replica.appendonly"] = "false";
-      return;
-    }
-    settings_.warnings.add(
-        warning_at(find("appendonly") != nullptr ? entries_.at("appendonly").origin : Origin{last_file_},
-                   say(kSnapshots)));
-    entries_.erase("appendonly");
+    else
+      settings_.warnings.add(warning_at({server_file_.empty() ? last_file_ : server_file_}, say(kSnapshots)));
   }
 
   /// Throws BadInput, which does not quote the value.
@@ -304,7 +339,8 @@ class DatabaseReader {
 
   Settings settings_;
   std::map<std::string, Entry, std::less<>> entries_;
-  std::string last_file_;
+  /// The second one has no line for Sentinel.
+  std::string last_file_, server_file_;
   /// A file is the output of `patronictl show-config`.
   bool has_live_values_ = false;
 };

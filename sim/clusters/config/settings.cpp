@@ -62,6 +62,10 @@ Settings read_settings(const SettingsRequest& request) {
     sources.hocon.push_back({sources.files.front().path, ""});
   const bool is_database =
       request.reads_databases && !sources.databases.empty() && !is_erlang && sources.akka_file.empty();
+  constexpr Text kNoDefines{
+      "this flag does not apply to a database. Name a file with the changed keys before the others",
+      "esta opción no vale para una base de datos. Indique antes de los demás un archivo con las claves cambiadas"};
+  if (is_database && !request.defines.empty()) throw BadInput("-D", say(kNoDefines));
   if (!is_database)
     for (const DatabaseFile& file : sources.databases)
       sources.warnings.add(warning_at({file.source.path}, say(kDatabaseUnread)));
@@ -100,7 +104,7 @@ bool is_settings_file(const std::string& path) try {
   if (extension == ".json" || extension == ".log" ||
       std::filesystem::file_size(path, none) > kMostConfigBytes)
     return false;
-  const Settings settings = read_settings({{path}});
+  const Settings settings = read_settings({.paths = {path}, .reads_databases = true});
   return !settings.read.empty() || !settings.not_modelled.empty();
 } catch (const BadInput&) {
   return false;

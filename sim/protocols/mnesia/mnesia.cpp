@@ -102,6 +102,7 @@ void Mnesia::on(Ctx& ctx, NodeId from, const Join& join) {
   send(ctx, from, Joined{phase_, durable.down.contains(from) && ctx.config().master_nodes.empty()});
   if (phase_ == Phase::stopped) return;
   peers_[from] = join.phase;
+  std::erase(split_from_, from);
   durable.down.erase(from);
   load(ctx);
 }
@@ -114,6 +115,7 @@ void Mnesia::on(Ctx& ctx, NodeId from, const Joined& joined) {
         down && joined.saw_down && ctx.config().master_nodes.empty())
       ctx.mark(Inconsistent{from}, {.says = say(kWhileStarting), .marks = {*down}});
     peers_[from] = joined.phase;
+    std::erase(split_from_, from);
     durable.down.erase(from);
     if (phase_ != Phase::starting) send(ctx, from, Announce{phase_});
   }
@@ -133,8 +135,9 @@ void Mnesia::on_indication(Ctx& ctx, const erlang_node::Up& up) const {
 }
 
 /// The event is only logged. No data is compared, and replication does not resume.
-void Mnesia::on(Ctx& ctx, NodeId from, const SawDown& claim) const {
+void Mnesia::on(Ctx& ctx, NodeId from, const SawDown& claim) {
   if (phase_ <= Phase::starting || !durable.down.contains(from)) return;
+  insert(split_from_, from);
   if (claim.is_answer)
     ctx.mark(Inconsistent{from}, {.says = say(kWhileRunning), .marks = {durable.down.at(from)}});
   else send(ctx, from, SawDown{true});
@@ -142,6 +145,7 @@ void Mnesia::on(Ctx& ctx, NodeId from, const SawDown& claim) const {
 
 void Mnesia::on_indication(Ctx& ctx, const erlang_node::Down& down) {
   joining_.erase(down.peer);
+  std::erase(split_from_, down.peer);
   lose(ctx, down.peer, {.says = say(kPeerLost), .marks = {down.mark}});
 }
 
@@ -240,6 +244,9 @@ void Mnesia::observe(Observed<Mnesia>& o) {
            },
            {"its position in running-db-nodes, from 1; 0 without the table",
             "su posición en running-db-nodes, desde 1; 0 sin la tabla"});
+  o.nodes("split-from", [](const Mnesia& m) { return m.split_from_; },
+          {"connected nodes with which it has an inconsistent database",
+           "nodos conectados con los que tiene una base de datos incoherente"});
   o.number("rows", [](const Mnesia& m) { return m.durable.table.rows.size(); },
            {"rows in its copy", "filas de su copia"});
   o.number("store", [](const Mnesia& m) { return digest_of(m.durable.table); },

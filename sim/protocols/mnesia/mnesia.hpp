@@ -32,7 +32,7 @@ struct Mnesia {
         "Una transacción escribe en todas las réplicas que su nodo considera en marcha."}}};
   static constexpr Property properties[] = {
       {"database-split",
-       "at least 2 of all: side-rank == 1",
+       "(at least 2 of all: side-rank == 1) or (some of all: size(split-from) > 0)",
        {"groups of nodes have the table, but do not replicate to each other",
         "hay grupos de nodos que tienen la tabla, pero no replican entre sí"},
        Better::less,
@@ -128,7 +128,7 @@ struct Mnesia {
   void on(Ctx& ctx, NodeId from, const Join& join);
   void on(Ctx& ctx, NodeId from, const Joined& joined);
   void on(Ctx& ctx, NodeId from, const Announce& news);
-  void on(Ctx& ctx, NodeId from, const SawDown& claim) const;
+  void on(Ctx& ctx, NodeId from, const SawDown& claim);
   void on(Ctx& ctx, NodeId from, const Table& table);
   void join(Ctx& ctx, NodeId peer);
   void lose(Ctx& ctx, NodeId peer, const Because& because);
@@ -156,6 +156,7 @@ struct Mnesia {
   std::map<NodeId, Phase> peers_;
   /// The nodes that it has asked to join, each with the mark with which it had seen them go down, if any.
   std::map<NodeId, std::optional<MarkId>> joining_;
+  NodeSet split_from_;
   /// These are fixed at the start.
   NodeSet masters_;
   bool was_last_ = false;

@@ -127,7 +127,7 @@ Text Patroni::unfitness(const Ctx& ctx) const {
 void Patroni::race(Ctx& ctx) {
   const Config& config = ctx.config();
   if (!has_abstained_) {
-    ctx.mark(Races{});
+    ctx.mark(Races{}, {say(Text{"no lease holds it", "ninguna concesión la mantiene"}), {ctx.cause()}});
     race_ = ctx.last_mark();
   }
   if (const Text why = unfitness(ctx); !why.empty()) return abstain(ctx, say(why));

@@ -71,8 +71,8 @@ std::vector<UserText> Patroni::refuse(const Config&, const Surroundings& around)
 
 std::vector<UserText> Patroni::advise(const Config& config, const Surroundings&) {
   constexpr Text kShortTtl{
-      "Patroni requires loop_wait + 2 × retry_timeout ≤ ttl. Raise ttl to {}, or lower the other two",
-      "Patroni exige loop_wait + 2 × retry_timeout ≤ ttl. Suba ttl a {} o baje los otros dos"},
+      "Patroni requires loop_wait + 2 × retry_timeout ≤ ttl. Raise ttl to {}, or lower the other two. Since version 3.2, Patroni lowers them itself, but this model does not",
+      "Patroni exige loop_wait + 2 × retry_timeout ≤ ttl. Suba ttl a {} o baje los otros dos. Desde la versión 3.2, Patroni los baja por su cuenta, pero este modelo no"},
       kBelowLeast{
           "since version 3.2, Patroni needs a ttl of at least 20 s and a retry_timeout of at least 3 s. Raise them",
           "desde la versión 3.2, Patroni exige un ttl de al menos 20 s y un retry_timeout de al menos 3 s. Súbalos"};

@@ -79,7 +79,7 @@ void PrimaryReplica::launch(Ctx& ctx) {
 }
 
 void PrimaryReplica::finish_launch(Ctx& ctx) {
-  ctx.mark(Started{}, {say(Text{"start-time has passed", "ha pasado start-time"}), {ctx.cause()}});
+  ctx.mark(Started{}, {say(Text{"its start has finished", "ha terminado de arrancar"}), {ctx.cause()}});
   recover(ctx);
   if (durable.supervisor != kNobody) admin::reply(ctx, durable.supervisor, admin::Ready{});
 }

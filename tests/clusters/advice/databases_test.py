@@ -64,6 +64,8 @@ class Files(unittest.TestCase):
             ("patroni.yml", f"ttl: {SECRET}\n", "ttl needs a whole number"),
             ("patroni.yml", f"loop_wait: 5\npassword: [{SECRET}\n", "not valid YAML"),
             ("patroni.yml", "synchronous_mode: quorum\n", "does not model"),
+            ("patroni.yml", "loop_wait: 5\nttl: {{ ttl }}\n", "template"),
+            ("patroni.yml", f'password: "{SECRET}\nloop_wait: 5\n', "quote"),
             ("repmgr.conf", f"failover={SECRET}\n", "manual, automatic"),
         ):
             ended = self.review(name, text)

@@ -31,17 +31,16 @@ constexpr Text kNeedsDatabase{
         "name the zone of each arbiter, as in 1,2,3 or east,east,west. The limit is {} arbiters",
         "indique la zona de cada árbitro, como en 1,2,3 o este,este,oeste. El límite es de {} árbitros"},
     kLossForm{
-        "write a time from 0s to 100s. The faults last 2 min, so they cannot test a larger loss",
-        "escriba un tiempo de 0s a 100s. Los fallos duran 2 min, así que no sirven para probar una pérdida mayor"},
+        "write a time with its unit, from 0s to 100s. The faults last 2 min, so they cannot test a larger loss",
+        "escriba un tiempo con su unidad, de 0s a 100s. Los fallos duran 2 min, así que no sirven para probar una pérdida mayor"},
     kArbiterHosts{"Arbiters: {}, of which {} share a host with a server (--arbiter-zones).",
                   "Árbitros: {}, de los que {} comparten máquina con un servidor (--arbiter-zones)."},
     kOwnSite{"The zone {} has no server, and fails independently of the others.",
              "La zona {} no tiene servidores, y falla con independencia de las demás."},
     kLocalClients{"A client beside each server writes to that server whenever it accepts writes.",
                   "Un cliente junto a cada servidor le escribe siempre que este acepte escrituras."},
-    kFirstPrimary{
-        "The primary is in the first zone. A message takes 1 ms, and a disk takes no time (--set).",
-        "El primario está en la primera zona. Un mensaje tarda 1 ms, y el disco es instantáneo (--set)."};
+    kFirstPrimary{"The primary is in the first zone. A message takes 1 ms, and a disk takes no time.",
+                  "El primario está en la primera zona. Un mensaje tarda 1 ms, y el disco es instantáneo."};
 
 std::string host_name(NodeId host) { return fmt::format("h{}", host.value + 1); }
 const std::string& server_on(NodeId host, const Cluster& cluster) {

@@ -44,7 +44,7 @@ std::string whole_seconds(double seconds) { return fmt::format("{}s", std::floor
 std::string majority_of_arbiters(const Study& study) { return fmt::to_string(study.arbiters.size() / 2 + 1); }
 
 Settings patroni_timers(double loop, double retry) {
-  return {{"patroni.ttl", whole_seconds(loop + 2 * retry)},
+  return {{"patroni.ttl", whole_seconds(std::max(loop + 2 * retry, 20.0))},
           {"patroni.loop-wait", whole_seconds(loop)},
           {"patroni.retry-timeout", whole_seconds(retry)}};
 }
@@ -65,7 +65,7 @@ std::vector<Settings> timers_for_goal(const Study& study) {
       all.push_back({{kDownAfter,
                       whole_seconds(demand == Demand::failover ? std::max(seconds - 7, 1.0) : seconds + 5)}});
     if (study.system == kPostgres && (demand == Demand::failover ? seconds < 45 : seconds > 10))
-      all.push_back(demand == Demand::failover ? patroni_timers(2, 9)
+      all.push_back(demand == Demand::failover ? patroni_timers(2, 5)
                                                : patroni_timers(10, std::ceil(0.7 * seconds) + 5));
   }
   return all;
@@ -95,7 +95,7 @@ std::vector<std::string> manager_values(const Study& study, const batch::Plan& p
     if (const Settings spread = beyond_own_zone(study); spread.size() > 1)
       values.push_back(manager_value("patroni", changed(guarded, spread)));
     for (const Settings& timers : timers_for_goal(study))
-      for (const Settings& base : {guarded, synchronous})
+      for (const Settings& base : {guarded, synchronous, changed(guarded, beyond_own_zone(study))})
         values.push_back(manager_value("patroni", changed(base, timers)));
   }
   if (!sets_protocol(plan, "patroni.")) values.insert(values.end(), {"repmgr(failover=automatic)", "repmgr"});
@@ -118,7 +118,8 @@ std::vector<Settings> single_changes(const Settings& own, const Study& study) {
     return {one(kAppendOnly, "true"), one(kMinReplicas, "1"),
             one(kMinReplicas, fmt::to_string(study.members() / 2)), one(kMinReplicas, "0")};
   if (manager_of(own, study) == config::Family::repmgr)
-    return {one(kConsensus, "true"), one(kAutomatic, "manual")};
+    return {one(kConsensus, "true"), one(kAutomatic, "manual"),
+            one("repmgr.child-nodes-connected-min-count", "0")};
   return {one(kFailsafeMode, "true"), one(kWatchdog, "true"), one(kSync, "true"), one(kStrictSync, "false")};
 }
 
@@ -187,7 +188,8 @@ std::vector<Settings> database_changes(const Settings& own, const Study& study) 
   std::vector<Settings> repairs, guards = single_changes(own, study), all;
   if (study.system == kPostgres) {
     const config::Parameters now{.values = own};
-    repairs = {patroni_timers(now.seconds("patroni.loop-wait", 10), now.seconds("patroni.retry-timeout", 10)),
+    const double retry = (now.seconds("patroni.ttl", 30) - now.seconds("patroni.loop-wait", 10)) / 2;
+    repairs = {Settings{{"patroni.retry-timeout", whole_seconds(std::max(retry, 3.0))}},
                patroni_timers(10, 10)};
     guards.push_back({{kSync, "true"}, {kStrictSync, "false"}, {"patroni.synchronous-node-count", "1"}});
     guards.push_back(beyond_own_zone(study));

@@ -76,8 +76,8 @@ constexpr Text kAlwaysLoses{"Redis replicates asynchronously, so no setting prev
                    "La pérdida crece con la duración del fallo. "},
     kThirdServer{"To limit it, add a third server. ", "Para acotarla, añada un tercer servidor. "},
     kNoFence{
-        "repmgrd never demotes an old primary. Fail over by hand, fence it yourself, or see compare --system postgres. ",
-        "repmgrd nunca degrada a un antiguo primario. Haga el relevo a mano, aíslelo por sus medios o vea compare --system postgres. "},
+        "repmgrd promotes a replica without waiting for the old primary to stop. Fail over by hand, or see compare --system postgres. ",
+        "repmgrd promueve una réplica sin esperar a que pare el antiguo primario. Haga el relevo a mano o vea compare --system postgres. "},
     kThirdMachine{
         "Add a third machine for an arbiter (--arbiter-zones {0},{0},{0}), or fail over by hand. ",
         "Añada una tercera máquina para un árbitro (--arbiter-zones {0},{0},{0}) o haga el relevo a mano. "},

@@ -183,9 +183,10 @@ bool Search::examine(std::size_t row) {
     const bool times_failover =
         lab_.study().faults[f].must_survive &&
         (lab_.study().goal.contains(Demand::failover) || lab_.study().judges_writes());
-    // The failover of a database also depends on the phases of two loops.
-    const bool needs_more =
-        times_failover && lab_.study().judges_writes() && lab_.study().goal.contains(Demand::failover);
+    // The failover of a database also depends on the phases of two loops. Without a goal, the first fault
+    // stands for all.
+    const bool needs_more = times_failover && lab_.study().judges_writes() &&
+                            (f == 0 || lab_.study().goal.contains(Demand::failover));
     return !(lab_.row(row).cells[f].varies || times_failover) ||
            lab_.need_runs(row, f, (needs_more ? 4 : 1) * kVaryingRuns);
   };
