@@ -25,7 +25,7 @@ TEST_CASE("Patroni, repmgr, Sentinel and Mnesia meet faults as the real programs
 }
 
 TEST_CASE("public incidents of databases end as reported") {
-  check_data_folder("failover-incidents", "4 scenarios");
+  check_data_folder("failover-incidents", "6 scenarios");
 }
 
 TEST_CASE("a restarted minority founds a second cluster exactly where the rules of Bootstrap allow it") {

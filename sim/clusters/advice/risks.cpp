@@ -11,6 +11,7 @@ namespace {
 bool ends_worse(const Cell& to, const Cell& from) {
   constexpr std::size_t kLeastRuns = 20, kLeastPoints = 15;
   if (!to.worst || !from.worst) return false;
+  if (to.worst->lost && !from.worst->lost && rank_of(to.ending()) == rank_of(from.ending())) return true;
   if (to.ending() != from.ending())
     return to.ending() == Ending::two_clusters || rank_of(to.ending()) > rank_of(from.ending());
   // Smaller differences can come from the seeds.

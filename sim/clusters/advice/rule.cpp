@@ -175,7 +175,8 @@ Assessment assess(Candidate candidate, const std::vector<std::vector<Outcome>>& 
     row.stops_a_year += study.faults[f].per_year * row.cells[f].stops;
   }
   std::ranges::sort(latencies);
-  if (!latencies.empty()) row.latency = latencies[latencies.size() / 2];
+  // A primary that has lost its synchronous replica writes faster, so a slow run shows the healthy cluster.
+  if (!latencies.empty()) row.latency = latencies[latencies.size() * 9 / 10];
   add_spread_of_draws(runs, study, row);
   find_pause_limits(std::move(pauses), study, row);
   return row;

@@ -74,7 +74,7 @@ struct Assessment {
   /// The faults of the kind `restart` that give a split brain.
   std::size_t restart_splits = 0;
   Limits limits{};
-  /// The largest Outcome::lost, and the median of Outcome::latency.
+  /// The largest Outcome::lost, and the 90th percentile of Outcome::latency.
   std::optional<double> lost{}, latency{};
 
   bool writes_slower_than(const Assessment& other) const {

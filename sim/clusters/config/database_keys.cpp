@@ -78,6 +78,8 @@ std::vector<std::string> lines_for(const DatabaseKey& key, const std::string& va
   if (const std::size_t dot = key.key.find('.'); dot != std::string_view::npos)
     return {fmt::format("{}:", key.key.substr(0, dot)),
             fmt::format("  {}: {}", key.key.substr(dot + 1), value)};
+  if (key.key == "synchronous_mode_strict" && value == "false")
+    return {"synchronous_mode_strict: false  # a write may then be on one disk only"};
   if (key.key == "quorum") return {fmt::format("sentinel monitor {} <host> <port> {}", master, value)};
   if (key.parameter.starts_with("sentinel."))
     return {fmt::format("sentinel {} {} {}", key.key, master, value)};

@@ -54,7 +54,7 @@ struct Releases {
 struct LosesStore {
   static constexpr std::string_view name = "store-lost";
   static constexpr std::string_view spanish = "sin almacén";
-  static constexpr Text says{"{node} cannot renew its lease", "{node} no puede renovar su concesión"};
+  static constexpr Text says{"{node} cannot renew the lease", "{node} no puede renovar su concesión"};
   static constexpr Text because{"the store has not answered within retry-timeout",
                                 "el almacén no ha respondido dentro de retry-timeout"};
 };

@@ -262,7 +262,7 @@ HealthyCluster Database::healthy(const CatalogueEntry&, const Cluster& cluster,
   parts.nodes.add("probe",
                   {{"stack", one_layer("register-client", {{"probe", true},
                                                            {"first", server_on(kPrimaryHost, cluster)},
-                                                           {"rate", "3/s"},
+                                                           {"rate", "8/s"},
                                                            {"write-share", 1},
                                                            {"retries", 0}})}});
   const Duration loss = cluster.may_lose.value_or(Duration{0});
