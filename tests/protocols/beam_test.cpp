@@ -247,7 +247,10 @@ TEST_CASE("a node that has moved gets an answer on the first connection that it 
 
 template <class... M>
 constexpr bool have_portable_sizes(List<M...>) {
-  return ((std::is_trivially_copyable_v<M> || requires(const M& m) { m.wire_bytes(); }) && ...);
+  return ((
+              std::is_trivially_copyable_v<M> || requires(const M& m) { m.wire_bytes(); } ||
+              requires(const M& m) { m.parcel.bytes(); }) &&
+          ...);
 }
 
 // A vector has 24 bytes here and 12 in a browser.

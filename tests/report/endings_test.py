@@ -50,7 +50,8 @@ class Endings(unittest.TestCase):
 
     def test_each_recipe_has_a_main_result_that_its_fault_makes_worse(self):
         recipes = sorted((ROOT / "sim/scenario/recipes").glob("*.json"))
-        self.assertEqual(len(recipes), 7)
+        recipes = [recipe for recipe in recipes if recipe.stem != "rollout"]  # It has no fault.
+        self.assertEqual(len(recipes), 10)
         for recipe in recipes:
             with self.subTest(recipe.name):
                 scenario = json.loads(recipe.read_text())

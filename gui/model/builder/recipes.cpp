@@ -14,9 +14,6 @@ std::span<const Recipe> recipes() {
       {"bottleneck", "my-link", Icon::slow, {"Slow link", "Enlace"}},
       {"raft", "my-raft", Icon::member, {"Raft", "Raft"}},
       {"rollout", "my-rollout", Icon::registry, {"Rollout", "Despliegue"}},
-      {"postgres", "my-postgres", Icon::store, {"Postgres", "Postgres"}},
-      {"redis", "my-redis", Icon::store, {"Redis", "Redis"}},
-      {"mnesia", "my-mnesia", Icon::runtime, {"Mnesia", "Mnesia"}},
   };
   return kAll;
 }

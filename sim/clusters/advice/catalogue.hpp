@@ -47,7 +47,7 @@ std::string_view shipped_faults();
 std::string_view shipped_database_faults();
 
 /// An empty path reads the shipped catalogue. Throws BadInput with all errors of the file.
-Catalogue read_catalogue(const std::string& path, std::string_view system);
+Catalogue read_catalogue(const std::string& path, std::string_view system = "pekko");
 
 /// Replaces the rates and repair times that the file names. Throws BadInput with all errors of the file.
 void apply_rates(const std::string& path, Study& study);

@@ -119,7 +119,7 @@ void PrimaryReplica::write(Ctx& ctx, NodeId client, NodeId by, const Put& put) {
 }
 
 void PrimaryReplica::advance(Ctx& ctx) {
-  const auto* const semi = std::get_if<SemiSync>(&ctx.config().replication);
+  const auto* const semi = durable.waits_for ? nullptr : std::get_if<SemiSync>(&ctx.config().replication);
   const bool shows_at_once = ctx.config().engine == Engine::redis ||
                              (semi != nullptr && semi->wait_point == WaitPoint::after_commit);
   const Index confirmed = this->confirmed(ctx);
@@ -200,7 +200,7 @@ void PrimaryReplica::tell_lack(Ctx& ctx) {
 /// in MySQL's semisync_source.cc; one late write switches the waiting off for all.
 void PrimaryReplica::stop_waiting_if_late(Ctx& ctx) {
   is_timed_ = false;
-  const auto* const semi = std::get_if<SemiSync>(&ctx.config().replication);
+  const auto* const semi = durable.waits_for ? nullptr : std::get_if<SemiSync>(&ctx.config().replication);
   if (semi == nullptr || role_ != Role::primary || waiting_.empty()) return;
   if (ctx.config().engine == Engine::redis) {
     // WAIT only reports that the replicas lack the write.

@@ -87,6 +87,8 @@ TEST_CASE("every protocol can be added, and accepts the defaults that its form s
   for (const std::string& name : make_registry().names()) {
     // These need a host or another layer first, as their errors explain.
     if (name == "epmd" || name == "replicated-rows") continue;
+    // These need servers.
+    if (name == "patroni" || name == "repmgr" || name == "sentinel") continue;
     Built built(recipes()[1]);
     built.draft.edit([&](Json& tree) { add_tier(tree, *built.blueprint(), name); });
     Problems problems;
