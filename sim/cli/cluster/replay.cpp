@@ -23,17 +23,6 @@ constexpr Text kReplayClockForm{"write NODE=TIME, such as shop-2=1h or shop-2=-7
 constexpr Text kReplayReading{"reading the logs: {} MB", "leyendo los registros: {} MB"},
     kReplayOf{"{} of {}", "{} de {}"};
 constexpr Text kReplaySearching{"searching for faults: {} runs", "buscando fallos: {} ejecuciones"};
-constexpr Text kReplayNoLines{
-    "no line is a known message of an Akka, Pekko, Akka.NET or Erlang cluster ({0} {0:line|lines} read)",
-    "ninguna línea es un mensaje conocido de un clúster de Akka, Pekko, Akka.NET o Erlang ({0} {0:línea leída|líneas leídas})"};
-constexpr Text kReplayNoLinesHint{
-    "docs/reference/replay.md lists the messages. For a settings file, use `review`",
-    "docs/reference/replay.md enumera los mensajes. Para un archivo de ajustes, use `review`"};
-constexpr Text kReplaySettings{"The cluster ran with the settings in {}.",
-                               "El clúster usaba los ajustes de {}."};
-constexpr Text kReplayOwnProvider{
-    "netsplit does not model this downing provider. The runs repeat its downings from the logs.",
-    "netsplit no modela este proveedor de bajas. Las ejecuciones repiten las bajas de los registros."};
 constexpr Text kReplayNotWritten{"{} was not written, because no fault fits",
                                  "no se escribió {}, porque no encaja ningún fallo"};
 constexpr Text kReplayWatch{"To watch explanation {}:\n  {}\n", "Para ver la explicación {}:\n  {}\n"};
@@ -76,11 +65,7 @@ incident::Replay replay_files(const logs::LogFiles& files, const incident::Repla
   });
   bar.clear();
   if (!warnings.empty()) complain(terminal, warnings);
-  if (logs.events.empty() && logs.nodes.empty())
-    throw BadInput("replay", say(kReplayNoLines, logs.lines), say(kReplayNoLinesHint));
-  if (request.settings)
-    logs.assumed.push_back(say(kReplaySettings, fmt::format("{}", fmt::join(files.settings, ", "))));
-  if (request.settings && request.settings->unsupported) logs.assumed.push_back(say(kReplayOwnProvider));
+  incident::check_logs(logs, files, request);
   const Registry registry = registry_with(terminal.programs);
   incident::Runner runner(registry, [&](std::uint64_t runs) {
     bar.show_line(format(terminal.language, kReplaySearching, runs));

@@ -9,6 +9,7 @@
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/clusters/config/settings_text.hpp"
+#include "sim/clusters/review/examination.hpp"
 
 namespace netsplit::cli {
 namespace {
@@ -37,31 +38,23 @@ int review_settings(const Arguments& arguments, const Terminal& terminal) {
   if (out) check_report_folder(*out);
   for (const char* flag : {"--failover", "--longest-cut", "--discovery", "--seed-nodes", "--expendable"})
     if (settings.product.is_erlang() && arguments.has(flag)) throw BadInput(flag, say(kOnlyForAkka));
-  advice::ClusterRequest request = cluster_request(arguments);
-  request.add_discovery(settings);
-  if (settings.product.is_database())
-    request.flags.emplace_back("system", advice::system_called(settings.product.name()));
   if (settings.product.is_database() && arguments.has("--lease"))
     throw BadInput("--lease", say(kOnlyForAkka));
-  advice::Cluster cluster = advice::read_cluster(request);
-  cluster.programs = terminal.programs;
   const Registry registry = registry_with(terminal.programs);
   ProgressBar bar(terminal, arguments.has("--quiet"));
   const review::ReviewOptions options{
       jobs_of(arguments), [&](std::uint64_t runs) { bar.show_line(format(language, kReviewProgress, runs)); },
       arguments.has("--lease"), arguments.has("--exhaustive")};
   const review::Review found =
-      settings.product.is_erlang()
-          ? review::review_erlang(settings, cluster, registry, options)
-          : (settings.product.is_database() ? review::review_database : review::review_akka)(
-                settings, advice::campaign_for(request, cluster, {}), registry, options);
+      review::begin_review(settings, cluster_request(arguments), terminal.programs, registry, options)
+          .finish();
   bar.clear();
   const bool is_json = arguments.has("--json");
   const std::string text =
       review_text(found, terminal.program, arguments.has("--details"), language, terminal.colour && !is_json);
   if (is_json) print_bytes(to_report_json(review_json(found, terminal.program, language).add("text", text)));
   else print(terminal, text);
-  if (out) write_report(*out, review_html(found, terminal.program, language));
+  if (out) write_report(*out, to_html(page_of(found, terminal.program, language)));
   return found.is_safe() && !(arguments.has("--strict") && found.fails_strictly) ? exit_code::as_stated
                                                                                  : exit_code::not_as_stated;
 }

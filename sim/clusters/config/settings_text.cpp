@@ -1,5 +1,7 @@
 #include "sim/clusters/config/settings_text.hpp"
 
+#include "sim/base/ascii.hpp"
+#include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 
 namespace netsplit::config {
@@ -91,6 +93,47 @@ Json to_json(const Settings& settings, Language language) {
                         {"read-as", printable(file.read_as.in(language))},
                         {"keys", keys_from(file, settings)}});
   return json;
+}
+
+Json modelled_values(const Settings& settings) {
+  Json values{{"product", settings.product.name()},
+              {"strategy", settings.parameters.strategy},
+              {"root", settings.root},
+              {"role", settings.role},
+              {"discovery", settings.discovery},
+              {"seed-nodes", fmt::to_string(settings.seed_nodes)}};
+  for (const auto& [name, value] : settings.parameters.of_strategy) values["of-strategy"].add(name, value);
+  for (const auto& [name, value] : settings.parameters.values) values["values"].add(name, value);
+  for (const KeyNote& note : settings.read) values["read"].add(note.key, fmt::to_string(note.origin.line));
+  if (!settings.warnings.empty() || !settings.not_modelled.empty() || !settings.assumed_transport.empty())
+    values.add("partial", true);
+  return values;
+}
+
+Settings settings_from_values(const Json& values) {
+  constexpr Text kOfLink{"modelled values", "valores modelados"},
+      kPartialLink{"the files behind this link gave warnings, or had settings that are not modelled",
+                   "los archivos de este enlace dieron avisos o tenían ajustes sin modelar"};
+  const auto texts = [](const Json* object) {
+    Values all;
+    if (object != nullptr && object->is_object())
+      for (const JsonMember& member : object->members())
+        if (member.value.is_string()) all[member.key] = member.value.text();
+    return all;
+  };
+  Values top = texts(&values);
+  Settings settings{
+      .product = read_product(top["product"]),
+      .parameters = {top["strategy"], texts(values.find("of-strategy")), texts(values.find("values"))},
+      .root = top["root"],
+      .role = top["role"],
+      .files = {{"URL", say(kOfLink)}},
+      .discovery = top["discovery"],
+      .seed_nodes = parse_number<std::size_t>(top["seed-nodes"]).value_or(0)};
+  for (const auto& [key, line] : texts(values.find("read")))
+    settings.read.push_back({key, {"URL", parse_number<std::uint32_t>(line).value_or(1)}});
+  if (values.find("partial") != nullptr) settings.warnings.add(warning_at({"URL"}, say(kPartialLink)));
+  return settings;
 }
 
 }  // namespace netsplit::config

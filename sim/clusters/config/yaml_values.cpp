@@ -1,11 +1,5 @@
 #include "sim/clusters/config/yaml_values.hpp"
 
-#include <yaml-cpp/eventhandler.h>
-#include <yaml-cpp/exceptions.h>
-#include <yaml-cpp/parser.h>
-
-#include <sstream>
-
 #include "sim/base/say.hpp"
 #include "sim/clusters/config/hocon_parser.hpp"
 
@@ -18,28 +12,19 @@ constexpr Text kYamlTooLarge{"this YAML has more than {} values, or more than {}
                              "este YAML tiene más de {} valores o más de {} niveles"};
 
 /// It builds no tree, so aliases cannot multiply the work.
-class ValueCollector final : public YAML::EventHandler {
+class ValueCollector {
  public:
   explicit ValueCollector(const SourceFile& file) : file_(file) {}
 
-  void OnDocumentStart(const YAML::Mark& mark) override { count(mark); }
-  void OnDocumentEnd() override {}
-  void OnNull(const YAML::Mark& mark, YAML::anchor_t) override { add(mark, ""); }
-  void OnAlias(const YAML::Mark& mark, YAML::anchor_t) override { add(mark, ""); }
-  void OnScalar(const YAML::Mark& mark, const std::string&, YAML::anchor_t,
-                const std::string& text) override {
-    add(mark, text);
+  void take(const YamlEvent& event) {
+    if (event.kind == YamlEvent::Kind::end) return close();
+    // A value has a key too.
+    if (++events_ > 2 * kMostAssignments || levels_.size() > kDeepestNesting)
+      refuse_at({file_.path, event.line}, say(kYamlTooLarge, kMostAssignments, kDeepestNesting));
+    if (event.kind == YamlEvent::Kind::scalar) return add(event.line, event.text);
+    levels_.push_back({event.kind == YamlEvent::Kind::mapping ? Expects::key : Expects::item,
+                       levels_.back().path_of_value(), levels_.back().key});
   }
-  void OnSequenceStart(const YAML::Mark& mark, const std::string&, YAML::anchor_t,
-                       YAML::EmitterStyle::value) override {
-    open(mark, Expects::item);
-  }
-  void OnMapStart(const YAML::Mark& mark, const std::string&, YAML::anchor_t,
-                  YAML::EmitterStyle::value) override {
-    open(mark, Expects::key);
-  }
-  void OnSequenceEnd() override { close(); }
-  void OnMapEnd() override { close(); }
 
   std::vector<YamlValue> values;
 
@@ -60,36 +45,19 @@ class ValueCollector final : public YAML::EventHandler {
     }
   };
 
-  static std::uint32_t line_of(const YAML::Mark& mark) { return static_cast<std::uint32_t>(mark.line + 1); }
-
-  void count(const YAML::Mark& mark) {
-    // A value has a key too.
-    if (++events_ > 2 * kMostAssignments || levels_.size() > kDeepestNesting)
-      refuse_at({file_.path, line_of(mark)}, say(kYamlTooLarge, kMostAssignments, kDeepestNesting));
-  }
-
-  void open(const YAML::Mark& mark, Expects expects) {
-    count(mark);
-    levels_.push_back({expects, levels_.back().path_of_value(), levels_.back().key});
-  }
-
   void close() {
     levels_.pop_back();
     levels_.back().advance();
   }
 
-  void add(const YAML::Mark& mark, const std::string& text) {
-    count(mark);
+  void add(std::uint32_t line, const std::string& text) {
     Level& level = levels_.back();
     if (level.expects == Expects::key) {
       level.key = text.substr(0, kLongestYamlPath);
     } else if (!text.empty()) {
       if (level.key == "name") level.name = text.substr(0, kLongestYamlPath);
-      const auto at = static_cast<std::size_t>(mark.pos);
-      const bool is_block = at < file_.text.size() && (file_.text[at] == '|' || file_.text[at] == '>');
       values.push_back({level.path_of_value(),
-                        level.key == "value" && !level.name.empty() ? level.name : level.key, text,
-                        line_of(mark) + (is_block ? 1U : 0U)});
+                        level.key == "value" && !level.name.empty() ? level.name : level.key, text, line});
     }
     level.advance();
   }
@@ -101,16 +69,11 @@ class ValueCollector final : public YAML::EventHandler {
 
 }  // namespace
 
-std::vector<YamlValue> read_yaml(const SourceFile& file) try {
-  std::istringstream text(file.text);
-  YAML::Parser parser(text);
+std::vector<YamlValue> read_yaml(const SourceFile& file) {
   ValueCollector collector(file);
-  while (parser.HandleNextDocument(collector)) {
-  }
+  if (const auto line = parse_yaml(file.text, [&](const YamlEvent& event) { collector.take(event); }))
+    refuse_at({file.path, *line}, say(kBadYaml), say(kBadYamlHint));
   return std::move(collector.values);
-} catch (const YAML::Exception& error) {
-  // Its message may quote a secret.
-  refuse_at({file.path, static_cast<std::uint32_t>(error.mark.line + 1)}, say(kBadYaml), say(kBadYamlHint));
 }
 
 }  // namespace netsplit::config

@@ -2,6 +2,8 @@
 // Lists the scalars of a YAML file with their keys.
 
 #include <cstdint>
+#include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -23,5 +25,17 @@ struct YamlValue {
 /// Reads all documents. An alias adds no values. Throws BadInput for a syntax error, and beyond
 /// kDeepestNesting or kMostAssignments.
 std::vector<YamlValue> read_yaml(const SourceFile& file);
+
+struct YamlEvent {
+  enum class Kind : std::uint8_t { scalar, sequence, mapping, end };
+  Kind kind = Kind::scalar;
+  std::uint32_t line = 1;
+  std::string text{};
+};
+
+/// The parser behind read_yaml(). A browser has another one. Returns only the line of a syntax error, because
+/// a parser's message may quote a secret.
+std::optional<std::uint32_t> parse_yaml(const std::string& text,
+                                        const std::function<void(const YamlEvent&)>& take);
 
 }  // namespace netsplit::config

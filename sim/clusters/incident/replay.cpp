@@ -1,5 +1,6 @@
 #include "sim/clusters/incident/replay.hpp"
 
+#include <fmt/ranges.h>
 #include <algorithm>
 #include <cmath>
 
@@ -249,6 +250,25 @@ class Replayer {
 
 Replay replay(logs::Logs logs, const ReplayRequest& request, Runner& runner) {
   return Replayer(std::move(logs), request, runner).run();
+}
+
+void check_logs(logs::Logs& logs, const logs::LogFiles& files, const ReplayRequest& request) {
+  constexpr Text kReplayNoLines{
+      "no line is a known message of an Akka, Pekko, Akka.NET or Erlang cluster ({0} {0:line|lines} read)",
+      "ninguna línea es un mensaje conocido de un clúster de Akka, Pekko, Akka.NET o Erlang ({0} {0:línea leída|líneas leídas})"};
+  constexpr Text kReplayNoLinesHint{
+      "docs/reference/replay.md lists the messages. For a settings file, use `review`",
+      "docs/reference/replay.md enumera los mensajes. Para un archivo de ajustes, use `review`"};
+  constexpr Text kReplaySettings{"The cluster ran with the settings in {}.",
+                                 "El clúster usaba los ajustes de {}."};
+  constexpr Text kReplayOwnProvider{
+      "netsplit does not model this downing provider. The runs repeat its downings from the logs.",
+      "netsplit no modela este proveedor de bajas. Las ejecuciones repiten las bajas de los registros."};
+  if (logs.events.empty() && logs.nodes.empty())
+    throw BadInput("replay", say(kReplayNoLines, logs.lines), say(kReplayNoLinesHint));
+  if (request.settings)
+    logs.assumed.push_back(say(kReplaySettings, fmt::format("{}", fmt::join(files.settings, ", "))));
+  if (request.settings && request.settings->unsupported) logs.assumed.push_back(say(kReplayOwnProvider));
 }
 
 }  // namespace netsplit::incident

@@ -10,6 +10,7 @@
 
 #include "sim/clusters/incident/explanations.hpp"
 #include "sim/clusters/incident/what_if.hpp"
+#include "sim/clusters/logs/read_logs.hpp"
 
 namespace netsplit::incident {
 
@@ -58,6 +59,9 @@ struct Replay {
     return !explanations.all.empty() ? &explanations.all.front() : closest ? &*closest : nullptr;
   }
 };
+
+/// Adds the source of the settings to the assumptions. Throws BadInput if no line is known.
+void check_logs(logs::Logs& logs, const logs::LogFiles& files, const ReplayRequest& request);
 
 /// Requires logs whose clocks are not aligned yet. Throws BadInput for a wrong time or node in the request.
 Replay replay(logs::Logs logs, const ReplayRequest& request, Runner& runner);

@@ -74,7 +74,8 @@ std::vector<EventGroup> merged(std::vector<EventGroup> groups, Joins joins) {
 
 std::string place_of(const logs::Event& event, const logs::Logs& logs) {
   const auto [first, last] = std::ranges::minmax_element(logs.files);
-  const std::string common(first->begin(), std::ranges::mismatch(*first, *last).in1);
+  const std::string common(first->begin(),
+                           std::mismatch(first->begin(), first->end(), last->begin(), last->end()).first);
   return fmt::format("{}:{}", printable(logs.files[event.file].substr(common.rfind('/') + 1)), event.line);
 }
 

@@ -95,9 +95,8 @@ constexpr Message kMessages[] = {{"Marking exiting node", Kind::exiting_unreacha
                                  {"Cluster Node [", {}}};
 
 constexpr std::size_t kStride = 8, kPartSize = 4, kLongestAddress = 300, kMostLogNodes = 10'000;
-static_assert(std::ranges::all_of(kMessages, [](const Message& m) {
-  return m.words.size() >= kStride + kPartSize - 1;
-}));
+static_assert(std::all_of(std::begin(kMessages), std::end(kMessages),
+                          [](const Message& m) { return m.words.size() >= kStride + kPartSize - 1; }));
 
 std::uint32_t part_at(std::string_view text, std::size_t at) {
   std::uint32_t part = 0;

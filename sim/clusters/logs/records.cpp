@@ -52,7 +52,9 @@ bool is_level(std::string_view word) {
 
 /// Both words lie in one line.
 std::string_view from_to(std::string_view first, std::string_view last) {
-  return last.empty() ? first : std::string_view(first.begin(), last.end());
+  return last.empty() ? first
+                      : std::string_view(first.data(),
+                                         static_cast<std::size_t>(last.data() - first.data()) + last.size());
 }
 
 /// Reads "host program[812]:". The number changes with a restart, so it is left out.

@@ -21,16 +21,7 @@ constexpr Text kDamagedArchive{
     "this file is damaged, cut short or encrypted, so lines are missing. Copy it again, or unpack it yourself",
     "este archivo está dañado, incompleto o cifrado, así que faltan líneas. Vuelva a copiarlo o descomprímalo usted"};
 
-constexpr std::size_t kBlockSize = std::size_t{256} << 10U;
 constexpr int kDeepestArchive = 4;
-
-bool is_packed(std::string_view head) {
-  constexpr std::string_view kMagic[] = {"\x1f\x8b", "PK\x03\x04", "BZh", "\3757zXZ", "\x28\xb5\x2f\xfd"};
-  constexpr std::size_t kTarMagicAt = 257;
-  return std::ranges::any_of(kMagic, [&](std::string_view magic) { return head.starts_with(magic); }) ||
-         (head.find('\0') < kTarMagicAt && head.size() > kTarMagicAt &&
-          head.substr(kTarMagicAt).starts_with("ustar"));
-}
 
 struct PackedBytes {
   std::string_view head;

@@ -1,6 +1,7 @@
 #pragma once
 // Opens compressed files and archives as streams. Nothing is written to the disk.
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <istream>
@@ -19,6 +20,16 @@ using FileReader = std::function<void(const std::string&, std::string_view, cons
 /// For one archive, with all archives in it.
 inline constexpr std::uint64_t kMostUnpackedBytes = 2'000'000'000;
 inline constexpr std::size_t kMostLogFiles = 2000;
+
+inline constexpr std::size_t kBlockSize = std::size_t{256} << 10U;
+
+inline bool is_packed(std::string_view head) {
+  constexpr std::string_view kMagic[] = {"\x1f\x8b", "PK\x03\x04", "BZh", "\3757zXZ", "\x28\xb5\x2f\xfd"};
+  constexpr std::size_t kTarMagicAt = 257;
+  return std::ranges::any_of(kMagic, [&](std::string_view magic) { return head.starts_with(magic); }) ||
+         (head.find('\0') < kTarMagicAt && head.size() > kTarMagicAt &&
+          head.substr(kTarMagicAt).starts_with("ustar"));
+}
 
 /// Calls `read` for a plain file, or for each file in a packed one. A file in an archive has the name
 /// "ARCHIVE/FILE". Returns why a part was not read, or an empty text. An input that can seek is measured

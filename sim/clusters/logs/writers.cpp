@@ -1,6 +1,7 @@
 // Finds the node that wrote each stream and each event, and gives the nodes their short names.
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <set>
 
@@ -131,7 +132,7 @@ void join_days(std::deque<LogStream>& streams) {
         covered.try_emplace(stream.writers.front().second, stream.first, stream.now);
     auto& [first, last] = known->second;
     if (is_first || stream.first == first) continue;
-    const double gap = std::ranges::min(last - stream.first, first - stream.now, {},
+    const double gap = std::ranges::min(std::array{last - stream.first, first - stream.now}, {},
                                         [](double one) { return std::abs(std::remainder(one, kDay)); });
     const double shift = kDay * std::round(gap / kDay);
     for (Event& event : stream.events) event.time += event.has_time ? shift : 0;

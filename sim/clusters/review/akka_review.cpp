@@ -79,21 +79,25 @@ class AkkaReviewer {
         registry_(registry),
         options_(options) {}
 
-  Review run() {
+  advice::Search& begin() {
     const Parameters own = review_.settings.parameters = parameters_in(campaign_.cluster, review_.settings);
     // The settings for joining do not affect these faults.
     for (const auto& [parameter, value] : own.values)
       if (parameter.starts_with("membership.") && !parameter.ends_with("-interval"))
         defaults_.values[parameter] = value;
-    const auto examination = std::make_shared<Examination>(Examination{prepare(own)});
-    auto study = advice::study_of(examination->prepared.plan);
+    examination_ = std::make_shared<Examination>(Examination{prepare(own)});
+    auto study = advice::study_of(examination_->prepared.plan);
     if (!study) throw BadInput("review", say(advice::kUnfinishedRuns));
     study->system = review_.settings.product.name();
     study->has_lease = study->has_lease || options_.has_lease || own.strategy == "lease-majority" ||
                        own.values.contains(config::kUseLease);
     if (!review_.settings.assumed_transport.empty()) study->transport = {};
     review_.settings.discovery = study->restarts.discovery;
-    advice::Search search(*study, examination->prepared, registry_, search_options(own, *study));
+    return search_.emplace(*study, examination_->prepared, registry_, search_options(own, *study));
+  }
+
+  Review run(advice::Search& search) {
+    const Parameters own = review_.settings.parameters;
     finish(search);
     conclude(search.advice());
     // A hunt cannot reject the defaults, so it would change neither the exit code nor the fix.
@@ -102,9 +106,9 @@ class AkkaReviewer {
         (!is_settled || options_.is_exhaustive))
       hunt(search, review_);
     if (review_.fix && std::ranges::none_of(review_.risks, &Risk::is_unsafe)) hunt_fix(search, *review_.fix);
-    examination->advice = search.advice();
-    review_.examination = examination;
-    describe(*examination);
+    examination_->advice = search.advice();
+    review_.examination = examination_;
+    describe(*examination_);
     return std::move(review_);
   }
 
@@ -210,6 +214,8 @@ class AkkaReviewer {
   }
 
   Review review_;
+  std::shared_ptr<Examination> examination_;
+  std::optional<advice::Search> search_;
   advice::Campaign campaign_;
   const Registry& registry_;
   const ReviewOptions& options_;
@@ -239,9 +245,16 @@ Parameters parameters_in(const advice::Cluster& cluster, config::Settings& setti
   return parameters;
 }
 
+PendingReview begin_akka_review(config::Settings settings, const advice::Campaign& campaign,
+                                const Registry& registry, const ReviewOptions& options) {
+  const auto reviewer = std::make_shared<AkkaReviewer>(std::move(settings), campaign, registry, options);
+  const std::shared_ptr<advice::Search> search(reviewer, &reviewer->begin());
+  return {search, [reviewer, search] { return reviewer->run(*search); }};
+}
+
 Review review_akka(config::Settings settings, const advice::Campaign& campaign, const Registry& registry,
                    const ReviewOptions& options) {
-  return AkkaReviewer(std::move(settings), campaign, registry, options).run();
+  return begin_akka_review(std::move(settings), campaign, registry, options).finish();
 }
 
 }  // namespace netsplit::review

@@ -19,23 +19,8 @@ Finding database_finding(const advice::Assessment& own) {
   return own.single_point ? Finding::single_point : Finding::safe;
 }
 
-}  // namespace
-
-Review review_database(config::Settings settings, const advice::Campaign& campaign, const Registry& registry,
-                       const ReviewOptions& options) {
-  Review review{std::move(settings)};
-  config::Values& own = review.settings.parameters.values;
-  if (own.erase(config::kLocation) > 0) own.merge(advice::locations_in(campaign.cluster));
-  const auto examination = std::make_shared<Examination>(
-      Examination{prepare_review(review.settings.parameters, campaign, registry)});
-  const auto study = advice::study_of(examination->prepared.plan);
-  if (!study) throw BadInput("review", say(advice::kUnfinishedRuns));
-  advice::Search search(*study, examination->prepared, registry,
-                        {.keeps_rows = options.is_exhaustive,
-                         .is_exhaustive = options.is_exhaustive,
-                         .defaults = advice::Settings{},
-                         .changes = advice::database_changes(own, *study)});
-  finish_search(search, options, review);
+Review concluded(Review review, const std::shared_ptr<Examination>& examination, advice::Search& search,
+                 const advice::Cluster& cluster) {
   const advice::Advice& advice = examination->advice = search.advice();
   review.examination = examination;
   review.finding = database_finding(advice.rows.front());
@@ -44,8 +29,31 @@ Review review_database(config::Settings settings, const advice::Campaign& campai
     review.fix = config::Parameters{.values = advice.rows[advice.focus].candidate.settings};
   describe_runs(*examination, review);
   review.assumed = review.settings.assumed;
-  std::ranges::copy(campaign.cluster.assumed, std::back_inserter(review.assumed));
+  std::ranges::copy(cluster.assumed, std::back_inserter(review.assumed));
   return review;
+}
+
+}  // namespace
+
+PendingReview begin_database_review(config::Settings settings, const advice::Campaign& campaign,
+                                    const Registry& registry, const ReviewOptions& options) {
+  Review review{std::move(settings)};
+  config::Values& own = review.settings.parameters.values;
+  if (own.erase(config::kLocation) > 0) own.merge(advice::locations_in(campaign.cluster));
+  const auto examination = std::make_shared<Examination>(
+      Examination{prepare_review(review.settings.parameters, campaign, registry)});
+  const auto study = advice::study_of(examination->prepared.plan);
+  if (!study) throw BadInput("review", say(advice::kUnfinishedRuns));
+  const auto search = std::make_shared<advice::Search>(
+      *study, examination->prepared, registry,
+      advice::SearchOptions{.keeps_rows = options.is_exhaustive,
+                            .is_exhaustive = options.is_exhaustive,
+                            .defaults = advice::Settings{},
+                            .changes = advice::database_changes(own, *study)});
+  return {search, [review, examination, search, cluster = campaign.cluster, &options]() mutable {
+            finish_search(*search, options, review);
+            return concluded(std::move(review), examination, *search, cluster);
+          }};
 }
 
 }  // namespace netsplit::review

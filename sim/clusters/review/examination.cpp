@@ -60,6 +60,7 @@ void finish_search(advice::Search& search, const ReviewOptions& options, Review&
   };
   if (!advice::run_search(search, options.jobs, go_on))
     throw BadInput("review", say(advice::kUnfinishedRuns));
+  review.runs = search.advice().search_runs;
 }
 
 void set_remedy(const advice::Advice& advice, std::size_t row, Risk& risk) {
@@ -87,6 +88,21 @@ void describe_runs(const Examination& examination, Review& review) {
   if (UserText times = in_both(advice, [](const advice::Wording& words) { return words.times(0); });
       !times.empty())
     review.facts.push_back(std::move(times));
+}
+
+PendingReview begin_review(const config::Settings& settings, advice::ClusterRequest request,
+                           const LoadedPrograms& programs, const Registry& registry,
+                           const ReviewOptions& options) {
+  request.add_discovery(settings);
+  if (settings.product.is_database())
+    request.flags.emplace_back("system", advice::system_called(settings.product.name()));
+  advice::Cluster cluster = advice::read_cluster(request);
+  cluster.programs = programs;
+  if (settings.product.is_erlang())
+    return {nullptr,
+            [=, &registry, &options] { return review_erlang(settings, cluster, registry, options); }};
+  return (settings.product.is_database() ? begin_database_review : begin_akka_review)(
+      settings, advice::campaign_for(request, cluster, {}), registry, options);
 }
 
 }  // namespace netsplit::review

@@ -1,10 +1,33 @@
 #pragma once
-// The steps that the reviews of Akka and of a database share.
+// A review in steps, so that a browser can make its runs. The reviews of Akka and of a database share them.
 
+#include "sim/clusters/advice/page/page.hpp"
 #include "sim/clusters/advice/search/search.hpp"
 #include "sim/clusters/review/review.hpp"
 
 namespace netsplit::review {
+
+/// A review whose runs have not begun.
+struct PendingReview {
+  /// The caller may make its runs first. Null for Erlang.
+  std::shared_ptr<advice::Search> search;
+  /// Makes the remaining runs, once. For a process without other threads. Throws BadInput.
+  std::function<Review()> finish;
+};
+
+/// `registry` and `options` must outlive the result. Throws BadInput.
+PendingReview begin_review(const config::Settings& settings, advice::ClusterRequest request,
+                           const LoadedPrograms& programs, const Registry& registry,
+                           const ReviewOptions& options);
+
+/// Two of the reviews behind begin_review().
+PendingReview begin_akka_review(config::Settings settings, const advice::Campaign& campaign,
+                                const Registry& registry, const ReviewOptions& options);
+PendingReview begin_database_review(config::Settings settings, const advice::Campaign& campaign,
+                                    const Registry& registry, const ReviewOptions& options);
+
+/// `program` begins the commands.
+advice::Page page_of(const Review& review, const std::string& program, Language language);
 
 /// Plans the catalogue with the user's settings alone. Throws BadInput.
 batch::Prepared prepare_review(const config::Parameters& own, const advice::Campaign& campaign,

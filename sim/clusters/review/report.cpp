@@ -11,6 +11,7 @@
 #include "sim/clusters/config/changes.hpp"
 #include "sim/clusters/config/database_settings.hpp"
 #include "sim/clusters/config/settings_text.hpp"
+#include "sim/clusters/review/examination.hpp"
 #include "sim/clusters/review/review.hpp"
 
 namespace netsplit::review {
@@ -166,36 +167,6 @@ advice::Page examined_page(const Review& review, const std::string& program, Lan
   return page;
 }
 
-advice::Page page_of(const Review& review, const std::string& program, Language language) {
-  const config::Settings& settings = review.settings;
-  advice::Page page = (review.examination ? examined_page : erlang_page)(review, program, language);
-  if (!page.lead.empty() && page.lead.back() != ' ') page.lead += ' ';
-  if (!settings.warnings.empty()) page.lead += format(language, kMayDiffer) + " ";
-  if (settings.read.empty()) page.lead += format(language, kNothingRead);
-  std::vector<std::string> files;
-  files.reserve(settings.files.size());
-  for (const config::FileNote& file : settings.files)
-    files.push_back(file.path.substr(file.path.rfind('/') + 1));
-  page.kind = format(language, kReviewKind);
-  page.title = first_two(files, language);
-  std::string read = format(language, kReadKeys, settings.read.size(), page.title);
-  for (const auto& [text, notes] :
-       {std::pair(kIdleKeys, &settings.no_effect), std::pair(kUnmodelledKeys, &settings.not_modelled)}) {
-    std::vector<std::string> keys;
-    for (const config::KeyNote& note : *notes) keys.push_back(shorten(note.key, kPageWidth - 2));
-    if (!keys.empty()) read += format(language, text, first_two(keys, language));
-  }
-  if (review.fails_strictly && review.is_safe()) read += format(language, kStrictFails);
-  page.closing.insert(page.closing.begin(), read);
-  std::vector<advice::Page::Fold> folds;
-  for (auto& [heading, items] : config::key_lists(settings, language))
-    folds.push_back({heading, std::move(items)});
-  folds.push_back({format(language, config::kAssumedHeading),
-                   config::texts_in(review.examination ? settings.assumed : review.assumed, language)});
-  page.folds.insert(page.folds.begin(), folds.begin(), folds.end());
-  return page;
-}
-
 /// Prints the risks with the same harm and remedy together.
 void add_risks(TextPage& page, const Review& review, const std::string& program, Language language) {
   const auto group_of = [](const Risk& risk) {
@@ -242,8 +213,34 @@ std::string review_text(const Review& review, const std::string& program, bool h
   return answer + page.text();
 }
 
-std::string review_html(const Review& review, const std::string& program, Language language) {
-  return advice::to_html(page_of(review, program, language));
+advice::Page page_of(const Review& review, const std::string& program, Language language) {
+  const config::Settings& settings = review.settings;
+  advice::Page page = (review.examination ? examined_page : erlang_page)(review, program, language);
+  if (!page.lead.empty() && page.lead.back() != ' ') page.lead += ' ';
+  if (!settings.warnings.empty()) page.lead += format(language, kMayDiffer) + " ";
+  if (settings.read.empty()) page.lead += format(language, kNothingRead);
+  std::vector<std::string> files;
+  files.reserve(settings.files.size());
+  for (const config::FileNote& file : settings.files)
+    files.push_back(file.path.substr(file.path.rfind('/') + 1));
+  page.kind = format(language, kReviewKind);
+  page.title = first_two(files, language);
+  std::string read = format(language, kReadKeys, settings.read.size(), page.title);
+  for (const auto& [text, notes] :
+       {std::pair(kIdleKeys, &settings.no_effect), std::pair(kUnmodelledKeys, &settings.not_modelled)}) {
+    std::vector<std::string> keys;
+    for (const config::KeyNote& note : *notes) keys.push_back(shorten(note.key, kPageWidth - 2));
+    if (!keys.empty()) read += format(language, text, first_two(keys, language));
+  }
+  if (review.fails_strictly && review.is_safe()) read += format(language, kStrictFails);
+  page.closing.insert(page.closing.begin(), read);
+  std::vector<advice::Page::Fold> folds;
+  for (auto& [heading, items] : config::key_lists(settings, language))
+    folds.push_back({heading, std::move(items)});
+  folds.push_back({format(language, config::kAssumedHeading),
+                   config::texts_in(review.examination ? settings.assumed : review.assumed, language)});
+  page.folds.insert(page.folds.begin(), folds.begin(), folds.end());
+  return page;
 }
 
 Json review_json(const Review& review, const std::string& program, Language language) {

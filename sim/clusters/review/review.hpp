@@ -93,8 +93,6 @@ struct ReviewOptions {
 /// For a process without other threads. Throws BadInput.
 Review review_akka(config::Settings settings, const advice::Campaign& campaign, const Registry& registry,
                    const ReviewOptions& options);
-Review review_database(config::Settings settings, const advice::Campaign& campaign, const Registry& registry,
-                       const ReviewOptions& options);
 Review review_erlang(config::Settings settings, const advice::Cluster& cluster, const Registry& registry,
                      const ReviewOptions& options);
 
@@ -104,7 +102,6 @@ config::Parameters parameters_in(const advice::Cluster& cluster, config::Setting
 /// `program` begins the commands.
 std::string review_text(const Review& review, const std::string& program, bool has_details, Language language,
                         bool colour);
-std::string review_html(const Review& review, const std::string& program, Language language);
 /// docs/reference/review.md lists the keys.
 Json review_json(const Review& review, const std::string& program, Language language);
 

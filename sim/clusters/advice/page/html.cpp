@@ -16,8 +16,8 @@ using clusters::with_class;
 
 constexpr Text kMoreEntries{"{} more", "{} más"},
     kAboutCells{
-        "A cell shows the worst ending, and in how many runs. Open it for the command that repeats it.",
-        "Cada celda muestra el peor final y en cuántas ejecuciones ocurrió. Ábrala para ver la orden que lo repite."};
+        "A cell shows the worst ending, and in how many runs. Open it to repeat that run.",
+        "Cada celda muestra el peor final y en cuántas ejecuciones ocurrió. Ábrala para repetir esa ejecución."};
 
 std::string column_name(const Page::Column& column) {
   return html_element("b", html_text(column.role)) + html_element("small", html_text(column.setting));
@@ -155,6 +155,9 @@ class PageHtml {
     const std::string text =
         html_text(cell.ending) +
         (cell.count.empty() ? "" : " " + html_element("span", "· " + html_text(cell.count)));
+    if (!cell.link.empty())
+      return fmt::format(R"(<a class="{}" href="{}" target="_blank">{}</a>)", classes, html_text(cell.link),
+                         text);
     if (cell.command.empty()) return with_class("div", classes, text);
     return html_element("details",
                         with_class("summary", classes, text) + html_element("code", html_text(cell.command)));

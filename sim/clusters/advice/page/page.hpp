@@ -55,6 +55,8 @@ struct Page {
     /// The run of that command.
     std::string scenario{};
     Overrides overrides{};
+    /// The address of a page that plays it. May be empty.
+    std::string link{};
   };
   struct MatrixRow {
     std::string title;

@@ -5,7 +5,6 @@
 #include "sim/run/process/workers.hpp"
 
 namespace netsplit::advice {
-namespace {
 
 std::string result_bytes(const RunResult& result) {
   ByteWriter bytes;
@@ -26,8 +25,6 @@ RunResult result_in(std::string_view text, const RunOrder& order) {
   }
   return result;
 }
-
-}  // namespace
 
 bool run_search(Search& search, unsigned jobs, const std::function<bool(std::uint64_t)>& go_on) {
   for (std::vector<RunOrder> orders = search.next(); !orders.empty(); orders = search.next()) {

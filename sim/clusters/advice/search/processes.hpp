@@ -11,4 +11,8 @@ namespace netsplit::advice {
 /// For a process without other threads.
 bool run_search(Search& search, unsigned jobs, const std::function<bool(std::uint64_t)>& go_on);
 
+/// A result on its way from another process.
+std::string result_bytes(const RunResult& result);
+RunResult result_in(std::string_view text, const RunOrder& order);
+
 }  // namespace netsplit::advice
