@@ -32,20 +32,21 @@ function(join_scripts variable)
   # For tests/tidy/pages.sh.
   file(WRITE "${PROJECT_BINARY_DIR}/generated/pages/${variable}.js" "(() => {\n${whole}})();\n")
 endfunction()
-join_scripts(replay_script data elements files canvas symbols message_kinds map scene badges lanes time_bar quiz answers
+join_scripts(replay_script data elements files answer_file engine_script links canvas symbols message_kinds map scene badges lanes time_bar quiz answers
              kept_answers question story lists legends screen_reader simulator live manual_faults setup why progress lesson_page
-             build markup results chart replay)
-join_scripts(course_script canvas course)
-join_scripts(syllabus_script progress syllabus_parts files markup exercise assignment syllabus)
+             build form markup results chart replay)
+join_scripts(course_script canvas cards course)
+join_scripts(app_script elements files canvas cards engine_script links crew dropped app)
+join_scripts(syllabus_script progress syllabus_parts files answer_file markup exercise assignment syllabus)
 # What runs beside a page is checked with them; gui/web/pack.py puts it together.
 set(worker_script "const packed = '', size = 0;\n/** @type {(module: object) => Promise<any>} */\nconst Netsplit = async () => null;\n")
-foreach(part unpack worker)
+foreach(part unpack yaml_events worker)
   file(READ "${CMAKE_CURRENT_SOURCE_DIR}/web/${part}.js" text)
   string(APPEND worker_script "${text}")
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/web/${part}.js")
 endforeach()
 file(WRITE "${PROJECT_BINARY_DIR}/generated/pages/worker.js" "(() => {\n${worker_script}})();\n")
-foreach(page replay course syllabus)
+foreach(page replay course syllabus app)
   foreach(part markup.html style.css)
     get_filename_component(name "${part}" NAME_WE)
     get_filename_component(ending "${part}" EXT)
@@ -57,7 +58,7 @@ endforeach()
 set(page_parts "${PROJECT_BINARY_DIR}/generated/page_parts.cpp")
 set(page_functions "")
 foreach(part replay_markup replay_style replay_script course_markup course_style course_script syllabus_markup
-             syllabus_style syllabus_script)
+             syllabus_style syllabus_script app_markup app_style app_script)
   string(APPEND page_functions
          "std::string_view ${part}() {\n  static const std::string whole = join({\n${${part}}  });\n  return whole;\n}\n")
 endforeach()

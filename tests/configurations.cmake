@@ -67,14 +67,17 @@ declare_test(debian13.dockerfile debian13 FOLDER systems NEEDS mmdebstrap debian
              COMMAND "${tests}/systems/dockerfile.sh" "${build_root}/dockerfile")
 
 # The simulator of live pages: the same runs, and a page in Chromium that is changed by hand.
-declare_build(web web emscripten netsplit_engine)
+declare_build(web web "emscripten;node-js-yaml" netsplit_engine)
 declare_test(web.golden web FOLDER golden
              COMMAND node "${PROJECT_SOURCE_DIR}/gui/web/golden.js" "${build_root}/web/gui/web/netsplit_wasm.js" "${golden}" 1)
 declare_cases(web.page web netsplit_replay_tests "[live]" ${in_browser})
 set(live_page FOLDER systems BUILDS netsplit_page COMMAND "${tests}/systems/live_page.sh" $<TARGET_FILE:netsplit_page>)
 declare_test(web.firefox web NEEDS firefox-esr ${live_page} firefox)
+set(app FOLDER systems BUILDS netsplit netsplit_page COMMAND node "${tests}/systems/app.js" $<TARGET_FILE:netsplit>)
+declare_test(web.app web NEEDS chromium ${app} chromium)
+declare_test(web.app.firefox web NEEDS firefox-esr ${app} firefox)
 declare_test(web.webkit web NEEDS webkit2gtk-driver xvfb xauth ${live_page} webkit)
-set_tests_properties(web.golden web.page web.firefox web.webkit PROPERTIES FIXTURES_REQUIRED web
+set_tests_properties(web.golden web.page web.firefox web.webkit web.app web.app.firefox PROPERTIES FIXTURES_REQUIRED web
                      ENVIRONMENT "NETSPLIT_ENGINE=${build_root}/web/netsplit-engine.js;NETSPLIT_HOME=${PROJECT_SOURCE_DIR}")
 
 # One build in the conda-forge environment serves both tests.

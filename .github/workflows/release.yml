@@ -45,3 +45,17 @@ jobs:
       - run: gh release create "$GITHUB_REF_NAME" --verify-tag --notes "See CHANGELOG.md." build/package/*.deb build/package/*.tar.gz
         env:
           GH_TOKEN: ${{ github.token }}
+      - run: tar -xf build/package/*.tar.gz --strip-components=1 --wildcards '*/site'
+      - uses: actions/upload-pages-artifact@v4
+        with:
+          path: site
+
+  site:
+    needs: release
+    runs-on: ubuntu-24.04
+    permissions:
+      pages: write
+      id-token: write
+    environment: github-pages
+    steps:
+      - uses: actions/deploy-pages@v4

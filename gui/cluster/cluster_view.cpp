@@ -14,7 +14,6 @@
 
 #include <unistd.h>
 
-#include <QRegularExpression>
 #include <algorithm>
 #include <csignal>
 
@@ -30,20 +29,11 @@
 namespace netsplit::gui {
 namespace {
 
-constexpr Text kClusterMembers{"Members", "Miembros"}, kClusterZones{"Zones", "Zonas"},
-    kClusterPause{"Longest pause", "Pausa más larga"}, kClusterFailover{"Failover within", "Plazo de relevo"},
-    kClusterLease{"Lease service", "Servicio de lease"},
-    kClusterSeeds{"Assume seed nodes", "Suponer nodos semilla"},
-    kClusterFrom{"Incident after", "Incidente posterior a"},
-    kClusterEnded{"The fault ended at", "Fin del fallo"},
-    kClusterExcerpt{"The logs may lack lines", "Pueden faltar líneas"}, kQuotedField{"“{}”", "«{}»"},
-    kEditCluster{"Edit the cluster", "Editar el clúster"}, kReadAgain{"Read again", "Volver a leer"},
-    kWatchChosen{"Watch this run", "Ver esta ejecución"}, kRisksList{"Risks", "Riesgos"},
-    kFitsList{"Faults that fit", "Fallos que encajan"}, kSaveReport{"Save report…", "Guardar el informe…"},
+constexpr Text kEditCluster{"Edit the cluster", "Editar el clúster"},
+    kReadAgain{"Read again", "Volver a leer"}, kWatchChosen{"Watch this run", "Ver esta ejecución"},
+    kRisksList{"Risks", "Riesgos"}, kFitsList{"Faults that fit", "Fallos que encajan"},
+    kSaveReport{"Save report…", "Guardar el informe…"},
     kClusterBusy{"netsplit is running faults…", "netsplit está probando fallos…"},
-    kAskMembers{
-        "How many members does your cluster have? Type the number beside Members, and press Enter.\n\nThe risks depend on it, and a settings file does not give it.",
-        "¿Cuántos miembros tiene su clúster? Escriba el número en Miembros y pulse Intro.\n\nLos riesgos dependen de ese dato, que no figura en un archivo de ajustes."},
     kNoCommandLine{"The program {} gave no answer.", "El programa {} no dio ninguna respuesta."};
 
 /// In a checkout, ./netsplit first builds the command line. Otherwise it lies beside the window, or in PATH.
@@ -53,6 +43,14 @@ QString command_line_program() {
     return QString::fromStdString(script_of_checkout());
   const std::string name = own.string();
   return QString::fromStdString(name.ends_with("-gui") ? name.substr(0, name.rfind('-')) : "netsplit");
+}
+
+/// The command reports the errors of the files.
+ClusterInput input_in(const std::vector<std::string>& paths) try {
+  return paths.empty() ? ClusterInput::akka
+                       : input_of(config::read_settings({.paths = paths, .reads_databases = true}).product);
+} catch (const BadInput&) {
+  return ClusterInput::akka;
 }
 
 bool is_log_file(const QString& path) {
@@ -90,6 +88,7 @@ ClusterView::ClusterView(Desk& desk, std::vector<std::string> paths)
     tree_ = desk.draft().settled_tree();
     blueprint_ = desk.blueprint();
   }
+  fields_ = cluster_fields(is_review_ ? input_in(paths_) : ClusterInput::logs);
   lay_out();
   setFocusProxy(is_review_ && !blueprint_ ? static_cast<QWidget*>(nodes_) : area_);
   // A group of its own, so that its workers end with it.
@@ -122,19 +121,12 @@ void ClusterView::lay_out() {
     nodes_->setParent(this);
     nodes_->hide();
   } else {
-    add_field(*fields, field_names_["nodes"] = kClusterMembers, nodes_);
+    add_field(*fields, fields_.front().label, nodes_);
   }
-  if (is_review_) {
-    if (!blueprint_) add_text(*fields, kClusterZones, "zones", QStringLiteral("1"));
-    add_text(*fields, kClusterPause, "longest-pause", QStringLiteral("…s"));
-    add_text(*fields, kClusterFailover, "failover", QStringLiteral("…s"));
-    add_switch(*fields, kClusterLease, "lease");
-    add_switch(*fields, kClusterSeeds, "discovery", "seed-nodes");
-  } else {
-    add_text(*fields, kClusterFrom, "from", QStringLiteral("hh:mm"));
-    add_text(*fields, kClusterEnded, "ended", QStringLiteral("hh:mm:ss"));
-    add_switch(*fields, kClusterExcerpt, "excerpt");
-  }
+  for (const ClusterField& field : std::span(fields_).subspan(1))
+    if (field.is_switch) add_switch(*fields, field.label, field.flag, field.value);
+    else if (!blueprint_ || field.flag != "zones")
+      add_text(*fields, field.label, field.flag, QString::fromStdString(field.value));
   fields->addStretch(1);
   if (blueprint_)
     add_button(*fields, kEditCluster, [this] {
@@ -180,7 +172,7 @@ void ClusterView::add_text(QBoxLayout& row, const Text& name, const std::string&
   auto* field = new QLineEdit;
   field->setPlaceholderText(example);
   field->setMaximumWidth(100);
-  add_field(row, field_names_[flag] = name, field);
+  add_field(row, name, field);
   connect(field, &QLineEdit::editingFinished, this, [this, field, flag] {
     const QString value = field->text().trimmed();
     set_flag(flag, value.isEmpty() ? std::nullopt : std::optional(value.toStdString()));
@@ -189,7 +181,6 @@ void ClusterView::add_text(QBoxLayout& row, const Text& name, const std::string&
 
 void ClusterView::add_switch(QBoxLayout& row, const Text& name, const std::string& flag,
                              const std::string& value) {
-  field_names_[flag] = name;
   auto* box = new QCheckBox;
   row.addWidget(labels_.emplace_back(box, name).first);
   connect(box, &QCheckBox::toggled, this,
@@ -290,20 +281,13 @@ void ClusterView::take_output() {
                 QString::fromUtf8(process_.readAllStandardError()));
 }
 
-QString ClusterView::with_field_names(QString text) const {
-  for (const auto& [flag, name] : field_names_)
-    text.replace(QRegularExpression(
-                     QString::fromStdString(fmt::format(R"((?<![\w/.-])--{}(?![\w-])( [A-Z]{{4}})?)", flag))),
-                 desk().text(kQuotedField, name));
-  return text;
-}
-
 void ClusterView::take_answer(Json answer, const QString& messages) {
   is_busy_ = false;
   answer_ = std::move(answer);
   if (answer_.find("page") == nullptr)
     return show_message(messages.isEmpty() ? desk().text(kNoCommandLine, process_.program().toStdString())
-                                           : with_field_names(messages));
+                                           : QString::fromStdString(with_field_names(messages.toStdString(),
+                                                                                     fields_, language_)));
   // Warnings stand below the verdict, because they limit it.
   for (const QString& line : messages.split(u'\n', Qt::SkipEmptyParts))
     answer_["page"]["notes"].push(line.toStdString());
@@ -311,8 +295,7 @@ void ClusterView::take_answer(Json answer, const QString& messages) {
     runs_->addItem(QString::fromStdString(is_review_ ? report::text_at(entry, "harm") + ": " +
                                                            report::text_at(entry, "title")
                                                      : report::text_at(entry, "says")));
-  answer_["page"] =
-      json_or_text(with_field_names(QString::fromStdString(to_json_text(answer_["page"]))).toStdString());
+  answer_["page"] = json_or_text(with_field_names(to_json_text(answer_["page"]), fields_, language_));
   actions_->setEnabled(true);
   show_page();
 }

@@ -13,6 +13,7 @@
 
 #include "gui/builder/latest_task.hpp"
 #include "gui/model/catalogue/studies.hpp"
+#include "gui/model/edit/cluster_form.hpp"
 #include "gui/pane.hpp"
 
 class QBoxLayout;
@@ -63,8 +64,6 @@ class ClusterView final : public Pane {
   void start_study();
   void take_output();
   void take_answer(Json answer, const QString& messages);
-  /// Replaces the flags that have a field here by the names of those fields.
-  QString with_field_names(QString text) const;
   void show_message(const QString& text);
   void show_page();
   std::pair<QColor, QFont> look() const {
@@ -77,7 +76,7 @@ class ClusterView final : public Pane {
   bool is_review_, is_busy_ = false;
   Language language_;
   builder::ClusterFlags flags_;
-  std::map<std::string, Text> field_names_;
+  std::vector<ClusterField> fields_;
   /// Only without paths.
   Json tree_;
   std::shared_ptr<const Blueprint> blueprint_;

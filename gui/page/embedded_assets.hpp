@@ -18,6 +18,9 @@ std::string_view syllabus_style();
 std::string_view replay_script();
 std::string_view course_script();
 std::string_view syllabus_script();
+std::string_view app_markup();
+std::string_view app_style();
+std::string_view app_script();
 
 /// Puts the CSS variables of all colours before one of the styles above, which need them.
 std::string with_paints(std::string_view style);

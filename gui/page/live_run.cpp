@@ -16,6 +16,7 @@
 #include "gui/model/edit/declared_params.hpp"
 #include "gui/model/edit/node_edits.hpp"
 #include "gui/model/edit/setup.hpp"
+#include "gui/page/live_cluster.hpp"
 #include "gui/page/live_run_build.hpp"
 #include "gui/page/replay_json.hpp"
 #include "gui/page/replay_page.hpp"
@@ -195,9 +196,16 @@ std::string LiveRun::answer(std::string_view question) {
     if (what == "diagram") return diagram(*asked);
     if (what == "save") return save(*asked);
     if (what == "fingerprint") return fingerprint(*asked);
-    if (what != "build" && what != "endings") return complaint("trouble", say(kNotUnderstood));
+    if (what == "open") return opened_answer(text_in(*asked, "name"));
+    if (what == "cluster") {
+      if (!cluster_ || text_in(*asked, "step") == "read") cluster_ = std::make_shared<LiveCluster>(progress_);
+      return to_json_text(cluster_->answer(*asked));
+    }
+    if (what != "build" && what != "endings" && what != "form")
+      return complaint("trouble", say(kNotUnderstood));
     const Asked scenario = read(*asked);
-    return what == "build" ? built_answer(*asked, scenario.draft, *scenario.blueprint)
+    if (what == "form") return form_answer(*asked, scenario.draft, scenario.blueprint);
+    return what == "build" ? built_answer(*asked, scenario.draft, scenario.blueprint)
                            : endings_answer(scenario.draft, scenario.blueprint);
   } catch (const BadInput& error) {
     // What was chosen in a field has no place in a file.

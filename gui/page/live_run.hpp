@@ -17,6 +17,8 @@
 
 namespace netsplit::gui {
 
+class LiveCluster;
+
 class LiveRun {
  public:
   /// Told now and then how much of a run is done, in [0, 1].
@@ -40,6 +42,11 @@ class LiveRun {
   /// - build: a scenario as for run, and one of the texts "recipe", "nodes" and "alternative". Answers with
   /// the
   ///   edited scenario and the start of its first fault: {"text", "at"}.
+  /// - form: a scenario as for run, the "open" sections, the "chosen" nodes and "at": the builder's {"rows"}.
+  /// build takes the same, with a "row" and its "value".
+  /// - open: the "name" of a recipe or of a generated scenario: its {"text"}, and the start of its fault,
+  /// {"at"}.
+  /// - cluster: see LiveCluster. The step "read" begins another cluster.
   /// - endings: a scenario as for run: {"rows", "caveat"}, with a row for each strategy.
   /// - fingerprint: a scenario as for run: {"fingerprint", "events", "hash"}.
   ///
@@ -60,6 +67,7 @@ class LiveRun {
   std::string fingerprint(const Json& question) const;
 
   Progress progress_;
+  std::shared_ptr<LiveCluster> cluster_;
   std::unique_ptr<Player> player_;
   std::optional<Replay> replay_;
   std::optional<Outcome> outcome_;

@@ -17,6 +17,7 @@ constexpr std::pair<std::string_view, Text> kPageTexts[] = {
     {"back", {"Back", "Atrás"}},
     {"details", {"Details", "Detalles"}},
     {"chart", {"Chart", "Gráfica"}},
+    {"forms", {"All settings and faults", "Todos los ajustes y fallos"}},
     {"diagram", {"Sequence diagram", "Diagrama de secuencia"}},
     {"closeDiagram", {"Close", "Cerrar"}},
     {"saveDiagram", {"Save as SVG", "Guardar como SVG"}},

@@ -12,22 +12,14 @@
 
 #include "gui/model/catalogue/scenario_card.hpp"
 #include "gui/model/catalogue/start_list.hpp"
-#include "gui/model/edit/draft.hpp"
-#include "gui/model/playback/time_text.hpp"
+#include "gui/page/course/app_site.hpp"
 #include "gui/page/course/course_site.hpp"
 #include "gui/page/course/index_page.hpp"
 #include "gui/page/embedded_assets.hpp"
-#include "gui/page/replay.hpp"
-#include "sim/base/characters.hpp"
-#include "sim/base/say.hpp"
+#include "gui/web/page_writer.hpp"
 #include "sim/cli/scenario_files.hpp"
-#include "sim/cli/shell/command.hpp"
 #include "sim/cli/shell/output_paths.hpp"
-#include "sim/cli/shell/scenario_flags.hpp"
-#include "sim/clusters/advice/study_plan.hpp"
 #include "sim/course/course.hpp"
-#include "sim/run/replay_line.hpp"
-#include "sim/scenario/shipped.hpp"
 #include "sim/trace/output_file.hpp"
 
 namespace netsplit::cli {
@@ -85,68 +77,6 @@ std::string engine_for(const Arguments& arguments, const Terminal& terminal) {
   return shipped;
 }
 
-/// Nothing of a file that was not shipped.
-std::optional<std::string> shipped_name(const std::string& file) {
-  return name_below(shipped_scenarios().value_or(""), file);
-}
-
-/// As it is called on whatever computer: paths of this one say nothing there.
-std::string name_of(const std::string& file) {
-  const auto shipped = shipped_name(file);
-  return shipped ? "scenarios/" + *shipped + ".json" : fs::path(file).filename().string();
-}
-
-/// One scenario as a page.
-class Writer {
- public:
-  Writer(const Arguments& arguments, const Terminal& terminal)
-      : terminal_(terminal), overrides_(overrides_of(arguments)), limits_(limits_of(arguments)) {
-    if (const auto at = arguments.value("--at")) at_ = gui::read_at(*at);
-  }
-
-  struct Scenario {
-    gui::Draft draft;
-    std::shared_ptr<const Blueprint> blueprint;
-  };
-  /// Throws BadInput.
-  Scenario read(const std::string& file) const { return read(file, overrides_); }
-  Scenario read(const std::string& file, const Overrides& overrides) const {
-    Problems problems;
-    auto tree = advice::named_scenario(file);
-    if (!tree) tree = read_json_file(file, problems);
-    if (!tree || problems.has_errors()) throw BadInput(std::move(problems));
-    Scenario scenario{gui::Draft(file, std::move(*tree), overrides, limits_), nullptr};
-    scenario.draft.use_programs(terminal_.programs);
-    scenario.blueprint = scenario.draft.blueprint(problems);
-    if (!scenario.blueprint) throw BadInput(std::move(problems));
-    if (at_) gui::check_at(*at_, scenario.blueprint->end());
-    return scenario;
-  }
-
-  void write(const Scenario& scenario, const std::string& page, const std::string& script,
-             const std::string& address, const std::string& course_data = {}) const {
-    const auto& [draft, blueprint] = scenario;
-    const std::string& file = draft.path();
-    gui::ReplayOptions options;
-    options.language = terminal_.language;
-    options.at = at_;
-    options.course = course_data;
-    options.alternatives = gui::alternative_params(draft, *blueprint);
-    options.command = netsplit::replay_line("./netsplit", name_of(file), draft.overrides(), blueprint->seed) +
-                      program_flags(draft.programs());
-    if (!script.empty() || !address.empty())
-      options.live = gui::LiveSource{path_text(fs::path(file).filename().string()),
-                                     to_pretty_json(draft.tree()), draft.overrides(), script, address};
-    gui::write_replay(page, blueprint, options);
-  }
-
- private:
-  const Terminal& terminal_;
-  Overrides overrides_;
-  RunLimits limits_;
-  std::optional<SimTime> at_;
-};
-
 /// "arena-3-2.html" for "arena/3-2", and no name twice.
 class Addresses {
  public:
@@ -197,8 +127,20 @@ std::string own_start_page(const fs::path& folder, std::string_view script) {
     return page.find(fmt::format("<script src=\"{}\">", name)) != std::string::npos;
   };
   if (loads(script)) return page;
-  const bool is_ours = loads(gui::kCourseScriptFile) || loads(gui::kSyllabusScriptFile);
+  const bool is_ours =
+      loads(gui::kCourseScriptFile) || loads(gui::kSyllabusScriptFile) || loads(gui::kAppScriptFile);
   throw BadInput(path, say(is_ours ? kOtherKindOfStart : kAnotherStart), say(kAnotherStartHint));
+}
+
+void write_shared_files(const fs::path& folder, const std::string& script) {
+  const auto put = [&](std::string_view name, std::string_view text) {
+    write_file((folder / name).string(), text);
+  };
+  put(gui::kStyleFile, gui::with_paints(gui::replay_style()));
+  put(gui::kScriptFile, gui::replay_script());
+  put(gui::kCourseStyleFile, gui::with_paints(gui::course_style()));
+  put(gui::kCourseScriptFile, gui::course_script());
+  if (!script.empty()) put(gui::kEngineFile, script);
 }
 
 /// A folder of pages with their start page.
@@ -246,14 +188,7 @@ class Site {
         complain(terminal_, kOlderPages.in(terminal_.language));
       }
     }
-    const auto put = [&](std::string_view name, std::string_view text) {
-      write_file((folder_ / name).string(), text);
-    };
-    put(gui::kStyleFile, gui::with_paints(gui::replay_style()));
-    put(gui::kScriptFile, gui::replay_script());
-    put(gui::kCourseStyleFile, gui::with_paints(gui::course_style()));
-    put(gui::kCourseScriptFile, gui::course_script());
-    if (!script_.empty()) put(gui::kEngineFile, script_);
+    write_shared_files(folder_, script_);
   }
 
   fs::path folder_;
@@ -317,44 +252,105 @@ bool report_step(const Terminal& terminal, const std::string& step) {
 }
 
 /// Writes nothing if a lesson has an error, because the other lessons link to it.
-int write_course(const std::string& file, const Arguments& arguments, const Terminal& terminal) {
+/// `engine` is the simulator's address, or empty.
+int write_lessons(const course::Course& course, const fs::path& folder, const std::string& engine,
+                  const Arguments& arguments, const Terminal& terminal) {
+  const Writer writer(arguments, terminal);
+  const Interrupts interrupts;
+  const auto syllabus = gui::make_syllabus(course, terminal.language, [&](const course::Lesson& lesson) {
+    // A message about an error overwrites this line.
+    const bool goes_on = report_step(terminal, fmt::format("{}/{}", lesson.number, course.lessons.size()));
+    if (terminal.progress) fmt::print(stderr, "\r");
+    return goes_on;
+  });
+  if (!syllabus) return exit_code::interrupted(Interrupts::signal());
+  if (!syllabus->warnings.empty()) complain(terminal, syllabus->warnings);
+  make_folder(folder);
+  for (const auto& [name, text] : gui::syllabus_files()) write_file((folder / name).string(), text);
+  std::size_t written = 0;
+  for (const gui::Syllabus::Page& page : syllabus->pages) {
+    if (!report_step(terminal, fmt::format("{}/{} {}", ++written, syllabus->pages.size(), page.file)))
+      return exit_code::interrupted(Interrupts::signal());
+    writer.write(writer.read(page.run.path, page.run.overrides), (folder / page.file).string(), {}, engine,
+                 page.data);
+  }
+  report_step(terminal, {});
+  write_file((folder / kStartFile).string(), syllabus->start_page);
+  if (fs::exists(folder / "teacher.json")) complain(terminal, kBesideTeacherNotes.in(terminal.language));
+  if (!arguments.has("--app"))
+    print(terminal, format(terminal.language, kWritten, written, (folder / kStartFile).string()));
+  return exit_code::as_stated;
+}
+
+course::Course course_in(const std::string& file, const Arguments& arguments, const Terminal& terminal) {
   for (const char* flag : {"--variant", "--set", "--seed", "--at"})
     if (arguments.has(flag)) throw BadInput(flag, say(kNotForCourse), say(kNotForCourseHint));
   Problems notes;
   auto course = course::read_course(file, notes);
   if (course) course::use_programs(*course, terminal.programs);
   if (!course) throw BadInput(std::move(notes));
-  const fs::path folder = folder_for(*course, arguments);
-  const Writer writer(arguments, terminal);
-  const std::string script = engine_for(arguments, terminal);
-  const Interrupts interrupts;
-  const auto syllabus = gui::make_syllabus(*course, terminal.language, [&](const course::Lesson& lesson) {
-    // A message about an error overwrites this line.
-    const bool goes_on = report_step(terminal, fmt::format("{}/{}", lesson.number, course->lessons.size()));
-    if (terminal.progress) fmt::print(stderr, "\r");
-    return goes_on;
-  });
-  if (!syllabus) return exit_code::interrupted(Interrupts::signal());
-  notes.add(syllabus->warnings);
   if (!notes.empty()) complain(terminal, notes);
+  return std::move(*course);
+}
+
+int write_course(const std::string& file, const Arguments& arguments, const Terminal& terminal) {
+  const course::Course course = course_in(file, arguments, terminal);
+  const fs::path folder = folder_for(course, arguments);
+  const std::string script = engine_for(arguments, terminal);
+  const int code =
+      write_lessons(course, folder, script.empty() ? "" : std::string(gui::kEngineFile), arguments, terminal);
+  if (code == exit_code::as_stated && !script.empty())
+    write_file((folder / gui::kEngineFile).string(), script);
+  return code;
+}
+
+int write_app(const Arguments& arguments, const Terminal& terminal) {
+  constexpr Text kNeedsEngine{
+      "the application needs the simulator for browsers (docs/install.md). It cannot be recorded, or run your own protocols",
+      "la aplicación necesita el simulador para navegadores (docs/install.md). No puede ser grabada ni ejecutar protocolos propios"},
+      kOneCourse{"name one course, or nothing", "indique un solo curso, o nada"},
+      kOpenApp{"Open {}\n", "Abra {}\n"};
+  const std::string file =
+      course::find_course(arguments.words().empty() ? "distributed-systems" : arguments.words().front());
+  if (file.empty() || arguments.words().size() > 1) throw BadInput("--app", say(kOneCourse));
+  const std::string script = engine_for(arguments, terminal);
+  if (script.empty()) throw BadInput("--app", say(kNeedsEngine));
+  const course::Course course = course_in(file, arguments, terminal);
+  const fs::path folder = arguments.value("--output").value_or("site");
+  own_start_page(folder, gui::kAppScriptFile);
+  own_start_page(folder / "course", gui::kSyllabusScriptFile);
   make_folder(folder);
-  for (const auto& [name, text] : gui::syllabus_files()) write_file((folder / name).string(), text);
-  if (!script.empty()) write_file((folder / gui::kEngineFile).string(), script);
-  std::size_t written = 0;
-  for (const gui::Syllabus::Page& page : syllabus->pages) {
-    if (!report_step(terminal, fmt::format("{}/{} {}", ++written, syllabus->pages.size(), page.file)))
-      return exit_code::interrupted(Interrupts::signal());
-    writer.write(writer.read(page.run.path, page.run.overrides), (folder / page.file).string(), {},
-                 script.empty() ? std::string() : std::string(gui::kEngineFile), page.data);
+  if (const int code = write_lessons(course, folder / "course", fmt::format("../{}", gui::kEngineFile),
+                                     arguments, terminal))
+    return code;
+  const Writer writer(arguments, terminal);
+  std::vector<gui::FilledShelf> shelves;
+  gui::NamedTexts scenarios, example;
+  Problems notes;
+  for (const gui::StartShelf& shelf : shelves_of(scenario_files({shipped_scenarios().value_or("")}, notes))) {
+    shelves.push_back({shelf.title, shelf.says, {}});
+    for (const gui::StartShelf::Entry& entry : shelf.entries) {
+      const Writer::Scenario one = writer.read(entry.path);
+      if (scenarios.empty())
+        writer.write(one, (folder / "run.html").string(), {}, std::string(gui::kEngineFile));
+      scenarios[entry.name] = to_pretty_json(one.draft.tree());
+      shelves.back().cards.push_back(gui::card_of(entry.path, entry.name, one.draft.tree(), *one.blueprint));
+    }
   }
-  report_step(terminal, {});
-  write_file((folder / kStartFile).string(), syllabus->start_page);
-  if (fs::exists(folder / "teacher.json")) complain(terminal, kBesideTeacherNotes.in(terminal.language));
-  print(terminal, format(terminal.language, kWritten, written, (folder / kStartFile).string()));
+  for (const auto& entry : fs::directory_iterator(example_path("docs/examples/split")))
+    example[entry.path().filename().string()] = read_whole(entry.path().string());
+  write_shared_files(folder, script);
+  for (const auto& [name, text] : gui::app_files(shelves, scenarios, example, course, terminal.language))
+    write_file((folder / name).string(), text);
+  print(terminal, format(terminal.language, kOpenApp, (folder / kStartFile).string()));
   return exit_code::as_stated;
 }
 
 int write_pages(const Arguments& arguments, const Terminal& terminal) {
+  constexpr Text kNothingNamed{"name a scenario or a course, or add --app",
+                               "indique un escenario o un curso, o añada --app"};
+  if (arguments.has("--app")) return write_app(arguments, terminal);
+  if (arguments.words().empty()) throw BadInput("page", say(kNothingNamed));
   for (const std::string& word : arguments.words()) {
     const std::string file = course::find_course(word);
     if (file.empty()) continue;

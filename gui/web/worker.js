@@ -14,13 +14,33 @@ function progress(done) {
   postMessage(done);
 }
 
-const ready = unpack().then((wasmBinary) => Netsplit({ wasmBinary, progress }));
+const ready = unpack().then((wasmBinary) => Netsplit({ wasmBinary, progress, yamlEvents }));
+
+/**
+ * Puts a dropped file into the simulator's memory.
+ * @param {any} files
+ * @param {{path: string, bytes: Uint8Array}} file
+ */
+function store(files, { path, bytes }) {
+  try {
+    files.mkdirTree("/dropped/" + path.slice(0, path.lastIndexOf("/") + 1));
+    files.chdir("/dropped");
+    files.writeFile(path, bytes, { canOwn: true });
+    return "{}";
+  } catch (error) {
+    return JSON.stringify({ trouble: [0, 1].map(() => path + ": " + error.message) });
+  }
+}
+
+// A crash of the simulator must reach the page, which waits for an answer.
+self.onunhandledrejection = ({ reason }) => reportError(reason);
 
 self.onmessage = async ({ data }) => {
   const simulator = await ready.catch((error) => {
     postMessage(JSON.stringify({ trouble: [String(error), String(error)] }));
   });
   if (!simulator) return;
+  if (typeof data !== "string") return postMessage(store(simulator.FS, data));
   const size = simulator.lengthBytesUTF8(data) + 1, question = simulator._malloc(size);
   simulator.stringToUTF8(data, question, size);
   const answer = simulator.UTF8ToString(simulator._netsplit_answer(question));

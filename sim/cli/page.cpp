@@ -27,6 +27,11 @@ std::vector<Flag> page_flags() {
        {"the page to write; for several lessons or a course, a folder. Default: the name of the scenario or course",
         "la página que se escribe; para varias lecciones o un curso, una carpeta. Por defecto, el nombre del "
         "escenario o del curso"}},
+      {"--app",
+       "",
+       "",
+       {"write the whole application: compare, review, replay, all scenarios and a course",
+        "escribe la aplicación completa: compare, review, replay, todos los escenarios y un curso"}},
       {"--at", "", "TIME", {"open the lesson at this time: 45s", "abre la lección en ese momento: 45s"}},
       {"--recorded",
        "",
@@ -65,7 +70,7 @@ Command page_command() {
        {"a course: lessons in order, with results and exercises",
         "un curso: lecciones en orden, con resultados y ejercicios"}},
   };
-  command.least_words = 1;
+  command.least_words = 0;
   command.most_words = kAnyNumber;
   command.hand_on = write_pages;
   return command;

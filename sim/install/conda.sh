@@ -41,10 +41,10 @@ with_system_tools() (
   "$@"
 )
 
-can_build_engine() { [[ ! $conda_prefix ]] || with_system_tools need "${to_build[@]}" emscripten 2>/dev/null; }
+can_build_engine() { [[ ! $conda_prefix ]] || with_system_tools need "${to_build[@]}" emscripten node-js-yaml 2>/dev/null; }
 
 build_web() {  # build_web [TARGET…]
   can_build_engine || suggest_conda emscripten
-  with_system_tools need "${to_build[@]}" emscripten || exit
+  with_system_tools need "${to_build[@]}" emscripten node-js-yaml || exit
   with_system_tools build web "$@" || exit
 }

@@ -905,6 +905,8 @@ Opciones
   -o, --output PÁGINA     la página que se escribe; para varias lecciones o un
                           curso, una carpeta. Por defecto, el nombre del
                           escenario o del curso
+  --app                   escribe la aplicación completa: compare, review,
+                          replay, todos los escenarios y un curso
   --at MOMENTO            abre la lección en ese momento: 45s
   --recorded              escribe una página más pequeña, que reproduce la
                           ejecución sin poder cambiarla

@@ -105,6 +105,7 @@ def install(build: Path, environment: Path, engine: Path, root: Path) -> None:
     output_of("patchelf", "--force-rpath", "--set-rpath", "$ORIGIN/../lib", *programs)
     copy_licences(libraries, environment, root / "share/doc/netsplit/libraries")
     add_paths_of_manual(root)
+    output_of(root / "bin/netsplit", "page", "--app", "--engine", engine, "-o", root / "site")
 
 
 def for_any_user(entry: tarfile.TarInfo) -> tarfile.TarInfo:

@@ -21,8 +21,11 @@ namespace {
 namespace fs = std::filesystem;
 using namespace netsplit::tests;
 
-/// gui/web/missing.cpp stands in for it.
-const std::string kReplaced = "sim/net/graphml.hpp";
+/// gui/web replaces these. Of sim/batch, the linker drops all that needs a results file.
+bool is_replaced(const std::string& header) {
+  return header == "sim/net/graphml.hpp" || header == "sim/clusters/logs/unpack.hpp" ||
+         header == "sim/run/process/workers.hpp" || header.starts_with("sim/batch/");
+}
 
 std::set<std::string> sources_of_pages() {
   std::ifstream list(build_dir() + "/generated/pages/sources.txt");
@@ -52,7 +55,7 @@ TEST_CASE("what a page is built of includes nothing that is left out of it") {
     const auto lines = lines_of(file.text);
     for (std::size_t i = 0; i < lines.size(); ++i) {
       const std::string include = own_include(lines[i]);
-      if (include.empty() || include == kReplaced) continue;
+      if (include.empty() || is_replaced(include)) continue;
       const std::string needed = include.substr(0, include.size() - 4) + ".cpp";
       if (fs::exists(fs::path(source_dir()) / needed) && sources.count(needed) == 0)
         found.push_back(at(file.path, i, include));

@@ -12,7 +12,7 @@ const building = {
 
 /**
  * The simulator edits the scenario, with all earlier changes in it.
- * @param {{recipe?: string, nodes?: string, alternative?: string}} edit
+ * @param {{recipe?: string, nodes?: string, alternative?: string, row?: string, value?: string}} edit
  */
 async function build(edit) {
   let at = 0;
@@ -45,6 +45,7 @@ function showBuilder() {
   element("replacing").hidden = !form.faults || !live.now.steps.length;
   element("replaces").checked = live.now.replaces;
   element("endings").hidden = !form.hasChoice;
+  showForm();
   showEndings();
 }
 
@@ -75,6 +76,7 @@ async function showEndings() {
 }
 
 function beginBuilder() {
+  element("forms").addEventListener("toggle", showForm);
   element("endings").addEventListener("toggle", showEndings);
   element("replaces").addEventListener("change", () => change(({ replaces }) => ({ replaces: !replaces })));
 }

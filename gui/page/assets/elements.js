@@ -27,13 +27,3 @@ function renew(parent, children) {
   const now = focusable();
   if (had >= 0 && now.length) now[Math.min(had, now.length - 1)].focus();
 }
-
-/// A row of a list that goes to its time.
-function row(className, at, words) {
-  const item = made("li", className), button = made("button");
-  button.type = "button";
-  button.append(...words);
-  if (at >= 0) button.addEventListener("click", () => halt(at));
-  item.append(button);
-  return item;
-}

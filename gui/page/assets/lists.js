@@ -89,3 +89,13 @@ function followActing(t) {
   element("acting").classList.toggle("some", words !== text("noFault"));
   mapCanvas.setAttribute("aria-label", text("mapAbout", timeText(t), words));
 }
+
+/// A row of a list that goes to its time.
+function row(className, at, words) {
+  const item = made("li", className), button = made("button");
+  button.type = "button";
+  button.append(...words);
+  if (at >= 0) button.addEventListener("click", () => halt(at));
+  item.append(button);
+  return item;
+}

@@ -33,6 +33,8 @@ const live = {
   written: "",
   /** For how long the reader is ready to wait for a run. Unit: seconds. */
   patience: 0,
+  /** The part of the address that names the scenario, in the application. */
+  opened: "",
 };
 
 /// Whether the reader has changed more of it than its seed or its variant.
@@ -214,23 +216,13 @@ async function saveScenario() {
   if (file.text) offerFile(file.name, file.text, "application/json");
 }
 
-/**
- * @param {Blob} blob
- * @param {"CompressionStream" | "DecompressionStream"} way
- */
-const through = (blob, way) => new Response(blob.stream().pipeThrough(new globalThis[way]("deflate-raw")));
-
 /// What was changed, as a part of an address: whoever opens it has the same run.
-const LONGEST_LINK = 8000;
 async function linkToRun() {
   const { variant, sets, seed, steps, replaces } = live.now;
   const own = live.now.text === live.first.text ? {} : { text: live.now.text };
-  const words = new Blob([JSON.stringify({ variant, sets, seed, steps, replaces, ...own })]);
-  const bytes = new Uint8Array(await through(words, "CompressionStream").arrayBuffer());
-  const packed = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""))
-    .replace(/\+/g, "-").replace(/\//g, "_").replace(/=+$/, "");
+  const packed = await packedForLink({ variant, sets, seed, steps, replaces, ...own });
   const address = new URL(location.href);
-  address.hash = "t=" + Math.round(state.t / 1e4) / 100 + "&lang=" + (language.at ? "es" : "en") + "&do=" + packed;
+  address.hash = "t=" + Math.round(state.t / 1e4) / 100 + "&lang=" + (language.at ? "es" : "en") + live.opened + "&do=" + packed;
   return address.href;
 }
 
@@ -242,31 +234,53 @@ async function keepInAddress() {
   history.replaceState(null, "", isAsItCame ? link.slice(0, link.lastIndexOf("&do=")) : link);
 }
 
-async function copyLink() {
-  const link = await linkToRun();
-  if (link.length > LONGEST_LINK) return said("linkTooLong");
-  // Not every browser lets a page that was opened from a disk write there.
-  try {
-    await navigator.clipboard.writeText(link);
-    said(location.protocol === "file:" ? "linkForHere" : "linkCopied");
-  } catch {
-    history.replaceState(null, "", link);
-    said("linkInAddress");
-  }
-}
+const copyLink = async () => said(await shareLink(await linkToRun()));
 
 /** @param {string} name of a text of the page */
 function said(name) {
   element("kept").textContent = name ? text(name) : "";
 }
 
+/**
+ * In the application, the address names the scenario that replaces the page's own.
+ * @param {URLSearchParams} asked
+ */
+async function openScenario(asked) {
+  const name = asked.get("open");
+  await loadScript("netsplit-scenarios.js");
+  const shipped = new Map(globalThis["netsplitScenarios"]).get(name);
+  const found = !name ? await valueInLink(asked.get("do")) : shipped ? { text: shipped } : await ask({ ask: "open", name });
+  complain(found.problems || found.trouble);
+  if (!found.text) return;
+  const first = { ...untouched, file: (name.split("#")[0].split("/").pop() || "scenario") + ".json", text: found.text,
+    seed: asked.get("seed") || "", sets: asked.getAll("set") };
+  // Without a name, only the link has the text.
+  live.first = name ? first : { ...first, text: "" };
+  live.opened = "&" + new URLSearchParams([...asked].filter(([key]) => ["open", "seed", "set", "build"].includes(key)));
+  engine.prepared = Promise.resolve(true);
+  if (!(await runAgain(first))) return;
+  document.body.classList.remove("opening");
+  chooseSpeed();
+  halt(asked.has("t") ? Number(asked.get("t")) * 1e6 || 0 : found.at || 0);
+  if (asked.has("build")) {
+    element("forms").open = true;
+    openHands(true);
+  } else if (found.at && !asked.has("t")) play(true);
+}
+
 /// The run that the page's address has, if it has one.
 async function readLink() {
-  const packed = new URLSearchParams(location.hash.slice(1)).get("do");
-  if (!packed) return;
+  const asked = new URLSearchParams(location.hash.slice(1)), packed = asked.get("do");
+  if (asked.has("open") && document.body.dataset.opened) return location.reload();
   try {
-    const bytes = Uint8Array.from(atob(packed.replace(/-/g, "+").replace(/_/g, "/")), (c) => c.charCodeAt(0));
-    const { text: own, ...changes } = await through(new Blob([bytes]), "DecompressionStream").json();
+    if (asked.has("open")) {
+      document.body.dataset.opened = "yes";
+      document.body.classList.add("opening");
+      await inTurn(() => openScenario(asked));
+    }
+    if (!packed || document.body.classList.contains("opening")) return;
+    const { text: own, ...changes } = await valueInLink(packed);
+    if (own === live.now.text && !changes.steps) return;
     await change(() => ({ ...live.first, ...changes, ...(own ? { text: own } : {}) }));
   } catch {
     complain([run.texts.linkBroken[0], run.texts.linkBroken[1]]);

@@ -57,6 +57,7 @@ function choose(node) {
   if (!hands.chosen.delete(node)) hands.chosen.add(node);
   const button = element("picks").children[node];
   if (button) button.setAttribute("aria-pressed", String(hands.chosen.has(node)));
+  showForm();
   showDeeds();
   later();
 }

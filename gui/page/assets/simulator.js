@@ -24,27 +24,6 @@ const engine = {
   prepared: null,
 };
 
-const engineScript = /** @type {HTMLScriptElement} */ (document.getElementById("engine"));
-
-/// Whether the page can run anything by itself: the simulator has exceptions of WebAssembly.
-const hasEngine = () => engineScript !== null && typeof WebAssembly === "object" && "Tag" in WebAssembly;
-
-/** @returns {Promise<string>} an address from which a worker can be made */
-async function engineAddress() {
-  const address = engineScript.dataset.address;
-  if (!address) return URL.createObjectURL(new Blob([engineScript.textContent], { type: "text/javascript" }));
-  // A worker cannot be read from a disk, nor again without a network. A script can be read once, and leaves its text.
-  const script = document.createElement("script");
-  script.src = address;
-  await new Promise((loaded, failed) => {
-    script.onload = loaded;
-    script.onerror = failed;
-    document.head.append(script);
-  });
-  const text = "(" + String(globalThis["netsplitEngine"]) + ")()";
-  return URL.createObjectURL(new Blob([text], { type: "text/javascript" }));
-}
-
 async function startEngine() {
   engine.address = engine.address || (await engineAddress());
   const worker = new Worker(engine.address);

@@ -136,14 +136,7 @@ std::string to_html(const std::vector<FilledShelf>& shelves,
   out.open('[');
   for (const FilledShelf& shelf : shelves) {
     out.open('{').key("title").text(shelf.title).key("says").text(shelf.says).key("cards").open('[');
-    for (const ScenarioCard& card : shelf.cards) {
-      out.open('{').key("address").text(address(card)).key("name").text(card.name);
-      out.key("live").number(are_live ? 1 : 0);
-      out.key("title").text(card.title).key("about").text(card.about).key("words").text(card.subjects);
-      out.key("headline").text(card.headline).key("sketch");
-      write_sketch(card.sketch, out);
-      out.close('}');
-    }
+    for (const ScenarioCard& card : shelf.cards) write_card(card, address(card), are_live, out);
     out.close(']').close('}');
   }
   out.close(']');
@@ -151,6 +144,15 @@ std::string to_html(const std::vector<FilledShelf>& shelves,
                                      {"style", std::string(kCourseStyleFile)},
                                      {"script", std::string(kCourseScriptFile)},
                                      {"data", with_earlier(out.take(), earlier, is_there)}});
+}
+
+void write_card(const ScenarioCard& card, const std::string& address, bool is_live, ReplayJson& out) {
+  out.open('{').key("address").text(address).key("name").text(card.name);
+  out.key("live").number(is_live ? 1 : 0);
+  out.key("title").text(card.title).key("about").text(card.about).key("words").text(card.subjects);
+  out.key("headline").text(card.headline).key("sketch");
+  write_sketch(card.sketch, out);
+  out.close('}');
 }
 
 }  // namespace netsplit::gui

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "gui/model/catalogue/start_list.hpp"
+#include "gui/page/replay_json.hpp"
 #include "sim/base/text.hpp"
 
 namespace netsplit::gui {
@@ -18,5 +19,8 @@ std::string to_html(const std::vector<FilledShelf>& shelves,
                     const std::function<std::string(const ScenarioCard&)>& address, bool are_live,
                     Language language, std::string_view earlier = {},
                     const std::function<bool(const std::string&)>& is_there = {});
+
+/// For cards.js.
+void write_card(const ScenarioCard& card, const std::string& address, bool is_live, ReplayJson& out);
 
 }  // namespace netsplit::gui

@@ -1,0 +1,195 @@
+// The start page of the application, and its reports on a cluster.
+
+/** @typedef {{system?: string, values?: object, files?: Dropped[], flags: Record<string, string>}} Cluster */
+
+const site = JSON.parse(element("data").textContent);
+const app = {
+  language: 0,
+  /** @type {Cluster | null} */
+  cluster: null,
+  /** @type {Crew | null} */
+  crew: null,
+  fields: [],
+  /** The finished report as a file. */
+  file: "",
+};
+/** @type {(pair: string[]) => string} */
+const pick = (pair) => pair[app.language];
+/** @type {(name: string, ...gaps: any[]) => string} */
+const text = (name, ...gaps) => pick(site.texts[name]).replace(/\{(\d)\}/g, (_, n) => gaps[n]);
+const languageCode = () => (app.language ? "es" : "en");
+/** @type {(address: string) => string} */
+const inLanguage = (address) => address + (address.includes("#") ? "&" : "#") + "lang=" + languageCode();
+/** @type {(scenario: string) => Promise<string>} */
+const addressOf = async (scenario) => "run.html#open=&do=" + (await packedForLink({ text: scenario }));
+
+function showTexts() {
+  document.documentElement.lang = languageCode();
+  for (const e of all("[data-text]")) e.textContent = text(e.dataset.text);
+  for (const e of all("[data-to]")) e.setAttribute("href", inLanguage(e.dataset.to));
+  for (const e of all("[data-language]")) e.setAttribute("aria-pressed", String(e.dataset.language === languageCode()));
+  palette.clear();
+  element("cards").replaceChildren(...site.cards.map((card) => cardOf(card, app.language)));
+  for (const { flag, label } of app.fields) element("fields").elements[flag].previousSibling.textContent = pick(label);
+}
+
+/** @param {{flag: string, label: string[], value: string, isSwitch: boolean}[]} fields */
+function showFields(fields) {
+  app.fields = fields;
+  const { flags } = app.cluster;
+  renew(element("field-list"), fields.map(({ flag, label, value, isSwitch }) => {
+    const row = made("label", "", pick(label));
+    row.append(Object.assign(made("input"), { name: flag },
+      isSwitch ? { type: "checkbox", value, checked: flag in flags } : { placeholder: value, value: flags[flag] ?? "" }));
+    return row;
+  }));
+  element("fields").hidden = !fields.length;
+}
+
+/** @param {string} html a report. The simulator has escaped all text in it. */
+function showReport(html) {
+  const page = new DOMParser().parseFromString(html, "text/html");
+  for (const button of page.querySelectorAll("button")) {
+    button.removeAttribute("onclick");
+    button.addEventListener("click", () => navigator.clipboard.writeText(button.previousElementSibling.textContent));
+  }
+  for (const link of page.querySelectorAll("a")) link.href = inLanguage(link.getAttribute("href"));
+  element("answer").replaceChildren(...(page.querySelector("main")?.children ?? []));
+}
+
+/** @param {string} message */
+function finish(message) {
+  element("busy").hidden = true;
+  element("message").textContent = message;
+}
+
+/** @param {Crew} crew */
+async function conclude(crew) {
+  const { html, file, warnings, runs } = await (await crew.first)({ step: "conclude" });
+  const links = await Promise.all(runs.map(async ({ says, address, text: scenario }) =>
+    Object.assign(made("a", "", "▶ " + says), { href: inLanguage(address ?? (await addressOf(scenario))), target: "_blank" })));
+  showReport(html);
+  if (links.length) {
+    const list = made("section", "card runs");
+    list.append(made("h2", "", text("watch")), ...links);
+    element("answer").firstElementChild.after(list);
+  }
+  app.file = file;
+  element("actions").hidden = false;
+  element("link").hidden = !app.cluster.system && !app.cluster.values;
+  finish(warnings);
+  element("told").textContent = text("done");
+}
+
+/**
+ * @param {Cluster} cluster
+ * @param {Crew} crew
+ */
+async function examine(cluster, crew) {
+  const ask = await crew.first, { system, files, flags } = cluster;
+  const input = await ask({ step: "read", ...(files ? { paths: await storeFiles(files, ask) } : { system, values: cluster.values }) });
+  if (input.scenario) return location.replace(inLanguage(await addressOf(await files[0].blob.text())));
+  const shared = { system, values: (cluster.values = input.values), flags };
+  if (!app.fields.length) showFields(input.fields);
+  if (system || shared.values) history.replaceState(null, "", inLanguage("#ask=" + (await packedForLink(shared))));
+  const { asks } = await ask({ step: "begin", flags });
+  if (asks) {
+    element("fields").elements[0].focus();
+    return finish(asks);
+  }
+  await crew.search(shared, showReport);
+  return conclude(crew);
+}
+
+/** @param {Cluster | null} cluster null shows the start page */
+function openCluster(cluster) {
+  app.crew?.stop();
+  const isOther = cluster !== app.cluster;
+  Object.assign(app, { cluster, file: "" });
+  element("start").hidden = cluster !== null;
+  element("report").hidden = cluster === null;
+  if (!cluster) return;
+  if (isOther) showFields([]);
+  showReport("");
+  element("subject").textContent = cluster.files?.slice(0, 5).map(({ path }) => path).join(", ") ??
+    (["pekko", "postgres", "redis"].includes(cluster.system) ? text(cluster.system) : "");
+  element("message").textContent = element("told").textContent = "";
+  element("count").textContent = text("starting");
+  element("busy").hidden = false;
+  element("actions").hidden = true;
+  if (isOther) element("report").focus();
+  if (!hasEngine()) return finish(text("noEngine"));
+  const crew = (app.crew = new Crew((runs) => (element("count").textContent = text("running", runs))));
+  examine(cluster, crew).catch((error) => {
+    if (!crew.isStopped) finish(error.message ?? text("noEngine"));
+    crew.stop();
+  });
+}
+
+/** @param {Cluster} cluster */
+function leaveStart(cluster) {
+  if (cluster.files?.length === 0) return;
+  history.pushState(null, "", inLanguage("#report"));
+  openCluster(cluster);
+}
+
+async function readAddress() {
+  const asked = new URLSearchParams(location.hash.slice(1));
+  app.language = Number(asked.has("lang") ? asked.get("lang") === "es" : document.documentElement.lang === "es" || navigator.language.startsWith("es"));
+  showTexts();
+  try {
+    const linked = asked.has("ask") && (await valueInLink(asked.get("ask")));
+    openCluster(linked ? { system: linked.system, values: linked.values, flags: { ...linked.flags } } : null);
+  } catch {
+    openCluster(null);
+    alert(text("linkBroken"));
+  }
+}
+
+/** @param {string} code */
+function setLanguage(code) {
+  app.language = Number(code === "es");
+  history.replaceState(null, "", inLanguage(location.hash.replace(/[#&]lang=../, "")));
+  showTexts();
+  if (app.file) conclude(app.crew);
+  else if (element("busy").hidden) openCluster(app.cluster);
+}
+
+/** @type {(texts: string[][]) => Dropped[]} */
+const filesOf = (texts) => texts.map(([path, content]) => ({ path, blob: new Blob([content]) }));
+const presses = {
+  "try-settings": () => leaveStart({ files: filesOf(site.example.filter(([path]) => path.endsWith(".conf"))), flags: { nodes: "5" } }),
+  "try-logs": () => leaveStart({ files: filesOf(site.example), flags: {} }),
+  "choose-files": () => element("files").click(),
+  "choose-folder": () => element("folder").click(),
+  paste: () => element("pasting").showModal(),
+  "read-pasted": () => leaveStart({ files: filesOf([["text", element("pasted").value]]), flags: {} }),
+  cancel: () => {
+    app.crew.stop();
+    finish(text("cancelled"));
+  },
+  save: () => offerFile("report.html", app.file, "text/html"),
+  link: async () => (element("told").textContent = text(await shareLink(location.href))),
+};
+for (const [id, pressed] of Object.entries(presses)) element(id).addEventListener("click", pressed);
+for (const e of all("[data-language]")) e.addEventListener("click", () => setLanguage(e.dataset.language));
+for (const e of all("[data-system]")) e.addEventListener("click", () => leaveStart({ system: e.dataset.system, flags: { nodes: "3", zones: "3" } }));
+for (const input of ["files", "folder"].map(element))
+  input.addEventListener("change", () => {
+    leaveStart({ files: chosenFiles(input.files), flags: {} });
+    input.value = "";
+  });
+element("fields").addEventListener("submit", (event) => {
+  event.preventDefault();
+  const given = [...event.target.querySelectorAll("input")].filter((input) => (input.type === "checkbox" ? input.checked : input.value.trim()));
+  app.cluster.flags = Object.fromEntries(given.map(({ name, value }) => [name, value.trim()]));
+  openCluster(app.cluster);
+});
+document.addEventListener("dragover", (event) => event.preventDefault());
+document.addEventListener("drop", (event) => {
+  event.preventDefault();
+  droppedFiles(event.dataTransfer).then((files) => leaveStart({ files, flags: {} }), ({ message }) => alert(message));
+});
+window.addEventListener("popstate", readAddress);
+matchMedia("(prefers-color-scheme: dark)").addEventListener("change", showTexts);
+readAddress();

@@ -1,0 +1,133 @@
+// The browser application gives the answers of the command line, and asks no other origin.
+// Usage: node app.js PROGRAM chromium|firefox. NETSPLIT_ENGINE and NETSPLIT_HOME must be set.
+"use strict";
+const assert = require("assert"), fs = require("fs"), http = require("http"), os = require("os"), path = require("path");
+const { spawn, spawnSync } = require("child_process"), { once } = require("events"), zlib = require("zlib");
+
+const [program, browser] = process.argv.slice(2), home = process.env.NETSPLIT_HOME;
+const there = fs.mkdtempSync(path.join(os.tmpdir(), "app-")), logs = path.join(home, "docs/examples/split");
+const call = (...words) => spawnSync(program, words, { encoding: "utf8" });
+
+/** Runs in the browser. It uses the unchanged pages in a frame, and returns what they show. */
+async function drive({ cases, link, otherOrigin }) {
+  const until = async (found) => {
+    while (!found()) await new Promise((woken) => setTimeout(woken, 100));
+  };
+  let view;
+  const by = (id) => view.document.getElementById(id);
+  const open = async (address) => {
+    const frame = Object.assign(document.createElement("iframe"), { src: address, width: 1366, height: 768 });
+    await new Promise((loaded) => document.body.replaceChildren(Object.assign(frame, { onload: loaded })));
+    view = frame.contentWindow;
+  };
+  const answered = () => until(() => !by("report").hidden && by("busy").hidden);
+  const results = (page) => [...page.querySelectorAll("h1, pre, .cell, .ties")].map((e) => e.textContent);
+  if (link) {
+    await open(link);
+    if (by("report")) return answered().then(() => results(by("answer")));
+    await until(() => !view.document.body.classList.contains("opening") || !by("complaint").hidden);
+    return by("run-line").textContent + by("complaint").textContent;
+  }
+  const seen = {};
+  for (const [name, { files, flags, native = "" }] of Object.entries(cases)) {
+    await open("index.html#lang=en");
+    if (files) {
+      const dataTransfer = new view.DataTransfer();
+      for (const [file, bytes] of files) dataTransfer.items.add(new view.File([Uint8Array.from(atob(bytes), (c) => c.charCodeAt(0))], file));
+      view.document.dispatchEvent(Object.assign(new view.Event("drop"), { dataTransfer }));
+      await answered();
+    } else {
+      view.document.querySelector("[data-system=pekko]").click();
+      await until(() => !by("fields").hidden || by("busy").hidden);
+    }
+    const began = performance.now();
+    if (flags && !by("fields").hidden) {
+      for (const [flag, value] of Object.entries(flags)) by("fields").elements[flag].value = value;
+      by("fields").requestSubmit();
+      await answered();
+    }
+    seen[name] = { results: results(by("answer")), native: results(new DOMParser().parseFromString(native, "text/html")),
+      message: by("message").textContent, link: view.location.href, cell: by("answer").querySelector("a.cell")?.href,
+      images: view.document.images.length, seconds: (performance.now() - began) / 1000 };
+  }
+  await view.fetch(otherOrigin).catch(() => {});
+  return seen;
+}
+
+let task = null;
+const foreign = [], asked = [];
+const other = http.createServer((request, response) => response.end(String(foreign.push(request.url))));
+const server = http.createServer(async (request, response) => {
+  const type = { ".js": "text/javascript", ".css": "text/css" }[path.extname(request.url)] ?? "text/html";
+  response.setHeader("Content-Type", type + "; charset=utf-8");
+  if (request.url === "/") return response.end('<link rel="icon" href="data:,"><body><script src="drive.js"></script>');
+  if (request.url === "/drive.js")
+    return response.end(`(${drive})(${JSON.stringify(task)}).catch(String).then((seen) => fetch("seen", {method: "POST", body: JSON.stringify(seen)}))`);
+  if (request.url === "/seen") return response.end(String(server.emit("seen", await require("stream/consumers").json(request))));
+  asked.push(request.method + " " + request.url);
+  return fs.readFile(path.join(there, "site", request.url), (_, bytes) => response.end(bytes));
+});
+const addressOf = (listening) => `http://127.0.0.1:${listening.address().port}/`;
+
+async function inNewProfile(wanted) {
+  task = wanted;
+  const profile = fs.mkdtempSync(path.join(there, "profile-"));
+  const [command, ...words] = browser === "firefox" ? ["firefox-esr", "--headless", "--no-remote", "--profile", profile]
+    : ["chromium", "--headless", "--no-sandbox", "--disable-background-networking", "--remote-debugging-port=0", "--user-data-dir=" + profile];
+  const child = spawn(command, [...words, addressOf(server)], { stdio: "ignore", detached: true, env: { ...process.env, HOME: there } });
+  try {
+    return (await once(server, "seen", { signal: AbortSignal.timeout(1200e3) }))[0];
+  } finally {
+    process.kill(-child.pid, "SIGKILL");
+  }
+}
+
+function nativeReport(...words) {
+  const folder = fs.mkdtempSync(path.join(there, "report-")), began = Date.now();
+  call(...words, "-q", "--out", folder);
+  console.log(`${words[0]} on the command line: ${(Date.now() - began) / 1000} s`);
+  return fs.readFileSync(path.join(folder, "report.html"), "utf8");
+}
+
+async function main() {
+  const written = call("page", "--app", path.join(home, "tests/data/class"), "-o", path.join(there, "site"));
+  assert.equal(written.status, 0, written.stderr);
+  await Promise.all([server, other].map((one) => once(one.listen(0, "127.0.0.1"), "listening")));
+  const dropped = (file) => [path.basename(file), fs.readFileSync(file, "base64")];
+  const packed = (name, bytes) => [name + ".gz", zlib.gzipSync(bytes).toString("base64")];
+  const conf = path.join(home, "tests/data/night/application.conf"), yaml = path.join(home, "tests/data/databases/patroni.yml");
+  const cases = {
+    logs: { native: nativeReport("replay", logs),
+      files: fs.readdirSync(logs).map((name) => (name === "b.log" ? packed(name, fs.readFileSync(path.join(logs, name))) : dropped(path.join(logs, name)))) },
+    conf: { files: [dropped(conf)], flags: { nodes: "3" }, native: nativeReport("review", conf, "--nodes", "3") },
+    yaml: { files: [dropped(yaml)], flags: { nodes: "2" }, native: nativeReport("review", yaml, "--nodes", "2") },
+    five: { flags: { nodes: "5", zones: "" }, native: nativeReport("compare", "--nodes", "5") },
+    large: { files: [packed("large.log", Buffer.alloc(201e6))] },
+    markup: { files: [["<img src=x>.zip", btoa("PK\x03\x04")]] },
+  };
+  const seen = await inNewProfile({ cases, otherOrigin: addressOf(other) });
+  assert.equal(typeof seen, "object", seen);
+  for (const name of ["logs", "conf", "yaml", "five"]) {
+    console.log(`${name}: ${seen[name].seconds.toFixed(1)} s after the form. ${seen[name].results[0]} ${seen[name].message}`);
+    assert(seen[name].native.length > 5);
+    assert.deepEqual(seen[name].results, seen[name].native);
+  }
+  assert.match(seen.large.message, /at most 200 MB/);
+  assert.match(seen.markup.message, /<img src=x>.zip.*Unpack this archive/s);
+  assert.equal(seen.markup.images, 0);
+
+  const partsOf = (link) => new URLSearchParams(new URL(link).hash.slice(1));
+  assert.doesNotMatch(zlib.inflateRawSync(Buffer.from(partsOf(seen.yaml.link).get("ask"), "base64url")).toString(), /not-for-output|etcd1|shop/);
+  assert.deepEqual(await inNewProfile({ link: seen.yaml.link }), seen.yaml.results);
+  const cell = partsOf(seen.five.cell);
+  const report = call("run", cell.get("open"), "--seed", cell.get("seed"), ...cell.getAll("set").flatMap((set) => ["--set", set])).stdout;
+  assert.match(await inNewProfile({ link: seen.five.cell }), new RegExp(report.match(/fingerprint ([0-9a-f ]{19})/)[1].replaceAll(" ", " ?")));
+
+  assert.deepEqual(foreign, []);
+  assert.deepEqual(asked.filter((line) => !/^GET \/(index.html|run.html|netsplit-\w+\.(js|css))$/.test(line)), []);
+}
+
+main().then(() => 0, (error) => (console.log(error), 1)).then((code) => {
+  fs.rmSync(there, { recursive: true, force: true, maxRetries: 5 });
+  process.exit(code);
+});
