@@ -21,7 +21,7 @@ inline std::optional<std::string> shipped_name(const std::string& file) {
   return name_below(shipped_scenarios().value_or(""), file);
 }
 
-/// As it is called on whatever computer: paths of this one say nothing there.
+/// A name without a local path, because the page opens on other computers.
 inline std::string portable_name(const std::string& file) {
   const auto shipped = shipped_name(file);
   return shipped ? "scenarios/" + *shipped + ".json" : std::filesystem::path(file).filename().string();

@@ -49,10 +49,15 @@ function showFields(fields) {
 /** @param {string} html a report. The simulator has escaped all text in it. */
 function showReport(html) {
   const page = new DOMParser().parseFromString(html, "text/html");
-  for (const button of page.querySelectorAll("button")) {
-    button.removeAttribute("onclick");
-    button.addEventListener("click", () => navigator.clipboard.writeText(button.previousElementSibling.textContent));
-  }
+  // The page's policy forbids the report's inline handlers.
+  for (const part of page.querySelectorAll("[onclick]"))
+    for (const type of ["click", "keyup"].filter((name) => part.hasAttribute("on" + name))) {
+      part.removeAttribute("on" + type);
+      part.addEventListener(type, (/** @type {any} */ { target }) => {
+        if (part.tagName === "BUTTON") navigator.clipboard.writeText(part.previousElementSibling.textContent);
+        else if (target.title) part.nextElementSibling.textContent = target.title;
+      });
+    }
   for (const link of page.querySelectorAll("a")) link.href = inLanguage(link.getAttribute("href"));
   element("answer").replaceChildren(...(page.querySelector("main")?.children ?? []));
 }
@@ -111,7 +116,7 @@ function openCluster(cluster) {
   if (!cluster) return;
   if (isOther) showFields([]);
   showReport("");
-  element("subject").textContent = cluster.files?.slice(0, 5).map(({ path }) => path).join(", ") ??
+  element("subject").textContent = cluster.files?.slice(0, 7).map(({ path }, n) => (n < 6 ? path : "…")).join(", ") ??
     (["pekko", "postgres", "redis"].includes(cluster.system) ? text(cluster.system) : "");
   element("message").textContent = element("told").textContent = "";
   element("count").textContent = text("starting");

@@ -35,6 +35,7 @@ const live = {
   patience: 0,
   /** The part of the address that names the scenario, in the application. */
   opened: "",
+  isOnlyInLink: false,
 };
 
 /// Whether the reader has changed more of it than its seed or its variant.
@@ -219,7 +220,7 @@ async function saveScenario() {
 /// What was changed, as a part of an address: whoever opens it has the same run.
 async function linkToRun() {
   const { variant, sets, seed, steps, replaces } = live.now;
-  const own = live.now.text === live.first.text ? {} : { text: live.now.text };
+  const own = live.now.text === live.first.text && !live.isOnlyInLink ? {} : { text: live.now.text };
   const packed = await packedForLink({ variant, sets, seed, steps, replaces, ...own });
   const address = new URL(location.href);
   address.hash = "t=" + Math.round(state.t / 1e4) / 100 + "&lang=" + (language.at ? "es" : "en") + live.opened + "&do=" + packed;
@@ -231,7 +232,7 @@ async function keepInAddress() {
   if (!("CompressionStream" in globalThis)) return;
   const isAsItCame = Object.entries(live.first).every(([name, value]) => JSON.stringify(value) === JSON.stringify(live.now[name]));
   const link = await linkToRun();
-  history.replaceState(null, "", isAsItCame ? link.slice(0, link.lastIndexOf("&do=")) : link);
+  history.replaceState(null, "", isAsItCame && !live.isOnlyInLink ? link.slice(0, link.lastIndexOf("&do=")) : link);
 }
 
 const copyLink = async () => said(await shareLink(await linkToRun()));
@@ -254,8 +255,8 @@ async function openScenario(asked) {
   if (!found.text) return;
   const first = { ...untouched, file: (name.split("#")[0].split("/").pop() || "scenario") + ".json", text: found.text,
     seed: asked.get("seed") || "", sets: asked.getAll("set") };
-  // Without a name, only the link has the text.
-  live.first = name ? first : { ...first, text: "" };
+  live.first = first;
+  live.isOnlyInLink = !name;
   live.opened = "&" + new URLSearchParams([...asked].filter(([key]) => ["open", "seed", "set", "build"].includes(key)));
   engine.prepared = Promise.resolve(true);
   if (!(await runAgain(first))) return;

@@ -10,6 +10,7 @@
 #include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/clusters/config/formats.hpp"
+#include "sim/clusters/config/hocon_parser.hpp"
 #include "sim/clusters/config/yaml_values.hpp"
 
 namespace netsplit::config {

@@ -3,6 +3,7 @@
 #include "sim/base/ascii.hpp"
 #include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
+#include "sim/clusters/config/hocon_parser.hpp"
 
 namespace netsplit::config {
 namespace {
@@ -102,6 +103,7 @@ Json modelled_values(const Settings& settings) {
               {"role", settings.role},
               {"discovery", settings.discovery},
               {"seed-nodes", fmt::to_string(settings.seed_nodes)}};
+  for (const char* key : {"of-strategy", "values", "read"}) values.add(key, Json::object());
   for (const auto& [name, value] : settings.parameters.of_strategy) values["of-strategy"].add(name, value);
   for (const auto& [name, value] : settings.parameters.values) values["values"].add(name, value);
   for (const KeyNote& note : settings.read) values["read"].add(note.key, fmt::to_string(note.origin.line));

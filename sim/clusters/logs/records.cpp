@@ -53,7 +53,7 @@ bool is_level(std::string_view word) {
 /// Both words lie in one line.
 std::string_view from_to(std::string_view first, std::string_view last) {
   return last.empty() ? first
-                      : std::string_view(first.data(),
+                      : std::string_view(&*first.begin(),
                                          static_cast<std::size_t>(last.data() - first.data()) + last.size());
 }
 
