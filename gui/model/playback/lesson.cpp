@@ -12,7 +12,6 @@
 #include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/shown_name.hpp"
-#include "sim/report/event_line.hpp"
 #include "sim/report/measures/harm.hpp"
 #include "sim/report/numbers/numbers.hpp"
 #include "sim/report/warnings/model_check.hpp"
@@ -99,47 +98,6 @@ Line line_of(const Happening& happening, const Recording& recording, const Story
                   ? happening.title
                   : say(has_colon ? kFaultLongLine : kFaultLine, happening.title, happening.says);
   return line;
-}
-
-/// In a large group, each member reports on other peers, so few reports share a sentence. This counts such a
-/// report in the first recent one of its kind by the same nodes.
-std::vector<Happening> with_folded_reports(std::vector<Happening> all, const Story& story,
-                                           const Blueprint& blueprint) {
-  constexpr std::size_t kMostUnfolded = 9;
-  constexpr Duration kRecent = std::chrono::seconds{5};
-  constexpr Text kSimilar{"{0} (and {1} similar {1:report|reports})",
-                          "{0} (y {1} {1:aviso parecido|avisos parecidos})"};
-  struct Fold {
-    std::size_t line, count;
-    UserText says;
-  };
-  std::vector<Happening> kept;
-  std::vector<Fold> open;
-  for (Happening& next : all) {
-    std::erase_if(open, [&](const Fold& fold) {
-      return next.is_fault() || kept[fold.line].time + kRecent < next.time;
-    });
-    const auto fold = std::ranges::find_if(open, [&](const Fold& one) {
-      const std::vector<std::string>& nodes = kept[one.line].nodes;
-      return kept[one.line].key == next.key && !next.is_decisive &&
-             std::find_first_of(nodes.begin(), nodes.end(), next.nodes.begin(), next.nodes.end()) !=
-                 nodes.end();
-    });
-    if (fold != open.end()) {
-      Happening& first = kept[fold->line];
-      first.so_far.push_back({next.time, first.says, first.because});
-      first.says = say(kSimilar, fold->says, ++fold->count);
-      first.nodes.insert(first.nodes.end(), next.nodes.begin(), next.nodes.end());
-      continue;
-    }
-    if (!next.is_fault() && blueprint.scenario.node_count() > kMostUnfolded) {
-      const ToldMark& mark = story.marks()[next.marks.front()];
-      if (peer_field(blueprint.protocols[mark.layer.index()]->marks[mark.index]) != kNoPeer)
-        open.push_back({kept.size(), 0, next.says});
-    }
-    kept.push_back(std::move(next));
-  }
-  return kept;
 }
 
 std::vector<Lesson::Condition> conditions_of(const Simulation& run, const Story& story) {
@@ -256,8 +214,7 @@ Lesson make_lesson(const Recording& recording, const Explainer& explainer) {
   const Story& story = explainer.story();
   Lesson lesson;
   lesson.blueprint = recording.blueprint;
-  const std::vector<Happening> happened =
-      with_folded_reports(make_happenings(run, story, true), story, run.blueprint());
+  const std::vector<Happening> happened = make_happenings(run, story, true);
   for (const Happening& happening : happened) {
     if (lesson.lines.size() == kMostLines) break;
     lesson.lines.push_back(line_of(happening, recording, story, run.blueprint()));

@@ -120,6 +120,14 @@ struct Loads {
 struct Copies {
   static constexpr std::string_view name = "table-copied";
   static constexpr std::string_view spanish = "copia";
+  static constexpr Text says{"{node} copies the table of {peer}", "{node} copia la tabla de {peer}"};
+  NodeId peer;
+  static void fields(Fields<Copies>& f) { f("peer", &Copies::peer, {"the source", "el origen"}); }
+};
+
+struct Drops {
+  static constexpr std::string_view name = "writes-dropped";
+  static constexpr std::string_view spanish = "descarta";
   static constexpr Text says{
       "{node} copies the table of {peer}, and drops {count} {count:write|writes}",
       "{node} copia la tabla de {peer} y descarta {count} {count:escritura|escrituras}"};
@@ -127,9 +135,9 @@ struct Copies {
                                 "un nodo que arranca toma la tabla entera de uno en marcha"};
   NodeId peer;
   std::uint64_t count = 0;
-  static void fields(Fields<Copies>& f) {
-    f("peer", &Copies::peer, {"the other node", "el otro nodo"});
-    f("count", &Copies::count,
+  static void fields(Fields<Drops>& f) {
+    f("peer", &Drops::peer, {"the other node", "el otro nodo"});
+    f("count", &Drops::count,
       {"its writes that the other table lacks", "sus escrituras que faltan en la otra tabla"});
   }
 };

@@ -194,9 +194,8 @@ void Mnesia::on(Ctx& ctx, NodeId from, const Table& table) {
   if (from != source_) return;
   source_ = kNobody;
   const std::vector<OperationId> dropped = set_difference(durable.table.writes, table.writes);
-  if (!durable.is_new || !table.rows.empty())
-    ctx.mark(Copies{from, dropped.size()},
-             {say(Copies::because), {started_}, dropped.empty() ? std::vector<MarkId>{} : splits_});
+  if (!dropped.empty()) ctx.mark(Drops{from, dropped.size()}, {say(Drops::because), {started_}, splits_});
+  else if (!durable.is_new || !table.rows.empty()) ctx.mark(Copies{from}, {say(Drops::because), {started_}});
   for (const OperationId write : set_difference(table.writes, durable.table.writes))
     ctx.count_copies(write, 1);
   for (const OperationId write : dropped) ctx.count_copies(write, -1);

@@ -68,7 +68,7 @@ struct Mnesia {
   using Calls = List<RegisterReplies>;
   using Uses = List<erlang_node::Service>;
   using Commands = List<Stop, Start, Restart, ForceLoad>;
-  using Marks = List<PeerDown, Inconsistent, Waits, Loads, Copies, NoMajority>;
+  using Marks = List<PeerDown, Inconsistent, Waits, Loads, Copies, Drops, NoMajority>;
   enum Awaited : std::uint8_t { kRowLock };
   static constexpr causes::Resource resources[] = {
       {.name = "row-lock",

@@ -58,8 +58,8 @@ TEST_CASE("list finds scenarios in both languages, and by words of the field tha
     INFO(text);
     CHECK(found(text, "en") == found("split brain", "en"));
   }
-  CHECK(has(found("redis", "en"), "failover/sentinel\n"));
-  CHECK(has(found("sentinel", "en"), "field/one-watcher\n"));
+  CHECK(has(found("redis", "en"), "field/one-watcher\n"));
+  CHECK(has(found("sentinel", "en"), "failover/sentinel\n"));
   CHECK(has(found("hazelcast", "en"), "field/missed-beats\n"));
   CHECK(has(found("serf", "en"), "field/cable-pulled\n"));
   CHECK(has(found("nginx", "en"), "field/fast-errors\n"));
