@@ -96,13 +96,14 @@ struct MarkCount {
   /// Which count of a run this is; given when expectations are compiled.
   std::size_t slot = 0;
 };
-/// `distinct(digest of store)`
+/// `distinct(digest of store)` or `sum(balance of site)`
 struct Distinct {
   /// The nodes that count, ascending, and where each has the field.
   std::vector<ItsField::Place> places;
   ValueType of = ValueType::number;
   /// Which of a run this is; given when expectations are compiled.
   std::size_t slot = 0;
+  bool is_sum = false;
 };
 /// `share(request.not-ok of request.invoked)`
 struct Share {

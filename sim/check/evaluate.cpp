@@ -234,7 +234,8 @@ std::optional<Value> read_source(const Operand& operand, const Scene& scene, Nod
     return Value::quantity(operand.unit, *value);
   }
   if (const auto* distinct = std::get_if<operands::Distinct>(&operand.source))
-    return Value::count(scene.measured.distinct(distinct->slot));
+    return distinct->is_sum ? Value::quantity(operand.unit, scene.measured.sum(distinct->slot))
+                            : Value::count(scene.measured.distinct(distinct->slot));
   if (std::holds_alternative<operands::Share>(operand.source)) {
     const auto share = Evaluation{.scene = scene, .its = its}.number(operand);
     if (!share) return {};

@@ -342,7 +342,7 @@ class ExpectationsMaker {
     } else if (auto* distinct = std::get_if<operands::Distinct>(&operand.source)) {
       distinct->slot = result_->varieties.size();
       result_->read_layers = LayerMask::all();
-      result_->varieties.push_back({distinct->places, distinct->of, watch});
+      result_->varieties.push_back({distinct->places, distinct->of, watch, distinct->is_sum});
     } else if (auto* statistic = std::get_if<operands::MetricStatistic>(&operand.source);
                statistic && statistic->period) {
       statistic->slot = result_->periods.size();

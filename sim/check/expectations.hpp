@@ -149,6 +149,7 @@ struct VarietyPlan {
   ValueType type = ValueType::number;
   /// Empty for a sampled one.
   std::optional<std::size_t> watch;
+  bool is_sum = false;
 };
 
 /// Who waits for a mark.

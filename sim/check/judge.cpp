@@ -202,10 +202,11 @@ void Judge::look_at_node(const Scene& scene, NodeId touched, LayerMask layers) {
   }
 }
 
-/// Notes what the node shows, or all nodes, where a claim counts different values.
+/// Notes what the node shows, or all nodes, where a claim counts or adds their values.
 void Judge::see_values(const World& world, NodeId touched) {
   for (std::size_t v = 0; v < plan_->varieties.size(); ++v) {
     const VarietyPlan& plan = plan_->varieties[v];
+    const std::int64_t sum = measured_.sum(v);
     bool changed = false;
     const auto see = [&](NodeId node, FieldRef field) {
       changed = measured_.show(v, node.index(), shown_value(world, node, field, plan.type)) || changed;
@@ -216,6 +217,7 @@ void Judge::see_values(const World& world, NodeId touched) {
           see(NodeId{place.nodes.first.value + i}, place.field);
       else if (touched >= place.nodes.first && touched.value < place.nodes.end()) see(touched, place.field);
     }
+    if (plan.is_sum) changed = measured_.sum(v) != sum;
     if (changed && plan.watch) mark_dirty(*plan.watch);
   }
 }

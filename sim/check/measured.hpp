@@ -66,6 +66,7 @@ class Measured {
   std::int64_t distinct(std::size_t slot) const {
     return static_cast<std::int64_t>(varieties_[slot].count());
   }
+  std::int64_t sum(std::size_t slot) const { return varieties_[slot].sum(); }
   Truth property(std::size_t property) const { return properties_[property].truth; }
   /// The value of a metric that has one; nothing while it is not known.
   std::optional<Value> metric(std::size_t metric, const World& world, SimTime now) const;

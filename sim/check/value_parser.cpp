@@ -25,8 +25,8 @@ constexpr Text kClaimShareIsWritten{"write a share as {}", "escriba una proporci
 constexpr Text kClaimNoQuotes{"write {} without quotation marks", "escriba {} sin comillas"};
 constexpr Text kClaimUnknownFunction{"there is no function {}", "no existe la función {}"};
 constexpr Text kClaimUnknownFunctionHint{
-    "choose from min, max, mean, p50, p95, p99, count, distinct, size and share",
-    "elija entre min, max, mean, p50, p95, p99, count, distinct, size y share"};
+    "choose from min, max, mean, p50, p95, p99, count, distinct, sum, size and share",
+    "elija entre min, max, mean, p50, p95, p99, count, distinct, sum, size y share"};
 constexpr Text kClaimNoSize{"{0} is {1}, but only a set of nodes has a size",
                             "{0} es {1}, pero solo un conjunto de nodos tiene tamaño"};
 constexpr Text kClaimShareOf{"expected \"of\" and the whole after the part, found {}",
@@ -36,7 +36,8 @@ constexpr Text kClaimPartAlone{"{} must be compared with a number", "{} debe com
 constexpr Text kClaimPartAloneHint{"write \"NUMBER < {}\"", "escriba \"NÚMERO < {}\""};
 constexpr Text kClaimOfWhom{"expected \"of\" and nodes after the field, found {}",
                             "tras el campo se esperaba \"of\" y unos nodos, se encontró {}"};
-constexpr Text kClaimDistinctHint{"write \"distinct({} of NODES)\"", "escriba \"distinct({} of NODOS)\""};
+constexpr Text kClaimDistinctHint{"write \"{}({} of NODES)\"", "escriba \"{}({} of NODOS)\""};
+constexpr Text kClaimNoSum{"{0} is {1}, which sum cannot add", "{0} es {1}, y sum no puede sumarlo"};
 constexpr Text kClaimNotEachOnes{"not every one of these nodes has the field {}",
                                  "no todos estos nodos tienen el campo {}"};
 constexpr Text kPeriodHint{
@@ -249,8 +250,8 @@ ValueParser::Side ValueParser::function(const ClaimToken& name) {
                                       [&](const auto& s) { return s.first == name.text; });
   if (name.text == "count") {
     operand.source = mark_count();
-  } else if (name.text == "distinct") {
-    operand.source = distinct();
+  } else if (name.text == "distinct" || name.text == "sum") {
+    operand = over_nodes(name);
   } else if (name.text == "size") {
     operand = set_to_measure();
     operand.offset = name.offset;
@@ -362,13 +363,14 @@ operands::MarkCount ValueParser::mark_count() {
   return count;
 }
 
-operands::Distinct ValueParser::distinct() {
+/// Reads the arguments of `distinct` or `sum`.
+Operand ValueParser::over_nodes(const ClaimToken& function) {
   if (!is(Kind::word)) unexpected(sentence::claim_expected_value);
   const ClaimToken name = take();
   if (!take_word("of")) {
     const std::string found = is(Kind::end) ? std::string() : in_quotes(token_.text);
     stop_at(token_.offset, found.empty() ? say(kClaimOfWhom, sentence::claim_end) : say(kClaimOfWhom, found),
-            say(kClaimDistinctHint, name.text));
+            say(kClaimDistinctHint, function.text, name.text));
   }
   const std::size_t offset = token_.offset;
   const std::string_view text = raw_until(')', kClaimExpectedClose, {});
@@ -379,11 +381,14 @@ operands::Distinct ValueParser::distinct() {
   const Operand& found = std::get<Operand>(meaning);
   const auto* field = std::get_if<operands::ItsField>(&found.source);
   if (field == nullptr) stop_at(name.offset, say(kClaimNotEachOnes, in_quotes(name.text)));
-  operands::Distinct distinct{{}, found.type, 0};
+  const bool is_sum = function.text == "sum";
+  if (is_sum && (found.type != ValueType::number || found.unit == Unit::rate))
+    stop_at(name.offset, say(kClaimNoSum, name.text, type_of(found)));
+  operands::Distinct distinct{{}, found.type, 0, is_sum};
   for (const operands::ItsField::Place& place : field->places)
     for (const NodeRange& range : ranges_intersection(nodes, {place.nodes}))
       distinct.places.push_back({range, place.field});
-  return distinct;
+  return {std::move(distinct), ValueType::number, is_sum ? found.unit : Unit::none, {}, function.offset};
 }
 
 /// What stands in `size(…)`. The size of a set that does not change is a number like any other.

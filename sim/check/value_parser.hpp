@@ -87,7 +87,7 @@ class ValueParser {
   StatisticPeriod period(const MetricInfo& metric);
   WindowMoment period_moment();
   operands::MarkCount mark_count();
-  operands::Distinct distinct();
+  Operand over_nodes(const ClaimToken& function);
   Operand set_to_measure();
   operands::Share share();
 

@@ -18,6 +18,7 @@ bool Variety::set(std::size_t position, std::optional<std::uint64_t> shown) {
     if (--old->second == 0) nodes_with_.erase(old);
   }
   if (shown) ++nodes_with_[*shown];
+  sum_ += shown.value_or(0) - before.value_or(0);
   before = shown;
   return nodes_with_.size() != count;
 }

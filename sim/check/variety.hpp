@@ -20,10 +20,13 @@ class Variety {
   bool set(std::size_t position, std::optional<std::uint64_t> shown);
   /// Different values that are shown.
   std::size_t count() const { return nodes_with_.size(); }
+  /// The sum of the numbers that are shown.
+  std::int64_t sum() const { return static_cast<std::int64_t>(sum_); }
 
  private:
   std::vector<std::optional<std::uint64_t>> shown_;
   std::map<std::uint64_t, std::uint32_t> nodes_with_;
+  std::uint64_t sum_ = 0;
 };
 
 /// What a node shows, for a Variety: a number or flag itself, a word or a set of nodes as a hash of 64 bits.

@@ -157,8 +157,9 @@ std::set<ItemId> Selection::copies_shown() const {
            layers[graph_.items[item].layer.index()].name == layers[field.layer.index()].name;
   };
   std::set<ItemId> written, copied;
-  if (const auto* const distinct = std::get_if<operands::Distinct>(&shortfall_.operand->source);
-      distinct != nullptr && distinct->of == ValueType::number)
+  const auto* const distinct = std::get_if<operands::Distinct>(&shortfall_.operand->source);
+  if (distinct != nullptr && distinct->is_sum) return {};
+  if (distinct != nullptr && distinct->of == ValueType::number)
     for (ItemId item = 0; item < graph_.items.size(); ++item)
       if (is_copy(item)) written.insert(item);
   const bool is_of_each = std::holds_alternative<operands::ItsField>(shortfall_.operand->source);
