@@ -104,10 +104,19 @@ std::vector<std::string> manager_values(const Study& study, const batch::Plan& p
   return values;
 }
 
+/// The default lag, or less, so that a primary that is cut off stops before its successor starts. Unit:
+/// seconds.
+double longest_lag(const Study& study) {
+  double lag = 10;
+  for (const Settings& timers : timers_for_goal(study))
+    lag = std::clamp(config::Parameters{.values = timers}.seconds(kDownAfter, 30) - 2, 2.0, lag);
+  return lag;
+}
+
 /// A lag that keeps the loss within the goal. Replicas report once a second.
 std::string lag_for_goal(const Study& study) {
   const double seconds = in_seconds(study.may_lose.value_or(Duration{0}));
-  return whole_seconds(seconds < 4 ? 10 : std::min(seconds - 2, 10.0));
+  return whole_seconds(seconds < 4 ? longest_lag(study) : std::min(seconds - 2, longest_lag(study)));
 }
 
 std::vector<Settings> single_changes(const Settings& own, const Study& study) {
@@ -139,7 +148,9 @@ void Database::add_axes(const Cluster& cluster, Study& study, batch::Plan& plan)
   std::vector<std::string> times{"30s"};
   for (const Settings& timers : timers_for_goal(study)) times.push_back(timers.at(kDownAfter));
   add(kMinReplicas, {"0", "1", fmt::to_string(cluster.size() / 2)});
-  add(kMaxLag, {"10s", lag_for_goal(study)});
+  if (longest_lag(study) < 10 && !mentions(plan, kMaxLag))
+    plan.axes.push_back({kMaxLag, {lag_for_goal(study)}});
+  else add(kMaxLag, {"10s", lag_for_goal(study)});
   add(kDownAfter, times);
 }
 

@@ -22,7 +22,7 @@ constexpr std::string_view kDatabaseEndingKeys[] = {"no-failover", "failover",  
                                                     "writes-lost", "still-split"};
 /// By Ending. The gaps are the outage and the loss.
 constexpr Text kDatabaseEndings[] = {{"no failover", "sin relevo"},
-                                     {"failover in {0}", "relevo en {0}"},
+                                     {"failover, no writes for {0}", "relevo, {0} sin escrituras"},
                                      {"{1} of lost writes", "{1} de escrituras perdidas"},
                                      {"a split vote", "un voto dividido"},
                                      {"down until repaired", "parada hasta la reparación"},
@@ -72,6 +72,9 @@ constexpr Text kAlwaysLoses{"Redis replicates asynchronously, so no setting prev
                             "Redis replica de forma asíncrona, así que ningún ajuste evita toda pérdida. "},
     kAcceptLoss{"If you accept this loss, add --may-lose {}s. ",
                 "Si acepta esta pérdida, añada --may-lose {}s. "},
+    kShorterLag{
+        "With a smaller --may-lose, from 4s on, netsplit tries a shorter min-replicas-max-lag. ",
+        "Con un valor menor de --may-lose, a partir de 4s, netsplit prueba un min-replicas-max-lag más corto. "},
     kUnboundedLoss{"The loss grows with the length of the fault. ",
                    "La pérdida crece con la duración del fallo. "},
     kThirdServer{"To limit it, add a third server. ", "Para acotarla, añada un tercer servidor. "},
@@ -157,7 +160,9 @@ std::string Database::needs(const Advice& advice, Language language) const {
   if (!focus.unsafe || !focus.lost) return text;
   if (study.system == kRedis) text += format(language, kAlwaysLoses);
   if (*focus.lost < in_seconds(kLongestOutage) / 2)
-    return text + format(language, kAcceptLoss, static_cast<int>(5 * std::ceil((*focus.lost + 1) / 5)));
+    return text + format(language, kAcceptLoss, static_cast<int>(5 * std::ceil((*focus.lost + 1) / 5))) +
+           (study.system == kRedis && study.may_lose < std::chrono::seconds{4} ? format(language, kShorterLag)
+                                                                               : "");
   return text + format(language, kUnboundedLoss) +
          (study.members() == 2 && study.system == kRedis ? format(language, kThirdServer) : "");
 }
