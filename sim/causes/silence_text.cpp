@@ -234,7 +234,10 @@ UserText backoff_text(std::span<const RetransmissionWait> backoffs, const Bluepr
 UserText backoff_text(FaultId fault, SimTime end, const Story& story, const Blueprint& blueprint) {
   std::vector<RetransmissionWait> own = backoffs_seen_at(end, story);
   std::erase_if(own, [&](const RetransmissionWait& b) { return b.healed != fault; });
-  return backoff_text(own, blueprint);
+  constexpr Text kNewConnection{"a new connection does not wait", "una conexión nueva no espera"};
+  const bool has_restarted = !own.empty() && fault.index() < blueprint.scenario.timeline.size() &&
+                             std::holds_alternative<verbs::Crash>(blueprint.step(fault).verb);
+  return with_remark(backoff_text(own, blueprint), has_restarted ? say(kNewConnection) : UserText{});
 }
 
 UserText words_of(const Trouble& trouble, const Blueprint& blueprint) {

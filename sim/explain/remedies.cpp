@@ -257,8 +257,10 @@ bool RemedySearch::begin_run(const Ladder& ladder) {
                                is_confirming_ ? std::min(delay, 2 * blueprint.scenario.length) : Duration{0});
     if (changed == nullptr) return false;
     // A protocol's own rules forbid such a value.
-    if (check_model(*changed, ModelCheckScope::with_advice).sorted().size() >
-        check_model(blueprint, ModelCheckScope::with_advice).sorted().size())
+    const auto objections = [](const Blueprint& model) {
+      return check_model(model, ModelCheckScope::with_advice).sorted().size();
+    };
+    if (const std::size_t count = objections(*changed); count > 0 && count > objections(blueprint))
       return false;
     trying_ = {change->setting, "", change->value};
     for (const LayerId layer : change->layers)
