@@ -10,6 +10,8 @@ namespace {
 void count(Tally& tally, std::uint64_t number, const Outcome& outcome) {
   using Kind = Outcome::Kind;
   ++tally.runs;
+  tally.faults += outcome.faults;
+  tally.effective_faults += outcome.effective_faults;
   switch (outcome.kind) {
     case Kind::held: ++tally.held; break;
     case Kind::not_reached: ++tally.not_reached; break;

@@ -21,6 +21,8 @@ struct Tally {
   /// The fingerprint of the last run that was held or not reached; and whether all had the same one.
   std::optional<std::uint64_t> fingerprint;
   bool all_alike = true;
+  /// The sums over all Outcomes.
+  std::uint64_t faults = 0, effective_faults = 0;
 };
 
 struct Search {

@@ -207,7 +207,7 @@ class Shrinker {
 
   /// A fault may be needed only because it shifts later random numbers. Another seed can do that too.
   bool drop_step_by_another_seed() {
-    if (fault_count(tree()) <= 2) return false;
+    if (fault_count(tree()) <= 2 || options_.keeps_setup) return false;
     for (std::uint64_t seed = 1;
          seed * steps() <= kTrialsWithOtherSeeds && result_.trials < options_.most_trials / 2; ++seed)
       for (std::size_t i = 0; i < steps(); ++i)
@@ -247,7 +247,7 @@ class Shrinker {
   /// No sooner than what was broken was broken; what is judged in the end keeps its time after the last
   /// fault.
   bool end_sooner() {
-    if (!outcome_.decided || (!is_early() && by_itself())) return false;
+    if (!outcome_.decided || (!is_early() && (by_itself() || options_.keeps_setup))) return false;
     const Duration least =
         is_early() ? *outcome_.decided - kStart + Duration{1} : last_end() + quarry_.bounds.settle;
     for (const Duration grain : kGrains) {
@@ -285,6 +285,7 @@ class Shrinker {
   }
 
   bool drop_nodes() {
+    if (options_.keeps_setup) return false;
     // An expectation that is judged at the end, without any fault, could fail for want of nodes.
     if (by_itself() && !is_early()) return false;
     bool changed = false;
@@ -337,6 +338,7 @@ class Shrinker {
   }
 
   bool rounder_times() {
+    if (options_.keeps_setup) return false;
     bool changed = false;
     for (std::size_t i = 0; i < steps() && !ended_; ++i) {
       changed = once(i) || changed;

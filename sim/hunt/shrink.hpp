@@ -22,6 +22,9 @@ struct ShrinkOptions {
   /// Asked before each run and within long ones, with the runs so far. False ends the shrinking with what
   /// there is.
   std::function<bool(std::uint64_t)> go_on;
+  /// Keeps the nodes and the times of the steps. A program that is correct under the original assumptions
+  /// then still passes.
+  bool keeps_setup = false;
 };
 
 struct Shrunk {

@@ -62,6 +62,11 @@ const auto& one_of(const List& all, Stream& stream) {
 
 Duration halved(Duration time, std::uint64_t times) { return Duration{time.count() >> times}; }
 
+/// The second stream serves only storms that follow the messages.
+std::pair<Stream, Stream> streams_of(std::uint64_t seed) {
+  return {Stream(combine(hash_name("storm"), seed)), Stream(combine(hash_name("aiming"), seed))};
+}
+
 /// All nodes but the clients.
 NodeSet storm_pool(const Scenario& scenario) {
   NodeRanges servers, all;
@@ -121,6 +126,15 @@ Json what_occurred(const Simulation& run) {
   return Json::object().add("marks", std::move(marks)).add("states", std::move(states));
 }
 
+struct SendingTimes final : Observer {
+  void on(const Record& record) override {
+    if (record.kind != RecordKind::sent) return;
+    first = std::min(first, record.time);
+    last = record.time;
+  }
+  SimTime first = kForever, last = kStart;
+};
+
 }  // namespace
 
 struct Storm::Series {
@@ -134,15 +148,58 @@ struct Storm::Series {
   std::uint64_t count = 1;
 };
 
-Storm::Storm(const Quarry& quarry, const Trials& trials)
+Storm::Storm(const Quarry& quarry, const Trials& trials, const StormOptions& options)
     : example_(trials.blueprint({quarry.tree, quarry.seed})),
       bounds_(quarry.bounds),
       pool_(storm_pool(example_->scenario)),
-      scale_(time_scale(example_->scenario, pool_, bounds_.latest - bounds_.earliest)) {
+      scale_(
+          options.scale.value_or(time_scale(example_->scenario, pool_, bounds_.latest - bounds_.earliest))) {
   while (grain_ * 10'000 <= scale_) grain_ *= 10;
   for (const Group& group : example_->scenario.groups)
     if (contains(pool_, group.first)) states_ = set_union(states_, states_of(group));
+  if (options.follows_messages) find_messages(quarry, trials);
   keep_what_occurs(quarry, trials);
+}
+
+void Storm::find_messages(const Quarry& quarry, const Trials& trials) {
+  SendingTimes sendings;
+  const auto seen = trials.inspect({quarry.tree, quarry.seed}, &sendings, [&](const Simulation&) {
+    return Json::array({Json((sendings.first - kStart).count()), Json((sendings.last - kStart).count())});
+  });
+  if (!seen) return;
+  const Duration first{seen->items()[0].integer()}, last{seen->items()[1].integer()};
+  if (first < bounds_.latest) messages_ = {rounded_down(first, grain_), rounded_up(last, grain_)};
+}
+
+Bounds Storm::period_of(Stream& stream, Stream& aiming) const {
+  Bounds period = bounds_;
+  if (messages_) {
+    const auto [first, last] = *messages_;
+    if (last < bounds_.earliest + 2 * kLongestFault * scale_ || first > bounds_.earliest ||
+        aiming.below(3) == 0)
+      period.earliest = rounded_down(std::max(first - scale_, Duration{0}), grain_);
+    // Faults make a protocol try again, so its messages go on for longer.
+    period.latest = std::min(period.latest, last + 4 * kLongestFault * scale_);
+  }
+  // A short storm that finds something is easier to reduce.
+  const Duration window = period.latest - period.earliest;
+  period.latest = period.earliest +
+                  std::min(window, std::max(halved(window, stream.below(3)), 2 * kLongestFault * scale_));
+  return period;
+}
+
+Json Storm::bad_spell(const Bounds& period, Stream& stream) const {
+  constexpr const char *kLateShares[] = {"30%", "50%", "60%"}, *kLostShares[] = {"10%", "30%"};
+  const std::string nodes = text_of_nodes(pool_, example_->scenario);
+  // Most races need a message that is late by just one round.
+  constexpr int kRounds[] = {1, 2, 2, 2, 4, 8};
+  const Duration most = draw_time(stream, one_of(kRounds, stream) * scale_);
+  Json step{{"at", text_of_time(period.earliest)}, {"degrade", nodes + " - " + nodes}};
+  step["reorder"]["chance"] = one_of(kLateShares, stream);
+  step["reorder"]["by"]["uniform"] = Json::array({Json(text_of_time(most / 2)), Json(text_of_time(most))});
+  for (const char* key : {"loss", "duplicate"})
+    if (stream.below(3) == 0) step.add(key, one_of(kLostShares, stream));
+  return step.add("for", text_of_time(period.latest - period.earliest));
 }
 
 void Storm::keep_what_occurs(const Quarry& quarry, const Trials& trials) {
@@ -165,14 +222,15 @@ void Storm::add_to(Candidate& candidate) const {
 }
 
 std::vector<Json> Storm::steps_of(std::uint64_t seed) const {
-  Stream stream(combine(hash_name("storm"), seed));
-  // A short storm that finds something is easier to reduce.
-  const Duration window = bounds_.latest - bounds_.earliest;
-  const Duration end = bounds_.earliest + std::min(window, std::max(halved(window, stream.below(3)),
-                                                                    2 * kLongestFault * scale_));
+  auto [stream, aiming] = streams_of(seed);
+  const Bounds period = period_of(stream, aiming);
   std::vector<Json> steps;
   for (std::uint64_t left = 1 + stream.below(kMostSeries); left > 0; --left)
-    add_series(draw_series(stream, !steps.empty()), end, stream, steps);
+    add_series(draw_series(stream, !steps.empty()), period, stream, steps);
+  if (!messages_ || pool_.size() < 2 || aiming.below(2) != 0) return steps;
+  // Races need nodes that run, so most spells come alone.
+  if (aiming.below(4) != 0) steps.clear();
+  steps.push_back(bad_spell(period, aiming));
   return steps;
 }
 
@@ -195,11 +253,13 @@ Storm::Series Storm::draw_series(Stream& stream, bool may_follow_marks) const {
   return series;
 }
 
-void Storm::add_series(const Series& series, Duration end, Stream& stream, std::vector<Json>& steps) const {
+void Storm::add_series(const Series& series, const Bounds& period, Stream& stream,
+                       std::vector<Json>& steps) const {
+  const Duration end = period.latest;
   const bool skips_marks = stream.below(2) == 0;
-  Duration at = bounds_.earliest + rounded_down(Duration{static_cast<std::int64_t>(stream.below(
-                                                    static_cast<std::uint64_t>(scale_.count())))},
-                                                grain_);
+  Duration at = period.earliest + rounded_down(Duration{static_cast<std::int64_t>(
+                                                   stream.below(static_cast<std::uint64_t>(scale_.count())))},
+                                               grain_);
   for (std::uint64_t number = 1; number <= series.count && at < end; ++number) {
     Duration lasts = draw_time(stream, series.lasts);
     const Duration wait = draw_time(stream, series.wait);
@@ -210,9 +270,9 @@ void Storm::add_series(const Series& series, Duration end, Stream& stream, std::
       at += wait;
     } else {
       const Duration until = end - lasts - wait;
-      if (until <= bounds_.earliest || (skips_marks && stream.below(2) == 0)) continue;
+      if (until <= period.earliest || (skips_marks && stream.below(2) == 0)) continue;
       step.add("after", fmt::format("{}#{} from {} until {}", series.mark, number,
-                                    text_of_time(bounds_.earliest), text_of_time(until)));
+                                    text_of_time(period.earliest), text_of_time(until)));
       // In `degrade`, "delay" is that of the link.
       if (series.fault < StormFault::lose) step.add("delay", text_of_time(wait));
     }
@@ -272,15 +332,20 @@ std::vector<UserText> Storm::summary(std::uint64_t runs) const {
   constexpr std::uint64_t kMostCounted = 1000;
   std::vector<std::size_t> counts;
   std::vector<Duration> lengths;
+  Duration earliest = Duration::max(), latest{0};
   for (std::uint64_t seed = 1; seed <= std::min(runs, kMostCounted); ++seed) {
     const std::vector<Json> steps = steps_of(seed);
     insert(counts, steps.size());
+    auto [stream, aiming] = streams_of(seed);
+    const Bounds period = period_of(stream, aiming);
+    earliest = std::min(earliest, period.earliest);
+    latest = std::max(latest, period.latest);
     for (const Json& step : steps) insert(lengths, time_in(step, "for").value_or(grain_));
   }
   if (lengths.empty()) return {};
   std::vector<UserText> lines{
-      say(kStormSize, counts.front(), counts.back(), text_of_nodes(pool_, example_->scenario),
-          both(bounds_.earliest), both(bounds_.latest), both(lengths.front()), both(lengths.back())),
+      say(kStormSize, counts.front(), counts.back(), text_of_nodes(pool_, example_->scenario), both(earliest),
+          both(latest), both(lengths.front()), both(lengths.back())),
       say(kStormKinds)};
   if (!states_.empty()) lines.push_back(say(kStormStates, fmt::format("{}", fmt::join(states_, ", "))));
   if (!marks_.empty()) lines.push_back(say(kStormMarks, fmt::format("{}", fmt::join(marks_, ", "))));

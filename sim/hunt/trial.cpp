@@ -9,13 +9,14 @@ namespace netsplit::hunt {
 namespace {
 
 constexpr std::uint64_t kSlice = 50'000;  // events between two questions whether to go on
+constexpr std::uint64_t kShortSlice = 100;
 
 /// Looks only at the expectations of the tree. The earliest failure counts.
-void judge(Outcome& outcome, const Simulation& simulation) {
+void judge(Outcome& outcome, const Simulation& simulation, const Judge& finished) {
   const std::vector<ExpectationSpec>& stated = simulation.blueprint().scenario.expectations;
   outcome.kind = Outcome::Kind::held;
   for (std::size_t e = 0; e < stated.size() && !stated[e].is_invariant; ++e) {
-    const Judgement& judgement = simulation.judge().judgements()[e];
+    const Judgement& judgement = finished.judgements()[e];
     const bool has_failed = judgement.verdict == Verdict::failed;
     if (outcome.broken() && !(has_failed && judgement.decided < outcome.decided)) continue;
     outcome.decided = judgement.decided;
@@ -25,7 +26,27 @@ void judge(Outcome& outcome, const Simulation& simulation) {
   }
 }
 
+/// A pause has an effect only if an event had to wait.
+void count_faults(Outcome& outcome, const Simulation& simulation) {
+  for (const Receipt& receipt : simulation.receipts()) {
+    const Verb& verb = simulation.step_of(receipt.fault).verb;
+    if (receipt.begun == 0 || !is_fault(word_of(verb))) continue;
+    ++outcome.faults;
+    if (std::holds_alternative<verbs::Pause>(verb) ? receipt.parked != 0 : receipt.touched())
+      ++outcome.effective_faults;
+  }
+}
+
 }  // namespace
+
+bool has_failed_early(const Simulation& simulation) {
+  if (simulation.now() >= simulation.blueprint().end()) return false;
+  Judge copy = simulation.judge();
+  copy.finish(simulation, simulation.now());
+  Outcome outcome;
+  judge(outcome, simulation, copy);
+  return outcome.broken();
+}
 
 std::shared_ptr<const Blueprint> Trials::blueprint(const Candidate& candidate) const {
   Problems problems;
@@ -39,13 +60,26 @@ std::shared_ptr<const Blueprint> Trials::blueprint(const Candidate& candidate) c
 }
 
 Outcome Trials::run(const Candidate& candidate, const std::function<bool()>& go_on) const {
+  Outcome outcome = play(candidate, go_on);
+  if (!is_wanted_) return outcome;
+  if (is_wanted_(outcome)) outcome.kind = Outcome::Kind::broken;
+  else if (outcome.broken()) outcome.kind = Outcome::Kind::not_reached;
+  return outcome;
+}
+
+Outcome Trials::play(const Candidate& candidate, const std::function<bool()>& go_on) const {
   Outcome outcome;
   std::optional<Simulation> made;
   try {
     auto blueprint = this->blueprint(candidate);
     if (!blueprint || blueprint->scenario.expectations.empty()) return outcome;
     Simulation& simulation = made.emplace(std::move(blueprint));
-    while (run_briefly(simulation, kSlice, simulation.blueprint().end()) == Simulation::State::running) {
+    while (run_briefly(simulation, is_wanted_ ? kShortSlice : kSlice, simulation.blueprint().end()) ==
+           Simulation::State::running) {
+      if (is_wanted_ && has_failed_early(simulation)) {
+        simulation.finish();
+        break;
+      }
       if (!go_on || go_on()) continue;
       outcome.kind = Outcome::Kind::stopped;
       return outcome;
@@ -55,9 +89,11 @@ Outcome Trials::run(const Candidate& candidate, const std::function<bool()>& go_
       outcome.kind = Outcome::Kind::too_long;
       return outcome;
     }
-    judge(outcome, simulation);
+    judge(outcome, simulation, simulation.judge());
+    count_faults(outcome, simulation);
   } catch (...) {
     outcome.kind = Outcome::Kind::check_failed;
+    if (made) outcome.decided = made->now();
     outcome.failure = reason_of(locate_exception(made ? &*made : nullptr, candidate.seed));
   }
   return outcome;
@@ -69,6 +105,8 @@ std::string to_bytes(const Outcome& outcome) {
   bytes.put(outcome.fingerprint);
   bytes.put(outcome.decided);
   bytes.put(outcome.expectation);
+  bytes.put(outcome.faults);
+  bytes.put(outcome.effective_faults);
   bytes.put(outcome.failure.en);
   bytes.put(outcome.failure.es);
   return bytes.take();
@@ -90,6 +128,8 @@ Outcome outcome_of(const Workers::Done& done) {
   bytes.get(outcome.fingerprint);
   bytes.get(outcome.decided);
   bytes.get(outcome.expectation);
+  bytes.get(outcome.faults);
+  bytes.get(outcome.effective_faults);
   bytes.get(outcome.failure.en);
   bytes.get(outcome.failure.es);
   return outcome;

@@ -31,15 +31,20 @@ struct Outcome {
   };
   Kind kind = Kind::not_made;
   std::uint64_t fingerprint = 0;
-  /// When the verdict was certain.
+  /// When the verdict was certain, or the run broke off.
   std::optional<SimTime> decided;
   /// With check_failed: why.
   UserText failure;
   /// With broken: the position of the expectation that failed first.
   std::size_t expectation = 0;
+  /// The faults that began, and those of them that had an effect.
+  std::uint64_t faults = 0, effective_faults = 0;
 
   bool broken() const { return kind == Kind::broken; }
 };
+
+/// Whether an expectation of the tree has already failed in a run that is not over. Copies the judge.
+bool has_failed_early(const Simulation& simulation);
 
 /// An outcome as it comes from the process that made it.
 std::string to_bytes(const Outcome& outcome);
@@ -66,12 +71,19 @@ class Trials {
   /// From now on, a fault without effect does not keep an expectation from being judged. Every storm has such
   /// faults.
   void allow_idle_faults() { allows_idle_faults_ = true; }
+  /// From now on, a run counts as broken exactly if this returns true for it. A crash can then be reduced
+  /// too.
+  /// Each run ends soon after its first failure.
+  void hunt_for(std::function<bool(const Outcome&)> is_wanted) { is_wanted_ = std::move(is_wanted); }
 
  private:
+  Outcome play(const Candidate& candidate, const std::function<bool()>& go_on) const;
+
   std::string file_;
   const Registry& registry_;
   RunLimits limits_;
   bool allows_idle_faults_ = false;
+  std::function<bool(const Outcome&)> is_wanted_;
 };
 
 }  // namespace netsplit::hunt

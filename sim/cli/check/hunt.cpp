@@ -49,7 +49,7 @@ class Hunt {
       variation_.emplace(quarry, trials_.blueprint({quarry.tree, quarry.seed}), order.kinds);
     if (!order.has_storm) return;
     trials_.allow_idle_faults();
-    storm_.emplace(quarry, trials_);
+    storm_.emplace(quarry, trials_, hunt::StormOptions{.follows_messages = !order.has_even_storms});
   }
 
   int go() {
@@ -253,8 +253,12 @@ class Hunt {
                        : in(sentence::hunt_only_seeds));
       return out_.line(in(sentence::hunt_try_faults));
     }
-    if (storm_)
-      for (const UserText& line : storm_->summary(search_.tally.runs)) lines(line.in(terminal_.language));
+    if (storm_) {
+      const hunt::Tally& tally = search_.tally;
+      for (const UserText& line : storm_->summary(tally.runs)) lines(line.in(terminal_.language));
+      lines(in(sentence::hunt_effective, count(tally.effective_faults), count(tally.faults)));
+      if (5 * tally.effective_faults < tally.faults) lines(in(sentence::hunt_idle_faults), 0, Ink::bold);
+    }
     if (!variation_) return;
     std::string kinds;
     for (const hunt::Kind kind : order_.kinds)
@@ -307,6 +311,7 @@ int act(const Arguments& arguments, const Terminal& terminal) {
   const Registry registry = registry_with(terminal.programs);
   Problems problems;
   HuntOrder order = read_hunt_order(arguments, problems);
+  order.has_even_storms = arguments.has("--even-storms");
   const hunt::Quarry quarry = quarry_of(arguments, order, registry, terminal, problems);
   return Hunt(order, quarry, registry, terminal).go();
 }
@@ -324,6 +329,11 @@ std::vector<Flag> flags() {
        "KINDS",
        {"draw other sides, nodes and times for the faults, and add new faults: split, pause, crash. storm adds many short faults",
         "sortea otros lados, nodos y tiempos para los fallos, y añade fallos nuevos: split, pause, crash. storm añade muchos fallos breves"}},
+      {"--even-storms",
+       "",
+       "",
+       {"spread a storm's faults evenly, not where the messages are",
+        "reparte los fallos de la tormenta por igual, y no donde hay mensajes"}},
       {"--runs",
        "",
        "N",

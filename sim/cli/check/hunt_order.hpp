@@ -16,6 +16,7 @@ struct HuntOrder {
   /// Without the storm.
   std::vector<hunt::Kind> kinds;
   bool has_storm = false;
+  bool has_even_storms = false;
   std::optional<Json> root;
   RunLimits limits;
   Overrides overrides;

@@ -79,4 +79,10 @@ inline constexpr Text hunt_no_memory{
     "{0} de {1} {1:ejecución|ejecuciones} no {0:tiene|tienen} resultado, porque se agotó la memoria "
     "o el sistema mató el proceso. Pruebe con menos a la vez: --jobs 1"};
 
+inline constexpr Text hunt_effective{"Faults that had an effect: {0} of the {1} that began.",
+                                     "Fallos que tuvieron efecto: {0} de los {1} que empezaron."};
+inline constexpr Text hunt_idle_faults{
+    "Few faults met a message, so this search shows little. Give the nodes more to do.",
+    "Pocos fallos alcanzaron algún mensaje, así que esta búsqueda demuestra poco. Dé más trabajo a los nodos."};
+
 }  // namespace netsplit::cli::sentence
