@@ -24,12 +24,15 @@ struct ForbiddenPair {
   bool operator()(NodeId, const void* of_a, NodeId, const void* of_b, bool) const {
     const std::vector<Value>&a = static_cast<const Mirror*>(of_a)->fields,
           &b = static_cast<const Mirror*>(of_b)->fields;
-    const auto is_set = [](const Value& value) {
+    const auto is_set = [&](const std::vector<Value>& values, std::size_t field) {
+      const Value& value = values[field];
+      if (static_cast<const Mirror*>(of_a)->declared->fields.is_collection(field))
+        return value.word != "[]" && value.word != "{}";
       return value.number != 0 || !value.nodes.empty() || !value.word.empty();
     };
     const auto is_equal = [&](std::size_t field) { return a[field] == b[field]; };
     return std::ranges::all_of(both,
-                               [&](std::size_t field) { return is_set(a[field]) && is_set(b[field]); }) &&
+                               [&](std::size_t field) { return is_set(a, field) && is_set(b, field); }) &&
            std::ranges::all_of(same, is_equal) &&
            (different.empty() || !std::ranges::all_of(different, is_equal));
   }

@@ -2,6 +2,10 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
+#include <iterator>
+#include <sstream>
+#include <utility>
 
 #include "sim/base/shell_word.hpp"
 #include "sim/node/loaded_programs.hpp"
@@ -23,8 +27,36 @@ constexpr Text kUnusedProtocol{
 constexpr Text kUnusedStrategy{"no node uses your strategy {0}. Add --set split-brain.strategy={0}",
                                "ningún nodo usa su estrategia {0}. Añada --set split-brain.strategy={0}"};
 
-LoadedProgram start_program(const std::string& command, const LoadOptions& options) {
-  const auto program = std::make_shared<Program>(command, options);
+constexpr Text kNothingToCheck{"this check needs a program with the name {}",
+                               "esta comprobación necesita un programa que se llame {}"};
+constexpr Text kTemplateMissing{"this template is missing. Install netsplit again",
+                                "falta esta plantilla. Vuelva a instalar netsplit"};
+constexpr Text kTwoChecks{"two checks judge the program {}. Join them",
+                          "hay dos comprobaciones para el programa {}. Únalas"};
+
+using Started = std::vector<std::shared_ptr<Program>>;
+
+bool is_check(const Program& program) { return part_of(program.declaration(), "kind") == "check"; }
+
+bool judges(const Program& check, const Program& program) {
+  return is_check(check) && !is_check(program) &&
+         part_of(check.declaration(), "protocol") == part_of(program.declaration(), "name");
+}
+
+/// Turns the errors of a program into those of its flag.
+void on_behalf_of(const std::string& command, const std::function<void()>& work) {
+  const std::string flag = printable("--program " + shell_word(command));
+  try {
+    work();
+  } catch (const CheckFailed& error) {
+    throw BadInput(flag, error.says());
+  } catch (const Line::exception& error) {
+    throw BadInput(flag, say(kBadDeclaration, reason_of(error)));
+  }
+}
+
+LoadedProgram declare_program(const std::string& command, const std::shared_ptr<Program>& program,
+                              const Started& all) {
   LoadedProgram loaded{checked_name(program->declaration().at("name")), command, program->files(),
                        program->hash(), [program] { return program->is_used(); }};
   if (program->declaration().value("kind", "protocol") == "strategy") {
@@ -33,28 +65,33 @@ LoadedProgram start_program(const std::string& command, const LoadOptions& optio
     loaded.strategy = std::make_shared<const AnyStrategy>(declared_strategy(program));
     return loaded;
   }
+  if (is_check(*program)) {
+    if (std::ranges::none_of(all, [&](const auto& other) { return judges(*program, *other); }))
+      reject(kNothingToCheck, shown(checked_name(program->declaration().at("protocol"))));
+    return loaded;
+  }
+  std::shared_ptr<Program> check;
+  for (const auto& other : all)
+    if (judges(*other, *program) && std::exchange(check, other)) reject(kTwoChecks, shown(loaded.name));
   const Registry registry = make_registry();
   loaded.replaces_shipped = registry.find(loaded.name) != nullptr;
-  loaded.protocol = std::make_shared<const ProtocolInfo>(declared_protocol(program, registry));
+  loaded.protocol = std::make_shared<const ProtocolInfo>(declared_protocol(program, registry, check));
   return loaded;
 }
 
 }  // namespace
 
 LoadedPrograms start_programs(const std::vector<std::string>& commands, const LoadOptions& options) {
-  std::vector<LoadedProgram> all;
-  for (const std::string& command : commands) {
-    const std::string flag = printable("--program " + shell_word(command));
-    try {
-      all.push_back(start_program(command, options));
+  Started started;
+  for (const std::string& command : commands)
+    on_behalf_of(command, [&] { started.push_back(std::make_shared<Program>(command, options)); });
+  LoadedPrograms all;
+  for (const std::string& command : commands)
+    on_behalf_of(command, [&] {
+      all.push_back(declare_program(command, started[all.size()], started));
       if (std::ranges::count(all, all.back().name, &LoadedProgram::name) > 1)
         reject(kDeclaredTwice, shown(all.back().name));
-    } catch (const CheckFailed& error) {
-      throw BadInput(flag, error.says());
-    } catch (const Line::exception& error) {
-      throw BadInput(flag, say(kBadDeclaration, reason_of(error)));
-    }
-  }
+    });
   for (LoadedProgram& program : all)
     if (program.strategy) program.resolver = std::make_shared<const ProtocolInfo>(resolver_with(all));
   return all;
@@ -77,7 +114,7 @@ std::vector<UserText> unused_programs() { return unused_programs(loaded_programs
 std::vector<UserText> unused_programs(const LoadedPrograms& programs) {
   std::vector<UserText> warnings;
   for (const LoadedProgram& program : programs)
-    if (!program.is_used())
+    if (!program.is_used() && (program.protocol || program.strategy))
       warnings.push_back(say(program.protocol ? kUnusedProtocol : kUnusedStrategy, program.name));
   return warnings;
 }
@@ -85,6 +122,21 @@ std::vector<UserText> unused_programs(const LoadedPrograms& programs) {
 std::string programs_folder() {
   const auto scenarios = shipped_scenarios();
   return scenarios ? (std::filesystem::canonical(*scenarios).parent_path() / "sim/programs").string() : "";
+}
+
+std::string shipped_program(const std::string& name, Language of_comments) {
+  const std::string path = programs_folder() + "/" + name;
+  std::ifstream file(path, std::ios::binary);
+  if (!file) throw BadInput(printable(path), say(kTemplateMissing));
+  std::string text{std::istreambuf_iterator<char>(file), {}};
+  // Each line of the table has a sentence of a skeleton, a tab and its translation.
+  std::istringstream table(
+      of_comments == Language::spanish ? shipped_program("exercises/spanish.tsv", Language::english) : "");
+  for (std::string english, spanish; std::getline(table, english, '\t') && std::getline(table, spanish);)
+    for (std::size_t at = text.find(english); at != std::string::npos;
+         at = text.find(english, at + spanish.size()))
+      text.replace(at, english.size(), spanish);
+  return text;
 }
 
 std::string command_for(const std::string& path) {

@@ -32,12 +32,20 @@ LoadedPrograms start_programs(const std::vector<std::string>& commands, const Lo
 /// Returns a warning for each program that no scenario has used.
 std::vector<UserText> unused_programs(const LoadedPrograms& programs);
 
-/// The same two, for the process-wide list of sim/node/loaded_programs.hpp. An error changes nothing.
+/// Why a rule of a check does not hold at this moment of a run. Empty if it holds, or if there is no such
+/// rule.
+UserText objection_of_check(const Stacks& stacks, const std::string& rule);
+
+/// start_programs() and unused_programs(), for the process-wide list of sim/node/loaded_programs.hpp. An
+/// error changes nothing.
 void load_programs(const std::vector<std::string>& commands, const LoadOptions& options);
 std::vector<UserText> unused_programs();
 
-/// Returns the folder with modules/, templates/ and exercises/. Empty if netsplit's files are not found.
+/// Returns the folder with modules/, templates/, exercises/ and labs/. Empty if netsplit's files are not
+/// found.
 std::string programs_folder();
+/// Reads a file of that folder, and translates the comments of a skeleton. Throws BadInput.
+std::string shipped_program(const std::string& name, Language of_comments);
 
 struct ProgramLanguage {
   std::string_view name, extension, interpreter;

@@ -7,8 +7,10 @@
 
 #include "sim/base/because.hpp"
 #include "sim/base/fingerprint.hpp"
+#include "sim/base/lane.hpp"
 #include "sim/base/random.hpp"
 #include "sim/node/stack.hpp"
+#include "sim/programs/check.hpp"
 #include "sim/programs/protocol.hpp"
 #include "sim/programs/remote_node.hpp"
 #include "sim/scenario/json.hpp"
@@ -37,6 +39,10 @@ constexpr Text kBadBody{"the body of a message must be an object, not {}",
                         "el cuerpo de un mensaje debe ser un objeto, no {}"};
 constexpr Text kSuspectsStranger{"suspects may contain only other nodes that run this protocol",
                                  "suspects solo puede contener otros nodos que ejecuten este protocolo"};
+constexpr Text kNoReply{"{} is a client, and {} is no reply. The replies are: {}",
+                        "{} es un cliente y {} no es una respuesta. Las respuestas son: {}"};
+constexpr Text kUnserved{"a client sends {}, but the program has no handler for that message.",
+                         "un cliente envía {}, pero el programa no tiene manejador para ese mensaje."};
 constexpr Text kManyNodes{"a program can run on at most {} nodes",
                           "un programa puede ejecutarse como mucho en {} nodos"};
 
@@ -88,12 +94,36 @@ struct EffectReader {
   void send(const Line& effect) {
     if (!effect.at(3).is_object()) reject(kBadBody, excerpt(effect[3].dump()));
     const NodeId to = node_from(effect[1], find);
+    if (declared.service != nullptr &&
+        (!(to == self || contains(node.mirror.others, to)) ||
+         std::ranges::count(declared.messages, effect[2].get<std::string>()) == 0))
+      return reply(to, effect);
+    const Lane lane = declared.has_ordered_channels ? Lane("program") : Lane{};
     const std::string body = effect[3].dump();
     out.add({.kind = Effect::Kind::send,
              .index = position_of(effect[2], declared.messages, "messages"),
              .body = out.store(body),
              .node = to,
-             .a = std::ssize(body)});
+             .a = std::ssize(body),
+             .b = static_cast<std::int64_t>(lane.second_word()),
+             .about = lane.none() ? About{} : About{lane.first_word()}});
+  }
+
+  void reply(NodeId client, const Line& effect) {
+    std::vector<std::string_view> names;
+    for (const ClientService::Reply& kind : declared.service->replies) {
+      names.push_back(kind.name);
+      if (kind.name != effect[2].get_ref<const std::string&>()) continue;
+      Effect sent = kind.store(effect[3], find, out);
+      sent.index = static_cast<std::uint8_t>(kind.index);
+      // The program's own port comes first.
+      sent.slot = static_cast<std::uint16_t>(1 + declared.service->serves.size() + kind.port);
+      sent.node = client;
+      return out.add(sent);
+    }
+    if (client == self || contains(node.mirror.others, client))
+      position_of(effect[2], declared.messages, "messages");
+    reject(kNoReply, effect[1].dump(), excerpt(effect[2].dump()), fmt::format("{}", fmt::join(names, ", ")));
   }
 
   Effect timer_effect(Effect::Kind kind, const Line& effect) {
@@ -142,8 +172,10 @@ struct EffectReader {
   void set_field(const Line& effect) {
     const std::size_t position = position_of(effect.at(1), declared.field_names, "fields");
     const FieldInfo& field = declared.fields.fields[position];
-    const Value before = std::exchange(node.mirror.fields[position],
-                                       observed_value(field, value_from(field, effect.at(2), find)));
+    const Value before =
+        std::exchange(node.mirror.fields[position],
+                      observed_value(field, declared.fields.read(position, effect.at(2), find)));
+    if (declared.check) changed[field.name] = effect[2];
     if (position != declared.suspects) return;
     const NodeSet& now = node.mirror.fields[position].nodes;
     if (!set_difference(now, node.mirror.others).empty()) reject(kSuspectsStranger);
@@ -157,6 +189,9 @@ struct EffectReader {
   ProgramNode& node;
   Effects& out;
   FindNode find;
+  NodeId self;
+  /// The new values of fields, for the check.
+  Line changed{};
 };
 
 class ProgramPopulation final : public Population {
@@ -167,6 +202,7 @@ class ProgramPopulation final : public Population {
     nodes_.reserve(setup.count);
     for (std::uint32_t n = 0; n < setup.count; ++n)
       nodes_.push_back({RemoteNode(declared_->program), params, new_mirror()});
+    if (declared_->check) check_.emplace(declared_->check);
   }
 
   std::unique_ptr<Population> clone() const override { return std::make_unique<ProgramPopulation>(*this); }
@@ -195,11 +231,65 @@ class ProgramPopulation final : public Population {
                                                               frame.wall.time_since_epoch().count(), keys));
     frame.effects->add({.kind = Effect::Kind::digest, .about = About{hash_name(answer)}});
     EffectReader reader{*declared_, node, *frame.effects,
-                        [&](const std::string& name) { return node_called(name, frame); }};
+                        [&](const std::string& name) { return node_called(name, frame); }, frame.self};
     for_each_effect(answer, [&](const Line& effect) { reader.apply(effect); });
+    if (check_ &&
+        (call.kind == Call::Kind::start || call.kind == Call::Kind::command || !reader.changed.empty()))
+      tell_check(call, frame, reader.changed);
   }
 
+  UserText objection(const std::string& rule) const { return check_ ? check_->objection(rule) : UserText{}; }
+
  private:
+  /// One check follows all groups with this program. The first of them keeps it.
+  CheckRun& shared_check(Stacks& stacks) const {
+    for (LayerId layer{0};; ++layer.value)
+      if (auto* const other = dynamic_cast<ProgramPopulation*>(&stacks.population(layer));
+          other != nullptr && other->declared_ == declared_)
+        return other->check_.value();
+  }
+
+  void tell_check(const Call& call, const Frame& frame, const Line& changed) const {
+    CheckRun& check = shared_check(*frame.stacks);
+    if (!check.has_started())
+      check.tell(fmt::format(R"({{"on":"start","nodes":{},"fields":{}}})", peer_names(frame).dump(),
+                             object_text(declared_->fields, &declared_->fields.defaults, frame)),
+                 *frame.effects);
+    const std::string cause =
+        call.kind == Call::Kind::start ? R"(,"starts":true)"
+        : call.kind == Call::Kind::command
+            ? fmt::format(R"(,"command":"{}","body":{})", declared_->command_names[call.index],
+                          object_text(declared_->commands[call.index], call.body, frame))
+            : "";
+    check.tell(fmt::format(R"({{"on":"change","now":{},"node":{},"fields":{}{}}})", ns(frame.now),
+                           json_quoted((*frame.names)[frame.self.index()]),
+                           changed.empty() ? "{}" : changed.dump(), cause),
+               *frame.effects);
+  }
+
+  static Line peer_names(const Frame& frame) {
+    Line names = Line::array();
+    for (const NodeId peer : frame.stacks->peers(frame.layer, 0)) {
+      names.push_back((*frame.names)[peer.index()]);
+      if (names.size() > kMostProgramNodes) reject(kManyNodes, kMostProgramNodes);
+    }
+    return names;
+  }
+
+  /// Empty for a request that the program does not handle.
+  std::string message_keys(const Call& call, const std::string& sender) const {
+    const auto keys = [&](std::string_view name, const std::string& body) {
+      return fmt::format(R"("on":"message","name":"{}","from":{},"body":{})", name, sender, body);
+    };
+    const std::vector<std::string>& own = declared_->messages;
+    if (call.index < own.size()) return keys(own[call.index], *static_cast<const std::string*>(call.body));
+    const ClientService::Request& request = declared_->service->requests[call.index - own.size()];
+    if (std::ranges::count(own, request.name) > 0) return keys(request.name, request.body(call.body).dump());
+    const auto lock = lock_programs();
+    declared_->program->warn(kUnserved, {std::string(request.name), std::string(request.name)});
+    return {};
+  }
+
   Mirror new_mirror() const {
     Mirror mirror;
     mirror.declared = declared_.get();
@@ -227,12 +317,9 @@ class ProgramPopulation final : public Population {
 
   std::string start_keys(const Frame& frame) {
     ProgramNode& node = nodes_[frame.local];
-    Line names = Line::array();
-    for (const NodeId peer : frame.stacks->peers(frame.layer, 0)) {
-      names.push_back((*frame.names)[peer.index()]);
-      if (names.size() > kMostProgramNodes) reject(kManyNodes, kMostProgramNodes);
+    const Line names = peer_names(frame);
+    for (const NodeId peer : frame.stacks->peers(frame.layer, 0))
       if (peer != frame.self) insert(node.mirror.others, peer);
-    }
     // Every language can hold 53 bits.
     const std::uint64_t seed = combine(stream_for(seed_, name_, frame.self).next(), frame.incarnation) >> 11U;
     return fmt::format(R"("on":"start","me":{},"nodes":{},"params":{},"seed":{},"durable":{})",
@@ -247,10 +334,9 @@ class ProgramPopulation final : public Population {
       case Call::Kind::start: return start_keys(frame);
       case Call::Kind::configured:
         return R"("on":"configured","params":)" + object_text(declared_->params, config(frame.local), frame);
-      case Call::Kind::message:
-        return fmt::format(R"("on":"message","name":"{}","from":{},"body":{})",
-                           declared_->messages[call.index], quoted(call.from),
-                           *static_cast<const std::string*>(call.body));
+      case Call::Kind::message: return message_keys(call, quoted(call.from));
+      case Call::Kind::broken:
+        return declared_->has_ordered_channels ? R"("on":"broken","peer":)" + quoted(call.from) : "";
       case Call::Kind::timer:
         return fmt::format(R"("on":"timer","name":"{}","about":{})", declared_->timers[call.index],
                            call.about.none() ? "null"
@@ -272,11 +358,19 @@ class ProgramPopulation final : public Population {
   std::uint64_t seed_;
   std::string name_;
   std::vector<ProgramNode> nodes_;
+  std::optional<CheckRun> check_;
   /// Filled at its first use, and then shared with copies.
   std::shared_ptr<std::map<std::string, NodeId>> by_name_;
 };
 
 }  // namespace
+
+UserText objection_of_check(const Stacks& stacks, const std::string& rule) {
+  for (LayerId layer{0}; layer.index() < stacks.size(); ++layer.value)
+    if (const auto* const population = dynamic_cast<const ProgramPopulation*>(&stacks.population(layer)))
+      if (UserText objection = population->objection(rule); !objection.empty()) return objection;
+  return {};
+}
 
 std::unique_ptr<Population> program_population(std::shared_ptr<const Declared> declared,
                                                const PopulationSetup& setup) {

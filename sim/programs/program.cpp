@@ -207,8 +207,9 @@ void Program::check_repetition(const Question& question, const std::string& answ
     remembered_bytes_ += answer.size() + kBytesPerEntry;
     if (remembered_bytes_ < kMostRememberedBytes) answers_.emplace(question.history, answer);
   } else if (known->second != answer) {
-    const auto same =
-        static_cast<std::size_t>(std::ranges::mismatch(answer, known->second).in1 - answer.begin());
+    const auto same = static_cast<std::size_t>(
+        std::mismatch(answer.begin(), answer.end(), known->second.begin(), known->second.end()).first -
+        answer.begin());
     const std::size_t from = same - std::min(same, kContext);
     warn(kDoesNotRepeat, say(kTwoAnswers, excerpt(question.event), excerpt(known->second.substr(from)),
                              excerpt(answer.substr(from))));

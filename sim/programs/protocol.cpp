@@ -3,14 +3,14 @@
 #include <algorithm>
 
 #include "sim/base/node_names.hpp"
+#include "sim/programs/check.hpp"
 
 namespace netsplit::programs {
 namespace {
 
-constexpr Text kManyNames{"\"{}\" has more than {} entries, or one entry twice",
-                          "\"{}\" tiene más de {} entradas, o una repetida"};
-constexpr Text kOnlyDetector{"\"{}\" must be \"failure-detector\", the only service for programs",
-                             "\"{}\" debe ser \"failure-detector\", el único servicio para programas"};
+constexpr Text kNoSuchService{"\"{}\" must be one of: {}", "\"{}\" debe ser uno de estos: {}"};
+constexpr Text kGivenCollection{"{} cannot be a list or a map, because a scenario gives it. Use a text",
+                                "{} no puede ser list ni map, porque lo da el escenario. Use text"};
 constexpr Text kNoSuspects{"a failure detector needs the field suspects, of the type nodes",
                            "un detector de fallos necesita el campo suspects, de tipo nodes"};
 constexpr Text kReservedField{"conditions already use the word {}. Give the field another name",
@@ -22,23 +22,17 @@ constexpr Text kBadBadge{"\"badge\" must list at most two of the fields",
 constexpr Text kUnknownGap{"the sentence of {} has {{{}}}, but no such field is declared for it",
                            "la frase de {} contiene {{{}}}, pero no se le ha declarado ese campo"};
 
-/// Reads a list of names, or the keys of an object.
-std::vector<std::string> names_at(const Line& declaration, const char* key) {
-  constexpr std::size_t kMostNames = 64;
-  const Line& part = part_of(declaration, key);
-  std::vector<std::string> names;
-  for (const auto& entry : part.items()) {
-    names.push_back(checked_name(part.is_object() ? Line(entry.key()) : entry.value()));
-    if (names.size() > kMostNames || std::ranges::count(names, names.back()) > 1)
-      reject(kManyNames, key, kMostNames);
-  }
-  return names;
+/// `others` lists the further values of the key, for the error.
+bool names_detector(const Line& declaration, const char* key, const std::string& others = {}) {
+  const Line& service = part_of(declaration, key);
+  if (!service.empty() && service != "failure-detector")
+    reject(kNoSuchService, key, "failure-detector" + others);
+  return !service.empty();
 }
 
-bool names_detector(const Line& declaration, const char* key) {
-  const Line& service = part_of(declaration, key);
-  if (!service.empty() && service != "failure-detector") reject(kOnlyDetector, key);
-  return !service.empty();
+void refuse_collections(const Schema& schema) {
+  for (std::size_t f = 0; f < schema.fields.size(); ++f)
+    if (schema.is_collection(f)) reject(kGivenCollection, schema.fields[f].name);
 }
 
 /// Reads a sentence whose gaps name fields. "{new_term}" stands for "{new-term}".
@@ -99,6 +93,7 @@ void add_commands(const Line& declaration, Declared& declared, ProtocolInfo& inf
   for (const std::string& name : declared.command_names) {
     const Line& command = declaration.at("commands").at(name);
     const Schema& schema = declared.commands.emplace_back(part_of(command, "fields"));
+    refuse_collections(schema);
     info.commands.push_back({name, lasting_text(part_of(command, "help")), schema.fields,
                              [schema](const FieldValues& given, std::uint64_t seed, Bodies& bodies) {
                                return bodies.store(schema.filled(given, seed));
@@ -142,7 +137,7 @@ void add_badge(const Line& declaration, Declared& declared, ProtocolInfo& info) 
   };
 }
 
-void add_detector(const Line& declaration, Declared& declared, ProtocolInfo& info) {
+void add_services(const Line& declaration, Declared& declared, ProtocolInfo& info) {
   const ServiceInfo detector{
       std::string(FailureDetector::name), {}, {std::string(Suspect::name), std::string(Restore::name)}};
   if (names_detector(declaration, "uses")) {
@@ -151,7 +146,16 @@ void add_detector(const Line& declaration, Declared& declared, ProtocolInfo& inf
     info.heard = detector.indications;
     info.usual_provider = "heartbeat";
   }
-  if (!names_detector(declaration, "provides")) return;
+  std::string others;
+  for (const ClientService& service : client_services()) {
+    others += fmt::format(", {}", service.name);
+    if (part_of(declaration, "provides") != std::string(service.name)) continue;
+    declared.service = &service;
+    info.serves.insert(info.serves.end(), service.serves.begin(), service.serves.end());
+    info.calls = service.calls;
+    return;
+  }
+  if (!names_detector(declaration, "provides", others)) return;
   const auto suspects = std::ranges::find(info.observations, Belief::failed, &ObservationInfo::belief);
   if (suspects == info.observations.end()) reject(kNoSuspects);
   declared.suspects = static_cast<std::size_t>(suspects - info.observations.begin());
@@ -179,10 +183,14 @@ Value observed_value(const FieldInfo& field, const FieldValue& value) {
                          std::get<std::int64_t>(value));
 }
 
-ProtocolInfo declared_protocol(const std::shared_ptr<Program>& program, const Registry& others) {
+ProtocolInfo declared_protocol(const std::shared_ptr<Program>& program, const Registry& others,
+                               const std::shared_ptr<Program>& check) {
   const Line& declaration = program->declaration();
   Declared declared{program, Schema(part_of(declaration, "params")), Schema(part_of(declaration, "fields")),
                     names_at(declaration, "messages"), names_at(declaration, "timers")};
+  refuse_collections(declared.params);
+  declared.check = check;
+  declared.has_ordered_channels = part_of(declaration, "ordered-channels") == true;
   ProtocolInfo info;
   info.name = checked_name(declaration.at("name"));
   info.about = lasting_text(part_of(declaration, "about"));
@@ -193,9 +201,10 @@ ProtocolInfo declared_protocol(const std::shared_ptr<Program>& program, const Re
   add_commands(declaration, declared, info);
   add_fields(declared, info);
   add_badge(declaration, declared, info);
-  add_detector(declaration, declared, info);
+  add_services(declaration, declared, info);
   for (const std::string& name : names_at(declaration, "invariants"))
     add_invariant(name, declaration.at("invariants").at(name), declared, info);
+  if (check) add_check(*check, declared.fields, info);
   // Each node has the names of all others, in the program and in its journal. The estimate also makes a
   // population before any worker starts, so the parent process learns that the program is used.
   info.memory = [](const void*, const Surroundings& around) {
@@ -203,6 +212,7 @@ ProtocolInfo declared_protocol(const std::shared_ptr<Program>& program, const Re
   };
   info.make = [shared = std::make_shared<const Declared>(std::move(declared))](const PopulationSetup& setup) {
     shared->program->note_use();
+    if (shared->check) shared->check->note_use();
     return program_population(shared, setup);
   };
   return info;

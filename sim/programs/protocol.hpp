@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sim/node/registry.hpp"
+#include "sim/programs/client_services.hpp"
 #include "sim/programs/program.hpp"
 #include "sim/protocols/services/failure_detector.hpp"
 
@@ -20,6 +21,10 @@ struct Declared {
   /// Positions among the fields. `suspects` is set for a failure detector.
   std::optional<std::size_t> suspects{};
   std::vector<std::pair<std::size_t, Text>> badge{};
+  /// Both may be null.
+  const ClientService* service = nullptr;
+  std::shared_ptr<Program> check{};
+  bool has_ordered_channels = false;
 };
 
 /// netsplit's copy of a node's fields. Conditions, badges and higher layers read it without asking the
@@ -38,7 +43,9 @@ struct Mirror final : FailureDetector {
 Value observed_value(const FieldInfo& field, const FieldValue& value);
 
 /// Throws CheckFailed or Line::exception. `others` are the protocols that a scenario may combine it with.
-ProtocolInfo declared_protocol(const std::shared_ptr<Program>& program, const Registry& others);
+/// `check` may be null.
+ProtocolInfo declared_protocol(const std::shared_ptr<Program>& program, const Registry& others,
+                               const std::shared_ptr<Program>& check = {});
 
 /// Requires that the fields are declared. Throws like declared_protocol().
 void add_invariant(const std::string& name, const Line& invariant, const Declared& declared,

@@ -16,18 +16,20 @@ constexpr Text kNoName{
     "{} is not a valid name. Use up to 40 lower-case letters, digits and hyphens, with a letter first",
     "{} no es un nombre válido. Use hasta 40 minúsculas, cifras y guiones, y empiece por una letra"};
 constexpr Text kNoType{
-    "{} has the unknown type {}. The types are flag, integer, decimal, duration, text, node and nodes",
-    "{} tiene el tipo desconocido {}. Los tipos son flag, integer, decimal, duration, text, node y nodes"};
+    "{} has the unknown type {}. The types are flag, integer, decimal, duration, text, node, nodes, list and map",
+    "{} tiene el tipo desconocido {}. Los tipos son flag, integer, decimal, duration, text, node, nodes, list y map"};
 constexpr Text kWrongType{"{} has the type {}, so it cannot be {}",
                           "{} es de tipo {}, así que no puede valer {}"};
 constexpr Text kNoNode{"{} is not the name of a node", "{} no es el nombre de un nodo"};
+constexpr Text kManyNames{"\"{}\" has more than {} entries, or one entry twice",
+                          "\"{}\" tiene más de {} entradas, o una repetida"};
 constexpr Text kManyFields{"a declaration has more than {} entries",
                            "una declaración tiene más de {} entradas"};
 
 constexpr std::pair<std::string_view, FieldType> kTypes[] = {
     {"flag", FieldType::flag},         {"integer", FieldType::integer}, {"decimal", FieldType::proportion},
     {"duration", FieldType::duration}, {"text", FieldType::label},      {"node", FieldType::node},
-    {"nodes", FieldType::nodes}};
+    {"nodes", FieldType::nodes},       {"list", FieldType::label},      {"map", FieldType::label}};
 using NamedType = std::pair<std::string_view, FieldType>;
 constexpr double kDecimalParts = 1e12, kLargestDecimal = 1e6, kLargestNumber = 9e18;
 
@@ -38,10 +40,10 @@ FieldValue zero_of(FieldType type) {
   return std::int64_t{0};
 }
 
-FieldInfo declared_field(const std::string& name, const Line& declared, std::size_t position) {
+FieldInfo declared_field(const std::string& name, const std::string& type, const Line& declared,
+                         std::size_t position) {
   FieldInfo field;
   field.name = checked_name(name);
-  const auto type = (declared.is_string() ? declared : declared.at("type")).get<std::string>();
   const auto* const known = std::ranges::find(kTypes, type, &NamedType::first);
   if (known == std::end(kTypes)) reject(kNoType, name, shown(type));
   field.type = known->second;
@@ -95,6 +97,18 @@ std::string checked_name(const Line& name) {
       text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") != std::string::npos)
     reject(kNoName, shown(text));
   return text;
+}
+
+std::vector<std::string> names_at(const Line& declaration, const char* key) {
+  constexpr std::size_t kMostNames = 64;
+  const Line& part = part_of(declaration, key);
+  std::vector<std::string> names;
+  for (const auto& entry : part.items()) {
+    names.push_back(checked_name(part.is_object() ? Line(entry.key()) : entry.value()));
+    if (names.size() > kMostNames || std::ranges::count(names, names.back()) > 1)
+      reject(kManyNames, key, kMostNames);
+  }
+  return names;
 }
 
 UserText user_text(const Line& text) {
@@ -155,10 +169,21 @@ Schema::Schema(const Line& declared) {
   constexpr std::size_t kMostFields = 64;
   if (declared.size() > kMostFields) reject(kManyFields, kMostFields);
   for (const auto& entry : declared.items()) {
-    fields.push_back(declared_field(entry.key(), entry.value(), fields.size()));
+    types.push_back(
+        (entry.value().is_string() ? entry.value() : entry.value().at("type")).get<std::string>());
+    fields.push_back(declared_field(entry.key(), types.back(), entry.value(), fields.size()));
     const Line& usual = part_of(entry.value(), "default");
-    defaults.push_back(usual.empty() ? zero_of(fields.back().type) : value_from(fields.back(), usual, {}));
+    if (!usual.empty()) defaults.push_back(read(defaults.size(), usual, {}));
+    else if (is_collection(defaults.size()))
+      defaults.emplace_back(std::string(types.back() == "list" ? "[]" : "{}"));
+    else defaults.push_back(zero_of(fields.back().type));
   }
+}
+
+FieldValue Schema::read(std::size_t field, const Line& value, const FindNode& find) const {
+  if (is_collection(field) && !(types[field] == "list" ? value.is_array() : value.is_object()))
+    reject(kWrongType, fields[field].name, types[field], excerpt(value.dump()));
+  return value_from(fields[field], value, find);
 }
 
 Values Schema::filled(const FieldValues& given, std::uint64_t seed) const {
@@ -173,7 +198,10 @@ Line Schema::to_line(const Values& values, const NameOfNode& name_of) const {
     Line& one = all[fields[f].name];
     switch (fields[f].type) {
       case FieldType::flag: one = std::get<bool>(values[f]); break;
-      case FieldType::label: one = std::get<std::string>(values[f]); break;
+      case FieldType::label:
+        one = std::get<std::string>(values[f]);
+        if (is_collection(f)) one = parse_line(one.get<std::string>());
+        break;
       case FieldType::proportion:
         one = static_cast<double>(std::get<std::int64_t>(values[f])) / kDecimalParts;
         break;

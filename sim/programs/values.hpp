@@ -36,6 +36,8 @@ std::string reason_of(const Line::exception& error);
 const Line& part_of(const Line& object, const char* key);
 
 std::string checked_name(const Line& name);
+/// Reads a list of names, or the keys of an object.
+std::vector<std::string> names_at(const Line& declaration, const char* key);
 /// Reads "text" or {"en": …, "es": …}.
 UserText user_text(const Line& text);
 /// The result lives as long as the process. Reports and recordings point at texts, and can outlive a program.
@@ -53,10 +55,15 @@ FieldValue value_from(const FieldInfo& field, const Line& value, const FindNode&
 /// A list of declared fields.
 struct Schema {
   explicit Schema(const Line& declared = Line::object());
+  /// netsplit keeps a list or a map as a text with its JSON.
+  bool is_collection(std::size_t field) const { return types[field] == "list" || types[field] == "map"; }
+  FieldValue read(std::size_t field, const Line& value, const FindNode& find) const;
   Values filled(const FieldValues& given, std::uint64_t seed) const;
   Line to_line(const Values& values, const NameOfNode& name_of) const;
 
   std::vector<FieldInfo> fields;
+  /// As declared.
+  std::vector<std::string> types;
   Values defaults;
 };
 

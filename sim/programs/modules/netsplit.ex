@@ -64,7 +64,7 @@ defmodule Netsplit.Server do
   @patience_seconds 5
   @most_heap_words 250_000_000
   @own_keys [:me, :nodes, :others, :now, :wall, :saved, :suspected, :effects]
-  @zeros %{flag: false, integer: 0, duration: 0, text: "", node: nil, nodes: []}
+  @zeros %{flag: false, integer: 0, duration: 0, text: "", node: nil, nodes: [], list: [], map: %{}}
 
   @spec hyphens(atom | String.t()) :: String.t()
   def hyphens(name), do: String.replace(to_string(name), "_", "-")
@@ -78,7 +78,7 @@ defmodule Netsplit.Server do
   @spec run(module, keyword) :: no_return
   def run(module, options) do
     lists = for key <- [:params, :fields, :state, :messages, :timers, :marks, :commands, :badge, :invariants], do: {key, []}
-    declared = Map.new(Keyword.validate!(options, [:name, :about, :provides, :uses] ++ lists))
+    declared = Map.new(Keyword.validate!(options, [:name, :about, :provides, :uses, :ordered_channels] ++ lists))
 
     for key <- [:params, :fields, :state], {name, _} <- declared[key], name in @own_keys do
       raise ArgumentError, "a node already has the key #{inspect(name)}; choose another name"
@@ -102,7 +102,9 @@ defmodule Netsplit.Server do
   defp declaration(%{declared: d} = server) do
     with_fields = &Map.update(Map.new(&1), :fields, [], fn fields -> schema(fields) end)
 
-    Map.merge(Map.take(d, [:name, :about, :provides, :uses]), %{
+    optional = Map.take(d, [:name, :about, :provides, :uses])
+
+    Map.merge(if(d[:ordered_channels], do: Map.put(optional, :"ordered-channels", true), else: optional), %{
       netsplit: 1,
       kind: if(function_exported?(server.module, :decide, 2), do: :strategy, else: :protocol),
       files: server.files,
@@ -169,9 +171,18 @@ defmodule Netsplit.Server do
     new = dispatch(server.module, event, old)
     unless is_map(new) and is_map_key(new, :effects), do: raise("handle/2 must return the node, not #{inspect(new)}")
     warn_of_lost_actions(server, Process.get(:netsplit_actions), new.effects)
-    changes = for {name, _} <- server.declared.fields, new[name] != old[name], do: [:field, hyphens(name), new[name]]
+
+    changes =
+      for {name, field} <- server.declared.fields,
+          new[name] != old[name],
+          do: [:field, hyphens(name), shown(entry(field).type, new[name])]
+
     {Enum.reverse(new.effects, changes), {new, :rand.export_seed()}}
   end
+
+  # Json.encode/1 would take a list of pairs for an object.
+  defp shown(:list, value) when is_list(value), do: Enum.map(value, &if(is_tuple(&1), do: Tuple.to_list(&1), else: &1))
+  defp shown(_, value), do: value
 
   defp warn_of_lost_actions(server, actions, effects) do
     with [lost | _] <- Enum.map(actions, &elem(&1, 0)) -- effects do
@@ -208,6 +219,7 @@ defmodule Netsplit.Server do
       "command" -> module.handle({:command, atom(e["name"]), atom_keys(e["body"])}, n)
       "suspect" -> optional(module, {:suspect, e["peer"]}, %{n | suspected: n.suspected ++ [e["peer"]]})
       "restore" -> optional(module, {:restore, e["peer"]}, %{n | suspected: n.suspected -- [e["peer"]]})
+      "broken" -> optional(module, {:broken, e["peer"]}, n)
       "configured" -> optional(module, :configured, n)
       _ -> n
     end

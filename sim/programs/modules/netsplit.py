@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import copy
+import functools
 import io
 import json
 import os
@@ -10,7 +11,7 @@ import random
 import signal
 import sys
 from types import FrameType, TracebackType
-from typing import Any, Dict, Iterable, Iterator, NamedTuple, Tuple, Union
+from typing import Any, BinaryIO, Callable, Dict, Iterable, Iterator, NamedTuple, Tuple, Union
 
 MILLISECOND = 1_000_000
 SECOND = 1_000_000_000
@@ -21,8 +22,10 @@ About = Union[str, int, None]  # a timer's subject: a node or a number
 Json = Dict[str, Any]
 Ruling = Tuple[str, Text]  # a decision and its reason
 
+_IS_BROWSER = sys.platform == "emscripten"
 _MOST_EFFECTS = 100_000
 _PATIENCE = 5  # seconds
+_ZEROS: Json = {"flag": False, "text": "", "node": None, "nodes": set(), "list": [], "map": {}}
 
 
 class _Declared(NamedTuple):
@@ -83,7 +86,10 @@ class Node:
         """Called when the failure detector below trusts the peer again."""
 
     def send(self, to: str | Iterable[str], message: str, /, **body: object) -> None:
-        """Sends a copy of the body to on_MESSAGE of one node, or of several."""
+        """Sends a copy of the body to on_MESSAGE of one node, or of several. A client gets a reply."""
+        serves_clients = self.provides not in (None, "failure-detector")
+        if serves_clients and isinstance(to, str) and not (to in self.nodes and hasattr(self, "on_" + message.replace("-", "_"))):
+            return _effect("send", to, _hyphens(message), _pack(body))
         name, packed = _handler_name(self, "on_", message), _pack(body)
         _check_body(getattr(self, "on_" + name.replace("-", "_")), body)
         for peer in [to] if isinstance(to, str) else sorted(to) if isinstance(to, (set, frozenset)) else to:
@@ -151,36 +157,49 @@ class Strategy:
 
 def run(kind: type[Node] | type[Strategy]) -> None:
     """Declares the class to netsplit, and answers its events."""
-    if "NETSPLIT_MODULES" not in os.environ:
-        sys.exit(f"Start this program through netsplit: netsplit run SCENARIO --program 'python3 {sys.argv[0]}'")
-    _write(_declaration(kind))
-    lives: dict[int, _Life] = {}
-    _Step.seconds = None
-    for line in _events:
+    if issubclass(kind, Strategy):
+        _serve(_declaration(kind), functools.partial(_decide, kind))
+    else:
+        _serve(_declaration(kind), functools.partial(_live, functools.partial(_Life, kind)))
+
+
+def _live(begin: Callable[[Json], Any], event: Json) -> None:
+    if event["on"] == "start":
+        _Step.lives[event["id"]] = begin(event)
+    _Step.lives[event["id"]].handle(event)
+
+
+def _serve(declaration: Json, handle: Callable[[Json], None]) -> None:
+    def answer(line: str) -> None:
         event = json.loads(line)
         if "drop" in event:
-            lives.pop(event["drop"], None)
-            continue
+            _Step.lives.pop(event["drop"], None)
+            return
         _Step.effects, _Step.seconds = [], 0
         try:
-            if issubclass(kind, Strategy):
-                _decide(kind, event)
-            else:
-                if event["on"] == "start":
-                    lives[event["id"]] = _Life(kind, event)
-                lives[event["id"]].handle(event)
+            handle(event)
             sys.stdout.flush()
             _write(_Step.effects)
         except (Exception, SystemExit) as error:
             _write([["error", _error_text(error)]])
         _Step.seconds = None
 
+    if "NETSPLIT_MODULES" not in os.environ:
+        sys.exit(f"Start this program through netsplit: netsplit run SCENARIO --program 'python3 {sys.argv[0]}'")
+    _write(declaration)
+    _Step.seconds, _Step.in_browser = None, answer
+    if not _IS_BROWSER:
+        for line in _events:
+            answer(line)
+
 
 class _Step:
     """The current event."""
 
     life: _Life
+    lives: dict[int, Any] = {}
     effects: list[tuple[object, ...]] = []
+    in_browser: Callable[[str], None] | None = None  # answers a line
     seconds: int | None = -4 * _PATIENCE  # Imports may be slow. None between events.
 
 
@@ -198,8 +217,11 @@ class _Life:
             if isinstance(getattr(kind, name), (list, dict, set)) and not hasattr(Node, name):
                 setattr(node, name, copy.deepcopy(getattr(kind, name)))  # Nodes share no state.
         self.fields: Json = {}
+        self.collections: set[str] = set()
         for name, entry in _entries(kind, "fields").items():
-            value = entry["default"] or {"flag": False, "text": "", "node": None, "nodes": set()}.get(entry["type"], 0)
+            value = copy.deepcopy(entry["default"] or _ZEROS.get(entry["type"], 0))
+            if entry["type"] in ("list", "map"):
+                self.collections.add(name)
             setattr(node, name, value)
             self.fields[name] = _plain(value)
         node.me, node.nodes, node.saved, node.suspected = start["me"], start["nodes"], _Saved(_unpack(self.durable)), set()
@@ -220,6 +242,8 @@ class _Life:
         elif on in ("suspect", "restore"):
             (node.suspected.add if on == "suspect" else node.suspected.discard)(event["peer"])
             getattr(node, "when_" + on)(event["peer"])
+        elif on == "broken":
+            getattr(node, "when_broken", lambda _peer: None)(event["peer"])
         elif on in ("start", "configured"):
             vars(node).update(_underscore_keys(event["params"]))
             if on == "start":
@@ -228,7 +252,9 @@ class _Life:
         if on != "start" and len(vars(node)) > known:
             _warn_of_typos(list(vars(node))[known:], list(self.fields))
         for name, before in self.fields.items():
-            if (value := _plain(getattr(node, name))) != before:
+            if (value := getattr(node, name)) == before:
+                continue
+            if (value := json.loads(_encode_sorted(value)) if name in self.collections else _plain(value)) != before:
                 self.fields[name] = value
                 _effect("field", _hyphens(name), value)
 
@@ -278,7 +304,7 @@ def _declaration(kind: type[Node] | type[Strategy]) -> Json:
     declared.update(fields=_hyphen_keys(_entries(kind, "fields")), badge=[_hyphens(name) for name in kind.badge])
     declared.update(marks=_hyphen_keys(kind.marks), commands={name: {} for name in handlers("do_")} | _hyphen_keys(kind.commands))
     declared.update(invariants=_hyphen_keys(kind.invariants))
-    return declared
+    return {**declared, "ordered-channels": True} if getattr(kind, "ordered_channels", False) is True else declared
 
 
 def _hyphens(name: str) -> str:
@@ -352,6 +378,7 @@ def _effect(*words: object) -> None:
 
 
 _encode = json.JSONEncoder(separators=(",", ":"), allow_nan=False).encode
+_encode_sorted = json.JSONEncoder(sort_keys=True, default=sorted, allow_nan=False).encode  # Equal values get equal texts.
 
 
 def _write(value: object) -> None:
@@ -360,7 +387,7 @@ def _write(value: object) -> None:
 
 
 def _is_own_file(path: str) -> bool:
-    return path != __file__ and not path.startswith((os.path.dirname(os.__file__), "<")) and "-packages/" not in path
+    return not path.startswith((os.path.splitext(__file__)[0], os.path.dirname(os.__file__), "<")) and "-packages/" not in path
 
 
 def _place(frames: Iterable[tuple[FrameType, int]]) -> str:
@@ -408,7 +435,8 @@ class _Printer(io.StringIO):
             self.truncate(self.seek(0))
 
 
-if "NETSPLIT_MODULES" in os.environ:
+_answers: BinaryIO = io.BytesIO()  # netsplit_browser.py reads this one.
+if "NETSPLIT_MODULES" in os.environ and not _IS_BROWSER:
     _events, _answers = open(os.dup(0), encoding="utf-8"), open(os.dup(1), "wb")
     os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
     os.dup2(2, 1)
