@@ -115,6 +115,7 @@ add_unit(commands clusters clusters/ conformance/)
 add_unit(commands course course/)
 add_unit(commands grading grading/)
 add_unit(commands hunt hunt/)
+add_unit(commands labs labs/)
 
 # Code that runs for each event. It includes every new file of engine/, net/, node/, run/ and check/.
 add_unit(kernel base base/)

@@ -213,7 +213,16 @@ UserText programming_steps(const Exercise& exercise) {
   constexpr Text kWithoutSkeleton{
       "Run your program in the folder of the course:\n```\nnetsplit run {0} --program 'python3 mine.py'\n```",
       "Ejecute su programa en la carpeta del curso:\n```\nnetsplit run {0} --program 'python3 programa.py'\n```"};
-  const std::string& skeleton = std::get<Programming>(exercise.kind).skeleton;
+  constexpr Text kShippedLab{
+      "These commands print the task and write the skeleton. For Elixir, use `--language elixir`.\n```\nnetsplit lab {0}\nnetsplit new lab {0} --language python\n```",
+      "Estas órdenes imprimen el enunciado y generan el esqueleto. Para Elixir, use `--language elixir`.\n```\nnetsplit lab {0}\nnetsplit new lab {0} --language python\n```"};
+  constexpr Text kOwnLab{
+      "Read the task and test your program in the folder of the course:\n```\nnetsplit lab {0}\nnetsplit lab {0} --with-check --program 'python3 mine.py'\n```",
+      "Lea el enunciado y pruebe su programa en la carpeta del curso:\n```\nnetsplit lab {0}\nnetsplit lab {0} --with-check --program 'python3 programa.py'\n```"};
+  const auto& programming = std::get<Programming>(exercise.kind);
+  if (!programming.lab.empty())
+    return say(programming.is_shipped_lab ? kShippedLab : kOwnLab, shell_file(programming.lab));
+  const std::string& skeleton = programming.skeleton;
   return skeleton.empty() ? say(kWithoutSkeleton, run_words(exercise.run)) : say(kWithSkeleton, skeleton);
 }
 
@@ -297,6 +306,16 @@ UserText quantity_words(Quantity quantity) {
     }
   };
   return {in(Language::english), in(Language::spanish)};
+}
+
+std::vector<std::string> own_labs(const Course& course) {
+  std::vector<std::string> files;
+  for (const Lesson& lesson : course.lessons)
+    if (const auto* const program =
+            lesson.exercise ? std::get_if<Programming>(&lesson.exercise->kind) : nullptr;
+        program != nullptr && !program->lab_file.empty() && !program->is_shipped_lab)
+      files.push_back(program->lab_file);
+  return files;
 }
 
 }  // namespace netsplit::course

@@ -84,6 +84,9 @@ struct Programming {
   std::string skeleton;
   /// The expectations without which a program earns no points.
   std::vector<std::string> needs;
+  /// The lab whose stages earn the points, as the course names it, and its file. Both are empty without one.
+  std::string lab{}, lab_file{};
+  bool is_shipped_lab = false;
 };
 
 /// Holds the scenarios of the skeletons. It is relative to netsplit's own folder.
@@ -279,5 +282,8 @@ std::string minutes_text(std::int64_t minutes);
 
 /// "4283", "47.1 ms", "259 kB"
 UserText quantity_words(Quantity quantity);
+
+/// The files of its labs that are not shipped.
+std::vector<std::string> own_labs(const Course& course);
 
 }  // namespace netsplit::course

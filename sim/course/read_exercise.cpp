@@ -146,6 +146,15 @@ Programming read_programming(FileReader& reader, const ObjectReader& object, Run
     run.scenario = std::string(kSkeletonFolder) + programming.skeleton;
     run.path = reader.path_of(run.scenario);
   }
+  if (const auto lab = object.find("lab")) {
+    constexpr Text kNoLabFolder{"{} is neither a shipped lab nor a folder with a lab.json",
+                                "{} no es una práctica incluida ni una carpeta con un lab.json"};
+    programming.lab = reader.word_at(object, "lab");
+    programming.lab_file = reader.path_of("sim/programs/labs/" + programming.lab + "/lab");
+    programming.is_shipped_lab = !programming.lab_file.empty();
+    if (!programming.is_shipped_lab) programming.lab_file = reader.path_of(programming.lab + "/lab");
+    if (programming.lab_file.empty()) reader.error(*lab, say(kNoLabFolder, shown(programming.lab)));
+  }
   return programming;
 }
 
@@ -175,7 +184,7 @@ void add_varied(FileReader& reader, const Spot& spot, Exercise& exercise) {
 }
 
 std::vector<KeyInfo> exercise_keys(std::string_view kind) {
-  if (kind == "program") return with_run_keys({{kind}, {"skeleton"}, {"needs"}, {"points"}});
+  if (kind == "program") return with_run_keys({{kind}, {"skeleton"}, {"lab"}, {"needs"}, {"points"}});
   if (kind == "mystery")
     return with_run_keys(
         {{kind}, {"watch", KeyKind::any, kWatchHelp, true}, {"within"}, {"vary"}, {"points"}});

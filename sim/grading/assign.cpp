@@ -102,7 +102,8 @@ std::vector<Lot> draw_lots(const Key& key, const course::Course& course, std::si
 }  // namespace
 
 Key::Lesson assigned(const course::Lesson& lesson) {
-  Key::Lesson result{.id = lesson.id, .digest = digest_of(lesson)};
+  Key::Lesson result{
+      .id = lesson.id, .digest = digest_of(lesson), .has_stages = !lab_file_of(lesson).empty()};
   for (const course::LessonRun& part : lesson.runs) {
     const auto blueprint = course::prepare(part.run);
     for (const Bookmark& stop : blueprint->scenario.bookmarks)

@@ -6,7 +6,9 @@
 
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/say.hpp"
+#include "sim/course/csv.hpp"
 #include "sim/course/reader.hpp"
+#include "sim/labs/lab.hpp"
 #include "sim/run/version.hpp"
 
 namespace netsplit::grading {
@@ -39,6 +41,15 @@ Key::Student read_student(course::FileReader& reader, const Spot& spot) {
   return student;
 }
 
+void add_lab(const labs::Lab& lab, Fingerprint& digest) {
+  digest.add(course::saved_text(lab.check, kLargestFile).value_or(""));
+  for (const labs::Stage& stage : lab.stages) {
+    const labs::Stage::Storm storm = stage.storm.value_or(labs::Stage::Storm{});
+    digest.add(fmt::format("{} {} {} {} {} {}", stage.name, stage.points, stage.runs, storm.until.count(),
+                           storm.scale.count(), to_json_text(stage.tree)));
+  }
+}
+
 }  // namespace
 
 std::vector<Person> Key::people() const {
@@ -60,10 +71,12 @@ Key read_key(const std::string& file) {
   if (const auto format = object.find("format")) reader.read_whole(*format, 1, kKeyFormat);
   Key key{reader.word_at(object, "assignment"), reader.word_at(object, "course")};
   reader.each(object, "assigned", [&](const Spot& spot) {
-    const KeyInfo of_lesson[] = {{"lesson"}, {"questions"}, {"digest"}};
+    const KeyInfo of_lesson[] = {{"lesson"}, {"questions"}, {"digest"}, {"stages"}};
     const ObjectReader parts(reader, spot, of_lesson);
     key.lessons.push_back({reader.word_at(parts, "lesson"), reader.words_at(parts, "questions"),
                            reader.word_at(parts, "digest")});
+    if (const auto stages = parts.find("stages"))
+      key.lessons.back().has_stages = reader.read_flag(*stages).value_or(false);
   });
   reader.each(object, "students",
               [&](const Spot& spot) { key.students.push_back(read_student(reader, spot)); });
@@ -83,6 +96,7 @@ std::string key_text(const Key& key) {
   for (const Key::Lesson& lesson : key.lessons) {
     Json one{{"lesson", lesson.id}, {"questions", lesson.questions}};
     if (!lesson.digest.empty()) one.add("digest", lesson.digest);
+    if (lesson.has_stages) one.add("stages", true);
     json["assigned"].push(std::move(one));
   }
   for (const Key::Student& student : key.students) {
@@ -97,6 +111,12 @@ std::string key_text(const Key& key) {
     json["students"].push(std::move(one));
   }
   return to_pretty_json(json) + "\n";
+}
+
+std::string lab_file_of(const course::Lesson& lesson) {
+  const auto* const program =
+      lesson.exercise ? std::get_if<course::Programming>(&lesson.exercise->kind) : nullptr;
+  return program == nullptr ? "" : program->lab_file;
 }
 
 std::string digest_of(const course::Lesson& lesson) {
@@ -117,13 +137,14 @@ std::string digest_of(const course::Lesson& lesson) {
     digest.add(fmt::to_string(mystery->within.count()));
   if (const auto* program = std::get_if<course::Programming>(&exercise.kind))
     digest.add(fmt::format("{}", fmt::join(program->needs, ",")));
+  if (const std::string file = lab_file_of(lesson); !file.empty()) add_lab(labs::read_lab(file), digest);
   digest.add(fmt::to_string(exercise.points));
   return hex_groups(digest.value());
 }
 
 const course::Lesson& lesson_of(const Key::Lesson& assigned, const course::Course& course) {
   const auto lesson = std::ranges::find(course.lessons, assigned.id, &course::Lesson::id);
-  if (lesson == course.lessons.end() ||
+  if (lesson == course.lessons.end() || (assigned.has_stages && lab_file_of(*lesson).empty()) ||
       (!assigned.digest.empty() && (!lesson->exercise || lesson->exercise->run.path.empty())))
     throw BadInput(printable(course.file), say(kLessonLost, shown(assigned.id)), say(kLessonLostHint));
   return *lesson;

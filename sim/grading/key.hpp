@@ -16,6 +16,8 @@ struct Key {
     std::vector<std::string> questions{};
     /// From digest_of(). Empty if it has no exercise.
     std::string digest{};
+    /// Whether its exercise was a lab when it was assigned.
+    bool has_stages = false;
   };
   struct Version {
     /// All settings of the exercise's run.
@@ -44,6 +46,8 @@ struct Key {
 Key read_key(const std::string& file);
 std::string key_text(const Key& key);
 
+/// Empty unless the lesson's exercise is a lab.
+std::string lab_file_of(const course::Lesson& lesson);
 /// Changes with the exercise's scenario, options and goal, and with the version of netsplit.
 std::string digest_of(const course::Lesson& lesson);
 /// Throws BadInput if the course has lost the lesson or its exercise.

@@ -126,7 +126,7 @@ course::GivenAnswer program_in(const course::Answers& answers, const course::Les
   return answer_in(answers, course::task_of(lesson, lesson.exercise.value(), {}).fields.front());
 }
 
-std::vector<Mark> mark_exercise(const course::Lesson& lesson, const Key::Version& version,
+std::vector<Mark> mark_exercise(const course::Lesson& lesson, const Key::Version& version, bool has_stages,
                                 const course::Answers& answers, const ProgramRules& rules) {
   course::Exercise exercise = lesson.exercise.value();
   exercise.run.overrides.sets = version.sets;
@@ -134,6 +134,7 @@ std::vector<Mark> mark_exercise(const course::Lesson& lesson, const Key::Version
   if (std::holds_alternative<course::Puzzle>(exercise.kind))
     return {mark_puzzle(lesson, exercise, version.least, answers)};
   if (std::holds_alternative<course::Mystery>(exercise.kind)) return mark_mystery(lesson, exercise, answers);
+  if (!has_stages) std::get<course::Programming>(exercise.kind).lab_file.clear();
   const course::GivenAnswer program = program_in(answers, lesson);
   return {program.answer.empty() ? without_value(program) : mark_program(exercise, program, rules)};
 }
@@ -163,7 +164,7 @@ Json packed_marks(const std::vector<Mark>& marks) {
   for (const Mark& mark : marks)
     all.push(Json::array({Json(static_cast<std::int64_t>(std::llround(mark.share * kShareUnits))),
                           packed(mark.reason), Json(static_cast<std::int64_t>(mark.state)),
-                          packed(mark.remark), Json(mark.run)}));
+                          packed(mark.remark), Json(mark.run), mark.feedback}));
   return all;
 }
 
@@ -171,8 +172,12 @@ Mark unpacked_mark(const Json& result, std::size_t part) {
   if (const Json* error = result.find("error"))
     return {0, unpacked(*error), Mark::State::unmarked, unpacked(*error)};
   const std::vector<Json>& mark = result.items()[part].items();
-  return {static_cast<double>(mark[0].integer()) / kShareUnits, unpacked(mark[1]),
-          static_cast<Mark::State>(mark[2].integer()), unpacked(mark[3]), mark[4].text()};
+  return {static_cast<double>(mark[0].integer()) / kShareUnits,
+          unpacked(mark[1]),
+          static_cast<Mark::State>(mark[2].integer()),
+          unpacked(mark[3]),
+          mark[4].text(),
+          mark[5]};
 }
 
 void check_interpreters(const Key& key, const course::Course& course, const Submissions& submissions,
@@ -234,7 +239,8 @@ Marks mark_class(const Key& key, const course::Course& course, const Submissions
     Key::Version version =
         key.students[submissions.of_students[student].other_sheet.value_or(student)].versions[lesson];
     if (has_changed[lesson]) version.least = 0;
-    return packed_marks(mark_exercise(today, version, submissions.of_students[student].exercises, rules));
+    return packed_marks(mark_exercise(today, version, key.lessons[lesson].has_stages,
+                                      submissions.of_students[student].exercises, rules));
   });
   const PredictionCounter counter(key, course);
   for (std::size_t position = 0; position < lessons; ++position) {

@@ -17,6 +17,8 @@ struct Mark {
   UserText remark{};
   /// For a puzzle: the words after `netsplit run` that repeat the marked run.
   std::string run{};
+  /// For a lab: the files that show the failing run, as an object of texts by their endings. May be null.
+  Json feedback{};
 };
 
 struct Marks {
@@ -55,6 +57,8 @@ struct ProgramRules {
   std::vector<std::string> secrets{};
   /// A clock for the time limit. Unit: seconds.
   std::function<double()> clock{};
+  /// The language of feedback.
+  Language language = Language::english;
 };
 
 /// Marks all students, or only the one at that position. Throws BadInput if the course no longer fits, or if
@@ -67,7 +71,8 @@ Marks mark_class(const Key& key, const course::Course& course, const Submissions
 /// Starts a shipped program with that extension. Throws BadInput if it fails, because no student is to blame
 /// for that.
 void check_interpreter(const std::string& extension, const ProgramRules& rules);
-/// An expectation earns its points if it holds with each of several seeds, from the run's seed on.
+/// An expectation earns its points if it holds with each of several seeds, from the run's seed on. In a lab,
+/// the stages earn them.
 Mark mark_program(const course::Exercise& exercise, const course::GivenAnswer& program,
                   const ProgramRules& rules);
 

@@ -12,6 +12,7 @@
 #include "sim/base/shell_word.hpp"
 #include "sim/course/handout.hpp"
 #include "sim/grading/marking.hpp"
+#include "sim/labs/attempt.hpp"
 #include "sim/programs/load.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/trace/output_file.hpp"
@@ -42,7 +43,7 @@ constexpr Text kNoInterpreterHint{
 constexpr Text kNoScratchFolder{"no temporary folder can be made here",
                                 "no se puede crear una carpeta temporal aquí"};
 
-constexpr int kHiddenSeeds = 5, kProgramSeconds = 120;
+constexpr int kHiddenSeeds = 5, kProgramSeconds = 120, kLabSeconds = 600;
 constexpr std::size_t kLongestFailure = 400;
 
 /// A folder with one program. It is removed with this object.
@@ -75,9 +76,10 @@ constexpr std::string_view kSmallTmp =
 
 /// The sandbox has /usr, the modules and the program, all read-only, and a small /tmp. It has no network.
 std::string confined_command(const std::string& file, const programs::ProgramLanguage& language,
-                             const ProgramRules& rules) {
+                             const ProgramRules& rules, int seconds = kProgramSeconds) {
   // Erlang's JIT compiler needs a memory file of 64 MiB.
-  const std::string limits = "prlimit --data=1000000000 --cpu=60 --fsize=100000000 --core=0";
+  const std::string limits =
+      fmt::format("prlimit --data=1000000000 --cpu={} --fsize=100000000 --core=0", seconds / 2);
   if (rules.mode == ProgramRules::Mode::unconfined)
     return fmt::format("cd {} && {} {} {}", shell_word(std::filesystem::path(file).parent_path().string()),
                        limits, language.interpreter, shell_word(file));
@@ -141,6 +143,23 @@ Json judge_program(const course::Exercise& exercise, const std::string& command)
               {"reason", packed(reason)}};
 }
 
+/// The same for a lab, and also "feedback".
+Json judge_stages(const labs::Lab& lab, labs::AttemptOptions options) {
+  UserText failed;
+  options.tell = [&](const labs::Progress& progress) {
+    if (progress.phase == labs::Progress::Phase::failed) failed = line_of(progress, lab);
+  };
+  const labs::Attempt attempt = labs::attempt(lab, options);
+  Json result{{"earned", attempt.points}, {"all", std::max<std::int64_t>(attempt.most_points, 1)}};
+  UserText verdict;
+  if (attempt.feedback) {
+    for (const UserText& sentence : attempt.feedback->verdict) verdict = joined(verdict, " ", sentence);
+    for (const auto& [ending, text] : files_of(*attempt.feedback, options.language))
+      if (!text.empty()) result["feedback"][ending] = text;
+  }
+  return result.add("reason", packed(joined(attempt.score, " ", joined(failed, ". ", verdict))));
+}
+
 UserText short_failure(const Json& error) {
   const UserText text = unpacked(error);
   return {shown(one_line(text.en), kLongestFailure), shown(one_line(text.es), kLongestFailure)};
@@ -173,16 +192,23 @@ Mark mark_program(const course::Exercise& exercise, const course::GivenAnswer& p
   const ScratchFolder folder;
   const std::string file = folder.path() + "/program" + program.option_id;
   write_file(file, program.answer.en);
-  const auto work = [&] { return judge_program(exercise, confined_command(file, *language, rules)); };
-  const auto result =
-      isolated(work, [&, end = rules.clock() + kProgramSeconds] { return rules.clock() < end; });
-  if (!result)
-    return {0, say(kProgramSlow, kProgramSeconds), Mark::State::unmarked, say(kProgramSlow, kProgramSeconds)};
+  const std::string& lab = std::get<course::Programming>(exercise.kind).lab_file;
+  const int seconds = lab.empty() ? kProgramSeconds : kLabSeconds;
+  const auto work = [&] {
+    const std::string command = confined_command(file, *language, rules, seconds);
+    if (lab.empty()) return judge_program(exercise, command);
+    return judge_stages(
+        labs::read_lab(lab),
+        {.program = command, .seed = exercise.run.overrides.seed.value_or(1), .language = rules.language});
+  };
+  auto result = isolated(work, [&, end = rules.clock() + seconds] { return rules.clock() < end; });
+  if (!result) return {0, say(kProgramSlow, seconds), Mark::State::unmarked, say(kProgramSlow, seconds)};
   if (const Json* error = result->find("error"))
     return {.reason = say(kProgramFails, short_failure(*error)), .remark = say(kProgramStopped)};
-  return {static_cast<double>(result->find("earned")->integer()) /
-              static_cast<double>(result->find("all")->integer()),
-          unpacked(*result->find("reason"))};
+  return {.share = static_cast<double>(result->find("earned")->integer()) /
+                   static_cast<double>(result->find("all")->integer()),
+          .reason = unpacked(*result->find("reason")),
+          .feedback = (*result)["feedback"]};
 }
 
 }  // namespace netsplit::grading

@@ -3,7 +3,7 @@
 package_for_debian() {
   [[ ! $conda_prefix ]] || refuse "Debian packages need Debian's libraries. Leave the conda environment, or add --portable." \
     'los paquetes Debian necesitan las bibliotecas de Debian. Salga del entorno de conda o añada --portable.'
-  need "${to_build_window[@]}" dpkg-dev file emscripten
+  need "${to_build_window[@]}" dpkg-dev file emscripten node-js-yaml
   build_web netsplit_engine
   # A packager may have configured a build with other options.
   local preset=release folder=$builds/package

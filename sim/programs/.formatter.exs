@@ -1,1 +1,1 @@
-[inputs: ["*/*.{ex,exs}"], line_length: 130]
+[inputs: ["*/**/*.{ex,exs}"], line_length: 130]

@@ -300,11 +300,31 @@ class Programs(Assignment):
             "assign", "--lessons", "processes,logs,static-quorum", "--students", "class.txt", "-o", ".", "--secret", "test"
         )
         (self.home / "answers").mkdir()
+        # The key of a release without labs.
+        key = json.loads((self.home / "key.json").read_text())
+        self.assertEqual([lesson["lesson"] for lesson in key["assigned"] if lesson.pop("stages", False)], ["logs"])
+        (self.home / "key.json").write_text(json.dumps(key))
         for tsae, points in ("tsae", 0), ("tsae_solution", 3):
             typed = "".join(f"{ROOT}/sim/programs/exercises/{name}.py\n" for name in ("heartbeat", tsae, "strategy"))
             self.netsplit("course", "--assignment", "sheets/01-ana.json", "--answers", "answers/ana.csv", typed=typed)
             self.assertNotIn("crashed", self.netsplit("grade", "answers", "--programs", "--no-sandbox"))
             self.assertEqual(self.points(), [points])
+
+    def test_a_lab_earns_the_stages_before_its_first_failure(self):
+        (self.home / "class.txt").write_text("Ana\nLuis\n")
+        self.netsplit("assign", "--lessons", "mnesia", "--students", "class.txt", "-o", ".", "--secret", "test")
+        (self.home / "answers").mkdir()
+        right = (ROOT / "tests/labs/solutions/cart_solution.py").read_text()
+        for name, source in {"01-ana": right, "02-luis": right.replace(", count=self.count", "")}.items():
+            (self.home / "mine.py").write_text(source)
+            self.netsplit("course", "--assignment", f"sheets/{name}.json", "--answers", f"answers/{name}.csv", typed="mine.py\n")
+        self.netsplit("grade", "answers", "--programs", "--no-sandbox")
+        self.assertEqual(self.points(), [3, 2.4])
+        files = {file.suffix: file.read_text() for file in (self.home / "feedback").glob("02-luis-*")}
+        self.assertEqual(sorted(files), [".json", ".svg", ".txt"])
+        self.assertIn("crashes", files[".txt"])
+        hidden = json.loads((self.home / "key.json").read_text())["students"][0]["versions"][0]["seed"]
+        self.assertNotIn(str(hidden)[:9], "".join(files.values()))
 
     def test_an_old_bwrap_gets_no_size_and_a_refusal_names_apparmor(self):
         self.hand_in_all([(".py", self.solution())])

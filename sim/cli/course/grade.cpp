@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "sim/base/ascii.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/shell_word.hpp"
 #include "sim/cli/batch/batch_flags.hpp"
@@ -47,6 +48,9 @@ constexpr Text kGradeCourseMovedHint{"move it back, or correct \"course\" in thi
 constexpr Text kGradeUnmarked{
     "{0} {0:student has|students have} work that is not marked, and no grade for Moodle. Programs run only with --programs",
     "{0} {0:estudiante tiene|estudiantes tienen} trabajo sin calificar y ninguna nota para Moodle. Los programas solo se ejecutan con --programs"};
+constexpr Text kGradeFeedback{
+    "The failing runs of labs are in {}. Give each student their own.",
+    "Las ejecuciones que fallan en las prácticas están en {}. Dé a cada estudiante la suya."};
 constexpr Text kGradeWritten{"Written: {}. Why a student has these points:",
                              "Archivos escritos: {}. Para ver los motivos de un estudiante:"};
 
@@ -80,7 +84,8 @@ std::optional<std::size_t> chosen_student(const Arguments& arguments, const grad
                  say(kGradeNoStudentHint, key.students.size()));
 }
 
-grading::ProgramRules program_rules(const Arguments& arguments, const std::filesystem::path& key_file) {
+grading::ProgramRules program_rules(const Arguments& arguments, const std::filesystem::path& key_file,
+                                    Language language) {
   using Mode = grading::ProgramRules::Mode;
   if (arguments.has("--no-sandbox") && !arguments.has("--programs"))
     throw BadInput("--no-sandbox", say(kGradeNeedsPrograms));
@@ -88,7 +93,8 @@ grading::ProgramRules program_rules(const Arguments& arguments, const std::files
           : arguments.has("--no-sandbox") ? Mode::unconfined
                                           : Mode::sandbox,
           {std::filesystem::canonical(key_file).parent_path().string(), arguments.words()[0]},
-          wall_seconds};
+          wall_seconds,
+          language};
 }
 
 void fill_worksheet(grading::Worksheet& worksheet, grading::Marks& all, Language language) {
@@ -130,6 +136,27 @@ void print_student(const grading::Marks& all, const Dialogue& dialogue) {
                                   terminal.language_flag));
   }
   print_remarks(student.remarks, dialogue);
+}
+
+/// Writes the failing runs of labs. Returns whether there were any.
+bool write_feedback(const grading::Marks& all, const std::filesystem::path& folder) {
+  bool has_any = false;
+  for (const grading::Marks::Student& student : all.students)
+    for (std::size_t item = 0; item < all.items.size(); ++item) {
+      const Json& files = student.marks[item].feedback;
+      if (files.is_null()) continue;
+      has_any = true;
+      std::error_code ignored;
+      std::filesystem::create_directories(folder, ignored);
+      std::string name = course::plain_name(student.person.name);
+      std::ranges::replace_if(name, [](char c) { return !is_letter(c); }, '-');
+      for (const JsonMember& file : files.members())
+        write_file((folder /
+                    fmt::format("{:02}-{:.60}-{}{}", student.number, name, all.items[item].lesson, file.key))
+                       .string(),
+                   file.value.text());
+    }
+  return has_any;
 }
 
 /// Returns the paths.
@@ -180,10 +207,13 @@ int act_on_grade(const Arguments& arguments, const Terminal& terminal) {
   ProgressBar bar(terminal, false);
   const grading::Crew crew{jobs_of(arguments),
                            [&](std::size_t done, std::size_t all) { bar.show({done, all, done}); }};
-  grading::Marks all = grading::mark_class(key, course, submissions, program_rules(arguments, key_file), crew,
-                                           chosen_student(arguments, key));
+  grading::Marks all =
+      grading::mark_class(key, course, submissions, program_rules(arguments, key_file, terminal.language),
+                          crew, chosen_student(arguments, key));
   bar.clear();
   const Dialogue dialogue(terminal);
+  if (const std::filesystem::path folder = output / "feedback"; write_feedback(all, folder))
+    dialogue.write(say(kGradeFeedback, folder.string()));
   if (arguments.has("--student")) return print_student(all, dialogue), exit_code::as_stated;
 
   const std::vector<std::string> written = write_marks(all, worksheet, output, terminal.language);

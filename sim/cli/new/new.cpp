@@ -269,7 +269,7 @@ int new_scenario(const std::string& name, const fs::path& root, const std::strin
   return exit_code::as_stated;
 }
 
-/// The pictures, claims, scenarios and topologies that a course reads, except for shipped scenarios.
+/// The pictures, claims, labs, scenarios and topologies that a course reads, except for shipped scenarios.
 std::set<std::string> files_of_course(const course::Course& course) {
   const std::vector<std::string> pictures = course::picture_files(course);
   std::set<std::string> paths(pictures.begin(), pictures.end());
@@ -285,6 +285,9 @@ std::set<std::string> files_of_course(const course::Course& course) {
     if (const auto scenario = load_scenario(run->path, registry, run->overrides, ignored))
       paths.insert(scenario->topology_file);
   }
+  for (const std::string& lab : course::own_labs(course))
+    for (const auto& entry : fs::directory_iterator(fs::path(lab).parent_path()))
+      if (entry.is_regular_file()) paths.insert(entry.path().string());
   paths.erase("");
   return paths;
 }
@@ -350,11 +353,11 @@ int new_course(const fs::path& folder, const std::optional<std::string>& model, 
 int make_new(const Arguments& arguments, const Terminal& terminal) {
   const std::string& kind = arguments.words()[0];
   const fs::path root = arguments.value("--dir").value_or(".");
-  if (kind == "exercise" || arguments.has("--language")) {
+  if (kind == "exercise" || kind == "lab" || arguments.has("--language")) {
     check_name(arguments.words()[1]);
     const NewProgram made = new_program(arguments, terminal.language);
     write_files(made.files, terminal);
-    print(terminal, format(terminal.language, kNewNext, terminal.program, "run",
+    print(terminal, format(terminal.language, kNewNext, terminal.program, kind == "lab" ? "lab" : "run",
                            made.run_words + terminal.language_flag));
     return exit_code::as_stated;
   }
@@ -367,7 +370,7 @@ int make_new(const Arguments& arguments, const Terminal& terminal) {
                         arguments.value("--template").value_or(std::string(scenario_templates()[0].name)),
                         terminal);
   throw BadInput("new", say(kNewKindUnknown, shown(kind)),
-                 say(sentence::flag_choices, "protocol, strategy, scenario, course, exercise"));
+                 say(sentence::flag_choices, "protocol, strategy, scenario, course, exercise, lab"));
 }
 
 }  // namespace
@@ -378,7 +381,7 @@ Command new_command() {
   command.about = {"Create a scenario, course, protocol or strategy from a working template.",
                    "Crea un escenario, curso, protocolo o estrategia a partir de una plantilla."};
   command.usage = "scenario NAME | course FOLDER | protocol NAME | strategy NAME";
-  command.choices = "scenario course protocol strategy exercise";
+  command.choices = "scenario course protocol strategy exercise lab";
   command.more = {
       "A scenario is a file in scenarios/. A course is a folder with a course.json. A protocol is a folder. "
       "A strategy is a header with one function that decides "
@@ -416,6 +419,7 @@ Command new_command() {
       {"new course my-course", {"two lessons to change", "dos lecciones para modificar"}},
       {"new protocol my-gossip", {"40 lines, a test, a scenario", "40 líneas, prueba y escenario"}},
       {"new exercise tsae", {"or heartbeat, or strategy", "o heartbeat, o strategy"}},
+      {"new lab raft", {"the skeleton of a lab", "el esqueleto de una práctica"}},
       {"new strategy my-rule", {"one function, a test", "una función y una prueba"}}};
   command.least_words = command.most_words = 2;
   command.act = make_new;

@@ -1,15 +1,14 @@
 #include "sim/cli/new/new_program.hpp"
 
+#include <fmt/ranges.h>
 #include <algorithm>
-#include <fstream>
-#include <iterator>
-#include <sstream>
 
 #include "sim/base/say.hpp"
 #include "sim/base/shell_word.hpp"
 #include "sim/cli/new/templates.hpp"
 #include "sim/cli/shell/sentences.hpp"
 #include "sim/clusters/decide.hpp"
+#include "sim/labs/lab.hpp"
 #include "sim/programs/load.hpp"
 
 namespace netsplit::cli {
@@ -20,8 +19,7 @@ constexpr Text kNoSuchExercise{"there is no exercise {}", "no existe el ejercici
 constexpr Text kLanguageOnlyFor{
     "this flag is for a protocol, a strategy or an exercise. For Spanish, write --lang es",
     "esta opción es para un protocolo, una estrategia o un ejercicio. Para el idioma, escriba --lang es"};
-constexpr Text kTemplateMissing{"this template is missing. Install netsplit again",
-                                "falta esta plantilla. Vuelva a instalar netsplit"};
+constexpr Text kNoSuchLab{"there is no lab {}", "no existe la práctica {}"};
 constexpr Text kProgramNameTaken{"the name {0} is taken. Try my-{0}",
                                  "el nombre {0} ya está en uso. Pruebe my-{0}"};
 
@@ -32,18 +30,15 @@ constexpr std::string_view kNamesOfModules[] = {
     "math",     "re",    "enum",     "map",      "list",     "port",  "process", "string",
     "system",   "agent", "task",     "registry", "protocol", "token", "types"};
 
-std::string program_template(const std::string& name) {
-  const std::string path = programs::programs_folder() + "/" + name;
-  std::ifstream file(path, std::ios::binary);
-  if (!file) throw BadInput(printable(path), say(kTemplateMissing));
-  return {std::istreambuf_iterator<char>(file), {}};
-}
-
-/// Each line of the table has a sentence of a skeleton, a tab and its translation.
-void translate_comments(std::string& skeleton) {
-  std::istringstream table(program_template("exercises/spanish.tsv"));
-  for (std::string english, spanish; std::getline(table, english, '\t') && std::getline(table, spanish);)
-    replace_all(skeleton, english, spanish);
+NewProgram lab_skeleton(const std::string& name, const std::string& extension,
+                        const std::filesystem::path& folder, Language language) {
+  if (labs::shipped_lab(name).empty())
+    throw BadInput("new", say(kNoSuchLab, shown(name)),
+                   say(sentence::flag_choices, fmt::format("{}", fmt::join(labs::kShippedLabs, ", "))));
+  const std::string file = labs::skeleton_name(name) + extension;
+  const std::filesystem::path path = (folder / file).lexically_normal();
+  return {{{path, programs::shipped_program("labs/" + name + "/" + file, language)}},
+          name + " --program " + shell_word(programs::command_for(path.string()))};
 }
 
 }  // namespace
@@ -54,11 +49,14 @@ NewProgram new_program(const Arguments& arguments, Language of_comments) {
   const auto* const language =
       std::ranges::find(programs::kProgramLanguages, wish, &programs::ProgramLanguage::name);
   const bool is_exercise = kind == "exercise";
-  if (!is_exercise && kind != "protocol" && kind != "strategy")
+  if (!is_exercise && kind != "protocol" && kind != "strategy" && kind != "lab")
     throw BadInput("--language", say(kLanguageOnlyFor));
   if (language == std::end(programs::kProgramLanguages))
     throw BadInput("--language", say(kNoLanguageTemplate, shown(wish)),
                    say(sentence::flag_choices, "python, elixir"));
+  if (kind == "lab")
+    return lab_skeleton(name, std::string(language->extension), arguments.value("--dir").value_or("."),
+                        of_comments);
   if (is_exercise && std::ranges::count(kExercises, name) == 0)
     throw BadInput("new", say(kNoSuchExercise, shown(name)),
                    say(sentence::flag_choices, "heartbeat, tsae, strategy"));
@@ -69,8 +67,8 @@ NewProgram new_program(const Arguments& arguments, Language of_comments) {
   const std::string stem = is_exercise ? "exercises/" + name : "templates/my_" + kind;
   NewProgram made;
   for (const std::string& extension : {std::string(language->extension), std::string(".json")}) {
-    std::string text = program_template(stem + extension);
-    if (is_exercise && of_comments == Language::spanish && extension != ".json") translate_comments(text);
+    std::string text = programs::shipped_program(
+        stem + extension, is_exercise && extension != ".json" ? of_comments : Language::english);
     if (!is_exercise) {
       replace_all(text, "my-" + kind, name);
       replace_all(text, camel_case("my-" + kind), camel_case(name));

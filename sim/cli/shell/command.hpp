@@ -82,6 +82,8 @@ struct Command {
   int (*act)(const Arguments& arguments, const Terminal& terminal) = nullptr;
   /// Instead: gets all that follows the verb as it stands, --help too.
   int (*hand_on)(const std::vector<std::string>& words, const Terminal& terminal) = nullptr;
+  /// `act` starts the programs of --program itself.
+  bool starts_programs = false;
 };
 
 inline constexpr std::size_t kAnyNumber = ~std::size_t{0};
@@ -147,5 +149,6 @@ Command page_command();
 Command course_command();
 Command assign_command();
 Command grade_command();
+Command lab_command();
 
 }  // namespace netsplit::cli

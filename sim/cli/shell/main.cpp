@@ -86,8 +86,8 @@ int act(std::vector<std::string> arguments, const Terminal& terminal) {
     return exit_code::as_stated;
   }
   const Arguments parsed = parse(*command, rest);
-  return parsed.has("--program") ? act_with_programs(*command, parsed, terminal)
-                                 : command->act(parsed, terminal);
+  return parsed.has("--program") && !command->starts_programs ? act_with_programs(*command, parsed, terminal)
+                                                              : command->act(parsed, terminal);
 }
 
 std::string command_line(const std::vector<std::string>& arguments, const Terminal& terminal) {

@@ -1,0 +1,186 @@
+#include "sim/labs/event_list.hpp"
+
+#include <utility>
+
+#include "sim/base/display.hpp"
+#include "sim/base/say.hpp"
+#include "sim/run/setup/field_text.hpp"
+#include "sim/scenario/json.hpp"
+#include "sim/story/inspect.hpp"
+#include "sim/words/drop_text.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/words.hpp"
+
+namespace netsplit::labs {
+namespace {
+
+constexpr Text kListStart{"{}: starts", "{}: arranca"}, kListCrash{"{}: crashes", "{}: cae"},
+    kListTimer{"{}: timer {}", "{}: temporizador {}"}, kListCommand{"{}: command {}", "{}: orden {}"},
+    kListArrival{"{} → {}: {}", "{} → {}: {}"}, kListLoss{"{} ✘ {}: {}, {}", "{} ✘ {}: {}, {}"},
+    kListLate{"sent at {}", "enviado a los {}"}, kListCopy{"a duplicate", "un duplicado"},
+    kListSends{"sends {} → ", "envía {} → "},
+    kListBroken{"{}: the channel to {} breaks", "{}: se rompe el canal con {}"};
+/// By Outcome.
+constexpr Text kListOutcomes[] = {{"operation {} begins", "empieza la operación {}"},
+                                  {"operation {} succeeds", "la operación {} termina bien"},
+                                  {"operation {} fails", "la operación {} falla"},
+                                  {"operation {} ends unconfirmed", "la operación {} queda sin confirmar"},
+                                  {"operation {} is discarded", "la operación {} se descarta"}};
+
+/// A message that took longer shows when it was sent.
+constexpr Duration kLate = std::chrono::milliseconds{50};
+constexpr std::size_t kLongestListed = 400;
+
+/// The modules wrap sets and tuples as {"$set": […]}.
+Json untagged(Json value) {
+  if (value.is_object() && value.members().size() == 1 && value.members()[0].key.starts_with('$'))
+    return untagged(value.members()[0].value);
+  if (value.is_object())
+    for (JsonMember& member : value.members()) member.value = untagged(std::move(member.value));
+  if (value.is_array())
+    for (Json& item : value.items()) item = untagged(std::move(item));
+  return value;
+}
+
+}  // namespace
+
+EventList::EventList(Simulation& run, Language language)
+    : run_(run), names_(run.shared_blueprint()), language_(language) {
+  run.observe(this);
+}
+
+std::string EventList::text_of(const Value& value) const {
+  if (value.type == ValueType::flag) return value.is_true() ? "true" : "false";
+  if (value.type == ValueType::number && value.unit == Unit::none) return fmt::to_string(value.number);
+  if (value.type != ValueType::word) return words_of(value, run_.blueprint(), language_);
+  const Json parsed = json_or_text(value.word);
+  return cut_short(
+      parsed.is_string() && !value.word.empty() ? value.word : printable(to_json_text(untagged(parsed))),
+      kLongestListed);
+}
+
+std::string EventList::with_body(const Record& record) const {
+  std::string body;
+  for (const TraceField& field : names_.fields(record))
+    body += fmt::format("{}{}={}", body.empty() ? "" : ", ", field.name, text_of(field.value));
+  return names_.subject(record) + (body.empty() ? "" : "(" + body + ")");
+}
+
+void EventList::begin(const Record& record, const UserText& what, bool is_notable) {
+  if (record.node != kNobody && record.kind != RecordKind::dropped) active_[record.node] = events_.size();
+  events_.push_back({record.time,
+                     record.event != kNoEvent ? record.event : record.cause,
+                     kNoEvent,
+                     {what.in(language_)},
+                     is_notable});
+}
+
+void EventList::add_effect(NodeId node, const std::string& line, bool is_notable) {
+  ListedEvent& event = event_at(node);
+  event.lines.push_back(line);
+  event.is_notable = event.is_notable || is_notable;
+}
+
+ListedEvent& EventList::event_at(NodeId node) {
+  if (!active_.contains(node))
+    begin({.kind = RecordKind::start, .time = run_.now(), .node = node}, both(names_.node(node) + ":"),
+          false);
+  return events_[active_.at(node)];
+}
+
+void EventList::add_arrival(const Record& record) {
+  const auto sending = sendings_.extract(record.event);
+  const std::string message = sending ? sending.mapped().message : with_body(record),
+                    from = names_.node(record.other), to = names_.node(record.node);
+  UserText what =
+      record.kind == RecordKind::delivered
+          ? say(kListArrival, from, to, message)
+          : say(kListLoss, from, to, message,
+                drop_text(
+                    record.drop, 1,
+                    record.fault == kNoFault ? UserText{} : fault_in_sentence(record.fault, run_.blueprint()),
+                    both(to)));
+  const Record& sent = sending ? sending.mapped().record : record;
+  if (sent.kind == RecordKind::duplicated) what = joined(what, ", ", say(kListCopy));
+  if (record.time - sent.time > kLate)
+    what = joined(what, ", ", say(kListLate, time_of_event(sent.time, language_)));
+  begin(record, what, false);
+  events_.back().origin = sent.cause;
+  events_.back().is_loss = record.kind == RecordKind::dropped;
+}
+
+void EventList::add_sending(const Record& record) {
+  const std::string message = with_body(record), lead = format(language_, kListSends, message);
+  sendings_.insert_or_assign(record.event, Sending{record, message});
+  if (record.kind == RecordKind::duplicated) return;
+  if (std::string& last = event_at(record.node).lines.back(); last.starts_with(lead))
+    last += ", " + names_.node(record.other);
+  else add_effect(record.node, lead + names_.node(record.other), false);
+}
+
+void EventList::on(const Record& record) {
+  const Blueprint& blueprint = run_.blueprint();
+  const std::string node = record.node == kNobody ? "" : names_.node(record.node);
+  switch (record.kind) {
+    case RecordKind::start: return begin(record, say(kListStart, node), record.time > kStart);
+    case RecordKind::timer: return begin(record, say(kListTimer, node, names_.subject(record)), false);
+    case RecordKind::command:
+      return begin(record, say(kListCommand, node, with_body(record)), !names_.fields(record).empty());
+    case RecordKind::crashed: return begin(record, say(kListCrash, node), true);
+    case RecordKind::stream_broken:
+      return begin(record, say(kListBroken, node, names_.node(record.other)), true);
+    case RecordKind::delivered:
+    case RecordKind::dropped: return add_arrival(record);
+    case RecordKind::sent:
+    case RecordKind::duplicated: return add_sending(record);
+    case RecordKind::released:
+      if (const auto held = sendings_.extract(EventId{static_cast<std::uint64_t>(record.a)}))
+        sendings_.insert_or_assign(record.event, held.mapped());
+      return;
+    case RecordKind::mark: return add_effect(record.node, names_.sentence(record, language_), true);
+    case RecordKind::operation:
+      return add_effect(record.node,
+                        format(language_, kListOutcomes[record.index],
+                               static_cast<const OperationRecord*>(record.body)->id.value),
+                        true);
+    case RecordKind::fault_begins:
+    case RecordKind::fault_ends:
+      // These two have records of their own.
+      if (const Verb& verb = blueprint.step(record.fault).verb;
+          std::holds_alternative<verbs::Do>(verb) || std::holds_alternative<verbs::Crash>(verb))
+        return;
+      return begin(record,
+                   record.kind == RecordKind::fault_ends
+                       ? fault_ends(record.fault, blueprint)
+                       : fault_begins(record.fault, blueprint, static_cast<std::uint32_t>(record.a)),
+                   true);
+    default: return;
+  }
+}
+
+void EventList::add_changes(NodeId node) {
+  for (const LayerState& layer : inspect(run_, node).layers) {
+    // The counters of a shipped client would only distract.
+    if (layer.protocol->tag != nullptr) continue;
+    for (const LayerState::Field& field : layer.fields) {
+      Value& known = fields_.try_emplace({node, field.field}, field.value).first->second;
+      if (std::exchange(known, field.value) != field.value)
+        add_effect(node, field.field->name + " = " + text_of(field.value), true);
+    }
+  }
+}
+
+void EventList::end_step(const std::vector<UserText>& prints) {
+  for (const auto& [node, event] : active_) add_changes(node);
+  for (const UserText& text : prints)
+    if (!active_.empty()) add_effect(active_.rbegin()->first, text.in(language_), true);
+  active_.clear();
+}
+
+std::string time_of_event(SimTime time, Language language) {
+  const auto milliseconds = std::chrono::round<std::chrono::milliseconds>(time - kStart).count();
+  return fmt::format("{}{}{:03} s", milliseconds / 1000, language == Language::spanish ? ',' : '.',
+                     milliseconds % 1000);
+}
+
+}  // namespace netsplit::labs

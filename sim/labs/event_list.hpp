@@ -1,0 +1,63 @@
+#pragma once
+// Lists the events of a small run with whole messages and fields. A sequence diagram has room only for their
+// beginnings.
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "sim/run/setup/trace_names.hpp"
+#include "sim/run/simulation.hpp"
+
+namespace netsplit::labs {
+
+struct ListedEvent {
+  SimTime time{};
+  /// `origin` is the event that sent its message.
+  EventId event = kNoEvent, origin = kNoEvent;
+  /// The first line says what happened. The others have its effects.
+  std::vector<std::string> lines{};
+  /// It changes a field, sets a mark, prints, or is a fault or an operation of a client.
+  bool is_notable = false;
+  bool is_loss = false;
+};
+
+/// "1.250 s"
+std::string time_of_event(SimTime time, Language language);
+
+class EventList final : private Observer {
+ public:
+  /// The run must outlive it.
+  EventList(Simulation& run, Language language);
+
+  /// Adds the changes of fields and the prints to the last events. Call it after each Simulation::step().
+  void end_step(const std::vector<UserText>& prints);
+  const std::vector<ListedEvent>& events() const { return events_; }
+
+ private:
+  struct Sending {
+    Record record;
+    std::string message;
+  };
+  void on(const Record& record) override;
+  void begin(const Record& record, const UserText& what, bool is_notable);
+  void add_arrival(const Record& record);
+  void add_sending(const Record& record);
+  ListedEvent& event_at(NodeId node);
+  void add_effect(NodeId node, const std::string& line, bool is_notable);
+  void add_changes(NodeId node);
+  /// "vote(term=3, granted=true)"
+  std::string with_body(const Record& record) const;
+  std::string text_of(const Value& value) const;
+
+  const Simulation& run_;
+  BlueprintNames names_;
+  Language language_;
+  std::vector<ListedEvent> events_;
+  std::map<EventId, Sending> sendings_;
+  /// The nodes of the current step, each with its last event.
+  std::map<NodeId, std::size_t> active_;
+  std::map<std::pair<NodeId, const ObservationInfo*>, Value> fields_;
+};
+
+}  // namespace netsplit::labs

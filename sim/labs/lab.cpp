@@ -1,0 +1,178 @@
+#include "sim/labs/lab.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "sim/base/say.hpp"
+#include "sim/course/csv.hpp"
+#include "sim/course/reader.hpp"
+#include "sim/hunt/edit/tree.hpp"
+#include "sim/programs/load.hpp"
+
+namespace netsplit::labs {
+namespace {
+
+constexpr Text kNoLabFile{"{} is missing beside the lab, or is larger than 1 MB",
+                          "falta {} junto a la práctica, o supera 1 MB"};
+constexpr Text kNoStages{"a lab needs at least one stage in \"stages\"",
+                         "una práctica necesita al menos una fase en \"stages\""};
+constexpr Text kStageTwice{"another stage has this name", "otra fase tiene este nombre"};
+constexpr Text kNoStageScenario{"this stage needs a \"scenario\" with at least one expectation",
+                                "esta fase necesita un \"scenario\" con al menos una expectativa"};
+constexpr Text kNoStageExpectation{"the scenario has no expectation {}",
+                                   "el escenario no tiene la expectativa {}"};
+constexpr Text kMeantToFail{"an expectation of a stage cannot have \"fails\"",
+                            "una expectativa de una fase no puede tener \"fails\""};
+constexpr Text kNameHelp{"a name in kebab-case", "un nombre en kebab-case"};
+constexpr Text kUntilHelp{"the time by which all faults end", "el instante en que terminan todos los fallos"};
+constexpr Text kScaleHelp{"the usual timeout of a solution", "el plazo de espera habitual de una solución"};
+
+constexpr std::size_t kLargestLabFile = 1'000'000;
+constexpr std::int64_t kMostStageRuns = 100'000, kMostStagePoints = 1000, kMostRunEvents = 1'000'000;
+
+std::string text_beside(course::FileReader& reader, const Spot& spot, const std::string& name) {
+  auto text = course::saved_text(reader.beside(name), kLargestLabFile);
+  if (!text) return reader.error(spot, say(kNoLabFile, shown(name))), std::string();
+  std::erase(*text, '\r');
+  return *text;
+}
+
+std::string name_in(course::FileReader& reader, const ObjectReader& object) {
+  std::string name = reader.word_at(object, "name");
+  if (const auto spot = object.find("name")) reader.check_name(*spot, name, false);
+  return name;
+}
+
+void select_expectations(course::FileReader& reader, const ObjectReader& object, Json& expect) {
+  std::vector<std::string> names;
+  for (const Json& one : expect.items()) {
+    const Json* const name = one.find("name");
+    names.push_back(name != nullptr && name->is_string() ? name->text() : "");
+  }
+  Json selected = Json::array();
+  reader.each(object, "expect", [&](const Spot& spot) {
+    const std::string name = reader.read_text(spot).value_or("");
+    const auto found = std::ranges::find(names, name);
+    if (found == names.end()) reader.unknown(spot, kNoStageExpectation, name, names);
+    else selected.push(expect.items()[static_cast<std::size_t>(found - names.begin())]);
+  });
+  if (!selected.items().empty()) expect = std::move(selected);
+  for (const Json& one : expect.items())
+    if (one.find("fails") != nullptr) reader.error(object.spot(), say(kMeantToFail));
+}
+
+Json stage_tree(course::FileReader& reader, const ObjectReader& object, const course::Run& run,
+                Problems& problems) {
+  const auto root = run.path.empty() ? std::nullopt : read_json_file(run.path, problems);
+  if (!root && !run.path.empty()) throw BadInput(problems);
+  const auto effective = root ? apply(*root, run.path, run.overrides, problems) : std::nullopt;
+  Json tree = effective ? effective->tree : Json::object();
+  if (!tree["expect"].is_array() || tree["expect"].items().empty())
+    return reader.error(object.spot(), say(kNoStageScenario)), Json();
+  select_expectations(reader, object, tree["expect"]);
+  for (const char* key : {"params", "variants", "bookmarks", "sample", "seed"}) hunt::drop(tree, key);
+  reader.each(object, "timeline", [&](const Spot& step) {
+    if (Json& timeline = tree["timeline"]; timeline.is_null() || timeline.is_array())
+      timeline.push(step.json());
+  });
+  return tree;
+}
+
+Stage::Storm read_storm(course::FileReader& reader, const Spot& spot) {
+  const KeyInfo keys[] = {{"until", KeyKind::any, kUntilHelp, true},
+                          {"scale", KeyKind::any, kScaleHelp, true}};
+  const ObjectReader object(reader, spot, keys);
+  const auto time_at = [&](const char* key) {
+    const auto time = object.find(key);
+    return (time ? reader.read_time(*time, {.may_be_zero = false}) : std::nullopt).value_or(Duration{1});
+  };
+  return {time_at("until"), time_at("scale")};
+}
+
+Stage read_stage(course::FileReader& reader, const Spot& spot, const course::Run& of_lab,
+                 Problems& problems) {
+  const KeyInfo keys[] = {{"name", KeyKind::any, kNameHelp, true},
+                          {"title"},
+                          {"points"},
+                          {"runs"},
+                          {"scenario"},
+                          {"variant"},
+                          {"set"},
+                          {"timeline"},
+                          {"expect"},
+                          {"storm"}};
+  const ObjectReader object(reader, spot, keys);
+  Stage stage{name_in(reader, object), reader.text_at(object, "title")};
+  if (stage.title.empty()) stage.title = {stage.name, stage.name};
+  if (const auto points = object.find("points"))
+    stage.points = reader.read_whole(*points, 0, kMostStagePoints).value_or(1);
+  if (const auto storm = object.find("storm")) stage.storm = read_storm(reader, *storm);
+  stage.runs = stage.storm ? 200 : 5;
+  if (const auto runs = object.find("runs"))
+    stage.runs = static_cast<std::uint64_t>(reader.read_whole(*runs, 1, kMostStageRuns).value_or(1));
+  const course::Run run = reader.read_run(object, of_lab);
+  stage.file = run.path;
+  stage.tree = stage_tree(reader, object, run, problems);
+  return stage;
+}
+
+}  // namespace
+
+std::string shipped_lab(std::string_view name) {
+  return std::ranges::count(kShippedLabs, name) == 0
+             ? ""
+             : fmt::format("{}/labs/{}/lab.json", programs::programs_folder(), name);
+}
+
+std::string skeleton_name(std::string_view lab) {
+  std::string name = "my_" + std::string(lab);
+  std::ranges::replace(name, '-', '_');
+  return name;
+}
+
+UserText basics() {
+  const auto text = [](const char* name) {
+    return course::saved_text(programs::programs_folder() + "/labs/" + name, kLargestLabFile).value_or("");
+  };
+  return {text("basics.md"), text("basico.md")};
+}
+
+Lab read_lab(const std::string& file) {
+  Problems problems;
+  const auto tree = read_json_file(file, problems);
+  if (!tree) throw BadInput(std::move(problems));
+  if (tree->find("nodes") != nullptr) throw BadInput(printable(file), say(kNoStages));
+  course::FileReader reader(file, problems);
+  const Spot root(*tree);
+  const KeyInfo keys[] = {{"format"},     {"name", KeyKind::any, kNameHelp, true},
+                          {"title"},      {"task"},
+                          {"check"},      {"scenario"},
+                          {"max-events"}, {"stages"}};
+  const ObjectReader object(reader, root, keys);
+  if (const auto format = object.find("format")) reader.read_whole(*format, 1, 1);
+  Lab lab{name_in(reader, object), reader.text_at(object, "title")};
+  if (lab.title.empty()) lab.title = {lab.name, lab.name};
+  if (const auto task = object.find("task")) {
+    const UserText names = reader.text_at(object, "task");
+    lab.task.en = text_beside(reader, *task, names.en);
+    lab.task.es = names.es == names.en ? lab.task.en : text_beside(reader, *task, names.es);
+  }
+  if (const auto check = object.find("check")) {
+    const std::string name = reader.word_at(object, "check");
+    text_beside(reader, *check, name);
+    lab.check = reader.beside(name);
+  }
+  if (const auto most = object.find("max-events"))
+    lab.most_events = static_cast<std::uint64_t>(reader.read_whole(*most, 1, kMostRunEvents).value_or(1));
+  const course::Run run = reader.read_run(object, {});
+  reader.each(object, "stages", [&](const Spot& spot) {
+    lab.stages.push_back(read_stage(reader, spot, run, problems));
+    if (std::ranges::count(lab.stages, lab.stages.back().name, &Stage::name) > 1)
+      reader.error(spot, say(kStageTwice));
+  });
+  if (lab.stages.empty()) reader.error(root, say(kNoStages));
+  if (problems.has_errors()) throw BadInput(std::move(problems));
+  return lab;
+}
+
+}  // namespace netsplit::labs

@@ -1,0 +1,56 @@
+#pragma once
+// A lab: a task, and the stages that a student's program must pass. docs/teaching/labs.md has the format.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/base/text.hpp"
+#include "sim/base/time.hpp"
+#include "sim/scenario/json.hpp"
+
+namespace netsplit::labs {
+
+struct Stage {
+  struct Storm {
+    /// Its faults end by this time. `scale` is the time in which a solution reacts.
+    Duration until{}, scale{};
+  };
+  std::string name;
+  UserText title;
+  std::int64_t points = 1;
+  std::uint64_t runs = 1;
+  /// The scenario with the stage's settings, steps and expectations, and its file.
+  Json tree{};
+  std::string file{};
+  std::optional<Storm> storm{};
+};
+
+struct Lab {
+  std::string name;
+  UserText title;
+  /// Markup.
+  UserText task{};
+  /// The file of the check. May be empty.
+  std::string check{};
+  /// A run with more events fails.
+  std::uint64_t most_events = 10'000;
+  std::vector<Stage> stages{};
+};
+
+/// From the easiest to the hardest.
+inline constexpr std::string_view kShippedLabs[] = {"broadcast", "cart", "tsae", "primary-backup", "raft"};
+
+/// The file of a shipped lab. Empty if there is none of that name.
+std::string shipped_lab(std::string_view name);
+/// The name of a shipped lab's skeleton, without its extension. It lies beside the lab's file.
+std::string skeleton_name(std::string_view lab);
+/// The summary of a node's actions, which follows each task. Markup.
+UserText basics();
+
+/// Starts no program. Throws BadInput.
+Lab read_lab(const std::string& file);
+
+}  // namespace netsplit::labs

@@ -1,0 +1,121 @@
+"""The rules of the lab raft."""
+
+from netsplit_check import Check, Objection, run, say
+
+
+class RaftCheck(Check):
+    protocol = "my-raft"
+    fields = {"term": "integer", "voted": "node", "leading": "flag", "log": "list", "commit": "integer"}
+
+    def start(self) -> None:
+        self.voters: dict[tuple[int, str], set[str]] = {}  # by term and candidate
+        self.holders: dict[tuple[int, int], set[str]] = {}  # by index and term: all nodes that ever had the entry
+        self.committed: list[object] = []
+        self.committed_in: list[int] = []  # the term in which each entry was committed
+
+    def update(self) -> None:
+        node = self.after
+        self.voters.setdefault((node.term, node.voted), set()).add(node.me)
+        for index, (term, _value) in enumerate(node.log, 1):
+            self.holders.setdefault((index, term), set()).add(node.me)
+        self.news = node.log[len(self.committed) : max(node.commit, 0)]
+        self.committed += self.news
+        self.committed_in += [node.term] * len(self.news)
+
+    def check_one_leader(self) -> Objection:
+        node = self.after
+        voters = sorted(self.voters.get((node.term, node.me), ()))
+        if node.leading and 2 * len(voters) <= len(self.nodes):
+            return self.blame(
+                "leads term {} with the votes of {}.", "lidera el mandato {} con los votos de {}.", node.term, voters
+            )
+        return None
+
+    def check_one_vote(self) -> Objection:
+        old, new = self.before, self.after
+        if new.term < old.term:
+            return self.blame("had reached term {}.", "había llegado al mandato {}.", old.term)
+        if new.term == old.term and old.voted not in (None, new.voted):
+            return self.blame(
+                "had voted for node {} in term {}.", "había votado al nodo {} en el mandato {}.", old.voted, old.term
+            )
+        return None
+
+    def check_appends(self) -> Objection:
+        old, new = self.before, self.after
+        if old.leading and new.leading and new.log[: len(old.log)] != old.log:
+            return self.blame("changes its log while it leads.", "altera su registro mientras es líder.")
+        if self.command == "propose" and new.leading and [entry[0] for entry in new.log[len(old.log) :]] != [new.term]:
+            return self.blame("must append one entry of its term.", "debe añadir una entrada de su mandato.")
+        return None
+
+    def check_logs_match(self) -> Objection:
+        log = self.after.log
+        for other in self.nodes:
+            same = max((index for index, (own, its) in enumerate(zip(log, other.log), 1) if own[0] == its[0]), default=0)
+            if log[:same] != other.log[:same]:
+                return self.blame(
+                    "has {}, and node {} has {}.", "tiene {}, y el nodo {} tiene {}.", log[:same], other.me, other.log[:same]
+                )
+        return None
+
+    def check_commit_is_safe(self) -> Objection:
+        node = self.after
+        if not 0 <= node.commit <= len(node.log):
+            return self.blame(
+                "has commit {} and a log of length {}.",
+                "tiene commit {} y un registro de longitud {}.",
+                node.commit,
+                len(node.log),
+            )
+        if (own := node.log[: node.commit]) != self.committed[: node.commit]:
+            return self.blame(
+                "commits {}, but {} was committed.", "confirma {}, pero se había confirmado {}.", own, self.committed
+            )
+        if not self.news:
+            return None
+        holders = sorted(self.holders[node.commit, own[-1][0]])
+        # Section 5.4.2 allows an entry of an older term that all nodes have.
+        if 2 * len(holders) <= len(self.nodes) or (own[-1][0] != node.term and len(holders) < len(self.nodes)):
+            values = node.commit, own[-1][0], node.term, holders
+            return self.blame(
+                "commits entry {} of term {} in term {}. It has reached {}.",
+                "confirma la entrada {}, del mandato {}, en el mandato {}. Ha llegado a {}.",
+                *values,
+            )
+        return None
+
+    def check_committed_stays(self) -> Objection:
+        count = len(self.committed)
+        keepers = [node.me for node in self.nodes if node.log[:count] == self.committed]
+        if 2 * len(keepers) <= len(self.nodes):
+            return say(
+                "Entry {} is committed, but only {} keep it.",
+                "La entrada {} está confirmada, pero solo la conservan {}.",
+                count,
+                keepers,
+            )
+        return None
+
+    def check_leader_complete(self) -> Objection:
+        node = self.after
+        for index, (entry, term) in enumerate(zip(self.committed, self.committed_in), 1):
+            if node.leading and term < node.term and node.log[index - 1 : index] != [entry]:
+                return self.blame(
+                    "leads without the committed entry {}, {}.", "lidera sin la entrada confirmada {}, {}.", index, entry
+                )
+        return None
+
+    def check_replicated(self) -> Objection:
+        for leader in self.nodes:
+            late = [node for node in self.nodes if node.commit < len(leader.log)]
+            if late and leader.leading and leader.log and leader.log[-1][0] == leader.term:
+                values = late[0].me, late[0].commit, len(leader.log)
+                return say("Node {} has committed {} of {} entries.", "El nodo {} ha confirmado {} de {} entradas.", *values)
+        return None
+
+    def blame(self, english: str, spanish: str, *values: object) -> Objection:
+        return say("Node {} " + english, "El nodo {} " + spanish, self.after.me, *values)
+
+
+run(RaftCheck)
