@@ -67,6 +67,8 @@ void apply_style(const Theme& theme) {
   // Projector mode shares the light sheet, because a new sheet restyles every widget.
   const Theme base{.dark = theme.dark};
   QString sheet = QString::fromUtf8(kWidgetStyle);
+  // Fusion draws this frame darker than the background.
+  if (theme.dark) sheet += QStringLiteral("QCheckBox::indicator:unchecked { border: 1px solid <line> }");
   for (std::size_t i = 0; i < std::size(kPaints); ++i)
     sheet.replace(QStringLiteral("<%1>").arg(QString::fromUtf8(kPaints[i].name)),
                   base.colour(static_cast<Paint>(i)).name());
