@@ -195,8 +195,11 @@ std::string Wording::objection(std::size_t row) const {
 
 std::string Wording::difference(std::size_t row) const {
   const Candidate& own = advice_.rows[row].candidate;
-  if (row != advice_.focus && (own.is_variation || advice_.usual ||
-                               (own.timeouts.empty() && own.strategy == focus_.candidate.strategy)))
+  // A database lists only the settings that differ from their defaults.
+  const bool has_more_defaults =
+      own.strategy == focus_.candidate.strategy &&
+      (own.timeouts.empty() || own.timeouts.size() < focus_.candidate.timeouts.size());
+  if (row != advice_.focus && (own.is_variation || advice_.usual || has_more_defaults))
     return subject_of(advice_.study.system).change(own, focus_.candidate, advice_.study);
   if (own.timeouts == focus_.candidate.timeouts) return own.strategy;
   return own.strategy == focus_.candidate.strategy && !own.timeouts.empty()
