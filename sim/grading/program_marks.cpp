@@ -28,6 +28,9 @@ constexpr Text kProgramUnfit{"this is not a program in Python or Elixir of at mo
 constexpr Text kProgramSlow{
     "not marked: the program did not finish within {} s. Grade again when the machine is idle, or mark it by hand",
     "sin calificar: el programa no terminó en {} s. Repita la calificación con la máquina desocupada, o califíquelo a mano"};
+constexpr Text kLabInDoubt{
+    "not marked, because the lab may be at fault. Try it with your own solution: {}",
+    "sin calificar, porque el error puede ser de la práctica. Pruébela con su propia solución: {}"};
 constexpr Text kProgramFails{"the program fails: {}", "el programa falla: {}"};
 constexpr Text kProgramStopped{"the program crashed or exceeded a limit, and earns no points",
                                "el programa falló o superó un límite, y no obtiene puntos"};
@@ -143,8 +146,8 @@ Json judge_program(const course::Exercise& exercise, const std::string& command)
               {"reason", packed(reason)}};
 }
 
-/// The same for a lab, and also "feedback".
-Json judge_stages(const labs::Lab& lab, labs::AttemptOptions options) {
+/// The same for a lab, and also "feedback". Returns only "doubt" if the lab may be at fault.
+Json judge_stages(const labs::Lab& lab, labs::AttemptOptions options) try {
   UserText failed;
   options.tell = [&](const labs::Progress& progress) {
     if (progress.phase == labs::Progress::Phase::failed) failed = line_of(progress, lab);
@@ -154,10 +157,14 @@ Json judge_stages(const labs::Lab& lab, labs::AttemptOptions options) {
   UserText verdict;
   if (attempt.feedback) {
     for (const UserText& sentence : attempt.feedback->verdict) verdict = joined(verdict, " ", sentence);
+    if (attempt.feedback->has_check_crashed) return {{"doubt", packed(verdict)}};
     for (const auto& [ending, text] : files_of(*attempt.feedback, options.language))
       if (!text.empty()) result["feedback"][ending] = text;
   }
   return result.add("reason", packed(joined(attempt.score, " ", joined(failed, ". ", verdict))));
+} catch (const BadInput& error) {
+  return {{"doubt", packed({error.problems().to_text(Language::english),
+                            error.problems().to_text(Language::spanish)})}};
 }
 
 UserText short_failure(const Json& error) {
@@ -197,6 +204,8 @@ Mark mark_program(const course::Exercise& exercise, const course::GivenAnswer& p
   const auto work = [&] {
     const std::string command = confined_command(file, *language, rules, seconds);
     if (lab.empty()) return judge_program(exercise, command);
+    // A program that cannot even start alone earns nothing.
+    programs::start_programs({command}, {});
     return judge_stages(
         labs::read_lab(lab),
         {.program = command, .seed = exercise.run.overrides.seed.value_or(1), .language = rules.language});
@@ -205,6 +214,10 @@ Mark mark_program(const course::Exercise& exercise, const course::GivenAnswer& p
   if (!result) return {0, say(kProgramSlow, seconds), Mark::State::unmarked, say(kProgramSlow, seconds)};
   if (const Json* error = result->find("error"))
     return {.reason = say(kProgramFails, short_failure(*error)), .remark = say(kProgramStopped)};
+  if (const Json* doubt = result->find("doubt")) {
+    const UserText why = say(kLabInDoubt, short_failure(*doubt));
+    return {0, why, Mark::State::unmarked, why};
+  }
   return {.share = static_cast<double>(result->find("earned")->integer()) /
                    static_cast<double>(result->find("all")->integer()),
           .reason = unpacked(*result->find("reason")),

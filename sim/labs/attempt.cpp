@@ -23,8 +23,12 @@ constexpr Text kScore{"Passed {0} of {1} {1:stage|stages}.", "Fases superadas: {
 constexpr Text kRunsMissing{
     "the stage {} could not make all its runs. Check its random steps, and the free memory",
     "la fase {} no pudo hacer todas sus ejecuciones. Revise sus pasos aleatorios y la memoria libre"};
-constexpr Text kLongStorm{"the storm of the stage {} must end within the run",
-                          "la tormenta de la fase {} debe terminar antes que la ejecución"};
+constexpr Text kStageRefused{
+    "in the stage {}, the program, the check, the scenario and the stage's own steps do not fit together",
+    "en la fase {} no encajan el programa, la comprobación, el escenario y los pasos propios de la fase"};
+constexpr Text kLongStorm{
+    "in the stage {}, the \"until\" of the storm exceeds the \"length\" of the scenario",
+    "en la fase {}, el \"until\" de la tormenta supera el \"length\" del escenario"};
 
 constexpr std::uint64_t kMostReductions = 300;
 
@@ -42,14 +46,17 @@ hunt::Trials trials_of(const Lab& lab, const Stage& stage, const Registry& regis
 }
 
 /// Throws BadInput if the program does not fit the stage.
-hunt::Quarry quarry_of(const Stage& stage, const Registry& registry) {
+hunt::Quarry quarry_of(const Lab& lab, const Stage& stage, const Registry& registry) {
   Problems problems;
   const auto blueprint = blueprint_of(stage.tree, stage.file, registry, {}, {}, problems);
-  if (!blueprint) throw BadInput(std::move(problems));
+  if (!blueprint) {
+    problems.add({.file = printable(lab.file), .message = say(kStageRefused, shown(stage.name))});
+    throw BadInput(std::move(problems));
+  }
   for (const UserText& unused : programs::unused_programs(registry.programs()))
     throw BadInput("--program", unused);
   const Duration length = blueprint->scenario.length, until = stage.storm ? stage.storm->until : length;
-  if (until > length) throw BadInput(printable(stage.file), say(kLongStorm, shown(stage.name)));
+  if (until > length) throw BadInput(printable(lab.file), say(kLongStorm, shown(stage.name)));
   return {.file = stage.file,
           .tree = stage.tree,
           .name = stage.name,
@@ -62,7 +69,7 @@ class StageRun {
       : stage_(lab.stages[position]),
         position_(position),
         options_(options),
-        quarry_(quarry_of(stage_, registry)),
+        quarry_(quarry_of(lab, stage_, registry)),
         trials_(trials_of(lab, stage_, registry)) {
     if (stage_.storm) storm_.emplace(quarry_, trials_, hunt::StormOptions{.scale = stage_.storm->scale});
   }
@@ -152,6 +159,7 @@ std::vector<std::string> commands_of(const Lab& lab, const std::string& program)
 
 Attempt attempt(const Lab& lab, const AttemptOptions& options) {
   const Registry registry = registry_with(programs::start_programs(commands_of(lab, options.program), {}));
+  for (const Stage& stage : lab.stages) quarry_of(lab, stage, registry);
   Attempt result;
   std::size_t passed = 0;
   for (std::size_t position = 0; position < lab.stages.size(); ++position) {

@@ -20,6 +20,9 @@ constexpr Text kRuleBroken{"At {}, this does not hold: {}.", "A los {} no se cum
 constexpr Text kRuleUntested{"No run could test this: {}.", "Ninguna ejecución pudo probar esto: {}."};
 constexpr Text kProgramError{"At {}, the run ends with an error: {}",
                              "A los {}, la ejecución termina con un error: {}"};
+constexpr Text kCheckError{
+    "The check of the lab ends with an error. Either a field does not have the form that the task describes, or the check is wrong.",
+    "La comprobación de la práctica termina con un error. O algún campo no tiene la forma que pide el enunciado, o la comprobación está mal."};
 constexpr Text kEventFlood{
     "At {}, the run exceeds {} events. Look for messages that answer each other for ever, or for a very short timer.",
     "A los {}, la ejecución supera los {} eventos. Busque mensajes que se respondan sin fin o un temporizador muy corto."};
@@ -38,6 +41,7 @@ struct Failure {
   SimTime until = kForever;
   /// The rule alone. Empty after an error of the program.
   UserText rule{};
+  bool has_check_crashed = false;
 };
 
 void add_values(const Simulation& run, const RunReport::Expected& row, Failure& failure) {
@@ -86,6 +90,8 @@ Failure play_to_failure(Simulation& run, EventList& list, std::vector<UserText>&
   return judged_failure(run, language);
 } catch (const CheckFailed& error) {
   list.end_step(prints);
+  if (dynamic_cast<const programs::CheckCrashed*>(&error) != nullptr)
+    return {.sentences = {say(kCheckError), error.says()}, .has_check_crashed = true};
   return {{say(kProgramError, time_of_event(run.now(), language), error.says())}};
 }
 
@@ -142,7 +148,7 @@ Feedback feedback_on(const std::shared_ptr<const Blueprint>& blueprint, std::vec
   const Failure failure = play_to_failure(run, list, prints, language);
   std::vector<ListedEvent> events = list.events();
   std::erase_if(events, [&](const ListedEvent& event) { return event.time > failure.until; });
-  Feedback feedback{failure.sentences};
+  Feedback feedback{.verdict = failure.sentences, .has_check_crashed = failure.has_check_crashed};
   for (const ListedEvent& event : events) feedback.all_events += lines_of(event, language);
   std::size_t next = 0;
   for (const std::size_t e : main_events(events, kMainEvents)) {

@@ -18,6 +18,8 @@ struct Feedback {
   /// SVG. Empty after an error of the program.
   std::string diagram{};
   std::string scenario{};
+  /// The check has crashed, so the program may be right.
+  bool has_check_crashed = false;
 };
 
 /// Plays the run up to its first failure, and leaves `scenario` empty. The programs must append their prints

@@ -71,9 +71,10 @@ Json stage_tree(course::FileReader& reader, const ObjectReader& object, const co
     return reader.error(object.spot(), say(kNoStageScenario)), Json();
   select_expectations(reader, object, tree["expect"]);
   for (const char* key : {"params", "variants", "bookmarks", "sample", "seed"}) hunt::drop(tree, key);
+  // The steps lose their lines, which an error would take for those of the scenario's file.
   reader.each(object, "timeline", [&](const Spot& step) {
     if (Json& timeline = tree["timeline"]; timeline.is_null() || timeline.is_array())
-      timeline.push(step.json());
+      timeline.push(json_or_text(to_json_text(step.json())));
   });
   return tree;
 }
@@ -151,11 +152,12 @@ Lab read_lab(const std::string& file) {
   const ObjectReader object(reader, root, keys);
   if (const auto format = object.find("format")) reader.read_whole(*format, 1, 1);
   Lab lab{name_in(reader, object), reader.text_at(object, "title")};
+  lab.file = file;
   if (lab.title.empty()) lab.title = {lab.name, lab.name};
   if (const auto task = object.find("task")) {
     const UserText names = reader.text_at(object, "task");
     lab.task.en = text_beside(reader, *task, names.en);
-    lab.task.es = names.es == names.en ? lab.task.en : text_beside(reader, *task, names.es);
+    lab.task.es = (*task)->is_string() ? lab.task.en : text_beside(reader, *task, names.es);
   }
   if (const auto check = object.find("check")) {
     const std::string name = reader.word_at(object, "check");

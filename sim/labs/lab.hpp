@@ -33,8 +33,8 @@ struct Lab {
   UserText title;
   /// Markup.
   UserText task{};
-  /// The file of the check. May be empty.
-  std::string check{};
+  /// Its own file, and that of the check. The second may be empty.
+  std::string file{}, check{};
   /// A run with more events fails.
   std::uint64_t most_events = 10'000;
   std::vector<Stage> stages{};

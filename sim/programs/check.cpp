@@ -37,17 +37,21 @@ CheckRun::CheckRun(std::shared_ptr<Program> check)
       remote_(std::move(check)),
       objections_(rules_.size()) {}
 
-void CheckRun::tell(const std::string& event, Effects& out) {
+void CheckRun::tell(const std::string& event, Effects& out) try {
   has_started_ = true;
   for_each_effect(remote_.answer(event), [&](const Line& effect) {
     const auto rule = std::ranges::find(rules_, effect.at(1).get<std::string>());
     if (effect[0] != "verdict" || rule == rules_.end()) reject(kNoVerdict, excerpt(effect.dump()));
     const auto index = static_cast<std::uint8_t>(rule - rules_.begin());
-    const bool held =
-        std::exchange(objections_[index], effect.at(2).is_null() ? UserText{} : user_text(effect[2])).empty();
-    if (held != objections_[index].empty())
-      out.add({.kind = Effect::Kind::total, .index = index, .a = held ? 1 : -1});
+    const UserText objection = effect.at(2).is_null() ? UserText{} : user_text(effect[2]);
+    // One step can change several nodes, so the text must outlast the failure.
+    if (!objection.empty()) objections_[index] = objection;
+    if (is_unmet_[index] != objection.empty()) return;
+    is_unmet_.flip(index);
+    out.add({.kind = Effect::Kind::total, .index = index, .a = objection.empty() ? -1 : 1});
   });
+} catch (const CheckFailed& error) {
+  throw CheckCrashed(error.says());
 }
 
 UserText CheckRun::objection(const std::string& rule) const {

@@ -2,6 +2,7 @@
 // A teacher's check: a second program that follows the fields of all nodes, and judges them after each
 // change.
 
+#include <bitset>
 #include <memory>
 #include <string>
 #include <vector>
@@ -22,7 +23,7 @@ class CheckRun {
   bool has_started() const { return has_started_; }
   /// Passes on an event, and changes the totals behind the properties. Throws CheckFailed.
   void tell(const std::string& event, Effects& out);
-  /// Why the rule does not hold now. Empty if it holds, or if there is no such rule.
+  /// Why the rule last failed. Empty if it never has, or if there is no such rule.
   UserText objection(const std::string& rule) const;
 
  private:
@@ -30,6 +31,7 @@ class CheckRun {
   RemoteNode remote_;
   /// By rule.
   std::vector<UserText> objections_;
+  std::bitset<64> is_unmet_;
   bool has_started_ = false;
 };
 

@@ -20,7 +20,7 @@ constexpr Text kReplyValue{"in the reply {}, {} cannot be {}", "en la respuesta 
 template <class M, class Key>
 void for_each_key(M& m, const Key& key) {
   if constexpr (std::is_same_v<M, serving::Request>) {
-    key("number", m.number);
+    return key("number", m.number);
   } else if constexpr (std::is_same_v<M, banking::OrderTransfer>) {
     key("operation", m.operation);
     key("payer", m.from);

@@ -84,7 +84,14 @@ LoadedProgram declare_program(const std::string& command, const std::shared_ptr<
 LoadedPrograms start_programs(const std::vector<std::string>& commands, const LoadOptions& options) {
   Started started;
   for (const std::string& command : commands)
-    on_behalf_of(command, [&] { started.push_back(std::make_shared<Program>(command, options)); });
+    on_behalf_of(command, [&] {
+      started.push_back(std::make_shared<Program>(command, options));
+      // The protocol reads these later, but their errors belong to the check.
+      if (const Line& declared = started.back()->declaration(); is_check(*started.back())) {
+        const Schema fields(part_of(declared, "fields"));
+        names_at(declared, "rules");
+      }
+    });
   LoadedPrograms all;
   for (const std::string& command : commands)
     on_behalf_of(command, [&] {

@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/base/invariant.hpp"
 #include "sim/base/text.hpp"
 #include "sim/base/time.hpp"
 #include "sim/node/registry.hpp"
@@ -32,8 +33,13 @@ LoadedPrograms start_programs(const std::vector<std::string>& commands, const Lo
 /// Returns a warning for each program that no scenario has used.
 std::vector<UserText> unused_programs(const LoadedPrograms& programs);
 
-/// Why a rule of a check does not hold at this moment of a run. Empty if it holds, or if there is no such
-/// rule.
+/// Ends a run in which a check has failed itself. Its author may be to blame, or fields of an unexpected
+/// form.
+struct CheckCrashed : CheckFailed {
+  using CheckFailed::CheckFailed;
+};
+
+/// Why a rule of a check last failed in a run. Empty if it never has, or if there is no such rule.
 UserText objection_of_check(const Stacks& stacks, const std::string& rule);
 
 /// start_programs() and unused_programs(), for the process-wide list of sim/node/loaded_programs.hpp. An

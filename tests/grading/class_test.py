@@ -326,6 +326,23 @@ class Programs(Assignment):
         hidden = json.loads((self.home / "key.json").read_text())["students"][0]["versions"][0]["seed"]
         self.assertNotIn(str(hidden)[:9], "".join(files.values()))
 
+    def test_a_broken_check_costs_no_points(self):
+        shutil.copytree(ROOT / "sim/programs/labs/cart", self.home / "own/basket")
+        lesson = {"name": "one", "title": "One", "scenario": "two-halves", "before": "A", "after": "B"}
+        lesson["exercise"] = {"program": "Write it.", "lab": "basket"}
+        (self.home / "own/course.json").write_text(json.dumps({"format": 2, "name": "own", "title": "Own", "lessons": [lesson]}))
+        (self.home / "class.txt").write_text("Ana\n")
+        self.netsplit("assign", "own", "--lessons", "1", "--students", "class.txt", "-o", ".")
+        (self.home / "answers").mkdir()
+        typed = f"{ROOT}/tests/labs/solutions/cart_solution.py\n"
+        self.netsplit("course", "own", "--assignment", "sheets/01-ana.json", "--answers", "answers/ana.csv", typed=typed)
+        check = self.home / "own/basket/cart_check.py"
+        for broken in check.read_text().replace("after.cart", "after.kart"), "def (":
+            check.write_text(broken)
+            self.assertIn(
+                "1 student has work that is not marked", self.netsplit("grade", "answers", "--programs", "--no-sandbox")
+            )
+
     def test_an_old_bwrap_gets_no_size_and_a_refusal_names_apparmor(self):
         self.hand_in_all([(".py", self.solution())])
         (self.home / "bwrap").write_text(f'#!/bin/sh\necho "$@" >{self.home}/flags\nexit 1\n')

@@ -48,6 +48,7 @@ MISTAKES = {
             "mistake",
         ),
         ("        if self.primary:\n            return\n", "", "mistake"),
+        ("execute(until, ", "execute(len(self.log), ", "late"),
         ("self.save(promoted=True)", "pass", "storm"),
     ],
     "raft": [
@@ -55,6 +56,7 @@ MISTAKES = {
         ("len(set(self.votes))", "len(self.votes)", "votes"),
         ("self.see(term) and granted", "(self.see(term) or True) and granted", "votes"),
         ("self.save(voted=candidate)", "pass", "votes"),
+        ("entries\n            self.save(log=self.log)", "entries", "leaders"),
         (" and is_recent", "", "leaders"),
         ("if self.log[previous:end] != entries:", "if True:", "leaders"),
         (" or self.term_at(previous) != previous_term", "", "leaders"),

@@ -7,6 +7,7 @@
 #include "sim/course/check.hpp"
 #include "sim/course/documents.hpp"
 #include "sim/course/words.hpp"
+#include "sim/labs/lab.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::cli {
@@ -30,6 +31,11 @@ int check_whole(const course::Course& course, const Problems& warnings, const Di
   });
   if (terminal.progress) fmt::print(stderr, "\r\x1b[K");
   course::check_notes(course, problems);
+  constexpr Text kLabNotRun{
+      "The lab {} was read, but not run. Test it with `netsplit lab` and a solution.",
+      "La práctica {} se ha leído, pero no ejecutado. Pruébela con `netsplit lab` y una solución."};
+  for (const std::string& file : course::own_labs(course))
+    dialogue.write(say(kLabNotRun, shown(labs::read_lab(file).name)));
   // A missing scenario or a broken picture is an error now.
   const std::vector<Problem> errors = problems.sorted();
   for (const Problem& warning : warnings.sorted())

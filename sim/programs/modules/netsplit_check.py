@@ -6,7 +6,7 @@ import functools
 from types import SimpleNamespace as State
 from typing import Optional
 
-from netsplit import Json, Text, _effect, _error_text, _hyphen_keys, _hyphens, _live, _serve, _underscore_keys
+from netsplit import Json, Text, _effect, _hyphen_keys, _hyphens, _live, _serve, _underscore_keys
 
 Objection = Optional[Text]  # None: the rule holds
 
@@ -21,6 +21,7 @@ class Check:
     before: State
     after: State
     now: int
+    has_started: bool
     command: str | None
     arguments: Json
 
@@ -56,18 +57,11 @@ class _Follower:
         if event["on"] != "change":
             return
         check, place = self.check, self.places[event["node"]]
-        check.before = check.nodes[place]
-        fields = {**vars(check.before), **(self.defaults if "starts" in event else {}), **_underscore_keys(event["fields"])}
+        check.before, check.has_started = check.nodes[place], "starts" in event
+        fields = {**vars(check.before), **(self.defaults if check.has_started else {}), **_underscore_keys(event["fields"])}
         check.after = check.nodes[place] = State(**fields)
         check.now, check.command, check.arguments = event["now"], event.get("command"), _underscore_keys(event.get("body", {}))
-        try:
-            self.judge()
-        except (TypeError, ValueError, LookupError) as error:
-            english, spanish = "the check fails on these fields ({}): {}", "la comprobación falla con estos campos ({}): {}"
-            _effect("error", say(english, spanish, _error_text(error), fields))
-
-    def judge(self) -> None:
-        self.check.update()
+        check.update()
         for rule, earlier in self.objections.items():
             objection = getattr(self.check, "check_" + rule)()
             if not isinstance(objection, (str, dict, type(None))):

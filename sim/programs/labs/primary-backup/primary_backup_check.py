@@ -28,9 +28,18 @@ class PrimaryBackupCheck(Check):
 
     def check_kept(self) -> Objection:
         if self.after.executed[: len(self.before.executed)] != self.before.executed:
-            return say("Node {} had executed {}.", "El nodo {} había ejecutado {}.", self.after.me, self.before.executed)
+            return say(
+                "Node {} has lost some of the writes {}.",
+                "El nodo {} ha perdido alguna de las escrituras {}.",
+                self.after.me,
+                self.before.executed,
+            )
         if self.after is self.nodes[1] and self.before.primary and not self.after.primary:
-            return say("Node {} had been promoted.", "El nodo {} había sido promovido.", self.after.me)
+            return say(
+                "Node {} was promoted, but is a backup again.",
+                "El nodo {} fue promovido, pero vuelve a ser el respaldo.",
+                self.after.me,
+            )
         return None
 
 

@@ -34,11 +34,22 @@ class RaftCheck(Check):
     def check_one_vote(self) -> Objection:
         old, new = self.before, self.after
         if new.term < old.term:
-            return self.blame("had reached term {}.", "había llegado al mandato {}.", old.term)
+            return self.blame("goes back from term {} to {}.", "retrocede del mandato {} al {}.", old.term, new.term)
         if new.term == old.term and old.voted not in (None, new.voted):
             return self.blame(
-                "had voted for node {} in term {}.", "había votado al nodo {} en el mandato {}.", old.voted, old.term
+                "takes back its vote for node {} in term {}.", "retira su voto al nodo {} en el mandato {}.", old.voted, old.term
             )
+        return None
+
+    def check_elected(self) -> Objection:
+        leaders = [node.me for node in self.nodes if node.leading]
+        if len(leaders) > 1:
+            return say("These nodes lead: {}.", "Estos nodos son líderes: {}.", leaders)
+        return None if leaders else say("No node leads.", "Ningún nodo es líder.")
+
+    def check_log_is_saved(self) -> Objection:
+        if self.has_started and self.after.log != self.before.log:
+            return self.blame("had {}, and starts with {}.", "tenía {} y arranca con {}.", self.before.log, self.after.log)
         return None
 
     def check_appends(self) -> Objection:
@@ -86,8 +97,10 @@ class RaftCheck(Check):
         return None
 
     def check_committed_stays(self) -> Objection:
-        count = len(self.committed)
-        keepers = [node.me for node in self.nodes if node.log[:count] == self.committed]
+        if len(self.after.log) < self.before.commit:
+            return self.blame("removes the committed entry {}.", "quita la entrada confirmada {}.", self.before.commit)
+        count = len(self.committed) - len(self.news)
+        keepers = [node.me for node in self.nodes if node.log[:count] == self.committed[:count]]
         if 2 * len(keepers) <= len(self.nodes):
             return say(
                 "Entry {} is committed, but only {} keep it.",
