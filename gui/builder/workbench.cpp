@@ -113,10 +113,8 @@ UserText Workbench::edit(const Edit& change) {
     Json next = desk_.draft().settled_tree();
     change(next);
     // Another name means another scenario, which comes as it is.
-    if (field_text(next.find("name")) == field_text(tree_.find("name"))) {
-      remarks = drop_dead_params(next, tree_, *blueprint_);
-      remarks = joined(remarks, " ", lengthen_to_react(next, *blueprint_));
-    }
+    if (field_text(next.find("name")) == field_text(tree_.find("name")))
+      remarks = finish_edit(next, tree_, *blueprint_);
     if (next == tree_) Q_EMIT edited();
     else problems = desk_.change([&](Json& tree) { tree = std::move(next); });
   } catch (const BadInput& error) {

@@ -257,7 +257,9 @@ std::string LiveRun::run(const Json& question) {
   ReplayJson out(asked.blueprint->scenario.words);
   out.open('{').key("run").value(to_page_data(*replay_)).key("setup");
   write_setup(asked, out);
-  if (before) write_difference(*outcome_, *before, out.key("difference"));
+  // Two different systems have nothing to compare.
+  if (before && before->recording->blueprint->scenario.name == asked.blueprint->scenario.name)
+    write_difference(*outcome_, *before, out.key("difference"));
   return out.close('}').take();
 }
 

@@ -57,7 +57,7 @@ std::vector<builder::FormRow> asked_form(Json question, const Json& tree,
   return rows;
 }
 
-std::string text_and_start(const Draft& draft) {
+std::string text_and_start(const Draft& draft, const UserText& notice = {}) {
   Problems problems;
   const auto built = draft.blueprint(problems);
   if (!built) return ReplayJson().open('{').key("problems").text(first_reason(problems)).close('}').take();
@@ -69,32 +69,32 @@ std::string text_and_start(const Draft& draft) {
       .text(draft.text_for(draft.path()))
       .key("at")
       .time(at)
+      .key("notice")
+      .text(notice)
       .close('}')
       .take();
 }
 
-void build_on_page(const Json& question, const std::shared_ptr<const Blueprint>& blueprint, Json& tree) {
+/// Returns the notices.
+UserText build_on_page(const Json& question, const std::shared_ptr<const Blueprint>& blueprint, Json& tree) {
   const Blueprint& before = *blueprint;
   if (const Json* id = question.find("row")) {
     const Json earlier = tree;
     for (const builder::FormRow& row : asked_form(question, earlier, blueprint))
       if (row.id == id->text() && row.write) row.write(tree, Json(question)["value"].text());
-    builder::drop_dead_params(tree, earlier, before);
-    builder::lengthen_to_react(tree, before);
-  } else if (const Json* name = question.find("recipe")) {
+    return builder::finish_edit(tree, earlier, before);
+  }
+  if (const Json* name = question.find("recipe")) {
     const auto all = builder::recipes();
     const auto recipe =
         std::ranges::find_if(all, [&](const builder::Recipe& one) { return one.name == name->text(); });
     if (recipe == all.end()) throw std::invalid_argument("there is no recipe " + name->text());
     tree = builder::tree_of(*recipe);
-  } else if (const Json* count = question.find("nodes")) {
-    const builder::Tier tier = builder::main_tier(tree, before.scenario);
-    builder::resize_tier(tree, before, tier,
-                         {builder::typed_count(count->text(), builder::kMostTierNodes), tier.groups.size()});
   } else if (const Json* alternative = question.find("alternative")) {
     if (const auto choice = builder::main_choice(tree, before.scenario))
       builder::choose(tree, before, *choice, alternative->text());
   }
+  return {};
 }
 
 }  // namespace
@@ -116,8 +116,9 @@ void write_build_form(const Draft& draft, const Blueprint& blueprint, ReplayJson
 
 std::string built_answer(const Json& question, Draft draft,
                          const std::shared_ptr<const Blueprint>& blueprint) {
-  draft.edit([&](Json& tree) { build_on_page(question, blueprint, tree); });
-  return text_and_start(draft);
+  UserText notice;
+  draft.edit([&](Json& tree) { notice = build_on_page(question, blueprint, tree); });
+  return text_and_start(draft, notice);
 }
 
 std::string opened_answer(const std::string& name) {

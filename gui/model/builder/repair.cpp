@@ -5,6 +5,7 @@
 #include <string>
 #include <variant>
 
+#include "gui/model/builder/endings.hpp"
 #include "gui/model/edit/draft.hpp"
 #include "sim/base/say.hpp"
 #include "sim/hunt/edit/node_text.hpp"
@@ -129,6 +130,11 @@ UserText drop_dead_params(Json& tree, const Json& old, const Blueprint& before) 
 std::size_t dependent_parts(const Scenario& scenario) {
   return scenario.expectations.size() + scenario.bookmarks.size() + scenario.variants.size() +
          scenario.network.links.size();
+}
+
+UserText finish_edit(Json& tree, const Json& old, const Blueprint& before) {
+  const UserText dropped = drop_dead_params(tree, old, before);
+  return joined(dropped, " ", lengthen_to_react(tree, before));
 }
 
 }  // namespace netsplit::gui::builder

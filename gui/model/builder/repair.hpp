@@ -21,6 +21,9 @@ void follow_nodes(Json& tree, const Blueprint& before, const NodeSet& gone);
 /// Finds the params that an edit of `old` has disconnected, and returns a notice about them. One without any
 /// use left is removed, with the variants that set it.
 UserText drop_dead_params(Json& tree, const Json& old, const Blueprint& before);
+/// What follows each edit in a form: drops dead params, and gives the last fault time to act. Returns the
+/// notices.
+UserText finish_edit(Json& tree, const Json& old, const Blueprint& before);
 
 /// Counts the expectations, bookmarks, variants and link rules.
 std::size_t dependent_parts(const Scenario& scenario);

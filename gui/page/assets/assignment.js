@@ -28,21 +28,32 @@ function fileField(accept, largest, take) {
   return input;
 }
 
+/** @param {string} content */
+function openSheet(content) {
+  try {
+    const sheet = JSON.parse(content);
+    if (sheet.format !== 1 || sheet.course !== course.name) throw new TypeError("another kind of file");
+    assignmentView(sheet);
+    opened.sheet = sheet;
+    progress.keep("sheet", sheet);
+    location.href = progress.link("", { assignment: "open" });
+  } catch {
+    alert(text("noHandout"));
+  }
+}
+
+/** The start page of the application passes on a sheet that was dropped there. */
+function openDroppedSheet() {
+  const content = new URLSearchParams(location.hash.slice(1)).has("dropped") && sessionStorage.getItem("netsplit sheet");
+  if (!content) return;
+  sessionStorage.removeItem("netsplit sheet");
+  openSheet(content);
+}
+
 /** @returns {HTMLElement[]} */
 function assignmentButtons() {
-  const input = fileField(".json", LARGEST_SHEET, (content) => {
-    try {
-      const sheet = JSON.parse(content);
-      if (sheet.format !== 1 || sheet.course !== course.name) throw new TypeError("another kind of file");
-      assignmentView(sheet);
-      opened.sheet = sheet;
-      progress.keep("sheet", sheet);
-      location.href = progress.link("", { assignment: "open" });
-    } catch {
-      alert(text("noHandout"));
-    }
-  });
-  return [opened.sheet && linkTo("button", progress.link("", { assignment: "open" }), opened.sheet.assignment),
+  const input = fileField(".json", LARGEST_SHEET, openSheet);
+  return [opened.sheet && linkTo("button", progress.link("", { assignment: "open" }), text("yourAssignment", opened.sheet.assignment)),
     Object.assign(made("button", "", text("openAssignment")), { type: "button", onclick: () => input.click() }),
     Object.assign(input, { id: "sheet-file", hidden: true })];
 }
@@ -117,5 +128,6 @@ function assignmentView(sheet) {
   const save = Object.assign(made("button", "primary", text("handIn")), { id: "hand-in", type: "button", onclick: () => handIn(sheet) });
   return [made("h1", "", sheet.assignment + ": " + sheet.student), ...tasks,
     missing.length > 0 && Object.assign(made("p", "task", text("lessonsMissing", missing.map(({ heading }) => pick(heading)).join("; "))), { id: "missing" }),
+    missing.length > 0 && made("p", "row", ...missing.map((one) => linkTo("button", introductionOf(one), pick(one.heading)))),
     made("p", "row", save, allLessonsLink())];
 }

@@ -12,17 +12,18 @@ const building = {
 
 /**
  * The simulator edits the scenario, with all earlier changes in it.
- * @param {{recipe?: string, nodes?: string, alternative?: string, row?: string, value?: string}} edit
+ * @param {{recipe?: string, alternative?: string, row?: string, chosen?: number[], value?: string}} edit
  */
 async function build(edit) {
-  let at = 0;
+  let at = 0, notice = ["", ""];
   const isBuilt = await change(async (before) => {
     const answer = await ask({ ask: "build", ...before, ...edit });
     complain(answer.problems || answer.trouble);
-    at = answer.at;
+    ({ at, notice } = answer);
     const file = edit.recipe ? edit.recipe + ".json" : before.file;
     return answer.text ? { ...untouched, file, text: answer.text } : null;
   });
+  if (isBuilt) element("kept").textContent = pick(notice);
   if (!isBuilt || !edit.recipe) return;
   element("endings").open = true;
   chooseSpeed();
@@ -36,7 +37,7 @@ function showBuilder() {
   const form = live.setup.build;
   const [used] = form.recipes.find(([, , isUsed]) => isUsed) || [""];
   const recipes = form.recipes.map(([name, title]) => [name, pick(title)]);
-  const count = typedField(String(form.nodes), (value) => build({ nodes: value }));
+  const count = typedField(String(form.nodes), (value) => build({ ...formState(), chosen: [], row: "nodes", value }));
   Object.assign(count, { type: "number", min: "1" });
   renew(element("system"), [
     labelled(text("system"), chooser(used ? recipes : [["", text("thisScenario")], ...recipes], used, (recipe) => build({ recipe }))),

@@ -32,5 +32,6 @@ function formRow({ kind, id, label, help, value, usual, writes, choices }) {
 async function showForm() {
   if (!element("forms").open) return;
   const { rows = [] } = await ask({ ask: "form", ...live.now, ...formState() });
-  renew(element("form-rows"), rows.map(formRow));
+  // The number of nodes is always shown, above the form.
+  renew(element("form-rows"), rows.filter(({ id }) => id !== "nodes").map(formRow));
 }

@@ -58,7 +58,7 @@ function choose(node) {
   const button = element("picks").children[node];
   if (button) button.setAttribute("aria-pressed", String(hands.chosen.has(node)));
   showForm();
-  showDeeds();
+  showDeeds().then(() => element("deeds").scrollIntoView({ block: "nearest" }));
   later();
 }
 

@@ -29,7 +29,8 @@ function showQuestion(stop) {
   answerField.placeholder = text("numberHint");
   element("unit").textContent = question?.unit ?? "";
   showTables(tables);
-  if (stop) bringIntoSight(element("question"));
+  // If not all of it fits, the facts come first.
+  if (stop) for (const id of ["question", "seen"]) bringIntoSight(element(id));
 }
 
 /// On a phone all words scroll together. Among the details the reader is somewhere else.
@@ -88,6 +89,11 @@ function put(id, { says, is }) {
 
 function followQuestion(t) {
   const stop = stopHere();
+  const isAsking = Boolean(course && stop?.question) && t <= stop.at;
+  if (document.body.classList.contains("asking") !== isAsking) {
+    document.body.classList.toggle("asking", isAsking);
+    requestAnimationFrame(() => layOut());
+  }
   if (stop !== asked) showQuestion(stop);
   element("earlier").hidden = element("result").hidden = !stop;
   element("hand-in").hidden = !given.size && !revealed.size;

@@ -145,7 +145,7 @@ function showAll() {
   showLegends();
   showSpans();
   showHands();
-  element("own-run").hidden = !isOwnRun();
+  element("own-run").hidden = !isOwnRun() || (live.opened !== "" && !run.stops.length);
   layOut();
 }
 

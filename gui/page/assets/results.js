@@ -81,11 +81,13 @@ function onwardPart() {
   save.type = "button";
   save.id = "save-answers";
   save.addEventListener("click", saveAnswers);
+  const sheet = progress.recall("sheet"), isAssigned = sheet?.predictions?.includes(lesson.name);
+  const handsIn = isAssigned ? courseLink("button", courseText("yourAssignment", sheet.assignment), () => startPage({ assignment: "open" })) : save;
   const onward = courseLink("primary", courseText(next ? "nextLesson" : "allLessons"), afterLesson);
   return resultPart("section", "onward", [
     next && made("h2", "", courseText("upNext")), next && made("p", "heading", pick(next.heading)),
     resultPart("p", "row", [onward, next && next.takes]),
-    resultPart("p", "row", [firstRun.stops.some((stop) => stop.question) && save, next && courseLink("button", courseText("allLessons"), startPage)])]);
+    resultPart("p", "row", [firstRun.stops.some((stop) => stop.question) && handsIn, next && courseLink("button", courseText("allLessons"), startPage)])]);
 }
 
 function tablePart() {

@@ -32,14 +32,14 @@ function placePanel(lesson) {
   const left = course.lessons.filter(({ name }) => !progress.isDone(name)), total = course.lessons.length;
   const tally = made("div", "tally", made("p", "count", text("lessonsDone", total - left.length, total)),
     lesson && made("p", "dim", text("timeLeft", minutesText(left.reduce((sum, { minutes }) => sum + minutes, 0)))));
-  if (!lesson) return made("section", "panel place", made("h1", "", text("allDone")), tally);
+  if (!lesson) return made("section", "panel place", made("div", "", made("h1", "", text("allDone")), made("p", "row", ...assignmentButtons())), tally);
   const resumes = hasStoppedIn(lesson), isNew = !resumes && left.length === total, { question } = progress.now;
   const asked = resumes && questionsOf(lesson)[question]?.asks;
   const line = asked ? text("questionOf", question + 1, questionsOf(lesson).length, pick(asked)) : isNew && pick(course.about);
   const button = resumes ? runLink(lesson, true) : linkTo("primary", introductionOf(lesson), text(isNew ? "start" : "goOn"));
   return made("section", "panel place",
     made("div", "", made("p", "dim", text(resumes ? "stoppedHere" : isNew ? "beginHere" : "upNext")), made("h1", "", pick(lesson.heading)),
-      line && made("p", "line", line), made("p", "row", button, minutesText(lesson.minutes))), tally);
+      line && made("p", "line", line), made("p", "row", button, minutesText(lesson.minutes), ...assignmentButtons())), tally);
 }
 
 /**
@@ -126,7 +126,7 @@ function wayView() {
     Object.assign(made("button", "", text("saveAllAnswers")), { id: "save-all", type: "button", onclick: saveAllAnswers });
   const hasBegun = progress.now.at !== "" || progress.now.done.length > 0;
   return [!isSearch && placePanel(current), found.length > 0 && made("nav", "panel way", ...chapters),
-    !isSearch && made("p", "row end", ...assignmentButtons(), save, hasBegun && again)];
+    !isSearch && made("p", "row end", save, hasBegun && again)];
 }
 
 /**
@@ -208,6 +208,7 @@ function press(event) {
 }
 
 function begin() {
+  openDroppedSheet();
   language.at = progress.language(language.at);
   ["en", "es"].forEach((id, at) => element(id).addEventListener("click", () => {
     language.at = at;

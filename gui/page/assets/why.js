@@ -49,7 +49,7 @@ async function askWhy() {
   // The explanation takes the room of the table that compares two runs.
   element("difference").open = false;
   const box = made("div", "reasons");
-  element("reasons").replaceChildren(box);
+  element("reasons").replaceChildren(sentence("subject", shortTime(happened[line].at) + ": " + pick(happened[line].says)), box);
   element("reasons").hidden = false;
   await explainIn({ line }, box);
 }

@@ -58,6 +58,7 @@ constexpr std::pair<std::string_view, Text> kSyllabusTexts[] = {
     {"summary", course::words::summary},
     {"check", course::words::check},
     {"largest", course::words::largest},
+    {"yourAssignment", {"Your assignment: {0}", "Su tarea: {0}"}},
     {"saveAnswers", course::words::save_answers},
     {"saveAllAnswers", course::words::save_all_answers},
     {"yourName", course::words::ask_name},
