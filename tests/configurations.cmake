@@ -74,11 +74,11 @@ declare_cases(web.page web netsplit_replay_tests "[live]" ${in_browser})
 set(live_page FOLDER systems BUILDS netsplit_page COMMAND "${tests}/systems/live_page.sh" $<TARGET_FILE:netsplit_page>)
 declare_test(web.firefox web NEEDS firefox-esr ${live_page} firefox)
 set(app FOLDER systems BUILDS netsplit netsplit_page COMMAND node "${tests}/systems/app.js" $<TARGET_FILE:netsplit>)
-declare_test(web.app web NEEDS chromium ${app} chromium)
-declare_test(web.app.firefox web NEEDS firefox-esr ${app} firefox)
+declare_test(web.app web NEEDS chromium npm ${app} chromium)
+declare_test(web.app.firefox web NEEDS firefox-esr npm ${app} firefox)
 declare_test(web.webkit web NEEDS webkit2gtk-driver xvfb xauth ${live_page} webkit)
 set_tests_properties(web.golden web.page web.firefox web.webkit web.app web.app.firefox PROPERTIES FIXTURES_REQUIRED web
-                     ENVIRONMENT "NETSPLIT_ENGINE=${build_root}/web/netsplit-engine.js;NETSPLIT_HOME=${PROJECT_SOURCE_DIR}")
+                     ENVIRONMENT "NETSPLIT_ENGINE=${build_root}/web/netsplit-engine.js;NETSPLIT_PYODIDE=${build_root}/pyodide;NETSPLIT_HOME=${PROJECT_SOURCE_DIR}")
 
 # One build in the conda-forge environment serves both tests.
 declare_test(installed.conda packages FOLDER installed COMMAND "${tests}/installed/conda.sh" build "${build_root}/without-root"

@@ -21,6 +21,9 @@ std::string_view syllabus_script();
 std::string_view app_markup();
 std::string_view app_style();
 std::string_view app_script();
+std::string_view labs_markup();
+std::string_view labs_style();
+std::string_view labs_script();
 
 /// Puts the CSS variables of all colours before one of the styles above, which need them.
 std::string with_paints(std::string_view style);

@@ -56,10 +56,14 @@ std::vector<std::string> settings_among(const std::vector<std::string>& paths) {
   return std::ranges::all_of(files, config::is_settings_file) ? files : std::vector<std::string>{};
 }
 
-bool holds_scenario(const std::string& path) {
+/// The answer for a scenario or a student's sheet, which other pages open. Null for any other file.
+Json for_other_page(const std::string& path) {
   Problems ignored;
-  const auto tree = read_json_file(path, ignored);
-  return tree && tree->find("nodes") != nullptr;
+  const Json tree = read_json_file(path, ignored).value_or(Json());
+  // It becomes a part of the address, so it must lose its comments.
+  if (tree.find("nodes") != nullptr) return {{"scenario", to_pretty_json(tree)}};
+  return tree.find("assignment") != nullptr && tree.find("tasks") != nullptr ? Json{{"isSheet", true}}
+                                                                             : Json();
 }
 
 }  // namespace
@@ -107,7 +111,8 @@ Json LiveCluster::read(Json& question) {
   if (const Json* const list = question.find("paths")) {
     std::vector<std::string> paths;
     for (const Json& path : list->items()) paths.push_back(path.text() == "-" ? "./-" : path.text());
-    if (paths.size() == 1 && holds_scenario(paths.front())) return {{"scenario", true}};
+    if (Json other = paths.size() == 1 ? for_other_page(paths.front()) : Json(); !other.is_null())
+      return other;
     if (const std::vector<std::string> files = settings_among(paths); !files.empty())
       settings_ = config::read_settings({.paths = files, .reads_databases = true});
     else logs_ = logs::find_log_files(paths);
@@ -137,7 +142,9 @@ Json LiveCluster::begin(Json& flags) {
                               "escriba un número entero no mayor que {}"};
   advice::ClusterRequest request;
   for (const ClusterField& field : fields_)
-    if (flags[field.flag].is_string()) request.flags.emplace_back(field.flag, flags[field.flag].text());
+    if (const Json& typed = flags[field.flag]; typed.is_string())
+      request.flags.emplace_back(
+          field.flag, typed.text() + (field.is_time && parse_number<unsigned>(typed.text()) ? "s" : ""));
   if (logs_) {
     const auto nodes = parse_number<std::size_t>(request.value("nodes").value_or("0"));
     if (!nodes || nodes > clusters::kMostModelled)

@@ -304,6 +304,23 @@ int write_course(const std::string& file, const Arguments& arguments, const Term
   return code;
 }
 
+/// Reads the files that a site needs from Pyodide's npm package.
+gui::NamedTexts pyodide_files() {
+  constexpr Text kNoPyodide{
+      "this needs Pyodide. Run `npm install pyodide@0.29.3`, and set NETSPLIT_PYODIDE to node_modules/pyodide",
+      "hace falta Pyodide. Ejecute `npm install pyodide@0.29.3` y ponga node_modules/pyodide en NETSPLIT_PYODIDE"};
+  const char* const folder = std::getenv("NETSPLIT_PYODIDE");
+  gui::NamedTexts files;
+  // package.json names the licence and the address of the sources.
+  for (const std::string name : {"pyodide.js", "pyodide.asm.js", "pyodide.asm.wasm", "pyodide-lock.json",
+                                 "python_stdlib.zip", "package.json"}) {
+    if (std::error_code none; folder == nullptr || !fs::is_regular_file(fs::path(folder) / name, none))
+      throw BadInput("--python", say(kNoPyodide));
+    files["pyodide/" + name] = read_whole((fs::path(folder) / name).string());
+  }
+  return files;
+}
+
 int write_app(const Arguments& arguments, const Terminal& terminal) {
   constexpr Text kNeedsEngine{
       "the application needs the simulator for browsers (docs/install.md). It cannot be recorded, or run your own protocols",
@@ -317,6 +334,9 @@ int write_app(const Arguments& arguments, const Terminal& terminal) {
   if (script.empty()) throw BadInput("--app", say(kNeedsEngine));
   const course::Course course = course_in(file, arguments, terminal);
   const fs::path folder = arguments.value("--output").value_or("site");
+  const bool has_labs = arguments.has("--python");
+  gui::NamedTexts files = has_labs ? pyodide_files() : gui::NamedTexts{};
+  if (has_labs) files.merge(gui::lab_files(course, terminal.language));
   own_start_page(folder, gui::kAppScriptFile);
   own_start_page(folder / "course", gui::kSyllabusScriptFile);
   make_folder(folder);
@@ -340,8 +360,9 @@ int write_app(const Arguments& arguments, const Terminal& terminal) {
   for (const auto& entry : fs::directory_iterator(example_path("docs/examples/split")))
     example[entry.path().filename().string()] = read_whole(entry.path().string());
   write_shared_files(folder, script);
-  for (const auto& [name, text] : gui::app_files(shelves, scenarios, example, course, terminal.language))
-    write_file((folder / name).string(), text);
+  if (has_labs) make_folder(folder / "pyodide");
+  files.merge(gui::app_files(shelves, scenarios, example, course, has_labs, terminal.language));
+  for (const auto& [name, text] : files) write_file((folder / name).string(), text);
   print(terminal, format(terminal.language, kOpenApp, (folder / kStartFile).string()));
   return exit_code::as_stated;
 }
@@ -350,6 +371,8 @@ int write_pages(const Arguments& arguments, const Terminal& terminal) {
   constexpr Text kNothingNamed{"name a scenario or a course, or add --app",
                                "indique un escenario o un curso, o añada --app"};
   if (arguments.has("--app")) return write_app(arguments, terminal);
+  if (arguments.has("--python"))
+    throw BadInput("--python", say(Text{"this flag needs --app", "esta opción necesita --app"}));
   if (arguments.words().empty()) throw BadInput("page", say(kNothingNamed));
   for (const std::string& word : arguments.words()) {
     const std::string file = course::find_course(word);

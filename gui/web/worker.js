@@ -14,7 +14,7 @@ function progress(done) {
   postMessage(done);
 }
 
-const ready = unpack().then((wasmBinary) => Netsplit({ wasmBinary, progress, yamlEvents }));
+const ready = unpack().then((wasmBinary) => Netsplit({ wasmBinary, progress, yamlEvents, python }));
 
 /**
  * Puts a dropped file into the simulator's memory.
@@ -40,6 +40,7 @@ self.onmessage = async ({ data }) => {
     postMessage(JSON.stringify({ trouble: [String(error), String(error)] }));
   });
   if (!simulator) return;
+  if (data.pyodide) return runLab(simulator, data);
   if (typeof data !== "string") return postMessage(store(simulator.FS, data));
   const size = simulator.lengthBytesUTF8(data) + 1, question = simulator._malloc(size);
   simulator.stringToUTF8(data, question, size);

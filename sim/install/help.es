@@ -20,6 +20,7 @@ Escribir     new         crea un escenario, un curso, un protocolo o una estrate
              check       ejecuta escenarios y variantes, y dice cuáles fallan
              schema      imprime el JSON Schema, para el autocompletado
 Enseñar      course      sigue un curso: lecciones, predicciones y ejercicios
+             lab         pone a prueba su protocolo con las fases de una práctica
              assign      crea una tarea con otros números para cada estudiante
              grade       califica las respuestas de una clase, también para Moodle
              page        convierte escenarios en lecciones para el navegador
@@ -518,6 +519,8 @@ Opciones
   --vary TIPOS            sortea otros lados, nodos y tiempos para los fallos, y
                           añade fallos nuevos: split, pause, crash. storm añade
                           muchos fallos breves
+  --even-storms           reparte los fallos de la tormenta por igual, y no
+                          donde hay mensajes
   --runs N                como mucho N ejecuciones. Por defecto, 10 000
   --diagram ARCHIVO       dibuja en SVG un diagrama de secuencia con los pasos
                           que llevan al resultado
@@ -659,6 +662,7 @@ Ejemplos
   ./netsplit new course my-course                 dos lecciones para modificar
   ./netsplit new protocol my-gossip               40 líneas, prueba y escenario
   ./netsplit new exercise tsae                    o heartbeat, o strategy
+  ./netsplit new lab raft                         el esqueleto de una práctica
   ./netsplit new strategy my-rule                 una función y una prueba
 
 Código de salida: 0 creado, 2 nombre incorrecto o un archivo ya existe
@@ -907,6 +911,8 @@ Opciones
                           escenario o del curso
   --app                   escribe la aplicación completa: compare, review,
                           replay, todos los escenarios y un curso
+  --python                con --app: añade las prácticas en Python. Necesitan un
+                          servidor web
   --at MOMENTO            abre la lección en ese momento: 45s
   --recorded              escribe una página más pequeña, que reproduce la
                           ejecución sin poder cambiarla
@@ -978,6 +984,34 @@ Ejemplos
 
 Código de salida: 0 hecho, 1 --check halló un error, 2 entrada errónea, 4 falló
 un protocolo
+=== lab
+Prueba su propio protocolo con las fases de una práctica.
+Uso: ./netsplit lab [NOMBRE] [opciones]
+
+NOMBRE es una práctica incluida o una carpeta con un lab.json. Sin --program,
+imprime el enunciado. La guía está en docs/es/practicas.md.
+
+Opciones
+  --program CMD           su programa: 'python3 mine.py'
+  --stage N               ejecuta solo esta fase
+  --seed N                sortea otras ejecuciones. Por defecto, 1
+  --with-check            inicia la comprobación de una práctica no incluida
+  -o, --output CARPETA    la carpeta de la ejecución que falla. Por defecto,
+                          esta
+  -q, --quiet             imprime solo los veredictos y no escribe archivos
+  -j, --jobs N            ejecuta N procesos a la vez. Por defecto, uno por
+                          núcleo
+  --lang en|es            idioma de la salida. Por defecto, el de LANG
+  --color CUÁNDO          colores: auto (por defecto), always o never
+  --ascii                 imprime solo caracteres ASCII
+  -h, --help              imprime esta página
+
+Ejemplos
+  ./netsplit lab            las prácticas incluidas
+  ./netsplit lab broadcast  el enunciado de una
+
+Código de salida: 0 todas las fases superadas, 1 falló una fase, 2 entrada
+errónea
 === assign
 Crea una tarea, con números distintos para cada estudiante.
 Uso: ./netsplit assign [CURSO] [opciones]

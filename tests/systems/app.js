@@ -1,5 +1,5 @@
 // The browser application gives the answers of the command line, and asks no other origin.
-// Usage: node app.js PROGRAM chromium|firefox. NETSPLIT_ENGINE and NETSPLIT_HOME must be set.
+// Usage: node app.js PROGRAM chromium|firefox. NETSPLIT_ENGINE, NETSPLIT_PYODIDE and NETSPLIT_HOME must be set.
 "use strict";
 const assert = require("assert"), fs = require("fs"), http = require("http"), os = require("os"), path = require("path");
 const { spawn, spawnSync } = require("child_process"), { once } = require("events"), zlib = require("zlib");
@@ -9,7 +9,7 @@ const there = fs.mkdtempSync(path.join(os.tmpdir(), "app-")), logs = path.join(h
 const call = (...words) => spawnSync(program, words, { encoding: "utf8" });
 
 /** Runs in the browser. It uses the unchanged pages in a frame, and returns what they show. */
-async function drive({ cases, link, otherOrigin }) {
+async function drive({ cases, link, programs, otherOrigin }) {
   const until = async (found) => {
     while (!found()) await new Promise((woken) => setTimeout(woken, 100));
   };
@@ -27,6 +27,21 @@ async function drive({ cases, link, otherOrigin }) {
     if (by("report")) return answered().then(() => results(by("answer")));
     await until(() => !view.document.body.classList.contains("opening") || !by("complaint").hidden);
     return by("run-line").textContent + by("complaint").textContent;
+  }
+  if (programs) {
+    const shown = [];
+    await open("labs.html#lab=cart&lang=en");
+    for (const source of programs) {
+      Object.assign(by("code"), { value: source }).dispatchEvent(new view.Event("input"));
+      await open("labs.html#lab=cart&lang=en");
+      if (!by("result").hidden) throw new Error("a program ran unasked");
+      by("run").click();
+      await until(() => !by("result").hidden);
+      if (source.startsWith("while")) setTimeout(() => by("stop").click(), 5000);
+      await until(() => by("stop").disabled);
+      shown.push({ verdict: by("verdict").textContent, events: by("events").textContent });
+    }
+    return shown;
   }
   const seen = {};
   for (const [name, { files, flags, native = "" }] of Object.entries(cases)) {
@@ -58,8 +73,8 @@ let task = null;
 const foreign = [], asked = [];
 const other = http.createServer((request, response) => response.end(String(foreign.push(request.url))));
 const server = http.createServer(async (request, response) => {
-  const type = { ".js": "text/javascript", ".css": "text/css" }[path.extname(request.url)] ?? "text/html";
-  response.setHeader("Content-Type", type + "; charset=utf-8");
+  const type = { ".js": "text/javascript", ".css": "text/css", ".wasm": "application/wasm" }[path.extname(request.url)] ?? "text/html";
+  response.setHeader("Content-Type", type.startsWith("text") ? type + "; charset=utf-8" : type);
   if (request.url === "/") return response.end('<link rel="icon" href="data:,"><body><script src="drive.js"></script>');
   if (request.url === "/drive.js")
     return response.end(`(${drive})(${JSON.stringify(task)}).catch(String).then((seen) => fetch("seen", {method: "POST", body: JSON.stringify(seen)}))`);
@@ -90,7 +105,8 @@ function nativeReport(...words) {
 }
 
 async function main() {
-  const written = call("page", "--app", path.join(home, "tests/data/class"), "-o", path.join(there, "site"));
+  assert.equal(spawnSync(path.join(home, "sim/install/pyodide.sh"), [process.env.NETSPLIT_PYODIDE], { stdio: "inherit" }).status, 0);
+  const written = call("page", "--app", "--python", path.join(home, "tests/data/class"), "-o", path.join(there, "site"));
   assert.equal(written.status, 0, written.stderr);
   await Promise.all([server, other].map((one) => once(one.listen(0, "127.0.0.1"), "listening")));
   const dropped = (file) => [path.basename(file), fs.readFileSync(file, "base64")];
@@ -123,8 +139,17 @@ async function main() {
   const report = call("run", cell.get("open"), "--seed", cell.get("seed"), ...cell.getAll("set").flatMap((set) => ["--set", set])).stdout;
   assert.match(await inNewProfile({ link: seen.five.cell }), new RegExp(report.match(/fingerprint ([0-9a-f ]{19})/)[1].replaceAll(" ", " ?")));
 
+  const wrong = fs.readFileSync(path.join(home, "tests/labs/solutions/cart_solution.py"), "utf8").replace(", count=self.count", "");
+  const fetching = `import js\nasking = js.XMLHttpRequest.new()\nasking.open("GET", "${addressOf(other)}", False)\nasking.send()`;
+  const [endless, failed, refused] = await inNewProfile({ programs: ["while True: pass", wrong, fetching] });
+  fs.writeFileSync(path.join(there, "cart.py"), wrong);
+  assert.equal(endless.verdict, "Stopped.");
+  assert.match(failed.verdict, /Passed 4 of 5/);
+  assert(failed.events && call("lab", "cart", "--stage", "5", "--program", `python3 ${there}/cart.py`, "-o", there).stdout.includes(failed.events));
+  assert.match(refused.verdict, /program.py:4/);
+
   assert.deepEqual(foreign, []);
-  assert.deepEqual(asked.filter((line) => !/^GET \/(index.html|run.html|netsplit-\w+\.(js|css))$/.test(line)), []);
+  assert.deepEqual(asked.filter((line) => !/^GET \/(index.html|run.html|labs.html|pyodide\/.*|netsplit-\w+\.(js|css))$/.test(line)), []);
 }
 
 main().then(() => 0, (error) => (console.log(error), 1)).then((code) => {

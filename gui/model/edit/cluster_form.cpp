@@ -9,8 +9,8 @@ namespace netsplit::gui {
 
 std::vector<ClusterField> cluster_fields(ClusterInput input) {
   const ClusterField members{"nodes", {"Members", "Miembros"}, "?"}, zones{"zones", {"Zones", "Zonas"}, "1"},
-      pause{"longest-pause", {"Longest pause", "Pausa más larga"}, "…s"},
-      failover{"failover", {"Failover within", "Plazo de relevo"}, "…s"};
+      pause{"longest-pause", {"Longest pause", "Pausa más larga"}, "…s", false, true},
+      failover{"failover", {"Failover within", "Plazo de relevo"}, "…s", false, true};
   switch (input) {
     case ClusterInput::akka:
       return {members,
@@ -22,8 +22,8 @@ std::vector<ClusterField> cluster_fields(ClusterInput input) {
     case ClusterInput::database:
       return {members,
               zones,
-              {"may-lose", {"May lose", "Pérdida admisible"}, "0s"},
-              {"arbiter-zones", {"Arbiters in zones", "Árbitros en las zonas"}, "1,2,…"},
+              {"may-lose", {"May lose", "Pérdida admisible"}, "0s", false, true},
+              {"arbiter-zones", {"Zones of etcd or Sentinel", "Zonas de etcd o Sentinel"}, "1,2,…"},
               failover};
     case ClusterInput::erlang: return {members, pause};
     case ClusterInput::logs: break;

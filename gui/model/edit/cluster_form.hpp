@@ -18,6 +18,8 @@ struct ClusterField {
   /// An example, or the value that a switch gives its flag.
   std::string value;
   bool is_switch = false;
+  /// A number without a unit means seconds.
+  bool is_time = false;
 };
 
 enum class ClusterInput : std::uint8_t { akka, database, erlang, logs };

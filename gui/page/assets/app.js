@@ -2,9 +2,7 @@
 
 /** @typedef {{system?: string, values?: object, files?: Dropped[], flags: Record<string, string>}} Cluster */
 
-const site = JSON.parse(element("data").textContent);
 const app = {
-  language: 0,
   /** @type {Cluster | null} */
   cluster: null,
   /** @type {Crew | null} */
@@ -13,23 +11,13 @@ const app = {
   /** The finished report as a file. */
   file: "",
 };
-/** @type {(pair: string[]) => string} */
-const pick = (pair) => pair[app.language];
-/** @type {(name: string, ...gaps: any[]) => string} */
-const text = (name, ...gaps) => pick(site.texts[name]).replace(/\{(\d)\}/g, (_, n) => gaps[n]);
-const languageCode = () => (app.language ? "es" : "en");
-/** @type {(address: string) => string} */
-const inLanguage = (address) => address + (address.includes("#") ? "&" : "#") + "lang=" + languageCode();
 /** @type {(scenario: string) => Promise<string>} */
 const addressOf = async (scenario) => "run.html#open=&do=" + (await packedForLink({ text: scenario }));
 
 function showTexts() {
-  document.documentElement.lang = languageCode();
-  for (const e of all("[data-text]")) e.textContent = text(e.dataset.text);
-  for (const e of all("[data-to]")) e.setAttribute("href", inLanguage(e.dataset.to));
-  for (const e of all("[data-language]")) e.setAttribute("aria-pressed", String(e.dataset.language === languageCode()));
+  showSiteTexts();
   palette.clear();
-  element("cards").replaceChildren(...site.cards.map((card) => cardOf(card, app.language)));
+  element("cards").replaceChildren(...site.cards.map((card) => cardOf(card, site.language)));
   for (const { flag, label } of app.fields) element("fields").elements[flag].previousSibling.textContent = pick(label);
 }
 
@@ -48,18 +36,16 @@ function showFields(fields) {
 
 /** @param {string} html a report. The simulator has escaped all text in it. */
 function showReport(html) {
-  const page = new DOMParser().parseFromString(html, "text/html");
-  // The page's policy forbids the report's inline handlers.
-  for (const part of page.querySelectorAll("[onclick]"))
-    for (const type of ["click", "keyup"].filter((name) => part.hasAttribute("on" + name))) {
-      part.removeAttribute("on" + type);
-      part.addEventListener(type, (/** @type {any} */ { target }) => {
-        if (part.tagName === "BUTTON") navigator.clipboard.writeText(part.previousElementSibling.textContent);
-        else if (target.title) part.nextElementSibling.textContent = target.title;
-      });
-    }
+  // The page's policy forbids the inline handlers of a saved report. followReport() stands in for them.
+  const page = new DOMParser().parseFromString(html.replace(/ on(click|keyup)="[^"]*"(?=[^<]*>)/g, ""), "text/html");
   for (const link of page.querySelectorAll("a")) link.href = inLanguage(link.getAttribute("href"));
   element("answer").replaceChildren(...(page.querySelector("main")?.children ?? []));
+}
+
+/** @param {{type: string, target: any}} event */
+function followReport({ type, target }) {
+  if (type === "click" && target.matches(".fix button")) navigator.clipboard.writeText(target.previousElementSibling.textContent);
+  if (target.title && target.closest(".lanes")) target.closest(".lanes").nextElementSibling.textContent = target.title;
 }
 
 /** @param {string} message */
@@ -93,7 +79,11 @@ async function conclude(crew) {
 async function examine(cluster, crew) {
   const ask = await crew.first, { system, files, flags } = cluster;
   const input = await ask({ step: "read", ...(files ? { paths: await storeFiles(files, ask) } : { system, values: cluster.values }) });
-  if (input.scenario) return location.replace(inLanguage(await addressOf(await files[0].blob.text())));
+  if (input.isSheet) {
+    sessionStorage.setItem("netsplit sheet", await files[0].blob.text());
+    return location.replace(inLanguage("course/index.html#dropped"));
+  }
+  if (input.scenario) return location.replace(inLanguage(await addressOf(input.scenario)));
   const shared = { system, values: (cluster.values = input.values), flags };
   if (!app.fields.length) showFields(input.fields);
   if (system || shared.values) history.replaceState(null, "", inLanguage("#ask=" + (await packedForLink(shared))));
@@ -140,7 +130,7 @@ function leaveStart(cluster) {
 
 async function readAddress() {
   const asked = new URLSearchParams(location.hash.slice(1));
-  app.language = Number(asked.has("lang") ? asked.get("lang") === "es" : document.documentElement.lang === "es" || navigator.language.startsWith("es"));
+  takeLanguage(asked);
   showTexts();
   try {
     const linked = asked.has("ask") && (await valueInLink(asked.get("ask")));
@@ -153,7 +143,7 @@ async function readAddress() {
 
 /** @param {string} code */
 function setLanguage(code) {
-  app.language = Number(code === "es");
+  site.language = Number(code === "es");
   history.replaceState(null, "", inLanguage(location.hash.replace(/[#&]lang=../, "")));
   showTexts();
   if (app.file) conclude(app.crew);
@@ -190,6 +180,7 @@ element("fields").addEventListener("submit", (event) => {
   app.cluster.flags = Object.fromEntries(given.map(({ name, value }) => [name, value.trim()]));
   openCluster(app.cluster);
 });
+for (const type of ["click", "keyup"]) element("answer").addEventListener(type, followReport);
 document.addEventListener("dragover", (event) => event.preventDefault());
 document.addEventListener("drop", (event) => {
   event.preventDefault();
@@ -197,4 +188,5 @@ document.addEventListener("drop", (event) => {
 });
 window.addEventListener("popstate", readAddress);
 matchMedia("(prefers-color-scheme: dark)").addEventListener("change", showTexts);
+element("labs").hidden = !site.hasLabs;
 readAddress();

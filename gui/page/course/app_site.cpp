@@ -49,6 +49,7 @@ constexpr std::pair<std::string_view, Text> kAppTexts[] = {
     {"erlangAsks",
      {"When do nodes disconnect, and do they come back?", "¿Cuándo se desconectan los nodos? ¿Vuelven?"}},
     {"takeCourse", {"Take the course", "Siga el curso"}},
+    {"labs", {"Labs ›", "Prácticas ›"}},
     {"courseAbout", {"Predict, watch, and hand in your sheet", "Prediga, observe y entregue su hoja"}},
     {"openScenario", {"Open a scenario", "Abra un escenario"}},
     {"check", {"Check", "Comprobar"}},
@@ -108,7 +109,8 @@ std::string icon_svg(Icon icon) {
 }  // namespace
 
 NamedTexts app_files(const std::vector<FilledShelf>& shelves, const NamedTexts& scenarios,
-                     const NamedTexts& example, const course::Course& course, Language language) {
+                     const NamedTexts& example, const course::Course& course, bool has_labs,
+                     Language language) {
   ReplayJson data;
   data.open('{').key("texts").open('{');
   for (const auto& [name, text] : kAppTexts) data.key(name).open('[').text(text.en).text(text.es).close(']');
@@ -120,7 +122,12 @@ NamedTexts app_files(const std::vector<FilledShelf>& shelves, const NamedTexts& 
       if (std::ranges::count(kFirstScenarios, card.name) > 0)
         write_card(card, run_address(card.name), true, data);
     }
-  data.close(']').key("example").value(pairs_json(example)).close('}');
+  data.close(']')
+      .key("hasLabs")
+      .number(has_labs ? 1 : 0)
+      .key("example")
+      .value(pairs_json(example))
+      .close('}');
   const std::string start = fill_page(app_markup(), {{"lang", language == Language::spanish ? "es" : "en"},
                                                      {"data", data.take()},
                                                      {"member", icon_svg(Icon::member)},

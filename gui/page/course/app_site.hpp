@@ -17,6 +17,10 @@ using NamedTexts = std::map<std::string, std::string>;
 
 /// `scenarios` has the text for each card. `example` has the logs and settings of an incident.
 NamedTexts app_files(const std::vector<FilledShelf>& shelves, const NamedTexts& scenarios,
-                     const NamedTexts& example, const course::Course& course, Language language);
+                     const NamedTexts& example, const course::Course& course, bool has_labs,
+                     Language language);
+
+/// The page of the shipped labs and of the course's own, without Pyodide. Throws BadInput.
+NamedTexts lab_files(const course::Course& course, Language language);
 
 }  // namespace netsplit::gui

@@ -1,0 +1,138 @@
+// The page of the labs. Only the button and its key start a program, and no link carries one.
+
+/** Unit: bytes, and milliseconds without news from the worker. */
+const LARGEST_CODE = 200000, LONG_SILENCE = 30000;
+const code = /** @type {HTMLTextAreaElement} */ (element("code"));
+const bench = {
+  lab: site.labs[0],
+  /** @type {Worker | null} */
+  worker: null,
+  /** @type {Promise<string> | null} */
+  address: null,
+  silence: 0,
+  /** After Escape, Tab leaves the editor. */
+  indents: true,
+  /** @type {Record<string, string>} by lab, for browsers that store nothing */
+  drafts: {},
+};
+const draftKey = () => "netsplit lab " + bench.lab.name;
+
+/** @param {string} source */
+function showCode(source) {
+  if (code.value !== source) code.value = source;
+  element("numbers").textContent = code.value.split("\n").map((_, n) => n + 1).join("\n");
+}
+
+/** @param {string} source */
+function keepCode(source) {
+  showCode((bench.drafts[draftKey()] = source));
+  try {
+    localStorage.setItem(draftKey(), source);
+  } catch {
+    element("keys").textContent = text("notKept");
+  }
+}
+
+/** @returns {string | undefined} */
+function keptCode() {
+  try {
+    return bench.drafts[draftKey()] ?? localStorage.getItem(draftKey());
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Ends the worker, and shows its result.
+ * @param {{score?: string, verdict?: string[], events?: string, allEvents?: string, diagram?: string}} result
+ */
+function finishLab({ score = "", verdict = [], events = "", allEvents = "", diagram = "" }) {
+  bench.worker?.terminate();
+  clearTimeout(bench.silence);
+  element("stop").disabled = true;
+  element("running").textContent = "";
+  element("verdict").replaceChildren(...[...verdict, score].filter(Boolean).map((line) => made("p", "", line)));
+  element("events").textContent = events;
+  element("all-events").textContent = allEvents;
+  element("all").hidden = !allEvents;
+  Object.assign(element("diagram"), { hidden: !diagram, alt: text("diagram"), src: "data:image/svg+xml," + encodeURIComponent(diagram) });
+  element("verdict").scrollIntoView({ block: "nearest" });
+}
+
+/** @param {{phase: string, line: string}} news */
+function followLab({ phase, line }) {
+  if (phase !== "running") element("stages").append(made("p", phase, line));
+  element("running").textContent = phase === "running" ? line : "";
+  clearTimeout(bench.silence);
+  bench.silence = setTimeout(() => (element("running").textContent = text("silent")), LONG_SILENCE);
+}
+
+async function startLab() {
+  const address = hasEngine() && (await (bench.address ??= engineAddress()).catch(() => ""));
+  finishLab({});
+  element("result").hidden = false;
+  element("stages").replaceChildren();
+  if (!address || location.protocol === "file:") return finishLab({ verdict: [text(address ? "needsServer" : "noPython")] });
+  element("stop").disabled = false;
+  followLab({ phase: "running", line: text("starting") });
+  bench.worker = new Worker(address);
+  bench.worker.onerror = ({ message }) => finishLab({ verdict: [text("noPython"), message] });
+  bench.worker.onmessage = ({ data }) => {
+    const news = JSON.parse(data);
+    return news.phase ? followLab(news) : finishLab(news.trouble ? { verdict: [pick(news.trouble)] } : news);
+  };
+  bench.worker.postMessage({ pyodide: new URL("pyodide/", location.href).href, seed: Number(element("seed").value), isSpanish: site.language === 1,
+    files: { ...site.modules, ...bench.lab.files, "program.py": code.value } });
+}
+
+function showLab() {
+  const asked = new URLSearchParams(location.hash.slice(1));
+  takeLanguage(asked);
+  showSiteTexts();
+  element("result").hidden = true;
+  finishLab({});
+  bench.lab = site.labs.find(({ name }) => name === asked.get("lab")) ?? site.labs[0];
+  renew(element("labs"), site.labs.map(({ name }) =>
+    Object.assign(made("a", "", name), { href: inLanguage("#lab=" + name), ariaCurrent: name === bench.lab.name ? "page" : null })));
+  // netsplit has escaped all text in it.
+  element("task").innerHTML = pick(bench.lab.task);
+  showCode(keptCode() ?? pick(bench.lab.skeleton));
+}
+
+/** @param {KeyboardEvent} event */
+function pressInEditor(event) {
+  const line = code.value.slice(0, code.selectionStart).split("\n").at(-1), { indents } = bench;
+  bench.indents = event.key !== "Escape";
+  const isTab = event.key === "Tab" && indents && !event.shiftKey && code.selectionStart === code.selectionEnd;
+  if (event.key !== "Enter" && !isTab) return;
+  event.preventDefault();
+  // Unlike a new value, insertText can be undone.
+  if (event.ctrlKey || event.metaKey) startLab();
+  else document.execCommand("insertText", false, isTab ? "    " : "\n" + line.match(/^ */)[0] + (line.endsWith(":") ? "    " : ""));
+}
+
+/** @param {string} source */
+function replaceCode(source) {
+  if (bench.lab.skeleton.includes(code.value) || confirm(text("replace"))) keepCode(source);
+}
+
+const labPresses = {
+  run: startLab,
+  stop: () => finishLab({ verdict: [text("stopped")] }),
+  open: () => element("file").click(),
+  save: () => offerFile(bench.lab.file, code.value, "text/x-python"),
+  reset: () => replaceCode(pick(bench.lab.skeleton)),
+};
+for (const [id, pressed] of Object.entries(labPresses)) element(id).addEventListener("click", pressed);
+for (const e of all("[data-language]")) e.addEventListener("click", () => (location.hash = `lab=${bench.lab.name}&lang=${e.dataset.language}`));
+element("file").addEventListener("change", async ({ target }) => {
+  const [file] = target.files;
+  if (file?.size > LARGEST_CODE) alert(text("tooLarge", LARGEST_CODE / 1000));
+  else if (file) replaceCode(await file.text());
+  target.value = "";
+});
+code.addEventListener("input", () => keepCode(code.value));
+code.addEventListener("keydown", pressInEditor);
+code.addEventListener("scroll", () => (element("numbers").scrollTop = code.scrollTop));
+window.addEventListener("hashchange", showLab);
+showLab();

@@ -1,0 +1,108 @@
+// The page on which students solve labs in Python.
+
+#include <filesystem>
+
+#include "gui/page/course/app_site.hpp"
+#include "gui/page/embedded_assets.hpp"
+#include "gui/page/replay_json.hpp"
+#include "sim/course/csv.hpp"
+#include "sim/course/markup.hpp"
+#include "sim/hunt/edit/tree.hpp"
+#include "sim/labs/lab.hpp"
+#include "sim/programs/load.hpp"
+
+namespace netsplit::gui {
+namespace {
+
+constexpr std::pair<std::string_view, Text> kLabTexts[] = {
+    {"run", {"Run the stages", "Ejecutar las fases"}},
+    {"stop", {"Stop", "Parar"}},
+    {"seed", {"Seed", "Semilla"}},
+    {"open", {"Open…", "Abrir…"}},
+    {"save", {"Save as a file", "Guardar archivo"}},
+    {"reset", {"Start over", "Empezar de cero"}},
+    {"replace", {"Replace the program in the editor?", "¿Sustituir el programa del editor?"}},
+    {"keys",
+     {"Your program stays in this browser. Ctrl+Enter runs it. Esc and then Tab leaves the editor.",
+      "Su programa se guarda en este navegador. Ctrl+Intro lo ejecuta. Para salir del editor, pulse Esc y luego Tab."}},
+    {"notKept",
+     {"This browser stores nothing. Save your program as a file.",
+      "Este navegador no guarda nada. Guarde su programa en un archivo."}},
+    {"starting", {"Starting Python…", "Iniciando Python…"}},
+    {"silent",
+     {"There has been no progress for 30 s. If your program has an endless loop, press Stop.",
+      "No hay avances desde hace 30 s. Si su programa tiene un bucle infinito, pulse Parar."}},
+    {"stopped", {"Stopped.", "Parado."}},
+    {"allEvents", {"All events", "Todos los eventos"}},
+    {"diagram", {"The sequence diagram of these events", "El diagrama de secuencia de estos eventos"}},
+    {"tooLarge", {"A program may have at most {0} kB.", "Un programa puede ocupar {0} kB como mucho."}},
+    {"noPython",
+     {"Python could not start, or has crashed. Reload the page, or use a current browser.",
+      "Python no ha podido arrancar o se ha caído. Recargue la página o use un navegador actual."}},
+    {"needsServer",
+     {"Labs need a web server. Run “python3 -m http.server” in the folder of this site, and open http://localhost:8000.",
+      "Las prácticas necesitan un servidor web. Ejecute «python3 -m http.server» en la carpeta de este sitio y abra http://localhost:8000."}},
+};
+
+/// The lab as files of one folder. Nothing else of its own folder is published, because a solution may lie
+/// there.
+void write_lab_folder(const labs::Lab& lab, ReplayJson& out) {
+  Json whole{{"name", lab.name}, {"max-events", lab.most_events}};
+  out.open('{');
+  for (const labs::Stage& stage : lab.stages) {
+    const std::string file = "stage-" + stage.name + ".json";
+    Json one{{"name", stage.name},
+             {"title", Json{{"en", stage.title.en}, {"es", stage.title.es}}},
+             {"runs", stage.runs},
+             {"scenario", file}};
+    if (stage.storm)
+      one["storm"] = {{"until", hunt::text_of_time(stage.storm->until)},
+                      {"scale", hunt::text_of_time(stage.storm->scale)}};
+    whole["stages"].push(std::move(one));
+    out.key(file).text(to_json_text(stage.tree));
+  }
+  if (const auto check = course::saved_text(lab.check, kLargestFile)) {
+    whole.add("check", "check.py");
+    out.key("check.py").text(*check);
+  }
+  out.key("lab.json").text(to_json_text(whole)).close('}');
+}
+
+void write_lab(const std::string& file, ReplayJson& out) {
+  const labs::Lab lab = labs::read_lab(file);
+  const std::string skeleton = labs::skeleton_name(lab.name) + ".py";
+  out.open('{').key("name").text(lab.name).key("file").text(skeleton).key("task").open('[');
+  for (const Language language : {Language::english, Language::spanish})
+    out.text(fmt::format("<h1>{}</h1>{}{}", html_text(lab.title.in(language)),
+                         course::html_of(lab.task.in(language)),
+                         course::html_of(labs::basics().in(language))));
+  out.close(']').key("skeleton").open('[');
+  for (const Language language : {Language::english, Language::spanish})
+    out.text(file == labs::shipped_lab(lab.name)
+                 ? programs::shipped_program(fmt::format("labs/{}/{}", lab.name, skeleton), language)
+                 : course::saved_text(std::filesystem::path(file).replace_filename(skeleton).string(),
+                                      kLargestFile)
+                       .value_or(""));
+  write_lab_folder(lab, out.close(']').key("files"));
+  out.close('}');
+}
+
+}  // namespace
+
+NamedTexts lab_files(const course::Course& course, Language language) {
+  ReplayJson data;
+  data.open('{').key("texts").open('{');
+  for (const auto& [name, text] : kLabTexts) data.key(name).open('[').text(text.en).text(text.es).close(']');
+  data.close('}').key("modules").open('{');
+  for (const std::string name : {"netsplit.py", "netsplit_check.py", "netsplit_browser.py"})
+    data.key(name).text(programs::shipped_program("modules/" + name, Language::english));
+  data.close('}').key("labs").open('[');
+  for (const std::string& file : course::own_labs(course)) write_lab(file, data);
+  for (const std::string_view name : labs::kShippedLabs) write_lab(labs::shipped_lab(name), data);
+  return {{"labs.html", fill_page(labs_markup(), {{"lang", language == Language::spanish ? "es" : "en"},
+                                                  {"data", data.close(']').close('}').take()}})},
+          {"netsplit-labs.js", std::string(labs_script())},
+          {"netsplit-labs.css", std::string(labs_style())}};
+}
+
+}  // namespace netsplit::gui

@@ -1,0 +1,49 @@
+// Runs the stages of a lab in a browser. gui/page/assets/labs.js shows the messages.
+
+#include <emscripten/emscripten.h>
+
+#include "sim/labs/attempt.hpp"
+#include "sim/programs/load.hpp"
+
+EM_JS(void, post_to_page, (const char* json), { postMessage(UTF8ToString(json)); });
+
+namespace netsplit {
+namespace {
+
+Json attempt_lab(const std::string& program, std::uint64_t seed, Language language) try {
+  // By Phase.
+  static constexpr const char* kPhases[] = {"running", "passed", "failed", "running"};
+  const labs::Lab lab = labs::read_lab("lab.json");
+  const auto tell = [&](const labs::Progress& progress) {
+    const Json news{{"phase", kPhases[static_cast<std::size_t>(progress.phase)]},
+                    {"line", line_of(progress, lab).in(language)}};
+    post_to_page(to_json_text(news).c_str());
+  };
+  const labs::Attempt attempt = labs::attempt(
+      lab, {.program = programs::command_for(program), .seed = seed, .language = language, .tell = tell});
+  Json answer{{"score", attempt.score.in(language)}};
+  if (!attempt.feedback) return answer;
+  for (const UserText& sentence : attempt.feedback->verdict) answer["verdict"].push(sentence.in(language));
+  return answer.add("events", attempt.feedback->events)
+      .add("allEvents", attempt.feedback->all_events)
+      .add("diagram", attempt.feedback->diagram);
+} catch (const BadInput& error) {
+  // The page shows neither flags nor scenarios, so their places would not help.
+  Json answer;
+  for (const Problem& problem : error.problems().sorted())
+    answer["verdict"].push(problem.message.in(language));
+  return answer;
+} catch (const std::exception& error) {
+  return {{"verdict", Json::array({Json(error.what())})}};
+}
+
+}  // namespace
+}  // namespace netsplit
+
+/// The current folder has lab.json and its files, and the program as program.py.
+extern "C" EMSCRIPTEN_KEEPALIVE void netsplit_lab(unsigned seed, bool is_spanish) {
+  using namespace netsplit;
+  post_to_page(
+      to_json_text(attempt_lab("program.py", seed, is_spanish ? Language::spanish : Language::english))
+          .c_str());
+}
