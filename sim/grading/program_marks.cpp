@@ -199,7 +199,8 @@ Mark mark_program(const course::Exercise& exercise, const course::GivenAnswer& p
   const ScratchFolder folder;
   const std::string file = folder.path() + "/program" + program.option_id;
   write_file(file, program.answer.en);
-  const std::string& lab = std::get<course::Programming>(exercise.kind).lab_file;
+  const auto* const programming = std::get_if<course::Programming>(&exercise.kind);
+  const std::string lab = programming == nullptr ? "" : programming->lab_file;
   const int seconds = lab.empty() ? kProgramSeconds : kLabSeconds;
   const auto work = [&] {
     const std::string command = confined_command(file, *language, rules, seconds);

@@ -24,7 +24,8 @@ using namespace netsplit::tests;
 /// gui/web replaces these. Of sim/batch, the linker drops all that needs a results file.
 bool is_replaced(const std::string& header) {
   return header == "sim/net/graphml.hpp" || header == "sim/clusters/logs/unpack.hpp" ||
-         header == "sim/run/process/workers.hpp" || header.starts_with("sim/batch/");
+         header == "sim/programs/child_process.hpp" || header == "sim/run/process/workers.hpp" ||
+         header.starts_with("sim/batch/");
 }
 
 std::set<std::string> sources_of_pages() {

@@ -56,7 +56,9 @@ function finishLab({ score = "", verdict = [], events = "", allEvents = "", diag
   element("all-events").textContent = allEvents;
   element("all").hidden = !allEvents;
   Object.assign(element("diagram"), { hidden: !diagram, alt: text("diagram"), src: "data:image/svg+xml," + encodeURIComponent(diagram) });
-  element("verdict").scrollIntoView({ block: "nearest" });
+  // The last event decides.
+  element("events").scrollTop = element("events").scrollHeight;
+  element(events ? "events" : "verdict").scrollIntoView({ block: "nearest" });
 }
 
 /** @param {{phase: string, line: string}} news */
