@@ -108,8 +108,9 @@ void write_build_form(const Draft& draft, const Blueprint& blueprint, ReplayJson
         .literal(say(recipe.title))
         .number(recipe.scenario == blueprint.scenario.name ? 1 : 0)
         .close(']');
-  out.close(']').key("nodes").number(
-      static_cast<std::int64_t>(builder::main_tier(tree, blueprint.scenario).nodes.size()));
+  const builder::Tier main = builder::main_tier(tree, blueprint.scenario);
+  out.close(']').key("nodes").number(std::ssize(main.nodes));
+  out.key("nodesRow").text(builder::count_row(main.name, tree, blueprint.scenario));
   out.key("hasChoice").number(builder::main_choice(tree, blueprint.scenario) ? 1 : 0);
   out.key("faults").number(static_cast<std::int64_t>(builder::written_faults(blueprint).size())).close('}');
 }

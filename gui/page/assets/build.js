@@ -37,7 +37,7 @@ function showBuilder() {
   const form = live.setup.build;
   const [used] = form.recipes.find(([, , isUsed]) => isUsed) || [""];
   const recipes = form.recipes.map(([name, title]) => [name, pick(title)]);
-  const count = typedField(String(form.nodes), (value) => build({ ...formState(), chosen: [], row: "nodes", value }));
+  const count = typedField(String(form.nodes), (value) => build({ ...formState(), chosen: [], row: form.nodesRow, value }));
   Object.assign(count, { type: "number", min: "1" });
   renew(element("system"), [
     labelled(text("system"), chooser(used ? recipes : [["", text("thisScenario")], ...recipes], used, (recipe) => build({ recipe }))),

@@ -33,5 +33,5 @@ async function showForm() {
   if (!element("forms").open) return;
   const { rows = [] } = await ask({ ask: "form", ...live.now, ...formState() });
   // The number of nodes is always shown, above the form.
-  renew(element("form-rows"), rows.filter(({ id }) => id !== "nodes").map(formRow));
+  renew(element("form-rows"), rows.filter(({ id }) => id !== live.setup.build.nodesRow).map(formRow));
 }

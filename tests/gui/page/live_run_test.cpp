@@ -154,8 +154,12 @@ TEST_CASE("a page builds a cluster of seven, and shows how each strategy ends wi
     return answer_of(run, Json(question).add("ask", "build").add(key, value));
   };
   question.add("text", *build("recipe", "akka").find("text"));
-  for (const char* wrong : {"0", "", "7x", "201"}) CHECK(build("nodes", wrong).find("problems") != nullptr);
-  question.add("text", *build("nodes", "7").find("text"));
+  const auto resize = [&](const char* count) {
+    Json row = Json(question).add("row", "nodes").add("value", count).add("at", 0);
+    return answer_of(run, row.add("open", Json::array()).add("chosen", Json::array()));
+  };
+  for (const char* wrong : {"0", "", "7x", "201"}) CHECK(resize(wrong).find("problems") != nullptr);
+  question.add("text", *resize("7").find("text"));
   CHECK(answer_of(run, question.add("ask", "run")).at("/setup/build/nodes")->integer() == 7);
 
   const Json deeds =
