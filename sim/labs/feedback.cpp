@@ -36,7 +36,7 @@ constexpr std::size_t kMainEvents = 30, kLastEvents = 4, kDrawnEvents = 14;
 
 /// The first failure of a run.
 struct Failure {
-  std::vector<UserText> sentences{};
+  std::vector<UserText> sentences;
   /// Later events have no part in it.
   SimTime until = kForever;
   /// The rule alone. Empty after an error of the program.

@@ -191,7 +191,7 @@ struct EffectReader {
   FindNode find;
   NodeId self;
   /// The new values of fields, for the check.
-  Line changed{};
+  Line changed;
 };
 
 class ProgramPopulation final : public Population {

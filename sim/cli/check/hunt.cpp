@@ -352,7 +352,7 @@ std::vector<Flag> flags() {
        {"run N processes at a time. Default: one per core",
         "ejecuta N procesos a la vez. Por defecto, uno por núcleo"}},
       {"--quiet", "-q", "", {"show no progress", "no muestra el progreso"}}};
-  for (Flag& flag : scenario_flags())
+  for (const Flag& flag : scenario_flags())
     if (flag.name != "--seed") flags.push_back(flag);
   return flags;
 }
