@@ -4,7 +4,7 @@ set -euo pipefail
 python=() typed=() shell=()
 for file in "${@:2}"; do
   case $file in
-    *_test.py | */tests/data/*.py | */notebooks/*.py) python+=("$file") ;;  # notebooks.sh checks the types of the notebooks' modules.
+    *_test.py | */tests/data/*.py | */tests/labs/*.py | */notebooks/*.py) python+=("$file") ;;  # notebooks.sh checks the types of the notebooks' modules.
     *.py) python+=("$file") typed+=("$file") ;;
     *) shell+=("$file") ;;
   esac
