@@ -122,6 +122,8 @@ std::string command_of(const Asked& asked) {
 void write_setup(const Asked& asked, ReplayJson& out) {
   const Setup setup = setup_of(asked.set, *asked.set_blueprint);
   out.open('{').key("seed").text(fmt::format("{}", setup.seed)).key("variant").text(setup.variant);
+  // Links carry this text. Unlike the user's file, it has no comments.
+  out.key("scenario").text(to_pretty_json(asked.set.tree()));
   out.key("variants").open('[');
   for (const Setup::Variant& variant : setup.variants)
     out.open('[').text(variant.name).text(variant.title).text(variant.about).close(']');

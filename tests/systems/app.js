@@ -9,7 +9,7 @@ const there = fs.mkdtempSync(path.join(os.tmpdir(), "app-")), logs = path.join(h
 const call = (...words) => spawnSync(program, words, { encoding: "utf8" });
 
 /** Runs in the browser. It uses the unchanged pages in a frame, and returns what they show. */
-async function drive({ cases, link, programs, otherOrigin }) {
+async function drive({ cases, link, scenario, programs, otherOrigin }) {
   const until = async (found) => {
     while (!found()) await new Promise((woken) => setTimeout(woken, 100));
   };
@@ -22,11 +22,19 @@ async function drive({ cases, link, programs, otherOrigin }) {
   };
   const answered = () => until(() => !by("report").hidden && by("busy").hidden);
   const results = (page) => [...page.querySelectorAll("h1, pre, .cell, .ties")].map((e) => e.textContent);
+  const drop = (files) => {
+    const dataTransfer = new view.DataTransfer();
+    for (const [file, bytes] of files) dataTransfer.items.add(new view.File([Uint8Array.from(atob(bytes), (c) => c.charCodeAt(0))], file));
+    view.document.dispatchEvent(Object.assign(new view.Event("drop"), { dataTransfer }));
+  };
   if (link) {
     await open(link);
     if (by("report")) return answered().then(() => results(by("answer")));
     await until(() => !view.document.body.classList.contains("opening") || !by("complaint").hidden);
-    return by("run-line").textContent + by("complaint").textContent;
+    if (!scenario) return by("run-line").textContent + by("complaint").textContent;
+    drop([scenario]);
+    await until(() => view.location.hash.includes("&do=") || !by("complaint").hidden);
+    return view.location.href;
   }
   if (programs) {
     const shown = [];
@@ -47,9 +55,7 @@ async function drive({ cases, link, programs, otherOrigin }) {
   for (const [name, { files, flags, native = "" }] of Object.entries(cases)) {
     await open("index.html#lang=en");
     if (files) {
-      const dataTransfer = new view.DataTransfer();
-      for (const [file, bytes] of files) dataTransfer.items.add(new view.File([Uint8Array.from(atob(bytes), (c) => c.charCodeAt(0))], file));
-      view.document.dispatchEvent(Object.assign(new view.Event("drop"), { dataTransfer }));
+      drop(files);
       await answered();
     } else {
       view.document.querySelector("[data-system=pekko]").click();
@@ -133,11 +139,20 @@ async function main() {
   assert.equal(seen.markup.images, 0);
 
   const partsOf = (link) => new URLSearchParams(new URL(link).hash.slice(1));
-  assert.doesNotMatch(zlib.inflateRawSync(Buffer.from(partsOf(seen.yaml.link).get("ask"), "base64url")).toString(), /not-for-output|etcd1|shop/);
+  const carried = (link, part) => zlib.inflateRawSync(Buffer.from(partsOf(link).get(part), "base64url")).toString();
+  assert.doesNotMatch(carried(seen.yaml.link, "ask"), /not-for-output|etcd1|shop/);
   assert.deepEqual(await inNewProfile({ link: seen.yaml.link }), seen.yaml.results);
   const cell = partsOf(seen.five.cell);
-  const report = call("run", cell.get("open"), "--seed", cell.get("seed"), ...cell.getAll("set").flatMap((set) => ["--set", set])).stdout;
-  assert.match(await inNewProfile({ link: seen.five.cell }), new RegExp(report.match(/fingerprint ([0-9a-f ]{19})/)[1].replaceAll(" ", " ?")));
+  const fingerprintOf = (...words) => call("run", ...words).stdout.match(/fingerprint ([0-9a-f ]{19})/)[1];
+  const native = fingerprintOf(cell.get("open"), "--seed", cell.get("seed"), ...cell.getAll("set").flatMap((set) => ["--set", set]));
+  assert.match(await inNewProfile({ link: seen.five.cell }), new RegExp(native.replaceAll(" ", " ?")));
+
+  const mine = path.join(there, "mine.json"), sent = path.join(there, "sent.json");
+  fs.writeFileSync(mine, "// not-for-output\n" + fs.readFileSync(path.join(home, "scenarios/netsplits/two-halves.json"), "utf8"));
+  const shared = carried(await inNewProfile({ link: seen.five.cell, scenario: dropped(mine) }), "do");
+  assert.doesNotMatch(shared, /not-for-output/);
+  fs.writeFileSync(sent, JSON.parse(shared).text);
+  assert.equal(fingerprintOf(sent), fingerprintOf(mine));
 
   const wrong = fs.readFileSync(path.join(home, "tests/labs/solutions/cart_solution.py"), "utf8").replace(", count=self.count", "");
   const fetching = `import js\nasking = js.XMLHttpRequest.new()\nasking.open("GET", "${addressOf(other)}", False)\nasking.send()`;

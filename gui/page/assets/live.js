@@ -220,7 +220,7 @@ async function saveScenario() {
 /// What was changed, as a part of an address: whoever opens it has the same run.
 async function linkToRun() {
   const { variant, sets, seed, steps, replaces } = live.now;
-  const own = live.now.text === live.first.text && !live.isOnlyInLink ? {} : { text: live.now.text, file: live.now.file };
+  const own = live.now.text === live.first.text && !live.isOnlyInLink ? {} : { text: live.setup.scenario, file: live.now.file };
   const packed = await packedForLink({ variant, sets, seed, steps, replaces, ...own });
   const address = new URL(location.href);
   address.hash = "t=" + Math.round(state.t / 1e4) / 100 + "&lang=" + (language.at ? "es" : "en") + live.opened + "&do=" + packed;
