@@ -325,6 +325,13 @@ class Programs(Assignment):
         self.assertIn("crashes", files[".txt"])
         hidden = json.loads((self.home / "key.json").read_text())["students"][0]["versions"][0]["seed"]
         self.assertNotIn(str(hidden)[:9], "".join(files.values()))
+        # Feedback stays until the program is marked again.
+        (self.home / "mine.py").write_text("raise SystemExit(1)")
+        (self.home / "answers/02-luis.csv").unlink()
+        self.netsplit("course", "--assignment", "sheets/02-luis.json", "--answers", "answers/02-luis.csv", typed="mine.py\n")
+        for flags, left in (((), 3), (("--programs", "--no-sandbox"), 0)):
+            self.netsplit("grade", "answers", "--student", "Luis", *flags)
+            self.assertEqual(len(list((self.home / "feedback").iterdir())), left)
 
     def test_a_broken_check_costs_no_points(self):
         shutil.copytree(ROOT / "sim/programs/labs/cart", self.home / "own/basket")

@@ -13,6 +13,7 @@
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/grading/tables.hpp"
 #include "sim/grading/worksheet.hpp"
+#include "sim/labs/feedback.hpp"
 #include "sim/trace/output_file.hpp"
 #include "sim/words/words.hpp"
 
@@ -138,24 +139,27 @@ void print_student(const grading::Marks& all, const Dialogue& dialogue) {
   print_remarks(student.remarks, dialogue);
 }
 
-/// Writes the failing runs of labs. Returns whether there were any.
+/// Writes the failing runs of labs, and removes those of a program that was marked again. Returns whether it
+/// wrote any.
 bool write_feedback(const grading::Marks& all, const std::filesystem::path& folder) {
   bool has_any = false;
-  for (const grading::Marks::Student& student : all.students)
+  for (const grading::Marks::Student& student : all.students) {
+    std::string name = course::plain_name(student.person.name);
+    std::ranges::replace_if(name, [](char c) { return !is_letter(c); }, '-');
     for (std::size_t item = 0; item < all.items.size(); ++item) {
-      const Json& files = student.marks[item].feedback;
-      if (files.is_null()) continue;
-      has_any = true;
+      const grading::Mark& mark = student.marks[item];
+      if (!all.items[item].is_exercise || mark.state != grading::Mark::State::marked) continue;
+      const std::string stem =
+          (folder / fmt::format("{:02}-{:.60}-{}", student.number, name, all.items[item].lesson)).string();
       std::error_code ignored;
+      for (const auto& file : labs::files_of({}, Language::english))
+        std::filesystem::remove(stem + file.first, ignored);
+      if (mark.feedback.is_null()) continue;
+      has_any = true;
       std::filesystem::create_directories(folder, ignored);
-      std::string name = course::plain_name(student.person.name);
-      std::ranges::replace_if(name, [](char c) { return !is_letter(c); }, '-');
-      for (const JsonMember& file : files.members())
-        write_file((folder /
-                    fmt::format("{:02}-{:.60}-{}{}", student.number, name, all.items[item].lesson, file.key))
-                       .string(),
-                   file.value.text());
+      for (const JsonMember& file : mark.feedback.members()) write_file(stem + file.key, file.value.text());
     }
+  }
   return has_any;
 }
 
