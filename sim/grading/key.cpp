@@ -113,10 +113,13 @@ std::string key_text(const Key& key) {
   return to_pretty_json(json) + "\n";
 }
 
-std::string lab_file_of(const course::Lesson& lesson) {
-  const auto* const program =
-      lesson.exercise ? std::get_if<course::Programming>(&lesson.exercise->kind) : nullptr;
+std::string lab_file_of(const course::Exercise& exercise) {
+  const auto* const program = std::get_if<course::Programming>(&exercise.kind);
   return program == nullptr ? "" : program->lab_file;
+}
+
+std::string lab_file_of(const course::Lesson& lesson) {
+  return lesson.exercise ? lab_file_of(*lesson.exercise) : "";
 }
 
 std::string digest_of(const course::Lesson& lesson) {

@@ -46,7 +46,8 @@ struct Key {
 Key read_key(const std::string& file);
 std::string key_text(const Key& key);
 
-/// Empty unless the lesson's exercise is a lab.
+/// Empty unless the exercise is a lab.
+std::string lab_file_of(const course::Exercise& exercise);
 std::string lab_file_of(const course::Lesson& lesson);
 /// Changes with the exercise's scenario, options and goal, and with the version of netsplit.
 std::string digest_of(const course::Lesson& lesson);

@@ -199,8 +199,7 @@ Mark mark_program(const course::Exercise& exercise, const course::GivenAnswer& p
   const ScratchFolder folder;
   const std::string file = folder.path() + "/program" + program.option_id;
   write_file(file, program.answer.en);
-  const auto* const programming = std::get_if<course::Programming>(&exercise.kind);
-  const std::string lab = programming == nullptr ? "" : programming->lab_file;
+  const std::string lab = lab_file_of(exercise);
   const int seconds = lab.empty() ? kProgramSeconds : kLabSeconds;
   const auto work = [&] {
     const std::string command = confined_command(file, *language, rules, seconds);

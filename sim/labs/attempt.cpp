@@ -65,11 +65,12 @@ hunt::Quarry quarry_of(const Lab& lab, const Stage& stage, const Registry& regis
 
 class StageRun {
  public:
-  StageRun(const Lab& lab, std::size_t position, const Registry& registry, const AttemptOptions& options)
+  StageRun(const Lab& lab, std::size_t position, hunt::Quarry quarry, const Registry& registry,
+           const AttemptOptions& options)
       : stage_(lab.stages[position]),
         position_(position),
         options_(options),
-        quarry_(quarry_of(lab, stage_, registry)),
+        quarry_(std::move(quarry)),
         trials_(trials_of(lab, stage_, registry)) {
     if (stage_.storm) storm_.emplace(quarry_, trials_, hunt::StormOptions{.scale = stage_.storm->scale});
   }
@@ -159,7 +160,10 @@ std::vector<std::string> commands_of(const Lab& lab, const std::string& program)
 
 Attempt attempt(const Lab& lab, const AttemptOptions& options) {
   const Registry registry = registry_with(programs::start_programs(commands_of(lab, options.program), {}));
-  for (const Stage& stage : lab.stages) quarry_of(lab, stage, registry);
+  // A mistake in any stage is reported before the first run.
+  std::vector<hunt::Quarry> quarries;
+  quarries.reserve(lab.stages.size());
+  for (const Stage& stage : lab.stages) quarries.push_back(quarry_of(lab, stage, registry));
   Attempt result;
   std::size_t passed = 0;
   for (std::size_t position = 0; position < lab.stages.size(); ++position) {
@@ -167,7 +171,8 @@ Attempt attempt(const Lab& lab, const AttemptOptions& options) {
     const Stage& stage = lab.stages[position];
     result.most_points += stage.points;
     if (result.feedback) continue;
-    if (const auto run = StageRun(lab, position, registry, options).failing_run()) {
+    if (const auto run =
+            StageRun(lab, position, std::move(quarries[position]), registry, options).failing_run()) {
       result.feedback = shown_run(lab, stage, *run, options);
     } else {
       result.points += stage.points;

@@ -1,6 +1,7 @@
 #include "sim/programs/load.hpp"
 
 #include <algorithm>
+#include <boost/algorithm/string/replace.hpp>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
@@ -140,9 +141,7 @@ std::string shipped_program(const std::string& name, Language of_comments) {
   std::istringstream table(
       of_comments == Language::spanish ? shipped_program("exercises/spanish.tsv", Language::english) : "");
   for (std::string english, spanish; std::getline(table, english, '\t') && std::getline(table, spanish);)
-    for (std::size_t at = text.find(english); at != std::string::npos;
-         at = text.find(english, at + spanish.size()))
-      text.replace(at, english.size(), spanish);
+    boost::replace_all(text, english, spanish);
   return text;
 }
 
