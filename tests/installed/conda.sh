@@ -73,6 +73,7 @@ archive() {  # archive ENGINE
   { "${netsplit[@]}" review application.conf --nodes 3 || [[ $? == 1 ]]; } | grep keep-majority
   "${netsplit[@]}" page netsplits/two-halves -o live.html
   (($(stat -c %s bare/course/live.html) > $(stat -c %s "$1")))
+  ls "bare$unpacked"/site/{index.html,run.html,netsplit-engine.js}
   "${netsplit[@]}" course
   "${netsplit[@]}" new protocol heartbeat --language python
   # The bare system has no Python.

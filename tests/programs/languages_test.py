@@ -64,6 +64,20 @@ class Language:
         self.assertIn("node a at 3", output)
         self.assertIn("about 7", output)
 
+    def test_an_ordered_channel_keeps_the_order_and_reports_a_crash(self):
+        (self.folder / f"fifo{self.extension}").write_text(self.channel)
+        scenario = {"length": "9s", "nodes": {"peer": {"names": "a..b", "stack": ["fifo"]}}}
+        scenario["network"] = {"delay": {"uniform": ["1ms", "100ms"]}}
+        scenario["timeline"] = [
+            {"at": "1s", "do": "fifo.go", "on": "b"},
+            {"at": "5s", "crash": "a", "for": "1s"},
+            {"at": "7s", "do": "fifo.go", "on": "b"},
+        ]
+        (self.folder / "fifo.json").write_text(json.dumps(scenario))
+        output = self.netsplit("run", "fifo.json", self.flag("fifo"))
+        self.assertEqual("".join(re.findall(r"got (\d)", output))[:9], "123456789")
+        self.assertRegex(output, r"node b at [5-7][.\d]* s: lost a")
+
     def test_a_print_appears_once_with_its_place(self):
         output = self.probe(self.lines["print"], 0)
         self.assertEqual(output.count(f"probe{self.extension}:5: node b at 2 s: a text of more than 16 bytes"), 1, output)
@@ -101,6 +115,15 @@ class Probe(Node):
     def timer_late(self, number): print("about", number)
     name, greeting, leading = "probe", param("text"), field("flag")
 run(Probe)
+"""
+    channel = """from netsplit import *
+class Fifo(Node):
+    name, ordered_channels = "fifo", True
+    def do_go(self):
+        for number in range(1, 10): self.send("a", "count", number=number)
+    def on_count(self, peer, number): print("got", number)
+    def when_broken(self, peer): print("lost", peer)
+run(Fifo)
 """
     lines = {
         "send": 'self.send("a", "a_value", value=VALUE)',
@@ -147,6 +170,15 @@ defmodule Probe do
   def handle(:start, n), do: n
 end
 Netsplit.run(Probe, name: "probe", params: [greeting: :text], commands: [go: []], messages: [:a_value], timers: [:late])
+"""
+    channel = """Code.require_file("netsplit.ex", System.fetch_env!("NETSPLIT_MODULES"))
+defmodule Fifo do
+  def handle({:command, :go, _}, n), do: Enum.reduce(1..9, n, &Netsplit.send_to(&2, "a", :count, number: &1))
+  def handle({:message, :count, _, body}, n), do: (IO.puts("got #{body.number}"); n)
+  def handle({:broken, peer}, n), do: (IO.puts("lost #{peer}"); n)
+  def handle(:start, n), do: n
+end
+Netsplit.run(Fifo, name: "fifo", ordered_channels: true, commands: [go: []], messages: [:count])
 """
     lines = {
         "send": 'n = Netsplit.send_to(n, "a", :a_value, value: @value)',
