@@ -32,7 +32,7 @@ const std::vector<Library>& libraries() {
       {"CLI/", {"sim/cli/"}},
       {"SQLiteCpp/", {"sim/batch/"}},
       {"sqlite3", {"sim/batch/"}},
-      {"boost/", {"sim/net/", "sim/base/encoding.cpp", "gui/page/live_cluster.cpp"}},
+      {"boost/", {"sim/net/", "sim/base/encoding.cpp", "sim/programs/load.cpp", "gui/page/live_cluster.cpp"}},
       {"pugixml", {"sim/net/", "sim/course/picture_check.cpp"}},
       {"archive", {"sim/course/hand_ins.cpp", "sim/clusters/logs/unpack.cpp"}},
       {"utf8proc", {"sim/course/person.cpp"}},
