@@ -1,5 +1,7 @@
 // Writes the notes below a comparison. They list facts that could change the reader's decision.
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 
 #include "sim/batch/answer.hpp"

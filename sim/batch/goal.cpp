@@ -1,5 +1,7 @@
 #include "sim/batch/goal.hpp"
 
+#include <fmt/ranges.h>
+
 #include <cmath>
 #include <map>
 

@@ -80,7 +80,9 @@ std::size_t PredictionCounter::answered(const Key::Lesson& lesson, const Submiss
   std::set<QuestionInRun> seen;
   for (const std::vector<course::SavedAnswer>& file : submission.predictions)
     for (const course::GivenAnswer& given : answers_for(lesson.id, file))
-      if (seen.emplace(given.question_id, given.run).second) open.extract(given.question_id);
+      if (const auto question = open.find(given.question_id);
+          seen.emplace(given.question_id, given.run).second && question != open.end())
+        open.erase(question);
   return lesson.questions.size() - open.size();
 }
 

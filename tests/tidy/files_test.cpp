@@ -104,6 +104,14 @@ TEST_CASE("every header says what it is for") {
   CHECK_FALSE(opens_well("// What it is.\nint x;\nint y;\n"));
 }
 
+TEST_CASE("a file that calls fmt::join includes the header that has it since fmt 11") {
+  for (const SourceFile& file : files_in({"sim/", "gui/", "tests/"}, {".hpp", ".cpp"})) {
+    if (file.text.find("fmt::join(") == std::string::npos) continue;
+    INFO(file.path);
+    CHECK(file.text.find("#include <fmt/ranges.h>") != std::string::npos);
+  }
+}
+
 TEST_CASE("text is UTF-8 without tabs, carriage returns or blanks at the ends of lines") {
   std::vector<std::string> found;
   for (const SourceFile& file : files_in({"sim/", "gui/", "tests/", "scenarios/", "docs/"},
