@@ -70,7 +70,7 @@ archive() {  # archive ENGINE
   "${netsplit[@]}" compare arena/3-2 --seeds 1..3
   echo 'pekko { actor.provider = cluster, cluster.downing-provider-class = "org.apache.pekko.cluster.sbr.SplitBrainResolverProvider" }' \
     >bare/course/application.conf
-  { "${netsplit[@]}" review application.conf --nodes 3 || [[ $? == 1 ]]; } | grep keep-majority
+  { "${netsplit[@]}" review application.conf --nodes 3 --details || [[ $? == 1 ]]; } | grep keep-majority
   "${netsplit[@]}" page netsplits/two-halves -o live.html
   (($(stat -c %s bare/course/live.html) > $(stat -c %s "$1")))
   ls "bare$unpacked"/site/{index.html,run.html,netsplit-engine.js}
