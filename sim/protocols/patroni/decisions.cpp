@@ -78,8 +78,11 @@ void Patroni::decide(Ctx& ctx) {
   down_since_.reset();
   if (has_key_) return lead(ctx);
   if (leader() != kNobody) return follow(ctx, leader());
-  const bool holds_back = ctx.now() < failsafe_until_ || ctx.now() < races_from_ ||
-                          (!is_initialised() && report_.follows != kNobody);
+  // Only the primary may initialise the store. A replica follows nobody after a restart.
+  const bool is_replica =
+      report_.follows != kNobody || (report_.epoch <= 1 && server_ != ctx.peers<admin::Port>().front());
+  const bool holds_back =
+      ctx.now() < failsafe_until_ || ctx.now() < races_from_ || (!is_initialised() && is_replica);
   return holds_back && !report_.is_primary() ? sleep(ctx) : race(ctx);
 }
 

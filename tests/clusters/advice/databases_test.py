@@ -34,6 +34,12 @@ class Files(unittest.TestCase):
         self.assertNotIn(SECRET, ended.stdout + ended.stderr + pages)
         return ended
 
+    def test_a_restarted_replica_does_not_initialise_the_store(self):
+        steps = [{"at": "500ms", "crash": "agent1"}, {"at": "30s", "crash": "db2, db3", "for": "100ms"}]
+        sets = "--set", "/timeline=" + json.dumps(steps), "--set", '/expect=[{"never": "db2.primary or db3.primary"}]'
+        ended = call("run", DATA / "patroni-storm.json", "-q", *sets)
+        self.assertEqual(ended.returncode, 0, ended.stdout + ended.stderr)
+
     def test_asynchronous_patroni_loses_writes_and_its_run_shows_that(self):
         ended = self.review("patroni.yml", (DATA / "databases/patroni.yml").read_text())
         found = json.loads(ended.stdout)
