@@ -78,11 +78,9 @@ void Patroni::decide(Ctx& ctx) {
   down_since_.reset();
   if (has_key_) return lead(ctx);
   if (leader() != kNobody) return follow(ctx, leader());
-  // Only the primary may initialise the store. A replica follows nobody after a restart.
-  const bool is_replica =
-      report_.follows != kNobody || (report_.epoch <= 1 && server_ != ctx.peers<admin::Port>().front());
+  // Only the primary may initialise the store.
   const bool holds_back =
-      ctx.now() < failsafe_until_ || ctx.now() < races_from_ || (!is_initialised() && is_replica);
+      ctx.now() < failsafe_until_ || ctx.now() < races_from_ || (!is_initialised() && !report_.was_primary);
   return holds_back && !report_.is_primary() ? sleep(ctx) : race(ctx);
 }
 

@@ -10,6 +10,7 @@ void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const admin::Inspect& cal
   admin::Report report{.state = role_,
                        .follows = is_detached_ ? kNobody : durable.follows,
                        .is_blank = durable.is_blank,
+                       .was_primary = durable.follows == ctx.self(),
                        .epoch = durable.epoch.number,
                        .priority = ctx.config().replica_priority,
                        .position = flushed().value,

@@ -81,6 +81,8 @@ struct Report {
   NodeId follows = kNobody;
   /// Its disk is new: it has copied no primary, and no supervisor has accepted it as the first one.
   bool is_blank = false;
+  /// The last role on its disk is primary. A supervised server restarts as a replica and keeps this flag.
+  bool was_primary = false;
   std::uint32_t epoch = 0, priority = 0;
   /// The writes in its log.
   std::uint64_t position = 0;
