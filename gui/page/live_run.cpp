@@ -60,6 +60,11 @@ std::string text_in(const Json& question, std::string_view name) {
   return value != nullptr && value->is_string() ? value->text() : std::string();
 }
 
+bool is_true_in(const Json& question, std::string_view name) {
+  const Json* value = question.find(name);
+  return value != nullptr && value->is_boolean() && value->boolean();
+}
+
 /// Throws std::invalid_argument where a page forgot it.
 const Json& needed(const Json& question, std::string_view name) {
   const Json* value = question.find(name);
@@ -98,8 +103,7 @@ Asked read(const Json& question) {
   if (const Json* steps = question.find("steps");
       steps != nullptr && steps->is_array() && !steps->items().empty()) {
     asked.draft.edit([&](Json& edited) {
-      if (const Json* replaces = question.find("replaces"); replaces != nullptr && *replaces == Json(true))
-        builder::switch_off_written_faults(edited, *asked.set_blueprint);
+      if (is_true_in(question, "replaces")) builder::switch_off_written_faults(edited, *asked.set_blueprint);
       for (const Json& step : steps->items()) add_step(edited, step);
     });
     asked.blueprint = asked.draft.blueprint(problems);
@@ -122,8 +126,6 @@ std::string command_of(const Asked& asked) {
 void write_setup(const Asked& asked, ReplayJson& out) {
   const Setup setup = setup_of(asked.set, *asked.set_blueprint);
   out.open('{').key("seed").text(fmt::format("{}", setup.seed)).key("variant").text(setup.variant);
-  // Links carry this text. Unlike the user's file, it has no comments.
-  out.key("scenario").text(to_pretty_json(asked.set.tree()));
   out.key("variants").open('[');
   for (const Setup::Variant& variant : setup.variants)
     out.open('[').text(variant.name).text(variant.title).text(variant.about).close(']');
@@ -231,7 +233,7 @@ std::string LiveRun::answer(std::string_view question) {
 std::string LiveRun::run(const Json& question) {
   const Asked asked = read(question);
   auto player = std::make_unique<Player>(asked.blueprint, kPageLimits);
-  if (const Json* asks = question.find("asks"); asks != nullptr && asks->is_boolean() && asks->boolean()) {
+  if (is_true_in(question, "asks")) {
     const double seconds = seconds_after_first_look(*player);
     if (takes_minutes(seconds))
       return ReplayJson().open('{').key("takes").number(static_cast<std::int64_t>(seconds)).close('}').take();
@@ -259,6 +261,7 @@ std::string LiveRun::run(const Json& question) {
   ReplayJson out(asked.blueprint->scenario.words);
   out.open('{').key("run").value(to_page_data(*replay_)).key("setup");
   write_setup(asked, out);
+  if (is_true_in(question, "links")) out.key("linked").text(to_pretty_json(asked.set.tree()));
   // Two different systems have nothing to compare.
   if (before && before->recording->blueprint->scenario.name == asked.blueprint->scenario.name)
     write_difference(*outcome_, *before, out.key("difference"));
@@ -312,8 +315,7 @@ std::string LiveRun::why(const Json& question) {
   Explanation explanation;
   if (replay_ && player_) {
     const WhySubject subject = subject_in(question, replay_->lesson);
-    if (const Json* tries = question.find("tries");
-        tries != nullptr && tries->is_boolean() && tries->boolean()) {
+    if (is_true_in(question, "tries")) {
       // Other questions of the page wait for this one.
       const auto until = std::chrono::steady_clock::now() + std::chrono::milliseconds{300};
       explainer().work(subject,

@@ -31,7 +31,8 @@ class LiveRun {
   /// - run: a scenario {"file", "text", "variant", "sets", "seed", "steps"}, all but the text may be missing;
   ///   "language", and "at", where the page stands. Answers with {"run", "setup"} and, when there was a run
   ///   before, {"difference"}. With {"asks": true} a run of minutes is not played, and the answer is how long
-  ///   it would take: {"takes"}, in seconds.
+  ///   it would take: {"takes"}, in seconds. With {"links": true} the answer also has {"linked"}: the
+  ///   scenario's text for a link, without the user's comments.
   /// - deeds: {"nodes": [0, 2], "at", "after"}: what can be done to them there, as [{"says", "step"}];
   /// `after` is
   ///   how many steps were done by hand before.

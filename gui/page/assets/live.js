@@ -36,6 +36,8 @@ const live = {
   /** The part of the address that names the scenario, in the application. */
   opened: "",
   isOnlyInLink: false,
+  /** The scenario's text that links carry. It is empty if the address names the scenario. */
+  linked: "",
 };
 
 /// Whether the reader has changed more of it than its seed or its variant.
@@ -44,7 +46,7 @@ const isOwnRun = () => live.now.steps.length > 0 || live.now.sets.join() !== (li
 
 /**
  * One that would take minutes is run if the reader wants it.
- * @param {Made & {language?: string, at?: number}} made
+ * @param {Made & {links?: boolean, language?: string, at?: number}} made
  * @returns {Promise<any>}
  */
 async function askRun(made) {
@@ -71,12 +73,14 @@ async function askRun(made) {
  * @returns {Promise<boolean>} whether it could
  */
 async function runAgain(made) {
-  const answer = await askRun({ ...made, language: language.at ? "es" : "en", at: Math.floor(state.t) });
+  const links = live.isOnlyInLink || made.text !== live.first.text;
+  const answer = await askRun({ ...made, links, language: language.at ? "es" : "en", at: Math.floor(state.t) });
   complain(answer.problems || answer.trouble);
   if (!answer.run) return false;
   live.now = made;
   live.setup = answer.setup;
   live.difference = answer.difference || null;
+  live.linked = answer.linked || "";
   play(false);
   takeRun(answer.run);
   showAll();
@@ -220,7 +224,7 @@ async function saveScenario() {
 /// What was changed, as a part of an address: whoever opens it has the same run.
 async function linkToRun() {
   const { variant, sets, seed, steps, replaces } = live.now;
-  const own = live.now.text === live.first.text && !live.isOnlyInLink ? {} : { text: live.setup.scenario, file: live.now.file };
+  const own = live.linked ? { text: live.linked, file: live.now.file } : {};
   const packed = await packedForLink({ variant, sets, seed, steps, replaces, ...own });
   const address = new URL(location.href);
   address.hash = "t=" + Math.round(state.t / 1e4) / 100 + "&lang=" + (language.at ? "es" : "en") + live.opened + "&do=" + packed;
