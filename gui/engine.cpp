@@ -138,12 +138,14 @@ void Engine::record(std::unique_lock<std::mutex>& lock) {
     lock.unlock();
     QElapsedTimer timer;
     timer.start();
+    const auto seconds = [&] { return static_cast<double>(timer.elapsed()) / 1e3; };
     player_->record([&] {
       const std::lock_guard guard(mutex_);
-      return timer.elapsed() < period && goes_on();
+      return goes_on() &&
+             (is_asked ? is_too_early_to_estimate(seconds(), player_->simulation().counters().events)
+                       : timer.elapsed() < period);
     });
-    const double left =
-        seconds_to_go(static_cast<double>(timer.elapsed()) / 1e3, share_of(player_->simulation()));
+    const double left = seconds_to_go(seconds(), share_of(player_->simulation()));
     answers_.recorded(std::make_shared<const Recording>(player_->recording()));
     period *= 2;
     lock.lock();

@@ -171,7 +171,7 @@ double seconds_after_first_look(Player& player) {
   const auto seconds = [&] {
     return std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();
   };
-  player.record([&] { return seconds() < kFirstLook; });
+  player.record([&] { return is_too_early_to_estimate(seconds(), player.simulation().counters().events); });
   if (player.is_recorded()) return 0;
   constexpr double kMost = 3e10;
   return std::min(seconds_to_go(seconds(), share_of(player.simulation()) * kShareOfRun), kMost);

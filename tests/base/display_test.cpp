@@ -206,3 +206,10 @@ TEST_CASE("a terminal without UTF-8 gets ASCII of the same width") {
     for (const char c : ascii) REQUIRE(static_cast<unsigned char>(c) < 0x80);
   }
 }
+
+TEST_CASE("a stall in the first events gives no estimate of a run's length") {
+  CHECK(netsplit::is_too_early_to_estimate(0.05, 100'000));
+  CHECK_FALSE(netsplit::is_too_early_to_estimate(0.2, 100'000));
+  CHECK(netsplit::is_too_early_to_estimate(2, 10));
+  CHECK_FALSE(netsplit::is_too_early_to_estimate(6, 10));
+}
