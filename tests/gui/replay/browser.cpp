@@ -13,6 +13,8 @@
 #include <stdexcept>
 #include <string>
 
+#include "tests/support/waiting.hpp"
+
 namespace netsplit::tests {
 namespace {
 
@@ -69,7 +71,7 @@ bool is_whole(const std::string& answer) {
 std::string answer_to(int port, const std::string& request) {
   const int connection = socket(AF_INET, SOCK_STREAM, 0);
   // Who does not answer for so long never will.
-  const timeval patience{20, 0};
+  const timeval patience{kHangMs / 1000, 0};
   setsockopt(connection, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
   sockaddr_in address{};
   address.sin_family = AF_INET;
