@@ -118,8 +118,8 @@ std::string name_by_hand(const std::string& file) {
   return (stem.empty() ? "scenario" : stem) + "-by-hand.json";
 }
 
-std::string command_of(const Asked& asked) {
-  if (!asked.has_steps()) return run_command(asked.draft, *asked.blueprint);
+std::string command_of(const Asked& asked, bool is_unsaved) {
+  if (!is_unsaved && !asked.has_steps()) return run_command(asked.draft, *asked.blueprint);
   return replay_line("./netsplit", name_by_hand(asked.draft.path()), {}, asked.blueprint->seed);
 }
 
@@ -250,7 +250,7 @@ std::string LiveRun::run(const Json& question) {
   });
   ReplayOptions options;
   options.language = text_in(question, "language") == "es" ? Language::spanish : Language::english;
-  options.command = command_of(asked);
+  options.command = command_of(asked, is_true_in(question, "unsaved"));
   options.alternatives = alternative_params(asked.set, *asked.set_blueprint);
   options.steps_by_hand =
       asked.blueprint->scenario.timeline.size() - asked.set_blueprint->scenario.timeline.size();

@@ -32,7 +32,8 @@ class LiveRun {
   ///   "language", and "at", where the page stands. Answers with {"run", "setup"} and, when there was a run
   ///   before, {"difference"}. With {"asks": true} a run of minutes is not played, and the answer is how long
   ///   it would take: {"takes"}, in seconds. With {"links": true} the answer also has {"linked"}: the
-  ///   scenario's text for a link, without the user's comments.
+  ///   scenario's text for a link, without the user's comments. {"unsaved": true} says that the user has no
+  ///   file with this text. The run's command then names the file of `save`.
   /// - deeds: {"nodes": [0, 2], "at", "after"}: what can be done to them there, as [{"says", "step"}];
   /// `after` is
   ///   how many steps were done by hand before.

@@ -9,7 +9,7 @@ const there = fs.mkdtempSync(path.join(os.tmpdir(), "app-")), logs = path.join(h
 const call = (...words) => spawnSync(program, words, { encoding: "utf8" });
 
 /** Runs in the browser. It uses the unchanged pages in a frame, and returns what they show. */
-async function drive({ cases, link, scenario, programs, otherOrigin }) {
+async function drive({ cases, link, fingerprint, scenario, programs, otherOrigin }) {
   const until = async (found) => {
     while (!found()) await new Promise((woken) => setTimeout(woken, 100));
   };
@@ -29,6 +29,12 @@ async function drive({ cases, link, scenario, programs, otherOrigin }) {
   };
   if (link) {
     await open(link);
+    if (fingerprint) {
+      const addresses = [];
+      view.history.replaceState = (_state, _title, address) => addresses.push(address);
+      await until(() => addresses.length && by("run-line").textContent.replace(/\s/g, "").includes(fingerprint));
+      return { addresses, command: by("command").textContent };
+    }
     if (by("report")) return answered().then(() => results(by("answer")));
     await until(() => !view.document.body.classList.contains("opening") || !by("complaint").hidden);
     if (!scenario) return by("run-line").textContent + by("complaint").textContent;
@@ -146,6 +152,12 @@ async function main() {
   const fingerprintOf = (...words) => call("run", ...words).stdout.match(/fingerprint ([0-9a-f ]{19})/)[1];
   const native = fingerprintOf(cell.get("open"), "--seed", cell.get("seed"), ...cell.getAll("set").flatMap((set) => ["--set", set]));
   assert.match(await inNewProfile({ link: seen.five.cell }), new RegExp(native.replaceAll(" ", " ?")));
+
+  // A reload loses no change while a link opens.
+  const opened = await inNewProfile({ link: "run.html#open=arena/3-2&do=" + zlib.deflateRawSync('{"seed": "9"}').toString("base64url"),
+    fingerprint: fingerprintOf("arena/3-2", "--seed", "9").replaceAll(" ", "") });
+  for (const address of opened.addresses) assert.equal(JSON.parse(carried(address, "do")).seed, "9");
+  assert.equal(opened.command, "./netsplit run 3-2-by-hand.json --seed 9");
 
   const mine = path.join(there, "mine.json"), sent = path.join(there, "sent.json");
   fs.writeFileSync(mine, "// not-for-output\n" + fs.readFileSync(path.join(home, "scenarios/netsplits/two-halves.json"), "utf8"));

@@ -38,6 +38,8 @@ const live = {
   isOnlyInLink: false,
   /** The scenario's text that links carry. It is empty if the address names the scenario. */
   linked: "",
+  /** The packed changes of the link that is being opened. The address keeps them until they have run. */
+  pending: "",
 };
 
 /// Whether the reader has changed more of it than its seed or its variant.
@@ -46,7 +48,7 @@ const isOwnRun = () => live.now.steps.length > 0 || live.now.sets.join() !== (li
 
 /**
  * One that would take minutes is run if the reader wants it.
- * @param {Made & {links?: boolean, language?: string, at?: number}} made
+ * @param {Made & {links?: boolean, unsaved?: boolean, language?: string, at?: number}} made
  * @returns {Promise<any>}
  */
 async function askRun(made) {
@@ -74,7 +76,8 @@ async function askRun(made) {
  */
 async function runAgain(made) {
   const links = live.isOnlyInLink || made.text !== live.first.text;
-  const answer = await askRun({ ...made, links, language: language.at ? "es" : "en", at: Math.floor(state.t) });
+  const unsaved = links || live.opened !== "";
+  const answer = await askRun({ ...made, links, unsaved, language: language.at ? "es" : "en", at: Math.floor(state.t) });
   complain(answer.problems || answer.trouble);
   if (!answer.run) return false;
   live.now = made;
@@ -225,7 +228,7 @@ async function saveScenario() {
 async function linkToRun() {
   const { variant, sets, seed, steps, replaces } = live.now;
   const own = live.linked ? { text: live.linked, file: live.now.file } : {};
-  const packed = await packedForLink({ variant, sets, seed, steps, replaces, ...own });
+  const packed = live.pending || await packedForLink({ variant, sets, seed, steps, replaces, ...own });
   const address = new URL(location.href);
   address.hash = "t=" + Math.round(state.t / 1e4) / 100 + "&lang=" + (language.at ? "es" : "en") + live.opened + "&do=" + packed;
   return address.href;
@@ -233,7 +236,7 @@ async function linkToRun() {
 
 /// The address has the reader's changes, so that they survive a reload.
 async function keepInAddress() {
-  if (!("CompressionStream" in globalThis)) return;
+  if (live.pending || !("CompressionStream" in globalThis)) return;
   const isAsItCame = Object.entries(live.first).every(([name, value]) => JSON.stringify(value) === JSON.stringify(live.now[name]));
   const link = await linkToRun();
   history.replaceState(null, "", isAsItCame && !live.isOnlyInLink ? link.slice(0, link.lastIndexOf("&do=")) : link);
@@ -277,6 +280,8 @@ async function openScenario(asked) {
 async function readLink() {
   const asked = new URLSearchParams(location.hash.slice(1)), packed = asked.get("do");
   if (asked.has("open") && document.body.dataset.opened) return location.reload();
+  live.pending = packed || "";
+  let isOpen = false;
   try {
     if (asked.has("open")) {
       document.body.dataset.opened = "yes";
@@ -285,9 +290,12 @@ async function readLink() {
     }
     if (!packed || document.body.classList.contains("opening")) return;
     const { text: own, ...changes } = await valueInLink(packed);
-    if (own === live.now.text && !changes.steps) return;
-    await change(() => ({ ...live.first, ...changes, ...(own ? { text: own } : {}) }));
+    isOpen = (own === live.now.text && !changes.steps) ||
+      await change(() => ({ ...live.first, ...changes, ...(own ? { text: own } : {}) }));
   } catch {
     complain([run.texts.linkBroken[0], run.texts.linkBroken[1]]);
+  } finally {
+    live.pending = "";
   }
+  if (isOpen) await keepInAddress().catch(() => {});
 }

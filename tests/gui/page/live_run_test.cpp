@@ -82,6 +82,15 @@ TEST_CASE("what is done by hand in a page is a scenario, and its file the run th
   CHECK(fingerprint_of(saved.find("text")->text()) == shown_fingerprint(second));
 }
 
+TEST_CASE("the command for an unsaved text names the file that the page saves") {
+  LiveRun run;
+  Json question = asked("run", "arena/3-2.json");
+  question.add("seed", "9");
+  CHECK(answer_of(run, question).at("/run/command")->text() == "./netsplit run arena/3-2.json --seed 9");
+  question.add("unsaved", true);
+  CHECK(answer_of(run, question).at("/run/command")->text() == "./netsplit run 3-2-by-hand.json --seed 9");
+}
+
 TEST_CASE("who waits for a page's run is told how much is done, until it is all there") {
   std::vector<double> told;
   LiveRun run([&](double share) { told.push_back(share); });
