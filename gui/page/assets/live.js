@@ -87,8 +87,7 @@ async function runAgain(made) {
   play(false);
   takeRun(answer.run);
   showAll();
-  // A page in a sandboxed frame may not change its address.
-  await keepInAddress().catch(() => {});
+  await keepInAddress();
   const field = element("text");
   // The field has what was done by hand, so that one can go on from there. Text that was typed stays.
   if (field.value === live.written) field.value = (await ask({ ask: "save", ...made })).text;
@@ -238,8 +237,12 @@ async function linkToRun() {
 async function keepInAddress() {
   if (live.pending || !("CompressionStream" in globalThis)) return;
   const isAsItCame = Object.entries(live.first).every(([name, value]) => JSON.stringify(value) === JSON.stringify(live.now[name]));
-  const link = await linkToRun();
-  history.replaceState(null, "", isAsItCame && !live.isOnlyInLink ? link.slice(0, link.lastIndexOf("&do=")) : link);
+  try {
+    const link = await linkToRun();
+    history.replaceState(null, "", isAsItCame && !live.isOnlyInLink ? link.slice(0, link.lastIndexOf("&do=")) : link);
+  } catch {
+    // A page in a sandboxed frame may not change its address.
+  }
 }
 
 const copyLink = async () => said(await shareLink(await linkToRun()));
@@ -297,5 +300,5 @@ async function readLink() {
   } finally {
     live.pending = "";
   }
-  if (isOpen) await keepInAddress().catch(() => {});
+  if (isOpen) await keepInAddress();
 }

@@ -29,7 +29,8 @@ std::vector<Change> erlang_changes(const Parameters& to, const Parameters& from)
   for (const auto& [parameter, value] : to.values) {
     if (value_in(from.values, parameter, "") == value) continue;
     changes.push_back({parameter.substr(parameter.find('.') + 1),
-                       parameter == kTickTime ? value.substr(0, value.size() - 1) : value});
+                       parameter == kTickTime ? value.substr(0, value.size() - 1) : value,
+                       parameter == "beam.dist-auto-connect" && value == "always"});
     std::ranges::replace(changes.back().key, '-', '_');
   }
   return changes;
@@ -64,13 +65,12 @@ std::string Change::line(std::string_view root) const {
 }
 
 std::string Change::flag() const {
-  return key == "dist_auto_connect" ? "# " + text() : fmt::format("-kernel {} {}", key, value);
+  return removes_key ? "# " + text() : fmt::format("-kernel {} {}", key, value);
 }
 
 std::string Change::text() const {
   if (key == kSeedNodes) return "Bootstrap (seed-nodes = [])";
-  // Erlang documents no value for the default.
-  if (key == "dist_auto_connect") return key + " (unset)";
+  if (removes_key) return key + " (unset)";
   return fmt::format("{} = {}", key.substr(key.rfind('.') + 1), value);
 }
 

@@ -11,6 +11,8 @@ namespace netsplit::config {
 struct Change {
   /// As in KeyNote.
   std::string key, value;
+  /// The value is a default that the program has no word for, so the user must delete the key.
+  bool removes_key = false;
 
   /// "stable-after = 20s"
   std::string text() const;

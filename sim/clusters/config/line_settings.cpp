@@ -6,6 +6,7 @@
 #include <set>
 
 #include "sim/base/ascii.hpp"
+#include "sim/base/encoding.hpp"
 #include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/clusters/config/database_reader.hpp"

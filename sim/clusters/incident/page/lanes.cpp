@@ -4,6 +4,7 @@
 #include <cmath>
 #include <set>
 
+#include "sim/base/display.hpp"
 #include "sim/clusters/incident/page/page.hpp"
 #include "sim/clusters/logs/event_text.hpp"
 #include "sim/clusters/logs/timestamp.hpp"
