@@ -1,5 +1,6 @@
 #include "sim/causes/mark_reason.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <optional>
 
@@ -181,7 +182,7 @@ ReasonWords reason_words(const ToldMark& mark, const Story& story, const Bluepri
     case Reason::Kind::fault: {
       const SimTime began = story.span_of(reason.fault, mark.time).first;
       if (!is_whole) return {say(kBecauseCommand, fault_in_sentence(reason.fault, blueprint, began))};
-      if (const Trouble* of_another = story.trouble_by(reason.fault, mark.time, mark.node))
+      if (const Trouble* of_another = named_trouble(mark, reason.fault, story, blueprint, mark.node))
         return {words_of(*of_another, blueprint), true};
       const UserText fault = fault_in_sentence(reason.fault, blueprint);
       const auto& steps = blueprint.scenario.timeline;
@@ -200,6 +201,19 @@ ReasonWords reason_words(const ToldMark& mark, const Story& story, const Bluepri
     }
   }
   return {};
+}
+
+const Trouble* named_trouble(const ToldMark& mark, FaultId fault, const Story& story,
+                             const Blueprint& blueprint, NodeId but) {
+  const std::vector<FieldInfo>& declared = blueprint.protocols[mark.layer.index()]->marks[mark.index].fields;
+  for (std::size_t f = 0; f < std::min(declared.size(), mark.fields.size()); ++f) {
+    if (declared[f].type != FieldType::node) continue;
+    for (const Trouble& trouble : story.troubles())
+      if (trouble.by == fault && trouble.node != but && trouble.begin <= mark.time &&
+          trouble.end >= mark.time && blueprint.node_name(trouble.node) == mark.fields[f].value.word)
+        return &trouble;
+  }
+  return story.trouble_by(fault, mark.time, but);
 }
 
 UserText with_reason(const UserText& says, const UserText& because) {

@@ -37,4 +37,9 @@ UserText heard_text(NodeId node, const SentMessage& message, const Blueprint& bl
 /// Whether the mark has no reason of its own, and follows from another event.
 bool only_follows_another(const ToldMark& mark, const Story& story, const Blueprint& blueprint);
 
+/// A node other than `but` that the fault had stopped at the time of the mark. A node that the mark names
+/// comes first. Null if there is none.
+const Trouble* named_trouble(const ToldMark& mark, FaultId fault, const Story& story,
+                             const Blueprint& blueprint, NodeId but);
+
 }  // namespace netsplit

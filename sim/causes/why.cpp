@@ -271,7 +271,7 @@ class ChainText {
   /// What a fault did to bring the mark about: whom it had stopped, if anybody.
   void behind(FaultId fault, const ToldMark& mark, WhyChain& chain) const {
     const SimTime begin = story_.span_of(fault, mark.time).first;
-    if (const Trouble* trouble = story_.trouble_by(fault, mark.time)) {
+    if (const Trouble* trouble = named_trouble(mark, fault, story_, blueprint_, kNobody)) {
       chain.steps.back().brief = began(fault, begin);
       chain.steps.push_back(stopped(*trouble));
     } else if (mark.reason.message) {

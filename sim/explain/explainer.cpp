@@ -17,6 +17,7 @@
 #include "sim/explain/reruns.hpp"
 #include "sim/explain/run_difference.hpp"
 #include "sim/explain/watched_run.hpp"
+#include "sim/report/expectation_notes.hpp"
 #include "sim/run/setup/without_step.hpp"
 #include "sim/scenario/problem.hpp"
 #include "sim/story/cause_graph.hpp"
@@ -218,8 +219,11 @@ class Explainer::Runs {
     RunReport report = make_report(simulation(), story(), options);
     report.shown = tables_;
     if (!may_repeat()) return report;
-    add_late_reasons(report, keep_going);
-    add_fault_costs(report, keep_going);
+    UserText note = note_if_broken([&] {
+      add_late_reasons(report, keep_going);
+      add_fault_costs(report, keep_going);
+    });
+    if (!note.empty()) report.notes.push_back(std::move(note));
     return report;
   }
 

@@ -17,9 +17,9 @@ namespace netsplit {
 namespace {
 
 constexpr Text kWithFormerDefault{
-    "In a second run with {2:a default|defaults} of netsplit {3}, {0:expectation {1} was|expectations {1} were} as expected: --set {4}. Corrected since then: {5}",
-    "En otra ejecución con {2:un valor|los valores} por defecto de netsplit {3}, {0:la expectativa {1} dio|las expectativas {1} dieron} el resultado previsto: --set {4}. "
-    "Corregido desde entonces: {5}"};
+    "If you wrote this file for netsplit {3}, note that {2:a default has|defaults have} changed. {5} With the former {2:value|values}, {0:expectation {1} is|expectations {1} are} as expected: --set {4}. For a newer file, this is not the cause.",
+    "Si escribió este archivo para netsplit {3}, tenga en cuenta que {2:ha cambiado un valor|han cambiado valores} por defecto. {5} Con {2:el valor anterior|los valores anteriores}, "
+    "{0:la expectativa {1} da|las expectativas {1} dan} el resultado previsto: --set {4}. Si el archivo es posterior, esta no es la causa."};
 
 /// Plays each set of settings at most once.
 class RunsWithSettings {

@@ -140,10 +140,10 @@ Json dressed(const Shrunk& shrunk, const Quarry& quarry, const UserText& sentenc
       .add("seed", shrunk.candidate.seed);
   for (const JsonMember& member : shrunk.candidate.tree.members())
     if (dressed.find(member.key) == nullptr) dressed.add(member.key, member.value);
-  if (!quarry.says.empty()) {
-    Json says = Json::object();
-    says.add("en", quarry.says.en).add("es", quarry.says.es);
-    dressed.find("expect")->items().front().add("says", std::move(says));
+  if (const UserText& says = quarry.says; !says.empty()) {
+    const bool has_both = !says.en.empty() && !says.es.empty();
+    dressed.find("expect")->items().front().add("says", has_both ? Json{{"en", says.en}, {"es", says.es}}
+                                                                 : Json(says.en.empty() ? says.es : says.en));
   }
   return dressed;
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/base/invariant.hpp"
 #include "sim/base/say.hpp"
 #include "sim/words/words.hpp"
 
@@ -125,6 +126,16 @@ std::vector<UserText> claim_notes(const Simulation& simulation, std::size_t expe
         kind == Kind::counter || (kind >= Kind::invoked && kind <= Kind::not_ok))
       notes.push_back(say(kWholeRunCount, metrics[metric].name));
   return notes;
+}
+
+UserText note_if_broken(const std::function<void()>& explain) try {
+  explain();
+  return {};
+} catch (const CheckFailed& error) {
+  constexpr Text kNoExplanation{
+      "netsplit could not work out the reasons. The verdicts and numbers are complete. Please report this error with your scenario: {}",
+      "netsplit no ha podido averiguar las causas. Los veredictos y las cifras están completos. Comunique este error junto con su escenario: {}"};
+  return say(kNoExplanation, error.says());
 }
 
 }  // namespace netsplit

@@ -291,7 +291,10 @@ std::vector<RunReport::Expected> make_expected(const Simulation& simulation, con
     if (UserText note = early_failure_note(simulation, row.number - 1); !note.empty())
       row.notes.push_back(std::move(note));
     if (row.judgement.verdict == Verdict::failed)
-      set_reason(row, causes::analyse(simulation, story, row.number - 1));
+      if (UserText note =
+              note_if_broken([&] { set_reason(row, causes::analyse(simulation, story, row.number - 1)); });
+          !note.empty())
+        row.notes.push_back(std::move(note));
     // Only where that page has more to tell than this one.
     const bool has_faults_to_leave_out =
         row.judgement.verdict == Verdict::failed && !simulation.receipts().empty();

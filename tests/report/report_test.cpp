@@ -7,6 +7,7 @@
 #include "sim/base/display.hpp"
 #include "sim/explain/why_text.hpp"
 #include "sim/node/registry.hpp"
+#include "sim/report/expectation_notes.hpp"
 #include "sim/report/report_json.hpp"
 #include "sim/report/report_text.hpp"
 #include "sim/run/library.hpp"
@@ -439,3 +440,10 @@ TEST_CASE("why tells the walk of an expectation, what a fault did, and refuses w
 }
 
 }  // namespace
+
+TEST_CASE("a failed check in an explanation becomes a note") {
+  CHECK(note_if_broken([] {}).empty());
+  const UserText note = note_if_broken([] { throw CheckFailed("row 7 has no outcome"); });
+  CHECK(note.en.ends_with("row 7 has no outcome"));
+  CHECK(note.es.starts_with("netsplit no ha podido"));
+}

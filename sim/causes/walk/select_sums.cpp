@@ -127,7 +127,8 @@ Groups Selection::of_difference() {
   }
   std::map<RowId, RowId> failures;
   for (const RowId end : graph_.of_operation)
-    if (end != kNoRow && at(end).outcome() > Outcome::ok) failures.emplace(at(end).link, end);
+    if (end != kNoRow && at(end).kind == Row::Kind::ended && at(end).outcome() > Outcome::ok)
+      failures.emplace(at(end).link, end);
   for (const auto& [origin, entry] : by_origin) {
     if (entry.first == 0) continue;
     Path path{.amount = entry.first};

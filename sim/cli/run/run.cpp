@@ -131,7 +131,8 @@ int run(const Arguments& arguments, const Terminal& terminal) {
   else
     signal = repeat_runs(terminal, [&](const KeepGoing& keep_going) {
       report = explainer.report(options, keep_going);
-      if (quiet) return;
+      // Most files are new, and a former default would be a false lead for them.
+      if (quiet || (!options.with_details && !arguments.has("--json"))) return;
       for (const FormerDefault& former :
            former_defaults(explainer.simulation(), report.expected.size(), file, overrides, keep_going))
         report.expected[former.expectation].notes.push_back(former.note);
