@@ -36,6 +36,8 @@ enum class MetricRole : std::uint8_t {
   outage,         ///< no client got an answer
   write_outage,   ///< no client got a write acknowledged
   response_time,  ///< from a client's request to its answer
+  // Answers.
+  declined,  ///< requests with a regular negative answer, such as a lack of funds. They are no failure
 };
 
 /// Harm implies that less is better.

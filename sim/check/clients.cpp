@@ -65,12 +65,25 @@ std::vector<AnswerGap> gaps_in(const HistoryView& view, bool (*is_wanted)(const 
     return std::partition_point(gaps.begin(), gaps.end(),
                                 [&](const AnswerGap& gap) { return gap.end <= time; });
   };
-  for (const Operation* o : troubled)
-    for (auto gap = first_after(o->invoked); gap != gaps.end() && gap->begin < end_of(*o); ++gap) {
+  std::map<NodeId, SimTime> first_success;
+  view.for_each([&](const Operation& o) {
+    if (is_wanted(o) && o.acknowledged()) first_success.try_emplace(o.client, o.ended);
+  });
+  // A client's wait for its first success belongs to the start-up, unless a fault prolongs it.
+  const auto begin_of = [&](const Operation& o) {
+    const auto first = first_success.find(o.client);
+    if (first == first_success.end() || o.invoked >= first->second) return o.invoked;
+    return std::max(o.invoked, view.calm_until());
+  };
+  for (const Operation* o : troubled) {
+    const SimTime begin = begin_of(*o), end = end_of(*o);
+    if (begin > end) continue;
+    for (auto gap = first_after(begin); gap != gaps.end() && gap->begin < end; ++gap) {
       if (gap->first == kNoOperation) gap->first = o->id;
-      gap->first_try = std::min(gap->first_try, std::max(gap->begin, o->invoked));
-      gap->last_try = std::max(gap->last_try, std::min(gap->end, end_of(*o)));
+      gap->first_try = std::min(gap->first_try, std::max(gap->begin, begin));
+      gap->last_try = std::max(gap->last_try, std::min(gap->end, end));
     }
+  }
   return gaps;
 }
 

@@ -17,6 +17,7 @@ inline constexpr Duration kShortestOutage = std::chrono::seconds{1};
 inline constexpr Duration kShortestStall = std::chrono::seconds{5};
 
 /// Sums the periods in which operations waited or failed, and none succeeded. The value is in nanoseconds.
+/// The time before a client's first success counts only after the first fault.
 /// `is_wanted` selects the operations. The offenders are the first operation of each period. O(n log n).
 HistoryFinding find_outage(const HistoryView& view, bool (*is_wanted)(const Operation&));
 /// Whether the last such period lasted for kShortestStall, and no success followed it.

@@ -29,11 +29,13 @@ class HistoryView {
  public:
   /// `history` as in Operation. Findings count that concern operations begun at `counted_from` or later.
   explicit HistoryView(const Operations& all, std::size_t history = 0, SimTime counted_from = kStart,
-                       SimTime end = kStart)
-      : all_(&all), history_(history), counted_from_(counted_from), end_(end) {}
+                       SimTime end = kStart, SimTime calm_until = kStart)
+      : all_(&all), history_(history), counted_from_(counted_from), end_(end), calm_until_(calm_until) {}
 
   /// The end of the run. kStart if it is not known.
   SimTime end() const { return end_; }
+  /// When the first step harmed nodes or links. kForever if none did, and kStart if it is not known.
+  SimTime calm_until() const { return calm_until_; }
 
   /// Calls f(const Operation&) for each, in the order of their ids.
   template <class F>
@@ -51,7 +53,7 @@ class HistoryView {
  private:
   const Operations* all_;
   std::size_t history_;
-  SimTime counted_from_, end_;
+  SimTime counted_from_, end_, calm_until_;
 };
 
 struct HistoryFinding {

@@ -132,6 +132,8 @@ class Judge {
     if (plan_) change_total(plan_->vocabulary->total_of(layer, total), change);
   }
   void on_fault_begins(SimTime now, FaultId fault, EventId event);
+  /// Follows on_fault_begins() for a step that harms nodes or links.
+  void on_disturbance(SimTime now) { measured_.disturbance_begins(now); }
   void on_fault_ends(SimTime now, FaultId fault, EventId event);
   /// The fault did something. May be called again.
   void on_fault_effect(FaultId fault);

@@ -185,6 +185,8 @@ void Measured::add_total(std::size_t slot, std::int64_t amount) {
 void Measured::set_property(std::size_t property, Truth truth, SimTime now) {
   Property& p = properties_[property];
   p.held = held(property, now);
+  if (truth == Truth::no && !p.start_up)
+    p.start_up = std::clamp(std::min(now, calm_until_) - plan_->measure_from, Duration{0}, p.held);
   p.truth = truth;
   p.since = now;
   note_first_time(p, now);
@@ -253,7 +255,7 @@ const HistoryFinding& Measured::finding(std::size_t metric) const {
   if (known != findings_.end()) return known->second;
   const MetricInfo& info = plan_->vocabulary->metrics()[metric];
   if (histories_[info.of].is_beyond_judgement) return findings_[metric] = {};
-  const HistoryView view(operations_, info.of, plan_->measure_from, end_);
+  const HistoryView view(operations_, info.of, plan_->measure_from, end_, calm_until_);
   return findings_[metric] = plan_->vocabulary->declared(info).check(view, CheckLimits{});
 }
 

@@ -2,6 +2,7 @@
 // Measurements of a run so far: counts of marks, how long properties held, the operations of its clients. A
 // value: a copy goes on by itself, and shares the long histories.
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -60,6 +61,8 @@ class Measured {
   void add_total(std::size_t slot, std::int64_t amount);
   void set_property(std::size_t property, Truth truth, SimTime now);
   void fault_begins(SimTime now);
+  /// A step harms nodes or links. The first one ends the start-up at the latest.
+  void disturbance_begins(SimTime now) { calm_until_ = std::min(calm_until_, now); }
 
   std::int64_t marks(std::size_t slot) const { return marks_[slot]; }
   /// How many different values the nodes of that variety show.
@@ -68,6 +71,11 @@ class Measured {
   }
   std::int64_t sum(std::size_t slot) const { return varieties_[slot].sum(); }
   Truth property(std::size_t property) const { return properties_[property].truth; }
+  /// The part of a property's time that belongs to the start-up: until it was first false, and before any
+  /// disturbance. 0 if it has never been false.
+  Duration start_up(std::size_t property) const {
+    return properties_[property].start_up.value_or(Duration{0});
+  }
   /// The value of a metric that has one; nothing while it is not known.
   std::optional<Value> metric(std::size_t metric, const World& world, SimTime now) const;
   std::optional<std::int64_t> statistic(std::size_t metric, Statistic statistic) const;
@@ -105,6 +113,8 @@ class Measured {
     Duration held{0};
     /// From the first fault until it was true; nothing before that.
     std::optional<Duration> after;
+    /// Nothing until it is first false.
+    std::optional<Duration> start_up;
   };
   struct Totals {
     std::int64_t invoked = 0, ok = 0, failed = 0, unknown = 0;
@@ -150,7 +160,7 @@ class Measured {
   std::vector<Property> properties_;
   /// When the first fault began; the start of a run that has none.
   std::optional<SimTime> first_fault_;
-  SimTime end_{};
+  SimTime end_{}, calm_until_ = kForever;
   std::vector<History> histories_;
   /// By Vocabulary::measures().
   std::vector<Distribution> measures_;

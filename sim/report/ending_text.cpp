@@ -15,6 +15,9 @@ constexpr Text kEndsInState{"at the end: {}", "al final: {}"};
 constexpr Text kRequestsFail{"{} of {} {1:request|requests} {0:fails|fail}",
                              "{0:falla|fallan} {0} de {1} {1:petición|peticiones}"};
 
+constexpr Text kRequestsWait{"{} {0:request still waits|requests still wait} for an answer",
+                             "{} {0:petición sigue|peticiones siguen} sin respuesta"};
+
 constexpr std::pair<MetricRole, Text> kAmountsByRole[] = {
     {MetricRole::lost_writes,
      {"{} confirmed {0:write|writes} lost",
@@ -90,7 +93,9 @@ UserText requests_text(const RunEnding::Requests& requests) {
 UserText ending_text(const RunEnding& ending, const Blueprint& blueprint) {
   const bool is_uneventful = ending.main && ending.main->declared.kind == MainResult::Kind::time_in &&
                              ending.main->value == 0 && !ending.main->is_only_start && !ending.main->beside;
-  UserText text = is_uneventful ? UserText{} : main_result_text(ending, blueprint);
+  // Beside failed requests, the time in another state would be read as the length of the outage.
+  const bool would_mislead = ending.main && ending.main->is_only_start && ending.requests.not_ok > 0;
+  UserText text = is_uneventful || would_mislead ? UserText{} : main_result_text(ending, blueprint);
   if (ending.outage) {
     const UserText outage = amount_text(ending, *ending.outage, blueprint);
     text = joined(
@@ -100,9 +105,16 @@ UserText ending_text(const RunEnding& ending, const Blueprint& blueprint) {
   if (ending.killed_members)
     text = joined(text, "; ", amount_text(ending, *ending.killed_members, blueprint));
   if (ending.requests.not_ok > 0) text = joined(text, "; ", requests_text(ending.requests));
+  if (ending.requests.waiting > 0)
+    text = joined(text, "; ", say(kRequestsWait, count_text(ending.requests.waiting)));
   const batch::MeasureEntry* const state = leading_state(ending);
   if (state == nullptr || state->meaning.is_outage()) return text;
-  const bool is_said = ending.main && (*ending.measures)[ending.main->measure].meaning.subject == state->name;
+  const batch::MeasureMeaning main =
+      ending.main ? (*ending.measures)[ending.main->measure].meaning : batch::MeasureMeaning{};
+  // No coordinator and no singleton instance are the same fact.
+  const bool is_said =
+      main.subject == state->name ||
+      (main.role == MetricRole::no_holder && state->meaning.role == main.role && ending.main->still_holds);
   return is_said ? text : joined(text, "; ", bad_state_text(ending));
 }
 

@@ -123,10 +123,11 @@ TEST_CASE("expectations about money fail where it is lost, and where no books co
       all += one.verdict == Verdict::held ? '+' : '-';
     return all;
   };
-  // All members are dead in the end, so that customers wait for ever.
-  CHECK(held("3-2.json", "strategy=down-all") == "-+++-");
+  // All members are dead in the end, so that customers wait for ever. Their money is in transit, and not
+  // lost.
+  CHECK(held("3-2.json", "strategy=down-all") == "++++-");
   CHECK(held("3-2.json", "bank.persistent=false") == "---++");
-  CHECK(held("in-flight.json", "split-brain.strategy=down-all")[0] == '-');
+  CHECK(held("in-flight.json", "split-brain.strategy=down-all") == "+++-+");
 }
 
 TEST_CASE("why money came from nowhere begins where it first did") {

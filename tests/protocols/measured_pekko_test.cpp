@@ -69,6 +69,16 @@ TEST_CASE("most seeds of each experiment end as on the real Pekko cluster with c
   }
 }
 
+TEST_CASE("most seeds of each experiment with sharding end as on the real Pekko cluster", "[slow]") {
+  int experiments = 0;
+  for (const auto& entry : std::filesystem::directory_iterator(measured_folder() += "-sharding")) {
+    INFO(entry.path());
+    ++experiments;
+    CHECK(seeds_as_measured(entry.path(), 20) >= 12);
+  }
+  CHECK(experiments == 28);
+}
+
 TEST_CASE("congestion control leaves the streams of a healthy cluster quiet") {
   const auto fingerprint = [](const std::string& congestion) {
     Simulation simulation = simulation_of(ClusterText{

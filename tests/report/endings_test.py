@@ -67,6 +67,52 @@ class Endings(unittest.TestCase):
         scenario["params"]["strategy"] = "none"
         self.assertRegex(self.report(scenario)["outcome"]["words"]["en"], "^blocked for ")
 
+    def test_the_start_up_is_no_part_of_the_outcome(self):
+        nodes = {"s": {"count": 3, "stack": ["raft", "raft-store"]}, "user": {"stack": [{"register-client": {"rate": "50/s"}}]}}
+        late = {"length": "30s", "nodes": nodes, "network": {"delay": "150ms"}}
+        calm = self.report(late)
+        self.assertGreater(calm["metrics"]["no-leader.seconds"]["value"], 0)
+        self.assertEqual((calm["outcome"]["main"]["value"], calm["outcome"]["outage"]), (0, 0))
+        # A fault that delays the start counts.
+        cut = self.report({**late, "timeline": [{"at": "0s", "split": "s1 | s2 | rest", "for": "10s"}]})["outcome"]
+        self.assertGreater(min(cut["main"]["value"], cut["outage"]), 9e9)
+
+    def test_money_is_lost_only_if_nobody_completes_its_transfer(self):
+        scenario = json.loads((ROOT / "scenarios/bank/in-flight.json").read_text())
+        scenario = {key: scenario[key] for key in ("params", "nodes", "network")}
+        # Without a resolver, the accounts of c stay unreachable until the end.
+        del scenario["nodes"]["member"]["stack"][2]
+        scenario.update(length="3min", timeline=[{"at": "60s", "crash": "c"}])
+        waiting = self.report(scenario)
+        self.assertEqual(waiting["harm"], [])
+        self.assertGreater(waiting["metrics"]["money.in-transit"]["value"], 0)
+        self.assertRegex(waiting["outcome"]["words"]["en"], r"\d+ requests still wait for an answer")
+        # Without the client's retries, only the transfers that ran on c are lost.
+        scenario["params"]["retries"] = False
+        without_retries = self.harm(scenario).get("money.lost", 0)
+        self.assertLess(without_retries, waiting["metrics"]["money.in-transit"]["value"] / 5)
+        scenario["params"]["delivery"] = "at-most-once"
+        self.assertEqual(list(self.harm(scenario)), ["money.lost"])
+
+    def test_a_transfer_without_funds_is_no_failed_request(self):
+        scenario = json.loads((ROOT / "scenarios/bank/in-flight.json").read_text())
+        scenario["nodes"]["member"]["stack"][-1]["bank"]["opening"] = "5USD"
+        run = self.report({"length": "1min", **{key: scenario[key] for key in ("params", "nodes")}})
+        self.assertGreater(run["metrics"]["transfers.refused"]["value"], 10)
+        self.assertEqual(run["outcome"]["kind"], "well")
+
+    def test_the_outcome_counts_the_visits_that_timed_out(self):
+        run = self.report(json.loads((ROOT / "tests/data/pekko-sharding/kill-one.json").read_text()))
+        self.assertEqual(run["outcome"]["not-ok"], run["metrics"]["visits.given-up"]["value"])
+        self.assertRegex(run["outcome"]["words"]["en"], r"^\d{3} of \d+ requests fail$")
+
+    def test_the_outcome_says_whether_logs_differ_at_the_end(self):
+        write = {"at": "1s", "do": "tsae.write", "on": "a", "text": "milk"}
+        scenario = {"length": "2min", "nodes": {"site": {"names": "a..c", "stack": ["tsae"]}}, "timeline": [write]}
+        self.assertRegex(self.report(scenario)["outcome"]["words"]["en"], "^logs differ for [^,]*$")
+        scenario["timeline"].append({"at": "0s", "split": "c | rest"})
+        self.assertEqual(self.report(scenario)["outcome"]["words"]["en"], "logs differ for 119 s, until the end")
+
     def test_two_sides_with_one_news_item_each_do_not_all_know(self):
         steps = [{"at": "0s", "split": "a, b | rest"}] + [
             {"at": "1s", "do": "gossip.tell", "on": on, "news": news} for on, news in (("a", 1), ("c", 2))

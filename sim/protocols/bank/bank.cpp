@@ -78,7 +78,10 @@ void Bank::on_message(Ctx& ctx, NodeId client, const OrderTransfer& order) {
     if (!config.idempotent && order.attempt > 1) number += fmt::format(".{}", order.attempt);
     entity = Label(number);
   }
-  ctx.request(TellEntity{entity, Parcel::of(Begin{client, order})});
+  const Repeats repeats = config.delivery == Delivery::at_most_once ? Repeats::never
+                          : order.is_repeated                       ? Repeats::always
+                                                                    : Repeats::while_it_runs;
+  ctx.request(TellEntity{entity, Parcel::of(Begin{client, order, repeats})});
 }
 
 void Bank::on_message(Ctx& ctx, NodeId client, const AskBalance& question) {

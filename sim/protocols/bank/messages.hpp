@@ -38,6 +38,8 @@ struct OrderTransfer {
   std::uint32_t attempt = 1;
   std::uint32_t from = 0, to = 0;
   Money amount;
+  /// The client repeats the order until it gets an answer.
+  bool is_repeated = false;
   static void fields(Fields<OrderTransfer>& f) {
     f("from", &OrderTransfer::from, {"the account that pays", "la cuenta que paga"});
     f("to", &OrderTransfer::to, {"the account that receives", "la cuenta que recibe"});
@@ -139,12 +141,20 @@ struct BooksReplies {
 
 // Between entities, in parcels.
 
+/// Whether a transfer repeats a message that got no answer.
+enum class Repeats : std::uint8_t {
+  never,
+  while_it_runs,  ///< the client does not wake it after a crash
+  always,
+};
+
 /// To a transfer, or to the aggregate of all accounts: a client orders this.
 struct Begin {
   static constexpr std::string_view name = "begin";
   static constexpr std::string_view spanish = "un encargo|encargos";
   NodeId client;
   OrderTransfer order;
+  Repeats repeats = Repeats::never;
   OrderId id() const { return {client, order.number}; }
 };
 /// To an account, or to the aggregate of all: a client asks.

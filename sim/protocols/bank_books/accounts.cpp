@@ -17,17 +17,36 @@ void Balances::apply(const Parcel& event) {
   }
 }
 
+void Tally::update(Sides& sides, const Sides& next) {
+  const Sums before = of(sides), after = of(next);
+  sides = next;
+  sums_.missing.micro_usd += after.missing.micro_usd - before.missing.micro_usd;
+  sums_.created.micro_usd += after.created.micro_usd - before.created.micro_usd;
+  sums_.in_transit.micro_usd += after.in_transit.micro_usd - before.in_transit.micro_usd;
+  sums_.doubled += after.doubled - before.doubled;
+  sums_.undone += after.undone - before.undone;
+}
+
+bool Tally::awaits_credit(const OrderId& order) const {
+  const auto found = transfers_.find(order);
+  return found != transfers_.end() && found->second.written.taken > 0 && found->second.written.given == 0;
+}
+
+void Tally::set_in_transit(const OrderId& order, bool is_in_transit) {
+  Sides& sides = transfers_[order];
+  Sides next = sides;
+  next.is_in_transit = is_in_transit;
+  update(sides, next);
+}
+
 void Tally::add(const Parcel& event, int sign, Legs Sides::* which) {
   const auto change = [&](const OrderId& order, Money amount, Legs by) {
     Sides& sides = transfers_[order];
-    const Sums before = of(sides, amount);
-    (sides.*which).taken += by.taken;
-    (sides.*which).given += by.given;
-    const Sums after = of(sides, amount);
-    sums_.missing.micro_usd += after.missing.micro_usd - before.missing.micro_usd;
-    sums_.created.micro_usd += after.created.micro_usd - before.created.micro_usd;
-    sums_.doubled += after.doubled - before.doubled;
-    sums_.undone += after.undone - before.undone;
+    Sides next = sides;
+    next.amount = amount;
+    (next.*which).taken += by.taken;
+    (next.*which).given += by.given;
+    update(sides, next);
   };
   if (const auto* moved = event.as<Moved>()) {
     const bool is_taken = moved->amount.micro_usd < 0;
@@ -38,11 +57,15 @@ void Tally::add(const Parcel& event, int sign, Legs Sides::* which) {
   }
 }
 
-Tally::Sums Tally::of(const Sides& sides, Money amount) {
+Tally::Sums Tally::of(const Sides& sides) {
   const auto [taken, given] = sides.counted;
-  return {Money{std::max(taken - given, 0) * amount.micro_usd},
-          Money{std::max(given - taken, 0) * amount.micro_usd}, taken > 1 ? 1 : 0,
-          sides.written.is_done() && !sides.counted.is_done() ? 1 : 0};
+  const std::int64_t amount = sides.amount.micro_usd;
+  const std::int64_t in_transit = sides.is_in_transit && taken > given ? amount : 0;
+  return {.missing = Money{std::max(taken - given, 0) * amount - in_transit},
+          .created = Money{std::max(given - taken, 0) * amount},
+          .doubled = taken > 1 ? 1 : 0,
+          .undone = sides.written.is_done() && !sides.counted.is_done() ? 1 : 0,
+          .in_transit = Money{in_transit}};
 }
 
 }  // namespace netsplit::banking

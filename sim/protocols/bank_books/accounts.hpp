@@ -23,7 +23,7 @@ class Tally {
  public:
   /// Sums over all transfers.
   struct Sums {
-    /// Taken from an account, and brought to none.
+    /// Taken from an account, and brought to none. It leaves out the money in transit.
     Money missing;
     /// Brought to an account, and taken from none.
     Money created;
@@ -31,6 +31,8 @@ class Tally {
     std::int64_t doubled = 0;
     /// Transfers that were done, as far as their entities know, and of which not both sides count.
     std::int64_t undone = 0;
+    /// Taken from an account by a transfer that may still pay it in.
+    Money in_transit{};
     friend bool operator==(const Sums&, const Sums&) = default;
   };
 
@@ -38,6 +40,10 @@ class Tally {
   void write(const Parcel& event) { add(event, 1, &Sides::written); }
   /// It counts, or, by a `sign` of -1, counts no more.
   void count(const Parcel& event, int sign) { add(event, sign, &Sides::counted); }
+  /// Whether the transfer's debit is written, and its credit is not.
+  bool awaits_credit(const OrderId& order) const;
+  /// While a transfer is in transit, one debit of it is not missing.
+  void set_in_transit(const OrderId& order, bool is_in_transit);
   const Sums& sums() const { return sums_; }
 
  private:
@@ -48,9 +54,13 @@ class Tally {
   };
   struct Sides {
     Legs written, counted;
+    Money amount;
+    bool is_in_transit = false;
   };
+  /// Replaces the sides of a transfer, and its part of the sums.
+  void update(Sides& sides, const Sides& next);
   void add(const Parcel& event, int sign, Legs Sides::* which);
-  static Sums of(const Sides& sides, Money amount);
+  static Sums of(const Sides& sides);
 
   std::map<OrderId, Sides> transfers_;
   Sums sums_;

@@ -3,6 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/say.hpp"
+#include "sim/protocols/bank/account.hpp"
+#include "sim/protocols/bank/transfer.hpp"
+
 namespace netsplit::banking {
 
 static_assert(Protocol<BankBooks>);
@@ -29,6 +33,9 @@ void BankBooks::Config::fields(Fields<Config>& f) {
       "replay-filter", &Config::replay_filter, journaling::kFilterModes,
       {"which events count when a journal had two writers; must match the bank's journals",
        "qué eventos cuentan cuando un diario tuvo dos escritores; debe coincidir con los diarios del banco"});
+  f("overdue-after", &Config::overdue_after,
+    {"time after which money in transit counts as lost, if the bank or the client does not repeat its messages",
+     "tiempo tras el que el dinero en tránsito cuenta como perdido, si el banco o el cliente no repiten sus mensajes"});
 }
 
 std::vector<UserText> BankBooks::refuse(const Config&, const Surroundings& around) {
@@ -43,6 +50,8 @@ std::vector<UserText> BankBooks::refuse(const Config&, const Surroundings& aroun
 void BankBooks::on_start(Ctx& ctx) {
   const std::size_t entries = ctx.use<EventLog>()->entries();
   for (; known_ < entries; ++known_) count(ctx, known_);
+  for (const auto& [order, transfer] : durable.open)
+    if (transfer.is_debited) tally_.set_in_transit(order, true);
   came_.assign(entries, ctx.now());
   tell_totals(ctx, {}, false);
   ctx.arm_every(Timer::refresh, ctx.config().refresh);
@@ -52,8 +61,64 @@ void BankBooks::on_indication(Ctx& ctx, const LogGrew&) {
   const auto log = ctx.use<EventLog>();
   for (; known_ < log->entries(); ++known_) {
     const bool has_two_writers = count(ctx, known_);
+    follow_transfer(ctx, log->entry(known_));
     tell_totals(ctx, log->entry(known_).entity, has_two_writers);
     came_.push_back(ctx.now());
+  }
+}
+
+// Money is in transit from a transfer's debit until its credit, its end, or the time when it is overdue.
+
+void BankBooks::follow_transfer(Ctx& ctx, const Entry& entry) {
+  if (const auto* begin = entry.parcel.as<Begin>()) {
+    durable.open.try_emplace(begin->id(), OpenTransfer{account_label(begin->order.to), begin->repeats});
+  } else if (const auto* moved = entry.parcel.as<Moved>()) {
+    note_alive(ctx, entry.entity);
+    const auto open = durable.open.find(moved->order);
+    if (open == durable.open.end()) return;
+    if (!tally_.awaits_credit(moved->order)) close_transfer(moved->order);
+    else if (!open->second.is_debited) note_debit(ctx, moved->order, open->second);
+  } else if (const auto* advanced = entry.parcel.as<Advanced>();
+             advanced != nullptr && advanced->stage >= Stage::done) {
+    const Entry& first = ctx.use<EventLog>()->entry(journals_.at(entry.entity).front().position);
+    if (const auto* begun = first.parcel.as<Begin>()) close_transfer(begun->id());
+  }
+}
+
+void BankBooks::note_debit(Ctx& ctx, const OrderId& order, OpenTransfer& transfer) {
+  transfer.is_debited = true;
+  tally_.set_in_transit(order, true);
+  if (transfer.repeats == Repeats::never) transfer.awaited_since = ctx.now();
+  if (transfer.repeats == Repeats::while_it_runs) durable.unheard.emplace(transfer.payee, order);
+}
+
+/// The account works, so a transfer that still runs reaches it soon.
+void BankBooks::note_alive(Ctx& ctx, const Label& account) {
+  const auto [first, last] = durable.unheard.equal_range(account);
+  for (auto waiting = first; waiting != last; ++waiting)
+    if (const auto open = durable.open.find(waiting->second); open != durable.open.end())
+      open->second.awaited_since = ctx.now();
+  durable.unheard.erase(first, last);
+}
+
+void BankBooks::close_transfer(const OrderId& order) {
+  if (durable.open.erase(order) != 0) tally_.set_in_transit(order, false);
+}
+
+void BankBooks::write_off_overdue(Ctx& ctx) {
+  constexpr Text kNobodyRepeats{
+      "the transfer is overdue, and the bank or the client does not repeat its messages",
+      "la transferencia ha vencido, y el banco o el cliente no repiten sus mensajes"};
+  std::vector<std::pair<OrderId, Label>> overdue;
+  for (const auto& [order, transfer] : durable.open)
+    if (transfer.awaited_since && ctx.now() - *transfer.awaited_since >= ctx.config().overdue_after)
+      overdue.emplace_back(order, transfer.payee);
+  for (const auto& [order, payee] : overdue) {
+    close_transfer(order);
+    const Money lost{tally_.sums().missing.micro_usd - durable.counted.missing.micro_usd};
+    tell_totals(ctx, payee, false);
+    if (lost > Money{0} && !std::exchange(durable.told_lost, true))
+      ctx.mark(MoneyLost{lost, payee}, {say(kNobodyRepeats)});
   }
 }
 
@@ -106,6 +171,7 @@ void BankBooks::tell_totals(Ctx& ctx, const Label& entity, bool has_two_writers)
   ctx.add(1, Money{now.created.micro_usd - before.created.micro_usd});
   ctx.add(2, now.doubled - before.doubled);
   ctx.add(3, now.undone - before.undone);
+  ctx.add(4, Money{now.in_transit.micro_usd - before.in_transit.micro_usd});
   const Because payer_twice{
       .says = {"the paying account has two instances, and the writes of the older instance do not count",
                "la cuenta que pagó tiene dos instancias, y lo que escribió la más antigua no cuenta"}};
@@ -124,6 +190,7 @@ void BankBooks::tell_totals(Ctx& ctx, const Label& entity, bool has_two_writers)
 void BankBooks::on_timer(Ctx& ctx, Timer timer) {
   const auto log = ctx.use<EventLog>();
   if (timer == Timer::refresh) {
+    write_off_overdue(ctx);
     if (reading_ != shown_ || log->entries() == shown_) return;
     reading_ = log->entries();
     const auto count = static_cast<std::int64_t>(reading_ - shown_);

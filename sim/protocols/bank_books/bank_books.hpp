@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string_view>
 #include <vector>
 
@@ -30,8 +31,8 @@ struct MoneyCreated {
 struct MoneyLost {
   static constexpr std::string_view name = "money-lost";
   static constexpr std::string_view spanish = "dinero perdido";
-  static constexpr Text says{"{amount} that left an account never reach {entity}",
-                             "{amount} que salieron de una cuenta no llegan nunca a {entity}"};
+  static constexpr Text says{"{amount} that left an account do not reach {entity}",
+                             "{amount} que salieron de una cuenta no llegan a {entity}"};
   Money amount;
   Label entity;
   static void fields(Fields<MoneyLost>& f);
@@ -60,13 +61,28 @@ struct BankBooks {
     Duration refresh = std::chrono::seconds{1};
     Duration event_time = std::chrono::microseconds{100};
     journaling::FilterMode replay_filter = journaling::FilterMode::repair_by_discard_old;
+    /// Longer than a failover of sharding with its default settings, which takes about 46 s.
+    Duration overdue_after = std::chrono::seconds{60};
     static void fields(Fields<Config>& f);
   };
 
+  /// A transfer that has begun, and has neither ended nor paid its money in.
+  struct OpenTransfer {
+    Label payee;
+    Repeats repeats = Repeats::never;
+    bool is_debited = false;
+    /// The time from which `overdue-after` counts. Nothing while the credit may still come.
+    std::optional<LocalTime> awaited_since{};
+  };
   struct Durable {
     /// What the totals have had so far: after a crash the log may say something else.
     Tally::Sums counted;
     bool told_created = false, told_lost = false;
+    /// It is durable, so a credit that a crash takes back is lost, and not in transit again.
+    std::map<OrderId, OpenTransfer> open{};
+    /// By payee: the transfers that repeat their credit while they run, and whose payee has written nothing
+    /// since their debit.
+    std::multimap<Label, OrderId> unheard{};
   };
   Durable durable;
 
@@ -84,8 +100,8 @@ struct BankBooks {
   static constexpr Total totals[] = {
       {"money.lost",
        Unit::money,
-       {"money that has left an account and reached no other; includes money in transit",
-        "dinero que salió de una cuenta y no ha llegado a ninguna; incluye el dinero en tránsito"},
+       {"money that has left an account and reached no other, and is no longer in transit",
+        "dinero que salió de una cuenta y no ha llegado a ninguna, y que ya no está en tránsito"},
        Better::less,
        "dinero perdido",
        Harm::violation,
@@ -108,7 +124,14 @@ struct BankBooks {
        {"completed transfers whose debit, credit or both no longer count",
         "transferencias completadas de las que ya no cuenta el cargo, el abono o ninguno de los dos"},
        Better::less,
-       "transferencias deshechas"}};
+       "transferencias deshechas"},
+      {"money.in-transit",
+       Unit::money,
+       {"money that a transfer has taken from one account, and may still pay into the other",
+        "dinero que una transferencia ha retirado de una cuenta y aún puede ingresar en la otra"},
+       Better::neutral,
+       "dinero en tránsito",
+       Harm::none}};
 
   void on_start(Context<BankBooks>& ctx);
   void on_indication(Context<BankBooks>& ctx, const LogGrew&);
@@ -133,6 +156,11 @@ struct BankBooks {
   bool count(Ctx& ctx, std::size_t position);
   void count_again(Ctx& ctx, std::vector<Seen>& events);
   void turn(Ctx& ctx, Seen& seen, bool counts);
+  void follow_transfer(Ctx& ctx, const journaling::Entry& entry);
+  void note_debit(Ctx& ctx, const OrderId& order, OpenTransfer& transfer);
+  void note_alive(Ctx& ctx, const Label& account);
+  void close_transfer(const OrderId& order);
+  void write_off_overdue(Ctx& ctx);
   void tell_totals(Ctx& ctx, const Label& entity, bool has_two_writers);
 
   /// What clients are shown: events up to `shown_`, those up to `reading_` are being read.

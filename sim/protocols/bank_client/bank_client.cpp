@@ -122,7 +122,8 @@ void BankClient::order(Ctx& ctx, std::uint32_t from, std::uint32_t to, Money amo
   const OperationId id =
       ctx.invoke(static_cast<std::size_t>(BankCall::transfer), key,
                  OperationValue::Numbers{std::int64_t{from}, std::int64_t{to}, amount.micro_usd});
-  send(ctx, id, pending_.add(id, {BankCall::transfer, key, {id, number, 1, from, to, amount}, {}}));
+  const OrderTransfer transfer{id, number, 1, from, to, amount, ctx.config().retries};
+  send(ctx, id, pending_.add(id, {BankCall::transfer, key, transfer, {}}));
 }
 
 void BankClient::ask(Ctx& ctx, std::uint32_t account, const Label& object) {
@@ -164,6 +165,7 @@ void BankClient::on_message(Ctx& ctx, NodeId, const TransferEnded& ended) {
   ctx.history(ended.operation, ended.is_done ? Outcome::ok : Outcome::fail,
               static_cast<std::size_t>(BankCall::transfer), found->key, found->order.amount.micro_usd);
   ++(ended.is_done ? done_ : refused_);
+  if (!ended.is_done) ctx.add(0, 1);
 }
 
 void BankClient::on_message(Ctx& ctx, NodeId, const BalanceIs& balance) {

@@ -76,6 +76,12 @@ struct BankClient {
   static constexpr std::string_view timer_names[] = {"begin", "next-transfer", "next-balance", "next-read",
                                                      "patience"};
   static constexpr causes::Deadline deadlines[] = {{Timer::patience, "patience"}};
+  static constexpr Total totals[] = {{.name = "transfers.refused",
+                                      .says = {"transfers that the bank refused for lack of funds",
+                                               "transferencias que el banco rechazó por falta de fondos"},
+                                      .spanish = "transferencias rechazadas",
+                                      .harm = Harm::none,
+                                      .role = MetricRole::declined}};
   static constexpr const auto& operations = kOperations;
   static constexpr std::string_view history = kHistory;
   static constexpr std::string_view spanish_history = kSpanishHistory;

@@ -85,7 +85,9 @@ void Buyer::on_message(Ctx& ctx, NodeId, const market::Sold& sold) {
 }
 
 void Buyer::on_message(Ctx& ctx, NodeId, const market::Refused& refused) {
-  if (end(ctx, refused.order, Outcome::fail, Money{})) ++refused_;
+  if (!end(ctx, refused.order, Outcome::fail, Money{})) return;
+  ++refused_;
+  if (refused.reason == market::Refusal::sold_out) ctx.add(0, 1);
 }
 
 bool Buyer::end(Ctx& ctx, std::uint64_t order, Outcome outcome, Money price) {

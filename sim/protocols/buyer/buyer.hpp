@@ -56,6 +56,12 @@ struct Buyer {
   enum class Timer : std::uint8_t { next, patience };
   static constexpr std::string_view timer_names[] = {"next", "patience"};
   static constexpr causes::Deadline deadlines[] = {{Timer::patience, "patience"}};
+  static constexpr Total totals[] = {{.name = "purchases.sold-out",
+                                      .says = {"orders that were refused because the item was sold out",
+                                               "pedidos rechazados porque el artículo estaba agotado"},
+                                      .spanish = "compras de artículos agotados",
+                                      .harm = Harm::none,
+                                      .role = MetricRole::declined}};
   static constexpr std::string_view operations[] = {"buy"};
   static constexpr std::string_view history = "purchase";
   static constexpr std::string_view spanish_history = "compras";

@@ -121,6 +121,9 @@ void ClusterMembership::Config::fields(Fields<Config>& f) {
     {"makes a rollout delete the pods of the oldest members last",
      "hace que un despliegue elimine al final los pods de los miembros más antiguos"});
   add_transport_fields(f);
+  f("stops-layers-first", &Config::stops_layers_first,
+    {"whether a member that hears of its downing lets the layers above stop before it exits, as in Pekko",
+     "si el miembro que se entera de su baja deja que se detengan las capas superiores antes de terminar, como en Pekko"});
 }
 
 std::optional<RemotingSettings> ClusterMembership::remoting(const Config& config) {
@@ -267,8 +270,10 @@ void ClusterMembership::on_timer(Ctx& ctx, Timer timer, About subject) {
     case Timer::look_up_fails: return fail_look_up(ctx);
     case Timer::contact: return probe_contact_points(ctx);
     case Timer::join_fails:
-      if (!is_in()) ctx.exit();
-      return;
+      if (is_in()) return;
+      ctx.mark(JoinFailed{});
+      return ctx.exit();
+    case Timer::shut_down: return shut_down_when_down(ctx);
     case Timer::exiting_timeout: return complete_exit(ctx);
     case Timer::exit:
       if (exit_holds_ == 0 || exit_waits_) return complete_exit(ctx);
@@ -297,6 +302,12 @@ void ClusterMembership::on_command(Ctx& ctx, const DownCommand& command) {
   if (const Member* member = member_at(command.member)) down(ctx, *member);
 }
 void ClusterMembership::on_command(Ctx& ctx, const LeaveCommand&) { leave(ctx); }
+
+bool ClusterMembership::was_removed(NodeId node, std::int64_t uid) const {
+  return std::ranges::any_of(state_.gossip.tombstones(), [&](const Tombstone& removed) {
+    return removed.node.node == node && removed.node.uid == uid;
+  });
+}
 
 const Member* ClusterMembership::member_at(NodeId node) const {
   const Members& members = state_.gossip.members();

@@ -119,6 +119,7 @@ struct ClusterMembership : Membership, ClusterView {
     Duration shutdown_after_unsuccessful_join_seed_nodes{0};
     bool app_version = false, pod_deletion_cost = false;
     Transport transport = Transport::tcp;
+    bool stops_layers_first = true;
     static void fields(Fields<Config>& f);
   };
 
@@ -129,8 +130,8 @@ struct ClusterMembership : Membership, ClusterView {
   using Uses = List<FailureDetector>;
   using MayUse = List<LifeWatch, k8s::OwnPod>;
   using Provides = List<Membership, ClusterView>;
-  using Marks =
-      List<Joined, Promoted, WeaklyPromoted, Downed, Removed, ShutDown, Exited, Stuck, BootstrapWaits>;
+  using Marks = List<Joined, Promoted, WeaklyPromoted, Downed, Removed, ShutDown, Exited, Stuck,
+                     BootstrapWaits, JoinFailed>;
   using Commands = List<DownCommand, LeaveCommand>;
   /// A node that was downed or leaves stops by itself.
   static constexpr bool may_exit = true;
@@ -150,11 +151,12 @@ struct ClusterMembership : Membership, ClusterView {
     contact,
     join_fails,
     tell_downed,
+    shut_down,
   };
   static constexpr std::string_view timer_names[] = {
       "gossip",        "speed-up", "leader-actions", "ask-seeds",       "seeds-silent",
       "no-welcome",    "exit",     "quarantine",     "exiting-timeout", "look-up",
-      "look-up-fails", "contact",  "join-fails",     "tell-downed"};
+      "look-up-fails", "contact",  "join-fails",     "tell-downed",     "shut-down"};
   enum Awaited : std::uint8_t { kConvergence };
   static constexpr causes::Resource resources[] = {
       {.name = "convergence",
@@ -203,6 +205,7 @@ struct ClusterMembership : Membership, ClusterView {
   std::uint32_t min_nr_of_members() const override { return min_nr_of_members_; }
   void hold_exit() override { ++exit_holds_; }
   bool has_quarantined(NodeId node) const override;
+  bool was_removed(NodeId node, std::int64_t uid) const override;
   std::uint64_t stamp() const override { return stamp_; }
   const MembershipState& state() const override { return state_; }
   static void observe(Observed<ClusterMembership>& o);

@@ -194,6 +194,16 @@ struct Exited {
   static constexpr Text because{"{nodes:it|they} had asked to leave", "{nodes:había|habían} pedido salir"};
 };
 
+/// Mark: a node gives up joining, and its process ends.
+struct JoinFailed {
+  static constexpr std::string_view name = "join-failed";
+  static constexpr std::string_view spanish = "no logra entrar";
+  static constexpr Text says{"{node} exits without joining", "{node} termina sin haber entrado"};
+  static constexpr Text because{
+      "no seed node admitted {nodes:it|them} within shutdown-after-unsuccessful-join-seed-nodes",
+      "ningún nodo semilla {nodes:lo|los} admitió dentro del plazo shutdown-after-unsuccessful-join-seed-nodes"};
+};
+
 /// Mark: a leader has waited for a while for a member that is unreachable.
 struct Stuck {
   static constexpr std::string_view name = "stuck";

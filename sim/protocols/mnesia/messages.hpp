@@ -28,6 +28,9 @@ struct Joined {
   static constexpr std::string_view spanish = "una respuesta de unión|respuestas de unión";
   Phase phase = Phase::stopped;
   bool saw_down = false;
+  /// The nodes with which the sender runs. A starting node must join all of them.
+  NodeSet running{};
+  std::size_t wire_bytes() const { return 2 + 4 * running.size(); }
 };
 struct Announce {
   static constexpr std::string_view name = "announce";

@@ -21,7 +21,12 @@ constexpr Text kWhileRunning{"each has seen the other go down (running_partition
     kForced{"force_load_table was called", "se ha llamado a force_load_table"},
     kMayBeNewer{"a node that does not run may have newer data",
                 "un nodo que no está en marcha puede tener datos más recientes"},
-    kNoMaster{"no master node has the table", "ningún nodo maestro tiene la tabla"};
+    kNoMaster{"no master node has the table", "ningún nodo maestro tiene la tabla"},
+    kUnjoined{"it cannot connect to {}, which runs with the other nodes",
+              "no logra conectar con «{}», que funciona con los demás nodos"};
+
+/// mnesia_controller:try_merge_schema waits so long before it tries again.
+constexpr Duration kMergeRetry = std::chrono::milliseconds{300};
 
 std::uint64_t digest_of(const Table& table) {
   std::uint64_t sum = 0;
@@ -99,7 +104,8 @@ void Mnesia::join(Ctx& ctx, NodeId peer) {
 }
 
 void Mnesia::on(Ctx& ctx, NodeId from, const Join& join) {
-  send(ctx, from, Joined{phase_, durable.down.contains(from) && ctx.config().master_nodes.empty()});
+  send(ctx, from,
+       Joined{phase_, durable.down.contains(from) && ctx.config().master_nodes.empty(), running()});
   if (phase_ == Phase::stopped) return;
   peers_[from] = join.phase;
   std::erase(split_from_, from);
@@ -117,7 +123,8 @@ void Mnesia::on(Ctx& ctx, NodeId from, const Joined& joined) {
     peers_[from] = joined.phase;
     std::erase(split_from_, from);
     durable.down.erase(from);
-    if (phase_ != Phase::starting) send(ctx, from, Announce{phase_});
+    if (phase_ == Phase::starting) running_with_[from] = joined.running;
+    else send(ctx, from, Announce{phase_});
   }
   load(ctx);
 }
@@ -159,8 +166,31 @@ void Mnesia::lose(Ctx& ctx, NodeId peer, const Because& because) {
   load(ctx);
 }
 
+NodeSet Mnesia::unjoined() const {
+  NodeSet nodes;
+  if (phase_ != Phase::starting) return nodes;
+  for (const auto& [peer, others] : running_with_)
+    if (peers_.contains(peer)) nodes = set_union(nodes, others);
+  return set_difference(nodes, running());
+}
+
+/// Connects again, and asks the peers whether they still run with the missing nodes.
+void Mnesia::on_timer(Ctx& ctx, Timer) {
+  const NodeSet missing = unjoined();
+  if (!missing.empty())
+    for (const NodeId peer : set_union(missing, running()))
+      if (peer != self_ && !joining_.contains(peer)) join(ctx, peer);
+  load(ctx);
+}
+
 void Mnesia::load(Ctx& ctx) {
   if (phase_ == Phase::stopped || phase_ == Phase::loaded || !joining_.empty() || source_ != kNobody) return;
+  // do_merge_schema needs a connection to each node that the source of the schema regards as running.
+  if (const NodeSet missing = unjoined(); !missing.empty()) {
+    if (!std::exchange(told_of_unjoined_, true))
+      ctx.mark(Waits{}, {say(kUnjoined, ctx.name_of(missing.front())), {started_}});
+    return ctx.arm(Timer::merge_schema, kMergeRetry);
+  }
   NodeSet sources = replicas();
   std::erase_if(sources, [&](NodeId node) {
     return !masters_.empty() && !contains(masters_, node) && !contains(masters_, self_);

@@ -85,6 +85,8 @@ struct Mnesia {
   static constexpr std::string_view spanish_history = kSpanishRegisterHistory;
   static constexpr const auto& spanish_operations = kSpanishRegisterOperations;
 
+  enum class Timer : std::uint8_t { merge_schema };
+  static constexpr std::string_view timer_names[] = {"merge-schema"};
   using Ctx = Context<Mnesia>;
   void on_start(Ctx& ctx);
   void on_command(Ctx& ctx, const Start&) { on_start(ctx); }
@@ -93,6 +95,7 @@ struct Mnesia {
   void on_command(Ctx& ctx, const ForceLoad&);
   void on_message(Ctx& ctx, NodeId client, const Put& put);
   void on_message(Ctx& ctx, NodeId client, const Get& get) const;
+  void on_timer(Ctx& ctx, Timer);
   void on_indication(Ctx& ctx, const erlang_node::Received& received);
   void on_indication(Ctx& ctx, const erlang_node::Up& up) const;
   void on_indication(Ctx& ctx, const erlang_node::Down& down);
@@ -132,6 +135,8 @@ struct Mnesia {
   void on(Ctx& ctx, NodeId from, const Table& table);
   void join(Ctx& ctx, NodeId peer);
   void lose(Ctx& ctx, NodeId peer, const Because& because);
+  /// While it starts: the nodes that run with one of its peers, and that it has not joined.
+  NodeSet unjoined() const;
   /// Applies the rules that choose the source of the table.
   void load(Ctx& ctx);
   void load_own(Ctx& ctx, const Text& why);
@@ -156,6 +161,9 @@ struct Mnesia {
   std::map<NodeId, Phase> peers_;
   /// The nodes that it has asked to join, each with the mark with which it had seen them go down, if any.
   std::map<NodeId, std::optional<MarkId>> joining_;
+  /// While it starts: with whom each peer ran when it last answered.
+  std::map<NodeId, NodeSet> running_with_;
+  bool told_of_unjoined_ = false;
   NodeSet split_from_;
   /// These are fixed at the start.
   NodeSet masters_;

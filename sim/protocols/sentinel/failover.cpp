@@ -12,8 +12,12 @@ constexpr Duration kLongestElection = std::chrono::seconds{10}, kDesync = std::c
 
 constexpr Text kNotElected{"it has {0} {0:vote|votes}, and needs {1}",
                            "tiene {0} {0:voto|votos} y necesita {1}"},
-    kNoGoodReplica{"it reaches no replica that may be promoted",
-                   "no alcanza ninguna réplica que pueda promoverse"},
+    kNoGoodReplica{"it reaches no replica", "no alcanza ninguna réplica"},
+    kOnlyPriorityZero{"each replica that it reaches has replica-priority 0",
+                      "todas las réplicas que alcanza tienen replica-priority 0"},
+    kLinkDownTooLong{
+        "each eligible replica lost its link to the primary over 10 times down-after-milliseconds before the primary was suspected",
+        "todas las réplicas candidatas perdieron el enlace con el primario más de 10 veces down-after-milliseconds antes de sospecharse de él"},
     kNotPromoted{"the chosen replica has not answered as a primary within failover-timeout",
                  "la réplica elegida no ha respondido como primario dentro de failover-timeout"};
 
@@ -92,7 +96,7 @@ void Sentinel::advance(Ctx& ctx, Failover& failover) {
     case Failover::Phase::selecting:
       failover.chosen = best_replica(ctx);
       failover.phase = Failover::Phase::promoting;
-      if (failover.chosen == kNobody) give_up(ctx, say(kNoGoodReplica));
+      if (failover.chosen == kNobody) give_up(ctx, why_no_replica(ctx));
       return;
     case Failover::Phase::promoting:
       ctx.mark(Promotes{failover.chosen}, {.says = say(Promotes::because), .marks = {last_mark_}});
@@ -105,23 +109,38 @@ void Sentinel::advance(Ctx& ctx, Failover& failover) {
   }
 }
 
-NodeId Sentinel::best_replica(const Ctx& ctx) const {
+Sentinel::Fitness Sentinel::fitness_of(const Ctx& ctx, NodeId node) const {
+  const auto& server = servers_.at(node);
+  const bool is_fresh = !server.is_down && ctx.now() - server.heard <= kValidity && server.informed &&
+                        ctx.now() - *server.informed <= (suspects() ? kValidity : 3 * kInfoPeriod);
+  if (node == durable.primary || !is_fresh) return Fitness::not_reached;
+  if (server.info.priority == 0) return Fitness::priority_zero;
   const Duration longest_down =
       10 * ctx.config().down_after_milliseconds +
       (suspects() ? ctx.now() - servers_.at(durable.primary).suspected : Duration{0});
+  return server.info.link_down_for > longest_down ? Fitness::link_down_too_long : Fitness::fit;
+}
+
+NodeId Sentinel::best_replica(const Ctx& ctx) const {
   const auto rank = [](const admin::Report& info) {
     return std::tuple(info.priority, ~info.position, info.run_id);
   };
   NodeId best = kNobody;
-  for (const auto& [node, server] : servers_) {
-    const bool is_fresh = !server.is_down && ctx.now() - server.heard <= kValidity && server.informed &&
-                          ctx.now() - *server.informed <= (suspects() ? kValidity : 3 * kInfoPeriod);
-    if (node != durable.primary && is_fresh && server.info.priority != 0 &&
-        server.info.link_down_for <= longest_down &&
+  for (const auto& [node, server] : servers_)
+    if (fitness_of(ctx, node) == Fitness::fit &&
         (best == kNobody || rank(server.info) < rank(servers_.at(best).info)))
       best = node;
-  }
   return best;
+}
+
+/// Names the rule that excluded the fittest replica.
+UserText Sentinel::why_no_replica(const Ctx& ctx) const {
+  Fitness best = Fitness::not_reached;
+  for (const auto& [node, server] : servers_) best = std::max(best, fitness_of(ctx, node));
+  INVARIANT(best != Fitness::fit, "a fit replica would have been chosen");
+  return say(best == Fitness::not_reached     ? kNoGoodReplica
+             : best == Fitness::priority_zero ? kOnlyPriorityZero
+                                              : kLinkDownTooLong);
 }
 
 void Sentinel::give_up(Ctx& ctx, const UserText& why) {

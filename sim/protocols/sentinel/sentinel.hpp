@@ -105,7 +105,11 @@ struct Sentinel {
   void vote_for(Ctx& ctx, NodeId candidate, std::uint32_t epoch);
   void advance(Ctx& ctx, Failover& failover);
   std::size_t own_votes(const Ctx& ctx, std::uint32_t epoch) const;
+  /// The tests of sentinelSelectSlave, in their order. Each value but the last excludes a replica.
+  enum class Fitness : std::uint8_t { not_reached, priority_zero, link_down_too_long, fit };
+  Fitness fitness_of(const Ctx& ctx, NodeId node) const;
   NodeId best_replica(const Ctx& ctx) const;
+  UserText why_no_replica(const Ctx& ctx) const;
   void give_up(Ctx& ctx, const UserText& why);
   void finish_failover(Ctx& ctx, Failover failover);
 

@@ -8,8 +8,7 @@ UserText lost_connection(ConnectionEnd why) {
   switch (why) {
     case ConnectionEnd::closed: return say(Text{"their connection was closed", "se cerró su conexión"});
     case ConnectionEnd::reset:
-      return say(Text{"it has restarted, and knows nothing of their connection",
-                      "se ha reiniciado, y no sabe nada de su conexión"});
+      return say(Text{"their connection was reset", "su conexión se cortó con un reset"});
     case ConnectionEnd::refused: return say(Text{"it refuses to connect", "rechaza la conexión"});
     case ConnectionEnd::timed_out:
       return say(Text{"it does not answer on their connection", "no responde en su conexión"});

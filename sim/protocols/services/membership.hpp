@@ -122,6 +122,9 @@ struct Membership {
   /// The last life of that node that was a member was removed, and is not listened to any more.
   virtual bool has_quarantined(NodeId /*node*/) const { return false; }
 
+  /// That life of the node was removed, possibly before this node joined.
+  virtual bool was_removed(NodeId /*node*/, std::int64_t /*uid*/) const { return false; }
+
   /// The size that the cluster must have before a member becomes Up.
   virtual std::uint32_t min_nr_of_members() const { return 1; }
 

@@ -95,6 +95,7 @@ void Sharding::see_to(Ctx& ctx, const Task& task) {
       insert(coordinator_->leaving, task.region);
       return begin_hand_offs(ctx, task.region, std::vector<Shard>(row->shards), say(kLeaves));
     }
+    case Task::Kind::removed: return begin_margin(ctx, task.region);
     case Task::Kind::went: return region_gone(ctx, task.region, task.said);
     case Task::Kind::handed_off: return see_to_hand_off(ctx, task);
     case Task::Kind::rebalance: return rebalance_shards(ctx);
@@ -213,8 +214,8 @@ void Sharding::host_shard(Ctx& ctx, Shard shard) {
   ctx.arm(Timer::shard_start, ctx.config().shard_start_timeout, subject(shard));
 }
 
-void Sharding::on_message(Ctx& ctx, NodeId, const ShardStarted& news) {
-  if (!coordinator_ || coordinator_->unconfirmed.erase(news.shard) == 0) return;
+void Sharding::on_message(Ctx& ctx, NodeId from, const ShardStarted& news) {
+  if (is_turned_away(ctx, from) || !coordinator_ || coordinator_->unconfirmed.erase(news.shard) == 0) return;
   ctx.disarm(Timer::shard_start, subject(news.shard));
   const auto vacant = coordinator_->vacant.extract(news.shard);
   if (!vacant.empty()) ctx.measure(kWithoutOwner, ctx.now() - vacant.mapped());

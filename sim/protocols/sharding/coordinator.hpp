@@ -54,7 +54,7 @@ struct Operation {
 
 /// Something that a coordinator has to see to, when it is not waiting for its store.
 struct Task {
-  enum class Kind : std::uint8_t { registers, leaves, went, handed_off, rebalance };
+  enum class Kind : std::uint8_t { registers, leaves, went, handed_off, rebalance, removed };
   Kind kind = Kind::rebalance;
   UniqueAddress region;
   Shard shard = 0;

@@ -124,7 +124,7 @@ void Sharding::on_request(Ctx& ctx, const EntityStopped& request) {
   if (!was_asked && entity.state != State::lives) return;
   end_entity(ctx, own, request.entity, entity);
   if (own.stops_for != kNobody) {
-    if (own.living == 0) shard_stopped(ctx, number);
+    if (own.living == 0) entities_stopped(ctx, number);
   } else if (remembers(ctx)) {
     remember_end(ctx, number, own, request.entity, entity, was_asked);
   } else {
@@ -151,9 +151,15 @@ void Sharding::stop_shard(Ctx& ctx, Shard shard, NodeId asker) {
     entity.waiting.clear();
     if (entity.state == State::lives) passivate(ctx, own, name, entity);
   }
-  if (own.living == 0) return shard_stopped(ctx, shard);
+  if (own.living == 0) return entities_stopped(ctx, shard);
   ctx.arm(Timer::entities_stop, std::max(ctx.config().handoff_timeout - kReserve, kLeastPatience),
           subject(shard));
+}
+
+void Sharding::entities_stopped(Ctx& ctx, Shard shard) {
+  INVARIANT(shards_.at(shard).living == 0, "a shard stops only after its entities");
+  if (ctx.config().stopping == Duration{0}) return shard_stopped(ctx, shard);
+  ctx.arm(Timer::entities_stop, ctx.config().stopping, subject(shard));
 }
 
 void Sharding::shard_stopped(Ctx& ctx, Shard shard) {

@@ -63,8 +63,8 @@ void Sharding::begin_hand_off(Ctx& ctx, Shard shard, const UniqueAddress& from) 
   c.hand_offs.emplace(shard, std::move(hand_off));
 }
 
-void Sharding::on_message(Ctx& ctx, NodeId, const BeginHandOffAck& ack) {
-  if (!coordinator_) return;
+void Sharding::on_message(Ctx& ctx, NodeId from, const BeginHandOffAck& ack) {
+  if (is_turned_away(ctx, from) || !coordinator_) return;
   const auto moving = coordinator_->hand_offs.find(ack.shard);
   if (moving != coordinator_->hand_offs.end()) forgotten_by(ctx, ack.shard, moving->second, ack.region);
 }
@@ -76,8 +76,8 @@ void Sharding::forgotten_by(Ctx& ctx, Shard shard, HandingOff& hand_off, const U
   tell(ctx, hand_off.from.node, HandOff{shard, hand_off.from.uid});
 }
 
-void Sharding::on_message(Ctx& ctx, NodeId, const ShardStopped& news) {
-  if (!coordinator_) return;
+void Sharding::on_message(Ctx& ctx, NodeId from, const ShardStopped& news) {
+  if (is_turned_away(ctx, from) || !coordinator_) return;
   const auto moving = coordinator_->hand_offs.find(news.shard);
   if (moving != coordinator_->hand_offs.end() && moving->second.is_stopping)
     end_hand_off(ctx, news.shard, true);
@@ -110,11 +110,13 @@ void Sharding::close_hand_off(Shard shard) {
   for (const NodeId asker : hand_off.mapped().askers) coordinator_->questions.emplace(shard, asker);
 }
 
-void Sharding::on_message(Ctx& ctx, NodeId, const GracefulShutdown& wish) {
+void Sharding::on_message(Ctx& ctx, NodeId from, const GracefulShutdown& wish) {
+  if (is_turned_away(ctx, from)) return;
   add_task(ctx, {.kind = Task::Kind::leaves, .region = wish.region});
 }
 
-void Sharding::on_message(Ctx& ctx, NodeId, const RegionStopped& news) {
+void Sharding::on_message(Ctx& ctx, NodeId from, const RegionStopped& news) {
+  if (is_turned_away(ctx, from)) return;
   if (news.region != self_) homes_.forget(news.region);
   add_task(ctx, {.kind = Task::Kind::went, .region = news.region, .said = ctx.cause()});
 }
@@ -125,12 +127,17 @@ Duration Sharding::margin(Ctx& ctx) const {
   return downing ? downing->removal_margin() : Duration{0};
 }
 
-/// A member was removed. If it still runs, it has the margin to notice and to stop its entities.
+/// Pekko's coordinator stashes this news while it writes its table, so the margin begins after the write.
 void Sharding::region_removed(Ctx& ctx, const UniqueAddress& region) {
+  const bool acts = coordinator_->phase == Coordinator::Phase::acts;
+  add_task(ctx, {.kind = acts ? Task::Kind::removed : Task::Kind::went, .region = region});
+}
+
+/// A removed member may still run. It has the margin to notice its removal and to stop its entities.
+void Sharding::begin_margin(Ctx& ctx, const UniqueAddress& region) {
   Coordinator& c = *coordinator_;
   const Duration wait = margin(ctx);
-  if (wait == Duration{0} || !contains(c.alive, region))
-    return add_task(ctx, {.kind = Task::Kind::went, .region = region});
+  if (wait == Duration{0} || !contains(c.alive, region)) return region_gone(ctx, region, kNoEvent);
   insert(c.ending, region);
   ctx.wrote(kMargin, {.peer = region.node});
   ctx.arm(Timer::margin, wait, About{static_cast<std::uint64_t>(region.uid)});

@@ -209,8 +209,10 @@ void Sharding::on_message(Ctx& ctx, NodeId from, const ShardHomes& answer) {
 }
 
 void Sharding::learn_home(Ctx& ctx, Shard shard, const UniqueAddress& region) {
-  // The coordinator gave it away before it heard that the region is gone: the next answer is another one.
-  if (removed_.contains(region)) return;
+  // Pekko's region sends its buffer to the new home, and watches it. The watch of a removed member fires at
+  // once, so the region forgets the home and asks again with the next message.
+  if (!contains(members_, region) && ctx.use<const Membership>()->was_removed(region.node, region.uid))
+    return drop_kept(ctx, shard);
   const UniqueAddress* const known = homes_.find(shard);
   if (known != nullptr && *known == self_ && region != self_) return restart_region(ctx);
   homes_.set(shard, region);

@@ -61,6 +61,8 @@ struct Settings {
   static constexpr Lane kDefaultLane{"sharding"};
   Lane lane = kDefaultLane;
   Lane entity_lane;
+  /// No setting of Pekko. Hand-offs took 0.1 to 0.4 s on Pekko 1.1.2: docs/trust/validation.md.
+  Duration stopping = std::chrono::milliseconds{250};
   static void fields(Fields<Settings>& f);
 };
 

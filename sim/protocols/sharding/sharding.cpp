@@ -135,6 +135,9 @@ void Settings::fields(Fields<Settings>& f) {
     {"maximum number of their keys in one gossip message",
      "cuántas de sus claves van, como mucho, en un mensaje de rumores"})
       .at_least(1);
+  f("stopping", &Settings::stopping,
+    {"time that a shard takes to stop in a hand-off, after its entities have stopped",
+     "tiempo que tarda un fragmento en detenerse en un traspaso, una vez detenidas sus entidades"});
   f("lane", &Settings::lane,
     {"the lane for all sharding messages; the TCP transport of membership replaces the default lane",
      "el carril de todos los mensajes de sharding; el transporte TCP de membership sustituye al carril por defecto"});

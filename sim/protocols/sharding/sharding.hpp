@@ -56,7 +56,9 @@ struct Sharding : Entities {
        {"there is no coordinator, so a shard that was not requested before cannot be located",
         "no hay coordinador, así que no se puede localizar un fragmento por el que no se preguntó antes"},
        Better::less,
-       "sin coordinador"}};
+       "sin coordinador",
+       Harm::none,
+       MetricRole::no_holder}};
   static constexpr Holding holdings[] = {{"entity", {"live entities", "entidades vivas"}}};
   static constexpr Measure measures[] = {
       {"wait",
@@ -86,8 +88,8 @@ struct Sharding : Entities {
        "mensajes en espera"},
       {"entity-messages.dropped",
        Unit::none,
-       {"entity messages that a region dropped because it was full or was handing off the shard",
-        "mensajes a entidades que una región descartó porque estaba llena o estaba traspasando el fragmento"},
+       {"entity messages that a region dropped because it was full, was handing off the shard, or was told a region that no longer exists",
+        "mensajes a entidades que una región descartó porque estaba llena, estaba traspasando el fragmento o le indicaron una región que ya no existe"},
        Better::neutral,
        "mensajes tirados"}};
   enum : std::uint8_t { kUndelivered, kBuffered, kDropped };
@@ -245,6 +247,7 @@ struct Sharding : Entities {
   /// 0: none is put to rest.
   static Duration idle_timeout(const Settings& settings);
   void stop_shard(Ctx& ctx, Shard shard, NodeId asker);
+  void entities_stopped(Ctx& ctx, Shard shard);
   void shard_stopped(Ctx& ctx, Shard shard);
   void kill_entities(Ctx& ctx, OwnShard& shard);
 
@@ -315,6 +318,7 @@ struct Sharding : Entities {
   void host_shard(Ctx& ctx, Shard shard);
   Choice regions_to_choose(bool only_active) const;
   void region_removed(Ctx& ctx, const UniqueAddress& region);
+  void begin_margin(Ctx& ctx, const UniqueAddress& region);
   void region_gone(Ctx& ctx, const UniqueAddress& region, EventId said);
   Because loss_of(const UniqueAddress& region, EventId said) const;
   void rebalance_shards(Ctx& ctx);

@@ -183,6 +183,15 @@ void Singleton::on_indication(Ctx& ctx, const MemberEvent& event) {
   next_change(ctx);
 }
 
+/// SIGTERM. Pekko runs the task singleton-exiting-1 as soon as the member is leaving. So this node no longer
+/// counts itself, and never asks for an instance that it could not keep.
+void Singleton::on_leave(Ctx& ctx) {
+  if (state_ == State::start || state_ == State::stopping || state_ == State::stopped) return;
+  exits_ = true;
+  leave_ages(self_);
+  next_change(ctx);
+}
+
 void Singleton::on_message(Ctx& ctx, NodeId from, const HandOverToMe&) {
   if (is_turned_away(ctx, from)) return;
   switch (state_) {

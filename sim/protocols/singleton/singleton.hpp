@@ -139,6 +139,7 @@ struct Singleton : Single, OrderlyStop {
   void on_start(Ctx& ctx) { role_ = ctx.config().role; }
   void on_configured(Ctx& ctx) { role_ = ctx.config().role; }
   void on_timer(Ctx& ctx, Timer timer, About subject);
+  void on_leave(Ctx& ctx);
   void on_indication(Ctx& ctx, const MemberEvent& event);
   void on_message(Ctx& ctx, NodeId from, const HandOverToMe&);
   void on_message(Ctx& ctx, NodeId from, const HandOverInProgress&);

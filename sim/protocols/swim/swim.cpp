@@ -82,6 +82,10 @@ void Swim::on_start(Ctx& ctx) {
 
 void Swim::on_message(Ctx& ctx, NodeId from, const Ping& ping) {
   hear(ctx, ping.updates);
+  // The sender may have missed a refutation that nobody passes on any more. Then only this ack corrects it.
+  for (const Update& news : ping.updates)
+    if (news.member == self_ && news.state == State::faulty && reconnect_ != Duration{0})
+      buffer_.add(known_[self_]);
   ctx.send(from, Ack{ctx.self(), ping.initiator, ping.sequence, news_for(ctx, from)});
 }
 

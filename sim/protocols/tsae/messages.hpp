@@ -142,7 +142,8 @@ struct Purged {
   static constexpr std::string_view spanish = "purga";
   static constexpr Text says{"{node} purges {entries} {entries:entry|entries}",
                              "{node} purga {entries} {entries:entrada|entradas}"};
-  static constexpr Text because{"every site has acknowledged them", "ya están en todas las sedes"};
+  static constexpr Text because{"every site has acknowledged them",
+                                "todos los sitios han confirmado su recepción"};
   std::uint32_t entries = 0;
   static void fields(Fields<Purged>& f) { f("entries", &Purged::entries, {"how many", "cuántas"}); }
 };

@@ -20,10 +20,16 @@ struct Tsae : Broadcasting {
   static constexpr Text about{
       "timestamped anti-entropy: sites compare their logs in pairs",
       "antientropía con marcas de tiempo: los sitios comparan sus registros de dos en dos"};
-  static constexpr MainResult main_result{.kind = MainResult::Kind::p99,
-                                          .of = "delay",
-                                          .says = {"p99 delay of {}", "retardo p99 de {}"},
-                                          .better = Better::neutral};
+  static constexpr Property properties[] = {
+      {.name = "logs-differ",
+       .claim = "distinct(digest of all) > 1",
+       .says = {"a running site lacks an entry that another one has",
+                "a un sitio en marcha le falta una entrada que tiene otro"},
+       .spanish = "registros distintos",
+       .role = MetricRole::routine}};
+  static constexpr MainResult main_result{.kind = MainResult::Kind::time_in,
+                                          .of = "logs-differ",
+                                          .says = {"logs differ for {}", "registros distintos durante {}"}};
   static constexpr Guarantee guarantees[] = {
       {"everybody in the end",
        {"Every entry reaches every site once and in its author's order, as long as successful sessions "

@@ -47,7 +47,7 @@ void Visits::on_command(Ctx& ctx, const VisitCommand& command) { visit(ctx, comm
 void Visits::visit(Ctx& ctx, const Label& entity, bool is_told_of) {
   ctx.add(kMade, 1);
   ctx.add(kUnanswered, 1);
-  pending_.emplace_hint(pending_.end(), ++next_number_, ctx.now());
+  pending_.emplace_hint(pending_.end(), ++next_number_, Pending{ctx.invoke(0, 0, 0), ctx.now()});
   if (pending_.size() == 1) wait_for_oldest(ctx);
   ctx.put_aside(next_number_);
   ctx.request(TellEntity{entity, Parcel::of(Visit{next_number_, is_told_of})});
@@ -55,12 +55,13 @@ void Visits::visit(Ctx& ctx, const Label& entity, bool is_told_of) {
 
 void Visits::wait_for_oldest(Ctx& ctx) {
   if (!pending_.empty())
-    ctx.arm(Timer::patience, pending_.begin()->second + ctx.config().patience - ctx.now());
+    ctx.arm(Timer::patience, pending_.begin()->second.since + ctx.config().patience - ctx.now());
 }
 
 void Visits::give_up(Ctx& ctx) {
-  while (!pending_.empty() && pending_.begin()->second + ctx.config().patience <= ctx.now()) {
+  while (!pending_.empty() && pending_.begin()->second.since + ctx.config().patience <= ctx.now()) {
     ctx.give_up(Timer::patience, pending_.begin()->first);
+    ctx.history(pending_.begin()->second.operation, Outcome::info, 0, 0, 0);
     pending_.erase(pending_.begin());
     is_denied_ = true;
     ctx.add(kGivenUp, 1);
@@ -102,6 +103,7 @@ void Visits::on_indication(Ctx& ctx, const EntityStops& stop) {
 }
 
 void Visits::on_message(Ctx& ctx, NodeId from, const Visited& answer) {
+  if (ctx.use<const Membership>() && is_turned_away(ctx, from)) return;
   ctx.add(kUnanswered, -1);
   if (answer.is_told_of) ctx.mark(Answered{answer.entity, from, answer.count});
   last_ = answer;
@@ -109,7 +111,8 @@ void Visits::on_message(Ctx& ctx, NodeId from, const Visited& answer) {
   const auto visit = pending_.extract(answer.number);
   if (visit.empty()) return;
   is_denied_ = false;
-  ctx.measure(0, ctx.now() - visit.mapped());
+  ctx.history(visit.mapped().operation, Outcome::ok, 0, 0, answer.count);
+  ctx.measure(0, ctx.now() - visit.mapped().since);
 }
 
 void Visits::observe(Observed<Visits>& o) {

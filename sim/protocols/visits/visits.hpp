@@ -10,6 +10,7 @@
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/services/entities.hpp"
 #include "sim/protocols/services/journaling.hpp"
+#include "sim/protocols/services/membership.hpp"
 
 namespace netsplit::entity_visits {
 
@@ -39,6 +40,7 @@ struct Visited {
 
 struct Port {
   static constexpr std::string_view name = "entity-visits";
+  static constexpr RemoteStream remote_stream = RemoteStream::ordinary;
   using Messages = List<Visited>;
 };
 
@@ -109,12 +111,16 @@ struct Visits {
   using Serves = List<Port>;
   static constexpr Need needs[] = {Need::sole_user_of(Entities::name)};
   using Uses = List<Entities>;
-  using MayUse = List<Journaling>;
+  using MayUse = List<Journaling, Membership>;
   using Marks = List<Answered>;
   using Commands = List<VisitCommand>;
   enum class Timer : std::uint8_t { next, patience };
   static constexpr std::string_view timer_names[] = {"next", "patience"};
   static constexpr causes::Deadline deadlines[] = {{Timer::patience, "patience"}};
+  static constexpr std::string_view operations[] = {"call"};
+  static constexpr std::string_view history = "request";
+  static constexpr std::string_view spanish_history = "peticiones";
+  static constexpr std::string_view spanish_operations[] = {"visitas"};
   using Ctx = Context<Visits>;
 
   void on_start(Ctx& ctx);
@@ -150,6 +156,12 @@ struct Visits {
     std::vector<Waiting> waiting;
   };
 
+  /// A visit of this node that waits for its answer.
+  struct Pending {
+    OperationId operation;
+    LocalTime since;
+  };
+
   void arm_next(Ctx& ctx);
   void visit(Ctx& ctx, const Label& entity, bool is_told_of);
   void wait_for_oldest(Ctx& ctx);
@@ -159,8 +171,8 @@ struct Visits {
 
   /// The entities that live here.
   LabelMap<Host> hosts_;
-  /// When its visits began that still wait for an answer.
-  std::map<std::uint64_t, LocalTime> pending_;
+  /// By the number of the visit, so the oldest is first.
+  std::map<std::uint64_t, Pending> pending_;
   std::uint64_t next_number_ = 0;
   bool is_denied_ = false;
   Visited last_;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/base/invariant.hpp"
+#include "sim/check/clients.hpp"
 #include "sim/report/measures/harm.hpp"
 #include "sim/report/measures/main_result.hpp"
 
@@ -43,6 +44,16 @@ void drop_idle_primary(const EndingReader::Values& values, RunEnding& ending) {
   }
 }
 
+/// A history has a declined request as failed, because it had no effect. Its client got a regular answer.
+void count_declined_as_served(const EndingReader::Values& values, RunEnding& ending) {
+  for (std::uint32_t m = 0; m < ending.measures->size(); ++m) {
+    if ((*ending.measures)[m].meaning.role != MetricRole::declined) continue;
+    const std::int64_t declined = std::min(values(m).value_or(0), ending.requests.not_ok);
+    ending.requests.not_ok -= declined;
+    ending.requests.ok += declined;
+  }
+}
+
 RunEnding::Main main_result_at(std::uint32_t position, const std::vector<batch::MeasureEntry>& measures,
                                const EndingReader::Values& values) {
   RunEnding::Main main{position, values(position)};
@@ -63,6 +74,28 @@ void add_counts(std::uint32_t measure, const EndingReader::Values& values, RunEn
   if (meaning.is_outage() && meaning.is(MeasureKind::amount) &&
       values(measure) > (ending.outage ? ending.outage->value : 0))
     ending.outage = amount_above_zero(measure, values);
+}
+
+std::int64_t long_waiting_requests(const Simulation& simulation) {
+  const std::vector<HistoryInfo>& histories = simulation.judge().plan().vocabulary->histories();
+  std::int64_t count = 0;
+  simulation.judge().measured().operations().for_each([&](const Operation& request) {
+    if (request.outcome != Outcome::invoke || simulation.now() - request.invoked < kShortestStall) return;
+    // A client that has restarted may have forgotten the request.
+    const bool waits =
+        simulation.is_up(request.client) && simulation.nodes().incarnation(request.client) == 0;
+    if (waits && histories[request.history].declared.role != MetricRole::effects) ++count;
+  });
+  return count;
+}
+
+/// The value of a measure. The time in a state that is no harm leaves out the start-up.
+std::optional<std::int64_t> after_start_up(const batch::MeasureSource& source, const Simulation& simulation) {
+  const std::optional<std::int64_t> value = measure(source, simulation);
+  if (!value || !source.entry.meaning.is(batch::MeasureKind::state_time) || is_harm(source.entry))
+    return value;
+  const std::size_t property = simulation.judge().plan().vocabulary->metrics()[source.of].of;
+  return *value - simulation.judge().measured().start_up(property).count();
 }
 
 }  // namespace
@@ -123,8 +156,9 @@ RunEnding EndingReader::read(const Values& values) const {
       ending.longest_trouble = amount_above_zero(time, values);
     if (ending.main && ending.main->measure == time &&
         (*measures_)[time].meaning.role == MetricRole::no_holder)
-      ending.main->is_only_start = !follows_fault && !ending.main->still_holds;
+      ending.main->is_only_start = (!follows_fault || ending.main->value == 0) && !ending.main->still_holds;
   }
+  count_declined_as_served(values, ending);
   drop_idle_primary(values, ending);
   return ending;
 }
@@ -134,8 +168,9 @@ RunEnding ending_of(const Simulation& simulation) {
   std::vector<batch::MeasureEntry> entries;
   entries.reserve(sources.size());
   for (const batch::MeasureSource& source : sources) entries.push_back(source.entry);
-  const EndingReader::Values values = [&](std::uint32_t m) { return measure(sources[m], simulation); };
+  const EndingReader::Values values = [&](std::uint32_t m) { return after_start_up(sources[m], simulation); };
   RunEnding ending = EndingReader(std::move(entries)).read(values);
+  ending.requests.waiting = long_waiting_requests(simulation);
   if (!ending.main) return ending;
   ending.main->declared = *main_layer(*simulation.judge().plan().vocabulary)->protocol->main_result;
   for (std::uint32_t m = 0; m < sources.size(); ++m)

@@ -1,6 +1,6 @@
 #pragma once
 // How a run ended, as a value. Reports, comparisons, the advice, the builder and pages all read it.
-// It comes from measures alone, so a stored run has the same ending as a live one.
+// It comes from measures alone, so a stored run has the same kind of ending as a live one.
 
 #include <cstdint>
 #include <functional>
@@ -32,6 +32,8 @@ struct RunEnding {
   /// Summed over all histories, without the requests that are still open.
   struct Requests {
     std::int64_t ok = 0, not_ok = 0;
+    /// The open requests of running clients that have waited for kShortestStall. Only a live run has them.
+    std::int64_t waiting = 0;
 
     std::int64_t ended() const { return ok + not_ok; }
     /// Requires ended() > 0.
@@ -87,7 +89,7 @@ class EndingReader {
   std::vector<std::pair<std::uint32_t, std::uint32_t>> troubles_;
 };
 
-/// Requires a run that is over.
+/// Requires a run that is over. The times in states leave out the start-up, which stored measures include.
 RunEnding ending_of(const Simulation& simulation);
 
 }  // namespace netsplit

@@ -129,6 +129,10 @@ void Faults::begin_step(const Parts& parts, const DueStep& due) {
               .fault = due.fault,
               .a = due.occurrence});
   run.judge.on_fault_begins(run.scheduler.now(), due.fault, event);
+  // These three build the system, or give it work.
+  if (!std::holds_alternative<verbs::Join>(step.verb) && !std::holds_alternative<verbs::Set>(step.verb) &&
+      !std::holds_alternative<verbs::Do>(step.verb))
+    run.judge.on_disturbance(run.scheduler.now());
   if (step.lasts)
     timeline_.plan({.at = run.scheduler.now() + *step.lasts,
                     .fault = due.fault,

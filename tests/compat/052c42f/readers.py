@@ -25,6 +25,7 @@ NETSPLIT = None
 def undo(file):
     """The settings that undo the corrected results of a scenario. docs/trust/compatibility.md lists them."""
     membership = ["--set", "membership.quarantine-notice=false", "--set", "membership.transport=datagrams"]
+    membership += ["--set", "membership.stops-layers-first=false"]
     if "3-2" in file:
         return [*membership, "--set", "register.wait-for-margin=false"]
     return membership if file == "finding.json" else []
