@@ -1,6 +1,5 @@
 #include "sim/causes/mark_reason.hpp"
 
-#include <algorithm>
 #include <chrono>
 #include <optional>
 
@@ -12,6 +11,7 @@
 #include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/mark_sentence.hpp"
+#include "sim/story/subjects.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/message_text.hpp"
 #include "sim/words/sentences.hpp"
@@ -205,14 +205,10 @@ ReasonWords reason_words(const ToldMark& mark, const Story& story, const Bluepri
 
 const Trouble* named_trouble(const ToldMark& mark, FaultId fault, const Story& story,
                              const Blueprint& blueprint, NodeId but) {
-  const std::vector<FieldInfo>& declared = blueprint.protocols[mark.layer.index()]->marks[mark.index].fields;
-  for (std::size_t f = 0; f < std::min(declared.size(), mark.fields.size()); ++f) {
-    if (declared[f].type != FieldType::node) continue;
-    for (const Trouble& trouble : story.troubles())
-      if (trouble.by == fault && trouble.node != but && trouble.begin <= mark.time &&
-          trouble.end >= mark.time && blueprint.node_name(trouble.node) == mark.fields[f].value.word)
-        return &trouble;
-  }
+  for (const Trouble& trouble : story.troubles())
+    if (trouble.by == fault && trouble.node != but && trouble.begin <= mark.time &&
+        trouble.end >= mark.time && is_about(mark, NodeSet{trouble.node}, blueprint))
+      return &trouble;
   return story.trouble_by(fault, mark.time, but);
 }
 
