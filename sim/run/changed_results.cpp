@@ -281,6 +281,10 @@ constexpr ChangedResult kChangedResults[] = {
      [](const Scenario& s) { return has_layer(s, "swim", "reconnect"); },
      {"A SWIM member answers an outdated accusation with its present state.",
       "Un miembro de SWIM responde a una acusación antigua con su estado actual."}},
+    {Release::of_b9dd29e9,
+     [](const Scenario& s) { return has_layer(s, "status-news"); },
+     {"After a restart, status-news repeats the reports that others have missed.",
+      "Tras un reinicio, status-news repite las noticias que no llegaron a los demás."}},
 };
 
 }  // namespace

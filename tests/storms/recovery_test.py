@@ -10,7 +10,7 @@ import generate
 
 PROGRAM, SEEDS, FAMILIES = sys.argv[1], range(1, int(sys.argv[2]) + 1), sys.argv[3:] or list(generate.FAMILIES)
 # Each of these storms has shown a model that never recovered.
-REGRESSIONS = {"mnesia": [50], "swim": [4, 10], "sharding": [3, 29], "bank": [7]}
+REGRESSIONS = {"mnesia": [50], "swim": [4, 10], "sharding": [3, 29], "bank": [7], "status-news": [50, 278]}
 
 
 def report(scenario):

@@ -36,6 +36,13 @@ void StatusKeeper::on_message(Context<StatusKeeper>& ctx, NodeId from, const Ask
 void StatusKeeper::on_message(Context<StatusKeeper>& ctx, NodeId from, const AllNews& all) {
   ctx.disarm(Timer::ask);
   for (const StatusNews& news : all.newest) hear(ctx, from, news);
+  // The restart may have ended the broadcast of a report. Its subject can refute it only if it hears of it.
+  for (const StatusNews& own : durable.newest) {
+    const auto is_as_new = [&](const StatusNews& news) {
+      return news.about == own.about && !own.is_newer_than(news);
+    };
+    if (own.fell && std::ranges::none_of(all.newest, is_as_new)) ctx.request(Broadcast{Parcel::of(own)});
+  }
 }
 
 StatusNews StatusKeeper::known_of(NodeId node) const {
