@@ -91,8 +91,9 @@ class Page {
                    Ink::bold);
     }
     if (options_.verbose) groups();
-    result();
+    harm();
     if (!report_.outcome_words.empty()) out_.wrapped(in(sentence::result_outcome, report_.outcome_words), 2);
+    result();
     for (const UserText& warning : report_.warnings)
       out_.wrapped(in(sentence::run_warning, in(warning)), 2, Ink::yellow);
     for (const UserText& note : report_.notes) out_.wrapped(in(sentence::note, note), 2);
@@ -121,10 +122,27 @@ class Page {
     return fmt::format("{}", fmt::join(parts, "; "));
   }
 
+  void harm() {
+    std::string harms;
+    for (const RunReport::Harm& one : report_.harm) harms += (harms.empty() ? "" : ", ") + in(one.words);
+    if (!harms.empty()) out_.wrapped(in(sentence::result_harm, harms), 2, Ink::red);
+  }
+
+  /// The result of a run in which each expectation is confirmed.
+  std::string confirmed_verdicts() const {
+    const auto failing = static_cast<std::size_t>(std::ranges::count_if(
+        report_.expected, [](const auto& e) { return e.judgement.verdict == Verdict::failed; }));
+    const std::size_t holding = report_.expected.size() - failing;
+    if (failing == 0) return in(sentence::result_all_hold, holding);
+    if (holding == 0) return in(sentence::result_all_fail, failing);
+    return in(sentence::result_some_fail, holding, failing);
+  }
+
   void result() {
     const std::size_t failed = report_.expected.size() - report_.as_stated();
-    std::string text = in(sentence::result_expected);
-    Ink ink = Ink::green;
+    std::string text = confirmed_verdicts();
+    // Green below a line of harm would contradict it.
+    Ink ink = report_.harm.empty() ? Ink::green : Ink::plain;
     if (report_.ending == RunReport::Ending::out_of_events) {
       text = in(sentence::head_out_of_events, time(report_.ended), count(report_.counters.events));
       ink = Ink::red;
@@ -141,13 +159,7 @@ class Page {
       text = in(sentence::result_none);
       ink = Ink::plain;
     }
-    std::string harm;
-    for (const RunReport::Harm& one : report_.harm) harm += (harm.empty() ? "" : ", ") + in(one.words);
-    if (harm.empty()) return out_.wrapped(text, 0, ink);
-    harm = in(sentence::result_harm, harm);
-    if (display_width(text + " " + harm) <= kPageWidth) return out_.line(text + " " + harm, ink);
     out_.wrapped(text, 0, ink);
-    out_.wrapped(harm, 2, ink);
   }
 
   std::string glyphs(const RunReport::Lane& lane) const {

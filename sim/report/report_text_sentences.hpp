@@ -18,7 +18,15 @@ inline constexpr Text head_interrupted{"Result: interrupted at {}. This is the r
 inline constexpr Text head_out_of_events{
     "Result: stopped at {0}, after {1} {1:event|events}. To continue, set a higher --max-events.",
     "Resultado: detenido a los {0}, tras {1} {1:evento|eventos}. Para seguir, aumente --max-events."};
-inline constexpr Text result_expected{"Result: as expected.", "Resultado: el previsto."};
+inline constexpr Text result_all_hold{
+    "Result: {0:the expectation holds|all expectations hold}.",
+    "Resultado: {0:se cumple la expectativa|se cumplen todas las expectativas}."};
+inline constexpr Text result_some_fail{
+    "Result: {0} {0:expectation holds|expectations hold}, and {1} {1:fails|fail} as the scenario predicts.",
+    "Resultado: se {0:cumple|cumplen} {0} {0:expectativa|expectativas} y {1:falla|fallan} {1}, como prevé el escenario."};
+inline constexpr Text result_all_fail{
+    "Result: {0:the expectation fails|all expectations fail}, as the scenario predicts.",
+    "Resultado: {0:falla la expectativa|fallan todas las expectativas}, como prevé el escenario."};
 inline constexpr Text result_unexpected{"Result: NOT as expected: {}.", "Resultado: NO es el previsto: {}."};
 inline constexpr Text verdict_untested{"UNTESTED", "SIN PROBAR"};
 inline constexpr Text result_open{"Result: {}.", "Resultado: {}."};
