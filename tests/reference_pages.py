@@ -45,7 +45,8 @@ def sections(level: str, bodies: dict[str, str]) -> str:
 
 def commands() -> Blocks:
     _, *parts = re.split(r"^=== (.*)\n", (ROOT / "sim/install/help.en").read_text("utf-8"), flags=re.MULTILINE)
-    helps = {name: f"```text\n{text}```" for name, text in sorted(zip(parts[::2], parts[1::2]))}
+    # The page "run --all" follows the page "run", and replaces it.
+    helps = {name.removesuffix(" --all"): f"```text\n{text}```" for name, text in sorted(zip(parts[::2], parts[1::2]))}
     overview = helps.pop("main")
     return {"commands": f"{overview}\n\n{sections('##', helps)}"}
 

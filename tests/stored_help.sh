@@ -32,12 +32,15 @@ for language in en es; do
   help=$sources/sim/install/help.$language
   [[ ${2:-} != --write ]] || for page in "${pages[@]}"; do
     printf '=== %s\n' "$page"
-    if is_there "$page"; then own_page "$page" --lang $language; else stored "$page" "$help"; fi
+    is_there "$page" || { stored "$page" "$help"; continue; }
+    own_page "$page" --lang $language | tee "$none/short"
+    [[ $page == gui ]] || own_page "$page" --lang $language --all | cmp -s - "$none/short" ||
+      { printf '=== %s --all\n' "$page" && own_page "$page" --lang $language --all; }
   done >"$none/help"
   [[ ${2:-} != --write ]] || cp -- "$none/help" "$help"
   for page in "${pages[@]}"; do
     is_there "$page" || { echo "skipped: there is no $program-$page"; continue; }
-    for flags in --color=never --ascii; do
+    for flags in --color=never --ascii --all; do
       # Qt reads the window's flags.
       [[ $page != gui ]] || flags=--lang=$language
       words=("$page" --help --lang "$language" "$flags")

@@ -64,7 +64,11 @@ holds "$(LC_ALL='' LANG=es_AR.UTF-8 ./netsplit help run 2>/dev/null)" 'Uso: ./ne
 [[ $(netsplit run --help --ascii --lang es | LC_ALL=C tr -d '\n -~') == '' ]] || fail 'the help for --ascii has other characters'
 own=$(sed -n '2,/^$/s/^#   .\/netsplit \([a-z]*\).*/\1/p' ./netsplit | sort -u)
 [[ $own == "$(sed -n 's/^  .\/netsplit \([a-z]*\).*/\1/p' sim/install/own_verbs.es | sort -u)" ]] || fail 'the languages have other verbs'
-for verb in $own; do holds " $(netsplit --help | tr '\n' ' ')" " $verb "; done
+for verb in $own; do holds " $(netsplit --help --all | tr '\n' ' ')" " $verb "; done
+[[ $(netsplit --help) != *conform* && $(netsplit run --help) != *--shiviz* ]] || fail 'the short help has rare commands or flags'
+holds "$(netsplit help --all)" conform
+holds "$(netsplit run --all -h)" --shiviz
+holds "$(netsplit why --help --all)" --diagram
 holds "$(netsplit clean --help)" 'remove everything'
 holds "$(netsplit clean --help)" NETSPLIT_BUILD_DIR
 

@@ -109,7 +109,7 @@ class Noting : AnswerParts {
       add(words(kNoteStrategies));
     notes.resize(std::min(notes.size(), kMostAnswerNotes - (has_strategies ? 1 : 0)));
     if (has_strategies)
-      notes.push_back({words(kNoteCluster), fmt::format("{} compare --nodes 5 --zones 3", program)});
+      notes.push_back({words(kNoteCluster), fmt::format("{} review --nodes 5 --zones 3", program)});
     return notes;
   }
 

@@ -1,11 +1,11 @@
 # Reads the command line for ./netsplit, and prints text as the command line asks. It follows sim/cli/shell/main.cpp and terminal.cpp.
 
-# read_command_line WORD…: sets command, language, ascii and wants_help. The command of the general help is "main".
+# read_command_line WORD…: sets command, language, ascii, wants_help and wants_all. The command of the general help is "main".
 # Also sets four arrays: words, its parts before_command and after_command, and arguments. The last one is after_command without
 # the flags that this function reads.
 read_command_line() {
   local locale=${LC_ALL:-${LC_MESSAGES:-${LANG:-}}} letters=${LC_ALL:-${LC_CTYPE:-${LANG:-}}}
-  command='' language=en ascii='' wants_help='' words=("$@") before_command=() after_command=() arguments=()
+  command='' language=en ascii='' wants_help='' wants_all='' words=("$@") before_command=() after_command=() arguments=()
   [[ $locale != es* ]] || language=es
   [[ ! -t 1 || $letters =~ UTF-8|utf-?8 ]] || ascii=yes
   while (($#)) && [[ $1 != -- ]]; do
@@ -14,6 +14,7 @@ read_command_line() {
       --lang) language=${2:-}; shift ;;
       --color | --program) shift ;;
       --ascii) ascii=yes ;;
+      --all) wants_all=yes arguments+=("$1") ;;
       -h | --help) wants_help=yes command=${command:-main} ;;
       *)
         if [[ $command ]]; then arguments+=("$1")

@@ -1,39 +1,110 @@
 === main
-netsplit simula un sistema distribuido y muestra los efectos de un fallo.
+netsplit muestra qué le hace a un clúster una partición, una caída o una pausa.
+Ejecuta modelos, no su aplicación.
 
 Uso: ./netsplit COMANDO …            Para empezar: ./netsplit run two-halves
-Ayuda de un comando: ./netsplit COMANDO --help   Versión: ./netsplit --version
 
 Ver          run         ejecuta un escenario e informa de lo que pasó
+             why         explica una expectativa, un evento o un fallo
              gui         lo ejecuta en una ventana y permite cortar cables
              list        busca escenarios, protocolos, fallos y medidas
-Entender     why         explica una expectativa, un evento o un fallo
-             show        imprime lo que sabe un nodo en un momento dado
+Operar       review      revisa los ajustes de su clúster, o los elige
+             replay      deduce de los registros de un clúster qué falló
+Investigar   new         crea un escenario, curso, protocolo o estrategia
              describe    explica un protocolo, un fallo o un escenario
-Decidir      compare     busca la mejor configuración con muchas semillas
-             review      halla los riesgos de un application.conf o un vm.args
+             compare     busca el mejor ajuste de un escenario
+             hunt        busca cortes y caídas que hagan fallar una expectativa
+Enseñar      course      sigue un curso: lecciones, predicciones y ejercicios
+             lab         pone a prueba su protocolo en una práctica
+             page        convierte escenarios en lecciones para el navegador
+
+Ayuda de un comando: ./netsplit COMANDO --help   Versión: ./netsplit --version
+Todos los comandos: ./netsplit --help --all
+=== main --all
+netsplit muestra qué le hace a un clúster una partición, una caída o una pausa.
+Ejecuta modelos, no su aplicación.
+
+Uso: ./netsplit COMANDO …            Para empezar: ./netsplit run two-halves
+
+Ver          run         ejecuta un escenario e informa de lo que pasó
+             why         explica una expectativa, un evento o un fallo
+             gui         lo ejecuta en una ventana y permite cortar cables
+             list        busca escenarios, protocolos, fallos y medidas
+             show        imprime lo que sabe un nodo en un momento dado
+Operar       review      revisa los ajustes de su clúster, o los elige
              replay      deduce de los registros de un clúster qué falló
              decide      predice qué lado de un clúster Akka o Pekko sobrevive
+Investigar   new         crea un escenario, curso, protocolo o estrategia
+             describe    explica un protocolo, un fallo o un escenario
+             compare     busca el mejor ajuste de un escenario
              hunt        busca cortes y caídas que hagan fallar una expectativa
-             batch       ejecuta miles de semillas y guarda los resultados
-Escribir     new         crea un escenario, un curso, un protocolo o una estrategia
              check       ejecuta escenarios y variantes, y dice cuáles fallan
-             schema      imprime el JSON Schema, para el autocompletado
-Enseñar      course      sigue un curso: lecciones, predicciones y ejercicios
-             lab         pone a prueba su protocolo con las fases de una práctica
-             assign      crea una tarea con otros números para cada estudiante
-             grade       califica las respuestas de una clase, también para Moodle
-             page        convierte escenarios en lecciones para el navegador
+             batch       ejecuta miles de semillas y guarda los resultados
              notebook    ejecuta un cuaderno de Jupyter con sus gráficas
+Enseñar      course      sigue un curso: lecciones, predicciones y ejercicios
+             lab         pone a prueba su protocolo en una práctica
+             page        convierte escenarios en lecciones para el navegador
+             assign      crea una tarea con otros números para cada estudiante
+             grade       califica a una clase, también para Moodle
 Comprobar    verify      repite ejecuciones guardadas y compara el resultado
              audit       detecta protocolos que no son deterministas
              validate    compara los resultados con mediciones publicadas
              conform     ejecuta los casos de prueba de Apache Pekko en netsplit
-Desarrollar  completion  genera el autocompletado (bash, zsh) o el manual
+Configurar   schema      imprime el JSON Schema, para el autocompletado
+             completion  genera el autocompletado (bash, zsh) o el manual
 
 Comandos para trabajar en el propio netsplit:
   setup build test bench asan fmt tidy package clean
+
+Ayuda de un comando: ./netsplit COMANDO --help   Versión: ./netsplit --version
 === run
+Ejecuta un escenario e informa de lo que pasó y por qué.
+Uso: ./netsplit run ESCENARIO [opciones]
+       ESCENARIO: un nombre, un archivo o - (stdin)
+
+El mismo escenario, con la misma semilla y la misma versión de netsplit, da la
+misma ejecución, evento a evento. El informe termina con la huella de la
+ejecución. Ctrl-C termina la ejecución e imprime el informe hasta ese momento.
+
+Cambiar la ejecución
+  --seed N                otros números aleatorios. Por defecto, los del archivo
+  --set NOMBRE=VALOR      cambia un ajuste; se puede repetir. NOMBRE es un param
+                          del archivo (size=1MB), un parámetro de un protocolo
+                          (heartbeat.timeout=5s, o de un grupo:
+                          member/heartbeat.timeout=5s) o un lugar del archivo
+                          (/network/loss=1%)
+  --variant NOMBRE        ejecuta esta variante del escenario
+  --program CMD           añade su protocolo o estrategia: 'python3 mine.py'
+  --config ARCHIVO        usa un application.conf o vm.args (repetible)
+
+Cambiar el informe
+  --json                  imprime el informe como JSON
+  --details               añade cada evento, lo que afirma cada expectativa y
+                          las ocho falacias
+  --legend                explica los signos del informe
+  -q, --quiet             imprime una línea: si el resultado fue el previsto
+  --strict                termina con 1 si hay avisos o fallos sin efecto
+  --lang en|es            idioma de la salida. Por defecto, el de LANG
+  -h, --help              imprime esta página
+
+Escribir archivos
+  --trace ARCHIVO         escribe cada evento y su causa como una línea JSON.
+                          "-" es la salida estándar
+  --svg ARCHIVO           dibuja los mensajes entre los nodos
+  --diagram ARCHIVO       dibuja en SVG un diagrama de secuencia con los pasos
+                          que llevan al resultado
+  --plot ARCHIVO          dibuja en SVG los tiempos de respuesta, el
+                          rendimiento, las colas y la utilización
+
+Las 34 opciones: ./netsplit run --help --all
+
+Ejemplos
+  ./netsplit run two-halves                            una partición de la red
+  ./netsplit run two-halves --seed 7 --set timeout=5s  con más paciencia
+  ./netsplit run two-halves --svg split.svg -q         un dibujo
+
+Código de salida: 0 lo previsto, 1 no, 2 entrada errónea, 4 falló un protocolo
+=== run --all
 Ejecuta un escenario e informa de lo que pasó y por qué.
 Uso: ./netsplit run ESCENARIO [opciones]
        ESCENARIO: un nombre, un archivo o - (stdin)
@@ -317,49 +388,56 @@ reúne sus resultados: docs/guides/many-machines.md. Código de salida: 4 si una
 ejecución abortó; si no, 0, sean cuales sean los resultados.
 docs/reference/compare.md describe planes, tablas y vistas.
 
-Opciones
-  --members ARCHIVO       en vez de escenarios, prueba un catálogo de fallos en
-                          un clúster de Akka o Pekko. ARCHIVO es la respuesta de
-                          un nodo a GET /cluster/members (- es la entrada
-                          estándar)
-  --nodes N               lo mismo para un clúster de N miembros, o de 2..6, sin
-                          archivo
-  --system NOMBRE         con --nodes: postgres, repmgr o redis en vez de Pekko
-  --may-lose MOMENTO      un fallo puede costarle a la base de datos las
-                          escrituras de este tiempo. Por defecto, 0s
-  --arbiter-zones LISTA   la zona de cada miembro de etcd, centinela o testigo:
-                          este,oeste,tercera
-  --zones LISTA           sus zonas: 3, o este,oeste, o este=3,oeste=2
-  --zone NOMBRE=LISTA     con --members: una zona y sus máquinas (se puede
-                          repetir)
-  --surge N               un despliegue añade N miembros. Por defecto, la cuarta
-                          parte
-  --lease                 hay un servicio de concesiones fuera de las zonas
-  --lease-zone NOMBRE     hay un servicio de concesiones en esta zona
-  --longest-pause MOMENTO
-                          un miembro debe resistir una pausa así de larga. Si
-                          falta, deben ser seguras las de 25s
-  --longest-cut MOMENTO   todos los miembros deben resistir un corte así de
-                          largo
-  --failover MOMENTO      la instancia única o la base de datos debe volver a
-                          funcionar en este tiempo
-  --roles LISTA           con --nodes: los roles, como en core=3,spot=4
-  --expendable ROLES      todos los miembros con estos roles pueden irse a la
-                          vez
-  --discovery TIPO        cómo encuentran los miembros el clúster: bootstrap
-                          (por defecto) o seed-nodes
-  --seed-nodes N          N miembros son nodos semilla
-  --workload TIPO         deployment da direcciones nuevas, y stateful-set las
-                          conserva
-  --min-ready MOMENTO     un despliegue espera este tiempo tras cada pod listo
-  --rates ARCHIVO         fallos al año, como en {"crash": 24}
-  --faults ARCHIVO        su propio catálogo; véase compare --print-faults
-  --splits LISTA          prueba solo estos fallos, como en
-                          crash,zone-cut,halves
-  --config ARCHIVO        usa un application.conf o vm.args (repetible)
-  --product NOMBRE        la versión que usa: akka-2.5, otp-24, patroni-3.0
-  --env NOMBRE=VALOR      una variable de los ajustes de Akka, Pekko o Erlang
-                          (repetible)
+Elegir las ejecuciones
+  --over NOMBRE=VALORES   varía un ajuste (se puede repetir). NOMBRE es como en
+                          --set. VALORES es una lista (5s,10s), un rango (1s..5s
+                          step 1s) o all para todas las alternativas
+  --seeds A..B            usa estas semillas. Por defecto, 1..100
+  --set NOMBRE=VALOR      cambia un ajuste en todas las ejecuciones, como en run
+                          (se puede repetir)
+  --variant NOMBRE        ejecuta esta variante en vez de la base (se puede
+                          repetir; base es la base)
+  --part K/N              ejecuta solo la parte K de N, contando desde 0. `batch
+                          merge` reúne las partes
+
+Guardar los resultados
+  -o, --output ARCHIVO    escribe los resultados en este archivo SQLite. Si
+                          existe, el lote continúa
+  --force                 reemplaza el archivo de resultados
+
+Otras opciones
+  -j, --jobs N            ejecuta N procesos a la vez. Por defecto, uno por
+                          núcleo disponible
+  -q, --quiet             no muestra el progreso
+  --lang en|es            idioma de la salida. Por defecto, el de LANG
+  -h, --help              imprime esta página
+
+Las 43 opciones: ./netsplit batch --help --all
+
+Ejemplos
+  ./netsplit batch scenarios/netsplits/two-halves.json --seeds 1..20 -o two-halves.sqlite
+      ejecutar un escenario con veinte semillas
+  ./netsplit batch scenarios/netsplits/two-halves.json --seeds 1..20 --part 0/2 -o part-0.sqlite
+      ejecutar una mitad, en la primera de dos máquinas
+  ./netsplit batch scenarios/netsplits/two-halves.json --over 'timeout=2s..4s step 1s' --seeds 1..5 -o timeouts.sqlite
+      comparar tres plazos
+=== batch --all
+Ejecuta muchas semillas y ajustes en todos los núcleos, y guarda los resultados
+en SQLite.
+Uso: ./netsplit batch ARCHIVOS… | --members ARCHIVO -o RESULTADOS
+       [opciones] | merge PARTE… -o CONJUNTO | status PARTE…
+
+El archivo de resultados tiene una fila por ejecución, con sus métricas y los
+resultados de sus expectativas. Contiene además los escenarios y el plan, así
+que basta para repetir el lote: batch VIEJO.sqlite -o NUEVO.sqlite. Un lote
+interrumpido, incluso tras kill -9 o un corte de luz, continúa al repetir la
+orden. Con varias máquinas, cada una ejecuta una parte (--part 0/4). `batch
+status PARTES…` muestra su progreso, y `batch merge PARTES… -o TOTAL.sqlite`
+reúne sus resultados: docs/guides/many-machines.md. Código de salida: 4 si una
+ejecución abortó; si no, 0, sean cuales sean los resultados.
+docs/reference/compare.md describe planes, tablas y vistas.
+
+Elegir las ejecuciones
   --over NOMBRE=VALORES   varía un ajuste (se puede repetir). NOMBRE es como en
                           --set. VALORES es una lista (5s,10s), un rango (1s..5s
                           step 1s) o all para todas las alternativas
@@ -370,20 +448,73 @@ Opciones
   --variant NOMBRE        ejecuta esta variante en vez de la base (se puede
                           repetir; base es la base)
   --plan ARCHIVO          lee un plan en JSON, al que se suman las opciones
-  -j, --jobs N            ejecuta N procesos a la vez. Por defecto, uno por
-                          núcleo disponible
+  --max-events N          para cada ejecución tras N eventos. Por defecto, 500
+                          000 000
+  --part K/N              ejecuta solo la parte K de N, contando desde 0. `batch
+                          merge` reúne las partes
+  --only-plan             escribe el plan en el archivo de resultados, sin
+                          ejecutar nada
+
+Guardar los resultados
   -o, --output ARCHIVO    escribe los resultados en este archivo SQLite. Si
                           existe, el lote continúa
   --force                 reemplaza el archivo de resultados
   --renew                 reemplaza el archivo de resultados solo si es de otro
                           plan o de otra versión
-  --max-events N          para cada ejecución tras N eventos. Por defecto, 500
-                          000 000
+
+Describir el clúster
+  --nodes N               el clúster tiene N miembros, o 2..6
+  --members ARCHIVO       toma los miembros de la respuesta de un nodo a GET
+                          /cluster/members (- es la entrada estándar)
+  --system NOMBRE         postgres, repmgr o redis. Por defecto, pekko, que
+                          también vale para Akka
+  --zones LISTA           las zonas de los miembros: 3, o este,oeste, o
+                          este=3,oeste=2
+  --zone NOMBRE=LISTA     con --members: una zona y sus máquinas (se puede
+                          repetir)
+  --arbiter-zones LISTA   la zona de cada miembro de etcd, centinela o testigo:
+                          este,oeste,tercera
+  --lease                 hay un servicio de concesiones fuera de las zonas
+  --lease-zone NOMBRE     hay un servicio de concesiones en esta zona
+  --roles LISTA           con --nodes: los roles, como en core=3,spot=4
+  --expendable ROLES      todos los miembros con estos roles pueden irse a la
+                          vez
+  --discovery TIPO        cómo encuentran los miembros el clúster: bootstrap
+                          (por defecto) o seed-nodes
+  --seed-nodes N          N miembros son nodos semilla
+  --workload TIPO         deployment da direcciones nuevas, y stateful-set las
+                          conserva
+  --surge N               un despliegue añade N miembros. Por defecto, la cuarta
+                          parte
+  --min-ready MOMENTO     un despliegue espera este tiempo tras cada pod listo
+
+Indicar su objetivo
+  --failover MOMENTO      la instancia única o la base de datos debe volver a
+                          funcionar en este tiempo
+  --longest-pause MOMENTO
+                          un miembro debe resistir una pausa así de larga. Si
+                          falta, deben ser seguras las de 25s
+  --longest-cut MOMENTO   todos los miembros deben resistir un corte así de
+                          largo
+  --may-lose MOMENTO      un fallo puede costarle a la base de datos las
+                          escrituras de este tiempo. Por defecto, 0s
+
+Elegir los fallos
+  --splits LISTA          prueba solo estos fallos, como en
+                          crash,zone-cut,halves
+  --faults ARCHIVO        su propio catálogo; véase review --print-faults
+  --rates ARCHIVO         fallos al año, como en {"crash": 24}
+
+Leer los ajustes de un sistema real
+  --config ARCHIVO        usa un application.conf o vm.args (repetible)
+  --product NOMBRE        la versión que usa: akka-2.5, otp-24, patroni-3.0
+  --env NOMBRE=VALOR      una variable de los ajustes de Akka, Pekko o Erlang
+                          (repetible)
+
+Otras opciones
+  -j, --jobs N            ejecuta N procesos a la vez. Por defecto, uno por
+                          núcleo disponible
   -q, --quiet             no muestra el progreso
-  --part K/N              ejecuta solo la parte K de N, contando desde 0. `batch
-                          merge` reúne las partes
-  --only-plan             escribe el plan en el archivo de resultados, sin
-                          ejecutar nada
   --program CMD           añade su protocolo o estrategia: 'python3 mine.py'
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   --color CUÁNDO          colores: auto (por defecto), always o never
@@ -399,59 +530,63 @@ Ejemplos
       comparar tres plazos
 === compare
 Busca el mejor ajuste: ejecuta cada uno con las mismas semillas y los compara.
-Uso: ./netsplit compare ESCENARIO… | RESULTADOS | --members ARCHIVO |
-       --nodes N [opciones]
+Uso: ./netsplit compare ESCENARIO… | RESULTADOS [opciones]
 
 Imprime una recomendación y una tabla que empieza por el mejor ajuste. Decide
 primero el daño, y luego sus expectativas, los finales malos y las demás
-columnas (docs/guides/compare.md). Con --members o --nodes elige una estrategia
-contra el cerebro dividido para su clúster (docs/guides/clusters.md). RESULTADOS
-es un archivo de `batch`: sus ejecuciones no se repiten. Sin -o no se guardan
-los resultados.
+columnas (docs/guides/compare.md). RESULTADOS es un archivo de `batch`: sus
+ejecuciones no se repiten. Sin -o no se guardan los resultados. Para los ajustes
+de un clúster real, use `review`.
 
-Opciones
-  --members ARCHIVO       en vez de escenarios, prueba un catálogo de fallos en
-                          un clúster de Akka o Pekko. ARCHIVO es la respuesta de
-                          un nodo a GET /cluster/members (- es la entrada
-                          estándar)
-  --nodes N               lo mismo para un clúster de N miembros, o de 2..6, sin
-                          archivo
-  --system NOMBRE         con --nodes: postgres, repmgr o redis en vez de Pekko
-  --may-lose MOMENTO      un fallo puede costarle a la base de datos las
-                          escrituras de este tiempo. Por defecto, 0s
-  --arbiter-zones LISTA   la zona de cada miembro de etcd, centinela o testigo:
-                          este,oeste,tercera
-  --zones LISTA           sus zonas: 3, o este,oeste, o este=3,oeste=2
-  --zone NOMBRE=LISTA     con --members: una zona y sus máquinas (se puede
-                          repetir)
-  --surge N               un despliegue añade N miembros. Por defecto, la cuarta
-                          parte
-  --lease                 hay un servicio de concesiones fuera de las zonas
-  --lease-zone NOMBRE     hay un servicio de concesiones en esta zona
-  --longest-pause MOMENTO
-                          un miembro debe resistir una pausa así de larga. Si
-                          falta, deben ser seguras las de 25s
-  --longest-cut MOMENTO   todos los miembros deben resistir un corte así de
-                          largo
-  --failover MOMENTO      la instancia única o la base de datos debe volver a
-                          funcionar en este tiempo
-  --roles LISTA           con --nodes: los roles, como en core=3,spot=4
-  --expendable ROLES      todos los miembros con estos roles pueden irse a la
-                          vez
-  --discovery TIPO        cómo encuentran los miembros el clúster: bootstrap
-                          (por defecto) o seed-nodes
-  --seed-nodes N          N miembros son nodos semilla
-  --workload TIPO         deployment da direcciones nuevas, y stateful-set las
-                          conserva
-  --min-ready MOMENTO     un despliegue espera este tiempo tras cada pod listo
-  --rates ARCHIVO         fallos al año, como en {"crash": 24}
-  --faults ARCHIVO        su propio catálogo; véase compare --print-faults
-  --splits LISTA          prueba solo estos fallos, como en
-                          crash,zone-cut,halves
-  --config ARCHIVO        usa un application.conf o vm.args (repetible)
-  --product NOMBRE        la versión que usa: akka-2.5, otp-24, patroni-3.0
-  --env NOMBRE=VALOR      una variable de los ajustes de Akka, Pekko o Erlang
-                          (repetible)
+Elegir las ejecuciones
+  --over NOMBRE=VALORES   varía un ajuste (se puede repetir). NOMBRE es como en
+                          --set. VALORES es una lista (5s,10s), un rango (1s..5s
+                          step 1s) o all para todas las alternativas
+  --strategies LISTA      varía split-brain.strategy: una lista, o all
+  --seeds A..B            usa estas semillas. Por defecto, 1..100
+  --set NOMBRE=VALOR      cambia un ajuste en todas las ejecuciones, como en run
+                          (se puede repetir)
+  --variant NOMBRE        ejecuta esta variante en vez de la base (se puede
+                          repetir; base es la base)
+
+Guardar los resultados
+  -o, --output ARCHIVO    escribe los resultados en este archivo SQLite. Si
+                          existe, el lote continúa
+
+Otras opciones
+  --details               imprime también todas las medidas, sus intervalos, los
+                          avisos y el método
+  --json                  imprime la respuesta y la tabla como JSON
+  --minimize MEASURE      indica la fila con el menor valor entre las que
+                          cumplen las expectativas
+  --columns LISTA         las columnas, separadas por comas: métricas,
+                          as-stated, points, took(N), held(N), failed(HISTORIAL)
+  --out CARPETA           escribe en esta carpeta table.csv, table.md,
+                          table.tex, figure.svg, report.html y plan.json
+  --program CMD           añade su protocolo o estrategia: 'python3 mine.py'
+  --lang en|es            idioma de la salida. Por defecto, el de LANG
+  -h, --help              imprime esta página
+
+Las 50 opciones: ./netsplit compare --help --all
+
+Ejemplos
+  ./netsplit compare two-halves --over 'timeout=2s..4s step 1s' --seeds 1..20
+      tres plazos, veinte semillas cada uno
+  ./netsplit compare scenarios/netsplits --seeds 1..5 --cell points
+      una matriz de escenarios
+
+Código de salida: 0 comparado, 2 entrada incorrecta, 4 falló un protocolo
+=== compare --all
+Busca el mejor ajuste: ejecuta cada uno con las mismas semillas y los compara.
+Uso: ./netsplit compare ESCENARIO… | RESULTADOS [opciones]
+
+Imprime una recomendación y una tabla que empieza por el mejor ajuste. Decide
+primero el daño, y luego sus expectativas, los finales malos y las demás
+columnas (docs/guides/compare.md). RESULTADOS es un archivo de `batch`: sus
+ejecuciones no se repiten. Sin -o no se guardan los resultados. Para los ajustes
+de un clúster real, use `review`.
+
+Elegir las ejecuciones
   --over NOMBRE=VALORES   varía un ajuste (se puede repetir). NOMBRE es como en
                           --set. VALORES es una lista (5s,10s), un rango (1s..5s
                           step 1s) o all para todas las alternativas
@@ -462,24 +597,76 @@ Opciones
   --variant NOMBRE        ejecuta esta variante en vez de la base (se puede
                           repetir; base es la base)
   --plan ARCHIVO          lee un plan en JSON, al que se suman las opciones
-  -j, --jobs N            ejecuta N procesos a la vez. Por defecto, uno por
-                          núcleo disponible
+  --max-events N          para cada ejecución tras N eventos. Por defecto, 500
+                          000 000
+
+Guardar los resultados
   -o, --output ARCHIVO    escribe los resultados en este archivo SQLite. Si
                           existe, el lote continúa
   --force                 reemplaza el archivo de resultados
   --renew                 reemplaza el archivo de resultados solo si es de otro
                           plan o de otra versión
-  --max-events N          para cada ejecución tras N eventos. Por defecto, 500
-                          000 000
+
+Describir el clúster
+  --nodes N               el clúster tiene N miembros, o 2..6
+  --members ARCHIVO       toma los miembros de la respuesta de un nodo a GET
+                          /cluster/members (- es la entrada estándar)
+  --system NOMBRE         postgres, repmgr o redis. Por defecto, pekko, que
+                          también vale para Akka
+  --zones LISTA           las zonas de los miembros: 3, o este,oeste, o
+                          este=3,oeste=2
+  --zone NOMBRE=LISTA     con --members: una zona y sus máquinas (se puede
+                          repetir)
+  --arbiter-zones LISTA   la zona de cada miembro de etcd, centinela o testigo:
+                          este,oeste,tercera
+  --lease                 hay un servicio de concesiones fuera de las zonas
+  --lease-zone NOMBRE     hay un servicio de concesiones en esta zona
+  --roles LISTA           con --nodes: los roles, como en core=3,spot=4
+  --expendable ROLES      todos los miembros con estos roles pueden irse a la
+                          vez
+  --discovery TIPO        cómo encuentran los miembros el clúster: bootstrap
+                          (por defecto) o seed-nodes
+  --seed-nodes N          N miembros son nodos semilla
+  --workload TIPO         deployment da direcciones nuevas, y stateful-set las
+                          conserva
+  --surge N               un despliegue añade N miembros. Por defecto, la cuarta
+                          parte
+  --min-ready MOMENTO     un despliegue espera este tiempo tras cada pod listo
+
+Indicar su objetivo
+  --failover MOMENTO      la instancia única o la base de datos debe volver a
+                          funcionar en este tiempo
+  --longest-pause MOMENTO
+                          un miembro debe resistir una pausa así de larga. Si
+                          falta, deben ser seguras las de 25s
+  --longest-cut MOMENTO   todos los miembros deben resistir un corte así de
+                          largo
+  --may-lose MOMENTO      un fallo puede costarle a la base de datos las
+                          escrituras de este tiempo. Por defecto, 0s
+
+Elegir los fallos
+  --splits LISTA          prueba solo estos fallos, como en
+                          crash,zone-cut,halves
+  --faults ARCHIVO        su propio catálogo; véase review --print-faults
+  --rates ARCHIVO         fallos al año, como en {"crash": 24}
+  --print-faults          imprime el catálogo de fallos, sin ejecutar nada
+  --exhaustive            prueba todos los fallos con todos los ajustes
+
+Leer los ajustes de un sistema real
+  --config ARCHIVO        usa un application.conf o vm.args (repetible)
+  --product NOMBRE        la versión que usa: akka-2.5, otp-24, patroni-3.0
+  --env NOMBRE=VALOR      una variable de los ajustes de Akka, Pekko o Erlang
+                          (repetible)
+
+Otras opciones
+  -j, --jobs N            ejecuta N procesos a la vez. Por defecto, uno por
+                          núcleo disponible
   -q, --quiet             no muestra el progreso
   --details               imprime también todas las medidas, sus intervalos, los
                           avisos y el método
   --json                  imprime la respuesta y la tabla como JSON
   --minimize MEASURE      indica la fila con el menor valor entre las que
                           cumplen las expectativas
-  --exhaustive            para un clúster: prueba todos los fallos con todos los
-                          ajustes
-  --print-faults          imprime el catálogo de fallos, sin ejecutar nada
   --columns LISTA         las columnas, separadas por comas: métricas,
                           as-stated, points, took(N), held(N), failed(HISTORIAL)
   --cell MÉTRICA          imprime una matriz de escenarios y ajustes con esta
@@ -499,8 +686,6 @@ Ejemplos
       tres plazos, veinte semillas cada uno
   ./netsplit compare scenarios/netsplits --seeds 1..5 --cell points
       una matriz de escenarios
-  ./netsplit compare --nodes 3 --zones 3
-      la estrategia para tres miembros en tres zonas
 
 Código de salida: 0 comparado, 2 entrada incorrecta, 4 falló un protocolo
 === hunt
@@ -634,7 +819,7 @@ Código de salida: 0 impreso, 2 entrada incorrecta
 === new
 Crea un escenario, curso, protocolo o estrategia a partir de una plantilla.
 Uso: ./netsplit new scenario NOMBRE | course CARPETA | protocol NOMBRE |
-       strategy NOMBRE
+       strategy NOMBRE | exercise NOMBRE | lab NOMBRE
 
 Un escenario es un archivo de scenarios/. Un curso es una carpeta con un
 course.json. Un protocolo es una carpeta. Una estrategia es un archivo con una
@@ -737,47 +922,86 @@ Ejemplos
   ./netsplit decide --all tests/data/members/a.json
       todas las estrategias, con un solo archivo
 === review
-Halla los riesgos de los ajustes de Akka, Pekko, Erlang o una base de datos.
-Uso: ./netsplit review ARCHIVO… --nodes N [opciones]
+Revisa los ajustes de Akka, Pekko, Erlang o una base de datos, o los elige.
+Uso: ./netsplit review [ARCHIVO…] --nodes N [opciones]
 
-ARCHIVO es un application.conf, App.config, vm.args, sys.config, patroni.yml, la
-salida de patronictl show-config, repmgr.conf, sentinel.conf o redis.conf, un
-archivo con opciones -D, o un YAML que los contenga. Los primeros archivos
-prevalecen sobre los siguientes, salvo que el programa tenga su propio orden.
-netsplit prueba un catálogo de fallos con esos ajustes. Imprime un veredicto,
-las líneas que cambiar con sus pasos, y qué mejora y qué empeora
-(docs/guides/your-cluster.md).
+netsplit prueba un catálogo de fallos en un modelo de su clúster. Con ARCHIVO,
+imprime un veredicto, las líneas que cambiar con sus pasos, y qué mejora y qué
+empeora (docs/guides/your-cluster.md). Sin ARCHIVO, recomienda unos ajustes
+(docs/guides/clusters.md). ARCHIVO es un application.conf, App.config, vm.args,
+sys.config, patroni.yml, la salida de patronictl show-config, repmgr.conf,
+sentinel.conf o redis.conf, un archivo con opciones -D, o un YAML que los
+contenga. Los primeros archivos prevalecen sobre los siguientes, salvo que el
+programa tenga su propio orden.
 
-Opciones
+Describir el clúster
   --nodes N               el clúster tiene N miembros, o 2..6
-  --members ARCHIVO       toma los miembros de una respuesta a GET
-                          /cluster/members
-  -D, --define KEY=VALOR  sustituye una clave, como una opción de la JVM
-  --details               imprime cada riesgo con su orden, y cada clave
-  --strict                sale con 1 también por una clave sin entender, por un
-                          riesgo de los reinicios, por falta de resolutor o por
-                          un objetivo incumplido
-  --exhaustive            prueba todos los fallos con todos los cambios
-  --out CARPETA           escribe report.html en esta carpeta
-  --json                  imprime la revisión como JSON
-  --may-lose MOMENTO      un fallo puede costarle a la base de datos las
-                          escrituras de este tiempo. Por defecto, 0s
-  --arbiter-zones LISTA   la zona de cada miembro de etcd, centinela o testigo:
-                          este,oeste,tercera
-  --zones LISTA           sus zonas: 3, o este,oeste, o este=3,oeste=2
-  --zone NOMBRE=LISTA     con --members: una zona y sus máquinas (se puede
-                          repetir)
-  --surge N               un despliegue añade N miembros. Por defecto, la cuarta
-                          parte
+  --members ARCHIVO       toma los miembros de la respuesta de un nodo a GET
+                          /cluster/members (- es la entrada estándar)
+  --zones LISTA           las zonas de los miembros: 3, o este,oeste, o
+                          este=3,oeste=2
   --lease                 hay un servicio de concesiones fuera de las zonas
-  --lease-zone NOMBRE     hay un servicio de concesiones en esta zona
+
+Solo sin archivo
+  --system NOMBRE         postgres, repmgr o redis. Por defecto, pekko, que
+                          también vale para Akka
+
+Indicar su objetivo
+  --failover MOMENTO      la instancia única o la base de datos debe volver a
+                          funcionar en este tiempo
   --longest-pause MOMENTO
                           un miembro debe resistir una pausa así de larga. Si
                           falta, deben ser seguras las de 25s
-  --longest-cut MOMENTO   todos los miembros deben resistir un corte así de
-                          largo
-  --failover MOMENTO      la instancia única o la base de datos debe volver a
-                          funcionar en este tiempo
+  --may-lose MOMENTO      un fallo puede costarle a la base de datos las
+                          escrituras de este tiempo. Por defecto, 0s
+
+Otras opciones
+  --details               imprime cada riesgo con su orden, y cada clave
+  --strict                con ARCHIVO: sale con 1 también por una clave sin
+                          entender, por un riesgo de los reinicios, por falta de
+                          resolutor o por un objetivo incumplido
+  --out CARPETA           escribe report.html en esta carpeta
+  --json                  imprime la respuesta como JSON
+  --lang en|es            idioma de la salida. Por defecto, el de LANG
+  -h, --help              imprime esta página
+
+Las 41 opciones: ./netsplit review --help --all
+
+Ejemplos
+  ./netsplit review tests/data/night/application.conf --nodes 3
+      revisa el archivo de un clúster inventado
+  ./netsplit review --nodes 3 --zones 3
+      elige una estrategia para Akka o Pekko
+  ./netsplit review --system redis --nodes 3 --may-lose 15s
+      elige los ajustes de Redis y Sentinel
+
+Código de salida: 0 seguro, 1 inseguro, 2 entrada incorrecta o sin modelar. Sin
+archivo no hay veredicto, y el código nunca es 1
+=== review --all
+Revisa los ajustes de Akka, Pekko, Erlang o una base de datos, o los elige.
+Uso: ./netsplit review [ARCHIVO…] --nodes N [opciones]
+
+netsplit prueba un catálogo de fallos en un modelo de su clúster. Con ARCHIVO,
+imprime un veredicto, las líneas que cambiar con sus pasos, y qué mejora y qué
+empeora (docs/guides/your-cluster.md). Sin ARCHIVO, recomienda unos ajustes
+(docs/guides/clusters.md). ARCHIVO es un application.conf, App.config, vm.args,
+sys.config, patroni.yml, la salida de patronictl show-config, repmgr.conf,
+sentinel.conf o redis.conf, un archivo con opciones -D, o un YAML que los
+contenga. Los primeros archivos prevalecen sobre los siguientes, salvo que el
+programa tenga su propio orden.
+
+Describir el clúster
+  --nodes N               el clúster tiene N miembros, o 2..6
+  --members ARCHIVO       toma los miembros de la respuesta de un nodo a GET
+                          /cluster/members (- es la entrada estándar)
+  --zones LISTA           las zonas de los miembros: 3, o este,oeste, o
+                          este=3,oeste=2
+  --zone NOMBRE=LISTA     con --members: una zona y sus máquinas (se puede
+                          repetir)
+  --arbiter-zones LISTA   la zona de cada miembro de etcd, centinela o testigo:
+                          este,oeste,tercera
+  --lease                 hay un servicio de concesiones fuera de las zonas
+  --lease-zone NOMBRE     hay un servicio de concesiones en esta zona
   --roles LISTA           con --nodes: los roles, como en core=3,spot=4
   --expendable ROLES      todos los miembros con estos roles pueden irse a la
                           vez
@@ -786,14 +1010,56 @@ Opciones
   --seed-nodes N          N miembros son nodos semilla
   --workload TIPO         deployment da direcciones nuevas, y stateful-set las
                           conserva
+  --surge N               un despliegue añade N miembros. Por defecto, la cuarta
+                          parte
   --min-ready MOMENTO     un despliegue espera este tiempo tras cada pod listo
-  --faults ARCHIVO        su propio catálogo; véase compare --print-faults
+
+Solo sin archivo
+  --system NOMBRE         postgres, repmgr o redis. Por defecto, pekko, que
+                          también vale para Akka
+  --splits LISTA          prueba solo estos fallos, como en
+                          crash,zone-cut,halves
+  --rates ARCHIVO         fallos al año, como en {"crash": 24}
+  --print-faults          imprime el catálogo de fallos, sin ejecutar nada
+  --over NOMBRE=VALORES   varía un ajuste (se puede repetir). NOMBRE es como en
+                          --set. VALORES es una lista (5s,10s), un rango (1s..5s
+                          step 1s) o all para todas las alternativas
+  --strategies LISTA      varía split-brain.strategy: una lista, o all
+  --seeds A..B            usa estas semillas. Por defecto, 1..100
+  --set NOMBRE=VALOR      cambia un ajuste en todas las ejecuciones, como en run
+                          (se puede repetir)
+
+Indicar su objetivo
+  --failover MOMENTO      la instancia única o la base de datos debe volver a
+                          funcionar en este tiempo
+  --longest-pause MOMENTO
+                          un miembro debe resistir una pausa así de larga. Si
+                          falta, deben ser seguras las de 25s
+  --longest-cut MOMENTO   todos los miembros deben resistir un corte así de
+                          largo
+  --may-lose MOMENTO      un fallo puede costarle a la base de datos las
+                          escrituras de este tiempo. Por defecto, 0s
+
+Elegir los fallos
+  --faults ARCHIVO        su propio catálogo; véase review --print-faults
+  --exhaustive            prueba todos los fallos con todos los ajustes
+
+Leer los ajustes de un sistema real
+  -D, --define KEY=VALOR  sustituye una clave, como una opción de la JVM
   --product NOMBRE        la versión que usa: akka-2.5, otp-24, patroni-3.0
   --env NOMBRE=VALOR      una variable de los ajustes de Akka, Pekko o Erlang
                           (repetible)
+
+Otras opciones
   -j, --jobs N            ejecuta N procesos a la vez. Por defecto, uno por
                           núcleo disponible
   -q, --quiet             no muestra el progreso
+  --details               imprime cada riesgo con su orden, y cada clave
+  --strict                con ARCHIVO: sale con 1 también por una clave sin
+                          entender, por un riesgo de los reinicios, por falta de
+                          resolutor o por un objetivo incumplido
+  --out CARPETA           escribe report.html en esta carpeta
+  --json                  imprime la respuesta como JSON
   --program CMD           añade su protocolo o estrategia: 'python3 mine.py'
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   --color CUÁNDO          colores: auto (por defecto), always o never
@@ -802,10 +1068,49 @@ Opciones
 
 Ejemplos
   ./netsplit review tests/data/night/application.conf --nodes 3
-      un clúster inventado de tres miembros
+      revisa el archivo de un clúster inventado
+  ./netsplit review --nodes 3 --zones 3
+      elige una estrategia para Akka o Pekko
+  ./netsplit review --system redis --nodes 3 --may-lose 15s
+      elige los ajustes de Redis y Sentinel
 
-Código de salida: 0 seguro, 1 inseguro, 2 entrada incorrecta o sin modelar
+Código de salida: 0 seguro, 1 inseguro, 2 entrada incorrecta o sin modelar. Sin
+archivo no hay veredicto, y el código nunca es 1
 === replay
+Une los registros de un clúster en una cronología y halla los fallos que
+encajan.
+Uso: ./netsplit replay ARCHIVO… [opciones]
+
+ARCHIVO es un registro de Akka, Pekko, Akka.NET o Erlang, una carpeta o un
+archivo comprimido de registros, o - para la entrada estándar. Un registro puede
+ser texto, JSON o CSV. netsplit busca los fallos más sencillos cuya ejecución da
+las mismas líneas. Enumera los que encajan y muestra qué ajustes habrían
+cambiado el resultado (docs/guides/your-cluster.md).
+
+Opciones
+  --config ARCHIVO        usa un application.conf o vm.args (repetible)
+  --nodes N               el clúster tenía N miembros, aunque los registros
+                          nombren menos
+  --excerpt               a los registros les pueden faltar líneas
+  --from MOMENTO          reproduce el primer incidente tras esta hora: 02:10
+  --until MOMENTO         omite las líneas posteriores a esta hora
+  -o, --output ARCHIVO    escribe un escenario, con las observaciones como
+                          expectativas
+  --out CARPETA           escribe report.html en esta carpeta
+  --details               imprime una fila por cada línea conocida
+  --json                  imprime la respuesta como JSON
+  --lang en|es            idioma de la salida. Por defecto, el de LANG
+  -h, --help              imprime esta página
+
+Las 19 opciones: ./netsplit replay --help --all
+
+Ejemplos
+  ./netsplit replay docs/examples/split --out incident
+      los registros de un clúster real de Pekko, con sus ajustes
+
+Código de salida: 0 explicado o sin fallos, 1 nada encaja bien, 2 entrada
+incorrecta
+=== replay --all
 Une los registros de un clúster en una cronología y halla los fallos que
 encajan.
 Uso: ./netsplit replay ARCHIVO… [opciones]

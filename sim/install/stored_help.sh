@@ -4,8 +4,9 @@
 # Prints the help for $command and exits. Returns if no page is stored for the command. A program that is newer than its
 # sources prints its own help, because its texts may have changed.
 answer_help() {
-  local text program=netsplit words=(--help --lang "$language")
+  local text title program=netsplit words=(--help --lang "$language")
   [[ ! $ascii || $command == gui ]] || words+=(--ascii)
+  [[ ! $wants_all || $command == gui ]] || words+=(--all)
   case $command in
     main) ;;
     gui) program=netsplit-gui ;;
@@ -17,8 +18,11 @@ answer_help() {
   esac
   ! is_current release "${program/-/_}" || exec -a "$0" "$builds/release/$program" "${words[@]}"
   [[ $language =~ ^(en|es)$ ]] || die '--lang must be en or es.'
-  text=$(awk -v title="=== $command" '/^=== /{ on = $0 == title; next } on' "$here/sim/install/help.$language" 2>/dev/null)
-  [[ ! $text ]] || { print_text "$text"; exit 0; }
+  # Only a command with rare flags has a second page.
+  for title in ${wants_all:+"$command --all"} "$command"; do
+    text=$(awk -v title="=== $title" '/^=== /{ on = $0 == title; next } on' "$here/sim/install/help.$language" 2>/dev/null)
+    [[ ! $text ]] || { print_text "$text"; exit 0; }
+  done
 }
 
 own_verbs() {  # The verbs of ./netsplit that the program does not have.

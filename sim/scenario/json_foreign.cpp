@@ -58,8 +58,8 @@ constexpr Text kCurlFailed{"curl failed, so the file has no answer: {}",
                            "curl falló, así que el archivo no tiene ninguna respuesta: {}"};
 constexpr Text kMembersAnswer{"this is a list of cluster members, not a scenario",
                               "esto es una lista de miembros de un clúster, no un escenario"};
-constexpr Text kMembersAnswerHint{"use it with `decide`, or make scenarios of it with `compare --members`",
-                                  "úsela con `decide`, o haga escenarios con ella con `compare --members`"};
+constexpr Text kMembersAnswerHint{"use it with `decide` or `review --members`",
+                                  "úsela con `decide` o con `review --members`"};
 constexpr Text kConformanceCases{"these are conformance cases, not a scenario",
                                  "esto son casos de conformidad, no un escenario"};
 constexpr Text kConformanceHint{"run them with `conform`", "ejecútelos con `conform`"};

@@ -105,7 +105,7 @@ std::vector<Flag> batch_flags() {
        "",
        {"write the plan into the results file, and run nothing",
         "escribe el plan en el archivo de resultados, sin ejecutar nada"}}};
-  flags.insert(flags.end(), others.begin(), others.end());
+  for (const Flag& flag : under_heading(FlagGroup::batch, others)) flags.push_back(flag);
   return flags;
 }
 
@@ -134,6 +134,8 @@ Command batch_command() {
       "sus resultados: docs/guides/many-machines.md. Código de salida: 4 si una ejecución abortó; si no, 0, "
       "sean cuales sean los resultados. docs/reference/compare.md describe planes, tablas y vistas."};
   command.flags = batch_flags();
+  command.common_flags = {"--over",   "--seeds", "--set",  "--variant", "--part",
+                          "--output", "--force", "--jobs", "--quiet"};
   command.examples = {
       {"batch scenarios/netsplits/two-halves.json --seeds 1..20 -o two-halves.sqlite",
        {"run a scenario with twenty seeds", "ejecutar un escenario con veinte semillas"}},

@@ -13,6 +13,7 @@
 #include "sim/batch/replay.hpp"
 #include "sim/batch/table_words.hpp"
 #include "sim/cli/batch/batch_part.hpp"
+#include "sim/cli/batch/members_flags.hpp"
 #include "sim/cli/cluster/config_flags.hpp"
 #include "sim/cli/scenario_files.hpp"
 #include "sim/cli/shell/output_paths.hpp"
@@ -196,9 +197,7 @@ ComparisonSpec own_comparison(const batch::Plan& plan, const Registry& registry)
 }
 
 std::vector<Flag> plan_flags() {
-  std::vector<Flag> flags = members_flags();
-  for (const Flag& flag : config_flags()) flags.push_back(flag);
-  const std::vector<Flag> others = {
+  const std::vector<Flag> runs = {
       {"--over",
        "",
        "NAME=VALUES",
@@ -231,11 +230,12 @@ std::vector<Flag> plan_flags() {
        "",
        "FILE",
        {"read a plan in JSON, to which the flags add", "lee un plan en JSON, al que se suman las opciones"}},
-      {"--jobs",
-       "-j",
+      {"--max-events",
+       "",
        "N",
-       {"run N processes at a time. Default: one per available core",
-        "ejecuta N procesos a la vez. Por defecto, uno por núcleo disponible"}},
+       {"stop each run after N events. Default: 500 000 000",
+        "para cada ejecución tras N eventos. Por defecto, 500 000 000"}}};
+  const std::vector<Flag> store = {
       {"--output",
        "-o",
        "FILE",
@@ -246,15 +246,18 @@ std::vector<Flag> plan_flags() {
        "",
        "",
        {"replace the results file only if it is from another plan or another version",
-        "reemplaza el archivo de resultados solo si es de otro plan o de otra versión"}},
-      {"--max-events",
-       "",
-       "N",
-       {"stop each run after N events. Default: 500 000 000",
-        "para cada ejecución tras N eventos. Por defecto, 500 000 000"}},
-      {"--quiet", "-q", "", {"show no progress", "no muestra el progreso"}},
-  };
-  flags.insert(flags.end(), others.begin(), others.end());
+        "reemplaza el archivo de resultados solo si es de otro plan o de otra versión"}}};
+  const std::vector<Flag> others = {{"--jobs",
+                                     "-j",
+                                     "N",
+                                     {"run N processes at a time. Default: one per available core",
+                                      "ejecuta N procesos a la vez. Por defecto, uno por núcleo disponible"}},
+                                    {"--quiet", "-q", "", {"show no progress", "no muestra el progreso"}}};
+  std::vector<Flag> flags;
+  for (const std::vector<Flag>& part :
+       {under_heading(FlagGroup::batch, runs), under_heading(FlagGroup::store, store), members_flags(),
+        under_heading(FlagGroup::settings, config_flags()), others})
+    flags.insert(flags.end(), part.begin(), part.end());
   return flags;
 }
 

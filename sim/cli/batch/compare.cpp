@@ -14,6 +14,7 @@
 #include "sim/batch/goal.hpp"
 #include "sim/cli/batch/batch_flags.hpp"
 #include "sim/cli/batch/comparison.hpp"
+#include "sim/cli/batch/members_flags.hpp"
 #include "sim/cli/batch/out_folder.hpp"
 #include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
@@ -361,18 +362,18 @@ Command compare_command() {
   command.word = "compare";
   command.about = {"Find the best setting: run each one with the same random seeds, and compare.",
                    "Busca el mejor ajuste: ejecuta cada uno con las mismas semillas y los compara."};
-  command.usage = "SCENARIO… | RESULTS | --members FILE | --nodes N [flags]";
+  command.usage = "SCENARIO… | RESULTS [flags]";
   command.more = {
       "Prints a recommendation, and a table with the best setting first. Harm decides first, then your expectations, bad ends "
-      "and the other columns (docs/guides/compare.md). With --members or --nodes, it chooses a split-brain strategy for your cluster "
-      "(docs/guides/clusters.md). RESULTS is a file of `batch`: its runs are not repeated. Without -o no results are kept.",
+      "and the other columns (docs/guides/compare.md). "
+      "RESULTS is a file of `batch`: its runs are not repeated. Without -o no results are kept. For the settings of a real cluster, use `review`.",
       "Imprime una recomendación y una tabla que empieza por el mejor ajuste. Decide primero el daño, y luego sus expectativas, "
-      "los finales malos y las demás columnas (docs/guides/compare.md). Con --members o --nodes elige una estrategia contra el cerebro "
-      "dividido para su clúster (docs/guides/clusters.md). RESULTS es un archivo de `batch`: sus ejecuciones no se "
-      "repiten. Sin -o no se guardan los resultados."};
+      "los finales malos y las demás columnas (docs/guides/compare.md). RESULTS es un archivo de `batch`: sus ejecuciones no se "
+      "repiten. Sin -o no se guardan los resultados. Para los ajustes de un clúster real, use `review`."};
   command.exit = {"0 compared, 2 wrong input, 4 protocol crashed",
                   "0 comparado, 2 entrada incorrecta, 4 falló un protocolo"};
   command.flags = plan_flags();
+  for (const Flag& flag : advice_flags()) command.flags.push_back(flag);
   const std::vector<Flag> own = {
       {"--details",
        "",
@@ -388,16 +389,6 @@ Command compare_command() {
        "MEASURE",
        {"name the row with the least of this that meets the expectations",
         "indica la fila con el menor valor entre las que cumplen las expectativas"}},
-      {"--exhaustive",
-       "",
-       "",
-       {"for a cluster: run every fault under every setting",
-        "para un clúster: prueba todos los fallos con todos los ajustes"}},
-      {"--print-faults",
-       "",
-       "",
-       {"print the catalogue of faults, and run nothing",
-        "imprime el catálogo de fallos, sin ejecutar nada"}},
       {"--columns",
        "",
        "LIST",
@@ -419,13 +410,12 @@ Command compare_command() {
        {"write table.csv, table.md, table.tex, figure.svg, report.html and plan.json into this folder",
         "escribe en esta carpeta table.csv, table.md, table.tex, figure.svg, report.html y plan.json"}}};
   command.flags.insert(command.flags.end(), own.begin(), own.end());
-  command.examples = {
-      {"compare two-halves --over 'timeout=2s..4s step 1s' --seeds 1..20",
-       {"three timeouts, twenty seeds each", "tres plazos, veinte semillas cada uno"}},
-      {"compare scenarios/netsplits --seeds 1..5 --cell points",
-       {"a matrix of scenarios", "una matriz de escenarios"}},
-      {"compare --nodes 3 --zones 3",
-       {"the strategy for three members in three zones", "la estrategia para tres miembros en tres zonas"}}};
+  command.common_flags = {"--over",    "--strategies", "--seeds",    "--set",     "--variant", "--output",
+                          "--details", "--json",       "--minimize", "--columns", "--out",     "--program"};
+  command.examples = {{"compare two-halves --over 'timeout=2s..4s step 1s' --seeds 1..20",
+                       {"three timeouts, twenty seeds each", "tres plazos, veinte semillas cada uno"}},
+                      {"compare scenarios/netsplits --seeds 1..5 --cell points",
+                       {"a matrix of scenarios", "una matriz de escenarios"}}};
   command.most_words = kAnyNumber;
   command.act = compare;
   return command;

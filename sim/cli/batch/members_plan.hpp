@@ -7,15 +7,14 @@
 #include <vector>
 
 #include "sim/batch/prepare.hpp"
+#include "sim/cli/batch/members_flags.hpp"
 #include "sim/cli/shell/command.hpp"
 #include "sim/clusters/advice/study_plan.hpp"
 #include "sim/run/library.hpp"
 
 namespace netsplit::cli {
 
-/// --members, --nodes, and the flags that need one of them.
-std::vector<Flag> members_flags();
-/// Collects these flags, without any check.
+/// Collects the flags of members_flags(), without any check.
 advice::ClusterRequest cluster_request(const Arguments& arguments);
 
 struct MembersPlan {

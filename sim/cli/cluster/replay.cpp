@@ -165,6 +165,8 @@ Command replay_command() {
       {"--json", "", "", {"print the answer as JSON", "imprime la respuesta como JSON"}},
       {"--quiet", "-q", "", {"show no progress", "no muestra el progreso"}}};
   command.flags.insert(command.flags.end(), own.begin(), own.end());
+  command.common_flags = {"--config", "--nodes", "--excerpt", "--from", "--until",
+                          "--output", "--out",   "--details", "--json"};
   command.examples = {{"replay docs/examples/split --out incident",
                        {"the logs of a real Pekko cluster, with its settings",
                         "los registros de un clúster real de Pekko, con sus ajustes"}}};

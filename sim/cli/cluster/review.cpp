@@ -1,9 +1,12 @@
-// netsplit review FILE --nodes N: the risks of a cluster's settings.
+// netsplit review: the risks of a cluster's settings. Without a file, it chooses the settings.
 
 #include "sim/clusters/review/review.hpp"
 
+#include <algorithm>
+
 #include "sim/base/say.hpp"
 #include "sim/cli/batch/batch_flags.hpp"
+#include "sim/cli/batch/members_flags.hpp"
 #include "sim/cli/batch/out_folder.hpp"
 #include "sim/cli/cluster/config_flags.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
@@ -23,7 +26,31 @@ constexpr Text kOnlyForAkka{"this flag applies only to Akka and Pekko",
 constexpr Text kReviewProgress{"testing the settings and changes to them: {} runs",
                                "probando los ajustes y posibles cambios: {} ejecuciones"};
 
+constexpr Text kReviewNeedsInput{"the settings or the size of the cluster are missing",
+                                 "faltan los ajustes o el tamaño del clúster"};
+constexpr Text kReviewNeedsInputHint{
+    "to check a file, write review application.conf --nodes 5. To choose settings, write review --nodes 5",
+    "para revisar un archivo, escriba review application.conf --nodes 5. Para elegir los ajustes, escriba review --nodes 5"};
+constexpr Text kReviewFlagNeedsFile{"this flag needs a file with settings",
+                                    "esta opción necesita un archivo de ajustes"};
+constexpr Text kReviewFlagNeedsFileHint{"name the file, as in review application.conf --nodes 5",
+                                        "indique el archivo, como en review application.conf --nodes 5"};
+constexpr Text kReviewFlagWithoutFile{"this flag applies only to a review without a file",
+                                      "esta opción solo vale para una revisión sin archivo"};
+constexpr Text kReviewFlagWithoutFileHint{"leave out either the flag or the file",
+                                          "quite la opción o bien el archivo"};
+constexpr Text kReviewUseDefine{"to override a key of the file, use -D KEY=VALUE",
+                                "para sustituir una clave del archivo, use -D CLAVE=VALOR"};
+
+constexpr std::string_view kOnlyWithFile[] = {"--define", "--env", "--strict"};
+constexpr std::string_view kOnlyWithoutFile[] = {"--system",     "--splits", "--rates", "--print-faults",
+                                                 "--strategies", "--over",   "--seeds", "--set"};
+
 int review_settings(const Arguments& arguments, const Terminal& terminal) {
+  for (const std::string_view flag : kOnlyWithoutFile)
+    if (arguments.has(flag))
+      throw BadInput(std::string(flag), say(kReviewFlagWithoutFile),
+                     say(flag == "--set" ? kReviewUseDefine : kReviewFlagWithoutFileHint));
   const Language language = terminal.language;
   const config::Settings settings = *settings_from(arguments.words(), arguments, terminal, true);
   if (settings.unsupported && !arguments.has("--json")) {
@@ -60,31 +87,39 @@ int review_settings(const Arguments& arguments, const Terminal& terminal) {
                                                                                  : exit_code::not_as_stated;
 }
 
-}  // namespace
+/// Gives the answer of `compare` with the same flags.
+int choose_settings(const Arguments& arguments, const Terminal& terminal) {
+  const auto refuse = [](std::string_view flag) {
+    throw BadInput(std::string(flag), say(kReviewFlagNeedsFile), say(kReviewFlagNeedsFileHint));
+  };
+  for (const std::string_view flag : kOnlyWithFile)
+    if (arguments.has(flag)) refuse(flag);
+  if (arguments.has("--product") && !arguments.has("--system")) refuse("--product");
+  if (!arguments.has("--nodes") && !arguments.has("--members") && !arguments.has("--print-faults"))
+    throw BadInput("review", say(kReviewNeedsInput), say(kReviewNeedsInputHint));
+  return compare_command().act(arguments, terminal);
+}
 
-Command review_command() {
-  Command command;
-  command.word = "review";
-  command.about = {"Find the risks in the settings of Akka, Pekko, Erlang or a database.",
-                   "Halla los riesgos de los ajustes de Akka, Pekko, Erlang o una base de datos."};
-  command.usage = "FILE… --nodes N [flags]";
-  command.more = {
-      "FILE is an application.conf, App.config, vm.args, sys.config, patroni.yml, the output of patronictl show-config, repmgr.conf, sentinel.conf or redis.conf, a file with -D flags, or YAML that contains these. Earlier files override later ones, unless the program has an order of its own. netsplit runs a catalogue of faults with these settings. It prints a verdict, the lines to change with their steps, and what gets better and worse (docs/guides/your-cluster.md).",
-      "FILE es un application.conf, App.config, vm.args, sys.config, patroni.yml, la salida de patronictl show-config, repmgr.conf, sentinel.conf o redis.conf, un archivo con opciones -D, o un YAML que los contenga. Los primeros archivos prevalecen sobre los siguientes, salvo que el programa tenga su propio orden. netsplit prueba un catálogo de fallos con esos ajustes. Imprime un veredicto, las líneas que cambiar con sus pasos, y qué mejora y qué empeora (docs/guides/your-cluster.md)."};
-  command.exit = {"0 safe, 1 unsafe, 2 wrong input or not modelled",
-                  "0 seguro, 1 inseguro, 2 entrada incorrecta o sin modelar"};
-  command.flags = {
-      {"--nodes", "", "N", {"the cluster has N members, or 2..6", "el clúster tiene N miembros, o 2..6"}},
-      {"--members",
-       "",
-       "FILE",
-       {"take the members from an answer to GET /cluster/members",
-        "toma los miembros de una respuesta a GET /cluster/members"}},
+int review_or_choose(const Arguments& arguments, const Terminal& terminal) {
+  return arguments.words().empty() ? choose_settings(arguments, terminal)
+                                   : review_settings(arguments, terminal);
+}
+
+std::vector<Flag> review_flags() {
+  std::vector<Flag> flags = members_flags();
+  for (const Flag& flag : advice_flags()) flags.push_back(flag);
+  flags.push_back(
       {"--define",
        "-D",
        "KEY=VALUE",
        {"override a key, as a flag of the JVM does", "sustituye una clave, como una opción de la JVM"},
-       true},
+       true,
+       FlagGroup::settings});
+  constexpr std::string_view kAsInCompare[] = {"--product", "--env", "--strategies", "--over",
+                                               "--seeds",   "--set", "--jobs",       "--quiet"};
+  for (const Flag& flag : plan_flags())
+    if (std::ranges::count(kAsInCompare, flag.name) > 0) flags.push_back(flag);
+  const std::vector<Flag> own = {
       {"--details",
        "",
        "",
@@ -93,26 +128,42 @@ Command review_command() {
       {"--strict",
        "",
        "",
-       {"also exit with 1 for a key that was not understood, a risk of restarts, a missing resolver or a missed goal",
-        "sale con 1 también por una clave sin entender, por un riesgo de los reinicios, por falta de resolutor o por un objetivo incumplido"}},
-      {"--exhaustive",
-       "",
-       "",
-       {"run every fault under every change", "prueba todos los fallos con todos los cambios"}},
+       {"with FILE: also exit with 1 for a key that was not understood, a risk of restarts, a missing resolver or a missed goal",
+        "con FILE: sale con 1 también por una clave sin entender, por un riesgo de los reinicios, por falta de resolutor o por un objetivo incumplido"}},
       {"--out", "", "DIR", {"write report.html into this folder", "escribe report.html en esta carpeta"}},
-      {"--json", "", "", {"print the review as JSON", "imprime la revisión como JSON"}}};
-  constexpr std::string_view kAsInCompare[] = {
-      "--zones",     "--zone",     "--surge",        "--lease-zone", "--longest-pause", "--faults",
-      "--product",   "--env",      "--jobs",         "--quiet",      "--lease",         "--longest-cut",
-      "--failover",  "--roles",    "--expendable",   "--discovery",  "--seed-nodes",    "--workload",
-      "--min-ready", "--may-lose", "--arbiter-zones"};
-  for (const Flag& flag : plan_flags())
-    if (std::ranges::count(kAsInCompare, flag.name) > 0) command.flags.push_back(flag);
-  command.examples = {{"review tests/data/night/application.conf --nodes 3",
-                       {"an invented cluster of three members", "un clúster inventado de tres miembros"}}};
-  command.least_words = 1;
+      {"--json", "", "", {"print the answer as JSON", "imprime la respuesta como JSON"}}};
+  flags.insert(flags.end(), own.begin(), own.end());
+  for (Flag& flag : flags)
+    if (std::ranges::count(kOnlyWithoutFile, flag.name) > 0) flag.group = FlagGroup::without_file;
+  return flags;
+}
+
+}  // namespace
+
+Command review_command() {
+  Command command;
+  command.word = "review";
+  command.about = {"Check the settings of Akka, Pekko, Erlang or a database, or choose them.",
+                   "Revisa los ajustes de Akka, Pekko, Erlang o una base de datos, o los elige."};
+  command.usage = "[FILE…] --nodes N [flags]";
+  command.more = {
+      "netsplit runs a catalogue of faults on a model of your cluster. With FILE, it prints a verdict, the lines to change with their steps, and what gets better and worse (docs/guides/your-cluster.md). Without FILE, it recommends settings (docs/guides/clusters.md). FILE is an application.conf, App.config, vm.args, sys.config, patroni.yml, the output of patronictl show-config, repmgr.conf, sentinel.conf or redis.conf, a file with -D flags, or YAML that contains these. Earlier files override later ones, unless the program has an order of its own.",
+      "netsplit prueba un catálogo de fallos en un modelo de su clúster. Con FILE, imprime un veredicto, las líneas que cambiar con sus pasos, y qué mejora y qué empeora (docs/guides/your-cluster.md). Sin FILE, recomienda unos ajustes (docs/guides/clusters.md). FILE es un application.conf, App.config, vm.args, sys.config, patroni.yml, la salida de patronictl show-config, repmgr.conf, sentinel.conf o redis.conf, un archivo con opciones -D, o un YAML que los contenga. Los primeros archivos prevalecen sobre los siguientes, salvo que el programa tenga su propio orden."};
+  command.exit = {
+      "0 safe, 1 unsafe, 2 wrong input or not modelled. Without a file there is no verdict, and the code is never 1",
+      "0 seguro, 1 inseguro, 2 entrada incorrecta o sin modelar. Sin archivo no hay veredicto, y el código nunca es 1"};
+  command.flags = review_flags();
+  command.common_flags = {"--nodes",         "--members",  "--system",  "--zones",  "--lease", "--failover",
+                          "--longest-pause", "--may-lose", "--details", "--strict", "--out",   "--json"};
+  command.examples = {
+      {"review tests/data/night/application.conf --nodes 3",
+       {"check the file of an invented cluster", "revisa el archivo de un clúster inventado"}},
+      {"review --nodes 3 --zones 3",
+       {"choose a strategy for Akka or Pekko", "elige una estrategia para Akka o Pekko"}},
+      {"review --system redis --nodes 3 --may-lose 15s",
+       {"choose the settings of Redis and Sentinel", "elige los ajustes de Redis y Sentinel"}}};
   command.most_words = kAnyNumber;
-  command.act = review_settings;
+  command.act = review_or_choose;
   return command;
 }
 

@@ -380,7 +380,7 @@ Command new_command() {
   command.word = "new";
   command.about = {"Create a scenario, course, protocol or strategy from a working template.",
                    "Crea un escenario, curso, protocolo o estrategia a partir de una plantilla."};
-  command.usage = "scenario NAME | course FOLDER | protocol NAME | strategy NAME";
+  command.usage = "scenario NAME | course FOLDER | protocol NAME | strategy NAME | exercise NAME | lab NAME";
   command.choices = "scenario course protocol strategy exercise lab";
   command.more = {
       "A scenario is a file in scenarios/. A course is a folder with a course.json. A protocol is a folder. "

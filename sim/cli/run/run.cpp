@@ -200,6 +200,8 @@ Command run_command() {
        {"exit with 1 for a wrong model or an idle fault",
         "termina con 1 si hay avisos o fallos sin efecto"}}};
   command.flags.insert(command.flags.end(), own.begin(), own.end());
+  command.common_flags = {"--seed",   "--set",   "--variant", "--program", "--config",  "--json", "--details",
+                          "--legend", "--quiet", "--strict",  "--svg",     "--diagram", "--plot", "--trace"};
   command.examples = {{"run two-halves", {"a network partition", "una partición de la red"}},
                       {"run two-halves --seed 7 --set timeout=5s", {"more patience", "con más paciencia"}},
                       {"run two-halves --svg split.svg -q", {"a picture", "un dibujo"}}};

@@ -21,7 +21,7 @@ namespace {
 
 constexpr Text kFlagUnknown{"{0} is not a flag of {1}", "{0} no es una opción de {1}"};
 constexpr Text kWordMissing{"{} is missing", "falta {}"};
-constexpr Text kFlagSeeHelp{"to list the flags: {} {} --help", "para ver las opciones: {} {} --help"};
+constexpr Text kFlagSeeHelp{"to list the flags: {} {} --help{}", "para ver las opciones: {} {} --help{}"};
 constexpr Text kArgumentTooLong{"this argument has more than {} bytes",
                                 "este argumento tiene más de {} bytes"};
 constexpr Text kArgumentTooMany{"{} is one word too many", "{} sobra"};
@@ -61,9 +61,10 @@ UserText missing_word(const Command& command, std::size_t given) {
   std::vector<std::string_view> known = {"--help"};
   for (const Flag& flag : all_flags(command)) known.push_back(flag.name);
   const auto near = nearest(name, std::span<const std::string_view>(known));
-  throw BadInput(
-      "", say(kFlagUnknown, shown(name), command.word),
-      near ? say(sentence::did_you_mean, *near) : say(kFlagSeeHelp, program_as_called(), command.word));
+  throw BadInput("", say(kFlagUnknown, shown(name), command.word),
+                 near ? say(sentence::did_you_mean, *near)
+                      : say(kFlagSeeHelp, program_as_called(), command.word,
+                            command.common_flags.empty() ? "" : " --all"));
 }
 
 /// Names of files may have any bytes. All other values go into texts.

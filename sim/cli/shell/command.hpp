@@ -14,7 +14,7 @@
 namespace netsplit::cli {
 
 /// The headings under which --help has flags.
-enum class FlagGroup { own, run, files };
+enum class FlagGroup { own, run, files, cluster, goal, faults, settings, batch, store, without_file };
 
 /// A flag. With a value it is written "--seed 7" or "--seed=7".
 struct Flag {
@@ -84,6 +84,8 @@ struct Command {
   int (*hand_on)(const std::vector<std::string>& words, const Terminal& terminal) = nullptr;
   /// `act` starts the programs of --program itself.
   bool starts_programs = false;
+  /// The flags that --help shows without --all. Empty: all of them.
+  std::vector<std::string_view> common_flags = {};
 };
 
 inline constexpr std::size_t kAnyNumber = ~std::size_t{0};
@@ -107,9 +109,15 @@ inline constexpr Flag kProgramFlag{"--program",
 /// Starts the programs of that flag, and then acts. Throws BadInput.
 int act_with_programs(const Command& command, const Arguments& arguments, const Terminal& terminal);
 
+/// Returns the flags with that heading.
+std::vector<Flag> under_heading(FlagGroup group, std::vector<Flag> flags);
+
+/// `--help` shows the common commands or flags, and `--help --all` shows all.
+enum class HelpLength { common, all };
+
 /// The pages of `netsplit --help` and `netsplit VERB --help`.
-std::string help(const Terminal& terminal);
-std::string help(const Command& command, const Terminal& terminal);
+std::string help(const Terminal& terminal, HelpLength length = HelpLength::common);
+std::string help(const Command& command, const Terminal& terminal, HelpLength length = HelpLength::common);
 
 /// The text with its placeholders in that language: "FILE" is "ARCHIVO" in Spanish.
 std::string translated(std::string_view text, Language language);

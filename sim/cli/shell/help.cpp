@@ -11,6 +11,7 @@
 
 #include "sim/base/ascii.hpp"
 #include "sim/base/display.hpp"
+#include "sim/base/invariant.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/cli/shell/command.hpp"
@@ -23,23 +24,27 @@ namespace netsplit::cli {
 namespace {
 
 constexpr Text kHelpBegin{
-    "netsplit simulates a distributed system and shows what a fault does to it.\n\n"
-    "Usage: {0} COMMAND …          To begin: {0} run two-halves\n"
-    "Help for a command: {0} COMMAND --help    Version: {0} --version\n",
-    "netsplit simula un sistema distribuido y muestra los efectos de un fallo.\n\n"
-    "Uso: {0} COMANDO …            Para empezar: {0} run two-halves\n"
-    "Ayuda de un comando: {0} COMANDO --help   Versión: {0} --version\n"};
+    "netsplit shows what a partition, a crash or a pause does to a cluster.\n"
+    "It runs models, not your application.\n\n"
+    "Usage: {0} COMMAND …          To begin: {0} run two-halves\n",
+    "netsplit muestra qué le hace a un clúster una partición, una caída o una pausa.\n"
+    "Ejecuta modelos, no su aplicación.\n\n"
+    "Uso: {0} COMANDO …            Para empezar: {0} run two-halves\n"};
+constexpr Text kHelpEnd{"Help for a command: {0} COMMAND --help    Version: {0} --version\n",
+                        "Ayuda de un comando: {0} COMANDO --help   Versión: {0} --version\n"};
+constexpr Text kHelpAllCommands{"All commands: {} --help --all\n", "Todos los comandos: {} --help --all\n"};
+constexpr Text kHelpAllFlags{"All {} flags: {} {} --help --all\n", "Las {} opciones: {} {} --help --all\n"};
 constexpr Text kHelpUsage{"Usage", "Uso"};
 constexpr Text kHelpExamples{"Examples", "Ejemplos"};
 constexpr Text kHelpFlags{"Flags", "Opciones"};
 constexpr Text kHelpOtherFlags{"Other flags", "Otras opciones"};
-constexpr Text kHelpRunFlags{"Change the run", "Cambiar la ejecución"};
-constexpr Text kHelpFileFlags{"Write files", "Escribir archivos"};
 constexpr Text kHelpExit{"Exit code", "Código de salida"};
 constexpr Text kHelpHelp{"print this page", "imprime esta página"};
 
 struct Summary {
   std::string_view word;
+  /// The shortest page that lists the command.
+  HelpLength page;
   Text does;
 };
 
@@ -49,79 +54,104 @@ struct Topic {
 };
 
 const std::vector<Topic>& topics() {
+  constexpr HelpLength kCommon = HelpLength::common, kRare = HelpLength::all;
   static const std::vector<Topic> all = {
       {{"Watch", "Ver"},
-       {{"run", {"run a scenario and report what happened", "ejecuta un escenario e informa de lo que pasó"}},
+       {{"run",
+         kCommon,
+         {"run a scenario and report what happened", "ejecuta un escenario e informa de lo que pasó"}},
+        {"why",
+         kCommon,
+         {"explain an expectation, an event or a fault", "explica una expectativa, un evento o un fallo"}},
         {"gui",
-         {"do the same in a window, and cut cables by hand",
+         kCommon,
+         {"play a scenario in a window, and cut cables by hand",
           "lo ejecuta en una ventana y permite cortar cables"}},
         {"list",
-         {"find scenarios, protocols, faults and metrics",
-          "busca escenarios, protocolos, fallos y medidas"}}}},
-      {{"Understand", "Entender"},
-       {{"why",
-         {"explain an expectation, an event or a fault", "explica una expectativa, un evento o un fallo"}},
-        {"show", {"print what a node knows at one moment", "imprime lo que sabe un nodo en un momento dado"}},
-        {"describe",
-         {"explain a protocol, a fault or a scenario file",
-          "explica un protocolo, un fallo o un escenario"}}}},
-      {{"Decide", "Decidir"},
-       {{"compare",
-         {"find the best setting, over many random seeds",
-          "busca la mejor configuración con muchas semillas"}},
-        {"review",
-         {"find the risks in an application.conf or vm.args",
-          "halla los riesgos de un application.conf o un vm.args"}},
+         kCommon,
+         {"find scenarios, protocols, faults and metrics", "busca escenarios, protocolos, fallos y medidas"}},
+        {"show",
+         kRare,
+         {"print what a node knows at one moment", "imprime lo que sabe un nodo en un momento dado"}}}},
+      {{"Operate", "Operar"},
+       {{"review",
+         kCommon,
+         {"check the settings of your cluster, or choose them",
+          "revisa los ajustes de su clúster, o los elige"}},
         {"replay",
+         kCommon,
          {"find out from a cluster's logs what failed", "deduce de los registros de un clúster qué falló"}},
         {"decide",
+         kRare,
          {"predict which side of an Akka or Pekko cluster survives",
-          "predice qué lado de un clúster Akka o Pekko sobrevive"}},
-        {"hunt",
-         {"find faults that break an expectation", "busca cortes y caídas que hagan fallar una expectativa"}},
-        {"batch",
-         {"run thousands of seeds and settings into one file",
-          "ejecuta miles de semillas y guarda los resultados"}}}},
-      {{"Write", "Escribir"},
+          "predice qué lado de un clúster Akka o Pekko sobrevive"}}}},
+      {{"Experiment", "Investigar"},
        {{"new",
+         kCommon,
          {"create a scenario, a course, a protocol or a strategy",
-          "crea un escenario, un curso, un protocolo o una estrategia"}},
+          "crea un escenario, curso, protocolo o estrategia"}},
+        {"describe",
+         kCommon,
+         {"explain a protocol, a fault or a scenario file", "explica un protocolo, un fallo o un escenario"}},
+        {"compare",
+         kCommon,
+         {"find a scenario's best setting, over many random seeds", "busca el mejor ajuste de un escenario"}},
+        {"hunt",
+         kCommon,
+         {"find faults that break an expectation", "busca cortes y caídas que hagan fallar una expectativa"}},
         {"check",
+         kRare,
          {"run scenarios with all variants: ok or FAILED",
           "ejecuta escenarios y variantes, y dice cuáles fallan"}},
-        {"schema",
-         {"print the JSON Schema, for completion in an editor",
-          "imprime el JSON Schema, para el autocompletado"}}}},
+        {"batch",
+         kRare,
+         {"run thousands of seeds and settings into one file",
+          "ejecuta miles de semillas y guarda los resultados"}},
+        {"notebook",
+         kRare,
+         {"run a Jupyter notebook and draw its charts", "ejecuta un cuaderno de Jupyter con sus gráficas"}}}},
       {{"Teach", "Enseñar"},
        {{"course",
+         kCommon,
          {"follow a course: lessons, predictions and exercises",
           "sigue un curso: lecciones, predicciones y ejercicios"}},
         {"lab",
+         kCommon,
          {"write a protocol, and let its stages find your bugs",
-          "pone a prueba su protocolo con las fases de una práctica"}},
+          "pone a prueba su protocolo en una práctica"}},
+        {"page",
+         kCommon,
+         {"turn scenarios into lessons for any browser",
+          "convierte escenarios en lecciones para el navegador"}},
         {"assign",
+         kRare,
          {"make an assignment with other numbers for each student",
           "crea una tarea con otros números para cada estudiante"}},
         {"grade",
-         {"mark the answers of a class, also for Moodle",
-          "califica las respuestas de una clase, también para Moodle"}},
-        {"page",
-         {"turn scenarios into lessons for any browser",
-          "convierte escenarios en lecciones para el navegador"}},
-        {"notebook",
-         {"run a Jupyter notebook and draw its charts", "ejecuta un cuaderno de Jupyter con sus gráficas"}}}},
+         kRare,
+         {"mark the answers of a class, also for Moodle", "califica a una clase, también para Moodle"}}}},
       {{"Trust", "Comprobar"},
        {{"verify",
+         kRare,
          {"check that saved results can still be reproduced",
           "repite ejecuciones guardadas y compara el resultado"}},
-        {"audit", {"check that a scenario is deterministic", "detecta protocolos que no son deterministas"}},
+        {"audit",
+         kRare,
+         {"check that a scenario is deterministic", "detecta protocolos que no son deterministas"}},
         {"validate",
+         kRare,
          {"compare results with published measurements", "compara los resultados con mediciones publicadas"}},
         {"conform",
+         kRare,
          {"run Apache Pekko's test cases on netsplit's models",
           "ejecuta los casos de prueba de Apache Pekko en netsplit"}}}},
-      {{"Develop", "Desarrollar"},
-       {{"completion",
+      {{"Set up", "Configurar"},
+       {{"schema",
+         kRare,
+         {"print the JSON Schema, for completion in an editor",
+          "imprime el JSON Schema, para el autocompletado"}},
+        {"completion",
+         kRare,
          {"print completions for bash or zsh, or the man page",
           "genera el autocompletado (bash, zsh) o el manual"}}}},
   };
@@ -181,22 +211,43 @@ std::string examples_of(const Command& command, const Terminal& terminal) {
   return page;
 }
 
-/// The flags under their headings, in the order in which their first ones were declared.
-std::string flags_of(const Command& command, Language language) {
+Text heading_of(FlagGroup group, const Command& command, bool is_first) {
+  switch (group) {
+    case FlagGroup::run: return {"Change the run", "Cambiar la ejecución"};
+    case FlagGroup::files: return {"Write files", "Escribir archivos"};
+    case FlagGroup::cluster: return {"Describe the cluster", "Describir el clúster"};
+    case FlagGroup::goal: return {"State your goal", "Indicar su objetivo"};
+    case FlagGroup::faults: return {"Choose the faults", "Elegir los fallos"};
+    case FlagGroup::settings:
+      return {"Read the settings of a real system", "Leer los ajustes de un sistema real"};
+    case FlagGroup::batch: return {"Choose the runs", "Elegir las ejecuciones"};
+    case FlagGroup::store: return {"Store the results", "Guardar los resultados"};
+    case FlagGroup::without_file: return {"Only without a file", "Solo sin archivo"};
+    case FlagGroup::own: break;
+  }
+  if (!command.flags_title.empty()) return command.flags_title;
+  return is_first ? kHelpFlags : kHelpOtherFlags;
+}
+
+/// Returns the flags of the short page. --lang is on every page.
+std::vector<Flag> common_flags_of(const Command& command) {
   std::vector<Flag> flags = all_flags(command);
+  std::erase_if(flags, [&](const Flag& flag) {
+    return flag.name != "--lang" && std::ranges::count(command.common_flags, flag.name) == 0;
+  });
+  INVARIANT(flags.size() == command.common_flags.size() + 1, "a common flag is not a flag of its command");
+  return flags;
+}
+
+/// The flags under their headings, in the order in which their first ones were declared.
+std::string flags_of(const Command& command, std::vector<Flag> flags, Language language) {
   flags.push_back({"--help", "-h", "", kHelpHelp});
   std::vector<FlagGroup> groups;
   for (const Flag& flag : flags)
     if (std::find(groups.begin(), groups.end(), flag.group) == groups.end()) groups.push_back(flag.group);
   std::string page;
   for (const FlagGroup group : groups) {
-    const Text own = !command.flags_title.empty() ? command.flags_title
-                     : group == groups[0]         ? kHelpFlags
-                                                  : kHelpOtherFlags;
-    const Text& title = group == FlagGroup::run     ? kHelpRunFlags
-                        : group == FlagGroup::files ? kHelpFileFlags
-                                                    : own;
-    page += fmt::format("\n{}\n", title.in(language));
+    page += fmt::format("\n{}\n", heading_of(group, command, group == groups[0]).in(language));
     for (const Flag& flag : flags)
       if (flag.group == group)
         page += row(translated(flag_text(flag), language), translated(flag.help.in(language), language));
@@ -245,7 +296,12 @@ std::string as_sentence(std::string_view text) {
   return sentence;
 }
 
-std::string help(const Terminal& terminal) {
+std::vector<Flag> under_heading(FlagGroup group, std::vector<Flag> flags) {
+  for (Flag& flag : flags) flag.group = group;
+  return flags;
+}
+
+std::string help(const Terminal& terminal, HelpLength length) {
   constexpr std::size_t kTopic = 13, kWord = 12;
   const Language language = terminal.language;
   const auto all = commands();
@@ -260,16 +316,19 @@ std::string help(const Terminal& terminal) {
   for (const Topic& topic : topics()) {
     std::string_view title = topic.title.in(language);
     for (const Summary& command : topic.commands) {
-      if (!is_here(command.word)) continue;
+      if (!is_here(command.word) || command.page > length) continue;
       page += fmt::format("{}{}{}\n", pad_right(std::exchange(title, ""), kTopic),
                           pad_right(command.word, kWord), command.does.in(language));
     }
   }
-  if (is_checkout) page += fmt::format("\n{}\n  {}\n", kForDevelopers.in(language), kOfDevelopers);
+  if (is_checkout && length == HelpLength::all)
+    page += fmt::format("\n{}\n  {}\n", kForDevelopers.in(language), kOfDevelopers);
+  page += "\n" + format(language, kHelpEnd, terminal.program);
+  if (length == HelpLength::common) page += format(language, kHelpAllCommands, terminal.program);
   return page;
 }
 
-std::string help(const Command& command, const Terminal& terminal) {
+std::string help(const Command& command, const Terminal& terminal, HelpLength length) {
   const Language language = terminal.language;
   const auto in = [&](const Text& text) { return translated(text.in(language), language); };
   std::string page = wrap(as_sentence(in(command.about)), 0) + "\n";
@@ -283,7 +342,10 @@ std::string help(const Command& command, const Terminal& terminal) {
                 : "\n       " + wrap(operands, 7);
   page += "\n";
   if (!command.more.empty()) page += "\n" + wrap(in(command.more), 0) + "\n";
-  page += flags_of(command, language);
+  const bool is_short = length == HelpLength::common && !command.common_flags.empty();
+  page += flags_of(command, is_short ? common_flags_of(command) : all_flags(command), language);
+  if (is_short)
+    page += "\n" + format(language, kHelpAllFlags, all_flags(command).size(), terminal.program, command.word);
   if (!command.examples.empty())
     page += fmt::format("\n{}\n", kHelpExamples.in(language)) + examples_of(command, terminal);
   if (!command.exit.empty())

@@ -57,6 +57,12 @@ std::size_t verb_position(const std::vector<std::string>& arguments) {
   return std::min(i, arguments.size());
 }
 
+/// Removes --all from a request for help. Elsewhere the flag belongs to its command.
+HelpLength take_help_length(std::vector<std::string>& arguments) {
+  return asks_for_help(arguments) && std::erase(arguments, "--all") > 0 ? HelpLength::all
+                                                                        : HelpLength::common;
+}
+
 int act(std::vector<std::string> arguments, const Terminal& terminal) {
   std::size_t at = verb_position(arguments);
   // "help VERB" is "VERB --help".
@@ -65,8 +71,10 @@ int act(std::vector<std::string> arguments, const Terminal& terminal) {
     arguments.emplace_back("--help");
     at = verb_position(arguments);
   }
+  const HelpLength length = take_help_length(arguments);
+  at = verb_position(arguments);
   if (at == arguments.size() || arguments[at] == "--help" || arguments[at] == "-h") {
-    print(terminal, help(terminal));
+    print(terminal, help(terminal, length));
     return exit_code::as_stated;
   }
   if (arguments[at] == "--version") {
@@ -82,7 +90,7 @@ int act(std::vector<std::string> arguments, const Terminal& terminal) {
     if (arguments[i - 1] == "--program") rest.insert(rest.begin(), {arguments[i - 1], arguments[i]});
   if (command->hand_on != nullptr) return command->hand_on(rest, terminal);
   if (asks_for_help(rest)) {
-    print(terminal, help(*command, terminal));
+    print(terminal, help(*command, terminal, length));
     return exit_code::as_stated;
   }
   const Arguments parsed = parse(*command, rest);

@@ -42,16 +42,15 @@ constexpr Text kOwnStartHint{"remove it. A later step can have a \"delay\" after
 constexpr Text kNoPlaceholder{"there is no placeholder {}", "no existe el marcador {}"};
 constexpr Text kNoSuchFault{"there is no fault {}", "no existe el fallo {}"};
 
-constexpr KeyInfo kCatalogueKeys[] = {
-    {"about", {}, {}},
-    {"format", {}, {}},
-    {"full-restart", {}, {}},
-    {"repair", {}, {}},
-    {"faults",
-     {},
-     {"the faults by their names; compare --print-faults prints an example",
-      "los fallos por su nombre; compare --print-faults imprime un ejemplo"},
-     true}};
+constexpr KeyInfo kCatalogueKeys[] = {{"about", {}, {}},
+                                      {"format", {}, {}},
+                                      {"full-restart", {}, {}},
+                                      {"repair", {}, {}},
+                                      {"faults",
+                                       {},
+                                       {"the faults by their names; review --print-faults prints an example",
+                                        "los fallos por su nombre; review --print-faults imprime un ejemplo"},
+                                       true}};
 constexpr KeyInfo kFaultKeys[] = {
     {"title", {}, {}},
     {"kind",

@@ -40,8 +40,8 @@ constexpr Text kNoSuchClass{"{} does not have this class, so the cluster would n
                             "{} no tiene esta clase, así que el clúster no arrancaría"};
 constexpr Text kUseClass{"its resolver is \"{}\"", "su resolutor es \"{}\""};
 constexpr Text kCheckProduct{"check --product", "revise --product"};
-constexpr Text kOwnProviderHint{"netsplit models \"{}\". To choose its settings, run compare --nodes N",
-                                "netsplit modela \"{}\". Para elegir sus ajustes, ejecute compare --nodes N"};
+constexpr Text kOwnProviderHint{"netsplit models \"{}\". To choose its settings, run review --nodes N",
+                                "netsplit modela \"{}\". Para elegir sus ajustes, ejecute review --nodes N"};
 constexpr Text kUnlessSet{"unless {} is set", "salvo que se defina {}"};
 constexpr Text kBareNumber{"a number without a unit means milliseconds",
                            "un número sin unidad son milisegundos"};

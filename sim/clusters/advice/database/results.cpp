@@ -83,8 +83,8 @@ constexpr Text kAlwaysLoses{"Redis replicates asynchronously, so no setting prev
                    "La pérdida crece con la duración del fallo. "},
     kThirdServer{"To limit it, add a third server. ", "Para acotarla, añada un tercer servidor. "},
     kNoFence{
-        "With failover=automatic, repmgrd promotes a replica without waiting for the old primary to stop. With manual, the default, you must promote one by hand. See also compare --system postgres. ",
-        "Con failover=automatic, repmgrd promueve una réplica sin esperar a que pare el antiguo primario. Con manual, el valor por defecto, hay que promoverla a mano. Vea también compare --system postgres. "},
+        "With failover=automatic, repmgrd promotes a replica without waiting for the old primary to stop. With manual, the default, you must promote one by hand. See also review --system postgres. ",
+        "Con failover=automatic, repmgrd promueve una réplica sin esperar a que pare el antiguo primario. Con manual, el valor por defecto, hay que promoverla a mano. Vea también review --system postgres. "},
     kThirdMachine{
         "Add a third machine for an arbiter (--arbiter-zones {0},{0},{0}), or fail over by hand. ",
         "Añada una tercera máquina para un árbitro (--arbiter-zones {0},{0},{0}) o haga el relevo a mano. "},
