@@ -74,14 +74,30 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 set(tests "${CMAKE_CURRENT_SOURCE_DIR}")
 set(program $<TARGET_FILE:netsplit>)
 include(tiers.cmake)
-include(cases.cmake)
+# The acceptance tests of a user's build need no Catch2. ./netsplit configures again when Catch2 arrives.
+if(NETSPLIT_TESTS_ON_DEMAND)
+  find_package(Catch2 QUIET)
+else()
+  find_package(Catch2 REQUIRED)
+endif()
+if(Catch2_FOUND)
+  include(cases.cmake)
+else()
+  set(lacks_catch2 ON)
+endif()
 
 # Commands with their expected output: FOLDER/NAME_test.txt.
 file(GLOB_RECURSE transcripts CONFIGURE_DEPENDS RELATIVE "${tests}" "*_test.txt")
 foreach(transcript IN LISTS transcripts)
   string(REGEX REPLACE "[/.].*" "" folder "${transcript}")
   string(REPLACE "_test.txt" "" name "${transcript}")
-  declare_test("${name}" quick FOLDER ${folder} BUILDS netsplit ${${folder}_programs}
+  set(kind ACCEPTANCE transcripts)
+  if(transcript MATCHES "^cli/page/")
+    set(kind BUILDS netsplit_page)
+  elseif(folder STREQUAL "compat")
+    set(kind ACCEPTANCE stored)
+  endif()
+  declare_test("${name}" quick FOLDER ${folder} BUILDS netsplit ${kind}
                COMMAND Python3::Interpreter "${tests}/support/transcript.py" ${program} "${tests}/${transcript}")
   set_property(TEST "${name}" APPEND PROPERTY LABELS write:${folder})
 endforeach()
@@ -133,10 +149,28 @@ if(NETSPLIT_SANITIZE)  # The group `sanitizers` replays the golden runs that are
   list(APPEND validation_sample --only hol,phi,graph)
 else()
   declare_test(golden quick FOLDER golden BUILDS netsplit COMMAND env NETSPLIT_GOLDEN_SEEDS=1 "${replay}" ${program} "${golden}")
-  declare_test(test.golden slow FOLDER golden BUILDS netsplit COMMAND "${replay}" ${program} "${golden}")
+  declare_test(test.golden slow FOLDER golden ACCEPTANCE golden BUILDS netsplit COMMAND "${replay}" ${program} "${golden}")
 endif()
 # Published values, as far as a minute goes; the sanitizers cost a factor and see the exact ones.
-declare_test(validation slow FOLDER validate BUILDS netsplit COMMAND netsplit ${validation_sample})
+declare_test(validation slow FOLDER validate ACCEPTANCE published BUILDS netsplit COMMAND netsplit ${validation_sample} --lang en)
+declare_test(validation.table quick FOLDER validate ACCEPTANCE table
+             COMMAND Python3::Interpreter "${tests}/validate/published_table_test.py")
+
+# The test cases of Pekko and etcd, and our own in their format. A skipped case fails the test.
+file(GLOB conformance_cases CONFIGURE_DEPENDS "${tests}/data/conformance/*.json")
+declare_test(conformance.cases quick FOLDER conformance ACCEPTANCE conformance BUILDS netsplit
+             COMMAND netsplit conform ${conformance_cases} --skipped --lang en
+             PROPERTIES PASS_REGULAR_EXPRESSION "\n318 passed, 0 failed, 0 skipped")
+
+# The experiments on real programs.
+function(declare_experiments tier)
+  foreach(series IN LISTS ARGN)
+    declare_test(measured.${series} ${tier} FOLDER measured ACCEPTANCE measured BUILDS netsplit
+                 COMMAND Python3::Interpreter "${tests}/measured/experiments_test.py" ${program} ${series})
+  endforeach()
+endfunction()
+declare_experiments(quick etcd services databases)
+declare_experiments(slow pekko pekko-reno sharding erlang)
 
 # The notebooks, with a few seeds.
 file(GLOB notebooks CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/notebooks/*.ipynb")

@@ -1,6 +1,5 @@
 # The tests that are written with Catch2: one executable for each folder, the window, and pages in a browser.
 
-find_package(Catch2 REQUIRED)
 # The test runner's own main is half a minute of compiling: once for all.
 add_library(netsplit_test_main STATIC support/main.cpp)
 target_link_libraries(netsplit_test_main PUBLIC netsplit_flags Catch2::Catch2 $<TARGET_NAME_IF_EXISTS:Catch2::Catch2WithMain>)

@@ -77,7 +77,11 @@ set(app FOLDER systems BUILDS netsplit netsplit_page COMMAND node "${tests}/syst
 declare_test(web.app web NEEDS chromium npm ${app} chromium)
 declare_test(web.app.firefox web NEEDS firefox-esr npm ${app} firefox)
 declare_test(web.webkit web NEEDS webkit2gtk-driver xvfb xauth ${live_page} webkit)
-set_tests_properties(web.golden web.page web.firefox web.webkit web.app web.app.firefox PROPERTIES FIXTURES_REQUIRED web
+set(web_tests web.golden web.firefox web.webkit web.app web.app.firefox)
+if(Catch2_FOUND)
+  list(APPEND web_tests web.page)
+endif()
+set_tests_properties(${web_tests} PROPERTIES FIXTURES_REQUIRED web
                      ENVIRONMENT "NETSPLIT_ENGINE=${build_root}/web/netsplit-engine.js;NETSPLIT_PYODIDE=${build_root}/pyodide;NETSPLIT_HOME=${PROJECT_SOURCE_DIR}")
 
 # One build in the conda-forge environment serves both tests.

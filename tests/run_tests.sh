@@ -1,6 +1,7 @@
 # `./netsplit test`: selects tests, installs and builds what they need, and runs them with ctest.
-# tests/tiers.cmake declares the tests. Needs $here, $builds, $cores, to_test, need, have, build and command_line.sh.
+# tests/tiers.cmake declares the tests. Needs $here, $builds, $cores, to_accept, to_test, need, have, build and command_line.sh.
 
+. "$here/tests/test_counts.sh"
 . "$here/tests/test_records.sh"
 
 groups=(sanitizers sweeps web compilers debian13 packages tools)
@@ -11,7 +12,7 @@ read_test_arguments() {
   mode=quick names=() for_ctest=() has_filter='' only_lists='' junit=''
   for word; do
     case $word in
-      --slow | --all | --status | --write)
+      --acceptance | --slow | --all | --status | --write)
         case $mode$word in
           quick* | all--status) mode=${word#--} ;;
           status--all) ;;
@@ -43,6 +44,8 @@ announce_tests() {
   if [[ $mode == all ]]; then
     tell 'the groups of --all build netsplit with other compilers and systems. Each group installs its own packages.' \
       'los grupos de --all compilan netsplit con otros compiladores y sistemas. Cada grupo instala sus paquetes.'
+  elif [[ $mode == acceptance ]]; then
+    tell 'the acceptance tests compile only the program, in' 'las pruebas de aceptación compilan solo el programa, en' "$test_dir"
   elif [[ ${names[*]}$has_filter || $mode == write ]]; then
     tell 'building only what the selected tests need, in' 'se compilará solo lo que necesitan las pruebas elegidas, en' "$test_dir"
   elif [[ $mode == slow ]]; then
@@ -52,7 +55,7 @@ announce_tests() {
     tell 'building the simulator and the quick tests, without the window, in' \
       'se compilarán el simulador y las pruebas rápidas, sin la ventana, en' "$test_dir"
   fi
-  [[ -f $test_dir/tests/libnetsplit_test_main.a ]] ||
+  [[ -f $test_dir/tests/libnetsplit_test_main.a || ($mode == acceptance && -x $test_dir/netsplit) ]] ||
     tell 'the first build takes several minutes. Ctrl-C is safe: the next call continues the build.' \
       'la primera compilación tarda varios minutos. Si pulsa Ctrl-C, la próxima vez seguirá donde se quedó.'
   missing=$(missing_packages "${to_test[@]}")
@@ -117,20 +120,6 @@ prepare_tests() {  # prepare_tests TESTS: installs their packages and builds the
   [[ ! ${targets[*]} ]] || build "$test_preset" "${targets[@]}"
 }
 
-# count_cases JUNIT: adds the counts that Catch2, unittest, golden runs and transcripts print. Any other test is one case.
-count_cases() {
-  awk '
-    /<testcase / { cases = /status="(run|fail)"/ }
-    { sub(/.*<system-out>/, "") }
-    /^No tests ran/ { cases = 0 }
-    /^All tests passed \(/ { cases = $7 }
-    /^test cases: / { cases = $3 }
-    /^Ran [0-9]+ tests? in / { cases = $2 }
-    /^[0-9]+ passed, [0-9]+ failed/ { cases = $1 + $3 }
-    /<\/testcase>/ { total += cases }
-    END { print total + 0 }' "$1"
-}
-
 report_omissions() {  # report_omissions TESTS
   local quick slow others
   read -r quick slow others < <(awk -F '\t' 'NR == FNR { ran[$0]; next } !($1 in ran) { ++left[$2]; ++all }
@@ -162,7 +151,8 @@ run_label() (
     -*) cd -- "$test_dir" && exec ctest -L "$1" "${for_ctest[@]}" ;;
   esac
   tier=${2:-}
-  [[ ! ${for_ctest[*]} ]] || tier=''
+  # CI leaves out the acceptance tests, which it has just run.
+  [[ ! ${for_ctest[*]} ]] || { [[ ${for_ctest[*]} == '-LE acceptance' ]] && has_passed acceptance; } || tier=''
   [[ ! $tier ]] || begin_record "$tier"
   prepare_tests "$tests"
   scratch=$(mktemp -d) || die "cannot write to ${TMPDIR:-/tmp}"
@@ -175,7 +165,13 @@ run_label() (
     --test-output-size-passed 10000000 --test-output-size-failed 10000000 "${for_ctest[@]}" 2>&1 | hold_closing_lines "$scratch/closing"
   code=$?
   [[ ! -f $junit ]] || tell 'test cases run:' 'casos de prueba ejecutados:' "$(count_cases "$junit")"
-  [[ $mode == all ]] || report_omissions "$tests"
+  case $mode in
+    all) ;;
+    acceptance)
+      tell 'left out: the tests for developers (./netsplit test)' 'sin ejecutar: las pruebas para desarrolladores (./netsplit test)'
+      [[ ! -f $junit ]] || print_kinds "$junit" ;;
+    *) report_omissions "$tests" ;;
+  esac
   cat -- "$scratch/closing"
   if ((code)); then result=failed
   elif grep -q 'did not run' "$scratch/closing"; then result=incomplete
@@ -184,14 +180,14 @@ run_label() (
   exit "$code"
 )
 
-# Runs the named groups. Without names, it runs every tier and group that has not passed with the present sources.
+# Runs the named groups. Without names, it runs every tier and group that has not passed with its present inputs.
 run_groups() {
   local group chosen=("${names[@]}") code=0
   [[ ${names[*]} ]] || chosen=(quick slow "${groups[@]}")
   if [[ $has_filter$only_lists ]]; then run_label "^($(IFS='|' && echo "${chosen[*]}")):"; return; fi
   for group in "${chosen[@]}"; do
     if [[ ! ${names[*]} ]] && has_passed "$group"; then
-      tell "$group: already passed with these sources" "$group: ya se superó con este código"
+      tell "$group: already passed with these inputs" "$group: ya se superó con estos archivos"
       continue
     fi
     tell "running $group" "ejecutando $group"
@@ -208,8 +204,9 @@ run_tests() {  # run_tests PRESET WORD…
   [[ $1 != test ]] || { have ccache && [[ -f $builds/test/build.ninja ]]; } || test_preset=release
   test_dir=$builds/$test_preset
   read_test_arguments "${@:2}"
+  [[ $mode != acceptance ]] || to_test=("${to_accept[@]}")
   [[ $mode != all && $mode != status ]] || for name in "${names[@]}"; do
-    [[ " quick slow ${groups[*]} " == *" $name "* ]] ||
+    [[ " acceptance quick slow ${groups[*]} " == *" $name "* ]] ||
       refuse "\"$name\" is not a group. The groups are:" "\"$name\" no es un grupo. Los grupos son:" "${groups[*]}"
   done
   if [[ $mode == status ]]; then

@@ -1,46 +1,78 @@
-# The results of tiers and groups, for tests/run_tests.sh. Needs $here, $test_dir and command_line.sh.
+# The results of tiers and groups, for tests/run_tests.sh. Needs $here, $command and command_line.sh.
 #
-# records/TIER in the build folder has the last run: "RESULT DIGEST". records/TIER.passed has the last pass: "COMMIT DATE TIME".
+# All clones of a user share the records. TIER/DIGEST has the last run with those inputs: "RESULT COMMIT DATE TIME".
+# TIER/last-pass has the last pass with any inputs: "COMMIT DATE TIME".
 
-source_digest() {  # Covers uncommitted files too, and needs no git.
-  (cd -- "$here" && find netsplit CMake* Dockerfile .dockerignore .github ./*.md docs gui notebooks scenarios sim tests -type f ! -name '*.pyc' \
-    ! -name '*.swp' -print0 2>/dev/null | LC_ALL=C sort -z | xargs -0 sha1sum | sha1sum | cut -d ' ' -f 1)
+records=${XDG_CACHE_HOME:-${HOME:-$builds}/.cache}/netsplit/records/$command
+
+# inputs_of TIER: prints the files and folders that its tests build, run or read. When in doubt, a file is an input.
+inputs_of() {
+  local code=(netsplit CMake* sim gui scenarios docs/{courses,examples,jobs,tutorial.json})
+  case $1 in
+    quick | slow) echo "${code[@]}" tests notebooks docs ./*.md Dockerfile .dockerignore .github .ci ;;  # They check the manual.
+    acceptance) echo "${code[@]}" tests docs/trust/validation.md ;;
+    sanitizers) echo "${code[@]}" tests/{CMakeLists.txt,*.cmake,golden,fuzz,data} ;;
+    debian13) echo "${code[@]}" tests Dockerfile .dockerignore docs/docker.md ;;
+    packages) echo "${code[@]}" tests notebooks .github docs/extending/{own-project,library}.md ;;
+    tools) echo "${code[@]}" tests docs/reference/outputs.md ;;
+    *) echo "${code[@]}" tests ;;
+  esac
 }
 
-begin_record() {  # begin_record TIER: notes the sources before the build, because they can change during the run.
-  tested_digest=$(source_digest)
+# digest_of TIER: covers uncommitted files too, and needs no git. The pages of the protocols belong to the manual.
+digest_of() {
+  local skipped=(! -name README.md) inputs
+  [[ ! $1 =~ ^(quick|slow)$ ]] || skipped=()
+  (
+    cd -- "$here" || exit
+    read -ra inputs < <(inputs_of "$1")
+    "${CXX:-g++}" -dumpmachine && "${CXX:-g++}" -dumpversion
+    find "${inputs[@]}" -type f ! -name '*.pyc' ! -name '*.swp' ! -path '*/.*_cache/*' "${skipped[@]}" -print0 |
+      LC_ALL=C sort -z | xargs -0 sha1sum
+  ) 2>/dev/null | sha1sum | cut -d ' ' -f 1
+}
+
+begin_record() {  # begin_record TIER: notes the inputs before the build, because they can change during the run.
+  tested_digest=$(digest_of "$1")
   tested_commit=$([[ -e $here/.git ]] && git -C "$here" rev-parse --short=10 HEAD 2>/dev/null) || tested_commit=unknown
   [[ $tested_commit == unknown || ! $(git -C "$here" status --porcelain) ]] || tested_commit+=+
-  mkdir -p -- "$test_dir/records"
   end_record "$1" unfinished
 }
 
-end_record() {  # end_record TIER RESULT
-  echo "$2 $tested_digest" >"$test_dir/records/$1"
-  [[ $2 != passed ]] || printf '%s %(%F %R)T\n' "$tested_commit" -1 >"$test_dir/records/$1.passed"
+end_record() {  # end_record TIER RESULT: a cache that cannot be written fails no test.
+  local run
+  printf -v run '%s %(%F %R)T' "$tested_commit" -1
+  {
+    mkdir -p -- "$records/$1" && echo "$2 $run" >"$records/$1/$tested_digest" &&
+      { [[ $2 != passed ]] || echo "$run" >"$records/$1/last-pass"; }
+  } 2>/dev/null || [[ $2 == unfinished ]] || tell 'the result was not recorded in' 'no se ha podido guardar el resultado en' "$records"
 }
 
-has_passed() { grep -qsxF "passed $(source_digest)" "$test_dir/records/$1"; }
+record_of() { cat -- "$records/$1/$(digest_of "$1")" 2>/dev/null; }  # record_of TIER: prints nothing for new inputs.
+
+has_passed() { [[ $(record_of "$1") == passed* ]]; }
 
 print_records() {  # print_records TIER…
-  local tier state digest
-  digest=$(source_digest)
+  local tier state record last
   translate state 'group       last pass                     state' 'grupo       último éxito                  estado'
   print_text "$state"
   for tier; do
-    case $(cat -- "$test_dir/records/$tier" 2>/dev/null) in
-      "passed $digest") translate state passed superado ;;
-      passed*) translate state 'the sources have changed' 'el código ha cambiado' ;;
+    record=$(record_of "$tier")
+    last=$(cat -- "$records/$tier/last-pass" 2>/dev/null)
+    case $record in
+      passed*) last=${record#* } && translate state passed superado ;;
       failed*) translate state failed fallido ;;
       incomplete*) translate state 'some tests were skipped' 'se omitieron algunas pruebas' ;;
       unfinished*) translate state 'not finished' 'sin terminar' ;;
-      *) translate state 'not run' 'sin ejecutar' ;;
+      *) if [[ $last ]]; then translate state 'its inputs have changed' 'sus archivos han cambiado'
+        else translate state 'not run' 'sin ejecutar'; fi ;;
     esac
-    printf '%-12s%-30s%s\n' "$tier" "$(cat -- "$test_dir/records/$tier.passed" 2>/dev/null || echo -)" "$(print_text "$state")"
+    printf '%-12s%-30s%s\n' "$tier" "${last:--}" "$(print_text "$state")"
   done
 }
 
 count_records() {  # count_records TIER…: prints the closing line of several groups.
-  (cd -- "$test_dir/records" && cat -- "$@") 2>/dev/null | awk -v all=$# '{ ++count[$1] } END {
+  local tier
+  for tier; do record_of "$tier"; done | awk -v all=$# '{ ++count[$1] } END {
     printf "groups: %d passed, %d failed, %d skipped\n", count["passed"], all - count["passed"] - count["incomplete"], count["incomplete"] }'
 }

@@ -8,6 +8,8 @@ Instala los paquetes que faltan, recompila netsplit si hace falta y lo ejecuta.
   ./netsplit setup [PAQUETE…]     instala los paquetes de desarrollo, o PAQUETE…
   ./netsplit build [PRESET]       compila netsplit, o un preset de
                                   CMakePresets.json. Por defecto, release
+  ./netsplit test --acceptance    contrasta el programa con ejecuciones y
+                                  medidas guardadas. Solo compila el programa
   ./netsplit test [CARPETA…]      compila y ejecuta las pruebas rápidas, o las
                                   de tests/CARPETA
   ./netsplit test --slow [CARPETA…]

@@ -1,6 +1,4 @@
-// The experiments on real Erlang/OTP 25.2.3 nodes in tests/data/erlang, as scenarios of `beam` and `epmd`.
-
-#include <fmt/format.h>
+// Reports and explanations of scenarios with `beam`.
 
 #include "tests/cli/program.hpp"
 #include "tests/support/catch.hpp"
@@ -25,14 +23,4 @@ TEST_CASE("why names the large message that kept a connection silent, also if no
   INFO(why);
   CHECK(why.find("still in transit") != std::string::npos);
   CHECK(why.find("sent nothing") == std::string::npos);
-}
-
-TEST_CASE("beam behaves as real Erlang nodes did in 33 experiments, under 20 seeds", "[slow]") {
-  for (int seed = 1; seed <= 20; ++seed) {
-    const netsplit::tests::Ended ended = netsplit::tests::call(
-        {"check", netsplit::tests::source_dir() + "/tests/data/erlang", "--seed", fmt::format("{}", seed)});
-    INFO("seed " << seed << "\n" << ended.out << ended.err);
-    CHECK(ended.code == 0);
-    CHECK(ended.out.find("43 runs of 33 scenarios") != std::string::npos);
-  }
 }

@@ -16,7 +16,7 @@ target_link_libraries(compat_netsplit PRIVATE netsplit_main)
 
 add_executable(compat_protocol_tests ${protocol_tests} $<TARGET_OBJECTS:compat_checkout>)
 target_include_directories(compat_protocol_tests PRIVATE "${then}/checkout")
-target_link_libraries(compat_protocol_tests PRIVATE netsplit_test_main netsplit_lib)
+target_link_libraries(compat_protocol_tests PRIVATE $<TARGET_NAME_IF_EXISTS:netsplit_test_main> netsplit_lib)
 
 foreach(release c2ec83e1 133b4e77 b9dd29e9)
   file(STRINGS ${release}/headers.list of_release)
@@ -40,13 +40,14 @@ endforeach()
 
 declare_cases(compat-protocols quick compat_protocol_tests "~[.]" FOLDER compat)
 declare_test(compat-program quick FOLDER compat BUILDS compat_program COMMAND compat_program "${then}/program/huts.json")
-declare_test(compat-readers quick FOLDER compat BUILDS netsplit COMMAND Python3::Interpreter "${then}/readers.py" ${program})
+declare_test(compat-readers quick FOLDER compat ACCEPTANCE stored BUILDS netsplit
+             COMMAND Python3::Interpreter "${then}/readers.py" ${program})
 declare_test(compat-command-line quick FOLDER compat BUILDS netsplit compat_netsplit
              COMMAND "${then}/command_line.sh" ${program} $<TARGET_FILE:compat_netsplit>)
 
 # check.sh runs the netsplit of the current directory.
 set(samples "${CMAKE_CURRENT_SOURCE_DIR}/133b4e77")
-set(check_samples FOLDER compat BUILDS netsplit COMMAND "${CMAKE_COMMAND}" -E chdir $<TARGET_FILE_DIR:netsplit> bash)
+set(check_samples FOLDER compat ACCEPTANCE stored BUILDS netsplit COMMAND "${CMAKE_COMMAND}" -E chdir $<TARGET_FILE_DIR:netsplit> bash)
 declare_test(compat-samples slow ${check_samples} "${samples}/check.sh" --all)
 declare_test(compat-samples-0.3.0 slow ${check_samples} "${CMAKE_CURRENT_SOURCE_DIR}/b9dd29e9/check.sh" --all)
 declare_test(compat-reasons quick FOLDER compat BUILDS compat_reasons COMMAND compat_reasons "${samples}/ledger.json")

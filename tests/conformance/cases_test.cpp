@@ -40,42 +40,6 @@ CaseResult run_one(const std::string& section, const std::string& text) {
 
 }  // namespace
 
-TEST_CASE("all basic cases of the split brain resolver pass") {
-  const auto results = run_file("sbr-basic.json");
-  CHECK(results.size() == 62);
-  for (const CaseResult& result : results) {
-    INFO(result.id << ": " << result.detail.en);
-    CHECK(result.outcome == clusters::Outcome::passed);
-  }
-}
-
-TEST_CASE("a member that exits does not make a resolver down everybody when others are cut off") {
-  const auto results = run_file("sbr-exiting.json");
-  CHECK(results.size() == 2);
-  for (const CaseResult& result : results) {
-    INFO(result.id << ": " << result.detail.en);
-    CHECK(result.outcome == clusters::Outcome::passed);
-  }
-}
-
-TEST_CASE("all cases of detectors, gossip, rings, clocks, replicated data and shards pass") {
-  const auto results = run_file("misc-sample.json");
-  CHECK(results.size() == 140);
-  for (const CaseResult& result : results) {
-    INFO(result.section << " " << result.id << ": " << result.detail.en);
-    CHECK(result.outcome == clusters::Outcome::passed);
-  }
-}
-
-TEST_CASE("our own cases of shard allocation pass", "[sharding]") {
-  const auto results = run_file("shards.json");
-  CHECK(results.size() == 10);
-  for (const CaseResult& result : results) {
-    INFO(result.id << ": " << result.detail.en);
-    CHECK(result.outcome == clusters::Outcome::passed);
-  }
-}
-
 TEST_CASE("a case of shard allocation tells what came out instead, and what is wrong in it", "[sharding]") {
   const auto detail = [](const std::string& text) { return run_one("shard_allocation_new", text).detail.en; };
   CHECK(

@@ -33,7 +33,8 @@ build() {
     cp netsplit/sim/install/environment.yml .
   fi
   netsplit run netsplits/two-halves
-  netsplit test
+  netsplit test --acceptance
+  netsplit test -LE acceptance
   rm -f window.png
   netsplit gui netsplits/two-halves --screenshot window.png
   [[ -s window.png ]]

@@ -1,4 +1,5 @@
-// Clusters against the measurements of a running Pekko cluster. docs/trust/validation.md has the method.
+// Rules of the transport that the measurements of a running Pekko cluster show. tests/measured has the
+// experiments.
 
 #include <fmt/format.h>
 
@@ -46,38 +47,6 @@ std::size_t members_left(const ClusterText& cluster) {
 }
 
 }  // namespace
-
-TEST_CASE("most seeds of each experiment end as on the real Pekko cluster", "[slow]") {
-  int experiments = 0;
-  for (const auto& entry : std::filesystem::directory_iterator(measured_folder())) {
-    INFO(entry.path());
-    ++experiments;
-    // Heavy loss downed members in 3 of 5 real runs.
-    if (entry.path().stem() == "loss-30") CHECK(seeds_as_measured(entry.path(), 40) >= 3);
-    else CHECK(seeds_as_measured(entry.path(), 20) >= 12);
-  }
-  CHECK(experiments == 27);
-}
-
-TEST_CASE("most seeds of each experiment end as on the real Pekko cluster with congestion control",
-          "[slow]") {
-  const std::vector<std::string> reno{R"(/network/streams={"congestion": "reno"})"};
-  for (const auto& entry : std::filesystem::directory_iterator(measured_folder())) {
-    INFO(entry.path());
-    if (entry.path().stem() == "loss-30") CHECK(seeds_as_measured(entry.path(), 40, reno) >= 3);
-    else CHECK(seeds_as_measured(entry.path(), 20, reno) >= 12);
-  }
-}
-
-TEST_CASE("most seeds of each experiment with sharding end as on the real Pekko cluster", "[slow]") {
-  int experiments = 0;
-  for (const auto& entry : std::filesystem::directory_iterator(measured_folder() += "-sharding")) {
-    INFO(entry.path());
-    ++experiments;
-    CHECK(seeds_as_measured(entry.path(), 20) >= 12);
-  }
-  CHECK(experiments == 28);
-}
 
 TEST_CASE("congestion control leaves the streams of a healthy cluster quiet") {
   const auto fingerprint = [](const std::string& congestion) {

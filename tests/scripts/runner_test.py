@@ -1,6 +1,7 @@
 """Tests `./netsplit test` with the real CMake, ninja and ctest, in a project whose tests are small scripts."""
 
 import os
+import re
 import shutil
 import subprocess
 import tempfile
@@ -30,24 +31,44 @@ foreach(group sanitizers sweeps web compilers debian13 packages tools)
   small(${group} ${group})
 endforeach()
 """
+# An acceptance test prints the file NAME.count, or passes 2 cases.
+ACCEPTANCE = """
+add_custom_target(netsplit COMMAND touch netsplit.compiled)
+function(accepted name tier kind)
+  declare_test(${name} ${tier} ACCEPTANCE ${kind} BUILDS netsplit COMMAND sh -c
+    "touch ${name}.built ${name}.ran && ! cat ../../${name}.count && echo '2 passed, 0 failed'")
+endfunction()
+accepted(golden slow golden)
+accepted(first quick transcripts)
+accepted(second quick transcripts)
+"""
 
 
 class RunnerTest(unittest.TestCase):
     def setUp(self):
-        self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.home = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.root = self.home / "clone"
         shutil.copytree(SOURCES / "sim/install", self.root / "sim/install")
         (self.root / "tests").mkdir()
         (self.root / "gui").mkdir()
-        for file in ("netsplit", "CMakePresets.json", "tests/run_tests.sh", "tests/test_records.sh", "tests/tiers.cmake"):
-            shutil.copy(SOURCES / file, self.root / file)
+        for file in (
+            "netsplit",
+            "CMakePresets.json",
+            "tests/run_tests.sh",
+            "tests/tiers.cmake",
+            *SOURCES.glob("tests/test_*.sh"),
+        ):
+            shutil.copy(SOURCES / file, self.root / (SOURCES / file).relative_to(SOURCES))
         self.write("CMakeLists.txt", PROJECT)
 
     def write(self, name, text):
+        (self.root / name).parent.mkdir(parents=True, exist_ok=True)
         (self.root / name).write_text(text)
 
     def expect(self, words, tests, code=0, preset="release"):
         """Checks that exactly these tests are built and run."""
         environment = {"PATH": os.environ["PATH"], "NETSPLIT_NO_APT": "1", "LC_ALL": "C.UTF-8", "CXX": os.environ.get("CXX", "")}
+        environment["HOME"] = str(self.home)
         command = ["./netsplit", "test", *words.split()]
         done = subprocess.run(
             command, cwd=self.root, env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
@@ -112,8 +133,52 @@ class RunnerTest(unittest.TestCase):
         self.expect("--all web", ["web"])
         self.write("sim/new.cpp", "")
         self.expect("--all --status", [])
-        self.assertRegex(self.output, r"\nweb .* the sources have changed")
+        self.assertRegex(self.output, r"\nweb .* its inputs have changed")
         self.expect("--all", everything)
+
+    def test_a_page_of_the_manual_cancels_only_the_tests_that_read_it(self):
+        self.expect("--all", GROUPS | {"net", "story", "story.slow", "replay"})
+        self.write("docs/guides/hunt.md", "")
+        self.write("sim/protocols/raft/README.md", "")
+        self.expect("--all", ["net", "story", "story.slow", "replay"])
+        self.write("docs/docker.md", "")
+        self.write("tests/net/new_test.txt", "")
+        self.expect("--all", GROUPS - {"sanitizers"} | {"net", "story", "story.slow", "replay"})
+
+    def test_another_clone_with_the_same_files_finds_the_records(self):
+        self.expect("--all web", ["web"])
+        self.root = Path(shutil.copytree(self.root, self.home / "other", ignore=shutil.ignore_patterns("build")))
+        self.expect("--all --status", [])
+        self.assertRegex(self.output, r"\nweb .* passed\n")
+        self.write("sim/programs/labs/basics.md", "")
+        self.expect("--all --status", [])
+        self.assertRegex(self.output, r"\nweb .* its inputs have changed")
+
+    def test_acceptance_counts_each_kind_and_ends_with_ctest(self):
+        self.write("CMakeLists.txt", PROJECT + ACCEPTANCE)
+        self.expect("--acceptance", ["golden", "first", "second"])
+        self.assertRegex(
+            self.output, r"\n +2 +0  golden runs\n +4 +0  commands in transcripts\n\n100% tests passed.*\s+Total.*\n$"
+        )
+        self.write("second.count", "5 passed, 1 failed\n")
+        self.expect("--acceptance", ["golden", "first", "second"], code=8)
+        self.assertRegex(self.output, r"\n +7 +1  commands in transcripts\n")
+
+    def test_the_steps_of_ci_run_each_test_once_and_record_both_tiers(self):
+        self.write("CMakeLists.txt", PROJECT + ACCEPTANCE)
+        self.expect("-LE acceptance", ["net", "story"])
+        self.expect("--all --status", [])
+        self.assertRegex(self.output, r"\nquick +- +not run")
+        steps = re.findall(r"^\./netsplit test ?(.*)", (SOURCES / ".ci/run").read_text(), re.MULTILINE)
+        for step, tests in zip(steps, (["golden", "first", "second"], ["net", "story"], ["story.slow", "replay"]), strict=True):
+            self.expect(step, tests)
+        self.expect("--all", GROUPS)
+        self.expect("", ["net", "story", "first", "second"])
+
+    def test_an_acceptance_test_cannot_build_anything_but_the_program(self):
+        self.write("CMakeLists.txt", PROJECT + "small(unit quick ACCEPTANCE golden)")
+        self.expect("--acceptance", [], code=2)
+        self.assertIn("may build only netsplit", self.output)
 
     def test_a_part_of_a_tier_is_not_recorded(self):
         self.expect("-E net", ["story"])
