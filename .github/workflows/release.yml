@@ -22,6 +22,11 @@ jobs:
           path: |
             build/package/*.deb
             build/web/netsplit-engine.js
+      # The site in the portable archive opens from a disk, so it has no labs.
+      - run: ./netsplit page --app --python -o site
+      - uses: actions/upload-pages-artifact@v4
+        with:
+          path: site
 
   release:
     needs: debian
@@ -45,10 +50,6 @@ jobs:
       - run: gh release create "$GITHUB_REF_NAME" --verify-tag --notes "See CHANGELOG.md." build/package/*.deb build/package/*.tar.gz
         env:
           GH_TOKEN: ${{ github.token }}
-      - run: tar -xf build/package/*.tar.gz --strip-components=1 --wildcards '*/site'
-      - uses: actions/upload-pages-artifact@v4
-        with:
-          path: site
 
   site:
     needs: release
