@@ -145,10 +145,11 @@ run(Fifo)
         why = self.netsplit("why", "found.json", "one-leader", self.flag("leader"))
         self.assertRegex(why, "suspects node a.*last events.*node a takes the lead")
 
-    def test_the_strategy_of_the_readme_joins_the_matrix(self):
-        (self.folder / "larger.py").write_text(re.search("```python\n(.*?)```", (ROOT / "README.md").read_text("utf-8"), re.S)[1])
+    def test_the_strategy_of_the_manual_joins_the_matrix(self):
+        page = (ROOT / "docs/extending/programs.md").read_text("utf-8")
+        (self.folder / "larger.py").write_text(re.search("```python\n(from netsplit import Strategy.*?)```", page, re.S)[1])
         self.assertRegex(
-            self.netsplit("compare", "--nodes", "3", "--splits", "crash", "--details", "-q", self.flag("larger")), " larger "
+            self.netsplit("review", "--nodes", "3", "--splits", "crash", "--details", "-q", self.flag("larger")), " larger "
         )
 
 
