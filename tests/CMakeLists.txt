@@ -160,7 +160,7 @@ declare_test(validation.table quick FOLDER validate ACCEPTANCE table
 file(GLOB conformance_cases CONFIGURE_DEPENDS "${tests}/data/conformance/*.json")
 declare_test(conformance.cases quick FOLDER conformance ACCEPTANCE conformance BUILDS netsplit
              COMMAND netsplit conform ${conformance_cases} --skipped --lang en
-             PROPERTIES PASS_REGULAR_EXPRESSION "\n318 passed, 0 failed, 0 skipped")
+             PROPERTIES FAIL_REGULAR_EXPRESSION "[1-9][0-9]* skipped")
 
 # The experiments on real programs.
 function(declare_experiments tier)

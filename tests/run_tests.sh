@@ -15,11 +15,12 @@ read_test_arguments() {
       --acceptance | --slow | --all | --status | --write)
         case $mode$word in
           quick* | all--status) mode=${word#--} ;;
-          status--all) ;;
+          status--all | "$mode--$mode") ;;
+          acceptance--status | status--acceptance) mode=status names+=(acceptance) ;;
           *) refuse "--$mode and $word cannot be combined." "--$mode y $word no se pueden combinar." ;;
         esac ;;
       -*)
-        [[ $word != --* || $(ctest --help 2>/dev/null || echo "$word ") == *"${word%%=*}"[!a-z-]* ]] ||
+        [[ ! $word =~ ^-(-|[a-z]{2}) || $(ctest --help 2>/dev/null || echo " $word ") == *[!-]"${word%%=*}"[!a-z-]* ]] ||
           refuse "test has no flag $word. ./netsplit test --help and ctest --help list the flags." \
             "test no tiene la opción $word. ./netsplit test --help --lang es y ctest --help enumeran las opciones."
         [[ ! $word =~ ^(-R|-L$|--tests-regex|--label-regex|--rerun-failed) ]] || has_filter=yes
@@ -46,6 +47,8 @@ announce_tests() {
       'los grupos de --all compilan netsplit con otros compiladores y sistemas. Cada grupo instala sus paquetes.'
   elif [[ $mode == acceptance ]]; then
     tell 'the acceptance tests compile only the program, in' 'las pruebas de aceptación compilan solo el programa, en' "$test_dir"
+    [[ ${names[*]}$has_filter ]] || tell 'the tests then run for several minutes. The longest ones print nothing for about two minutes.' \
+      'después, las pruebas tardan varios minutos. Las más largas no imprimen nada durante unos dos minutos.'
   elif [[ ${names[*]}$has_filter || $mode == write ]]; then
     tell 'building only what the selected tests need, in' 'se compilará solo lo que necesitan las pruebas elegidas, en' "$test_dir"
   elif [[ $mode == slow ]]; then
@@ -85,6 +88,7 @@ folder_of() {
     [[ $path == */* && (-e $here/tests/$path || -e $here/sim/$path || -e $here/$path) ]] || break
     path=${path%/*}
   done
+  [[ $1 != acceptance ]] || refuse 'Run: ./netsplit test --acceptance' 'Ejecute: ./netsplit test --acceptance'
   [[ " ${groups[*]} " != *" $1 "* ]] ||
     refuse "\"$1\" is a group. Run: ./netsplit test --all $1" "\"$1\" es un grupo. Ejecute: ./netsplit test --all $1"
   refuse "\"$1\" is not a folder of tests. The folders are:" "\"$1\" no es una carpeta de pruebas. Las carpetas son:" "${known//$'\n'/ }"
@@ -207,10 +211,10 @@ run_tests() {  # run_tests PRESET WORD…
   [[ $mode != acceptance ]] || to_test=("${to_accept[@]}")
   [[ $mode != all && $mode != status ]] || for name in "${names[@]}"; do
     [[ " acceptance quick slow ${groups[*]} " == *" $name "* ]] ||
-      refuse "\"$name\" is not a group. The groups are:" "\"$name\" no es un grupo. Los grupos son:" "${groups[*]}"
+      refuse "\"$name\" is not a group. The groups are:" "\"$name\" no es un grupo. Los grupos son:" "acceptance quick slow ${groups[*]}"
   done
   if [[ $mode == status ]]; then
-    [[ ${names[*]} ]] || names=(quick slow "${groups[@]}")
+    [[ ${names[*]} ]] || names=(acceptance quick slow "${groups[@]}")
     print_records "${names[@]}"
     return
   fi

@@ -10,6 +10,7 @@ cases_of_tests() {
     /^All tests passed \(/ { cases = $7 }
     /^test cases: / { cases = $3 }
     /^Ran [0-9]+ tests? in / { cases = $2 }
+    /^FAILED \((failures|errors)=/ { split($0, counts, /[^0-9]+/); failed = counts[2] + counts[3] }
     /^([0-9a-f]+: )?[0-9]+ passed, [0-9]+ failed/ { sub(/^[0-9a-f]+: /, ""); cases = $1 + $3; failed = $3 }
     /<\/testcase>/ {
       if (has_failed && !failed) failed = 1
@@ -28,7 +29,6 @@ title_of_kind() {  # title_of_kind KIND: sets title.
     table) translate title "published values in the manual's table" 'valores publicados en la tabla del manual' ;;
     conformance) translate title 'test cases of Pekko, etcd and our own' 'casos de prueba de Pekko, etcd y propios' ;;
     stored) translate title 'checks of files from earlier releases' 'pruebas con archivos de otras versiones' ;;
-    *) title=$1 ;;
   esac
 }
 
@@ -37,7 +37,8 @@ print_kinds() {  # print_kinds JUNIT: prints the cases of each kind of acceptanc
   translate title '  passed  failed' 'correctos  fallidos'
   printf '\n%s\n' "$title"
   cases_of_tests "$1" | awk -F '\t' 'NR == FNR { kind_of[$1] = $6; next } { passed[kind_of[$1]] += $2; failed[kind_of[$1]] += $3 }
-    END { for (kind in passed) print kind, passed[kind], failed[kind] }' "$test_dir/tests.tsv" - | sort |
+    END { for (k = 1; k <= split(order, kinds, " "); ++k) if (kinds[k] in passed) print kinds[k], passed[kinds[k]], failed[kinds[k]] }' \
+    order='golden transcripts measured published table conformance stored' "$test_dir/tests.tsv" - |
     while read -r kind passed failed; do
       title_of_kind "$kind"
       if [[ $language == es ]]; then printf '%9d %9d' "$passed" "$failed"; else printf '%8d %7d' "$passed" "$failed"; fi

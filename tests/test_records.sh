@@ -27,7 +27,7 @@ digest_of() {
     cd -- "$here" || exit
     read -ra inputs < <(inputs_of "$1")
     "${CXX:-g++}" -dumpmachine && "${CXX:-g++}" -dumpversion
-    find "${inputs[@]}" -type f ! -name '*.pyc' ! -name '*.swp' ! -path '*/.*_cache/*' "${skipped[@]}" -print0 |
+    find "${inputs[@]}" -type f ! -name '*.pyc' ! -name '*.swp' ! -name '*~' ! -path '*/.*_cache/*' "${skipped[@]}" -print0 |
       LC_ALL=C sort -z | xargs -0 sha1sum
   ) 2>/dev/null | sha1sum | cut -d ' ' -f 1
 }

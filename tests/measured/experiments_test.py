@@ -4,10 +4,11 @@
 docs/trust/validation.md has the method of each series. An experiment is a scenario with all its variants.
 """
 
+import json
+import shlex
 import subprocess
 import sys
 import tempfile
-from collections import Counter
 from dataclasses import dataclass, field
 from pathlib import Path
 from xml.etree import ElementTree
@@ -45,18 +46,21 @@ SERIES = {
 }
 
 
-def passes_with(program, file_names, flags):
-    """Returns, for each scenario, whether all its variants are as expected."""
+def failures_with(program, files, flags):
+    """Returns the names of the files in which a variant is not as expected."""
     with tempfile.TemporaryDirectory() as folder:
         results = Path(folder) / "results.xml"
-        done = subprocess.run([program, "check", *file_names, "--junit", results, *flags], capture_output=True, text=True)
+        done = subprocess.run([program, "check", *files, "--junit", results, *flags], capture_output=True, text=True)
         if done.returncode not in (0, 1):
-            sys.exit(f"netsplit check {' '.join(flags)} ended with {done.returncode}:\n{done.stdout}{done.stderr}")
-        passes = {}
-        for case in ElementTree.parse(results).iter("testcase"):
-            name = Path(case.get("file")).stem
-            passes[name] = passes.get(name, True) and case.find("failure") is None and case.find("error") is None
-        return passes
+            sys.exit(f"netsplit check {shlex.join(flags)} ended with {done.returncode}:\n{done.stdout}{done.stderr}")
+        cases = list(ElementTree.parse(results).iter("testcase"))
+    assert {Path(case.get("file")).name for case in cases} == {file.name for file in files}, "a scenario did not run"
+    return {Path(case.get("file")).name for case in cases if len(case) > 0}
+
+
+def output_of_check(program, file, flags):
+    words = ["check", str(file), *flags]
+    return f"$ ./netsplit {shlex.join(words)}\n{subprocess.run([program, *words], capture_output=True, text=True).stdout}"
 
 
 def failures_of(program, series):
@@ -65,15 +69,20 @@ def failures_of(program, series):
     if len(files) != series.size:
         sys.exit(f"{path} has {len(files)} experiments, not {series.size}. Update this test and docs/trust/validation.md.")
     seeds = [("--seed", str(seed)) for seed in range(1, series.seeds + 1)] if series.seeds else [()]
-    passed = Counter()
-    for seed in seeds:
-        passed.update(name for name, passes in passes_with(program, files, [*seed, *series.flags]).items() if passes)
+    runs = {(*seed, *series.flags): failures_with(program, files, [*seed, *series.flags]) for seed in seeds}
     least, most = series.least or len(seeds), series.most or len(seeds)
-    return [
-        f"{file}: {passed[file.stem]} of {len(seeds)} seeds end as measured, but {least} to {most} must"
-        for file in files
-        if not least <= passed[file.stem] <= most
-    ]
+    failures = []
+    for file in files:
+        failed = [flags for flags, names in runs.items() if file.name in names]
+        passed = len(seeds) - len(failed)
+        if not json.loads(file.read_text("utf-8")).get("expect"):
+            failures.append(f"{file} has no expectations")
+        elif passed < least:
+            example = output_of_check(program, file, failed[0])
+            failures.append(f"{file}: {passed} of {len(seeds)} runs end as measured, but {least} must\n{example}")
+        elif passed > most:
+            failures.append(f"{file}: {passed} of {len(seeds)} runs end this way, but at most {most} may")
+    return failures
 
 
 if __name__ == "__main__":

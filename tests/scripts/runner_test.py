@@ -118,6 +118,9 @@ class RunnerTest(unittest.TestCase):
             ("--all x", "sweeps"),
             ("-R x", "-N"),
             ("--slwo", "--help"),
+            ("-acceptance", "--help"),
+            ("-slow", "--help"),
+            ("acceptance", "--acceptance"),
         ):
             self.expect(words, [], code=2)
             self.assertIn(hint, self.output)
@@ -160,6 +163,8 @@ class RunnerTest(unittest.TestCase):
         self.assertRegex(
             self.output, r"\n +2 +0  golden runs\n +4 +0  commands in transcripts\n\n100% tests passed.*\s+Total.*\n$"
         )
+        self.expect("--all --status", [])
+        self.assertRegex(self.output, r"\nacceptance .* passed\n")
         self.write("second.count", "5 passed, 1 failed\n")
         self.expect("--acceptance", ["golden", "first", "second"], code=8)
         self.assertRegex(self.output, r"\n +7 +1  commands in transcripts\n")

@@ -49,11 +49,13 @@ if __name__ == "__main__":
     table = table_entries()
     entries = json.loads((ROOT / "tests/data/papers.json").read_text("utf-8"))
     problems = [f"{entry['id']}: {problem}" for entry in entries if (problem := problem_of(entry, table.get(entry["id"])))]
+    passed = len(entries) - len(problems)
+    problems += [f"{name}: it is only in the table" for name in sorted(table.keys() - {entry["id"] for entry in entries})]
     if problems:
         print(
             *problems,
             "If the values are right, renew the table: ./netsplit validate --markdown docs/trust/validation.md",
             sep="\n",
         )
-    print(f"{len(entries) - len(problems)} passed, {len(problems)} failed")
+    print(f"{passed} passed, {len(problems)} failed")
     sys.exit(1 if problems else 0)
