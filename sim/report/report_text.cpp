@@ -133,7 +133,8 @@ class Page {
     const auto failing = static_cast<std::size_t>(std::ranges::count_if(
         report_.expected, [](const auto& e) { return e.judgement.verdict == Verdict::failed; }));
     const std::size_t holding = report_.expected.size() - failing;
-    if (failing == 0) return in(sentence::result_all_hold, holding);
+    if (failing == 0)
+      return in(report_.harm.empty() ? sentence::result_all_hold : sentence::result_harm_allowed, holding);
     if (holding == 0) return in(sentence::result_all_fail, failing);
     return in(sentence::result_some_fail, holding, failing);
   }

@@ -21,6 +21,9 @@ inline constexpr Text head_out_of_events{
 inline constexpr Text result_all_hold{
     "Result: {0:the expectation holds|all expectations hold}.",
     "Resultado: {0:se cumple la expectativa|se cumplen todas las expectativas}."};
+inline constexpr Text result_harm_allowed{
+    "Result: {0:the expectation holds|all expectations hold}, so {0:it does not rule|none of them rules} out this harm.",
+    "Resultado: {0:se cumple la expectativa|se cumplen todas las expectativas}, así que {0:no|ninguna} excluye estos daños."};
 inline constexpr Text result_some_fail{
     "Result: {0} {0:expectation holds|expectations hold}, and {1} {1:fails|fail} as the scenario predicts.",
     "Resultado: se {0:cumple|cumplen} {0} {0:expectativa|expectativas} y {1:falla|fallan} {1}, como prevé el escenario."};
@@ -36,8 +39,8 @@ inline constexpr Text result_untested{
     "{0} of {1} {1:expectation|expectations} {0:was|were} not tested",
     "{0:quedó|quedaron} sin probar {0} de {1} {1:expectativa|expectativas}"};
 inline constexpr Text result_held{
-    "{0} of {1} {1:expectation|expectations} held, but {0:was|were} meant to fail",
-    "se {0:cumplió|cumplieron} {0} de {1} {1:expectativa|expectativas}, aunque {0:debía|debían} fallar"};
+    "{0} of {1} {1:expectation|expectations} {0:was|were} meant to fail, but held",
+    "{0} de {1} {1:expectativa|expectativas} {0:debía|debían} fallar, pero se {0:cumplió|cumplieron}"};
 inline constexpr Text result_none{"Result: the scenario has no expectations.",
                                   "Resultado: el escenario no tiene expectativas."};
 inline constexpr Text result_outcome{"Outcome: {}.", "Desenlace: {}."};

@@ -24,6 +24,9 @@ namespace {
 
 constexpr Text kVerbUnknown{"{} is not a command", "{} no es un comando"};
 constexpr Text kUnknownFlagFirst{"{} is not a flag", "{} no es una opción"};
+constexpr Text kFlagBeforeVerb{"{} must follow the command", "{} debe ir después del comando"};
+constexpr Text kFlagBeforeVerbHint{"begin with the command, as in {} run two-halves --seed 7",
+                                   "empiece por el comando, como en {} run two-halves --seed 7"};
 constexpr Text kVerbUnknownHint{"{} --help lists the commands", "{} --help enumera los comandos"};
 constexpr Text kRunInternal{"internal error: {}", "error interno: {}"};
 
@@ -37,7 +40,12 @@ bool asks_for_help(const std::vector<std::string>& arguments) {
 
 [[noreturn]] void unknown_verb(const std::string& word) {
   std::vector<std::string_view> known;
-  for (const Command& command : commands()) known.push_back(command.word);
+  for (const Command& command : commands()) {
+    known.push_back(command.word);
+    for (const Flag& flag : command.flags)
+      if (flag.name == word.substr(0, word.find('=')) || (flag.letter == word && !word.empty()))
+        throw BadInput("", say(kFlagBeforeVerb, shown(word)), say(kFlagBeforeVerbHint, program_as_called()));
+  }
   const auto near = nearest(word, std::span<const std::string_view>(known));
   throw BadInput("", say(word.substr(0, 1) == "-" ? kUnknownFlagFirst : kVerbUnknown, shown(word)),
                  near ? say(sentence::did_you_mean, *near) : say(kVerbUnknownHint, program_as_called()));
