@@ -77,6 +77,27 @@ bool would_be_logged(const Observation& event, const Incident& incident, const M
   }
 }
 
+/// A host refuses a connection only if it runs and the process does not. So it cannot refuse just after its
+/// own crash.
+bool explains(const Fault& fault, const Refusal& refusal, const Model& model) {
+  constexpr double kShortestReboot = 20;  // seconds
+  if (!fault.is_crash() || !contains(fault.these, refusal.peer)) return false;
+  const double earliest = fault.kind == FaultKind::kill ? -model.slack() : kShortestReboot;
+  return refusal.time > fault.spans.front().start + earliest;
+}
+
+/// Returns the first refusal of each member that no fault explains. The transport repeats a refusal, so
+/// further ones add no evidence.
+std::vector<Contradiction> unexplained_refusals(const Faults& faults, const Incident& incident,
+                                                const Model& model) {
+  std::vector<Contradiction> found;
+  for (const Refusal& refusal : incident.refusals)
+    if (std::ranges::count(found, refusal.peer, &Contradiction::peer) == 0 &&
+        std::ranges::none_of(faults, [&](const Fault& fault) { return explains(fault, refusal, model); }))
+      found.push_back({refusal.time, refusal.node, refusal.peer, true});
+  return found;
+}
+
 /// Lines of the same second count once.
 std::vector<Contradiction> contradictions(const Fault& fault, const Incident& incident, const Model& model) {
   // A process logs for some time before its cluster starts.
@@ -197,6 +218,7 @@ Fit compare(const Run& run, const Incident& incident, const Model& model, const 
   for (const Fault& fault : faults)
     if (std::ranges::count(incident.logged, fault) == 0)
       std::ranges::copy(contradictions(fault, incident, model), std::back_inserter(fit.against));
+  std::ranges::copy(unexplained_refusals(faults, incident, model), std::back_inserter(fit.against));
   fit.cost += kCostOfContradiction * static_cast<double>(fit.against.size());
   judge_fit(incident, fit);
   return fit;

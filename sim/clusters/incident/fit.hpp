@@ -8,10 +8,11 @@
 
 namespace netsplit::incident {
 
-/// A line that a fault should have prevented: `node` wrote it, or heard from `peer`.
+/// A line that a fault should have prevented: `node` wrote it, heard from `peer`, or was refused by its host.
 struct Contradiction {
   double time = 0;
   NodeId node = kNobody, peer = kNobody;
+  bool is_refusal = false;
 };
 
 struct Fit {

@@ -48,9 +48,10 @@ void for_each_node(auto& event, auto visit) {
   }
 }
 
-/// These lines can be about any address, such as a client's.
-bool is_about_transport(const Event& event) {
-  return is_among(event.kind, {Kind::link_fails, Kind::refused, Kind::quarantines, Kind::near_miss,
+/// Lines of the transport can be about any address, such as a client's. Those of sharding name no member.
+bool is_beside_cluster(const Event& event) {
+  return logs::is_of_sharding(event.kind) ||
+         is_among(event.kind, {Kind::link_fails, Kind::refused, Kind::quarantines, Kind::near_miss,
                                Kind::cannot_connect});
 }
 
@@ -60,7 +61,7 @@ NodeSet members_of(const logs::Logs& logs, const Period& period) {
   bool has_list = false;
   for (const Event& event : logs.events) {
     if (event.time > period.until) break;
-    if (is_about_transport(event)) continue;
+    if (is_beside_cluster(event)) continue;
     const bool is_before = event.time < period.from;
     for_each_node(event, [&](NodeId node) { (is_before ? members : listed).insert(node); });
     has_list = has_list || (!is_before && !event.members.empty() &&
@@ -164,7 +165,7 @@ void add_logged_faults(Incident& incident) {
 void find_newcomers(const logs::Logs& logs, const std::map<NodeId, NodeId>& numbers, Incident& incident) {
   std::set<NodeId> named;
   for (const Event& event : logs.events) {
-    if (is_about_transport(event)) continue;
+    if (is_beside_cluster(event)) continue;
     const NodeId subject = is_among(event.kind, {Kind::starts, Kind::welcomed}) ? event.node
                            : is_among(event.kind, {Kind::joining, Kind::weakly_up, Kind::up})
                                ? event.peers.front()
@@ -176,6 +177,39 @@ void find_newcomers(const logs::Logs& logs, const std::map<NodeId, NodeId>& numb
     for_each_node(event, [&](NodeId node) { named.insert(node); });
     if (is_info(event.kind) && numbers.contains(event.node))
       incident.members[numbers.at(event.node).index()].has_info = true;
+  }
+}
+
+/// Keeps the refusals of suspected members. Leaves out those of a member that is downed, leaves, or logs at
+/// that time.
+void find_refusals(const logs::Logs& logs, const std::map<NodeId, NodeId>& numbers, Incident& incident) {
+  constexpr double kBeforeSuspicion = 30, kNear = 10;  // seconds
+  const auto has_ended = [&](NodeId member, double time) {
+    return std::ranges::any_of(incident.events, [&](const Event& e) {
+      const bool is_own = is_among(e.kind, {Kind::shuts_down, Kind::exits, Kind::terminates});
+      const bool is_about =
+          is_among(e.kind, {Kind::decision, Kind::downs, Kind::auto_downs, Kind::removes, Kind::leaving,
+                            Kind::exiting, Kind::exiting_unreachable, Kind::removes_leaver});
+      return e.time <= time && ((is_own && e.node == member) || (is_about && contains(e.peers, member)));
+    });
+  };
+  // A firewall refuses for a process that runs.
+  const auto is_running = [&](NodeId member, double time) {
+    const std::vector<double>& active = incident.members[member.index()].active;
+    const auto next = std::ranges::lower_bound(active, time);
+    return next != active.end() && *next < time + kNear;
+  };
+  for (const Event& event :
+       events_in(logs.events, {incident.period.from - kBeforeSuspicion, incident.period.until})) {
+    if (event.kind != Kind::refused || !numbers.contains(event.peers.front())) continue;
+    const NodeId peer = numbers.at(event.peers.front());
+    const bool is_suspected = std::ranges::any_of(incident.seen, [&](const Observation& o) {
+      return ((o.is_suspicion() || o.kind == Kind::auto_downs) && o.peer == peer) || contains(o.down, peer);
+    });
+    const bool has_joined = incident.members[peer.index()].joins.value_or(event.time) <= event.time;
+    if (is_suspected && has_joined && !has_ended(peer, event.time) && !is_running(peer, event.time))
+      incident.refusals.push_back(
+          {event.time, numbers.contains(event.node) ? numbers.at(event.node) : kNobody, peer});
   }
 }
 
@@ -234,7 +268,7 @@ NodeSet Incident::present(double time) const {
 std::vector<Period> troubled_periods(const std::vector<Event>& events) {
   std::vector<Period> periods;
   for (const Event& event : events) {
-    if (!event.has_time || is_about_transport(event)) continue;
+    if (!event.has_time || is_beside_cluster(event)) continue;
     // A late reunion belongs to the trouble before it.
     const double patience = is_among(event.kind, {Kind::reachable, Kind::node_up, Kind::partitioned,
                                                   Kind::auto_downs, Kind::downs})
@@ -276,7 +310,7 @@ Incident incident_in(const logs::Logs& logs, Period period, std::size_t least_me
     incident.period.until = std::clamp(active.back(), incident.period.until, period.until + kLinesAfter);
   }
   for (Event& event : events_in(logs.events, period)) {
-    if (is_about_transport(event)) continue;
+    if (is_beside_cluster(event)) continue;
     for_each_node(event, [&](NodeId& node) { node = numbers.at(node); });
     std::ranges::sort(event.peers);
     least_members = std::max<std::size_t>(least_members, event.member_count);
@@ -299,6 +333,7 @@ Incident incident_in(const logs::Logs& logs, Period period, std::size_t least_me
       incident.last_contact = event.time;
   for (std::size_t e = 0; e < incident.events.size(); ++e) add_observations(e, incident);
   sift(incident.seen);
+  find_refusals(logs, numbers, incident);
   add_logged_faults(incident);
   return incident;
 }

@@ -51,6 +51,13 @@ struct Period {
   double from = 0, until = 0;
 };
 
+/// A connection from `node` that the host of `peer` refused, before anything else explains that `peer` has
+/// ended.
+struct Refusal {
+  double time = 0;
+  NodeId node = kNobody, peer = kNobody;
+};
+
 struct Incident {
   /// By NodeId, in the order of the addresses.
   std::vector<IncidentMember> members;
@@ -58,6 +65,8 @@ struct Incident {
   /// The events of the period, with these NodeIds.
   std::vector<logs::Event> events;
   std::vector<Observation> seen;
+  /// In the order of time.
+  std::vector<Refusal> refusals{};
   /// Pauses and leaves that lines state.
   Faults logged;
   std::optional<NodeId> oldest;

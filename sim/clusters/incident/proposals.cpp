@@ -202,7 +202,9 @@ class Proposer {
         if (time > start) crash.end = std::min(time, crash.end.value_or(time));
     add({FaultKind::crash, lost, {}, {crash}});
     // A restarted process is heard sooner than a rebooted host, to which the connections have backed off.
-    if (incident_.is_erlang || crash.end) add({FaultKind::kill, lost, {}, {crash}});
+    const bool is_refused =
+        std::ranges::any_of(incident_.refusals, [&](const Refusal& r) { return contains(lost, r.peer); });
+    if (incident_.is_erlang || crash.end || is_refused) add({FaultKind::kill, lost, {}, {crash}});
   }
 
   /// A node that wakes up suspects all others, or finds its connections closed.

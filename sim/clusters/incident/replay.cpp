@@ -3,8 +3,10 @@
 #include <fmt/ranges.h>
 #include <algorithm>
 #include <cmath>
+#include <iterator>
 
 #include "sim/base/say.hpp"
+#include "sim/clusters/incident/evidence.hpp"
 #include "sim/clusters/logs/clocks.hpp"
 #include "sim/clusters/logs/event_text.hpp"
 #include "sim/clusters/logs/timestamp.hpp"
@@ -95,13 +97,9 @@ class Replayer {
     if (period && ended && *ended < period->from - kQuietBetween)
       throw BadInput("--ended", say(kEndedEarly, logs::clock_text(period->from)));
     if (period) infer(*period, ended);
-    else if (std::ranges::any_of(logs_.events, [](const logs::Event& e) {
-               return !e.has_time || logs::is_repetitive(e.kind) || e.kind == Kind::quarantines;
-             }))
-      replay_.finding = Finding::too_little;
-    replay_.singletons = singleton_runs(logs_);
-    if (UserText harm = singleton_harm(replay_.singletons, period.value_or(Period{1, 0})); !harm.empty())
-      replay_.outcome.push_back(std::move(harm));
+    else judge_calm_logs();
+    add_harm(period);
+    std::ranges::copy(source_sentences(logs_, request_.has_details), std::back_inserter(replay_.assumed));
     for (const logs::Event& event : replay_.incident.events) replay_.places.push_back(place_of(event, logs_));
     replay_.unknown_warnings = logs_.unknown_warnings;
     if (logs_.unknown_warnings > 0) replay_.first_unknown = place_of(logs_.first_unknown, logs_);
@@ -112,6 +110,32 @@ class Replayer {
   }
 
  private:
+  /// Logs without an incident show no fault only if they are whole, and have no sign of one.
+  void judge_calm_logs() {
+    // Regions wait for their coordinator at each start of a cluster.
+    const bool has_signs = std::ranges::any_of(logs_.events, [](const logs::Event& e) {
+      return !e.has_time || (logs::is_repetitive(e.kind) && e.kind != Kind::shards_wait) ||
+             e.kind == Kind::quarantines;
+    });
+    replay_.is_calm_but_incomplete = !has_signs && (logs_.lacks_lines || request_.is_excerpt);
+    if (has_signs || replay_.is_calm_but_incomplete) replay_.finding = Finding::too_little;
+  }
+
+  void add_harm(const std::optional<Period>& period) {
+    replay_.singletons = singleton_runs(logs_);
+    if (UserText harm = period ? singleton_harm(replay_.singletons, *period, singleton_doubt(logs_, *period))
+                               : UserText{};
+        !harm.empty())
+      replay_.outcome.push_back(std::move(harm));
+    // The application can suffer before the first suspicion, and long after the last event of the cluster.
+    constexpr double kBeforeSuspicion = 10;  // seconds
+    const Period felt = period ? Period{period->from - kBeforeSuspicion,
+                                        std::min(period->until + kQuietBetween, shown_.until)}
+                               : shown_;
+    std::ranges::copy(sharding_harm(events_in(logs_.events, felt), logs_),
+                      std::back_inserter(replay_.outcome));
+  }
+
   /// Chooses the last incident in which a member was lost, or else the last one. --from chooses the first
   /// one.
   std::optional<Period> choose_period() {

@@ -38,13 +38,6 @@ struct EventGroup {
   double last = 0;
 };
 
-std::vector<std::string> names_in(const logs::Logs& logs) {
-  std::vector<std::string> names;
-  names.reserve(logs.nodes.size());
-  for (const logs::LogNode& node : logs.nodes) names.push_back(node.name);
-  return names;
-}
-
 /// Adds each group to the first recent one that it `joins`.
 template <class Joins>
 std::vector<EventGroup> merged(std::vector<EventGroup> groups, Joins joins) {
@@ -72,11 +65,23 @@ std::vector<EventGroup> merged(std::vector<EventGroup> groups, Joins joins) {
 
 }  // namespace
 
-std::string place_of(const logs::Event& event, const logs::Logs& logs) {
+std::vector<std::string> names_in(const logs::Logs& logs) {
+  std::vector<std::string> names;
+  names.reserve(logs.nodes.size());
+  for (const logs::LogNode& node : logs.nodes) names.push_back(node.name);
+  return names;
+}
+
+std::string short_path(const std::string& path, const logs::Logs& logs) {
   const auto [first, last] = std::ranges::minmax_element(logs.files);
   const std::string common(first->begin(),
                            std::mismatch(first->begin(), first->end(), last->begin(), last->end()).first);
-  return fmt::format("{}:{}", printable(logs.files[event.file].substr(common.rfind('/') + 1)), event.line);
+  const std::string folders = common.substr(0, common.rfind('/') + 1);
+  return path.substr(path.starts_with(folders) ? folders.size() : 0);
+}
+
+std::string place_of(const logs::Event& event, const logs::Logs& logs) {
+  return fmt::format("{}:{}", printable(short_path(logs.files[event.file], logs)), event.line);
 }
 
 std::vector<TimelineRow> timeline_of(const std::vector<logs::Event>& events, const logs::Logs& logs,
@@ -177,7 +182,7 @@ std::vector<SingletonRun> singleton_runs(const logs::Logs& logs) {
   return runs;
 }
 
-UserText singleton_harm(const std::vector<SingletonRun>& runs, const Period& period) {
+UserText singleton_harm(const std::vector<SingletonRun>& runs, const Period& period, const UserText& doubt) {
   // In seconds. Clocks differ, and a planned hand-over takes a moment.
   double overlap = 2, gap = 5;
   UserText of_overlap, of_gap;
@@ -199,7 +204,7 @@ UserText singleton_harm(const std::vector<SingletonRun>& runs, const Period& per
     }
     if (run.period.until > earlier->period.until) earlier = &run;
   }
-  return of_overlap.empty() ? of_gap : of_overlap;
+  return !of_overlap.empty() ? of_overlap : !doubt.empty() ? doubt : of_gap;
 }
 
 }  // namespace netsplit::incident

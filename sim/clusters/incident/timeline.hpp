@@ -19,7 +19,11 @@ struct TimelineRow {
   std::vector<std::string> places{};
 };
 
-/// Returns a line's place, without the folders that all files share.
+/// By NodeId.
+std::vector<std::string> names_in(const logs::Logs& logs);
+/// Returns the path without the folders that all files share.
+std::string short_path(const std::string& path, const logs::Logs& logs);
+/// Returns a line's place, with such a path.
 std::string place_of(const logs::Event& event, const logs::Logs& logs);
 
 /// With `merges`, equal events within two seconds share a row, and so do lines that only repeat.
@@ -39,7 +43,9 @@ struct SingletonRun {
 
 /// In the order of their starts.
 std::vector<SingletonRun> singleton_runs(const logs::Logs& logs);
-/// Names the longest overlap of two runs in the period, or else the longest gap. May be empty.
-UserText singleton_harm(const std::vector<SingletonRun>& runs, const Period& period);
+/// Names the longest overlap of two runs in the period. Without one, it returns `doubt`, or else names the
+/// longest gap. May be empty.
+UserText singleton_harm(const std::vector<SingletonRun>& runs, const Period& period,
+                        const UserText& doubt = {});
 
 }  // namespace netsplit::incident

@@ -73,6 +73,17 @@ constexpr Text kPoorFit{"No fault fits these logs well. The closest one is a poo
                         "Ningún fallo encaja bien con estos registros. El más parecido encaja mal: {}."};
 constexpr Text kNoKnownFault{"The lines that netsplit knows show no fault.",
                              "Las líneas que netsplit conoce no muestran ningún fallo."};
+constexpr Text kCalmButIncomplete{
+    "These lines show no trouble, but the logs are incomplete. netsplit cannot rule out a fault.",
+    "Estas líneas no muestran ningún problema, pero los registros están incompletos. netsplit no puede descartar un fallo."};
+constexpr Text kKillOrFirewall{
+    "Refused connections show that the process had ended. A firewall that rejects packets gives the same lines.",
+    "Las conexiones rechazadas indican que el proceso había terminado. Un cortafuegos que rechaza paquetes da las mismas líneas."};
+constexpr Text kRejectsNotSimulated{
+    "{} refused connections, and went on without a restart. A firewall that rejects packets does that, and netsplit cannot simulate it.",
+    "{} rechazó conexiones y siguió funcionando sin reiniciarse. Eso lo causa un cortafuegos que rechaza paquetes, y netsplit no puede simularlo."};
+constexpr Text kRefusesAt{"{1} refuses a connection from {0} at {2}",
+                          "{1} rechaza una conexión de {0} a las {2}"};
 constexpr Text kNotUnderstood{
     "netsplit did not understand {0} {0:warning or error|warnings and errors}. {0:It|The first} is at {1}.",
     "netsplit no ha entendido {0} {0:aviso o error|avisos y errores}. {0:Está|El primero está} en {1}."};
@@ -92,10 +103,33 @@ constexpr Text kNoAdvice{
     "No advice: with unchanged settings, most runs do not end as the logs do. Chance may have decided this incident, or --config or --ended is wrong.",
     "Sin consejo: con los mismos ajustes, la mayoría de las ejecuciones no acaban como los registros. Puede que el azar decidiera este incidente, o que --config o --ended sean incorrectos."};
 
+/// Whether a refusal speaks for this kill, and its node has no log that would show a firewall.
+bool is_shown_by_refusals(const Fault& fault, const Incident& incident) {
+  return fault.kind == FaultKind::kill && std::ranges::any_of(incident.refusals, [&](const Refusal& refusal) {
+           return contains(fault.these, refusal.peer) &&
+                  (incident.is_excerpt || !incident.members[refusal.peer.index()].has_log);
+         });
+}
+
+/// Returns the members that refused a connection, and later reached another member without a restart.
+NodeSet running_refusers(const Incident& incident) {
+  NodeSet nodes;
+  for (const Refusal& refusal : incident.refusals) {
+    const auto writes_later = [&](Kind kind) {
+      return std::ranges::any_of(incident.events, [&](const logs::Event& e) {
+        return e.kind == kind && e.node == refusal.peer && e.time > refusal.time;
+      });
+    };
+    if (writes_later(Kind::reachable) && !writes_later(Kind::starts)) insert(nodes, refusal.peer);
+  }
+  return nodes;
+}
+
 }  // namespace
 
 std::string ReplayWording::finding() const {
   if (replay_.closest) return in(kPoorFit, replay_.closest->text);
+  if (replay_.is_calm_but_incomplete) return in(kCalmButIncomplete);
   if (replay_.finding == Finding::no_fault && replay_.unknown_warnings > 0) return in(kNoKnownFault);
   return in(kFindings[static_cast<std::size_t>(replay_.finding)],
             replay_.best() == nullptr ? UserText{} : replay_.best()->text);
@@ -126,6 +160,9 @@ std::vector<std::string> ReplayWording::remarks() const {
     const auto cuts = std::ranges::count_if(faults, &Fault::is_cut);
     if (fitting == 1 && (kind == FaultKind::pause || kind == FaultKind::overload))
       all.push_back(in(kWhyPause));
+    if (std::ranges::any_of(faults,
+                            [&](const Fault& fault) { return is_shown_by_refusals(fault, incident); }))
+      all.push_back(in(kKillOrFirewall));
     if (fitting == 1 && kind == FaultKind::leave) all.push_back(in(kOnlyLeaves));
     all.push_back(fit.is_loose
                       ? in(kOnlySimilar)
@@ -142,7 +179,11 @@ std::vector<std::string> ReplayWording::remarks() const {
   if (replay_.finding == Finding::too_little &&
       std::ranges::count(replay_.timeline, logs::kind_key(Kind::cannot_connect), &TimelineRow::kind) > 0)
     all.push_back(in(kSilentKill));
-  if (replay_.finding == Finding::nothing_fits) all.push_back(in(kTried));
+  if (replay_.finding == Finding::nothing_fits) {
+    const NodeSet rejecting = running_refusers(incident);
+    all.push_back(rejecting.empty() ? in(kTried)
+                                    : in(kRejectsNotSimulated, logs::nodes_text(rejecting, incident.names)));
+  }
   if (fitting == 0 && replay_.unknown_warnings > 0)
     all.push_back(in(kNotUnderstood, replay_.unknown_warnings, replay_.first_unknown));
   return all;
@@ -157,7 +198,9 @@ std::vector<TitledList> ReplayWording::differences() const {
     missed.items.push_back(observation_text(o, incident).in(language_) +
                            (o.event < replay_.places.size() ? " (" + replay_.places[o.event] + ")" : ""));
   for (const Contradiction& line : fit.against)
-    missed.items.push_back(in(line.peer == kNobody ? kWritesAt : kHearsAt,
+    missed.items.push_back(in(line.is_refusal        ? kRefusesAt
+                              : line.peer == kNobody ? kWritesAt
+                                                     : kHearsAt,
                               logs::nodes_text({line.node}, incident.names),
                               logs::nodes_text({line.peer}, incident.names), logs::clock_text(line.time)));
   for (const Observation& o : fit.extra) extra.items.push_back(observation_text(o, incident).in(language_));

@@ -56,6 +56,9 @@ enum class Kind : std::uint8_t {
   refused,
   singleton_starts,
   singleton_stops,
+  shards_wait,
+  shard_drops,
+  shard_fails,
   // Erlang and RabbitMQ
   timeout,
   closed,
@@ -74,10 +77,13 @@ enum class Kind : std::uint8_t {
 };
 
 constexpr bool is_erlang(Kind kind) { return kind >= Kind::timeout; }
+/// Such a line shows what the application suffers. It says nothing about the members.
+constexpr bool is_of_sharding(Kind kind) { return kind >= Kind::shards_wait && kind <= Kind::shard_fails; }
 /// Such a line repeats for as long as its cause lasts.
 constexpr bool is_repetitive(Kind kind) {
   return kind == Kind::ignores_gossip || kind == Kind::link_fails || kind == Kind::refused ||
-         kind == Kind::stuck || kind == Kind::near_miss || kind == Kind::cannot_connect;
+         kind == Kind::stuck || kind == Kind::near_miss || kind == Kind::cannot_connect ||
+         is_of_sharding(kind);
 }
 
 struct LoggedMember {
@@ -110,6 +116,8 @@ struct Event {
   std::uint64_t line = 0;
   /// A hash of the path of a singleton, because a cluster can have several. 0 if the line has no path.
   std::uint64_t singleton = 0;
+  /// shards_wait: the messages in the buffer of the region.
+  std::uint32_t buffered = 0;
 
   bool is_about_leaver() const {
     return kind == Kind::unreachable && members.size() == 1 &&
@@ -131,6 +139,15 @@ struct LogNode {
   double ahead = 0;
 };
 
+/// A file, or the lines of a file that share a pod or a host.
+struct LogSource {
+  std::string name;
+  /// The nodes that it was taken for. Empty if no line or name shows one.
+  NodeSet writers{};
+  /// Its events that have no writer.
+  std::uint64_t unattributed = 0;
+};
+
 struct Logs {
   std::vector<std::string> files;
   /// By NodeId.
@@ -147,6 +164,8 @@ struct Logs {
   Event first_unknown{};
   /// A file could not be read to its end.
   bool lacks_lines = false;
+  /// Only those with events, in the order of their first lines.
+  std::vector<LogSource> sources{};
 };
 
 }  // namespace netsplit::logs

@@ -146,9 +146,11 @@ class RecordFinder final : public nlohmann::json_sax<nlohmann::json> {
 
 }  // namespace
 
-std::uint64_t read_json_records(std::string_view head, const Blocks& rest, const RecordSink& sink) {
+std::optional<JsonError> read_json_records(std::string_view head, const Blocks& rest,
+                                           const RecordSink& sink) {
   JsonBytes bytes{head, rest};
-  std::uint64_t first_error = 0, skipped_line = 0;
+  std::optional<JsonError> first_error;
+  std::uint64_t skipped_line = 0;
   while (!bytes.is_at_end()) {
     if (kCommentSigns.find(bytes.block.front()) != std::string_view::npos) skipped_line = bytes.line;
     if (bytes.line == skipped_line ||
@@ -162,7 +164,7 @@ std::uint64_t read_json_records(std::string_view head, const Blocks& rest, const
                                   nlohmann::json::input_format_t::json, false))
       continue;
     skipped_line = bytes.line;
-    if (first_error == 0) first_error = skipped_line;
+    if (!first_error) first_error = {skipped_line, bytes.in_token > kLongestRecord};
   }
   return first_error;
 }

@@ -22,9 +22,11 @@ struct Message {
   Peers peers = Peers::none;
 };
 
-/// The first match wins. Sources: apache/pekko (ClusterDaemon, ClusterHeartbeat, SplitBrainResolver, Artery),
-/// Akka 2.5, Erlang/OTP 25 (dist_util, global), libcluster (strategy.ex) and RabbitMQ 4.1
-/// (rabbit_node_monitor).
+constexpr std::string_view kDeadLetter = "] was not delivered.";
+
+/// The first match wins. Sources: apache/pekko (ClusterDaemon, ClusterHeartbeat, SplitBrainResolver, Artery,
+/// ShardRegion, Shard), Akka 2.5, Erlang/OTP 25 (dist_util, global), libcluster (strategy.ex) and
+/// RabbitMQ 4.1 (rabbit_node_monitor).
 constexpr Message kMessages[] = {{"Marking exiting node", Kind::exiting_unreachable, Peers::list},
                                  {"as UNREACHABLE", Kind::unreachable, Peers::list},
                                  {"as REACHABLE", Kind::reachable, Peers::list},
@@ -74,6 +76,12 @@ constexpr Message kMessages[] = {{"Marking exiting node", Kind::exiting_unreacha
                                  {"stopping singleton actor", Kind::singleton_stops},
                                  {"Singleton terminated, hand-over", Kind::singleton_stops},
                                  {"Singleton actor [", Kind::singleton_stops},
+                                 {"Trying to register to coordinator", Kind::shards_wait},
+                                 {"Requested shard homes", Kind::shards_wait},
+                                 {"dropping message for shard", Kind::shard_drops},
+                                 {kDeadLetter, Kind::shard_drops},
+                                 {"Failed to load initial entity ids", Kind::shard_fails},
+                                 {"Remember entity store did not respond", Kind::shard_fails},
                                  {"not responding **", Kind::timeout, Peers::previous},
                                  {"down: net_tick_timeout", Kind::timeout, Peers::previous},
                                  {"down: connection_closed", Kind::closed, Peers::previous},
@@ -164,6 +172,20 @@ void read_resolver_settings(std::string_view text, Event& event) {
     event.settings["split-brain.down-all-when-unstable"] = time ? config::time_value(*time) : "off";
 }
 
+/// Reads "Total [30] buffered messages" or "[39] total buffered messages".
+std::uint32_t buffered_messages(std::string_view text) {
+  const std::size_t words = text.find(" buffered messages");
+  const std::size_t number = words == std::string_view::npos ? words : text.rfind('[', words);
+  return number == std::string_view::npos ? 0 : leading_number(text.substr(number + 1));
+}
+
+/// Whether a dead letter goes from the application to sharding. `head` is its line before the key words.
+bool is_lost_for_entity(std::string_view head) {
+  const std::string_view sender = behind(head, "] from Actor[");
+  return sender.substr(0, sender.find(']')).find("/user/") != std::string_view::npos &&
+         behind(sender, "] to Actor[").find("/system/sharding/") != std::string_view::npos;
+}
+
 }  // namespace
 
 KeyWordSearch::KeyWordSearch() : may_match_(std::size_t{1} << 16U) {
@@ -240,6 +262,8 @@ NodeId MessageReader::writer_of(std::string_view line, const KeyWords& words) {
     if (const auto own = mentions(rest.substr(0, rest.find(' ', 4)), of_erlang, 1); !own.empty())
       return own.front().node;
   }
+  // The source of a dead letter is its recipient, which can be on another node.
+  if (kMessages[words.message].words == kDeadLetter) return kNobody;
   // The source of a line can be the path of a system actor.
   if (const auto source = mentions(line.substr(0, words.at), false, 1);
       !source.empty() && source.front().rest.starts_with("/system/"))
@@ -292,6 +316,7 @@ void MessageReader::read_details(std::string_view text, Event& event) {
       if (!text.starts_with("Singleton terminated"))
         event.singleton = hash_name(behind(behind(bracketed(text), "://"), "/"));
       return;
+    case Kind::shards_wait: event.buffered = buffered_messages(text); return;
     case Kind::link_fails:
       if (text.find("refused") != std::string_view::npos) event.kind = Kind::refused;
       return;
@@ -310,6 +335,8 @@ std::optional<Event> MessageReader::read(std::string_view line, const KeyWords& 
   if (event.kind == Kind::up && text.find("[Up]") == std::string_view::npos) return {};
   if (text.starts_with("Singleton actor") && text.find("] was terminated") == std::string_view::npos)
     return {};
+  if (message.words == kDeadLetter && !is_lost_for_entity(line.substr(0, words.at))) return {};
+  if (event.kind == Kind::shards_wait && buffered_messages(text) == 0) return {};
   std::vector<Mention> peers;
   if (is_erlang(event.kind) && text.find("://") != std::string_view::npos) return {};
   if (message.peers == Peers::list) peers = mentions(bracketed(text), false);

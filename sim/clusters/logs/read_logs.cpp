@@ -21,6 +21,12 @@ namespace fs = std::filesystem;
 constexpr Text kBrokenJson{
     "the JSON is damaged or cut short at line {}, so records may be missing. Export it again",
     "el JSON está dañado o incompleto en la línea {}, así que pueden faltar entradas. Vuelva a exportarlo"};
+constexpr Text kLongRecord{
+    "a record at line {} has more than {} MB, so the rest of that line was not read. Export one record in each line",
+    "una entrada de la línea {} tiene más de {} MB, así que no se ha leído el resto de esa línea. Exporte una entrada por línea"};
+constexpr Text kBrokenRow{
+    "the last row is cut short, so records may be missing. Export it again",
+    "la última fila está incompleta, así que pueden faltar entradas. Vuelva a exportarlo"};
 constexpr Text kPackedSettings{
     "netsplit reads no settings from an archive. Unpack this file, and name it with --config",
     "netsplit no lee ajustes de un archivo comprimido. Extraiga este archivo e indíquelo con --config"};
@@ -88,12 +94,14 @@ void add_plain_line(std::string_view line, std::string& parts, StreamSplitter& s
   splitter.add_line(is_part ? "" : std::exchange(parts, {}));
 }
 
-/// Reads plain lines, or the rows of CSV if one of the first lines is a header.
-void read_lines(std::string_view head, const Blocks& rest, StreamSplitter& splitter) {
+/// Reads plain lines, or the rows of CSV if one of the first lines is a header. Returns a warning if the file
+/// ends within a record, or an empty text.
+UserText read_lines(std::string_view head, const Blocks& rest, StreamSplitter& splitter) {
   constexpr std::uint64_t kLastHeaderLine = 6;
   std::optional<CsvHeader> header;
   std::uint64_t number = 0, first_of_row = 0;
   std::string row;
+  bool is_in_object = false;
   const auto end_row = [&] {
     LogRecord record = header->record_of(std::exchange(row, {}));
     record.line = first_of_row;
@@ -103,6 +111,8 @@ void read_lines(std::string_view head, const Blocks& rest, StreamSplitter& split
     ++number;
     if (!header) {
       if (number <= kLastHeaderLine) header = csv_header(line);
+      if (const std::size_t last = line.find_last_not_of(" \t\r"); last != std::string_view::npos)
+        is_in_object = line.starts_with("{\"") && line[last] != '}';
       return add_plain_line(line, row, splitter);
     }
     // A cell in quotes can span lines.
@@ -115,7 +125,10 @@ void read_lines(std::string_view head, const Blocks& rest, StreamSplitter& split
     row.append(line) += '\n';
     if (!goes_on || row.size() > kLongestRecord) end_row();
   });
-  if (header && !row.empty()) end_row();
+  if (!header) return is_in_object ? say(kBrokenJson, number) : UserText{};
+  if (row.empty()) return {};
+  end_row();
+  return say(kBrokenRow);
 }
 
 /// Returns why a part was not read, or an empty text.
@@ -130,18 +143,17 @@ UserText read_text(const std::string& name, std::string_view head, const Blocks&
   const Blocks rest = [&] { return decoded(raw()); };
   head = decoded(head);
   splitter.begin_file(name);
-  if (!is_json_document(head)) {
-    read_lines(head, rest, splitter);
-    return {};
-  }
+  if (!is_json_document(head)) return read_lines(head, rest, splitter);
   const bool is_one_line = head.find('\n') > head.find_last_not_of(" \r\n");
   std::uint64_t records = 0;
-  const std::uint64_t error = read_json_records(head, rest, [&](LogRecord& record) {
+  const auto error = read_json_records(head, rest, [&](LogRecord& record) {
     if (is_one_line) record.line = ++records;
     splitter.add_record(record);
   });
   if (records > 1) logs.assumed.push_back(say(kRecordNumbers, name));
-  return error > 0 ? say(kBrokenJson, error) : UserText{};
+  if (!error) return {};
+  return error->is_too_long ? say(kLongRecord, error->line, kLongestRecord >> 20U)
+                            : say(kBrokenJson, error->line);
 }
 
 std::vector<std::string> files_below(const std::string& folder) {
@@ -208,7 +220,8 @@ Logs read_log_texts(const std::vector<config::SourceFile>& files) {
   Logs logs;
   StreamSplitter splitter(logs);
   for (const config::SourceFile& file : files)
-    read_text(file.path, file.text, [] { return std::string_view{}; }, splitter, logs);
+    if (!read_text(file.path, file.text, [] { return std::string_view{}; }, splitter, logs).empty())
+      logs.lacks_lines = true;
   splitter.finish();
   return logs;
 }

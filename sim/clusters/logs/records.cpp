@@ -19,7 +19,8 @@ constexpr std::string_view kFieldNames[] = {
     "podname pod logstreamname logstream hostname host computer machinename instance server nodename node servidor equipo nodo",
     "containername container syslogidentifier appname program ident",
     "akkaaddress pekkoaddress akkasource pekkosource",
-    "level loglevel severity severitytext levelname l nivel"};
+    "level loglevel severity severitytext levelname l nivel",
+    "labels tags ddtags"};
 
 std::string_view take_word(std::string_view& text) {
   const std::string_view word = text.substr(0, text.find(' '));
@@ -89,6 +90,32 @@ std::string_view labelled_source(std::string_view line) {
   return {};
 }
 
+/// Reads the pod in the labels of Grafana ({"pod": "a"} or {pod="a"}), or in the tags of Datadog
+/// (pod_name:a).
+std::string_view pod_in_labels(std::string_view labels) {
+  for (std::size_t at = labels.find("pod"); at != std::string_view::npos; at = labels.find("pod", at + 1)) {
+    std::string_view rest = labels.substr(at + 3);
+    if (rest.starts_with("_name")) rest.remove_prefix(5);
+    if (rest.starts_with('"')) rest.remove_prefix(1);
+    if ((at > 0 && is_letter(labels[at - 1])) || rest.find_first_of(":=") != 0) continue;
+    rest.remove_prefix(std::min(rest.find_first_not_of(" \"", 1), rest.size()));
+    return rest.substr(0, rest.find_first_of("\" ,}"));
+  }
+  return {};
+}
+
+/// Returns the number of words in the time that journalctl writes before the host, or 0.
+int words_in_journal_time(std::string_view line) {
+  // short, and RFC 3164: "Mar 14 03:11:01"
+  if (line.size() > 16 && line[3] == ' ' && line[9] == ':') return 3;
+  // short-full: "Sat 2026-03-14 03:11:01 UTC"
+  if (line.size() > 24 && is_letter(line[0]) && line[3] == ' ' && line[8] == '-' && line[17] == ':') return 4;
+  // short-unix: "1773457861.123456"
+  return line.size() > 18 && line.find_first_not_of("0123456789") == 10 && line[10] == '.' && line[17] == ' '
+             ? 1
+             : 0;
+}
+
 }  // namespace
 
 FieldRole role_of(std::string_view name) {
@@ -111,6 +138,10 @@ FieldRole role_of(std::string_view name) {
 
 void LogRecord::offer(FieldRole role, std::string_view value) {
   constexpr std::size_t kLongestTime = 40;
+  if (role.part == Part::labels) {
+    role = role_of("pod");
+    value = pod_in_labels(value);
+  }
   // A date with a time is one under any name.
   if ((role.part == Part::other || role.part == Part::date) && (*this)[Part::time].empty() &&
       value.size() <= kLongestTime &&
@@ -177,10 +208,9 @@ std::string_view collector_prefix(std::string_view line) {
     const std::string_view host = take_word(rest);
     return from_to(host, take_word(rest));
   }
-  // RFC 3164 and journalctl: "Mar 14 03:11:01 host program[1]:"
-  if (line.size() > 16 && line[3] == ' ' && line[9] == ':') {
-    take_word(rest);
-    take_word(rest);
+  // "TIME host program[1]:"
+  if (int words = words_in_journal_time(line); words > 0) {
+    while (--words > 0) take_word(rest);
     return syslog_source(rest, false);
   }
   // grep

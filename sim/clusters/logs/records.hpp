@@ -15,8 +15,9 @@ namespace netsplit::logs {
 
 inline constexpr std::size_t kLongestRecord = std::size_t{2} << 20U;  // bytes
 
-/// `address` is the writer's address in the cluster. `other` is a field with an unknown name.
-enum class Part : std::uint8_t { text, time, date, host, program, address, level, other };
+/// `address` is the writer's address in the cluster. `labels` is a list that may name the pod. `other` is a
+/// field with an unknown name.
+enum class Part : std::uint8_t { text, time, date, host, program, address, level, labels, other };
 
 struct FieldRole {
   Part part = Part::other;
@@ -49,10 +50,16 @@ inline constexpr std::string_view kCommentSigns = "#/`";
 
 using RecordSink = std::function<void(LogRecord&)>;
 
+struct JsonError {
+  std::uint64_t line = 0;
+  /// A value has more than kLongestRecord bytes.
+  bool is_too_long = false;
+};
+
 /// Reads JSON values until the end. A record is an element of an array, or a top-level object, that has a
-/// message or a time. `rest` may be empty. After an error it goes on at the next line. Returns the first line
-/// with an error, or 0.
-std::uint64_t read_json_records(std::string_view head, const Blocks& rest, const RecordSink& sink);
+/// message or a time. `rest` may be empty. After an error it goes on at the next line. Returns the first
+/// error.
+std::optional<JsonError> read_json_records(std::string_view head, const Blocks& rest, const RecordSink& sink);
 
 struct CsvHeader {
   char separator = ',';

@@ -175,7 +175,22 @@ void guess_erlang_writer(LogStream& stream, std::size_t most, Logs& logs) {
   set_writer(stream, NodeId{static_cast<std::uint32_t>(logs.nodes.size() - 1)}, logs);
 }
 
+/// Whether the stream is one pod that has restarted with other addresses: each new writer begins with its
+/// start, and no earlier one writes again. Requires the events in the order of time.
+bool is_restarted_pod(const LogStream& stream) {
+  NodeSet named, seen;
+  for (const auto& [line, writer] : stream.writers) insert(named, writer);
+  if (!stream.has_prefix || named.size() < stream.writers.size()) return false;
+  for (const Event& event : stream.events) {
+    if (event.node == kNobody || contains(seen, event.node)) continue;
+    if (!seen.empty() && event.kind != Kind::starts) return false;
+    insert(seen, event.node);
+  }
+  return true;
+}
+
 /// Finds the writer of the first event in a stream of several nodes. `earlier` are the events before it.
+/// Returns kNobody unless the lines show it.
 NodeId writer_among(const LogStream& stream, const std::vector<Event>& earlier) {
   constexpr std::size_t kFarthest = 20;
   const Event& event = stream.events.front();
@@ -190,22 +205,30 @@ NodeId writer_among(const LogStream& stream, const std::vector<Event>& earlier) 
     if (is_its_downing(stream.events[e])) return stream.events[e].node;
   for (std::size_t e = 1; e <= std::min(earlier.size(), kFarthest); ++e)
     if (is_its_downing(earlier[earlier.size() - e])) return earlier[earlier.size() - e].node;
-  if (!stream.has_prefix) return kNobody;
-  // A pod can restart with another address.
-  NodeId writer = kNobody;
-  for (const auto& [line, node] : stream.writers)
-    if (line <= event.line) writer = node;
-  return writer;
+  return kNobody;
+}
+
+LogSource& source_of(const LogStream& stream, Logs& logs) {
+  const std::string name = stream.has_prefix ? stem_of(stream) : stream.label;
+  const auto known = std::ranges::find(logs.sources, name, &LogSource::name);
+  return known != logs.sources.end() ? *known : logs.sources.emplace_back(LogSource{name});
 }
 
 void move_events(LogStream& stream, Logs& logs) {
   const NodeId only = stream.writers.size() == 1 ? stream.writers.front().second : kNobody;
+  const bool has_restarts = is_restarted_pod(stream);
+  NodeId last_named = kNobody;
+  LogSource* const source = stream.events.empty() ? nullptr : &source_of(stream, logs);
   for (; !stream.events.empty(); stream.events.pop_front()) {
     Event& event = stream.events.front();
+    if (event.node != kNobody) last_named = event.node;
     const bool is_own = only != kNobody && (event.kind == Kind::decision
                                                 ? contains(event.peers, only) == event.downs_itself
                                                 : !is_erlang(event.kind) || !contains(event.peers, only));
     if (event.node == kNobody) event.node = is_own ? only : writer_among(stream, logs.events);
+    if (event.node == kNobody && has_restarts) event.node = last_named;
+    if (event.node == kNobody) ++source->unattributed;
+    else insert(source->writers, event.node);
     if (event.node != kNobody) logs.nodes[event.node.index()].has_log = true;
     if (event.node != kNobody && !is_own && event.has_time)
       logs.nodes[event.node.index()].active.push_back(

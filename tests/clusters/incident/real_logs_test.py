@@ -170,6 +170,33 @@ def in_layouts(rows, draw):
         "{1}  | {0} {2}",
     ):
         yield "".join(form.format(*row) + "\n" for row in rows)
+    for form in ("%a %Y-%m-%d %H:%M:%S.%f UTC", "%s.%f"):  # journalctl -o short-full, short-unix
+        yield "".join(f"{in_form(time, form)} {host} app[7]: {line}\n" for time, host, line in rows)
+    yield json.dumps(
+        [{"message": line, "date": time, "host": "node-1", "tags": ["env:test", f"pod_name:{host}"]} for time, host, line in rows]
+    )
+    text = io.StringIO()
+    csv.writer(text).writerows(
+        [("labels", "Time", "Line"), *((json.dumps({"app": "shop", "pod": host}), time, line) for time, host, line in rows)]
+    )
+    yield text.getvalue()
+    # Cloud Logging, and the portal of Azure
+    yield json.dumps(
+        [{"textPayload": line, "resource": {"labels": {"pod_name": host}}, "timestamp": time} for time, host, line in rows]
+    )
+    text = io.StringIO()
+    csv.writer(text).writerows(
+        [
+            ("TimeGenerated [UTC]", "PodName", "LogMessage"),
+            *((in_form(time, "%m/%d/%Y, %I:%M:%S.%f %p"), host, line) for time, host, line in rows),
+        ]
+    )
+    yield text.getvalue()
+
+
+def in_form(time, form):
+    moment = datetime.fromisoformat(time)
+    return moment.strftime(form.replace("%s", str(int(moment.timestamp()))))
 
 
 def saved(text, draw):
@@ -209,6 +236,64 @@ class Layouts(unittest.TestCase):
             for text in in_layouts(rows, draw):
                 with self.subTest(name=name, layout=text[:70]):
                     self.assertEqual(essence(replay(name, saved(text, draw))), clean)
+
+
+def rows_of(name):
+    return [
+        (time.isoformat(timespec="microseconds"), host, line) for time, host, line in sorted(records_of(name), key=lambda r: r[0])
+    ]
+
+
+class Doubts(unittest.TestCase):
+    """With less evidence, the answer is the same, or says what it cannot judge."""
+
+    NAMES = ("pekko/pause-60-oldest", "pekko/heal-15", "pekko/kill-one")
+
+    def assert_same_or_in_doubt(self, answer, clean):
+        overlaps = [[fact for fact in one["outcome"] if fact.startswith("Two singletons")] for one in (answer, clean)]
+        if overlaps[0] != overlaps[1]:
+            self.assertRegex(
+                " ".join(answer["text"].split()),
+                "cannot tell whether two singletons|are incomplete|more may have failed|not enough",
+            )
+        self.assertNotEqual(answer["finding"], "no-fault")
+
+    def test_several_nodes_in_one_source(self):
+        draw = random.Random(2)
+        for name in self.NAMES:
+            clean, rows = replay(name, FOLDER / name), rows_of(name)
+            writers = {
+                (row["time"], row["kind"]): row["says"] for row in clean["timeline"] if row["kind"].startswith("singleton")
+            }
+            for shared in ("ab", "ac", "abc"):
+                with self.subTest(name=name, shared=shared):
+                    merged = [(time, "node-1" if host in shared else host, line) for time, host, line in rows]
+                    answer = replay(name, saved(as_csv(merged[:: draw.choice([1, -1])], draw), draw))
+                    self.assertEqual(
+                        [one["says"] for one in answer["explanations"]], [one["says"] for one in clean["explanations"]]
+                    )
+                    self.assertIn("node-1 has the lines of", " ".join(answer["assumed"]))
+                    if answer["outcome"] != clean["outcome"]:
+                        self.assertIn("cannot tell whether two singletons", " ".join(answer["outcome"]))
+                    for row in answer["timeline"]:
+                        if row["kind"].startswith("singleton") and "unnamed" not in row["says"]:
+                            self.assertIn(row["says"], writers.values())
+
+    def test_files_that_are_cut_short(self):
+        draw, name = random.Random(3), self.NAMES[0]
+        clean = replay(name, FOLDER / name)
+        objects = [{"time": time, "pod": host, "log": line} for time, host, line in rows_of(name)]
+        lines = "".join(json.dumps(one) + "\n" for one in objects).encode()
+        for layout, data in {"array": json.dumps(objects).encode(), "lines": lines, "gzip": gzip.compress(lines)}.items():
+            for share in (draw.uniform(low, low + 0.2) for low in (0.3, 0.55, 0.75)):
+                # A file that ends between two lines looks whole.
+                part = data[: int(share * len(data))].rstrip(b"}\n")
+                (FOLDER / "part").write_bytes(part)
+                done = subprocess.run([PROGRAM, "replay", "-q", "--json", FOLDER / "part"], capture_output=True, text=True)
+                with self.subTest(layout=layout, share=share):
+                    self.assertRegex(done.stderr, "cut short|damaged")
+                    if done.returncode != 2:
+                        self.assert_same_or_in_doubt(json.loads(done.stdout), clean)
 
 
 if __name__ == "__main__":

@@ -1,0 +1,113 @@
+#include "sim/clusters/incident/evidence.hpp"
+
+#include <algorithm>
+
+#include "sim/base/say.hpp"
+#include "sim/clusters/incident/timeline.hpp"
+#include "sim/clusters/logs/event_text.hpp"
+#include "sim/clusters/logs/timestamp.hpp"
+
+namespace netsplit::incident {
+namespace {
+
+constexpr Text kSourceWriters{"Writers: {}.", "Autores: {}."}, kSourceIs{"{} is {}", "{} es {}"},
+    kNextSource{"{}; {}", "{}; {}"}, kMoreSources{"{}; {} more (--details)", "{}; {} más (--details)"};
+constexpr Text kSharedSource{
+    "{0} has the lines of {1}. {2} {2:line there names|lines there name} no writer. Export the name of the pod, or one file for each node.",
+    "{0} tiene las líneas de {1}. {2} {2:línea no nombra|líneas no nombran} a su autor. Exporte el nombre del pod, o un archivo por nodo."};
+constexpr Text kSourceOfNobody{
+    "{1} {1:line|lines} of {0} {1:names|name} no writer. Add the lines from the start of that node, or name the file after it.",
+    "{1} {1:línea|líneas} de {0} no {1:nombra|nombran} a su autor. Añada las líneas del arranque de ese nodo, o dé su nombre al archivo."};
+constexpr Text kSingletonsUnnamed{
+    "netsplit cannot tell whether two singletons existed, because {0} {0:line about them names|lines about them name} no writer.",
+    "netsplit no puede saber si hubo dos instancias únicas, porque {0} {0:línea sobre ellas no nombra|líneas sobre ellas no nombran} a su autor."};
+constexpr Text kSingletonsIncomplete{
+    "netsplit cannot tell whether two singletons existed, because a file is incomplete.",
+    "netsplit no puede saber si hubo dos instancias únicas, porque un archivo está incompleto."};
+constexpr Text kSingletonWithoutFormer{
+    "netsplit cannot tell whether two singletons existed: {} started one at {}, and no line shows where it ran before.",
+    "netsplit no puede saber si hubo dos instancias únicas: {} arrancó una a las {}, y ninguna línea muestra dónde se ejecutaba antes."};
+constexpr Text kShardsFailed{
+    "Shards failed on {0} {1}, because they could not read or store their remembered entities. The entities of those shards did not run.",
+    "Fallaron fragmentos en {0} {1}, porque no pudieron leer o guardar sus entidades recordadas. Las entidades de esos fragmentos no se ejecutaron."};
+constexpr Text kShardsDropped{
+    "Messages for entities were lost on {0} {1}. The logs do not count all of them.",
+    "Se perdieron mensajes para entidades en {0} {1}. Los registros no los cuentan todos."};
+constexpr Text kShardsWaited{
+    "Messages for entities waited for the shard coordinator on {0} {1}. One region held up to {2}.",
+    "Hubo mensajes para entidades que esperaron al coordinador de fragmentos en {0} {1}. Una región llegó a retener {2}."};
+constexpr Text kAtMoment{"at {}", "a las {}"}, kFromUntil{"from {} to {}", "entre las {} y las {}"};
+
+bool is_about_singleton(const logs::Event& event) {
+  return event.kind == Kind::singleton_starts || event.kind == Kind::singleton_stops;
+}
+
+}  // namespace
+
+std::vector<UserText> source_sentences(const logs::Logs& logs, bool has_details) {
+  constexpr std::size_t kMostSources = 6;
+  const std::vector<std::string> names = names_in(logs);
+  std::vector<UserText> sentences;
+  UserText writers;
+  std::size_t listed = 0;
+  for (const logs::LogSource& source : logs.sources) {
+    const std::string name = printable(short_path(source.name, logs));
+    const UserText nodes = logs::nodes_text(source.writers, names);
+    if (source.unattributed > 0 && (has_details || sentences.size() < kMostSources))
+      sentences.push_back(source.writers.size() > 1 ? say(kSharedSource, name, nodes, source.unattributed)
+                                                    : say(kSourceOfNobody, name, source.unattributed));
+    // A source with the name of its node needs no explanation.
+    if (source.writers.size() != 1 || name == nodes.en || (++listed > kMostSources && !has_details)) continue;
+    writers = writers.empty() ? say(kSourceIs, name, nodes)
+                              : say(kNextSource, writers, say(kSourceIs, name, nodes));
+  }
+  if (listed > kMostSources && !has_details) writers = say(kMoreSources, writers, listed - kMostSources);
+  if (!writers.empty()) sentences.push_back(say(kSourceWriters, writers));
+  return sentences;
+}
+
+UserText singleton_doubt(const logs::Logs& logs, const Period& period) {
+  const auto end = std::ranges::upper_bound(logs.events, period.until, {}, &logs::Event::time);
+  const auto start = std::find_if(logs.events.begin(), end, [&](const logs::Event& e) {
+    return e.kind == Kind::singleton_starts && e.time >= period.from;
+  });
+  if (start == end) return {};
+  const auto unnamed = std::count_if(logs.events.begin(), end, [](const logs::Event& e) {
+    return is_about_singleton(e) && e.node == kNobody;
+  });
+  if (unnamed > 0) return say(kSingletonsUnnamed, unnamed);
+  if (logs.lacks_lines) return say(kSingletonsIncomplete);
+  const bool shows_former = std::any_of(logs.events.begin(), end, [&](const logs::Event& e) {
+    return is_about_singleton(e) && (e.node != start->node || e.time < start->time) &&
+           (e.singleton == start->singleton || e.singleton == 0);
+  });
+  return shows_former ? UserText{}
+                      : say(kSingletonWithoutFormer, logs::nodes_text({start->node}, names_in(logs)),
+                            logs::clock_text(start->time));
+}
+
+std::vector<UserText> sharding_harm(const std::vector<logs::Event>& events, const logs::Logs& logs) {
+  constexpr std::pair<Kind, Text> kHarms[] = {{Kind::shard_fails, kShardsFailed},
+                                              {Kind::shard_drops, kShardsDropped},
+                                              {Kind::shards_wait, kShardsWaited}};
+  std::vector<UserText> sentences;
+  for (const auto& [kind, sentence] : kHarms) {
+    NodeSet nodes;
+    std::string first, last;
+    std::uint32_t buffered = 0;
+    for (const logs::Event& event : events) {
+      if (event.kind != kind) continue;
+      last = logs::clock_text(event.time);
+      if (nodes.empty()) first = last;
+      insert(nodes, event.node);
+      buffered = std::max(buffered, event.buffered);
+    }
+    if (!nodes.empty())
+      sentences.push_back(say(sentence, logs::nodes_text(nodes, names_in(logs)),
+                              first == last ? say(kAtMoment, first) : say(kFromUntil, first, last),
+                              buffered));
+  }
+  return sentences;
+}
+
+}  // namespace netsplit::incident

@@ -1,0 +1,21 @@
+#pragma once
+// The sentences of `replay` about its sources, and about what the application suffered.
+
+#include <vector>
+
+#include "sim/clusters/incident/incident.hpp"
+
+namespace netsplit::incident {
+
+/// Says which node each source was taken for, and which sources have lines without a writer. Without
+/// `has_details`, it names only the first few.
+std::vector<UserText> source_sentences(const logs::Logs& logs, bool has_details);
+
+/// Says why the lines cannot show whether two singletons existed in the period. Empty if they can, or if no
+/// singleton starts in it.
+UserText singleton_doubt(const logs::Logs& logs, const Period& period);
+
+/// Returns one sentence for each kind of sharding's lines among the events.
+std::vector<UserText> sharding_harm(const std::vector<logs::Event>& events, const logs::Logs& logs);
+
+}  // namespace netsplit::incident
