@@ -76,6 +76,22 @@ void check_text(const Flag& flag, const std::string& value) {
     throw BadInput(std::string(flag.name), say(kFlagNotUtf8, shown(value)), say(kFlagNotUtf8Hint));
 }
 
+/// CLI11 splits a word such as "[a, b]" into a list. A log line can look like that, so this mark hides its
+/// end.
+constexpr char kEndOfWord = '\0';
+
+std::vector<std::string> for_cli11(const std::vector<std::string>& words) {
+  std::vector<std::string> reversed(words.rbegin(), words.rend());
+  for (std::string& word : reversed)
+    if (word.starts_with('[')) word += kEndOfWord;
+  return reversed;
+}
+
+std::string as_typed(std::string word) {
+  if (word.ends_with(kEndOfWord)) word.pop_back();
+  return word;
+}
+
 void check_words(const Command& command, const std::vector<std::string>& words) {
   constexpr std::size_t kLongest = 4096;  // bytes: no system has longer paths
   for (const std::string& word : words)
@@ -129,7 +145,7 @@ Arguments parse(const Command& command, const std::vector<std::string>& rest) {
                           : app.add_option(spelling(flag), values[f])->allow_extra_args(false));
   }
   try {
-    app.parse(std::vector<std::string>(rest.rbegin(), rest.rend()));
+    app.parse(for_cli11(rest));
   } catch (const CLI::ParseError& error) {
     const std::string_view what = error.what();
     for (const Flag& flag : flags)
@@ -148,12 +164,14 @@ Arguments parse(const Command& command, const std::vector<std::string>& rest) {
     if (!flag.value.empty() && !flag.repeats && values[f].size() > 1)
       throw BadInput(std::string(flag.name), say(kFlagTwice));
     for (const std::string& value : values[f]) {
-      check_text(flag, value);
-      arguments.add(std::string(flag.name), value);
+      if (std::ranges::count(flags, value, &Flag::name) > 0)
+        throw BadInput(std::string(flag.name), say(kFlagValueMissing));
+      check_text(flag, as_typed(value));
+      arguments.add(std::string(flag.name), as_typed(value));
     }
     if (flag.value.empty() && options[f]->count() > 0) arguments.add(std::string(flag.name), "");
   }
-  for (const std::string& word : words) arguments.add_word(word);
+  for (std::string& word : words) arguments.add_word(word = as_typed(word));
   if (!words.empty() || command.alone.empty() || !arguments.has(command.alone)) check_words(command, words);
   return arguments;
 }
