@@ -22,8 +22,8 @@ inline constexpr Text result_all_hold{
     "Result: {0:the expectation holds|all expectations hold}.",
     "Resultado: {0:se cumple la expectativa|se cumplen todas las expectativas}."};
 inline constexpr Text result_harm_allowed{
-    "Result: {0:the expectation holds|all expectations hold}, so {0:it does not rule|none of them rules} out this harm.",
-    "Resultado: {0:se cumple la expectativa|se cumplen todas las expectativas}, así que {0:no|ninguna} excluye estos daños."};
+    "Result: {0:the expectation holds|all expectations hold}. {0:It does not forbid|None of them forbids} this harm.",
+    "Resultado: {0:se cumple la expectativa|se cumplen todas las expectativas}. {0:Esta no|Ninguna} prohíbe estos daños."};
 inline constexpr Text result_some_fail{
     "Result: {0} {0:expectation holds|expectations hold}, and {1} {1:fails|fail} as the scenario predicts.",
     "Resultado: se {0:cumple|cumplen} {0} {0:expectativa|expectativas} y {1:falla|fallan} {1}, como prevé el escenario."};
