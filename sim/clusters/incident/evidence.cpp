@@ -1,6 +1,7 @@
 #include "sim/clusters/incident/evidence.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "sim/base/say.hpp"
 #include "sim/clusters/incident/timeline.hpp"
@@ -27,6 +28,9 @@ constexpr Text kSingletonsIncomplete{
 constexpr Text kSingletonWithoutFormer{
     "netsplit cannot tell whether two singletons existed: {} started one at {}, and no line shows where it ran before.",
     "netsplit no puede saber si hubo dos instancias únicas: {} arrancó una a las {}, y ninguna línea muestra dónde se ejecutaba antes."};
+constexpr Text kSingletonWithoutNext{
+    "netsplit cannot tell whether two singletons existed: {} had one and was downed, and the log of {} is missing.",
+    "netsplit no puede saber si hubo dos instancias únicas: {} tenía una y fue dado de baja, y falta el registro de {}."};
 constexpr Text kShardsFailed{
     "Shards failed on {0} {1}, because they could not read or store their remembered entities. The entities of those shards did not run.",
     "Fallaron fragmentos en {0} {1}, porque no pudieron leer o guardar sus entidades recordadas. Las entidades de esos fragmentos no se ejecutaron."};
@@ -34,12 +38,30 @@ constexpr Text kShardsDropped{
     "Messages for entities were lost on {0} {1}. The logs do not count all of them.",
     "Se perdieron mensajes para entidades en {0} {1}. Los registros no los cuentan todos."};
 constexpr Text kShardsWaited{
-    "Messages for entities waited for the shard coordinator on {0} {1}. One region held up to {2}.",
-    "Hubo mensajes para entidades que esperaron al coordinador de fragmentos en {0} {1}. Una región llegó a retener {2}."};
+    "On {0}, messages for entities waited for the shard coordinator {1}. One region held up to {2}.",
+    "En {0}, los mensajes para entidades esperaron al coordinador de fragmentos {1}. Una región llegó a retener {2}."};
 constexpr Text kAtMoment{"at {}", "a las {}"}, kFromUntil{"from {} to {}", "entre las {} y las {}"};
 
 bool is_about_singleton(const logs::Event& event) {
   return event.kind == Kind::singleton_starts || event.kind == Kind::singleton_stops;
+}
+
+/// The doubt if no line shows a new singleton: its former node was downed, and a member without a log may
+/// have started it.
+UserText doubt_about_successor(const logs::Logs& logs, const Period& period) {
+  NodeId holder = kNobody;
+  NodeSet downed, without_log;
+  for (const logs::Event& event : events_in(logs.events, {0, period.until})) {
+    if (event.kind == Kind::singleton_starts) holder = event.node;
+    if (event.time < period.from || event.kind != Kind::decision) continue;
+    downed = set_union(downed, event.peers);
+    for (const logs::LoggedMember& member : event.members)
+      if (!logs.nodes[member.node.index()].has_log) insert(without_log, member.node);
+  }
+  const NodeSet successors = set_difference(without_log, downed);
+  if (!contains(downed, holder) || successors.empty()) return {};
+  return say(kSingletonWithoutNext, logs::nodes_text({holder}, names_in(logs)),
+             logs::nodes_text(successors, names_in(logs)));
 }
 
 }  // namespace
@@ -71,7 +93,7 @@ UserText singleton_doubt(const logs::Logs& logs, const Period& period) {
   const auto start = std::find_if(logs.events.begin(), end, [&](const logs::Event& e) {
     return e.kind == Kind::singleton_starts && e.time >= period.from;
   });
-  if (start == end) return {};
+  if (start == end) return doubt_about_successor(logs, period);
   const auto unnamed = std::count_if(logs.events.begin(), end, [](const logs::Event& e) {
     return is_about_singleton(e) && e.node == kNobody;
   });
@@ -84,6 +106,29 @@ UserText singleton_doubt(const logs::Logs& logs, const Period& period) {
   return shows_former ? UserText{}
                       : say(kSingletonWithoutFormer, logs::nodes_text({start->node}, names_in(logs)),
                             logs::clock_text(start->time));
+}
+
+bool has_signs_of_trouble(const logs::Logs& logs) {
+  constexpr double kStartUp = 30, kUntilListening = 5;  // seconds
+  // The first line about each node's start.
+  std::map<NodeId, double> starts;
+  for (const logs::Event& e : logs.events) {
+    if (e.kind == Kind::starts || e.kind == Kind::founds || e.kind == Kind::welcomed)
+      starts.try_emplace(e.node, e.time);
+    if (e.kind == Kind::joining || e.kind == Kind::up) starts.try_emplace(e.peers.front(), e.time);
+  }
+  const auto is_before = [&](const logs::Event& e, NodeId node, double margin) {
+    const auto start = starts.find(node);
+    return start != starts.end() && e.time < start->second + margin;
+  };
+  return std::ranges::any_of(logs.events, [&](const logs::Event& e) {
+    if (!e.has_time || e.kind == Kind::quarantines) return true;
+    if (e.kind == Kind::shards_wait) return !is_before(e, e.node, kStartUp);
+    // The process of a seed node listens only some seconds after its first line.
+    if (e.kind == Kind::refused || e.kind == Kind::link_fails)
+      return !is_before(e, e.peers.front(), kUntilListening);
+    return logs::is_repetitive(e.kind);
+  });
 }
 
 std::vector<UserText> sharding_harm(const std::vector<logs::Event>& events, const logs::Logs& logs) {

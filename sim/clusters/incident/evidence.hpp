@@ -12,8 +12,12 @@ namespace netsplit::incident {
 std::vector<UserText> source_sentences(const logs::Logs& logs, bool has_details);
 
 /// Says why the lines cannot show whether two singletons existed in the period. Empty if they can, or if no
-/// singleton starts in it.
+/// singleton has moved.
 UserText singleton_doubt(const logs::Logs& logs, const Period& period);
+
+/// Whether logs without an incident have a sign of one. Failed connections and waiting regions are usual
+/// while a node starts.
+bool has_signs_of_trouble(const logs::Logs& logs);
 
 /// Returns one sentence for each kind of sharding's lines among the events.
 std::vector<UserText> sharding_harm(const std::vector<logs::Event>& events, const logs::Logs& logs);

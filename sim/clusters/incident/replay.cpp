@@ -112,11 +112,7 @@ class Replayer {
  private:
   /// Logs without an incident show no fault only if they are whole, and have no sign of one.
   void judge_calm_logs() {
-    // Regions wait for their coordinator at each start of a cluster.
-    const bool has_signs = std::ranges::any_of(logs_.events, [](const logs::Event& e) {
-      return !e.has_time || (logs::is_repetitive(e.kind) && e.kind != Kind::shards_wait) ||
-             e.kind == Kind::quarantines;
-    });
+    const bool has_signs = has_signs_of_trouble(logs_);
     replay_.is_calm_but_incomplete = !has_signs && (logs_.lacks_lines || request_.is_excerpt);
     if (has_signs || replay_.is_calm_but_incomplete) replay_.finding = Finding::too_little;
   }
@@ -127,6 +123,7 @@ class Replayer {
                                : UserText{};
         !harm.empty())
       replay_.outcome.push_back(std::move(harm));
+    if (replay_.finding == Finding::no_fault) return;
     // The application can suffer before the first suspicion, and long after the last event of the cluster.
     constexpr double kBeforeSuspicion = 10;  // seconds
     const Period felt = period ? Period{period->from - kBeforeSuspicion,

@@ -24,9 +24,9 @@ constexpr Text kBrokenJson{
 constexpr Text kLongRecord{
     "a record at line {} has more than {} MB, so the rest of that line was not read. Export one record in each line",
     "una entrada de la línea {} tiene más de {} MB, así que no se ha leído el resto de esa línea. Exporte una entrada por línea"};
-constexpr Text kBrokenRow{
-    "the last row is cut short, so records may be missing. Export it again",
-    "la última fila está incompleta, así que pueden faltar entradas. Vuelva a exportarlo"};
+constexpr Text kBrokenEnd{
+    "the file is cut short at line {}, which was not read. Copy or export it again",
+    "el archivo se interrumpe en la línea {}, que no se ha leído. Vuelva a copiarlo o a exportarlo"};
 constexpr Text kPackedSettings{
     "netsplit reads no settings from an archive. Unpack this file, and name it with --config",
     "netsplit no lee ajustes de un archivo comprimido. Extraiga este archivo e indíquelo con --config"};
@@ -66,9 +66,17 @@ bool is_json_document(std::string_view head) {
          trimmed(head.substr(first.size())).empty();
 }
 
-/// Calls `add` for each line. It drops the part of a line beyond kLongestRecord.
+/// Whether a last line without a line end stops in the middle. Its addresses may then be cut too.
+bool is_cut_short(std::string_view line) {
+  const auto count = [&](char c) { return std::ranges::count(line, c); };
+  // The code of a colour has an open bracket.
+  return line.ends_with('\0') || count('{') > count('}') || count('[') - count('\x1b') > count(']');
+}
+
+/// Calls `add` for each line that has a line end, and returns the rest. It drops the part of a line beyond
+/// kLongestRecord.
 template <class Add>
-void cut_lines(std::string_view block, const Blocks& rest, Add add) {
+std::string cut_lines(std::string_view block, const Blocks& rest, Add add) {
   const char line_end =
       block.find('\n') == std::string_view::npos && block.find('\r') != std::string_view::npos ? '\r' : '\n';
   std::string begun;
@@ -80,7 +88,7 @@ void cut_lines(std::string_view block, const Blocks& rest, Add add) {
     }
     if (begun.size() < kLongestRecord) begun += block;
   }
-  if (!begun.empty()) add(begun);
+  return begun;
 }
 
 /// A container runtime cuts a long line into parts: "TIME stdout P …", and at last "TIME stdout F …".
@@ -101,18 +109,15 @@ UserText read_lines(std::string_view head, const Blocks& rest, StreamSplitter& s
   std::optional<CsvHeader> header;
   std::uint64_t number = 0, first_of_row = 0;
   std::string row;
-  bool is_in_object = false;
   const auto end_row = [&] {
     LogRecord record = header->record_of(std::exchange(row, {}));
     record.line = first_of_row;
     splitter.add_record(record);
   };
-  cut_lines(head, rest, [&](std::string_view line) {
+  const auto add = [&](std::string_view line) {
     ++number;
     if (!header) {
       if (number <= kLastHeaderLine) header = csv_header(line);
-      if (const std::size_t last = line.find_last_not_of(" \t\r"); last != std::string_view::npos)
-        is_in_object = line.starts_with("{\"") && line[last] != '}';
       return add_plain_line(line, row, splitter);
     }
     // A cell in quotes can span lines.
@@ -124,11 +129,12 @@ UserText read_lines(std::string_view head, const Blocks& rest, StreamSplitter& s
     if (row.empty()) first_of_row = number;
     row.append(line) += '\n';
     if (!goes_on || row.size() > kLongestRecord) end_row();
-  });
-  if (!header) return is_in_object ? say(kBrokenJson, number) : UserText{};
-  if (row.empty()) return {};
-  end_row();
-  return say(kBrokenRow);
+  };
+  const std::string last = cut_lines(head, rest, add);
+  // A single line was pasted, not copied from a file.
+  if (number > 0 && is_cut_short(last)) return say(kBrokenEnd, number + 1);
+  if (!last.empty()) add(last);
+  return header && !row.empty() ? say(kBrokenEnd, first_of_row) : UserText{};
 }
 
 /// Returns why a part was not read, or an empty text.
