@@ -43,7 +43,7 @@ def actors(rng: random.Random) -> System:
     )
 
 
-def balancer(rng: random.Random) -> Json:
+def balancer(rng: random.Random, *operation_checks: Json) -> Json:
     return {
         "stack": [
             {
@@ -52,7 +52,7 @@ def balancer(rng: random.Random) -> Json:
                     "timeout": "2s",
                     **pick(
                         rng,
-                        health=["off", "checks", {"checks": {"kind": "deep"}}],
+                        health=["off", "checks", {"checks": {"kind": "deep"}}, *operation_checks],
                         retries=[0, 1],
                         policy=["round-robin", "least-connections", "power-of-d", "reported-load"],
                         outlier_detection=[
@@ -100,7 +100,7 @@ def services(rng: random.Random) -> System:
     steps = ["begin", {"read": {"table": "stock", "for-update": True}}, {"write": {"table": "stock", "add": -1}}, "commit"]
     service = {
         "database": "db",
-        "operations": {"buy": {"work": "5ms", "steps": steps}},
+        "operations": {"buy": {"work": "5ms", "steps": steps}, "ready": {"steps": [{"read": {"table": "stock"}}]}},
         **pick(rng, pool=[1, 3], workers=[4, 200], transport=["tcp", "tcp", "datagrams"]),
     }
     database = {
@@ -111,7 +111,7 @@ def services(rng: random.Random) -> System:
     return System(
         {
             "user": users(rng),
-            "lb": balancer(rng),
+            "lb": balancer(rng, {"checks": {"operation": "ready"}}),
             "app": {"count": 2, "stack": [{"service": service}]},
             "db": {"stack": [{"database": database}]},
         },

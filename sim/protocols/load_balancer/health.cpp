@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/display.hpp"
+#include "sim/base/say.hpp"
 #include "sim/protocols/load_balancer/load_balancer.hpp"
 
 namespace netsplit::balancing {
@@ -16,6 +18,12 @@ constexpr Text kBadChecks{"{checks} health checks in a row failed or timed out",
                           "{checks} comprobaciones seguidas fallaron o no tuvieron respuesta a tiempo"};
 constexpr Text kExtraLoad{"it also gets the requests of the targets that are out",
                           "además recibe las peticiones de los destinos retirados"};
+constexpr Text kOperationIsLate{
+    "{0} {0:health check|health checks in a row} failed, and the operation \"{1}\" did not end within {2}",
+    "{0} {0:comprobación salió|comprobaciones seguidas salieron} mal, y la operación \"{1}\" no terminó en {2}"};
+constexpr Text kOperationFails{
+    "{0} {0:health check|health checks in a row} failed, and the operation \"{1}\" returned an error",
+    "{0} {0:comprobación salió|comprobaciones seguidas salieron} mal, y la operación \"{1}\" devolvió un error"};
 
 }  // namespace
 
@@ -24,8 +32,14 @@ void LoadBalancer::on_check_timeout(Ctx& ctx, NodeId target) {
   if (place == targets_.size()) return;
   const Health& health = health_[place];
   const bool is_silent = health.heard < health.asked_at;
-  if (is_silent) ctx.missing(target, health.asked_at);
-  judge(ctx, place, false, is_silent ? Because{} : why_slow(place));
+  const auto* checks = std::get_if<Checks>(&ctx.config().health);
+  const bool runs_operation = checks != nullptr && !checks->operation.empty();
+  if (is_silent || runs_operation) ctx.missing(target, health.asked_at);
+  if (runs_operation)
+    judge(ctx, place, false,
+          {.says = say(kOperationIsLate, checks->fall, checks->operation.text(),
+                       duration_text(checks->timeout))});
+  else judge(ctx, place, false, is_silent ? Because{} : why_slow(place));
   connections_.give_up(ctx, health.check_ticket);
 }
 
@@ -63,20 +77,31 @@ void LoadBalancer::check_all(Ctx& ctx) {
     const NodeId target = targets_[place].node;
     health_[place].asked = ++next_;
     health_[place].asked_at = ctx.now();
-    health_[place].check_ticket = connections_.send(ctx, ctx.config().transport, target,
-                                                    serving::Check{next_, checks.kind == CheckKind::deep});
+    const auto send = [&](const auto& message) {
+      return connections_.send(ctx, ctx.config().transport, target, message);
+    };
+    health_[place].check_ticket =
+        checks.operation.empty()
+            ? send(serving::Check{next_, checks.kind == CheckKind::deep})
+            : send(serving::Request{next_, checks.timeout, false, serving::operation_code(checks.operation)});
     ctx.arm(Timer::check_timeout, checks.timeout, target);
   }
 }
 
 void LoadBalancer::on_message(Ctx& ctx, NodeId from, const serving::Checked& checked) {
   hear(ctx, from);
+  end_check(ctx, from, connections_.answered(checked.number, ctx.now()), checked.well);
+}
+
+bool LoadBalancer::end_check(Ctx& ctx, NodeId from, std::uint64_t number, bool is_well) {
   const std::size_t place = place_of(from);
-  const std::uint64_t number = connections_.answered(checked.number, ctx.now());
-  if (place == targets_.size() || health_[place].asked != number) return;
+  if (place == targets_.size() || health_[place].asked != number) return false;
   ctx.disarm(Timer::check_timeout, from);
-  health_[place].has_denied = !checked.well;
-  judge(ctx, place, checked.well);
+  health_[place].has_denied = !is_well;
+  const auto* checks = std::get_if<Checks>(&ctx.config().health);
+  if (is_well || checks == nullptr || checks->operation.empty()) judge(ctx, place, is_well);
+  else judge(ctx, place, false, {.says = say(kOperationFails, checks->fall, checks->operation.text())});
+  return true;
 }
 
 void LoadBalancer::judge(Ctx& ctx, std::size_t place, bool well, const Because& because) {

@@ -43,6 +43,8 @@ struct Checks {
   std::uint32_t fall = 3;
   CheckKind kind = CheckKind::shallow;
   bool check_first = false;
+  /// If set, a check is a request for this operation, and `kind` has no effect.
+  Label operation{};
   static void fields(Fields<Checks>& f);
 };
 
@@ -197,6 +199,8 @@ struct LoadBalancer {
   void ask_loads(Ctx& ctx);
   void check_all(Ctx& ctx);
   void judge(Ctx& ctx, std::size_t place, bool well, const Because& because = {});
+  /// Judges the answer to a check. Returns false if `number` belongs to no check that is open.
+  bool end_check(Ctx& ctx, NodeId from, std::uint64_t number, bool is_well);
   Because why_slow(std::size_t place) const;
   void set_ready(Ctx& ctx, NodeId pod, bool is_ready);
   void on_check_timeout(Ctx& ctx, NodeId target);

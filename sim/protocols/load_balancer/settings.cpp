@@ -27,6 +27,9 @@ void Checks::fields(Fields<Checks>& f) {
   f.word("kind", &Checks::kind, kCheckKinds,
          {"shallow: the process answers; deep: the check follows the same path as a request",
           "shallow: responde el proceso; deep: la comprobación sigue el mismo camino que una petición"});
+  f("operation", &Checks::operation,
+    {"the operation of a service that each check runs, with its calls and queries; it replaces kind",
+     "la operación de un servicio que ejecuta cada comprobación, con sus llamadas y consultas; sustituye a kind"});
   f("check-first", &Checks::check_first,
     {"a new target gets no requests until it has passed a check; use it for servers that join later",
      "un destino nuevo no recibe peticiones hasta que supera una comprobación; sirve para servidores que entran más tarde"});

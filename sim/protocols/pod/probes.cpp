@@ -4,10 +4,24 @@
 
 #include "sim/base/say.hpp"
 #include "sim/protocols/pod/pod.hpp"
+#include "sim/protocols/services/serving.hpp"
 
 namespace netsplit {
 
 using pods::State;
+
+namespace {
+
+/// Names the operation in the reason, if the probe runs one.
+void mark_failed_probes(Context<Pod>& ctx, const auto& mark, const HttpGetProbe& probe) {
+  constexpr Text kProbedOperation{
+      "the operation \"{1}\" failed or was late in {0} {0:probe|probes in a row}",
+      "la operación \"{1}\" falló o tardó demasiado en {0} {0:comprobación|comprobaciones seguidas}"};
+  if (probe.operation.empty()) ctx.mark(mark);
+  else ctx.mark(mark, {.says = say(kProbedOperation, probe.failure_threshold, probe.operation.text())});
+}
+
+}  // namespace
 
 void HttpGetProbe::fields(Fields<HttpGetProbe>& f) {
   f("initial-delay", &HttpGetProbe::initial_delay,
@@ -27,6 +41,9 @@ void HttpGetProbe::fields(Fields<HttpGetProbe>& f) {
     {"consecutive failures after which the container is unhealthy",
      "fallos seguidos tras los que el contenedor deja de considerarse sano"})
       .at_least(1);
+  f("operation", &HttpGetProbe::operation,
+    {"the operation of a service that each probe runs, with its calls and queries",
+     "la operación de un servicio que ejecuta cada comprobación, con sus llamadas y consultas"});
 }
 
 const HttpGetProbe* Pod::settings(Ctx& ctx, ProbeKind kind) {
@@ -77,7 +94,7 @@ void Pod::probe(Ctx& ctx, ProbeKind kind) {
   if (stage_ < Stage::running) return judge(ctx, kind, false);
   probing.asked = ++next_probe_;
   ctx.arm(Timer::probe_timeout, probe->timeout, key(kind));
-  ctx.indicate(Probe{probing.asked});
+  ctx.indicate(Probe{probing.asked, serving::operation_code(probe->operation)});
   if (!is_measured_) ctx.indicate(k8s::HealthProbe{probing.asked});
 }
 
@@ -104,13 +121,13 @@ void Pod::judge(Ctx& ctx, ProbeKind kind, bool went_well) {
   }
   if (probe == nullptr || !probing.result.add(went_well, *probe)) return;
   if (kind == ProbeKind::readiness) {
-    if (!went_well) ctx.mark(PodUnready{probe->failure_threshold});
+    if (!went_well) mark_failed_probes(ctx, PodUnready{probe->failure_threshold}, *probe);
     return went_well ? become_ready(ctx, &kProbeSucceeds) : become(ctx, State::unready);
   }
   constexpr Text kStillStarting{"its start-up takes longer than its {} allows",
                                 "su arranque dura más de lo que permite su {}"};
   const PodRestarts restarts{probe->failure_threshold};
-  if (kind == ProbeKind::liveness && stage_ == Stage::running) ctx.mark(restarts);
+  if (kind == ProbeKind::liveness && stage_ == Stage::running) mark_failed_probes(ctx, restarts, *probe);
   else
     ctx.mark(restarts,
              {.says = say(kStillStarting, kind == ProbeKind::startup ? "startup-probe" : "liveness-probe")});

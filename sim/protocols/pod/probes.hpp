@@ -6,6 +6,7 @@
 #include <string_view>
 #include <variant>
 
+#include "sim/base/label.hpp"
 #include "sim/base/time.hpp"
 #include "sim/node/fields.hpp"
 
@@ -26,6 +27,8 @@ struct HttpGetProbe {
   Duration timeout = std::chrono::seconds{1};
   std::uint32_t success_threshold = 1;
   std::uint32_t failure_threshold = 3;
+  /// If set, a service runs this operation for each probe.
+  Label operation{};
   static void fields(Fields<HttpGetProbe>& f);
 };
 

@@ -10,6 +10,7 @@
 #include "sim/protocols/database/database.hpp"
 #include "sim/protocols/load/load.hpp"
 #include "sim/protocols/load_balancer/load_balancer.hpp"
+#include "sim/protocols/pod/pod.hpp"
 #include "sim/protocols/service/service.hpp"
 
 namespace netsplit::microservice {
@@ -193,6 +194,7 @@ class Inspection {
     for (const NodeId caller : groups_) {
       if (const auto* load = deployment_.config<Load>(caller); load != nullptr && !load->operation.empty())
         check_request(caller, load->targets, load->operation);
+      check_health_checks(caller);
       const Settings* const service = deployment_.config<Service>(caller);
       if (service == nullptr) continue;
       for (const Operation& operation : service->operations)
@@ -200,6 +202,19 @@ class Inspection {
           if (const auto* call = std::get_if<Call>(&step.does))
             check_request(caller, call->to, called_by(*call, operation));
     }
+  }
+
+  void check_health_checks(NodeId caller) {
+    if (const auto* balancer = deployment_.config<LoadBalancer>(caller); balancer != nullptr)
+      if (const auto* checks = std::get_if<balancing::Checks>(&balancer->health);
+          checks != nullptr && !checks->operation.empty())
+        check_request(caller, {caller}, checks->operation);
+    const auto* pod = deployment_.config<Pod>(caller);
+    if (pod == nullptr) return;
+    for (const ProbeSettings* settings : {&pod->startup_probe, &pod->liveness_probe, &pod->readiness_probe})
+      if (const auto* probe = std::get_if<HttpGetProbe>(settings);
+          probe != nullptr && !probe->operation.empty())
+        check_request(caller, {caller}, probe->operation);
   }
 
   void check_request(NodeId caller, const NodeSet& targets, const Label& wanted) {

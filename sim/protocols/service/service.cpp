@@ -47,10 +47,14 @@ void Service::on_leave(Ctx& ctx) {
 }
 
 void Service::on_indication(Ctx& ctx, const Probe& probe) {
-  if (is_closing_ || jobs_.size() >= places_) return ctx.request(ProbeAnswer{probe.number, false});
+  const auto plan = plans_.find(probe.operation);
+  const bool is_unknown = probe.operation != 0 && plan == plans_.end();
+  if (is_unknown) ctx.decide(kOperations);
+  if (is_unknown || is_closing_ || jobs_.size() >= places_)
+    return ctx.request(ProbeAnswer{probe.number, false});
   jobs_.emplace(++next_, Job{.client = kNobody,
                              .request = {probe.number},
-                             .plan = std::make_shared<const Plan>(),
+                             .plan = probe.operation == 0 ? std::make_shared<const Plan>() : plan->second,
                              .arrived = ctx.now()});
   admission_.push_back(next_);
   if (jobs_.size() > ctx.config().workers) ctx.wait(kWorker, next_);
@@ -214,9 +218,10 @@ void Service::fail(JobId id, Job& job, serving::Result result) {
 void Service::finish(Ctx& ctx, JobId id) {
   Job job = std::move(jobs_.extract(id).mapped());
   ctx.release(kWorker, id);
-  if (job.client == kNobody) return ctx.request(ProbeAnswer{job.request.number, true});
   if (job.link) roll_back(ctx, job);
   if (job.wants_lease) leave_lease(ctx, id);
+  if (job.client == kNobody)
+    return ctx.request(ProbeAnswer{job.request.number, job.result == serving::Result::ok});
   if (job.result == serving::Result::refused && job.has_acted) job.result = serving::Result::failed;
   const bool is_ok = job.result == serving::Result::ok;
   if (is_ok) {

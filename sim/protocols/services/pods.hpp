@@ -104,6 +104,8 @@ struct ContainerWork {
 struct Probe {
   static constexpr std::string_view name = "probe";
   std::uint64_t number = 0;
+  /// From serving::operation_code(). 0: the probe runs no operation. Only `service` reads it.
+  std::uint32_t operation = 0;
 };
 
 /// Request: the answer to the probe of that number.
