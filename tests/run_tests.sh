@@ -221,6 +221,9 @@ run_tests() {  # run_tests PRESET WORD…
   [[ $only_lists ]] || announce_tests
   need "${to_test[@]}"
   build "$test_preset" build.ninja  # Finds new tests.
+  [[ $mode == acceptance ]] || ! grep -qs =Catch2_DIR-NOTFOUND "$test_dir/CMakeCache.txt" ||
+    refuse 'CMake does not find Catch2. Put its folder into CMAKE_PREFIX_PATH, or run: ./netsplit test --acceptance' \
+      'CMake no encuentra Catch2. Añada su carpeta a CMAKE_PREFIX_PATH, o ejecute: ./netsplit test --acceptance'
   if [[ $mode == write ]]; then export NETSPLIT_WRITE=1 && for_ctest+=(--verbose); else unset NETSPLIT_WRITE; fi
   if [[ $mode == all ]]; then run_groups; return; fi
   if [[ ! ${names[*]} ]]; then run_label "$(label_for '.*')" "$mode"; return; fi

@@ -180,6 +180,12 @@ class RunnerTest(unittest.TestCase):
         self.expect("--all", GROUPS)
         self.expect("", ["net", "story", "first", "second"])
 
+    def test_only_acceptance_runs_without_catch2(self):
+        self.write("CMakeLists.txt", PROJECT + ACCEPTANCE + 'set(Catch2_DIR Catch2_DIR-NOTFOUND CACHE PATH "" FORCE)')
+        self.expect("--acceptance", ["golden", "first", "second"])
+        self.expect("", [], code=2)
+        self.assertIn("does not find Catch2", self.output)
+
     def test_an_acceptance_test_cannot_build_anything_but_the_program(self):
         self.write("CMakeLists.txt", PROJECT + "small(unit quick ACCEPTANCE golden)")
         self.expect("--acceptance", [], code=2)
