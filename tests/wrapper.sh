@@ -172,7 +172,7 @@ touch netsplit_engine.waits
 env --default-signal=INT setsid ./netsplit page x.json -o page.html >out 2>err &
 until [[ $(calls 'netsplit_engine$') == 1 ]]; do sleep 0.1; done
 [[ $(<page.html) == 'page --recorded x.json -o page.html' ]] || fail "the page is: $(<page.html)"
-holds "$(<err)" 'about 5 min'
+holds "$(<err)" '8 to 15 min'
 holds "$(<err)" 'compiling the command page for the first time'
 kill -INT -- "-$!"
 wait "$!" && fail 'an interrupted command ended well'
