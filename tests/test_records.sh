@@ -7,15 +7,15 @@ records=${XDG_CACHE_HOME:-${HOME:-$builds}/.cache}/netsplit/records/$command
 
 # inputs_of TIER: prints the files and folders that its tests build, run or read. When in doubt, a file is an input.
 inputs_of() {
-  local code=(netsplit CMake* sim gui scenarios docs/{courses,examples,jobs,tutorial.json})
+  local product=(netsplit CMake* sim gui scenarios docs/{courses,examples,jobs,tutorial.json})
   case $1 in
-    quick | slow) echo "${code[@]}" tests notebooks docs ./*.md Dockerfile .dockerignore .github .ci ;;  # They check the manual.
-    acceptance) echo "${code[@]}" tests docs/trust/validation.md ;;
-    sanitizers) echo "${code[@]}" tests/{CMakeLists.txt,*.cmake,golden,fuzz,data} ;;
-    debian13) echo "${code[@]}" tests Dockerfile .dockerignore docs/docker.md ;;
-    packages) echo "${code[@]}" tests notebooks .github docs/extending/{own-project,library}.md ;;
-    tools) echo "${code[@]}" tests docs/reference/outputs.md ;;
-    *) echo "${code[@]}" tests ;;
+    quick | slow) echo "${product[@]}" tests notebooks docs ./*.md Dockerfile .dockerignore .github .ci ;;  # They check the manual.
+    acceptance) echo "${product[@]}" tests docs/trust/validation.md ;;
+    sanitizers) echo "${product[@]}" tests/{CMakeLists.txt,*.cmake,golden,fuzz,data} ;;
+    debian13) echo "${product[@]}" tests Dockerfile .dockerignore docs/docker.md ;;
+    packages) echo "${product[@]}" tests notebooks .github docs/extending/{own-project,library}.md ;;
+    tools) echo "${product[@]}" tests docs/reference/outputs.md ;;
+    *) echo "${product[@]}" tests ;;
   esac
 }
 
