@@ -79,7 +79,8 @@ std::vector<UserText> source_sentences(const logs::Logs& logs, bool has_details)
       sentences.push_back(source.writers.size() > 1 ? say(kSharedSource, name, nodes, source.unattributed)
                                                     : say(kSourceOfNobody, name, source.unattributed));
     // A source with the name of its node needs no explanation.
-    if (source.writers.size() != 1 || name == nodes.en || (++listed > kMostSources && !has_details)) continue;
+    if (source.writers.size() != 1 || name == names[source.writers.front().index()]) continue;
+    if (++listed > kMostSources && !has_details) continue;
     writers = writers.empty() ? say(kSourceIs, name, nodes)
                               : say(kNextSource, writers, say(kSourceIs, name, nodes));
   }
