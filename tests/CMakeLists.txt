@@ -157,11 +157,11 @@ declare_test(validation slow FOLDER validate ACCEPTANCE published BUILDS netspli
 declare_test(validation.table quick FOLDER validate ACCEPTANCE table
              COMMAND Python3::Interpreter "${tests}/validate/published_table_test.py")
 
-# The test cases of Pekko and etcd, and our own in their format. A skipped case fails the test.
+# The test cases of Pekko and etcd, and our own in their format. The test also fails if a case is skipped, or if fewer than 318 pass.
 file(GLOB conformance_cases CONFIGURE_DEPENDS "${tests}/data/conformance/*.json")
 declare_test(conformance.cases quick FOLDER conformance ACCEPTANCE conformance BUILDS netsplit
              COMMAND netsplit conform ${conformance_cases} --skipped --lang en
-             PROPERTIES FAIL_REGULAR_EXPRESSION "[1-9][0-9]* skipped")
+             PROPERTIES FAIL_REGULAR_EXPRESSION "[1-9][0-9]* skipped;\n([12]?[0-9]?[0-9]|30[0-9]|31[0-7]) passed")
 
 # The experiments on real programs.
 function(declare_experiments tier)

@@ -27,6 +27,7 @@ class Series:
     most: int | None = None
     flags: tuple = ()
     left_out: set = field(default_factory=set)
+    variants: int = 0  # in all of its files, without their bases
 
 
 def pekko(*flags):
@@ -39,10 +40,10 @@ SERIES = {
     "pekko-reno": pekko("--set", '/network/streams={"congestion": "reno"}'),
     "sharding": [Series("pekko-sharding", 28, 20, 12)],
     # 27 of 30 pairs of real nodes lost the connection in the short cut.
-    "erlang": [Series("erlang", 33, 20), Series("real-systems/beam-short-cut.json", 1, 100, 75, 99)],
-    "etcd": [Series("etcd", 7, 16)],
-    "services": [Series("real-systems", 22), Series("deploys", 12)],
-    "databases": [Series("failover", 45), Series("failover-incidents", 6)],
+    "erlang": [Series("erlang", 33, 20, variants=10), Series("real-systems/beam-short-cut.json", 1, 100, 75, 99)],
+    "etcd": [Series("etcd", 7, 16, variants=5)],
+    "services": [Series("real-systems", 22, variants=2), Series("deploys", 12)],
+    "databases": [Series("failover", 45, variants=20), Series("failover-incidents", 6)],
 }
 
 
@@ -68,6 +69,9 @@ def failures_of(program, series):
     files = [file for file in ([path] if path.is_file() else sorted(path.glob("*.json"))) if file.stem not in series.left_out]
     if len(files) != series.size:
         sys.exit(f"{path} has {len(files)} experiments, not {series.size}. Update this test and docs/trust/validation.md.")
+    variants = sum(len(json.loads(file.read_text("utf-8")).get("variants", {})) for file in files)
+    if variants < series.variants:
+        sys.exit(f"{path} has {variants} variants, but it had {series.variants}.")
     seeds = [("--seed", str(seed)) for seed in range(1, series.seeds + 1)] if series.seeds else [()]
     runs = {(*seed, *series.flags): failures_with(program, files, [*seed, *series.flags]) for seed in seeds}
     least, most = series.least or len(seeds), series.most or len(seeds)
