@@ -59,7 +59,8 @@ void Register::on_timer(Ctx& ctx, Timer timer, About member) {
 
 void Register::on_indication(Ctx& ctx, const MemberEvent& event) {
   const bool is_out = event.change == MemberChange::downed || event.change == MemberChange::removed;
-  if (event.member == ctx.self() && is_out) return go_down(ctx);
+  // A node with a new address can be a member beside its previous instance.
+  if (event.uid == ctx.uid() && is_out) return go_down(ctx);
   note_age(ctx, event);
   settle(ctx);
 }
