@@ -21,6 +21,7 @@ dependencies:
   - pugixml
   - sqlitecpp
   - yaml-cpp
+  - zlib
   # ./netsplit gui
   - qt6-main
   # ./netsplit test

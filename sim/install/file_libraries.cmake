@@ -1,4 +1,4 @@
-# netsplit::file_libraries: libarchive, yaml-cpp and utf8proc, which read users' files. Their CMake packages are missing or
+# netsplit::file_libraries: libarchive, zlib, yaml-cpp and utf8proc, which read users' files. Their CMake packages are missing or
 # differ between distributions.
 if(NOT TARGET netsplit::file_libraries)
   add_library(netsplit::file_libraries INTERFACE IMPORTED GLOBAL)
@@ -12,4 +12,7 @@ if(NOT TARGET netsplit::file_libraries)
     target_link_libraries(netsplit::file_libraries INTERFACE "${NETSPLIT_${library}_LIBRARY}")
     target_include_directories(netsplit::file_libraries INTERFACE "${NETSPLIT_${library}_HEADERS}")
   endforeach()
+  find_package(ZLIB REQUIRED)
+  target_link_libraries(netsplit::file_libraries INTERFACE "${ZLIB_LIBRARIES}")
+  target_include_directories(netsplit::file_libraries INTERFACE "${ZLIB_INCLUDE_DIRS}")
 endif()

@@ -34,6 +34,8 @@ constexpr Text kRecordNumbers{"{} is one long line, so its places count records.
                               "{} ocupa una sola línea, así que sus posiciones cuentan entradas."};
 constexpr Text kUnreadableLog{"this cannot be read. Check its permissions",
                               "no se puede leer. Revise sus permisos"};
+constexpr Text kEmptyLog{"this file is empty. If it should have lines, copy it again",
+                         "este archivo está vacío. Si debería tener líneas, vuelva a copiarlo"};
 constexpr Text kManyFiles{"this folder has more than {} files", "esta carpeta tiene más de {} archivos"};
 
 bool is_usual_settings(const std::string& path) {
@@ -206,6 +208,7 @@ Logs read_logs(const std::vector<std::string>& paths, Problems& warnings,
       if (progress) progress(bytes += block.size());
       return block;
     };
+    if (head.empty()) warn(name, say(kEmptyLog));
     if (is_usual_settings(name)) warn(name, say(kPackedSettings));
     else if (warn(name, read_text(name, counted(head), [&] { return counted(rest()); }, splitter, logs)))
       logs.lacks_lines = true;

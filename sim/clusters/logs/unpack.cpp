@@ -10,6 +10,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/base/utf8_locale.hpp"
+#include "sim/clusters/logs/gzip.hpp"
 
 namespace netsplit::logs {
 namespace {
@@ -21,7 +22,8 @@ constexpr Text kDamagedArchive{
     "this file is damaged, cut short or encrypted, so lines are missing. Copy it again, or unpack it yourself",
     "este archivo está dañado, incompleto o cifrado, así que faltan líneas. Vuelva a copiarlo o descomprímalo usted"};
 
-constexpr int kDeepestArchive = 4;
+/// A tar.gz is two levels.
+constexpr int kDeepestArchive = 8;
 
 struct PackedBytes {
   std::string_view head;
@@ -41,12 +43,13 @@ class Unpacker {
 
   void open(const std::string& name, std::string_view head, const Blocks& rest, int depth = 0) {
     if (!is_packed(head)) return read_(name, head, rest);
+    if (is_gzip(head) && depth < kDeepestArchive) return open_gzip(name, head, rest, depth + 1);
     PackedBytes packed{head, rest};
     const std::unique_ptr<archive, int (*)(archive*)> reader{archive_read_new(), archive_read_free};
-    for (const auto support : {archive_read_support_filter_gzip, archive_read_support_filter_bzip2,
-                               archive_read_support_filter_xz, archive_read_support_filter_zstd,
-                               archive_read_support_format_tar, archive_read_support_format_zip_streamable,
-                               archive_read_support_format_raw, archive_read_support_format_empty})
+    for (const auto support :
+         {archive_read_support_filter_bzip2, archive_read_support_filter_xz, archive_read_support_filter_zstd,
+          archive_read_support_format_tar, archive_read_support_format_zip_streamable,
+          archive_read_support_format_raw, archive_read_support_format_empty})
       support(reader.get());
     if (depth < kDeepestArchive &&
         archive_read_open(reader.get(), &packed, nullptr, PackedBytes::next, nullptr) == ARCHIVE_OK)
@@ -54,13 +57,33 @@ class Unpacker {
     else is_damaged_ = true;
   }
 
-  bool is_too_large() const { return bytes_ > kMostUnpackedBytes || files_ > kMostLogFiles; }
+  bool is_too_large() const {
+    return std::max(bytes_, inflated_ / 2) > kMostUnpackedBytes || files_ > kMostLogFiles;
+  }
   UserText flaw() const {
     if (is_too_large()) return say(kTooLargeUnpacked, kMostUnpackedBytes / 1'000'000'000, kMostLogFiles);
     return is_damaged_ ? say(kDamagedArchive) : UserText{};
   }
 
  private:
+  void open_gzip(const std::string& name, std::string_view head, const Blocks& rest, int depth) {
+    GzipReader reader(head, rest);
+    const std::string_view first = reader.next();
+    // An archive counts its own files.
+    std::uint64_t& count = is_packed(first) ? inflated_ : bytes_;
+    count += first.size();
+    const Blocks blocks = [&] {
+      const std::string_view block = is_too_large() ? std::string_view{} : reader.next();
+      count += block.size();
+      return block;
+    };
+    open(name, first, blocks, depth);
+    // The checksum follows the last byte.
+    while (!blocks().empty()) {
+    }
+    is_damaged_ = is_damaged_ || reader.is_damaged();
+  }
+
   void open_entries(const std::string& name, archive* reader, int depth) {
     std::string buffer(kBlockSize, '\0');
     const Blocks blocks = [&] { return fill(reader, buffer); };
@@ -100,6 +123,8 @@ class Unpacker {
 
   FileReader read_;
   std::uint64_t bytes_ = 0, files_ = 0;
+  /// The bytes of archives that were in gzip.
+  std::uint64_t inflated_ = 0;
   bool is_damaged_ = false;
 };
 
