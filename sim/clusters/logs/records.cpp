@@ -79,28 +79,28 @@ std::string_view source_after_time(std::string_view stamp, std::string_view rest
              : std::string_view{};
 }
 
-/// Reads the pod or the host in logfmt, or in the labels of Loki.
-std::string_view labelled_source(std::string_view line) {
-  for (const std::string_view key : {"pod=", "hostname=", "host="})
-    if (const std::size_t at = line.find(key); at != std::string_view::npos) {
-      line.remove_prefix(at + key.size());
-      if (line.starts_with('"')) line.remove_prefix(1);
-      return line.substr(0, line.find_first_of("\" ,}"));
-    }
-  return {};
-}
-
-/// Reads the pod in the labels of Grafana ({"pod": "a"} or {pod="a"}), or in the tags of Datadog
-/// (pod_name:a).
-std::string_view pod_in_labels(std::string_view labels) {
-  for (std::size_t at = labels.find("pod"); at != std::string_view::npos; at = labels.find("pod", at + 1)) {
-    std::string_view rest = labels.substr(at + 3);
-    if (rest.starts_with("_name")) rest.remove_prefix(5);
+/// Reads the value of a label in logfmt (pod=a), Loki ({pod="a"}), Grafana ({"pod": "a"}) or Datadog (pod:a).
+std::string_view label_in(std::string_view labels, std::string_view key) {
+  for (std::size_t at = labels.find(key); at != std::string_view::npos; at = labels.find(key, at + 1)) {
+    std::string_view rest = labels.substr(at + key.size());
     if (rest.starts_with('"')) rest.remove_prefix(1);
     if ((at > 0 && is_letter(labels[at - 1])) || rest.find_first_of(":=") != 0) continue;
     rest.remove_prefix(std::min(rest.find_first_not_of(" \"", 1), rest.size()));
     return rest.substr(0, rest.find_first_of("\" ,}"));
   }
+  return {};
+}
+
+std::string_view pod_in_labels(std::string_view labels) {
+  const std::string_view pod = label_in(labels, "pod");
+  return pod.empty() ? label_in(labels, "pod_name") : pod;
+}
+
+/// Reads the pod or the host among the labels of a line. Its message may have such words before a colon.
+std::string_view labelled_source(std::string_view line) {
+  for (const std::string_view key : {"pod=", "pod_name=", "hostname=", "host="})
+    if (const std::size_t at = line.find(key); at != std::string_view::npos)
+      return label_in(line.substr(at), key.substr(0, key.size() - 1));
   return {};
 }
 
