@@ -33,7 +33,7 @@ constexpr BuildTool kBuildTools[] = {{kSelectTool, Icon::menu, {"Settings", "Aju
                                      {"slow", Icon::slow, {"Slow down", "Ralentizar"}},
                                      {"degrade", Icon::loss, {"Lose messages", "Pérdidas"}}};
 /// The other verbs that need nothing but nodes.
-constexpr std::string_view kBuildMoreVerbs[] = {"cut",     "hold",  "skew", "move",    "churn",
+constexpr std::string_view kBuildMoreVerbs[] = {"cut",     "reset", "hold", "skew",    "move", "churn",
                                                 "weather", "leave", "join", "restart", "heal"};
 
 /// In a narrower view, the tools show only their icons. Unit: pixels.

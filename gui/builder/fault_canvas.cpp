@@ -169,7 +169,7 @@ NodeSet FaultCanvas::cable_under(const QLineF& stroke) const {
 
 const Text& FaultCanvas::hint() const {
   if (tool_ == kSelectTool) return kCanvasSelect;
-  if (tool_ == "cut") return kCanvasLink;
+  if (tool_ == "cut" || tool_ == "reset") return kCanvasLink;
   if (tool_ != "split") return kCanvasClick;
   return shown_split() == kNoFault ? kCanvasCut : kCanvasWall;
 }
@@ -227,7 +227,7 @@ void FaultCanvas::mouseReleaseEvent(QMouseEvent* event) {
 void FaultCanvas::finish_drag(const QPolygonF& stroke) {
   const QLineF line(stroke.front(), stroke.back());
   const NodeId node = scene_.node_at(line.p1());
-  if (tool_ == "cut") {
+  if (tool_ == "cut" || tool_ == "reset") {
     const NodeId other = scene_.node_at(line.p2());
     const NodeSet ends =
         node != kNobody && other != kNobody ? set_union(NodeSet{node}, NodeSet{other}) : cable_under(line);

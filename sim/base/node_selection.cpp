@@ -183,10 +183,20 @@ class Parser {
 
   void trigger(Terms& terms, In in) {
     const Piece that = pieces_.take();
-    pieces_.take();
+    const Piece field = pieces_.take();
     if (states_ == States::refused) return fail(that, say(kNodesStateRefused));
-    if (in == In::pool) return fail(that, say(kNodesUnexpected, in_quotes(NodeSelection::kTrigger)));
-    terms.draws.push_back({.pool = names_.all(), .state = std::string(NodeSelection::kTrigger)});
+    if (in == In::pool)
+      return fail(that, say(kNodesUnexpected, in_quotes("that " + std::string(field.text))));
+    terms.draws.push_back({.pool = names_.all(),
+                           .state = std::string(NodeSelection::kTrigger),
+                           .mark_field = field.is("node") ? "" : std::string(field.text)});
+  }
+
+  /// "that node", or a field of the mark: "that peer". A node may be called "that".
+  bool at_trigger(const Piece& piece) const {
+    if (!piece.is("that") || !pieces_.ahead().is_word()) return false;
+    return pieces_.ahead().is("node") || (!names_.find("that") && names_.group("that") == nullptr &&
+                                          !pieces_.ahead().is("is") && !pieces_.ahead().is("are"));
   }
 
   void add(Terms& terms, const NodeRanges& nodes, const Piece& piece) {
@@ -202,7 +212,7 @@ class Parser {
       if (in == In::pool) return fail(piece, say(kNodesDrawInDraw), say(kNodesDrawInDrawHint));
       return draw(terms);
     }
-    if (piece.is("that") && pieces_.ahead().is("node")) return trigger(terms, in);
+    if (at_trigger(piece)) return trigger(terms, in);
     if (piece.is("{")) return braces(terms, in);
     if (piece.is("rest")) return the_rest(terms, in);
     if (piece.is("all")) return add(terms, names_.all(), pieces_.take());

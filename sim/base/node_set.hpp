@@ -59,6 +59,8 @@ struct NodeSelection {
     /// Empty: all nodes of the pool.
     std::string state{};
     bool is_negated = false;
+    /// With kTrigger: the mark's field that names the nodes, as in "that peer". Empty: the mark's own node.
+    std::string mark_field{};
 
     /// How many of the pool: the whole of it, unless drawn. 0 where coins decide.
     std::uint32_t size() const;

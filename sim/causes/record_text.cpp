@@ -117,7 +117,10 @@ Text record_sentence(const Record& r) {
               "vuelve a haber espacio en el búfer de envío de {0} hacia {1}"};
     case RecordKind::joined: return {"{0} joins the network", "{0} se incorpora a la red"};
     case RecordKind::left: return {"{0} leaves the network", "{0} abandona la red"};
-    case RecordKind::moved: return {"{0} gets another address", "{0} cambia de dirección"};
+    case RecordKind::moved:
+      return r.b == kWithNewName
+                 ? Text{"{0} gets a new name and a new address", "{0} recibe otro nombre y otra dirección"}
+                 : Text{"{0} gets another address", "{0} cambia de dirección"};
     case RecordKind::struck: return r.other == kNobody ? kLinksStruck : kLinkStruck;
     case RecordKind::repaired: return r.other == kNobody ? kLinksRepaired : kLinkRepaired;
     case RecordKind::connected: return {"{0} is connected to {1}", "{0} queda conectado con {1}"};

@@ -36,6 +36,7 @@ constexpr Text kBesides{"Events that are not listed link this to {}.",
                         "También hay eventos, fuera de la lista, que llevan hasta {}."};
 constexpr Text kLoop{"a loop: this happens {0} times from {1} on, and each time leads to the next",
                      "un bucle: ocurre {0} veces desde los {1}, y cada vez provoca la siguiente"};
+constexpr Text kSetOff{"{0} begins, because {1}", "empieza {0}, porque {1}"};
 constexpr Text kAndMoreFaults{"{0} and {1} more", "{0} y {1} más"};
 
 constexpr std::size_t kMostSteps = 12, kMostBesides = 4;
@@ -163,7 +164,22 @@ class ChainText {
         mark = alike_about(story_, mark, subject, blueprint_);
     }
     for (const WhyStep& step : chain.steps) add_fault(named, step.fault);
+    if (!chain.steps.empty()) add_triggers(named, chain);
     return named;
+  }
+
+  /// Adds the mark that set off each of these steps.
+  void add_triggers(const std::vector<FaultId>& faults, WhyChain& chain) const {
+    for (const FaultMoment& moment : story_.moments()) {
+      if (moment.trigger == kNoMark || !contains(faults, moment.fault) ||
+          moment.time > chain.steps.front().time || chain.branches.size() >= kMostBesides)
+        continue;
+      WhyChain branch;
+      const UserText text = say(kSetOff, fault_in_sentence(moment.fault, blueprint_), says(moment.trigger));
+      branch.steps.push_back(event_step(text, text, moment.time, moment.fault));
+      step(moment.trigger, branch);
+      chain.branches.push_back(std::move(branch));
+    }
   }
 
   /// Adds a step for a mark that repeats in a cycle. Returns the reason of the first repetition,

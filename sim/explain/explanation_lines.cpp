@@ -41,6 +41,9 @@ constexpr Text kWhyFaultIntruded{
     "{0} actuó {1}. Mensajes escuchados: {2}. Mensajes alterados, falsificados o repetidos: {3}."};
 constexpr Text kWhyFaultTook{"{0} was active {1}, and stopped {2} {2:message|messages}.",
                              "{0} actuó {1}, y detuvo {2} {2:mensaje|mensajes}."};
+constexpr Text kWhyFaultReset{
+    "{0} acted {1}. Connections reset: {2}. Attempts to connect refused: {3}. Messages lost: {4}.",
+    "{0} actuó {1}. Conexiones cortadas con un reset: {2}. Intentos de conexión rechazados: {3}. Mensajes perdidos: {4}."};
 constexpr Text kWhyFaultDelayed{"{0} was active {1}, and delayed {2} {2:message|messages}.",
                                 "{0} actuó {1}, y retrasó {2} {2:mensaje|mensajes}."};
 constexpr Text kWhyFaultActed{"{0} acted on {2} {1}.", "{0} actuó sobre {2} {1}."};
@@ -271,6 +274,9 @@ UserText direct_effect(const UserText& title, const Receipt& receipt, const Blue
   if (receipt.overheard + receipt.tampered != 0)
     return say(kWhyFaultIntruded, title, span, count(receipt.overheard), count(receipt.tampered));
   if (!receipt.nodes.empty()) return say(kWhyFaultActed, title, span, listed_nodes(receipt.nodes, blueprint));
+  if (receipt.reset + receipt.refused != 0)
+    return say(kWhyFaultReset, title, span, count(receipt.reset), count(receipt.refused),
+               count(receipt.taken));
   if (receipt.taken == 0 && delayed != 0) return say(kWhyFaultDelayed, title, span, count(delayed));
   return say(kWhyFaultTook, title, span, count(receipt.taken));
 }

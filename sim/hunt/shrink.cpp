@@ -401,7 +401,7 @@ class Shrinker {
     for (const std::string_view key : kSceneExtras) changed = drop_key("", key) || changed;
     for (const std::string_view key : kNetworkTrouble) changed = drop_key("network", key) || changed;
     for (std::size_t i = 0; i < steps() && !ended_; ++i)
-      for (const std::string_view key : {"in-flight", "disk"}) {
+      for (const std::string_view key : {"in-flight", "disk", "identity"}) {
         if (step(i).find(key) == nullptr) continue;
         Json plain = step(i);
         drop(plain, key);

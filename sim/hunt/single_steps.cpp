@@ -45,8 +45,15 @@ std::optional<Json> occurrence_of(const Record& begin, const Json& written, cons
   if (!std::holds_alternative<verbs::Degrade>(read.verb)) drop(details, "delay");
   for (const JsonMember& member : details.members()) step.add(member.key, member.value);
 
-  const auto sides = named_sides(begin.fault, static_cast<std::uint32_t>(begin.a), blueprint);
+  auto sides = named_sides(begin.fault, static_cast<std::uint32_t>(begin.a), blueprint);
   if (!sides || sides->empty()) return step;
+  if (const auto* const command = std::get_if<verbs::Do>(&read.verb)) {
+    for (std::size_t i = 0; i < command->arguments.size(); ++i) {
+      if ((*sides)[i + 1].empty()) return {};
+      step.add(command->arguments[i].name, text_of_nodes((*sides)[i + 1], blueprint.scenario));
+    }
+    sides->resize(1);
+  }
   const auto target = text_of_sides(read, *sides, blueprint.scenario);
   if (!target) return {};
   return step.add(std::string(key_of_target(read)), *target);

@@ -24,6 +24,7 @@ enum class StormFault : std::uint8_t {
   mute,
   deafen,
   link,
+  reset,
   hold,
   lose,
   reorder
@@ -37,13 +38,20 @@ constexpr Text kStormSize{
 constexpr Text kStormKinds{
     "Tried: crashes of hosts and processes, pauses, partitions, cuts of single links and directions, and held, lost, delayed and duplicated messages.",
     "Se probaron: caídas de máquinas y procesos, pausas, particiones, cortes de un enlace o de un sentido, y mensajes retenidos, perdidos, retrasados y duplicados."};
+constexpr Text kStormResets{
+    "Some cuts rejected packets, and some faults reset connections.",
+    "Algunos cortes rechazaron paquetes, y algunos fallos cortaron conexiones con un reset."};
+constexpr Text kStormNames{"Some crashed nodes returned under a new name.",
+                           "Algunos nodos caídos volvieron con otro nombre."};
 constexpr Text kStormStates{"Some faults struck nodes in these states: {}.",
                             "Algunos fallos se dirigieron a nodos en estos estados: {}."};
 constexpr Text kStormMarks{"Some came just after these marks: {}.",
                            "Algunos llegaron justo después de estas marcas: {}."};
+constexpr Text kStormNotWide{"resets and new names (wide-storm), ",
+                             "resets y cambios de nombre (wide-storm), "};
 constexpr Text kStormLeftOut{
-    "Not tried: lost disks, wrong clocks, slow nodes, other settings, and commands that the file lacks.",
-    "No se probaron: discos perdidos, relojes erróneos, nodos lentos, otros ajustes ni órdenes que el archivo no tenga."};
+    "Not tried: {}lost disks, wrong clocks, slow nodes, other settings, and commands that the file lacks.",
+    "No se probaron: {}discos perdidos, relojes erróneos, nodos lentos, otros ajustes ni órdenes que el archivo no tenga."};
 
 constexpr StormFault kStormFaults[] = {
     StormFault::crash, StormFault::crash,   StormFault::crash,   StormFault::kill, StormFault::pause,
@@ -81,6 +89,14 @@ NodeSet storm_pool(const Scenario& scenario) {
       servers.push_back(group.nodes());
   }
   return nodes_of(servers.empty() ? all : servers);
+}
+
+/// Whether a new name matters to one of these nodes.
+bool has_names(const Scenario& scenario, const NodeSet& pool) {
+  for (const Group& group : scenario.groups)
+    for (const StackEntry& layer : group.stack)
+      if (layer.protocol->depends_on_name && contains(pool, group.first)) return true;
+  return false;
 }
 
 /// The longest time among a layer's parameters, up to `most`.
@@ -146,6 +162,7 @@ struct Storm::Series {
   /// The longest fault, and the longest time since the mark or since the previous fault.
   Duration lasts{}, wait{};
   std::uint64_t count = 1;
+  bool rejects = false, renames = false;
 };
 
 Storm::Storm(const Quarry& quarry, const Trials& trials, const StormOptions& options)
@@ -153,7 +170,8 @@ Storm::Storm(const Quarry& quarry, const Trials& trials, const StormOptions& opt
       bounds_(quarry.bounds),
       pool_(storm_pool(example_->scenario)),
       scale_(
-          options.scale.value_or(time_scale(example_->scenario, pool_, bounds_.latest - bounds_.earliest))) {
+          options.scale.value_or(time_scale(example_->scenario, pool_, bounds_.latest - bounds_.earliest))),
+      is_wide_(options.is_wide) {
   while (grain_ * 10'000 <= scale_) grain_ *= 10;
   for (const Group& group : example_->scenario.groups)
     if (contains(pool_, group.first)) states_ = set_union(states_, states_of(group));
@@ -225,8 +243,11 @@ std::vector<Json> Storm::steps_of(std::uint64_t seed) const {
   auto [stream, aiming] = streams_of(seed);
   const Bounds period = period_of(stream, aiming);
   std::vector<Json> steps;
-  for (std::uint64_t left = 1 + stream.below(kMostSeries); left > 0; --left)
-    add_series(draw_series(stream, !steps.empty()), period, stream, steps);
+  for (std::uint64_t left = 1 + stream.below(kMostSeries); left > 0; --left) {
+    Series series = draw_series(stream, !steps.empty());
+    if (is_wide_) widen(series, stream);
+    add_series(series, period, stream, steps);
+  }
   if (!messages_ || pool_.size() < 2 || aiming.below(2) != 0) return steps;
   // Races need nodes that run, so most spells come alone.
   if (aiming.below(4) != 0) steps.clear();
@@ -253,6 +274,18 @@ Storm::Series Storm::draw_series(Stream& stream, bool may_follow_marks) const {
   return series;
 }
 
+void Storm::widen(Series& series, Stream& stream) const {
+  const bool is_cut = series.fault >= StormFault::split && series.fault <= StormFault::link;
+  if (is_cut && stream.below(4) == 0) series.fault = StormFault::reset;
+  else if (is_cut) series.rejects = stream.below(2) == 0;
+  series.renames =
+      series.fault <= StormFault::kill && has_names(example_->scenario, pool_) && stream.below(2) == 0;
+  std::vector<std::string> subjects;
+  for (const auto& [field, type] : subject_fields(example_->scenario, series.mark))
+    if (type == FieldType::node) subjects.push_back("that " + field);
+  if (!subjects.empty() && stream.below(2) == 0) series.victim = one_of(subjects, stream);
+}
+
 void Storm::add_series(const Series& series, const Bounds& period, Stream& stream,
                        std::vector<Json>& steps) const {
   const Duration end = period.latest;
@@ -277,7 +310,9 @@ void Storm::add_series(const Series& series, const Bounds& period, Stream& strea
       if (series.fault < StormFault::lose) step.add("delay", text_of_time(wait));
     }
     add_fault(step, series, stream);
-    step.add("for", text_of_time(lasts));
+    if (series.rejects) step.add("how", "reject");
+    if (series.renames) step.add("identity", "new");
+    if (series.fault != StormFault::reset) step.add("for", text_of_time(lasts));
     steps.push_back(std::move(step));
   }
 }
@@ -304,6 +339,9 @@ void Storm::add_fault(Json& step, const Series& series, Stream& stream) const {
     case StormFault::mute: step.add("cut", victim + " -> " + others); break;
     case StormFault::deafen: step.add("cut", others + " -> " + victim); break;
     case StormFault::link: step.add("cut", victim + " - " + peer()); break;
+    case StormFault::reset:
+      step.add("reset", victim + " - " + (stream.below(2) == 0 ? others : peer()));
+      break;
     case StormFault::hold:
       step.add("hold", victim + " -> " + (stream.below(2) == 0 ? others : peer()));
       break;
@@ -340,16 +378,19 @@ std::vector<UserText> Storm::summary(std::uint64_t runs) const {
     const Bounds period = period_of(stream, aiming);
     earliest = std::min(earliest, period.earliest);
     latest = std::max(latest, period.latest);
-    for (const Json& step : steps) insert(lengths, time_in(step, "for").value_or(grain_));
+    for (const Json& step : steps)
+      if (const auto lasts = time_in(step, "for")) insert(lengths, *lasts);
   }
   if (lengths.empty()) return {};
   std::vector<UserText> lines{
       say(kStormSize, counts.front(), counts.back(), text_of_nodes(pool_, example_->scenario), both(earliest),
           both(latest), both(lengths.front()), both(lengths.back())),
       say(kStormKinds)};
+  if (is_wide_) lines.push_back(say(kStormResets));
+  if (is_wide_ && has_names(example_->scenario, pool_)) lines.push_back(say(kStormNames));
   if (!states_.empty()) lines.push_back(say(kStormStates, fmt::format("{}", fmt::join(states_, ", "))));
   if (!marks_.empty()) lines.push_back(say(kStormMarks, fmt::format("{}", fmt::join(marks_, ", "))));
-  lines.push_back(say(kStormLeftOut));
+  lines.push_back(say(kStormLeftOut, is_wide_ ? UserText{} : say(kStormNotWide)));
   return lines;
 }
 

@@ -20,6 +20,8 @@ struct StormOptions {
   bool follows_messages = true;
   /// Replaces the time scale of the protocols.
   std::optional<Duration> scale{};
+  /// Also rejects packets, resets connections, renames nodes, and strikes the subjects of marks.
+  bool is_wide = false;
 };
 
 class Storm {
@@ -41,6 +43,7 @@ class Storm {
   void keep_what_occurs(const Quarry& quarry, const Trials& trials);
   std::vector<Json> steps_of(std::uint64_t seed) const;
   Series draw_series(Stream& stream, bool may_follow_marks) const;
+  void widen(Series& series, Stream& stream) const;
   void add_series(const Series& series, const Bounds& period, Stream& stream, std::vector<Json>& steps) const;
   void add_fault(Json& step, const Series& series, Stream& stream) const;
   /// A round time above half of `most`, and at least one grain.
@@ -51,6 +54,7 @@ class Storm {
   NodeSet pool_;
   Duration scale_{}, grain_{1};
   std::vector<std::string> marks_, states_;
+  bool is_wide_ = false;
   /// The times of the first and the last message in a run without a storm. Nothing: the storms ignore
   /// messages.
   std::optional<std::pair<Duration, Duration>> messages_;

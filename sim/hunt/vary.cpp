@@ -12,11 +12,15 @@ namespace netsplit::hunt {
 namespace {
 
 constexpr Text kVaryKind{"{} cannot be varied", "{} no se puede variar"};
-constexpr Text kVaryKinds{"write one or more of split, pause, crash and storm, separated by commas",
-                          "escriba uno o más de split, pause, crash y storm, separados por comas"};
+constexpr Text kVaryKinds{
+    "write one or more of split, pause, crash, storm and wide-storm, separated by commas",
+    "escriba uno o más de split, pause, crash, storm y wide-storm, separados por comas"};
 
-constexpr std::pair<std::string_view, Kind> kKinds[] = {
-    {"split", Kind::split}, {"pause", Kind::pause}, {"crash", Kind::crash}, {"storm", Kind::storm}};
+constexpr std::pair<std::string_view, Kind> kKinds[] = {{"split", Kind::split},
+                                                        {"pause", Kind::pause},
+                                                        {"crash", Kind::crash},
+                                                        {"storm", Kind::storm},
+                                                        {"wide-storm", Kind::wide_storm}};
 
 /// Lengths are halved up to so many times: short faults are as likely as long ones.
 constexpr std::uint64_t kHalvings = 6;

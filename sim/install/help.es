@@ -706,7 +706,8 @@ Opciones
                           ("never two-clusters")
   --vary TIPOS            sortea otros lados, nodos y tiempos para los fallos, y
                           añade fallos nuevos: split, pause, crash. storm añade
-                          muchos fallos breves
+                          muchos fallos breves; wide-storm añade además resets y
+                          cambios de nombre
   --even-storms           reparte los fallos de la tormenta por igual, y no
                           donde hay mensajes
   --runs N                como mucho N ejecuciones. Por defecto, 10 000

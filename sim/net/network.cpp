@@ -123,6 +123,10 @@ bool Network::acts(FaultId fault) const {
   return first != keys_by_fault_.end() && first->first == fault;
 }
 
+bool Network::rejects(FaultId fault) const {
+  return acts(fault) && condition_of(keys_by_fault_.lower_bound({fault, 0})->second).rejects;
+}
+
 const std::vector<Condition>& Network::conditions() const {
   if (std::exchange(listed_at_, changes_) == changes_) return listed_;
   listed_.clear();
@@ -330,7 +334,7 @@ const LinkValues::Line& Network::degraded_line(std::uint32_t own, std::uint32_t 
 bool Network::is_cut_off(NodeId node) const {
   if (cells_.empty()) return false;
   for (std::uint32_t to = 0; to < classes_.nodes(); ++to)
-    if (NodeId{to} != node && reaches(node, NodeId{to})) return false;
+    if (NodeId{to} != node && !is_down(node, NodeId{to})) return false;
   return true;
 }
 

@@ -35,6 +35,8 @@ struct Condition {
   LinkChange change;
   /// Which of its fault's conditions, if that has several.
   std::uint32_t number = 0;
+  /// Kind::cut: a firewall blocks the packets. The links stay up, so routes keep using them.
+  bool rejects = false;
 };
 
 /// The network's decision about one copy of a packet when it is sent.
@@ -150,10 +152,14 @@ class Network {
 
   /// Returns the fault that cuts this direction, or kNoFault.
   FaultId cut_of(NodeId from, NodeId to) const { return cell_of(from, to).cut; }
+  /// Whether the fault is a cut that rejects packets now. O(log conditions).
+  bool rejects(FaultId fault) const;
+  /// Whether a cut has taken the link down. A firewall does not.
+  bool is_down(NodeId from, NodeId to) const { return !reaches(from, to) && !rejects(cut_of(from, to)); }
   /// Whether the link does nothing but delay a packet: it has no fault, loss, queue or limit.
   bool only_delays(NodeId from, NodeId to) const;
 
-  /// Whether cuts keep all that a node sends from everybody else.
+  /// Whether all links from the node are down.
   bool is_cut_off(NodeId node) const;
 
   /// How often rules and conditions have changed: until it grows, reaches() answers as before.

@@ -33,9 +33,15 @@ class Addresses {
   Address known(NodeId holder, NodeId node) const {
     if (holder == node) return own(node);
     const auto book = known_.find(holder);
-    if (book == known_.end()) return 0;
+    if (book == known_.end()) return of_name(node);
     const auto found = book->second.find(node);
-    return found == book->second.end() ? Address{0} : found->second;
+    return found == book->second.end() ? of_name(node) : found->second;
+  }
+  /// The address that the node had when it got its present name. Every node can look it up.
+  Address of_name(NodeId node) const {
+    if (own_.empty()) return 0;
+    const auto found = own_.find(node);
+    return found == own_.end() ? Address{0} : found->second.of_name;
   }
 
   /// Gives the node its next address.
@@ -44,19 +50,25 @@ class Addresses {
     ++own.address;
     own.by = by;
   }
+  /// Gives the node a new name and its next address, which all nodes use from now on. O(nodes).
+  void rename(NodeId node, FaultId by) {
+    move(node, by);
+    own_[node].of_name = own_[node].address;
+    for (auto& book : known_) book.second.erase(node);
+  }
   void learn(NodeId holder, NodeId node, Address address) {
     if (known(holder, node) != address) known_[holder][node] = address;
   }
-  /// The node knows only the addresses of the start again.
+  /// The node knows only the addresses of the names again.
   void forget(NodeId holder) { known_.erase(holder); }
 
  private:
   struct Own {
-    Address address = 0;
+    Address address = 0, of_name = 0;
     FaultId by = kNoFault;
   };
   std::map<NodeId, Own> own_;
-  /// The addresses that are not 0, by the node that holds them.
+  /// The addresses that were learned, by the node that holds them.
   std::map<NodeId, std::map<NodeId, Address>> known_;
 };
 

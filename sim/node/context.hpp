@@ -378,6 +378,12 @@ class Context : public causes::CauseContext {
   /// Where this node can be reached now. Addresses are numbers that say nothing but whether they are the
   /// same.
   Address address() const { return frame_->addresses->own(self()); }
+  /// Tells this node's names apart: 0 at first, and another number after each step with "identity": "new".
+  std::uint32_t name_number() const {
+    static_assert(
+        requires { P::depends_on_name; }, "netsplit: declare static constexpr bool depends_on_name = true");
+    return frame_->addresses->of_name(self());
+  }
   /// From now on this node sends what is for `node` to that address. A restart forgets it.
   void learn(NodeId node, Address address) {
     frame_->effects->add({.kind = Effect::Kind::learn, .node = node, .a = address});

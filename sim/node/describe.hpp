@@ -265,6 +265,7 @@ template <class P>
   info.has_last_word = requires(P p, Context<P>& ctx) { p.on_stop(ctx); };
   info.supervises = requires(P p, Context<P>& ctx) { p.on_process_ended(ctx); };
   if constexpr (requires { P::may_delay_exit; }) info.may_delay_exit = P::may_delay_exit;
+  if constexpr (requires { P::depends_on_name; }) info.depends_on_name = P::depends_on_name;
   if constexpr (requires { P::may_exit; }) info.may_exit = P::may_exit;
   if constexpr (requires { P::answers; }) {
     for (const std::string_view format : P::answers) detail::add(info.answers, format);

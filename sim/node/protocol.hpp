@@ -31,6 +31,7 @@
 //   views                  tables, logs and placements that it shows (sim/node/views.hpp)
 //   may_exit               it may end its node by itself, so that a timeline may restart it
 //   may_delay_exit         it handles SIGTERM: its on_leave may call ctx.delay_exit()
+//   depends_on_name        it treats a node with a new name as a stranger; ctx.name_number(), ctx.address()
 //   guarantees, properties what it promises; claims with a name
 //   invariants             conditions that every scenario judges; pair_properties compare two nodes
 //   answers, answer        formats of the real world in which it answers about itself (sim/node/answer.hpp)

@@ -148,6 +148,8 @@ struct ProtocolInfo {
   bool supervises = false;
   /// Its on_leave may call Context::delay_exit().
   bool may_delay_exit = false;
+  /// It models what happens when its node returns under a new name.
+  bool depends_on_name = false;
   /// Formats of the real world in which a node can answer about itself; and the answer, from the object that
   /// `observations` read. Empty if there are none.
   std::vector<std::string> answers;

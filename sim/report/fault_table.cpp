@@ -35,7 +35,9 @@ constexpr RareColumn kRareColumns[] = {{&Receipt::delayed, sentence::fault_colum
                                        {&Receipt::held, sentence::fault_column_held},
                                        {&Receipt::parked, sentence::fault_column_parked},
                                        {&Receipt::overheard, sentence::fault_column_overheard},
-                                       {&Receipt::tampered, sentence::fault_column_tampered}};
+                                       {&Receipt::tampered, sentence::fault_column_tampered},
+                                       {&Receipt::reset, sentence::fault_column_reset},
+                                       {&Receipt::refused, sentence::fault_column_refused}};
 
 class FaultTable {
  public:

@@ -73,7 +73,7 @@ class Grouping {
     const auto& moments = story_.moments();
     std::size_t m = 0;
     const auto add_faults_until = [&](SimTime time) {
-      for (; m < moments.size() && moments[m].time <= time; ++m) {
+      for (; m < moments.size() && moments[m].time <= time && !awaits_mark(moments[m]); ++m) {
         add_churn_until(moments[m].time - Duration{1});
         add_fault(moments[m]);
       }
@@ -105,6 +105,13 @@ class Grouping {
     std::size_t number = 0;
     Happening what;
   };
+
+  /// Whether the step follows the event of the next mark.
+  bool awaits_mark(const FaultMoment& moment) const {
+    const auto& marks = story_.marks();
+    return moment.trigger != SentMessage::kNoMark && next_mark_ < marks.size() &&
+           (next_mark_ <= moment.trigger || marks[next_mark_].event == marks[moment.trigger].event);
+  }
 
   Key key_of(const ToldMark& mark) const {
     const MarkInfo& info = info_of(mark, blueprint_);

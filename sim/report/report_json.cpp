@@ -92,6 +92,10 @@ Json json_of(const RunReport::Fault& f, const std::vector<std::string>& node_nam
             {"acted-on", acted},
             {"state-changed", changed},
             {"subject", subject_key(f.subject())}};
+  if (r.reset + r.refused != 0) {
+    json["connections-reset"] = r.reset;
+    json["connects-refused"] = r.refused;
+  }
   if (f.toll) {
     json["operations-failed"] = f.toll->failed;
     json["operations-late"] = f.toll->late;

@@ -64,6 +64,8 @@ inline constexpr Text fault_column_held{"held", "retenidos"};
 inline constexpr Text fault_column_parked{"waiting", "en espera"};
 inline constexpr Text fault_column_overheard{"overheard", "escuchados"};
 inline constexpr Text fault_column_tampered{"forged", "falsos"};
+inline constexpr Text fault_column_reset{"resets", "resets"};
+inline constexpr Text fault_column_refused{"refusals", "rechazos"};
 inline constexpr Text fault_column_failed{"requests not ok", "sin éxito"};
 inline constexpr Text fault_column_late{"slow requests", "peticiones lentas"};
 inline constexpr Text fault_column_late_too{"slow", "lentas"};

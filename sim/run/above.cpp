@@ -55,8 +55,8 @@ void Above::end_process(NodeId node, bool has_failed) const {
   simulation_.faults_.end_process(simulation_.parts(), node, kNoFault, has_failed);
 }
 
-void Above::mark_made(NodeId node, LayerId layer, std::uint8_t mark) const {
-  simulation_.faults_.plan_after_mark(simulation_.run_, node, layer, mark, simulation_.run_.current);
+void Above::mark_made(NodeId node, LayerId layer, std::uint8_t mark, const void* body) const {
+  simulation_.faults_.plan_after_mark(simulation_.run_, {node, layer, mark, body}, simulation_.run_.current);
 }
 
 void Above::handle_parked(const Event& event) const { simulation_.handle_parked(event); }

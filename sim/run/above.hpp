@@ -55,7 +55,7 @@ class Above {
   /// The same, but a supervisor keeps running. `has_failed`: the process was not told to end.
   void end_process(NodeId node, bool has_failed) const;
   /// Plans the steps that wait for this mark.
-  void mark_made(NodeId node, LayerId layer, std::uint8_t mark) const;
+  void mark_made(NodeId node, LayerId layer, std::uint8_t mark, const void* body) const;
 
   // Faults ask.
 

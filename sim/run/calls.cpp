@@ -275,7 +275,7 @@ void Calls::apply_mark(const Parts& parts, const Effect& e, NodeId node, LayerId
               .because = reason == kNoBody ? nullptr : static_cast<const Because*>(run.bodies.body(reason))});
   if (run.is_watched()) run.last_mark = MarkId{e.about.value};
   run.judge.on_mark(run.scheduler.now(), layer, e.index, node, run.current);
-  parts.above.mark_made(node, layer, e.index);
+  parts.above.mark_made(node, layer, e.index, run.bodies.body(e.body));
   run.bodies.release(e.body);
   if (reason != kNoBody) run.bodies.release(reason);
 }

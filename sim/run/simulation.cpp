@@ -255,6 +255,7 @@ void Simulation::handle(const Parts& parts, const Event& event) {
     case EventKind::converge: transport_.converge(run_); break;
     case EventKind::segment:
       if (tag.index == kQuietSegment) transport_.remoting().arrive_quietly(run_, parts.above, event);
+      else if (tag.index == kFirewallSegment) transport_.lanes().segment_at_door(run_, parts.above, event);
       else transport_.lanes().arrive_segment(run_, parts.above, event);
       break;
     case EventKind::stream_timer:

@@ -10,9 +10,11 @@ namespace {
 
 const std::map<KeyKind, std::vector<std::string_view>>& word_choices() {
   static const std::map<KeyKind, std::vector<std::string_view>> kChoices = {
+      {KeyKind::blocking, {"drop", "reject"}},
       {KeyKind::disk, {"kept", "lost"}},
       {KeyKind::dying, {"host", "process"}},
       {KeyKind::draws, {"each-time", "once"}},
+      {KeyKind::identity, {"kept", "new"}},
       {KeyKind::in_flight, {"drop", "deliver", "hold"}},
       {KeyKind::intrusion, {"overhear", "replay", "alter", "forge"}},
       {KeyKind::protection, {"none", "cookie", "mac", "mac-counter", "tls"}},
@@ -53,9 +55,11 @@ std::span<const std::string_view> words_of(KeyKind kind) {
 Text kind_help(KeyKind kind) {
   using K = KeyKind;
   switch (kind) {
+    case K::blocking:
     case K::disk:
     case K::dying:
     case K::draws:
+    case K::identity:
     case K::in_flight:
     case K::intrusion:
     case K::protection:

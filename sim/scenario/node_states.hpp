@@ -4,6 +4,7 @@
 
 #include "sim/scenario/scenario.hpp"
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -25,12 +26,19 @@ std::optional<StateField> find_state(const Group& group, std::string_view state)
 /// The states of a group's protocols, sorted. `up` and `down` are not among them.
 std::vector<std::string> states_of(const Group& group);
 
-/// The sides of a step, or its nodes as the only side. Empty for `heal` and `release`.
+/// The fields with nodes of the marks that have this name, which may begin with that of a layer.
+std::map<std::string, FieldType> subject_fields(const Scenario& scenario, const std::string& name);
+
+/// The sides of a step, or its nodes as the first side, followed by the arguments of a command. Empty for
+/// `heal` and `release`.
 std::vector<NodeSelection> selections_of(const Verb& verb);
 bool selects_by_state(const Verb& verb);
 /// Takes the nodes that a side has found by their state out of the other sides. `sides` resolves
 /// `selections`.
 void separate(std::vector<NodeSet>& sides, const std::vector<NodeSelection>& selections);
+
+/// The values of a command whose arguments have these nodes. Nothing if an argument has no node, or too many.
+std::optional<FieldValues> command_values(const verbs::Do& command, const std::vector<NodeSet>& arguments);
 
 /// Reports the states of a step that none of its nodes can have.
 void check_states(Reading& reading, const Spot& spot, const Step& step);

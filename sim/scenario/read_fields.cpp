@@ -253,7 +253,7 @@ std::optional<FieldValue> read_count_or_share(Reading& reading, const Spot& spot
 
 }  // namespace
 
-std::optional<FieldValue> Reading::read_field(const Spot& spot, const FieldInfo& field) {
+std::optional<FieldValue> Reading::read_field(const Spot& spot, const FieldInfo& field, States states) {
   switch (field.type) {
     case FieldType::flag: {
       if (is_word(spot, "on") || is_word(spot, "off")) return FieldValue{is_word(spot, "on")};
@@ -263,16 +263,17 @@ std::optional<FieldValue> Reading::read_field(const Spot& spot, const FieldInfo&
     }
     case FieldType::node: {
       if (!spot->is_string()) return wrong_kind(spot, kKindOfNode), std::nullopt;
-      auto selection = read_nodes(spot);
+      auto selection = read_nodes(spot, states);
       if (!selection) return {};
       const bool one =
-          selection->but.empty() && selection->terms.size() == 1 && selection->terms[0].size() == 1;
+          selection->but.empty() && selection->terms.size() == 1 &&
+          (selection->terms[0].size() == 1 || selection->terms[0].state == NodeSelection::kTrigger);
       if (!one) return error(spot, say(sentence::read_one_node, shown(spot->text()))), std::nullopt;
       return FieldValue{std::move(*selection)};
     }
     case FieldType::nodes: {
       if (spot->is_string() && spot->text() == "{}") return FieldValue{select(NodeSet{}, "{}")};
-      auto selection = read_nodes(spot);
+      auto selection = read_nodes(spot, states);
       if (!selection) return {};
       return FieldValue{std::move(*selection)};
     }
@@ -306,7 +307,8 @@ std::optional<FieldValue> Reading::read_field(const Spot& spot, const FieldInfo&
 }
 
 FieldValues Reading::read_fields(const Spot& object, const std::vector<FieldInfo>& fields,
-                                 const Text& unknown_message, std::span<const std::string_view> skip) {
+                                 const Text& unknown_message, std::span<const std::string_view> skip,
+                                 States states) {
   FieldValues values;
   if (!object->is_object()) {
     wrong_kind(object, sentence::kind_of_object);
@@ -339,7 +341,8 @@ FieldValues Reading::read_fields(const Spot& object, const std::vector<FieldInfo
     }
     const auto position = static_cast<std::size_t>(found - fields.begin());
     given[position] = true;
-    if (auto value = read_field(spot, fields[position])) values.emplace_back(position, std::move(*value));
+    if (auto value = read_field(spot, fields[position], states))
+      values.emplace_back(position, std::move(*value));
   }
   for (std::size_t i = 0; i < fields.size(); ++i) {
     if (fields[i].required && !given[i]) {

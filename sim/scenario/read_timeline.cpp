@@ -117,11 +117,17 @@ WrittenVerb report_missing_verb(Reading& reading, const Spot& step) {
   return {};
 }
 
+/// Null if the member is no verb. Commands could have a field `reset` before there was such a verb.
+const VerbInfo* verb_in(const Spot& step, const JsonMember& member) {
+  const bool is_field = member.key == verbs::Reset::traits.word && step->find("do") != nullptr;
+  return is_field ? nullptr : find_verb(member.key);
+}
+
 /// Has no verb if the step has none or more than one, which is reported.
 WrittenVerb verb_of(Reading& reading, const Spot& spot) {
   WrittenVerb found;
   for (const JsonMember& member : spot->members()) {
-    if (find_verb(member.key) == nullptr || member.repeated) continue;
+    if (verb_in(spot, member) == nullptr || member.repeated) continue;
     if (found.member != nullptr) {
       reading.error_at_key(Spot(spot, member),
                            say(kStepTwoVerbs, shown(found.member->key), shown(member.key)),
@@ -139,7 +145,8 @@ void read_names_and_verbs(Reading& reading, const std::vector<Spot>& spots) {
     Reading::StepName step;
     if (spots[i]->is_object()) {
       for (const JsonMember& member : spots[i]->members()) {
-        if (find_verb(member.key) != nullptr && step.verb.empty()) step.verb = find_verb(member.key)->word;
+        if (verb_in(spots[i], member) != nullptr && step.verb.empty())
+          step.verb = find_verb(member.key)->word;
         if (member.key != "name" || member.repeated || !member.value.is_string()) continue;
         const Spot name(spots[i], member);
         step.named = reading.check_name(name, member.value.text(), false);

@@ -116,11 +116,13 @@ class Reading {
   std::optional<Pairs> read_pairs_in_key(const Spot& spot, PairForms forms);
 
   // Values of declared fields.
-  std::optional<FieldValue> read_field(const Spot& spot, const FieldInfo& field);
+  std::optional<FieldValue> read_field(const Spot& spot, const FieldInfo& field,
+                                       States states = States::refused);
   /// The members of an object that are fields; reports the unknown and the missing ones. `skip` are keys
   /// that mean something else there.
   FieldValues read_fields(const Spot& object, const std::vector<FieldInfo>& fields,
-                          const Text& unknown_message, std::span<const std::string_view> skip = {});
+                          const Text& unknown_message, std::span<const std::string_view> skip = {},
+                          States states = States::refused);
 
  private:
   void add(const Spot& spot, Place place, UserText message, UserText hint, Severity severity, bool column);

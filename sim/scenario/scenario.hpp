@@ -193,9 +193,18 @@ namespace verbs {
 struct Split {
   static constexpr VerbTraits traits{"split", VerbRole::fault, Undo::links};
   Pairs pairs;
+  /// A firewall answers each packet of a connection with a reset.
+  bool rejects = false;
 };
 struct Cut {
   static constexpr VerbTraits traits{"cut", VerbRole::fault, Undo::links};
+  Pairs pairs;
+  /// As in Split.
+  bool rejects = false;
+};
+/// Each end of an open connection gets a reset, if the link from that end is among the pairs.
+struct Reset {
+  static constexpr VerbTraits traits{"reset", VerbRole::fault, Undo::nothing};
   Pairs pairs;
 };
 /// No fault: all splits and cuts.
@@ -211,6 +220,8 @@ struct Crash {
   bool loses_disk = false;
   /// Only the process dies: its system closes the connections at once.
   bool closes_connections = false;
+  /// The nodes have a new name and a new address when they start again.
+  bool renames = false;
 };
 struct Restart {
   static constexpr VerbTraits traits{"restart",
@@ -219,6 +230,8 @@ struct Restart {
                                      {"{1} {0:restarts|restart}", "{0:se reinicia|se reinician} {1}"}};
   NodeSelection nodes;
   bool loses_disk = false;
+  /// As in Crash.
+  bool renames = false;
 };
 struct Pause {
   static constexpr VerbTraits traits{
@@ -291,6 +304,14 @@ struct Do {
   std::string text;
   /// `title` in the file is a field of the command, as it was before steps had titles.
   bool takes_title = false;
+  /// A field whose nodes depend on the state of the run, as in "nodes": "that peer". `text` leaves it out.
+  struct Argument {
+    /// A position in `values`.
+    std::size_t value = 0;
+    std::string name;
+    bool is_one_node = false;
+  };
+  std::vector<Argument> arguments{};
 };
 /// An intruder listens on links.
 struct Intrude {
@@ -324,6 +345,8 @@ struct Leave {
   Duration grace = kUsualGrace;
   /// The node finds its durable state when it joins again.
   bool keeps_disk = false;
+  /// As in Crash.
+  bool renames = false;
 };
 /// Nodes go down and come back after `away` under another address.
 struct Move {
@@ -368,9 +391,11 @@ struct Resize {
 using Verb = std::variant<verbs::Split, verbs::Cut, verbs::Heal, verbs::Crash, verbs::Restart, verbs::Pause,
                           verbs::Resume, verbs::Skew, verbs::Degrade, verbs::Hold, verbs::Release, verbs::Set,
                           verbs::Do, verbs::Intrude, verbs::Slow, verbs::Join, verbs::Leave, verbs::Move,
-                          verbs::Churn, verbs::Weather, verbs::Resize>;
+                          verbs::Churn, verbs::Weather, verbs::Resize, verbs::Reset>;
 
 const VerbTraits& traits_of(const Verb& verb);
+bool rejects_packets(const Verb& verb);
+bool renames_nodes(const Verb& verb);
 /// The verb's word in a file: "split", "cut", …
 std::string_view word_of(const Verb& verb);
 

@@ -46,9 +46,11 @@ Json words(std::span<const std::string_view> all) {
 Json of_kind(KeyKind kind) {
   using K = KeyKind;
   switch (kind) {
+    case K::blocking:
     case K::disk:
     case K::dying:
     case K::draws:
+    case K::identity:
     case K::in_flight:
     case K::intrusion:
     case K::protection:

@@ -29,6 +29,11 @@ bool loses_disk(const StepReading& at) {
   return disk && at.reading.read_word(*disk, words_of(KeyKind::disk)).value_or(0) == 1;
 }
 
+bool renames(const StepReading& at) {
+  const auto identity = at.step.find("identity");
+  return identity && at.reading.read_word(*identity, words_of(KeyKind::identity)).value_or(0) == 1;
+}
+
 /// Times of a churn. Such as are never more than 0 would never let time pass.
 std::optional<Law> read_times(const StepReading& at, std::string_view key) {
   const auto spot = at.step.find(key);
@@ -46,15 +51,16 @@ std::optional<Verb> read_crash(const StepReading& at) {
   const bool lost = loses_disk(at);
   const auto how = at.step.find("how");
   const bool is_process = how && at.reading.read_word(*how, words_of(KeyKind::dying)).value_or(0) == 1;
+  const bool is_renamed = renames(at);
   if (!nodes) return {};
-  return verbs::Crash{std::move(*nodes), lost, is_process};
+  return verbs::Crash{std::move(*nodes), lost, is_process, is_renamed};
 }
 
 std::optional<Verb> read_restart(const StepReading& at) {
   auto nodes = at.reading.read_nodes(at.value, States::allowed);
-  const bool lost = loses_disk(at);
+  const bool lost = loses_disk(at), is_renamed = renames(at);
   if (!nodes) return {};
-  return verbs::Restart{std::move(*nodes), lost};
+  return verbs::Restart{std::move(*nodes), lost, is_renamed};
 }
 
 std::optional<Verb> read_skew(const StepReading& at) {
@@ -106,8 +112,9 @@ std::optional<Verb> read_leave(const StepReading& at) {
   auto nodes = at.reading.read_nodes(at.value, States::allowed);
   const auto grace = at.step.find("grace");
   const auto time = grace ? at.reading.read_time(*grace) : verbs::Leave::kUsualGrace;
+  const bool is_renamed = renames(at);
   if (!nodes || !time) return {};
-  return verbs::Leave{std::move(*nodes), *time, at.step.find("disk") && !loses_disk(at)};
+  return verbs::Leave{std::move(*nodes), *time, at.step.find("disk") && !loses_disk(at), is_renamed};
 }
 
 std::optional<Verb> read_move(const StepReading& at) {

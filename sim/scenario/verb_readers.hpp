@@ -7,6 +7,11 @@ namespace netsplit::verb_reading {
 
 std::optional<Verb> read_crash(const StepReading& at);
 std::optional<Verb> read_restart(const StepReading& at);
+std::optional<Verb> read_split(const StepReading& at);
+std::optional<Verb> read_cut(const StepReading& at);
+std::optional<Verb> read_heal(const StepReading& at);
+std::optional<Verb> read_release(const StepReading& at);
+std::optional<Verb> read_degrade(const StepReading& at);
 std::optional<Verb> read_leave(const StepReading& at);
 std::optional<Verb> read_move(const StepReading& at);
 std::optional<Verb> read_resize(const StepReading& at);

@@ -188,6 +188,18 @@ std::optional<Verb> read_set(const StepReading& at) {
   return set;
 }
 
+std::vector<verbs::Do::Argument> arguments_in(const FieldValues& values,
+                                              const std::vector<FieldInfo>& fields) {
+  std::vector<verbs::Do::Argument> arguments;
+  for (std::size_t i = 0; i < values.size(); ++i) {
+    const FieldInfo& field = fields[values[i].first];
+    if (const auto* const nodes = std::get_if<NodeSelection>(&values[i].second);
+        nodes != nullptr && nodes->has_states())
+      arguments.push_back({i, field.name, field.type == FieldType::node});
+  }
+  return arguments;
+}
+
 std::optional<Verb> read_do(const StepReading& at) {
   const auto name = layer_and_name(at, &ProtocolInfo::commands);
   const auto on = at.step.find("on");
@@ -208,13 +220,19 @@ std::optional<Verb> read_do(const StepReading& at) {
                                        [](const FieldInfo& field) { return field.name == "title"; });
   for (const KeyInfo& key : keys_of_step(*find_verb("do")))
     if (key.word != "do" && (key.word != "title" || !takes_title)) own.push_back(key.word);
-  auto values = at.reading.read_fields(at.step.spot(), command->fields, kStepUnknownField, own);
-  std::string text = at.value->text();
+  verbs::Do step{
+      std::move(*nodes),
+      name->first,
+      static_cast<std::size_t>(command - commands.begin()),
+      at.reading.read_fields(at.step.spot(), command->fields, kStepUnknownField, own, States::allowed),
+      at.value->text(),
+      takes_title};
+  step.arguments = arguments_in(step.values, command->fields);
   for (const FieldInfo& field : command->fields)
-    if (const Json* const given = at.step.spot()->find(field.name))
-      text += " " + (given->is_string() ? given->text() : to_json_text(*given));
-  return verbs::Do{std::move(*nodes), name->first,     static_cast<std::size_t>(command - commands.begin()),
-                   std::move(values), std::move(text), takes_title};
+    if (const Json* const given = at.step.spot()->find(field.name);
+        given != nullptr && std::ranges::count(step.arguments, field.name, &verbs::Do::Argument::name) == 0)
+      step.text += " " + (given->is_string() ? given->text() : to_json_text(*given));
+  return step;
 }
 
 }  // namespace verb_reading

@@ -12,32 +12,13 @@
 #include <utility>
 
 namespace netsplit {
-namespace {
-
-constexpr Text kStepNothingToUndo{"the timeline has no {} to end",
-                                  "la línea de tiempo no tiene ningún {} que terminar"};
-constexpr Text kStepWrongUndo{"{0} is a {1}", "{0} es un {1}"};
-constexpr Text kStepWrongUndoHint{"end a {0} with {1}", "termine un {0} con {1}"};
-constexpr Text kStepWhoseDelay{"\"delay\" is ambiguous here: it may delay the step or the messages",
-                               "\"delay\" es ambiguo aquí: puede retrasar el paso o los mensajes"};
-constexpr Text kStepWhoseDelayHint{
-    "for messages write \"extra-delay\"; for the step write its time with \"at\"",
-    "para los mensajes escriba \"extra-delay\"; para el paso escriba su momento con \"at\""};
-constexpr Text kStepDegradeSaysNothing{
-    "\"degrade\" needs \"delay\", \"extra-delay\", \"loss\" or \"duplicate\"",
-    "\"degrade\" necesita \"delay\", \"extra-delay\", \"loss\" o \"duplicate\""};
-
-}  // namespace
-
 namespace verb_reading {
 
-constexpr PairForms kSideForms{true, true, true, false, States::allowed};
-
 template <class V>
-std::optional<Verb> read_sides(const StepReading& at) {
-  auto pairs = at.reading.read_pairs(at.value, kSideForms);
-  if (!pairs) return {};
-  return V{std::move(*pairs)};
+std::optional<Verb> read_nodes(const StepReading& at) {
+  auto nodes = at.reading.read_nodes(at.value, States::allowed);
+  if (!nodes) return {};
+  return V{std::move(*nodes)};
 }
 
 template <class V>
@@ -47,65 +28,22 @@ std::optional<Verb> read_links(const StepReading& at) {
   return V{std::move(*pairs)};
 }
 
-template <class V>
-std::optional<Verb> read_nodes(const StepReading& at) {
-  auto nodes = at.reading.read_nodes(at.value, States::allowed);
-  if (!nodes) return {};
-  return V{std::move(*nodes)};
-}
-
-/// Heal, Release: the name of a step with one of these verbs, or "all" of them.
-template <class V>
-std::optional<Verb> read_undo(const StepReading& at, std::initializer_list<std::string_view> verbs) {
-  Reading& reading = at.reading;
-  const auto undoes = [&](std::string_view verb) {
-    return std::find(verbs.begin(), verbs.end(), verb) != verbs.end();
-  };
-  const auto name = reading.read_text(at.value);
-  if (!name) return {};
-  if (*name == "all") {
-    const bool some = std::any_of(reading.steps.begin(), reading.steps.end(),
-                                  [&](const auto& s) { return undoes(s.verb); });
-    if (!some) return reading.error(at.value, say(kStepNothingToUndo, *verbs.begin())), std::nullopt;
-    return V{kNoFault};
-  }
-  const auto fault = reading.find_fault(at.value, *name);
-  if (!fault) return {};
-  const std::string_view verb = reading.steps[fault->index()].verb;
-  if (undoes(verb) || verb.empty()) return V{*fault};
-  const VerbInfo* other = find_verb(verb);
-  reading.error(at.value, say(kStepWrongUndo, shown(*name), verb),
-                other->undone_by.empty() ? UserText{} : say(kStepWrongUndoHint, verb, other->undone_by));
-  return {};
-}
-std::optional<Verb> read_heal(const StepReading& at) { return read_undo<verbs::Heal>(at, {"split", "cut"}); }
-std::optional<Verb> read_release(const StepReading& at) { return read_undo<verbs::Release>(at, {"hold"}); }
-
-std::optional<Verb> read_degrade(const StepReading& at) {
-  auto pairs = at.reading.read_links(at.value);
-  verbs::Degrade degrade;
-  degrade.change = read_link_change(at.reading, at.step);
-  const auto delay = at.step.find("delay");
-  const auto extra = at.step.find("extra-delay");
-  if (extra) degrade.change.extra_delay = at.reading.read_law(*extra);
-  if (delay && at.step.find("after")) {
-    at.reading.error(*delay, say(kStepWhoseDelay), say(kStepWhoseDelayHint));
-  }
-  const std::vector<KeyInfo> details = find_verb("degrade")->details;
-  const bool says_something = std::any_of(
-      details.begin(), details.end(), [&](const KeyInfo& key) { return at.step.find(key.word).has_value(); });
-  if (!says_something) at.reading.error(at.value, say(kStepDegradeSaysNothing));
-  if (!pairs) return {};
-  degrade.pairs = std::move(*pairs);
-  return degrade;
-}
-
 using K = KeyKind;
 
 const KeyInfo kInFlight{"in-flight",
                         K::in_flight,
                         {"what happens to messages in transit; default: drop",
                          "qué pasa con los mensajes en tránsito; por defecto: drop"}};
+const KeyInfo kBlocking{
+    "how",
+    K::blocking,
+    {"drop packets silently (default), or reject them as a firewall does, which resets their connections",
+     "descarta los paquetes sin aviso (por defecto), o los rechaza como un cortafuegos, lo que corta sus conexiones con un reset"}};
+const KeyInfo kIdentity{
+    "identity",
+    K::identity,
+    {"with new, the nodes return under a new name and address, as the pods of a Deployment do; default: kept",
+     "con new, los nodos vuelven con otro nombre y otra dirección, como los pods de un Deployment; por defecto: kept"}};
 const KeyInfo kDisk{"disk",
                     K::disk,
                     {"what happens to the durable state; default: kept",
@@ -146,20 +84,20 @@ const std::vector<VerbInfo>& table() {
        {"divides nodes into sides that cannot reach each other",
         "divide los nodos en lados que no pueden comunicarse"},
        K::pairs,
-       {kInFlight},
+       {kInFlight, kBlocking},
        "heal",
        R"({"at": "30s", "split": "a..b | c..e", "for": "60s"})",
-       read_sides<verbs::Split>,
+       read_split,
        "partition, netsplit, network split, isolate, disconnect, partición, división de la red"},
       {verbs::Cut::traits.word,
        {"cut", "corte"},
        {"the cut", "el corte"},
        {"cuts single links, one way or both", "corta enlaces sueltos, en un sentido o en ambos"},
        K::links,
-       {kInFlight},
+       {kInFlight, kBlocking},
        "heal",
        R"({"at": "30s", "cut": "a -> b", "for": "60s"})",
-       read_links<verbs::Cut>,
+       read_cut,
        "partial partition, link failure, link down, block, partición parcial, fallo de enlace"},
       {verbs::Heal::traits.word,
        {"heal", "arreglo"},
@@ -171,12 +109,23 @@ const std::vector<VerbInfo>& table() {
        R"({"at": "90s", "heal": "all"})",
        read_heal,
        "reconnect, repair"},
+      {verbs::Reset::traits.word,
+       {"reset", "reset"},
+       {"the reset", "el reset"},
+       {"resets the open connections on these links once; the nodes can connect again at once",
+        "corta una vez, con un reset, las conexiones abiertas en esos enlaces; los nodos pueden reconectarse de inmediato"},
+       K::links,
+       {},
+       "",
+       R"({"at": "30s", "reset": "a - b"})",
+       read_links<verbs::Reset>,
+       "connection reset, reset connections, RST, tcpkill, broken connection, conexión rota"},
       {verbs::Crash::traits.word,
        {"crash", "caída"},
        {"the crash", "la caída"},
        {"nodes stop and lose their volatile state", "los nodos se paran y pierden su estado volátil"},
        K::nodes,
-       {kDisk, kHow},
+       {kDisk, kHow, kIdentity},
        "restart",
        R"({"at": "30s", "crash": "any 1 of member", "for": "10s"})",
        read_crash,
@@ -186,7 +135,7 @@ const std::vector<VerbInfo>& table() {
        {"the restart", "el reinicio"},
        {"crashed nodes start again", "los nodos caídos arrancan de nuevo"},
        K::nodes,
-       {kDisk},
+       {kDisk, kIdentity},
        "",
        R"({"at": "40s", "restart": "a"})",
        read_restart,
@@ -249,7 +198,8 @@ const std::vector<VerbInfo>& table() {
         {"disk",
          K::disk,
          {"what happens to the durable state; default: lost",
-          "qué pasa con el estado persistente; por defecto: lost"}}},
+          "qué pasa con el estado persistente; por defecto: lost"}},
+        kIdentity},
        "join",
        R"({"at": "30s", "leave": "e"})",
        read_leave,
@@ -442,6 +392,24 @@ std::vector<KeyInfo> keys_of_step(const VerbInfo& verb) {
 
 const VerbTraits& traits_of(const Verb& verb) {
   return std::visit([](const auto& of) -> const VerbTraits& { return of.traits; }, verb);
+}
+
+bool rejects_packets(const Verb& verb) {
+  return std::visit(
+      [](const auto& of) {
+        if constexpr (requires { of.rejects; }) return of.rejects;
+        else return false;
+      },
+      verb);
+}
+
+bool renames_nodes(const Verb& verb) {
+  return std::visit(
+      [](const auto& of) {
+        if constexpr (requires { of.renames; }) return of.renames;
+        else return false;
+      },
+      verb);
 }
 
 std::string_view word_of(const Verb& verb) { return traits_of(verb).word; }

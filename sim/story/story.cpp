@@ -8,6 +8,7 @@
 #include "sim/run/simulation.hpp"
 #include "sim/story/cause_recorder.hpp"
 #include "sim/story/mark_sentence.hpp"
+#include "sim/story/subjects.hpp"
 #include "sim/story/usage_log.hpp"
 
 namespace netsplit {
@@ -191,7 +192,9 @@ void Story::on(const Record& r) {
       if (detail_ && r.kind == RecordKind::fault_ends) add_backoffs(r);
       if (moments_.size() < limits_.moments)
         moments_.push_back(
-            {r.time, r.fault, r.event, r.kind == RecordKind::fault_begins, static_cast<std::uint32_t>(r.a)});
+            {r.time, r.fault, r.event, r.kind == RecordKind::fault_begins, static_cast<std::uint32_t>(r.a),
+             r.kind == RecordKind::fault_begins ? trigger_of_step(*this, r, simulation_.blueprint())
+                                                : SentMessage::kNoMark});
       break;
     default: break;
   }

@@ -111,6 +111,8 @@ struct FaultMoment {
   EventId event;
   bool begins = true;
   std::uint32_t occurrence = 0;
+  /// The mark that set the step off: a position in Story::marks(), or SentMessage::kNoMark.
+  std::uint32_t trigger = SentMessage::kNoMark;
 };
 
 /// A node was down, paused or not there.

@@ -1,6 +1,7 @@
 #include "sim/story/subjects.hpp"
 
 #include <algorithm>
+#include <functional>
 
 #include "sim/run/setup/blueprint.hpp"
 
@@ -27,6 +28,26 @@ bool is_about(const ToldMark& mark, const NodeSet& nodes, const Blueprint& bluep
   return std::any_of(nodes.begin(), nodes.end(), [&](NodeId node) {
     return std::find(own.begin(), own.end(), blueprint.node_name(node)) != own.end();
   });
+}
+
+std::uint32_t trigger_of_step(const Story& story, const Record& begin, const Blueprint& blueprint) {
+  if (blueprint.mark_triggers.empty() || begin.cause == kNoEvent) return SentMessage::kNoMark;
+  const auto is_awaited = [&](std::uint32_t position) {
+    const ToldMark& mark = story.marks()[position];
+    return std::ranges::any_of(blueprint.mark_triggers, [&](const Blueprint::MarkTrigger& trigger) {
+      return trigger.step == begin.fault && trigger.layer == mark.layer && trigger.mark == mark.index;
+    });
+  };
+  std::vector<std::uint32_t> marks = story.marks_of(begin.cause);
+  std::erase_if(marks, std::not_fn(is_awaited));
+  if (marks.empty()) return SentMessage::kNoMark;
+  // One event can have such a mark for each of several nodes.
+  NodeSet targets;
+  for (const NodeSet& side : named_sides(begin.fault, 0, blueprint).value_or(std::vector<NodeSet>{}))
+    if (targets.empty() || side.size() <= targets.size()) targets = side;
+  const auto fitting = std::ranges::find_if(
+      marks, [&](std::uint32_t m) { return is_about(story.marks()[m], targets, blueprint); });
+  return fitting == marks.end() ? marks.front() : *fitting;
 }
 
 bool are_alike(const ToldMark& a, const ToldMark& b) {

@@ -20,6 +20,9 @@ Subjects subjects_of(const ToldMark& mark, const Blueprint& blueprint);
 bool is_about(const ToldMark& mark, const Subjects& subjects, const Blueprint& blueprint);
 bool is_about(const ToldMark& mark, const NodeSet& nodes, const Blueprint& blueprint);
 
+/// The mark that a step has waited for, or SentMessage::kNoMark. `begin` is the record of the step's start.
+std::uint32_t trigger_of_step(const Story& story, const Record& begin, const Blueprint& blueprint);
+
 /// Whether one node made both marks, and they are of one kind.
 bool are_alike(const ToldMark& a, const ToldMark& b);
 

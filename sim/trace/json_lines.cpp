@@ -81,7 +81,10 @@ void add_details(JsonObject& line, const Record& r, const TraceNames& names) {
       if (r.other != kNobody) line.text("to", names.node(r.other));
       line.number("number", r.a);
       break;
-    case RecordKind::moved: line.number("address", r.a); break;
+    case RecordKind::moved:
+      line.number("address", r.a);
+      if (r.b == kWithNewName) line.text("identity", "new");
+      break;
     case RecordKind::exited: line.number("restart-after", r.a); break;
     case RecordKind::stream_broken: line.text("to", names.node(r.other)).number("messages", r.a); break;
     case RecordKind::connected: line.text("to", names.node(r.other)).text("lane", lane_of(r)); break;

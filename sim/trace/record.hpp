@@ -52,7 +52,7 @@ enum class RecordKind : std::uint8_t {
               // misread
   joined,     // node, which was absent; a: incarnation that begins
   left,       // node says goodbye and is absent then; a: incarnation that ends
-  moved,      // node, which is down, has another address: a
+  moved,      // node, which is down or starts, has another address: a
   struck,     // weather: the link from node to other, or all of node's, is in trouble; a: its number
   repaired,   // weather: that trouble is over; a: its number
   connected,  // node hears that it has a connection with other; about, b: the words of its lane
@@ -63,6 +63,9 @@ enum class RecordKind : std::uint8_t {
 
 /// In Record::b of crashed, restarted and resumed: the node's supervisor keeps running.
 inline constexpr std::int64_t kOfProcessOnly = 1;
+
+/// In Record::b of moved: the node also has a new name.
+inline constexpr std::int64_t kWithNewName = 1;
 
 /// Why a message was dropped.
 enum class Drop : std::uint8_t {

@@ -36,6 +36,8 @@ constexpr Text kScopeSpeed{"{0} × {1}", "{0} × {1}"};
 constexpr Text kScopeAll{"all", "todos"};
 constexpr Text kScopeChurn{"typically up {0}, down {1}", "suele estar {0} en marcha y {1} caído"};
 constexpr Text kScopeDiskLost{"disk lost", "disco perdido"};
+constexpr Text kScopeNewName{"new name", "nombre nuevo"};
+constexpr Text kScopeRejected{"rejected", "rechazo"};
 constexpr Text kScopeAway{"away {}", "ausente {}"};
 constexpr Text kScopeSlow{"{} times slower", "{} veces más lento"};
 constexpr Text kScopeDrawnAnew{"redrawn", "otros cada vez"};
@@ -50,10 +52,26 @@ constexpr Text kFaultNamed{"«{}»", "«{}»"};
 constexpr Text kEndOf{"the end of {}", "el fin de {}"};
 constexpr Text kStepAt{"{0} at {1}", "{0} a los {1}"};
 
-constexpr Text kNoneBetween{"no message passes between {0} and {1}",
-                            "no pasa ningún mensaje entre {0} y {1}"};
-constexpr Text kNoneFrom{"no message passes from {0} to {1}", "no pasa ningún mensaje de {0} a {1}"};
-constexpr Text kNoneAcross{"no message passes between {}", "no pasa ningún mensaje entre {}"};
+/// What a step does to the links between two sides, from one side to another, and between more sides.
+struct LinkEffect {
+  Text between, from, across;
+};
+constexpr LinkEffect kSilentCut{
+    {"no message passes between {0} and {1}", "no pasa ningún mensaje entre {0} y {1}"},
+    {"no message passes from {0} to {1}", "no pasa ningún mensaje de {0} a {1}"},
+    {"no message passes between {}", "no pasa ningún mensaje entre {}"}};
+constexpr LinkEffect kRejectingCut{
+    {"a firewall rejects the packets between {0} and {1}",
+     "un cortafuegos rechaza los paquetes entre {0} y {1}"},
+    {"a firewall rejects the packets from {0} to {1}", "un cortafuegos rechaza los paquetes de {0} a {1}"},
+    {"a firewall rejects the packets between {}", "un cortafuegos rechaza los paquetes entre {}"}};
+constexpr LinkEffect kSingleReset{
+    {"the connections between {0} and {1} are reset", "un reset corta las conexiones entre {0} y {1}"},
+    {"the connections of {0} to {1} are reset at {0}", "un reset corta en {0} sus conexiones con {1}"},
+    {"the connections between {} are reset", "un reset corta las conexiones entre {}"}};
+constexpr Text kReturnsRenamed{"{1}, and will return under {0:a new name|new names}",
+                               "{1}, y {0:volverá|volverán} con otro nombre"};
+constexpr Text kStartsRenamed{"{1} under {0:a new name|new names}", "{1} con otro nombre"};
 constexpr Text kNoNodeFits{"no node fits \"{}\"", "ningún nodo corresponde a \"{}\""};
 constexpr Text kBegins{"{} begins", "empieza {}"};
 constexpr Text kEnds{"{} ends", "termina {}"};
@@ -98,11 +116,11 @@ struct StepAt {
     if (is_as_written()) return pairs.text;
     return fmt::format("{}", fmt::join(each_side(braces), between_sides(pairs.kind)));
   }
-  /// What a cut keeps from passing.
-  UserText cut_text(const Pairs& pairs) const {
+  UserText link_text(const Pairs& pairs, const LinkEffect& effect) const {
     if (is_as_written()) return both(pairs.text);
     const std::vector<std::string> all = each_side(true);
-    if (all.size() != 2) return say(kNoneAcross, sides(pairs, true));
+    if (all.size() != 2) return say(effect.across, sides(pairs, true));
+    if (all[0] == all[1] && pairs.kind != Pairs::Kind::one_way) return say(effect.across, all[0]);
     const auto named = [&](const std::string& side) {
       const auto& names = blueprint.scenario.node_names;
       const auto node = std::find(names.begin(), names.end(), side.substr(1, side.size() - 2));
@@ -110,12 +128,25 @@ struct StepAt {
                  ? both(side)
                  : name_in_sentence(NodeId{static_cast<std::uint32_t>(node - names.begin())}, blueprint);
     };
-    return say(pairs.kind == Pairs::Kind::one_way ? kNoneFrom : kNoneBetween, named(all[0]), named(all[1]));
+    return say(pairs.kind == Pairs::Kind::one_way ? effect.from : effect.between, named(all[0]),
+               named(all[1]));
   }
 
   std::string nodes(const NodeSelection& selection) const {
     if (is_as_written()) return selection.text;
     return short_nodes(resolved_at(fault, occurrence.value_or(0), blueprint).nodes, blueprint, 8);
+  }
+  /// "raft.remove (nodes: b)". An argument whose nodes are not known stands as it was written.
+  std::string command_text(const verbs::Do& command) const {
+    std::vector<std::string> arguments;
+    for (std::size_t i = 0; i < command.arguments.size(); ++i)
+      arguments.push_back(
+          command.arguments[i].name + ": " +
+          (is_as_written() ? selections_of(command)[i + 1].text
+                           : short_nodes(resolved_at(fault, occurrence.value_or(0), blueprint).arguments[i],
+                                         blueprint, 8)));
+    return arguments.empty() ? command.text
+                             : fmt::format("{} ({})", command.text, fmt::join(arguments, ", "));
   }
   /// The gaps of the sentence: the number of nodes, their names, and `detail`.
   UserText state_text(const Text& sentence, const std::string& detail = {}) const {
@@ -250,7 +281,8 @@ UserText fault_scope(FaultId fault, const Blueprint& blueprint, std::optional<st
           return with_details(verb.pairs.text.empty() ? at.sides(verb.pairs, true) : verb.pairs.text,
                               verb.speed == 1 ? both(preset) : say(kScopeSpeed, preset, verb.speed));
         } else if constexpr (requires { verb.pairs; }) {
-          return both(at.sides(verb.pairs, true));
+          return with_details(at.sides(verb.pairs, true),
+                              rejects_packets(verb) ? say(kScopeRejected) : UserText{});
         } else if constexpr (requires { verb.fault; }) {
           return verb.fault == kNoFault ? say(kScopeAll) : fault_title(verb.fault, blueprint);
         } else {
@@ -259,7 +291,11 @@ UserText fault_scope(FaultId fault, const Blueprint& blueprint, std::optional<st
             return with_details(nodes, say(kScopeChurn, both(to_three_digits(quantile(verb.up, 0.5))),
                                            both(to_three_digits(quantile(verb.down, 0.5)))));
           if constexpr (requires { verb.loses_disk; })
-            if (verb.loses_disk) return with_details(nodes, say(kScopeDiskLost));
+            if (verb.loses_disk)
+              return with_details(nodes, joined(say(kScopeDiskLost), ", ",
+                                                renames_nodes(verb) ? say(kScopeNewName) : UserText{}));
+          if (renames_nodes(verb)) return with_details(nodes, say(kScopeNewName));
+          if constexpr (std::is_same_v<V, verbs::Do>) return with_details(nodes, both(at.command_text(verb)));
           if constexpr (std::is_same_v<V, verbs::Move>)
             if (verb.away > Duration{0}) return with_details(nodes, say(kScopeAway, both(verb.away)));
           if constexpr (std::is_same_v<V, verbs::Skew>) return with_details(nodes, skew_text(verb));
@@ -285,7 +321,11 @@ static UserText effect_of(FaultId fault, const Blueprint& blueprint, std::uint32
       [&](const auto& verb) -> UserText {
         using V = std::decay_t<decltype(verb)>;
         if constexpr (std::is_same_v<V, verbs::Split> || std::is_same_v<V, verbs::Cut>) {
-          return at.cut_text(verb.pairs);
+          return at.link_text(verb.pairs, verb.rejects ? kRejectingCut : kSilentCut);
+        } else if constexpr (std::is_same_v<V, verbs::Reset>) {
+          return at.link_text(verb.pairs, kSingleReset);
+        } else if constexpr (std::is_same_v<V, verbs::Do>) {
+          return at.state_text(V::traits.says, at.command_text(verb));
         } else if constexpr (V::traits.says.en.empty()) {
           return {};
         } else if constexpr (requires { verb.text; }) {
@@ -294,7 +334,9 @@ static UserText effect_of(FaultId fault, const Blueprint& blueprint, std::uint32
           // Only the scope mentions a lost disk.
           if constexpr (requires { verb.loses_disk; })
             if (verb.loses_disk) return {};
-          return at.state_text(V::traits.says);
+          if (!renames_nodes(verb)) return at.state_text(V::traits.says);
+          return say(std::is_same_v<V, verbs::Restart> ? kStartsRenamed : kReturnsRenamed,
+                     resolved_at(fault, occurrence, blueprint).nodes.size(), at.state_text(V::traits.says));
         }
       },
       at.step().verb);
@@ -308,12 +350,14 @@ UserText command_sentence(FaultId fault, const Blueprint& blueprint, std::uint32
   const auto* const verb = std::get_if<verbs::Do>(&step.verb);
   if (verb == nullptr) return {};
   // The sentence has its verb in the singular.
-  const NodeSet nodes = resolved_at(fault, occurrence, blueprint).nodes;
+  const ResolvedStep resolved = resolved_at(fault, occurrence, blueprint);
+  const NodeSet& nodes = resolved.nodes;
+  const auto values = command_values(*verb, resolved.arguments);
   const CommandInfo* const command =
       nodes.size() == 1 ? command_at(nodes.front(), *verb, blueprint) : nullptr;
-  if (command == nullptr || command->says.empty()) return {};
+  if (command == nullptr || command->says.empty() || !values) return {};
   Bodies bodies;
-  const BodyId body = command->store(verb->values, seed_of_draws(step, occurrence, blueprint.seed), bodies);
+  const BodyId body = command->store(*values, seed_of_draws(step, occurrence, blueprint.seed), bodies);
   const std::vector<TraceField> fields = read_fields(command->fields, bodies.body(body), blueprint);
   // The sentence must show all that the step gives, and must have no empty gap.
   std::string others;

@@ -48,11 +48,24 @@ def faults(rng: random.Random, system: System) -> list[Json]:
     return steps
 
 
+def with_resets_and_names(rng: random.Random, system: System, steps: list[Json]) -> list[Json]:
+    """Cuts reject their packets, nodes return under new names, and connections are reset."""
+    for step in steps:
+        if "split" in step or "cut" in step:
+            step["how"] = "reject"
+        if ("crash" in step or "leave" in step) and system.survives_new_names:
+            step["identity"] = "new"
+    links = rng.choice(["all", rng.choice(system.victims), " -> ".join(rng.sample(system.victims, 2))])
+    return [*steps, {"name": "resets", "at": f"{rng.uniform(FIRST, LAST):.1f}s", "reset": links}]
+
+
 def draw(family: str, seed: int) -> tuple[random.Random, System, Json]:
     """Returns the generator, the system, and a scenario that has only the faults in its timeline."""
     rng = random.Random(f"{family} {seed}")
     system = FAMILIES[family](rng)
     timeline = faults(rng, system)
+    if seed % 5 == 1 and system.survives_resets:  # Its own generator leaves the other draws alone.
+        timeline = with_resets_and_names(random.Random(f"resets {family} {seed}"), system, timeline)
     delay = rng.choice(["1ms", {"lognormal": {"median": "5ms", "p99": "20ms"}}])
     streams: list[Json] = [{}, {"streams": {"congestion": "reno"}}]
     network = {"delay": delay, **rng.choice(streams)}

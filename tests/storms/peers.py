@@ -115,7 +115,16 @@ def broadcast(rng: random.Random) -> System:
     nodes = {
         "n": {"names": "a..d, poster", "stack": [{"reliable-broadcast": pick(rng, relay=[True, False])}, *order, "notice-board"]}
     }
-    return System(nodes, names, promises, ["a.notes", "b.notes", "sum(notes of n)"], [], steps, survives_restarts=False)
+    return System(
+        nodes,
+        names,
+        promises,
+        ["a.notes", "b.notes", "sum(notes of n)"],
+        [],
+        steps,
+        survives_restarts=False,
+        survives_resets=False,
+    )
 
 
 FAMILIES = [tsae, gossip, swim, beam, epmd, detectors, status_news, broadcast]

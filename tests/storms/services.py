@@ -123,12 +123,17 @@ def services(rng: random.Random) -> System:
 
 
 def rollout(rng: random.Random) -> System:
-    pod = {"start-up": "8s", "pre-stop": "5s", "readiness-probe": "http-get"}
+    pod: Json = {"start-up": "8s", "pre-stop": "5s", "readiness-probe": "http-get"}
+    user, lb = users(rng), balancer(rng)
+    program: Json = {"server": {"service": "10ms", "workers": 4}}
+    if rng.random() < 0.3:
+        pod["readiness-probe"] = {"http-get": {"operation": "ready"}}
+        program = {"service": {"operations": {"work": {"work": "10ms"}, "ready": {"work": "1ms"}}}}
     return System(
         {
-            "user": users(rng),
-            "lb": balancer(rng),
-            "app": {"count": 6, "stack": [{"pod": pod}, {"server": {"service": "10ms", "workers": 4}}]},
+            "user": user,
+            "lb": lb,
+            "app": {"count": 6, "stack": [{"pod": pod}, program]},
             "k8s": {"stack": [{"deployment": {"replicas": 3}}]},
         },
         ["lb", "k8s", "app1", "app2", "app4", "app5"],

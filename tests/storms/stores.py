@@ -96,7 +96,10 @@ def databases(rng: random.Random, server: Json, others: Json) -> System:
 def patroni(rng: random.Random) -> System:
     settings = pick(rng, failsafe_mode=[False, True], watchdog=[False, True])
     settings |= rng.choice([{}, {"synchronous-mode": True}, {"synchronous-mode": True, "synchronous-mode-strict": True}])
-    return databases(rng, {}, {"agent": [{"patroni": {"use-pg-rewind": True, **settings}}], "etcd": ["raft", "lease-store"]})
+    system = databases(rng, {}, {"agent": [{"patroni": {"use-pg-rewind": True, **settings}}], "etcd": ["raft", "lease-store"]})
+    # Both modes store the names of the members that may lead.
+    system.survives_new_names = not (settings.get("synchronous-mode") or settings["failsafe-mode"])
+    return system
 
 
 def sentinel(rng: random.Random) -> System:

@@ -78,7 +78,7 @@ Json fault_step(std::string_view verb, const NodeSet& nodes, Period period, cons
   step.add("at", time_in_file(period.begin));
   hunt::drop(step, "for");
   std::string target = verb == "split" ? sides_text(nodes, blueprint) : target_text(nodes, blueprint);
-  if (verb == "cut" && nodes.size() == 2)
+  if ((verb == "cut" || verb == "reset") && nodes.size() == 2)
     target = blueprint.node_name(nodes[0]) + " - " + blueprint.node_name(nodes[1]);
   if (verb == "heal" || verb == "release") target = "all";
   step.add(std::string(step.find("on") != nullptr ? "on" : verb), target);
@@ -94,7 +94,8 @@ UserText fault_label(FaultId fault, const Blueprint& blueprint) {
   const auto& sides = blueprint.steps[fault.index()].sides;
   // Its scope already says "10 times slower".
   if (word_of(step.verb) == "slow") return fault_scope(fault, blueprint);
-  if (word_of(step.verb) != "split" || sides.size() != 2 || selects_by_state(step.verb))
+  if (word_of(step.verb) != "split" || sides.size() != 2 || selects_by_state(step.verb) ||
+      rejects_packets(step.verb))
     return joined(say(find_verb(word_of(step.verb))->noun), " · ", fault_scope(fault, blueprint));
   const std::string side = target_text(sides.front(), blueprint);
   return say(kLabelCutOff,

@@ -17,11 +17,14 @@ namespace {
 
 /// Labels for the keys of the scenario language that every user meets.
 constexpr std::pair<std::string_view, Text> kFormLabels[] = {
-    {"at", {"Starts at", "Empieza a los"}}, {"for", {"Lasts", "Dura"}},      {"name", {"Name", "Nombre"}},
-    {"length", {"Length", "Duración"}},     {"seed", {"Seed", "Semilla"}},   {"delay", {"Delay", "Retardo"}},
-    {"loss", {"Loss", "Pérdida"}},          {"split", {"Sides", "Lados"}},   {"cut", {"Links", "Enlaces"}},
-    {"degrade", {"Links", "Enlaces"}},      {"crash", {"Nodes", "Nodos"}},   {"pause", {"Nodes", "Nodos"}},
-    {"slow", {"Nodes", "Nodos"}},           {"factor", {"Factor", "Factor"}}};
+    {"at", {"Starts at", "Empieza a los"}}, {"for", {"Lasts", "Dura"}},
+    {"name", {"Name", "Nombre"}},           {"length", {"Length", "Duración"}},
+    {"seed", {"Seed", "Semilla"}},          {"delay", {"Delay", "Retardo"}},
+    {"loss", {"Loss", "Pérdida"}},          {"split", {"Sides", "Lados"}},
+    {"cut", {"Links", "Enlaces"}},          {"degrade", {"Links", "Enlaces"}},
+    {"crash", {"Nodes", "Nodos"}},          {"pause", {"Nodes", "Nodos"}},
+    {"slow", {"Nodes", "Nodos"}},           {"reset", {"Links", "Enlaces"}},
+    {"factor", {"Factor", "Factor"}}};
 
 /// Forms omit these keys, whose values are nested objects.
 constexpr KeyKind kNestedKinds[] = {KeyKind::bursts,  KeyKind::reorder, KeyKind::link_rules,

@@ -49,7 +49,9 @@ class Hunt {
       variation_.emplace(quarry, trials_.blueprint({quarry.tree, quarry.seed}), order.kinds);
     if (!order.has_storm) return;
     trials_.allow_idle_faults();
-    storm_.emplace(quarry, trials_, hunt::StormOptions{.follows_messages = !order.has_even_storms});
+    storm_.emplace(
+        quarry, trials_,
+        hunt::StormOptions{.follows_messages = !order.has_even_storms, .is_wide = order.has_wide_storm});
   }
 
   int go() {
@@ -327,8 +329,8 @@ std::vector<Flag> flags() {
       {"--vary",
        "",
        "KINDS",
-       {"draw other sides, nodes and times for the faults, and add new faults: split, pause, crash. storm adds many short faults",
-        "sortea otros lados, nodos y tiempos para los fallos, y añade fallos nuevos: split, pause, crash. storm añade muchos fallos breves"}},
+       {"draw other sides, nodes and times for the faults, and add new faults: split, pause, crash. storm adds many short faults; wide-storm also adds resets and new names",
+        "sortea otros lados, nodos y tiempos para los fallos, y añade fallos nuevos: split, pause, crash. storm añade muchos fallos breves; wide-storm añade además resets y cambios de nombre"}},
       {"--even-storms",
        "",
        "",

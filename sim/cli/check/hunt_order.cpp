@@ -83,7 +83,8 @@ HuntOrder read_hunt_order(const Arguments& arguments, Problems& problems) {
     });
   if (const auto kinds = arguments.value("--vary"))
     if (auto read = hunt::read_kinds(*kinds, problems)) order.kinds = std::move(*read);
-  order.has_storm = std::erase(order.kinds, hunt::Kind::storm) != 0;
+  order.has_wide_storm = std::erase(order.kinds, hunt::Kind::wide_storm) != 0;
+  order.has_storm = std::erase(order.kinds, hunt::Kind::storm) != 0 || order.has_wide_storm;
   if (!arguments.has("--break"))
     problems.add({"hunt", {}, {}, say(sentence::hunt_needs_break), say(sentence::hunt_needs_break_hint)});
   return order;

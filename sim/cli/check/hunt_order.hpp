@@ -15,7 +15,7 @@ struct HuntOrder {
   unsigned jobs = 1;
   /// Without the storm.
   std::vector<hunt::Kind> kinds;
-  bool has_storm = false;
+  bool has_storm = false, has_wide_storm = false;
   bool has_even_storms = false;
   std::optional<Json> root;
   RunLimits limits;

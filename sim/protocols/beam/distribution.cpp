@@ -24,8 +24,8 @@ constexpr Text kTickTimeout{"nothing arrived for {0} ticks of {1} (net_tick_time
                             "no llegó nada en {0} tics de {1} (net_tick_timeout)"};
 constexpr Text kClosedByPeer{"the other end has closed it (connection_closed)",
                              "el otro extremo la ha cerrado (connection_closed)"};
-constexpr Text kForgottenByPeer{"the other end no longer has this connection (connection_closed)",
-                                "el otro extremo ya no tiene esta conexión (connection_closed)"};
+constexpr Text kWasReset{"the connection was reset (connection_closed)",
+                         "un reset cortó la conexión (connection_closed)"};
 constexpr Text kTcpTimeout{"TCP has given up (connection_closed)", "TCP ha desistido (connection_closed)"};
 
 ConnectionSettings socket_settings(const Ctx& ctx) {
@@ -208,9 +208,7 @@ void Distribution::on_ended(Ctx& ctx, NodeId peer, Lane lane, ConnectionEnd why)
   // A link without a socket hears of the connection that this node has just closed.
   if (found == links_.end() || found->second.phase < Link::Phase::opening) return;
   const Link::Phase phase = found->second.phase;
-  const Text& of_open = is_timeout                     ? kTcpTimeout
-                        : why == ConnectionEnd::closed ? kClosedByPeer
-                                                       : kForgottenByPeer;
+  const Text& of_open = is_timeout ? kTcpTimeout : why == ConnectionEnd::closed ? kClosedByPeer : kWasReset;
   const UserText says = phase == Link::Phase::up        ? with_gaps(of_open)
                         : is_timeout                    ? setup_timeout(ctx)
                         : phase == Link::Phase::opening ? with_gaps(kNotRunning)

@@ -1,5 +1,7 @@
 #include "sim/protocols/lease_store/lease_store.hpp"
 
+#include <algorithm>
+
 #include "sim/protocols/services/server_admin.hpp"
 
 namespace netsplit::lease_store {
@@ -50,6 +52,7 @@ void LeaseStore::on_indication(Ctx& ctx, const consensus::Apply& apply) {
   ++revision_;
   switch (request.verb) {
     case Verb::renew:
+      if (!may_renew(client, request.revision)) break;
       leases_[client] = {Duration{request.value}, revision_, ctx.now()};
       if (is_leader_) ctx.arm(Timer::lease, Duration{request.value} + kExpiryCheck, client);
       break;
@@ -67,7 +70,19 @@ void LeaseStore::on_indication(Ctx& ctx, const consensus::Apply& apply) {
   }
   if (const auto asked = waiting_.find(client);
       asked != waiting_.end() && asked->second == apply.command.operation)
-    admin::reply(ctx, client, leased_keys::Content{keys_, clients()});
+    admin::reply(ctx, client, leased_keys::Content{keys_, clients(), renamings_});
+}
+
+/// A client with a new name is another client. It cannot renew a key of its former name, which must expire.
+bool LeaseStore::may_renew(NodeId client, std::int64_t name_number) {
+  auto known = std::ranges::find(renamings_, client, &leased_keys::Renaming::client);
+  if (known == renamings_.end() && name_number == 0) return true;
+  if (known == renamings_.end()) known = renamings_.insert(known, {client});
+  if (name_number > known->name_number) *known = {client, name_number, revision_};
+  return name_number == known->name_number &&
+         std::ranges::none_of(keys_, [&](const leased_keys::Entry& entry) {
+           return entry.holder == client && entry.revision < known->revision;
+         });
 }
 
 void LeaseStore::revoke(Ctx& ctx, NodeId client) {
@@ -101,12 +116,15 @@ void LeaseStore::on_timer(Ctx& ctx, Timer timer, About client) {
   ctx.arm(timer, ctx.config().request_timeout, client);
 }
 
-/// An image has the revision, and then three numbers for each key and for each lease.
+/// An image has the revision, and then three numbers for each key, each lease and each new name. A
+/// negative second number marks a name.
 void LeaseStore::on_indication(Ctx& ctx, const consensus::WantImage& wanted) const {
   std::vector<std::int64_t> image{revision_};
   const auto put = [&](auto... numbers) { (image.push_back(static_cast<std::int64_t>(numbers)), ...); };
   for (const leased_keys::Entry& entry : keys_) put(entry.holder.value, entry.value, entry.revision);
   for (const auto& [client, lease] : leases_) put(client.value, lease.ttl.count(), lease.revision);
+  for (const leased_keys::Renaming& each : renamings_)
+    put(each.client.value, -each.name_number, each.revision);
   ctx.request(consensus::SaveImage{wanted.index, consensus::Image(std::move(image))});
 }
 
@@ -114,10 +132,12 @@ void LeaseStore::on_indication(Ctx& ctx, const consensus::LoadImage& load) {
   const std::vector<std::int64_t>& image = *load.image;
   keys_ = {};
   leases_.clear();
+  renamings_.clear();
   revision_ = image.empty() ? 0 : image.front();
   for (std::size_t at = 1; at < image.size(); at += 3) {
     const NodeId client{static_cast<std::uint32_t>(image[at])};
     if (at / 3 < keys_.size()) keys_[at / 3] = {image[at + 1], image[at + 2], client};
+    else if (image[at + 1] < 0) renamings_.push_back({client, -image[at + 1], image[at + 2]});
     else leases_[client] = {Duration{image[at + 1]}, image[at + 2], ctx.now()};
   }
 }

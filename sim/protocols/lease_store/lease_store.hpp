@@ -69,12 +69,15 @@ struct LeaseStore {
   };
 
   OperationId propose(Ctx& ctx, NodeId client, const leased_keys::Request& request);
+  bool may_renew(NodeId client, std::int64_t name_number);
   void revoke(Ctx& ctx, NodeId client);
   NodeSet clients() const;
   NodeSet holders() const;
 
   std::array<leased_keys::Entry, leased_keys::kKeys> keys_{};
   std::map<NodeId, Lease> leases_;
+  /// At most one for each client.
+  std::vector<leased_keys::Renaming> renamings_;
   std::int64_t revision_ = 0;
   /// The last request of each client at this member.
   std::map<NodeId, OperationId> waiting_;

@@ -134,7 +134,7 @@ struct ClusterMembership : Membership, ClusterView {
                      BootstrapWaits, JoinFailed>;
   using Commands = List<DownCommand, LeaveCommand>;
   /// A node that was downed or leaves stops by itself.
-  static constexpr bool may_exit = true;
+  static constexpr bool may_exit = true, depends_on_name = true;
   static constexpr bool may_delay_exit = true;
   enum class Timer : std::uint8_t {
     gossip,

@@ -16,6 +16,8 @@ constexpr Text kWithoutStore{"its leader key may expire", "su clave de líder pu
                "su servidor no ha arrancado dentro de primary-start-timeout"},
     kBlankDisk{"its server has no copy of the database", "su servidor no tiene copia de la base de datos"},
     kNotSynchronous{"its server was not a synchronous replica", "su servidor no era una réplica síncrona"},
+    kFormerName{"the store lists only its former name as leader or synchronous replica",
+                "el almacén solo tiene su nombre anterior como líder o réplica síncrona"},
     kOldTimeline{"another server was promoted meanwhile", "entretanto se promovió otro servidor"},
     kNoFailoverTag{"it has the tag nofailover", "tiene la etiqueta nofailover"},
     kUnknownToLeader{"the last leader did not list it for the failsafe mode",
@@ -40,6 +42,14 @@ NodeSet Patroni::agents_in(std::int64_t bits, const Ctx& ctx) {
   return agents;
 }
 
+NodeSet Patroni::strangers_to(Key key) const {
+  NodeSet agents;
+  for (const leased_keys::Renaming& each : content_.renamings)
+    if (content_.keys[key].revision != 0 && each.revision > content_.keys[key].revision)
+      insert(agents, each.client);
+  return agents;
+}
+
 void Patroni::feed_watchdog(Ctx& ctx, bool is_leading) const {
   const Config& config = ctx.config();
   const Duration ttl = config.timers().ttl;
@@ -60,7 +70,7 @@ void Patroni::decide(Ctx& ctx) {
   }
   down_since_.reset();
   if (has_key_) return lead(ctx);
-  if (leader() != kNobody) return follow(ctx, leader());
+  if (leader() != kNobody) return follow(ctx, named_leader());
   // Only the primary may initialise the store.
   const bool holds_back = ctx.now() < failsafe_until_ || (!is_initialised() && !report_.was_primary);
   return holds_back && !report_.is_primary() ? sleep(ctx) : race(ctx);
@@ -106,7 +116,9 @@ Text Patroni::unfitness(const Ctx& ctx) const {
   const RaceRule rule = race_rule(ctx);
   const bool is_named =
       rule.leader == kNobody || rule.leader == ctx.self() || contains(rule.voters, ctx.self());
-  return is_named || ctx.config().has_quorum() ? Text{} : kNotSynchronous;
+  if (ctx.config().has_quorum()) return {};
+  if (!is_named) return kNotSynchronous;
+  return rule.leader != kNobody && contains(strangers_to(kSync), ctx.self()) ? kFormerName : Text{};
 }
 
 void Patroni::race(Ctx& ctx) {
@@ -122,19 +134,25 @@ void Patroni::race(Ctx& ctx) {
                : ask_store(ctx, {leased_keys::Verb::acquire, kLeader});
   if (config.nofailover) return abstain(ctx, say(kNoFailoverTag));
   const NodeSet listed = agents_in(config.failsafe_mode ? content_.keys[kFailsafe].value : 0, ctx);
-  if (!listed.empty() && !contains(listed, ctx.self())) return abstain(ctx, say(kUnknownToLeader));
+  if (!listed.empty() && !contains(set_difference(listed, strangers_to(kFailsafe)), ctx.self()))
+    return abstain(ctx, say(kUnknownToLeader));
   if (const std::int64_t lag = content_.keys[kPosition].value - static_cast<std::int64_t>(report_.position);
       lag > config.maximum_lag_on_failover.count / config.wal_per_write.count)
     return abstain(ctx, say(kLagging, lag));
   NodeSet rivals = set_union(set_union(members_, content_.clients), listed);
   if (const RaceRule rule = race_rule(ctx); rule.leader != kNobody)
-    rivals = set_intersection(rivals, set_union(rule.voters, {rule.leader}));
+    rivals = set_intersection(rivals, electors(rule));
   votes_ = {ctx.self()};
   call_agents(ctx, Step::racing, rivals);
 }
 
 void Patroni::abstain(Ctx& ctx, const UserText& why) {
-  if (!std::exchange(has_abstained_, true)) ctx.mark(admin::Abstains{}, {.says = why, .marks = {race_}});
+  if (!std::exchange(has_abstained_, true)) {
+    Because because{.says = why, .marks = {race_}};
+    if (contains(set_union(strangers_to(kSync), strangers_to(kFailsafe)), ctx.self()))
+      because.marks.insert(because.marks.begin(), new_name_);
+    ctx.mark(admin::Abstains{}, because);
+  }
   follow(ctx, kNobody);
 }
 
@@ -157,7 +175,9 @@ void Patroni::release(Ctx& ctx, const Text& why) {
 }
 
 bool Patroni::store(Ctx& ctx, Key key, std::int64_t value) {
-  if (content_.keys[key].value == value) return false;
+  // The same agents may have other names by now.
+  const bool has_names = value != 0 && (key == kSync || key == kFailsafe);
+  if (content_.keys[key].value == value && (!has_names || strangers_to(key).empty())) return false;
   ask_store(ctx, {leased_keys::Verb::put_if, key, value, content_.keys[key].revision});
   return true;
 }

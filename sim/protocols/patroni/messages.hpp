@@ -33,6 +33,14 @@ struct Port {
   using Messages = List<AskPosition, Position, Failsafe, FailsafeAnswer>;
 };
 
+struct HasNewName {
+  static constexpr std::string_view name = "new-name";
+  static constexpr std::string_view spanish = "nombre nuevo";
+  static constexpr Text says{"{node} is a new member of the cluster",
+                             "{node} es un miembro nuevo del clúster"};
+  static constexpr Text because{"it has returned under a new name", "ha vuelto con otro nombre"};
+};
+
 struct Races {
   static constexpr std::string_view name = "race";
   static constexpr std::string_view spanish = "compite";

@@ -18,6 +18,10 @@ static_assert(Protocol<Patroni>);
 void Patroni::on_start(Ctx& ctx) {
   server_ = admin::server_of(ctx, ctx.self());
   member_ = static_cast<std::size_t>(ctx.random().below(ctx.peers<leased_keys::Port>().size()));
+  if (ctx.name_number() != 0) {
+    ctx.mark(HasNewName{}, {say(HasNewName::because), {ctx.cause()}});
+    new_name_ = ctx.last_mark();
+  }
   begin_loop(ctx);
   // Real agents do not start in the same instant.
   if (server_ != ctx.peers<admin::Port>().front())
@@ -37,7 +41,9 @@ void Patroni::on_leave(Ctx& ctx) {
 void Patroni::begin_loop(Ctx& ctx) {
   began_ = ctx.now();
   next_loop_ = ctx.now() + ctx.config().timers().loop_wait;
-  ask_store(ctx, {.verb = leased_keys::Verb::renew, .value = ctx.config().timers().ttl.count()});
+  ask_store(ctx, {.verb = leased_keys::Verb::renew,
+                  .value = ctx.config().timers().ttl.count(),
+                  .revision = ctx.name_number()});
 }
 
 void Patroni::sleep(Ctx& ctx) {
@@ -62,7 +68,7 @@ void Patroni::on_timer(Ctx& ctx, Timer timer) {
 }
 
 void Patroni::on_ended(Ctx& ctx, NodeId peer, Lane, ConnectionEnd why) {
-  constexpr Text kRefused{"{} does not run", "{} no está en marcha"};
+  constexpr Text kRefused{"{} refuses the connection", "{} rechaza la conexión"};
   if (why != ConnectionEnd::refused) return;
   if (peer == server_) {
     ctx.meet_limit(kCrashed);
@@ -113,7 +119,7 @@ void Patroni::on_message(Ctx& ctx, NodeId, const leased_keys::Content& content) 
   ctx.disarm(Timer::store);
   if (!std::exchange(has_store_, true)) ctx.mark(FindsStore{});
   content_ = content;
-  has_key_ = leader() == ctx.self();
+  has_key_ = named_leader() == ctx.self();
   is_in_failsafe_ = false;
   if (leader() != kNobody) {
     members_ = content.clients;
@@ -123,7 +129,7 @@ void Patroni::on_message(Ctx& ctx, NodeId, const leased_keys::Content& content) 
     case leased_keys::Verb::renew: return inspect(ctx);
     case leased_keys::Verb::revoke: return sleep(ctx);
     case leased_keys::Verb::acquire:
-      if (!has_key_) return follow(ctx, leader());
+      if (!has_key_) return follow(ctx, named_leader());
       ctx.mark(Acquires{},
                {.says = say(Text{"it has won the race", "ha ganado la carrera"}), .marks = {race_}});
       return decide(ctx);
@@ -187,7 +193,8 @@ void Patroni::on_message(Ctx& ctx, NodeId from, const Position& position) {
   constexpr Text kHasPrimary{"{} still has a primary", "{} aún tiene un primario"},
       kIsAhead{"the server of {} has a longer log", "el servidor de {} tiene un registro más largo"};
   // The former leader may have writes that it never acknowledged.
-  const bool is_ahead = position.writes > report_.position && race_rule(ctx).leader != from;
+  const bool is_ahead = position.writes > report_.position &&
+                        (race_rule(ctx).leader != from || contains(strangers_to(kSync), from));
   if (position.can_be_promoted && position.writes <= report_.position) insert(votes_, from);
   take_answer(ctx, from,
               position.is_primary || is_ahead

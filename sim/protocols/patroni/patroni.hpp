@@ -50,11 +50,11 @@ struct Patroni {
     bool has_quorum() const { return synchronous_mode && quorum_commit; }
   };
 
-  static constexpr bool may_delay_exit = true;
+  static constexpr bool may_delay_exit = true, depends_on_name = true;
   using Serves = List<Port, leased_keys::Replies, admin::Reports>;
   using Calls = List<leased_keys::Port, admin::Port>;
   using Marks = List<Races, Acquires, Releases, LosesStore, FindsStore, Demotes, StaysInFailsafe,
-                     NamesReplicas, LosesReplica, admin::Abstains>;
+                     NamesReplicas, LosesReplica, admin::Abstains, HasNewName>;
   enum class Timer : std::uint8_t { loop, store, server, agents, replica, exit };
   static constexpr std::string_view timer_names[] = {"loop", "store", "server", "agents", "replica", "exit"};
 
@@ -142,12 +142,19 @@ struct Patroni {
   bool await_replica(Ctx& ctx, Duration time);
   /// Its leader is kNobody outside of the synchronous modes.
   RaceRule race_rule(const Ctx& ctx) const;
+  /// The agents that the rule names as its leader or as a voter.
+  NodeSet electors(const RaceRule& rule) const;
   /// Empty if the race has given enough votes.
   UserText lack_of_votes(const Ctx& ctx) const;
 
   static std::int64_t bits_of(const NodeSet& agents, const Ctx& ctx);
   static NodeSet agents_in(std::int64_t bits, const Ctx& ctx);
+  /// The agents that have got a new name since the key was written. The key does not refer to them.
+  NodeSet strangers_to(Key key) const;
+  /// The holder of the leader key, which may be the former name of that agent.
   NodeId leader() const { return content_.keys[kLeader].holder; }
+  /// kNobody if no agent has the name in the leader key.
+  NodeId named_leader() const { return contains(strangers_to(kLeader), leader()) ? kNobody : leader(); }
   bool is_initialised() const { return content_.keys[kTimeline].revision != 0; }
 
   NodeId server_ = kNobody;
@@ -176,7 +183,7 @@ struct Patroni {
   std::optional<LocalTime> down_since_;
   bool has_store_ = true, has_key_ = false, is_in_failsafe_ = false, has_abstained_ = false;
   /// These serve `why`.
-  MarkId lost_store_{}, race_{};
+  MarkId lost_store_{}, race_{}, new_name_{};
 };
 
 }  // namespace netsplit::patroni

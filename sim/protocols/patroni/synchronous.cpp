@@ -39,6 +39,10 @@ RaceRule Patroni::race_rule(const Ctx& ctx) const {
           static_cast<std::size_t>(above / kNumberRange)};
 }
 
+NodeSet Patroni::electors(const RaceRule& rule) const {
+  return set_difference(set_union(rule.voters, {rule.leader}), strangers_to(kSync));
+}
+
 bool Patroni::store_rule(Ctx& ctx, const RaceRule& rule) {
   CHECK(rule.leader == ctx.self() && rule.quorum <= rule.voters.size());
   const auto position = std::find(ctx.peers().begin(), ctx.peers().end(), rule.leader) - ctx.peers().begin();
@@ -48,14 +52,18 @@ bool Patroni::store_rule(Ctx& ctx, const RaceRule& rule) {
 }
 
 UserText Patroni::lack_of_votes(const Ctx& ctx) const {
+  constexpr Text kFormerNames{"the store lists the voters of quorum commit under their former names",
+                              "el almacén tiene a los votantes del cuórum con sus nombres anteriores"};
   constexpr Text kFewVotes{
       "it has compared its log with {} of the {} servers that quorum commit requires, itself included",
       "ha comparado su registro con {} de los {} servidores que exige la confirmación por cuórum, incluido el suyo"};
   const RaceRule rule = race_rule(ctx);
   if (!ctx.config().has_quorum() || rule.leader == kNobody) return {};
-  const std::size_t votes = set_intersection(votes_, set_union(rule.voters, {rule.leader})).size();
-  return votes > rule.quorum || rule.leader == ctx.self() ? UserText{}
-                                                          : say(kFewVotes, votes, rule.quorum + 1);
+  const std::size_t votes = set_intersection(votes_, electors(rule)).size();
+  const bool was_leader = rule.leader == ctx.self() && contains(electors(rule), ctx.self());
+  if (votes > rule.quorum || was_leader) return {};
+  const NodeSet with_renamed = set_intersection(votes_, set_union(rule.voters, {rule.leader}));
+  return with_renamed.size() > rule.quorum ? say(kFormerNames) : say(kFewVotes, votes, rule.quorum + 1);
 }
 
 /// With quorum commit, the store keeps its names, so the new primary must wait for them from its first write.
@@ -133,7 +141,7 @@ bool Patroni::adjust_quorum(Ctx& ctx) {
     const auto change = next_quorum_change(view);
     if (!change) {
       if (waiting_for(view.commit, ctx) != report_.waits_for) wait_for(ctx, view.commit);
-      return false;
+      return view.race.leader == ctx.self() && store_rule(ctx, view.race);
     }
     if (const auto* const race = std::get_if<RaceRule>(&*change)) return store_rule(ctx, *race);
     const auto* const commit = std::get_if<CommitRule>(&*change);

@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdint>
 #include <string_view>
+#include <vector>
 
 #include "sim/node/protocol.hpp"
 
@@ -19,7 +20,7 @@ struct Entry {
 };
 
 enum class Verb : std::uint8_t {
-  renew,    ///< grants or renews the client's lease, for `value` nanoseconds
+  renew,    ///< grants or renews the client's lease, for `value` nanoseconds. `revision` is its name's number
   revoke,   ///< ends it
   acquire,  ///< creates the key on that lease, unless it exists
   put_if,   ///< writes the key if it still has `revision`
@@ -43,6 +44,12 @@ struct Port {
   using Messages = List<Request>;
 };
 
+/// A client that has come back under a new name. Older entries refer to its former name.
+struct Renaming {
+  NodeId client;
+  std::int64_t name_number = 0, revision = 0;
+};
+
 /// The whole store, right after a request.
 struct Content {
   static constexpr std::string_view name = "keys";
@@ -51,7 +58,8 @@ struct Content {
   std::array<Entry, kKeys> keys{};
   /// The clients with a lease.
   NodeSet clients{};
-  std::size_t wire_bytes() const { return 20 * kKeys + 4 * clients.size(); }
+  std::vector<Renaming> renamings{};
+  std::size_t wire_bytes() const { return 20 * kKeys + 4 * clients.size() + 20 * renamings.size(); }
 };
 /// To each connected client: a key has ended with its lease.
 struct Freed {

@@ -188,6 +188,7 @@ class Waiting {
 /// Whether nobody tells the others: of a process that has died, its system may.
 bool is_silent_failure(const Verb& verb) {
   if (const auto* crash = std::get_if<verbs::Crash>(&verb)) return !crash->closes_connections;
+  if (rejects_packets(verb)) return false;
   return std::holds_alternative<verbs::Split>(verb) || std::holds_alternative<verbs::Cut>(verb) ||
          std::holds_alternative<verbs::Pause>(verb);
 }

@@ -8,6 +8,7 @@
 #include "sim/base/say.hpp"
 #include "sim/report/warnings/missing_protocols.hpp"
 #include "sim/report/warnings/stack_check.hpp"
+#include "sim/scenario/node_states.hpp"
 #include "sim/scenario/overrides.hpp"
 #include "sim/words/fault_text.hpp"
 
@@ -16,6 +17,12 @@ namespace {
 
 constexpr Text kAfterSetStep{"after the step «{0}», {1}", "tras el paso «{0}», {1}"};
 constexpr Text kInCommandStep{"in the step «{0}», {1}", "en el paso «{0}», {1}"};
+constexpr Text kNameIgnored{
+    "no protocol of these nodes models a change of name, so they return as the same members",
+    "ningún protocolo de estos nodos modela un cambio de nombre, así que vuelven como los mismos miembros"};
+constexpr Text kNameIgnoredHint{
+    "the real system may treat them as strangers. For an address that the others do not know, use the step \"move\"",
+    "el sistema real puede tratarlos como extraños. Para una dirección que los demás no conocen, use el paso \"move\""};
 constexpr Text kVariantCalledBase{
     "in batches and courses, \"base\" means the scenario without a variant",
     "en los lotes y en los cursos, \"base\" significa el escenario sin variante"};
@@ -35,8 +42,10 @@ class ModelCheck {
       for (const StackEntry& entry : group.stack)
         for (const Mismatch& found : findings(group, entry, check))
           add(warning_of_layer(blueprint_, group, entry, found.what, found.remedy));
-    for (const Step& step : scenario_.timeline)
+    for (const Step& step : scenario_.timeline) {
       if (const auto* command = std::get_if<verbs::Do>(&step.verb)) check_command(step, *command, check);
+      if (renames_nodes(step.verb)) check_new_names(step);
+    }
     check_sets();
     for (const VariantSpec& variant : scenario_.variants)
       if (variant.name == kBaseVariant)
@@ -72,6 +81,7 @@ class ModelCheck {
   }
 
   void check_command(const Step& step, const verbs::Do& command, const StackCheck& check) {
+    if (!command.arguments.empty()) return;
     for (const Group& group : scenario_.groups)
       for (const StackEntry& entry : group.stack) {
         if (entry.name != command.layer || first_node_in(group, step) == kNobody) continue;
@@ -80,6 +90,14 @@ class ModelCheck {
           if (const auto found = check.wrong_nodes(*entry.protocol, named))
             add(step, kInCommandStep, warning_of_layer(blueprint_, group, entry, found->what, found->remedy));
       }
+  }
+
+  void check_new_names(const Step& step) {
+    const NodeRanges nodes = selections_of(step.verb).front().reach();
+    for (const Group& group : scenario_.groups)
+      for (const StackEntry& entry : group.stack)
+        if (entry.protocol->depends_on_name && !ranges_intersection(nodes, {group.nodes()}).empty()) return;
+    add(step, kInCommandStep, {.message = say(kNameIgnored), .hint = say(kNameIgnoredHint)});
   }
 
   /// The steps that set a parameter, in the order of time. Those that wait for an event come last.

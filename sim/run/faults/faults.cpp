@@ -23,36 +23,6 @@ struct Match : F... {
 template <class... F>
 Match(F...) -> Match<F...>;
 
-/// A node that is down has no state but `down`.
-bool is_in_state(RunState& run, NodeId node, const NodeSelection::Term& term) {
-  if (term.state == "down" || term.state == "up")
-    return (run.nodes.is_up(node) == (term.state == "up")) != term.is_negated;
-  const auto field = find_state(run.blueprint->scenario.groups[run.group_of(node).index()], term.state);
-  if (!field || !run.nodes.is_up(node) || field->height >= run.nodes.stopped_from(node)) return false;
-  const LayerId layer{static_cast<std::uint16_t>(run.group(node).bottom.value + field->height)};
-  const Value value = field->info->read(run.stacks.population(layer).observed(run.local(layer, node)));
-  return (value.type == ValueType::flag ? value.is_true() : value.word == term.state) != term.is_negated;
-}
-
-/// Chooses the nodes of one occurrence of a step.
-void aim(RunState& run, const DueStep& due) {
-  const Blueprint& blueprint = *run.blueprint;
-  if (due.fault.index() >= blueprint.steps.size()) return;
-  const Step& step = blueprint.step(due.fault);
-  std::vector<NodeSelection> selections = selections_of(step.verb);
-  for (NodeSelection& selection : selections)
-    selection = selection.narrowed([&](NodeId node, const NodeSelection::Term& term) {
-      return term.state == NodeSelection::kTrigger ? node == due.trigger : is_in_state(run, node, term);
-    });
-  std::vector<NodeSet> sides = resolve_sides(selections, seed_of_draws(step, due.occurrence, blueprint.seed));
-  if (selects_by_state(step.verb)) {
-    separate(sides, selections_of(step.verb));
-    blueprint.found->record(due.fault, due.occurrence, sides);
-  }
-  run.drawn_anew[due.fault] =
-      std::make_shared<const ResolvedStep>(resolved_with(due.fault, std::move(sides), blueprint));
-}
-
 /// Whether a step is over as soon as it has acted: it has no end of its own.
 bool is_momentary(const Verb& verb) {
   if (const auto* set = std::get_if<verbs::Set>(&verb)) return !set->one_by_one;
@@ -83,17 +53,16 @@ void Faults::plan_after(const RunState& run, Moment::Kind kind, FaultId fault, E
   }
 }
 
-void Faults::plan_after_mark(const RunState& run, NodeId node, LayerId layer, std::uint8_t mark,
-                             EventId cause) {
+void Faults::plan_after_mark(const RunState& run, const MadeMark& mark, EventId cause) {
   for (const Blueprint::MarkTrigger& trigger : run.blueprint->mark_triggers) {
-    if (trigger.layer != layer || trigger.mark != mark) continue;
+    if (trigger.layer != mark.layer || trigger.mark != mark.index) continue;
     const Moment& moment = run.blueprint->step(trigger.step).moment;
     if (run.now() - kStart < moment.from || run.now() - kStart >= moment.until) continue;
     if (++marks_seen_[trigger.step.index()] != moment.occurrence) continue;
     timeline_.plan({.at = run.scheduler.now() + run.blueprint->steps[trigger.step.index()].delay,
                     .fault = trigger.step,
                     .cause = cause,
-                    .trigger = node});
+                    .trigger = trigger_of(run, mark)});
   }
 }
 
@@ -237,7 +206,8 @@ void Faults::act_on(const Parts& parts, FaultId fault) {
                                      .kind = kind,
                                      .pairs = where.pairs,
                                      .in_flight = by.in_flight,
-                                     .change = std::move(change)});
+                                     .change = std::move(change),
+                                     .rejects = rejects_packets(by.verb)});
     if (kind == Condition::Kind::cut) topology_changes(parts);
   };
   const auto end_all = [&](Condition::Kind kind) {
@@ -257,6 +227,7 @@ void Faults::act_on(const Parts& parts, FaultId fault) {
       Match{
           [&](const verbs::Split&) { condition(Condition::Kind::cut, {}); },
           [&](const verbs::Cut&) { condition(Condition::Kind::cut, {}); },
+          [&](const verbs::Reset&) { parts.transport.firewall().reset(run, where.pairs, fault); },
           [&](const verbs::Degrade& v) { condition(Condition::Kind::degrade, v.change); },
           [&](const verbs::Hold&) { condition(Condition::Kind::hold, {}); },
           [&](const verbs::Heal& v) {
@@ -267,9 +238,10 @@ void Faults::act_on(const Parts& parts, FaultId fault) {
           },
           [&](const verbs::Crash& v) {
             each([&](NodeId n) {
-              if (v.closes_connections) return crash_process(parts, n, fault, v.loses_disk);
-              parts.transport.lanes().power_off(run, n);
-              crash(parts, n, fault, v.loses_disk);
+              if (!v.closes_connections) parts.transport.lanes().power_off(run, n);
+              v.closes_connections ? crash_process(parts, n, fault, v.loses_disk)
+                                   : crash(parts, n, fault, v.loses_disk);
+              if (v.renames) plan_new_name(run, n, fault);
             });
             // A supervisor decides when its process starts again.
             const auto is_up = [&](NodeId n) { return run.nodes.is_up(n); };
@@ -277,7 +249,12 @@ void Faults::act_on(const Parts& parts, FaultId fault) {
                 std::all_of(where.nodes.begin(), where.nodes.end(), is_up))
               ended_if_over(run, fault);
           },
-          [&](const verbs::Restart& v) { each([&](NodeId n) { restart(parts, n, fault, v.loses_disk); }); },
+          [&](const verbs::Restart& v) {
+            each([&](NodeId n) {
+              if (v.renames && run.nodes.status(n) == NodeStatus::down) plan_new_name(run, n, fault);
+              restart(parts, n, fault, v.loses_disk);
+            });
+          },
           [&](const verbs::Pause&) { each([&](NodeId n) { pause(parts, n, fault); }); },
           [&](const verbs::Resume&) { each([&](NodeId n) { resume(parts, n, fault); }); },
           [&](const verbs::Skew& v) { each([&](NodeId n) { skew(parts, n, fault, v); }); },
@@ -290,7 +267,12 @@ void Faults::act_on(const Parts& parts, FaultId fault) {
           [&](const verbs::Slow& v) { parts.processors.begin_slow(run, fault, where.nodes, v.factor); },
           [&](const verbs::Do& v) { each([&](NodeId n) { command(parts, n, fault, v); }); },
           [&](const verbs::Join&) { each([&](NodeId n) { join(parts, n, fault); }); },
-          [&](const verbs::Leave& v) { each([&](NodeId n) { leave(parts, n, fault, v.grace); }); },
+          [&](const verbs::Leave& v) {
+            each([&](NodeId n) {
+              leave(parts, n, fault, v.grace);
+              if (v.renames) plan_new_name(run, n, fault);
+            });
+          },
           [&](const verbs::Churn&) { begin_churn(parts, fault); },
           [&](const verbs::Weather&) { begin_weather(parts, fault); },
           [&](const verbs::Resize& v) {
@@ -415,11 +397,13 @@ void Faults::command(const Parts& parts, NodeId node, FaultId fault, const verbs
   const LayerId layer = run.layer_named(node, verb.layer);
   if (layer == kNoLayer || !run.nodes.is_up(node) || run.nodes.is_paused(node)) return;
   if (run.layer(layer).height >= run.nodes.stopped_from(node)) return;
+  const auto values = command_values(verb, run.resolved(fault).arguments);
+  if (!values) return;
   run.touch(fault, node);
   const CommandInfo& info = run.blueprint->protocols[layer.index()]->commands[verb.command];
   const std::uint32_t occurrence = run.receipts[fault.index()].begun - 1;
   const BodyId body =
-      info.store(verb.values, seed_of_draws(run.step_of(fault), occurrence, run.blueprint->seed), run.bodies);
+      info.store(*values, seed_of_draws(run.step_of(fault), occurrence, run.blueprint->seed), run.bodies);
   run.hash(run.layer(layer).command_hashes[verb.command], node);
   if (run.is_watched())
     run.tell({.kind = RecordKind::command,

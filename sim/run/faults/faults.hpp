@@ -9,6 +9,7 @@
 
 #include "sim/run/agreement.hpp"
 #include "sim/run/bill.hpp"
+#include "sim/run/faults/aim.hpp"
 #include "sim/run/faults/churn_state.hpp"
 #include "sim/run/faults/overlaps.hpp"
 #include "sim/run/faults/timeline.hpp"
@@ -29,7 +30,7 @@ class Faults {
   /// Adds a step that is due now. Returns its id.
   FaultId act(const Parts& parts, Step step, ResolvedStep where);
   /// Plans the steps that wait for this mark.
-  void plan_after_mark(const RunState& run, NodeId node, LayerId layer, std::uint8_t mark, EventId cause);
+  void plan_after_mark(const RunState& run, const MadeMark& mark, EventId cause);
   /// These two handle the events of an active churn or weather fault.
   void turn_churn(const Parts& parts, const Event& event);
   void turn_weather(const Parts& parts, const Event& event);
@@ -81,6 +82,8 @@ class Faults {
   void crash_process(const Parts& parts, NodeId node, FaultId fault, bool loses_disk);
   void drop_process_state(const Parts& parts, NodeId node, Drop why, FaultId fault);
   void move(const Parts& parts, NodeId node, FaultId fault, Duration away);
+  void plan_new_name(RunState& run, NodeId node, FaultId fault);
+  void take_new_name(const Parts& parts, NodeId node);
   void resize(const Parts& parts, NodeId node, FaultId fault, const verbs::Resize& verb);
   void bring_back(const Parts& parts, NodeId node, FaultId fault, Duration after);
   void count_up_time(const RunState& run);
@@ -121,6 +124,8 @@ class Faults {
   std::map<NodeId, FaultId> rejoining_;
   /// The absent nodes whose durable state waits for them.
   NodeSet kept_disks_;
+  /// The nodes that start under a new name next time, and the step that said so.
+  std::map<NodeId, FaultId> new_names_;
   std::map<FaultId, std::vector<ChurnedNode>> churns_;
   std::map<FaultId, WeatherState> weathers_;
   UpTime up_time_, priced_time_;

@@ -7,7 +7,7 @@
 namespace netsplit {
 namespace {
 
-constexpr std::uint64_t kMoveHash = hash_name("moves");
+constexpr std::uint64_t kMoveHash = hash_name("moves"), kNewNameHash = hash_name("new name");
 /// The indexes of an event of the kind `restart`. 0 is the restart itself.
 constexpr std::uint8_t kGraceEnds = 1, kRejoins = 2;
 
@@ -73,6 +73,7 @@ void Faults::come_back(const Parts& parts, NodeId node) {
 /// All of its protocols anew; they know what their configuration says and, if kept, what their disk does.
 void Faults::construct_node(const Parts& parts, NodeId node, bool keep_durable) {
   RunState& run = parts.run;
+  if (!new_names_.empty()) take_new_name(parts, node);
   parts.transport.forget_addresses(node);
   const GroupWiring& g = run.group(node);
   for (std::uint16_t h = 0; h < g.height; ++h) {
@@ -263,6 +264,29 @@ void Faults::move(const Parts& parts, NodeId node, FaultId fault, Duration away)
               .fault = fault,
               .a = parts.transport.addresses().own(node)});
   bring_back(parts, node, fault, away);
+}
+
+/// A supervisor that restarts its process keeps the name, as a pod does.
+void Faults::plan_new_name(RunState& run, NodeId node, FaultId fault) {
+  if (run.nodes.is_up(node) && !leaving_.contains(node)) return;
+  run.touch(fault, node);
+  new_names_[node] = fault;
+}
+
+/// Requires that the node is about to start.
+void Faults::take_new_name(const Parts& parts, NodeId node) {
+  RunState& run = parts.run;
+  const auto planned = new_names_.extract(node);
+  if (!planned) return;
+  parts.transport.rename(node, planned.mapped());
+  run.hash(kNewNameHash, node);
+  if (run.is_watched())
+    run.tell({.kind = RecordKind::moved,
+              .event = run.current,
+              .node = node,
+              .fault = planned.mapped(),
+              .a = parts.transport.addresses().own(node),
+              .b = kWithNewName});
 }
 
 /// A node that is down or absent gets its new size without being held down.

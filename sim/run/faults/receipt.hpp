@@ -32,10 +32,12 @@ struct Receipt {
   NodeSet nodes;
   /// Packets of lanes that it dropped or delayed, with retransmissions and acknowledgements.
   std::uint64_t segments = 0;
+  /// Connections that it reset, and attempts to connect that it refused.
+  std::uint64_t reset = 0, refused = 0;
 
   /// Whether it had any effect at all.
   bool touched() const {
-    return taken + held + delayed + doubled + parked + overheard + tampered + ended + segments != 0 ||
+    return taken + held + delayed + doubled + parked + overheard + tampered + ended + segments + reset != 0 ||
            !nodes.empty();
   }
 };

@@ -4,14 +4,25 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <optional>
+#include <string>
 #include <tuple>
+#include <utility>
 #include <vector>
 
 #include "sim/base/ids.hpp"
+#include "sim/base/node_set.hpp"
 #include "sim/base/time.hpp"
 
 namespace netsplit {
+
+/// The mark that has set a step off.
+struct StepTrigger {
+  NodeId node = kNobody;
+  /// The nodes that its fields name, by field.
+  std::map<std::string, NodeSet> subjects{};
+};
 
 struct DueStep {
   SimTime at{};
@@ -26,8 +37,7 @@ struct DueStep {
   EventId cause = kNoEvent;
   /// The node in line, in a rollout.
   std::uint32_t position = 0;
-  /// The node whose mark made it due.
-  NodeId trigger = kNobody;
+  StepTrigger trigger{};
 };
 
 class Timeline {
@@ -37,13 +47,13 @@ class Timeline {
 
   void plan(DueStep step) {
     step.order = next_order_++;
-    due_.push_back(step);
+    due_.push_back(std::move(step));
     std::push_heap(due_.begin(), due_.end(), comes_after);
   }
   /// Requires !empty().
   DueStep take() {
     std::pop_heap(due_.begin(), due_.end(), comes_after);
-    const DueStep step = due_.back();
+    DueStep step = std::move(due_.back());
     due_.pop_back();
     return step;
   }

@@ -58,6 +58,7 @@ ResolvedStep place(const Scenario& scenario, const Step& step, std::vector<NodeS
           placed.pairs = rules_of(verb.pairs.kind, placed.sides);
         } else if constexpr (requires { verb.nodes; }) {
           placed.nodes = std::move(named.front());
+          placed.arguments.assign(named.begin() + 1, named.end());
         }
       },
       step.verb);
@@ -183,13 +184,7 @@ void lay_network(Blueprint& b, Problems& problems) {
 
 bool draws_anew(const Step& step) {
   if (step.times < 2 || step.draws_once) return false;
-  return std::visit(
-      [](const auto& verb) {
-        if constexpr (requires { verb.pairs; }) return is_any_drawn(verb.pairs.sides);
-        else if constexpr (requires { verb.nodes; }) return verb.nodes.is_drawn();
-        else return false;
-      },
-      step.verb);
+  return is_any_drawn(selections_of(step.verb));
 }
 
 std::uint64_t seed_of_draws(const Step& step, std::uint32_t occurrence, std::uint64_t seed) {
@@ -219,6 +214,7 @@ ResolvedStep resolved_with(FaultId fault, std::vector<NodeSet> sides, const Blue
   again.pairs = std::move(placed.pairs);
   again.nodes = std::move(placed.nodes);
   again.sides = std::move(placed.sides);
+  again.arguments = std::move(placed.arguments);
   return again;
 }
 

@@ -26,6 +26,8 @@ struct ResolvedStep {
   NodeSet nodes;
   /// The sides of a split, nodes that go with a named one included; for reports.
   std::vector<NodeSet> sides;
+  /// The nodes of each of verbs::Do::arguments.
+  std::vector<NodeSet> arguments;
   /// For a step with a time: when it acts first.
   SimTime at{};
   /// For a step that waits for something: how long after it.

@@ -5,6 +5,8 @@
 namespace netsplit {
 
 void Transport::learn(NodeId holder, NodeId node, Address address) {
+  // A late message may come from a name that is gone.
+  if (address < addresses_.of_name(node)) return;
   addresses_.learn(holder, node, address);
   wraps_ = wraps_ || !addresses_.are_plain();
 }
@@ -21,7 +23,7 @@ bool Transport::arrives_at_address(const RunState& run, const Event& event, cons
   const Packet* packet = bare ? nullptr : &run.bodies.packet(BodyId{event.data});
   if ((bare ? Address{0} : packet->address) != addresses_.own(event.node)) return false;
   const NodeId from = run.sender(event, tag);
-  if (from != event.node) addresses_.learn(event.node, from, bare ? Address{0} : packet->from_address);
+  if (from != event.node) learn(event.node, from, bare ? Address{0} : packet->from_address);
   return true;
 }
 
@@ -29,6 +31,11 @@ void Transport::move(NodeId node, FaultId fault) {
   addresses_.move(node, fault);
   // From now on each message says where it goes and where it comes from; those under way that do not are of
   // a time in which all addresses were 0.
+  wraps_ = true;
+}
+
+void Transport::rename(NodeId node, FaultId fault) {
+  addresses_.rename(node, fault);
   wraps_ = true;
 }
 

@@ -38,6 +38,7 @@ void Lanes::break_stream(RunState& run, Above above, ConnectionIndex index, Conn
               .event = run.current,
               .node = from,
               .other = to,
+              .fault = c.reset_by,
               .a = static_cast<std::int64_t>(c.messages.size())});
   abandon(run, index);
   room_again(run, above, index);
@@ -85,7 +86,7 @@ void Lanes::tell_end(RunState& run, const Connection& c, ConnectionEnd why) {
               .event = run.current,
               .node = c.from,
               .other = c.to,
-              .fault = c.state == Connection::State::opening ? c.handshake_lost_to : kNoFault,
+              .fault = c.state == Connection::State::opening ? c.handshake_lost_to : c.reset_by,
               .a = static_cast<std::int64_t>(c.messages.size()),
               .b = static_cast<std::int64_t>(c.lane.second_word()),
               .about = c.lane.first_word()});
@@ -94,10 +95,7 @@ void Lanes::tell_end(RunState& run, const Connection& c, ConnectionEnd why) {
 /// The sender of the way knows nothing of the connection any more: neither what it sends nor what comes back.
 void Lanes::let_go_of(RunState& run, ConnectionIndex way) {
   const ConnectionIndex back = streams_.connections[way].two_way->back;
-  if (back != kNoConnection) {
-    streams_.connections[back].known = false;
-    streams_.connections[back].receiver = {};
-  }
+  if (back != kNoConnection) streams_.connections[back].forget_at_target();
   abandon(run, way);
 }
 
@@ -121,6 +119,7 @@ void Lanes::settle(RunState& run, ConnectionIndex index) {
   };
   if (!is_over(index)) return;
   const std::vector<std::uint32_t> lost = std::exchange(streams_.connections[index].messages, {}).to_vector();
+  const FaultId reset_by = streams_.connections[index].reset_by;
   const ConnectionIndex back =
       streams_.connections[index].two_way ? streams_.connections[index].two_way->back : kNoConnection;
   if (back == kNoConnection || is_over(back)) {
@@ -135,8 +134,8 @@ void Lanes::settle(RunState& run, ConnectionIndex index) {
       blocked_by = t.delayed_by;
       --run.receipts[blocked_by.index()].delayed;
     }
-    if (blocked_by != kNoFault) ++run.receipts[blocked_by.index()].taken;
-    transport_.drop_packet(run, transport_.packet_event(run, t), unpack(t.tag), Drop::stream_reset, kNoFault);
+    if (blocked_by != kNoFault && reset_by == kNoFault) ++run.receipts[blocked_by.index()].taken;
+    transport_.drop_packet(run, transport_.packet_event(run, t), unpack(t.tag), Drop::stream_reset, reset_by);
   }
 }
 
@@ -203,8 +202,7 @@ void Lanes::forget(RunState& run, NodeId node) {
   for (const ConnectionIndex index : all) {
     Connection& c = streams_.connections[index];
     if (c.to == node) {
-      c.known = false;
-      c.receiver = {};
+      c.forget_at_target();
     } else if (c.state != Connection::State::closing || !has_system(run, node)) {
       c.waiting.clear();
       abandon(run, index);

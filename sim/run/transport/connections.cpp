@@ -261,6 +261,7 @@ void Lanes::accept(RunState& run, ConnectionIndex way, ConnectionIndex back) {
   // The sender knows that it may be answered: it hears what comes back.
   b.known = true;
   c.two_way->back = back;
+  c.reset_by = b.reset_by = kNoFault;
   c.known = true;
   c.receiver = {};
 }

@@ -35,7 +35,7 @@ Duration Transport::distance(NodeId from, NodeId to) const {
 bool Transport::is_cut_off(NodeId node) const {
   if (!is_routed()) return network_.is_cut_off(node);
   const auto next = routes_.topology()->neighbours_of(node);
-  return std::none_of(next.begin(), next.end(), [&](NodeId to) { return network_.reaches(node, to); });
+  return std::all_of(next.begin(), next.end(), [&](NodeId to) { return network_.is_down(node, to); });
 }
 
 /// A packet leaves its sender; the `sent` record is told before what happens to it on the first link.
@@ -176,7 +176,7 @@ void Transport::converge(RunState& run) {
   const Topology& topology = *routes_.topology();
   std::vector<LinkIndex> cut;
   for (LinkIndex link = 0; link < topology.link_count(); ++link)
-    if (!network_.reaches(topology.from(link), topology.to(link))) cut.push_back(link);
+    if (network_.is_down(topology.from(link), topology.to(link))) cut.push_back(link);
   NodeSet down;
   for (std::uint32_t n = 0; n < run.nodes.size(); ++n)
     if (!run.nodes.is_up(NodeId{n})) down.push_back(NodeId{n});

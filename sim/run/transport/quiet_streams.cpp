@@ -155,6 +155,12 @@ ConnectionIndex Remoting::activate(RunState& run, RemoteStreamId id) {
   return index;
 }
 
+void Remoting::activate_all(RunState& run, const std::function<bool(NodeId, NodeId)>& is_chosen) {
+  for (RemoteStreamId id = 0; id < 2 * associations_.all.size(); ++id)
+    if (!std::holds_alternative<Association::Closed>(stream(id)) && is_chosen(sender(id), target(id)))
+      activate(run, id);
+}
+
 void Remoting::try_to_quieten(RunState& run, ConnectionIndex index) {
   const Connection& c = streams_.connections[index];
   const RemoteStreamId id = c.remote->stream;

@@ -4,6 +4,7 @@
 
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <variant>
 #include <vector>
@@ -130,6 +131,9 @@ class Remoting {
   void try_to_quieten(RunState& run, ConnectionIndex index);
   /// Activates the streams to a dying process, so that its host can reset them. O(nodes).
   void before_hang_up(RunState& run, NodeId node);
+  /// Gives a connection to each open stream between two chosen nodes, so that a fault can reset it.
+  /// O(associations).
+  void activate_all(RunState& run, const std::function<bool(NodeId from, NodeId to)>& is_chosen);
   /// Ends the associations of a process that is gone. O(nodes).
   void forget(RunState& run, NodeId node);
   /// Requires that the node has remoting.

@@ -249,7 +249,7 @@ void Lanes::segment_at_door(RunState& run, Above above, const Event& event) {
   }
   const Segment segment = streams_.segments.take(number);
   run.hash(kSegmentHash + static_cast<std::uint64_t>(segment.kind), node);
-  if (run.nodes.listens(node) && !c.remote)
+  if (run.nodes.listens(node) && !c.remote && !segment.is_from_firewall)
     transport_.note_heard(node, segment.from, run.nodes.local(node, run.scheduler.now()));
   take_segment(run, above, node, segment);
   Connection& after = streams_.connections[segment.connection];
@@ -269,6 +269,9 @@ void Lanes::take_segment(RunState& run, Above above, NodeId node, const Segment&
       transmit(run, index, {.kind = Kind::refuse, .from = node}, kHeaderBytes);
       return;
     }
+    // A late copy of the request must not revive a connection that was reset.
+    if (c.reset_by != kNoFault && c.state != Connection::State::opening) return;
+    c.reset_by = kNoFault;
     if (!c.known) {
       c.known = true;
       c.receiver = {};
@@ -278,6 +281,7 @@ void Lanes::take_segment(RunState& run, Above above, NodeId node, const Segment&
     return;
   }
   if (segment.kind == Kind::fragment) return take_fragment(run, above, node, segment);
+  if (segment.is_from_firewall && node == c.to) return c.forget_at_target();
   if (c.state == Connection::State::over) return;
   switch (segment.kind) {
     case Kind::accept:
@@ -379,6 +383,8 @@ void Lanes::lose_segment(RunState& run, std::uint32_t number, NodeId to, FaultId
   run.hash(kLostSegmentHash + static_cast<std::uint64_t>(segment.kind), to);
   Connection& c = streams_.connections[segment.connection];
   if (fault != kNoFault && c.state == Connection::State::opening) c.handshake_lost_to = fault;
+  if (why == Drop::cut && transport_.network().rejects(fault))
+    transport_.firewall().reject(run, segment, fault);
   if (run.is_watched() && why == Drop::queue_full && c.sender.backlog() > kEthernetBytes)
     compare_with_tcp(run, c, true);
   --c.in_flight;

@@ -89,6 +89,8 @@ struct Connection {
   SimTime opened_at{};
   /// The fault that last took a packet of the handshake. Only reports read it.
   FaultId handshake_lost_to = kNoFault;
+  /// The fault that has sent a reset to one of its ends since its target accepted it.
+  FaultId reset_by = kNoFault;
   /// The target's incarnation that accepted it.
   std::uint32_t accepted_by = 0;
 
@@ -134,6 +136,10 @@ struct Connection {
   bool waits_after_timeout() const {
     return remote || tcp.get() != nullptr || (two_way && two_way->settings.waits_after_timeout);
   }
+  void forget_at_target() {
+    known = false;
+    receiver = {};
+  }
   /// Karn's rule: a handshake that was repeated gives no round trip.
   void finish_handshake(SimTime now) {
     if (follows_linux()) sender.follow_linux(asked == opened_at ? std::optional(now - asked) : std::nullopt);
@@ -152,6 +158,8 @@ struct Segment {
     refuse,   // nobody at the target takes it
   };
   Kind kind = Kind::open;
+  /// A fault has sent it in the name of `from`.
+  bool is_from_firewall = false;
   ConnectionIndex connection = kNoConnection;
   NodeId from;
   /// Kind::accept: the incarnation that accepts.

@@ -15,6 +15,7 @@
 #include "sim/node/vicinity.hpp"
 #include "sim/run/above.hpp"
 #include "sim/run/run_state.hpp"
+#include "sim/run/transport/firewall.hpp"
 #include "sim/run/transport/formats.hpp"
 #include "sim/run/transport/intruders.hpp"
 #include "sim/run/transport/lanes.hpp"
@@ -73,6 +74,7 @@ class Transport final : public Vicinity {
 
   Lanes lanes() { return {*this, streams_}; }
   Remoting remoting() { return {*this, streams_, associations_}; }
+  Firewall firewall() { return {*this, streams_}; }
   Transits& transits() { return transits_; }
   bool is_routed() const { return routes_.topology() != nullptr; }
   /// Returns the smallest MTU on the current route. O(hops).
@@ -122,6 +124,8 @@ class Transport final : public Vicinity {
   void avoid_absent(const NodeTable& nodes);
   /// Gives the node a new address. Packets for the old address are dropped.
   void move(NodeId node, FaultId fault);
+  /// The same, but all nodes know the new address.
+  void rename(NodeId node, FaultId fault);
   /// Changes the formats that the node writes and reads.
   void speak(RunState& run, NodeId node, FaultId fault, const Format& format);
   /// Lets the intruder of this step listen from now on.

@@ -67,8 +67,8 @@ TEST_CASE("every recipe grows, spreads over zones and shrinks again") {
 TEST_CASE("each tool and each offered expectation fits every recipe") {
   for (const Recipe& recipe : recipes()) {
     Built built(recipe);
-    for (const char* verb :
-         {"split", "crash", "pause", "slow", "degrade", "cut", "hold", "skew", "move", "churn", "weather"}) {
+    for (const char* verb : {"split", "crash", "pause", "slow", "degrade", "cut", "reset", "hold", "skew",
+                             "move", "churn", "weather"}) {
       INFO(recipe.name << " " << verb);
       built.draw(verb, {NodeId{0}});
       const auto faults = faults_of(*built.blueprint());
