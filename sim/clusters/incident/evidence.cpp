@@ -126,7 +126,7 @@ bool has_signs_of_trouble(const logs::Logs& logs) {
     if (!e.has_time || e.kind == Kind::quarantines) return true;
     if (e.kind == Kind::shards_wait) return !is_before(e, e.node, kStartUp);
     // The process of a seed node listens only some seconds after its first line.
-    if (e.kind == Kind::refused || e.kind == Kind::link_fails)
+    if (e.kind == Kind::refused || e.kind == Kind::reset || e.kind == Kind::link_fails)
       return !is_before(e, e.peers.front(), kUntilListening);
     return logs::is_repetitive(e.kind);
   });

@@ -19,7 +19,12 @@ constexpr Text kFaultSentences[] = {
     {"messages from {0} to {2} are lost", "se pierden los mensajes de {0} hacia {2}"},
     {"{0} {1:stalls|stall}, as under overload", "{0} se {1:atasca|atascan}, como en una sobrecarga"},
     {"links between {0} and {2} lose packets", "los enlaces entre {0} y {2} pierden paquetes"},
-    {"{0} {1:begins|begin} a planned leave", "{0} {1:inicia|inician} una salida prevista"}};
+    {"{0} {1:begins|begin} a planned leave", "{0} {1:inicia|inician} una salida prevista"},
+    {"the connection between {0} and {2} is reset", "un reset corta la conexión entre {0} y {2}"}};
+constexpr Text kRejectsBetween{"a firewall that rejects packets cuts {0} off from {1}",
+                               "un cortafuegos que rechaza paquetes aísla a {0} de {1}"},
+    kRejectsFrom{"a firewall rejects the packets from {0} to {1}",
+                 "un cortafuegos rechaza los paquetes de {0} hacia {1}"};
 constexpr Text kAllLossy{"the whole network loses packets", "toda la red pierde paquetes"};
 constexpr Text kAnyDirection{"{} (the direction is unknown)", "{} (no se sabe en qué sentido)"};
 constexpr Text kAtAbout{"at about {}", "hacia las {}"}, kForSpan{"{} for {}", "{} durante {}"},
@@ -47,8 +52,11 @@ UserText fault_text(const Fault& fault, const std::vector<std::string>& names, b
           ? FaultKind::split
           : FaultKind::link;
   const UserText text =
-      say(kFaultSentences[static_cast<std::size_t>(kind)], logs::nodes_text(fault.these, names),
-          fault.these.size(), logs::nodes_text(fault.those, names));
+      fault.rejects
+          ? say(kind == FaultKind::one_way ? kRejectsFrom : kRejectsBetween,
+                logs::nodes_text(fault.these, names), logs::nodes_text(fault.those, names))
+          : say(kFaultSentences[static_cast<std::size_t>(kind)], logs::nodes_text(fault.these, names),
+                fault.these.size(), logs::nodes_text(fault.those, names));
   return is_open ? say(kAnyDirection, text) : text;
 }
 

@@ -13,10 +13,22 @@
 namespace netsplit::incident {
 
 /// Among ties, earlier kinds are listed first. `crash` is silent, and `kill` closes connections. `link`
-/// leaves some nodes in contact with both sides. `overload` is a series of pauses.
-enum class FaultKind : std::uint8_t { crash, kill, split, pause, link, one_way, overload, loss, leave };
+/// leaves some nodes in contact with both sides. `overload` is a series of pauses. `reset` ends the open
+/// connections between two sides once.
+enum class FaultKind : std::uint8_t {
+  crash,
+  kill,
+  split,
+  pause,
+  link,
+  one_way,
+  overload,
+  loss,
+  leave,
+  reset
+};
 inline constexpr std::string_view kFaultKeys[] = {"crash",   "kill",     "split", "pause", "link",
-                                                  "one-way", "overload", "loss",  "leave"};
+                                                  "one-way", "overload", "loss",  "leave", "reset"};
 
 struct Span {
   double start = 0;
@@ -39,13 +51,17 @@ struct Fault {
   /// At least one, in the order of their starts.
   std::vector<Span> spans{};
   int loss_percent = 0;
+  /// For a cut: a firewall rejects the packets.
+  bool rejects = false;
 
   bool is_cut() const {
     return kind == FaultKind::split || kind == FaultKind::link || kind == FaultKind::one_way;
   }
   bool is_crash() const { return kind == FaultKind::crash || kind == FaultKind::kill; }
   /// It may have healed at a time that no line shows.
-  bool has_open_end() const { return !spans.back().end && !is_crash() && kind != FaultKind::leave; }
+  bool has_open_end() const {
+    return !spans.back().end && !is_crash() && kind != FaultKind::leave && kind != FaultKind::reset;
+  }
   /// Whether it acts on the messages from one node to another.
   bool hits(NodeId from, NodeId to) const;
   friend auto operator<=>(const Fault&, const Fault&) = default;

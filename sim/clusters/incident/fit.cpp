@@ -77,24 +77,39 @@ bool would_be_logged(const Observation& event, const Incident& incident, const M
   }
 }
 
-/// A host refuses a connection only if it runs and the process does not. So it cannot refuse just after its
-/// own crash.
+bool is_rejected_by(const Fault& cut, const Refusal& refusal, const Model& model) {
+  // The answer to a packet can be rejected too, and its sender then resets the connection.
+  const bool is_on_link = refusal.node == kNobody
+                              ? contains(set_union(cut.these, cut.those), refusal.peer)
+                              : cut.hits(refusal.node, refusal.peer) ||
+                                    (refusal.is_reset && cut.hits(refusal.peer, refusal.node));
+  return is_on_link && std::ranges::any_of(cut.spans, [&](const Span& span) {
+           return refusal.time > span.start - model.slack() &&
+                  refusal.time < span.end.value_or(refusal.time) + model.slack();
+         });
+}
+
+/// A host answers only if it runs and the process does not. So it cannot refuse just after its own crash.
 bool explains(const Fault& fault, const Refusal& refusal, const Model& model) {
   constexpr double kShortestReboot = 20;  // seconds
+  if (fault.rejects) return is_rejected_by(fault, refusal, model);
   if (!fault.is_crash() || !contains(fault.these, refusal.peer)) return false;
   const double earliest = fault.kind == FaultKind::kill ? -model.slack() : kShortestReboot;
   return refusal.time > fault.spans.front().start + earliest;
 }
 
-/// Returns the first refusal of each member that no fault explains. The transport repeats a refusal, so
-/// further ones add no evidence.
+/// Returns the first refusal and the first reset of each member that no fault explains. The transport repeats
+/// them, so further ones add no evidence.
 std::vector<Contradiction> unexplained_refusals(const Faults& faults, const Incident& incident,
                                                 const Model& model) {
   std::vector<Contradiction> found;
-  for (const Refusal& refusal : incident.refusals)
-    if (std::ranges::count(found, refusal.peer, &Contradiction::peer) == 0 &&
+  for (const Refusal& refusal : incident.refusals) {
+    const auto sign = refusal.is_reset ? Contradiction::Sign::reset : Contradiction::Sign::refusal;
+    if (std::ranges::none_of(
+            found, [&](const Contradiction& c) { return c.peer == refusal.peer && c.sign == sign; }) &&
         std::ranges::none_of(faults, [&](const Fault& fault) { return explains(fault, refusal, model); }))
-      found.push_back({refusal.time, refusal.node, refusal.peer, true});
+      found.push_back({refusal.time, refusal.node, refusal.peer, sign});
+  }
   return found;
 }
 
@@ -119,7 +134,8 @@ std::vector<Contradiction> contradictions(const Fault& fault, const Incident& in
     for (const double time : incident.members[node.index()].active)
       if (is_during(time)) add({time, node});
   for (const logs::Event& event : incident.events)
-    if (event.kind == Kind::ignores_gossip && fault.kind != FaultKind::loss && is_during(event.time) &&
+    if (event.kind == Kind::ignores_gossip && fault.kind != FaultKind::loss &&
+        fault.kind != FaultKind::reset && is_during(event.time) &&
         (stops_nodes ? contains(fault.these, event.peers.front())
                      : fault.hits(event.peers.front(), event.node)))
       add({event.time, event.node, event.peers.front()});

@@ -8,11 +8,12 @@
 
 namespace netsplit::incident {
 
-/// A line that a fault should have prevented: `node` wrote it, heard from `peer`, or was refused by its host.
+/// A line that a fault should have prevented: `node` wrote it, heard from `peer`, or was refused or reset.
 struct Contradiction {
   double time = 0;
   NodeId node = kNobody, peer = kNobody;
-  bool is_refusal = false;
+  enum class Sign : std::uint8_t { line, refusal, reset };
+  Sign sign = Sign::line;
 };
 
 struct Fit {

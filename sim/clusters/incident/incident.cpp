@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "sim/base/invariant.hpp"
 #include "sim/clusters/address.hpp"
 #include "sim/clusters/modelled_cluster.hpp"
 
@@ -51,8 +52,8 @@ void for_each_node(auto& event, auto visit) {
 /// Lines of the transport can be about any address, such as a client's. Those of sharding name no member.
 bool is_beside_cluster(const Event& event) {
   return logs::is_of_sharding(event.kind) ||
-         is_among(event.kind, {Kind::link_fails, Kind::refused, Kind::quarantines, Kind::near_miss,
-                               Kind::cannot_connect});
+         is_among(event.kind, {Kind::link_fails, Kind::refused, Kind::reset, Kind::quarantines,
+                               Kind::near_miss, Kind::cannot_connect});
 }
 
 /// Follows the members through the lines before the incident, and adds all that it names.
@@ -180,10 +181,10 @@ void find_newcomers(const logs::Logs& logs, const std::map<NodeId, NodeId>& numb
   }
 }
 
-/// Keeps the refusals of suspected members. Leaves out those of a member that is downed, leaves, or logs at
-/// that time.
+/// Keeps the refusals and resets of suspected members. Leaves out those of a member that is downed, leaves or
+/// starts.
 void find_refusals(const logs::Logs& logs, const std::map<NodeId, NodeId>& numbers, Incident& incident) {
-  constexpr double kBeforeSuspicion = 30, kNear = 10;  // seconds
+  constexpr double kBeforeSuspicion = 30, kNear = 10, kLongestStart = 60;  // seconds
   const auto has_ended = [&](NodeId member, double time) {
     return std::ranges::any_of(incident.events, [&](const Event& e) {
       const bool is_own = is_among(e.kind, {Kind::shuts_down, Kind::exits, Kind::terminates});
@@ -193,7 +194,13 @@ void find_refusals(const logs::Logs& logs, const std::map<NodeId, NodeId>& numbe
       return e.time <= time && ((is_own && e.node == member) || (is_about && contains(e.peers, member)));
     });
   };
-  // A firewall refuses for a process that runs.
+  // A process logs for some time before it listens.
+  const auto is_starting = [&](NodeId member, double time) {
+    return std::ranges::any_of(logs.events, [&](const Event& e) {
+      return e.kind == Kind::starts && numbers.contains(e.node) && numbers.at(e.node) == member &&
+             e.time >= time - 1 && e.time < time + kLongestStart;
+    });
+  };
   const auto is_running = [&](NodeId member, double time) {
     const std::vector<double>& active = incident.members[member.index()].active;
     const auto next = std::ranges::lower_bound(active, time);
@@ -201,16 +208,22 @@ void find_refusals(const logs::Logs& logs, const std::map<NodeId, NodeId>& numbe
   };
   for (const Event& event :
        events_in(logs.events, {incident.period.from - kBeforeSuspicion, incident.period.until})) {
-    if (event.kind != Kind::refused || !numbers.contains(event.peers.front())) continue;
+    if (!is_among(event.kind, {Kind::refused, Kind::reset}) || !numbers.contains(event.peers.front()))
+      continue;
     const NodeId peer = numbers.at(event.peers.front());
     const bool is_suspected = std::ranges::any_of(incident.seen, [&](const Observation& o) {
       return ((o.is_suspicion() || o.kind == Kind::auto_downs) && o.peer == peer) || contains(o.down, peer);
     });
     const bool has_joined = incident.members[peer.index()].joins.value_or(event.time) <= event.time;
-    if (is_suspected && has_joined && !has_ended(peer, event.time) && !is_running(peer, event.time))
-      incident.refusals.push_back(
-          {event.time, numbers.contains(event.node) ? numbers.at(event.node) : kNobody, peer});
+    const bool runs = is_running(peer, event.time);
+    if (!is_suspected || !has_joined || has_ended(peer, event.time) ||
+        (runs && is_starting(peer, event.time)))
+      continue;
+    incident.refusals.push_back({event.time, numbers.contains(event.node) ? numbers.at(event.node) : kNobody,
+                                 peer, event.kind == Kind::reset, runs});
   }
+  INVARIANT(std::ranges::is_sorted(incident.refusals, {}, &Refusal::time),
+            "refusals are in the order of time");
 }
 
 /// Members that shut down together suspect and quarantine each other. That tells nothing about the fault.

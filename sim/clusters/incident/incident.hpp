@@ -51,11 +51,14 @@ struct Period {
   double from = 0, until = 0;
 };
 
-/// A connection from `node` that the host of `peer` refused, before anything else explains that `peer` has
-/// ended.
+/// A connection from `node` to `peer` that was refused or reset, before anything else explains that `peer`
+/// has ended. Something has answered, so neither a pause nor a silent cut explains it.
 struct Refusal {
   double time = 0;
   NodeId node = kNobody, peer = kNobody;
+  bool is_reset = false;
+  /// The log of `peer` goes on, so a firewall has answered for it.
+  bool is_peer_running = false;
 };
 
 struct Incident {

@@ -13,6 +13,13 @@ namespace {
 
 using Wave = std::vector<Observation>;
 
+/// The time from the end of a fault to the line that shows it. Unit: seconds.
+constexpr double kReconnectLead = 0.6;
+/// The time from a reset to its line. A step of a scenario has tenths of a second. Unit: seconds.
+constexpr double kResetLead = 0.1;
+/// A node of Erlang that is back sooner has not restarted. Unit: seconds.
+constexpr double kQuickestRestart = 0.5;
+
 /// Returns the suspicions, each with the probable start of its fault as its time.
 Wave onsets_of(const std::vector<Observation>& observations, const Incident& incident, const Model& model) {
   Wave onsets;
@@ -93,6 +100,8 @@ class Proposer {
       insert(by_observer[kNobody], o.peer);
       start += o.time / static_cast<double>(wave.size());
     }
+    if (!wave.empty() && wave.front().kind == Kind::closed && wave.front().node != kNobody)
+      add_reset(wave.front());
     std::set<NodeSet> choices;
     // In a large cluster, each member watches only some others, so no single one names a whole side.
     const bool is_partly_watched = !incident_.is_erlang && !incident_.watches_all();
@@ -124,6 +133,18 @@ class Proposer {
       add({kind, {node}, {}, {{time - model_.detection() / 2, time}}});
   }
 
+  /// A connection of Erlang has closed without a timeout. Its peer must be seen to live on.
+  void add_reset(const Observation& closing) {
+    const std::vector<double>& active = incident_.members[closing.peer.index()].active;
+    const bool returns = std::ranges::any_of(incident_.seen, [&](const Observation& o) {
+      return o.kind == Kind::node_up && o.time >= closing.time &&
+             std::minmax(o.node, o.peer) == std::minmax(closing.node, closing.peer);
+    });
+    const auto [first, second] = std::minmax(closing.node, closing.peer);
+    if (returns || (!active.empty() && active.back() >= closing.time - model_.slack()))
+      add({FaultKind::reset, {first}, {second}, {{closing.time - kResetLead}}});
+  }
+
   Faults take() const { return {all_.begin(), all_.end()}; }
 
  private:
@@ -143,7 +164,7 @@ class Proposer {
       const bool is_open =
           open.contains({o.node, o.peer}) || (o.kind == Kind::node_up && open.contains({o.peer, o.node}));
       if ((o.kind == Kind::reachable || o.kind == Kind::node_up) && is_open && !last.end)
-        last = {last.start, o.time - 0.6, incident_.is_erlang};
+        last = {last.start, o.time - kReconnectLead, incident_.is_erlang};
       if (!o.is_suspicion() || (o.kind == Kind::closed && o.certainty < 1)) continue;
       const bool is_repeated = !open.emplace(o.node, o.peer).second;
       if (is_repeated && !last.end)
@@ -182,10 +203,24 @@ class Proposer {
   void add_cuts(FaultKind kind, NodeSet these, NodeSet those, double start) {
     if (std::pair(those.size(), those) < std::pair(these.size(), these)) std::swap(these, those);
     for (const std::vector<Span>& spans : timings(these, those, start)) {
-      add({kind, these, those, spans});
-      add({FaultKind::one_way, these, those, spans});
-      add({FaultKind::one_way, those, these, spans});
+      for (Fault cut : Faults{{kind, these, those, spans},
+                              {FaultKind::one_way, these, those, spans},
+                              {FaultKind::one_way, those, these, spans}}) {
+        add(cut);
+        cut.rejects = true;
+        if (shows_firewall(cut)) add(cut);
+      }
     }
+  }
+
+  /// Without a sign that a refusing member has lived on, the end of its process is the simpler explanation.
+  bool shows_firewall(const Fault& cut) const {
+    return std::ranges::any_of(incident_.refusals, [&](const Refusal& refusal) {
+      const bool is_on_link = refusal.node == kNobody
+                                  ? contains(set_union(cut.these, cut.those), refusal.peer)
+                                  : cut.hits(refusal.node, refusal.peer);
+      return is_on_link && (refusal.is_peer_running || cut.spans.front().end);
+    });
   }
 
   void add_stops(const NodeSet& lost, const NodeSet& rest, double start) {
@@ -200,6 +235,7 @@ class Proposer {
     for (const NodeId node : lost)
       for (const double time : restarts_of(node, incident_))
         if (time > start) crash.end = std::min(time, crash.end.value_or(time));
+    if (incident_.is_erlang && crash.end && *crash.end + kReconnectLead < start + kQuickestRestart) return;
     add({FaultKind::crash, lost, {}, {crash}});
     // A restarted process is heard sooner than a rebooted host, to which the connections have backed off.
     const bool is_refused =

@@ -33,6 +33,7 @@ Json fault_json(const Fault& fault, const Replay& replay) {
   Json json{{"kind", kFaultKeys[static_cast<std::size_t>(fault.kind)]},
             {"nodes", names(fault.these)},
             {"to", names(fault.those)}};
+  if (fault.rejects) json.add("rejects", true);
   for (const Span& span : fault.spans)
     json["spans"].push({{"start", time_json(span.start, replay)},
                         {"end", time_json(span.is_end_guessed ? std::nullopt : span.end, replay)},

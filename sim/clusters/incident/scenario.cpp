@@ -144,7 +144,9 @@ Json ScenarioWriter::step_of(const Fault& fault, const Span& span) const {
           .add("loss", fmt::format("{}%", fault.loss_percent));
       break;
     case FaultKind::leave: step.add("leave", these); break;
+    case FaultKind::reset: return step.add("reset", these + " - " + those);
   }
+  if (fault.rejects) step.add("how", "reject");
   // add_starts() restarts a member of Akka.
   if (span.end && (incident_.is_erlang || !fault.is_crash()))
     step.add("for", length_text(*span.end - span.start));

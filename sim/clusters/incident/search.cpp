@@ -89,6 +89,7 @@ class BeamSearch {
     double cost = 0;
     for (std::size_t f = incident_.logged.size(); f < faults.size(); ++f)
       cost += kCostOfFault + 0.05 * static_cast<int>(faults[f].kind) +
+              (faults[f].rejects ? kCostOfGuess : 0) +
               kCostOfRepeat * static_cast<double>(faults[f].spans.size() - 1) +
               (faults[f].spans.back().is_end_guessed ? kCostOfGuess : 0);
     return cost;
@@ -179,7 +180,7 @@ void keep_ties(std::vector<Hypothesis>& all) {
 std::vector<std::tuple<FaultKind, NodeId, NodeId>> effects_of(const Faults& faults, bool with_directions) {
   std::set<std::tuple<FaultKind, NodeId, NodeId>> effects;
   for (const Fault& fault : faults) {
-    const FaultKind kind = fault.is_cut() ? FaultKind::link : fault.kind;
+    const FaultKind kind = fault.rejects ? FaultKind::reset : fault.is_cut() ? FaultKind::link : fault.kind;
     for (const NodeId from : fault.these) {
       if (fault.those.empty()) effects.emplace(kind, from, from);
       for (const NodeId to : fault.those) {

@@ -161,8 +161,9 @@ std::vector<WhatIfTable> what_if(const Incident& incident, const std::vector<Hyp
   std::vector<Hypothesis> healed, lasting;
   for (Hypothesis one : ties) {
     // Where some ties may have lasted, one that has ended would blur that case.
-    const bool has_ended = std::ranges::all_of(
-        one.faults, [](const Fault& fault) { return fault.spans.back().end && !fault.is_crash(); });
+    const bool has_ended = std::ranges::all_of(one.faults, [](const Fault& fault) {
+      return (fault.spans.back().end && !fault.is_crash()) || fault.kind == FaultKind::reset;
+    });
     if (std::ranges::none_of(one.faults, is_guessed) && !(has_open && has_ended)) lasting.push_back(one);
     if (std::ranges::none_of(one.faults, is_open)) continue;
     for (Fault& fault : one.faults)

@@ -21,8 +21,8 @@ constexpr Text kFindings[] = {
     {"This incident has too many members or lines for a search. To choose a part of it: --from, --until",
      "Este incidente tiene demasiados miembros o líneas para buscar un fallo. Para elegir una parte: --from, --until"}};
 constexpr Text kTried{
-    "netsplit tried up to three crashes, pauses and cuts, and packet loss. Check the settings (--config), the number of members (--nodes) and the clocks (--clock).",
-    "netsplit probó hasta tres caídas, pausas y cortes, y la pérdida de paquetes. Revise los ajustes (--config), el número de miembros (--nodes) y los relojes (--clock)."};
+    "netsplit tried up to three crashes, pauses, cuts and resets, and packet loss. Check the settings (--config), the number of members (--nodes) and the clocks (--clock).",
+    "netsplit probó hasta tres caídas, pausas, cortes y resets, y la pérdida de paquetes. Revise los ajustes (--config), el número de miembros (--nodes) y los relojes (--clock)."};
 constexpr Text kAgreement{
     "{3:Its run|The run of the first} repeats {0} of {1} {1:observation|observations}. {2} of {4} members {2:has|have} lines here.",
     "{3:Su ejecución|La ejecución de la primera} repite {0} de {1} {1:observación|observaciones}. {2} de los {4} miembros {2:tiene|tienen} líneas aquí."};
@@ -79,9 +79,10 @@ constexpr Text kCalmButIncomplete{
 constexpr Text kKillOrFirewall{
     "Refused connections show that the process had ended. A firewall that rejects packets gives the same lines.",
     "Las conexiones rechazadas indican que el proceso había terminado. Un cortafuegos que rechaza paquetes da las mismas líneas."};
-constexpr Text kRejectsNotSimulated{
-    "{} refused connections, and went on without a restart. A firewall that rejects packets does that, and netsplit cannot simulate it.",
-    "{} rechazó conexiones y siguió funcionando sin reiniciarse. Eso lo causa un cortafuegos que rechaza paquetes, y netsplit no puede simularlo."};
+constexpr Text kResetAt{"a connection from {0} to {1} is reset at {2}",
+                        "un reset corta una conexión de {0} con {1} a las {2}"};
+constexpr Text kWhoResets{"Look for a firewall rule, a proxy or a service mesh on this path.",
+                          "Busque una regla de cortafuegos, un proxy o una malla de servicios en esa ruta."};
 constexpr Text kRefusesAt{"{1} refuses a connection from {0} at {2}",
                           "{1} rechaza una conexión de {0} a las {2}"};
 constexpr Text kNotUnderstood{
@@ -111,18 +112,10 @@ bool is_shown_by_refusals(const Fault& fault, const Incident& incident) {
          });
 }
 
-/// Returns the members that refused a connection, and later reached another member without a restart.
-NodeSet running_refusers(const Incident& incident) {
-  NodeSet nodes;
-  for (const Refusal& refusal : incident.refusals) {
-    const auto writes_later = [&](Kind kind) {
-      return std::ranges::any_of(incident.events, [&](const logs::Event& e) {
-        return e.kind == kind && e.node == refusal.peer && e.time > refusal.time;
-      });
-    };
-    if (writes_later(Kind::reachable) && !writes_later(Kind::starts)) insert(nodes, refusal.peer);
-  }
-  return nodes;
+const Text& sentence_of(const Contradiction& line) {
+  if (line.sign != Contradiction::Sign::line)
+    return line.sign == Contradiction::Sign::reset ? kResetAt : kRefusesAt;
+  return line.peer == kNobody ? kWritesAt : kHearsAt;
 }
 
 }  // namespace
@@ -163,6 +156,7 @@ std::vector<std::string> ReplayWording::remarks() const {
     if (std::ranges::any_of(faults,
                             [&](const Fault& fault) { return is_shown_by_refusals(fault, incident); }))
       all.push_back(in(kKillOrFirewall));
+    if (fitting == 1 && (kind == FaultKind::reset || faults.back().rejects)) all.push_back(in(kWhoResets));
     if (fitting == 1 && kind == FaultKind::leave) all.push_back(in(kOnlyLeaves));
     all.push_back(fit.is_loose
                       ? in(kOnlySimilar)
@@ -172,18 +166,15 @@ std::vector<std::string> ReplayWording::remarks() const {
     if (!fit.extra.empty()) all.push_back(in(kAlsoExtra, fit.extra.size()));
     if (fitting == 1 && cuts == 1)
       all.push_back(end_of(std::ranges::find_if(faults, &Fault::is_cut)->spans.back()));
-    if (!incident.is_erlang && cuts > 0) all.push_back(in(kCutOrLoss));
+    if (!incident.is_erlang && cuts > std::ranges::count(faults, true, &Fault::rejects))
+      all.push_back(in(kCutOrLoss));
     if (incident.is_excerpt || !std::ranges::all_of(incident.members, &IncidentMember::has_log))
       all.push_back(in(kOnlyAPart));
   }
   if (replay_.finding == Finding::too_little &&
       std::ranges::count(replay_.timeline, logs::kind_key(Kind::cannot_connect), &TimelineRow::kind) > 0)
     all.push_back(in(kSilentKill));
-  if (replay_.finding == Finding::nothing_fits) {
-    const NodeSet rejecting = running_refusers(incident);
-    all.push_back(rejecting.empty() ? in(kTried)
-                                    : in(kRejectsNotSimulated, logs::nodes_text(rejecting, incident.names)));
-  }
+  if (replay_.finding == Finding::nothing_fits) all.push_back(in(kTried));
   if (fitting == 0 && replay_.unknown_warnings > 0)
     all.push_back(in(kNotUnderstood, replay_.unknown_warnings, replay_.first_unknown));
   return all;
@@ -198,10 +189,7 @@ std::vector<TitledList> ReplayWording::differences() const {
     missed.items.push_back(observation_text(o, incident).in(language_) +
                            (o.event < replay_.places.size() ? " (" + replay_.places[o.event] + ")" : ""));
   for (const Contradiction& line : fit.against)
-    missed.items.push_back(in(line.is_refusal        ? kRefusesAt
-                              : line.peer == kNobody ? kWritesAt
-                                                     : kHearsAt,
-                              logs::nodes_text({line.node}, incident.names),
+    missed.items.push_back(in(sentence_of(line), logs::nodes_text({line.node}, incident.names),
                               logs::nodes_text({line.peer}, incident.names), logs::clock_text(line.time)));
   for (const Observation& o : fit.extra) extra.items.push_back(observation_text(o, incident).in(language_));
   return {missed, extra};

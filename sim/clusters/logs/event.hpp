@@ -54,6 +54,7 @@ enum class Kind : std::uint8_t {
   quarantined,
   link_fails,
   refused,
+  reset,
   singleton_starts,
   singleton_stops,
   shards_wait,
@@ -82,8 +83,8 @@ constexpr bool is_of_sharding(Kind kind) { return kind >= Kind::shards_wait && k
 /// Such a line repeats for as long as its cause lasts.
 constexpr bool is_repetitive(Kind kind) {
   return kind == Kind::ignores_gossip || kind == Kind::link_fails || kind == Kind::refused ||
-         kind == Kind::stuck || kind == Kind::near_miss || kind == Kind::cannot_connect ||
-         is_of_sharding(kind);
+         kind == Kind::reset || kind == Kind::stuck || kind == Kind::near_miss ||
+         kind == Kind::cannot_connect || is_of_sharding(kind);
 }
 
 struct LoggedMember {

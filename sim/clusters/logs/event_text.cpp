@@ -72,6 +72,7 @@ constexpr KindWords kKindWords[] = {
      {"{0} {1:learns|learn} of a quarantine by {2}", "{0} {1:recibe|reciben} un aviso de cuarentena de {2}"}},
     {"link-fails", {"a connection from {0} to {2} fails", "falla una conexión de {0} con {2}"}},
     {"refused", {"a connection from {0} to {2} is refused", "se rechaza una conexión de {0} con {2}"}},
+    {"reset", {"a connection from {0} to {2} is reset", "un reset corta una conexión de {0} con {2}"}},
     {"singleton-starts",
      {"{0} {1:starts|start} a singleton", "{0} {1:arranca|arrancan} una instancia única"}},
     {"singleton-stops", {"{0} {1:stops|stop} a singleton", "{0} {1:detiene|detienen} una instancia única"}},

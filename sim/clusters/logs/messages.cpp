@@ -85,6 +85,8 @@ constexpr Message kMessages[] = {{"Marking exiting node", Kind::exiting_unreacha
                                  {"not responding **", Kind::timeout, Peers::previous},
                                  {"down: net_tick_timeout", Kind::timeout, Peers::previous},
                                  {"down: connection_closed", Kind::closed, Peers::previous},
+                                 {"down: econnreset", Kind::closed, Peers::previous},
+                                 {"down: killed", Kind::closed, Peers::previous},
                                  {"requested disconnect from node", Kind::expels, Peers::next},
                                  {"disconnected node", Kind::disconnects, Peers::next},
                                  {"Name conflict terminating", Kind::name_conflict},
@@ -319,6 +321,7 @@ void MessageReader::read_details(std::string_view text, Event& event) {
     case Kind::shards_wait: event.buffered = buffered_messages(text); return;
     case Kind::link_fails:
       if (text.find("refused") != std::string_view::npos) event.kind = Kind::refused;
+      else if (text.find("onnection reset") != std::string_view::npos) event.kind = Kind::reset;
       return;
     default: return;
   }
