@@ -133,7 +133,7 @@ class Proposer {
       add({kind, {node}, {}, {{time - model_.detection() / 2, time}}});
   }
 
-  /// A connection of Erlang has closed without a timeout. Its peer must be seen to live on.
+  /// A connection of Erlang has closed without a timeout. A log of the peer must show that it lived on.
   void add_reset(const Observation& closing) {
     const std::vector<double>& active = incident_.members[closing.peer.index()].active;
     const bool returns = std::ranges::any_of(incident_.seen, [&](const Observation& o) {
@@ -141,7 +141,7 @@ class Proposer {
              std::minmax(o.node, o.peer) == std::minmax(closing.node, closing.peer);
     });
     const auto [first, second] = std::minmax(closing.node, closing.peer);
-    if (returns || (!active.empty() && active.back() >= closing.time - model_.slack()))
+    if (returns || active.empty() || active.back() >= closing.time - model_.slack())
       add({FaultKind::reset, {first}, {second}, {{closing.time - kResetLead}}});
   }
 

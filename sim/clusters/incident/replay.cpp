@@ -48,6 +48,28 @@ constexpr Text kCutShort{
     "The search reached its limit, so it may have missed faults that fit.",
     "La búsqueda alcanzó su límite, así que puede haber pasado por alto fallos que encajan."};
 
+constexpr Text kMembersWithoutLog{"There is no log of {}.", "Falta el registro de {}."};
+constexpr Text kFewerLogs{"Only {0} of the {1} members {0:has|have} a log.",
+                          "Solo {0} de los {1} miembros {0:tiene|tienen} registro."};
+constexpr Text kLogIsEmpty{"{} is empty.", "{} está vacío."};
+
+/// Says which logs are missing. `members` is the size that the user gave, or 0.
+std::vector<UserText> missing_logs(const logs::Logs& logs, std::size_t members) {
+  constexpr std::size_t kMostEmpty = 3;
+  std::vector<UserText> gaps;
+  std::vector<std::string> names;
+  NodeSet silent;
+  for (const logs::LogNode& node : logs.nodes) {
+    if (!node.has_log) silent.emplace_back(static_cast<std::uint32_t>(names.size()));
+    names.push_back(node.name);
+  }
+  if (!silent.empty()) gaps.push_back(say(kMembersWithoutLog, logs::nodes_text(silent, names)));
+  else if (members > names.size()) gaps.push_back(say(kFewerLogs, names.size(), members));
+  for (std::size_t f = 0; f < std::min(logs.empty_files.size(), kMostEmpty); ++f)
+    gaps.push_back(say(kLogIsEmpty, printable(logs.empty_files[f])));
+  return gaps;
+}
+
 /// A time without a date is the nearest one to `near`.
 std::optional<double> typed_time(const std::string& flag, const std::string& text, double near,
                                  bool has_dates) {
@@ -113,7 +135,9 @@ class Replayer {
   /// Logs without an incident show no fault only if they are whole, and have no sign of one.
   void judge_calm_logs() {
     const bool has_signs = has_signs_of_trouble(logs_);
-    replay_.is_calm_but_incomplete = !has_signs && (logs_.lacks_lines || request_.is_excerpt);
+    if (!has_signs) replay_.gaps = missing_logs(logs_, request_.nodes);
+    replay_.is_calm_but_incomplete =
+        !has_signs && (logs_.lacks_lines || request_.is_excerpt || !replay_.gaps.empty());
     if (has_signs || replay_.is_calm_but_incomplete) replay_.finding = Finding::too_little;
   }
 
@@ -247,7 +271,9 @@ class Replayer {
     if (replay_.best() == nullptr) return;
     const Model& model = replay_.best()->ties.front().model;
     assumed.insert(assumed.end(), model.assumed.begin(), model.assumed.end());
-    if (incident.is_erlang) assumed.push_back(say(kTickUncertain, logs::span_text(model.slack() - 1)));
+    const bool has_timeout = incident.has(Kind::timeout);
+    if (incident.is_erlang && has_timeout)
+      assumed.push_back(say(kTickUncertain, logs::span_text(model.slack() - 1)));
   }
 
   void write_timeline() {

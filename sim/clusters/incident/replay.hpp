@@ -45,8 +45,11 @@ struct Replay {
   std::optional<Explanation> closest{};
   /// `what_if` is empty, because the unchanged settings do not repeat the logged outcome.
   bool withholds_advice = false;
-  /// The lines show no trouble, but a file is damaged or an excerpt. The finding is then `too_little`.
+  /// The lines show no trouble, but a log is damaged, missing or an excerpt. The finding is then
+  /// `too_little`.
   bool is_calm_but_incomplete = false;
+  /// With that: the logs that are missing or empty.
+  std::vector<UserText> gaps{};
   /// The end that the user gave.
   std::optional<double> ended{};
   std::vector<SingletonRun> singletons{};

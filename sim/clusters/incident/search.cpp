@@ -89,7 +89,6 @@ class BeamSearch {
     double cost = 0;
     for (std::size_t f = incident_.logged.size(); f < faults.size(); ++f)
       cost += kCostOfFault + 0.05 * static_cast<int>(faults[f].kind) +
-              (faults[f].rejects ? kCostOfGuess : 0) +
               kCostOfRepeat * static_cast<double>(faults[f].spans.size() - 1) +
               (faults[f].spans.back().is_end_guessed ? kCostOfGuess : 0);
     return cost;

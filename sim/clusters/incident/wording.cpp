@@ -77,8 +77,8 @@ constexpr Text kCalmButIncomplete{
     "These lines show no trouble, but the logs are incomplete. netsplit cannot rule out a fault.",
     "Estas líneas no muestran ningún problema, pero los registros están incompletos. netsplit no puede descartar un fallo."};
 constexpr Text kKillOrFirewall{
-    "Refused connections show that the process had ended. A firewall that rejects packets gives the same lines.",
-    "Las conexiones rechazadas indican que el proceso había terminado. Un cortafuegos que rechaza paquetes da las mismas líneas."};
+    "Refused or reset connections show that the process had ended. A firewall that rejects packets gives the same lines.",
+    "Las conexiones rechazadas o cortadas con un reset indican que el proceso había terminado. Un cortafuegos que rechaza paquetes da las mismas líneas."};
 constexpr Text kResetAt{"a connection from {0} to {1} is reset at {2}",
                         "un reset corta una conexión de {0} con {1} a las {2}"};
 constexpr Text kWhoResets{"Look for a firewall rule, a proxy or a service mesh on this path.",
@@ -174,6 +174,7 @@ std::vector<std::string> ReplayWording::remarks() const {
   if (replay_.finding == Finding::too_little &&
       std::ranges::count(replay_.timeline, logs::kind_key(Kind::cannot_connect), &TimelineRow::kind) > 0)
     all.push_back(in(kSilentKill));
+  for (const UserText& gap : replay_.gaps) all.push_back(gap.in(language_));
   if (replay_.finding == Finding::nothing_fits) all.push_back(in(kTried));
   if (fitting == 0 && replay_.unknown_warnings > 0)
     all.push_back(in(kNotUnderstood, replay_.unknown_warnings, replay_.first_unknown));

@@ -165,6 +165,8 @@ struct Logs {
   Event first_unknown{};
   /// A file could not be read to its end.
   bool lacks_lines = false;
+  /// The files that have no text. Each may be a failed copy.
+  std::vector<std::string> empty_files{};
   /// Only those with events, in the order of their first lines.
   std::vector<LogSource> sources{};
 };

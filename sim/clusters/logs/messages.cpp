@@ -86,6 +86,8 @@ constexpr Message kMessages[] = {{"Marking exiting node", Kind::exiting_unreacha
                                  {"down: net_tick_timeout", Kind::timeout, Peers::previous},
                                  {"down: connection_closed", Kind::closed, Peers::previous},
                                  {"down: econnreset", Kind::closed, Peers::previous},
+                                 {"down: econnaborted", Kind::closed, Peers::previous},
+                                 {"down: epipe", Kind::closed, Peers::previous},
                                  {"down: killed", Kind::closed, Peers::previous},
                                  {"requested disconnect from node", Kind::expels, Peers::next},
                                  {"disconnected node", Kind::disconnects, Peers::next},

@@ -68,6 +68,12 @@ bool is_json_document(std::string_view head) {
          trimmed(head.substr(first.size())).empty();
 }
 
+/// Whether the first block of a file has no text. A crashed host can leave a file of zeros.
+bool is_blank(std::string_view head) {
+  using std::string_view_literals::operator""sv;
+  return head.find_first_not_of(" \t\r\n\0"sv) == std::string_view::npos;
+}
+
 /// Whether a last line without a line end stops in the middle. Its addresses may then be cut too.
 bool is_cut_short(std::string_view line) {
   const auto count = [&](char c) { return std::ranges::count(line, c); };
@@ -142,6 +148,7 @@ UserText read_lines(std::string_view head, const Blocks& rest, StreamSplitter& s
 /// Returns why a part was not read, or an empty text.
 UserText read_text(const std::string& name, std::string_view head, const Blocks& raw,
                    StreamSplitter& splitter, Logs& logs) {
+  if (is_blank(head)) logs.empty_files.push_back(name);
   const std::string mark(utf16_mark(head));
   std::string converted;
   const auto decoded = [&](std::string_view block) {
@@ -208,7 +215,6 @@ Logs read_logs(const std::vector<std::string>& paths, Problems& warnings,
       if (progress) progress(bytes += block.size());
       return block;
     };
-    if (head.empty()) warn(name, say(kEmptyLog));
     if (is_usual_settings(name)) warn(name, say(kPackedSettings));
     else if (warn(name, read_text(name, counted(head), [&] { return counted(rest()); }, splitter, logs)))
       logs.lacks_lines = true;
@@ -218,7 +224,13 @@ Logs read_logs(const std::vector<std::string>& paths, Problems& warnings,
     if (path != "-") file.open(path, std::ios::binary);
     std::istream& input = path == "-" ? std::cin : file;
     if (file.fail()) throw BadInput(printable(path), say(kUnreadableLog));
-    if (warn(path, unpack(path == "-" ? "stdin" : path, input, read))) logs.lacks_lines = true;
+    const std::size_t empty_before = logs.empty_files.size();
+    if (warn(path, unpack(path == "-" ? "stdin" : path, input, read))) {
+      logs.lacks_lines = true;
+      logs.empty_files.resize(empty_before);
+    }
+    for (std::size_t f = empty_before; f < logs.empty_files.size(); ++f)
+      warn(logs.empty_files[f], say(kEmptyLog));
     if (input.bad()) throw BadInput(printable(path), say(kUnreadableLog));
   }
   splitter.finish();
