@@ -34,7 +34,7 @@ constexpr Text connection_end_sentence(ConnectionEnd why) {
     case ConnectionEnd::closed:
       return {"the connection of {0} to {1} is closed", "se cierra la conexión de {0} con {1}"};
     case ConnectionEnd::reset:
-      return {"the connection of {0} to {1} is reset", "se reinicia la conexión de {0} con {1}"};
+      return {"the connection of {0} to {1} is reset", "un reset corta la conexión de {0} con {1}"};
     case ConnectionEnd::refused:
       return {"the connection of {0} to {1} is refused", "se rechaza la conexión de {0} con {1}"};
     case ConnectionEnd::timed_out:

@@ -43,7 +43,8 @@ void HttpGetProbe::fields(Fields<HttpGetProbe>& f) {
       .at_least(1);
   f("operation", &HttpGetProbe::operation,
     {"the operation of a service that each probe runs, with its calls and queries",
-     "la operación de un servicio que ejecuta cada comprobación, con sus llamadas y consultas"});
+     "la operación de un servicio que ejecuta cada comprobación, con sus llamadas y consultas"})
+      .synonyms("path");
 }
 
 const HttpGetProbe* Pod::settings(Ctx& ctx, ProbeKind kind) {

@@ -74,8 +74,8 @@ inline constexpr Text kStatusesSaid[] = {
     {"it waited too long for a lock", "esperó demasiado un bloqueo"},
     {"its fencing number is old", "su número de fencing es antiguo"},
     {"the database allows no more connections", "la base de datos no admite más conexiones"},
-    {"the database has closed or refused the connection",
-     "la base de datos ha cerrado o rechazado la conexión"},
+    {"the connection was closed, reset or refused",
+     "la conexión se ha cerrado, se ha cortado o ha sido rechazada"},
     {"the database is recovering", "la base de datos se está recuperando"},
     {"a replica does not accept this statement", "una réplica no acepta esta sentencia"},
     {"the database does not answer in time", "la base de datos no responde a tiempo"}};

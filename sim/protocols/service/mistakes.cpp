@@ -36,6 +36,9 @@ constexpr Text kParallelToNothing{
 constexpr Text kLacksOperation{
     "{0} asks for the operation \"{1}\", but this service has only {2}. Add the operation, set \"operation\" at {0}, or leave this service out of the \"targets\" that lead here",
     "{0} solicita la operación \"{1}\", pero este servicio solo tiene {2}. Añada la operación, ajuste \"operation\" en {0}, o quite este servicio de los \"targets\" que llevan hasta aquí"};
+constexpr Text kProbeLacksOperation{
+    "a probe of {0} runs the operation \"{1}\", but this service has only {2}. Add the operation, or correct its name in the probe",
+    "una comprobación de {0} ejecuta la operación \"{1}\", pero este servicio solo tiene {2}. Añada la operación o corrija su nombre en la comprobación"};
 constexpr Text kNoDatabase{
     "a step queries {}, which has no database. Name the database's node in \"database\", or put the protocol database below service",
     "un paso consulta a {}, que no tiene base de datos. Indique el nodo de la base de datos en \"database\", o ponga el protocolo database debajo de service"};
@@ -214,17 +217,18 @@ class Inspection {
     for (const ProbeSettings* settings : {&pod->startup_probe, &pod->liveness_probe, &pod->readiness_probe})
       if (const auto* probe = std::get_if<HttpGetProbe>(settings);
           probe != nullptr && !probe->operation.empty())
-        check_request(caller, {caller}, probe->operation);
+        check_request(caller, {caller}, probe->operation, kProbeLacksOperation);
   }
 
-  void check_request(NodeId caller, const NodeSet& targets, const Label& wanted) {
+  void check_request(NodeId caller, const NodeSet& targets, const Label& wanted,
+                     const Text& lack = kLacksOperation) {
     const std::vector<Operation>& own = settings_.operations;
     if (own.empty() ||
         std::any_of(own.begin(), own.end(), [&](const Operation& o) { return o.name == wanted; }))
       return;
     const NodeSet services = services_behind(targets);
     if (std::find(services.begin(), services.end(), own_) == services.end()) return;
-    add(say(kLacksOperation, deployment_.name(caller), wanted.text(), quoted_names(own)));
+    add(say(lack, deployment_.name(caller), wanted.text(), quoted_names(own)));
   }
 
   /// The places that one calls. A whole group calls whole groups, and only if it has no timeout.

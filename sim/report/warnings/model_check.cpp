@@ -23,6 +23,11 @@ constexpr Text kNameIgnored{
 constexpr Text kNameIgnoredHint{
     "the real system may treat them as strangers. For an address that the others do not know, use the step \"move\"",
     "el sistema real puede tratarlos como extraños. Para una dirección que los demás no conocen, use el paso \"move\""};
+constexpr Text kPodKeepsName{
+    "a pod restarts its process under the same name, so \"identity\" has no effect there",
+    "un pod reinicia su proceso con el mismo nombre, así que \"identity\" no tiene efecto en él"};
+constexpr Text kPodKeepsNameHint{"to replace the whole pod, remove \"how\"",
+                                 "para sustituir el pod entero, quite \"how\""};
 constexpr Text kVariantCalledBase{
     "in batches and courses, \"base\" means the scenario without a variant",
     "en los lotes y en los cursos, \"base\" significa el escenario sin variante"};
@@ -94,10 +99,17 @@ class ModelCheck {
 
   void check_new_names(const Step& step) {
     const NodeRanges nodes = selections_of(step.verb).front().reach();
-    for (const Group& group : scenario_.groups)
-      for (const StackEntry& entry : group.stack)
-        if (entry.protocol->depends_on_name && !ranges_intersection(nodes, {group.nodes()}).empty()) return;
-    add(step, kInCommandStep, {.message = say(kNameIgnored), .hint = say(kNameIgnoredHint)});
+    const auto has_layer_that = [&](bool ProtocolInfo::* trait) {
+      return std::ranges::any_of(scenario_.groups, [&](const Group& group) {
+        return !ranges_intersection(nodes, {group.nodes()}).empty() &&
+               std::ranges::any_of(group.stack, [&](const StackEntry& e) { return (*e.protocol).*trait; });
+      });
+    };
+    const auto* crash = std::get_if<verbs::Crash>(&step.verb);
+    if (crash != nullptr && crash->closes_connections && has_layer_that(&ProtocolInfo::supervises))
+      add(step, kInCommandStep, {.message = say(kPodKeepsName), .hint = say(kPodKeepsNameHint)});
+    else if (!has_layer_that(&ProtocolInfo::depends_on_name))
+      add(step, kInCommandStep, {.message = say(kNameIgnored), .hint = say(kNameIgnoredHint)});
   }
 
   /// The steps that set a parameter, in the order of time. Those that wait for an event come last.

@@ -114,7 +114,7 @@ class Lanes {
   bool has_system(const RunState& run, NodeId node) const;
   void answer_for_process(RunState& run, NodeId node, const Segment& segment);
 
-  // streams.cpp: fragments and send buffers
+  // streams.cpp: fragments
 
   ConnectionIndex connection_for(RunState& run, NodeId from, NodeId to, Lane lane);
   Fate transmit(RunState& run, ConnectionIndex index, Segment segment, std::uint32_t bytes);
@@ -128,6 +128,8 @@ class Lanes {
   SimTime asks_again_at(const Connection& c) const;
   std::optional<Duration> connect_timeout(const Connection& c) const;
   Duration give_up(const RunState& run, const Connection& c) const;
+
+  // lane_buffers.cpp
   bool has_room(const Connection& connection, LayerId layer) const;
   void wait_for_room(Above above, ConnectionIndex index, LayerId layer);
   void room_again(RunState& run, Above above, ConnectionIndex index);

@@ -377,65 +377,24 @@ void Lanes::count_delay(RunState& run, std::uint32_t number, FaultId fault) {
 
 /// A packet of a connection does not arrive. Nothing tells its sender.
 void Lanes::lose_segment(RunState& run, std::uint32_t number, NodeId to, FaultId fault, Drop why) {
-  note_stall(run, number, why, fault);
-  if (fault != kNoFault) count_delay(run, number, fault);
+  const bool is_rejected = why == Drop::cut && transport_.network().rejects(fault);
+  // The reset ends the connection, so its messages do not wait. Remoting keeps them for the next connection.
+  const Connection& way = streams_.connections[streams_.segments[number].connection];
+  if (is_rejected && !way.remote && streams_.segments[number].from == way.from) {
+    ++run.effect_of(fault).segments;
+  } else {
+    note_stall(run, number, why, fault);
+    if (fault != kNoFault) count_delay(run, number, fault);
+  }
   const Segment segment = streams_.segments.take(number);
   run.hash(kLostSegmentHash + static_cast<std::uint64_t>(segment.kind), to);
   Connection& c = streams_.connections[segment.connection];
   if (fault != kNoFault && c.state == Connection::State::opening) c.handshake_lost_to = fault;
-  if (why == Drop::cut && transport_.network().rejects(fault))
-    transport_.firewall().reject(run, segment, fault);
+  if (is_rejected) transport_.firewall().reject(run, segment, fault);
   if (run.is_watched() && why == Drop::queue_full && c.sender.backlog() > kEthernetBytes)
     compare_with_tcp(run, c, true);
   --c.in_flight;
   settle(run, segment.connection);
-}
-
-/// Whether what the layer has on the connection is within the buffer; within half of it where the layer is
-/// told of room, so that there is some when it is.
-bool Lanes::has_room(const Connection& c, LayerId layer) const {
-  const auto user =
-      static_cast<std::uint32_t>(std::find(c.users.begin(), c.users.end(), layer) - c.users.begin());
-  const bool is_told = c.two_way && c.two_way->settings.tells_when_full;
-  return c.state == Connection::State::over ||
-         c.sender.buffered(user) <= streams_.buffer_of(c).count / (is_told ? 2 : 1);
-}
-
-/// The layer has sent more than the connection's buffer holds.
-void Lanes::wait_for_room(Above above, ConnectionIndex index, LayerId layer) {
-  Connection& c = streams_.connections[index];
-  if (std::find(c.waiting.begin(), c.waiting.end(), layer) != c.waiting.end()) return;
-  c.waiting.push_back(layer);
-  if (c.two_way && c.two_way->settings.tells_when_full) return;
-  above.send_blocked(c.from, layer, c.to);
-}
-
-/// The connection's buffer has room again, or nobody needs it any more: those who wait for it go on.
-void Lanes::room_again(RunState& run, Above above, ConnectionIndex index) {
-  Connection& c = streams_.connections[index];
-  if (c.waiting.empty()) return;
-  const NodeId node = c.from, other = c.to;
-  const auto first = std::stable_partition(c.waiting.begin(), c.waiting.end(),
-                                           [&](LayerId layer) { return !has_room(c, layer); });
-  const std::vector<LayerId> layers(first, c.waiting.end());
-  c.waiting.erase(first, c.waiting.end());
-  if (streams_.controls_congestion && run.takes_notes() && !layers.empty() && c.sends())
-    run.note({.kind = NoteKind::resume, .node = node, .message = c.last_message});
-  if (c.two_way && c.two_way->settings.tells_when_full)
-    return above.tell_now(node, layers, other, {.kind = ConnectionNews::Kind::room, .lane = c.lane});
-  const EventId event = run.current;
-  for (const LayerId layer : layers) {
-    run.current = event;
-    above.send_resumed(node, layer, other);
-  }
-  run.current = event;
-}
-
-void Lanes::stop_waiting(NodeId node, LayerId layer) {
-  const auto of = streams_.of_node.find(node);
-  if (of == streams_.of_node.end()) return;
-  for (const ConnectionIndex index : of->second)
-    if (streams_.connections[index].from == node) std::erase(streams_.connections[index].waiting, layer);
 }
 
 bool Lanes::is_awaited(const Event& event, const Tag& tag) const {
