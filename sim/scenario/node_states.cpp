@@ -10,8 +10,9 @@ namespace netsplit {
 namespace {
 
 constexpr Text kUnknownState{"these nodes have no state {}", "estos nodos no tienen el estado {}"};
-constexpr Text kTriggerWithoutMark{"\"that {}\" needs \"after\" with a mark",
-                                   "\"that {}\" necesita \"after\" con una marca"};
+constexpr Text kTriggerWithoutMark{
+    "\"that {}\" needs \"after\" with a mark, not with a step or a time",
+    "\"that {}\" necesita \"after\" con una marca, no con un paso ni con un instante"};
 constexpr Text kNoSuchSubject{"the mark {0} has no field {1} that names a node",
                               "la marca {0} no tiene ningún campo {1} que nombre un nodo"};
 constexpr Text kSubjectsAre{"write \"that node\" for the node that makes the mark{}",

@@ -12,7 +12,7 @@ namespace {
 /// By FaultKind. The gaps: 0 these, 1 their number, 2 those.
 constexpr Text kFaultSentences[] = {
     {"{0} {1:crashes|crash}", "{1:cae|caen} {0}"},
-    {"the process of {0} ends", "termina el proceso de {0}"},
+    {"the {1:process|processes} of {0} {1:ends|end}", "{1:termina el proceso|terminan los procesos} de {0}"},
     {"{0} {1:is|are} cut off from {2}", "{0} {1:pierde|pierden} el contacto con {2}"},
     {"{0} {1:stands|stand} still", "{0} se {1:queda|quedan} en pausa"},
     {"{0} {1:is|are} cut off from {2} only", "{0} {1:pierde|pierden} el contacto solo con {2}"},

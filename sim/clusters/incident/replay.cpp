@@ -51,6 +51,9 @@ constexpr Text kCutShort{
 constexpr Text kMembersWithoutLog{"There is no log of {}.", "Falta el registro de {}."};
 constexpr Text kFewerLogs{"Only {0} of the {1} members {0:has|have} a log.",
                           "Solo {0} de los {1} miembros {0:tiene|tienen} registro."};
+constexpr Text kSeveralWriters{
+    "Several nodes wrote these lines, and Erlang does not name the writer. Export the name of the pod, or one file for each node.",
+    "Varios nodos escribieron estas líneas, y Erlang no nombra al autor. Exporte el nombre del pod, o un archivo por nodo."};
 constexpr Text kLogIsEmpty{"{} is empty.", "{} está vacío."};
 
 /// Says which logs are missing. `members` is the size that the user gave, or 0.
@@ -135,9 +138,17 @@ class Replayer {
   /// Logs without an incident show no fault only if they are whole, and have no sign of one.
   void judge_calm_logs() {
     const bool has_signs = has_signs_of_trouble(logs_);
-    if (!has_signs) replay_.gaps = missing_logs(logs_, request_.nodes);
-    replay_.is_calm_but_incomplete =
-        !has_signs && (logs_.lacks_lines || request_.is_excerpt || !replay_.gaps.empty());
+    replay_.gaps = missing_logs(logs_, request_.nodes);
+    const bool is_whole = !logs_.lacks_lines && !request_.is_excerpt && replay_.gaps.empty();
+    replay_.is_calm_but_incomplete = !has_signs && !is_whole;
+    if (has_signs) replay_.gaps.clear();
+    replay_.has_only_failed_connections =
+        has_signs && is_whole && std::ranges::all_of(logs_.events, &logs::Event::has_time) &&
+        std::ranges::none_of(logs_.events,
+                             [](const logs::Event& e) { return e.kind == Kind::unreachable; }) &&
+        std::ranges::any_of(logs_.events, [](const logs::Event& e) {
+          return e.kind == Kind::refused || e.kind == Kind::reset;
+        });
     if (has_signs || replay_.is_calm_but_incomplete) replay_.finding = Finding::too_little;
   }
 
@@ -211,6 +222,8 @@ class Replayer {
     Incident& incident = replay_.incident = incident_for(period);
     if (incident.members.size() > clusters::kMostModelled) return;
     replay_.finding = Finding::too_little;
+    if (incident.is_erlang && std::ranges::none_of(incident.members, &IncidentMember::has_log))
+      return replay_.gaps.push_back(say(kSeveralWriters));
     if (incident.logged.empty() && std::ranges::all_of(incident.seen, [](const Observation& o) {
           return o.kind == Kind::shuts_down || o.kind == Kind::expels || o.kind == Kind::removes;
         }))

@@ -48,8 +48,10 @@ struct Replay {
   /// The lines show no trouble, but a log is damaged, missing or an excerpt. The finding is then
   /// `too_little`.
   bool is_calm_but_incomplete = false;
-  /// With that: the logs that are missing or empty.
+  /// With `too_little`: the logs that are missing, empty or mixed.
   std::vector<UserText> gaps{};
+  /// All members have a log, and none is suspected. The finding is `too_little`.
+  bool has_only_failed_connections = false;
   /// The end that the user gave.
   std::optional<double> ended{};
   std::vector<SingletonRun> singletons{};

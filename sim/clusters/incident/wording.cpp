@@ -77,8 +77,11 @@ constexpr Text kCalmButIncomplete{
     "These lines show no trouble, but the logs are incomplete. netsplit cannot rule out a fault.",
     "Estas líneas no muestran ningún problema, pero los registros están incompletos. netsplit no puede descartar un fallo."};
 constexpr Text kKillOrFirewall{
-    "Refused or reset connections show that the process had ended. A firewall that rejects packets gives the same lines.",
-    "Las conexiones rechazadas o cortadas con un reset indican que el proceso había terminado. Un cortafuegos que rechaza paquetes da las mismas líneas."};
+    "Refused or reset connections speak for an ended process. A firewall that rejects packets gives the same lines.",
+    "Las conexiones rechazadas o cortadas con un reset apuntan a un proceso terminado. Un cortafuegos que rechaza paquetes da las mismas líneas."};
+constexpr Text kOnlyConnections{
+    "Connections were refused or reset, but no member became unreachable. The timeline lists them.",
+    "Hubo conexiones rechazadas o cortadas con un reset, pero ningún miembro quedó inalcanzable. La cronología las enumera."};
 constexpr Text kResetAt{"a connection from {0} to {1} is reset at {2}",
                         "un reset corta una conexión de {0} con {1} a las {2}"};
 constexpr Text kWhoResets{"Look for a firewall rule, a proxy or a service mesh on this path.",
@@ -123,6 +126,7 @@ const Text& sentence_of(const Contradiction& line) {
 std::string ReplayWording::finding() const {
   if (replay_.closest) return in(kPoorFit, replay_.closest->text);
   if (replay_.is_calm_but_incomplete) return in(kCalmButIncomplete);
+  if (replay_.has_only_failed_connections) return in(kOnlyConnections);
   if (replay_.finding == Finding::no_fault && replay_.unknown_warnings > 0) return in(kNoKnownFault);
   return in(kFindings[static_cast<std::size_t>(replay_.finding)],
             replay_.best() == nullptr ? UserText{} : replay_.best()->text);

@@ -27,6 +27,9 @@ constexpr Text kLongRecord{
 constexpr Text kBrokenEnd{
     "the file is cut short at line {}, which was not read. Copy or export it again",
     "el archivo se interrumpe en la línea {}, que no se ha leído. Vuelva a copiarlo o a exportarlo"};
+constexpr Text kNotText{
+    "the file is damaged at line {}, so lines may be missing. Copy it again",
+    "el archivo está dañado en la línea {}, así que pueden faltar líneas. Vuelva a copiarlo"};
 constexpr Text kPackedSettings{
     "netsplit reads no settings from an archive. Unpack this file, and name it with --config",
     "netsplit no lee ajustes de un archivo comprimido. Extraiga este archivo e indíquelo con --config"};
@@ -111,11 +114,15 @@ void add_plain_line(std::string_view line, std::string& parts, StreamSplitter& s
 }
 
 /// Reads plain lines, or the rows of CSV if one of the first lines is a header. Returns a warning if the file
-/// ends within a record, or an empty text.
+/// ends within a record or is damaged, or an empty text.
 UserText read_lines(std::string_view head, const Blocks& rest, StreamSplitter& splitter) {
   constexpr std::uint64_t kLastHeaderLine = 6;
   std::optional<CsvHeader> header;
-  std::uint64_t number = 0, first_of_row = 0;
+  std::uint64_t number = 0, first_of_row = 0, first_damaged = 0;
+  // logrotate's copytruncate can leave zeros before the first line. Zeros within that line mean a binary
+  // file.
+  const std::string_view first = head.substr(std::min(head.find_first_not_of('\0'), head.size()));
+  const bool is_text = first.find('\0') > first.find('\n');
   std::string row;
   const auto end_row = [&] {
     LogRecord record = header->record_of(std::exchange(row, {}));
@@ -123,7 +130,8 @@ UserText read_lines(std::string_view head, const Blocks& rest, StreamSplitter& s
     splitter.add_record(record);
   };
   const auto add = [&](std::string_view line) {
-    ++number;
+    if (++number > 1 && is_text && first_damaged == 0 && line.find('\0') != std::string_view::npos)
+      first_damaged = number;
     if (!header) {
       if (number <= kLastHeaderLine) header = csv_header(line);
       return add_plain_line(line, row, splitter);
@@ -142,6 +150,7 @@ UserText read_lines(std::string_view head, const Blocks& rest, StreamSplitter& s
   // A single line was pasted, not copied from a file.
   if (number > 0 && is_cut_short(last)) return say(kBrokenEnd, number + 1);
   if (!last.empty()) add(last);
+  if (first_damaged > 0) return say(kNotText, first_damaged);
   return header && !row.empty() ? say(kBrokenEnd, first_of_row) : UserText{};
 }
 

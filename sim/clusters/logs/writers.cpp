@@ -143,6 +143,17 @@ void join_days(std::deque<LogStream>& streams) {
   }
 }
 
+/// Whether the stream meets each node of the logs twice, without a loss in between.
+bool has_several_erlang_writers(const LogStream& stream, const Logs& logs) {
+  NodeSet met, met_twice;
+  for (const Event& event : stream.events)
+    for (const NodeId peer : event.peers) {
+      if (event.kind != Kind::node_up) erase(met, peer);
+      else insert(contains(met, peer) ? met_twice : met, peer);
+    }
+  return met_twice.size() == logs.nodes.size() && logs.nodes.size() > 1;
+}
+
 bool lacks_erlang_writer(const LogStream& stream) {
   return stream.writers.empty() && !stream.events.empty() && is_erlang(stream.events.front().kind);
 }
@@ -303,7 +314,7 @@ void merge_streams(std::deque<LogStream> streams, Logs& logs) {
   const bool is_complete = std::ssize(open) == std::ranges::count(logs.nodes, false, &LogNode::has_log);
   for (const auto& [choices, stream] : open) {
     join_parts(*stream, streams, logs);
-    if (stream->writers.empty())
+    if (stream->writers.empty() && !has_several_erlang_writers(*stream, logs))
       guess_erlang_writer(*stream, is_one_log ? 0 : is_complete ? choices : 1, logs);
   }
   for (LogStream& stream : streams) join_parts(stream, streams, logs);
