@@ -12,6 +12,8 @@ namespace {
 using Passage = resilience::CircuitBreaker::Leave;
 
 constexpr Text kAnswersWithError{"{target} answers with an error", "{target} responde con un error"};
+constexpr Text kConnectionFails{"the connection to {target} is refused or breaks",
+                                "la conexión con {target} se rechaza o se corta"};
 
 }  // namespace
 
@@ -112,7 +114,7 @@ void Service::end_attempt(Ctx& ctx, std::uint64_t number, serving::Result result
   if (!std::exchange(call.awaits_reply, false)) return end_call(ctx, number, result);
   note_attempt(ctx, call, result);
   requests_.give_up(ctx, call.ticket);
-  call.has_reply = false;
+  call.has_reply = call.has_lost_connection = false;
   call.may_be_done = call.may_be_done || result == serving::Result::unanswered;
   const auto* retry = std::get_if<resilience::Retry>(&ctx.config().retry);
   const auto wait = result == serving::Result::ok || retry == nullptr
@@ -137,7 +139,10 @@ void Service::note_attempt(Ctx& ctx, const OpenCall& call, serving::Result resul
              {.says = {std::string(kAnswersWithError.en), std::string(kAnswersWithError.es)},
               .causes = {ctx.cause()}});
   if (has_failed && !call.has_reply) ctx.missing(call.target, call.sent);
-  if (turn == Turn::begins && !call.has_reply) ctx.mark(CallsFail{call.target});
+  if (turn == Turn::begins && call.has_lost_connection)
+    ctx.mark(CallsFail{call.target},
+             {.says = {std::string(kConnectionFails.en), std::string(kConnectionFails.es)}});
+  else if (turn == Turn::begins && !call.has_reply) ctx.mark(CallsFail{call.target});
 
   const auto* settings = std::get_if<resilience::BreakerSettings>(&ctx.config().breaker);
   if (settings == nullptr) return;

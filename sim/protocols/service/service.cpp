@@ -72,6 +72,7 @@ void Service::on_ended(Ctx& ctx, NodeId peer, Lane lane, ConnectionEnd why) {
     }
   } else if (const auto lost = requests_.ended(ctx, peer, lane, why); lost && calls_.contains(lost->number)) {
     ctx.disarm(Timer::call, About{lost->number});
+    calls_.at(lost->number).has_lost_connection = true;
     end_attempt(ctx, lost->number, lost->result);
   }
   drive(ctx);

@@ -199,7 +199,8 @@ struct Service {
     NodeId target = kNobody;
     LocalTime sent{};
     resilience::CircuitBreaker::Leave leave{};
-    bool awaits_reply = false, has_reply = false, is_in_bulkhead = false, may_be_done = false;
+    bool awaits_reply = false, has_reply = false, has_lost_connection = false, is_in_bulkhead = false,
+         may_be_done = false;
     serving::RequestConnections::Ticket ticket = 0;
     /// The number that it had before its first attempt.
     std::uint64_t id = 0;
