@@ -57,7 +57,7 @@ def heartbeats(draw, servers, _, __):
 
 def netsplit(*words):
     done = subprocess.run([PROGRAM, *map(str, words), "--json"], capture_output=True, text=True, check=False)
-    if done.returncode > 1:
+    if done.returncode not in (0, 1):
         raise AssertionError(done.stderr)
     return json.loads(done.stdout)
 

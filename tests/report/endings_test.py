@@ -38,7 +38,7 @@ class Endings(unittest.TestCase):
 
     def netsplit(self, *words):
         done = subprocess.run([PROGRAM, *words], cwd=self.folder, capture_output=True, text=True, check=False)
-        self.assertLess(done.returncode, 2, done.stderr)
+        self.assertIn(done.returncode, (0, 1), done.stderr)
         return done.stdout
 
     def report(self, scenario):

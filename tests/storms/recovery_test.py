@@ -15,7 +15,7 @@ REGRESSIONS = {"mnesia": [50], "swim": [4, 10], "sharding": [3, 29], "bank": [7]
 
 def report(scenario):
     done = subprocess.run([PROGRAM, "run", "-", "--json"], input=json.dumps(scenario), capture_output=True, text=True)
-    assert done.returncode < 2, f"{scenario['name']}: {done.stderr}"
+    assert done.returncode in (0, 1), f"{scenario['name']}: {done.stderr}"
     return json.loads(done.stdout)
 
 

@@ -27,7 +27,7 @@ class Operator(unittest.TestCase):
         printed, as_json = (
             subprocess.run([PROGRAM, *map(str, words), "-q", *flag], capture_output=True, text=True) for flag in ([], ["--json"])
         )
-        self.assertLess(printed.returncode, 2, printed.stderr)
+        self.assertIn(printed.returncode, (0, 1), printed.stderr)
         self.assertNotIn(SECRET, printed.stdout + printed.stderr + as_json.stdout)
         print(printed.stdout)
         answer = json.loads(as_json.stdout)

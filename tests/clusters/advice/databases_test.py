@@ -86,7 +86,7 @@ class Patroni(unittest.TestCase):
         sets = [f"patroni.{name.replace('_', '-')}={value}" for name, value in parameters.items()]
         sets += ["/timeline=" + json.dumps(steps), "/expect=" + json.dumps(expect), "/length=3min"]
         ended = call("run", DATA / "patroni-storm.json", "-q", "--seed", seed, *(word for one in sets for word in ("--set", one)))
-        self.assertLess(ended.returncode, 2, ended.stderr)
+        self.assertIn(ended.returncode, (0, 1), ended.stderr)
         return ended.returncode == 0
 
     def test_with_quorum_commit_a_failover_needs_both_replicas(self):
@@ -172,7 +172,7 @@ class Storms(unittest.TestCase):
         ended = call(
             "hunt", DATA / "patroni-storm.json", "--vary", "storm", "--break", condition, "--runs", runs, "-q", "-o", "-", *flags
         )
-        self.assertLess(ended.returncode, 2, ended.stderr)
+        self.assertIn(ended.returncode, (0, 1), ended.stderr)
         return ended.returncode == 0
 
     def test_only_the_synchronous_mode_keeps_all_writes(self):

@@ -20,7 +20,7 @@ ENDINGS = ["all-stay", "some-left", "few-left", "cut-off", "undecided", "all-sto
 
 def answer(*words):
     ended = subprocess.run([PROGRAM, *map(str, words), "--json", "-q"], capture_output=True, text=True, check=False)
-    assert ended.returncode < 2, ended.stderr
+    assert ended.returncode in (0, 1), ended.stderr
     return json.loads(ended.stdout)
 
 

@@ -34,7 +34,7 @@ def replay(name, *words):
     ended = subprocess.run(
         [PROGRAM, "replay", "-q", "--json", "--config", settings, *words], capture_output=True, text=True, check=False
     )
-    assert ended.returncode < 2, ended.stderr
+    assert ended.returncode in (0, 1), ended.stderr
     return json.loads(ended.stdout)
 
 

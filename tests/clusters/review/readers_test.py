@@ -34,7 +34,7 @@ class Reviews(unittest.TestCase):
                 Path(folder, name.replace("__", ".")).write_text(text)
             paths = [Path(folder, name) if Path(folder, name).exists() else name for name in files.split()]
             ended = call("review", *paths, "--faults", faults, *flags.split(), "--json", "--details", "-q")
-        self.assertLess(ended.returncode, 2, ended.stderr)
+        self.assertIn(ended.returncode, (0, 1), ended.stderr)
         answer = json.loads(ended.stdout)
         return answer | {
             "code": ended.returncode,
