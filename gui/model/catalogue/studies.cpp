@@ -126,7 +126,7 @@ Json study_report(batch::Plan plan, const LoadedPrograms& programs, Language lan
   Json risks = Json::array();
   for (const advice::Page::MatrixGroup& group : page.matrix)
     for (const advice::Page::MatrixRow& row : group.rows)
-      if (const advice::Page::MatrixCell& own = row.cells.front(); own.rank >= advice::Rank::few_left)
+      if (const advice::Page::MatrixCell& own = row.cells.front(); own.rank >= advice::Rank::degraded)
         risks.push({{"harm", own.ending},
                     {"title", row.title},
                     {"scenario", own.scenario},

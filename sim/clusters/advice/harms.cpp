@@ -47,8 +47,8 @@ std::string Wording::split_brains(std::size_t row, const std::vector<std::size_t
     const Cell& cell = own.cells[risk.fault];
     const bool is_named = std::ranges::count(named, risk.fault) > 0;
     const bool has_limit = advice_.study.faults[risk.fault].kind == FaultKind::pause && own.pause_doubling;
-    if (cell.ending() == Ending::two_clusters && !is_named) add(SplitKind::lasting, title(risk.fault));
-    if (cell.has_lesser_split && !has_limit && (!is_named || cell.ending() == Ending::two_clusters))
+    if (cell.ending() == Ending::unsafe_at_end && !is_named) add(SplitKind::lasting, title(risk.fault));
+    if (cell.has_lesser_split && !has_limit && (!is_named || cell.ending() == Ending::unsafe_at_end))
       add(SplitKind::passing, title(risk.fault));
   }
   std::vector<std::size_t> doubled;
@@ -122,8 +122,8 @@ std::vector<std::pair<std::string, std::vector<std::string>>> Wording::shown_fau
     for (const Assessment& row : advice_.rows)
       if (const auto& worst = row.cells[f].worst) {
         const bool hides_loss =
-            worst->lost && (worst->ending == Ending::two_clusters ||
-                            (worst->ending > Ending::few_left && worst->ending < Ending::two_singletons));
+            worst->lost && (worst->ending == Ending::unsafe_at_end ||
+                            (worst->ending > Ending::degraded && worst->ending < Ending::unsafe_for_a_while));
         endings.push_back(row.candidate.label + ": " +
                           (hides_loss ? format(language_, kAlsoLoses, ending(*worst), at_most(worst->lost))
                                       : ending(*worst)));

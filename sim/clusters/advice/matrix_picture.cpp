@@ -36,11 +36,11 @@ struct Shade {
   Ending up_to;
   std::string_view fill, ink;
 };
-constexpr Shade kShades[] = {{Ending::all_stay, "#f0f2f4", "#59636e"},
-                             {Ending::some_left, "#d4e6f5", "#123a5c"},
-                             {Ending::undecided, "#fbe2a2", "#553f00"},
-                             {Ending::all_stop, "#3a4048", "#ffffff"},
-                             {Ending::two_clusters, "#c9301f", "#ffffff"}};
+constexpr Shade kShades[] = {{Ending::unharmed, "#f0f2f4", "#59636e"},
+                             {Ending::recovered, "#d4e6f5", "#123a5c"},
+                             {Ending::stalled, "#fbe2a2", "#553f00"},
+                             {Ending::stopped, "#3a4048", "#ffffff"},
+                             {Ending::unsafe_at_end, "#c9301f", "#ffffff"}};
 
 using Pen = svg::Font;
 constexpr Pen kPlainPen{}, kBoldPen{.is_bold = true}, kFaintPen{12, "#59636e"};

@@ -11,24 +11,24 @@
 
 namespace netsplit::advice {
 
-/// From the best to the worst. The last two are unsafe. database/database.hpp has their meanings for a
-/// database.
+/// The severity of a run, from the best to the worst. Each Subject says which of its runs has which ending,
+/// and gives the words.
 enum class Ending : std::uint8_t {
-  all_stay,
-  some_left,
-  few_left,   ///< running members were shut down, and fewer than half are left
-  cut_off,    ///< the survivors are on the side that clients cannot reach
-  undecided,  ///< a member is still unreachable, or no singleton runs
-  all_stop,
-  two_singletons,
-  two_clusters,
+  unharmed,
+  recovered,  ///< the system has given up a part, and serves again
+  degraded,   ///< it serves again, at a price that a user may accept
+  impaired,   ///< it has reacted, but clients get no service
+  stalled,    ///< it waits for a repair
+  stopped,
+  unsafe_for_a_while,  ///< a guarantee was broken, and the system has recovered
+  unsafe_at_end,
 };
 
 /// Times are in seconds.
 struct Outcome {
   /// Row of the plan. The numbers after the last row are those of Advice::further.
   std::uint64_t run = 0;
-  Ending ending = Ending::all_stay;
+  Ending ending = Ending::unharmed;
   std::size_t left = 0, members = 0;
   /// No member serves at the end. A split brain may have come before.
   bool has_stopped = false;
@@ -40,7 +40,7 @@ struct Outcome {
   /// The members ran in pods, so the stopped ones were restarted. `outage` is then the time without a
   /// singleton.
   bool is_in_pods = false;
-  /// With `undecided`: the members agree, but none of them takes over.
+  /// With `stalled`: the members agree, but none of them takes over.
   bool lacks_only_holder = false;
   /// Only for a database: the time in which it confirmed writes that are lost, and its median time for a
   /// write.

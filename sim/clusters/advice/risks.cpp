@@ -13,10 +13,10 @@ bool ends_worse(const Cell& to, const Cell& from) {
   if (!to.worst || !from.worst) return false;
   if (to.worst->lost && !from.worst->lost && rank_of(to.ending()) == rank_of(from.ending())) return true;
   if (to.ending() != from.ending())
-    return to.ending() == Ending::two_clusters || rank_of(to.ending()) > rank_of(from.ending());
+    return to.ending() == Ending::unsafe_at_end || rank_of(to.ending()) > rank_of(from.ending());
   // Smaller differences can come from the seeds.
   if (to.worst->lost > 2 * from.worst->lost.value_or(0) + 5) return true;
-  if (to.ending() < Ending::few_left ||
+  if (to.ending() < Ending::degraded ||
       ((to.varies || from.varies) && std::min(to.runs, from.runs) < kLeastRuns))
     return false;
   return 100 * to.like_worst / to.runs >= 100 * from.like_worst / from.runs + kLeastPoints;
@@ -25,10 +25,10 @@ bool ends_worse(const Cell& to, const Cell& from) {
 }  // namespace
 
 Rank rank_of(Ending ending) {
-  if (ending >= Ending::two_singletons) return Rank::split_brain;
-  if (ending == Ending::all_stop) return Rank::all_stop;
-  if (ending >= Ending::few_left) return Rank::few_left;
-  return ending == Ending::some_left ? Rank::most_left : Rank::all_stay;
+  if (ending >= Ending::unsafe_for_a_while) return Rank::unsafe;
+  if (ending == Ending::stopped) return Rank::stopped;
+  if (ending >= Ending::degraded) return Rank::degraded;
+  return ending == Ending::recovered ? Rank::recovered : Rank::unharmed;
 }
 
 std::vector<Risk> risks_of(const Advice& advice, std::size_t row) {
@@ -36,7 +36,7 @@ std::vector<Risk> risks_of(const Advice& advice, std::size_t row) {
   const std::vector<Fault>& faults = advice.study.faults;
   std::vector<Risk> risks;
   for (std::size_t f = 0; f < cells.size(); ++f) {
-    if (cells[f].ending() < Ending::few_left || faults[f].is_aside) continue;
+    if (cells[f].ending() < Ending::degraded || faults[f].is_aside) continue;
     risks.push_back({f, faults[f].per_year * cells[f].share});
     for (const Remedy& remedy : advice.remedies)
       if (remedy.of == row && remedy.fault == f) risks.back().remedy = remedy.by;
@@ -45,7 +45,7 @@ std::vector<Risk> risks_of(const Advice& advice, std::size_t row) {
     const Outcome& worst = *cells[risk.fault].worst;
     return std::tuple(worst.ending, worst.lost, faults[risk.fault].must_survive,
                       !faults[risk.fault].role.empty(), worst.is_in_pods,
-                      worst.ending > Ending::cut_off ? 0 : worst.left, risk.per_year);
+                      worst.ending > Ending::impaired ? 0 : worst.left, risk.per_year);
   });
   return risks;
 }

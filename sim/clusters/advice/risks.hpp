@@ -11,7 +11,7 @@
 namespace netsplit::advice {
 
 /// Groups the endings. Each rank has one look in all reports.
-enum class Rank : std::uint8_t { all_stay, most_left, few_left, all_stop, split_brain };
+enum class Rank : std::uint8_t { unharmed, recovered, degraded, stopped, unsafe };
 Rank rank_of(Ending ending);
 
 /// A fault that a row does not handle well.

@@ -31,12 +31,12 @@ void add_trial(const std::vector<Outcome>& runs, double share, Cell& cell) {
   for (const Outcome& run : runs) {
     mean += run.outage / count;
     ++cell.runs;
-    cell.whole += run.ending == Ending::all_stay ? 1U : 0U;
+    cell.whole += run.ending == Ending::unharmed ? 1U : 0U;
     cell.like_worst += run.ending == cell.worst->ending ? 1U : 0U;
-    cell.varies = cell.varies || (run.ending != runs.front().ending && cell.ending() >= Ending::few_left);
+    cell.varies = cell.varies || (run.ending != runs.front().ending && cell.ending() >= Ending::degraded);
     cell.share += run.ending == cell.worst->ending ? share / count : 0;
     cell.stops += run.has_stopped ? share / count : 0;
-    cell.all_stay += run.ending == Ending::all_stay ? share / count : 0;
+    cell.all_stay += run.ending == Ending::unharmed ? share / count : 0;
   }
   for (const Outcome& run : runs) squares += (run.outage - mean) * (run.outage - mean);
   cell.outage += share * mean;
@@ -61,7 +61,7 @@ void note_run(const Outcome& run, const Trial& trial, const Study& study, Assess
   if (!row.cells[f].worst || is_worse(run, *row.cells[f].worst)) row.cells[f].worst = run;
   Cell& cell = row.cells[f];
   cell.has_two_writers = cell.has_two_writers || run.has_two_writers;
-  cell.has_lesser_split = cell.has_lesser_split || run.ending == Ending::two_singletons;
+  cell.has_lesser_split = cell.has_lesser_split || run.ending == Ending::unsafe_for_a_while;
   if (fault.kind == FaultKind::restart || fault.is_aside) return;
   cell.awaits_repair = cell.awaits_repair || run.awaits_repair;
   if (!run.awaits_repair && run.outage > (row.longest_outage ? row.longest_outage->outcome.outage : 0))
@@ -69,7 +69,7 @@ void note_run(const Outcome& run, const Trial& trial, const Study& study, Assess
   row.lost = std::max(row.lost, run.lost);
   const bool is_excused = !study.judges_writes() && fault.kind == FaultKind::pause &&
                           run.lasted > in_seconds(safe_pause(study.longest_pause));
-  if (run.ending >= Ending::two_singletons && !is_excused) {
+  if (run.ending >= Ending::unsafe_for_a_while && !is_excused) {
     row.cells[f].is_unsafe = true;
     // Of several pauses, the safety test is the evidence. It does not depend on a drawn duration.
     if (!row.unsafe ||
@@ -78,9 +78,9 @@ void note_run(const Outcome& run, const Trial& trial, const Study& study, Assess
          fault.longest == safe_pause(study.longest_pause)))
       row.unsafe = {f, run};
   }
-  if (fault.demand && run.ending != Ending::all_stay) row.missed.insert(*fault.demand);
+  if (fault.demand && run.ending != Ending::unharmed) row.missed.insert(*fault.demand);
   if (!fault.must_survive) return;
-  if (run.has_stopped || run.ending == Ending::undecided) {
+  if (run.has_stopped || run.ending == Ending::stalled) {
     if (!row.single_point) row.single_point = {f, run};
     row.fragile_sizes.insert(trial.size);
   }
@@ -91,18 +91,18 @@ void note_run(const Outcome& run, const Trial& trial, const Study& study, Assess
 
 void find_pause_limits(std::vector<Outcome> pauses, const Study& study, Assessment& row) {
   std::ranges::sort(
-      pauses, {}, [](const Outcome& run) { return std::pair(*run.lasted, run.ending == Ending::all_stay); });
+      pauses, {}, [](const Outcome& run) { return std::pair(*run.lasted, run.ending == Ending::unharmed); });
   for (const Outcome& run : pauses) {
     if (!row.pause_fatal)
-      (run.ending == Ending::all_stay ? row.pause_survived : row.pause_fatal) = run.lasted;
+      (run.ending == Ending::unharmed ? row.pause_survived : row.pause_fatal) = run.lasted;
     // A member that is still paused when its successor starts wakes up with a second singleton.
-    if (run.failover && !study.judges_writes() && run.ending >= Ending::two_singletons)
+    if (run.failover && !study.judges_writes() && run.ending >= Ending::unsafe_for_a_while)
       row.pause_doubling = std::min(row.pause_doubling.value_or(*run.failover), *run.failover);
   }
 }
 
 batch::Objections objections_to(const Assessment& row) {
-  const Ending worst = row.unsafe ? row.unsafe->outcome.ending : Ending::all_stay;
+  const Ending worst = row.unsafe ? row.unsafe->outcome.ending : Ending::unharmed;
   return {.is_unavailable = !row.is_available(),
           .harm = {row.is_safe() ? 0 : 1, static_cast<std::size_t>(worst)},
           .has_single_point = row.single_point.has_value()};

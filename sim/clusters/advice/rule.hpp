@@ -33,8 +33,8 @@ struct Cell {
   /// In some run, a singleton was doubled or too much was lost. The worst run may have a worse ending.
   bool has_lesser_split = false;
 
-  Ending ending() const { return worst ? worst->ending : Ending::all_stay; }
-  bool has_split_brain() const { return ending() >= Ending::two_singletons; }
+  Ending ending() const { return worst ? worst->ending : Ending::unharmed; }
+  bool has_split_brain() const { return ending() >= Ending::unsafe_for_a_while; }
 };
 
 /// A run that speaks against a candidate.

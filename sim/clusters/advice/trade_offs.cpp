@@ -39,7 +39,7 @@ constexpr Text kWithSetting{"The closest setting is {}: {}.", "El ajuste más ce
 }  // namespace
 
 std::string Wording::count(const Cell& cell) const {
-  return cell.ending() < Ending::few_left || cell.like_worst == cell.runs
+  return cell.ending() < Ending::degraded || cell.like_worst == cell.runs
              ? ""
              : format(language_, kInRuns, cell.like_worst, cell.runs);
 }
@@ -97,7 +97,7 @@ std::string Wording::price(std::size_t from, std::size_t to, std::size_t named) 
         format(language_, kLongerOutage, at_most(longest->outcome.outage), title(longest->fault)));
   if (after.writes_slower_than(before)) parts.push_back(format(language_, kSlowerWrites, latency(after)));
   if (after.pause_doubling && before.pause_doubling > *after.pause_doubling + kLeastDelay)
-    parts.push_back(format(language_, kShorterLimit, ending({.ending = Ending::two_singletons}),
+    parts.push_back(format(language_, kShorterLimit, ending({.ending = Ending::unsafe_for_a_while}),
                            at_least(after.pause_doubling)));
   const std::vector<std::size_t> worse = worse_faults(before, after, advice_.study);
   for (std::size_t w = 0; w < std::min(named, worse.size()); ++w) {

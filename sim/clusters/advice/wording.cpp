@@ -217,7 +217,7 @@ std::string Wording::cell(const Cell& cell) const {
   if (!count(cell).empty()) return ending(worst) + " · " + count(cell);
   if (worst.is_in_pods || advice_.study.judges_writes()) return ending(worst);
   return ending(worst) +
-         (worst.ending <= Ending::few_left && worst.failover ? " · " + at_most(worst.failover) : "");
+         (worst.ending <= Ending::degraded && worst.failover ? " · " + at_most(worst.failover) : "");
 }
 
 std::string Wording::firmness() const {
@@ -245,7 +245,7 @@ std::vector<std::string> Wording::discovery_advice() const {
   }
   for (std::size_t f = 0; f < faults.size(); ++f)
     if (faults[f].is_aside && faults[f].kind == FaultKind::restart &&
-        focus_.cells[f].ending() >= Ending::all_stop)
+        focus_.cells[f].ending() >= Ending::stopped)
       lines.push_back(shown_by({f, *focus_.cells[f].worst}) + ".");
   return lines;
 }

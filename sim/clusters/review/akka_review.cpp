@@ -144,7 +144,8 @@ class AkkaReviewer {
     const auto note = [&](Finding finding) { review_.finding = std::min(review_.finding, finding); };
     for (std::size_t f = 0; f < own.cells.size(); ++f)
       if (advice::counts_as_unsafe(advice, 0, f))
-        note(own.cells[f].ending() == Ending::two_clusters ? Finding::two_clusters : Finding::two_singletons);
+        note(own.cells[f].ending() == Ending::unsafe_at_end ? Finding::two_clusters
+                                                            : Finding::two_singletons);
     if (!own.candidate.warning.empty()) note(Finding::warned);
     if (review_.settings.parameters.strategy == "none") note(Finding::no_resolver);
     if (own.single_point) note(Finding::single_point);

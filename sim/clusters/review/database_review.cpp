@@ -15,8 +15,8 @@ constexpr Text kLeftOut{"Not tested: {}", "Sin probar: {}"};
 
 Finding database_finding(const advice::Assessment& own) {
   if (own.unsafe)
-    return own.unsafe->outcome.ending == advice::DatabaseEnding::still_split ? Finding::two_primaries
-                                                                             : Finding::lost_writes;
+    return own.unsafe->outcome.ending == advice::Ending::unsafe_at_end ? Finding::two_primaries
+                                                                       : Finding::lost_writes;
   if (!own.candidate.warning.empty()) return Finding::warned;
   return own.single_point ? Finding::single_point : Finding::safe;
 }

@@ -38,7 +38,7 @@ Risk risk_of(const Examination& examination, const advice::Risk& found) {
   const advice::FurtherRun source = advice::source_of(*cell.worst, advice, examination.prepared);
   risk.scenario = examination.prepared.plan.scenarios[source.scenario].path;
   risk.overrides = source.overrides;
-  if (cell.ending() == advice::Ending::all_stop && !advice.study.judges_writes())
+  if (cell.ending() == advice::Ending::stopped && !advice.study.judges_writes())
     risk.overrides.sets.emplace_back(R"(/expect/-={"finally":"not nobody-serves"})");
   return risk;
 }

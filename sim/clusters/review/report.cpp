@@ -210,7 +210,7 @@ advice::Page erlang_page(const Review& review, const std::string& program, Langu
       {format(language, review.finding == Finding::rabbitmq ? kRabbitVerdict : kErlangVerdict)});
   page.summary = fmt::to_string(fmt::join(config::texts_in(review.facts, language), " "));
   for (const Risk& risk : review.risks) {
-    page.dangers.push_back({advice::Rank::few_left, with_count(risk.harm.in(language), risk, language),
+    page.dangers.push_back({advice::Rank::degraded, with_count(risk.harm.in(language), risk, language),
                             risk.title.in(language), format(language, kNoneFound)});
     if (page.watch.empty() && !risk.is_usual) page.watch = watch_command(risk, program);
     if (!risk.remedy) continue;
@@ -234,7 +234,7 @@ advice::Page examined_page(const Review& review, const std::string& program, Lan
   for (const Risk& risk : review.risks) {
     if (!risk.is_hunted) continue;
     if (!review.fix)
-      page.dangers.insert(page.dangers.begin(), {advice::Rank::split_brain, risk.harm.in(language),
+      page.dangers.insert(page.dangers.begin(), {advice::Rank::unsafe, risk.harm.in(language),
                                                  risk.title.in(language), format(language, kNoneFound)});
     if (!risk.is_unsafe) continue;
     const advice::Wording words(examination.advice, language);

@@ -18,11 +18,11 @@ Study small_study() {
   return study;
 }
 
-Outcome crash(double outage) { return {.ending = Ending::some_left, .outage = outage, .failover = outage}; }
+Outcome crash(double outage) { return {.ending = Ending::recovered, .outage = outage, .failover = outage}; }
 Outcome paused(double seconds, Ending ending) { return {.ending = ending, .lasted = seconds}; }
 
 Assessment row(const char* name, std::size_t changes, const std::vector<Outcome>& crashes,
-               const std::vector<Outcome>& pauses = {paused(10, Ending::all_stay)}) {
+               const std::vector<Outcome>& pauses = {paused(10, Ending::unharmed)}) {
   Candidate candidate;
   candidate.label = candidate.strategy = name;
   candidate.changes = changes;
@@ -48,7 +48,7 @@ TEST_CASE("the cost is the rate times the mean outage, weighted by placement") {
 
 TEST_CASE("a split brain rejects a setting, unless a pause beyond the limit caused it") {
   const auto fast = [](double pause) {
-    return row("fast", 1, {crash(20)}, {paused(pause, Ending::two_singletons)});
+    return row("fast", 1, {crash(20)}, {paused(pause, Ending::unsafe_for_a_while)});
   };
   CHECK(winner({fast(30), row("usual", 0, {crash(45)})}) == "usual");
   CHECK(winner({fast(31), row("usual", 0, {crash(45)})}) == "fast");
@@ -56,7 +56,7 @@ TEST_CASE("a split brain rejects a setting, unless a pause beyond the limit caus
 }
 
 TEST_CASE("a full stop after one crash rejects a setting, however cheap it is") {
-  const Assessment stops = row("stops", 0, {{.ending = Ending::all_stop, .has_stopped = true, .outage = 1}});
+  const Assessment stops = row("stops", 0, {{.ending = Ending::stopped, .has_stopped = true, .outage = 1}});
   CHECK(winner({stops, row("slow", 2, {crash(500)})}) == "slow");
   CHECK(judged({stops}).finding == Finding::single_point);
   CHECK(stops.stops_a_year == 3);
@@ -82,7 +82,7 @@ TEST_CASE("nothing is recommended that the system lacks, or that has not been ru
 TEST_CASE("a member survives the pauses below the shortest one that cost a member") {
   const Assessment one =
       row("a", 0, {crash(1)},
-          {paused(24, Ending::all_stay), paused(21, Ending::all_stay), paused(23, Ending::some_left)});
+          {paused(24, Ending::unharmed), paused(21, Ending::unharmed), paused(23, Ending::recovered)});
   CHECK(one.pause_survived == 21);
 }
 

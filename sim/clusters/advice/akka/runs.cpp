@@ -20,16 +20,16 @@ std::string ended_of(const Trial& trial) { return "ended(" + trial.step + ")"; }
 Ending cell_ending(const RunEnding& ending, const Outcome& outcome, bool is_stranded) {
   switch (ending.kind()) {
     case RunEnding::Kind::violation:
-      return ending.has_harm(MetricRole::split_cluster) ? Ending::two_clusters : Ending::two_singletons;
-    case RunEnding::Kind::stopped: return Ending::all_stop;
-    case RunEnding::Kind::bad_state: return Ending::undecided;
+      return ending.has_harm(MetricRole::split_cluster) ? Ending::unsafe_at_end : Ending::unsafe_for_a_while;
+    case RunEnding::Kind::stopped: return Ending::stopped;
+    case RunEnding::Kind::bad_state: return Ending::stalled;
     case RunEnding::Kind::data_lost:
     case RunEnding::Kind::degraded:
     case RunEnding::Kind::well: break;
   }
-  if (is_stranded) return Ending::cut_off;
-  if (2 * outcome.left < outcome.members && ending.killed_members) return Ending::few_left;
-  return outcome.left < outcome.members ? Ending::some_left : Ending::all_stay;
+  if (is_stranded) return Ending::impaired;
+  if (2 * outcome.left < outcome.members && ending.killed_members) return Ending::degraded;
+  return outcome.left < outcome.members ? Ending::recovered : Ending::unharmed;
 }
 
 template <class P>

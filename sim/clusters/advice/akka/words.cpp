@@ -225,12 +225,12 @@ std::string Akka::slowing_key(const Candidate& candidate) const {
 }
 
 UserText Akka::ending(const Outcome& outcome, const Study& study) const {
-  if (outcome.is_in_pods && outcome.ending == Ending::all_stay) return say(kOneCluster);
-  if (outcome.ending == Ending::undecided && outcome.lacks_only_holder) return say(kNoHolder);
+  if (outcome.is_in_pods && outcome.ending == Ending::unharmed) return say(kOneCluster);
+  if (outcome.ending == Ending::stalled && outcome.lacks_only_holder) return say(kNoHolder);
   // In a range of sizes, the number that is left needs the size.
   const bool needs_size =
-      outcome.ending == Ending::some_left && !study.trials.empty() && study.trials.front().size > 0;
-  return say(kEndingWords[static_cast<std::size_t>(needs_size ? Ending::few_left : outcome.ending)],
+      outcome.ending == Ending::recovered && !study.trials.empty() && study.trials.front().size > 0;
+  return say(kEndingWords[static_cast<std::size_t>(needs_size ? Ending::degraded : outcome.ending)],
              outcome.left, outcome.members);
 }
 

@@ -6,14 +6,6 @@
 
 namespace netsplit::advice {
 
-/// The endings of a database.
-struct DatabaseEnding {
-  static constexpr Ending no_failover = Ending::all_stay, failover = Ending::some_left,
-                          accepted_loss = Ending::few_left, split_vote = Ending::cut_off,
-                          awaits_repair = Ending::undecided, no_primary = Ending::all_stop,
-                          loss = Ending::two_singletons, still_split = Ending::two_clusters;
-};
-
 class Database final : public Subject {
  public:
   // hosts.cpp

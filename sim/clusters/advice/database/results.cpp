@@ -131,21 +131,20 @@ Outcome Database::outcome(const MeasuredRun& run, const Trial& trial, const Stud
   outcome.awaits_repair = awaits_repair || outcome.has_stopped;
   if (awaits_repair) outcome.outage = std::max(outcome.outage, in_seconds(study.times.repair));
   if (outcome.has_stopped) outcome.outage = in_seconds(study.times.full_restart);
-  if (has("two-primaries")) outcome.ending = DatabaseEnding::still_split;
-  else if (outcome.lost && lost > study.may_lose) outcome.ending = DatabaseEnding::loss;
-  else if (outcome.has_stopped) outcome.ending = DatabaseEnding::no_primary;
-  else if (awaits_repair)
-    outcome.ending = has(kSplitVotes) ? DatabaseEnding::split_vote : DatabaseEnding::awaits_repair;
-  else if (outcome.lost) outcome.ending = DatabaseEnding::accepted_loss;
-  else if (has(kPromotions)) outcome.ending = DatabaseEnding::failover;
+  if (has("two-primaries")) outcome.ending = Ending::unsafe_at_end;
+  else if (outcome.lost && lost > study.may_lose) outcome.ending = Ending::unsafe_for_a_while;
+  else if (outcome.has_stopped) outcome.ending = Ending::stopped;
+  else if (awaits_repair) outcome.ending = has(kSplitVotes) ? Ending::impaired : Ending::stalled;
+  else if (outcome.lost) outcome.ending = Ending::degraded;
+  else if (has(kPromotions)) outcome.ending = Ending::recovered;
   return outcome;
 }
 
 UserText Database::ending(const Outcome& outcome, const Study&) const {
   Text text = kDatabaseEndings[static_cast<std::size_t>(outcome.ending)];
-  if (outcome.ending == DatabaseEnding::no_failover && outcome.outage > 0) text = kOnlyOutage;
+  if (outcome.ending == Ending::unharmed && outcome.outage > 0) text = kOnlyOutage;
   if (outcome.has_two_writers &&
-      (outcome.ending == DatabaseEnding::loss || outcome.ending == DatabaseEnding::accepted_loss))
+      (outcome.ending == Ending::unsafe_for_a_while || outcome.ending == Ending::degraded))
     text = kTwoWriters;
   return say(text, Wording::at_most(outcome.outage), Wording::at_most(outcome.lost));
 }

@@ -178,7 +178,7 @@ class PageMaker {
   void add_changes(const Assessment& own) {
     constexpr double kLeastRestartSeconds = 60;
     if (own.pause_doubling)
-      add_limit(words_(kPauseGivesHarm, words_.ending({.ending = Ending::two_singletons})), kOver,
+      add_limit(words_(kPauseGivesHarm, words_.ending({.ending = Ending::unsafe_for_a_while})), kOver,
                 own.pause_doubling, focus_.pause_doubling);
     if (own.writes_slower_than(focus_) || focus_.writes_slower_than(own))
       (own.latency > focus_.latency ? page_.better : page_.worse)
@@ -247,14 +247,14 @@ class PageMaker {
         danger.price = add_remedy(*risk.remedy);
         danger.remedy = page_.remedies[*danger.price].name;
         if (cell.worst->is_in_pods && cell.has_split_brain() && by.is_available() && !focus_.single_point &&
-            by.cells[risk.fault].ending() < Ending::few_left && urged.insert(*risk.remedy).second)
+            by.cells[risk.fault].ending() < Ending::degraded && urged.insert(*risk.remedy).second)
           page_.lead +=
               (page_.lead.ends_with('.') ? " " : "") +
               words_(kAlsoUse, words_.ending(*cell.worst), danger.remedy, page_.remedies[*danger.price].price,
                      present_ == advice_.focus ? Text{} : kAlsoWord);
         if (is_pause && by.pause_doubling)
           danger.remedy = words_(kRemedyUpTo, danger.remedy, Wording::at_least(by.pause_doubling));
-        else if (by.cells[risk.fault].ending() >= Ending::few_left)
+        else if (by.cells[risk.fault].ending() >= Ending::degraded)
           danger.remedy = words_(kRemedyEnds, danger.remedy, words_.ending(*by.cells[risk.fault].worst));
       }
       page_.dangers.push_back(std::move(danger));
@@ -296,13 +296,13 @@ class PageMaker {
     const std::optional<Limit>& kept = demand == Demand::pause ? limits.pause : limits.cut;
     if (!seconds_of(kept)) return {};
     const auto beyond = [&](const Limit& limit) {
-      const Rank rank = std::max(rank_of(limit.failure->ending), Rank::few_left);
+      const Rank rank = std::max(rank_of(limit.failure->ending), Rank::degraded);
       return Page::Stretch{
-          rank, 0, rank > Rank::few_left ? words_.ending(*limit.failure) : words_(terms_.beyond_limit),
+          rank, 0, rank > Rank::degraded ? words_.ending(*limit.failure) : words_(terms_.beyond_limit),
           words_(kOver, Wording::at_least(limit.passes))};
     };
     std::vector<Page::Stretch> bar{
-        {Rank::all_stay, kept->passes, words_.ending({}), words_(kUpTo, Wording::at_least(kept->passes))},
+        {Rank::unharmed, kept->passes, words_.ending({}), words_(kUpTo, Wording::at_least(kept->passes))},
         beyond(*kept)};
     if (demand == Demand::cut || seconds_of(limits.doubling) <= seconds_of(kept)) return bar;
     bar.back().until_seconds = limits.doubling->passes;
@@ -359,7 +359,7 @@ class PageMaker {
     for (std::size_t f = 0; f < study_.faults.size(); ++f)
       if (!study_.faults[f].is_aside && focus_.cells[f].worst &&
           std::ranges::count(better, f) + std::ranges::count(worse, f) == 0)
-        (focus_.cells[f].ending() >= Ending::few_left ? harmful : well).push_back(f);
+        (focus_.cells[f].ending() >= Ending::degraded ? harmful : well).push_back(f);
     std::ranges::stable_sort(harmful, std::greater{},
                              [&](std::size_t f) { return focus_.cells[f].ending(); });
     add_group(kGroupBetter, better, false);

@@ -35,7 +35,7 @@ struct Page {
     std::string name, price, whole_price{};
   };
   struct Danger {
-    Rank rank = Rank::all_stay;
+    Rank rank = Rank::unharmed;
     std::string harm, title, remedy{};
     /// Position in `remedies`.
     std::optional<std::size_t> price{};
@@ -45,7 +45,7 @@ struct Page {
   };
   /// It begins where the previous one ends.
   struct Stretch {
-    Rank rank = Rank::all_stay;
+    Rank rank = Rank::unharmed;
     int until_seconds = 0;
     std::string label, range;
   };
@@ -58,7 +58,7 @@ struct Page {
     std::string pin{};
   };
   struct MatrixCell {
-    Rank rank = Rank::all_stay;
+    Rank rank = Rank::unharmed;
     std::string ending{}, count{}, command{};
     /// The run of that command.
     std::string scenario{};

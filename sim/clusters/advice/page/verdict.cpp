@@ -128,7 +128,7 @@ std::optional<Outcome> add_verdict(const Advice& advice, std::size_t row, Page& 
   if (own.pause_doubling && !harms.pause && !is_safe)
     page.verdict.insert(
         page.verdict.end(),
-        {{words(kPauseGives, limit)}, {words.ending({.ending = Ending::two_singletons}), true}, {". "}});
+        {{words(kPauseGives, limit)}, {words.ending({.ending = Ending::unsafe_for_a_while}), true}, {". "}});
   std::vector<std::size_t> named;
   if (harms.pause) named.push_back(*harms.pause);
   if (const auto fault = harms.split ? harms.split : harms.restart) named.push_back(*fault);

@@ -19,7 +19,7 @@ class LimitSearch {
   LimitSearch(Lab& lab, std::size_t row, const FaultList& faults, Ending harm)
       : lab_(lab), row_(row), harm_(harm), trials_(last_draws(lab, faults.front())) {
     // Only a pause of its holder can double the singleton.
-    if (harm >= Ending::two_singletons)
+    if (harm >= Ending::unsafe_for_a_while)
       trials_.erase(std::remove_if(trials_.begin() + 1, trials_.end(),
                                    [&](std::size_t t) { return !lab.study().trials[t].hits_oldest; }),
                     trials_.end());
@@ -42,7 +42,7 @@ class LimitSearch {
     if (is_waiting_) return {};
     Limit limit{std::min(low, high_ - 1), failure_};
     limit.stated = std::clamp(demanded, with_margin(limit.passes), limit.passes);
-    if (!failure_ || harm_ >= Ending::two_singletons || limit.stated == 0) return limit;
+    if (!failure_ || harm_ >= Ending::unsafe_for_a_while || limit.stated == 0) return limit;
     const auto runs = lab_.probe(row_, trials_, std::chrono::seconds{limit.stated},
                                  lab_.seeds_for(kOutageRuns, trials_.size()));
     if (!runs) return {};
@@ -59,7 +59,7 @@ class LimitSearch {
       all_pass = false;
       if (!failure_ || run.lasted < failure_->lasted) failure_ = run;
       // This pause was too long as soon as the successor had started.
-      const double harmful = harm_ >= Ending::two_singletons
+      const double harmful = harm_ >= Ending::unsafe_for_a_while
                                  ? std::min(*run.lasted, run.failover.value_or(*run.lasted))
                                  : *run.lasted;
       high_ = std::min(high_, std::max(1, static_cast<int>(std::ceil(harmful))));
@@ -96,7 +96,7 @@ bool find_limit(Lab& lab, std::size_t row, std::optional<Limit> Limits::* which,
   });
   // Nothing happens until the operator acts.
   if (faults.empty() || lab.row(row).candidate.availability == Availability::needs_operator) return true;
-  if (lab.study().judges_writes() && (harm >= Ending::two_singletons || lab.row(row).single_point))
+  if (lab.study().judges_writes() && (harm >= Ending::unsafe_for_a_while || lab.row(row).single_point))
     return true;
   Limits limits = lab.row(row).limits;
   // A resolver's limits follow from its timers, so they may meet a goal without the margin.
@@ -121,12 +121,12 @@ std::vector<std::size_t> last_draws(const Lab& lab, std::size_t fault) {
 }
 
 bool find_doubling(Lab& lab, std::size_t row) {
-  return find_limit(lab, row, &Limits::doubling, FaultKind::pause, Ending::two_singletons);
+  return find_limit(lab, row, &Limits::doubling, FaultKind::pause, Ending::unsafe_for_a_while);
 }
 
 bool find_limits(Lab& lab, std::size_t row) {
-  const bool has_pause = find_limit(lab, row, &Limits::pause, FaultKind::pause, Ending::some_left);
-  const bool has_cut = find_limit(lab, row, &Limits::cut, FaultKind::network, Ending::some_left);
+  const bool has_pause = find_limit(lab, row, &Limits::pause, FaultKind::pause, Ending::recovered);
+  const bool has_cut = find_limit(lab, row, &Limits::cut, FaultKind::network, Ending::recovered);
   return find_doubling(lab, row) && has_pause && has_cut;
 }
 

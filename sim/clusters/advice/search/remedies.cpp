@@ -45,8 +45,8 @@ bool adds_no_failure(const Assessment& other, const Assessment& own, const Study
   for (std::size_t f = 0; f < other.cells.size(); ++f) {
     const Cell &after = other.cells[f], &before = own.cells[f];
     if (after.is_unsafe && (!before.is_unsafe || after.ending() > before.ending())) return false;
-    if (study.faults[f].must_survive && after.ending() >= Ending::undecided &&
-        before.ending() < Ending::undecided)
+    if (study.faults[f].must_survive && after.ending() >= Ending::stalled &&
+        before.ending() < Ending::stalled)
       return false;
   }
   if (other.candidate.availability > Availability::needs_lease ||
@@ -71,7 +71,7 @@ std::optional<std::size_t> confirming_runs(const Cell& harmed, const Cell& helpe
 /// What the runs of a remedy must be free of.
 struct Bound {
   /// This ending, and all worse ones.
-  Ending ending = Ending::few_left;
+  Ending ending = Ending::degraded;
   bool forbids_two_writers = false;
 
   bool is_broken_by(Ending worst, bool has_two_writers) const {
@@ -120,12 +120,12 @@ Answer confirm(Lab& lab, const Remedy& remedy, const Bound& bound) {
 bool find_remedy(Lab& lab, std::size_t row, std::size_t fault, const std::vector<std::size_t>& rivals) {
   const Ending harm = lab.row(row).cells[fault].ending();
   // Where chance decides, a run with few survivors is close to a full stop.
-  const Ending good = lab.row(row).cells[fault].varies ? Ending::few_left : std::min(harm, Ending::cut_off);
+  const Ending good = lab.row(row).cells[fault].varies ? Ending::degraded : std::min(harm, Ending::impaired);
   std::vector<Bound> bounds{{good}};
   // If nothing else helps, even a full stop is better than a split brain, and one writer is better than two.
-  if (harm >= Ending::two_singletons) bounds.push_back({Ending::two_singletons});
-  else if (harm == Ending::few_left && lab.row(row).cells[fault].has_two_writers)
-    bounds.push_back({Ending::cut_off, true});
+  if (harm >= Ending::unsafe_for_a_while) bounds.push_back({Ending::unsafe_for_a_while});
+  else if (harm == Ending::degraded && lab.row(row).cells[fault].has_two_writers)
+    bounds.push_back({Ending::impaired, true});
   for (const Bound& bound : bounds)
     for (const std::size_t rival : rivals) {
       const Answer answer = confirm(lab, {row, fault, rival}, bound);
@@ -152,7 +152,7 @@ bool find_price(Lab& lab, std::size_t from, std::size_t to) {
     const auto seems_worse = [&] {
       const Cell &before = lab.row(from).cells[f], &after = lab.row(to).cells[f];
       return after.ending() > before.ending() ||
-             (after.ending() == before.ending() && after.ending() >= Ending::few_left &&
+             (after.ending() == before.ending() && after.ending() >= Ending::degraded &&
               after.like_worst * before.runs > before.like_worst * after.runs);
     };
     if ((seems_worse() || lab.row(from).cells[f].varies) && !lab.need(to, {f}, lab.seeds())) return false;

@@ -203,7 +203,7 @@ bool Search::add_remedies() {
   const std::optional<std::size_t> usual = lab_.advice().usual;
   if (!usual) return has_focus;
   const auto run_defaults = [&](std::size_t f) {
-    return lab_.row(present).cells[f].ending() < Ending::few_left ||
+    return lab_.row(present).cells[f].ending() < Ending::degraded ||
            lab_.need(*usual, {f}, lab_.runs(present, lab_.trials_of(f).front()).size());
   };
   return all_done(counted_, run_defaults) && (present == focus || find_remedies(lab_, present)) && has_focus;
