@@ -60,9 +60,8 @@ std::string Wording::split_brains(std::size_t row, const std::vector<std::size_t
   std::string text;
   for (std::size_t kind = titles.size(); kind-- > 0;) {
     if (titles[kind].empty()) continue;
-    const std::string part =
-        fmt::format("{} ({})", subject_of(advice_.study.system).terms().split_kinds[kind].in(language_),
-                    some_of(titles[kind]));
+    const std::string part = fmt::format("{} ({})", terms_of(advice_.study).split_kinds[kind].in(language_),
+                                         some_of(titles[kind]));
     text = text.empty() ? part : format(language_, kBothKinds, text, part);
   }
   return text;
@@ -93,8 +92,8 @@ std::string Wording::outages(std::size_t row) const {
 
 std::string Wording::limits(std::size_t row) const {
   const Assessment& own = advice_.rows[row];
-  const Terms& terms = subject_of(advice_.study.system).terms();
-  if (advice_.study.judges_writes() && own.single_point) return "";
+  const Terms& terms = terms_of(advice_.study);
+  if (!rules_of(advice_.study).has_one_timeout && own.single_point) return "";
   const auto measured = [](const std::optional<Limit>& limit) {
     return limit && limit->failure ? *limit : Limit{};
   };

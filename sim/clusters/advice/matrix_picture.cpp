@@ -176,8 +176,7 @@ class MatrixDrawing {
   void sums() {
     body_ += svg::line({kEdge, y_ - 4}, {width_ - kEdge, y_ - 4}, {.stroke = "#c8ccd1"});
     y_ += 4;
-    write(kEdge + kKindWidth, y_ + 16, words_(subject_of(advice_.study.system).terms().minutes_a_year),
-          kBoldPen);
+    write(kEdge + kKindWidth, y_ + 16, words_(terms_of(advice_.study).minutes_a_year), kBoldPen);
     wrapped_row([&](std::size_t row) { return words_.amount(advice_.rows[row].minutes_a_year); },
                 {.size = 16, .is_bold = true});
     write(kEdge + kKindWidth, y_ + 16, words_(kStopsRow), kPlainPen);
@@ -190,8 +189,8 @@ class MatrixDrawing {
     y_ += 16;
     double x = kEdge;
     for (const Shade& shade : kShades) {
-      const std::string meaning = words_(
-          subject_of(advice_.study.system).terms().ranks[static_cast<std::size_t>(rank_of(shade.up_to))]);
+      const std::string meaning =
+          words_(terms_of(advice_.study).ranks[static_cast<std::size_t>(rank_of(shade.up_to))]);
       const double width = 52 + static_cast<double>(display_width(meaning)) * 12 * kLetter;
       if (x + width > width_) {
         x = kEdge;

@@ -21,7 +21,7 @@ constexpr std::string_view kAvailabilityKeys[] = {"available", "needs-lease", "h
 Json rounded(std::optional<double> value) { return value ? Json(std::round(*value * 1e4) / 1e4) : Json(); }
 
 std::string_view ending_key(Ending ending, const Advice& advice) {
-  return subject_of(advice.study.system).terms().ending_keys[static_cast<std::size_t>(ending)];
+  return terms_of(advice.study).ending_keys[static_cast<std::size_t>(ending)];
 }
 
 Json cut_survived(const Assessment& row) {
@@ -126,8 +126,7 @@ Json advice_json(const Advice& advice, const batch::Prepared& prepared, const st
           {"cut-survived-seconds", cut_survived(focus)},
           {"two-singletons-pause-seconds", rounded(focus.pause_doubling)},
           {"minutes-a-year", rounded(focus.minutes_a_year)},
-          {std::string(subject_of(advice.study.system).terms().settings_key),
-           advice.is_recommended() ? Json(conf) : Json()},
+          {std::string(terms_of(advice.study).settings_key), advice.is_recommended() ? Json(conf) : Json()},
           {"steps", advice.is_recommended() ? to_json(procedure_of_focus(advice), language) : Json()},
           {"longest-outage-seconds",
            focus.longest_outage ? rounded(focus.longest_outage->outcome.outage) : Json()},

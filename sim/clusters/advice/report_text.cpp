@@ -73,7 +73,7 @@ std::string strategy_table(const Advice& advice, const Wording& words) {
 }
 
 std::string timeout_table(const Advice& advice, const Wording& words) {
-  if (advice.study.judges_writes()) return "";
+  if (!rules_of(advice.study).has_one_timeout) return "";
   const Candidate& focus = advice.rows[advice.focus].candidate;
   const auto joined = [](const Candidate& candidate, auto part) {
     std::string text;
@@ -84,8 +84,7 @@ std::string timeout_table(const Advice& advice, const Wording& words) {
   const bool has_several = focus.timeouts.size() > 1;
   std::vector<TextRow> rows{
       cells_of(words(kTimeoutHeadings[0])),
-      cells_of(
-          words(kTimeoutHeadings[1], has_several ? "" : subject_of(advice.study.system).terms().timeout))};
+      cells_of(words(kTimeoutHeadings[1], has_several ? "" : terms_of(advice.study).timeout))};
   for (const std::size_t r : same_strategy(advice)) {
     const Assessment& row = advice.rows[r];
     const std::string survived = Wording::at_least(row.pause_survived);
@@ -120,7 +119,7 @@ std::string risk_table(const Advice& advice, const Wording& words, Language lang
 
 /// The transient faults, under the setting of the answer.
 std::string transient_table(const Advice& advice, const Wording& words) {
-  if (advice.study.judges_writes()) return "";
+  if (!rules_of(advice.study).has_endless_faults) return "";
   constexpr Text kTransientHeadings{"When the network recovers|all stay|worst run",
                                     "Cuando la red se recupera|siguen todos|peor ejecución"};
   std::vector<TextRow> rows{cells_of(words(kTransientHeadings))};

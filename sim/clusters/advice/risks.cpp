@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "sim/clusters/advice/subject.hpp"
 #include "sim/run/replay_line.hpp"
 
 namespace netsplit::advice {
@@ -57,7 +58,7 @@ bool is_usual(const Advice& advice, std::size_t row, std::size_t fault) {
 
 bool counts_as_unsafe(const Advice& advice, std::size_t row, std::size_t fault) {
   const bool is_required =
-      advice.study.judges_writes() ||
+      !rules_of(advice.study).excuses_defaults ||
       (advice.study.faults[fault].kind == FaultKind::pause && advice.study.goal.contains(Demand::pause));
   return advice.rows[row].cells[fault].is_unsafe &&
          (is_required || !is_usual(advice, row, fault) || !advice.rows[*advice.usual].cells[fault].is_unsafe);

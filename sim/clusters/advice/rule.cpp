@@ -8,6 +8,7 @@
 #include "sim/base/math.hpp"
 #include "sim/base/random.hpp"
 #include "sim/batch/shortlist.hpp"
+#include "sim/clusters/advice/subject.hpp"
 
 namespace netsplit::advice {
 namespace {
@@ -67,7 +68,7 @@ void note_run(const Outcome& run, const Trial& trial, const Study& study, Assess
   if (!run.awaits_repair && run.outage > (row.longest_outage ? row.longest_outage->outcome.outage : 0))
     row.longest_outage = {f, run};
   row.lost = std::max(row.lost, run.lost);
-  const bool is_excused = !study.judges_writes() && fault.kind == FaultKind::pause &&
+  const bool is_excused = rules_of(study).has_pause_limit && fault.kind == FaultKind::pause &&
                           run.lasted > in_seconds(safe_pause(study.longest_pause));
   if (run.ending >= Ending::unsafe_for_a_while && !is_excused) {
     row.cells[f].is_unsafe = true;
@@ -96,7 +97,7 @@ void find_pause_limits(std::vector<Outcome> pauses, const Study& study, Assessme
     if (!row.pause_fatal)
       (run.ending == Ending::unharmed ? row.pause_survived : row.pause_fatal) = run.lasted;
     // A member that is still paused when its successor starts wakes up with a second singleton.
-    if (run.failover && !study.judges_writes() && run.ending >= Ending::unsafe_for_a_while)
+    if (run.failover && rules_of(study).has_pause_limit && run.ending >= Ending::unsafe_for_a_while)
       row.pause_doubling = std::min(row.pause_doubling.value_or(*run.failover), *run.failover);
   }
 }
@@ -290,10 +291,9 @@ Advice assess_all(Study study, const batch::Prepared& prepared, const GridRuns& 
   }
   for (const batch::Configuration& c : prepared.configurations) {
     if (advice.study.faults[advice.study.trials[c.scenario].fault].kind == FaultKind::restart) continue;
-    // The faults of a database all end, so their kind counts.
     const Fault& fault = advice.study.faults[advice.study.trials[c.scenario].fault];
     const auto is_long = [&](FaultKind kind) {
-      return advice.study.judges_writes() && fault.must_survive && fault.kind == kind;
+      return !rules_of(advice.study).has_endless_faults && fault.must_survive && fault.kind == kind;
     };
     advice.has_crash = advice.has_crash || c.contestant.has_crash || is_long(FaultKind::crash);
     advice.has_partition = advice.has_partition || c.contestant.has_partition || is_long(FaultKind::network);

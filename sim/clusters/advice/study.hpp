@@ -143,8 +143,6 @@ struct Study {
   /// The version of a database's manager, as --product takes it. Empty for the latest one.
   std::string product{};
 
-  /// Then neither a long pause nor the system's defaults excuse a harm.
-  bool judges_writes() const { return may_lose.has_value(); }
   /// In the largest cluster, without the newcomers.
   std::size_t members() const { return std::reduce(zones.begin(), zones.end()); }
 };

@@ -67,6 +67,31 @@ struct Terms {
   Text needs_operator{};
   Text settings_file;
   std::string_view timeout, settings_key;
+  /// Introduces the split brains that a safe verdict tolerates.
+  Text exceptions;
+  /// The texts from here on may be empty. A row's largest loss, and the sentence for a row without one.
+  Text loses{}, loses_none{};
+  /// Follows a verdict on settings that never fail over.
+  Text without_failover{};
+  /// Names the compared settings, if a goal conflicts with all of them.
+  Text tested_settings{};
+};
+
+/// The parts of the rule that differ between systems.
+struct Rules {
+  /// No setting is safe in a pause of any length. So the rule tests safe_pause() and excuses longer pauses,
+  /// and the answer states the longest safe one.
+  bool has_pause_limit = false;
+  /// A review excuses a harm that the system's defaults have too.
+  bool excuses_defaults = false;
+  /// The failover time and the limits follow from one timeout. Few runs measure them, a limit may meet a goal
+  /// without a margin, and the reports compare the values of that timeout.
+  bool has_one_timeout = false;
+  /// Crashes and partitions of the catalogue can last until the end of a run. Otherwise those that the
+  /// cluster must survive stand for them.
+  bool has_endless_faults = false;
+  /// A value of --set that makes a scenario fail if the whole cluster stops. Empty if it does so anyway.
+  std::string_view expects_no_stop{};
 };
 
 /// The keys to change, and the product that has them.
@@ -85,6 +110,7 @@ class Subject {
   virtual ~Subject() = default;
 
   virtual const Terms& terms() const = 0;
+  virtual const Rules& rules() const = 0;
   /// The text of the shipped catalogue, and the node sets that its steps can name.
   virtual std::string_view catalogue() const = 0;
   virtual std::span<const std::string_view> placeholders() const = 0;
@@ -118,6 +144,8 @@ class Subject {
   virtual KeyChanges key_changes(const Settings& to, const Settings* from, const Study& study) const = 0;
   /// The same change in a few words.
   virtual std::string change(const Candidate& to, const Candidate& from, const Study& study) const = 0;
+  /// The settings as the readers of the system's files give them.
+  virtual config::Parameters parameters(const Settings& settings) const = 0;
   /// How many of a trial's warnings are only about the further members of a rollout. They are its last ones.
   virtual std::size_t passing_warnings(const Candidate& candidate, const Trial& trial,
                                        const Study& study) const = 0;
@@ -137,5 +165,7 @@ class Subject {
 
 /// `system` is as in Study.
 const Subject& subject_of(std::string_view system);
+inline const Rules& rules_of(const Study& study) { return subject_of(study.system).rules(); }
+inline const Terms& terms_of(const Study& study) { return subject_of(study.system).terms(); }
 
 }  // namespace netsplit::advice

@@ -12,9 +12,7 @@ namespace {
 constexpr Text kInRuns{"{} in {}", "{} de {}"};
 constexpr Text kFailoverTakes{"Failover takes up to {}.", "El relevo tarda hasta {}."};
 constexpr Text kWriteTakes{"A write takes {}.", "Una escritura tarda {}."},
-    kSlowerWrites{"a write takes {}", "una escritura tarda {}"},
-    kLosesUpTo{"It loses up to {} of confirmed writes.", "Pierde hasta {} de escrituras confirmadas."},
-    kLosesNone{"No run lost a confirmed write.", "Ninguna ejecución perdió escrituras confirmadas."};
+    kSlowerWrites{"a write takes {}", "una escritura tarda {}"};
 constexpr Text kInRolloutOnly{"During a rollout (--surge), {}.", "Durante un despliegue (--surge), {}."},
     kLongerOutage{"an outage of {}: {}", "una parada de {}: {}"};
 constexpr Text kMoreOften{"{} more often: {}", "{} más a menudo: {}"},
@@ -28,7 +26,7 @@ constexpr Text kTheAssumedPause{"the assumed pauses of {} (--longest-pause)",
     kTheMinimum{"the shortest {} that the manual allows for this size",
                 "el menor {} que el manual admite para este tamaño"},
     kTheGivenSettings{"the settings that you gave", "los ajustes que ha indicado"},
-    kTheTestedTimers{"the tested timers", "los plazos probados"}, kTheSafety{"safety", "la seguridad"};
+    kTheSafety{"safety", "la seguridad"};
 constexpr Text kWithSetting{"The closest setting is {}: {}.", "El ajuste más cercano es {}: {}."},
     kIsFastEnough{" With {}, it takes {}", " Con {} tarda {}"},
     kButThen{", but this fails: {}", ", pero falla esto: {}"}, kButLoses{", but {}", ", pero {}"},
@@ -57,8 +55,8 @@ std::string Wording::times(std::size_t row) const {
   const Assessment& own = advice_.rows[row];
   if (own.candidate.availability == Availability::needs_operator) return "";
   std::vector<std::string> sentences;
-  if (advice_.study.judges_writes())
-    sentences.push_back(format(language_, own.lost ? kLosesUpTo : kLosesNone, at_most(own.lost)));
+  const Terms& terms = terms_of(advice_.study);
+  sentences.push_back(format(language_, own.lost ? terms.loses : terms.loses_none, at_most(own.lost)));
   if (own.latency) sentences.push_back(format(language_, kWriteTakes, latency(own)));
   if (own.failover) sentences.push_back(format(language_, kFailoverTakes, at_most(own.failover)));
   sentences.insert(sentences.end(), {outages(row), limits(row)});
@@ -72,7 +70,7 @@ std::string Wording::missed(std::size_t row) const {
   const Assessment& own = advice_.rows[row];
   if (own.missed.empty()) return "";
   const Demand demand = *own.missed.rbegin();
-  return format(language_, subject_of(advice_.study.system).terms().missed[static_cast<std::size_t>(demand)],
+  return format(language_, terms_of(advice_.study).missed[static_cast<std::size_t>(demand)],
                 demand == Demand::failover ? at_most(own.failover)
                                            : duration_text(advice_.study.goal.at(demand), language_));
 }
@@ -81,7 +79,7 @@ std::string Wording::price(std::size_t from, std::size_t to, std::size_t named) 
   // In seconds. Smaller differences can come from the seeds.
   constexpr double kLeastDelay = 3, kLeastRestartDelay = 30;
   const Assessment &before = advice_.rows[from], &after = advice_.rows[to];
-  const Terms& terms = subject_of(advice_.study.system).terms();
+  const Terms& terms = terms_of(advice_.study);
   std::vector<std::string> parts;
   if (!after.is_available())
     parts.push_back(
@@ -126,30 +124,29 @@ std::string Wording::conflict() const {
     return fmt::format("--{} {}", kDemandFlags[static_cast<std::size_t>(demand)],
                        config::time_value(study.goal.at(demand)));
   };
+  const auto tested_or = [&](const Text& other) {
+    return terms_of(study).tested_settings.empty() ? other : terms_of(study).tested_settings;
+  };
   const std::string closest =
       format(language_, kWithSetting, setting(focus_.candidate), missed(advice_.focus));
   if (*focus_.missed.rbegin() != Demand::failover)
-    return format(language_, kConflicts, flag(*focus_.missed.rbegin()),
-                  study.judges_writes() ? kTheTestedTimers : kTheGivenSettings) +
+    return format(language_, kConflicts, flag(*focus_.missed.rbegin()), tested_or(kTheGivenSettings)) +
            closest;
   const std::size_t row = *fast_row(advice_);
   const Assessment& fast = advice_.rows[row];
-  std::string other =
-                  format(language_, study.judges_writes() && fast.is_safe() ? kTheTestedTimers : kTheSafety),
+  std::string other = format(language_, fast.is_safe() ? tested_or(kTheSafety) : kTheSafety),
               flaw = format(language_, kButThen, objection(row));
   if (fast.missed.contains(Demand::failover)) {
     other = format(language_,
-                   study.judges_writes()                     ? kTheTestedTimers
-                   : study.has_own_timeouts || advice_.usual ? kTheMinimum
-                                                             : kTheGivenSettings,
-                   subject_of(study.system).terms().timeout);
+                   tested_or(study.has_own_timeouts || advice_.usual ? kTheMinimum : kTheGivenSettings),
+                   terms_of(study).timeout);
     if (const std::string key = subject_of(study.system).slowing_key(fast.candidate); !key.empty())
       other = key;
     if (fast.is_safe()) flaw.clear();
   } else if (!fast.missed.empty()) {
     other = flag(*fast.missed.rbegin());
     flaw = format(language_, kButLoses, missed(row));
-  } else if (!study.judges_writes() && fast.unsafe &&
+  } else if (rules_of(study).has_pause_limit && fast.unsafe &&
              study.faults[fast.unsafe->fault].kind == FaultKind::pause) {
     other = study.goal.contains(Demand::pause)
                 ? flag(Demand::pause)
@@ -162,7 +159,7 @@ std::string Wording::conflict() const {
   text += format(language_, kIsFastEnough, difference(row), at_most(fast.failover)) + flaw + ".";
   const bool fails_by_pause = fast.unsafe ? study.faults[fast.unsafe->fault].kind == FaultKind::pause
                                           : fast.missed.contains(Demand::pause);
-  if (study.judges_writes() || !fast.pause_survived || !fails_by_pause ||
+  if (!rules_of(study).has_pause_limit || !fast.pause_survived || !fails_by_pause ||
       fast.missed.contains(Demand::failover))
     return text;
   const double margin = in_seconds(safe_pause(std::chrono::seconds{1}));

@@ -84,7 +84,7 @@ constexpr Text kFormerSplits{
     "No recommendation. These results lack the failover times, the rates, and faults such as lasting partitions, a second crash and rollouts. For advice, run compare --members again, into a new file.",
     "No hay recomendación. A estos resultados les faltan los tiempos de relevo, las frecuencias y fallos como las particiones duraderas, una segunda caída o los despliegues. Para obtener un consejo, repita compare --members con un archivo nuevo."};
 
-const Terms& terms_of(const Advice& advice) { return subject_of(advice.study.system).terms(); }
+const Terms& terms_of(const Advice& advice) { return terms_of(advice.study); }
 
 /// Lists the timeouts of a candidate, without those that `other` has too.
 std::string timeouts_text(const Candidate& candidate, const Candidate& other = {}) {
@@ -187,7 +187,7 @@ std::string Wording::objection(std::size_t row) const {
   for (const std::size_t f : worse)
     if (own.restart_splits > focus_.restart_splits && own.cells[f].worst->is_in_pods)
       return shown_by({f, *own.cells[f].worst});
-  if (!advice_.study.judges_writes() && own.failover && focus_.failover > 1.2 * *own.failover)
+  if (rules_of(advice_.study).has_one_timeout && own.failover && focus_.failover > 1.2 * *own.failover)
     return format(language_, kWhyNotFaster, at_most(own.failover));
   if (own.minutes_a_year <= 1.1 * focus_.minutes_a_year) return format(language_, kWhyTie);
   return worse.empty() ? format(language_, kWhyCost) : price(advice_.focus, row);
@@ -215,7 +215,7 @@ std::string Wording::cell(const Cell& cell) const {
   if (!cell.worst) return "-";
   const Outcome& worst = *cell.worst;
   if (!count(cell).empty()) return ending(worst) + " · " + count(cell);
-  if (worst.is_in_pods || advice_.study.judges_writes()) return ending(worst);
+  if (worst.is_in_pods || !rules_of(advice_.study).has_one_timeout) return ending(worst);
   return ending(worst) +
          (worst.ending <= Ending::degraded && worst.failover ? " · " + at_most(worst.failover) : "");
 }

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "sim/clusters/advice/akka/akka.hpp"
 #include "sim/clusters/advice/page/verdict.hpp"
 #include "sim/clusters/advice/search/processes.hpp"
+#include "sim/clusters/advice/subject.hpp"
 #include "sim/clusters/advice/wording.hpp"
 #include "sim/clusters/review/layout.hpp"
 
@@ -33,13 +33,15 @@ Risk risk_of(const Examination& examination, const advice::Risk& found) {
   const advice::Cell& fixed = advice.rows[advice.focus].cells[found.fault];
   if (found.remedy) set_remedy(advice, *found.remedy, risk);
   // A loss can be too rare for the search to confirm its remedy. The fix has passed the rule.
-  else if (advice.study.judges_writes() && risk.is_unsafe && fixed.worst && !fixed.is_unsafe)
+  else if (!advice::rules_of(advice.study).excuses_defaults && risk.is_unsafe && fixed.worst &&
+           !fixed.is_unsafe)
     set_remedy(advice, advice.focus, risk);
   const advice::FurtherRun source = advice::source_of(*cell.worst, advice, examination.prepared);
   risk.scenario = examination.prepared.plan.scenarios[source.scenario].path;
   risk.overrides = source.overrides;
-  if (cell.ending() == advice::Ending::stopped && !advice.study.judges_writes())
-    risk.overrides.sets.emplace_back(R"(/expect/-={"finally":"not nobody-serves"})");
+  if (const std::string_view set = advice::rules_of(advice.study).expects_no_stop;
+      cell.ending() == advice::Ending::stopped && !set.empty())
+    risk.overrides.sets.emplace_back(set);
   return risk;
 }
 
@@ -78,12 +80,8 @@ void finish_search(advice::Search& search, const ReviewOptions& options, Review&
   review.runs = search.advice().search_runs;
 }
 
-config::Parameters parameters_from(const advice::Settings& settings, const advice::Study& study) {
-  return study.judges_writes() ? config::Parameters{.values = settings} : advice::parameters_of(settings);
-}
-
 void set_remedy(const advice::Advice& advice, std::size_t row, Risk& risk) {
-  risk.remedy = parameters_from(advice.rows[row].candidate.settings, advice.study);
+  risk.remedy = advice::subject_of(advice.study.system).parameters(advice.rows[row].candidate.settings);
   risk.price = in_both(
       advice, [&](const advice::Wording& words) { return words.price(0, row, advice.study.faults.size()); });
 }

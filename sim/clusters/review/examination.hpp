@@ -36,7 +36,6 @@ batch::Prepared prepare_review(const config::Parameters& own, const advice::Camp
 void finish_search(advice::Search& search, const ReviewOptions& options, Review& review);
 /// Adds the risks and the times of the user's settings. Requires Review::finding.
 void describe_runs(const Examination& examination, Review& review);
-config::Parameters parameters_from(const advice::Settings& settings, const advice::Study& study);
 void set_remedy(const advice::Advice& advice, std::size_t row, Risk& risk);
 
 }  // namespace netsplit::review

@@ -7,6 +7,7 @@
 #include "sim/base/say.hpp"
 #include "sim/clusters/advice/page/fix.hpp"
 #include "sim/clusters/advice/report.hpp"
+#include "sim/clusters/advice/subject.hpp"
 #include "sim/clusters/advice/wording.hpp"
 #include "sim/clusters/config/changes.hpp"
 #include "sim/clusters/config/database_settings.hpp"
@@ -226,7 +227,8 @@ advice::Page erlang_page(const Review& review, const std::string& program, Langu
 advice::Page examined_page(const Review& review, const std::string& program, Language language) {
   const Examination& examination = *review.examination;
   const auto fix_to_row = [&](const advice::Settings& settings) {
-    return remedy_fix(parameters_from(settings, examination.advice.study), review.settings, language);
+    return remedy_fix(advice::subject_of(examination.advice.study.system).parameters(settings),
+                      review.settings, language);
   };
   advice::Page page = advice::page_of(examination.advice, examination.prepared, program, language,
                                       {fix_to_row, !review.settings.unread.empty()});

@@ -10,6 +10,8 @@ namespace netsplit::advice {
 class Akka final : public Subject {
  public:
   const Terms& terms() const override;
+  const Rules& rules() const override;
+  config::Parameters parameters(const Settings& settings) const override;
   std::string_view catalogue() const override { return shipped_faults(); }
   std::span<const std::string_view> placeholders() const override { return kNodePlaceholders; }
   std::vector<Placement> placements(const CatalogueEntry& entry, const Cluster& cluster) const override {

@@ -111,7 +111,14 @@ constexpr Terms kAkkaTerms{
          "No hay ningún resolutor activado. La instancia única de un miembro caído no se traslada hasta que un operador lo da de baja o se reinicia en la misma dirección."},
     .settings_file = {"application.conf", "application.conf"},
     .timeout = "stable-after",
-    .settings_key = "application.conf"};
+    .settings_key = "application.conf",
+    .exceptions = {"The exceptions give ", "Las excepciones producen "}};
+
+constexpr Rules kAkkaRules{.has_pause_limit = true,
+                           .excuses_defaults = true,
+                           .has_one_timeout = true,
+                           .has_endless_faults = true,
+                           .expects_no_stop = R"(/expect/-={"finally":"not nobody-serves"})"};
 
 bool has_default_strategy(const Advice& advice) {
   return std::ranges::any_of(advice.rows, [&](const Assessment& row) {
@@ -144,6 +151,8 @@ config::Settings as_file(const Candidate& candidate, const Study& study) {
 }  // namespace
 
 const Terms& Akka::terms() const { return kAkkaTerms; }
+const Rules& Akka::rules() const { return kAkkaRules; }
+config::Parameters Akka::parameters(const Settings& settings) const { return parameters_of(settings); }
 
 config::Parameters parameters_of(const Settings& settings) {
   config::Parameters parameters = config::split_choice(settings.find(kStrategyParameter)->second);

@@ -28,10 +28,12 @@ class Database final : public Subject {
   KeyChanges key_changes(const Settings& to, const Settings* from, const Study& study) const override;
   std::string change(const Candidate& to, const Candidate& from, const Study& study) const override;
   std::size_t passing_warnings(const Candidate&, const Trial&, const Study&) const override { return 0; }
+  config::Parameters parameters(const Settings& settings) const override { return {.values = settings}; }
   std::string slowing_key(const Candidate&) const override { return ""; }
 
   // results.cpp
   const Terms& terms() const override;
+  const Rules& rules() const override;
   UserText ending(const Outcome& outcome, const Study& study) const override;
   std::string needs(const Advice& advice, Language language) const override;
   std::vector<UserText> untested(const Advice& advice) const override;

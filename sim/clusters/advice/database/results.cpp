@@ -70,7 +70,19 @@ constexpr Terms kDatabaseTerms{
     .unavailable = kAllAvailable,
     .settings_file = {"the settings files", "los archivos de ajustes"},
     .timeout = "",
-    .settings_key = "lines"};
+    .settings_key = "lines",
+    .exceptions = {"Within the accepted loss, some faults give ",
+                   "Dentro de la pérdida admitida, algunos fallos producen "},
+    .loses = {"It loses up to {} of confirmed writes.", "Pierde hasta {} de escrituras confirmadas."},
+    .loses_none = {"No run lost a confirmed write.", "Ninguna ejecución perdió escrituras confirmadas."},
+    .without_failover =
+        {"No run had a failover. If your timers outlast the tested faults, a longer fault can still cause one, and lose writes. ",
+         "Ninguna ejecución tuvo un relevo. Si sus plazos superan los fallos probados, un fallo más largo aún puede causarlo y perder escrituras. "},
+    .tested_settings = {"the tested timers", "los plazos probados"}};
+
+/// Neither a long pause nor the defaults excuse a lost write. The failover depends on the phases of two
+/// loops.
+constexpr Rules kDatabaseRules{};
 
 constexpr Text kAlwaysLoses{"Redis replicates asynchronously, so no setting prevents all loss. ",
                             "Redis replica de forma asíncrona, así que ningún ajuste evita toda pérdida. "},
@@ -95,6 +107,7 @@ constexpr Text kAlwaysLoses{"Redis replicates asynchronously, so no setting prev
 }  // namespace
 
 const Terms& Database::terms() const { return kDatabaseTerms; }
+const Rules& Database::rules() const { return kDatabaseRules; }
 
 std::vector<std::string> Database::measures(const Study& study) const {
   std::vector<std::string> all{kPromotions,

@@ -83,7 +83,7 @@ std::vector<Page::Field> fields_of(const Study& study, const Wording& words, Lan
     add({"Lease", "Concesión"}, words(study.has_lease ? Text{"yes", "sí"} : Text{"none", "no"}),
         !study.has_lease, {"no lease", "sin concesión"});
   }
-  if (!study.judges_writes() || study.goal.contains(Demand::pause))
+  if (rules_of(study).has_pause_limit || study.goal.contains(Demand::pause))
     add({"Longest pause", "Pausa más larga"}, duration_text(study.longest_pause, language),
         !study.goal.contains(Demand::pause),
         {"pauses to {} (--longest-pause)", "pausas de hasta {} (--longest-pause)"});
@@ -111,7 +111,7 @@ class PageMaker {
         prepared_(prepared),
         program_(program),
         words_(advice, language),
-        terms_(subject_of(study_.system).terms()),
+        terms_(terms_of(study_)),
         focus_(advice.rows[advice.focus]),
         present_(present_row(advice)),
         page_{language} {
@@ -313,7 +313,7 @@ class PageMaker {
 
   void add_bars(Page::Bars bars, Demand demand) {
     const bool is_given = study_.goal.contains(demand);
-    if (is_given || (demand == Demand::pause && !study_.judges_writes())) {
+    if (is_given || (demand == Demand::pause && rules_of(study_).has_pause_limit)) {
       const Duration pin = is_given ? study_.goal.at(demand) : study_.longest_pause;
       bars.pin_seconds = in_seconds(pin);
       bars.pin = words_(is_given ? kPinned : kPinAssumed, duration_text(pin));

@@ -31,17 +31,11 @@ constexpr Text kCausesCode{"causes exit code 1", "El código de salida 1"},
     kRejectsThem{"rejects them", "El rechazo"};
 constexpr Text kNeedsMargin{"Your longest pause is {}, so they must pass one of {}. ",
                             "Su pausa más larga es de {}, así que deben superar una de {}. "};
-constexpr Text kExceptions{"The exceptions give ", "Las excepciones producen "},
-    kWithinLoss{"Within the accepted loss, some faults give ",
-                "Dentro de la pérdida admitida, algunos fallos producen "},
-    kAlsoGives{"Other faults give ", "Otros fallos producen "};
+constexpr Text kAlsoGives{"Other faults give ", "Otros fallos producen "};
 constexpr Text kUnsureBelow{"With the keys that were read, pauses must stay below {}. ",
                             "Con las claves leídas, las pausas deben durar menos de {}. "},
     kUnsureAsTested{"With the keys that were read, no tested fault fails the review. ",
                     "Con las claves leídas, los fallos probados no invalidan los ajustes. "};
-constexpr Text kNoFailoverSeen{
-    "No run had a failover. If your timers outlast the tested faults, a longer fault can still cause one, and lose writes. ",
-    "Ninguna ejecución tuvo un relevo. Si sus plazos superan los fallos probados, un fallo más largo aún puede causarlo y perder escrituras. "};
 constexpr Text kPartOnly{"Only a part of the catalogue was run. ",
                          "Solo se ha probado una parte del catálogo. "};
 
@@ -72,7 +66,7 @@ std::string lead_for(const MainHarms& harms, const Advice& advice, const Assessm
                      const Wording& words) {
   const Study& study = advice.study;
   std::string lead = study.is_partial ? words(kPartOnly) : "";
-  if (study.judges_writes() && own.single_point && !own.failover) lead += words(kNoFailoverSeen);
+  if (own.single_point && !own.failover) lead += words(terms_of(study).without_failover);
   if (!own.candidate.warning.empty()) return lead + words(kItsReason, own.candidate.warning);
   if (harms.pause && !harms.split)
     return words(study.goal.contains(Demand::pause) ? kNeedsMargin : kOnlyAssumed,
@@ -100,8 +94,7 @@ std::optional<Outcome> add_verdict(const Advice& advice, std::size_t row, Page& 
   };
   const auto worst = [&](std::size_t fault) { return *own.cells[fault].worst; };
   const bool needs_operator = own.candidate.availability == Availability::needs_operator;
-  if (needs_operator)
-    page.verdict.push_back({words(subject_of(advice.study.system).terms().needs_operator) + " "});
+  if (needs_operator) page.verdict.push_back({words(terms_of(advice.study).needs_operator) + " "});
   const auto add_split = [&](std::size_t fault) {
     add(words(kCanGive), words.ending(worst(fault)), words(kInFault, words.title(fault)), worst(fault));
   };
@@ -132,9 +125,7 @@ std::optional<Outcome> add_verdict(const Advice& advice, std::size_t row, Page& 
   std::vector<std::size_t> named;
   if (harms.pause) named.push_back(*harms.pause);
   if (const auto fault = harms.split ? harms.split : harms.restart) named.push_back(*fault);
-  const Text& before_others = !is_safe                       ? kAlsoGives
-                              : advice.study.judges_writes() ? kWithinLoss
-                                                             : kExceptions;
+  const Text& before_others = is_safe ? terms_of(advice.study).exceptions : kAlsoGives;
   if (const std::string others = words.split_brains(row, named); !others.empty())
     page.verdict.insert(page.verdict.end(), {{words(before_others)}, {others, true}, {". "}});
   if (!own.missed.empty()) page.verdict.push_back({words(kMissGoal, words.missed(row))});

@@ -1,5 +1,7 @@
 #include "sim/clusters/advice/search/limits.hpp"
 
+#include "sim/clusters/advice/subject.hpp"
+
 #include <algorithm>
 #include <cmath>
 
@@ -96,12 +98,12 @@ bool find_limit(Lab& lab, std::size_t row, std::optional<Limit> Limits::* which,
   });
   // Nothing happens until the operator acts.
   if (faults.empty() || lab.row(row).candidate.availability == Availability::needs_operator) return true;
-  if (lab.study().judges_writes() && (harm >= Ending::unsafe_for_a_while || lab.row(row).single_point))
-    return true;
+  const Rules& rules = rules_of(lab.study());
+  if (harm >= Ending::unsafe_for_a_while && !rules.has_pause_limit) return true;
+  if (lab.row(row).single_point && !rules.has_one_timeout) return true;
   Limits limits = lab.row(row).limits;
-  // A resolver's limits follow from its timers, so they may meet a goal without the margin.
   const auto goal = lab.study().goal.find(kind == FaultKind::pause ? Demand::pause : Demand::cut);
-  const bool keeps_goal = goal != lab.study().goal.end() && !lab.study().judges_writes();
+  const bool keeps_goal = goal != lab.study().goal.end() && rules.has_one_timeout;
   limits.*which =
       LimitSearch(lab, row, faults, harm).run(keeps_goal ? static_cast<int>(in_seconds(goal->second)) : 0);
   lab.set_limits(row, limits);

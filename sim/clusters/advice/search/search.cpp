@@ -181,13 +181,11 @@ bool Search::examine(std::size_t row) {
   if (!lab_.need(row, counted_, lab_.seeds()) || (row == lab_.advice().focus && !lab_.need(row, aside, 1)))
     return false;
   const auto deepen = [&](std::size_t f) {
-    const bool times_failover =
-        lab_.study().faults[f].must_survive &&
-        (lab_.study().goal.contains(Demand::failover) || lab_.study().judges_writes());
-    // The failover of a database also depends on the phases of two loops. Without a goal, the first fault
-    // stands for all.
-    const bool needs_more = times_failover && lab_.study().judges_writes() &&
-                            (f == 0 || lab_.study().goal.contains(Demand::failover));
+    const bool has_goal = lab_.study().goal.contains(Demand::failover);
+    const bool depends_on_phases = !rules_of(lab_.study()).has_one_timeout;
+    const bool times_failover = lab_.study().faults[f].must_survive && (has_goal || depends_on_phases);
+    // Without a goal, the first fault stands for all.
+    const bool needs_more = times_failover && depends_on_phases && (f == 0 || has_goal);
     return !(lab_.row(row).cells[f].varies || times_failover) ||
            lab_.need_runs(row, f, (needs_more ? 4 : 1) * kVaryingRuns);
   };
