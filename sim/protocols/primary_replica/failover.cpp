@@ -9,13 +9,11 @@ namespace netsplit::primary_replica {
 
 void PrimaryReplica::on_start(Ctx& ctx) {
   arm_signs_of_life(ctx);
-  if (durable.supervisor != kNobody) role_ = Role::stopped;
+  if (durable.supervisor != kNobody) become_halted();
   else recover(ctx);
 }
 
 void PrimaryReplica::recover(Ctx& ctx) {
-  role_ = Role::replica;
-  lost_primary_ = ctx.now();
   if (!ctx.config().appendonly) {
     durable.log = {};
     durable.times.clear();
@@ -30,14 +28,14 @@ void PrimaryReplica::recover(Ctx& ctx) {
                   [&](NodeId manager) {
                     return !ctx.host_of(manager).empty() && ctx.host_of(manager) == ctx.host_of(ctx.self());
                   });
-  if (durable.follows == kNobody) {
+  const bool has_followed = durable.follows != kNobody;
+  if (!has_followed) {
     durable.follows = ctx.peers().front();
     durable.epoch = {1, durable.follows};
-  } else {
-    was_away_ = true;
   }
   is_detached_ = durable.supervisor != kNobody || awaits_copy;
   if (durable.follows != ctx.self() || is_detached_) {
+    become_replica(ctx, has_followed);
     connect(ctx);
     return apply(ctx);
   }
@@ -45,10 +43,8 @@ void PrimaryReplica::recover(Ctx& ctx) {
   if (ctx.config().engine == Engine::redis && durable.log.last() == Index{})
     durable.epoch.number += static_cast<std::uint32_t>((ctx.now() - LocalTime{}) / std::chrono::seconds{1});
   // It was the primary, and goes on as one. What is in its log counts, though nobody may have confirmed it.
-  role_ = Role::primary;
-  leads_since_ = ctx.cause();
-  is_fenced_ = durable.is_leased;
   durable.log.commit(durable.log.last());
+  become_primary(ctx, durable.is_leased);
 }
 
 void PrimaryReplica::on_timer(Ctx& ctx, Timer timer, About subject) {
@@ -69,9 +65,9 @@ void PrimaryReplica::on_timer(Ctx& ctx, Timer timer, About subject) {
 }
 
 void PrimaryReplica::promote(Ctx& ctx) {
-  if (role_ != Role::replica) return;
-  role_ = Role::promoting;
+  if (replica() == nullptr) return;
   close_log(ctx);
+  become_promoting();
   is_detached_ = false;
   applying_.clear();
   ctx.disarm(Timer::connect);
@@ -81,13 +77,10 @@ void PrimaryReplica::promote(Ctx& ctx) {
 
 /// It has applied all that it had received.
 void PrimaryReplica::lead(Ctx& ctx) {
-  role_ = Role::primary;
-  leads_since_ = ctx.cause();
   durable.follows = ctx.self();
   durable.epoch = {std::max(durable.epoch.number, durable.spent_epoch) + 1, ctx.self()};
-  is_fenced_ = durable.is_leased && leased_until_ <= ctx.now();
-  if (durable.is_leased && !is_fenced_) ctx.arm(Timer::lease, leased_until_ - ctx.now());
-  waits_ = true;
+  become_primary(ctx, durable.is_leased && leased_until_ <= ctx.now());
+  if (durable.is_leased && takes_writes()) ctx.arm(Timer::lease, leased_until_ - ctx.now());
   for (const Reading& reading : reading_) answer(ctx, reading.client, reading.get);
   reading_.clear();
   ctx.mark(Promoted{durable.log.last().value, durable.epoch.number});
@@ -95,37 +88,34 @@ void PrimaryReplica::lead(Ctx& ctx) {
 }
 
 void PrimaryReplica::close_log(Ctx& ctx) {
-  for (const auto& [node, replica] : replicas_) ctx.close(node, kLogLane);
-  replicas_.clear();
+  for (const auto& [node, replica] : standbys()) ctx.close(node, kLogLane);
+  if (Standbys* const connected = own_standbys()) connected->clear();
   if (durable.follows != ctx.self()) ctx.close(durable.follows, kLogLane);
-  is_connected_ = has_joined_ = false;
+  if (Replica* const own = replica()) own->link = Replica::Link::none;
 }
 
 /// The clients of waiting writes hear nothing: whether those writes survive is not known here.
 void PrimaryReplica::end_sessions(Ctx& ctx) {
-  for (const Waiting& waiting : waiting_) ctx.release(kConfirmation, waiting.operation.value);
+  if (Primary* const own = primary())
+    for (const Waiting& waiting : std::exchange(own->waiting, {}))
+      ctx.release(kConfirmation, waiting.operation.value);
   ctx.wrote(kRole);
-  waiting_.clear();
-  lacks_replicas_ = false;
-  lost_replica_ = {};
   written_.clear();
   reading_.clear();
 }
 
 void PrimaryReplica::follow(Ctx& ctx, NodeId primary) {
   if (primary == ctx.self() || (primary == durable.follows && !is_detached_) || !is_running()) return;
-  if (role_ == Role::primary) {
+  if (state() == admin::State::primary) {
     ctx.mark(Demoted{primary});
     ctx.disarm(Timer::flush);
     durable.unflushed = 0;
   }
   close_log(ctx);
-  role_ = Role::replica;
-  durable.follows = primary;
-  stays_out_ = is_fenced_ = is_detached_ = false;
-  was_away_ = true;
-  lost_primary_ = ctx.now();
   end_sessions(ctx);
+  durable.follows = primary;
+  stays_out_ = is_detached_ = false;
+  become_replica(ctx, true);
   connect(ctx);
 }
 
@@ -145,23 +135,23 @@ void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const failover::Ask& ask)
   asked_at_ = ctx.now();
   if (ask.lease > Duration{0})
     leased_until_ = std::max(leased_until_, ask.since.value_or(ctx.now()) + ask.lease);
-  if (role_ == Role::primary) {
-    if (!ask.fences) is_fenced_ = false;
+  if (Primary* const own = primary()) {
+    if (!ask.fences) own->is_fenced = false;
     else if (leased_until_ > ctx.now()) {
-      is_fenced_ = false;
+      own->is_fenced = false;
       ctx.arm(Timer::lease, leased_until_ - ctx.now());
     }
   }
   if (ask.only_renews) return;
-  const bool hears = has_joined_ && ctx.now() - heard_ < ctx.config().silence;
-  ctx.send(from, failover::Status{role_ == Role::primary, durable.follows, hears, durable.epoch.number,
+  const bool hears = is_streaming() && ctx.now() - replica()->heard < ctx.config().silence;
+  ctx.send(from, failover::Status{primary() != nullptr, durable.follows, hears, durable.epoch.number,
                                   durable.epoch.owner, durable.log.last().value, ctx.now()});
 }
 
 /// After a pause clients are heard before the timer is.
 void PrimaryReplica::fence_if_expired(Ctx& ctx) {
-  if (role_ != Role::primary || !durable.is_leased || is_fenced_ || leased_until_ > ctx.now()) return;
-  is_fenced_ = true;
+  if (!takes_writes() || !durable.is_leased || leased_until_ > ctx.now()) return;
+  primary()->is_fenced = true;
   if (asked_by_ != kNobody) ctx.missing(asked_by_, asked_at_);
   ctx.mark(Fenced{});
 }

@@ -7,7 +7,7 @@ namespace netsplit::primary_replica {
 
 void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const admin::Inspect& call) {
   if (call.notice.epoch > notice_.epoch) notice_ = call.notice;
-  admin::Report report{.state = role_,
+  admin::Report report{.state = state(),
                        .follows = is_detached_ ? kNobody : durable.follows,
                        .is_blank = durable.is_blank,
                        .was_primary = durable.follows == ctx.self(),
@@ -17,8 +17,8 @@ void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const admin::Inspect& cal
                        .run_id = ctx.uid(),
                        .waits_for = durable.waits_for.value_or(admin::WaitFor{}),
                        .notice = notice_};
-  if (role_ == Role::replica && !has_joined_) report.link_down_for = ctx.now() - lost_primary_;
-  for (const auto& [node, replica] : replicas_) {
+  if (replica() != nullptr && !is_streaming()) report.link_down_for = ctx.now() - replica()->lost_primary;
+  for (const auto& [node, replica] : standbys()) {
     if (replica.received < replica.missed || ctx.now() - replica.heard >= ctx.config().silence) continue;
     report.replicas.push_back(node);
     if (replica.received >= durable.log.committed()) report.current.push_back(node);
@@ -29,7 +29,7 @@ void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const admin::Inspect& cal
 void PrimaryReplica::on_message(Ctx& ctx, NodeId, const admin::Replicate& order) {
   if (durable.epoch.owner == ctx.self()) durable.spent_epoch = durable.epoch.number;
   if (order.primary != kNobody) return follow(ctx, order.primary);
-  if (role_ != Role::replica) return;
+  if (replica() == nullptr) return;
   is_detached_ = true;
   close_log(ctx);
 }
@@ -44,11 +44,11 @@ void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const admin::Supervise& o
 void PrimaryReplica::on_message(Ctx& ctx, NodeId, const admin::WaitFor& order) {
   durable.is_blank = false;
   durable.waits_for = order;
-  if (role_ == Role::primary) advance(ctx);
+  if (Primary* const own = primary()) advance(ctx, *own);
 }
 
 void PrimaryReplica::halt(Ctx& ctx, const admin::Halt& order, const Text& why) {
-  if (role_ == Role::stopped) return;
+  if (state() == admin::State::stopped) return;
   if (!why.empty()) ctx.mark(Stopped{}, {say(why), {}});
   else if (is_running()) ctx.mark(Stopped{});
   if (order.is_clean) flush(ctx);
@@ -60,22 +60,22 @@ void PrimaryReplica::halt(Ctx& ctx, const admin::Halt& order, const Text& why) {
   if (ctx.config().engine == Engine::redis)
     for (const NodeId manager : ctx.peers<admin::Reports>())
       ctx.close(manager, admin::lane_between(manager, ctx.self()));
-  role_ = Role::stopping;
-  halt_ = order;
+  become_stopping(order);
   finish_halt(ctx);
 }
 
 void PrimaryReplica::finish_halt(Ctx& ctx) {
   const auto is_behind = [&](const auto& replica) { return replica.second.received < flushed(); };
-  if (halt_.is_clean && std::ranges::any_of(replicas_, is_behind)) return;
+  const admin::Halt order = std::get<Stopping>(role_).order;
+  if (order.is_clean && std::ranges::any_of(standbys(), is_behind)) return;
   close_log(ctx);
-  role_ = Role::stopped;
-  if (halt_.restarts) launch(ctx);
+  become_halted();
+  if (order.restarts) launch(ctx);
 }
 
 void PrimaryReplica::launch(Ctx& ctx) {
-  if (role_ != Role::stopped) return;
-  role_ = Role::starting;
+  if (state() != admin::State::stopped) return;
+  become_starting();
   ctx.arm(Timer::start, ctx.work(ctx.config().start_time));
 }
 

@@ -12,21 +12,23 @@ static_assert(Protocol<PrimaryReplica>);
 
 void PrimaryReplica::on_configured(Ctx& ctx) {
   arm_signs_of_life(ctx);
-  if (role_ == Role::primary) return advance(ctx);
+  if (Primary* const own = primary()) return advance(ctx, *own);
   if (!ctx.config().rewinds || !std::exchange(stays_out_, false)) return;
   connect(ctx);
 }
 
 void PrimaryReplica::on_message(Ctx& ctx, NodeId client, const Put& put) {
   fence_if_expired(ctx);
-  if (takes_writes() && has_good_replicas(ctx)) return write(ctx, client, kNobody, put);
-  if (is_connected_ && ctx.config().forwards_writes) ctx.send(durable.follows, PassOn{client, put});
+  if (takes_writes() && has_good_replicas(ctx, *primary()))
+    return write(ctx, *primary(), client, kNobody, put);
+  if (is_connected() && ctx.config().forwards_writes) ctx.send(durable.follows, PassOn{client, put});
   else refuse(ctx, client, put.operation);
 }
 
 void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const PassOn& write) {
   fence_if_expired(ctx);
-  if (takes_writes() && has_good_replicas(ctx)) this->write(ctx, write.client, from, write.put);
+  if (takes_writes() && has_good_replicas(ctx, *primary()))
+    this->write(ctx, *primary(), write.client, from, write.put);
 }
 
 void PrimaryReplica::on_message(Ctx& ctx, NodeId, const Passed& write) {
@@ -69,13 +71,13 @@ void PrimaryReplica::stop_reading(Ctx& ctx, OperationId operation) {
 
 void PrimaryReplica::refuse(Ctx& ctx, NodeId client, OperationId operation) const {
   ctx.decide(takes_writes() ? kReplicas : kRole);
-  ctx.send(client, NotPrimary{operation, is_connected_ ? durable.follows : kNobody});
+  ctx.send(client, NotPrimary{operation, is_connected() ? durable.follows : kNobody});
 }
 
 // As the primary.
 
 /// Redis compares whole seconds.
-bool PrimaryReplica::has_good_replicas(Ctx& ctx) {
+bool PrimaryReplica::has_good_replicas(Ctx& ctx, Primary& own) {
   const Config& config = ctx.config();
   if (config.min_replicas_to_write == 0 || config.min_replicas_max_lag == Duration{0}) return true;
   const auto is_good = [&](const auto& replica) {
@@ -83,10 +85,11 @@ bool PrimaryReplica::has_good_replicas(Ctx& ctx) {
                std::chrono::floor<std::chrono::seconds>(replica.second.heard) <=
            config.min_replicas_max_lag;
   };
-  const bool lacks = std::cmp_less(std::ranges::count_if(replicas_, is_good), config.min_replicas_to_write);
-  if (!std::exchange(refuses_writes_, lacks) && lacks) {
-    if (lost_replica_.node != kNobody) ctx.missing(lost_replica_.node, lost_replica_.heard);
-    for (const auto& replica : replicas_)
+  const bool lacks =
+      std::cmp_less(std::ranges::count_if(own.standbys, is_good), config.min_replicas_to_write);
+  if (!std::exchange(own.refuses_writes, lacks) && lacks) {
+    if (own.lost_standby != kNobody) ctx.missing(own.lost_standby, own.lost_heard);
+    for (const auto& replica : own.standbys)
       if (!is_good(replica)) ctx.missing(replica.first, replica.second.heard);
     ctx.mark(RefusesWrites{});
     ctx.wrote(kReplicas);
@@ -94,20 +97,21 @@ bool PrimaryReplica::has_good_replicas(Ctx& ctx) {
   return !lacks;
 }
 
-void PrimaryReplica::write(Ctx& ctx, NodeId client, NodeId by, const Put& put) {
+void PrimaryReplica::write(Ctx& ctx, Primary& own, NodeId client, NodeId by, const Put& put) {
   const ReplicatedLog& log = durable.log;
   const bool is_new = !log.holds(client, put.operation);
   if (is_new) append({{durable.epoch, client, put.operation, put.oldest, put.key, put.value}, ctx.wall()});
-  if (!waits_) ctx.read(kReplicas);
+  if (!own.waits) ctx.read(kReplicas);
   if (is_new) ctx.wrote(kValue, {put.key}, put.operation.value);
-  if (const auto needs = static_cast<std::uint32_t>(ctx.records_causes() ? needed(ctx) : 0); needs != 0) {
-    if (replicas_.size() < needs) ctx.read(kReplicas);
+  if (const auto needs = static_cast<std::uint32_t>(ctx.records_causes() ? needed(ctx, own) : 0);
+      needs != 0) {
+    if (own.standbys.size() < needs) ctx.read(kReplicas);
     ctx.wait(kConfirmation, put.operation.value,
-             {.has = static_cast<std::uint32_t>(replicas_.size()), .needs = needs});
+             {.has = static_cast<std::uint32_t>(own.standbys.size()), .needs = needs});
   }
-  const auto waiting = std::find_if(waiting_.begin(), waiting_.end(),
+  const auto waiting = std::find_if(own.waiting.begin(), own.waiting.end(),
                                     [&](const Waiting& w) { return w.operation == put.operation; });
-  if (waiting == waiting_.end()) waiting_.push_back({log.last(), put.operation, client, by, ctx.now()});
+  if (waiting == own.waiting.end()) own.waiting.push_back({log.last(), put.operation, client, by, ctx.now()});
   else waiting->by = by;
   if (is_new) {
     const Duration delay = ctx.config().flush_delay;
@@ -115,41 +119,41 @@ void PrimaryReplica::write(Ctx& ctx, NodeId client, NodeId by, const Put& put) {
     if (delay == Duration{0}) flush(ctx);
     else if (durable.unflushed == 1) ctx.arm(Timer::flush, delay);
   }
-  advance(ctx);
+  advance(ctx, own);
 }
 
-void PrimaryReplica::advance(Ctx& ctx) {
+void PrimaryReplica::advance(Ctx& ctx, Primary& own) {
   const auto* const semi = durable.waits_for ? nullptr : std::get_if<SemiSync>(&ctx.config().replication);
   const bool shows_at_once = ctx.config().engine == Engine::redis ||
                              (semi != nullptr && semi->wait_point == WaitPoint::after_commit);
-  const Index confirmed = this->confirmed(ctx);
+  const Index confirmed = this->confirmed(ctx, own);
   durable.log.commit(shows_at_once ? durable.log.last() : confirmed);
-  tell_lack(ctx);
-  while (!waiting_.empty() && waiting_.front().index <= confirmed) {
-    acknowledge(ctx, waiting_.front());
-    waiting_.pop_front();
+  tell_lack(ctx, own);
+  while (!own.waiting.empty() && own.waiting.front().index <= confirmed) {
+    acknowledge(ctx, own.waiting.front());
+    own.waiting.pop_front();
   }
-  if (semi == nullptr || waiting_.empty() || is_timed_) return;
-  is_timed_ = true;
-  ctx.arm(Timer::late, waiting_.front().since + semi->timeout - ctx.now());
+  if (semi == nullptr || own.waiting.empty() || own.is_timed) return;
+  own.is_timed = true;
+  ctx.arm(Timer::late, own.waiting.front().since + semi->timeout - ctx.now());
 }
 
 void PrimaryReplica::acknowledge(Ctx& ctx, const Waiting& waiting) const {
   const auto scope = ctx.take(kConfirmation, waiting.operation.value);
   ctx.measure(2, ctx.now() - waiting.since);
-  const bool is_alone = std::none_of(replicas_.begin(), replicas_.end(), [&](const auto& replica) {
-    return replica.second.received >= waiting.index;
-  });
+  const bool is_alone = std::ranges::none_of(
+      standbys(), [&](const auto& replica) { return replica.second.received >= waiting.index; });
   if (is_alone) ctx.add(0, 1);
   ctx.acknowledge(waiting.operation, durable.epoch.number);
   if (waiting.by == kNobody) ctx.send(waiting.client, PutOk{waiting.operation});
   else ctx.send(waiting.by, Passed{waiting.client, waiting.operation, waiting.index});
 }
 
-std::size_t PrimaryReplica::needed(Ctx& ctx) const {
+std::size_t PrimaryReplica::needed(Ctx& ctx, const Primary& own) const {
   if (durable.waits_for) return durable.waits_for->is_ignored ? 0 : durable.waits_for->count;
   const Config& config = ctx.config();
-  if (const auto* const semi = std::get_if<SemiSync>(&config.replication)) return waits_ ? semi->replicas : 0;
+  if (const auto* const semi = std::get_if<SemiSync>(&config.replication))
+    return own.waits ? semi->replicas : 0;
   const auto* const sync = std::get_if<Sync>(&config.replication);
   if (sync == nullptr) return 0;
   return sync->replicas == 0 ? ctx.peers().size() - 1 : sync->replicas;
@@ -158,7 +162,7 @@ std::size_t PrimaryReplica::needed(Ctx& ctx) const {
 std::vector<Index> PrimaryReplica::confirmations(Ctx& ctx) const {
   const auto* const sync = std::get_if<Sync>(&ctx.config().replication);
   std::vector<Index> has;
-  for (const auto& [node, replica] : replicas_) {
+  for (const auto& [node, replica] : standbys()) {
     if (durable.waits_for && !durable.waits_for->replicas.empty() &&
         !contains(durable.waits_for->replicas, node))
       continue;
@@ -168,8 +172,8 @@ std::vector<Index> PrimaryReplica::confirmations(Ctx& ctx) const {
   return has;
 }
 
-Index PrimaryReplica::confirmed(Ctx& ctx) const {
-  const std::size_t needed = this->needed(ctx);
+Index PrimaryReplica::confirmed(Ctx& ctx, const Primary& own) const {
+  const std::size_t needed = this->needed(ctx, own);
   if (needed == 0) return durable.log.last();
   std::vector<Index> has = confirmations(ctx);
   if (has.size() < needed) return {};
@@ -180,66 +184,69 @@ Index PrimaryReplica::confirmed(Ctx& ctx) const {
   return has[needed - 1];
 }
 
-void PrimaryReplica::tell_lack(Ctx& ctx) {
-  const std::size_t needed = this->needed(ctx);
-  const bool lacks = replicas_.size() < needed;
-  if (lacks && !lacks_replicas_ && !waiting_.empty()) {
-    lacks_replicas_ = true;
+void PrimaryReplica::tell_lack(Ctx& ctx, Primary& own) {
+  const std::size_t needed = this->needed(ctx, own);
+  const bool lacks = own.standbys.size() < needed;
+  if (lacks && !own.lacks_replicas && !own.waiting.empty()) {
+    own.lacks_replicas = true;
     Because because;
-    if (lost_replica_.node != kNobody) ctx.missing(lost_replica_.node, lost_replica_.heard);
-    else if (leads_since_ != kNoEvent) because.causes.push_back(leads_since_);
-    ctx.mark(LacksReplicas{replicas_.size(), needed}, because);
+    if (own.lost_standby != kNobody) ctx.missing(own.lost_standby, own.lost_heard);
+    else if (own.since != kNoEvent) because.causes.push_back(own.since);
+    ctx.mark(LacksReplicas{own.standbys.size(), needed}, because);
     ctx.wrote(kReplicas);
-  } else if (!lacks && lacks_replicas_) {
-    lacks_replicas_ = false;
-    ctx.mark(HasReplicas{waiting_.size()});
+  } else if (!lacks && own.lacks_replicas) {
+    own.lacks_replicas = false;
+    ctx.mark(HasReplicas{own.waiting.size()});
   }
 }
 
 /// All writes wait equally long: the first one is the first to be late. Source: ReplSemiSyncMaster::commitTrx
 /// in MySQL's semisync_source.cc; one late write switches the waiting off for all.
 void PrimaryReplica::stop_waiting_if_late(Ctx& ctx) {
-  is_timed_ = false;
+  if (primary() == nullptr) return;
+  Primary& own = *primary();
+  own.is_timed = false;
   const auto* const semi = durable.waits_for ? nullptr : std::get_if<SemiSync>(&ctx.config().replication);
-  if (semi == nullptr || role_ != Role::primary || waiting_.empty()) return;
+  if (semi == nullptr || own.waiting.empty()) return;
   if (ctx.config().engine == Engine::redis) {
     // WAIT only reports that the replicas lack the write.
     const Peers listeners = ctx.peers<RegisterErrors>();
-    for (; !waiting_.empty() && ctx.now() - waiting_.front().since >= semi->timeout; waiting_.pop_front()) {
-      const Waiting& late = waiting_.front();
+    for (; !own.waiting.empty() && ctx.now() - own.waiting.front().since >= semi->timeout;
+         own.waiting.pop_front()) {
+      const Waiting& late = own.waiting.front();
       ctx.release(kConfirmation, late.operation.value);
       if (std::binary_search(listeners.begin(), listeners.end(), late.client))
         ctx.send(late.client, RegisterUnavailable{late.operation});
     }
-  } else if (ctx.now() - waiting_.front().since >= semi->timeout) {
-    waits_ = false;
-    if (std::exchange(lacks_replicas_, false) && lost_replica_.node != kNobody)
-      ctx.missing(lost_replica_.node, lost_replica_.heard);
-    ctx.mark(FellBack{waiting_.size()});
+  } else if (ctx.now() - own.waiting.front().since >= semi->timeout) {
+    own.waits = false;
+    if (std::exchange(own.lacks_replicas, false) && own.lost_standby != kNobody)
+      ctx.missing(own.lost_standby, own.lost_heard);
+    ctx.mark(FellBack{own.waiting.size()});
     ctx.wrote(kReplicas);
   }
-  advance(ctx);
+  advance(ctx, own);
 }
 
 /// Source: ReplSemiSyncMaster::try_switch_on.
-void PrimaryReplica::wait_again_if_caught_up(Ctx& ctx) {
-  if (waits_) return;
-  waits_ = true;
-  if (confirmed(ctx) < durable.log.last()) waits_ = false;
+void PrimaryReplica::wait_again_if_caught_up(Ctx& ctx, Primary& own) {
+  if (own.waits) return;
+  own.waits = true;
+  if (confirmed(ctx, own) < durable.log.last()) own.waits = false;
   else ctx.mark(WaitsAgain{});
 }
 
 void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const Received& received) {
-  const auto found = replicas_.find(from);
-  if (found == replicas_.end()) return;
-  Replica& replica = found->second;
+  Standbys* const connected = own_standbys();
+  if (connected == nullptr || !connected->contains(from)) return;
+  Standby& replica = connected->at(from);
   replica.received = received.received;
   replica.applied = received.applied;
   replica.heard = ctx.now();
   ctx.measure(1, static_cast<std::int64_t>(durable.log.last().value - received.applied.value));
-  if (role_ == Role::stopping) return finish_halt(ctx);
-  wait_again_if_caught_up(ctx);
-  advance(ctx);
+  if (state() == admin::State::stopping) return finish_halt(ctx);
+  wait_again_if_caught_up(ctx, *primary());
+  advance(ctx, *primary());
 }
 
 }  // namespace netsplit::primary_replica

@@ -12,6 +12,7 @@
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/primary_replica/messages.hpp"
 #include "sim/protocols/primary_replica/replication.hpp"
+#include "sim/protocols/primary_replica/roles.hpp"
 #include "sim/protocols/services/failover.hpp"
 #include "sim/protocols/services/server_admin.hpp"
 
@@ -213,54 +214,56 @@ struct PrimaryReplica {
 
  private:
   using Ctx = Context<PrimaryReplica>;
-  /// As the primary: a replica that is connected.
-  struct Replica {
-    Index received, applied;
-    /// Up to here it was behind when it connected. Until it has that it does not count as synchronous.
-    Index missed;
-    LocalTime heard;
-  };
-  /// A client's write that is answered once replicas have the log up to `index`.
-  struct Waiting {
-    Index index;
-    OperationId operation;
-    NodeId client;
-    /// The replica that passed it on, or kNobody.
-    NodeId by = kNobody;
-    LocalTime since;
-  };
   /// A client's read that waits for this replica to apply the log up to `index`.
   struct Reading {
     Index index;
     NodeId client;
     Get get;
   };
-  using Role = admin::State;
 
-  bool is_running() const { return role_ <= Role::primary; }
-  bool takes_writes() const { return role_ == Role::primary && !is_fenced_; }
+  // The roles: roles.cpp. Only the functions that begin with `become` assign role_.
+  admin::State state() const { return static_cast<admin::State>(role_.index()); }
+  bool is_running() const { return state() <= admin::State::primary; }
+  /// Null in any other role.
+  Primary* primary() { return std::get_if<Primary>(&role_); }
+  const Primary* primary() const { return std::get_if<Primary>(&role_); }
+  Replica* replica() { return std::get_if<Replica>(&role_); }
+  const Replica* replica() const { return std::get_if<Replica>(&role_); }
+  bool takes_writes() const { return primary() != nullptr && !primary()->is_fenced; }
+  bool is_connected() const { return replica() != nullptr && replica()->link != Replica::Link::none; }
+  bool is_streaming() const { return replica() != nullptr && replica()->link == Replica::Link::streaming; }
+  /// Null unless it is the primary or is stopping.
+  Standbys* own_standbys();
+  /// Empty in those other roles.
+  const Standbys& standbys() const;
+  void become_replica(Ctx& ctx, bool was_away);
+  void become_promoting();
+  void become_primary(Ctx& ctx, bool is_fenced);
+  void become_stopping(const admin::Halt& order);
+  void become_halted();
+  void become_starting();
 
   // Clients: primary_replica.cpp.
-  void write(Ctx& ctx, NodeId client, NodeId by, const Put& put);
+  void write(Ctx& ctx, Primary& own, NodeId client, NodeId by, const Put& put);
   void answer(Ctx& ctx, NodeId client, const Get& get) const;
   void refuse(Ctx& ctx, NodeId client, OperationId operation) const;
   /// A read has waited too long for what its client has written: the primary is to answer it.
   void stop_reading(Ctx& ctx, OperationId operation);
-  /// As the primary: shows and acknowledges what enough replicas have.
-  void advance(Ctx& ctx);
+  /// Shows and acknowledges what enough replicas have.
+  void advance(Ctx& ctx, Primary& own);
   void acknowledge(Ctx& ctx, const Waiting& waiting) const;
   /// Replicas that must have a write before its client hears of it.
-  std::size_t needed(Ctx& ctx) const;
+  std::size_t needed(Ctx& ctx, const Primary& own) const;
   /// How far each replica has the log that counts as one of them.
   std::vector<Index> confirmations(Ctx& ctx) const;
   /// The end of the log that as many replicas have as a client waits for; 0 if too few are connected.
-  Index confirmed(Ctx& ctx) const;
+  Index confirmed(Ctx& ctx, const Primary& own) const;
   /// Marks it when clients begin to wait because too few replicas are connected, and when that is over.
-  void tell_lack(Ctx& ctx);
+  void tell_lack(Ctx& ctx, Primary& own);
   /// Applies min-replicas-to-write.
-  bool has_good_replicas(Ctx& ctx);
+  bool has_good_replicas(Ctx& ctx, Primary& own);
   void stop_waiting_if_late(Ctx& ctx);
-  void wait_again_if_caught_up(Ctx& ctx);
+  void wait_again_if_caught_up(Ctx& ctx, Primary& own);
 
   // The log on its way: shipping.cpp.
   void append(const Written& write);
@@ -276,9 +279,9 @@ struct PrimaryReplica {
   void arm_signs_of_life(Ctx& ctx);
   void send_signs_of_life(Ctx& ctx);
   void connect(Ctx& ctx) const;
-  void lose_primary(Ctx& ctx, const UserText& why);
+  void lose_primary(Ctx& ctx, Replica& own, const UserText& why) const;
   /// As a replica: takes its log back to where it agrees with the primary's. False if it does not do so.
-  bool join(Ctx& ctx, const Ship& ship);
+  bool join(Ctx& ctx, Replica& own, const Ship& ship);
   /// Drops the writes after those that the primary has too.
   void rewind(Ctx& ctx, const Ship& ship);
   /// Applies what is due, and comes back when the next write is.
@@ -305,44 +308,17 @@ struct PrimaryReplica {
   void launch(Ctx& ctx);
   void finish_launch(Ctx& ctx);
 
-  Role role_ = Role::replica;
+  Role role_;
+  // The rest outlasts a change of the role.
   admin::Notice notice_;
-  admin::Halt halt_{};
-  /// A replica that follows nobody.
+  /// It follows nobody, until it is told to.
   bool is_detached_ = false;
-  bool refuses_writes_ = false;
-  LocalTime lost_primary_{};
-  /// It leads, but somebody else may have been promoted: it takes no writes.
-  bool is_fenced_ = false;
+  /// It has writes that its primary lacks, and keeps them.
+  bool stays_out_ = false;
   LocalTime leased_until_{};
   /// Who asked last, and when: whoever asks prolongs the lease.
   NodeId asked_by_ = kNobody;
   LocalTime asked_at_{};
-
-  std::map<NodeId, Replica> replicas_;
-  std::deque<Waiting> waiting_;
-  /// As the primary: the replica whose connection ended last, and when it was heard last; kNobody if none
-  /// has.
-  struct Lost {
-    NodeId node = kNobody;
-    LocalTime heard{};
-  };
-  Lost lost_replica_;
-  /// The event in which it began to lead.
-  EventId leads_since_ = kNoEvent;
-  /// It has marked that too few replicas are connected.
-  bool lacks_replicas_ = false;
-  /// Semi-synchronous: replicas are waited for. Off after a timeout, until they have caught up.
-  bool waits_ = true;
-  bool is_timed_ = false;
-
-  /// As a replica: the connection stands, and the log is a beginning of the primary's.
-  bool is_connected_ = false, has_joined_ = false;
-  /// It has followed somebody before, and lost the connection or changed sides.
-  bool was_away_ = false;
-  /// It has writes that the primary lacks, and keeps them.
-  bool stays_out_ = false;
-  LocalTime heard_{};
   /// When each write that a worker is at will be done, in their order.
   std::deque<LocalTime> applying_;
   /// The place of each client's last write that went through this replica.

@@ -52,7 +52,7 @@ std::vector<Written> PrimaryReplica::writes_after(Index index) const {
 
 /// One that stands since the roles were others is of no use: nobody is told of it again.
 void PrimaryReplica::connect(Ctx& ctx) const {
-  if (is_connected_ || is_detached_ || !is_running()) return;
+  if (is_connected() || is_detached_ || !is_running()) return;
   if (ctx.connection(durable.follows, kLogLane).is_open()) ctx.close(durable.follows, kLogLane);
   // The choice of a failover manager can depend on TCP's silence after a cut.
   if (ctx.peers<admin::Reports>().empty()) ctx.open(durable.follows, kLogLane);
@@ -60,31 +60,34 @@ void PrimaryReplica::connect(Ctx& ctx) const {
 }
 
 void PrimaryReplica::on_connected(Ctx& ctx, NodeId peer, Lane lane) {
-  if (lane != kLogLane || role_ != Role::replica || peer != durable.follows || is_detached_) return;
-  is_connected_ = true;
-  has_joined_ = false;
-  heard_ = ctx.now();
+  if (lane != kLogLane || replica() == nullptr || peer != durable.follows || is_detached_) return;
+  replica()->link = Replica::Link::connected;
+  replica()->heard = ctx.now();
   ctx.send(peer, StartStreaming{durable.log.runs()}, kLogLane);
 }
 
 void PrimaryReplica::on_ended(Ctx& ctx, NodeId peer, Lane lane, ConnectionEnd why) {
   if (lane != kLogLane) return;
   // With fewer replicas others may take their places, or those that are left may be too few.
-  if (const auto lost = replicas_.extract(peer); lost && role_ == Role::primary) {
-    lost_replica_ = {peer, lost.mapped().heard};
-    advance(ctx);
+  Standbys* const connected = own_standbys();
+  if (const auto lost = connected != nullptr ? connected->extract(peer) : Standbys::node_type{};
+      lost && primary() != nullptr) {
+    primary()->lost_standby = peer;
+    primary()->lost_heard = lost.mapped().heard;
+    advance(ctx, *primary());
   }
-  if (role_ == Role::stopping) finish_halt(ctx);
-  if (role_ != Role::replica || peer != durable.follows) return;
-  lose_primary(ctx, lost_connection(why));
+  if (state() == admin::State::stopping) finish_halt(ctx);
+  if (replica() == nullptr || peer != durable.follows) return;
+  lose_primary(ctx, *replica(), lost_connection(why));
   if (!stays_out_) ctx.arm(Timer::connect, ctx.config().reconnects_after());
 }
 
-void PrimaryReplica::lose_primary(Ctx& ctx, const UserText& why) {
-  if (has_joined_) lost_primary_ = ctx.now();
-  if (has_joined_) ctx.mark(Disconnected{durable.follows}, {why, {}});
-  is_connected_ = has_joined_ = false;
-  was_away_ = true;
+void PrimaryReplica::lose_primary(Ctx& ctx, Replica& own, const UserText& why) const {
+  if (std::exchange(own.link, Replica::Link::none) == Replica::Link::streaming) {
+    own.lost_primary = ctx.now();
+    ctx.mark(Disconnected{durable.follows}, {why, {}});
+  }
+  own.was_away = true;
 }
 
 /// Six signs of life in a silence. Source: PostgreSQL, wal_receiver_status_interval 10 s,
@@ -98,13 +101,13 @@ void PrimaryReplica::arm_signs_of_life(Ctx& ctx) {
 
 void PrimaryReplica::send_signs_of_life(Ctx& ctx) {
   const Duration silence = ctx.config().silence;
-  if (role_ == Role::replica && is_connected_ && ctx.now() - heard_ >= silence) {
-    ctx.missing(durable.follows, heard_);
-    lose_primary(ctx, say(kSilent, duration_text(silence)));
+  if (is_connected() && ctx.now() - replica()->heard >= silence) {
+    ctx.missing(durable.follows, replica()->heard);
+    lose_primary(ctx, *replica(), say(kSilent, duration_text(silence)));
     return ctx.close(durable.follows, kLogLane);
   }
   report(ctx);
-  for (const auto& [node, replica] : replicas_) {
+  for (const auto& [node, replica] : standbys()) {
     if (ctx.now() - replica.heard >= silence) ctx.close(node, kLogLane);
     else ship(ctx, node, flushed());
   }
@@ -113,10 +116,10 @@ void PrimaryReplica::send_signs_of_life(Ctx& ctx) {
 // As the primary.
 
 void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const StartStreaming& start) {
-  if (role_ != Role::primary) return ctx.close(from, kLogLane);
+  if (primary() == nullptr) return ctx.close(from, kLogLane);
   const Index agreed = durable.log.agrees_with(start.runs).value_or(Index{});
   if (has_expired(ctx, agreed)) return ctx.send(from, Expired{flushed().value - agreed.value}, kLogLane);
-  replicas_[from] = {agreed, Index{}, flushed(), ctx.now()};
+  primary()->standbys[from] = {agreed, Index{}, flushed(), ctx.now()};
   ship(ctx, from, agreed);
 }
 
@@ -132,7 +135,7 @@ void PrimaryReplica::flush(Ctx& ctx) {
   if (durable.unflushed == 0) return;
   const Index previous = flushed();
   durable.unflushed = 0;
-  for (const auto& [node, replica] : replicas_) ship(ctx, node, previous);
+  for (const auto& [node, replica] : standbys()) ship(ctx, node, previous);
 }
 
 void PrimaryReplica::forget_unflushed(Ctx& ctx) {
@@ -151,11 +154,11 @@ void PrimaryReplica::ship(Ctx& ctx, NodeId to, Index previous) const {
 // As a replica.
 
 void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const Ship& ship) {
-  if (role_ != Role::replica || from != durable.follows || !is_connected_) return;
-  heard_ = ctx.now();
+  if (from != durable.follows || !is_connected()) return;
+  replica()->heard = ctx.now();
   // The connection keeps the order, so only a replayed message can leave a gap or repeat a write.
-  if (ship.previous > durable.log.last() || (has_joined_ && ship.previous != durable.log.last())) return;
-  if (!has_joined_ && !join(ctx, ship)) return;
+  if (ship.previous > durable.log.last() || (is_streaming() && ship.previous != durable.log.last())) return;
+  if (!is_streaming() && !join(ctx, *replica(), ship)) return;
   for (const Written& write : ship.writes) append(write);
   durable.epoch = ship.epoch;
   apply(ctx);
@@ -168,17 +171,18 @@ void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const Ship& ship) {
 }
 
 void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const Expired& expired) {
-  if (role_ != Role::replica || from != durable.follows || !is_connected_) return;
+  if (from != durable.follows || !is_connected()) return;
   stays_out_ = true;
   ctx.mark(LeftBehind{expired.missing, from});
   ctx.close(from, kLogLane);
 }
 
 void PrimaryReplica::report(Ctx& ctx) const {
-  if (has_joined_) ctx.send(durable.follows, Received{durable.log.last(), durable.log.committed()}, kLogLane);
+  if (is_streaming())
+    ctx.send(durable.follows, Received{durable.log.last(), durable.log.committed()}, kLogLane);
 }
 
-bool PrimaryReplica::join(Ctx& ctx, const Ship& ship) {
+bool PrimaryReplica::join(Ctx& ctx, Replica& own, const Ship& ship) {
   if (const std::uint64_t extra = durable.log.last().value - ship.previous.value; extra != 0) {
     // Within an epoch a primary never has less than its replicas, unless its disk is gone.
     const bool is_emptied = ship.epoch == durable.epoch && ctx.config().engine != Engine::redis;
@@ -190,10 +194,10 @@ bool PrimaryReplica::join(Ctx& ctx, const Ship& ship) {
     }
     rewind(ctx, ship);
   }
-  has_joined_ = true;
+  own.link = Replica::Link::streaming;
   durable.is_blank = false;
-  if (was_away_) ctx.mark(Followed{durable.follows, ship.writes.size()});
-  was_away_ = false;
+  if (own.was_away) ctx.mark(Followed{durable.follows, ship.writes.size()});
+  own.was_away = false;
   return true;
 }
 
@@ -233,7 +237,8 @@ void PrimaryReplica::apply(Ctx& ctx) {
     const std::uint64_t before = durable.log.committed().value + applying_.size();
     const WallTime made = durable.times[static_cast<std::size_t>(before)];
     // Whoever is to lead does not dawdle.
-    const Duration delay = role_ == Role::promoting ? Duration{0} : made + config.apply_delay - ctx.wall();
+    const Duration delay =
+        state() == admin::State::promoting ? Duration{0} : made + config.apply_delay - ctx.wall();
     const Duration takes = ctx.work(draw(config.apply_time, ctx.random().unit()));
     if (applying_.empty() && delay <= Duration{0} && takes == Duration{0}) {
       apply_one(ctx);
@@ -254,7 +259,7 @@ void PrimaryReplica::apply(Ctx& ctx) {
     answer(ctx, reading.client, reading.get);
     return true;
   });
-  if (role_ == Role::promoting && durable.log.committed() == durable.log.last()) lead(ctx);
+  if (state() == admin::State::promoting && durable.log.committed() == durable.log.last()) lead(ctx);
 }
 
 void PrimaryReplica::end_apply(Ctx& ctx) {

@@ -127,10 +127,10 @@ void PrimaryReplica::observe(Observed<PrimaryReplica>& o) {
   o.nodes(
       "follows",
       [](const PrimaryReplica& p) {
-        return p.role_ >= Role::primary || p.is_detached_ ? NodeSet{} : NodeSet{p.durable.follows};
+        return p.state() >= admin::State::primary || p.is_detached_ ? NodeSet{} : NodeSet{p.durable.follows};
       },
       {"the primary whose log it replicates", "el primario cuyo registro replica"}, Belief::leader);
-  o.flag("streaming", [](const PrimaryReplica& p) { return p.has_joined_; },
+  o.flag("streaming", [](const PrimaryReplica& p) { return p.is_streaming(); },
          {"is connected to its primary and receives every write",
           "está conectada a su primario y recibe todas las escrituras"})
       .spanish("al día");
@@ -141,9 +141,10 @@ void PrimaryReplica::observe(Observed<PrimaryReplica>& o) {
            {"writes in its log", "escrituras en su registro"});
   o.number("applied", [](const PrimaryReplica& p) { return p.durable.log.committed().value; },
            {"writes that can be read here", "escrituras que ya se pueden leer aquí"});
-  o.number("waiting", [](const PrimaryReplica& p) { return p.waiting_.size(); },
+  o.number("waiting",
+           [](const PrimaryReplica& p) { return p.primary() != nullptr ? p.primary()->waiting.size() : 0; },
            {"writes whose clients wait for replicas", "escrituras cuyos clientes esperan a las réplicas"});
-  o.flag("fallen-back", [](const PrimaryReplica& p) { return p.role_ == Role::primary && !p.waits_; },
+  o.flag("fallen-back", [](const PrimaryReplica& p) { return p.primary() != nullptr && !p.primary()->waits; },
          {"semi-sync: it has fallen back to async and does not wait for its replicas",
           "semi-sync: ha pasado a async y no espera a sus réplicas"})
       .spanish("sin réplicas");
@@ -151,8 +152,8 @@ void PrimaryReplica::observe(Observed<PrimaryReplica>& o) {
       "store", [](const PrimaryReplica& p) { return p.durable.log.registers().digest() >> 1; },
       {"a digest of the data that can be read here; equal data gives equal digests",
        "un resumen (hash) de los datos que se pueden leer aquí; si los datos coinciden, el resumen también"});
-  o.word("server", [](const PrimaryReplica& p) { return admin::kStates[static_cast<std::size_t>(p.role_)]; },
-         admin::kStates, {"its role, or the state of its process", "su papel, o el estado de su proceso"});
+  o.word("server", [](const PrimaryReplica& p) { return admin::kStates[p.role_.index()]; }, admin::kStates,
+         {"its role, or the state of its process", "su papel, o el estado de su proceso"});
   o.nodes("waits-for",
           [](const PrimaryReplica& p) {
             return p.takes_writes() && p.durable.waits_for ? p.durable.waits_for->replicas : NodeSet{};
@@ -165,7 +166,7 @@ void PrimaryReplica::views(Views<PrimaryReplica>& v) {
   primary_backup::declare_log(
       v, [](const PrimaryReplica& p) -> const ReplicatedLog& { return p.durable.log; },
       [](const PrimaryReplica& p, ViewRows& rows) {
-        for (const auto& [node, replica] : p.replicas_)
+        for (const auto& [node, replica] : p.standbys())
           rows.upto({"it has", "tiene"}, node, static_cast<std::int64_t>(replica.received.value));
       });
   v.table("replicas", {"the last known state of its replicas", "el último estado conocido de sus réplicas"})
@@ -176,7 +177,7 @@ void PrimaryReplica::views(Views<PrimaryReplica>& v) {
       .column("applied", ValueType::number,
               {"writes that can be read there", "escrituras que ya se pueden leer allí"})
       .rows([](const PrimaryReplica& p, ViewRows& rows) {
-        for (const auto& [node, replica] : p.replicas_)
+        for (const auto& [node, replica] : p.standbys())
           rows.add(node, replica.received >= replica.missed ? "streaming" : "catching up",
                    replica.received.value, replica.applied.value);
       });
