@@ -1,5 +1,6 @@
 // What an agent does with the content of the store and the state of its server. Source: Patroni, ha.py.
 
+#include "sim/base/check.hpp"
 #include "sim/base/say.hpp"
 #include "sim/protocols/patroni/patroni.hpp"
 
@@ -85,6 +86,7 @@ void Patroni::act_without_store(Ctx& ctx) {
 }
 
 void Patroni::demote(Ctx& ctx, const Because& because) {
+  CHECK(!has_key_, "an agent with the leader key releases it instead");
   ctx.mark(Demotes{server_}, because);
   feed_watchdog(ctx, false);
   order(ctx, admin::Halt{.is_clean = !has_store_, .restarts = true});
@@ -93,6 +95,7 @@ void Patroni::demote(Ctx& ctx, const Because& because) {
 }
 
 void Patroni::finish_calls(Ctx& ctx) {
+  CHECK(step_ == Step::racing || step_ == Step::calling_failsafe, "only these steps call other agents");
   const NodeSet silent = std::exchange(pending_, {});
   for (const NodeId agent : silent) admin::hang_up(ctx, agent);
   if (step_ == Step::racing) {
@@ -122,6 +125,8 @@ Text Patroni::unfitness(const Ctx& ctx) const {
 }
 
 void Patroni::race(Ctx& ctx) {
+  CHECK(has_store_ && leader() == kNobody && report_.is_running(),
+        "only a running server races, for a free key");
   const Config& config = ctx.config();
   if (!has_abstained_) {
     ctx.mark(Races{}, {say(Text{"no lease holds it", "ninguna concesión la mantiene"}), {ctx.cause()}});
@@ -184,6 +189,7 @@ bool Patroni::store(Ctx& ctx, Key key, std::int64_t value) {
 
 /// Each write to the store returns here, until nothing is left to write.
 void Patroni::lead(Ctx& ctx) {
+  CHECK(has_store_ && has_key_, "only the holder of the leader key promotes its server");
   if (const Text why = unfitness(ctx); !why.empty()) return release(ctx, why);
   if (report_.state == admin::State::promoting) return sleep(ctx);
   if (!report_.is_primary()) {

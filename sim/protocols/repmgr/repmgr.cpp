@@ -1,6 +1,7 @@
 // Source of the rules: repmgr 5.3, repmgrd-physical.c.
 #include "sim/protocols/repmgr/repmgr.hpp"
 
+#include "sim/base/check.hpp"
 #include "sim/base/say.hpp"
 #include "sim/protocols/services/period_phase.hpp"
 
@@ -85,6 +86,10 @@ void Repmgr::on_start(Ctx& ctx) {
 }
 
 void Repmgr::enter(Ctx& ctx, Phase phase, Duration after) {
+  CHECK(phase != Phase::electing || phase_ == Phase::retrying, "an election follows the last retry");
+  CHECK(phase != Phase::promoting || (phase_ == Phase::electing && server_ != kNobody),
+        "only the winner of an election promotes, and a witness never wins");
+  CHECK(phase == Phase::watching || durable.primary != server_, "a daemon does not miss its own server");
   phase_ = phase;
   ctx.arm(Timer::monitor, after);
 }
@@ -92,6 +97,7 @@ void Repmgr::enter(Ctx& ctx, Phase phase, Duration after) {
 void Repmgr::on_timer(Ctx& ctx, Timer timer) {
   if (timer == Timer::monitor) return begin_round(ctx);
   if (timer == Timer::connect) return finish_round(ctx);
+  CHECK(phase_ == Phase::promoting, "nothing interrupts the command that promotes");
   ctx.mark(Promotes{server_}, {.says = say(Promotes::because), .marks = {last_mark_}});
   admin::tell<admin::Port>(ctx, server_, admin::BecomePrimary{});
   for (const NodeId daemon : siblings(ctx)) admin::call<Port>(ctx, daemon, FollowMe{});

@@ -1,5 +1,6 @@
 // The election of a sentinel, and its promotion of a replica.
 
+#include "sim/base/check.hpp"
 #include "sim/base/say.hpp"
 #include "sim/protocols/sentinel/sentinel.hpp"
 #include "sim/protocols/services/period_phase.hpp"
@@ -84,6 +85,9 @@ std::size_t Sentinel::own_votes(const Ctx& ctx, std::uint32_t epoch) const {
 
 /// One phase in each tick. No phase tests again whether the primary is down.
 void Sentinel::advance(Ctx& ctx, Failover& failover) {
+  CHECK(failover.epoch <= durable.current_epoch, "a sentinel's epoch does not fall");
+  CHECK((failover.chosen != kNobody) == (failover.phase >= Failover::Phase::promoting),
+        "a replica is chosen after the election, and before the promotion");
   switch (failover.phase) {
     case Failover::Phase::electing: {
       const std::size_t votes = own_votes(ctx, failover.epoch),
@@ -150,6 +154,7 @@ void Sentinel::give_up(Ctx& ctx, const UserText& why) {
 }
 
 void Sentinel::finish_failover(Ctx& ctx, Failover failover) {
+  CHECK(failover.chosen != kNobody && failover.chosen != durable.primary, "a failover changes the primary");
   ctx.mark(Switches{failover.chosen});
   last_mark_ = ctx.last_mark();
   for (const auto& [node, server] : servers_)

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/invariant.hpp"
 #include "sim/clusters/advice/risks.hpp"
 #include "sim/clusters/advice/subject.hpp"
 #include "sim/clusters/advice/trials.hpp"
@@ -179,6 +180,8 @@ std::vector<RunOrder> Lab::orders(bool keeps_rows) {
 }
 
 void Lab::take(std::size_t order, const RunResult& result) {
+  INVARIANT(order < ordered_.size() && result.rows.size() <= ordered_[order].size(),
+            "a result belongs to an order of the last round");
   advice_.search_runs += result.simulations;
   advice_.search_events += result.events;
   for (std::size_t s = 0; s < result.rows.size(); ++s) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/invariant.hpp"
 #include "sim/clusters/advice/risks.hpp"
 #include "sim/clusters/advice/search/limits.hpp"
 #include "sim/clusters/advice/search/remedies.hpp"
@@ -61,6 +62,7 @@ std::vector<RunOrder> Search::next() {
 }
 
 void Search::choose(std::size_t row) {
+  INVARIANT(stage_ == Stage::done && row < lab_.advice().rows.size(), "a choice follows a whole search");
   chosen_ = row;
   stage_ = Stage::rank;
 }
@@ -220,6 +222,12 @@ bool Search::run_shown_faults() {
 
 void Search::finish() {
   Advice& advice = lab_.advice();
+  for (const std::size_t f : counted_)
+    INVARIANT(lab_.trials_of(f).empty() || advice.rows[advice.focus].cells[f].worst,
+              "the answer's setting has met each fault that counts");
+  for (const Remedy& remedy : advice.remedies)
+    INVARIANT(remedy.by != remedy.of && advice.rows[remedy.by].cells[remedy.fault].worst,
+              "a remedy is another setting, and has met its fault");
   advice.finding = finding_of(advice);
   if (advice.usual || !advice.is_recommended()) return;
   apply_rule(ranked_);
