@@ -15,6 +15,8 @@ struct Model {
   NodeId oldest{0};
   std::optional<NodeId> referee{};
   std::vector<UserText> assumed{};
+  /// The runs with other settings have one, as those of `review` do.
+  bool has_singleton = false;
 
   /// The usual time from a fault to its first line, and by how much a line may be earlier or later. Unit:
   /// seconds.

@@ -4,6 +4,7 @@
 
 #include <cmath>
 
+#include "sim/clusters/advice/subject.hpp"
 #include "sim/clusters/config/settings_text.hpp"
 #include "sim/clusters/incident/replay.hpp"
 #include "sim/clusters/logs/timestamp.hpp"
@@ -62,11 +63,17 @@ Json what_if_json(const Replay& replay) {
   for (const WhatIfTable& table : replay.what_if)
     for (const WhatIf& row : table.rows) {
       Json endings = Json::array();
-      for (const auto& [ending, runs] : row.endings)
-        endings.push({{"two-clusters", ending.has_two_clusters},
-                      {"undecided", ending.is_undecided},
-                      {"lost", ending.lost},
-                      {"runs", runs}});
+      for (const auto& [outcome, runs] : row.endings) {
+        Json entry{{"two-clusters", outcome.ending == advice::Ending::unsafe_at_end},
+                   {"undecided", outcome.ending == advice::Ending::stalled},
+                   {"lost", outcome.lost},
+                   {"runs", runs}};
+        if (!replay.incident.is_erlang)
+          entry.add(
+              "ending",
+              advice::subject_of("pekko").terms().ending_keys[static_cast<std::size_t>(outcome.ending)]);
+        endings.push(std::move(entry));
+      }
       all.push({{"condition", kConditions[static_cast<std::size_t>(table.condition)]},
                 {"ended", table.ended == 0 ? Json() : time_json(table.ended, replay)},
                 {"change", row.change},

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "sim/report/measures/run_ending.hpp"
 #include "sim/run/library.hpp"
 #include "sim/run/setup/trace_names.hpp"
 #include "sim/run/simulation.hpp"
@@ -70,7 +71,7 @@ class LogRecorder final : public Observer {
 
 }  // namespace
 
-std::optional<Run> Runner::run(const Json& scenario, double zero) {
+std::optional<Run> Runner::run(const Json& scenario, double zero, RunEnding* ending) {
   constexpr RunLimits kLimits{10'000'000};
   constexpr std::uint64_t kWorkOfReading = 2000;
   ++runs_;
@@ -89,6 +90,7 @@ std::optional<Run> Runner::run(const Json& scenario, double zero) {
   if (!is_finished) return {};
   for (const Judgement& judgement : simulation.judge().judgements())
     run.failed.push_back(judgement.verdict == Verdict::failed);
+  if (ending != nullptr) *ending = ending_of(simulation);
   return run;
 }
 

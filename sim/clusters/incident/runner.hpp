@@ -10,6 +10,10 @@
 #include "sim/node/registry.hpp"
 #include "sim/scenario/json.hpp"
 
+namespace netsplit {
+struct RunEnding;
+}
+
 namespace netsplit::incident {
 
 struct Run {
@@ -25,8 +29,9 @@ class Runner {
   explicit Runner(const Registry& registry, std::function<void(std::uint64_t)> progress = {})
       : registry_(registry), progress_(std::move(progress)) {}
 
-  /// `zero` is the time of the logs at its start. Nothing if its steps contradict each other.
-  std::optional<Run> run(const Json& scenario, double zero);
+  /// `zero` is the time of the logs at its start. Nothing if its steps contradict each other. It fills
+  /// `ending` unless that is null.
+  std::optional<Run> run(const Json& scenario, double zero, RunEnding* ending = nullptr);
 
   std::uint64_t runs() const { return runs_; }
   /// Simulated events, as a measure of work that is the same on every machine.

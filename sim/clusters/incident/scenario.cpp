@@ -83,6 +83,7 @@ Json ScenarioWriter::stack() const {
     layers = {{"phi-accrual", {{"phase", "random"}}},
               {"membership", {{"seed-nodes", set({model_.oldest})}}},
               {"split-brain", Json::object()}};
+  if (model_.has_singleton) layers.add("singleton", Json::object());
   for (const std::string& setting : model_.parameters.sets(set({model_.referee.value_or(model_.oldest)}))) {
     const std::size_t dot = setting.find('.'), equals = setting.find('=');
     // The cluster has formed, even if the logs name only some of its members.

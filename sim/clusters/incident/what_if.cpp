@@ -6,6 +6,7 @@
 #include <cmath>
 #include <set>
 
+#include "sim/clusters/advice/akka/akka.hpp"
 #include "sim/clusters/config/changes.hpp"
 #include "sim/clusters/incident/scenario.hpp"
 
@@ -58,7 +59,8 @@ std::vector<Parameters> settings_to_try(const Incident& incident, const Model& m
   return all;
 }
 
-Ending ending_of(const Run& run, std::size_t members) {
+Outcome outcome_of(const Run& run, const RunEnding& ending, const Incident& incident) {
+  using advice::Ending;
   std::set<std::pair<NodeId, NodeId>> lost;
   for (const Observation& event : run.events) {
     if (event.kind == Kind::shuts_down) lost.emplace(event.node, kNobody);
@@ -66,9 +68,11 @@ Ending ending_of(const Run& run, std::size_t members) {
     if (event.kind == Kind::timeout || event.kind == Kind::closed)
       lost.insert(std::minmax(event.node, event.peer));
   }
-  if (run.failed.empty()) return {.lost = lost.size()};
-  if (run.failed[0]) return {.has_two_clusters = true};
-  return {false, run.failed[1], run.failed[2] ? members : lost.size()};
+  if (incident.is_erlang) return {lost.empty() ? Ending::unharmed : Ending::recovered, lost.size()};
+  const std::size_t members = incident.members.size();
+  if (ending.has_harm(MetricRole::split_cluster)) lost.clear();
+  const std::size_t downed = ending.ends_in(MetricRole::stopped) ? members : std::min(lost.size(), members);
+  return {advice::akka_ending(ending, members - downed, members), downed};
 }
 
 /// Returns the members that were downed, or the links that timed out, as far as the given logs can show them.
@@ -105,6 +109,7 @@ WhatIf try_settings(const Parameters& parameters, const Incident& incident,
     const Hypothesis& one = ties[r % ties.size()];
     Model model = one.model;
     model.parameters = parameters;
+    model.has_singleton = !incident.is_erlang;
     if (!incident.is_classic) model.parameters.values.emplace(kQuarantineNotice, "true");
     // Advice must not depend on a retransmission that falls right after the end of a cut.
     Faults faults = one.faults;
@@ -112,14 +117,12 @@ WhatIf try_settings(const Parameters& parameters, const Incident& incident,
       if (varies_end && fault.is_cut() && fault.spans.back().end)
         *fault.spans.back().end += 1.5 * static_cast<double>((r / ties.size() + r % ties.size()) % 3);
     const ScenarioWriter writer(incident, model, faults);
-    Json scenario = writer.scenario(one.seed + r / ties.size(), 2 * (model.detection() + model.patience()));
-    if (!incident.is_erlang)
-      scenario.add("expect",
-                   Json::array({Json{{"finally", "not two-clusters"}}, Json{{"finally", "not blocked"}},
-                                Json{{"finally", "not nobody-serves"}}}));
-    const auto run = runner.run(scenario, writer.zero());
+    const Json scenario =
+        writer.scenario(one.seed + r / ties.size(), 2 * (model.detection() + model.patience()));
+    RunEnding ending;
+    const auto run = runner.run(scenario, writer.zero(), &ending);
     if (!run) continue;
-    ++row.endings[ending_of(*run, incident.members.size())];
+    ++row.endings[outcome_of(*run, ending, incident)];
     repeating += repeats_losses(*run, incident, model) ? 1U : 0U;
   }
   row.repeats_logs = 2 * repeating > runs;

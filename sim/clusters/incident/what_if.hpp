@@ -7,25 +7,24 @@
 #include <string>
 #include <vector>
 
+#include "sim/clusters/advice/outcomes.hpp"
 #include "sim/clusters/incident/search.hpp"
 
 namespace netsplit::incident {
 
-struct Ending {
-  /// At the end. A downed member may need a few seconds to hear of it.
-  bool has_two_clusters = false;
-  /// A member is still unreachable at the end.
-  bool is_undecided = false;
-  /// The members that were downed. For Erlang: the connections that were lost.
+/// The order is that of severity.
+struct Outcome {
+  advice::Ending ending = advice::Ending::unharmed;
+  /// The members that were downed. For Erlang: the connections that were lost. 0 with two clusters.
   std::size_t lost = 0;
-  friend auto operator<=>(const Ending&, const Ending&) = default;
+  friend auto operator<=>(const Outcome&, const Outcome&) = default;
 };
 
 struct WhatIf {
   /// The change. Empty for the settings of the incident.
   std::string change;
   /// The number of runs for each ending.
-  std::map<Ending, std::size_t> endings;
+  std::map<Outcome, std::size_t> endings;
   /// In most runs, the members with a log report the same losses as in the logs.
   bool repeats_logs = false;
 };

@@ -62,6 +62,7 @@ constexpr Text kTwoClusters{"two clusters", "dos clústeres"},
     kAllStop{"all members stop", "paran todos los miembros"},
     kNoneDowned{"no member is downed", "ninguna baja"},
     kSomeDowned{"{0} {0:member is|members are} downed", "{0} {0:baja|bajas}"},
+    kAndDoubled{"{}, and a singleton runs twice", "{}, y se duplica una instancia única"},
     kLinksLost{"{0} {0:connection is|connections are} lost",
                "se {0:pierde|pierden} {0} {0:conexión|conexiones}"},
     kInRuns{"{} ({} of {} runs)", "{} ({} de {} ejecuciones)"};
@@ -223,14 +224,16 @@ std::string ReplayWording::change(const WhatIf& row) const {
   return row.change.empty() ? in(kUnchanged) : row.change;
 }
 
-std::string ReplayWording::ending(const Ending& ending) const {
-  if (replay_.incident.is_erlang) return in(kLinksLost, ending.lost);
-  if (ending.has_two_clusters || ending.is_undecided)
-    return in(ending.has_two_clusters ? kTwoClusters : kUndecided);
-  return in(ending.lost >= replay_.incident.members.size() ? kAllStop
-            : ending.lost == 0                             ? kNoneDowned
-                                                           : kSomeDowned,
-            ending.lost);
+std::string ReplayWording::ending(const Outcome& outcome) const {
+  using advice::Ending;
+  if (replay_.incident.is_erlang) return in(kLinksLost, outcome.lost);
+  if (outcome.ending == Ending::unsafe_at_end || outcome.ending == Ending::stalled)
+    return in(outcome.ending == Ending::unsafe_at_end ? kTwoClusters : kUndecided);
+  const std::string downed = in(outcome.lost >= replay_.incident.members.size() ? kAllStop
+                                : outcome.lost == 0                             ? kNoneDowned
+                                                                                : kSomeDowned,
+                                outcome.lost);
+  return outcome.ending == Ending::unsafe_for_a_while ? in(kAndDoubled, downed) : downed;
 }
 
 std::vector<std::string> ReplayWording::endings(const WhatIf& row) const {

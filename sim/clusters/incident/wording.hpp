@@ -48,7 +48,7 @@ class ReplayWording {
 
  private:
   std::string end_of(const Span& cut) const;
-  std::string ending(const Ending& ending) const;
+  std::string ending(const Outcome& outcome) const;
 
   const Replay& replay_;
   Language language_;

@@ -43,6 +43,9 @@ class Akka final : public Subject {
                                                    std::uint64_t seed) const override;
 };
 
+/// The ending of a run with a singleton, whose clients reach all members. `left` of them were not downed.
+Ending akka_ending(const RunEnding& ending, std::size_t left, std::size_t members);
+
 /// Adds the axis of the strategies, unless the plan sets one, and expands "all" in it.
 void add_strategies(const Cluster& cluster, const std::vector<std::string>& unless_given, batch::Plan& plan);
 /// The values of stable-after that are worth a test, in seconds and ascending.

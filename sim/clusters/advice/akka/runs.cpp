@@ -78,6 +78,10 @@ void replace_strategy(StackEntry& entry, const AnyStrategy& strategy) {
 
 }  // namespace
 
+Ending akka_ending(const RunEnding& ending, std::size_t left, std::size_t members) {
+  return cell_ending(ending, {.left = left, .members = members}, false);
+}
+
 std::vector<std::string> Akka::measures(const Study& study) const {
   std::vector<std::string> measures{kFirstStart, kLastStart};
   for (const Trial& trial : study.trials)

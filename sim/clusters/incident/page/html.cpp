@@ -95,7 +95,8 @@ std::string settings_html(const Page& page) {
     std::string cells = html_element("td", html_text(row.change));
     for (const Page::Cell& cell : row.cells)
       cells += html_element(
-          "td", with_class("div", cell.rank ? fmt::format("cell rank{}", *cell.rank) : "cell same",
+          "td", with_class("div",
+                           cell.rank ? fmt::format("cell rank{}", static_cast<int>(*cell.rank)) : "cell same",
                            html_text(fmt::to_string(fmt::join(cell.endings, "; ")))));
     rows += html_element("tr", cells);
   }

@@ -114,12 +114,8 @@ void add_ties(const Replay& replay, const std::vector<std::string>& names, const
   if (all.size() > 1 && !deciding) page.about_ties.items.push_back(words.deciding_log());
 }
 
-int worst_rank(const WhatIf& row, const Incident& incident) {
-  const Ending worst = row.endings.empty() ? Ending{} : row.endings.rbegin()->first;
-  if (worst.has_two_clusters || worst.is_undecided) return worst.has_two_clusters ? 4 : 2;
-  if (worst.lost == 0) return 0;
-  if (incident.is_erlang || 2 * worst.lost <= incident.members.size()) return 1;
-  return worst.lost < incident.members.size() ? 2 : 3;
+advice::Rank worst_rank(const WhatIf& row) {
+  return row.endings.empty() ? advice::Rank::unharmed : advice::rank_of(row.endings.rbegin()->first.ending);
 }
 
 /// The first change without a loss also goes below the verdict.
@@ -133,9 +129,10 @@ void add_settings(const Replay& replay, const ReplayWording& words, Page& page) 
       if (r == page.rows.size()) page.rows.push_back({words.change(row)});
       const Page::Cell cell = r > 0 && row.endings == table.rows.front().endings
                                   ? Page::Cell{{}, {words.in(kTheSame)}}
-                                  : Page::Cell{worst_rank(row, replay.incident), words.endings(row)};
+                                  : Page::Cell{worst_rank(row), words.endings(row)};
       page.rows[r].cells.push_back(cell);
-      if (r > 0 && cell.rank == 0 && !cell.endings.empty() && !std::exchange(has_remedy, true))
+      if (r > 0 && cell.rank == advice::Rank::unharmed && !cell.endings.empty() &&
+          !std::exchange(has_remedy, true))
         page.leads.push_back(words.in(condition.empty() ? kWithChange : kIfWithChange, row.change,
                                       cell.endings.front(), page.conditions.back()));
     }

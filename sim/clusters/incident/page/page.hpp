@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/clusters/advice/risks.hpp"
 #include "sim/clusters/incident/wording.hpp"
 #include "sim/clusters/report_page.hpp"
 
@@ -36,7 +37,7 @@ struct Page {
   };
   struct Cell {
     /// The worst ending, from 0 (all stay) to 4 (two clusters). Nothing if it is that of the first row.
-    std::optional<int> rank;
+    std::optional<advice::Rank> rank;
     std::vector<std::string> endings;
   };
   struct Row {

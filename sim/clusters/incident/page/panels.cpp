@@ -44,7 +44,7 @@ Json settings_panel(const Page& page) {
   for (const Page::Row& row : page.rows) {
     Json line{{"title", row.change}};
     for (const Page::Cell& cell : row.cells)
-      line["cells"].push({{"rank", cell.rank.value_or(0)},
+      line["cells"].push({{"rank", static_cast<int>(cell.rank.value_or(advice::Rank::unharmed))},
                           {"plain", !cell.rank},
                           {"text", fmt::to_string(fmt::join(cell.endings, "; "))}});
     panel["rows"].push(line);
