@@ -109,7 +109,10 @@ WhatIf try_settings(const Parameters& parameters, const Incident& incident,
     const Hypothesis& one = ties[r % ties.size()];
     Model model = one.model;
     model.parameters = parameters;
-    model.has_singleton = !incident.is_erlang;
+    // A node that never resumes keeps its singleton, but that does no harm.
+    model.has_singleton = !incident.is_erlang && std::ranges::none_of(one.faults, [](const Fault& fault) {
+      return fault.kind == FaultKind::pause && !fault.spans.back().end;
+    });
     if (!incident.is_classic) model.parameters.values.emplace(kQuarantineNotice, "true");
     // Advice must not depend on a retransmission that falls right after the end of a cut.
     Faults faults = one.faults;

@@ -62,7 +62,7 @@ constexpr Text kTwoClusters{"two clusters", "dos clústeres"},
     kAllStop{"all members stop", "paran todos los miembros"},
     kNoneDowned{"no member is downed", "ninguna baja"},
     kSomeDowned{"{0} {0:member is|members are} downed", "{0} {0:baja|bajas}"},
-    kAndDoubled{"{}, and a singleton runs twice", "{}, y se duplica una instancia única"},
+    kAndDoubled{"{}, with two singletons", "{}, con dos instancias"},
     kLinksLost{"{0} {0:connection is|connections are} lost",
                "se {0:pierde|pierden} {0} {0:conexión|conexiones}"},
     kInRuns{"{} ({} of {} runs)", "{} ({} de {} ejecuciones)"};

@@ -122,6 +122,19 @@ class Claims(unittest.TestCase):
         name = "pekko/pause-60-oldest"
         self.assertIn("Two singletons existed for 14 s", replay(name, FOLDER / name)["outcome"][1])
 
+    def test_review_gives_the_same_ending(self):
+        """The incident is a pause of the oldest of three members for 60 s."""
+        name = "pekko/pause-60-oldest"
+        unchanged = replay(name, FOLDER / name)["what-if"][0]
+        self.assertEqual([ending["ending"] for ending in unchanged["endings"]], ["two-singletons"])
+        pause = {"kind": "pause", "per-member-year": 1, "steps": [{"pause": "{hit}", "for": "60s"}]}
+        (FOLDER / "faults.json").write_text(json.dumps({"format": 1, "faults": {"long-pause": pause}}))
+        words = ["review", FOLDER / name / "application.conf", "--nodes", "3", "--faults", FOLDER / "faults.json"]
+        reviewed = subprocess.run([PROGRAM, *words, "-q", "--json"], capture_output=True, text=True, check=False)
+        self.assertIn(reviewed.returncode, (0, 1), reviewed.stderr)
+        harms = {risk["fault"]: risk["harm"] for risk in json.loads(reviewed.stdout)["risks"]}
+        self.assertEqual(harms["long-pause"], "two singletons")
+
     def test_an_end_that_contradicts_the_logs_gives_no_advice(self):
         name = "pekko/heal-22"
         self.assertEqual(replay(name, FOLDER / name, "--ended", "05:04:46")["what-if"][0]["endings"][0]["lost"], 1)
