@@ -19,7 +19,7 @@ GzipReader::~GzipReader() { inflateEnd(stream_.get()); }
 
 std::string_view GzipReader::next() {
   z_stream& stream = *stream_;
-  stream.next_out = static_cast<Bytef*>(static_cast<void*>(output_.data()));
+  stream.next_out = reinterpret_cast<Bytef*>(output_.data());
   stream.avail_out = kBlockSize;
   while (stream.avail_out != 0 && state_ < State::ended) {
     if (input_.empty()) input_ = rest_();
@@ -28,7 +28,7 @@ std::string_view GzipReader::next() {
       inflateReset(&stream);
       continue;
     }
-    stream.next_in = static_cast<const Bytef*>(static_cast<const void*>(input_.data()));
+    stream.next_in = reinterpret_cast<const Bytef*>(input_.data());
     stream.avail_in = static_cast<uInt>(input_.size());
     const int status = inflate(&stream, Z_NO_FLUSH);
     input_.remove_prefix(input_.size() - stream.avail_in);

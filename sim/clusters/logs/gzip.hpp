@@ -7,7 +7,7 @@
 
 #include "sim/clusters/logs/unpack.hpp"
 
-struct z_stream_s;
+struct z_stream_s;  // NOLINT(readability-identifier-naming): zlib has named it.
 
 namespace netsplit::logs {
 

@@ -15,9 +15,9 @@ Standbys* PrimaryReplica::own_standbys() {
 }
 
 const Standbys& PrimaryReplica::standbys() const {
-  static const Standbys kNone;
+  static const Standbys none;
   if (const auto* const stopping = std::get_if<Stopping>(&role_)) return stopping->standbys;
-  return primary() != nullptr ? primary()->standbys : kNone;
+  return primary() != nullptr ? primary()->standbys : none;
 }
 
 void PrimaryReplica::become_replica(Ctx& ctx, bool was_away) {

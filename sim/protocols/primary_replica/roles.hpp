@@ -1,7 +1,7 @@
 #pragma once
 // The states of a database server. Each has the fields that exist only in it.
 
-#include <deque>
+#include <list>
 #include <map>
 #include <variant>
 
@@ -48,8 +48,8 @@ struct Primary {
   /// Somebody else may have been promoted, so it takes no writes.
   bool is_fenced = false;
   Standbys standbys{};
-  /// In the order of the log.
-  std::deque<Waiting> waiting{};
+  /// In the order of the log. Unlike a deque, a list moves without an exception.
+  std::list<Waiting> waiting{};
   /// The replica whose connection ended last, or kNobody, and when it was last heard.
   NodeId lost_standby = kNobody;
   LocalTime lost_heard{};
