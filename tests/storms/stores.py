@@ -23,6 +23,7 @@ def mnesia(rng: random.Random) -> System:
         steps,
         # Mnesia never repairs a split.
         {"inconsistent": "some of vm: split-from != {}"},
+        survives_resets=False,  # Each reset is such a split, and would only excuse the storm.
     )
 
 

@@ -27,7 +27,7 @@ class System:
     calm: int = 150  # Seconds between the last fault and the measured time.
     survives_restarts: bool = True  # False: its page promises nothing after a restart, so no node crashes.
     survives_new_names: bool = True  # False: the real system needs an operator after a change of name.
-    survives_resets: bool = True  # False: its page promises nothing once a lane has broken.
+    survives_resets: bool = True  # False: its page promises nothing once a connection has broken.
 
 
 def do(at: float, command: str, on: str, **details: Any) -> Json:
